@@ -73,7 +73,7 @@ pub fn world(clients: u16, heeds_promises: bool) -> World {
 /// Whether an answer with a value is on its way.
 pub fn value_is_chosen(world: &World) -> bool {
     let is_answer = |message: &Message| matches!(message, GetOk(_, value) if *value != NOTHING);
-    world.in_flight().filter_map(|flight| flight.payload.as_any().downcast_ref()).any(is_answer)
+    world.in_flight().filter_map(|flight| flight.payload.downcast_ref()).any(is_answer)
 }
 
 fn majority() -> usize {

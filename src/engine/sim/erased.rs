@@ -17,24 +17,21 @@ use std::marker::PhantomData;
 use std::rc::Rc;
 
 /// A message's content behind `dyn`.
-pub trait Payload: 'static {
-    /// For downcasting.
-    fn as_any(&self) -> &dyn Any;
-    /// For downcasting.
-    fn as_any_mut(&mut self) -> &mut dyn Any;
+pub trait Payload: Any {
     /// Its stable hash.
     fn fingerprint(&self) -> u64;
     /// Its size on the wire.
     fn wire_bytes(&self) -> u32;
 }
 
+impl dyn Payload {
+    /// The value, if it is a `T`.
+    pub fn downcast_ref<T: Any>(&self) -> Option<&T> {
+        <dyn Any>::downcast_ref(self)
+    }
+}
+
 impl<T: super::protocol::Data> Payload for T {
-    fn as_any(&self) -> &dyn Any {
-        self
-    }
-    fn as_any_mut(&mut self) -> &mut dyn Any {
-        self
-    }
     fn fingerprint(&self) -> u64 {
         hash::stable_hash(self)
     }
@@ -44,11 +41,7 @@ impl<T: super::protocol::Data> Payload for T {
 }
 
 /// A value that is part of the world's state, behind `dyn`: a node's parts, a ghost.
-pub trait Part: 'static {
-    /// For downcasting.
-    fn as_any(&self) -> &dyn Any;
-    /// For downcasting.
-    fn as_any_mut(&mut self) -> &mut dyn Any;
+pub trait Part: Any {
     /// A copy.
     fn boxed(&self) -> Box<dyn Part>;
     /// Takes over the value of another of the same type.
@@ -59,23 +52,24 @@ pub trait Part: 'static {
     fn fingerprint(&self) -> u64;
 }
 
+impl dyn Part {
+    /// The value, if it is a `T`.
+    pub fn downcast_ref<T: Any>(&self) -> Option<&T> {
+        <dyn Any>::downcast_ref(self)
+    }
+}
+
 impl<T: super::protocol::Data> Part for T {
-    fn as_any(&self) -> &dyn Any {
-        self
-    }
-    fn as_any_mut(&mut self) -> &mut dyn Any {
-        self
-    }
     fn boxed(&self) -> Box<dyn Part> {
         Box::new(self.clone())
     }
     fn copy_from(&mut self, other: &dyn Part) {
-        if let Some(other) = other.as_any().downcast_ref() {
+        if let Some(other) = other.downcast_ref() {
             self.clone_from(other);
         }
     }
     fn equals(&self, other: &dyn Part) -> bool {
-        other.as_any().downcast_ref() == Some(self)
+        other.downcast_ref() == Some(self)
     }
     fn fingerprint(&self) -> u64 {
         hash::stable_hash(self)
@@ -219,7 +213,7 @@ impl Effects {
     pub(super) fn payload<M: super::protocol::Data>(&mut self, message: M) -> Rc<dyn Payload> {
         if let Some(mut spare) = self.spare.pop()
             && let Some(place) =
-                Rc::get_mut(&mut spare).and_then(|payload| payload.as_any_mut().downcast_mut::<M>())
+                Rc::get_mut(&mut spare).and_then(|payload| <dyn Any>::downcast_mut::<M>(payload))
         {
             *place = message;
             return spare;
@@ -438,7 +432,7 @@ impl<P: Observe> Algorithm for Erased<P> {
     }
 
     fn carries(&self, payload: &dyn Payload) -> Vec<Items> {
-        some(payload.as_any().downcast_ref::<P::Message>().map_or_else(Vec::new, P::carries))
+        some(payload.downcast_ref::<P::Message>().map_or_else(Vec::new, P::carries))
     }
 
     fn fast_forward(&self) -> Option<FastForward> {
@@ -450,7 +444,7 @@ impl<P: Observe> Algorithm for Erased<P> {
     }
 
     fn tampered(&self, payload: &dyn Payload, sender: &Env<'_>) -> Option<Rc<dyn Payload>> {
-        Some(Rc::new(P::tampered(payload.as_any().downcast_ref()?, sender)?))
+        Some(Rc::new(P::tampered(payload.downcast_ref()?, sender)?))
     }
 
     fn blank(&self, env: &Env<'_>) -> Box<dyn Part> {
@@ -464,14 +458,14 @@ impl<P: Observe> Algorithm for Erased<P> {
         env: Env<'_>,
         effects: &mut Effects,
     ) -> Result<(), String> {
-        let Some(parts) = part.as_any_mut().downcast_mut::<PartsOf<P>>() else { return Ok(()) };
+        let Some(parts) = <dyn Any>::downcast_mut::<PartsOf<P>>(part) else { return Ok(()) };
         let mut cx = Context::<P> { env, effects, protocol: PhantomData };
         match input {
             Input::Start => parts.volatile = Some(P::on_start(&mut parts.stable, &mut cx)),
             Input::Restart => parts.volatile = Some(P::on_restart(&mut parts.stable, &mut cx)),
             Input::Message(from, payload) => {
                 if let (Some(volatile), Some(message)) =
-                    (&mut parts.volatile, payload.as_any().downcast_ref())
+                    (&mut parts.volatile, payload.downcast_ref())
                 {
                     P::on_message(
                         &mut Node { stable: &mut parts.stable, volatile },
@@ -504,7 +498,7 @@ impl<P: Observe> Algorithm for Erased<P> {
     }
 
     fn crash(&self, part: &mut dyn Part) {
-        if let Some(parts) = part.as_any_mut().downcast_mut::<PartsOf<P>>() {
+        if let Some(parts) = <dyn Any>::downcast_mut::<PartsOf<P>>(part) {
             parts.volatile = None;
         }
     }
@@ -514,14 +508,14 @@ impl<P: Observe> Algorithm for Erased<P> {
     }
 
     fn kind(&self, payload: &dyn Payload) -> u16 {
-        let name = payload.as_any().downcast_ref().map(|message: &P::Message| message.kind().name);
+        let name = payload.downcast_ref().map(|message: &P::Message| message.kind().name);
         let place = P::Message::KINDS.iter().position(|kind| Some(kind.name) == name);
         debug_assert!(place.is_some(), "the kind {name:?} is not among the declared ones");
         limits::narrow(place.unwrap_or_default())
     }
 
     fn describe(&self, payload: &dyn Payload) -> String {
-        payload.as_any().downcast_ref().map_or_else(String::new, P::Message::describe)
+        payload.downcast_ref().map_or_else(String::new, P::Message::describe)
     }
 
     fn timer(&self, code: u32) -> Option<TimerInfo> {
@@ -533,7 +527,7 @@ impl<P: Observe> Algorithm for Erased<P> {
     }
 
     fn observe(&self, ghost: &mut dyn Part, world: &World, step: &Step<'_>) {
-        if let Some(ghost) = ghost.as_any_mut().downcast_mut() {
+        if let Some(ghost) = <dyn Any>::downcast_mut(ghost) {
             P::observe(ghost, &Transition::new(world, step));
         }
     }

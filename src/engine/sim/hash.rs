@@ -48,19 +48,21 @@ impl Hasher for StableHasher {
         self.0 = fold(self.0, bytes.len() as u64);
     }
     fn write_u8(&mut self, i: u8) {
-        self.0 = fold(self.0, u64::from(i));
+        self.write_u64(u64::from(i));
     }
     fn write_u16(&mut self, i: u16) {
-        self.0 = fold(self.0, u64::from(i));
+        self.write_u64(u64::from(i));
     }
     fn write_u32(&mut self, i: u32) {
-        self.0 = fold(self.0, u64::from(i));
+        self.write_u64(u64::from(i));
     }
+    // Inlined, this would repeat three 64-bit constants for every field of every hashed type.
+    #[cfg_attr(target_arch = "wasm32", inline(never))]
     fn write_u64(&mut self, i: u64) {
         self.0 = fold(self.0, i);
     }
     fn write_usize(&mut self, i: usize) {
-        self.0 = fold(self.0, i as u64);
+        self.write_u64(i as u64);
     }
     fn write_i8(&mut self, i: i8) {
         self.write_i64(i64::from(i));
@@ -72,7 +74,7 @@ impl Hasher for StableHasher {
         self.write_i64(i64::from(i));
     }
     fn write_i64(&mut self, i: i64) {
-        self.0 = fold(self.0, i as u64);
+        self.write_u64(i as u64);
     }
     fn write_isize(&mut self, i: isize) {
         self.write_i64(i as i64);

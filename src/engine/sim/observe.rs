@@ -199,30 +199,41 @@ pub(super) fn ask<P: Protocol>(
                     .zip(seen.memory(node))
                     .is_some_and(|(disk, memory)| is_one(disk, memory))
             };
-            let mut all = Holders::new();
-            let holders = match (holders, seen.actor()) {
-                (None, _) => {
-                    all.extend(seen.ids().filter(|node| holds(*node)));
-                    &mut all
-                }
-                (Some(holders), Some(node)) if holds(node) => {
-                    holders.insert(node);
-                    holders
-                }
-                (Some(holders), Some(node)) => {
-                    holders.remove(&node);
-                    holders
-                }
-                (Some(holders), None) => holders,
-            };
-            let first = *holders.first().filter(|_| holders.len() >= least)?;
-            let about = Bindings::nodes(holders.iter().copied()).with("node", first);
-            Some(match holders.iter().nth(1) {
-                Some(other) => about.with("other", other),
-                None => about,
-            })
+            count_holders(least, seen.nodes(), seen.actor(), &holds, holders)
         }
     }
+}
+
+/// The part of [`Test::HoldsFor`] that all algorithms share.
+fn count_holders(
+    least: usize,
+    nodes: u16,
+    actor: Option<NodeId>,
+    holds: &dyn Fn(NodeId) -> bool,
+    holders: Option<&mut Holders>,
+) -> Option<Bindings> {
+    let mut all = Holders::new();
+    let holders = match (holders, actor) {
+        (None, _) => {
+            all.extend((0..nodes).map(NodeId).filter(|node| holds(*node)));
+            &mut all
+        }
+        (Some(holders), Some(node)) if holds(node) => {
+            holders.insert(node);
+            holders
+        }
+        (Some(holders), Some(node)) => {
+            holders.remove(&node);
+            holders
+        }
+        (Some(holders), None) => holders,
+    };
+    let first = *holders.first().filter(|_| holders.len() >= least)?;
+    let about = Bindings::nodes(holders.iter().copied()).with("node", first);
+    Some(match holders.iter().nth(1) {
+        Some(other) => about.with("other", other),
+        None => about,
+    })
 }
 
 /// Values for the names in braces of a caption, and the nodes it is about.
@@ -297,9 +308,9 @@ impl<'a, P: Protocol> Cluster<'a, P> {
     }
     /// Messages in flight.
     pub fn messages(&self) -> impl Iterator<Item = (MessageId, &'a P::Message)> {
-        self.world.in_flight().filter_map(|flight| {
-            Some((flight.id, flight.payload.as_any().downcast_ref::<P::Message>()?))
-        })
+        self.world
+            .in_flight()
+            .filter_map(|flight| Some((flight.id, flight.payload.downcast_ref::<P::Message>()?)))
     }
     /// What the reader has set.
     pub fn params(&self) -> &'a Params {
@@ -362,7 +373,7 @@ impl<'a, P: Protocol> Transition<'a, P> {
     pub fn sent(&self) -> impl Iterator<Item = (MessageId, &'a P::Message)> {
         let world = self.cluster.world;
         self.step.sent.iter().filter(|id| id.copy == 0).filter_map(move |id| {
-            Some((*id, world.flight(*id)?.payload.as_any().downcast_ref::<P::Message>()?))
+            Some((*id, world.flight(*id)?.payload.downcast_ref::<P::Message>()?))
         })
     }
     /// The node that crashed.

@@ -258,7 +258,7 @@ impl<'a, P: Protocol> Context<'a, P> {
         handler(&mut Context { env, effects: self.effects, protocol: PhantomData });
         for (_, payload) in self.effects.sends.iter_mut().skip(sent) {
             if let Some(message) =
-                payload.as_ref().and_then(|payload| payload.as_any().downcast_ref::<Q::Message>())
+                payload.as_ref().and_then(|payload| payload.downcast_ref::<Q::Message>())
             {
                 *payload = Some(std::rc::Rc::new(lift(message.clone())));
             }

@@ -35,7 +35,11 @@ const MULTIPLIER: u64 = 0xA076_1D64_78BD_642F;
 /// The upper half of a product of 128 bits.
 #[inline(always)]
 const fn high(a: u64, b: u64) -> u64 {
-    ((a as u128 * b as u128) >> 64) as u64
+    // By halves, because a `u128` product is a library call in WebAssembly.
+    const LOW: u64 = u32::MAX as u64;
+    let first = (a >> 32) * (b & LOW) + (((a & LOW) * (b & LOW)) >> 32);
+    let second = (a & LOW) * (b >> 32) + (first & LOW);
+    (a >> 32) * (b >> 32) + (first >> 32) + (second >> 32)
 }
 
 /// Multiply and fold, as in wyhash: one 128-bit product a word. The multiplier has 65 bits, of

@@ -290,11 +290,11 @@ impl<'a> Step<'a> {
     }
     /// What the acting node held before the step, typed; for facts about what changed.
     pub fn before<P: Protocol>(&self) -> Option<&'a PartsOf<P>> {
-        self.before?.parts.as_any().downcast_ref()
+        self.before?.parts.downcast_ref()
     }
     fn flight<P: Protocol>(&self) -> Option<(MessageId, &'a P::Message)> {
         let flight = self.message?;
-        Some((flight.id, flight.payload.as_any().downcast_ref()?))
+        Some((flight.id, flight.payload.downcast_ref()?))
     }
 }
 
@@ -429,11 +429,11 @@ impl World {
     }
     /// A node's parts, typed.
     pub fn parts<P: Protocol>(&self, node: NodeId) -> Option<&PartsOf<P>> {
-        self.slot(node)?.parts.as_any().downcast_ref()
+        self.slot(node)?.parts.downcast_ref()
     }
     /// The ghost, typed; `None` in a world that is not checked.
     pub fn ghost<P: Protocol>(&self) -> Option<&P::Ghost> {
-        self.ghost.as_ref()?.as_any().downcast_ref()
+        self.ghost.as_ref()?.downcast_ref()
     }
     /// The next unused id for an operation of `client`.
     pub fn next_command(&self, client: u16) -> CommandId {
@@ -805,7 +805,8 @@ impl World {
         let (now_us, cause, nodes, algorithm) =
             (self.now_us, self.steps, self.nodes(), self.algorithm);
         let links = LinkState { cuts: &self.cuts, groups: &self.groups };
-        let slot = Rc::make_mut(self.slots.get_mut(node.index()).ok_or(Error::NoNode(node))?);
+        let Some(slot) = self.slots.get_mut(node.index()) else { return Err(Error::NoNode(node)) };
+        let slot = Rc::make_mut(slot);
         slot.hash.set(0);
         effects.asking = (node, slot.asked);
         let env = Env { me: node, nodes, params: &self.params, clock_us: slot.clock.read(now_us) };
@@ -858,7 +859,7 @@ impl World {
             effects.sent.push(id);
             self.flights.launch(flight, links.is_cut(node, to), now_us, driver);
         }
-        for (id, outcome) in std::mem::take(&mut effects.replies) {
+        for (id, outcome) in effects.replies.iter().cloned() {
             let open = self
                 .operations
                 .iter()

@@ -70,7 +70,7 @@ impl Change<'_> {
     /// The message that the event delivered.
     pub fn delivered<P: Protocol>(&self) -> Option<&P::Message> {
         let Choice::Deliver(_) = self.event.choice()? else { return None };
-        self.event.message.as_ref()?.payload.as_any().downcast_ref()
+        self.event.message.as_ref()?.payload.downcast_ref()
     }
 }
 

@@ -116,7 +116,7 @@ pub fn parcel(nodes: &Nodes<'_>, account: Account) -> Parcel {
 /// Whether an event is in flight or in an outbox.
 pub fn is_pending(world: &World, event: Event) -> bool {
     let mut replicas = REPLICAS.iter().filter_map(|node| world.parts::<Shop>(*node));
-    let mut payloads = world.in_flight_unordered().map(|flight| flight.payload.as_any());
+    let mut payloads = world.in_flight_unordered().map(|flight| &flight.payload);
     replicas.any(|parts| parts.stable.replica.outbox.contains(&event))
         || payloads.any(|payload| payload.downcast_ref() == Some(&Message::Event(event)))
 }

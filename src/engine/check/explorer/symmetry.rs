@@ -81,18 +81,15 @@ impl<P: Protocol> Symmetry for Renames<P> {
         &self.groups
     }
     fn part(&self, part: &dyn Part, renaming: &Renaming) -> u64 {
-        let Some(parts) = part.as_any().downcast_ref::<PartsOf<P>>() else { return 0 };
+        let Some(parts) = part.downcast_ref::<PartsOf<P>>() else { return 0 };
         let volatile = parts.volatile.as_ref().map(|volatile| (self.volatile)(volatile, renaming));
         stable_hash(&Parts { stable: (self.stable)(&parts.stable, renaming), volatile })
     }
     fn message(&self, payload: &dyn Payload, renaming: &Renaming) -> u64 {
-        payload
-            .as_any()
-            .downcast_ref()
-            .map_or(0, |message| stable_hash(&(self.message)(message, renaming)))
+        payload.downcast_ref().map_or(0, |message| stable_hash(&(self.message)(message, renaming)))
     }
     fn ghost(&self, ghost: &dyn Part, renaming: &Renaming) -> u64 {
-        ghost.as_any().downcast_ref().map_or(0, |ghost| stable_hash(&(self.ghost)(ghost, renaming)))
+        ghost.downcast_ref().map_or(0, |ghost| stable_hash(&(self.ghost)(ghost, renaming)))
     }
     fn tries_all(&self) -> bool {
         self.tries_all

@@ -228,10 +228,8 @@ fn left_out(seen: &Seen<'_>) -> Option<usize> {
         seen.delivered().or(seen.dropped()).is_some_and(|(_, message)| has_entries(message))
             || seen.acted().is_some_and(|acted| acted.before.volatile.as_ref().is_some_and(was_hot))
     };
-    let mut in_flight = seen
-        .world()
-        .in_flight_unordered()
-        .filter_map(|flight| flight.payload.as_any().downcast_ref());
+    let mut in_flight =
+        seen.world().in_flight_unordered().filter_map(|flight| flight.payload.downcast_ref());
     let is_over = spreads_rumors(seen.params())
         && spread.is_empty()
         && may_end()

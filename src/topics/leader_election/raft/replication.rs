@@ -7,9 +7,7 @@ use super::params::{
 };
 use super::state::{Leadership, Progress, Standing, quorum};
 use super::{Cx, This, Timer, election, snapshot};
-use crate::sim::sorted::sort_by_key;
 use crate::sim::{CommandId, NodeId, Outcome};
-use std::cmp::Reverse;
 
 const NOT_THE_LEADER: &str = "not the leader";
 /// The answer to a read of `x` before the first write.
@@ -289,11 +287,10 @@ fn majority_match(leadership: &Leadership, me: NodeId, own_last: Index) -> Index
     let held = |i: usize, progress: &Progress| {
         if i == me.index() { own_last } else { progress.match_index }
     };
-    let mut indices: Vec<Index> =
-        leadership.progress.iter().enumerate().map(|(i, progress)| held(i, progress)).collect();
-    sort_by_key(&mut indices, |index| Reverse(*index));
-    let needed = quorum(u16::try_from(indices.len()).unwrap_or(u16::MAX));
-    indices.get(needed - 1).copied().unwrap_or(0)
+    let indices = || leadership.progress.iter().enumerate().map(|(i, progress)| held(i, progress));
+    let needed = quorum(u16::try_from(leadership.progress.len()).unwrap_or(u16::MAX));
+    let is_held_by_majority = |n| indices().filter(|index| *index >= n).count() >= needed;
+    indices().fold(0, |highest, n| if n > highest && is_held_by_majority(n) { n } else { highest })
 }
 
 /// "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state machine."
