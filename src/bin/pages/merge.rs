@@ -10,7 +10,7 @@ use wasm_encoder::{
     CodeSection, DataSection, ElementSection, FunctionSection, ImportSection, Module, NameMap,
     NameSection, TypeSection,
 };
-use wasmparser::{KnownCustom, Name, Parser, Payload};
+use wasmparser::{CustomSectionReader, KnownCustom, Name, Naming, Parser, Payload};
 
 /// The custom section that tells wasm-opt which features of WebAssembly it may use.
 const FEATURES: &str = "target_features";
@@ -26,6 +26,25 @@ impl Reencode for Renumber {
     fn function_index(&mut self, index: u32) -> Result<u32, Error> {
         Ok(self.offset + index)
     }
+}
+
+#[derive(Clone, Copy)]
+enum Named {
+    Functions,
+    Data,
+}
+
+/// The names that a custom section gives to functions or to data segments, if any.
+fn names_in<'a>(section: &CustomSectionReader<'a>, named: Named) -> Result<Vec<Naming<'a>>, Error> {
+    let KnownCustom::Name(lists) = section.as_known() else { return Ok(Vec::new()) };
+    for list in lists {
+        if let (Name::Function(names), Named::Functions) | (Name::Data(names), Named::Data) =
+            (list?, named)
+        {
+            return Ok(names.into_iter().collect::<Result<_, _>>()?);
+        }
+    }
+    Ok(Vec::new())
 }
 
 /// One module with the code and data of all of these. Functions keep their names, by which
@@ -67,13 +86,8 @@ pub fn merge(modules: &[&[u8]]) -> Result<Vec<u8>, Error> {
                     features = Some(copy.custom_section(section)?);
                 }
                 Payload::CustomSection(section) => {
-                    let KnownCustom::Name(lists) = section.as_known() else { continue };
-                    for list in lists {
-                        let Name::Function(functions) = list? else { continue };
-                        for function in functions {
-                            let function = function?;
-                            names.append(copy.offset + function.index, function.name);
-                        }
+                    for function in names_in(&section, Named::Functions)? {
+                        names.append(copy.offset + function.index, function.name);
                     }
                 }
                 _ => {}
@@ -104,15 +118,10 @@ pub fn may_be_copied(module: &[u8], bytes_max: usize) -> Result<bool, Error> {
                 }
             }
             Payload::CustomSection(section) => {
-                let KnownCustom::Name(names) = section.as_known() else { continue };
-                for name in names {
-                    let Name::Data(segments) = name? else { continue };
-                    for segment in segments {
-                        let segment = segment?;
-                        let bytes = segment_bytes.get(segment.index as usize);
-                        if segment.name != READ_ONLY && bytes.is_some_and(|bytes| *bytes > 0) {
-                            return Ok(false);
-                        }
+                for segment in names_in(&section, Named::Data)? {
+                    let bytes = segment_bytes.get(segment.index as usize);
+                    if segment.name != READ_ONLY && bytes.is_some_and(|bytes| *bytes > 0) {
+                        return Ok(false);
                     }
                 }
             }
