@@ -6,6 +6,7 @@
 
 use crate::sim::{Choice, CommandId, Document, Documents, Edit, Intervention, Offer, Stretch};
 use crate::ui::action::Action;
+use crate::ui::page;
 use crate::ui::playground::stage::CLIENT;
 use crate::ui::run::Run;
 use crate::ui::tone::tone_name;
@@ -41,6 +42,8 @@ pub struct DocumentsChart {
     shown: Vec<String>,
     /// The field in which letters are being composed. It must not be touched meanwhile.
     composing: Option<usize>,
+    /// The number of the next command, while the props do not show the latest edits yet.
+    next_k: Option<u32>,
 }
 
 impl Component for DocumentsChart {
@@ -55,6 +58,7 @@ impl Component for DocumentsChart {
 
     fn changed(&mut self, ctx: &Context<Self>, _: &DocumentsChartProps) -> bool {
         self.make_room(ctx);
+        self.next_k = None;
         true
     }
 
@@ -88,7 +92,7 @@ impl Component for DocumentsChart {
         for (at, (document, (field, shown))) in
             documents.iter().zip(self.fields.iter().zip(&mut self.shown)).enumerate()
         {
-            if self.composing == Some(at) {
+            if self.composing == Some(at) || self.next_k.is_some() {
                 continue;
             }
             if let Some(field) = field.cast::<HtmlTextAreaElement>() {
@@ -123,7 +127,9 @@ impl DocumentsChart {
         }
         *shown = new;
         let first = run.timeline().clock().world().next_command(CLIENT);
-        let commands = (first.k..).zip(calls).map(|(k, call)| Choice::Command {
+        let k = self.next_k.unwrap_or(first.k);
+        self.next_k = Some(k + calls.len() as u32);
+        let commands = (k..).zip(calls).map(|(k, call)| Choice::Command {
             id: CommandId { k, ..first },
             node: document.node,
             call,
@@ -187,6 +193,7 @@ fn view_document(
                 { for document.offers.iter().map(|offer| view_offer(offer, ctx.props())) }
             </div>
             <textarea class="field" {id} rows="3" spellcheck="false" autocomplete="off" aria-describedby={state_id} readonly={!document.is_writable || is_locked} ref={field.clone()}
+                defaultvalue={page::window().is_none().then(|| document.text.clone())}
                 oninput={link.callback(move |event: InputEvent| if event.is_composing() { Msg::Composing(at) } else { Msg::Typed(at) })}
                 onkeyup={link.batch_callback(move |event: KeyboardEvent| (!event.is_composing()).then_some(Msg::Composed(at)))}
                 onblur={link.callback(move |_: FocusEvent| Msg::Composed(at))}/>
