@@ -398,6 +398,12 @@ fn some(mut items: Vec<Items>) -> Vec<Items> {
     items
 }
 
+fn index_of_kind(kinds: &[MessageKind], name: Option<&str>) -> u16 {
+    let place = kinds.iter().position(|kind| Some(kind.name) == name);
+    debug_assert!(place.is_some(), "the kind {name:?} is not among the declared ones");
+    limits::narrow(place.unwrap_or_default())
+}
+
 impl<P> Default for Erased<P> {
     fn default() -> Self {
         Self::new()
@@ -509,9 +515,7 @@ impl<P: Observe> Algorithm for Erased<P> {
 
     fn kind(&self, payload: &dyn Payload) -> u16 {
         let name = payload.downcast_ref().map(|message: &P::Message| message.kind().name);
-        let place = P::Message::KINDS.iter().position(|kind| Some(kind.name) == name);
-        debug_assert!(place.is_some(), "the kind {name:?} is not among the declared ones");
-        limits::narrow(place.unwrap_or_default())
+        index_of_kind(P::Message::KINDS, name)
     }
 
     fn describe(&self, payload: &dyn Payload) -> String {

@@ -170,7 +170,10 @@ pub fn yes_no(is: bool) -> &'static str {
 
 /// Joins `things` with commas, or returns `nothing` if there are none.
 pub fn list<T: ToString>(things: impl IntoIterator<Item = T>, nothing: &str) -> String {
-    let things: Vec<String> = things.into_iter().map(|thing| thing.to_string()).collect();
+    joined(strings(things), nothing)
+}
+
+fn joined(things: Vec<String>, nothing: &str) -> String {
     if things.is_empty() { nothing.to_owned() } else { things.join(", ") }
 }
 
@@ -348,12 +351,11 @@ impl Ledger {
     }
     /// Labels the columns.
     pub fn columns<T: ToString>(self, columns: impl IntoIterator<Item = T>) -> Self {
-        let columns = columns.into_iter().map(|column| column.to_string()).collect();
-        Ledger { columns, ..self }
+        Ledger { columns: strings(columns), ..self }
     }
     /// Adds rows.
     pub fn rows(mut self, rows: impl IntoIterator<Item = LedgerRow>) -> Self {
-        self.rows.extend(rows);
+        push_all(&mut self.rows, rows);
         self
     }
 }
@@ -397,7 +399,7 @@ impl LedgerRow {
     }
     /// Adds cells.
     pub fn cells(mut self, cells: impl IntoIterator<Item = Cell>) -> Self {
-        self.cells.extend(cells);
+        push_all(&mut self.cells, cells);
         self
     }
 }
@@ -572,4 +574,17 @@ pub fn capital(words: &str) -> String {
         first.make_ascii_uppercase();
     }
     words
+}
+
+/// Like `extend`, which compiles to much more code for each type of iterator.
+fn push_all<T>(list: &mut Vec<T>, things: impl IntoIterator<Item = T>) {
+    for thing in things {
+        list.push(thing);
+    }
+}
+
+fn strings<T: ToString>(things: impl IntoIterator<Item = T>) -> Vec<String> {
+    let mut strings = Vec::new();
+    push_all(&mut strings, things.into_iter().map(|thing| thing.to_string()));
+    strings
 }

@@ -3,6 +3,7 @@
 
 use super::params::{HANDLER, SAME};
 use crate::sim::sorted::SortedSet;
+use crate::sim::sorted::sort_by_key;
 use crate::sim::{NodeId, Params};
 use crate::topics::versions::Versions;
 
@@ -25,7 +26,7 @@ pub fn shown(versions: &Versions<Basket>, node: NodeId, params: &Params) -> Item
     let mut all: Vec<&Basket> = versions.values().collect();
     if !params.on(SAME) {
         // The node's own write, if it has one among them.
-        all.sort_by_key(|basket| basket.stamp.1 != node.0);
+        sort_by_key(&mut all, |basket| basket.stamp.1 != node.0);
         all.truncate(1);
     }
     match params.choice(HANDLER) {
