@@ -16,13 +16,14 @@ pub fn join(text: &str, site: &Path, later: &[(&str, String)]) -> Result<(String
     text.insert_str(place, "<!--{styles}-->");
 
     let (mut text, place, early) = take(&text, site, "<script src=\"./", "></script>")?;
-    let file = named("theme", ".js", minify(&early, &[])?.as_bytes(), site)?;
+    let early = minify(&early, &[])?;
+    let file = named("theme", ".js", early.as_bytes(), site)?;
     text.insert_str(place, &format!("<script src=\"{file}\"></script>"));
 
     let (mut text, place, deferred) = take(&text, site, "<script src=\"./", " defer></script>")?;
     let deferred = minify(&deferred, &[])?;
     let file = named("page", ".js", deferred.as_bytes(), site)?;
-    let styles = Styles::new(minify(&css, &["--loader=css"])?, &text, &deferred);
+    let styles = Styles::new(minify(&css, &["--loader=css"])?, &text, &(early + &deferred));
     let all = ("styles", named("styles", ".css", styles.for_programs().as_bytes(), site)?);
     let data: String =
         later.iter().chain([&all]).map(|(name, file)| format!(" data-{name}=\"{file}\"")).collect();

@@ -11,16 +11,18 @@ use std::path::Path;
 pub struct Styles {
     /// Minified, so it has no comments.
     css: String,
-    /// Classes that any page may have.
+    /// Classes and data attributes that any page may have.
     common: BTreeSet<String>,
 }
 
 impl Styles {
     /// Every page has the `template` and the `script`. Any string literal of the script counts as
-    /// a list of classes that it may set.
+    /// a list of classes that it may set, and any word as a data attribute.
     pub fn new(css: String, template: &str, script: &str) -> Self {
         let literals = script.split('"').flat_map(str::split_whitespace);
-        Styles { css, common: classes(template).chain(literals).map(str::to_owned).collect() }
+        let words = script.split(ends_name).map(|word| format!("data-{word}"));
+        let common = names(template).chain(literals).map(str::to_owned).chain(words).collect();
+        Styles { css, common }
     }
 
     /// All rules except the font faces, which a browser would load a second time.
@@ -33,7 +35,7 @@ impl Styles {
     pub fn write_critical(&self, pages: &[Page], site: &Path) -> Result<Vec<String>, String> {
         let mut used: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
         for page in pages {
-            used.entry(page.kind()).or_default().extend(classes(&page.body));
+            used.entry(page.kind()).or_default().extend(names(&page.body));
         }
         let mut files = BTreeMap::new();
         for (kind, classes) in used {
@@ -48,9 +50,15 @@ impl Styles {
     }
 }
 
-fn classes(html: &str) -> impl Iterator<Item = &str> {
+fn ends_name(sign: char) -> bool {
+    !sign.is_alphanumeric() && !matches!(sign, '-' | '_')
+}
+
+/// The classes and data attributes in markup.
+fn names(html: &str) -> impl Iterator<Item = &str> {
     let lists = html.split("class=\"").skip(1).filter_map(|rest| rest.split('"').next());
-    lists.flat_map(str::split_whitespace)
+    let data = html.match_indices("data-").filter_map(|(at, _)| html[at..].split(ends_name).next());
+    lists.flat_map(str::split_whitespace).chain(data)
 }
 
 /// The rules whose prelude (the text before the brace) passes `keep`, also inside conditional rules.
@@ -73,11 +81,18 @@ fn filter(css: &str, keep: &dyn Fn(&str) -> bool) -> String {
     kept
 }
 
-/// Whether one of the selectors requires only classes that are used. A class inside `:not()` or
-/// `:is()` is not required.
+/// Whether one of the selectors requires only classes and data attributes that are used. Those
+/// inside `:not()` or `:is()` are not required.
 fn may_match(selectors: &str, is_used: impl Fn(&str) -> bool) -> bool {
-    let outer: String = top_level(selectors).map(|(_, sign)| sign).collect();
-    let ends_name = |sign: char| !sign.is_alphanumeric() && !matches!(sign, '-' | '_');
+    let mut outer = String::new();
+    for (at, sign) in top_level(selectors) {
+        outer.push(sign);
+        // Written like a class, so that both are checked alike.
+        if selectors[at..].starts_with("[data-") {
+            outer.push('.');
+            outer.extend(selectors[at + 1..].split(ends_name).next());
+        }
+    }
     outer.split(',').any(|selector| {
         selector.split('.').skip(1).filter_map(|rest| rest.split(ends_name).next()).all(&is_used)
     })
@@ -106,7 +121,11 @@ mod tests {
     use super::*;
 
     fn styles(css: &str) -> Styles {
-        Styles::new(css.to_owned(), "<p class=\"head\">", "p.className=\"printed\"")
+        Styles::new(
+            css.to_owned(),
+            "<p class=\"head\" data-on>",
+            "p.dataset.held=p.className=\"printed\"",
+        )
     }
 
     #[test]
@@ -114,13 +133,16 @@ mod tests {
         for rule in [
             "p{a:b}",
             ".head>.used.printed:hover{a:b}",
+            ".used[data-on][data-held=x]:not([data-other]){a:b}",
             ".other,.used{a:b}",
             ".used:not(.other,.more){a:b}",
             "a[href=\"x.other\"]:after{content:\"}\\\"\"}",
             "@keyframes shake{12.5%{a:b}}",
             "@media(min-width:68.75rem){.used{a:b}}",
         ] {
-            let css = format!(".used .other{{a:b}}{rule}@media print{{.used-too{{a:b}}}}");
+            let css = format!(
+                ".used .other,.used[data-other]{{a:b}}{rule}@media print{{.used-too{{a:b}}}}"
+            );
             assert_eq!(styles(&css).critical(&["used"].into()), rule);
         }
     }
