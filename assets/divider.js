@@ -54,15 +54,18 @@
       chosen = clamp(percent + (100 * (from - moved[axis])) / whole[side]);
       resize(side, chosen);
     };
+    const dragging = new AbortController();
     const drop = () => {
-      line.removeEventListener("pointermove", move);
+      dragging.abort();
       line.removeAttribute("data-held");
       if (chosen !== undefined) remember(side, chosen);
-      describe(line);
+      describe(document.querySelector(".pg-divider"));
     };
     line.setPointerCapture(event.pointerId);
     line.dataset.held = "";
-    line.addEventListener("pointermove", move);
-    line.addEventListener("lostpointercapture", drop, { once: true });
+    // Listen on the document, because the program may replace the prerendered line during the drag.
+    for (const [type, listener] of Object.entries({ pointermove: move, pointerup: drop, pointercancel: drop })) {
+      document.addEventListener(type, listener, { signal: dragging.signal });
+    }
   });
 })();

@@ -25,8 +25,8 @@
   const isSeen = (element) => element.isConnected && element.checkVisibility();
   const dockOpener = () => playground.querySelector(".dock-open");
 
-  /** Where in the text the reader was last. */
-  let place;
+  /** Finds where in the text the reader was last. */
+  let place = () => undefined;
   /** What in the playground has the focus, and all that is around it, the innermost first. */
   let chain = [];
   /** What has the focus in place of something that went. The stage may have a better place for it, and knows later: until then it is marked. */
@@ -46,7 +46,11 @@
       return;
     }
     if (!target.closest("main")) return;
-    place = target;
+    // The program may replace an experiment's prerendered controls meanwhile.
+    const card = target.closest(".experiment-controls");
+    const stops = () => [...(card?.querySelectorAll(STOPS) ?? [])];
+    const index = stops().indexOf(target);
+    place = () => [target, stops()[index]].find((element) => element && isSeen(element));
     // A playground that covers the whole text would cover what has the focus too.
     if (playground.dataset.dock === "full" && dockOpener()?.checkVisibility()) dockOpener().click();
   });
@@ -79,7 +83,7 @@
 
   const goOver = () => (playground.querySelector(".to-text") ?? dockOpener())?.focus();
   const goBack = () => {
-    if (place && isSeen(place)) return place.focus();
+    if (place()) return place().focus();
     const title = document.querySelector("h1");
     title.tabIndex = -1;
     title.focus();
@@ -113,6 +117,6 @@
 
   document.addEventListener("keydown", (event) => {
     const isOurs = event.key === "Escape" && !event.defaultPrevented && !event.isComposing && playground.contains(event.target);
-    if (isOurs && place && isSeen(place)) goBack();
+    if (isOurs && place()) goBack();
   });
 })();

@@ -102,57 +102,84 @@
   });
 
   // Until the program renders, the page shows prerendered markup with the same controls in the same order. Input to
-  // those controls and to questions is recorded, then replayed once the program is running.
-  const HOSTS = "[data-still], [data-question]";
-  const PARTS = "a, button, input, select, [data-id]";
-  const parts = () => [...document.querySelectorAll(HOSTS)].flatMap((host) => [...host.querySelectorAll(PARTS)]);
-  const partOf = (event) => event.target.closest?.(HOSTS) && event.target.closest(PARTS);
-  const done = [];
-  let focused = -1;
-  // The control being pressed. If the program replaces it before the pointer is released, no click fires.
-  let pressed = -1;
-  const click = (now, { clientX, clientY }) => now?.dispatchEvent(new MouseEvent("click", { bubbles: true, cancelable: true, clientX, clientY }));
-  const note = {
-    pointerdown(event) {
-      const part = partOf(event);
-      pressed = part?.matches("button:not([data-switch])") ? parts().indexOf(part) : -1;
-    },
-    pointerup() {
-      pressed = -1;
-    },
-    click(event) {
-      const part = partOf(event);
-      // Fields are handled on change. In-page links and display switches work without the program.
-      if (!part || part.matches("input, select, [data-switch], a[href^='#']")) return;
-      event.preventDefault();
-      // The program begins with the dock as it is.
-      if (part.matches(".dock-open")) return (playground.dataset.dock = "half");
-      live.dataset.waiting = "";
-      done.push({ index: parts().indexOf(part), redo: (now) => click(now, event) });
-    },
-    change(event) {
-      const part = partOf(event);
-      if (!part) return;
-      const { value, checked } = part;
-      done.push({ index: parts().indexOf(part), redo: (now) => { now.value = value; now.checked = checked; now.dispatchEvent(new Event("change", { bubbles: true })); } });
-    },
-    focusin(event) {
-      // Ignore focus on a stand-in for a removed element (assets/focus.js).
-      if (event.target.matches("[data-stand-in]")) return;
-      const part = partOf(event);
-      focused = part ? parts().indexOf(part) : -1;
-    },
+  // the controls that match `selector` is recorded, then replayed once the program sets the attribute `ready`.
+  const record = (selector, ready) => {
+    const parts = () => [...document.querySelectorAll(selector)];
+    const partOf = (event) => event.target.closest?.(selector);
+    /** Returns a function that finds the control's replacement. */
+    const successor = (part) => {
+      const index = parts().indexOf(part);
+      return () => (part.id ? document.getElementById(part.id) : parts()[index]);
+    };
+    const done = [];
+    const later = (part, redo) => {
+      done.push({ find: successor(part), redo });
+      touch();
+    };
+    let focused;
+    // The control being pressed. If the program replaces it before the pointer is released, no click fires.
+    let pressed;
+    const click = (now, { clientX, clientY }) => now?.dispatchEvent(new MouseEvent("click", { bubbles: true, cancelable: true, clientX, clientY }));
+    const note = {
+      pointerdown(event, part) {
+        pressed = part?.matches("button:not([data-switch])") ? successor(part) : undefined;
+      },
+      pointerup() {
+        pressed = undefined;
+      },
+      click(event, part) {
+        // Fields are handled on change. In-page links and display switches work without the program.
+        if (!part?.matches("a:not([href^='#']), button:not([data-switch]), [role=button], [data-id], summary")) return;
+        event.preventDefault();
+        // The program begins with the dock as it is.
+        if (part.matches(".dock-open")) return (playground.dataset.dock = "half");
+        live.dataset.waiting = "";
+        later(part, (now) => click(now, event));
+      },
+      change(event, part) {
+        if (!part?.matches("input, select")) return;
+        const { value, checked } = part;
+        for (const type of ["input", "change"]) later(part, (now) => Object.assign(now, { value, checked }).dispatchEvent(new Event(type, { bubbles: true })));
+      },
+      input(event, part) {
+        if (!part?.matches("textarea")) return;
+        const { value, selectionStart, selectionEnd } = part;
+        later(part, (now) => Object.assign(now, { value, selectionStart, selectionEnd }).dispatchEvent(new InputEvent("input", { bubbles: true })));
+      },
+      scroll(event, part) {
+        if (part !== event.target) return;
+        const { scrollTop } = part;
+        later(part, (now) => (now.scrollTop = scrollTop));
+      },
+      focusin(event, part) {
+        // Ignore focus on a stand-in for a removed element (assets/focus.js).
+        if (!event.target.matches("[data-stand-in]")) focused = part && successor(part);
+      },
+    };
+    const listening = new AbortController();
+    for (const [type, listener] of Object.entries(note)) {
+      document.addEventListener(type, (event) => listener(event, partOf(event)), { capture: true, signal: listening.signal });
+    }
+    // If loading fails, the program says so and the reader tries again. Replaying both presses of Play would pause.
+    live.addEventListener("faultline:unavailable", () => done.splice(0), { signal: listening.signal });
+    const refocus = () => document.activeElement.matches("body, [data-stand-in]") && focused?.()?.focus();
+    new MutationObserver((_, observer) => {
+      // Wait for layout, so that focusing scrolls to the element's final position.
+      requestAnimationFrame(refocus);
+      if (!live.hasAttribute(ready)) return (done.length > 0 || live.matches(":hover")) && touch();
+      observer.disconnect();
+      listening.abort();
+      requestAnimationFrame(() => {
+        for (const { find, redo } of done) if (find()) redo(find());
+      });
+      if (pressed) addEventListener("pointerup", (event) => click(pressed(), event), { once: true });
+    }).observe(live, { attributeFilter: ["data-live", ready] });
   };
-  for (const [type, listener] of Object.entries(note)) document.addEventListener(type, listener);
-  new MutationObserver((_, observer) => {
-    observer.disconnect();
-    for (const [type, listener] of Object.entries(note)) document.removeEventListener(type, listener);
-    // Wait for layout, so that focusing scrolls to the element's final position.
-    requestAnimationFrame(() => {
-      const now = parts();
-      if (focused >= 0 && document.activeElement.matches("body, [data-stand-in]")) now[focused]?.focus();
-      for (const { index, redo } of done) if (now[index]) redo(now[index]);
-    });
-    if (pressed >= 0) addEventListener("pointerup", (event) => click(parts()[pressed], event), { once: true });
-  }).observe(live, { attributeFilter: ["data-live"] });
+  /** Makes a running playground load the rest of its program. */
+  const touch = () => playground?.dispatchEvent(new Event("pointerenter"));
+  const CONTROLS = "a, button, input, select, [data-id]";
+  // These stay prerendered until the rest of the program arrives.
+  const LATE = ":is(.pg-transport, .pg-tabs, .experiment-controls)";
+  record(`:is([data-still], [data-question]) :is(${CONTROLS}):not(${LATE} *)`, "data-live");
+  if (playground) record(`${LATE} :is(${CONTROLS}, textarea, summary, [tabindex])`, "data-whole");
 })();

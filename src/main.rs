@@ -3,11 +3,14 @@
 //!
 //! The program is compiled once. Code and data reachable only from a `#[wasm_split]` function move
 //! into a separate file (`src/bin/pages/programs.rs`): each lesson's algorithms, the interaction
-//! code, the demonstrations, the search worker, and the judge. All split points are declared here.
+//! code, each kind of exhibit, the demonstrations, the search worker, and the judge. All split points
+//! are declared here.
 
 #[cfg(target_arch = "wasm32")]
 mod program {
+    use faultline::sim::ExhibitKind;
     use faultline::topics;
+    use faultline::ui::exhibits::Drawer;
     use faultline::ui::{Entrance, Loading, Parts, TopicPart, deferred, demos, history, worker};
     use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
@@ -17,6 +20,7 @@ mod program {
     pub static PARTS: Parts = Parts {
         topic: |number| topic(number),
         deferred: || Box::pin(async { deferred().await.ok() }),
+        drawer,
         demos: || Box::pin(async { demos().await.ok() }),
         worker: || Box::pin(async { worker().await.ok() }),
         judge: || Box::pin(async { judge().await.ok() }),
@@ -61,6 +65,35 @@ mod program {
     }
 
     topics::catalogue!(files);
+
+    macro_rules! drawers {
+        ($($file:ident $kind:ident;)*) => {
+            $(
+                #[wasm_split($file, fallible)]
+                fn $file() -> Loaded<&'static Drawer> {
+                    Ok(&const { Drawer::of(ExhibitKind::$kind) })
+                }
+            )*
+            fn drawer(kind: ExhibitKind) -> Loading<&'static Drawer> {
+                match kind {
+                    $(ExhibitKind::$kind => Box::pin(async { $file().await.ok() }),)*
+                }
+            }
+        };
+    }
+
+    drawers! {
+        drawer_ledger Ledger;
+        drawer_intervals Intervals;
+        drawer_tree Tree;
+        drawer_series Series;
+        drawer_cells Cells;
+        drawer_history History;
+        drawer_ring Ring;
+        drawer_documents Documents;
+        drawer_machine Machine;
+        drawer_import Import;
+    }
 }
 
 #[cfg(target_arch = "wasm32")]

@@ -18,7 +18,7 @@ use faultline::sim::{Choice, Intervention, NodeId, Position};
 use faultline::topics::{TOPICS, Topic, leader_election};
 use faultline::ui::action::Action;
 use faultline::ui::playground::{Msg, Playground, PlaygroundProps};
-use faultline::ui::{TopicPart, deferred, memory, page};
+use faultline::ui::{deferred, install_drawers, memory, page};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
@@ -134,10 +134,8 @@ impl Drop for Mounted {
 }
 
 /// Leader election, in whose runs no two of the first events are at the same moment.
-static PART: TopicPart = TopicPart::of(leader_election::TOPIC);
-
 fn topic() -> &'static Topic {
-    &PART.topic
+    &leader_election::TOPIC
 }
 
 /// A run that somebody made: a node crashed after a second, and its reader stands a second later.
@@ -172,10 +170,10 @@ async fn mounted() -> Mounted {
     let root = document.create_element("div").expect("it can be made");
     root.set_id("playground");
     document.body().expect("the page has a body").append_child(&root).expect("it can be added");
-    PART.drawers.install();
+    install_drawers(topic());
     deferred::load_with(|| Box::pin(async { Some(&deferred::TABLE) }));
     assert!(deferred::load().await);
-    let props = PlaygroundProps { lesson: Rc::new(lesson()), topic: topic() };
+    let props = PlaygroundProps { lesson: Rc::new(lesson()), topic: topic(), stills: Vec::new() };
     let handle = yew::Renderer::<Playground>::with_root_and_props(root.clone(), props).render();
     flush().await;
     Mounted { root, handle: Some(handle) }

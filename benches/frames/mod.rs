@@ -5,10 +5,10 @@ mod busy;
 
 use faultline::lessons::LessonData;
 use faultline::scenario::Scenario;
-use faultline::topics::{gossip, leader_election};
+use faultline::topics::{Topic, gossip, leader_election};
 use faultline::ui::action::Action;
 use faultline::ui::playground::{Msg, Playground, PlaygroundProps};
-use faultline::ui::{TopicPart, deferred, page};
+use faultline::ui::{deferred, install_drawers, page};
 use js_sys::Array;
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;
@@ -43,17 +43,17 @@ extern "C" {
 }
 
 /// Raft is the first of leader election's.
-static RAFT: TopicPart = TopicPart::of(leader_election::TOPIC);
-static GOSSIP: TopicPart = TopicPart::of(gossip::TOPIC);
-static BUSY: TopicPart = TopicPart::of(busy::TOPIC);
+static RAFT: Topic = leader_election::TOPIC;
+static GOSSIP: Topic = gossip::TOPIC;
+static BUSY: Topic = busy::TOPIC;
 
 #[wasm_bindgen_test]
 async fn frames() {
     deferred::load_with(|| Box::pin(async { Some(&deferred::TABLE) }));
     assert!(deferred::load().await);
-    let of = |part: &'static TopicPart, nodes| Scenario {
+    let of = |topic: &'static Topic, nodes| Scenario {
         nodes,
-        ..Scenario::new(&part.topic, 0, 1).expect("the topic has an algorithm")
+        ..Scenario::new(topic, 0, 1).expect("the topic has an algorithm")
     };
     played("five-node Raft", &RAFT, of(&RAFT, 5)).await;
     played("gossip among 1,000 nodes", &GOSSIP, of(&GOSSIP, 1_000)).await;
@@ -66,8 +66,8 @@ async fn frames() {
 }
 
 /// Plays a run as a reader would, at the speed with which a page begins.
-async fn played(name: &str, part: &'static TopicPart, scenario: Scenario) {
-    part.drawers.install();
+async fn played(name: &str, topic: &'static Topic, scenario: Scenario) {
+    install_drawers(topic);
     let document = page::document().expect("there is a page");
     let body = document.body().expect("it has a body");
     let made = |tag: &str, id: &str, parent: &Element| {
@@ -83,7 +83,7 @@ async fn played(name: &str, part: &'static TopicPart, scenario: Scenario) {
     let root = made("section", "playground", &body);
     root.set_class_name("pg");
     let lesson = LessonData { number: part.topic.number, ..LessonData::default() };
-    let props = PlaygroundProps { lesson: Rc::new(lesson), topic: &part.topic };
+    let props = PlaygroundProps { lesson: Rc::new(lesson), topic, stills: Vec::new() };
     let playground = yew::Renderer::<Playground>::with_root_and_props(root.clone(), props).render();
     flush().await;
 

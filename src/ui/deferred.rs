@@ -5,23 +5,19 @@
 //! through the stubs, so the page writer can move them and their exclusive dependencies out of the
 //! initial download. Until the file has loaded, a stub just returns a default value.
 
+use crate::lessons::LessonData;
 use crate::lessons::progress::Progress;
-use crate::lessons::{Experiment, LessonData};
 use crate::sim::{Timeline, Trace};
-use crate::ui::Loader;
+use crate::ui::Loading;
 use crate::ui::action::Action;
-use crate::ui::fast_forward::FastForward;
 use crate::ui::playground::banner::{self, BannerProps};
-use crate::ui::playground::card::{self, Card};
 use crate::ui::playground::compare::SplitView;
 use crate::ui::playground::diagram::{self, Cone, DiagramEvent, Overlay, Plot, Pointing};
 use crate::ui::playground::experiments::{self, Attempt};
 use crate::ui::playground::opening::Opening;
-use crate::ui::playground::panels::{self, PanelsProps};
 use crate::ui::playground::stage::picture::Picture;
 use crate::ui::playground::stage::popover::{self, PopoverProps};
 use crate::ui::playground::stage::{Stage, StageEvent, flights, tools};
-use crate::ui::playground::transport::branches;
 use crate::ui::playground::{self, Msg, Playground, split_view, tour};
 use crate::ui::questions;
 use crate::ui::run::Run;
@@ -30,12 +26,12 @@ use yew::prelude::*;
 
 thread_local! {
     static LOADED: Cell<Option<&'static Table>> = const { Cell::new(None) };
-    static LOADER: Cell<Option<Loader<&'static Table>>> = const { Cell::new(None) };
+    static LOADER: Cell<Option<&'static dyn Fn() -> Loading<&'static Table>>> = const { Cell::new(None) };
 }
 
 /// Registers the loader. Without one, as in prerendering, the deferred part never loads.
-pub fn load_with(loader: Loader<&'static Table>) {
-    LOADER.set(Some(loader));
+pub fn load_with(loader: impl Fn() -> Loading<&'static Table> + 'static) {
+    LOADER.set(Some(Box::leak(Box::new(loader))));
 }
 
 /// Whether the deferred part has loaded.
@@ -98,8 +94,8 @@ deferred! {
     fn link_to_now(run: &Run, event: &MouseEvent) = playground::link_to_now;
     /// The banner for the extras that came with a shared run.
     fn banner(props: &BannerProps) -> Html = banner::view;
-    /// The parts of an experiment's card that follow the run.
-    fn card(playground: &Playground, experiment: &Experiment) -> Card = card::of;
+    /// The controls in the experiments' cards.
+    fn experiments(playground: &Playground) -> Html = Playground::view_experiments;
     /// The present station of the lesson's tour.
     fn tour(playground: &Playground) -> Option<Html> = tour::strip;
     /// Both runs, where two are compared.
@@ -114,14 +110,10 @@ deferred! {
     fn question_runs(lesson: &LessonData, progress: &Progress, act: &Callback<Action>) -> Html = questions::shows;
     /// The stage's buttons for nodes that were moved by hand.
     fn moved_tools(ctx: &Context<Stage>, picture: &Picture, off: bool) -> Html = tools::moved;
-    /// When the other branches leave the current one.
-    fn forks(timeline: &Timeline) -> Vec<u64> = branches::forks;
     /// A warning if a shared run goes differently here.
     fn verdict(opening: &Opening, timeline: &Timeline) -> Option<String> = Opening::verdict;
-    /// Any panel.
-    fn panel(panel: PanelsProps, fast_forward: &FastForward) -> Html = panels::any;
+    /// The transport and the panels.
+    fn controls(playground: &Playground, run: Run, split: Option<SplitView>) -> Vec<Html> = Playground::view_controls;
     /// The list of messages in flight.
     fn flights(ctx: &Context<Stage>, picture: &Picture) -> Html = flights::list;
-    /// The menu of a run's branches.
-    fn branches(timeline: &Timeline, act: &Callback<Action>) -> Html = branches::menu;
 }

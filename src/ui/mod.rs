@@ -28,8 +28,10 @@ pub mod tone;
 pub mod worker;
 
 use crate::lessons::LessonData;
+use crate::sim::ExhibitKind;
 use crate::topics::Topic;
-use exhibits::Drawers;
+use exhibits::Drawer;
+use playground::stage::crowd;
 use playground::{Playground, PlaygroundProps};
 use std::future::Future;
 use std::pin::Pin;
@@ -47,15 +49,20 @@ pub type Entrance = fn(&'static Topic);
 pub struct TopicPart {
     /// Its algorithms.
     pub topic: Topic,
-    /// The renderers for their exhibits.
-    pub drawers: Drawers,
+    crowd: crowd::Renderer,
 }
 
 impl TopicPart {
-    /// Bundles a topic with the renderers it needs.
+    /// Call this in a constant to link the crowd's stage only if the topic needs it.
     pub const fn of(topic: Topic) -> Self {
-        TopicPart { drawers: Drawers::of(&topic), topic }
+        TopicPart { crowd: crowd::Renderer::of(&topic), topic }
     }
+}
+
+/// Installs everything that draws a topic, in a program that is not split into parts.
+pub fn install_drawers(topic: &Topic) {
+    crowd::Renderer::of(topic).install();
+    topic.exhibits.iter().for_each(|kind| Drawer::of(*kind).install());
 }
 
 /// Loaders for the separately loaded parts of the program. A part's contents are referenced only
@@ -65,6 +72,8 @@ pub struct Parts {
     pub topic: fn(u8) -> Loading<&'static TopicPart>,
     /// What a playground needs once its reader does something.
     pub deferred: Loader<&'static deferred::Table>,
+    /// What draws a kind of exhibit. It arrives together with the deferred part.
+    pub drawer: fn(ExhibitKind) -> Loading<&'static Drawer>,
     /// Mounts the demonstrations in a page's text.
     pub demos: Loader<Entrance>,
     /// The worker's entry point.
@@ -105,7 +114,8 @@ fn open(parts: &'static Parts, number: u8) {
     let topic = (parts.topic)(number);
     spawn_local(async move {
         let Some(part) = topic.await else { return page::show_panic(page::NO_REST) };
-        part.drawers.install();
+        part.crowd.install();
+        deferred::load_with(move || Box::pin(load_deferred(parts, &part.topic)));
         let lesson = match page::data::<LessonData>() {
             Ok(Some(lesson)) => lesson,
             Ok(None) => return page::show_panic(page::OTHER_VERSION),
@@ -115,10 +125,19 @@ fn open(parts: &'static Parts, number: u8) {
             return page::show_panic(page::NO_REST);
         }
         let Some(root) = page::playground() else { return };
-        page::clear_stills();
-        let props = PlaygroundProps { lesson: Rc::new(lesson), topic: &part.topic };
+        let stills = page::all(".pg-transport, .pg-tabs");
+        root.set_text_content(None);
+        let props = PlaygroundProps { lesson: Rc::new(lesson), topic: &part.topic, stills };
         yew::Renderer::<Playground>::with_root_and_props(root, props).render();
     });
+}
+
+/// Loads the deferred part and the drawers of a topic's exhibits.
+async fn load_deferred(parts: &Parts, topic: &Topic) -> Option<&'static deferred::Table> {
+    for kind in topic.exhibits {
+        (parts.drawer)(*kind).await?.install();
+    }
+    (parts.deferred)().await
 }
 
 /// Whether the page opens with the lesson's first run, and so can start without the deferred part.

@@ -29,13 +29,6 @@ pub fn document() -> Option<Document> {
     window()?.document()
 }
 
-/// Removes the prerendered markup so that the program can render in its place.
-pub fn clear_stills() {
-    for still in all("[data-still]") {
-        still.set_text_content(None);
-    }
-}
-
 /// The playground's root element.
 pub fn playground() -> Option<Element> {
     document()?.get_element_by_id("playground")
@@ -122,6 +115,14 @@ pub fn show_waiting(waits: bool) {
         // The attribute name is a valid one, so this cannot fail.
         let _ = playground.toggle_attribute_with_force("data-waiting", waits);
     }
+}
+
+/// Discards the input that `assets/start.js` has recorded. Returns whether any action was waiting.
+pub fn cancel_waiting() -> bool {
+    let waiting = playground().filter(|playground| playground.has_attribute("data-waiting"));
+    show_waiting(false);
+    let event = web_sys::Event::new("faultline:unavailable").ok();
+    waiting.zip(event).is_some_and(|(playground, event)| playground.dispatch_event(&event).is_ok())
 }
 
 /// Whether the playground is all that the page has.

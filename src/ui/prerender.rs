@@ -5,8 +5,8 @@ use crate::lessons::LessonData;
 use crate::lessons::progress::Progress;
 use crate::topics::Topic;
 use crate::ui::demos::{Demo, DemoProps};
-use crate::ui::exhibits::Drawers;
 use crate::ui::history::{self, HistoryPanel};
+use crate::ui::install_drawers;
 use crate::ui::playground::card::Card;
 use crate::ui::playground::{Playground, PlaygroundProps, experiments};
 use std::future::Future;
@@ -31,7 +31,7 @@ pub struct Still {
 
 /// The first picture of a lesson on `topic`; `None` if it cannot be drawn.
 pub fn of(lesson: LessonData, topic: &'static Topic) -> Option<Still> {
-    Drawers::of(topic).install();
+    install_drawers(topic);
     let progress = Progress::default();
     let act = Callback::noop();
     let controls = lesson.experiments.iter().map(|experiment| {
@@ -39,7 +39,8 @@ pub fn of(lesson: LessonData, topic: &'static Topic) -> Option<Still> {
     });
     let controls =
         controls.map(|html| draw::<Whole>(WholeProps { html })).collect::<Option<_>>()?;
-    let playground = draw::<Playground>(PlaygroundProps { lesson: Rc::new(lesson), topic })?;
+    let props = PlaygroundProps { lesson: Rc::new(lesson), topic, stills: Vec::new() };
+    let playground = draw::<Playground>(props)?;
     Some(Still { playground, controls })
 }
 

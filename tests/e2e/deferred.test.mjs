@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { eventually, readerTest } from './harness.mjs';
-import { LESSON, beginLesson, key, menu, node, notice, now, openLesson, tab, touch } from './lesson.mjs';
+import { beginLesson, key, menu, node, notice, now, openLesson, tab, touch } from './lesson.mjs';
 
 const REST = '**/deferred-*.wasm';
 
@@ -14,6 +14,14 @@ async function watchRest(page, answer = (route) => route.continue()) {
     return answer(route);
   });
   return seen;
+}
+
+/** Holds the rest back until the returned function is called. */
+async function holdRest(page) {
+  let arrive;
+  const held = new Promise((resolve) => (arrive = resolve));
+  await watchRest(page, (route) => held.then(() => route.continue()));
+  return arrive;
 }
 
 readerTest('a page whose playground nobody touches loads no more than it begins with', async (page) => {
@@ -31,9 +39,7 @@ readerTest('a page whose playground nobody touches loads no more than it begins 
 });
 
 readerTest('what a reader does while the rest of the program is on its way is done when it comes', async (page) => {
-  let arrive;
-  const held = new Promise((resolve) => (arrive = resolve));
-  await watchRest(page, (route) => held.then(() => route.continue()));
+  const arrive = await holdRest(page);
   await beginLesson(page);
   await node(page, 1).click();
   await tab(page, 'Share').click();
@@ -65,4 +71,39 @@ readerTest('an algorithm that the page does not begin with opens from its link',
   await page.goto(link);
   await tab(page, 'Inspector').waitFor();
   assert.equal(await page.getByLabel('Algorithm').evaluate((select) => select.selectedOptions[0].textContent), 'Bully');
+});
+
+readerTest('what is typed into prerendered documents reaches their replicas, and typing goes on there', async (page) => {
+  const arrive = await holdRest(page);
+  await beginLesson(page, '', 'lessons/16-crdts/');
+  const documents = page.locator('.document');
+  for (const [index, word] of ['milk', 'bre'].entries()) await documents.nth(index).getByRole('textbox').pressSequentially(word);
+  arrive();
+  await documents.nth(1).locator('.stretch', { hasText: 'bre' }).waitFor();
+  await page.keyboard.type('ad');
+  for (const [index, hasText] of ['milk', 'bread'].entries()) await documents.nth(index).locator('.stretch', { hasText }).waitFor();
+});
+
+readerTest('a drag of the divider goes on when the panels are replaced', async (page) => {
+  const arrive = await holdRest(page);
+  await beginLesson(page);
+  const line = page.locator('.pg-divider');
+  const { x, y, width, height } = await line.boundingBox();
+  await page.mouse.move(x + width / 2, y + height / 2);
+  await page.mouse.down();
+  arrive();
+  await touch(page);
+  await page.mouse.move(x + width / 2, y + 100);
+  await page.mouse.up();
+  assert.ok((await line.boundingBox()).y > y + 50);
+});
+
+readerTest('Escape leads back to an experiment whose controls were replaced meanwhile', async (page) => {
+  await beginLesson(page);
+  const bet = page.locator('#experiment-crash').getByRole('radio').first();
+  await bet.focus();
+  await page.locator('#reset').focus();
+  await touch(page);
+  await page.keyboard.press('Escape');
+  assert.ok(await bet.evaluate((radio) => radio === document.activeElement));
 });

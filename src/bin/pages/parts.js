@@ -21,8 +21,8 @@ const fetched = (file) => once(coming, file, async () => {
 const instantiated = (file) => once(modules, file, async () => WebAssembly.instantiate(await fetched(file), { __wasm_split: wasm }));
 const parts = new Proxy({}, {
   get: (_, name) => async (done, told) => {
-    // A page has one topic, whatever its number.
-    const part = name.replace("__wasm_split_load_", "").replace(/_\d+$/, "");
+    // A page has one topic, whatever its number, and lists its drawers with the deferred part.
+    const part = name.replace("__wasm_split_load_", "").replace(/_\d+$/, "").replace(/^drawer_.*/, "deferred");
     const isHere = await Promise.all(given[part].split(" ").map(instantiated)).then(() => true, () => false);
     wasm.__indirect_function_table.get(done)(told, isHere);
   },

@@ -35,6 +35,8 @@ const WASM_OPT: [&str; 9] = [
     "--strip-producers",
     "--strip-target-features",
 ];
+/// For all modules but the core: inlines the stubs through which they call each other.
+const INLINE_STUBS: &str = "--always-inline-max-function-size=8";
 /// Arguments for cargo. Splitting requires the linker to emit relocations.
 const CARGO: [&str; 5] = ["rustc", "--quiet", "--locked", "--target", "wasm32-unknown-unknown"];
 const LINK: [&str; 2] = ["--", "-Clink-arg=--emit-relocs"];
@@ -69,6 +71,10 @@ const TINY_BYTES: usize = 5_000;
 const TINY_DRAFT_BYTES: usize = 50_000;
 /// The part that only pages with a history need.
 const JUDGE: &str = "judge";
+/// The part that loads together with the drawers of a lesson's exhibits.
+const DEFERRED: &str = "deferred";
+/// The prefix of the parts that draw one kind of exhibit.
+const DRAWER: &str = "drawer_";
 
 /// The files of the site's program, relative to its root: `./program-….js`.
 pub struct Program {
@@ -97,15 +103,29 @@ impl Program {
         tag.extend(lesson.map(|lesson| format!(" data-lesson=\"{lesson}\"")));
         for (part, files) in &self.parts {
             let name = match part.rsplit_once('_') {
-                Some((name, number)) if number.parse().ok() == lesson => name,
+                Some((name, number)) if lesson.is_some() && number.parse().ok() == lesson => name,
                 None if part == JUDGE && has_history => part,
                 None if part != JUDGE && lesson.is_some() => part,
                 _ => continue,
             };
+            let mut files = files.clone();
+            if part == DEFERRED {
+                files.extend(self.drawers(lesson).cloned());
+                files.sort();
+                files.dedup();
+            }
             tag.push_str(&format!(" data-{name}=\"{}\"", files.join(" ")));
         }
         tag.push('>');
         tag
+    }
+
+    /// The files that draw a lesson's exhibits.
+    fn drawers(&self, lesson: Option<u8>) -> impl Iterator<Item = &String> {
+        let kinds = lesson.and_then(topic).into_iter().flat_map(|topic| topic.exhibits);
+        kinds
+            .filter_map(|kind| self.parts.get(&format!("{DRAWER}{kind:?}").to_lowercase()))
+            .flatten()
     }
 }
 
@@ -153,7 +173,7 @@ pub fn is_draft() -> bool {
 
 fn made_of(compiled: &[u8]) -> Result<String, String> {
     let mut made_of = format!("{:016x}, {:016x}", stable_hash(compiled), stable_hash(&MAKER));
-    for tool in ["wasm-bindgen", "wasm-opt"] {
+    for tool in ["wasm-bindgen"].into_iter().chain((!is_draft()).then_some("wasm-opt")) {
         let told =
             Command::new(tool).arg("--version").output().map_err(|error| no_tool(tool, &error))?;
         made_of.push_str(&format!(", {}", String::from_utf8_lossy(&told.stdout).trim()));
@@ -207,7 +227,8 @@ fn bind(folder: &Path) -> Result<(), String> {
 /// Runs wasm-opt on every module, on all cores.
 fn shrink(folder: &Path) -> Result<(), String> {
     modules(folder)?.iter().par_bridge().try_for_each(|path| {
-        run(Command::new("wasm-opt").args(WASM_OPT).arg(path).arg("-o").arg(path))
+        let inline = (!path.ends_with(WASM)).then_some(INLINE_STUBS);
+        run(Command::new("wasm-opt").args(WASM_OPT).args(inline).arg(path).arg("-o").arg(path))
     })
 }
 
@@ -229,7 +250,9 @@ fn assemble(folder: &Path, parts: &Parts) -> Result<(), String> {
     }
     for (part, names) in parts {
         let (mut own, mut list) = (Vec::new(), vec![part.as_str()]);
-        for name in names {
+        // A drawer is never loaded without the deferred part.
+        let loaded = parts.get(DEFERRED).filter(|_| part.starts_with(DRAWER));
+        for name in names.iter().filter(|name| loaded.is_none_or(|loaded| !loaded.contains(name))) {
             match mergeable.get(name) {
                 Some(module) => own.push(module.as_slice()),
                 None => list.push(name),

@@ -13,17 +13,16 @@ mod series;
 pub mod tree;
 
 use crate::lessons::history::HistoryGoal;
-use crate::sim::{Exhibit, ExhibitKind, Layout, NodeId};
-use crate::topics::{Topic, for_judge};
+use crate::sim::{Exhibit, ExhibitKind, NodeId};
+use crate::topics::for_judge;
 use crate::ui::action::{Action, Selected};
 use crate::ui::fast_forward::{self, FastForward};
 use crate::ui::history::HistoryPanel;
 use crate::ui::part::part;
 use crate::ui::playground::panels::PanelsProps;
-use crate::ui::playground::stage::{StageProps, crowd};
 use crate::ui::run::Run;
 use crate::ui::svg::icon;
-use std::cell::Cell;
+use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -34,78 +33,62 @@ pub struct Around<'a> {
     act: &'a Callback<Action>,
 }
 
-type Drawer = fn(Exhibit, &Around<'_>) -> Html;
 type GoalCheck = fn(&HistoryGoal, &judge::History, &judge::History) -> bool;
 
-/// The renderers for the kinds of exhibit that a topic uses. The topic's file includes no others.
+/// Draws one kind of exhibit. Each is a separate file, which all lessons share.
 #[derive(Clone, Copy)]
-pub struct Drawers {
-    exhibits: [Option<Drawer>; ExhibitKind::COUNT],
-    /// The stage of a crowd, if an algorithm of the topic runs with that many nodes.
-    crowd: Option<fn(StageProps) -> Html>,
-    /// What checks an edited history against a goal, if the topic shows a history.
+pub struct Drawer {
+    kind: ExhibitKind,
+    draw: fn(Exhibit, &Around<'_>) -> Html,
     goal_check: Option<GoalCheck>,
 }
 
 thread_local! {
-    /// Those of the page's topic.
-    static DRAWERS: Cell<Drawers> = const { Cell::new(Drawers { exhibits: [None; ExhibitKind::COUNT], crowd: None, goal_check: None }) };
+    /// The drawers that this page has loaded, by kind.
+    static DRAWERS: RefCell<[Option<Drawer>; ExhibitKind::COUNT]> =
+        const { RefCell::new([None; ExhibitKind::COUNT]) };
 }
 
-impl Drawers {
-    /// Selects a topic's renderers. Call this in a constant, so that unused renderers are not
-    /// linked.
-    pub const fn of(topic: &Topic) -> Self {
-        let mut drawers: [Option<Drawer>; ExhibitKind::COUNT] = [None; ExhibitKind::COUNT];
-        let mut rest = topic.exhibits;
-        while let [kind, others @ ..] = rest {
-            drawers[*kind as usize] = Some(match kind {
-                ExhibitKind::Ledger => ledger,
-                ExhibitKind::Intervals => intervals,
-                ExhibitKind::Tree => tree,
-                ExhibitKind::Series => series,
-                ExhibitKind::Cells => cells,
-                ExhibitKind::History => history,
-                ExhibitKind::Ring => ring,
-                ExhibitKind::Documents => documents,
-                ExhibitKind::Machine => machine,
-                ExhibitKind::Import => import,
-            });
-            rest = others;
-        }
-        let mut drawers = Drawers { exhibits: drawers, crowd: None, goal_check: None };
-        if drawers.exhibits[ExhibitKind::History as usize].is_some() {
-            drawers.goal_check = Some(HistoryGoal::is_reached_by);
-        }
-        let mut rest = topic.algorithms;
-        while let [entry, others @ ..] = rest {
-            if Layout::is_crowd(entry.nodes.2) {
-                drawers.crowd = Some(crowd::view);
-            }
-            rest = others;
-        }
-        drawers
+impl Drawer {
+    /// Call this in a constant to link only the drawer of that kind.
+    pub const fn of(kind: ExhibitKind) -> Self {
+        let draw = match kind {
+            ExhibitKind::Ledger => ledger,
+            ExhibitKind::Intervals => intervals,
+            ExhibitKind::Tree => tree,
+            ExhibitKind::Series => series,
+            ExhibitKind::Cells => cells,
+            ExhibitKind::History => history,
+            ExhibitKind::Ring => ring,
+            ExhibitKind::Documents => documents,
+            ExhibitKind::Machine => machine,
+            ExhibitKind::Import => import,
+        };
+        let goal_check: Option<GoalCheck> = match kind {
+            ExhibitKind::History => Some(HistoryGoal::is_reached_by),
+            _ => None,
+        };
+        Drawer { kind, draw, goal_check }
     }
 
-    /// The crowd renderer, if this many nodes need it.
-    pub fn crowd(nodes: u16) -> Option<fn(StageProps) -> Html> {
-        DRAWERS.get().crowd.filter(|_| Layout::is_crowd(nodes))
-    }
-
-    /// [`HistoryGoal::is_reached_by`], on a page that shows a history. Other pages load no checker.
-    pub fn goal_check() -> Option<GoalCheck> {
-        DRAWERS.get().goal_check
-    }
-
-    /// Lets this page draw with them.
+    /// Lets this page draw with it.
     pub fn install(self) {
-        DRAWERS.set(self);
+        DRAWERS.with_borrow_mut(|drawers| drawers[self.kind as usize] = Some(self));
     }
+
+    fn installed(kind: ExhibitKind) -> Option<Self> {
+        DRAWERS.with_borrow(|drawers| drawers[kind as usize])
+    }
+}
+
+/// [`HistoryGoal::is_reached_by`], on a page that shows a history. Other pages load no checker.
+pub fn goal_check() -> Option<GoalCheck> {
+    Drawer::installed(ExhibitKind::History)?.goal_check
 }
 
 fn draw(exhibit: Exhibit, around: &Around<'_>) -> Html {
-    let drawer = DRAWERS.get().exhibits.get(exhibit.kind() as usize).copied().flatten();
-    drawer.map_or_else(Html::default, |draw| draw(exhibit, around))
+    let drawer = Drawer::installed(exhibit.kind());
+    drawer.map_or_else(Html::default, |drawer| (drawer.draw)(exhibit, around))
 }
 
 fn ledger(exhibit: Exhibit, around: &Around<'_>) -> Html {

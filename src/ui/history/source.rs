@@ -116,7 +116,7 @@ fn page_root() -> Option<Element> {
 
 fn start() {
     let Some(root) = page_root() else { return wasm_bindgen_futures::spawn_local(task::serve()) };
-    page::clear_stills();
+    root.set_text_content(None);
     yew::Renderer::<HistoryPanel>::with_root_and_props(root, page_props()).render();
 }
 

@@ -9,7 +9,7 @@ use crate::scenario::{Scenario, link};
 use crate::sim::Timeline;
 use crate::topics::exhibited_history;
 use crate::ui::action::{Action, Exploring};
-use crate::ui::exhibits::Drawers;
+use crate::ui::exhibits;
 use crate::ui::page;
 use crate::ui::svg::icon;
 use judge::History;
@@ -107,7 +107,7 @@ fn reached(
     let Some(goal) = &experiment.history else {
         return experiment.goal.progress(timeline, since_us);
     };
-    let is_reached = edited.zip(Drawers::goal_check()).is_some_and(|(copy, check)| {
+    let is_reached = edited.zip(exhibits::goal_check()).is_some_and(|(copy, check)| {
         exhibited_history(timeline).is_some_and(|run| check(goal, copy, &run))
     });
     Reached { done: u32::from(is_reached), reached_us: is_reached.then(|| timeline.now_us()) }
@@ -193,9 +193,15 @@ pub fn show_states(lesson: &LessonData, progress: &Progress, attempt: Option<&At
     }
 }
 
-/// Where the controls of an experiment are in the prose.
+/// Where the controls of an experiment go in the prose. The first call removes the prerendered ones.
 pub fn place(experiment: &Experiment) -> Option<Element> {
-    page::document()?.get_element_by_id(&format!("experiment-{}-controls", experiment.id))
+    let id = format!("experiment-{}-controls", experiment.id);
+    let place = page::document()?.get_element_by_id(&id)?;
+    if place.has_attribute("data-still") {
+        place.remove_attribute("data-still").ok()?;
+        place.set_text_content(None);
+    }
+    Some(place)
 }
 
 /// The controls of an experiment.

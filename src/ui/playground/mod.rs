@@ -31,7 +31,6 @@ use crate::ui::action::{
 };
 use crate::ui::deferred;
 use crate::ui::el::list;
-use crate::ui::exhibits::Drawers;
 use crate::ui::history;
 use crate::ui::memory;
 use crate::ui::part::keyed;
@@ -77,6 +76,8 @@ pub struct PlaygroundProps {
     pub lesson: Rc<LessonData>,
     /// The algorithms that it runs.
     pub topic: &'static Topic,
+    /// The prerendered transport and panels, which stay until the deferred part has loaded.
+    pub stills: Vec<web_sys::Element>,
 }
 
 /// A page has only one topic, so comparing the lessons is enough.
@@ -294,7 +295,7 @@ impl Component for Playground {
         true
     }
 
-    fn view(&self, _ctx: &Context<Self>) -> Html {
+    fn view(&self, ctx: &Context<Self>) -> Html {
         html! {
             <>
                 <h2 class="sr-only">{ "Playground" }</h2>
@@ -304,9 +305,9 @@ impl Component for Playground {
                     data-tour={self.station().map(|station| if station.shows.is_some() { "panel" } else { "stage" })}>
                     { self.view_title() }
                     { self.view_notice() }
-                    { self.view_run() }
+                    { self.view_run(ctx.props()) }
                 </div>
-                { self.view_experiments() }
+                { deferred::experiments(self) }
                 { deferred::question_runs(&self.lesson, &self.progress, &self.act) }
             </>
         }
@@ -330,6 +331,7 @@ impl Component for Playground {
             }
             if deferred::is_loaded() && !root.has_attribute("data-whole") {
                 let _ = root.set_attribute("data-whole", "");
+                page::show_waiting(false);
             }
         }
         deferred::show_states(&self.lesson, &self.progress, self.attempt.as_ref());
@@ -353,12 +355,11 @@ impl Playground {
     /// Handles the queued messages. If loading failed, the next interaction retries.
     fn loaded(&mut self, is_here: bool) {
         self.is_loading = false;
-        page::show_waiting(false);
         let early = std::mem::take(&mut self.early);
         if is_here {
             deferred::recall(self);
             early.into_iter().for_each(|msg| deferred::handle(self, msg));
-        } else if !early.is_empty() {
+        } else if page::cancel_waiting() {
             self.notice = Some(page::NO_REST.into());
         }
     }
@@ -1132,7 +1133,7 @@ impl Playground {
         }
     }
 
-    fn view_run(&self) -> Html {
+    fn view_run(&self, props: &PlaygroundProps) -> Html {
         let Some(run) = &self.run else { return Html::default() };
         if let Some(opening) = &self.opening {
             let percent = opening.percent(&run.timeline.borrow());
@@ -1159,10 +1160,24 @@ impl Playground {
             Some(split) => deferred::side_by_side(self, split, own),
             None => own.into(),
         });
-        let transport = TransportProps { run: handle.clone(), look, parted_us, act: act.clone() };
-        parts.push(keyed("transport", transport, transport::view));
-        parts.push(self.view_panels(handle, split));
+        parts.extend(if deferred::is_loaded() {
+            deferred::controls(self, handle, split)
+        } else if cfg!(target_arch = "wasm32") {
+            let stills = props.stills.iter().map(|still| Html::VRef(still.clone().into()));
+            vec![html! { <key="stills">{ list(stills) }</> }]
+        } else {
+            // Prerendering loads no parts.
+            self.view_controls(handle, split)
+        });
         list(parts)
+    }
+
+    /// The transport and the panels.
+    pub(super) fn view_controls(&self, run: Run, split: Option<SplitView>) -> Vec<Html> {
+        let parted_us = split.as_ref().and_then(SplitView::parted_us);
+        let transport =
+            TransportProps { run: run.clone(), look: self.look, parted_us, act: self.act.clone() };
+        vec![keyed("transport", transport, transport::view), self.view_panels(run, split)]
     }
 
     fn view_panels(&self, here: Run, split: Option<SplitView>) -> Html {
@@ -1174,7 +1189,7 @@ impl Playground {
         };
         html! {
             <panels::Panels key="panels" run={run.at_step()} look={panel_look(look)} explore={Rc::clone(&self.explore)} compare={Rc::clone(&self.compare)}
-                split={split.as_ref().map(SplitView::at_step)} teach={Rc::clone(&self.teach)} lesson={Rc::clone(&self.lesson)} is_whole={deferred::is_loaded()} act={act.clone()}/>
+                split={split.as_ref().map(SplitView::at_step)} teach={Rc::clone(&self.teach)} lesson={Rc::clone(&self.lesson)} act={act.clone()}/>
         }
     }
 
@@ -1189,10 +1204,10 @@ impl Playground {
         caption::event_in_words(&timeline).into()
     }
 
-    fn view_experiments(&self) -> Html {
+    pub(super) fn view_experiments(&self) -> Html {
         html! { { for self.lesson.experiments.iter().filter_map(|experiment| {
             let place = experiments::place(experiment)?;
-            let card = deferred::card(self, experiment);
+            let card = card::of(self, experiment);
             Some(create_portal(experiments::controls(experiment, self.attempt.as_ref(), &self.progress, card, &self.act), place))
         }) } }
     }
@@ -1202,7 +1217,7 @@ impl Playground {
 
 #[inline(never)]
 fn view_stage(run: Run, look: Look, act: &Callback<Action>) -> Html {
-    if let Some(crowd) = Drawers::crowd(run.scenario.nodes) {
+    if let Some(crowd) = stage::crowd::Renderer::for_nodes(run.scenario.nodes) {
         return crowd(stage::StageProps { run, look, act: act.clone() });
     }
     html! { <stage::Stage key="stage" {run} {look} act={act.clone()}/> }

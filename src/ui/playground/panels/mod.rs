@@ -20,7 +20,6 @@ pub mod words;
 use crate::lessons::LessonData;
 use crate::sim::Exhibit;
 use crate::ui::action::{Action, Look, Side, Tab};
-use crate::ui::deferred;
 use crate::ui::exhibits;
 use crate::ui::fast_forward::{FastForward, use_fast_forward};
 use crate::ui::page;
@@ -48,8 +47,6 @@ pub struct PanelsProps {
     pub split: Option<SplitView>,
     /// The lesson around it.
     pub lesson: Rc<LessonData>,
-    /// Whether the deferred part has loaded.
-    pub is_whole: bool,
     /// Where actions go.
     pub act: Callback<Action>,
 }
@@ -65,7 +62,6 @@ impl PartialEq for PanelsProps {
             && Rc::ptr_eq(&self.teach, &other.teach)
             && Rc::ptr_eq(&self.compare, &other.compare)
             && Rc::ptr_eq(&self.lesson, &other.lesson)
-            && self.is_whole == other.is_whole
             && self.act == other.act
     }
 }
@@ -153,26 +149,13 @@ pub fn Panels(props: &PanelsProps) -> Html {
             </div>
             // Keyed, so that each panel starts at its own top.
             <div class="panel" role="tabpanel" id="panel" tabindex="0" key={labelled_by.as_deref().unwrap_or_default()} aria-labelledby={labelled_by.clone()}>
-                if props.is_whole {
-                    { deferred::panel(panel, &fast_forward) }
-                } else {
-                    { at_first(&panel, &fast_forward) }
-                }
+                { view_panel(panel, &fast_forward) }
             </div>
         </div>
     }
 }
 
-/// The panel until the deferred part has loaded: the hero exhibit, if the run has one yet.
-fn at_first(panel: &PanelsProps, fast_forward: &FastForward) -> Html {
-    match panel.look.tab {
-        Tab::Exhibit(index) => exhibits::exhibit_at(panel, index, fast_forward),
-        _ => html! { <p class="exhibit-note">{ "Press play to start the nodes." }</p> },
-    }
-}
-
-/// Renders the selected panel.
-pub fn any(panel: PanelsProps, fast_forward: &FastForward) -> Html {
+fn view_panel(panel: PanelsProps, fast_forward: &FastForward) -> Html {
     match panel.look.tab {
         Tab::Inspector => inspector::panel(&panel),
         Tab::Log => html! { <log::Log ..panel/> },

@@ -1,9 +1,9 @@
 //! The marks above the scrubber: what was done, what broke, what was reached, and where branches
 //! fork.
 
+use super::branches;
 use crate::sim::sorted::SortedSet;
 use crate::sim::{Layout, Mark, MarkKind, Timeline};
-use crate::ui::deferred;
 use crate::ui::run::Run;
 use crate::ui::svg::{Path, px};
 use crate::ui::tone::deed_name;
@@ -42,7 +42,7 @@ pub fn marks(timeline: &Timeline, span_us: u64) -> SortedSet<(u64, &'static str)
         // The journal tells which of these is a fault and which a repair.
         MarkKind::Fault => None,
     });
-    let forks = deferred::forks(timeline).into_iter().map(|time_us| (place(time_us), "fork"));
+    let forks = branches::forks(timeline).into_iter().map(|time_us| (place(time_us), "fork"));
     // A scripted run has deeds beyond what the scrubber spans so far.
     deeds.chain(facts).chain(forks).filter(|(x, _)| *x <= WIDTH as u64).collect()
 }

@@ -1,13 +1,12 @@
 //! The transport: play, step, rewind, speed, branches, and the scrubber with its marks.
 
-pub mod branches;
+mod branches;
 mod marks;
 
 use super::format_time;
 use crate::scenario::words::thousands;
 use crate::sim::Timeline;
 use crate::ui::action::{Action, Look, SPEEDS};
-use crate::ui::deferred;
 use crate::ui::part::part;
 use crate::ui::run::Run;
 use crate::ui::svg::{self, icon};
@@ -149,7 +148,7 @@ fn choices(props: &ChoicesProps) -> Html {
                 </button>
             }
             if timeline.branches().len() > 1 {
-                { deferred::branches(&timeline, &props.act) }
+                { branches::menu(&timeline, &props.act) }
             }
             <label class="sr-only" for="speed">{ "Speed" }</label>
             <select class="select" id="speed" title="Speed" {onchange}>

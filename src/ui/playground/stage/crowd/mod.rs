@@ -1,8 +1,8 @@
 //! The stage for more nodes than can be drawn one by one: signs on a canvas, messages as streaks,
 //! and under it how many nodes have each role. Knows no algorithm.
 //!
-//! Only [`Drawers`](crate::ui::exhibits::Drawers) leads here, so this code is in the file of a topic
-//! that can run a crowd, and in no other.
+//! Only [`Renderer`] leads here, so this code is in the file of a topic that can run a crowd, and in
+//! no other.
 
 mod canvas;
 mod census;
@@ -19,7 +19,8 @@ use super::geometry::{Point, renumber};
 use super::picture::note;
 use super::popover::PopoverProps;
 use crate::scenario::words::count;
-use crate::sim::{Choice, Intervention, NodeId, Params, Shape, World, capital};
+use crate::sim::{Choice, Intervention, Layout, NodeId, Params, Shape, World, capital};
+use crate::topics::Topic;
 use crate::ui::action::{Action, Selected};
 use crate::ui::deferred;
 use crate::ui::el::{El, el};
@@ -29,12 +30,45 @@ use canvas::Painter;
 use census::Census;
 use interaction::Gesture;
 use layout::{Camera, Field};
+use std::cell::Cell;
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
+/// A topic's way to the crowd's stage, if one of its algorithms runs with that many nodes.
+#[derive(Clone, Copy)]
+pub struct Renderer(Option<fn(StageProps) -> Html>);
+
+thread_local! {
+    static RENDERER: Cell<Renderer> = const { Cell::new(Renderer(None)) };
+}
+
+impl Renderer {
+    /// The renderer that a topic needs.
+    pub const fn of(topic: &Topic) -> Self {
+        let mut rest = topic.algorithms;
+        while let [entry, others @ ..] = rest {
+            if Layout::is_crowd(entry.nodes.2) {
+                return Renderer(Some(view));
+            }
+            rest = others;
+        }
+        Renderer(None)
+    }
+
+    /// Lets this page draw with it.
+    pub fn install(self) {
+        RENDERER.set(self);
+    }
+
+    /// The page's renderer, if this many nodes are a crowd.
+    pub fn for_nodes(nodes: u16) -> Option<fn(StageProps) -> Html> {
+        RENDERER.get().0.filter(|_| Layout::is_crowd(nodes))
+    }
+}
+
 /// The stage of a crowd.
-pub fn view(props: StageProps) -> Html {
+fn view(props: StageProps) -> Html {
     html! { <Crowd key="crowd" ..props/> }
 }
 
