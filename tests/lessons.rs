@@ -11,9 +11,9 @@ use faultline::lessons::source::mistake::{Mistake, Mistakes, Source};
 use faultline::lessons::source::tour::Found;
 use faultline::lessons::source::{self, Lesson, rules};
 use faultline::lessons::{Bet, Caption, Experiment, SearchGoal};
-use faultline::scenario::search::{Aim, Inquiry, Report, Search};
+use faultline::scenario::search::{Aim, Search};
 use faultline::scenario::{Scenario, link};
-use faultline::sim::{Bindings, Params, Position, Timeline};
+use faultline::sim::{Bindings, Position, Timeline};
 use faultline::topics::{TOPICS, topic};
 use judge::History;
 use judge::format::lines::{parse, print};
@@ -338,46 +338,24 @@ fn every_history_of_an_experiment_reaches_its_goal_and_the_runs_own_does_not() {
     }
 }
 
-/// The search of an experiment's goal, from the start that it asks for: the params there, and what
-/// came of it.
-fn search(lesson: &Lesson, experiment: &Experiment, goal: &SearchGoal) -> (Params, Search, Report) {
-    let start = goal.start(&lesson.scenarios[&experiment.scenario]);
-    let search = Search::from_text(&goal.search).unwrap();
-    let report = Inquiry::new(&start, &search).and_then(|mut inquiry| inquiry.finish());
-    let report = report.unwrap_or_else(|why| panic!("{}: {why}", experiment.id));
-    (opened(&start).clock().world().params().clone(), search, report)
+/// The experiments whose goal is a search: name, goal, and where it starts.
+fn searches() -> Vec<(&'static str, &'static SearchGoal, &'static Scenario)> {
+    let of = |lesson: &'static Lesson| {
+        lesson.data.experiments.iter().filter_map(|one| {
+            Some((one.id.as_str(), one.search.as_ref()?, &lesson.scenarios[&one.scenario]))
+        })
+    };
+    lessons().iter().flat_map(of).collect()
 }
 
 #[test]
-fn every_search_of_an_experiment_comes_to_its_verdict_and_without_its_params_to_another() {
-    let of = |lesson: &'static Lesson| {
-        let by_search = move |one: &'static Experiment| Some((lesson, one, one.search.as_ref()?));
-        lesson.data.experiments.iter().filter_map(by_search)
-    };
-    let searches: Vec<_> = lessons().iter().flat_map(of).collect();
-    all(&searches, |(lesson, experiment, goal)| {
-        let (params, asked, report) = search(lesson, experiment, goal);
-        let came = format!(
-            "{}: {:?} after {} states",
-            experiment.id, report.verdict, report.progress.distinct
-        );
-        assert!(goal.is_reached_by(&params, &asked, &report), "{came}");
-        if let Some(witness) = &report.witness {
-            let start = goal.start(&lesson.scenarios[&experiment.scenario]);
-            let mut replay = witness.scenario(&start).timeline().unwrap();
-            replay.seek_time(witness.journal.last().unwrap().at.time_us).unwrap();
-            assert_eq!(replay.skipped(), 0, "{}", experiment.id);
-            // On the way there it may break something else.
-            let mut broken = replay.record().violations.iter().map(|one| one.invariant);
-            let is_broken = witness.invariant.map(|wanted| broken.any(|one| one == wanted));
-            assert_ne!(is_broken, Some(false), "{}", experiment.id);
-        }
-        if !goal.params.is_empty() {
-            let untouched = SearchGoal { params: Vec::new(), ..(*goal).clone() };
-            let (params, asked, report) = search(lesson, experiment, &untouched);
-            let is_reached = untouched.is_reached_by(&params, &asked, &report);
-            assert!(!is_reached, "{} needs no `with`", experiment.id);
-        }
+fn every_search_of_an_experiment_misses_its_goal_without_its_params() {
+    let mut searches = searches();
+    searches.retain(|(_, goal, _)| !goal.params.is_empty());
+    all(&searches, |(id, goal, scenario)| {
+        let untouched = SearchGoal { params: Vec::new(), ..(*goal).clone() };
+        let missed = source::search_for(&untouched, scenario).err();
+        assert!(missed.is_some_and(|why| why.contains("misses its goal")), "{id} needs no `with`");
     });
 }
 
@@ -418,11 +396,25 @@ fn every_number_of_the_text_is_what_the_runs_say() {
     none_is_wrong(all(&groups, check).into_iter().flatten());
 }
 
-#[test]
-fn every_trial_comes_out_as_the_text_says() {
-    let of = |lesson: &'static Lesson| lesson.trials.iter().map(|trial| (trial, &lesson.scripts));
-    let trials: Vec<_> = lessons().iter().flat_map(of).collect();
-    none_is_wrong(all(&trials, |(trial, scripts)| trial.run(scripts)));
+/// The page writer makes the same checks for each lesson's Evidence section, and fails if one does.
+/// So `scripts/test` skips these when it also builds the site.
+mod evidence {
+    use super::*;
+
+    #[test]
+    fn every_trial_comes_out_as_the_text_says() {
+        let of =
+            |lesson: &'static Lesson| lesson.trials.iter().map(|trial| (trial, &lesson.scripts));
+        let trials: Vec<_> = lessons().iter().flat_map(of).collect();
+        none_is_wrong(all(&trials, |(trial, scripts)| trial.run(scripts)));
+    }
+
+    #[test]
+    fn every_search_of_an_experiment_reaches_its_goal() {
+        all(&searches(), |(id, goal, scenario)| {
+            assert_eq!(source::search_for(goal, scenario).err(), None, "{id}")
+        });
+    }
 }
 
 #[track_caller]
@@ -873,13 +865,8 @@ fn a_search_that_is_a_goal_is_read_as_it_was_written() {
     );
     let start = goal.start(&lesson.scenarios["fresh"]);
     assert_eq!(start.journal.len(), 1);
-    let (params, asked, report) = search(&lesson, experiment, goal);
-    assert!(
-        goal.is_reached_by(&params, &asked, &report),
-        "{:?} {:?}",
-        report.progress,
-        report.verdict
-    );
+    let report = source::search_for(goal, &lesson.scenarios["fresh"]).unwrap();
+    let params = opened(&start).clock().world().params().clone();
     // What looks at more counts too; what looks at something else does not.
     let any = Search { aim: Aim::AnyInvariant, ..asked.clone() };
     assert!(goal.is_reached_by(&params, &any, &report));

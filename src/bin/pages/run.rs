@@ -3,8 +3,8 @@
 
 use faultline::check::explorer::Progress;
 use faultline::lessons::goal::deed;
-use faultline::lessons::source::{self, Lesson, script};
-use faultline::scenario::search::{Inquiry, Search, words};
+use faultline::lessons::source::{self, Lesson, script, search_for};
+use faultline::scenario::search::{Search, words};
 use faultline::sim::Timeline;
 use std::fmt::Write as _;
 use std::path::Path;
@@ -139,7 +139,8 @@ pub fn searches(lesson: &Lesson) -> Result<Vec<Searched>, String> {
         else {
             continue;
         };
-        let report = Inquiry::new(&goal.start(scenario), &search)?.finish()?;
+        let report = search_for(goal, scenario)
+            .map_err(|why| format!("{}, {}: {why}", lesson.data.slug, experiment.id))?;
         let entry = scenario.entry().map_err(|why| why.to_string())?;
         done.push(Searched {
             id: experiment.id.clone(),

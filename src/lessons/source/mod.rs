@@ -35,6 +35,8 @@ use super::demo::Demo;
 use super::{LessonData, ScenarioData, path};
 use crate::scenario::{Scenario, link};
 use crate::topics;
+use rayon::prelude::*;
+pub use search::search_for;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
@@ -213,9 +215,11 @@ pub fn read(
         )));
     };
     let scripts = script::read_all(topic, files, &mut mistakes);
-    let scenarios: BTreeMap<String, Scenario> = scripts
-        .iter()
-        .filter_map(|(id, script)| Some((id.clone(), mistakes.keep(script.play(script.seed()))?)))
+    let played: Vec<_> =
+        scripts.par_iter().map(|(id, script)| (id, script.play(script.seed()))).collect();
+    let scenarios: BTreeMap<String, Scenario> = played
+        .into_iter()
+        .filter_map(|(id, played)| Some((id.clone(), mistakes.keep(played)?)))
         .collect();
     let (front, pieces) =
         document::divide(source, &mut mistakes).map_err(|mistake| Mistakes(vec![mistake]))?;

@@ -1,5 +1,4 @@
-//! The search that is the goal of an experiment, as its author writes it. Knows the algorithm of
-//! its scenario, and no search of its own.
+//! The search that is the goal of an experiment, as its author writes it and as it comes out.
 
 use super::fields::{Fields, Value};
 use super::mistake::{Mistake, Mistakes, unknown};
@@ -7,8 +6,9 @@ use super::script::{self, Script};
 use super::units;
 use crate::check::explorer::{Budget, Client, Limits, Network, Request, Timers};
 use crate::lessons::SearchGoal;
-use crate::scenario::search::{Aim, Search};
-use crate::sim::NodeId;
+use crate::scenario::Scenario;
+use crate::scenario::search::{Aim, Inquiry, Report, Search, words};
+use crate::sim::{NodeId, Position, Timeline};
 
 const NETWORKS: &[(&str, Network)] = &[
     ("any order", Network::Unordered),
@@ -196,4 +196,33 @@ fn clients(
         clients.push(Client { id, requests });
     }
     Ok(clients)
+}
+
+/// Runs an experiment's search. The error says how it misses the goal, or that the run it found
+/// does not replay.
+pub fn search_for(goal: &SearchGoal, scenario: &Scenario) -> Result<Report, String> {
+    let start = goal.start(scenario);
+    let search = Search::from_text(&goal.search).ok_or("The search cannot be read.")?;
+    let report = Inquiry::new(&start, &search)?.finish()?;
+    let opened = played(&start, start.moment.at)?;
+    if !goal.is_reached_by(opened.clock().world().params(), &search, &report) {
+        let verdict = words::verdict(&report, &search, opened.setup().algorithm);
+        return Err(format!("The search misses its goal. {verdict}"));
+    }
+    if let Some(witness) = &report.witness {
+        let time_us = witness.journal.last().map_or(0, |entry| entry.at.time_us);
+        let replay = played(&witness.scenario(&start), Position { time_us, after: u32::MAX })?;
+        // On the way there it may break something else.
+        let is_broken = |wanted| replay.violations().iter().any(|one| one.invariant == wanted);
+        if replay.skipped() > 0 || !witness.invariant.is_none_or(is_broken) {
+            return Err("The run that the search found goes differently when replayed.".to_owned());
+        }
+    }
+    Ok(report)
+}
+
+fn played(scenario: &Scenario, to: Position) -> Result<Timeline, String> {
+    let mut timeline = scenario.timeline().map_err(|why| why.to_string())?;
+    timeline.seek_at(to).map_err(|why| why.to_string())?;
+    Ok(timeline)
 }
