@@ -176,7 +176,7 @@ need_build_tools() {
   cargo_tool wasm-bindgen-cli "$(version_in Cargo.toml wasm-bindgen)" wasm-bindgen 3 1
   # Without its default features: Trunk then has no way to fetch anything, and must use the tools above.
   cargo_tool trunk "$(version_in Trunk.toml trunk-version)" trunk 3 0 --locked --no-default-features
-  need_wasm_opt
+  [ -n "${FAULTLINE_DRAFT:-}" ] || need_wasm_opt
   need_esbuild
 }
 
