@@ -127,8 +127,10 @@ export async function assertAccessible(page, within) {
   for (const colorScheme of ['light', 'dark']) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
     await settle(page);
+    // Axe is over a megabyte of script, so a page gets it only once. Frames may be new each time.
+    const axeSource = (await page.evaluate(() => 'axe' in window && frames.length === 0)) ? ';' : undefined;
     // Legacy mode skips a second, blank page that only cross-origin frames need. Describing every element that passed is slow, too.
-    const axe = new AxeBuilder({ page }).setLegacyMode();
+    const axe = new AxeBuilder({ page, axeSource }).setLegacyMode();
     const rules = colorScheme === 'light' ? { rules: { 'target-size': { enabled: true } } } : { runOnly: ['color-contrast'] };
     axe.options({ ...rules, resultTypes: ['violations'] });
     const { violations } = await (within === undefined ? axe : axe.include(within)).analyze();

@@ -93,8 +93,8 @@ export async function playUntil(page, what, probe) {
 
 /** Stops time, if it has not stopped by itself. */
 export async function pause(page) {
-  const button = key(page, 'Pause');
-  if (await button.count()) await button.click();
+  // In one step, because the run may stop between a look and a click.
+  await time(page).evaluate((keys) => keys.querySelector('[aria-label=Pause]')?.click());
   await key(page, 'Play').waitFor();
 }
 
@@ -149,7 +149,11 @@ export async function drawCut(page, side) {
   });
   const line = lines.reduce((best, one) => (one.gap > best.gap ? one : best));
   assert.ok(line.gap > 20, `no straight line parts ${side} from the others`);
-  // From one edge of the stage to the other.
+  await page.getByRole('button', { name: 'Partition', exact: true }).click();
+  await page.locator('.stage-hint').waitFor();
+  // From one edge of the stage to the other, but not from on top of a button.
+  const buttons = await page.locator('.pg-stage .btn').evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
+  const isCovered = ({ x, y }) => buttons.some(({ left, right, top, bottom }) => x > left - 2 && x < right + 2 && y > top - 2 && y < bottom + 2);
   const area = await stage(page).boundingBox();
   const middle = { x: area.x + area.width / 2, y: area.y + area.height / 2 };
   const off = line.from - (middle.x * line.nx + middle.y * line.ny);
@@ -157,10 +161,9 @@ export async function drawCut(page, side) {
     const point = { x: middle.x + off * line.nx, y: middle.y + off * line.ny };
     const inside = ({ x, y }) => x > area.x + 3 && x < area.x + area.width - 3 && y > area.y + 3 && y < area.y + area.height - 3;
     const next = () => ({ x: point.x - line.ny * way, y: point.y + line.nx * way });
-    while (inside(next())) Object.assign(point, next());
+    while (inside(next()) && !isCovered(next())) Object.assign(point, next());
     return point;
   };
-  await page.getByRole('button', { name: 'Partition', exact: true }).click();
   await page.mouse.move(at(-1).x, at(-1).y);
   await page.mouse.down();
   await page.mouse.move(at(1).x, at(1).y, { steps: 12 });

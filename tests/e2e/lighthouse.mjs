@@ -3,15 +3,17 @@
 // Performance is measured, so it varies with the machine's load: the best of a few runs counts, with some margin.
 
 import * as chromeLauncher from 'chrome-launcher';
-import lighthouse from 'lighthouse';
+import lighthouse, { defaultConfig } from 'lighthouse';
 import { distinctPages } from '../../scripts/dist.mjs';
 import { serve } from '../../scripts/serve.mjs';
 import { CHROMIUM, FLAGS } from './browser.mjs';
 
 const SCORE_MIN = { performance: 95, accessibility: 100, 'best-practices': 100, seo: 100 };
 const RUNS_MAX = 3;
-/** Skips slow work that affects no score. */
-const UNSCORED = { disableFullPageScreenshot: true, skipAudits: ['bf-cache', 'screenshot-thumbnails', 'final-screenshot'] };
+const isScored = (id) => Object.keys(SCORE_MIN).some((name) => defaultConfig.categories[name].auditRefs.some((audit) => audit.id === id && audit.weight > 0));
+const AUDITS = Object.values(defaultConfig.categories).flatMap(({ auditRefs }) => auditRefs.map(({ id }) => id));
+/** Skips the work that affects no score. */
+const UNSCORED = { disableFullPageScreenshot: true, skipAudits: AUDITS.filter((id) => !isScored(id)) };
 
 /** As the site addresses them. No search engine is meant to see 404.html. */
 const addresses = () => distinctPages().filter((page) => page !== '404.html').map((page) => page.replace(/index\.html$/, ''));
