@@ -82,7 +82,7 @@ async fn played(name: &str, topic: &'static Topic, scenario: Scenario) {
     signs.set_inner_html(sprite().expect("the template has signs"));
     let root = made("section", "playground", &body);
     root.set_class_name("pg");
-    let lesson = LessonData { number: part.topic.number, ..LessonData::default() };
+    let lesson = LessonData { number: topic.number, ..LessonData::default() };
     let props = PlaygroundProps { lesson: Rc::new(lesson), topic, stills: Vec::new() };
     let playground = yew::Renderer::<Playground>::with_root_and_props(root.clone(), props).render();
     flush().await;
