@@ -2,6 +2,7 @@
 
 use crate::check::statistics::percentile;
 use std::collections::VecDeque;
+use std::rc::Rc;
 
 /// Seconds that are kept.
 const KEPT: usize = 120;
@@ -78,16 +79,16 @@ pub enum Health {
     Recovered,
 }
 
-/// A node's measurements.
+/// A node's measurements. The lists are shared, because a recorded run copies a node at every step.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Meter {
     /// The second under way, by the node's clock.
     pub second: i64,
     now: Counts,
     /// The seconds before, the latest last.
-    past: VecDeque<Counts>,
+    past: Rc<VecDeque<Counts>>,
     /// At the users: how long the last requests took, in milliseconds, the latest last.
-    answers_ms: VecDeque<u32>,
+    answers_ms: Rc<VecDeque<u32>>,
     /// Everything since the node started.
     pub total: Counts,
     pub health: Health,
@@ -102,8 +103,8 @@ impl Meter {
         Meter {
             second: second_of(now_us),
             now: Counts::default(),
-            past: VecDeque::new(),
-            answers_ms: VecDeque::new(),
+            past: Rc::default(),
+            answers_ms: Rc::default(),
             total: Counts::default(),
             health: Health::Up,
         }
@@ -125,9 +126,9 @@ impl Meter {
     pub fn count_answer(&mut self, now_us: i64, answer: Counts) {
         self.count(now_us, answer);
         if self.answers_ms.len() == ANSWERS {
-            self.answers_ms.pop_front();
+            Rc::make_mut(&mut self.answers_ms).pop_front();
         }
-        self.answers_ms.push_back(answer.took_ms);
+        Rc::make_mut(&mut self.answers_ms).push_back(answer.took_ms);
     }
 
     /// The 99th percentile of the last answers, errors included.
@@ -140,9 +141,9 @@ impl Meter {
     }
 
     fn end_second(&mut self) {
-        self.past.push_back(std::mem::take(&mut self.now));
+        Rc::make_mut(&mut self.past).push_back(std::mem::take(&mut self.now));
         if self.past.len() > KEPT {
-            self.past.pop_front();
+            Rc::make_mut(&mut self.past).pop_front();
         }
         self.second += 1;
         let recent = self.recent();
