@@ -71,7 +71,7 @@ pub fn touch_listeners(touched: &Callback<()>) -> Vec<EventListener> {
         let touched = touched.clone();
         EventListener::new(&root, kind, move |_| touched.emit(()))
     };
-    ["pointerenter", "pointerdown", "focusin"].into_iter().map(listener).collect()
+    ["pointerenter", "pointerdown", "focusin", "dragenter"].into_iter().map(listener).collect()
 }
 
 /// Lets files be dropped on the page: a scenario file opens in the playground.
