@@ -164,6 +164,8 @@
     live.addEventListener("faultline:unavailable", () => done.splice(0), { signal: listening.signal });
     const refocus = () => document.activeElement.matches("body, [data-stand-in]") && focused?.()?.focus();
     new MutationObserver((_, observer) => {
+      // The late controls are replaced in place, and a key may come before the next frame.
+      if (ready === "data-whole") refocus();
       // Wait for layout, so that focusing scrolls to the element's final position.
       requestAnimationFrame(refocus);
       if (!live.hasAttribute(ready)) return (done.length > 0 || live.matches(":hover")) && touch();

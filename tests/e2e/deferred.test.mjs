@@ -107,3 +107,13 @@ readerTest('Escape leads back to an experiment whose controls were replaced mean
   await page.keyboard.press('Escape');
   assert.ok(await bet.evaluate((radio) => radio === document.activeElement));
 });
+
+readerTest('the focus is not lost for a moment when an experiment’s controls are replaced', async (page) => {
+  await beginLesson(page);
+  await page.locator('#experiment-crash').getByRole('radio').first().focus();
+  const focused = await page.locator('#playground').evaluate((playground) => new Promise((resolve) => {
+    new MutationObserver(() => resolve(document.activeElement.type)).observe(playground, { attributeFilter: ['data-whole'] });
+    playground.dispatchEvent(new Event('pointerenter'));
+  }));
+  assert.equal(focused, 'radio');
+});
