@@ -44,11 +44,10 @@ for (const lesson of LESSONS) {
     await page.locator('.experiment').first().getByRole('button', { name: /^(Set it up|Search)/ }).first().click();
     await page.locator('#playground:not([data-waiting])').waitFor();
     await eventually('all that it is about is in the panel', () => isSeenWhole(page));
-    // The mouse has done it once. Scrolling to every other card would take longer than setting it up.
     for (const experiment of await page.locator('.experiment').all()) {
       const bets = experiment.getByRole('radio');
-      if (await bets.count()) await bets.first().dispatchEvent('click');
-      await experiment.getByRole('button', { name: /^(Set it up|Search)/ }).first().dispatchEvent('click');
+      if (await bets.count()) await bets.first().check();
+      await experiment.getByRole('button', { name: /^(Set it up|Search)/ }).first().click();
       await eventually('it is under way', async () => (await experiment.getAttribute('data-progress')) !== 'new');
       assert.equal(await notice(page).count(), 0, await experiment.getAttribute('id'));
     }
