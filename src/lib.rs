@@ -1,17 +1,14 @@
 //! Faultline: learn distributed systems by breaking them.
 //!
-//! The modules, lowest layer first. Each imports only from those listed before it.
+//! This package is the front end, [`ui`]. It re-exports the packages below it, lowest first:
 //!
 //! - [`sim`]: the engine. Independent of any algorithm and of the UI.
-//! - [`check`]: random testing and model checking. Uses `sim`.
-//! - [`topics`]: the algorithms, one module per lesson. Uses `sim` and `check`.
-//! - [`scenario`]: a run as data, and as a link. Uses `sim` and the catalogue of topics.
-//! - [`lessons`]: the data for a lesson's page, and its goals. Uses `scenario`.
-//! - [`ui`]: the page, in Yew. Uses all of the above.
+//! - [`check`]: random testing and model checking.
+//! - [`topics`]: the algorithms, one module per lesson. The package `judge` checks their histories.
+//! - [`scenario`]: a run as data, and as a link.
+//! - [`lessons`]: the data for a lesson's page, and the reader of authors' files.
 
-pub mod lessons;
-pub mod scenario;
 pub mod ui;
 
-pub use ::topics;
+pub use ::{lessons, scenario, topics};
 pub use engine::{check, sim};

@@ -2,7 +2,7 @@
 //! native targets.
 //!
 //! The program is compiled once. Code and data reachable only from a `#[wasm_split]` function move
-//! into a separate file (`src/bin/pages/programs.rs`): each lesson's algorithms, the interaction
+//! into a separate file (`crates/site/src/programs.rs`): each lesson's algorithms, the interaction
 //! code, each kind of exhibit, the demonstrations, the search worker, and the judge. All split points
 //! are declared here.
 

@@ -18,8 +18,8 @@ awk -v slug="$slug" '
   { lines[NR] = $0 }
   /^ *stop\([0-9]+, "/ { last = NR }
   END { for (at = 1; at <= NR; at += 1) { print lines[at]; if (at == last) printf "            stop(99, \"%s\", \"Quorum systems\", \"Which sets of nodes must meet?\"),\n", slug } }
-' src/lessons/path.rs >path.rs.new
-mv path.rs.new src/lessons/path.rs
+' crates/lessons/src/path.rs >path.rs.new
+mv path.rs.new crates/lessons/src/path.rs
 
 fails() {
   if scripts/new-lesson "$@" >/dev/null 2>&1; then

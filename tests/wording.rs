@@ -280,6 +280,7 @@ fn the_repository_speaks_as_an_engineer_would() {
     read.extend(files(&root.join("lessons"), &[".md", ".toml"]));
     read.extend(files(&root.join("scripts/lesson"), &[".md", ".toml"]));
     read.extend(files(&root.join("src"), &[".rs"]));
+    read.extend(files(&root.join("crates"), &[".rs"]));
     assert!(read.len() > 300, "only {} files", read.len());
     let found = read.iter().flat_map(|path| {
         let text = fs::read_to_string(path).expect("it is text");

@@ -2,7 +2,7 @@
 name: Dependencies
 on:
   pull_request:
-    paths: [Cargo.toml, src/engine/Cargo.toml, Cargo.lock, deny.toml, .github/workflows/deny.yml]
+    paths: [Cargo.toml, 'crates/*/Cargo.toml', Cargo.lock, deny.toml, .github/workflows/deny.yml]
   schedule:
     - cron: "17 5 * * 1"
   workflow_dispatch:

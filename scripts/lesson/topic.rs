@@ -4,7 +4,7 @@
 mod token_ring;
 
 use super::{Entry, Topic};
-use crate::sim::{Conditions, Erased, Latency};
+use engine::sim::{Conditions, Erased, Latency};
 use token_ring::TokenRing;
 
 static TOKEN_RING: Erased<TokenRing> = Erased::new();

@@ -3,7 +3,7 @@
 
 use crate::kit::{Inspect, Run, ask, crash, cut, heal, run};
 use faultline::sim::{Choice, Conditions, Exhibit, Latency, MessageId, NodeId};
-use faultline::topics::byzantine::theory;
+use faultline::topics::byzantine_faults::theory;
 
 fn steps(run: &Run, invariant: &str) -> Option<usize> {
     let search = run.search().invariant(invariant).fires(1);

@@ -7,7 +7,7 @@ use crate::kit::{
 use faultline::sim::{
     Conditions, Exhibit, Intervention, Latency, NodeId, Operation, Outcome, Scope, rng,
 };
-use faultline::topics::consistency::store::{JUDGED_MAX, REPLICAS};
+use faultline::topics::consistency_models::store::{JUDGED_MAX, REPLICAS};
 
 const CLIENTS: u16 = 4;
 const CALM_MS: u64 = 2_500;

@@ -5,8 +5,8 @@ use crate::kit::run;
 use faultline::check::explorer::valency::{Study, study};
 use faultline::sim::erased::{Answers, Effects};
 use faultline::sim::{Choice, MessageId, NodeId, World};
-use faultline::topics::flp::ben_or::BenOr;
-use faultline::topics::flp::decision;
+use faultline::topics::flp_impossibility::ben_or::BenOr;
+use faultline::topics::flp_impossibility::decision;
 use std::collections::{BTreeSet, VecDeque};
 
 const MAX: u32 = 100_000;

@@ -3,8 +3,8 @@
 use crate::kit::{Inspect, Run, ask, run, set};
 use faultline::check::statistics::{Estimate, Settled};
 use faultline::sim::{Clock, Conditions, Latency};
-use faultline::topics::queueing::params::model;
-use faultline::topics::queueing::{Desk, Queueing, Volatile};
+use faultline::topics::queueing_theory::params::model;
+use faultline::topics::queueing_theory::{Desk, Queueing, Volatile};
 
 /// So many servers, and messages that take no time.
 fn servers(servers: u16) -> Run {

@@ -1,12 +1,12 @@
 //! Formulas against published values.
 
-use faultline::topics::queueing::law::Law;
-use faultline::topics::queueing::params::{Arrivals, Dispatch};
-use faultline::topics::queueing::theory::{
+use faultline::topics::queueing_theory::law::Law;
+use faultline::topics::queueing_theory::params::{Arrivals, Dispatch};
+use faultline::topics::queueing_theory::theory::{
     Model, erlang_b, erlang_c, every_nth, finite_room, pollaczek_khinchine,
     share_of_queues_at_least,
 };
-use faultline::topics::queueing::{Demand, plan, servers_needed};
+use faultline::topics::queueing_theory::{Demand, plan, servers_needed};
 
 fn close(is: f64, expect: f64, within: f64) {
     assert!((is - expect).abs() <= within, "{is} instead of {expect}");

@@ -1,0 +1,148 @@
+//! The learning path: seven parts, twenty-one lessons, in order, and the pages before and after it.
+
+use topics::eight_fallacies;
+
+/// One lesson of the path, written or to come.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Stop {
+    /// The number of its topic. Readers see it only for lessons of the path.
+    pub number: u8,
+    /// Folder of its page, and its folder in `lessons/`: `08-leader-election`.
+    pub slug: &'static str,
+    /// Its title.
+    pub title: &'static str,
+    /// What it answers.
+    pub question: &'static str,
+}
+
+impl Stop {
+    /// Its title, after its number if it is on the path: "8 · Leader election".
+    pub fn heading(&self) -> String {
+        match find(self.slug) {
+            Some(_) => format!("{} · {}", self.number, self.title),
+            None => self.title.to_owned(),
+        }
+    }
+}
+
+/// One part of the path.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Part {
+    /// Its title.
+    pub title: &'static str,
+    /// What it is about, in one line.
+    pub about: &'static str,
+    /// Its lessons in order.
+    pub stops: &'static [Stop],
+}
+
+const fn stop(number: u8, slug: &'static str, title: &'static str, question: &'static str) -> Stop {
+    Stop { number, slug, title, question }
+}
+
+/// The path. A lesson is on the site when its folder in `lessons/` exists.
+#[rustfmt::skip] // A stop a line: scripts/new-lesson reads them, and so does the eye.
+pub static PATH: &[Part] = &[
+    Part {
+        title: "Foundations",
+        about: "What cannot be had, and what that leaves.",
+        stops: &[
+            stop(1, "01-cap-theorem", "CAP theorem", "When the network splits, do you answer or do you stay right?"),
+            stop(2, "02-consistency-models", "Consistency models", "What may a read return?"),
+            stop(3, "03-flp-impossibility", "FLP impossibility", "Why can no algorithm promise to decide?"),
+        ],
+    },
+    Part {
+        title: "Data distribution",
+        about: "Where the copies are, and who has the latest.",
+        stops: &[
+            stop(4, "04-replication", "Replication", "Which copies must know of a write before it counts?"),
+            stop(5, "05-consistent-hashing", "Consistent hashing", "Who keeps which key when nodes come and go?"),
+        ],
+    },
+    Part {
+        title: "Consensus and coordination",
+        about: "How many machines come to one decision.",
+        stops: &[
+            stop(6, "06-distributed-transactions", "Distributed transactions", "How do several databases commit as one?"),
+            stop(7, "07-paxos", "Paxos", "How do nodes agree on one value while some of them fail?"),
+            stop(8, "08-leader-election", "Leader election", "Who is in charge, and how does everybody know?"),
+            stop(9, "09-distributed-locking", "Distributed locking", "How can you be sure that you still hold the lock?"),
+        ],
+    },
+    Part {
+        title: "Time and order",
+        about: "No clock is right. What to use instead.",
+        stops: &[
+            stop(10, "10-clock-synchronization", "Clock synchronization", "How far apart are two clocks, and how would you know?"),
+            stop(11, "11-vector-clocks", "Vector clocks and Lamport timestamps", "Which of two events came first, if either did?"),
+            stop(12, "12-exactly-once", "Exactly-once semantics", "How do you charge an account once when every message may come twice?"),
+        ],
+    },
+    Part {
+        title: "Failure and recovery",
+        about: "Telling the dead from the slow.",
+        stops: &[
+            stop(13, "13-failure-detectors", "Failure detectors", "Is it dead, or is it slow?"),
+            stop(14, "14-gossip", "Gossip protocols", "How does everyone hear of it when nobody tells everyone?"),
+            stop(15, "15-distributed-snapshots", "Distributed snapshots", "How do you photograph a system that does not stop?"),
+        ],
+    },
+    Part {
+        title: "Advanced theory",
+        about: "Merging without asking, and deciding among liars.",
+        stops: &[
+            stop(16, "16-crdts", "CRDTs", "How can two people edit offline and both be right?"),
+            stop(17, "17-byzantine-faults", "Byzantine faults", "What if some of the nodes lie?"),
+        ],
+    },
+    Part {
+        title: "Practical tools",
+        about: "What keeps a service standing.",
+        stops: &[
+            stop(18, "18-rate-limiting", "Rate limiting", "How many requests do you let through, and who counts?"),
+            stop(19, "19-circuit-breaker", "Circuit breakers", "How do you keep one slow service from taking down the rest?"),
+            stop(20, "20-bloom-filters", "Bloom filters", "How can ten bits a key spare 99 of 100 useless reads?"),
+            stop(21, "21-queueing-theory", "Queueing theory", "Why is a server at 95% so much slower than one at 80%?"),
+        ],
+    },
+];
+
+/// Pages that are built like lessons and follow the path. They are neither counted with it nor on
+/// its map. Number 22 is taken by [`FALLACIES`].
+#[rustfmt::skip]
+pub static EPILOGUE: Part = Part {
+    title: "After the path",
+    about: "One more topic, and then the exam.",
+    stops: &[
+        stop(23, "23-transaction-isolation", "Transaction isolation", "What can concurrent transactions do to each other?"),
+        stop(24, "24-the-order-that-got-lost", "The order that got lost", "One shop, ten incidents. Can you tell which lesson explains each?"),
+    ],
+};
+
+/// The lessons of the path and then those of the epilogue, in reading order.
+pub fn lessons() -> impl Iterator<Item = &'static Stop> {
+    PATH.iter().chain([&EPILOGUE]).flat_map(|part| part.stops)
+}
+
+/// What every lesson takes for granted, before the first of them: a page of its own, beside the
+/// path.
+pub static FALLACIES: Stop = stop(
+    eight_fallacies::NUMBER,
+    "00-eight-fallacies",
+    "The eight fallacies",
+    "What does everyone assume about the network at first?",
+);
+
+/// What that folder in `lessons/` holds: a lesson, or the page before the path.
+pub fn stop_in(slug: &str) -> Option<&'static Stop> {
+    lessons().chain([&FALLACIES]).find(|stop| stop.slug == slug)
+}
+
+/// The part that a lesson of the path belongs to, numbered from 1, and the lesson.
+pub fn find(slug: &str) -> Option<(usize, &'static Part, &'static Stop)> {
+    PATH.iter().enumerate().find_map(|(index, part)| {
+        let stop = part.stops.iter().find(|stop| stop.slug == slug)?;
+        Some((index + 1, part, stop))
+    })
+}

@@ -1,0 +1,412 @@
+//! A scenario as text: the part of a link after `#s=`, and the content of a scenario file.
+//!
+//! ```text
+//!   version 1   base64url( 1: u8 · checksum: u32 · postcard(RawScenario) )
+//!   version 2   base64url( 2: u8 · checksum: u32 · postcard(RawScenario) · postcard(RawExtras) )
+//!   versions 3 and 4: as 1 and 2, with postcard(Vec<Repeat>) right after the scenario
+//! ```
+//!
+//! A run without extras is written as version 1, or as version 3 if an action was applied to many
+//! nodes at once.
+//!
+//! Links must work forever, so every version keeps its decoder and has golden tests. Links are
+//! untrusted input: the length is checked before parsing, counts are bounded by the remaining
+//! bytes, and every failure has a readable message.
+
+mod repeats;
+
+use super::challenge::{
+    Challenge, Extras, NAME_BYTES_MAX, NOTE_CHARS_MAX, STEPS_MAX, TITLE_CHARS_MAX,
+};
+use super::goal::Goal;
+use super::{Bookmark, Invalid, Scenario, base64};
+use engine::sim::hash::stable_hash;
+use engine::sim::timeline::Entry;
+use engine::sim::{Conditions, Intervention, Params, Position};
+use serde::{Deserialize, Serialize};
+use std::fmt;
+use topics::Topic;
+
+/// The format version for a run without extras.
+const VERSION_RUN: u8 = 1;
+/// The format version for a run with extras.
+const VERSION_EXTRAS: u8 = 2;
+/// Added to either version if the journal is packed.
+const PACKED: u8 = 2;
+/// The maximum input length that the decoder accepts.
+pub const LINK_CHARS_MAX: usize = 65_536;
+/// Links up to this length survive email, chat, and address bars. Longer runs should be shared as
+/// files.
+pub const LINK_CHARS_COMFORTABLE: usize = 2_000;
+/// Longest texts that are taken from a link, in bytes: four for each character.
+const NOTE_BYTES_MAX: usize = 4 * NOTE_CHARS_MAX;
+const TITLE_BYTES_MAX: usize = 4 * TITLE_CHARS_MAX;
+/// Longest goal that is taken from a link, in bytes.
+const GOAL_BYTES_MAX: usize = 2 * STEPS_MAX * NAME_BYTES_MAX;
+/// In front of the text in a scenario file.
+pub const FILE_PREFIX: &str = "faultline:";
+
+/// Why a text is not a scenario. Each is a sentence for the reader who opened it.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum LinkError {
+    /// Nothing there.
+    Empty,
+    /// Longer than anything this page writes.
+    TooLong,
+    /// An invalid character at this 1-based position.
+    Character(usize),
+    /// The text is truncated.
+    Cut,
+    /// It was made by a later version.
+    Newer(u8),
+    /// The text is corrupted.
+    Damaged,
+    /// Extra data follows the scenario.
+    Trailing,
+    /// The text decodes but fails validation.
+    Invalid(Invalid),
+}
+
+/// Where a text came from, for wording a [`LinkError`].
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Source {
+    /// The address of the page, or one that was pasted.
+    Link,
+    /// A file that was chosen or dropped.
+    File,
+}
+
+impl LinkError {
+    /// The sentence for the reader who opened `source`.
+    pub fn sentence(&self, source: Source) -> String {
+        let (this, again) = match source {
+            Source::Link => ("This link", "Ask for it again, and copy all of it."),
+            Source::File => ("This file", "Ask for it again, or save the run again."),
+        };
+        match self {
+            LinkError::Empty => {
+                format!("{this} holds no run. Ask for it again, or start from the lesson.")
+            }
+            LinkError::TooLong => format!(
+                "{this} is longer than {LINK_CHARS_MAX} characters, so it was not made by this page."
+            ),
+            LinkError::Character(position) => {
+                format!("{this} is damaged: character {position} does not belong there. {again}")
+            }
+            LinkError::Cut => format!("{this} was cut short: its end is missing. {again}"),
+            LinkError::Newer(version) => {
+                format!(
+                    "{this} was made by a newer version of the page (format {version}). Reload the page to get that version."
+                )
+            }
+            LinkError::Damaged => {
+                format!("{this} is damaged: some of its characters were changed. {again}")
+            }
+            LinkError::Trailing => {
+                format!("{this} has extra characters at its end. Ask for it again.")
+            }
+            LinkError::Invalid(invalid) => format!("{this} cannot be played here. {invalid}"),
+        }
+    }
+}
+
+impl fmt::Display for LinkError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.sentence(Source::Link))
+    }
+}
+
+impl std::error::Error for LinkError {}
+
+/// Version 1 on the wire. Field order is the format: never change it, write a version 2.
+#[derive(Serialize, Deserialize)]
+struct RawScenario {
+    topic: u8,
+    algorithm: u8,
+    nodes: u16,
+    seed: u64,
+    /// Params that are not at their default.
+    params: Vec<(u16, i64)>,
+    /// Absent when it is the algorithm's usual network.
+    network: Option<Conditions>,
+    journal: Vec<RawEntry>,
+    at: Position,
+    fingerprint: Option<(u16, u64)>,
+}
+
+/// Times are deltas from the previous entry, which encode in fewer bytes.
+#[derive(Clone, PartialEq, Serialize, Deserialize)]
+struct RawEntry {
+    later_us: u64,
+    after: u32,
+    what: Intervention,
+}
+
+/// The extras of version 2. Field order is the format: add a new version rather than change it.
+/// Strings are borrowed, so nothing is allocated before their lengths are checked.
+#[derive(Serialize, Deserialize)]
+struct RawExtras<'a> {
+    note: &'a str,
+    challenge: Option<RawChallenge<'a>>,
+}
+
+#[derive(Serialize, Deserialize)]
+struct RawChallenge<'a> {
+    title: &'a str,
+    /// See [`Goal::to_text`]. Uses names, which unlike indices survive reordering.
+    goal: &'a str,
+    /// Kinds of deeds by index, as bits.
+    tools: u32,
+    /// Params by index, as bits.
+    fixed: u64,
+    deeds_max: Option<u16>,
+    begins_us: u64,
+}
+
+/// Encodes a scenario.
+pub fn encode(scenario: &Scenario) -> Result<String, Invalid> {
+    encode_with(scenario, &Extras::default())
+}
+
+/// Encodes a scenario and its extras.
+pub fn encode_with(scenario: &Scenario, extras: &Extras) -> Result<String, Invalid> {
+    let mut raw = lower(scenario)?;
+    let repeats = repeats::pack(&mut raw.journal);
+    let mut version = if extras.is_empty() { VERSION_RUN } else { VERSION_EXTRAS };
+    // Writing into memory cannot fail: every type here has a definite length.
+    let mut body = postcard::to_allocvec(&raw).unwrap_or_default();
+    if !repeats.is_empty() {
+        version += PACKED;
+        body.extend(postcard::to_allocvec(&repeats).unwrap_or_default());
+    }
+    if !extras.is_empty() {
+        extras.validate(scenario)?;
+        let goal =
+            extras.challenge.as_ref().map_or(String::new(), |challenge| challenge.goal.to_text());
+        let challenge = extras.challenge.as_ref().map(
+            |Challenge { title, tools, fixed, deeds_max, begins_us, .. }| RawChallenge {
+                title,
+                goal: &goal,
+                tools: *tools,
+                fixed: *fixed,
+                deeds_max: *deeds_max,
+                begins_us: *begins_us,
+            },
+        );
+        body.extend(
+            postcard::to_allocvec(&RawExtras { note: &extras.note, challenge }).unwrap_or_default(),
+        );
+    }
+    let mut bytes = vec![version];
+    bytes.extend(checksum(&body));
+    bytes.extend(body);
+    Ok(base64::encode(&bytes))
+}
+
+fn lower(scenario: &Scenario) -> Result<RawScenario, Invalid> {
+    let entry = scenario.entry()?;
+    let defaults = Params::defaults(entry.algorithm.params());
+    let params = (0u16..).zip(scenario.params.values().iter().zip(defaults.values()));
+    let mut before_us = 0;
+    Ok(RawScenario {
+        topic: scenario.topic.number,
+        algorithm: scenario.algorithm,
+        nodes: scenario.nodes,
+        seed: scenario.seed,
+        params: params
+            .filter(|(_, (value, default))| value != default)
+            .map(|(index, (value, _))| (index, *value))
+            .collect(),
+        network: (scenario.network != entry.network).then_some(scenario.network),
+        journal: scenario
+            .journal
+            .iter()
+            .map(|item| {
+                let later_us = item.at.time_us.saturating_sub(before_us);
+                before_us = item.at.time_us;
+                RawEntry { later_us, after: item.at.after, what: item.what.clone() }
+            })
+            .collect(),
+        at: scenario.moment.at,
+        fingerprint: scenario.moment.fingerprint,
+    })
+}
+
+/// Decodes a scenario for one of `topics`. Accepts bare text, text with [`FILE_PREFIX`], or a full
+/// link.
+pub fn decode(text: &str, topics: &'static [Topic]) -> Result<Scenario, LinkError> {
+    decode_with(text, topics).map(|(scenario, _)| scenario)
+}
+
+/// Like [`decode`], but also returns the extras.
+pub fn decode_with(text: &str, topics: &'static [Topic]) -> Result<(Scenario, Extras), LinkError> {
+    let sealed = Sealed::of(text)?;
+    let reads: Reads = if sealed.version == VERSION_EXTRAS {
+        |bytes| postcard::take_from_bytes(bytes)
+    } else {
+        read_none
+    };
+    let (scenario, said) = unseal(&sealed, reads, topics)?;
+    let extras = elevate_extras(&said, &scenario).map_err(LinkError::Invalid)?;
+    Ok((scenario, extras))
+}
+
+/// Like [`decode`], but only for runs without extras, such as a lesson's own. This keeps the code
+/// for notes and challenges out of the initial download.
+pub fn decode_plain(text: &str, topics: &'static [Topic]) -> Result<Scenario, LinkError> {
+    let sealed = Sealed::of(text)?;
+    match sealed.version {
+        VERSION_RUN => unseal(&sealed, read_none, topics).map(|(scenario, _)| scenario),
+        other => Err(LinkError::Newer(other)),
+    }
+}
+
+/// A link that is base64-decoded but not yet parsed.
+struct Sealed {
+    /// Without [`PACKED`].
+    version: u8,
+    is_packed: bool,
+    /// What follows the version.
+    bytes: Vec<u8>,
+    /// Whether trailing characters could not be decoded.
+    has_trailing: bool,
+}
+
+impl Sealed {
+    fn of(text: &str) -> Result<Self, LinkError> {
+        if text.len() > LINK_CHARS_MAX {
+            return Err(LinkError::TooLong);
+        }
+        let text = text.trim();
+        let text = text.rsplit_once("#s=").map_or(text, |(_, text)| text);
+        let text = text.strip_prefix(FILE_PREFIX).unwrap_or(text).trim();
+        if text.is_empty() {
+            return Err(LinkError::Empty);
+        }
+        if let Some(position) = text
+            .chars()
+            .position(|letter| !letter.is_ascii_alphanumeric() && letter != '-' && letter != '_')
+        {
+            return Err(LinkError::Character(position + 1));
+        }
+        // An invalid ending means the text was truncated or extended. Parsing the valid prefix
+        // shows which.
+        let (mut bytes, has_trailing) = match base64::decode(text) {
+            Some(bytes) => (bytes, false),
+            None => {
+                let mut shorter =
+                    (1..=3).filter_map(|fewer| text.get(..text.len().checked_sub(fewer)?));
+                (shorter.find_map(base64::decode).ok_or(LinkError::Damaged)?, true)
+            }
+        };
+        if bytes.is_empty() {
+            return Err(if has_trailing { LinkError::Cut } else { LinkError::Empty });
+        }
+        match bytes.remove(0) {
+            0 => Err(LinkError::Damaged),
+            written if written <= VERSION_EXTRAS + PACKED => {
+                let is_packed = written > VERSION_EXTRAS;
+                let version = if is_packed { written - PACKED } else { written };
+                Ok(Sealed { version, is_packed, bytes, has_trailing })
+            }
+            newer => Err(LinkError::Newer(newer)),
+        }
+    }
+}
+
+/// A parser for the extras, which also returns the remaining bytes.
+type Reads = for<'a> fn(&'a [u8]) -> postcard::Result<(RawExtras<'a>, &'a [u8])>;
+
+/// Version 1 has no extras.
+fn read_none(bytes: &[u8]) -> postcard::Result<(RawExtras<'_>, &[u8])> {
+    Ok((RawExtras { note: "", challenge: None }, bytes))
+}
+
+fn unseal<'a>(
+    sealed: &'a Sealed,
+    reads: Reads,
+    topics: &'static [Topic],
+) -> Result<(Scenario, RawExtras<'a>), LinkError> {
+    let (sum, body) = sealed.bytes.split_at_checked(4).ok_or(LinkError::Cut)?;
+    let has_trailing = sealed.has_trailing;
+    let refuse = |error| match error {
+        // A text that ends in the middle of a field was cut; anything else was changed.
+        postcard::Error::DeserializeUnexpectedEnd if has_trailing || sum != checksum(body) => {
+            LinkError::Cut
+        }
+        _ => LinkError::Damaged,
+    };
+    let (mut raw, rest) = postcard::take_from_bytes::<RawScenario>(body).map_err(refuse)?;
+    let (repeats, rest) = if sealed.is_packed {
+        postcard::take_from_bytes(rest).map_err(refuse)?
+    } else {
+        (Vec::new(), rest)
+    };
+    let (said, rest) = reads(rest).map_err(refuse)?;
+    let own = body.get(..body.len() - rest.len()).unwrap_or(body);
+    if (has_trailing || !rest.is_empty()) && (sum == checksum(own) || sum == checksum(body)) {
+        return Err(LinkError::Trailing);
+    }
+    if has_trailing || sum != checksum(body) {
+        return Err(LinkError::Damaged);
+    }
+    repeats::unpack(&mut raw.journal, &repeats).ok_or(LinkError::Damaged)?;
+    Ok((from_raw(raw, topics).map_err(LinkError::Invalid)?, said))
+}
+
+fn elevate_extras(said: &RawExtras<'_>, scenario: &Scenario) -> Result<Extras, Invalid> {
+    let texts = [(said.note, NOTE_BYTES_MAX)].into_iter();
+    let texts = texts.chain(
+        said.challenge
+            .iter()
+            .flat_map(|raw| [(raw.title, TITLE_BYTES_MAX), (raw.goal, GOAL_BYTES_MAX)]),
+    );
+    if let Some((_, most)) = texts.clone().find(|(text, most)| text.len() > *most) {
+        return Err(Invalid::Extras(format!(
+            "A text in it is longer than {most} bytes, which this page never writes."
+        )));
+    }
+    let challenge = said.challenge.as_ref().map(|raw| Challenge {
+        title: raw.title.to_owned(),
+        goal: Goal::from_text(raw.goal),
+        tools: raw.tools,
+        fixed: raw.fixed,
+        deeds_max: raw.deeds_max,
+        begins_us: raw.begins_us,
+    });
+    let extras = Extras { note: said.note.to_owned(), challenge };
+    extras.validate(scenario)?;
+    Ok(extras)
+}
+
+fn from_raw(raw: RawScenario, topics: &'static [Topic]) -> Result<Scenario, Invalid> {
+    let topic =
+        topics.iter().find(|topic| topic.number == raw.topic).ok_or(Invalid::Topic(raw.topic))?;
+    let mut scenario = Scenario::new(topic, raw.algorithm, raw.seed)?;
+    scenario.nodes = raw.nodes;
+    for (index, value) in raw.params {
+        if !scenario.params.set(index, value) {
+            return Err(Invalid::Param(format!(
+                "It sets param number {index}, which this algorithm does not have."
+            )));
+        }
+    }
+    scenario.network = raw.network.unwrap_or(scenario.network);
+    let mut time_us: u64 = 0;
+    scenario.journal = raw
+        .journal
+        .into_iter()
+        .map(|item| {
+            time_us = time_us.saturating_add(item.later_us);
+            Entry { at: Position { time_us, after: item.after }, what: item.what }
+        })
+        .collect();
+    scenario.moment = Bookmark { at: raw.at, fingerprint: raw.fingerprint };
+    scenario.validate()?;
+    Ok(scenario)
+}
+
+fn checksum(body: &[u8]) -> [u8; 4] {
+    let hash = stable_hash(body);
+    ((hash ^ (hash >> 32)) as u32).to_le_bytes()
+}

@@ -1,0 +1,339 @@
+//! What the store and its files show: the last lookup file by file, reads with and without filters,
+//! reads beside theory, a filter's bits.
+
+use super::params::{BITS_PER_KEY, FILTERS};
+use super::seen::{Sample, Seen, is_absent, last, memory};
+use super::{Lsm, Memory, Message, STORE, Stable, Timer, Visit, Volatile, hashing};
+use crate::bloom_filters::sizing;
+use engine::check::statistics::NORMAL;
+use engine::sim::series::number;
+use engine::sim::{
+    Bindings, Broken, Cell, Cells, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind,
+    Invariant, Layout, Ledger, LedgerRow, MessageKind, Messages, NodeId, NodeView, Observation,
+    Observe, Packed, Params, Point, Probe, Role, Scale, Series, Tone, Trace, Transition,
+};
+
+/// The reads are announced each time that this many absent keys have been looked up under one
+/// setting.
+const COUNTED: u64 = 500;
+/// Theory is drawn up to this many bits per key.
+const BITS_SHOWN: u32 = 20;
+
+const LOAD_FILTER: MessageKind = MessageKind::request(
+    "LoadFilter",
+    "LDF",
+    Tone::Leader,
+    "The store asks a file for its filter.",
+);
+const FILTER: MessageKind = MessageKind::reply("Filter", "FLT", Tone::Leader, "The file's filter.");
+const READ: MessageKind = MessageKind::request(
+    "Read",
+    "RD",
+    Tone::Candidate,
+    "A read of a file on disk, which filters are there to avoid.",
+);
+const VALUE: MessageKind =
+    MessageKind::reply("Value", "VAL", Tone::Good, "Whether the key is in the file.");
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] = &[LOAD_FILTER, FILTER, READ, VALUE];
+
+    fn kind(&self) -> &'static MessageKind {
+        match self {
+            Message::LoadFilter(_) => &LOAD_FILTER,
+            Message::Filter(..) => &FILTER,
+            Message::Read(..) => &READ,
+            Message::Value(..) => &VALUE,
+        }
+    }
+    fn describe(&self) -> String {
+        match self {
+            Message::LoadFilter(bits_per_key) => {
+                format!("LoadFilter: your filter, {bits_per_key} bits per key")
+            }
+            Message::Filter(_, filter) => format!("Filter of {} bits", filter.len()),
+            Message::Read(number, key) => format!("Read for lookup {number}: key {key}"),
+            Message::Value(number, key, is_here) => {
+                let is = if *is_here { "is" } else { "is not" };
+                format!("Value for lookup {number}: key {key} {is} here")
+            }
+        }
+    }
+}
+
+impl Observe for Lsm {
+    const INVARIANTS: &'static [Invariant<Self>] = &[
+        Invariant {
+            name: "no-false-negative",
+            sentence: "If a file has a key, a lookup finds it.",
+            check: |_, ghost| match ghost.wrong {
+                Some((key, file, None)) => Err(Broken {
+                    nodes: vec![STORE, file],
+                    says: format!(
+                        "The store said that there is no key {key}. It is in file {file}."
+                    ),
+                }),
+                _ => Ok(()),
+            },
+        },
+        Invariant {
+            name: "newest-value",
+            sentence: "A lookup returns the value of the newest file that has the key.",
+            check: |_, ghost| match ghost.wrong {
+                Some((key, newest, Some(other))) => Err(Broken {
+                    nodes: vec![newest, other],
+                    says: format!(
+                        "The value of key {key} came from file {other}, although file {newest} has a newer one."
+                    ),
+                }),
+                _ => Ok(()),
+            },
+        },
+    ];
+    const FACTS: &'static [Fact<Self>] = &[
+        Fact::detail(
+            "nothing-read",
+            "Key {key} is in no file, and the store knew without reading one.",
+            |seen| {
+                let lookup = last(seen).filter(|lookup| {
+                    seen.ghost().ended && lookup.reads() == 0 && seen.ghost().wrong.is_none()
+                })?;
+                Some(Bindings::default().with("key", lookup.key))
+            },
+        ),
+        Fact::milestone(
+            "read-for-nothing",
+            "The store read file {node} for key {key} in vain.",
+            |seen| {
+                let (id, Message::Value(_, key, false)) = seen.delivered()? else { return None };
+                seen.params().on(FILTERS).then(|| Bindings::node(id.from).with("key", key))
+            },
+        ),
+        Fact::detail("found", "Key {key} was in file {node}; files read: {reads}.", |seen| {
+            let lookup = last(seen).filter(|_| seen.ghost().ended)?;
+            let about = Bindings::node(lookup.found()?);
+            Some(about.with("key", lookup.key).with("reads", lookup.reads()))
+        }),
+        Fact::milestone(
+            "filters-loaded",
+            "The store has loaded the filters of all {files} files.",
+            |seen| {
+                let filters = &memory(seen)?.filters;
+                let is_complete = filters.iter().all(Option::is_some);
+                is_complete.then(|| Bindings::default().with("files", filters.len()))
+            },
+        ),
+        Fact::milestone(
+            "reads-counted",
+            "{lookups} lookups of absent keys have read {reads} files.",
+            reads_counted,
+        ),
+        Fact::milestone(
+            "denied",
+            "The store says that there is no key {key}, which is in file {node}.",
+            |seen| match seen.ghost().wrong? {
+                (key, node, None) => Some(Bindings::node(node).with("key", key)),
+                _ => None,
+            },
+        ),
+        Fact::milestone(
+            "stale-value",
+            "The value of key {key} comes from file {other}, but file {node} has a newer one.",
+            |seen| {
+                let (key, node, Some(other)) = seen.ghost().wrong? else { return None };
+                let about = Bindings::nodes([node, other]).with("node", node).with("other", other);
+                Some(about.with("key", key))
+            },
+        ),
+    ];
+
+    fn layout(nodes: u16, _: &Params) -> Layout {
+        Layout::columns([0..1, 1..nodes])
+    }
+    fn observe(ghost: &mut Seen, seen: &Transition<'_, Self>) {
+        ghost.observe(seen);
+    }
+    fn role(_: &Stable, node: &Volatile) -> Role {
+        match node {
+            Volatile::Store(memory) if memory.filters.iter().any(Option::is_none) => {
+                Role::member("loading", "…", Tone::Pending)
+            }
+            Volatile::Store(_) => Role::member("store", "S", Tone::Leader),
+            Volatile::File => Role::member("file", "F", Tone::Follower),
+        }
+    }
+    fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
+        if let Some(Stable::File(keys)) = cluster.disk(node) {
+            return NodeView::new(format!("{} keys", keys.len())).disk(
+                "keys",
+                keys.len(),
+                "Keys in this file. Lower node numbers are newer files.",
+            );
+        }
+        let Some(memory) = memory(cluster) else { return NodeView::default() };
+        let loaded = || memory.filters.iter().flatten();
+        NodeView::new(format!("{} lookups", memory.count))
+            .memory(
+                "filters",
+                format!("{} of {}", loaded().count(), memory.filters.len()),
+                "Filters that it has loaded.",
+            )
+            .memory(
+                "bits",
+                loaded().map(|filter| u64::from(filter.len())).sum::<u64>(),
+                "Memory that they take.",
+            )
+            .memory("under way", memory.open.len(), "Lookups that are waiting for a file.")
+            .countdown(Timer::Next)
+    }
+    fn exhibits(cluster: &Cluster<'_, Self>, ghost: &Seen, _: &Trace) -> Vec<Exhibit> {
+        let newest = memory(cluster)
+            .and_then(|memory| Some(cells(memory, memory.filters.first()?.as_ref()?)));
+        let exhibits = [
+            last_lookup(cluster).into(),
+            reads(ghost).into(),
+            Exhibit::Series(by_bits(cluster, ghost)),
+        ];
+        exhibits.into_iter().chain(newest.map(Exhibit::Cells)).collect()
+    }
+}
+
+fn reads_counted(seen: &Observation<'_, Lsm>) -> Option<Bindings> {
+    let lookup = last(seen).filter(|lookup| seen.ghost().ended && is_absent(seen, lookup.key))?;
+    let sample = seen.ghost().samples.iter().find(|sample| {
+        sample.bits_per_key == lookup.bits_per_key && sample.lookups % COUNTED == 0
+    })?;
+    Some(Bindings::default().with("lookups", sample.lookups).with("reads", sample.reads))
+}
+
+/// Files that a lookup of an absent key reads by theory: each filter errs independently.
+fn reads_by_theory(files: u16, bits_per_key: u32) -> f64 {
+    let (m, k) = (f64::from(bits_per_key), f64::from(hashing(bits_per_key.into()).k));
+    f64::from(files) * if bits_per_key == 0 { 1.0 } else { sizing::bloom(1.0, m, k) }
+}
+
+fn last_lookup(cluster: &Cluster<'_, Lsm>) -> Ledger {
+    let lookup = last(cluster);
+    let row = |file: NodeId| {
+        let visit = lookup.and_then(|lookup| lookup.path.iter().find(|(other, _)| *other == file));
+        let (text, tone, note) = match visit.map(|(_, visit)| visit) {
+            None => ("not reached", Tone::Neutral, ""),
+            Some(Visit::Skipped) => ("skipped", Tone::Good, "its filter said no"),
+            Some(Visit::Reading) => ("being read", Tone::Pending, ""),
+            Some(Visit::Wasted) if !cluster.params().on(FILTERS) => {
+                ("read for nothing", Tone::Bad, "no filter was asked")
+            }
+            Some(Visit::Wasted) => (
+                "read for nothing",
+                Tone::Bad,
+                "its filter said perhaps, but the key was not there",
+            ),
+            Some(Visit::Found) => ("found", Tone::Good, "the key was there"),
+        };
+        let hint = format!("file {file}: {text}");
+        LedgerRow::new(format!("file {file}"))
+            .note(note)
+            .cell(Cell::new(text).tone(tone).hint(hint))
+    };
+    let key = lookup.map_or("no lookup yet".to_owned(), |lookup| format!("key {}", lookup.key));
+    Ledger::new(
+        "Last lookup",
+        "What the last complete lookup did with each file. The newest file is at the top.",
+    )
+    .columns([key])
+    .rows((1..cluster.nodes()).map(NodeId).map(row))
+}
+
+fn reads(ghost: &Seen) -> Ledger {
+    let row = |label: &str, count: u32, tone| {
+        let each = match ghost.lookups {
+            0 => "none".to_owned(),
+            lookups => number(f64::from(count) / f64::from(lookups)),
+        };
+        LedgerRow::new(label)
+            .cell(Cell::new(count).tone(tone).hint("in all"))
+            .cell(Cell::new(each).tone(tone).hint("per lookup"))
+    };
+    Ledger::new(
+        "Reads",
+        "Files read since the run began, and how many the same lookups would have read without filters.",
+    )
+    .columns(["in all", "per lookup"])
+    .rows([
+        row("lookups", ghost.lookups, Tone::Neutral),
+        row("files read", ghost.reads, Tone::Neutral),
+        row("of them for nothing", ghost.wasted, Tone::Bad),
+        row("without filters", ghost.reads_without, Tone::Pending),
+    ])
+}
+
+/// Files read for the lookup of an absent key, by the size of the filters.
+fn by_bits(cluster: &Cluster<'_, Lsm>, ghost: &Seen) -> Series {
+    let files = cluster.nodes().saturating_sub(1);
+    let measured = |sample: &Sample| {
+        let (lookups, reads) = (sample.lookups.max(1) as f64, sample.reads as f64);
+        let half = NORMAL * libm::sqrt(reads.max(1.0)) / lookups;
+        Point {
+            x: sample.bits_per_key as f64,
+            y: reads / lookups,
+            band: Some(((reads / lookups - half).max(1e-4), reads / lookups + half)),
+        }
+    };
+    let mut points: Vec<Point> =
+        ghost.samples.iter().filter(|sample| sample.reads > 0).map(measured).collect();
+    points.sort_by(|a, b| a.x.total_cmp(&b.x));
+    let theory = (0..=BITS_SHOWN).map(|bits| Point::new(bits.into(), reads_by_theory(files, bits)));
+    Series {
+        title: "Reads and bits",
+        caption: "Files read per lookup of an absent key, by the filters' bits per key; 0 means no filters. Theory: files × p. Bars: 95% confidence intervals.",
+        across: Scale { label: "bits per key", ..Scale::default() },
+        upwards: Scale {
+            label: "files read",
+            log: true,
+            least: Some((0.01, f64::from(files))),
+            ..Scale::default()
+        },
+        curves: vec![
+            Curve {
+                label: "theory".to_owned(),
+                tone: Tone::Series(0),
+                points: theory.collect(),
+                ..Curve::default()
+            },
+            Curve {
+                label: "measured".to_owned(),
+                drawn: Drawn::Points,
+                tone: Tone::Series(0),
+                points,
+            },
+        ],
+        guides: vec![Guide {
+            label: "now".to_owned(),
+            at: f64::from(cluster.params().count(BITS_PER_KEY)),
+            kind: GuideKind::Now,
+        }],
+        ..Series::default()
+    }
+}
+
+fn cells(memory: &Memory, filter: &Packed) -> Cells {
+    let probes = |key: u32| {
+        let cells = hashing(memory.bits_per_key).cells(u64::from(key), filter.len());
+        let probe = |(index, cell): (u32, u32)| Probe {
+            cell,
+            label: format!("h{index}"),
+            tone: if filter.get(cell) == 1 { Tone::Good } else { Tone::Bad },
+            says: format!("h{index} of key {key}"),
+        };
+        (1..).zip(cells).map(probe).collect()
+    };
+    Cells {
+        title: "A filter",
+        caption: "The bits of the newest file's filter, and the ones that the last lookup checked.",
+        says: format!("{} of {} bits are set.", filter.filled(0, filter.len()), filter.len()),
+        unit: "bit",
+        group: None,
+        values: filter.clone(),
+        probes: memory.last.as_ref().map(|lookup| probes(lookup.key)).unwrap_or_default(),
+    }
+}

@@ -1,0 +1,402 @@
+//! What the sketches show: facts, node views, estimates beside exact counts, errors beside theory,
+//! counters and registers.
+
+use super::seen::{Sample, Seen, reports};
+use super::{COLLECTOR, Report, Sent, Sketches, Timer, Volatile, distinct, estimate, params};
+use engine::sim::series::number;
+use engine::sim::{
+    Bindings, Broken, Cell, Cells, Choice, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind,
+    Invariant, Layout, Ledger, LedgerRow, MessageKind, Messages, NodeId, NodeView, Observation,
+    Observe, Params, Point, Role, Scale, Series, Tone, Trace, Transition,
+};
+
+/// The chart of counts draws this many of the most frequent keys, and as many of the others.
+const KEYS_DRAWN: u64 = 60;
+/// How many keys the table lists.
+const KEYS_LISTED: u64 = 8;
+/// An estimate this many times the truth is far too high.
+const FAR: u64 = 2;
+/// The number of distinct keys is close if it is off by no more than this.
+const CLOSE_PERCENT: f64 = 3.0;
+
+const REPORT: MessageKind = MessageKind::request(
+    "Report",
+    "REP",
+    Tone::Follower,
+    "A station's sketches: as large after ten events as after a million.",
+);
+
+impl Messages for Sent {
+    const KINDS: &'static [MessageKind] = &[REPORT];
+
+    fn kind(&self) -> &'static MessageKind {
+        &REPORT
+    }
+    fn describe(&self) -> String {
+        let Sent(report) = self;
+        format!(
+            "Report of {} events in {} counters and {} registers",
+            report.events,
+            report.counters.len(),
+            report.registers.len()
+        )
+    }
+}
+
+impl Observe for Sketches {
+    const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
+        name: "never-too-low",
+        sentence: "The count–min estimate of a key is never lower than its true count.",
+        check: |_, ghost| match ghost.too_low {
+            None => Ok(()),
+            Some((key, estimate, truth)) => Err(Broken {
+                nodes: vec![COLLECTOR],
+                says: format!(
+                    "The sketches say key {key} occurred {estimate} times. The true count is {truth}."
+                ),
+            }),
+        },
+    }];
+    const FACTS: &'static [Fact<Self>] = &[
+        Fact::milestone(
+            "all-counted",
+            "All {events} events are reported, with {distinct} distinct keys.",
+            |seen| {
+                let (sample, about) = all_reported(seen)?;
+                Some(about.with("estimate", sample.distinct_estimate).with("beyond", sample.beyond))
+            },
+        ),
+        Fact::milestone(
+            "distinct-close",
+            "All events are reported: {distinct} distinct keys, and the estimate is off by {percent}%.",
+            |seen| {
+                all_reported(seen).filter(|(sample, _)| is_close(sample)).map(|(_, about)| about)
+            },
+        ),
+        Fact::milestone(
+            "distinct-far",
+            "All events are reported: {distinct} distinct keys, and the estimate is off by {percent}%.",
+            |seen| {
+                all_reported(seen).filter(|(sample, _)| !is_close(sample)).map(|(_, about)| about)
+            },
+        ),
+        Fact::detail(
+            "asked-exact",
+            "Key {key} came {truth} times, and the estimate is {estimate}.",
+            |seen| asked(seen, false),
+        ),
+        Fact::milestone(
+            "asked-far-too-high",
+            "Key {key} came {truth} times, and the estimate is {estimate}: far too high.",
+            |seen| asked(seen, true),
+        ),
+        Fact::milestone(
+            "too-low",
+            "The sketches say key {key} occurred {estimate} times. The true count is {truth}.",
+            |seen| seen.ghost().too_low.map(|(key, estimate, truth)| count(key, estimate, truth)),
+        ),
+    ];
+
+    fn layout(nodes: u16, _: &Params) -> Layout {
+        Layout::columns([1..nodes, 0..1])
+    }
+    fn observe(ghost: &mut Seen, seen: &Transition<'_, Self>) {
+        ghost.observe(seen);
+    }
+    fn role((): &(), node: &Volatile) -> Role {
+        match node {
+            Volatile::Collector(_) => Role::member("collector", "C", Tone::Leader),
+            Volatile::Station(_) => Role::member("station", "S", Tone::Follower),
+        }
+    }
+    fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
+        match cluster.memory(node) {
+            None => NodeView::default(),
+            Some(Volatile::Collector(reports)) => {
+                let distinct = number(distinct(reports));
+                NodeView::new(format!("{distinct} keys"))
+                    .memory(
+                        "events",
+                        reports.iter().map(|report| report.events).sum::<u64>(),
+                        "Events that it knows of.",
+                    )
+                    .memory("distinct", distinct, "Distinct keys among them, by the HyperLogLogs.")
+            }
+            Some(Volatile::Station(report)) => {
+                let [counters, registers] = [&report.counters, &report.registers]
+                    .map(|cells| (cells.len() * cells.bits()).div_ceil(8));
+                NodeView::new(format!("{} events", number(report.events as f64)))
+                    .memory(
+                        "events",
+                        report.events,
+                        "Events of its stream so far. It remembers none of them.",
+                    )
+                    .memory(
+                        "memory",
+                        format!("{} bytes", counters + registers),
+                        "Size of both sketches. It does not grow.",
+                    )
+                    .countdown(Timer::Report)
+            }
+        }
+    }
+    fn exhibits(cluster: &Cluster<'_, Self>, ghost: &Seen, _: &Trace) -> Vec<Exhibit> {
+        let Some(reports) = reports(cluster) else { return Vec::new() };
+        let mut exhibits = vec![
+            Exhibit::Series(counts(reports, ghost)),
+            Exhibit::Series(distinct_keys(ghost)),
+            beside_theory(ghost).into(),
+            frequent(reports, ghost).into(),
+        ];
+        if let Some(report) = reports.iter().find(|report| report.events > 0) {
+            exhibits.push(Exhibit::Cells(counters(report)));
+            exhibits.push(Exhibit::Cells(registers(reports, report)));
+        }
+        exhibits
+    }
+}
+
+/// The measurement of all events there are, in the step that completed them.
+fn all_reported<'a>(seen: &Observation<'a, Sketches>) -> Option<(&'a Sample, Bindings)> {
+    let total = params::events(seen.params()) * u64::from(seen.nodes().saturating_sub(1));
+    let ghost = seen.ghost();
+    let sample = ghost.samples.last().filter(|sample| ghost.is_new && sample.events == total)?;
+    let about = Bindings::default()
+        .with("events", sample.events)
+        .with("distinct", sample.distinct)
+        .with("percent", number(100.0 * sample.distinct_error().abs()));
+    Some((sample, about))
+}
+
+fn is_close(sample: &Sample) -> bool {
+    100.0 * sample.distinct_error().abs() <= CLOSE_PERCENT
+}
+
+/// A reader's question, with the true count.
+fn asked(seen: &Observation<'_, Sketches>, is_far: bool) -> Option<Bindings> {
+    let Choice::Command { node: COLLECTOR, call, .. } = seen.step().choice else { return None };
+    let key = u64::try_from(call.number(0)?).ok()?;
+    let (truth, estimate) = (truth_of(seen.ghost(), key), estimate(reports(seen)?, key));
+    (is_far == (estimate > FAR * truth)).then(|| count(key, estimate, truth))
+}
+
+fn count(key: u64, estimate: u64, truth: u64) -> Bindings {
+    Bindings::nodes([COLLECTOR]).with("key", key).with("estimate", estimate).with("truth", truth)
+}
+
+fn truth_of(ghost: &Seen, key: u64) -> u64 {
+    u32::try_from(key).map_or(0, |cell| ghost.counts.get(cell))
+}
+
+/// Estimates beside exact counts.
+fn counts(reports: &[Report], ghost: &Seen) -> Series {
+    let keys = u64::from(ghost.counts.len());
+    let drawn = (0..KEYS_DRAWN.min(keys))
+        .chain((KEYS_DRAWN..keys).step_by((keys / KEYS_DRAWN).max(1) as usize));
+    let mut points: Vec<Point> = drawn
+        .map(|key| Point::new(truth_of(ghost, key) as f64, estimate(reports, key) as f64))
+        .filter(|point| point.x > 0.0)
+        .collect();
+    points.sort_by(|a, b| a.x.total_cmp(&b.x).then(a.y.total_cmp(&b.y)));
+    let bound = ghost
+        .samples
+        .last()
+        .map_or(0.0, |sample| sample.shape.counts.epsilon() * sample.events as f64);
+    let line = |extra: f64| {
+        let mut last = 0.0;
+        let mut line: Vec<Point> =
+            points.iter().map(|point| Point::new(point.x, point.x + extra)).collect();
+        line.retain(|point| std::mem::replace(&mut last, point.x) < point.x);
+        line
+    };
+    Series {
+        title: "Counts",
+        caption: "Key frequencies, and the collector's estimates. No estimate is below the lower line; at most e^−d of all keys are above the upper one.",
+        says: format!("The bound, e/w of all events, is {} now.", number(bound)),
+        across: Scale { label: "times that the key came", log: true, ..Scale::default() },
+        upwards: Scale { label: "estimate", log: true, ..Scale::default() },
+        curves: vec![
+            Curve {
+                label: "exact".to_owned(),
+                tone: Tone::Good,
+                points: line(0.0),
+                ..Curve::default()
+            },
+            Curve {
+                label: "theory: e/w of all events more".to_owned(),
+                tone: Tone::Series(0),
+                points: line(bound),
+                ..Curve::default()
+            },
+            Curve {
+                label: "estimated".to_owned(),
+                drawn: Drawn::Points,
+                tone: Tone::Series(0),
+                points,
+            },
+        ],
+        guides: Vec::new(),
+    }
+}
+
+/// The error of the number of distinct keys, as the streams go on.
+fn distinct_keys(ghost: &Seen) -> Series {
+    let last = ghost.samples.last();
+    let shape = last.map(|sample| sample.shape).unwrap_or_default();
+    let samples = || ghost.samples.iter().filter(|sample| sample.shape == shape);
+    let sigma = 100.0 * shape.distinct.error();
+    let theory = |sample: &Sample| Point {
+        x: sample.distinct as f64,
+        y: 0.0,
+        band: Some((-2.0 * sigma, 2.0 * sigma)),
+    };
+    let measured =
+        |sample: &Sample| Point::new(sample.distinct as f64, 100.0 * sample.distinct_error());
+    Series {
+        title: "Distinct keys",
+        caption: "The HyperLogLog's error as more distinct keys come. The band is twice the standard error 1.04/√m: about 95% of sketches are within it.",
+        says: last.map_or(String::new(), |sample| {
+            format!(
+                "{} distinct keys; the estimate is {}.",
+                number(sample.distinct as f64),
+                number(sample.distinct_estimate as f64)
+            )
+        }),
+        across: Scale { label: "distinct keys", ..Scale::default() },
+        upwards: Scale {
+            label: "error",
+            unit: "%",
+            least: Some((-sigma, sigma)),
+            ..Scale::default()
+        },
+        curves: vec![
+            Curve {
+                label: "theory".to_owned(),
+                tone: Tone::Series(3),
+                points: samples().map(theory).collect(),
+                ..Curve::default()
+            },
+            Curve {
+                label: "measured".to_owned(),
+                drawn: Drawn::Line,
+                tone: Tone::Series(0),
+                points: samples().map(measured).collect(),
+            },
+        ],
+        guides: vec![Guide { label: "exact".to_owned(), at: 0.0, kind: GuideKind::Level }],
+    }
+}
+
+/// Both sketches: what theory says, and what was measured.
+fn beside_theory(ghost: &Seen) -> Ledger {
+    let percent = |share: f64| format!("{}%", number(100.0 * share));
+    let rows = |sample: &Sample| {
+        let (counts, distinct) = (sample.shape.counts, sample.shape.distinct);
+        let keys = sample.shape.keys.max(1) as f64;
+        let (low, high) = sample.beyond_interval();
+        let row = |label: &str, texts: [String; 4]| {
+            let hints = ["size", "memory", "by theory", "measured"];
+            LedgerRow::new(label)
+                .cells(texts.into_iter().zip(hints).map(|(text, hint)| Cell::new(text).hint(hint)))
+        };
+        let rows_of_counters = format!("{} rows of {}", counts.depth, counts.width);
+        let counter_bytes = format!("{} bytes", counts.width * counts.depth * 4);
+        [
+            row(
+                "keys beyond e/w of all events",
+                [
+                    rows_of_counters.clone(),
+                    counter_bytes.clone(),
+                    format!("at most {}", percent(counts.delta())),
+                    format!(
+                        "{} ({} to {})",
+                        percent(sample.beyond as f64 / keys),
+                        percent(low),
+                        percent(high)
+                    ),
+                ],
+            ),
+            row(
+                "mean excess of an estimate",
+                [
+                    rows_of_counters,
+                    counter_bytes,
+                    format!(
+                        "below {}",
+                        number(sample.events as f64 / f64::from(counts.width.max(1)))
+                    ),
+                    number(sample.error_sum as f64 / keys),
+                ],
+            ),
+            row(
+                "error of distinct keys",
+                [
+                    format!("{} registers", distinct.registers()),
+                    format!("{} bytes", (distinct.registers() * 6).div_ceil(8)),
+                    format!("±{} standard error", percent(distinct.error())),
+                    percent(sample.distinct_error()),
+                ],
+            ),
+        ]
+    };
+    Ledger::new(
+        "Beside theory",
+        "The sketches of each station: what theory says, and the errors measured at the collector against exact counts. In brackets: 95% confidence.",
+    )
+    .columns(["size", "memory", "theory", "measured"])
+    .rows(ghost.samples.last().into_iter().flat_map(rows))
+}
+
+/// The most frequent keys, and some rare ones.
+fn frequent(reports: &[Report], ghost: &Seen) -> Ledger {
+    let keys = u64::from(ghost.counts.len());
+    let rare = (1..=KEYS_LISTED / 2)
+        .map(|part| keys * part / KEYS_LISTED * 2)
+        .filter(|key| *key > KEYS_LISTED)
+        .map(|key| key - 1);
+    let row = |key: u64| {
+        let (truth, estimate) = (truth_of(ghost, key), estimate(reports, key));
+        let tone = if estimate > FAR * truth { Tone::Bad } else { Tone::Neutral };
+        LedgerRow::new(format!("key {key}"))
+            .cell(Cell::new(truth).hint("times that it came"))
+            .cell(Cell::new(estimate).hint("according to the sketches"))
+            .cell(Cell::new(estimate.saturating_sub(truth)).tone(tone).hint("too many"))
+    };
+    Ledger::new(
+        "Keys",
+        "The most frequent keys and some rare ones: the exact count, the estimate, and the overcount.",
+    )
+    .columns(["came", "estimate", "too high by"])
+    .rows((0..KEYS_LISTED.min(keys)).chain(rare).map(row))
+}
+
+fn counters(report: &Report) -> Cells {
+    let counts = report.shape.counts;
+    let used = report.counters.filled(0, report.counters.len());
+    Cells {
+        title: "Counters",
+        caption: "The count–min sketch of the first station, row after row. A key has one counter in each row.",
+        says: format!(
+            "{} events in {} rows of {}; {used} counters are in use.",
+            report.events, counts.depth, counts.width
+        ),
+        unit: "counter",
+        group: Some(("row", counts.width)),
+        values: report.counters.clone(),
+        probes: Vec::new(),
+    }
+}
+
+fn registers(reports: &[Report], report: &Report) -> Cells {
+    let values = report.shape.distinct.union(reports.iter().map(|report| &report.registers));
+    let used = values.filled(0, values.len());
+    Cells {
+        title: "Registers",
+        caption: "The merged HyperLogLogs of all stations. A register holds the longest run of 0s that a hash began with, plus one.",
+        says: format!("{used} of {} registers are in use.", values.len()),
+        unit: "register",
+        group: None,
+        values,
+        probes: Vec::new(),
+    }
+}

@@ -1,0 +1,328 @@
+//! Caches that exchange digests of what they hold, so that each knows whom to ask before it asks
+//! the origin (Fan, Cao, Almeida and Broder, "Summary Cache", 2000).
+//!
+//! Node 0 is the origin server. Every other node is a cache that evicts its least recently used
+//! objects. It keeps a summary of what it holds, a counting filter, and now and then sends the
+//! others one bit per counter: its digest.
+//!
+//! ```text
+//!   request ─▶ have it? ─ no ─▶ another's digest says yes? ─ Query ─▶ Hit: done
+//!                                     │ no                    └─ Miss: a false positive, or a stale digest
+//!                                     └──────▶ Fetch from the origin
+//! ```
+
+mod params;
+mod seen;
+mod show;
+
+use crate::bloom_filters::hashing::Hashing;
+use crate::bloom_filters::sizing;
+use engine::sim::{
+    CommandId, Context, Env, Node, NodeId, Outcome, Packed, ParamSpec, Protocol, TimerInfo, Timers,
+};
+use params::{ASKED, COUNT, DIGEST_EVERY, FORGET, OBJECTS, REQUEST_EVERY};
+pub use seen::Seen;
+
+/// The protocol.
+pub struct SummaryCache;
+
+/// The origin server.
+pub const ORIGIN: NodeId = NodeId(0);
+/// Bits of a counter of a summary (§5.2: four suffice).
+const COUNTER_BITS: u32 = 4;
+/// How many requests a cache may have under way; a further one replaces the oldest.
+const OPEN_MAX: usize = 16;
+/// Options of the param `asked`.
+const ASKED_BY_DIGEST: usize = 0;
+const ASKED_ALL: usize = 1;
+
+type Cx<'a> = Context<'a, SummaryCache>;
+
+/// What a crash takes: everything. The origin still has every object.
+#[derive(Clone, PartialEq, Hash, Debug)]
+pub enum Volatile {
+    /// The origin has every object.
+    Origin,
+    /// A cache.
+    Cache(Cache),
+}
+
+/// A cache.
+#[derive(Clone, PartialEq, Hash, Debug, Default)]
+pub struct Cache {
+    /// What it holds, the most recently used last.
+    pub objects: Vec<u64>,
+    /// Its objects in a counting filter.
+    pub summary: Summary,
+    /// The last digest of each other cache.
+    pub digests: Vec<(NodeId, Summary)>,
+    /// Requests under way.
+    pub open: Vec<Request>,
+    /// Requests so far, and how many of them it could serve itself.
+    pub requests: (u32, u32),
+    /// Digests sent so far.
+    pub digests_sent: u32,
+}
+
+/// What a cache holds: the cells of a filter, and how many functions set them. Both follow from the
+/// room that the cache had when it started.
+#[derive(Clone, PartialEq, Hash, Debug, Default)]
+pub struct Summary {
+    /// Counters, or in a digest one bit for each.
+    pub cells: Packed,
+    /// Number of hash functions. They are the same at all caches.
+    pub hashes: u32,
+}
+
+impl Summary {
+    /// The cells of an object.
+    pub fn cells_of(&self, object: u64) -> impl Iterator<Item = u32> + use<> {
+        Hashing::independent(self.hashes, 0).cells(object, self.cells.len())
+    }
+    /// Whether all cells of an object are in use.
+    pub fn covers(&self, object: u64) -> bool {
+        !self.cells.is_empty() && self.cells_of(object).all(|cell| self.cells.get(cell) != 0)
+    }
+}
+
+/// A request that a cache could not serve itself.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Request {
+    number: u32,
+    object: u64,
+    id: Option<CommandId>,
+    /// Caches that it has yet to ask.
+    rest: Vec<NodeId>,
+}
+
+/// A message, with the number of the request that it serves and the object.
+#[derive(Clone, PartialEq, Hash, Debug)]
+pub enum Message {
+    /// What the sender holds, one bit per counter.
+    Digest(Summary),
+    /// Do you have this object?
+    Query(u32, u64),
+    /// Here it is.
+    Hit(u32, u64),
+    /// I do not have it.
+    Miss(u32, u64),
+    /// To the origin: send me this object.
+    Fetch(u32, u64),
+    /// From the origin.
+    Object(u32, u64),
+}
+
+/// What nodes wait for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Timer {
+    /// A user's next request.
+    Request,
+    /// Time for the next digest.
+    Digest,
+}
+
+impl Timers for Timer {
+    const PLAIN: &'static [(Self, TimerInfo)] = &[
+        (Timer::Request, TimerInfo { name: "next request", action: "request now" }),
+        (Timer::Digest, TimerInfo { name: "next digest", action: "send a digest now" }),
+    ];
+
+    fn code(self) -> u32 {
+        self as u32
+    }
+}
+
+/// The reader's command: get this object.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Get(u64);
+
+impl Protocol for SummaryCache {
+    type Stable = ();
+    type Volatile = Volatile;
+    type Message = Message;
+    type Timer = Timer;
+    type Command = Get;
+    type Ghost = Seen;
+
+    const PARAMS: &'static [ParamSpec] = params::PARAMS;
+
+    fn blank_disk(_: &Env<'_>) {}
+    fn on_start((): &mut (), cx: &mut Cx<'_>) -> Volatile {
+        if cx.me() == ORIGIN {
+            return Volatile::Origin;
+        }
+        wait_for_request(cx);
+        cx.set_timer(Timer::Digest, cx.us(DIGEST_EVERY));
+        let (counters, capacity) =
+            (params::counters(cx.params()), params::capacity(cx.params()) as f64);
+        let summary = Summary {
+            cells: Packed::new(COUNTER_BITS, counters),
+            hashes: sizing::best_k(capacity, f64::from(counters)),
+        };
+        Volatile::Cache(Cache { summary, ..Cache::default() })
+    }
+    fn on_message(node: &mut Node<'_, Self>, from: NodeId, message: &Message, cx: &mut Cx<'_>) {
+        match (&mut *node.volatile, message) {
+            (Volatile::Origin, Message::Fetch(number, object)) => {
+                cx.send(from, Message::Object(*number, *object))
+            }
+            (Volatile::Cache(cache), message) => handle(cache, from, message, cx),
+            _ => {}
+        }
+    }
+    fn on_timer(node: &mut Node<'_, Self>, timer: Timer, cx: &mut Cx<'_>) {
+        let Volatile::Cache(cache) = node.volatile else { return };
+        match timer {
+            Timer::Request => {
+                // Two draws favor low numbers.
+                let most = cx.choose(cx.params().count(OBJECTS));
+                let object = u64::from(cx.choose(most + 1));
+                request(cache, object, None, cx);
+                wait_for_request(cx);
+            }
+            Timer::Digest => send_digest(cache, cx),
+        }
+    }
+    fn on_command(node: &mut Node<'_, Self>, id: CommandId, get: &Get, cx: &mut Cx<'_>) {
+        match node.volatile {
+            Volatile::Origin => {
+                cx.reply(id, Outcome::Refused("ask a cache: users do not talk to the origin"))
+            }
+            Volatile::Cache(cache) => request(cache, get.0, Some(id), cx),
+        }
+    }
+}
+
+fn wait_for_request(cx: &mut Cx<'_>) {
+    let every_us = cx.us(REQUEST_EVERY);
+    cx.set_timer_between(Timer::Request, every_us / 2, every_us * 3 / 2);
+}
+
+/// A user requests an object.
+fn request(cache: &mut Cache, object: u64, id: Option<CommandId>, cx: &mut Cx<'_>) {
+    cache.requests.0 += 1;
+    if let Some(at) = cache.objects.iter().position(|held| *held == object) {
+        cx.rule("answer from the cache");
+        cache.objects.remove(at);
+        cache.objects.push(object);
+        cache.requests.1 += 1;
+        cx.say(|| format!("Object {object} is here."));
+        return id.into_iter().for_each(|id| cx.reply(id, Outcome::Done(1)));
+    }
+    cx.rule("choose whom to ask");
+    let rest = match cx.params().choice(ASKED) {
+        ASKED_BY_DIGEST => cache
+            .digests
+            .iter()
+            .filter(|(_, digest)| digest.covers(object))
+            .map(|(node, _)| *node)
+            .collect(),
+        ASKED_ALL => cx.peers().filter(|node| *node != ORIGIN).collect(),
+        _ => Vec::new(),
+    };
+    cx.say(|| {
+        format!("Object {object} is not here. Caches to ask before the origin: {}.", rest.len())
+    });
+    if cache.open.len() >= OPEN_MAX {
+        cache.open.remove(0);
+    }
+    cache.open.push(Request { number: cache.requests.0, object, id, rest });
+    ask_next(cache, cache.requests.0, cx);
+}
+
+/// Asks the next cache for the object of a request, and the origin last.
+fn ask_next(cache: &mut Cache, number: u32, cx: &mut Cx<'_>) {
+    let Some(open) = cache.open.iter_mut().find(|open| open.number == number) else { return };
+    cx.rule("ask the next cache");
+    match open.rest.pop() {
+        Some(node) => cx.send(node, Message::Query(number, open.object)),
+        None => cx.send(ORIGIN, Message::Fetch(number, open.object)),
+    }
+}
+
+fn handle(cache: &mut Cache, from: NodeId, message: &Message, cx: &mut Cx<'_>) {
+    match message {
+        Message::Digest(digest) => {
+            cx.rule("keep the latest digest");
+            cache.digests.retain(|(node, _)| *node != from);
+            cache.digests.push((from, digest.clone()));
+            cache.digests.sort_by_key(|(node, _)| *node);
+        }
+        Message::Query(number, object) => {
+            cx.rule("answer another cache");
+            let has = cache.objects.contains(object);
+            cx.send(
+                from,
+                if has { Message::Hit(*number, *object) } else { Message::Miss(*number, *object) },
+            );
+        }
+        Message::Miss(number, _) => ask_next(cache, *number, cx),
+        Message::Hit(number, object) | Message::Object(number, object) => {
+            let Some(at) = cache.open.iter().position(|open| open.number == *number) else {
+                return;
+            };
+            let open = cache.open.remove(at);
+            keep(cache, *object, cx);
+            open.id.into_iter().for_each(|id| cx.reply(id, Outcome::Done(1)));
+        }
+        Message::Fetch(..) => {}
+    }
+}
+
+/// Stores an object, and evicts the least recently used one if there is no room.
+fn keep(cache: &mut Cache, object: u64, cx: &mut Cx<'_>) {
+    if cache.objects.contains(&object) {
+        return;
+    }
+    cx.rule("store an object");
+    cache.objects.push(object);
+    for cell in cache.summary.cells_of(object) {
+        let cells = &mut cache.summary.cells;
+        // A full counter stays full. Without the rule a cell is 0 or 1.
+        let next = if cx.on(COUNT) { (cells.get(cell) + 1).min(cells.max()) } else { 1 };
+        cells.set(cell, next);
+    }
+    while cache.objects.len() as u64 > params::capacity(cx.params()) {
+        let evicted = cache.objects.remove(0);
+        cx.rule("evict an object");
+        cx.say(|| format!("It evicts object {evicted}."));
+        forget(cache, evicted, cx);
+    }
+}
+
+/// Takes an evicted object out of the summary.
+fn forget(cache: &mut Cache, object: u64, cx: &mut Cx<'_>) {
+    if !cx.on(FORGET) {
+        return;
+    }
+    for cell in cache.summary.cells_of(object) {
+        let cells = &mut cache.summary.cells;
+        let value = cells.get(cell);
+        if value < cells.max() {
+            cells.set(cell, value.saturating_sub(1));
+        }
+    }
+}
+
+/// Tells the others what it holds, in one bit per counter.
+fn send_digest(cache: &mut Cache, cx: &mut Cx<'_>) {
+    cx.rule("send a digest");
+    let Summary { cells: counters, hashes } = &cache.summary;
+    let mut cells = Packed::new(1, counters.len());
+    for (cell, value) in (0..).zip(counters.values()) {
+        cells.set(cell, u64::from(value != 0));
+    }
+    let digest = Summary { cells, hashes: *hashes };
+    cache.digests_sent += 1;
+    cx.say(|| {
+        format!(
+            "It tells the others what it holds: {} objects in {} bits.",
+            cache.objects.len(),
+            digest.cells.len()
+        )
+    });
+    for node in cx.peers().filter(|node| *node != ORIGIN).collect::<Vec<_>>() {
+        cx.send(node, Message::Digest(digest.clone()));
+    }
+    cx.set_timer(Timer::Digest, cx.us(DIGEST_EVERY));
+}

@@ -1,0 +1,256 @@
+//! What the caches show: messages in words, the invariant, facts, node views, a summary, how
+//! questions ended.
+
+use super::seen::{ENDS, Ended, Seen};
+use super::{Cache, Message, ORIGIN, SummaryCache, Timer, Volatile};
+use engine::sim::series::number;
+use engine::sim::{
+    Bindings, Broken, Cell, Cells, Cluster, Exhibit, Fact, Invariant, Item, ItemKind, Items,
+    Ledger, LedgerRow, MessageKind, Messages, NodeId, NodeView, Observe, Probe, Role, Tone, Trace,
+    Transition,
+};
+
+/// With fewer questions their share says little.
+const QUESTIONS_MIN: u32 = 100;
+
+const DIGEST: MessageKind = MessageKind::request(
+    "Digest",
+    "DIG",
+    Tone::Leader,
+    "What the sender holds, as the bits of a Bloom filter.",
+);
+const QUERY: MessageKind =
+    MessageKind::request("Query", "ASK", Tone::Follower, "Do you have this object?");
+const HIT: MessageKind = MessageKind::reply("Hit", "HIT", Tone::Good, "Here it is.");
+const MISS: MessageKind =
+    MessageKind::reply("Miss", "MISS", Tone::Bad, "It is not here, whatever the digest said.");
+const FETCH: MessageKind =
+    MessageKind::request("Fetch", "GET", Tone::Candidate, "To the origin: send me this object.");
+const OBJECT: MessageKind =
+    MessageKind::reply("Object", "OBJ", Tone::Candidate, "The object, from the origin.");
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] = &[DIGEST, QUERY, HIT, MISS, FETCH, OBJECT];
+
+    fn kind(&self) -> &'static MessageKind {
+        match self {
+            Message::Digest(_) => &DIGEST,
+            Message::Query(..) => &QUERY,
+            Message::Hit(..) => &HIT,
+            Message::Miss(..) => &MISS,
+            Message::Fetch(..) => &FETCH,
+            Message::Object(..) => &OBJECT,
+        }
+    }
+    fn describe(&self) -> String {
+        match self {
+            Message::Digest(digest) => format!(
+                "Digest of {} bits, {} of them set",
+                digest.cells.len(),
+                digest.cells.filled(0, digest.cells.len())
+            ),
+            Message::Query(_, object) => format!("Query: do you have object {object}?"),
+            Message::Hit(_, object) => format!("Hit: here is object {object}"),
+            Message::Miss(_, object) => format!("Miss: object {object} is not here"),
+            Message::Fetch(_, object) => format!("Fetch object {object}"),
+            Message::Object(_, object) => format!("Object {object}"),
+        }
+    }
+}
+
+const HELD: ItemKind = ItemKind::new(
+    "object",
+    "objects",
+    "An object in the cache, by its last digits. The most recently used one is last.",
+);
+
+fn item(object: &u64) -> Item {
+    Item::new(object, Tone::Follower)
+}
+
+impl Observe for SummaryCache {
+    const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
+        name: "summary-covers-cache",
+        sentence: "A summary never denies an object that its cache holds.",
+        check: |cluster, _| {
+            let denied = |cache: &Cache| {
+                let is_denied = |object: &&u64| !cache.summary.covers(**object);
+                cache.objects.iter().find(is_denied).copied()
+            };
+            match caches(cluster).find_map(|(node, cache)| Some((node, denied(cache)?))) {
+                None => Ok(()),
+                Some((node, object)) => Err(Broken {
+                    nodes: vec![node],
+                    says: format!(
+                        "Node {node} holds object {object}, but its summary says that it does not."
+                    ),
+                }),
+            }
+        },
+    }];
+    const FACTS: &'static [Fact<Self>] = &[
+        Fact::detail(
+            "remote-hit",
+            "Node {node} gets object {object} from node {other}, whose digest said so.",
+            |seen| ended(seen.ghost(), Ended::RemoteHit),
+        ),
+        Fact::milestone(
+            "false-hit",
+            "Node {node} asks node {other} for object {object} in vain: other objects set its bits.",
+            |seen| ended(seen.ghost(), Ended::FalseHit),
+        ),
+        Fact::milestone(
+            "stale-hit",
+            "Node {node} asks node {other} for object {object} in vain: the digest is stale.",
+            |seen| ended(seen.ghost(), Ended::StaleHit),
+        ),
+        Fact::detail(
+            "missed-chance",
+            "Node {node} fetches object {object} from the origin, although node {other} has it.",
+            |seen| ended(seen.ghost(), Ended::MissedChance),
+        ),
+        Fact::milestone(
+            "mostly-for-nothing",
+            "More than half of {questions} queries to other caches were wasted.",
+            |seen| {
+                let useful = seen.ghost().count(&[Ended::RemoteHit]);
+                let useless = seen.ghost().count(&[Ended::StaleHit, Ended::FalseHit]);
+                let questions = (useful + useless) / QUESTIONS_MIN * QUESTIONS_MIN;
+                (questions > 0 && useless > useful)
+                    .then(|| Bindings::default().with("questions", questions))
+            },
+        ),
+    ];
+
+    const ITEMS: &'static [ItemKind] = &[HELD];
+    fn holds(cluster: &Cluster<'_, Self>, id: NodeId) -> Vec<Items> {
+        let Some(Volatile::Cache(cache)) = cluster.memory(id) else { return Vec::new() };
+        vec![Items::last(&HELD, cache.objects.iter(), item)]
+    }
+    fn carries(message: &Message) -> Vec<Items> {
+        match message {
+            Message::Hit(_, object) | Message::Object(_, object) => {
+                vec![Items::new(&HELD, [object], item)]
+            }
+            _ => Vec::new(),
+        }
+    }
+    fn observe(ghost: &mut Seen, seen: &Transition<'_, Self>) {
+        ghost.observe(seen);
+    }
+    fn role((): &(), node: &Volatile) -> Role {
+        match node {
+            Volatile::Origin => Role::member("origin", "O", Tone::Neutral),
+            Volatile::Cache(_) => Role::member("cache", "C", Tone::Follower),
+        }
+    }
+    fn view(cluster: &Cluster<'_, Self>, id: NodeId) -> NodeView {
+        if id == ORIGIN {
+            return NodeView::new("all objects");
+        }
+        let Some(Volatile::Cache(cache)) = cluster.memory(id) else { return NodeView::default() };
+        let objects: Vec<String> = cache.objects.iter().map(u64::to_string).collect();
+        let shown = if objects.is_empty() { "none".to_owned() } else { objects.join(" ") };
+        NodeView::new(format!("{} objects", objects.len()))
+            .memory("objects", shown, "What it holds, the most recently used last.")
+            .memory("requests", cache.requests.0, "Requests of its users.")
+            .memory("found here", cache.requests.1, "Those that it could serve itself.")
+            .memory(
+                "under way",
+                cache.open.len(),
+                "Requests that are waiting for another cache or the origin.",
+            )
+            .memory("digests known", cache.digests.len(), "Other caches whose digest it has.")
+            .memory(
+                "digests sent",
+                cache.digests_sent,
+                "How often it told the others what it holds.",
+            )
+            .countdown(Timer::Digest)
+    }
+    fn exhibits(cluster: &Cluster<'_, Self>, ghost: &Seen, _: &Trace) -> Vec<Exhibit> {
+        let summary = caches(cluster).next().map(|(id, cache)| summary(id, cache));
+        let questions = questions(cluster, ghost).into();
+        std::iter::once(questions).chain(summary.map(Exhibit::Cells)).collect()
+    }
+}
+
+fn ended(ghost: &Seen, way: Ended) -> Option<Bindings> {
+    let (_, node, other, object) = ghost.last.filter(|(ended, ..)| *ended == way)?;
+    let about = Bindings::nodes([node, other]).with("node", node).with("other", other);
+    Some(about.with("object", object))
+}
+
+fn caches<'a>(cluster: &Cluster<'a, SummaryCache>) -> impl Iterator<Item = (NodeId, &'a Cache)> {
+    cluster.up().filter_map(|(id, (), node)| match node {
+        Volatile::Cache(cache) => Some((id, cache)),
+        Volatile::Origin => None,
+    })
+}
+
+fn questions(cluster: &Cluster<'_, SummaryCache>, ghost: &Seen) -> Ledger {
+    let requests: u32 = caches(cluster).map(|(_, cache)| cache.requests.0).sum();
+    let own: u32 = caches(cluster).map(|(_, cache)| cache.requests.1).sum();
+    let row = |label: &str, count: u32, tone, note: &str| {
+        let share = match requests {
+            0 => "none".to_owned(),
+            _ => format!("{}%", number(100.0 * f64::from(count) / f64::from(requests))),
+        };
+        LedgerRow::new(label)
+            .note(note)
+            .cell(Cell::new(count).tone(tone).hint("how often"))
+            .cell(Cell::new(share).tone(tone).hint("of all requests"))
+    };
+    let ends = ENDS.map(|way| {
+        let (label, tone, note) = match way {
+            Ended::RemoteHit => ("another cache had it", Tone::Good, "the digest was right"),
+            Ended::StaleHit => {
+                ("asked for nothing, stale", Tone::Bad, "it had the object when it made the digest")
+            }
+            Ended::FalseHit => {
+                ("asked for nothing, false", Tone::Bad, "other objects set the same bits")
+            }
+            Ended::MissedChance => {
+                ("fetched, but a cache had it", Tone::Pending, "no digest said so yet")
+            }
+            Ended::Fetched => ("fetched, no cache had it", Tone::Neutral, ""),
+        };
+        row(label, ghost.count(&[way]), tone, note)
+    });
+    Ledger::new(
+        "Questions",
+        "How users' requests went. A wasted query costs two messages and a round trip.",
+    )
+    .columns(["count", "of requests"])
+    .rows([
+        row("requests", requests, Tone::Neutral, "of the users of caches that are up"),
+        row("found at once", own, Tone::Good, ""),
+    ])
+    .rows(ends)
+}
+
+fn summary(id: NodeId, cache: &Cache) -> Cells {
+    let counters = cache.summary.cells.len();
+    let probes = |object: &u64| {
+        let probe = |(index, cell): (u32, u32)| Probe {
+            cell,
+            label: format!("h{index}"),
+            tone: Tone::Good,
+            says: format!("h{index} of object {object}"),
+        };
+        (1..).zip(cache.summary.cells_of(*object)).map(probe).collect()
+    };
+    let used = cache.summary.cells.filled(0, counters);
+    Cells {
+        title: "A summary",
+        caption: "The counters of the first cache that is up. Its digest has one bit per counter: whether it is above 0.",
+        says: format!(
+            "Node {id} holds {} objects; {used} of {counters} counters are in use.",
+            cache.objects.len()
+        ),
+        unit: "counter",
+        group: None,
+        values: cache.summary.cells.clone(),
+        probes: cache.objects.last().map(probes).unwrap_or_default(),
+    }
+}

@@ -1,0 +1,121 @@
+//! Proof of work: Nakamoto, "Bitcoin: A Peer-to-Peer Electronic Cash System", 2008.
+//!
+//! ```text
+//!   a ◀─ b ◀─ c ◀─ d          each miner builds on the longest chain that it knows
+//!             └─── x          a stale block: found at the same time as d, and given up
+//! ```
+//!
+//! Nothing is hashed. To find a block takes a random time, exponential like that of real mining, with
+//! a mean that depends on the miner's share of the work. All blocks are equally hard, so the longest
+//! chain is the one with the most work. The last node may attack: it pays, and mines a chain in secret
+//! in which it hasn't. Or it hides its blocks, as in Eyal and Sirer, "Majority Is Not Enough: Bitcoin
+//! Mining Is Vulnerable", 2014.
+
+mod attack;
+mod params;
+mod rules;
+mod selfish;
+mod show;
+
+use attack::Attack;
+use engine::sim::sorted::SortedMap;
+use engine::sim::{
+    Context, Env, FastForward, Never, Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers,
+};
+
+type Cx<'a> = Context<'a, Chain>;
+type This<'a> = Node<'a, Chain>;
+
+/// The protocol.
+pub struct Chain;
+
+/// A block's name: who found it, and which of its blocks it is, from 1. The first block of all is
+/// nobody's, and has number 0.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
+pub struct BlockId {
+    /// From 1.
+    pub number: u32,
+    /// Who found it.
+    pub miner: NodeId,
+}
+
+/// A block.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Block {
+    /// Its name.
+    pub id: BlockId,
+    /// What it builds on.
+    pub parent: BlockId,
+    /// How many blocks come before it.
+    pub height: u32,
+    /// How many of the chain up to here the last node has found, this one included.
+    pub of_last: u32,
+}
+
+/// What a miner keeps.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Stable {
+    /// The blocks that it knows, but for those far below the tip.
+    pub blocks: SortedMap<BlockId, Block>,
+    /// The last block of the chain that it takes to be valid.
+    pub tip: Block,
+    /// Blocks that it has found.
+    pub found: u32,
+    /// Blocks that it took to be valid, and then gave up.
+    pub undone: u32,
+    /// What it does in secret, if it attacks.
+    pub attack: Attack,
+}
+
+/// What nodes send each other.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum Message {
+    /// Blocks that build on one another, the first one first.
+    Blocks(Vec<Block>),
+    /// "I don't know what this builds on: send me your chain."
+    GetBlocks,
+}
+
+/// What a miner waits for: luck.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Mining;
+
+impl Timers for Mining {
+    const PLAIN: &'static [(Self, TimerInfo)] =
+        &[(Mining, TimerInfo { name: "mining", action: "find a block now" })];
+
+    fn code(self) -> u32 {
+        0
+    }
+}
+
+impl Protocol for Chain {
+    type Stable = Stable;
+    type Volatile = ();
+    type Message = Message;
+    type Timer = Mining;
+    type Command = Never;
+    type Ghost = ();
+
+    const PARAMS: &'static [ParamSpec] = params::PARAMS;
+    const FAST_FORWARD: Option<FastForward> =
+        Some(FastForward { what: "200,000 blocks", events: 1_000_000 });
+
+    fn blank_disk(_: &Env<'_>) -> Stable {
+        let first = Block::default();
+        Stable { blocks: [(first.id, first)].into_iter().collect(), ..Stable::default() }
+    }
+    fn on_start(_: &mut Stable, cx: &mut Cx<'_>) {
+        rules::mine(cx);
+    }
+    fn on_message(node: &mut This<'_>, from: NodeId, message: &Message, cx: &mut Cx<'_>) {
+        match message {
+            Message::Blocks(blocks) => rules::receive(node.stable, from, blocks, cx),
+            Message::GetBlocks => rules::send_chain(node.stable, from, cx),
+        }
+    }
+    fn on_timer(node: &mut This<'_>, Mining: Mining, cx: &mut Cx<'_>) {
+        rules::find_block(node.stable, cx);
+        rules::mine(cx);
+    }
+}

@@ -1,0 +1,119 @@
+//! What the reader may set, and what a traitor can be told to say.
+
+use super::{COMMANDER, Order};
+use engine::sim::{
+    ArgumentKind, Choices, Commands, Duration, NodeId, Number, ParamSpec, Params, Protects,
+    Request, Switch,
+};
+
+pub const PARAMS: &[ParamSpec] = &[
+    ParamSpec::choice(
+        "order",
+        "The commander's order",
+        &["attack", "retreat"],
+        "What a loyal commander tells all lieutenants.",
+    ),
+    ParamSpec::choice(
+        "traitors",
+        "Traitors",
+        &[
+            "nobody",
+            "the commander",
+            "a lieutenant",
+            "two lieutenants",
+            "the commander and a lieutenant",
+        ],
+        "Who lies. Lieutenants turn traitor from the highest number down.",
+    )
+    .with_default(1),
+    ParamSpec::choice(
+        "lies",
+        "What traitors say",
+        &["anything", "the opposite", "attack to even numbers", "nothing", "the truth"],
+        "Unless you tell a traitor what to say to whom. “Anything” is drawn at random; the Explorer tries every word.",
+    ),
+    ParamSpec::number(
+        "relays",
+        "Rounds of relays (m)",
+        1..=3,
+        "",
+        "How often an order is passed on. Each round copes with one more traitor, if there are enough generals.",
+    ),
+    ParamSpec::number(
+        "round_ms",
+        "Length of a round",
+        50..=1_000,
+        "ms",
+        "A message that takes longer counts as never sent.",
+    )
+    .with_step(10)
+    .with_default(200),
+    ParamSpec::rule(
+        "relay",
+        "Compare what each was told",
+        Protects::Invariant("ic1"),
+        "Lieutenants tell each other what they heard. Without this rule each believes the commander, who may tell them different things.",
+    ),
+    ParamSpec::toggle(
+        "signed",
+        "Sign messages",
+        "A general can't change what another one has signed. Then two loyal generals among any number of traitors agree.",
+    ),
+];
+
+const ORDER: Choices = Choices::named(PARAMS, "order");
+const TRAITORS: Choices = Choices::named(PARAMS, "traitors");
+pub const LIES: Choices = Choices::named(PARAMS, "lies");
+const RELAYS: Number = Number::named(PARAMS, "relays");
+pub const ROUND: Duration = Duration::named(PARAMS, "round_ms");
+const RELAY: Switch = Switch::named(PARAMS, "relay");
+pub const SIGNED: Switch = Switch::named(PARAMS, "signed");
+
+/// What the commander wants.
+pub fn order(params: &Params) -> Order {
+    if params.choice(ORDER) == 0 { Order::Attack } else { Order::Retreat }
+}
+
+/// m, or 0 if nobody passes anything on.
+pub fn relays(params: &Params) -> u32 {
+    if params.on(RELAY) { params.count(RELAYS) } else { 0 }
+}
+
+/// Whether a general is a traitor.
+pub fn is_traitor(params: &Params, generals: u16, node: NodeId) -> bool {
+    let (commander, lieutenants) = match params.choice(TRAITORS) {
+        0 => (false, 0),
+        1 => (true, 0),
+        2 => (false, 1),
+        3 => (false, 2),
+        _ => (true, 1),
+    };
+    if node == COMMANDER { commander } else { node.0 + lieutenants >= generals }
+}
+
+/// What the reader plans for a traitor: it tells that general so, whatever it has heard.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Tell {
+    pub whom: NodeId,
+    pub order: Order,
+}
+
+impl Commands for Tell {
+    const COMMANDS: &'static [Request<Self>] = &[Request::new(
+        "tell",
+        "Plan a lie",
+        "This traitor will tell that general to attack or to retreat, whatever it was told itself.",
+        |given| {
+            let order = match given.text(1).trim() {
+                "attack" => Order::Attack,
+                "retreat" => Order::Retreat,
+                _ => return Err("Type attack or retreat.".to_owned()),
+            };
+            Ok(Tell { whom: NodeId(given.number(0)), order })
+        },
+    )
+    .taking(&[
+        ("general", ArgumentKind::Number { min: 0, max: 9, default: 1 }),
+        ("order", ArgumentKind::Text { default: "retreat" }),
+    ])];
+}

@@ -1,0 +1,213 @@
+//! Practical Byzantine Fault Tolerance: Castro and Liskov, OSDI 1999, §4.
+//!
+//! ```text
+//!   a request      ─▶ primary
+//!   pre-prepare    primary ─▶ backups    "request r has number n"
+//!   prepare        backups ─▶ all        "that is what the primary told me"     quorum: no other r has n in this view
+//!   commit         all ─▶ all            "a quorum told me so"                  quorum: no other r has n in any view
+//!   execute        in the order of n
+//! ```
+//!
+//! A quorum is 2f + 1 of 3f + 1 replicas. When a request takes too long, the replicas change to a view
+//! with the next primary, which has to carry over whatever may be executed already.
+//!
+//! One replica may lie. No keys are used here: a claim says whether its signatures would fit. A letter
+//! is its own timestamp, so a client that asks again gets the same answer.
+
+mod lies;
+mod log;
+mod normal;
+mod params;
+mod show;
+mod view_change;
+
+use crate::common::letter::Letter;
+use engine::sim::sorted::SortedMap;
+use engine::sim::{
+    CommandId, Context, Env, Node, NodeId, ParamSpec, Params, Protocol, TimerInfo, Timers,
+};
+use log::{Certificate, Entry, Request, Slot, View};
+pub use params::Append;
+
+type Cx<'a> = Context<'a, Pbft>;
+type This<'a> = Node<'a, Pbft>;
+
+/// The protocol.
+pub struct Pbft;
+
+/// What a replica keeps. The paper assumes that it forgets nothing: one that does counts as faulty.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Stable {
+    /// v: its primary is node v mod n.
+    pub view: View,
+    /// Whether it has left the view before and waits for the primary of this one.
+    pub is_changing: bool,
+    /// Whether it is the primary of its view, and that has begun.
+    pub is_primary: bool,
+    /// What is known of each slot above the stable checkpoint, in each view.
+    pub log: SortedMap<(Slot, View), Entry>,
+    /// Slots up to this one are executed.
+    pub executed: Slot,
+    /// What the executed requests have written.
+    pub text: Vec<Letter>,
+    /// Requests of clients that are not executed yet, in order of arrival.
+    pub pending: Vec<Letter>,
+    /// The last stable checkpoint, which is the low-water mark h.
+    pub checkpoint: Slot,
+    /// The text there.
+    pub checkpoint_text: Vec<Letter>,
+    /// Checkpoints that others, or the node itself, have reached since.
+    pub checkpoints: Vec<(Slot, NodeId, Vec<Letter>)>,
+    /// View changes of others and of its own, for views that have not begun, by node.
+    pub changes: Vec<(NodeId, Change)>,
+    /// How the view began of which it is or was the primary, for those that come later.
+    pub opening: Option<Opening>,
+}
+
+/// What a crash takes.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Volatile {
+    /// Clients that wait for an answer, with the letter that each asked for.
+    pub clients: Vec<(Letter, CommandId)>,
+    /// Whether the timer of a request runs.
+    pub is_waiting: bool,
+    /// View changes since the last request was executed. Each doubles the patience.
+    pub attempts: u32,
+}
+
+/// "I leave the view, and this is what I know to be prepared."
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Change {
+    /// The view that should begin.
+    pub view: View,
+    /// The last stable checkpoint.
+    pub checkpoint: Slot,
+    /// The text there. The paper sends proof of its digest, and the state when it is asked for.
+    pub text: Vec<Letter>,
+    /// P: for each slot above, the last certificate.
+    pub prepared: Vec<Certificate>,
+}
+
+/// How a view begins.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Opening {
+    /// Which.
+    pub view: View,
+    /// V: a quorum of view changes.
+    pub changes: Vec<(NodeId, Change)>,
+    /// O: what follows from them, proposed again.
+    pub proposals: Vec<(Slot, Request)>,
+}
+
+/// What a vote is about.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Proposal {
+    /// v.
+    pub view: View,
+    /// n.
+    pub slot: Slot,
+    /// What the paper sends as a digest.
+    pub request: Request,
+}
+
+/// What replicas send each other.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum Message {
+    /// A client wants this letter appended.
+    Request(Letter),
+    /// The primary gives a request its number.
+    PrePrepare(Proposal),
+    /// "So the primary told me."
+    Prepare(Proposal),
+    /// "So a quorum told me."
+    Commit(Proposal),
+    /// "I have executed everything up to here, and this came of it."
+    Checkpoint(Slot, Vec<Letter>),
+    /// "This view gets nowhere."
+    ViewChange(Change),
+    /// The next primary begins its view.
+    NewView(Opening),
+}
+
+/// What replicas wait for: that a request is executed, or that a view begins.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Patience;
+
+impl Timers for Patience {
+    const PLAIN: &'static [(Self, TimerInfo)] =
+        &[(Patience, TimerInfo { name: "patience", action: "distrust the primary now" })];
+
+    fn code(self) -> u32 {
+        0
+    }
+}
+
+/// The primary of a view: "p = v mod |R|" (§4).
+pub fn primary(view: View, replicas: u16) -> NodeId {
+    NodeId(u16::try_from(view % u32::from(replicas.max(1))).unwrap_or(0))
+}
+
+impl Protocol for Pbft {
+    type Stable = Stable;
+    type Volatile = Volatile;
+    type Message = Message;
+    type Timer = Patience;
+    type Command = Append;
+    type Ghost = log::Committed;
+
+    const PARAMS: &'static [ParamSpec] = params::PARAMS;
+
+    /// Views only rise, and within one a slot only goes from stage to stage.
+    fn late_is_gone(_: &Params) -> bool {
+        true
+    }
+
+    fn tampered(message: &Message, sender: &Env<'_>) -> Option<Message> {
+        lies::tampered(message).filter(|_| params::is_liar(sender.params, sender.me))
+    }
+    fn blank_disk(env: &Env<'_>) -> Stable {
+        Stable { is_primary: env.me == primary(0, env.nodes), ..Stable::default() }
+    }
+    fn on_start(_: &mut Stable, _: &mut Cx<'_>) -> Volatile {
+        Volatile::default()
+    }
+    fn on_restart(stable: &mut Stable, cx: &mut Cx<'_>) -> Volatile {
+        let mut volatile = Volatile::default();
+        if stable.is_changing {
+            cx.set_timer(Patience, cx.us(params::PATIENCE));
+        }
+        normal::mind_the_time(&mut Node { stable, volatile: &mut volatile }, cx);
+        volatile
+    }
+    fn on_message(node: &mut This<'_>, from: NodeId, message: &Message, cx: &mut Cx<'_>) {
+        if lies::is_deaf(node.stable, cx) {
+            return;
+        }
+        match message {
+            Message::Request(letter) => normal::handle_request(node, *letter, cx),
+            Message::PrePrepare(proposal) => normal::handle_pre_prepare(node, from, *proposal, cx),
+            Message::Prepare(proposal) => normal::handle_prepare(node, from, *proposal, cx),
+            Message::Commit(proposal) => normal::handle_commit(node, from, *proposal, cx),
+            Message::Checkpoint(slot, text) => {
+                normal::handle_checkpoint(node, from, *slot, text, cx)
+            }
+            Message::ViewChange(change) => view_change::handle_change(node, from, change, cx),
+            Message::NewView(opening) => view_change::handle_new_view(node, from, opening, cx),
+        }
+    }
+    fn on_timer(node: &mut This<'_>, Patience: Patience, cx: &mut Cx<'_>) {
+        view_change::lose_patience(node, cx);
+    }
+    fn on_command(node: &mut This<'_>, id: CommandId, Append(letter): &Append, cx: &mut Cx<'_>) {
+        if lies::says_nothing(cx) {
+            return;
+        }
+        if !lies::tells_two_stories(node.stable, cx) {
+            node.volatile.clients.push((*letter, id));
+        }
+        if !node.stable.is_primary {
+            cx.broadcast(Message::Request(*letter));
+        }
+        normal::handle_request(node, *letter, cx);
+    }
+}

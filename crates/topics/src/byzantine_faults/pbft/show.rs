@@ -1,0 +1,418 @@
+//! What PBFT shows: messages in words, the invariant, facts, node views, and the certificates of each
+//! slot and view.
+
+use super::log::{Committed, Entry, Request, Slot, Stage, View};
+use super::params::{AGREEMENT, is_liar, quorum};
+use super::view_change::min_s;
+use super::{Change, Message, Opening, Patience, Pbft, Proposal, Stable, Volatile};
+use crate::byzantine_faults::theory;
+use crate::common::letter::Letter;
+use engine::sim::{
+    Acted, Bindings, Cell, Cluster, EventMark, Exhibit, Fact, Invariant, Item, ItemKind, Items,
+    Ledger, LedgerRow, MessageKind, Messages, NodeId, NodeView, Observation, Observe, Role, Tone,
+    Trace, Transition, list,
+};
+
+type Seen<'a> = Observation<'a, Pbft>;
+
+const REQUEST: MessageKind =
+    MessageKind::request("Request", "R", Tone::Neutral, "A client wants a letter appended.");
+const PRE_PREPARE: MessageKind = MessageKind::request(
+    "Pre-Prepare",
+    "PP",
+    Tone::Leader,
+    "The primary gives a request its number.",
+);
+const PREPARE: MessageKind = MessageKind::request(
+    "Prepare",
+    "P",
+    Tone::Candidate,
+    "A backup tells the others what the primary told it.",
+);
+const COMMIT: MessageKind = MessageKind::request(
+    "Commit",
+    "C",
+    Tone::Good,
+    "A replica knows that a quorum was told the same.",
+);
+const CHECKPOINT: MessageKind = MessageKind::request(
+    "Checkpoint",
+    "CP",
+    Tone::Neutral,
+    "The state of a replica after this many requests.",
+);
+const VIEW_CHANGE: MessageKind = MessageKind::request(
+    "View-Change",
+    "VC",
+    Tone::Bad,
+    "A replica wants the next primary, and shows what it has prepared.",
+);
+const NEW_VIEW: MessageKind = MessageKind::request(
+    "New-View",
+    "NV",
+    Tone::Leader,
+    "The next primary begins its view, and carries over what may be executed already.",
+);
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] =
+        &[REQUEST, PRE_PREPARE, PREPARE, COMMIT, CHECKPOINT, VIEW_CHANGE, NEW_VIEW];
+
+    fn kind(&self) -> &'static MessageKind {
+        match self {
+            Message::Request(_) => &REQUEST,
+            Message::PrePrepare(_) => &PRE_PREPARE,
+            Message::Prepare(_) => &PREPARE,
+            Message::Commit(_) => &COMMIT,
+            Message::Checkpoint(..) => &CHECKPOINT,
+            Message::ViewChange(_) => &VIEW_CHANGE,
+            Message::NewView(_) => &NEW_VIEW,
+        }
+    }
+    fn describe(&self) -> String {
+        let words = |Proposal { view, slot, request }: &Proposal| {
+            format!("slot {slot} holds {request}, view {view}")
+        };
+        match self {
+            Message::Request(letter) => format!("Request: append {letter}"),
+            Message::PrePrepare(proposal) => format!("Pre-Prepare: {}", words(proposal)),
+            Message::Prepare(proposal) => format!("Prepare: {}", words(proposal)),
+            Message::Commit(proposal) => format!("Commit: {}", words(proposal)),
+            Message::Checkpoint(slot, state) => {
+                format!("Checkpoint: after slot {slot} the text is {}", text(state))
+            }
+            Message::ViewChange(Change { view, prepared, .. }) => {
+                let prepared =
+                    prepared.iter().map(|one| format!("{} in slot {}", one.request, one.slot));
+                format!("View-Change to view {view}, prepared: {}", list(prepared, "nothing"))
+            }
+            Message::NewView(Opening { view, proposals, .. }) => {
+                let carried =
+                    proposals.iter().map(|(slot, request)| format!("{request} in slot {slot}"));
+                format!("New-View {view}, carried over: {}", list(carried, "nothing"))
+            }
+        }
+    }
+}
+
+fn text(letters: &[Letter]) -> String {
+    let letters: String = letters.iter().map(Letter::to_string).collect();
+    format!("\u{201c}{letters}\u{201d}")
+}
+
+fn tone(request: Request) -> Tone {
+    match request {
+        Request::Null => Tone::Neutral,
+        Request::Append(letter) => Tone::Series(letter.place()),
+    }
+}
+
+const REQUESTS: ItemKind = ItemKind::new(
+    "request",
+    "requests",
+    "The letter that a client wants appended; 0 is a null request. An outline: not executed yet.",
+);
+
+fn item(request: Request) -> Item {
+    let sign = match request {
+        Request::Null => "0".to_owned(),
+        Request::Append(letter) => letter.to_string(),
+    };
+    Item::new(sign, tone(request))
+}
+
+impl Observe for Pbft {
+    const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
+        name: AGREEMENT,
+        sentence: "No two correct replicas commit different requests with the same number.",
+        check: |_, committed| committed.agree(),
+    }];
+    const FACTS: &'static [Fact<Self>] = FACTS;
+    const ITEMS: &'static [ItemKind] = &[REQUESTS];
+
+    fn holds(cluster: &Cluster<'_, Self>, node: NodeId) -> Vec<Items> {
+        let Some(disk) = cluster.disk(node) else { return Vec::new() };
+        let written = disk.text.iter().map(|letter| (Request::Append(*letter), true));
+        let open =
+            disk.log.iter().filter(|((slot, view), _)| *slot > disk.executed && *view == disk.view);
+        let open = open.filter_map(|(_, entry)| Some((entry.request?, false)));
+        let all: Vec<(Request, bool)> = written.chain(open).collect();
+        vec![Items::last(&REQUESTS, all.into_iter(), |(request, is_executed)| {
+            item(request).settled_if(is_executed)
+        })]
+    }
+    fn carries(message: &Message) -> Vec<Items> {
+        let requests: Vec<Request> = match message {
+            Message::Request(letter) => vec![Request::Append(*letter)],
+            Message::PrePrepare(proposal)
+            | Message::Prepare(proposal)
+            | Message::Commit(proposal) => vec![proposal.request],
+            Message::Checkpoint(_, text) => text.iter().copied().map(Request::Append).collect(),
+            Message::ViewChange(change) => change.prepared.iter().map(|one| one.request).collect(),
+            Message::NewView(opening) => opening.proposals.iter().map(|(_, one)| *one).collect(),
+        };
+        vec![Items::new(&REQUESTS, requests, item)]
+    }
+    fn observe(committed: &mut Committed, seen: &Transition<'_, Self>) {
+        let correct = seen.actor().filter(|node| !is_liar(seen.params(), *node));
+        let Some((node, disk)) = correct.and_then(|node| Some((node, seen.disk(node)?))) else {
+            return;
+        };
+        for ((slot, _), entry) in disk.log.iter().filter(|(_, entry)| is_committed(entry)) {
+            if let Some(request) = entry.request {
+                committed.note(*slot, request, node);
+            }
+        }
+    }
+
+    fn role(disk: &Stable, _: &Volatile) -> Role {
+        if disk.is_primary {
+            Role::leader("primary", "P")
+        } else if disk.is_changing {
+            Role::candidate("wants a new view", "V")
+        } else {
+            Role::member("backup", "B", Tone::Follower)
+        }
+    }
+    fn epoch(disk: &Stable, _: &Volatile) -> Option<(&'static str, u64)> {
+        Some(("view", disk.view.into()))
+    }
+    const MARKS: &'static str = "Above a lane: the last request that the replica has executed. Below it: the view that it moves to.";
+    fn mark(seen: &Seen<'_>) -> Option<EventMark> {
+        let executed = seen.changed(|disk, _| &disk.text).and_then(|text| text.last());
+        let view = seen.changed(|disk, _| disk.view);
+        EventMark::either(
+            executed.map(|request| format!("execute {request}")),
+            view.map(|view| format!("view {view}")),
+        )
+    }
+    fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
+        let Some(disk) = cluster.disk(node) else { return NodeView::default() };
+        let lies = is_liar(cluster.params(), node);
+        let badge = match disk.text.as_slice() {
+            _ if lies => "lies".to_owned(),
+            [] => "no text yet".to_owned(),
+            written => text(written),
+        };
+        let open =
+            disk.log.iter().filter(|((slot, view), _)| *slot > disk.executed && *view == disk.view);
+        let open = open.filter_map(|((slot, _), entry)| Some(format!("{slot}:{}", entry.request?)));
+        let view = NodeView::new(badge)
+            .disk(
+                "view",
+                disk.view,
+                "Its primary is the node with this number, modulo the number of replicas.",
+            )
+            .disk("executed", disk.executed, "It has executed every slot up to this one.")
+            .disk("text", text(&disk.text), "What the executed requests have written.")
+            .disk("log", list(open, "nothing open"), "Slots of this view that it has not executed.")
+            .disk("pending", list(&disk.pending, "none"), "Requests it is waiting for.")
+            .disk("checkpoint", disk.checkpoint, "The last stable one. The log before it is gone.");
+        let Some(memory) = cluster.memory(node) else { return view };
+        let help = "View changes since a request was last executed.";
+        view.memory("attempts", memory.attempts, help).countdown(Patience)
+    }
+    fn exhibits(cluster: &Cluster<'_, Self>, _: &Committed, _: &Trace) -> Vec<Exhibit> {
+        vec![certificates(cluster).into(), price(cluster).into()]
+    }
+}
+
+fn is_committed(entry: &Entry) -> bool {
+    entry.stage == Stage::Committed
+}
+
+const FACTS: &[Fact<Pbft>] = &[
+    Fact::milestone(
+        "two-stories",
+        "Node {node} gives slot {slot} to {request}, and also to {other_request}.",
+        |seen| {
+            let told = |(_, message): (_, &Message)| match message {
+                Message::PrePrepare(proposal) => Some(*proposal),
+                _ => None,
+            };
+            let node = seen.actor()?;
+            let first = seen.sent().find_map(told)?;
+            let is_other =
+                |other: &Proposal| other.slot == first.slot && other.request != first.request;
+            let other = seen.sent().filter_map(told).find(is_other)?;
+            Some(about(node, first).with("other_request", other.request))
+        },
+    ),
+    Fact::detail("request-numbered", "Node {node} gives {request} number {slot}.", |seen| {
+        seen.sent().find_map(|(id, message)| match message {
+            Message::PrePrepare(proposal) => Some(about(id.from, *proposal)),
+            _ => None,
+        })
+    }),
+    Fact::detail("prepared", "Node {node} knows that a quorum was told {request}.", |seen| {
+        reached(seen, Stage::Prepared)
+    }),
+    Fact::milestone(
+        "request-committed",
+        "Slot {slot} holds {request}: a correct replica has committed it.",
+        |seen| {
+            let (slot, request) = seen.ghost().last()?;
+            Some(Bindings::default().with("slot", slot).with("request", request))
+        },
+    ),
+    Fact::milestone("all-executed", "All correct replicas have written {text}.", |seen| {
+        let mut correct = seen.ids().filter(|node| !is_liar(seen.params(), *node));
+        let written = &seen.disk(correct.next()?)?.text;
+        let do_agree =
+            correct.all(|node| seen.disk(node).is_some_and(|disk| disk.text == *written));
+        (do_agree && !written.is_empty()).then(|| Bindings::default().with("text", text(written)))
+    }),
+    Fact::milestone("view-left", "Node {node} wants another primary, and view {view}.", |seen| {
+        let Acted { node, before, after } = seen.acted()?;
+        let has_left = after.stable.is_changing && after.stable.view > before.stable.view;
+        has_left.then(|| Bindings::node(node).with("view", after.stable.view))
+    }),
+    Fact::milestone("view-began", "Node {node} is the primary of view {view}.", |seen| {
+        let Acted { node, before, after } = seen.acted()?;
+        let has_begun = after.stable.is_primary && !before.stable.is_primary;
+        has_begun.then(|| Bindings::node(node).with("view", after.stable.view))
+    }),
+    Fact::milestone(
+        "carried-over",
+        "{request} may be executed already, so view {view} keeps it in slot {slot}.",
+        |seen| {
+            let (node, opening) = opened(seen)?;
+            let is_real = |(_, request): &&(Slot, Request)| *request != Request::Null;
+            let (slot, request) = opening.proposals.iter().find(is_real)?;
+            let proposal = Proposal { view: opening.view, slot: *slot, request: *request };
+            Some(about(node, proposal).with("view", opening.view))
+        },
+    ),
+    Fact::milestone(
+        "gap-filled",
+        "Nobody has prepared slot {slot}: it stays empty for good.",
+        |seen| {
+            let (node, opening) = opened(seen)?;
+            let null = opening.proposals.iter().find(|(_, request)| *request == Request::Null)?;
+            Some(Bindings::node(node).with("slot", null.0))
+        },
+    ),
+    Fact::milestone(
+        "gap-left",
+        "View {view} has nothing for slot {slot}, and goes on after it.",
+        |seen| {
+            let (node, opening) = opened(seen)?;
+            let from = min_s(&opening.changes);
+            let (gap, _) =
+                (from + 1..).zip(&opening.proposals).find(|(slot, (other, _))| slot != other)?;
+            Some(Bindings::node(node).with("view", opening.view).with("slot", gap))
+        },
+    ),
+    Fact::milestone(
+        "new-view-refused",
+        "Node {node} refuses the new view: its primary lies about what to keep.",
+        |seen| {
+            let Acted { node, before, after } = seen.acted()?;
+            let (_, Message::NewView(opening)) = seen.delivered()? else { return None };
+            let has_refused =
+                before.stable.view <= opening.view && after.stable.view > opening.view;
+            has_refused.then(|| Bindings::node(node))
+        },
+    ),
+    Fact::detail("checkpoint-stable", "Node {node} forgets how it reached slot {slot}.", |seen| {
+        let Acted { node, before, after } = seen.acted()?;
+        let slot = after.stable.checkpoint;
+        (slot > before.stable.checkpoint).then(|| Bindings::node(node).with("slot", slot))
+    }),
+];
+
+fn about(node: NodeId, proposal: Proposal) -> Bindings {
+    Bindings::node(node).with("slot", proposal.slot).with("request", proposal.request)
+}
+
+/// In this step a slot came so far at the acting node, or farther.
+fn reached(seen: &Seen<'_>, stage: Stage) -> Option<Bindings> {
+    let Acted { node, before, after } = seen.acted()?;
+    let was =
+        |key: &(Slot, View)| before.stable.log.get(key).map_or(Stage::Rumored, |entry| entry.stage);
+    let mut log = after.stable.log.iter();
+    let ((slot, view), entry) =
+        log.find(|(key, entry)| entry.stage >= stage && was(key) < stage)?;
+    Some(about(node, Proposal { slot: *slot, view: *view, request: entry.request? }))
+}
+
+/// In this step that node began a view.
+fn opened<'a>(seen: &Seen<'a>) -> Option<(NodeId, &'a Opening)> {
+    seen.sent().find_map(|(id, message)| match message {
+        Message::NewView(opening) => Some((id.from, opening)),
+        _ => None,
+    })
+}
+
+/// The most rows of the table: the last ones.
+const ROWS_MAX: usize = 12;
+
+/// A row for each slot and view: how far each replica is.
+fn certificates(cluster: &Cluster<'_, Pbft>) -> Ledger {
+    let mut keys: Vec<(Slot, View)> = Vec::new();
+    for key in cluster.ids().filter_map(|node| cluster.disk(node)).flat_map(|disk| disk.log.keys())
+    {
+        let place = keys.partition_point(|other| other < key);
+        if keys.get(place) != Some(key) {
+            keys.insert(place, *key);
+        }
+    }
+    let needed = quorum(cluster.params(), cluster.nodes());
+    let row = |(slot, view): (Slot, View)| {
+        let cell = |node: NodeId| {
+            let entry = cluster.disk(node).and_then(|disk| disk.log.get(&(slot, view)));
+            let told = entry.and_then(|entry| Some((entry, entry.request?)));
+            told.map_or_else(Cell::default, |(entry, request)| {
+                certificate(node, entry, request, needed)
+            })
+        };
+        LedgerRow::new(format!("slot {slot}"))
+            .note(format!("view {view}"))
+            .cells(cluster.ids().map(cell))
+    };
+    Ledger::new(
+        "Certificates",
+        "A row for each slot and view, a column for each replica: what it was told, and its phase. Dashed: it may still change.",
+    )
+    .columns(cluster.ids().map(|node| format!("node {node}")))
+    .rows(keys.into_iter().rev().take(ROWS_MAX).rev().map(row))
+}
+
+fn certificate(node: NodeId, entry: &Entry, request: Request, needed: usize) -> Cell {
+    let (prepares, commits) = (entry.prepares.len(), entry.commits.len());
+    let (corner, hint) = match entry.stage {
+        Stage::Rumored | Stage::PrePrepared => {
+            ("told", format!("node {node} was told {request}; {prepares} of {needed} agree"))
+        }
+        Stage::Prepared => {
+            ("prepared", format!("node {node} has {request} prepared; {commits} of {needed} do"))
+        }
+        Stage::Committed => ("committed", format!("node {node} has committed {request}")),
+    };
+    let cell = Cell::new(request).corner(corner).tone(tone(request)).hint(hint);
+    if entry.stage == Stage::Committed { cell } else { cell.tentative() }
+}
+
+/// What it costs to cope with liars, beside a leader that everybody trusts.
+fn price(cluster: &Cluster<'_, Pbft>) -> Ledger {
+    let row = |replicas: u16| {
+        let faulty = theory::tolerated(replicas);
+        let numbers = [
+            u64::from(faulty),
+            u64::from(theory::quorum(replicas, faulty)),
+            theory::pbft_messages(replicas),
+            theory::leader_messages(replicas),
+        ];
+        let is_now = replicas == cluster.nodes();
+        LedgerRow::new(format!("{replicas} replicas"))
+            .note(if is_now { "this run" } else { "" })
+            .cells(numbers.map(Cell::new))
+    };
+    Ledger::new(
+        "Price",
+        "How many liars a cluster tolerates, how large a quorum must be, and messages between \
+         replicas for one request: PBFT, and a leader that everybody trusts.",
+    )
+    .columns(["liars", "quorum", "PBFT", "trusted leader"])
+    .rows([3, 4, 5, 6, 7, 10, 13, 31].map(row))
+}

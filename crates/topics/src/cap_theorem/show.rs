@@ -1,0 +1,318 @@
+//! What the register shows: messages in words, invariants, facts, node views, exhibits.
+
+use super::clients::Client;
+use super::observed::Observed;
+use super::params::{ANTI_ENTROPY, Asks, DOWN, first_with_clients};
+use super::versions::Versions;
+use super::{Command, Message, ReplicatedRegister, Stable, Timer, Volatile, availability};
+use crate::common::quorum_register::{QUERY, STATE, STORE, STORED};
+use engine::sim::{
+    Acted, Bindings, Choice, Cluster, Commands as _, EventMark, Exhibit, Fact, HistoryView,
+    Invariant, Layout, MessageKind, Messages, NodeId, NodeView, Observation, Observe, Operation,
+    Outcome, Params, Role, Room, Tone, Trace, Transition, list,
+};
+
+type Seen<'a> = Observation<'a, ReplicatedRegister>;
+
+/// The share of time for which a machine is down where the reader has not set it, in percent.
+const DOWN_PERCENT: u32 = 5;
+
+const PUSH: MessageKind = MessageKind::request(
+    "Push",
+    "P",
+    Tone::Good,
+    "A replica that has answered already tells the others what it has.",
+);
+const COMPARE: MessageKind = MessageKind::request(
+    "Compare",
+    "C?",
+    Tone::Neutral,
+    "Now and then: this is what I have seen. What do I lack?",
+);
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] = &[QUERY, STATE, STORE, STORED, PUSH, COMPARE];
+
+    fn kind(&self) -> &'static MessageKind {
+        match self {
+            Message::Quorum(message) => message.kind(),
+            Message::Push(_) => &PUSH,
+            Message::Compare(_) => &COMPARE,
+        }
+    }
+    fn describe(&self) -> String {
+        match self {
+            Message::Quorum(message) => message.describe(|_| "x"),
+            Message::Push(copy) => format!("Push x = {}", list(&copy.values, "0")),
+            Message::Compare(seen) => {
+                format!("Compare: I have seen the writes up to {}", list(seen, ""))
+            }
+        }
+    }
+}
+
+/// "7, 9": the values without their stamps.
+fn values(copy: &Versions) -> String {
+    list(copy.values.iter().map(|register| register.value), "0")
+}
+
+impl Observe for ReplicatedRegister {
+    const INVARIANTS: &'static [Invariant<Self>] = &[
+        Invariant {
+            name: "linearizable",
+            sentence: "Quorum: each request takes effect at one moment between its call and its return, as on a single machine.",
+            check: |_, observed| observed.check(),
+        },
+        Invariant {
+            name: "nothing-lost",
+            sentence: "Nobody: an acknowledged write stays until somebody who has seen it overwrites it.",
+            check: |_, observed| observed.losses.check(),
+        },
+    ];
+    const FACTS: &'static [Fact<Self>] = FACTS;
+
+    fn layout(nodes: u16, _: &Params) -> Layout {
+        // Two stand side by side, with the line between them.
+        if nodes == 2 { Layout::columns([0..1, 1..2]) } else { Layout::ring(nodes) }
+    }
+    fn observe(observed: &mut Observed, seen: &Transition<'_, Self>) {
+        observed.observe(seen);
+    }
+    fn role(stable: &Stable, volatile: &Volatile) -> Role {
+        if volatile.is_down {
+            Role::member("out of order", "×", Tone::Bad)
+        } else if stable.copy.values.len() > 1 {
+            Role::member("holds a conflict", "≠", Tone::Pending)
+        } else if volatile.client.was_answered == Some(false) {
+            Role::member("can't answer", "!", Tone::Bad)
+        } else if volatile.rounds.is_empty() {
+            Role::member("replica", "R", Tone::Follower)
+        } else {
+            Role::member("waiting", "?", Tone::Pending)
+        }
+    }
+    const MARKS: &'static str = "A mark shows the value that a replica stores from then on.";
+    fn mark(seen: &Seen<'_>) -> Option<EventMark> {
+        let values = seen.changed(|disk, _| &disk.copy.values)?;
+        Some(EventMark::new(format!(
+            "store {}",
+            list(values.iter().map(|one| one.value), "nothing")
+        )))
+    }
+    fn view(cluster: &Cluster<'_, Self>, id: NodeId) -> NodeView {
+        let Some(stable) = cluster.disk(id) else { return NodeView::default() };
+        let view = NodeView::new(format!("x = {}", values(&stable.copy)))
+            .disk(
+                "x",
+                list(&stable.copy.values, "0"),
+                "Its copy. A stamp is a number and the replica that wrote.",
+            )
+            .disk(
+                "seen",
+                list(stable.copy.seen.iter().take(cluster.nodes().into()), ""),
+                "For each replica, the highest stamp of its writes that has arrived here.",
+            );
+        let Some(memory) = cluster.memory(id) else { return view };
+        let answers = memory.rounds.iter().map(|round| {
+            let phase = if round.is_storing { "stored by" } else { "answered by" };
+            format!("{phase} {}", list(&round.answered, "nobody"))
+        });
+        let view = view.memory(
+            "waiting",
+            list(answers, "none"),
+            "Requests that wait for a quorum, and who has answered so far.",
+        );
+        match memory.rounds.first() {
+            Some(round) => view.countdown(Timer::Patience(round.number)),
+            None => view,
+        }
+    }
+    const ROOM: Room = Room::Most;
+    fn exhibits(cluster: &Cluster<'_, Self>, observed: &Observed, _: &Trace) -> Vec<Exhibit> {
+        let (nodes, lost) = (cluster.nodes(), observed.losses.count);
+        let down = match cluster.params().count(DOWN) {
+            0 => DOWN_PERCENT,
+            percent => percent,
+        };
+        vec![
+            Exhibit::History(HistoryView {
+                title: "History",
+                caption: "What clients asked and were told lately, with a lane for each client.",
+                history: observed.requests.history(),
+            }),
+            observed.tally.table(nodes, lost).into(),
+            Exhibit::Series(observed.tally.chart(cluster.world().now_us(), lost)),
+            Exhibit::Series(availability::chart(nodes, down)),
+        ]
+    }
+}
+
+const FACTS: &[Fact<ReplicatedRegister>] = &[
+    Fact::detail(
+        "write-returned",
+        "Node {node} has written {value}, and says so after {time}.",
+        |seen| answered(seen, true).map(|(about, _)| about),
+    ),
+    Fact::detail("read-returned", "Node {node} reads {value} after {time}.", |seen| {
+        answered(seen, false).map(|(about, _)| about)
+    }),
+    Fact::milestone(
+        "linearizable-refused",
+        "A single machine could not have given these answers.",
+        |seen| seen.ghost().is_refused.then(Bindings::default),
+    ),
+    Fact::milestone(
+        "stale-read",
+        "Node {node} reads {value}, although {newer} had been written before.",
+        |seen| {
+            let (about, node) = answered(seen, false)?;
+            let requests = &seen.ghost().requests;
+            let read = requests.latest().filter(|call| call.process == node.0)?;
+            Some(about.with("newer", requests.newer_than(read)?))
+        },
+    ),
+    Fact::detail("stale-reads", "Reads so far that returned an old value: {count}.", |seen| {
+        let count = seen.ghost().tally.stale();
+        (count > 0).then(|| Bindings::default().with("count", count))
+    }),
+    Fact::milestone(
+        "no-answer",
+        "A client of node {node} gives up: its replica has {answers} of {needed} answers.",
+        no_answer,
+    ),
+    Fact::milestone(
+        "failed-write-read",
+        "Node {node} reads {value}. The client that wrote it was told that it had failed.",
+        |seen| {
+            let (about, _) = answered(seen, false)?;
+            let read = seen.ghost().requests.latest()?.read()?;
+            let has_failed = |operation: &Operation| {
+                matches!(operation.done, Some((_, Outcome::Refused(_))))
+                    && Command::parse(&operation.call) == Ok(Command::Write(read))
+            };
+            seen.operations().iter().any(has_failed).then_some(about)
+        },
+    ),
+    Fact::milestone(
+        "write-lost",
+        "The write of {value} at node {node} was acknowledged, and no replica has it now.",
+        |seen| {
+            let lost = seen.ghost().losses.last?;
+            Some(Bindings::node(NodeId(lost.stamp.1)).with("value", lost.value))
+        },
+    ),
+    Fact::milestone(
+        "conflict-kept",
+        "Node {node} holds {values}: neither writer had seen the other's value.",
+        |seen| {
+            let Acted { node, before, after } = seen.acted()?;
+            let copy = &after.stable.copy;
+            (copy.values.len() > 1 && copy.values != before.stable.copy.values)
+                .then(|| Bindings::node(node).with("values", values(copy)))
+        },
+    ),
+    Fact::detail("copies-differ", "Nodes {node} and {other} hold different values.", |seen| {
+        let (node, other) = difference(seen)?;
+        Some(Bindings::nodes([node, other]).with("node", node).with("other", other))
+    }),
+    Fact::detail("copies-agree", "All replicas hold {value}.", |seen| {
+        let (_, first, _) = seen.up().next()?;
+        let is_written = !first.copy.values.is_empty() && difference(seen).is_none();
+        is_written.then(|| Bindings::default().with("value", values(&first.copy)))
+    }),
+    Fact::milestone(
+        "apart-for-good",
+        "Nodes {node} and {other} hold different values, and nothing will ever change that.",
+        |seen| {
+            let compares =
+                Asks::of(seen.params()) == Asks::Quorum || seen.params().on(ANTI_ENTROPY);
+            let (node, other) = difference(seen)?;
+            (!compares && seen.messages().next().is_none())
+                .then(|| Bindings::nodes([node, other]).with("node", node).with("other", other))
+        },
+    ),
+    Fact::milestone(
+        "some-answered",
+        "Clients of {silent} get no answer. Those of {answering} do.",
+        |seen| {
+            let (answering, silent) = clients(seen)?;
+            (!answering.is_empty() && !silent.is_empty()).then(|| {
+                Bindings::nodes(silent.iter().copied())
+                    .with("silent", named(&silent))
+                    .with("answering", named(&answering))
+            })
+        },
+    ),
+    Fact::milestone("none-answered", "No client gets an answer.", |seen| {
+        let (answering, _) = clients(seen)?;
+        answering.is_empty().then(Bindings::default)
+    }),
+    Fact::milestone("all-answered", "All clients get their answers.", |seen| {
+        let (_, silent) = clients(seen)?;
+        silent.is_empty().then(Bindings::default)
+    }),
+];
+
+/// The write or read of the reader, or of a scenario, that was answered in this step, and where.
+fn answered(seen: &Seen<'_>, is_write: bool) -> Option<(Bindings, NodeId)> {
+    let acted = seen.acted()?;
+    let operation = match seen.step().choice {
+        Choice::Command { id, .. } => find(seen, Client::Command(*id)),
+        _ => over(seen).and_then(|client| find(seen, client)),
+    }?;
+    let Some((done_us, Outcome::Done(value))) = operation.done else { return None };
+    let writes = matches!(Command::parse(&operation.call), Ok(Command::Write(_)));
+    let time = format!("{} ms", (done_us - operation.invoked_us + 500) / 1_000);
+    (writes == is_write)
+        .then(|| (Bindings::node(acted.node).with("value", value).with("time", time), acted.node))
+}
+
+/// The client whose request was under way before this step, and no longer is.
+fn over(seen: &Seen<'_>) -> Option<Client> {
+    let acted = seen.acted()?;
+    let (before, after) = (acted.before.volatile.as_ref()?, acted.after.volatile.as_ref()?);
+    let is_over = |number: u32| !after.rounds.iter().any(|round| round.number == number);
+    before.rounds.iter().find(|round| is_over(round.number)).map(|round| round.client)
+}
+
+fn find<'a>(seen: &Seen<'a>, client: Client) -> Option<&'a Operation> {
+    let Client::Command(id) = client else { return None };
+    seen.operations().iter().rfind(|operation| operation.id == id)
+}
+
+fn no_answer(seen: &Seen<'_>) -> Option<Bindings> {
+    let operation = find(seen, over(seen)?)?;
+    if matches!(operation.done, Some((_, Outcome::Done(_)))) {
+        return None;
+    }
+    let acted = seen.acted()?;
+    let before = acted.before.volatile.as_ref()?;
+    let round = before.rounds.iter().find(|round| round.client == Client::Command(operation.id))?;
+    let (reads, writes) = super::params::quorums(seen.params(), seen.nodes());
+    let needed = if round.is_storing { writes } else { reads };
+    Some(Bindings::node(acted.node).with("answers", round.answered.len()).with("needed", needed))
+}
+
+/// "node 0", "nodes 0, 1".
+fn named(nodes: &[NodeId]) -> String {
+    let several = if nodes.len() == 1 { "" } else { "s" };
+    format!("node{several} {}", list(nodes, ""))
+}
+
+/// Two replicas that are up and hold different values.
+fn difference(cluster: &Cluster<'_, ReplicatedRegister>) -> Option<(NodeId, NodeId)> {
+    let (first, one, _) = cluster.up().next()?;
+    let (other, ..) = cluster.up().find(|(_, other, _)| other.copy.values != one.copy.values)?;
+    Some((first, other))
+}
+
+/// The replicas whose own clients were answered when they last asked, and those whose were not; nothing
+/// before each has asked once.
+fn clients(cluster: &Cluster<'_, ReplicatedRegister>) -> Option<(Vec<NodeId>, Vec<NodeId>)> {
+    let first = first_with_clients(cluster.params(), cluster.nodes());
+    let (mut answering, mut silent) = (Vec::new(), Vec::new());
+    for (id, _, memory) in cluster.up().filter(|(id, ..)| id.0 >= first) {
+        if memory.client.was_answered? { answering.push(id) } else { silent.push(id) }
+    }
+    Some((answering, silent))
+}

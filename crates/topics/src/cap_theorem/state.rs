@@ -1,0 +1,130 @@
+//! What replicas hold, what they tell each other, what they wait for, and what they are asked.
+
+use super::clients::{Client, Visits};
+use super::versions::{Seen, Versions};
+use crate::common::quorum_register::{self, Round};
+use engine::sim::{ArgumentKind, Commands, Request, TimerInfo, Timers};
+
+/// The most replicas.
+pub const REPLICAS_MAX: u16 = 5;
+/// The register, as the quorum numbers it: there is only this one.
+pub const X: u8 = 0;
+
+/// What survives a crash.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Stable {
+    pub copy: Versions,
+    /// Rounds begun so far.
+    pub rounds: u32,
+    /// Requests so far of the client that asks by itself. It is no part of the replica, and a crash takes
+    /// nothing from it.
+    pub visits: u32,
+}
+
+/// What a crash takes.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Volatile {
+    /// Requests that wait for a quorum.
+    pub rounds: Vec<Round<Client>>,
+    /// How the client that asks by itself has fared.
+    pub client: Visits,
+    /// How many replicas it has asked for what it lacks; says whom to ask next.
+    pub compared: u16,
+    /// It is one of the machines that are down for all of this run.
+    pub is_down: bool,
+}
+
+/// What replicas tell each other.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum Message {
+    /// Before answering.
+    Quorum(quorum_register::Message),
+    /// After answering: this is my copy.
+    Push(Versions),
+    /// Now and then: this is what I have seen. What do I lack?
+    Compare(Seen),
+}
+
+impl From<quorum_register::Message> for Message {
+    fn from(message: quorum_register::Message) -> Self {
+        Message::Quorum(message)
+    }
+}
+
+impl Message {
+    /// Whether it carries that value.
+    pub fn brings(&self, value: i64) -> bool {
+        match self {
+            Message::Quorum(quorum_register::Message::State { register, .. })
+            | Message::Quorum(quorum_register::Message::Store { register, .. }) => {
+                register.value == value
+            }
+            Message::Push(copy) => copy.values.iter().any(|register| register.value == value),
+            Message::Quorum(_) | Message::Compare(_) => false,
+        }
+    }
+}
+
+/// What a replica waits for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Timer {
+    /// The next request of the client that asks by itself.
+    Visit,
+    /// The next comparison of copies.
+    Compare,
+    /// The moment to ask again those who have not answered.
+    Again,
+    /// The end of a client's patience, by the number of its round.
+    Patience(u32),
+}
+
+/// Codes from here on are those of rounds.
+const PATIENCE: u32 = 16;
+
+impl Timers for Timer {
+    const PLAIN: &'static [(Self, TimerInfo)] = &[
+        (Timer::Visit, TimerInfo { name: "next request", action: "let its client ask now" }),
+        (
+            Timer::Compare,
+            TimerInfo {
+                name: "next comparison",
+                action: "compare copies with another replica now",
+            },
+        ),
+        (Timer::Again, TimerInfo { name: "retry", action: "ask again now" }),
+    ];
+
+    fn code(self) -> u32 {
+        match self {
+            Timer::Visit => 0,
+            Timer::Compare => 1,
+            Timer::Again => 2,
+            Timer::Patience(round) => PATIENCE.saturating_add(round),
+        }
+    }
+    fn with_argument(code: u32) -> Option<(Self, TimerInfo)> {
+        let info = TimerInfo { name: "patience of a client", action: "give up waiting" };
+        code.checked_sub(PATIENCE).map(|round| (Timer::Patience(round), info))
+    }
+}
+
+/// What the reader may ask a replica.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum Command {
+    /// Write this value.
+    Write(i64),
+    /// Read.
+    Read,
+}
+
+impl Commands for Command {
+    const COMMANDS: &'static [Request<Self>] = &[
+        Request::new("write", "Write", "A client asks this replica to write x.", |given| {
+            Ok(Command::Write(given.number(0)))
+        })
+        .taking(&[("value", ArgumentKind::Number { min: 1, max: 99, default: 7 })]),
+        Request::new("read", "Read", "A client asks this replica to read x.", |_| {
+            Ok(Command::Read)
+        }),
+    ];
+}

@@ -1,0 +1,351 @@
+//! What callers show: messages in words, invariants, facts, node views, the breakers.
+
+use super::{Call, Caller, Calls, Message, SERVICE, Stable, Status, Timer, Volatile};
+use crate::circuit_breaker::breaker::{Breach, Breaker, Results, State, changed};
+use crate::common::roles;
+use engine::sim::{
+    Bindings, Broken, Cell, Cluster, Exhibit, Fact, Invariant, Item, ItemKind, Items, Layout,
+    Ledger, LedgerRow, Machine, MachineState, MessageKind, Messages, NodeId, NodeView, Observation,
+    Observe, Params, Role, RoleKind, Tone, Trace,
+};
+use std::ops::Range;
+
+type Seen<'a> = Observation<'a, Calls>;
+
+const CALL: MessageKind =
+    MessageKind::request("Call", "C", Tone::Candidate, "A caller needs the service.");
+const OK: MessageKind = MessageKind::reply("OK", "OK", Tone::Good, "The call has succeeded.");
+const ERROR: MessageKind = MessageKind::reply("Error", "E", Tone::Bad, "The service has failed.");
+const BAD_REQUEST: MessageKind = MessageKind::reply(
+    "Bad request",
+    "BR",
+    Tone::Pending,
+    "The request was wrong. That says nothing about the service.",
+);
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] = &[CALL, OK, ERROR, BAD_REQUEST];
+
+    fn kind(&self) -> &'static MessageKind {
+        match self {
+            Message::Call(_) => &CALL,
+            Message::Answer(_, Status::Ok) => &OK,
+            Message::Answer(_, Status::Error) => &ERROR,
+            Message::Answer(_, Status::BadRequest) => &BAD_REQUEST,
+        }
+    }
+    fn describe(&self) -> String {
+        match self {
+            Message::Call(number) => format!("call {number}"),
+            Message::Answer(number, Status::Ok) => format!("call {number} succeeded"),
+            Message::Answer(number, Status::Error) => format!("call {number} failed"),
+            Message::Answer(number, Status::BadRequest) => {
+                format!("call {number} was a bad request")
+            }
+        }
+    }
+}
+
+const RESULT: ItemKind = ItemKind::new(
+    "result",
+    "results",
+    "The result of a call in the breaker's window, newest last: ✓ if it succeeded, ✗ if it failed.",
+);
+
+/// The callers that are up.
+fn callers<'a>(cluster: &Cluster<'a, Calls>) -> impl Iterator<Item = (NodeId, &'a Caller)> {
+    cluster.up().filter_map(|(id, _, memory)| match memory {
+        Volatile::Caller(caller) => Some((id, caller)),
+        Volatile::Service(_) => None,
+    })
+}
+
+/// Says how a breaker has broken a rule, if `says` has words for what it did.
+fn unbroken(
+    cluster: &Cluster<'_, Calls>,
+    says: fn(NodeId, Breach) -> Option<String>,
+) -> Result<(), Broken> {
+    let broken = callers(cluster).find_map(|(id, caller)| {
+        Some(Broken { nodes: vec![id], says: says(id, caller.breaker.breach?)? })
+    });
+    broken.map_or(Ok(()), Err)
+}
+
+impl Observe for Calls {
+    const INVARIANTS: &'static [Invariant<Self>] = &[
+        Invariant {
+            name: "silent-while-open",
+            sentence: "An open breaker sends nothing.",
+            check: |cluster, _| {
+                unbroken(cluster, |id, breach| match breach {
+                    Breach::SentWhileOpen => {
+                        Some(format!("The breaker of node {id} is open, and let a call through."))
+                    }
+                    _ => None,
+                })
+            },
+        },
+        Invariant {
+            name: "few-trials",
+            sentence: "A half-open breaker lets no more calls through than it has permits.",
+            check: |cluster, _| {
+                unbroken(cluster, |id, breach| match breach {
+                    Breach::Crowd(calls) => Some(format!(
+                        "The half-open breaker of node {id} has let {calls} calls through."
+                    )),
+                    _ => None,
+                })
+            },
+        },
+        Invariant {
+            name: "enough-calls",
+            sentence: "A closed breaker opens only once it has seen enough calls.",
+            check: |cluster, _| {
+                unbroken(cluster, |id, breach| match breach {
+                    Breach::Hasty(calls) => Some(format!(
+                        "The breaker of node {id} has opened. Calls that it had seen: {calls}."
+                    )),
+                    _ => None,
+                })
+            },
+        },
+        Invariant {
+            name: "own-results",
+            sentence: "A result counts only in the state in which its call was sent.",
+            check: |cluster, _| {
+                unbroken(cluster, |id, breach| match breach {
+                    Breach::Stray => Some(format!(
+                        "The breaker of node {id} counts a call that it let through in an earlier state."
+                    )),
+                    _ => None,
+                })
+            },
+        },
+    ];
+    const FACTS: &'static [Fact<Self>] = &[
+        Fact::milestone(
+            "breaker-opened",
+            "The breaker of node {node} opens: {failed} of {calls} calls failed, and {slow} were slow.",
+            |seen| came_to(seen, State::Closed, State::Open),
+        ),
+        Fact::milestone(
+            "breaker-half-open",
+            "The breaker of node {node} has waited, and tries a few calls.",
+            |seen| came_to(seen, State::Open, State::HalfOpen),
+        ),
+        Fact::milestone(
+            "breaker-closed",
+            "The breaker of node {node} closes: {failed} of {calls} trial calls failed.",
+            |seen| came_to(seen, State::HalfOpen, State::Closed),
+        ),
+        Fact::milestone(
+            "breaker-reopened",
+            "The breaker of node {node} opens again: {failed} of {calls} trial calls failed, and {slow} were slow.",
+            |seen| came_to(seen, State::HalfOpen, State::Open),
+        ),
+        Fact::milestone(
+            "opened-3-times",
+            "The breaker of node {node} has opened three times.",
+            |seen| {
+                let mut flapping = callers(seen).filter(|(_, caller)| caller.breaker.opened >= 3);
+                Some(Bindings::node(flapping.next()?.0))
+            },
+        ),
+        Fact::milestone(
+            "all-open",
+            "The breakers of all {callers} callers are open: nobody calls the service.",
+            |seen| {
+                let is_open = callers(seen).all(|(_, caller)| caller.breaker.state == State::Open);
+                let count = callers(seen).count();
+                (is_open && count > 0).then(|| Bindings::default().with("callers", count))
+            },
+        ),
+        Fact::detail("call-refused", "The breaker of node {node} refuses a call.", |seen| {
+            let (node, before, after) = breakers(seen)?;
+            (before.refused != after.refused).then(|| Bindings::node(node))
+        }),
+        Fact::milestone(
+            "stuck-half-open",
+            "The breaker of node {node} waits for trial calls that have ended already.",
+            |seen| {
+                let (node, _) = callers(seen).find(|(_, caller)| is_stuck(caller))?;
+                Some(Bindings::node(node))
+            },
+        ),
+    ];
+
+    fn layout(nodes: u16, _: &Params) -> Layout {
+        Layout::columns([1..nodes, 0..1])
+    }
+    fn clients(nodes: u16) -> Range<u16> {
+        1..nodes
+    }
+    const ITEMS: &'static [ItemKind] = &[RESULT];
+    fn holds(cluster: &Cluster<'_, Self>, id: NodeId) -> Vec<Items> {
+        let Some(Volatile::Caller(caller)) = cluster.memory(id) else { return Vec::new() };
+        let results: Vec<Results> = caller.breaker.window().collect();
+        vec![Items::last(&RESULT, results.iter(), |results| match results.failed {
+            0 => Item::new("✓", if results.slow > 0 { Tone::Pending } else { Tone::Good }),
+            _ => Item::new("✗", Tone::Bad),
+        })]
+    }
+    fn role(_: &Stable, memory: &Volatile) -> Role {
+        match memory {
+            Volatile::Service(_) => Role::member("service", "S", Tone::Neutral),
+            Volatile::Caller(caller) => match caller.breaker.state {
+                State::Closed => Role::client("closed", "C", Tone::Good),
+                State::Open => Role::client("open", "O", Tone::Bad),
+                State::HalfOpen => Role::client("half-open", "H", Tone::Pending),
+            },
+        }
+    }
+    fn view(cluster: &Cluster<'_, Self>, id: NodeId) -> NodeView {
+        let view = match cluster.disk(id) {
+            Some(disk) if id != SERVICE => NodeView::default().disk(
+                "calls",
+                disk.made,
+                "Calls that it has made. The number stands for a connection.",
+            ),
+            _ => NodeView::default(),
+        };
+        match cluster.memory(id) {
+            None => view,
+            Some(Volatile::Service(slow)) => view
+                .memory("slow answers", slow.count(), "Calls that it will answer late.")
+                .countdown(Timer::Answer),
+            Some(Volatile::Caller(caller)) => caller_view(view, caller),
+        }
+    }
+    fn exhibits(cluster: &Cluster<'_, Self>, _: &(), trace: &Trace) -> Vec<Exhibit> {
+        let mut lanes = roles::intervals(
+            cluster.world(),
+            trace,
+            "States over time",
+            "When each breaker was closed, open, and half-open.",
+            |role| role.kind == RoleKind::Client,
+        );
+        lanes.lanes.retain(|lane| lane.node != Some(SERVICE));
+        vec![Exhibit::Machine(machine(cluster)), results(cluster).into(), Exhibit::Intervals(lanes)]
+    }
+}
+
+fn caller_view(view: NodeView, caller: &Caller) -> NodeView {
+    let breaker = &caller.breaker;
+    let seen = breaker.seen();
+    let view = NodeView { badge: standing(breaker), ..view }
+        .memory("state", state_name(breaker.state), "Closed lets calls through, open refuses them.")
+        .memory("window", in_words(seen), "The results that count right now.")
+        .memory("in flight", caller.calls.count(), "Calls that have had no answer yet.")
+        .memory("refused", breaker.refused, "Calls that the breaker didn't let through.")
+        .memory("opened", breaker.opened, "How often it has opened.");
+    match breaker.state {
+        State::Open => view.countdown(Timer::Wait),
+        _ => view.countdown(Timer::Timeout),
+    }
+}
+
+fn state_name(state: State) -> &'static str {
+    match state {
+        State::Closed => "closed",
+        State::Open => "open",
+        State::HalfOpen => "half-open",
+    }
+}
+
+fn in_words(results: Results) -> String {
+    format!("{} of {} failed", results.failed, results.calls)
+}
+
+/// Whether all permits are taken, although no trial call is under way.
+fn is_stuck(caller: &Caller) -> bool {
+    let breaker = &caller.breaker;
+    let is_trial = |call: &Call| call.epoch == breaker.epoch;
+    breaker.state == State::HalfOpen
+        && breaker.taken >= breaker.permits
+        && !caller.calls.iter().any(is_trial)
+}
+
+/// The acting caller's breaker before and after its step.
+fn breakers<'a>(seen: &Seen<'a>) -> Option<(NodeId, &'a Breaker, &'a Breaker)> {
+    let acted = seen.acted()?;
+    match (acted.before.volatile.as_ref()?, acted.after.volatile.as_ref()?) {
+        (Volatile::Caller(before), Volatile::Caller(after)) => {
+            Some((acted.node, &before.breaker, &after.breaker))
+        }
+        _ => None,
+    }
+}
+
+/// In this step a breaker changed from one state to the other.
+fn came_to(seen: &Seen<'_>, from: State, to: State) -> Option<Bindings> {
+    let (node, before, after) = breakers(seen)?;
+    let is_it = before.state == from && changed(before, after) == Some(to);
+    is_it.then(|| {
+        let Results { calls, failed, slow } = after.reason;
+        Bindings::node(node).with("calls", calls).with("failed", failed).with("slow", slow)
+    })
+}
+
+/// The three states, and which breaker is in which.
+fn machine(cluster: &Cluster<'_, Calls>) -> Machine {
+    let state = |state: State, column: u8| {
+        let (help, tone) = match state {
+            State::Closed => ("It lets calls through, and counts the failures.", Tone::Good),
+            State::Open => ("It refuses all calls, until its wait is over.", Tone::Bad),
+            State::HalfOpen => ("It lets a few calls through, to find out.", Tone::Pending),
+        };
+        let here = callers(cluster).filter(|(_, caller)| caller.breaker.state == state);
+        MachineState {
+            label: state_name(state),
+            help,
+            tone,
+            place: (column, 0),
+            nodes: here.map(|(id, _)| id).collect(),
+        }
+    };
+    let [closed, open, half_open] = [(0, 0), (1, 0), (2, 0)];
+    Machine {
+        title: "Breakers",
+        caption: "The three states of a breaker, and where each client's breaker is now.",
+        states: vec![state(State::Closed, 0), state(State::Open, 1), state(State::HalfOpen, 2)],
+        ways: vec![(closed, open), (open, half_open), (half_open, open), (half_open, closed)],
+        down: Vec::new(),
+    }
+}
+
+/// What a breaker goes by in its present state.
+fn standing(breaker: &Breaker) -> String {
+    match breaker.state {
+        State::Closed => in_words(breaker.seen()),
+        State::Open => format!("{} refused", breaker.refused),
+        State::HalfOpen => format!("{} of {} tried", breaker.taken, breaker.permits),
+    }
+}
+
+/// The results in each breaker's window.
+fn results(cluster: &Cluster<'_, Calls>) -> Ledger {
+    let cell = |results: Results| {
+        let hint = format!("{}, {} slow", in_words(results), results.slow);
+        let text = match results {
+            Results { calls: 1, failed: 0, .. } => "✓".to_owned(),
+            Results { calls: 1, .. } => "✗".to_owned(),
+            Results { calls, failed, .. } => format!("{failed}/{calls}"),
+        };
+        let cell = Cell::new(text).hint(hint);
+        let cell = if results.slow > 0 { cell.corner("slow") } else { cell };
+        if results.failed > 0 { cell.tone(Tone::Bad) } else { cell.tone(Tone::Good) }
+    };
+    let row = |(id, caller): (NodeId, &Caller)| {
+        let breaker = &caller.breaker;
+        let row = LedgerRow::new(cluster.names().full(id)).note(standing(breaker));
+        if breaker.window().next().is_none() {
+            return row.cell(Cell::new("none").hint("no result that counts"));
+        }
+        row.cells(breaker.window().map(cell))
+    };
+    Ledger::new(
+        "Last results",
+        "Each breaker's window, newest result last. A cell is a call, or a second with its failed calls.",
+    )
+    .rows(callers(cluster).map(row))
+}

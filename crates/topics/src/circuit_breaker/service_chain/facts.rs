@@ -1,0 +1,230 @@
+//! What captions, goals and invariants refer to, and how a node is shown.
+
+use super::message::Timer;
+use super::meter::Health;
+use super::{Chain, Stable, USERS, Volatile, exhibits};
+use crate::circuit_breaker::breaker::{State, changed};
+use engine::sim::{
+    Bindings, Broken, Cluster, Exhibit, Fact, Invariant, Item, ItemKind, Items, Layout, NodeId,
+    NodeView, Observation, Observe, Params, Role, Shape, Status, Tone, Trace,
+};
+use std::ops::Range;
+
+/// A queue that has grown long.
+const LONG_QUEUE: usize = 100;
+/// An outage that has become permanent, in seconds.
+const LONG_OUTAGE_S: i64 = 30;
+/// Longer than any caller waits that gives up after its timeout, in microseconds.
+const TOO_LONG_US: i64 = 10_000_000;
+/// So many calls to the last service for each request are a multiplication.
+const MANY_CALLS: u32 = 100;
+/// With fewer calls in a second there is no storm.
+const STORM_FROM: u32 = 40;
+
+type Seen<'a> = Observation<'a, Chain>;
+
+const REQUEST: ItemKind = ItemKind::new(
+    "request",
+    "requests",
+    "A request, by its last digits: first those that keep a thread busy, then the queue. Red: the caller has given up.",
+);
+
+/// The services that are up.
+pub fn services<'a>(cluster: &Cluster<'a, Chain>) -> impl Iterator<Item = (NodeId, &'a Volatile)> {
+    let up = cluster.up().map(|(id, _, memory)| (id, memory));
+    up.filter(|(id, _)| *id != USERS)
+}
+
+impl Observe for Chain {
+    const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
+        name: "every-request-ends-once",
+        sentence: "Each of the users' requests is under way, or has succeeded, or has failed.",
+        check: |cluster, _| {
+            let Some(users) = cluster.memory(USERS) else { return Ok(()) };
+            let (total, waiting) = (users.meter.total, users.waiting());
+            if total.came == total.ended() + waiting {
+                return Ok(());
+            }
+            let says = format!(
+                "Of {} requests {} have ended, and {waiting} are under way.",
+                total.came,
+                total.ended()
+            );
+            Err(Broken { nodes: vec![USERS], says })
+        },
+    }];
+    const FACTS: &'static [Fact<Self>] = &[
+        Fact::milestone("down", "Hardly any request has succeeded for five seconds.", |seen| {
+            matches!(health(seen)?, Health::Down(_)).then(|| Bindings::node(USERS))
+        }),
+        Fact::milestone("down-30-s", "For 30 seconds hardly any request has succeeded.", |seen| {
+            let Health::Down(since) = health(seen)? else { return None };
+            let now = seen.memory(USERS)?.meter.second;
+            (now - since >= LONG_OUTAGE_S).then(|| Bindings::node(USERS))
+        }),
+        Fact::milestone("recovered", "Most requests succeed again.", |seen| {
+            (health(seen)? == Health::Recovered).then(|| Bindings::node(USERS))
+        }),
+        Fact::milestone(
+            "speed-set",
+            "Node {node} works at {percent}% of its usual speed.",
+            |seen| {
+                let acted = seen.acted()?;
+                let percent = acted.after.stable.percent?;
+                let is_set = acted.before.stable.percent != Some(percent) && percent > 0;
+                is_set.then(|| Bindings::node(acted.node).with("percent", percent))
+            },
+        ),
+        Fact::milestone("broken", "Node {node} answers every call with an error.", |seen| {
+            let is_broken = |(_, disk, _): &(NodeId, &Stable, &Volatile)| disk.percent == Some(0);
+            Some(Bindings::node(seen.up().find(is_broken)?.0))
+        }),
+        Fact::milestone("queue-of-100", "A hundred requests wait at node {node}.", |seen| {
+            let long = services(seen).find(|(_, memory)| memory.queue.len() >= LONG_QUEUE);
+            Some(Bindings::node(long?.0))
+        }),
+        Fact::milestone(
+            "retry-storm",
+            "At least half of node {node}'s calls are retries.",
+            |seen| {
+                let is_storm = |memory: &Volatile| {
+                    let last = memory.meter.last();
+                    last.called >= STORM_FROM && 2 * last.retried >= last.called
+                };
+                let (node, ..) = seen.up().find(|(_, _, memory)| is_storm(memory))?;
+                Some(Bindings::node(node))
+            },
+        ),
+        Fact::milestone(
+            "calls-multiplied",
+            "Each request has become more than a hundred calls to node {node}.",
+            |seen| {
+                let requests = seen.memory(USERS)?.meter.total.came;
+                let last = NodeId(seen.nodes() - 1);
+                let calls = seen.memory(last)?.meter.total.came;
+                let is_many = requests > 0 && calls / MANY_CALLS >= requests;
+                is_many.then(|| Bindings::node(last))
+            },
+        ),
+        Fact::milestone("breaker-opened", "The breaker of node {node} opens.", |seen| {
+            came_to(seen, State::Open)
+        }),
+        Fact::milestone("breaker-closed", "The breaker of node {node} closes.", |seen| {
+            came_to(seen, State::Closed)
+        }),
+        Fact::milestone(
+            "waited-10-s",
+            "Node {node} has waited for an answer for more than ten seconds.",
+            |seen| {
+                let is_waiting = |(id, _, memory): &(NodeId, &Stable, &Volatile)| {
+                    let since_us = memory.calls.first().map(|call| call.sent_us);
+                    let now_us = seen.world().clock_us(*id);
+                    // A frozen node can't give up.
+                    seen.status(*id) == Status::Up
+                        && since_us.is_some_and(|since_us| now_us - since_us > TOO_LONG_US)
+                };
+                let (node, ..) = seen.up().find(is_waiting)?;
+                Some(Bindings::node(node))
+            },
+        ),
+        Fact::milestone(
+            "worked-for-nobody",
+            "Node {node} works on a request whose caller has given up.",
+            |seen| {
+                let (node, _) = services(seen).find(|(_, memory)| memory.wasted > 0)?;
+                Some(Bindings::node(node))
+            },
+        ),
+    ];
+
+    fn layout(nodes: u16, _: &Params) -> Layout {
+        // A long chain turns back half way, so that there is room for messages between its nodes.
+        let columns = if nodes < 5 { nodes } else { nodes.div_ceil(2) };
+        let column = |first: u16| {
+            let back = nodes - 1 - first;
+            let is_shared = columns < nodes && back != first;
+            std::iter::once(first).chain(is_shared.then_some(back)).map(NodeId).collect()
+        };
+        let columns = (0..columns).map(column).collect();
+        let linked = (1..nodes).map(|id| (NodeId(id - 1), NodeId(id))).collect();
+        Layout { shape: Shape::Columns(columns), linked: Some(linked) }
+    }
+    fn clients(_: u16) -> Range<u16> {
+        0..1
+    }
+    const ITEMS: &'static [ItemKind] = &[REQUEST];
+    fn holds(cluster: &Cluster<'_, Self>, id: NodeId) -> Vec<Items> {
+        let Some(memory) = cluster.memory(id).filter(|_| id != USERS) else { return Vec::new() };
+        let now_us = cluster.world().clock_us(id);
+        let jobs = memory.calls.iter().map(|call| &call.job).chain(memory.retries.iter());
+        let waiting = jobs.map(|job| (job.request, Tone::Pending));
+        let working = memory.working.iter().map(|request| (*request, Tone::Leader));
+        let queue = memory.queue.iter().map(|request| (*request, Tone::Neutral));
+        vec![Items::new(&REQUEST, working.chain(waiting).chain(queue), |(request, tone)| {
+            let is_late = request.until_us <= now_us;
+            Item::new(request.number, if is_late { Tone::Bad } else { tone })
+        })]
+    }
+    fn role(stable: &Stable, memory: &Volatile) -> Role {
+        match stable.percent {
+            None => Role::client("users", "U", Tone::Candidate),
+            Some(0) => Role::member("failing", "F", Tone::Bad),
+            Some(1..100) => Role::member("slow", "S", Tone::Pending),
+            Some(_) if memory.busy() == 0 => Role::member("idle", "I", Tone::Neutral),
+            Some(_) => Role::member("busy", "B", Tone::Follower),
+        }
+    }
+    fn view(cluster: &Cluster<'_, Self>, id: NodeId) -> NodeView {
+        let view = match cluster.disk(id) {
+            Some(Stable { percent: Some(percent), .. }) => NodeView::default().disk(
+                "speed",
+                format!("{percent}%"),
+                "Of the usual speed. At 0% it answers every call with an error.",
+            ),
+            _ => NodeView::default(),
+        };
+        match cluster.memory(id) {
+            None => view,
+            Some(memory) if id == USERS => users_view(view, memory),
+            Some(memory) => service_view(view, memory),
+        }
+    }
+    fn exhibits(cluster: &Cluster<'_, Self>, _: &(), _: &Trace) -> Vec<Exhibit> {
+        exhibits::all(cluster)
+    }
+}
+
+fn users_view(view: NodeView, memory: &Volatile) -> NodeView {
+    let good = memory.meter.recent().good_percent();
+    let badge = good.map_or_else(|| "no answers".to_owned(), |good| format!("{good}% succeed"));
+    NodeView { badge, ..view }
+        .memory("under way", memory.waiting(), "Requests without an answer.")
+        .memory("succeeded", memory.meter.total.good, "Since the start.")
+        .memory("failed", memory.meter.total.bad, "Since the start.")
+        .memory("retry budget", memory.budget / 1_000, "Retries that it may still make.")
+        .countdown(Timer::Request)
+}
+
+fn service_view(view: NodeView, memory: &Volatile) -> NodeView {
+    let badge = match memory.queue.len() {
+        0 => format!("{} busy", memory.busy()),
+        queue => format!("{queue} wait"),
+    };
+    NodeView { badge, ..view }
+        .memory("working", memory.working.count(), "Threads that work.")
+        .memory("waiting", memory.waiting(), "Threads that wait for the next service.")
+        .memory("queue", memory.queue.len(), "Requests that wait for a thread.")
+        .memory("in vain", memory.wasted, "Requests it worked on after their caller had given up.")
+        .memory("retry budget", memory.budget / 1_000, "Retries that it may still make.")
+}
+
+fn health(seen: &Seen<'_>) -> Option<Health> {
+    Some(seen.memory(USERS)?.meter.health)
+}
+
+/// In this step a breaker changed to that state.
+fn came_to(seen: &Seen<'_>, state: State) -> Option<Bindings> {
+    let acted = seen.acted()?;
+    let (before, after) = (acted.before.volatile.as_ref()?, acted.after.volatile.as_ref()?);
+    (changed(&before.breaker, &after.breaker) == Some(state)).then(|| Bindings::node(acted.node))
+}

@@ -1,0 +1,60 @@
+//! Lesson 10, clock synchronization: how far apart clocks are, how to measure and correct that, and what it
+//! costs to trust them.
+
+pub mod discipline;
+pub mod exchange;
+mod ptp;
+mod readings;
+pub mod selection;
+mod synchronization;
+pub mod timestamps;
+
+use super::{Entry, Topic, Workload};
+use engine::sim::{Conditions, Erased, ExhibitKind, Latency};
+
+const ACROSS_TOWN: Conditions = Conditions::faultless(Latency::Uniform(20_000, 40_000));
+/// A local network in slow motion.
+const ONE_CABLE: Conditions = Conditions::faultless(Latency::Fixed(5_000));
+
+static SYNCHRONIZATION: Erased<synchronization::Synchronization> = Erased::new();
+static PTP: Erased<ptp::Ptp> = Erased::new();
+static TIMESTAMPS: Erased<timestamps::Timestamps> = Erased::new();
+
+/// The algorithms of the lesson.
+pub const TOPIC: Topic = Topic {
+    number: 10,
+    revision: 1,
+    algorithms: &[
+        Entry {
+            id: "clock-sync",
+            name: "NTP, Cristian, Berkeley",
+            source: "Cristian, Probabilistic Clock Synchronization, 1989; Gusella & Zatti, 1989; Mills et al., RFC 5905, 2010",
+            summary: "A node asks others for the time, allows for the delay of the answer, and corrects its clock little by little.",
+            algorithm: &SYNCHRONIZATION,
+            workload: None,
+            nodes: (2, 5, 8),
+            network: ACROSS_TOWN,
+        },
+        Entry {
+            id: "ptp",
+            name: "PTP",
+            source: "IEEE 1588-2019, Precision Time Protocol",
+            summary: "Network cards note when packets pass, and switches say how long they held them.",
+            algorithm: &PTP,
+            workload: None,
+            nodes: (3, 4, 8),
+            network: ONE_CABLE,
+        },
+        Entry {
+            id: "timestamps",
+            name: "Last writer wins",
+            source: "Corbett et al., Spanner, 2012; Kulkarni et al., Logical Physical Clocks, 2014",
+            summary: "The write with the higher timestamp wins. Timestamps come from a clock, from TrueTime, or from a hybrid logical clock.",
+            algorithm: &TIMESTAMPS,
+            workload: Some(Workload::Clients(&timestamps::export::CLIENTS)),
+            nodes: (2, 3, 5),
+            network: ACROSS_TOWN,
+        },
+    ],
+    exhibits: &[ExhibitKind::Ledger, ExhibitKind::Series],
+};

@@ -1,0 +1,225 @@
+//! The Precision Time Protocol: IEEE 1588-2019. A master tells its slaves the time through a switch that
+//! holds packets up, and says for how long.
+//!
+//! ```text
+//!   master                switch                slave
+//!     t1 ── Sync ────────▶ holds it ───────────▶ t2
+//!     t4 ◀──────────────── holds it ◀─ Delay_Req ── t3
+//!        ── Delay_Resp(t4) ────────────────────▶     offset = ((t2 − t1) − (t4 − t3)) / 2
+//! ```
+//!
+//! The switch is an end-to-end transparent clock. All clocks are one-step: a timestamp leaves in the
+//! packet that it is of. The master is given; nobody elects it.
+
+mod rules;
+mod show;
+
+use super::discipline::Correction;
+use engine::sim::sorted::SortedMap;
+use engine::sim::{
+    Context, Duration, Env, Never, Node, NodeId, ParamSpec, Protects, Protocol, Switch, TimerInfo,
+    Timers,
+};
+
+type Cx<'a> = Context<'a, Ptp>;
+
+/// The protocol.
+pub struct Ptp;
+
+const MASTER: NodeId = NodeId(0);
+const SWITCH: NodeId = NodeId(1);
+const FIRST_SLAVE: u16 = 2;
+/// When the master sends its first Sync, after it has started.
+const FIRST_SYNC_US: u64 = 10_000;
+
+/// What the rules protect.
+const ONLY_LINKS: &str = "only-links-mislead";
+
+const PARAMS: &[ParamSpec] = &[
+    ParamSpec::number(
+        "interval_ms",
+        "Sync interval",
+        100..=10_000,
+        "ms",
+        "How often the master sends a Sync.",
+    )
+    .with_step(100)
+    .with_default(500),
+    ParamSpec::number(
+        "queue_ms",
+        "Longest wait in the switch",
+        0..=100,
+        "ms",
+        "A packet waits in the switch for a random time, at most this long, while others are sent.",
+    )
+    .with_default(10),
+    ParamSpec::number(
+        "stack_ms",
+        "Longest way through the software",
+        0..=100,
+        "ms",
+        "How long a packet may take between the network card and the program that reads the clock.",
+    )
+    .with_default(5),
+    ParamSpec::rule(
+        "residence",
+        "Subtract the time in the switch",
+        Protects::Invariant(ONLY_LINKS),
+        "The switch adds to each packet how long it held it, and the slave subtracts that. Without this rule the wait counts as distance.",
+    ),
+    ParamSpec::rule(
+        "hardware",
+        "Take timestamps in hardware",
+        Protects::Invariant(ONLY_LINKS),
+        "The network card notes when a packet passes. Without this rule a program does, a little too early or too late.",
+    ),
+];
+
+const INTERVAL: Duration = Duration::named(PARAMS, "interval_ms");
+const QUEUE: Duration = Duration::named(PARAMS, "queue_ms");
+const STACK: Duration = Duration::named(PARAMS, "stack_ms");
+const RESIDENCE: Switch = Switch::named(PARAMS, "residence");
+const HARDWARE: Switch = Switch::named(PARAMS, "hardware");
+
+/// What a node has in memory.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum Volatile {
+    /// The number of its last Sync.
+    Master(u32),
+    /// Packets that it holds, each in a place of its own.
+    Switch(SortedMap<u16, Held>),
+    Slave(Slave),
+}
+
+/// A packet in the switch.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Held {
+    pub packet: Packet,
+    /// When it arrived, by the clock of the switch.
+    pub since_us: i64,
+}
+
+/// A node that follows the master.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Slave {
+    /// What makes a clock of its oscillator.
+    pub correction: Correction,
+    /// The last Sync, while the master has not answered.
+    pub synced: Option<Synced>,
+    /// The last complete exchange.
+    pub last: Option<Measured>,
+}
+
+/// What a slave knows once a Sync has arrived.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Synced {
+    pub number: u32,
+    /// t1, t2 and t3.
+    pub times: [i64; 3],
+    pub corrected_us: i64,
+}
+
+/// A complete exchange.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Measured {
+    pub number: u32,
+    /// t1 to t4.
+    pub times: [i64; 4],
+    /// How long the Sync and the Delay_Req were in the switch, as it says.
+    pub corrections_us: [i64; 2],
+    /// How far the own oscillator is ahead of the master's clock.
+    pub offset_us: i64,
+}
+
+/// What nodes send each other. The switch passes on what is not for itself.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Packet {
+    /// The slave that it comes from or goes to.
+    pub slave: NodeId,
+    /// The number of the Sync that began the exchange.
+    pub number: u32,
+    /// How long it was held up on its way: the *correctionField*.
+    pub corrected_us: i64,
+    pub body: Body,
+}
+
+/// What a packet says.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum Body {
+    /// "It is t1."
+    Sync(i64),
+    /// "When does this reach you?"
+    DelayReq,
+    /// "At t4."
+    DelayResp(i64),
+}
+
+/// What nodes wait for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Timer {
+    /// It is time for the next Sync.
+    Sync,
+    /// The packet in that place of the switch is next.
+    Forward(u16),
+}
+
+/// Codes of [`Timer::Forward`] begin here.
+const FORWARD: u32 = 16;
+
+impl Timers for Timer {
+    const PLAIN: &'static [(Self, TimerInfo)] =
+        &[(Timer::Sync, TimerInfo { name: "Sync", action: "send a Sync now" })];
+
+    fn code(self) -> u32 {
+        match self {
+            Timer::Sync => 0,
+            Timer::Forward(place) => FORWARD + u32::from(place),
+        }
+    }
+    fn with_argument(code: u32) -> Option<(Self, TimerInfo)> {
+        let place = u16::try_from(code.checked_sub(FORWARD)?).ok()?;
+        let info = TimerInfo { name: "packet in the switch", action: "forward it now" };
+        Some((Timer::Forward(place), info))
+    }
+}
+
+impl Protocol for Ptp {
+    type Stable = ();
+    type Volatile = Volatile;
+    type Message = Packet;
+    type Timer = Timer;
+    type Command = Never;
+    type Ghost = show::Truth;
+
+    const PARAMS: &'static [ParamSpec] = PARAMS;
+
+    fn blank_disk(_: &Env<'_>) {}
+    fn on_start((): &mut (), cx: &mut Cx<'_>) -> Volatile {
+        match cx.me() {
+            MASTER => {
+                cx.set_timer(Timer::Sync, FIRST_SYNC_US);
+                Volatile::Master(0)
+            }
+            SWITCH => Volatile::Switch(SortedMap::new()),
+            _ => Volatile::Slave(Slave::default()),
+        }
+    }
+    fn on_message(node: &mut Node<'_, Self>, _: NodeId, packet: &Packet, cx: &mut Cx<'_>) {
+        match (&mut *node.volatile, packet.body) {
+            (Volatile::Switch(held), _) => rules::hold(held, *packet, cx),
+            (Volatile::Master(_), Body::DelayReq) => rules::answer(*packet, cx),
+            (Volatile::Slave(slave), Body::Sync(t1)) => rules::ask(slave, *packet, t1, cx),
+            (Volatile::Slave(slave), Body::DelayResp(t4)) => {
+                rules::measure(slave, *packet, t4, cx);
+            }
+            _ => {}
+        }
+    }
+    fn on_timer(node: &mut Node<'_, Self>, timer: Timer, cx: &mut Cx<'_>) {
+        match (&mut *node.volatile, timer) {
+            (Volatile::Master(number), Timer::Sync) => rules::send_syncs(number, cx),
+            (Volatile::Switch(held), Timer::Forward(place)) => rules::forward(held, place, cx),
+            _ => {}
+        }
+    }
+}

@@ -1,0 +1,264 @@
+//! What PTP shows: packets in words, what may mislead a slave, and how far each clock is off.
+
+use super::{Body, MASTER, Measured, ONLY_LINKS, Packet, Ptp, SWITCH, Slave, Timer, Volatile};
+use crate::clock_synchronization::readings::{
+    Reading, Readings, Record, ahead, clock_ms, ms, signed, signed_ms,
+};
+use engine::sim::sorted::SortedMap;
+use engine::sim::{
+    Bindings, Broken, Cell, Choice, Cluster, Exhibit, Fact, Invariant, Layout, Ledger, LedgerRow,
+    MessageKind, Messages, NodeId, NodeView, Observe, Params, Role, Tone, Trace, Transition, list,
+};
+
+const SYNC: MessageKind =
+    MessageKind::request("Sync", "S", Tone::Leader, "The time at which it left the master: t1.");
+const DELAY_REQ: MessageKind = MessageKind::request(
+    "Delay_Req",
+    "?",
+    Tone::Candidate,
+    "When does this packet reach the master?",
+);
+const DELAY_RESP: MessageKind =
+    MessageKind::reply("Delay_Resp", "t4", Tone::Leader, "When the Delay_Req arrived: t4.");
+
+impl Messages for Packet {
+    const KINDS: &'static [MessageKind] = &[SYNC, DELAY_REQ, DELAY_RESP];
+
+    fn kind(&self) -> &'static MessageKind {
+        match self.body {
+            Body::Sync(_) => &SYNC,
+            Body::DelayReq => &DELAY_REQ,
+            Body::DelayResp(_) => &DELAY_RESP,
+        }
+    }
+    fn describe(&self) -> String {
+        let held = ms(self.corrected_us);
+        let slave = self.slave;
+        match self.body {
+            Body::Sync(t1) => {
+                format!("Sync for node {slave}: it left at {}, held for {held}", clock_ms(t1))
+            }
+            Body::DelayReq => format!("Delay_Req of node {slave}, held for {held}"),
+            Body::DelayResp(t4) => {
+                format!(
+                    "Delay_Resp for node {slave}: it arrived at {}, held for {held}",
+                    clock_ms(t4)
+                )
+            }
+        }
+    }
+}
+
+/// A slave is this close to the master once it is synchronized.
+const CLOSE_US: i64 = 100;
+
+/// Exchanges of a slave that may be under way at once.
+const EXCHANGES_MAX: u32 = 8;
+
+/// What nobody in the network can know.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Truth {
+    record: Record,
+    /// How long the Sync and the Delay_Req of an exchange were on links, without the switch.
+    links: SortedMap<(NodeId, u32), [i64; 2]>,
+    /// A clock was changed, a packet copied, or a node lost its count: what links explain is no longer
+    /// known.
+    is_disturbed: bool,
+    /// The first slave that was misled by something else than links, and by how much.
+    misled: Option<(NodeId, i64)>,
+}
+
+impl Truth {
+    fn arrived(&mut self, packet: &Packet, took_us: i64) {
+        let place = match packet.body {
+            Body::Sync(_) => 0,
+            Body::DelayReq => 1,
+            Body::DelayResp(_) => return,
+        };
+        let links = self.links.get_or_insert_with((packet.slave, packet.number), || [0; 2]);
+        links[place] += took_us;
+    }
+}
+
+fn slave<'a>(cluster: &Cluster<'a, Ptp>, node: NodeId) -> Option<&'a Slave> {
+    match cluster.memory(node)? {
+        Volatile::Slave(slave) => Some(slave),
+        _ => None,
+    }
+}
+
+/// How far a slave's oscillator is ahead of the master's clock.
+fn true_offset_us(cluster: &Cluster<'_, Ptp>, node: NodeId) -> i64 {
+    cluster.world().clock_us(node) - cluster.world().clock_us(MASTER)
+}
+
+/// How far its clock is, with the correction.
+fn error_us(cluster: &Cluster<'_, Ptp>, node: NodeId, slave: &Slave) -> i64 {
+    true_offset_us(cluster, node) + slave.correction.at(cluster.world().clock_us(node))
+}
+
+fn readings(cluster: &Cluster<'_, Ptp>) -> Readings {
+    let now_us = signed(cluster.world().now_us());
+    let reading = |node: NodeId| {
+        let shown_us = cluster.world().clock_us(node);
+        let correction_us = match cluster.memory(node)? {
+            Volatile::Master(_) => 0,
+            // Its clock only measures how long packets stay.
+            Volatile::Switch(_) => return None,
+            Volatile::Slave(slave) => slave.correction.at(shown_us),
+        };
+        Some(Reading { ahead_us: shown_us + correction_us - now_us, claim_us: None })
+    };
+    cluster.ids().map(reading).collect()
+}
+
+/// The exchange that this step completed.
+fn measured(seen: &Transition<'_, Ptp>) -> Option<(NodeId, Measured)> {
+    let (id, packet) = seen.delivered()?;
+    let measured = slave(seen, id.to)?.last?;
+    let is_it = matches!(packet.body, Body::DelayResp(_)) && measured.number == packet.number;
+    is_it.then_some((id.to, measured))
+}
+
+impl Observe for Ptp {
+    const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
+        name: ONLY_LINKS,
+        sentence: "An offset is measured wrong only if the link delays differ in the two directions.",
+        check: |_, truth| match truth.misled {
+            None => Ok(()),
+            Some((node, by_us)) => Err(Broken {
+                nodes: vec![node],
+                says: format!(
+                    "Node {node} mismeasured its offset by {}, and the links are not to blame.",
+                    ms(by_us.abs())
+                ),
+            }),
+        },
+    }];
+    const FACTS: &'static [Fact<Self>] = &[
+        Fact::milestone(
+            "in-sync",
+            "All clocks are within a tenth of a millisecond of the master's.",
+            |seen| {
+                let slaves = || seen.ids().filter_map(|node| Some((node, slave(seen, node)?)));
+                let is_close = |(node, slave): (NodeId, &Slave)| {
+                    slave.last.is_some() && error_us(seen, node, slave).abs() <= CLOSE_US
+                };
+                (slaves().count() > 0 && slaves().all(is_close)).then(Bindings::default)
+            },
+        ),
+        Fact::detail("measured", "Node {node} measures an offset of {offset}.", |seen| {
+            let (node, measured) = measured(seen)?;
+            Some(Bindings::node(node).with("offset", signed_ms(measured.offset_us)))
+        }),
+        Fact::detail(
+            "wrongly-measured",
+            "Node {node} measures an offset of {offset}, off by {error}.",
+            |seen| {
+                let (node, measured) = measured(seen)?;
+                let error_us = measured.offset_us - true_offset_us(seen, node);
+                (error_us.abs() > CLOSE_US).then(|| {
+                    Bindings::node(node)
+                        .with("offset", signed_ms(measured.offset_us))
+                        .with("error", ms(error_us.abs()))
+                })
+            },
+        ),
+    ];
+
+    fn layout(nodes: u16, _: &Params) -> Layout {
+        Layout::columns([0..1, 1..2, 2..nodes])
+    }
+
+    fn observe(truth: &mut Truth, seen: &Transition<'_, Self>) {
+        truth.is_disturbed |= match seen.step().choice {
+            // Between two exchanges, clocks may be set as one likes.
+            Choice::ClockJump { .. } => !truth.links.is_empty() || seen.messages().next().is_some(),
+            Choice::ClockDrift { ppm, .. } => *ppm != 0,
+            Choice::Duplicate(_) | Choice::Crash(_) => true,
+            _ => false,
+        };
+        let sent_us = seen.step().message.map_or(0, |flight| flight.sent_us);
+        if let Some((_, packet)) = seen.delivered() {
+            truth.arrived(packet, signed(seen.time_us().saturating_sub(sent_us)));
+        }
+        if let Some((node, measured)) = measured(seen) {
+            let links = truth.links.remove(&(node, measured.number)).unwrap_or_default();
+            let is_recent = |number: u32| number + EXCHANGES_MAX > measured.number;
+            truth.links.retain(|(slave, number), _| *slave != node || is_recent(*number));
+            let explained_us = (links[0] - links[1]) / 2;
+            let error_us = measured.offset_us - true_offset_us(seen, node) - explained_us;
+            if error_us.abs() > 2 && !truth.is_disturbed {
+                truth.misled.get_or_insert((node, error_us));
+            }
+        }
+        truth.record.take(seen.world(), || readings(seen));
+    }
+
+    fn role((): &(), memory: &Volatile) -> Role {
+        match memory {
+            Volatile::Master(_) => Role::leader("master", "M"),
+            Volatile::Switch(_) => Role::member("switch", "X", Tone::Neutral),
+            Volatile::Slave(Slave { last: Some(_), .. }) => Role::member("slave", "S", Tone::Good),
+            Volatile::Slave(_) => Role::member("slave", "S", Tone::Pending),
+        }
+    }
+    fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
+        let Some(memory) = cluster.memory(node) else { return NodeView::default() };
+        match memory {
+            Volatile::Master(number) => NodeView::new("the time")
+                .memory("Syncs", number, "How many it has sent to each slave.")
+                .countdown(Timer::Sync),
+            Volatile::Switch(held) => NodeView::new(format!("holds {}", held.len())).memory(
+                "packets",
+                held.len(),
+                "Packets queued behind others.",
+            ),
+            Volatile::Slave(slave) => {
+                let last = slave.last.map(|last| signed_ms(last.offset_us));
+                NodeView::new(ahead(error_us(cluster, node, slave)))
+                    .memory(
+                        "offset",
+                        list(last, "unknown"),
+                        "How far its oscillator is ahead of the master, as last measured.",
+                    )
+                    .memory(
+                        "correction",
+                        signed_ms(slave.correction.at(cluster.world().clock_us(node))),
+                        "What is added to the oscillator at present.",
+                    )
+                    .points_at(SWITCH)
+            }
+        }
+    }
+    fn exhibits(cluster: &Cluster<'_, Self>, truth: &Truth, _: &Trace) -> Vec<Exhibit> {
+        let chart = truth.record.chart(cluster.world(), &readings(cluster));
+        vec![Exhibit::Series(chart), exchanges(cluster).into()]
+    }
+}
+
+/// A row for each slave: its last complete exchange.
+fn exchanges(cluster: &Cluster<'_, Ptp>) -> Ledger {
+    let row = |node: NodeId| {
+        let Measured { times: [t1, t2, t3, t4], corrections_us: [there, back], offset_us, .. } =
+            slave(cluster, node)?.last?;
+        let truly_us = true_offset_us(cluster, node);
+        let is_right = (offset_us - truly_us).abs() <= CLOSE_US;
+        let tone = if is_right { Tone::Good } else { Tone::Bad };
+        Some(
+            LedgerRow::new(format!("node {node}"))
+                .cell(Cell::new(signed_ms(t2 - t1)).hint("from t1 to t2"))
+                .cell(Cell::new(ms(there)).hint("as the switch says"))
+                .cell(Cell::new(signed_ms(t4 - t3)).hint("from t3 to t4"))
+                .cell(Cell::new(ms(back)).hint("as the switch says"))
+                .cell(Cell::new(signed_ms(offset_us)).tone(tone))
+                .cell(Cell::new(signed_ms(truly_us)).hint("only you can see this")),
+        )
+    };
+    Ledger::new(
+        "Exchanges",
+        "The last exchange of each slave. Both apparent one-way delays include the offset, once with each sign.",
+    )
+    .columns(["Sync", "in the switch", "Delay_Req", "in the switch", "offset", "true offset"])
+    .rows(cluster.ids().filter_map(row))
+}

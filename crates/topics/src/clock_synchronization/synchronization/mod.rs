@@ -1,0 +1,162 @@
+//! How computers that can only ask each other set their clocks: Cristian, "Probabilistic Clock
+//! Synchronization", 1989; Gusella & Zatti, the time service of Berkeley UNIX, 1989; Mills et al.,
+//! NTP version 4, RFC 5905, 2010.
+//!
+//! ```text
+//!   Request(T1) ─▶           a client, or the master of Berkeley, asks
+//!   Answer(T1, T2, T3) ◀─    the clock of the other, and how long the question was there
+//!   Adjust(by) ─▶            Berkeley only: what the master tells the others
+//! ```
+//!
+//! A node has an oscillator that runs as it pleases, and a correction that makes a clock of it. What it
+//! measures is how far others are ahead of the oscillator, so a measurement stays good while the
+//! clock is corrected.
+
+mod params;
+mod rules;
+mod show;
+
+use super::discipline::Correction;
+use super::exchange::Exchange;
+use engine::sim::sorted::SortedMap;
+use engine::sim::{
+    Context, Env, Never, Node, NodeId, ParamSpec, Params, Protocol, TimerInfo, Timers,
+};
+
+type Cx<'a> = Context<'a, Synchronization>;
+type This<'a> = Node<'a, Synchronization>;
+
+/// The protocol.
+pub struct Synchronization;
+
+/// When a node first asks for the time, after it has started.
+const FIRST_POLL_US: u64 = 10_000;
+
+/// What a node has in memory. Nothing is on disk: NTP keeps the drift of its oscillator there, which
+/// nobody measures here.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Volatile {
+    /// What makes a clock of the oscillator.
+    pub correction: Correction,
+    /// The correction when it last told somebody its time.
+    pub told_us: i64,
+    /// Requests without an answer: when the latest one to each node left, by the own oscillator.
+    pub asked: SortedMap<NodeId, i64>,
+    /// The last exchanges with each node, the latest at the end.
+    pub exchanges: SortedMap<NodeId, Vec<Measured>>,
+    /// What the node says of its own error.
+    pub claim: Option<Claim>,
+    /// Whom it does not believe.
+    pub falsetickers: Vec<NodeId>,
+    /// Every server has answered, and no majority agrees.
+    pub is_undecided: bool,
+    /// It is a time server: its oscillator is a reference clock.
+    pub is_reference: bool,
+    /// The furthest that it has set its clock back at once.
+    pub set_back_us: i64,
+}
+
+impl Volatile {
+    fn stratum(&self) -> u8 {
+        if self.is_reference { 1 } else { self.claim.map_or(UNSYNCHRONIZED, |claim| claim.stratum) }
+    }
+
+    /// The error that the node admits to: that of its last measurement, plus possible drift since, plus
+    /// what it has yet to correct.
+    fn error_us(&self, params: &Params, now_us: i64) -> Option<i64> {
+        let claim = self.claim?;
+        let drifted_us = params::drifted_us(params, now_us - claim.since_us);
+        Some(claim.error_us + drifted_us + self.correction.pending_us(now_us).abs())
+    }
+}
+
+/// An exchange, and what the node made of it.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Measured {
+    pub exchange: Exchange,
+    /// How far the other clock is ahead of the own oscillator.
+    pub offset_us: i64,
+    pub root: Root,
+}
+
+/// How far a clock is from a reference clock (RFC 5905, §7.3).
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Root {
+    /// 1 with a reference clock, and one more for each server in between.
+    pub stratum: u8,
+    /// The most that the clock can be wrong. NTP sends this in two parts, root delay and root dispersion.
+    pub distance_us: i64,
+}
+
+/// The stratum of a clock that does not know the time.
+const UNSYNCHRONIZED: u8 = 16;
+
+/// "At that moment of my oscillator I knew the true time to within this."
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Claim {
+    pub since_us: i64,
+    pub error_us: i64,
+    pub stratum: u8,
+}
+
+/// What nodes send each other.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum Message {
+    /// "What time is it? It's T1 here."
+    Request { t1: i64 },
+    /// "You asked at T1 and I heard it at T2. Now it is T3."
+    Answer { t1: i64, t2: i64, t3: i64, root: Root },
+    /// "Change your clock by this much."
+    Adjust { by_us: i64 },
+}
+
+/// What nodes wait for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Timer {
+    Poll,
+    /// The master of Berkeley has waited long enough for answers.
+    Average,
+}
+
+impl Timers for Timer {
+    const PLAIN: &'static [(Self, TimerInfo)] = &[
+        (Timer::Poll, TimerInfo { name: "poll", action: "ask for the time now" }),
+        (Timer::Average, TimerInfo { name: "average", action: "average now" }),
+    ];
+
+    fn code(self) -> u32 {
+        self as u32
+    }
+}
+
+impl Protocol for Synchronization {
+    type Stable = ();
+    type Volatile = Volatile;
+    type Message = Message;
+    type Timer = Timer;
+    type Command = Never;
+    type Ghost = show::Truth;
+
+    const PARAMS: &'static [ParamSpec] = params::PARAMS;
+
+    fn blank_disk(_: &Env<'_>) {}
+    fn on_start((): &mut (), cx: &mut Cx<'_>) -> Volatile {
+        cx.set_timer(Timer::Poll, FIRST_POLL_US);
+        rules::blank(cx)
+    }
+    fn on_message(node: &mut This<'_>, from: NodeId, message: &Message, cx: &mut Cx<'_>) {
+        match *message {
+            Message::Request { t1 } => rules::answer(node, from, t1, cx),
+            Message::Answer { t1, t2, t3, root } => {
+                rules::measure(node, from, [t1, t2, t3], root, cx)
+            }
+            Message::Adjust { by_us } => rules::adjust(node, by_us, cx),
+        }
+    }
+    fn on_timer(node: &mut This<'_>, timer: Timer, cx: &mut Cx<'_>) {
+        match timer {
+            Timer::Poll => rules::poll(node, cx),
+            Timer::Average => rules::average(node, cx),
+        }
+    }
+}

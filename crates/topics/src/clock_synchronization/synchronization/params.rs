@@ -1,0 +1,183 @@
+//! What the reader may set.
+
+use engine::sim::{Choices, Duration, NodeId, Number, ParamSpec, Params, Protects, Switch};
+use std::ops::Range;
+
+/// A measurement is as good as it says.
+pub const ERROR_BOUNDED: &str = "error-bounded";
+/// A synchronized clock is as good as it says.
+pub const TRUE_TIME_INSIDE: &str = "true-time-inside";
+/// Time does not run backward.
+pub const MONOTONIC: &str = "monotonic";
+
+pub const PARAMS: &[ParamSpec] = &[
+    ParamSpec::choice(
+        "method",
+        "Method",
+        &["NTP", "Cristian", "Berkeley"],
+        "NTP asks several time servers, Cristian's algorithm asks one. Berkeley has no time server: node 0 asks everybody and averages.",
+    ),
+    ParamSpec::number(
+        "servers",
+        "Time servers",
+        1..=5,
+        "",
+        "How many nodes, from node 0 on, have a reference clock that clients can ask. For NTP only.",
+    )
+    .with_default(3),
+    ParamSpec::number("poll_ms", "Poll interval", 100..=64_000, "ms", "How often a node asks for the time. NTP does so every 64 to 1,024 s.")
+        .with_step(100)
+        .with_default(1_000),
+    ParamSpec::choice(
+        "filter",
+        "Which exchange counts",
+        &["the fastest of 8", "the mean of 8", "the last"],
+        "NTP keeps the last eight exchanges with each server and trusts the one with the smallest delay.",
+    ),
+    ParamSpec::choice(
+        "slew",
+        "Fastest slew",
+        &["83,333 ppm, as chrony", "500 ppm, as ntpd"],
+        "How much faster or slower a clock may run while it is corrected. 500 ppm is half a millisecond per second.",
+    ),
+    ParamSpec::number(
+        "drift_ppm",
+        "Assumed drift",
+        15..=1_000,
+        "ppm",
+        "How much a node expects its own oscillator to drift. Its reported error grows at this rate between polls.",
+    )
+    .with_step(5),
+    ParamSpec::number(
+        "apart_ms",
+        "Berkeley: largest difference",
+        10..=1_000,
+        "ms",
+        "Clocks that differ by more than this from the largest group don't count in the average. The paper calls it γ.",
+    )
+    .with_step(10)
+    .with_default(200),
+    ParamSpec::rule(
+        "half_delay",
+        "Allow for the way back",
+        Protects::Invariant(ERROR_BOUNDED),
+        "An answer is old when it arrives. The client assumes that it took half of the delay. Without this rule it takes the answer as it is.",
+    ),
+    ParamSpec::rule(
+        "match_answers",
+        "Match answers to requests",
+        Protects::Invariant(ERROR_BOUNDED),
+        "An answer repeats the timestamp of its request, and counts once. Without this rule a late answer passes for the latest one.",
+    ),
+    ParamSpec::rule(
+        "outvote",
+        "Outvote false servers",
+        Protects::Invariant(TRUE_TIME_INSIDE),
+        "A client believes only servers that agree with more than half of all. Without this rule it takes the mean of all.",
+    ),
+    ParamSpec::rule(
+        "slew_only",
+        "Never set the clock back",
+        Protects::Invariant(MONOTONIC),
+        "A clock that is wrong runs a little faster or slower until it is right. Without this rule it is set at once, even to an earlier time.",
+    ),
+    ParamSpec::number("secondaries", "Stratum 2 servers", 0..=3, "", "Servers without a reference clock. They ask the time servers, and clients ask them. For NTP only."),
+    ParamSpec::number("jitter_ms", "Clock jitter", 0..=20, "ms", "The time in each answer is off by a random amount, up to this. Servers include it in the error that they report."),
+    ParamSpec::rule(
+        "root_distance",
+        "Add the server's own error",
+        Protects::Invariant(TRUE_TIME_INSIDE),
+        "Each answer says how wrong the server itself may be. Without this rule a client treats every server as a perfect clock.",
+    ),
+];
+
+const METHOD: Choices = Choices::named(PARAMS, "method");
+const SERVERS: Number = Number::named(PARAMS, "servers");
+pub const POLL: Duration = Duration::named(PARAMS, "poll_ms");
+const FILTER: Choices = Choices::named(PARAMS, "filter");
+const SLEW: Choices = Choices::named(PARAMS, "slew");
+const DRIFT: Number = Number::named(PARAMS, "drift_ppm");
+pub const APART: Duration = Duration::named(PARAMS, "apart_ms");
+pub const HALF_DELAY: Switch = Switch::named(PARAMS, "half_delay");
+pub const MATCH_ANSWERS: Switch = Switch::named(PARAMS, "match_answers");
+pub const OUTVOTE: Switch = Switch::named(PARAMS, "outvote");
+pub const SLEW_ONLY: Switch = Switch::named(PARAMS, "slew_only");
+const SECONDARIES: Number = Number::named(PARAMS, "secondaries");
+pub const JITTER: Duration = Duration::named(PARAMS, "jitter_ms");
+pub const ROOT_DISTANCE: Switch = Switch::named(PARAMS, "root_distance");
+
+/// Who asks whom, and what becomes of the answers.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Method {
+    Ntp,
+    Cristian,
+    Berkeley,
+}
+
+pub fn method(params: &Params) -> Method {
+    match params.choice(METHOD) {
+        0 => Method::Ntp,
+        1 => Method::Cristian,
+        _ => Method::Berkeley,
+    }
+}
+
+/// Which of the last exchanges with a server counts.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Filter {
+    Fastest,
+    Mean,
+    Last,
+}
+
+pub fn filter(params: &Params) -> Filter {
+    match params.choice(FILTER) {
+        0 => Filter::Fastest,
+        1 => Filter::Mean,
+        _ => Filter::Last,
+    }
+}
+
+/// How many nodes, from node 0 on, have a reference clock. At least one node is left as a client.
+pub fn servers(params: &Params, nodes: u16) -> u16 {
+    let most = nodes.saturating_sub(1).max(1);
+    match method(params) {
+        Method::Ntp => u16::try_from(params.count(SERVERS)).unwrap_or(1).min(most),
+        Method::Cristian => 1,
+        Method::Berkeley => 0,
+    }
+}
+
+/// The stratum 2 servers, which come after the time servers. At least one node is left as a client.
+pub fn secondaries(params: &Params, nodes: u16) -> Range<u16> {
+    let first = servers(params, nodes);
+    let wanted = if method(params) == Method::Ntp { params.count(SECONDARIES) } else { 0 };
+    first..first + u16::try_from(wanted).unwrap_or(0).min(nodes.saturating_sub(first + 1))
+}
+
+/// The servers one stratum above a node; none for a time server.
+pub fn upstream(params: &Params, nodes: u16, node: NodeId) -> Range<u16> {
+    let secondaries = secondaries(params, nodes);
+    if node.0 < secondaries.start {
+        0..0
+    } else if secondaries.is_empty() || secondaries.contains(&node.0) {
+        0..secondaries.start
+    } else {
+        secondaries
+    }
+}
+
+/// How fast a clock is corrected, in parts per million.
+pub fn slew_ppm(params: &Params) -> u32 {
+    if params.choice(SLEW) == 0 { 83_333 } else { 500 }
+}
+
+/// How far an oscillator may have drifted in `passed_us`.
+pub fn drifted_us(params: &Params, passed_us: i64) -> i64 {
+    passed_us.abs() * params.number(DRIFT) / 1_000_000 + 1
+}
+
+/// Whether an oscillator keeps to what nodes assume of it.
+pub fn is_as_assumed(params: &Params, drift_ppm: i32) -> bool {
+    i64::from(drift_ppm).abs() <= params.number(DRIFT)
+}

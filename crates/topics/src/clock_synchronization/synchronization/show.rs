@@ -1,0 +1,441 @@
+//! What synchronized clocks show: messages in words, invariants, facts, node views, and how far each
+//! clock is from the true time.
+
+use super::params::{self, ERROR_BOUNDED, MONOTONIC, TRUE_TIME_INSIDE};
+use super::rules::KEPT_MAX;
+use super::{Measured, Message, Synchronization, Timer, Volatile};
+use crate::clock_synchronization::discipline::Correction;
+use crate::clock_synchronization::readings::{
+    Reading, Readings, Record, ahead, clock_ms, ms, signed, signed_ms, within_ms,
+};
+use crate::common::quorum::majority;
+use engine::sim::sorted::{SortedMap, SortedSet};
+use engine::sim::{
+    Acted, Bindings, Broken, Cell, Choice, Cluster, EventMark, Exhibit, Fact, Invariant, Layout,
+    Ledger, LedgerRow, MessageKind, Messages, NodeId, NodeView, Observation, Observe, Params, Role,
+    Tone, Trace, Transition, list,
+};
+
+type Nodes<'a> = Cluster<'a, Synchronization>;
+
+const REQUEST: MessageKind =
+    MessageKind::request("Request", "?", Tone::Candidate, "What time is it?");
+const ANSWER: MessageKind = MessageKind::reply(
+    "Answer",
+    "T",
+    Tone::Leader,
+    "When the request arrived and when the answer left, by the server's clock.",
+);
+const ADJUST: MessageKind =
+    MessageKind::request("Adjust", "±", Tone::Good, "How much the node should adjust its clock.");
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] = &[REQUEST, ANSWER, ADJUST];
+
+    fn kind(&self) -> &'static MessageKind {
+        match self {
+            Message::Request { .. } => &REQUEST,
+            Message::Answer { .. } => &ANSWER,
+            Message::Adjust { .. } => &ADJUST,
+        }
+    }
+    fn describe(&self) -> String {
+        match self {
+            Message::Request { t1 } => format!("What time is it? Sent at T1 = {}", clock_ms(*t1)),
+            Message::Answer { t1, t2, t3, root } => format!(
+                "Asked at T1 = {}; heard at T2 = {}; answered at T3 = {}; stratum {}",
+                clock_ms(*t1),
+                clock_ms(*t2),
+                clock_ms(*t3),
+                root.stratum
+            ),
+            Message::Adjust { by_us } => format!("Change your clock by {}", signed_ms(*by_us)),
+        }
+    }
+}
+
+/// What nobody in the cluster can know: how far clocks really are apart.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Truth {
+    record: Record,
+    /// For the last answer of a server to a client: its T3, and how far the server's clock was ahead
+    /// of the client's oscillator then.
+    offsets: SortedMap<(NodeId, NodeId), (i64, i64)>,
+    /// Nodes whose oscillator was changed during the run. They can't know of it.
+    disturbed: SortedSet<NodeId>,
+    /// The first measurement that was further off than half of its delay.
+    unbounded: Option<Mistake>,
+    /// Every clock that is to be corrected has been.
+    is_in_sync: bool,
+}
+
+/// A measurement, and how wrong it is.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+struct Mistake {
+    client: NodeId,
+    server: NodeId,
+    error_us: i64,
+    bound_us: i64,
+}
+
+/// The exchange that this step completed, if it did, and how wrong it is.
+fn measured(seen: &Transition<'_, Synchronization>, truth: &Truth) -> Option<(Measured, Mistake)> {
+    let (id, Message::Answer { .. }) = seen.delivered()? else { return None };
+    let (server, client) = (id.from, id.to);
+    let measured = *seen.memory(client)?.exchanges.get(&server)?.last()?;
+    // An answer that the client ignored left the last exchange as it was.
+    if measured.exchange.t4 != seen.world().clock_us(client) {
+        return None;
+    }
+    let (t3, ahead_us) = *truth.offsets.get(&(server, client))?;
+    if measured.exchange.t3 != t3 {
+        return None;
+    }
+    let error_us = measured.offset_us - ahead_us;
+    let bound_us = measured.exchange.error_us();
+    Some((measured, Mistake { client, server, error_us, bound_us }))
+}
+
+/// Whether a node's oscillator has done what its algorithm assumes.
+fn is_steady(cluster: &Nodes<'_>, truth: &Truth, node: NodeId) -> bool {
+    let slot = cluster.world().slot(node);
+    let drift_ppm = slot.map_or(0, |slot| slot.clock.drift_ppm());
+    params::is_as_assumed(cluster.params(), drift_ppm) && !truth.disturbed.contains(&node)
+}
+
+/// A node that is up: what its clock shows, and what it says of its error.
+fn reading(cluster: &Nodes<'_>, node: NodeId) -> Option<Reading> {
+    let memory = cluster.memory(node)?;
+    let now_us = cluster.world().clock_us(node);
+    let ahead_us = memory.correction.read(now_us) - signed(cluster.world().now_us());
+    Some(Reading { ahead_us, claim_us: memory.error_us(cluster.params(), now_us) })
+}
+
+/// Whether all nodes but the time servers have corrected their clocks, but for so much.
+fn is_corrected(cluster: &Nodes<'_>, to_us: i64) -> bool {
+    let is_done = |(node, (), memory): (NodeId, &(), &Volatile)| {
+        let pending_us = memory.correction.pending_us(cluster.world().clock_us(node));
+        // With Berkeley, no node knows how wrong its clock can be.
+        let has_begun = memory.claim.is_some() || memory.correction != Correction::default();
+        has_begun && pending_us.abs() < to_us
+    };
+    // Before the run begins, no node is up.
+    let mut clients = cluster.up().filter(|(node, ..)| !is_server(cluster, *node)).peekable();
+    clients.peek().is_some() && clients.all(is_done)
+}
+
+fn readings(cluster: &Nodes<'_>) -> Readings {
+    cluster.ids().map(|node| reading(cluster, node)).collect()
+}
+
+fn is_server(cluster: &Nodes<'_>, node: NodeId) -> bool {
+    node.0 < params::servers(cluster.params(), cluster.nodes())
+}
+
+impl Observe for Synchronization {
+    const INVARIANTS: &'static [Invariant<Self>] = &[
+        Invariant {
+            name: ERROR_BOUNDED,
+            sentence: "A measured offset is wrong by at most half of the delay.",
+            check: |_, truth| match truth.unbounded {
+                None => Ok(()),
+                Some(Mistake { client, server, error_us, bound_us }) => Err(Broken {
+                    nodes: vec![client, server],
+                    says: format!(
+                        "Node {client} mismeasured node {server} by {}, and half of the delay is {}.",
+                        ms(error_us.abs()),
+                        ms(bound_us)
+                    ),
+                }),
+            },
+        },
+        Invariant {
+            name: TRUE_TIME_INSIDE,
+            sentence: "While most servers are right, the true time is where each client says it is.",
+            check: true_time_inside,
+        },
+        Invariant {
+            name: MONOTONIC,
+            sentence: "A node never sets its clock back.",
+            check: |cluster, _| match cluster.up().find(|(_, (), memory)| memory.set_back_us > 0) {
+                None => Ok(()),
+                Some((node, (), memory)) => Err(Broken {
+                    nodes: vec![node],
+                    says: format!(
+                        "Node {node} has set its clock back by {}.",
+                        ms(memory.set_back_us)
+                    ),
+                }),
+            },
+        },
+    ];
+    const FACTS: &'static [Fact<Self>] = FACTS;
+
+    fn layout(nodes: u16, params: &Params) -> Layout {
+        let servers = params::servers(params, nodes);
+        let secondaries = params::secondaries(params, nodes);
+        if servers == 0 {
+            Layout::star(NodeId(0), nodes)
+        } else if secondaries.is_empty() {
+            Layout::columns([0..servers, servers..nodes])
+        } else {
+            Layout::columns([0..servers, secondaries.clone(), secondaries.end..nodes])
+        }
+    }
+
+    fn observe(truth: &mut Truth, seen: &Transition<'_, Self>) {
+        let world = seen.world();
+        // Before the first question, clocks may be set as one likes.
+        let has_begun = !truth.offsets.is_empty() || seen.messages().next().is_some();
+        if let Choice::ClockJump { node, .. } | Choice::ClockDrift { node, .. } = seen.step().choice
+            && has_begun
+        {
+            truth.disturbed.insert(*node);
+        }
+        for (id, message) in seen.sent() {
+            if let (Message::Answer { t3, .. }, (server, client)) = (message, (id.from, id.to)) {
+                let ahead_us = t3 - world.clock_us(client);
+                truth.offsets.insert((server, client), (*t3, ahead_us));
+            }
+        }
+        if let Some((measured, mistake)) = measured(seen, truth)
+            && mistake.error_us.abs()
+                > mistake.bound_us + params::drifted_us(seen.params(), measured.exchange.delay_us())
+            && is_steady(seen, truth, mistake.client)
+            && is_steady(seen, truth, mistake.server)
+        {
+            truth.unbounded.get_or_insert(mistake);
+        }
+        // Each answer moves a clock a little, which is no news.
+        truth.is_in_sync = is_corrected(seen, if truth.is_in_sync { MOVED_US } else { RIGHT_US });
+        truth.record.take(world, || readings(seen));
+    }
+
+    fn role(_: &(), memory: &Volatile) -> Role {
+        if memory.is_reference {
+            Role::member("time server", "S", Tone::Leader)
+        } else if memory.claim.is_some() {
+            Role::member("knows the time", "✓", Tone::Good)
+        } else if memory.is_undecided {
+            Role::member("doesn't know the time", "?", Tone::Bad)
+        } else {
+            Role::member("clock", "C", Tone::Follower)
+        }
+    }
+    const MARKS: &'static str =
+        "A mark shows a node's new stratum, and below it how wrong the node says its clock can be.";
+    fn mark(seen: &Observation<'_, Self>) -> Option<EventMark> {
+        let stratum = seen.changed(|(), memory| memory.stratum())?;
+        let error =
+            reading(seen, seen.actor()?)?.claim_us.map(|error_us| within_ms(Some(error_us)));
+        EventMark::either(Some(format!("stratum {stratum}")), error)
+    }
+    fn view(cluster: &Nodes<'_>, node: NodeId) -> NodeView {
+        let (Some(memory), Some(reading)) = (cluster.memory(node), reading(cluster, node)) else {
+            return NodeView::default();
+        };
+        let now_us = cluster.world().clock_us(node);
+        let view = NodeView::new(ahead(reading.ahead_us))
+            .memory("oscillator", clock_ms(now_us), "What its oscillator shows. Nobody can set it.")
+            .memory(
+                "correction",
+                signed_ms(memory.correction.at(now_us)),
+                "What is added to the oscillator at present.",
+            )
+            .memory(
+                "clock",
+                clock_ms(memory.correction.read(now_us)),
+                "Oscillator and correction together.",
+            );
+        if is_server(cluster, node) {
+            return view;
+        }
+        view.memory(
+            "stratum",
+            memory.stratum(),
+            "One more than its servers'. 16 means unsynchronized.",
+        )
+        .memory(
+            "still to correct",
+            signed_ms(memory.correction.pending_us(now_us)),
+            "The correction still to be applied.",
+        )
+        .memory(
+            "says it is within",
+            within_ms(reading.claim_us),
+            "How wrong its clock can be, as far as it knows.",
+        )
+        .memory(
+            "doesn't believe",
+            list(memory.falsetickers.iter().map(|node| format!("node {node}")), "nobody"),
+            "Clocks that disagree with the majority.",
+        )
+        .countdown(Timer::Poll)
+    }
+    fn exhibits(cluster: &Nodes<'_>, truth: &Truth, _: &Trace) -> Vec<Exhibit> {
+        vec![
+            Exhibit::Series(truth.record.chart(cluster.world(), &readings(cluster))),
+            exchanges(cluster).into(),
+        ]
+    }
+}
+
+fn true_time_inside(cluster: &Nodes<'_>, truth: &Truth) -> Result<(), Broken> {
+    let servers = params::servers(cluster.params(), cluster.nodes());
+    let now_us = signed(cluster.world().now_us());
+    let is_right = |server: NodeId| {
+        cluster.world().clock_us(server) == now_us && !truth.disturbed.contains(&server)
+    };
+    let wrong = cluster.up().find_map(|(node, (), memory)| {
+        let reading = reading(cluster, node).filter(|reading| !reading.is_honest())?;
+        // It can only count on servers that have answered.
+        let heard =
+            memory.exchanges.keys().filter(|server| server.0 < servers && is_right(**server));
+        let mut upstream = params::upstream(cluster.params(), cluster.nodes(), node);
+        let is_owed = if upstream.start == 0 {
+            heard.count() >= usize::from(majority(servers))
+        } else {
+            // Stratum 3 cannot tell which time servers stratum 2 has heard from.
+            (0..servers).map(NodeId).all(is_right)
+                && upstream.all(|server| is_steady(cluster, truth, NodeId(server)))
+        };
+        (is_owed && is_steady(cluster, truth, node)).then_some((node, reading))
+    });
+    match wrong {
+        None => Ok(()),
+        Some((node, reading)) => Err(Broken {
+            nodes: vec![node],
+            says: format!(
+                "Node {node} says that its clock is right to {}, and it is {}.",
+                within_ms(reading.claim_us),
+                ahead(reading.ahead_us)
+            ),
+        }),
+    }
+}
+
+/// A measurement that is wrong by this much is told of.
+const WRONG_US: i64 = 10_000;
+/// A clock that is wrong by this much is told of.
+const FAR_US: i64 = 100_000;
+/// A clock that is to change by less than this is corrected,
+const RIGHT_US: i64 = 1_000;
+/// and stays so until it is to change by as much as this.
+const MOVED_US: i64 = 50_000;
+
+const FACTS: &[Fact<Synchronization>] = &[
+    Fact::detail(
+        "measured",
+        "Node {node} measures {offset} to node {other}, with a delay of {delay}.",
+        |seen| {
+            let (measured, mistake) = measured(seen, seen.ghost())?;
+            Some(about(&measured, &mistake).with("delay", ms(measured.exchange.delay_us())))
+        },
+    ),
+    Fact::detail(
+        "wrongly-measured",
+        "Node {node} measures {offset} to node {other}. It can't tell that is off by {error}.",
+        |seen| {
+            let (measured, mistake) = measured(seen, seen.ghost())?;
+            (mistake.error_us.abs() >= WRONG_US)
+                .then(|| about(&measured, &mistake).with("error", ms(mistake.error_us.abs())))
+        },
+    ),
+    Fact::milestone("in-sync", "All clocks are corrected, as far as the nodes know.", |seen| {
+        seen.ghost().is_in_sync.then(Bindings::default)
+    }),
+    Fact::milestone(
+        "eight-exchanges",
+        "Node {node} has made eight exchanges with a server, and will be {error} off.",
+        |seen| {
+            let Acted { node, before, after } = seen.acted()?;
+            let (was, is) = (before.volatile.as_ref()?, after.volatile.as_ref()?);
+            let full =
+                |memory: &Volatile| memory.exchanges.values().any(|kept| kept.len() == KEPT_MAX);
+            let reading = reading(seen, node).filter(|_| full(is) && !full(was))?;
+            let pending_us = is.correction.pending_us(seen.world().clock_us(node));
+            let error_us = reading.ahead_us + pending_us;
+            Some(Bindings::node(node).with("error", ms(error_us.abs())))
+        },
+    ),
+    Fact::milestone(
+        "averaged",
+        "Node {node} compares {count} clocks, and averages those that are close together.",
+        |seen| {
+            let acted = seen.acted()?;
+            let told = seen.sent().filter(|(_, message)| matches!(message, Message::Adjust { .. }));
+            let count = told.count();
+            (count > 0).then(|| Bindings::node(acted.node).with("count", count + 1))
+        },
+    ),
+    Fact::milestone(
+        "falseticker",
+        "Node {node} no longer believes node {other}: it disagrees with the majority.",
+        |seen| {
+            let Acted { node, before, after } = seen.acted()?;
+            let (was, is) = (before.volatile.as_ref()?, after.volatile.as_ref()?);
+            let other = is.falsetickers.iter().find(|other| !was.falsetickers.contains(other))?;
+            Some(Bindings::nodes([node, *other]).with("node", node).with("other", other))
+        },
+    ),
+    Fact::holds_for(
+        1,
+        "no-majority",
+        "Node {node} has heard from every server, and finds no majority to believe.",
+        |(), memory: &Volatile| memory.is_undecided,
+    ),
+    Fact::milestone("clock-far-off", "The clock of node {node} is more than 100 ms off.", |seen| {
+        let is_far = |node: &NodeId| {
+            let reading = reading(seen, *node);
+            reading.is_some_and(|one| one.claim_us.is_some() && one.ahead_us.abs() > FAR_US)
+        };
+        seen.ids().find(is_far).map(Bindings::node)
+    }),
+];
+
+fn about(measured: &Measured, mistake: &Mistake) -> Bindings {
+    Bindings::nodes([mistake.client, mistake.server])
+        .with("node", mistake.client)
+        .with("other", mistake.server)
+        .with("offset", signed_ms(measured.offset_us))
+}
+
+/// A row for each server that a client has measured: the last exchange, and what is true.
+fn exchanges(cluster: &Nodes<'_>) -> Ledger {
+    let mut rows = Vec::new();
+    for (client, (), memory) in cluster.up() {
+        for (server, kept) in &memory.exchanges {
+            let Some(Measured { exchange, offset_us, .. }) = kept.last() else { continue };
+            let Some(shown_us) = cluster
+                .memory(*server)
+                .map(|other| other.correction.read(cluster.world().clock_us(*server)))
+            else {
+                continue;
+            };
+            let truly_us = shown_us - cluster.world().clock_us(client);
+            let is_believed = !memory.falsetickers.contains(server);
+            let note = if is_believed { "" } else { "not believed" };
+            let error_us = offset_us - truly_us;
+            let tone = if error_us.abs() >= WRONG_US { Tone::Bad } else { Tone::Good };
+            let times = [exchange.t1, exchange.t2, exchange.t3, exchange.t4];
+            rows.push(
+                LedgerRow::new(format!("node {client} and node {server}"))
+                    .note(note)
+                    .cells(times.into_iter().map(|time| Cell::new(clock_ms(time))))
+                    .cell(
+                        Cell::new(signed_ms(*offset_us))
+                            .tone(tone)
+                            .hint("θ = ((T2 − T1) + (T3 − T4)) / 2"),
+                    )
+                    .cell(Cell::new(ms(exchange.delay_us())).hint("δ = (T4 − T1) − (T3 − T2)"))
+                    .cell(Cell::new(signed_ms(truly_us)).hint("only you can see this")),
+            );
+        }
+    }
+    Ledger::new(
+        "Exchanges",
+        "The last exchange of each client with each server. T1 and T4 use the client's oscillator, T2 and T3 the server's clock.",
+    )
+    .columns(["T1", "T2", "T3", "T4", "offset θ", "delay δ", "true offset"])
+    .rows(rows)
+}

@@ -1,0 +1,346 @@
+//! What the stored value shows: writes in words, what must hold of their timestamps, and which write was
+//! lost.
+
+use super::params::{self, CAUSAL_ORDER, EPSILON, EXTERNAL_ORDER, OFFSET, Source};
+use super::{Passed, Replicate, Stable, Stamp, Timestamps, Volatile, Write};
+use crate::clock_synchronization::readings::{
+    Reading, ahead, clock_ms, signed, signed_ms, within_ms,
+};
+use engine::sim::sorted::SortedMap;
+use engine::sim::{
+    Acted, Bindings, Broken, Cell, Choice, Cluster, EventMark, Exhibit, Fact, Invariant, Ledger,
+    LedgerRow, MessageKind, Messages, NodeId, NodeView, Observation, Observe, Role, Tone, Trace,
+    Transition, list,
+};
+
+const REPLICATE: MessageKind = MessageKind::request(
+    "Replicate",
+    "W",
+    Tone::Candidate,
+    "A value and its timestamp, for the other nodes to keep.",
+);
+
+impl Messages for Replicate {
+    const KINDS: &'static [MessageKind] = &[REPLICATE];
+
+    fn kind(&self) -> &'static MessageKind {
+        &REPLICATE
+    }
+    fn describe(&self) -> String {
+        format!("{} was written at {}", self.0.value, self.0.stamp)
+    }
+}
+
+/// What happened in true order, which no node knows.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Past {
+    /// Writes in the order in which clients asked for them, the last ones.
+    writes: Vec<Asked>,
+    /// The acknowledged write with the highest timestamp.
+    acknowledged: Option<Write>,
+    /// For each node the write with the highest timestamp that it has known.
+    known: SortedMap<NodeId, Write>,
+    /// How each node's memory was after the last step.
+    memories: SortedMap<NodeId, Memory>,
+    /// A write that was acknowledged, and one that was asked for later and has a lower timestamp.
+    overtaken: Option<(Write, Write)>,
+    /// A write that its node knew, and one that it made later and that has no higher timestamp.
+    inverted: Option<(Write, Write)>,
+}
+
+/// A write, and what had been acknowledged when a client asked for it.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+struct Asked {
+    write: Write,
+    after: Option<Write>,
+}
+
+impl Asked {
+    /// The earlier write that wins over it.
+    fn loses_to(&self) -> Option<Write> {
+        self.after.filter(|after| after.stamp > self.write.stamp)
+    }
+}
+
+/// What tells that a node has done something.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+struct Memory {
+    begun: Option<Write>,
+    acknowledged: Option<Write>,
+    refused: u32,
+}
+
+/// The most writes that the table shows: the last ones.
+const WRITES_MAX: usize = 12;
+
+fn highest(one: Option<Write>, other: Option<Write>) -> Option<Write> {
+    one.into_iter().chain(other).max_by_key(|write| write.stamp)
+}
+
+impl Past {
+    fn learn(&mut self, node: NodeId, write: Write) {
+        let known = self.known.get_or_insert_with(node, || write);
+        if write.stamp > known.stamp {
+            *known = write;
+        }
+    }
+
+    fn begin(&mut self, node: NodeId, write: Write) {
+        let asked = Asked { write, after: self.acknowledged };
+        self.overtaken = asked.loses_to().map(|after| (after, write)).or(self.overtaken);
+        let cause = self.known.get(&node).copied().filter(|known| known.stamp >= write.stamp);
+        self.inverted = cause.map(|cause| (cause, write)).or(self.inverted);
+        if self.writes.len() >= WRITES_MAX {
+            self.writes.remove(0);
+        }
+        self.writes.push(asked);
+        self.learn(node, write);
+    }
+}
+
+fn order(
+    cluster: &Cluster<'_, Timestamps>,
+    promised_by: Source,
+    wrong: Option<(Write, Write)>,
+    because: &str,
+) -> Result<(), Broken> {
+    let is_promised = params::source(cluster.params()) == promised_by;
+    let Some((first, second)) = wrong.filter(|_| is_promised) else { return Ok(()) };
+    Err(Broken {
+        nodes: vec![first.stamp.node, second.stamp.node],
+        says: format!(
+            "{} was written after {}{because}, and has the timestamp {} against {}.",
+            second.value, first.value, second.stamp, first.stamp
+        ),
+    })
+}
+
+impl Observe for Timestamps {
+    const INVARIANTS: &'static [Invariant<Self>] = &[
+        Invariant {
+            name: EXTERNAL_ORDER,
+            sentence: "With TrueTime, a write that is asked for after another was acknowledged has a higher timestamp.",
+            check: |cluster, past| {
+                order(cluster, Source::TrueTime, past.overtaken, " was acknowledged")
+            },
+        },
+        Invariant {
+            name: CAUSAL_ORDER,
+            sentence: "With hybrid logical clocks, a write has a higher timestamp than any its node had seen.",
+            check: |cluster, past| {
+                order(cluster, Source::Hybrid, past.inverted, " was known to its node")
+            },
+        },
+    ];
+    const FACTS: &'static [Fact<Self>] = FACTS;
+
+    fn observe(past: &mut Past, seen: &Transition<'_, Self>) {
+        match seen.step().choice {
+            // Other rules: what was promised before does not count.
+            Choice::Param { .. } => {
+                past.known.clear();
+                (past.acknowledged, past.overtaken, past.inverted) = (None, None, None);
+            }
+            Choice::Wipe(node) => {
+                past.known.remove(node);
+            }
+            _ => {}
+        }
+        let Some(node) = seen.actor() else { return };
+        let now = seen.memory(node).map_or_else(Memory::default, |memory| Memory {
+            begun: memory.begun,
+            acknowledged: memory.acknowledged,
+            refused: memory.refused,
+        });
+        let was = past.memories.insert(node, now).unwrap_or_default();
+        if let Some((_, Replicate(write))) = seen.delivered()
+            && now.refused == was.refused
+        {
+            past.learn(node, *write);
+        }
+        if let Some(write) = now.begun.filter(|_| now.begun != was.begun) {
+            past.begin(node, write);
+        }
+        if now.acknowledged != was.acknowledged {
+            past.acknowledged = highest(past.acknowledged, now.acknowledged);
+        }
+    }
+
+    fn role(_: &Stable, memory: &Volatile) -> Role {
+        if memory.waiting.is_empty() {
+            Role::member("replica", "R", Tone::Follower)
+        } else {
+            Role::member("waits", "W", Tone::Pending)
+        }
+    }
+    const MARKS: &'static str = "Each write is marked with its timestamp.";
+    fn mark(seen: &Observation<'_, Self>) -> Option<EventMark> {
+        let write = seen.changed(|_, memory| memory.begun)??;
+        Some(EventMark::new(format!("write {}", write.value)).below(write.stamp))
+    }
+    fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
+        let Some(disk) = cluster.disk(node) else { return NodeView::default() };
+        let value = disk.latest.map(|write| write.value);
+        let badge = match reading(cluster, node).ahead_us {
+            0 => list(value, "nothing"),
+            by_us => format!("{} · {}", list(value, "nothing"), ahead(by_us)),
+        };
+        let view = NodeView::new(badge)
+            .disk(
+                "value",
+                list(value, "nothing"),
+                "Of all writes that it knows, the one with the highest timestamp.",
+            )
+            .disk(
+                "timestamp",
+                list(disk.latest.map(|write| write.stamp), "none"),
+                "That timestamp.",
+            );
+        let Some(memory) = cluster.memory(node) else { return view };
+        let waiting = memory.waiting.iter().map(|(_, write)| write.value);
+        let view = view.memory(
+            "clock",
+            clock_ms(cluster.world().clock_us(node)),
+            "What its own clock shows.",
+        );
+        match params::source(cluster.params()) {
+            Source::WallClock => view,
+            Source::TrueTime => view
+                .memory(
+                    "waiting",
+                    list(waiting, "nothing"),
+                    "Writes whose time may not have come yet.",
+                )
+                .countdown(Passed),
+            Source::Hybrid => {
+                let clock = disk.clock;
+                view.disk(
+                    "l",
+                    clock_ms(clock.l_us),
+                    "The highest physical time that it has heard of.",
+                )
+                .disk("c", clock.c, "How many events have had that time.")
+            }
+        }
+    }
+    fn exhibits(cluster: &Cluster<'_, Self>, past: &Past, _: &Trace) -> Vec<Exhibit> {
+        vec![writes(past).into(), clocks(cluster).into()]
+    }
+}
+
+const FACTS: &[Fact<Timestamps>] = &[
+    Fact::milestone("write-done", "{value} is acknowledged, with the timestamp {stamp}.", |seen| {
+        let Acted { before, after, .. } = seen.acted()?;
+        let done = after.volatile.as_ref()?.acknowledged;
+        let is_new = before.volatile.as_ref()?.acknowledged != done;
+        done.filter(|_| is_new).map(about)
+    }),
+    Fact::detail("commit-waits", "Node {node} waits until {stamp} has certainly passed.", |seen| {
+        let Acted { before, after, .. } = seen.acted()?;
+        let (was, is) = (before.volatile.as_ref()?, after.volatile.as_ref()?);
+        let (_, write) = is.waiting.last()?;
+        (is.waiting.len() > was.waiting.len()).then(|| about(*write))
+    }),
+    Fact::milestone("all-agree", "All nodes hold {value}.", |seen| {
+        let mut held = seen.up().map(|(_, disk, _)| disk.latest);
+        let first = held.next()??;
+        held.all(|other| other == Some(first))
+            .then(|| Bindings::default().with("value", first.value))
+    }),
+    Fact::milestone(
+        "clock-poisoned",
+        "Node {node} takes over a timestamp that is far ahead of its own clock.",
+        |seen| {
+            let Acted { node, before, after } = seen.acted()?;
+            seen.delivered()?;
+            let limit_us = seen.world().clock_us(node) + signed(seen.params().us(OFFSET));
+            let is_new = before.stable.clock.l_us <= limit_us && after.stable.clock.l_us > limit_us;
+            is_new.then(|| Bindings::node(node))
+        },
+    ),
+    Fact::milestone(
+        "write-refused",
+        "Node {node} refuses {value}: its timestamp is too far in the future.",
+        |seen| {
+            let Acted { node, before, after } = seen.acted()?;
+            let (was, is) = (before.volatile.as_ref()?, after.volatile.as_ref()?);
+            let (_, Replicate(write)) = seen.delivered()?;
+            (is.refused > was.refused).then(|| Bindings::node(node).with("value", write.value))
+        },
+    ),
+    Fact::milestone(
+        "later-write-lost",
+        "{value} was written after {other_value} was acknowledged, and is lost: its timestamp is lower.",
+        |seen| {
+            let (first, second) = seen.ghost().overtaken?;
+            Some(about(second).with("other_value", first.value))
+        },
+    ),
+];
+
+fn about(write: Write) -> Bindings {
+    Bindings::node(write.stamp.node).with("value", write.value).with("stamp", write.stamp)
+}
+
+/// A row for each write, in the order in which clients asked.
+fn writes(past: &Past) -> Ledger {
+    let row = |asked: &Asked| {
+        let Asked { write, after } = *asked;
+        let (fate, tone) = match asked.loses_to() {
+            Some(winner) => (format!("loses to {}", winner.value), Tone::Bad),
+            None => ("in order".to_owned(), Tone::Good),
+        };
+        LedgerRow::new(format!("{} at node {}", write.value, write.stamp.node))
+            .cell(Cell::new(write.stamp).hint("the timestamp that its node gave it"))
+            .cell(
+                Cell::new(list(after.map(|after| after.value), "nothing"))
+                    .hint("what had been acknowledged when a client asked for this"),
+            )
+            .cell(Cell::new(fate).tone(tone))
+    };
+    Ledger::new(
+        "Writes",
+        "From top to bottom in the order in which clients asked. Timestamps should rise with every write that comes after another was done.",
+    )
+    .columns(["timestamp", "came after", "so it is"])
+    .rows(past.writes.iter().map(row))
+}
+
+/// How far a node's clock is ahead of the true time, and how far off the node says that it can be.
+fn reading(cluster: &Cluster<'_, Timestamps>, node: NodeId) -> Reading {
+    let has_bound = params::source(cluster.params()) == Source::TrueTime;
+    Reading {
+        ahead_us: cluster.world().clock_us(node) - signed(cluster.world().now_us()),
+        claim_us: has_bound.then(|| signed(cluster.params().us(EPSILON))),
+    }
+}
+
+/// A row for each node: its clock beside the true time.
+fn clocks(cluster: &Cluster<'_, Timestamps>) -> Ledger {
+    let source = params::source(cluster.params());
+    let row = |node: NodeId| {
+        let reading = reading(cluster, node);
+        let tone = if reading.is_honest() { Tone::Good } else { Tone::Bad };
+        let row = LedgerRow::new(format!("node {node}"))
+            .cell(Cell::new(clock_ms(cluster.world().clock_us(node))))
+            .cell(Cell::new(signed_ms(reading.ahead_us)).tone(tone).hint("only you can see this"));
+        match source {
+            Source::WallClock => row,
+            Source::TrueTime => {
+                row.cell(Cell::new(within_ms(reading.claim_us)).hint("ε, as the node assumes it"))
+            }
+            Source::Hybrid => {
+                let time = cluster.disk(node).map(|disk| Stamp { time: disk.clock, node });
+                row.cell(Cell::new(list(time, "none")).hint("the last that it gave or heard of"))
+            }
+        }
+    };
+    let columns: &[&str] = match source {
+        Source::WallClock => &["shows", "ahead by"],
+        Source::TrueTime => &["shows", "ahead by", "is within"],
+        Source::Hybrid => &["shows", "ahead by", "hybrid clock"],
+    };
+    Ledger::new("Clocks", "What each clock shows, and how far that is from the true time.")
+        .columns(columns)
+        .rows(cluster.ids().map(row))
+}

@@ -1,0 +1,8 @@
+//! What several topics share.
+
+pub(crate) mod letter;
+pub mod quorum;
+pub(crate) mod quorum_register;
+pub(crate) mod roles;
+pub(crate) mod samples;
+pub(crate) mod versions;

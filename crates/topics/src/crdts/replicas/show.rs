@@ -1,0 +1,292 @@
+//! What replicas show: node views, documents, values side by side, laws.
+
+use super::data::{Effect, Update};
+use super::laws::{LAWS, try_all};
+use super::message::{Message, vector};
+use super::params::{Rules, Way};
+use super::past::Past;
+use super::replica::Replica;
+use super::{Replicas, Timer, Volatile, facts, invariants};
+use engine::sim::{
+    Cell, Choice, Cluster, Commands as _, Document, Documents, Exhibit, Fact, Invariant, Item,
+    ItemKind, Items, Ledger, LedgerRow, NodeId, NodeView, Observe, Offer, Role, Stretch, Tone,
+    Trace, Transition, list,
+};
+
+/// How many letters of a text fit under a node.
+const BADGE_LETTERS_MAX: usize = 12;
+
+const ELEMENT: ItemKind =
+    ItemKind::new("element", "elements", "An element of the OR-Set, by its first two letters.");
+
+fn item(element: &str) -> Item {
+    Item::new(element.chars().take(2).collect::<String>(), Tone::Follower)
+}
+
+impl Observe for Replicas {
+    const INVARIANTS: &'static [Invariant<Self>] = invariants::INVARIANTS;
+    const FACTS: &'static [Fact<Self>] = facts::FACTS;
+
+    fn observe(past: &mut Past, seen: &Transition<'_, Self>) {
+        past.observe(seen);
+    }
+    const ITEMS: &'static [ItemKind] = &[ELEMENT];
+    fn holds(cluster: &Cluster<'_, Self>, id: NodeId) -> Vec<Items> {
+        let set = shown(cluster, id).map(|replica| replica.data.small.or_set.value());
+        vec![Items::new(&ELEMENT, set.into_iter().flatten(), item)]
+    }
+    fn carries(message: &Message) -> Vec<Items> {
+        let Message::Operations(operations) = message else { return Vec::new() };
+        let added = operations.iter().filter_map(|operation| match &operation.effect {
+            Effect::Add { element, .. } => Some(element.as_str()),
+            _ => None,
+        });
+        vec![Items::new(&ELEMENT, added, item)]
+    }
+    fn role(_: &Self::Stable, node: &Volatile) -> Role {
+        if node.is_armed {
+            Role::member("will sync", "…", Tone::Pending)
+        } else {
+            Role::member("replica", "R", Tone::Follower)
+        }
+    }
+    fn view(cluster: &Cluster<'_, Self>, id: NodeId) -> NodeView {
+        let Some(replica) = shown(cluster, id) else { return NodeView::default() };
+        let (text, small) = (replica.data.text.shown(), &replica.data.small);
+        let view = NodeView::new(badge(&text, small.pn_counter.value()))
+            .disk("text", text, "The letters that are shown, in the order of the tree.")
+            .disk(
+                "letters ever",
+                replica.data.text.letters_ever(),
+                "Letters of the tree; removed ones stay as tombstones.",
+            )
+            .disk("G-Counter", small.g_counter.value(), "The sum of a count for each replica.")
+            .disk(
+                "PN-Counter",
+                small.pn_counter.value(),
+                "Increments minus decrements, each a G-Counter.",
+            )
+            .disk("G-Set", set(small.g_set.value()), "Everything that was ever added.")
+            .disk("2P-Set", set(small.two_phase_set.value()), "What was added and never removed.")
+            .disk("OR-Set", set(small.or_set.value()), "Elements with an add no remove has seen.")
+            .disk("ORSWOT", set(small.orswot.value()), "An OR-Set without tombstones.")
+            .disk("LWW-Register", small.lww_register.value(), "The value with the latest stamp.")
+            .disk(
+                "MV-Register",
+                set(small.mv_register.values().map(String::as_str)),
+                "All values that no other has overwritten.",
+            )
+            .disk(
+                "received",
+                vector(replica.seen.counts()),
+                "How many updates of each replica are in this state.",
+            )
+            .disk("clock", replica.clock, "The highest count used to name letters and tags.")
+            .countdown(Timer::Round);
+        if Way::shown(cluster.params()) != Way::Operations {
+            return view;
+        }
+        let help = "Operations that arrived before others on which they depend.";
+        view.disk("waiting", replica.waiting.len(), help)
+    }
+    fn exhibits(cluster: &Cluster<'_, Self>, past: &Past, _: &Trace) -> Vec<Exhibit> {
+        vec![
+            Exhibit::Documents(documents(cluster, past)),
+            values(cluster).into(),
+            laws(cluster).into(),
+            tombstones(cluster).into(),
+        ]
+    }
+}
+
+fn shown<'a>(cluster: &Cluster<'a, Replicas>, id: NodeId) -> Option<&'a Replica> {
+    cluster.disk(id)?.get(Way::shown(cluster.params()).index())
+}
+
+/// The beginning of the text, or else the counter, once it has counted something.
+fn badge(text: &str, counter: i64) -> String {
+    if text.is_empty() && counter != 0 {
+        return format!("counter {counter}");
+    }
+    let rest = if text.chars().count() > BADGE_LETTERS_MAX { "…" } else { "" };
+    let start: String = text.chars().take(BADGE_LETTERS_MAX).collect();
+    start.replace('\n', " ") + rest
+}
+
+fn set<'a>(elements: impl IntoIterator<Item = &'a str>) -> String {
+    format!("{{{}}}", list(elements, ""))
+}
+
+/// Index of the command of that name.
+fn command(name: &str) -> u16 {
+    let mut commands = (0..).zip(Update::COMMANDS);
+    commands.find(|(_, request)| request.spec.name == name).map_or(0, |(index, _)| index)
+}
+
+fn documents(cluster: &Cluster<'_, Replicas>, past: &Past) -> Documents {
+    let is_apart =
+        |a: NodeId, b: NodeId| cluster.world().is_cut(a, b) || cluster.world().is_cut(b, a);
+    let made =
+        past.stories.get(Way::shown(cluster.params()).index()).map_or(0, |story| story.made.len());
+    let document = |id: NodeId| {
+        let replica = shown(cluster, id)?;
+        let others = || cluster.ids().filter(move |other| *other != id);
+        let is_offline = others().all(|other| is_apart(id, other));
+        let missing =
+            made.saturating_sub(replica.seen.counts().iter().map(|count| *count as usize).sum());
+        let news = match missing {
+            0 => "has all updates".to_owned(),
+            1 => "missing 1 update".to_owned(),
+            more => format!("missing {more} updates"),
+        };
+        let links = |link: fn(NodeId, NodeId) -> Choice| {
+            others().flat_map(move |other| [link(id, other), link(other, id)]).collect()
+        };
+        let offer = if is_offline {
+            // A partition can only be healed as a whole, so its other side comes back too.
+            let choices = if cluster.world().groups().is_empty() {
+                links(|from, to| Choice::Mend { from, to })
+            } else {
+                vec![Choice::Heal]
+            };
+            Offer { label: "Go online".to_owned(), choices }
+        } else {
+            Offer {
+                label: "Go offline".to_owned(),
+                choices: links(|from, to| Choice::Cut { from, to }),
+            }
+        };
+        let is_up = cluster.memory(id).is_some();
+        let (state, tone) = match (is_up, is_offline, missing) {
+            (false, ..) => ("down".to_owned(), Tone::Bad),
+            (_, true, _) => (format!("offline, {news}"), Tone::Bad),
+            (_, false, 0) => (news, Tone::Good),
+            (_, false, _) => (news, Tone::Pending),
+        };
+        Some(Document {
+            node: id,
+            label: format!("replica {id}"),
+            text: replica.data.text.shown(),
+            state,
+            tone,
+            is_writable: is_up,
+            stretches: stretches(replica),
+            offers: vec![offer],
+        })
+    };
+    let cuts = cluster.ids().flat_map(|from| {
+        cluster.ids().filter(move |to| *to != from).map(move |to| Choice::Cut { from, to })
+    });
+    Documents {
+        title: "Documents",
+        caption: "Type into any of them, at any time. Each takes what you type at once and asks nobody. Let time run, and the others hear of it.",
+        insert: command("insert"),
+        delete: command("delete"),
+        documents: cluster.ids().filter_map(document).collect(),
+        offers: vec![
+            Offer { label: "All offline".to_owned(), choices: cuts.collect() },
+            Offer { label: "All online".to_owned(), choices: vec![Choice::Heal] },
+        ],
+    }
+}
+
+/// The text of a replica by author, deleted letters included.
+fn stretches(replica: &Replica) -> Vec<Stretch> {
+    let mut stretches: Vec<Stretch> = Vec::new();
+    for (dot, letter, is_removed) in replica.data.text.iter() {
+        let by = dot.replica.to_string();
+        match stretches.last_mut() {
+            Some(last) if last.by == by && last.is_removed == is_removed => last.text.push(letter),
+            _ => stretches.push(Stretch {
+                text: letter.to_string(),
+                by,
+                tone: Tone::Series(u8::try_from(dot.replica).unwrap_or(0)),
+                is_removed,
+            }),
+        }
+    }
+    stretches
+}
+
+/// All types of all replicas, side by side.
+fn values(cluster: &Cluster<'_, Replicas>) -> Ledger {
+    let ways = Way::in_use(cluster.params());
+    let row = |(way, id): (Way, NodeId)| {
+        let replica = cluster.disk(id)?.get(way.index())?;
+        let small = &replica.data.small;
+        let register = match small.lww_register.value() {
+            "" => "–",
+            value => value,
+        };
+        let row = match ways.len() {
+            1 => LedgerRow { node: Some(id), ..LedgerRow::new(format!("replica {id}")) },
+            _ => LedgerRow::new(format!("replica {id}, {}", way.label())),
+        };
+        Some(row.note(format!("received {}", vector(replica.seen.counts()))).cells([
+            Cell::new(small.g_counter.value()),
+            Cell::new(small.pn_counter.value()),
+            Cell::new(set(small.g_set.value())),
+            Cell::new(set(small.two_phase_set.value())),
+            Cell::new(set(small.or_set.value())),
+            Cell::new(register),
+            Cell::new(set(small.mv_register.values().map(String::as_str))),
+        ]))
+    };
+    Ledger::new(
+        "Values",
+        "The same updates, seven types. An increment goes to both counters, an add to all three sets, a set to both registers.",
+    )
+    .columns([
+        "G-Counter",
+        "PN-Counter",
+        "G-Set",
+        "2P-Set",
+        "OR-Set",
+        "LWW-Register",
+        "MV-Register",
+    ])
+    .rows(ways.iter().flat_map(|way| cluster.ids().map(|id| (*way, id))).filter_map(row))
+}
+
+/// What the two OR-Sets store to remember removes.
+fn tombstones(cluster: &Cluster<'_, Replicas>) -> Ledger {
+    let row = |id: NodeId| {
+        let small = &shown(cluster, id)?.data.small;
+        let live = small.orswot.live();
+        let tags = live.map(|(element, tag)| format!("{element} {}:{}", tag.replica, tag.number));
+        let counts: Vec<u32> = cluster.ids().map(|id| small.orswot.context().count(id.0)).collect();
+        let row = LedgerRow::new(format!("replica {id}"));
+        Some(row.cells([
+            Cell::new(list(tags, "none")),
+            Cell::new(vector(&counts)),
+            Cell::new(small.or_set.tombstones()),
+        ]))
+    };
+    Ledger::new(
+        "Tombstones",
+        "The OR-Set keeps a tombstone for each removed tag. The ORSWOT keeps only its live tags and a version vector. Tag 0:3 is replica 0's third add.",
+    )
+    .columns(["tags", "vector", "tombstones"])
+    .rows(cluster.ids().filter_map(row))
+}
+
+/// Which laws each type's merge obeys on the present states.
+fn laws(cluster: &Cluster<'_, Replicas>) -> Ledger {
+    let states: Vec<_> =
+        cluster.ids().filter_map(|id| shown(cluster, id)).map(|replica| &*replica.data).collect();
+    let trials = try_all(&states, &Rules::of(cluster.params())).into_iter();
+    let rows = trials.map(|trial| {
+        let cells = trial.broken.iter().zip(LAWS).map(|(broken, (_, says))| match broken {
+            None => Cell::new("✓").tone(Tone::Good).hint(format!("holds: {says}")),
+            Some(example) => Cell::new("✗").tone(Tone::Bad).hint(format!("fails: {example}")),
+        });
+        let example = trial.broken.iter().flatten().next();
+        LedgerRow::new(trial.name).note(list(example, "")).cells(cells)
+    });
+    Ledger::new(
+        "Merge laws",
+        "x ⊔ y is the merge of two states. Each law is tested on the replicas' current states and on what an update would make of them.",
+    )
+    .columns(LAWS.map(|(law, _)| law))
+    .rows(rows)
+}

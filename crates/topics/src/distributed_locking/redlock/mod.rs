@@ -1,0 +1,213 @@
+//! Redlock, as Redis documents it ("Distributed Locks with Redis", S. Sanfilippo): the same key is
+//! set on several independent masters. A client that has it on a majority has the lock, for what is
+//! left of its time to live.
+//!
+//! The last two nodes are clients, the one before them is the storage, all others are masters. The
+//! specification's random value is the client's number with its count of attempts here: all that
+//! matters is that it is unique.
+//!
+//! ```text
+//!   1. look at the clock
+//!   2. SET key value NX PX ttl ──▶ all masters
+//!   3. look at the clock again: the lock is held if a majority said yes and time is left
+//!   4. it is valid for ttl − elapsed − drift
+//!   5. if not held: unlock ──▶ all masters, even those that said no
+//! ```
+
+mod client;
+mod master;
+mod message;
+mod show;
+
+use super::job::{self, JobTimer};
+use super::joined;
+use super::protocol::{self, Lock};
+use client::Asking;
+use engine::sim::{Duration, NodeId, Number, ParamSpec, Protects, Switch, TimerInfo, Timers};
+use master::{Key, Master};
+use message::Message;
+
+type Cx<'a> = protocol::Cx<'a, Redlock>;
+type Client<'a> = job::Client<'a, Redlock>;
+
+/// The lock.
+pub struct Redlock;
+
+/// How many clients a cluster has.
+const CLIENTS: u16 = 2;
+
+/// How many masters a cluster of this many nodes has.
+fn masters(nodes: u16) -> u16 {
+    nodes.saturating_sub(CLIENTS + 1)
+}
+
+const PARAMS: [ParamSpec; 14] = joined(&[
+    &job::PARAMS,
+    &[
+        ParamSpec::number(
+            "answers_ms",
+            "Master timeout",
+            50..=3_000,
+            "ms",
+            "A master that has not answered for this long counts as down. Keep it small compared to the time to live.",
+        )
+        .with_step(10)
+        .with_default(200),
+        ParamSpec::number(
+            "drift_percent",
+            "Allowance for drift",
+            0..=20,
+            "%",
+            "How much of the time to live a client gives up because clocks may not run equally fast. The specification's code \
+             uses 1%, plus 2 ms.",
+        )
+        .with_default(1),
+        ParamSpec::toggle(
+            "persisted",
+            "Masters write to disk first",
+            "A master still has its key after a crash, as with appendfsync always.",
+        ),
+        ParamSpec::rule(
+            "majority",
+            "A majority of the masters",
+            Protects::Invariant("no-lost-update"),
+            "More than half of the masters must have set the key. Without this rule one master is enough.",
+        ),
+        ParamSpec::rule(
+            "subtract_elapsed",
+            "Subtract what the locking took",
+            Protects::Invariant("no-lost-update"),
+            "A master's time runs from when it sets the key. Without this rule a client counts from when it has all answers, so it \
+             thinks it has the lock for too long.",
+        ),
+        ParamSpec::rule(
+            "subtract_drift",
+            "Subtract the allowance for drift",
+            Protects::Invariant("no-lost-update"),
+            "Without this rule a client trusts that no master's clock runs faster than its own.",
+        ),
+        ParamSpec::rule(
+            "owner_check",
+            "Only the key's own value unlocks it",
+            Protects::Invariant("no-lost-update"),
+            "A master compares before it deletes the key. Without this rule a late client deletes someone else's key.",
+        ),
+        ParamSpec::rule(
+            "delayed_restart",
+            "Stay silent after a crash",
+            Protects::Invariant("no-lost-update"),
+            "A master that lost its key in a crash answers nobody for a time to live. Without this rule it can be part of two \
+             majorities.",
+        ),
+    ],
+]);
+
+const ANSWERS: Duration = Duration::named(&PARAMS, "answers_ms");
+const DRIFT_PERCENT: Number = Number::named(&PARAMS, "drift_percent");
+const PERSISTED: Switch = Switch::named(&PARAMS, "persisted");
+const MAJORITY: Switch = Switch::named(&PARAMS, "majority");
+const SUBTRACT_ELAPSED: Switch = Switch::named(&PARAMS, "subtract_elapsed");
+const SUBTRACT_DRIFT: Switch = Switch::named(&PARAMS, "subtract_drift");
+const OWNER_CHECK: Switch = Switch::named(&PARAMS, "owner_check");
+const DELAYED_RESTART: Switch = Switch::named(&PARAMS, "delayed_restart");
+
+/// What nodes wait for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Timer {
+    /// Client: a step of its job.
+    Job(JobTimer),
+    /// Client: masters that have not answered count as down.
+    Answers,
+    /// Master: its key runs out.
+    Expiry,
+    /// Master: it may answer again after a crash.
+    Return,
+}
+
+impl From<JobTimer> for Timer {
+    fn from(timer: JobTimer) -> Self {
+        Timer::Job(timer)
+    }
+}
+
+impl Timers for Timer {
+    const PLAIN: &'static [(Self, TimerInfo)] = &[
+        (Timer::Answers, TimerInfo { name: "master timeout", action: "count the answers now" }),
+        (
+            Timer::Expiry,
+            TimerInfo { name: "time to live of the key", action: "let the key run out" },
+        ),
+        (Timer::Return, TimerInfo { name: "delay after the restart", action: "answer again" }),
+    ];
+
+    fn code(self) -> u32 {
+        match self {
+            Timer::Job(timer) => timer.code(),
+            Timer::Answers => 4,
+            Timer::Expiry => 5,
+            Timer::Return => 6,
+        }
+    }
+    fn with_argument(code: u32) -> Option<(Self, TimerInfo)> {
+        JobTimer::of_code(code).map(|(timer, info)| (Timer::Job(timer), info))
+    }
+}
+
+impl Lock for Redlock {
+    /// A master's key, if it writes it to disk.
+    type Disk = Option<Key>;
+    type Memory = Master;
+    type Asking = Asking;
+    type Message = Message;
+    type Timer = Timer;
+    type Ghost = ();
+
+    const PARAMS: &'static [ParamSpec] = &PARAMS;
+    const TOKENS: bool = false;
+
+    fn keepers(nodes: u16) -> u16 {
+        masters(nodes)
+    }
+
+    fn start(_: &mut Option<Key>, _: &mut Cx<'_>) -> Master {
+        Master::default()
+    }
+    fn restart(disk: &mut Option<Key>, cx: &mut Cx<'_>) -> Master {
+        Master::restart(*disk, cx)
+    }
+    fn on_message(
+        disk: &mut Option<Key>,
+        master: &mut Master,
+        from: NodeId,
+        message: &Message,
+        cx: &mut Cx<'_>,
+    ) {
+        master.on_message(from, message, cx);
+        *disk = master.key.filter(|_| cx.on(PERSISTED));
+    }
+    fn on_timer(disk: &mut Option<Key>, master: &mut Master, timer: Timer, cx: &mut Cx<'_>) {
+        master.on_timer(timer, cx);
+        *disk = master.key.filter(|_| cx.on(PERSISTED));
+    }
+
+    fn acquire(client: &mut Client<'_>, cx: &mut Cx<'_>) {
+        client.set_everywhere(cx);
+    }
+    fn release(client: &mut Client<'_>, cx: &mut Cx<'_>) {
+        client.unlock_everywhere(cx);
+    }
+    fn on_answer(client: &mut Client<'_>, from: NodeId, message: &Message, cx: &mut Cx<'_>) {
+        if let Message::SetReply { request, is_set } = message
+            && request == client.request
+        {
+            client.on_set_reply(from, *is_set, cx);
+        }
+    }
+    fn on_client_timer(client: &mut Client<'_>, timer: Timer, cx: &mut Cx<'_>) {
+        match timer {
+            Timer::Job(timer) => client.on_timer(timer, cx),
+            Timer::Answers => client.count(cx),
+            Timer::Expiry | Timer::Return => {}
+        }
+    }
+}

@@ -1,0 +1,146 @@
+//! What Redlock shows: facts and node views.
+
+use super::client::Asking;
+use super::master::{Key, Master};
+use super::message::Message;
+use super::{Redlock, Timer, masters};
+use crate::distributed_locking::protocol::{self, Disk, Ghost, Locked, Memory};
+use crate::distributed_locking::{joined, show};
+use engine::sim::{
+    Bindings, Choice, Cluster, Exhibit, Fact, Invariant, Item, ItemKind, Items, Layout, NodeId,
+    NodeView, Observation, Observe, Params, Role, Tone, Trace, Transition, yes_no,
+};
+use std::ops::Range;
+
+type Seen<'a> = Observation<'a, Locked<Redlock>>;
+
+const FACTS: [Fact<Locked<Redlock>>; 12] = joined(&[
+    &show::facts(),
+    &[
+        Fact::detail(
+            "majority-missed",
+            "Node {node} has too few masters, and unlocks them all.",
+            |seen| {
+                let acted = seen.acted()?;
+                let (_, before) = acted.before.volatile.as_ref()?.client()?;
+                let (job, now) = acted.after.volatile.as_ref()?.client()?;
+                let has_counted = before.counting && !now.counting;
+                (has_counted && !job.has_lock()).then(|| Bindings::node(acted.node))
+            },
+        ),
+        Fact::milestone(
+            "key-forgotten",
+            "Master {node} crashes and loses node {other}'s key.",
+            key_forgotten,
+        ),
+        Fact::milestone(
+            "key-jumped",
+            "The clock of master {node} jumps: by that clock the key of node {other} has run out.",
+            |seen| {
+                let Choice::ClockJump { node, .. } = seen.step().choice else { return None };
+                let key = seen.memory(*node)?.keeper()?.key?;
+                (key.expires_us <= seen.world().clock_us(*node)).then(|| about(*node, key))
+            },
+        ),
+    ],
+]);
+
+fn about(master: NodeId, key: Key) -> Bindings {
+    Bindings::nodes([master, key.client]).with("node", master).with("other", key.client)
+}
+
+/// A crash takes the key, unless it is on disk.
+fn key_forgotten(seen: &Seen<'_>) -> Option<Bindings> {
+    let (master, before) = (seen.crashed()?, seen.acted()?.before);
+    let key = before.volatile.as_ref()?.keeper()?.key?;
+    let is_on_disk = matches!(before.stable, Disk::Keeper(Some(_)));
+    (!is_on_disk).then(|| about(master, key))
+}
+
+impl Observe for Locked<Redlock> {
+    const INVARIANTS: &'static [Invariant<Self>] = &[show::no_lost_update()];
+    const FACTS: &'static [Fact<Self>] = &FACTS;
+
+    fn layout(nodes: u16, _: &Params) -> Layout {
+        show::layout::<Redlock>(nodes)
+    }
+    fn clients(nodes: u16) -> Range<u16> {
+        show::clients::<Redlock>(nodes)
+    }
+    const ITEMS: &'static [ItemKind] = &[show::LOCK, show::KEY];
+    fn holds(cluster: &Cluster<'_, Self>, id: NodeId) -> Vec<Items> {
+        let Some(Memory::Keeper(master)) = cluster.memory(id) else {
+            return show::holds(cluster, id);
+        };
+        vec![Items::new(&show::KEY, master.key, |key| {
+            Item::new(cluster.names().short(key.client), show::held_by(key.client).tone)
+        })]
+    }
+    fn carries(message: &protocol::Message<Message>) -> Vec<Items> {
+        match message {
+            protocol::Message::Lock(Message::Set { .. }) => {
+                vec![Items::new(&show::KEY, [""], |sign| Item::new(sign, Tone::Candidate))]
+            }
+            _ => Vec::new(),
+        }
+    }
+    fn observe(ghost: &mut Ghost<()>, seen: &Transition<'_, Self>) {
+        show::observe(ghost, seen);
+    }
+    fn role(_: &Disk<Option<Key>>, memory: &Memory<Master, Asking>) -> Role {
+        match memory {
+            Memory::Keeper(Master { silent: true, .. }) => {
+                Role::member("silent", "…", Tone::Pending)
+            }
+            Memory::Keeper(Master { key, .. }) => {
+                key.map_or(show::FREE, |key| show::held_by(key.client))
+            }
+            _ => show::role(memory),
+        }
+    }
+    fn view(cluster: &Cluster<'_, Self>, id: NodeId) -> NodeView {
+        match cluster.memory(id) {
+            Some(Memory::Keeper(master)) => master_view(master, cluster.world().clock_us(id)),
+            Some(Memory::Client(_, asking)) => {
+                let (yes, no) = (asking.yes.len(), asking.no.len());
+                let view = show::view(cluster, id).memory(
+                    "masters",
+                    format!("{yes} yes, {no} no of {}", masters(cluster.nodes())),
+                    "How many masters have set its key in this attempt.",
+                );
+                if asking.counting { view.countdown(Timer::Answers) } else { view }
+            }
+            _ => show::view(cluster, id),
+        }
+    }
+    fn exhibits(cluster: &Cluster<'_, Self>, _: &Ghost<()>, trace: &Trace) -> Vec<Exhibit> {
+        let caption = "Above, whose key each master had. Below, when each client thought that it had the lock. For all that time a majority \
+                       of the masters should have its key.";
+        show::exhibits(cluster, trace, "master", caption)
+    }
+}
+
+fn master_view(master: &Master, clock_us: i64) -> NodeView {
+    let badge = match master.key {
+        _ if master.silent => "silent".to_owned(),
+        Some(key) => format!("for {}", key.client),
+        None => "free".to_owned(),
+    };
+    let (value, until) = match master.key {
+        Some(Key { client, request, expires_us }) => {
+            (format!("{request} of node {client}"), format!("{} ms", expires_us / 1_000))
+        }
+        None => ("not set".to_owned(), "–".to_owned()),
+    };
+    NodeView::new(badge)
+        .memory("key", value, "Its value: a client's number with its count of attempts is unique.")
+        .memory("runs out", until, "When the key runs out, by this master's clock.")
+        .memory("clock", format!("{} ms", clock_us / 1_000), "This master's own clock.")
+        .memory(
+            "silent",
+            yes_no(master.silent),
+            "Whether it answers nobody, because it has just crashed.",
+        )
+        .countdown(if master.silent { Timer::Return } else { Timer::Expiry })
+        .points_at(master.key.map(|key| key.client))
+}

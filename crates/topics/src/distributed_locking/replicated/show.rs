@@ -1,0 +1,164 @@
+//! What the replicated lock shows: invariants, facts, node views.
+
+use super::client::Asking;
+use super::message::Message;
+use super::{RaftStable, RaftTimer, RaftVolatile, Replicated, SERVERS, Timer, server};
+use crate::distributed_locking::protocol::{self, Disk, Ghost, Locked, Memory};
+use crate::distributed_locking::{joined, show};
+use engine::sim::{
+    Bindings, Broken, Choice, Cluster, Exhibit, Fact, Invariant, ItemKind, Items, Layout, NodeId,
+    NodeView, Observation, Observe, Params, Role, Timers as _, Tone, Trace, Transition, list,
+};
+use std::ops::Range;
+
+type Seen<'a> = Observation<'a, Locked<Replicated>>;
+
+const FACTS: [Fact<Locked<Replicated>>; 13] = joined(&[
+    &show::facts(),
+    &[
+        show::write_refused(),
+        Fact::milestone("leader-elected", "Server {node} leads term {term}.", |seen| {
+            let (node, led, leads) = leadership(seen)?;
+            let term = seen.disk(node)?.keeper()?.current_term;
+            (led == Some(false) && leads == Some(true))
+                .then(|| Bindings::node(node).with("term", term))
+        }),
+        Fact::milestone("leader-crashed", "Server {node}, which leads, crashes.", |seen| {
+            let (node, led, _) = leadership(seen)?;
+            (seen.crashed().is_some() && led == Some(true)).then(|| Bindings::node(node))
+        }),
+        Fact::milestone("lease-expired", "The leader revokes node {node}'s lock.", |seen| {
+            let Choice::Fire(timer) = seen.step().choice else { return None };
+            let (disk, memory) = (seen.disk(timer.node)?, seen.memory(timer.node)?);
+            let held = server::holding(disk.keeper()?, memory.keeper()?)?;
+            (timer.code == Timer::Expiry.code()).then(|| Bindings::node(held.client))
+        }),
+    ],
+]);
+
+/// The acting server, and whether it led before and after the step; `None` while it is down.
+fn leadership(seen: &Seen<'_>) -> Option<(NodeId, Option<bool>, Option<bool>)> {
+    let acted = seen.acted()?;
+    let [led, leads] = [acted.before, acted.after]
+        .map(|parts| Some(parts.volatile.as_ref()?.keeper()?.is_leader()));
+    Some((acted.node, led, leads))
+}
+
+/// Any two servers have the same entries up to where both have committed.
+fn one_table(cluster: &Cluster<'_, Locked<Replicated>>) -> Result<(), Broken> {
+    let servers = || {
+        (0..SERVERS).map(NodeId).filter_map(|id| {
+            Some((id, cluster.disk(id)?.keeper()?, cluster.memory(id)?.keeper()?.commit_index))
+        })
+    };
+    for (id, disk, commit) in servers() {
+        for (other, other_disk, other_commit) in servers().filter(|(other, ..)| *other > id) {
+            let mut pairs = disk.log.entries().zip(other_disk.log.entries());
+            let differs =
+                pairs.find(|((index, a), (_, b))| *index <= commit.min(other_commit) && a != b);
+            if let Some(((index, _), _)) = differs {
+                let says =
+                    format!("Servers {id} and {other} have committed different entries {index}.");
+                return Err(Broken { nodes: vec![id, other], says });
+            }
+        }
+    }
+    Ok(())
+}
+
+impl Observe for Locked<Replicated> {
+    const INVARIANTS: &'static [Invariant<Self>] = &[
+        show::no_lost_update(),
+        show::token_order(),
+        Invariant {
+            name: "one-table",
+            sentence: "Servers that have committed an entry at the same place have committed the same entry, so they agree on who has the lock.",
+            check: |cluster, _| one_table(cluster),
+        },
+    ];
+    const FACTS: &'static [Fact<Self>] = &FACTS;
+
+    fn layout(nodes: u16, _: &Params) -> Layout {
+        show::layout::<Replicated>(nodes).with_talk_among(0..SERVERS)
+    }
+    fn clients(nodes: u16) -> Range<u16> {
+        show::clients::<Replicated>(nodes)
+    }
+    const ITEMS: &'static [ItemKind] = &[show::LOCK];
+    fn holds(cluster: &Cluster<'_, Self>, id: NodeId) -> Vec<Items> {
+        show::holds(cluster, id)
+    }
+    fn carries(message: &protocol::Message<Message>) -> Vec<Items> {
+        match message {
+            protocol::Message::Lock(Message::Granted { token, .. }) => vec![show::lock(*token)],
+            protocol::Message::Lock(Message::Release { .. }) => vec![show::lock(0)],
+            _ => Vec::new(),
+        }
+    }
+    fn observe(ghost: &mut Ghost<()>, seen: &Transition<'_, Self>) {
+        show::observe(ghost, seen);
+    }
+    fn role(disk: &Disk<RaftStable>, memory: &Memory<RaftVolatile, Asking>) -> Role {
+        let (Disk::Keeper(disk), Memory::Keeper(memory)) = (disk, memory) else {
+            return show::role(memory);
+        };
+        let held = server::holding(disk, memory).map(|held| show::held_by(held.client));
+        match (held, memory.is_leader()) {
+            (Some(held), true) => Role { glyph: "R", ..held },
+            (Some(held), false) => held,
+            (None, true) => Role::member("free, leads", "R", Tone::Good),
+            (None, false) if memory.is_candidate() => Role::candidate("candidate", "C"),
+            (None, false) => show::FREE,
+        }
+    }
+    fn epoch(
+        disk: &Disk<RaftStable>,
+        _: &Memory<RaftVolatile, Asking>,
+    ) -> Option<(&'static str, u64)> {
+        Some(("term", disk.keeper()?.current_term.into()))
+    }
+    fn view(cluster: &Cluster<'_, Self>, id: NodeId) -> NodeView {
+        let memory = cluster.memory(id);
+        match (cluster.disk(id), memory) {
+            (Some(Disk::Keeper(disk)), _) => server_view(disk, memory.and_then(Memory::keeper)),
+            (_, Some(Memory::Client(_, asking))) => show::view(cluster, id).memory(
+                "asks",
+                format!("node {}", asking.server),
+                "The server that it thinks is the leader.",
+            ),
+            _ => show::view(cluster, id),
+        }
+    }
+    fn exhibits(cluster: &Cluster<'_, Self>, _: &Ghost<()>, trace: &Trace) -> Vec<Exhibit> {
+        let caption = "Above, who had the lock by the log that each server knew to be committed. Below, when each client thought that it had \
+                       it.";
+        show::exhibits(cluster, trace, "server", caption)
+    }
+}
+
+fn server_view(disk: &RaftStable, memory: Option<&RaftVolatile>) -> NodeView {
+    let view = NodeView::new(format!("term {}", disk.current_term))
+        .disk("term", disk.current_term, "Raft's currentTerm.")
+        .disk(
+            "log",
+            format!("{} entries", disk.log.last_index()),
+            "Whenever the lock is granted, renewed, released or runs out, that is an entry.",
+        );
+    let Some(memory) = memory else { return view };
+    let held = server::holding(disk, memory);
+    let holder = held.map(|held| format!("node {}, by entry {}", held.client, held.token));
+    let leader = match memory.leader {
+        _ if memory.is_leader() => "itself".to_owned(),
+        Some(leader) => format!("node {leader}"),
+        None => "unknown".to_owned(),
+    };
+    let view = view
+        .memory("holder", list(holder, "nobody"), "Who has the lock, by the committed log.")
+        .memory("commitIndex", memory.commit_index, "The last entry that a majority has.")
+        .memory("leader", leader, "Which server it follows.");
+    if memory.is_leader() {
+        view.countdown(Timer::Expiry).points_at(held.map(|held| held.client))
+    } else {
+        view.countdown(RaftTimer::Election)
+    }
+}

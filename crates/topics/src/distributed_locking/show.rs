@@ -1,0 +1,319 @@
+//! What all locks of the lesson show: who thinks that they hold the lock, what became of each write,
+//! and the facts about both. Knows no lock.
+
+use super::job::{Job, JobTimer, Phase};
+use super::protocol::{Disk, Ghost, Lock, Locked, Memory, Message, storage_at};
+use super::storage::{Attempt, Request, Storage, StoreMessage, Token};
+use crate::common::roles;
+use engine::sim::{
+    Bindings, Cell, Choice, Cluster, Exhibit, Fact, Invariant, Item, ItemKind, Items, Layout,
+    Ledger, LedgerRow, Names, NodeId, NodeView, Observation, Observe, Role, Tone, Trace,
+    Transition, yes_no,
+};
+use std::ops::Range;
+
+type Seen<'a, L> = Observation<'a, Locked<L>>;
+
+/// The role of a keeper whose lock nobody has.
+pub const FREE: Role = Role::member("free", "F", Tone::Follower);
+
+/// The role of a keeper whose lock a client has.
+pub fn held_by(client: NodeId) -> Role {
+    let tone = Tone::Series(u8::try_from(client.0 % 8).unwrap_or(0));
+    Role::member("held", "H", tone).named(format!("held by node {client}"))
+}
+
+pub const LOCK: ItemKind = ItemKind::new(
+    "lock",
+    "locks",
+    "The lock, at its keeper while it is free and at each client that thinks it has it. The sign is its token.",
+);
+pub const KEY: ItemKind = ItemKind::new(
+    "key",
+    "keys",
+    "The lock's key at a master, set by this client. A client needs it at a majority.",
+);
+
+/// The lock with its token; 0 if it has none.
+pub fn lock(token: Token) -> Items {
+    let sign = if token > 0 { token.to_string() } else { String::new() };
+    Items::new(&LOCK, [sign], |sign| Item::new(sign, Tone::Leader))
+}
+
+/// The lock, at a client that thinks it has it.
+pub fn holds<L: Lock>(cluster: &Cluster<'_, Locked<L>>, id: NodeId) -> Vec<Items> {
+    let job = cluster.memory(id).and_then(Memory::client).map(|(job, _)| job);
+    job.filter(|job| job.has_lock()).map(|job| lock(job.token)).into_iter().collect()
+}
+
+/// The role of a node that is no keeper.
+pub fn role<K, C>(memory: &Memory<K, C>) -> Role {
+    match memory.client().map(|(job, _)| job.phase) {
+        None => Role::member("storage", "S", Tone::Neutral),
+        Some(Phase::Idle) => Role::client("idle", "–", Tone::Follower),
+        Some(Phase::Locking) => Role::candidate("asking", "?"),
+        Some(_) => Role::leader("holder", "L"),
+    }
+}
+
+/// Clients on the left; keepers, and under them the storage, on the right.
+pub fn layout<L: Lock>(nodes: u16) -> Layout {
+    let keepers = L::keepers(nodes);
+    Layout::columns([keepers + 1..nodes, 0..keepers + 1])
+}
+
+/// The clients of the lock.
+pub fn clients<L: Lock>(nodes: u16) -> Range<u16> {
+    L::keepers(nodes) + 1..nodes
+}
+
+/// A node that is no keeper.
+pub fn view<L: Lock>(cluster: &Cluster<'_, Locked<L>>, id: NodeId) -> NodeView {
+    match (cluster.disk(id), cluster.memory(id)) {
+        (Some(Disk::Storage(storage)), _) => storage_view::<L>(storage),
+        (Some(Disk::Client(request)), Some(Memory::Client(job, _))) => {
+            client_view::<L>(*request, job)
+        }
+        _ => NodeView::default(),
+    }
+}
+
+fn storage_view<L: Lock>(storage: &Storage) -> NodeView {
+    let view = NodeView::new(format!("counter {}", storage.value))
+        .disk("counter", storage.value, "What the lock protects.")
+        .disk("writes", storage.version, "How many writes the storage has taken.");
+    if !L::TOKENS {
+        return view;
+    }
+    let help = "The highest token seen. The storage refuses lower ones, if that rule is on.";
+    view.disk("fence", storage.fence, help)
+}
+
+fn client_view<L: Lock>(request: Request, job: &Job) -> NodeView {
+    let phase = match job.phase {
+        Phase::Idle => "idle",
+        Phase::Locking => "asking",
+        Phase::Reading => "reading",
+        Phase::Working => "working",
+        Phase::Sending => "about to write",
+        Phase::Writing => "writing",
+    };
+    let token = if L::TOKENS { format!("token {}", job.token) } else { format!("lock {request}") };
+    let (badge, token, until) = if job.has_lock() {
+        (token.clone(), token, format!("{} ms", job.until_us / 1_000))
+    } else {
+        (String::new(), "none".to_owned(), "–".to_owned())
+    };
+    let read = if matches!(job.phase, Phase::Working | Phase::Sending | Phase::Writing) {
+        job.value.to_string()
+    } else {
+        "nothing".to_owned()
+    };
+    let view = NodeView::new(badge)
+        .memory("phase", phase, "Where it is: lock, read, work, check, write, unlock.")
+        .memory(
+            "has the lock",
+            yes_no(job.has_lock()),
+            "Whether it thinks so. Only the keepers of the lock can know.",
+        )
+        .memory("token", token, "What it shows the storage with each request.")
+        .memory("valid until", until, "When its lock runs out, by its own clock.")
+        .memory("read", read, "The counter as it read it. It will write this plus its own amount.");
+    if job.has_lock() { view.countdown(L::Timer::from(JobTimer::Validity)) } else { view }
+}
+
+fn storage<'a, L: Lock>(cluster: &Cluster<'a, Locked<L>>) -> Option<&'a Storage> {
+    cluster.disk(storage_at::<L>(cluster.nodes()))?.storage()
+}
+
+/// Lets the ghost take in what became of the storage's writes.
+pub fn observe<L: Lock>(ghost: &mut Ghost<L::Ghost>, seen: &Transition<'_, Locked<L>>) {
+    if let Some(storage) = storage(seen) {
+        ghost.history.observe(storage);
+    }
+}
+
+/// Who thought that they held the lock, beside what its keepers knew; and the storage's writes.
+/// `keeper` is what the page calls a keeper.
+pub fn exhibits<L: Lock>(
+    cluster: &Cluster<'_, Locked<L>>,
+    trace: &Trace,
+    keeper: &str,
+    caption: &'static str,
+) -> Vec<Exhibit> {
+    // Clients that have the lock, and keepers in the color of the client that has theirs.
+    let is_shown = |role: &Role| matches!(role.tone, Tone::Leader | Tone::Series(_));
+    let mut lanes = roles::intervals(cluster.world(), trace, "Belief and truth", caption, is_shown);
+    let store = storage_at::<L>(cluster.nodes());
+    lanes.lanes.retain(|lane| lane.node != Some(store));
+    for lane in &mut lanes.lanes {
+        if let Some(node) = lane.node {
+            let is_client = node > store;
+            lane.label =
+                if is_client { cluster.names().full(node) } else { format!("{keeper} {node}") };
+        }
+    }
+    let writes = storage(cluster).map(|storage| writes::<L>(storage, cluster.names()).into());
+    std::iter::once(Exhibit::Intervals(lanes)).chain(writes).collect()
+}
+
+fn writes<L: Lock>(storage: &Storage, names: Names) -> Ledger {
+    let columns = ["client", "token", "knew writes", "wrote", "storage"];
+    let row = |(index, attempt): (usize, &Attempt)| {
+        let (verdict, tone) = match (attempt.taken, attempt.seen == attempt.found) {
+            (false, _) => ("refused", Tone::Pending),
+            (true, true) => ("taken", Tone::Good),
+            (true, false) => ("taken, and overwrites", Tone::Bad),
+        };
+        let token = L::TOKENS.then(|| Cell::new(attempt.token).hint("token"));
+        let row = LedgerRow::new(format!("write {}", index + 1))
+            .cell(Cell::new(names.full(attempt.client)).hint("who"))
+            .cells(token)
+            .cell(
+                Cell::new(format!("{} of {}", attempt.seen, attempt.found))
+                    .hint("how many of the earlier writes it knew of"),
+            )
+            .cell(Cell::new(attempt.value).hint("what it wrote"))
+            .cell(Cell::new(verdict).tone(tone).hint("what the storage did"));
+        LedgerRow { node: Some(attempt.client), ..row }
+    };
+    Ledger::new(
+        "Writes at the storage",
+        "Each attempt to write, the latest last. A writer that did not know of all earlier writes overwrites one.",
+    )
+    .columns(columns.into_iter().filter(|name| L::TOKENS || *name != "token"))
+    .rows(storage.attempts.iter().enumerate().map(row))
+}
+
+/// The acting client's job before and after the step; `None` while it is down.
+fn jobs<'a, L: Lock>(seen: &Seen<'a, L>) -> Option<(NodeId, Option<&'a Job>, Option<&'a Job>)> {
+    let acted = seen.acted()?;
+    let [before, after] = [acted.before, acted.after]
+        .map(|parts| parts.volatile.as_ref().and_then(Memory::client).map(|(job, _)| job));
+    Some((acted.node, before, after))
+}
+
+fn lock_acquired<L: Lock>(seen: &Seen<'_, L>) -> Option<Bindings>
+where
+    Locked<L>: Observe,
+{
+    let about = roles::leader_elected(seen)?;
+    match jobs(seen)?.2?.token {
+        0 => Some(about),
+        token => Some(about.with("token", token)),
+    }
+}
+
+fn about_to_write<L: Lock>(seen: &Seen<'_, L>) -> Option<Bindings> {
+    let (node, before, after) = jobs(seen)?;
+    (after?.phase == Phase::Sending && before?.phase != Phase::Sending)
+        .then(|| Bindings::node(node))
+}
+
+fn gave_up<L: Lock>(seen: &Seen<'_, L>) -> Option<Bindings> {
+    let (node, before, after) = jobs(seen)?;
+    let had_not_written = matches!(before?.phase, Phase::Reading | Phase::Working);
+    (had_not_written && after?.phase == Phase::Idle).then(|| Bindings::node(node))
+}
+
+fn holder_paused<L: Lock>(seen: &Seen<'_, L>) -> Option<Bindings> {
+    let (node, before, _) = jobs(seen)?;
+    (matches!(seen.step().choice, Choice::Pause(_)) && before?.has_lock())
+        .then(|| Bindings::node(node))
+}
+
+/// The attempt to write that this step brought to the storage.
+fn attempt<'a, L: Lock>(seen: &Seen<'a, L>) -> Option<&'a Attempt> {
+    let (id, Message::Store(StoreMessage::Write { request, .. })) = seen.delivered()? else {
+        return None;
+    };
+    let (before, now) = (seen.acted()?.before.stable.storage()?, storage(seen)?);
+    let is_new = before.attempts != now.attempts;
+    now.attempts.last().filter(|last| is_new && (last.client, last.request) == (id.from, *request))
+}
+
+fn about_write(attempt: &Attempt) -> Bindings {
+    Bindings::node(attempt.client).with("token", attempt.token).with("value", attempt.value)
+}
+
+fn lost_update<L: Lock>(seen: &Seen<'_, L>) -> Option<Bindings> {
+    let collision = seen.ghost().history.lost_update?;
+    let about = Bindings::nodes([collision.late, collision.other]).with("node", collision.late);
+    Some(about.with("other", collision.other).with("token", collision.late_token))
+}
+
+/// The facts of every lock.
+pub const fn facts<L: Lock>() -> [Fact<Locked<L>>; 9]
+where
+    Locked<L>: Observe,
+{
+    let acquired = if L::TOKENS {
+        "Node {node} has the lock, with token {token}."
+    } else {
+        "Node {node} has the lock."
+    };
+    [
+        Fact::milestone("lock-acquired", acquired, lock_acquired),
+        Fact::holds_for(
+            2,
+            "two-holders",
+            "Node {node} and node {other} both think they have the lock.",
+            roles::leads::<Locked<L>>,
+        ),
+        Fact::detail(
+            "one-holder-again",
+            "Only node {node} still thinks it has the lock.",
+            roles::one_leader_again,
+        ),
+        Fact::detail("about-to-write", "Node {node} is about to write.", about_to_write),
+        Fact::milestone("gave-up", "Node {node} gives up without writing.", gave_up),
+        Fact::milestone(
+            "holder-crashed",
+            "Node {node}, which has the lock, crashes.",
+            roles::leader_crashed,
+        ),
+        Fact::milestone(
+            "holder-paused",
+            "Node {node}, which has the lock, freezes.",
+            holder_paused,
+        ),
+        Fact::detail("write-taken", "The storage takes {value} from node {node}.", |seen| {
+            attempt(seen).filter(|attempt| attempt.taken).map(about_write)
+        }),
+        Fact::milestone(
+            "lost-update",
+            "Node {node} overwrites what node {other} wrote.",
+            lost_update,
+        ),
+    ]
+}
+
+/// A fact of locks that hand out tokens.
+pub const fn write_refused<L: Lock>() -> Fact<Locked<L>> {
+    Fact::milestone(
+        "write-refused",
+        "The storage refuses token {token} of node {node}: it has seen {fence}.",
+        |seen| {
+            let refused = attempt(seen).filter(|attempt| !attempt.taken)?;
+            Some(about_write(refused).with("fence", storage(seen)?.fence))
+        },
+    )
+}
+
+/// The invariant of every lock.
+pub const fn no_lost_update<L: Lock>() -> Invariant<Locked<L>> {
+    Invariant {
+        name: "no-lost-update",
+        sentence: "No write overwrites one that its writer has not seen. This is what the lock is for.",
+        check: |_, ghost| ghost.history.check_no_lost_update(),
+    }
+}
+
+/// The invariant of locks that hand out tokens.
+pub const fn token_order<L: Lock>() -> Invariant<Locked<L>> {
+    Invariant {
+        name: "token-order",
+        sentence: "Once a holder has written, the storage rejects earlier holders' writes. The fence ensures this, whatever the clocks do.",
+        check: |_, ghost| ghost.history.check_token_order(),
+    }
+}

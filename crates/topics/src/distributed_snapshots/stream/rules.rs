@@ -1,0 +1,217 @@
+//! The rules, one function each.
+
+use super::params::{ALIGN, CHECKPOINT, COMPLETE_ONLY, EVERY, STORE_UNDER_WAY, is_aligned};
+use super::{
+    COORDINATOR, COUNTER, Checkpoint, Coordinator, Counter, Cx, Message, Part, SOURCES, Source,
+    State, Storage, Wait, source,
+};
+use engine::sim::NodeId;
+
+/// Waits for the source's next record.
+pub fn wait_for_record(cx: &mut Cx<'_>) {
+    cx.set_timer(Wait::Emit, cx.us(EVERY));
+}
+
+/// Waits for the coordinator's next checkpoint.
+pub fn wait_for_checkpoint(cx: &mut Cx<'_>) {
+    cx.set_timer(Wait::Checkpoint, cx.us(CHECKPOINT));
+}
+
+/// Reads the next record of the log.
+pub fn send_record(source: &mut Source, cx: &mut Cx<'_>) {
+    wait_for_record(cx);
+    if source.attempt > 0 {
+        cx.rule("send a record");
+        let (attempt, offset) = (source.attempt, source.offset);
+        source.offset += 1;
+        cx.send(COUNTER, Message::Record { attempt, offset });
+    }
+}
+
+/// The coordinator asks the sources for barriers, one checkpoint at a time.
+pub fn trigger(storage: &mut Storage, coordinator: &mut Coordinator, cx: &mut Cx<'_>) {
+    wait_for_checkpoint(cx);
+    if coordinator.open.is_some() || coordinator.is_restoring {
+        return;
+    }
+    cx.rule("ask for a checkpoint");
+    storage.number += 1;
+    let (attempt, number) = (storage.attempt, storage.number);
+    coordinator.open = Some((Checkpoint { number, ..Checkpoint::default() }, [false; 3]));
+    for source in SOURCES {
+        cx.send(source, Message::Trigger { attempt, number });
+    }
+}
+
+/// A source records its state, which is an offset, and puts a barrier behind the last record that
+/// it sent.
+pub fn send_barrier(source: &mut Source, number: u32, cx: &mut Cx<'_>) {
+    if number <= source.barrier {
+        return;
+    }
+    cx.rule("send a barrier");
+    source.barrier = number;
+    let (attempt, offset) = (source.attempt, source.offset);
+    cx.send(COUNTER, Message::Barrier { attempt, number, offset });
+    cx.send(COORDINATOR, Message::Ack { number, part: Part::Offset(offset) });
+}
+
+/// Whether this is what should come next from that source. What comes again is ignored. A gap means
+/// that the connection is broken: the counter gives up its state, and asks where to go on.
+fn is_next(counter: &mut Counter, from: usize, offset: u32, cx: &mut Cx<'_>) -> bool {
+    let next = counter.next.get(from).copied().unwrap_or(0);
+    if offset > next {
+        cx.say(|| format!("Records {next} to {} are missing.", offset - 1));
+        *counter = Counter::default();
+        cx.send(COORDINATOR, Message::Recover);
+    }
+    offset == next
+}
+
+/// Takes a record in. Aligned: once a barrier has come on one input, nothing more is taken from
+/// that input until barriers have come on all of them.
+pub fn take_record(counter: &mut Counter, from: usize, offset: u32, cx: &mut Cx<'_>) {
+    if !is_next(counter, from, offset, cx) {
+        return;
+    }
+    add(&mut counter.next, from, 1);
+    if counter.is_ahead(from) && is_aligned(cx.params()) && cx.on(ALIGN) {
+        cx.rule("hold back");
+        add(&mut counter.held, from, 1);
+        return;
+    }
+    cx.rule("count");
+    add(&mut counter.counted, from, 1);
+    if !counter.is_ahead(from) && cx.on(STORE_UNDER_WAY) {
+        store(counter, from, cx);
+    }
+}
+
+fn add(numbers: &mut [u32; 2], from: usize, more: u32) {
+    if let Some(number) = numbers.get_mut(from) {
+        *number += more;
+    }
+}
+
+/// Unaligned: a record that comes after the first barrier and ahead of its own source's was under
+/// way.
+fn store(counter: &mut Counter, from: usize, cx: &mut Cx<'_>) {
+    if let Some(state) = &mut counter.recorded {
+        cx.rule("store what is in flight");
+        add(&mut state.under_way, from, 1);
+    }
+}
+
+/// Aligned: with the last barrier a task records its state, and takes from all inputs again.
+/// Unaligned: it records its state at the first barrier, and goes on counting.
+pub fn take_barrier(counter: &mut Counter, from: usize, number: u32, offset: u32, cx: &mut Cx<'_>) {
+    let is_new = counter.barriers.get(from).is_some_and(|last| number > *last);
+    if !is_new || !is_next(counter, from, offset, cx) {
+        return;
+    }
+    cx.rule("receive a barrier");
+    let now = State { counted: counter.counted, ..State::default() };
+    if !is_aligned(cx.params()) && counter.recorded.is_none() {
+        counter.recorded = Some(now);
+    }
+    if let Some(last) = counter.barriers.get_mut(from) {
+        *last = number;
+    }
+    if counter.barriers != [number; 2] {
+        return;
+    }
+    counter.done = number;
+    let state = counter.recorded.take().unwrap_or(now);
+    cx.send(COORDINATOR, Message::Ack { number, part: Part::State(state) });
+    for (from, held) in std::mem::take(&mut counter.held).into_iter().enumerate() {
+        add(&mut counter.counted, from, held);
+    }
+}
+
+/// A checkpoint is complete when all parts of it have come. Only then does it replace the last one.
+pub fn collect(
+    storage: &mut Storage,
+    coordinator: &mut Coordinator,
+    (from, number, part): (NodeId, u32, Part),
+    cx: &mut Cx<'_>,
+) {
+    let Some((checkpoint, has)) = &mut coordinator.open else { return };
+    if checkpoint.number != number {
+        return;
+    }
+    cx.rule("collect the parts");
+    put(checkpoint, from, part);
+    put(&mut storage.latest, from, part);
+    if let Some(has) = has.get_mut(source(from).unwrap_or(SOURCES.len())) {
+        *has = true;
+    }
+    if !has.contains(&false) {
+        storage.complete = *checkpoint;
+        coordinator.open = None;
+        cx.say(|| format!("Checkpoint {number} is complete."));
+    }
+}
+
+fn put(checkpoint: &mut Checkpoint, from: NodeId, part: Part) {
+    match part {
+        Part::State(state) => checkpoint.state = state,
+        Part::Offset(offset) => {
+            let place = source(from).and_then(|source| checkpoint.offsets.get_mut(source));
+            if let Some(place) = place {
+                *place = offset;
+            }
+        }
+    }
+}
+
+/// The checkpoint that everybody returns to.
+fn last(storage: &Storage, cx: &Cx<'_>) -> Checkpoint {
+    if cx.on(COMPLETE_ONLY) { storage.complete } else { storage.latest }
+}
+
+/// Somebody has lost its state: everybody goes back. The counter is first, so that it is ready for
+/// the records that the sources send again.
+pub fn recover(storage: &mut Storage, coordinator: &mut Coordinator, cx: &mut Cx<'_>) {
+    cx.rule("recover");
+    storage.attempt += 1;
+    *coordinator = Coordinator { open: None, is_restoring: true };
+    let checkpoint = last(storage, cx);
+    cx.send(COUNTER, Message::Restore { attempt: storage.attempt, checkpoint });
+}
+
+/// The counter takes over the state of a checkpoint, and counts the records that were in flight.
+pub fn load(counter: &mut Counter, attempt: u32, checkpoint: &Checkpoint, cx: &mut Cx<'_>) {
+    cx.rule("load the state");
+    let State { mut counted, under_way } = checkpoint.state;
+    for (from, more) in under_way.into_iter().enumerate() {
+        add(&mut counted, from, more);
+    }
+    *counter = Counter { attempt, counted, next: checkpoint.offsets, ..Counter::default() };
+    cx.send(COORDINATOR, Message::Restored(attempt));
+}
+
+/// The sources are next.
+pub fn rewind_sources(
+    storage: &Storage,
+    coordinator: &mut Coordinator,
+    attempt: u32,
+    cx: &mut Cx<'_>,
+) {
+    if attempt != storage.attempt || !coordinator.is_restoring {
+        return;
+    }
+    coordinator.is_restoring = false;
+    let checkpoint = last(storage, cx);
+    for source in SOURCES {
+        cx.send(source, Message::Restore { attempt, checkpoint });
+    }
+}
+
+/// A source goes back in its log, and sends again what came after the checkpoint.
+pub fn go_back(source: &mut Source, attempt: u32, checkpoint: &Checkpoint, cx: &mut Cx<'_>) {
+    cx.rule("go back in the log");
+    let place = super::source(cx.me()).and_then(|source| checkpoint.offsets.get(source));
+    let offset = place.copied().unwrap_or(0);
+    cx.say(|| format!("I go on with record {offset}."));
+    *source = Source { attempt, offset, barrier: 0 };
+}

@@ -1,0 +1,374 @@
+//! What the stream shows: messages in words, the invariant, facts, node views, the counts.
+
+use super::params::EXACTLY_ONCE;
+use super::{
+    COORDINATOR, COUNTER, Checkpoint, Counter, Memory, Message, Part, SOURCES, Source, State,
+    Storage, Stream, Wait,
+};
+use crate::common::roles;
+use engine::sim::{
+    Bindings, Broken, Cell, Cluster, Cuts, EventMark, Exhibit, Fact, Invariant, Item, ItemKind,
+    Items, Layout, Ledger, LedgerRow, MessageKind, Messages, NodeId, NodeView, Observation,
+    Observe, Params, Role, Tone, Trace, list,
+};
+
+type Seen<'a> = Observation<'a, Stream>;
+
+const RECORD: MessageKind =
+    MessageKind::request("Record", "r", Tone::Neutral, "One thing to count.");
+const TRIGGER: MessageKind = MessageKind::request(
+    "Trigger",
+    "T",
+    Tone::Leader,
+    "The coordinator wants a checkpoint: put a barrier into your stream.",
+);
+const BARRIER: MessageKind = MessageKind::request(
+    "Barrier",
+    "B",
+    Tone::Candidate,
+    "Records before it belong to the checkpoint, records behind it don't.",
+);
+const ACK: MessageKind =
+    MessageKind::reply("Ack", "A", Tone::Good, "The sender's part of the checkpoint.");
+const RECOVER: MessageKind = MessageKind::request(
+    "Recover",
+    "!",
+    Tone::Bad,
+    "The sender has restarted, and has lost its state.",
+);
+const RESTORE: MessageKind =
+    MessageKind::request("Restore", "R", Tone::Pending, "Go back to this checkpoint.");
+const RESTORED: MessageKind =
+    MessageKind::reply("Restored", "OK", Tone::Pending, "The counter is ready for the records.");
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] =
+        &[RECORD, TRIGGER, BARRIER, ACK, RECOVER, RESTORE, RESTORED];
+
+    fn kind(&self) -> &'static MessageKind {
+        match self {
+            Message::Record { .. } => &RECORD,
+            Message::Trigger { .. } => &TRIGGER,
+            Message::Barrier { .. } => &BARRIER,
+            Message::Ack { .. } => &ACK,
+            Message::Recover => &RECOVER,
+            Message::Restore { .. } => &RESTORE,
+            Message::Restored(_) => &RESTORED,
+        }
+    }
+    fn describe(&self) -> String {
+        match self {
+            Message::Record { offset, .. } => format!("Record {offset}"),
+            Message::Trigger { number, .. } => format!("Please start checkpoint {number}"),
+            Message::Barrier { number, .. } => format!("Barrier of checkpoint {number}"),
+            Message::Ack { number, part } => format!("Checkpoint {number}: {}", words(*part)),
+            Message::Recover => "I have restarted. Where do I go on?".to_owned(),
+            Message::Restore { checkpoint, .. } => {
+                format!("Go back to checkpoint {}", checkpoint.number)
+            }
+            Message::Restored(_) => "I am ready for your records".to_owned(),
+        }
+    }
+}
+
+fn words(part: Part) -> String {
+    match part {
+        Part::Offset(offset) => format!("my next record is {offset}"),
+        Part::State(State { counted, under_way: [0, 0] }) => {
+            format!("{} counted", list(counted, "0"))
+        }
+        Part::State(State { counted, under_way }) => {
+            format!("{} counted, {} in flight", list(counted, "0"), list(under_way, "0"))
+        }
+    }
+}
+
+const KEPT: ItemKind = ItemKind::new(
+    "record",
+    "records",
+    "A record, by its number. At the counter: held back behind a barrier, or stored with the checkpoint.",
+);
+
+fn item(offset: u32) -> Item {
+    Item::new(offset, Tone::Neutral)
+}
+
+fn counter(memory: Option<&Memory>) -> Option<&Counter> {
+    if let Some(Memory::Counter(counter)) = memory { Some(counter) } else { None }
+}
+
+impl Observe for Stream {
+    const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
+        name: EXACTLY_ONCE,
+        sentence: "Each record counts exactly once in the state.",
+        check: |cluster, ()| {
+            let Some(counter) = counter(cluster.memory(COUNTER)) else { return Ok(()) };
+            match wrong(counter) {
+                Some((source, counted, next)) => Err(Broken {
+                    nodes: vec![COUNTER, source],
+                    says: format!(
+                        "Node {source} has sent {next} different records, and node {COUNTER} has counted {counted}."
+                    ),
+                }),
+                None => Ok(()),
+            }
+        },
+    }];
+    const FACTS: &'static [Fact<Self>] = FACTS;
+    const CUTS: Cuts = Cuts::Drawn;
+
+    const ITEMS: &'static [ItemKind] = &[KEPT];
+    fn holds(cluster: &Cluster<'_, Self>, node: NodeId) -> Vec<Items> {
+        let Some(counter) = counter(cluster.memory(node)) else { return Vec::new() };
+        let kept = counter.recorded.map_or(counter.held, |state| state.under_way);
+        // They are the last that came from each source.
+        let records = counter.next.into_iter().zip(kept);
+        let records = records.flat_map(|(next, kept)| next.saturating_sub(kept)..next);
+        vec![Items::new(&KEPT, records, item)]
+    }
+    fn carries(message: &Message) -> Vec<Items> {
+        match message {
+            Message::Record { offset, .. } => vec![Items::new(&KEPT, [*offset], item)],
+            _ => Vec::new(),
+        }
+    }
+
+    fn layout(_: u16, _: &Params) -> Layout {
+        Layout::columns([0..2, 2..4]).with_talk_among(2..4)
+    }
+
+    fn role(_: &Storage, memory: &Memory) -> Role {
+        match memory {
+            Memory::Source(Source { attempt: 0, .. })
+            | Memory::Counter(Counter { attempt: 0, .. }) => {
+                Role::member("restarted", "?", Tone::Pending)
+            }
+            Memory::Source(_) => Role::member("source", "S", Tone::Follower),
+            Memory::Counter(counter) if counter.is_between() => {
+                Role::member("between barriers", "B", Tone::Candidate)
+            }
+            Memory::Counter(_) => Role::member("counting", "#", Tone::Good),
+            Memory::Coordinator(_) => Role::leader("coordinator", "C"),
+        }
+    }
+    fn epoch(_: &Storage, memory: &Memory) -> Option<(&'static str, u64)> {
+        let number = match memory {
+            Memory::Source(source) => source.barrier,
+            // Unaligned, it has recorded its state at the first barrier.
+            Memory::Counter(Counter { recorded: Some(_), barriers: [one, other], .. }) => {
+                *one.max(other)
+            }
+            Memory::Counter(counter) => counter.done,
+            Memory::Coordinator(_) => return None,
+        };
+        Some(("checkpoint", number.into()))
+    }
+    const MARKS: &'static str = "A mark shows what a node saves for a checkpoint: a source saves its offset, and the counter its counts.";
+    fn mark(seen: &Seen<'_>) -> Option<EventMark> {
+        seen.sent().find_map(|(_, message)| {
+            let Message::Ack { part, .. } = message else { return None };
+            Some(EventMark::new(match part {
+                Part::Offset(offset) => format!("offset {offset}"),
+                Part::State(state) => format!("counts {}", list(state.counted, "0")),
+            }))
+        })
+    }
+    fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
+        let (Some(storage), Some(memory)) = (cluster.disk(node), cluster.memory(node)) else {
+            return NodeView::default();
+        };
+        match memory {
+            Memory::Source(source) => NodeView::new(format!("next {}", source.offset))
+                .memory("offset", source.offset, "The next record that it sends.")
+                .countdown(Wait::Emit),
+            Memory::Counter(counter) => NodeView::new(counter.counted.iter().sum::<u32>())
+                .memory(
+                    "counted",
+                    list(counter.counted, "0"),
+                    "Records of each source in its state.",
+                )
+                .memory(
+                    "held",
+                    counter.held.iter().sum::<u32>(),
+                    "Records behind a barrier that wait for the other barrier.",
+                )
+                .memory(
+                    "in flight",
+                    list(counter.recorded.map_or([0; 2], |state| state.under_way), "0"),
+                    "Unaligned: records stored with the checkpoint, by source.",
+                ),
+            Memory::Coordinator(coordinator) => {
+                let open = coordinator.open.map(|(checkpoint, _)| checkpoint.number);
+                NodeView::new(format!("checkpoint {}", storage.complete.number))
+                    .disk("complete", storage.complete.number, "The last complete checkpoint.")
+                    .disk(
+                        "offsets",
+                        list(storage.complete.offsets, "0"),
+                        "Where its sources go on.",
+                    )
+                    .disk(
+                        "counted",
+                        list(storage.complete.state.counted, "0"),
+                        "What it has counted.",
+                    )
+                    .disk("attempt", storage.attempt, "The number of recoveries, plus one.")
+                    .memory("open", list(open, "none"), "The checkpoint under way.")
+                    .countdown(Wait::Checkpoint)
+            }
+        }
+    }
+    fn exhibits(cluster: &Cluster<'_, Self>, (): &(), trace: &Trace) -> Vec<Exhibit> {
+        let caption = "A lane for each node. The counter is between barriers from the first barrier of a checkpoint to the last.";
+        vec![
+            counts(cluster).into(),
+            Exhibit::Intervals(roles::intervals(
+                cluster.world(),
+                trace,
+                "Barriers",
+                caption,
+                |_| true,
+            )),
+        ]
+    }
+}
+
+/// A source whose records don't count once each: how many the counter has, and how many have come.
+/// It has those that it holds back too.
+fn wrong(counter: &Counter) -> Option<(NodeId, u32, u32)> {
+    let has = counter.counted.into_iter().zip(counter.held).map(|(counted, held)| counted + held);
+    let all = SOURCES.into_iter().zip(has.zip(counter.next));
+    all.map(|(source, (has, next))| (source, has, next)).find(|(_, has, next)| has != next)
+}
+
+/// The counter before and after its step.
+fn counters<'a>(seen: &Seen<'a>) -> Option<(&'a Counter, &'a Counter)> {
+    let acted = seen.acted()?;
+    Some((counter(acted.before.volatile.as_ref())?, counter(acted.after.volatile.as_ref())?))
+}
+
+/// The counter's part of a checkpoint that this step has sent.
+fn recorded(seen: &Seen<'_>) -> Option<(u32, State)> {
+    seen.sent().find_map(|(_, message)| match message {
+        Message::Ack { number, part: Part::State(state) } => Some((*number, *state)),
+        _ => None,
+    })
+}
+
+const FACTS: &[Fact<Stream>] = &[
+    Fact::detail(
+        "first-barrier",
+        "Node {node} has one barrier, and waits for node {other}'s.",
+        |seen| {
+            let (before, after) = counters(seen)?;
+            let is_first = !before.is_between() && after.is_between();
+            let missing = (0..SOURCES.len()).find(|source| !after.is_ahead(*source))?;
+            is_first.then(|| {
+                Bindings::node(COUNTER)
+                    .with("other", SOURCES.get(missing).copied().unwrap_or_default())
+            })
+        },
+    ),
+    Fact::detail(
+        "state-recorded",
+        "Node {node} records its state. It held back {held} records, and stored {stored}.",
+        |seen| {
+            let (_, state) = recorded(seen)?;
+            let (before, _) = counters(seen)?;
+            Some(
+                Bindings::node(COUNTER)
+                    .with("held", before.held.iter().sum::<u32>())
+                    .with("stored", state.under_way.iter().sum::<u32>()),
+            )
+        },
+    ),
+    Fact::milestone("checkpoint-complete", "Checkpoint {number} is complete.", |seen| {
+        let acted = seen.acted()?;
+        let Checkpoint { number, .. } = acted.after.stable.complete;
+        (number > acted.before.stable.complete.number)
+            .then(|| Bindings::node(acted.node).with("number", number))
+    }),
+    Fact::milestone("counter-crashed", "Node {node} crashes, and its counts are gone.", |seen| {
+        (seen.crashed()? == COUNTER).then(|| Bindings::node(COUNTER))
+    }),
+    Fact::milestone(
+        "state-restored",
+        "Node {node} goes back to {counted} counted records.",
+        |seen| {
+            let (before, after) = counters(seen)?;
+            (after.attempt > before.attempt)
+                .then(|| Bindings::node(COUNTER).with("counted", after.counted.iter().sum::<u32>()))
+        },
+    ),
+    Fact::detail(
+        "checkpoint-after-crash",
+        "Checkpoint {number} is complete, and after the crash each record still counts once.",
+        |seen| {
+            let acted = seen.acted()?;
+            let (before, after) = (&acted.before.stable, &acted.after.stable);
+            let is_right = wrong(counter(seen.memory(COUNTER))?).is_none();
+            let is_new = after.complete.number > before.complete.number;
+            (is_new && is_right && after.attempt > 1)
+                .then(|| Bindings::node(COUNTER).with("number", after.complete.number))
+        },
+    ),
+    Fact::milestone("counted-twice", "{count} records of node {other} count twice.", |seen| {
+        off_by(seen, |counted, next| counted.checked_sub(next))
+    }),
+    Fact::milestone(
+        "records-lost",
+        "{count} records of node {other} are lost: sent, and never counted.",
+        |seen| off_by(seen, |counted, next| next.checked_sub(counted)),
+    ),
+];
+
+fn off_by(seen: &Seen<'_>, by: fn(u32, u32) -> Option<u32>) -> Option<Bindings> {
+    let (source, counted, next) = wrong(counter(seen.memory(COUNTER))?)?;
+    let count = by(counted, next)?;
+    Some(
+        Bindings::nodes([COUNTER, source])
+            .with("node", COUNTER)
+            .with("other", source)
+            .with("count", count),
+    )
+}
+
+/// A row for each source: what it has sent, and what has become of that.
+fn counts(cluster: &Cluster<'_, Stream>) -> Ledger {
+    let counter = counter(cluster.memory(COUNTER));
+    let saved = cluster.disk(COORDINATOR).map(|storage| storage.complete);
+    let row = |(place, source): (usize, NodeId)| {
+        let sent = match cluster.memory(source) {
+            Some(Memory::Source(source)) => Cell::new(source.offset).hint("records sent"),
+            _ => Cell::default(),
+        };
+        let counted = counter.map(|counter| {
+            let is_wrong = wrong(counter).is_some_and(|(wrong, ..)| wrong == source);
+            let (tone, hint) = if is_wrong {
+                (Tone::Bad, "some are lost, or count twice")
+            } else {
+                (Tone::Good, "each of them once")
+            };
+            let counted = counter.counted.get(place).copied().unwrap_or(0);
+            Cell::new(counted).tone(tone).hint(hint)
+        });
+        let held = counter.map(|counter| {
+            let held = counter.held.get(place).copied().unwrap_or(0);
+            let cell = Cell::new(held).hint("behind a barrier, not counted yet");
+            if held > 0 { cell.tone(Tone::Pending) } else { cell }
+        });
+        let saved = saved.and_then(|checkpoint| {
+            let under_way = checkpoint.state.under_way.get(place)?;
+            let cell = Cell::new(checkpoint.state.counted.get(place)?);
+            let cell = cell.hint("counted when the last complete checkpoint was taken");
+            Some(if *under_way > 0 { cell.corner(format!("+{under_way}")) } else { cell })
+        });
+        let others = [counted, held, saved].map(Option::unwrap_or_default);
+        LedgerRow::node(source).cell(sent).cells(others)
+    };
+    Ledger::new(
+        "Counts",
+        "How many records each source has sent, and how many of them the counter has in its state, holds back, and has in the last checkpoint.",
+    )
+    .columns(["sent", "counted", "held back", "saved"])
+    .rows(SOURCES.into_iter().enumerate().map(row))
+}

@@ -1,0 +1,88 @@
+//! What the reader may set whatever the protocol, and what a client may ask.
+
+use engine::sim::{self, ArgumentKind, Choices, Commands, Duration, ParamSpec, Protects, Switch};
+
+/// The invariant that all atomic commit is about.
+pub const AGREEMENT: &str = "agreement";
+/// How much the transfer at the beginning of a run moves to each payee.
+pub const AMOUNT: i32 = 10;
+
+/// The params of every protocol begin with these.
+pub const PARAMS: [ParamSpec; 6] = [
+    ParamSpec::toggle(
+        "at_once",
+        "Begin with a transfer",
+        "The coordinator starts a transfer of 10 as soon as it runs. Read at the start of a run.",
+    )
+    .with_default(1),
+    ParamSpec::choice(
+        "refuses",
+        "Frozen account",
+        &["none", "node 1", "node 2", "node 3", "node 4", "node 5"],
+        "The bank with this account votes no on every transfer.",
+    ),
+    ParamSpec::number(
+        "patience_ms",
+        "Patience",
+        50..=10_000,
+        "ms",
+        "A node that waits this long for a vote, a decision, or an acknowledgment does something about it.",
+    )
+    .with_step(50)
+    .with_default(300),
+    ParamSpec::rule(
+        "force",
+        "Write to disk before answering",
+        Protects::Invariant(AGREEMENT),
+        "Votes and commits are on disk before anybody hears of them. Without this rule a crash loses them, and the node breaks its word.",
+    ),
+    ParamSpec::rule(
+        "all_votes",
+        "Commit only if all have voted yes",
+        Protects::Invariant("all-voted-yes"),
+        "A vote that doesn't arrive counts as no. Without this rule it counts as yes.",
+    ),
+    ParamSpec::rule(
+        "hold_locks",
+        "Hold locks until the outcome is known",
+        Protects::Invariant("no-overdraft"),
+        "Others wait for an account that is part of a transfer. Without this rule a bank unlocks it after voting, and may promise the same \
+         money twice.",
+    ),
+];
+
+pub const AT_ONCE: Switch = Switch::named(&PARAMS, "at_once");
+pub const REFUSES: Choices = Choices::named(&PARAMS, "refuses");
+pub const PATIENCE: Duration = Duration::named(&PARAMS, "patience_ms");
+pub const FORCE: Switch = Switch::named(&PARAMS, "force");
+pub const ALL_VOTES: Switch = Switch::named(&PARAMS, "all_votes");
+pub const HOLD_LOCKS: Switch = Switch::named(&PARAMS, "hold_locks");
+
+/// What clients ask, of this lesson's atomic commits and sagas alike.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum Request {
+    /// Move this much from the account at node 1 to each other account.
+    Pay(i32),
+    /// What is the balance?
+    Read,
+}
+
+/// The command that asks for a transfer.
+pub const PAY: sim::Request<Request> = sim::Request::new(
+    "pay",
+    "Transfer money",
+    "Moves this much from the account at node 1 to each other account. Ask node 0.",
+    |given| Ok(Request::Pay(given.number(0))),
+)
+.taking(&[("amount", ArgumentKind::Number { min: 1, max: 100, default: 10 })]);
+/// The command that asks for a balance.
+pub const READ: sim::Request<Request> = sim::Request::new(
+    "read",
+    "Ask for the balance",
+    "The bank answers with the balance of its account, as soon as the account is not locked.",
+    |_| Ok(Request::Read),
+);
+
+impl Commands for Request {
+    const COMMANDS: &'static [sim::Request<Self>] = &[PAY, READ];
+}

@@ -1,0 +1,175 @@
+//! Paxos Commit: Gray & Lamport, "Consensus on Transaction Commit", 2006, §4.
+//!
+//! The outcome hangs on the banks' votes, and each vote is a value that Paxos chooses. So no single node
+//! is needed to learn the outcome: any majority of the acceptors will do. The first ballot of each vote
+//! belongs to the bank itself, which saves a phase.
+//!
+//! ```text
+//!   Prepare ─▶ all banks
+//!   Yes ─▶ all acceptors              ballot 0: each bank proposes its own vote
+//!   Accepted ─▶ the coordinator       from a majority: all votes are chosen, and the transfer is committed
+//!   Commit ─▶ all
+//!
+//!   the coordinator is silent: any node starts a higher ballot, for all votes at once
+//!     NewBallot ─▶ acceptors,  Promise ◀─      from a majority: adopt accepted votes; a missing one is a no
+//!     Propose ─▶ acceptors,    Accepted ◀─
+//! ```
+//!
+//! With F failures to survive there are 2F + 1 acceptors: the coordinator and the first 2F banks. With F = 0
+//! this is two-phase commit.
+
+mod message;
+mod rules;
+
+use super::atomic::{Atomic, Commit, Cx, This, Tx, params, show};
+use super::joined;
+use engine::sim::sorted::SortedMap;
+use engine::sim::{Fact, NodeId, Number, ParamSpec, Params, Protects, Switch};
+use message::Message;
+
+/// The protocol's own part.
+pub struct PaxosCommit;
+
+/// The number of an attempt to finish a transfer. Ballot 0 is the banks' own; ballot b belongs to node b mod
+/// n, so no two nodes share one.
+pub type Ballot = u32;
+
+/// What an acceptor keeps on disk of a transfer.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Acceptor {
+    /// It takes part in no lower ballot.
+    pub promised: Ballot,
+    /// For each bank, the vote that it has accepted last, and in which ballot.
+    pub accepted: SortedMap<NodeId, (Ballot, bool)>,
+}
+
+/// What a node keeps on disk.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Disk {
+    /// As an acceptor.
+    pub acceptors: SortedMap<Tx, Acceptor>,
+    /// As a leader: the last ballot that it has started. It must not start the same twice, not even
+    /// after a crash.
+    pub started: SortedMap<Tx, Ballot>,
+}
+
+/// What a node keeps in memory.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Memory {
+    /// As an acceptor: the banks whose yes has come in ballot 0. They are written to disk together.
+    pub votes: SortedMap<Tx, Vec<NodeId>>,
+    /// As a leader: its present ballot for each transfer.
+    pub leading: SortedMap<Tx, Leading>,
+}
+
+/// A ballot under way.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Leading {
+    pub ballot: Ballot,
+    /// The acceptors that have answered in the present phase.
+    pub answers: Vec<NodeId>,
+    /// The votes: while promises come in, what was reported of them; after that, what is proposed.
+    pub votes: SortedMap<NodeId, (Ballot, bool)>,
+    /// Whether the votes are proposed.
+    pub is_proposed: bool,
+}
+
+const PARAMS: [ParamSpec; 9] = joined(&[
+    &params::PARAMS,
+    &[
+        ParamSpec::number(
+            "failures",
+            "Failures to survive (F)",
+            0..=2,
+            "",
+            "There are 2F + 1 acceptors, given enough nodes. With 0 this is two-phase commit.",
+        )
+        .with_default(1),
+        ParamSpec::rule(
+            "majority",
+            "Wait for a majority of the acceptors",
+            Protects::Invariant(params::AGREEMENT),
+            "A vote counts once a majority has accepted it. Without this rule one acceptor is enough.",
+        ),
+        ParamSpec::rule(
+            "adopt",
+            "A new leader adopts accepted votes",
+            Protects::Invariant(params::AGREEMENT),
+            "A vote that was accepted may have been counted already. Without this rule a new leader treats it as missing, and aborts.",
+        ),
+    ],
+]);
+
+const FAILURES: Number = Number::named(&PARAMS, "failures");
+pub const MAJORITY: Switch = Switch::named(&PARAMS, "majority");
+pub const ADOPT: Switch = Switch::named(&PARAMS, "adopt");
+
+/// How many failures the acceptors of a cluster survive.
+pub fn failures(params: &Params, nodes: u16) -> u16 {
+    u16::try_from(params.count(FAILURES)).unwrap_or(0).min((nodes - 1) / 2)
+}
+
+const FACTS: [Fact<Atomic<PaxosCommit>>; 15] = joined(&[
+    &show::facts(),
+    &[
+        Fact::milestone(
+            "ballot-started",
+            "Node {node} is tired of waiting, and tries to finish {tx} in ballot {ballot}.",
+            message::ballot_started,
+        ),
+        Fact::milestone(
+            "votes-adopted",
+            "Node {node} finds all votes on {tx} among the acceptors: it may be committed already.",
+            |seen| message::proposed(seen, true),
+        ),
+        Fact::milestone(
+            "vote-missing",
+            "Node {node} finds no vote by node {other} on {tx}, so it proposes a no.",
+            |seen| message::proposed(seen, false),
+        ),
+    ],
+]);
+
+impl Commit for PaxosCommit {
+    type Disk = Disk;
+    type Memory = Memory;
+    type Message = Message;
+
+    const NAME: &'static str = "Paxos Commit";
+    const PARAMS: &'static [ParamSpec] = &PARAMS;
+    const FACTS: &'static [Fact<Atomic<Self>>] = &FACTS;
+    const FORCES_COMMIT: bool = false;
+
+    fn prepare(tx: Tx, change: i32) -> Message {
+        Message::Prepare { tx, change }
+    }
+    fn vote(tx: Tx, yes: bool) -> Message {
+        if yes { Message::Yes(tx) } else { Message::No(tx) }
+    }
+    fn await_votes(node: &mut This<'_, Self>, tx: Tx, cx: &mut Cx<'_, Self>) {
+        rules::lead_first_ballot(node, tx, cx);
+    }
+    fn send_vote(node: &mut This<'_, Self>, tx: Tx, yes: bool, cx: &mut Cx<'_, Self>) {
+        rules::send_vote(node, tx, yes, cx);
+    }
+    fn on_message(
+        node: &mut This<'_, Self>,
+        from: NodeId,
+        message: &Message,
+        cx: &mut Cx<'_, Self>,
+    ) {
+        rules::on_message(node, from, message, cx);
+    }
+    fn on_patience(node: &mut This<'_, Self>, tx: Tx, cx: &mut Cx<'_, Self>) {
+        rules::start_ballot(node, tx, cx);
+    }
+    fn on_recovery(node: &mut This<'_, Self>, cx: &mut Cx<'_, Self>) {
+        rules::recover(node, cx);
+    }
+    fn failures(params: &Params, nodes: u16) -> u16 {
+        failures(params, nodes)
+    }
+    fn leads(memory: &Memory, _: NodeId) -> bool {
+        !memory.leading.is_empty()
+    }
+}

@@ -1,0 +1,119 @@
+//! Two-phase commit with presumed abort and cooperative termination: Gray, "Notes on Data Base
+//! Operating Systems", 1978, §5.8.3.3; Bernstein, Hadzilacos & Goodman, "Concurrency Control and
+//! Recovery in Database Systems", 1987, §7.4; Mohan, Lindsay & Obermarck, "Transaction Management in
+//! the R* Distributed Database Management System", 1986.
+//!
+//! ```text
+//!   phase 1   Prepare ─▶ all banks      a bank writes "yes" to its log, and may no longer decide alone
+//!             Yes or No ◀─
+//!   phase 2   the coordinator writes "commit" to its log: this is the decision
+//!             Commit ─▶ all banks       a bank writes "commit", and unlocks the account
+//!             Ack ◀─                    once all have come, the coordinator may forget
+//! ```
+
+mod message;
+mod rules;
+
+use super::atomic::{Atomic, Commit, Cx, This, Tx, params, show, wait};
+use super::joined;
+use engine::sim::sorted::SortedMap;
+use engine::sim::{Fact, NodeId, ParamSpec, Protects, Switch};
+use message::Message;
+
+/// The protocol's own part.
+pub struct TwoPhase;
+
+/// What the coordinator keeps in memory.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Coordinator {
+    /// The banks that have answered: with a yes until the decision, with an acknowledgment after it.
+    /// What has no entry is forgotten.
+    pub answers: SortedMap<Tx, Vec<NodeId>>,
+}
+
+const PARAMS: [ParamSpec; 9] = joined(&[
+    &params::PARAMS,
+    &[
+        ParamSpec::rule(
+            "wait_for_outcome",
+            "After a yes, wait for the outcome",
+            Protects::Invariant(params::AGREEMENT),
+            "A bank that has voted yes keeps the account locked until it knows the outcome. Without this rule it aborts when it loses \
+             patience.",
+        ),
+        ParamSpec::rule(
+            "remember",
+            "Remember a commit until all have acknowledged it",
+            Protects::Invariant(params::AGREEMENT),
+            "The coordinator presumes a transfer aborted if it has no record of it. Without this \
+             rule it forgets commits at once, and then denies them.",
+        ),
+        ParamSpec::toggle(
+            "ask_banks",
+            "Banks ask each other",
+            "A bank that waits for the outcome asks the other banks too, not only the coordinator.",
+        )
+        .with_default(1),
+    ],
+]);
+
+pub const WAIT_FOR_OUTCOME: Switch = Switch::named(&PARAMS, "wait_for_outcome");
+pub const REMEMBER: Switch = Switch::named(&PARAMS, "remember");
+pub const ASK_BANKS: Switch = Switch::named(&PARAMS, "ask_banks");
+
+const FACTS: [Fact<Atomic<TwoPhase>>; 16] = joined(&[
+    &show::facts(),
+    &[
+        Fact::milestone(
+            "blocked",
+            "Nobody who is up can say what became of {tx}: {locked} accounts stay locked.",
+            message::blocked,
+        ),
+        Fact::detail("asked-around", "Node {node} asks what became of {tx}.", message::asked),
+        Fact::detail(
+            "told-nothing",
+            "Node {other} can't tell node {node} what became of {tx}.",
+            message::told_nothing,
+        ),
+        Fact::milestone(
+            "told-by-a-bank",
+            "Node {node} learns from node {other}, and not from the coordinator, what became of {tx}.",
+            message::told_by_a_bank,
+        ),
+    ],
+]);
+
+impl Commit for TwoPhase {
+    type Disk = ();
+    type Memory = Coordinator;
+    type Message = Message;
+
+    const NAME: &'static str = "Two-phase commit";
+    const PARAMS: &'static [ParamSpec] = &PARAMS;
+    const FACTS: &'static [Fact<Atomic<Self>>] = &FACTS;
+
+    fn prepare(tx: Tx, change: i32) -> Message {
+        Message::Prepare { tx, change }
+    }
+    fn vote(tx: Tx, yes: bool) -> Message {
+        if yes { Message::Yes(tx) } else { Message::No(tx) }
+    }
+    fn await_votes(node: &mut This<'_, Self>, tx: Tx, cx: &mut Cx<'_, Self>) {
+        node.volatile.own.answers.insert(tx, Vec::new());
+        wait(tx, cx);
+    }
+    fn on_message(
+        node: &mut This<'_, Self>,
+        from: NodeId,
+        message: &Message,
+        cx: &mut Cx<'_, Self>,
+    ) {
+        rules::on_message(node, from, *message, cx);
+    }
+    fn on_patience(node: &mut This<'_, Self>, tx: Tx, cx: &mut Cx<'_, Self>) {
+        rules::on_patience(node, tx, cx);
+    }
+    fn on_recovery(node: &mut This<'_, Self>, cx: &mut Cx<'_, Self>) {
+        rules::recover(node, cx);
+    }
+}

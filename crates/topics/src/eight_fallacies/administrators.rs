@@ -1,0 +1,455 @@
+//! There is one administrator: a gateway forgets idle connections, an application pings to keep its
+//! own alive, and each of the two times is set by someone who does not know about the other.
+//!
+//! ```text
+//!   application ──Ping──▶ gateway      within the idle limit: the connection stays
+//!   application ──Query─▶ gateway ✕    after it: no such connection, and nobody is told
+//! ```
+//!
+//! With the rule on, the gateway states its limit when it opens a connection and with every Pong,
+//! and the application stays well within it, like BGP's hold time and HTTP's Keep-Alive header.
+
+use super::{Trouble, figure, figures, trouble};
+use engine::sim::{
+    Bindings, Broken, Choice, Cluster, Context, Duration, Env, Exhibit, Fact, Invariant, Layout,
+    MessageKind, Messages, Never, Node, NodeId, NodeView, Observation, Observe, ParamSpec, Params,
+    Protects, Protocol, Role, Switch, TimerInfo, Timers, Tone, Trace, Transition, yes_no,
+};
+use std::ops::Range;
+
+/// The protocol.
+pub struct Administrators;
+
+const APPLICATION: NodeId = NodeId(0);
+const GATEWAY: NodeId = NodeId(1);
+const DATABASE: NodeId = NodeId(2);
+/// How often the application pings within an idle limit that it knows.
+const PINGS_IN_LIMIT: u64 = 3;
+
+const PARAMS: &[ParamSpec] = &[
+    ParamSpec::number(
+        "idle_ms",
+        "Idle limit (administrator A)",
+        800..=10_000,
+        "ms",
+        "After this long without traffic the gateway forgets a connection and frees its memory.",
+    )
+    .with_step(100)
+    .with_default(3_000),
+    ParamSpec::number(
+        "ping_ms",
+        "Time between pings (administrator B)",
+        300..=10_000,
+        "ms",
+        "How often the application shows that it is still there. Fewer pings save power.",
+    )
+    .with_step(100)
+    .with_default(1_000),
+    ParamSpec::number(
+        "query_ms",
+        "Time between queries",
+        500..=10_000,
+        "ms",
+        "How often the application queries the database.",
+    )
+    .with_step(100)
+    .with_default(1_700),
+    ParamSpec::number(
+        "wait_ms",
+        "Wait for an answer",
+        600..=5_000,
+        "ms",
+        "How long the application waits before it assumes that the connection is broken and opens another.",
+    )
+    .with_step(100)
+    .with_default(800),
+    ParamSpec::rule(
+        "agree",
+        "Announce the idle limit",
+        Protects::Invariant("not-forgotten"),
+        "The gateway states its limit in Opened and Pong, and the application pings three times within it. Without this \
+         rule each side goes by its own number.",
+    ),
+];
+
+const IDLE: Duration = Duration::named(PARAMS, "idle_ms");
+const PING_EVERY: Duration = Duration::named(PARAMS, "ping_ms");
+const QUERY_EVERY: Duration = Duration::named(PARAMS, "query_ms");
+const WAIT: Duration = Duration::named(PARAMS, "wait_ms");
+const AGREE: Switch = Switch::named(PARAMS, "agree");
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum Volatile {
+    Application(Application),
+    Gateway {
+        is_open: bool,
+        /// The connection was open until it had been idle for too long.
+        forgot: bool,
+        /// The idle limit that applies to it, in microseconds.
+        limit_us: u64,
+    },
+    Database,
+}
+
+/// The application's side of its connection.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Application {
+    is_open: bool,
+    /// Of its last query.
+    number: u32,
+    is_waiting: bool,
+    /// The gateway's limit in microseconds, as last stated; 0 if it never was.
+    limit_us: u64,
+}
+
+/// A limit is in microseconds, and 0 if it is not stated. Queries are numbered.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum Message {
+    Open,
+    Opened(u64),
+    Ping,
+    Pong(u64),
+    Query(u32),
+    Answer(u32),
+}
+
+const OPEN: MessageKind = MessageKind::request("Open", "OPEN", Tone::Leader, "Open a connection.");
+const OPENED: MessageKind =
+    MessageKind::reply("Opened", "OPEN", Tone::Leader, "The connection is open.");
+const PING: MessageKind =
+    MessageKind::request("Ping", "PING", Tone::Neutral, "The application is still there.");
+const PONG: MessageKind =
+    MessageKind::reply("Pong", "PONG", Tone::Neutral, "So is the connection.");
+const QUERY: MessageKind =
+    MessageKind::request("Query", "ASK", Tone::Candidate, "A query for the database.");
+const ANSWER: MessageKind =
+    MessageKind::reply("Answer", "OK", Tone::Good, "The database's answer.");
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] = &[OPEN, OPENED, PING, PONG, QUERY, ANSWER];
+
+    fn kind(&self) -> &'static MessageKind {
+        match self {
+            Message::Open => &OPEN,
+            Message::Opened(_) => &OPENED,
+            Message::Ping => &PING,
+            Message::Pong(_) => &PONG,
+            Message::Query(_) => &QUERY,
+            Message::Answer(_) => &ANSWER,
+        }
+    }
+    fn describe(&self) -> String {
+        let limit = |us: u64| match us {
+            0 => String::new(),
+            _ => format!(", idle for {} ms at most", us / 1_000),
+        };
+        match self {
+            Message::Open => "Open a connection".to_owned(),
+            Message::Opened(limit_us) => format!("The connection is open{}", limit(*limit_us)),
+            Message::Ping => "Ping".to_owned(),
+            Message::Pong(limit_us) => format!("Pong{}", limit(*limit_us)),
+            Message::Query(number) => format!("Query {number}"),
+            Message::Answer(number) => format!("Answer to query {number}"),
+        }
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Timer {
+    Ping,
+    Query,
+    /// For an answer, or an open connection.
+    Answer,
+    Idle,
+}
+
+impl Timers for Timer {
+    const PLAIN: &'static [(Self, TimerInfo)] = &[
+        (Timer::Ping, TimerInfo { name: "next ping", action: "ping now" }),
+        (Timer::Query, TimerInfo { name: "next query", action: "query now" }),
+        (Timer::Answer, TimerInfo { name: "answer", action: "stop waiting now" }),
+        (Timer::Idle, TimerInfo { name: "idle limit", action: "forget the connection now" }),
+    ];
+
+    fn code(self) -> u32 {
+        self as u32
+    }
+}
+
+type Cx<'a> = Context<'a, Administrators>;
+
+impl Protocol for Administrators {
+    type Stable = ();
+    type Volatile = Volatile;
+    type Message = Message;
+    type Timer = Timer;
+    type Command = Never;
+    type Ghost = Totals;
+
+    const PARAMS: &'static [ParamSpec] = PARAMS;
+
+    fn blank_disk(_: &Env<'_>) {}
+    fn on_start((): &mut (), cx: &mut Cx<'_>) -> Volatile {
+        match cx.me() {
+            APPLICATION => {
+                let mut application = Application::default();
+                cx.set_timer(Timer::Query, cx.us(QUERY_EVERY));
+                application.open(cx);
+                Volatile::Application(application)
+            }
+            GATEWAY => Volatile::Gateway { is_open: false, forgot: false, limit_us: 0 },
+            _ => Volatile::Database,
+        }
+    }
+    fn on_message(node: &mut Node<'_, Self>, from: NodeId, message: &Message, cx: &mut Cx<'_>) {
+        match (&mut *node.volatile, message) {
+            (Volatile::Application(application), message) => application.receive(message, cx),
+            (Volatile::Gateway { is_open, forgot, limit_us }, Message::Open) => {
+                (*is_open, *forgot) = (true, false);
+                pass(limit_us, from, message, cx);
+            }
+            (Volatile::Gateway { is_open: false, .. }, _) => {
+                cx.say(|| "There is no such connection: the message is dropped.".to_owned())
+            }
+            (Volatile::Gateway { limit_us, .. }, message) => pass(limit_us, from, message, cx),
+            (Volatile::Database, Message::Query(number)) => {
+                cx.send(GATEWAY, Message::Answer(*number))
+            }
+            _ => {}
+        }
+    }
+    fn on_timer(node: &mut Node<'_, Self>, timer: Timer, cx: &mut Cx<'_>) {
+        match (timer, &mut *node.volatile) {
+            (Timer::Ping, Volatile::Application(application)) => {
+                cx.rule("keep the connection alive");
+                cx.send(GATEWAY, Message::Ping);
+                application.wait_for_ping(cx);
+            }
+            (Timer::Query, Volatile::Application(application)) => {
+                cx.set_timer(Timer::Query, cx.us(QUERY_EVERY));
+                if application.is_open && !application.is_waiting {
+                    application.number += 1;
+                    application.is_waiting = true;
+                    cx.send(GATEWAY, Message::Query(application.number));
+                    cx.set_timer(Timer::Answer, cx.us(WAIT));
+                }
+            }
+            (Timer::Answer, Volatile::Application(application)) => application.open(cx),
+            (Timer::Idle, Volatile::Gateway { is_open, forgot, .. }) => {
+                cx.rule("forget an idle connection");
+                (*is_open, *forgot) = (false, true);
+                cx.say(|| {
+                    "The connection was idle for too long: the gateway forgets it and tells nobody."
+                        .to_owned()
+                });
+            }
+            _ => {}
+        }
+    }
+}
+
+/// The gateway passes on what arrives over an open connection, which is then no longer idle. If it
+/// states its limit, a new one applies only once it has been stated.
+fn pass(limit_us: &mut u64, from: NodeId, message: &Message, cx: &mut Cx<'_>) {
+    cx.rule("pass a message on");
+    let is_told = matches!(message, Message::Open | Message::Ping);
+    if is_told || !cx.on(AGREE) {
+        *limit_us = cx.us(IDLE);
+    }
+    cx.set_timer(Timer::Idle, *limit_us);
+    let stated_us = if cx.on(AGREE) { cx.us(IDLE) } else { 0 };
+    match message {
+        Message::Open => cx.send(from, Message::Opened(stated_us)),
+        Message::Ping => cx.send(from, Message::Pong(stated_us)),
+        Message::Query(number) => cx.send(DATABASE, Message::Query(*number)),
+        Message::Answer(number) => cx.send(APPLICATION, Message::Answer(*number)),
+        Message::Opened(_) | Message::Pong(_) => {}
+    }
+}
+
+impl Application {
+    /// Asks for a connection, and for another if that takes too long.
+    fn open(&mut self, cx: &mut Cx<'_>) {
+        cx.rule("open a connection");
+        (self.is_open, self.is_waiting) = (false, false);
+        cx.cancel_timer(Timer::Ping);
+        cx.send(GATEWAY, Message::Open);
+        cx.set_timer(Timer::Answer, cx.us(WAIT));
+    }
+
+    /// Time between two pings: the application's own, or less if the gateway has stated a limit.
+    fn ping_us(&self, params: &Params) -> u64 {
+        match self.limit_us {
+            0 => params.us(PING_EVERY),
+            limit_us => params.us(PING_EVERY).min(limit_us / PINGS_IN_LIMIT),
+        }
+    }
+
+    fn wait_for_ping(&self, cx: &mut Cx<'_>) {
+        cx.set_timer(Timer::Ping, self.ping_us(cx.params()));
+    }
+
+    fn receive(&mut self, message: &Message, cx: &mut Cx<'_>) {
+        match *message {
+            Message::Opened(limit_us) if !self.is_open => {
+                (self.is_open, self.limit_us) = (true, limit_us);
+                cx.cancel_timer(Timer::Answer);
+                self.wait_for_ping(cx);
+            }
+            Message::Pong(limit_us) if self.is_open && limit_us != self.limit_us => {
+                self.limit_us = limit_us;
+                self.wait_for_ping(cx);
+            }
+            Message::Answer(number) if number == self.number && self.is_waiting => {
+                self.is_waiting = false;
+                cx.cancel_timer(Timer::Answer);
+            }
+            _ => {}
+        }
+    }
+}
+
+impl Observe for Administrators {
+    const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
+        name: "not-forgotten",
+        sentence: "No query reaches a gateway that has forgotten its connection. This assumes that pings arrive.",
+        check: |_, totals| {
+            totals.lost.never(|number| Broken {
+                nodes: vec![APPLICATION, GATEWAY],
+                says: format!("The gateway has forgotten the connection of query {number}."),
+            })
+        },
+    }];
+    const FACTS: &'static [Fact<Self>] = &[
+        Fact::detail("opened", "The application has a connection through the gateway.", |seen| {
+            match seen.delivered()? {
+                (id, Message::Opened(_)) => Some(Bindings::node(id.to)),
+                _ => None,
+            }
+        }),
+        Fact::milestone(
+            "forgotten",
+            "The gateway forgets the connection, which was idle for {ms} ms.",
+            |seen| match (seen.step().choice, seen.memory(GATEWAY)?) {
+                (Choice::Fire(id), Volatile::Gateway { limit_us, .. })
+                    if id.code == Timer::Idle.code() =>
+                {
+                    Some(Bindings::node(GATEWAY).with("ms", limit_us / 1_000))
+                }
+                _ => None,
+            },
+        ),
+        Fact::milestone(
+            "query-lost",
+            "The gateway has forgotten the connection and drops query {query}.",
+            |seen| Some(Bindings::node(GATEWAY).with("query", lost_query(seen)?)),
+        ),
+        Fact::milestone(
+            "idle-limit-set",
+            "Administrator A has the gateway forget a connection after {ms} ms.",
+            |seen| set_now(seen, IDLE, GATEWAY),
+        ),
+        Fact::milestone(
+            "ping-time-set",
+            "Administrator B has the application ping every {ms} ms.",
+            |seen| set_now(seen, PING_EVERY, APPLICATION),
+        ),
+        Fact::detail("answered", "Query {query} is answered.", |seen| match seen.delivered()? {
+            (id, Message::Answer(number)) if id.to == APPLICATION => {
+                Some(Bindings::node(APPLICATION).with("query", number))
+            }
+            _ => None,
+        }),
+    ];
+
+    fn layout(nodes: u16, _: &Params) -> Layout {
+        Layout::columns([0..1, 1..2, 2..nodes])
+    }
+    fn clients(_: u16) -> Range<u16> {
+        0..1
+    }
+    fn observe(totals: &mut Totals, seen: &Transition<'_, Self>) {
+        match seen.delivered() {
+            Some((id, Message::Query(_))) if id.to == GATEWAY => totals.asked += 1,
+            Some((id, Message::Answer(_))) if id.to == APPLICATION => totals.answered += 1,
+            Some((_, Message::Ping)) => totals.pings += 1,
+            _ => {}
+        }
+        if let Some(number) = lost_query(seen) {
+            totals.lost.note(number);
+        }
+    }
+    fn role((): &(), node: &Volatile) -> Role {
+        match node {
+            Volatile::Application(_) => Role::client("application", "A", Tone::Follower),
+            Volatile::Gateway { is_open: true, .. } => Role::member("gateway", "G", Tone::Leader),
+            Volatile::Gateway { .. } => Role::member("gateway, shut", "G", Tone::Pending),
+            Volatile::Database => Role::member("database", "D", Tone::Neutral),
+        }
+    }
+    fn view(cluster: &Cluster<'_, Self>, id: NodeId) -> NodeView {
+        match cluster.memory(id) {
+            Some(Volatile::Application(application)) => {
+                let ping_ms = application.ping_us(cluster.params()) / 1_000;
+                NodeView::new(format!("pings every {ping_ms} ms"))
+                    .memory(
+                        "open",
+                        yes_no(application.is_open),
+                        "Whether it thinks that its connection is open.",
+                    )
+                    .memory("query", application.number, "The number of its last query.")
+                    .countdown(Timer::Ping)
+            }
+            Some(Volatile::Gateway { is_open, limit_us, .. }) => {
+                NodeView::new(format!("limit {} ms", limit_us / 1_000))
+                    .memory("open", yes_no(*is_open), "Whether it knows the connection.")
+                    .countdown(Timer::Idle)
+            }
+            Some(Volatile::Database) | None => NodeView::default(),
+        }
+    }
+    fn exhibits(_: &Cluster<'_, Self>, totals: &Totals, _: &Trace) -> Vec<Exhibit> {
+        figures([
+            figure("queries", totals.asked, "that reached the gateway"),
+            figure("answered", totals.answered, "by the database"),
+            trouble(
+                "lost",
+                totals.lost.count,
+                "dropped by the gateway, which had forgotten the connection",
+            ),
+            figure("pings", totals.pings, "that kept the connection alive, or tried to"),
+        ])
+    }
+}
+
+/// What became of all queries.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Totals {
+    asked: u32,
+    answered: u32,
+    pings: u32,
+    /// Queries whose connection the gateway had forgotten.
+    lost: Trouble<u32>,
+}
+
+/// The query that has just reached a gateway that has forgotten its connection.
+fn lost_query(seen: &Transition<'_, Administrators>) -> Option<u32> {
+    let (id, Message::Query(number)) = seen.delivered()? else { return None };
+    let has_forgotten =
+        matches!(seen.memory(id.to)?, Volatile::Gateway { is_open: false, forgot: true, .. });
+    has_forgotten.then_some(*number)
+}
+
+/// What an administrator has just set, if it is that param; it belongs to that node.
+fn set_now(
+    seen: &Observation<'_, Administrators>,
+    param: Duration,
+    node: NodeId,
+) -> Option<Bindings> {
+    match seen.step().choice {
+        Choice::Param { index, value } if *index == param.index() => {
+            Some(Bindings::node(node).with("ms", value))
+        }
+        _ => None,
+    }
+}

@@ -1,0 +1,449 @@
+//! Topology doesn't change: a client uses a service that moves from host to host.
+//!
+//! ```text
+//!   client ──Request──▶ host 2      "Not here": the service has moved on
+//!   client ──Where────▶ registry    "At host 3"
+//!   client ──Request──▶ host 3 ──▶ Answer
+//! ```
+//!
+//! The registry starts the service on the next host, waits until it runs, and then stops it on the
+//! old one.
+
+use super::{Trouble, figure, figures, trouble};
+use engine::sim::{
+    Bindings, Broken, Cluster, Context, Duration, Env, Exhibit, Fact, Invariant, Layout,
+    MessageKind, Messages, Never, Node, NodeId, NodeView, Observe, ParamSpec, Params, Protects,
+    Protocol, Role, Switch, TimerInfo, Timers, Tone, Trace, Transition, yes_no,
+};
+use std::ops::Range;
+
+/// The protocol.
+pub struct Directory;
+
+const CLIENT: NodeId = NodeId(0);
+/// Knows where the service is, and moves it.
+const REGISTRY: NodeId = NodeId(1);
+/// Where the service is at first. This node and all after it are hosts.
+const FIRST_HOST: NodeId = NodeId(2);
+/// How often a client looks the service up for one request.
+const LOOK_UPS_MAX: u32 = 4;
+
+const PARAMS: &[ParamSpec] = &[
+    ParamSpec::number(
+        "every_ms",
+        "Time between requests",
+        200..=5_000,
+        "ms",
+        "How often the client sends a request, unless one is still under way.",
+    )
+    .with_step(100)
+    .with_default(500),
+    ParamSpec::number(
+        "move_ms",
+        "Time between moves",
+        500..=20_000,
+        "ms",
+        "How often the service moves to the next host.",
+    )
+    .with_step(100)
+    .with_default(2_000),
+    ParamSpec::number(
+        "wait_ms",
+        "Wait for an answer",
+        200..=5_000,
+        "ms",
+        "How long the client waits before it assumes that its request was lost.",
+    )
+    .with_step(100)
+    .with_default(400),
+    ParamSpec::rule(
+        "look_up",
+        "Look up the address",
+        Protects::Invariant("found"),
+        "A client that gets no answer asks the registry where the service is, and goes there. Without this rule it keeps \
+         its hard-coded address.",
+    ),
+];
+
+const EVERY: Duration = Duration::named(PARAMS, "every_ms");
+const MOVE_EVERY: Duration = Duration::named(PARAMS, "move_ms");
+const WAIT: Duration = Duration::named(PARAMS, "wait_ms");
+const LOOK_UP: Switch = Switch::named(PARAMS, "look_up");
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Stable {
+    /// Of the registry: where the service is.
+    home: NodeId,
+    /// Of a host: whether it runs the service.
+    serves: bool,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum Volatile {
+    Client(Client),
+    /// With the host to which it is moving the service.
+    Registry(Option<NodeId>),
+    Host,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Client {
+    /// Where it thinks the service is.
+    address: NodeId,
+    /// Of its last request.
+    number: u32,
+    /// How often it has looked the service up for the request under way; `None` if there is none.
+    under_way: Option<u32>,
+}
+
+/// Requests are numbered.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum Message {
+    Request(u32),
+    Answer(u32),
+    NotHere(u32),
+    Where,
+    Address(NodeId),
+    Start,
+    Started,
+    Stop,
+}
+
+const REQUEST: MessageKind =
+    MessageKind::request("Request", "REQ", Tone::Follower, "A request to the service.");
+const ANSWER: MessageKind = MessageKind::reply("Answer", "OK", Tone::Good, "The service's answer.");
+const NOT_HERE: MessageKind =
+    MessageKind::reply("NotHere", "NO", Tone::Bad, "The service does not run here.");
+const WHERE: MessageKind =
+    MessageKind::request("Where", "ASK", Tone::Candidate, "Where is the service?");
+const ADDRESS: MessageKind =
+    MessageKind::reply("Address", "ADR", Tone::Candidate, "The host that runs the service.");
+const START: MessageKind = MessageKind::request("Start", "RUN", Tone::Leader, "Run the service.");
+const STARTED: MessageKind =
+    MessageKind::reply("Started", "RUN", Tone::Leader, "The service runs here.");
+const STOP: MessageKind = MessageKind::request("Stop", "STOP", Tone::Leader, "Stop the service.");
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] =
+        &[REQUEST, ANSWER, NOT_HERE, WHERE, ADDRESS, START, STARTED, STOP];
+
+    fn kind(&self) -> &'static MessageKind {
+        match self {
+            Message::Request(_) => &REQUEST,
+            Message::Answer(_) => &ANSWER,
+            Message::NotHere(_) => &NOT_HERE,
+            Message::Where => &WHERE,
+            Message::Address(_) => &ADDRESS,
+            Message::Start => &START,
+            Message::Started => &STARTED,
+            Message::Stop => &STOP,
+        }
+    }
+    fn describe(&self) -> String {
+        match self {
+            Message::Request(number) => format!("Request {number}"),
+            Message::Answer(number) => format!("Answer to request {number}"),
+            Message::NotHere(number) => format!("Request {number}: the service is not here"),
+            Message::Where => "Where is the service?".to_owned(),
+            Message::Address(host) => format!("The service is at node {host}"),
+            Message::Start => "Start the service".to_owned(),
+            Message::Started => "The service runs here".to_owned(),
+            Message::Stop => "Stop the service".to_owned(),
+        }
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Timer {
+    Request,
+    Answer,
+    Move,
+}
+
+impl Timers for Timer {
+    const PLAIN: &'static [(Self, TimerInfo)] = &[
+        (Timer::Request, TimerInfo { name: "next request", action: "ask now" }),
+        (Timer::Answer, TimerInfo { name: "answer", action: "stop waiting now" }),
+        (Timer::Move, TimerInfo { name: "next move", action: "move the service now" }),
+    ];
+
+    fn code(self) -> u32 {
+        self as u32
+    }
+}
+
+type Cx<'a> = Context<'a, Directory>;
+
+impl Protocol for Directory {
+    type Stable = Stable;
+    type Volatile = Volatile;
+    type Message = Message;
+    type Timer = Timer;
+    type Command = Never;
+    type Ghost = Totals;
+
+    const PARAMS: &'static [ParamSpec] = PARAMS;
+
+    fn blank_disk(env: &Env<'_>) -> Stable {
+        Stable { home: FIRST_HOST, serves: env.me == FIRST_HOST }
+    }
+    fn on_start(_: &mut Stable, cx: &mut Cx<'_>) -> Volatile {
+        match cx.me() {
+            CLIENT => {
+                cx.set_timer(Timer::Request, cx.us(EVERY));
+                Volatile::Client(Client { address: FIRST_HOST, number: 0, under_way: None })
+            }
+            REGISTRY => {
+                cx.set_timer(Timer::Move, cx.us(MOVE_EVERY));
+                Volatile::Registry(None)
+            }
+            _ => Volatile::Host,
+        }
+    }
+    fn on_message(node: &mut Node<'_, Self>, from: NodeId, message: &Message, cx: &mut Cx<'_>) {
+        match (&mut *node.volatile, message) {
+            (Volatile::Client(client), message) => client.receive(message, cx),
+            (Volatile::Registry(_), Message::Where) => {
+                cx.send(from, Message::Address(node.stable.home))
+            }
+            (Volatile::Registry(next), Message::Started) if *next == Some(from) => {
+                *next = None;
+                cx.send(node.stable.home, Message::Stop);
+                node.stable.home = from;
+            }
+            (Volatile::Host, Message::Request(number)) if node.stable.serves => {
+                cx.send(from, Message::Answer(*number))
+            }
+            (Volatile::Host, Message::Request(number)) => cx.send(from, Message::NotHere(*number)),
+            (Volatile::Host, Message::Start) => {
+                node.stable.serves = true;
+                cx.send(from, Message::Started);
+            }
+            (Volatile::Host, Message::Stop) => node.stable.serves = false,
+            _ => {}
+        }
+    }
+    fn on_timer(node: &mut Node<'_, Self>, timer: Timer, cx: &mut Cx<'_>) {
+        match (timer, &mut *node.volatile) {
+            (Timer::Request, Volatile::Client(client)) => {
+                cx.set_timer(Timer::Request, cx.us(EVERY));
+                if client.under_way.is_none() {
+                    client.number += 1;
+                    client.under_way = Some(0);
+                    client.ask(cx);
+                }
+            }
+            (Timer::Answer, Volatile::Client(client)) => client.find_nobody(cx),
+            (Timer::Move, Volatile::Registry(next)) => {
+                cx.set_timer(Timer::Move, cx.us(MOVE_EVERY));
+                cx.rule("move the service");
+                let hosts = cx.nodes().saturating_sub(FIRST_HOST.0).max(1);
+                let to = NodeId(FIRST_HOST.0 + (node.stable.home.0 - FIRST_HOST.0 + 1) % hosts);
+                *next = Some(to);
+                cx.send(to, Message::Start);
+            }
+            _ => {}
+        }
+    }
+}
+
+impl Client {
+    /// Sends the request under way to where it thinks the service is.
+    fn ask(&mut self, cx: &mut Cx<'_>) {
+        cx.rule("go to the known address");
+        cx.send(self.address, Message::Request(self.number));
+        cx.set_timer(Timer::Answer, cx.us(WAIT));
+    }
+
+    fn receive(&mut self, message: &Message, cx: &mut Cx<'_>) {
+        match *message {
+            Message::Answer(number) if number == self.number => {
+                self.under_way = None;
+                cx.cancel_timer(Timer::Answer);
+            }
+            Message::NotHere(number) if number == self.number => self.find_nobody(cx),
+            Message::Address(host) => {
+                self.address = host;
+                if self.under_way.is_some() {
+                    self.ask(cx);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// The service is not at its address, or does not answer: looks it up, or gives up.
+    fn find_nobody(&mut self, cx: &mut Cx<'_>) {
+        let Some(look_ups) = self.under_way else { return };
+        cx.rule("look the address up");
+        if cx.on(LOOK_UP) && look_ups < LOOK_UPS_MAX {
+            self.under_way = Some(look_ups + 1);
+            cx.send(REGISTRY, Message::Where);
+            cx.set_timer(Timer::Answer, cx.us(WAIT));
+        } else {
+            let Client { address, number, .. } = *self;
+            cx.say(|| {
+                format!(
+                    "The service is not at node {address}: the client gives up on request {number}."
+                )
+            });
+            self.under_way = None;
+            cx.cancel_timer(Timer::Answer);
+        }
+    }
+}
+
+impl Observe for Directory {
+    const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
+        name: "found",
+        sentence: "The client gives up on no request. This assumes that it can reach the registry and a host.",
+        check: |_, totals| {
+            totals.given_up.never(|number| Broken {
+                nodes: vec![CLIENT],
+                says: format!(
+                    "The client gives up on request {number}: it did not find the service."
+                ),
+            })
+        },
+    }];
+    const FACTS: &'static [Fact<Self>] = &[
+        Fact::detail("answered", "Request {request} is answered.", |seen| {
+            let Event::Answered(number) = seen.ghost().last? else { return None };
+            Some(Bindings::node(CLIENT).with("request", number))
+        }),
+        Fact::milestone(
+            "given-up",
+            "The service is not at node {host}: the client gives up on request {request}.",
+            |seen| {
+                let Event::GivenUp(number, host) = seen.ghost().last? else { return None };
+                Some(Bindings::node(CLIENT).with("request", number).with("host", host))
+            },
+        ),
+        Fact::detail(
+            "looked-up",
+            "Request {request} finds no service, and the client asks the registry.",
+            |seen| {
+                let Event::LookedUp(number) = seen.ghost().last? else { return None };
+                Some(Bindings::node(CLIENT).with("request", number))
+            },
+        ),
+        Fact::milestone("moved", "The service has moved to node {host}.", |seen| {
+            let Event::Moved(host) = seen.ghost().last? else { return None };
+            Some(Bindings::node(host).with("host", host))
+        }),
+    ];
+
+    fn layout(nodes: u16, _: &Params) -> Layout {
+        Layout::columns([0..2, 2..nodes]).with_talk_among(0..2)
+    }
+    fn clients(_: u16) -> Range<u16> {
+        0..1
+    }
+    fn observe(totals: &mut Totals, seen: &Transition<'_, Self>) {
+        totals.last = totals.event(seen);
+    }
+    fn role(disk: &Stable, node: &Volatile) -> Role {
+        match node {
+            Volatile::Client(_) => Role::client("client", "C", Tone::Follower),
+            Volatile::Registry(_) => Role::member("registry", "R", Tone::Candidate),
+            Volatile::Host if disk.serves => Role::member("the service", "S", Tone::Leader),
+            Volatile::Host => Role::member("host", "H", Tone::Neutral),
+        }
+    }
+    fn view(cluster: &Cluster<'_, Self>, id: NodeId) -> NodeView {
+        let Some(disk) = cluster.disk(id) else { return NodeView::default() };
+        match (id, cluster.memory(id)) {
+            (_, Some(Volatile::Client(client))) => {
+                let address = format!("node {}", client.address);
+                NodeView::new(format!("asks {address}"))
+                    .memory("address", address, "Where it thinks the service is.")
+                    .memory("request", client.number, "The number of its last request.")
+                    .countdown(Timer::Answer)
+                    .points_at(client.address)
+            }
+            (CLIENT, _) => NodeView::default(),
+            (REGISTRY, _) => {
+                let home = format!("node {}", disk.home);
+                NodeView::new(format!("says {home}"))
+                    .disk("service", home, "Where the service is.")
+                    .countdown(Timer::Move)
+            }
+            _ => NodeView::default().disk("service", yes_no(disk.serves), "Whether it runs here."),
+        }
+    }
+    fn exhibits(_: &Cluster<'_, Self>, totals: &Totals, _: &Trace) -> Vec<Exhibit> {
+        figures([
+            figure("requests", totals.asked, "of the client"),
+            figure("answered", totals.answered, "by whichever host ran the service"),
+            trouble("given up", totals.given_up.count, "because the service was not found"),
+            figure("looked up", totals.look_ups, "how often the client asked the registry"),
+            figure("moves", totals.moves, "of the service"),
+        ])
+    }
+}
+
+/// What became of all requests.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Totals {
+    /// The request under way.
+    open: Option<u32>,
+    asked: u32,
+    answered: u32,
+    look_ups: u32,
+    moves: u32,
+    given_up: Trouble<u32>,
+    /// What the last step showed.
+    last: Option<Event>,
+}
+
+/// With the number of the request.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+enum Event {
+    Answered(u32),
+    /// With the host that was asked last.
+    GivenUp(u32, NodeId),
+    LookedUp(u32),
+    /// To that host.
+    Moved(NodeId),
+}
+
+impl Totals {
+    /// Counts what a step shows.
+    fn event(&mut self, seen: &Transition<'_, Directory>) -> Option<Event> {
+        if let Some((id, Message::Started)) = seen.delivered()
+            && seen.disk(REGISTRY)?.home == id.from
+        {
+            self.moves += 1;
+            return Some(Event::Moved(id.from));
+        }
+        // A client that crashes does not give up: it forgets.
+        let Some(Volatile::Client(client)) = seen.memory(CLIENT) else {
+            self.open = None;
+            return None;
+        };
+        if seen.actor() != Some(CLIENT) {
+            return None;
+        }
+        let open = client.under_way.map(|_| client.number);
+        let before = std::mem::replace(&mut self.open, open);
+        if seen.sent().any(|(id, _)| id.to == REGISTRY) {
+            self.look_ups += 1;
+            return Some(Event::LookedUp(client.number));
+        }
+        match (before, open) {
+            (None, Some(_)) => {
+                self.asked += 1;
+                None
+            }
+            (Some(number), None) if matches!(seen.delivered(), Some((_, Message::Answer(_)))) => {
+                self.answered += 1;
+                Some(Event::Answered(number))
+            }
+            (Some(number), None) => {
+                self.given_up.note(number);
+                Some(Event::GivenUp(number, client.address))
+            }
+            _ => None,
+        }
+    }
+}

@@ -1,0 +1,406 @@
+//! Latency is zero, bandwidth is infinite: browsers fetch the parts of a page from a server.
+//!
+//! ```text
+//!   one by one   Get ▶ ◀ Part  Get ▶ ◀ Part  Get ▶ ◀ Part      a round trip for each part
+//!   in one call  Get ▶ ◀ Part Part Part                        one round trip; the bytes still take their time
+//! ```
+
+use super::{Trouble, figure, figures, trouble};
+use engine::sim::{
+    Bindings, Broken, Choice, Cluster, Context, Duration, Env, Exhibit, Fact, Invariant, Layout,
+    MessageKind, Messages, Never, Node, NodeId, NodeView, Number, Observation, Observe, ParamSpec,
+    Params, Protects, Protocol, Role, Switch, TimerInfo, Timers, Tone, Trace, Transition, capital,
+};
+use std::hash::{Hash, Hasher};
+use std::ops::Range;
+
+/// The protocol.
+pub struct Page;
+
+/// The server; every other node is a browser.
+const SERVER: NodeId = NodeId(0);
+/// A part that fits the screen is this many times smaller than the original.
+const FIT_FACTOR: u32 = 10;
+/// How long a browser waits before it assumes that its call, or the answer, was lost.
+const LOST_US: u64 = 10_000_000;
+
+const PARAMS: &[ParamSpec] = &[
+    ParamSpec::number(
+        "parts",
+        "Parts of a page",
+        1..=60,
+        "",
+        "Pictures, style sheets, rows of a table.",
+    )
+    .with_default(12),
+    ParamSpec::number(
+        "bytes",
+        "Size of a part",
+        500..=200_000,
+        "bytes",
+        "The original size, before anyone asked what a screen needs.",
+    )
+    .with_step(500)
+    .with_default(2_000),
+    ParamSpec::number(
+        "patience_ms",
+        "Patience",
+        100..=20_000,
+        "ms",
+        "How long a reader is happy to wait for a page.",
+    )
+    .with_step(100)
+    .with_default(1_000),
+    ParamSpec::number(
+        "pause_ms",
+        "Time between pages",
+        100..=5_000,
+        "ms",
+        "The time from a page load to the next click.",
+    )
+    .with_step(100)
+    .with_default(500),
+    ParamSpec::rule(
+        "one_call",
+        "All parts in one call",
+        Protects::Invariant("in-time"),
+        "Without this rule a browser asks for each part only when the one before it has arrived.",
+    ),
+    ParamSpec::rule(
+        "fit",
+        "Send what the screen needs",
+        Protects::Invariant("in-time"),
+        "Parts are sent at a tenth of their size. Without this rule they are sent as they were made, which a narrow link \
+         cannot carry in time.",
+    ),
+];
+
+const PARTS: Number = Number::named(PARAMS, "parts");
+const BYTES: Number = Number::named(PARAMS, "bytes");
+const PATIENCE: Duration = Duration::named(PARAMS, "patience_ms");
+const PAUSE: Duration = Duration::named(PARAMS, "pause_ms");
+const ONE_CALL: Switch = Switch::named(PARAMS, "one_call");
+const FIT: Switch = Switch::named(PARAMS, "fit");
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum Volatile {
+    Server,
+    Browser(Browser),
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Browser {
+    /// The page under way, or the last one.
+    now: Load,
+    is_loading: bool,
+    /// The last complete page, and how long it took, in microseconds of this node's clock.
+    last: Option<(Load, u64)>,
+    loaded: u32,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+struct Load {
+    number: u32,
+    began_us: i64,
+    parts: u32,
+    calls: u32,
+    bytes: u64,
+    is_late: bool,
+}
+
+/// With the number of the page, the first part, and how many parts.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum Message {
+    Get(u32, u32, u32),
+    Parts(u32, u32, u32, Bulk),
+}
+
+/// So many bytes whose contents do not matter.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Bulk(u32);
+
+impl Hash for Bulk {
+    /// Hashes as many bytes as it stands for, so that it takes up their room on the wire.
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        const PIECE: [u8; 1_024] = [0; 1_024];
+        let mut rest = usize::try_from(self.0).unwrap_or(0);
+        while rest > 0 {
+            let piece = rest.min(PIECE.len());
+            state.write(PIECE.get(..piece).unwrap_or(&[]));
+            rest -= piece;
+        }
+    }
+}
+
+const GET: MessageKind =
+    MessageKind::request("Get", "GET", Tone::Follower, "Send these parts of the page.");
+const PARTS_SENT: MessageKind = MessageKind::reply("Parts", "PRT", Tone::Candidate, "The parts.");
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] = &[GET, PARTS_SENT];
+
+    fn kind(&self) -> &'static MessageKind {
+        match self {
+            Message::Get(..) => &GET,
+            Message::Parts(..) => &PARTS_SENT,
+        }
+    }
+    fn describe(&self) -> String {
+        let parts = |first: u32, count: u32| match count {
+            1 => format!("part {}", first + 1),
+            _ => format!("parts {} to {}", first + 1, first + count),
+        };
+        match self {
+            Message::Get(page, first, count) => {
+                format!("Get {} of page {page}", parts(*first, *count))
+            }
+            Message::Parts(page, first, count, Bulk(bytes)) => {
+                let parts = capital(&parts(*first, *count));
+                format!("{parts} of page {page}, {bytes} bytes")
+            }
+        }
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Timer {
+    Open,
+    Patience,
+    Answer,
+}
+
+impl Timers for Timer {
+    const PLAIN: &'static [(Self, TimerInfo)] = &[
+        (Timer::Open, TimerInfo { name: "next page", action: "open a page now" }),
+        (Timer::Patience, TimerInfo { name: "patience", action: "lose patience now" }),
+        (Timer::Answer, TimerInfo { name: "answer", action: "ask again now" }),
+    ];
+
+    fn code(self) -> u32 {
+        self as u32
+    }
+}
+
+type Cx<'a> = Context<'a, Page>;
+
+impl Protocol for Page {
+    type Stable = ();
+    type Volatile = Volatile;
+    type Message = Message;
+    type Timer = Timer;
+    type Command = Never;
+    type Ghost = Totals;
+
+    const PARAMS: &'static [ParamSpec] = PARAMS;
+
+    fn blank_disk(_: &Env<'_>) {}
+    fn on_start((): &mut (), cx: &mut Cx<'_>) -> Volatile {
+        if cx.me() == SERVER {
+            return Volatile::Server;
+        }
+        cx.set_timer(Timer::Open, cx.us(PAUSE));
+        Volatile::Browser(Browser::default())
+    }
+    fn on_message(node: &mut Node<'_, Self>, from: NodeId, message: &Message, cx: &mut Cx<'_>) {
+        match (&mut *node.volatile, message) {
+            (Volatile::Server, Message::Get(page, first, count)) => {
+                cx.rule("send the parts");
+                let bytes = part_bytes(cx.params()).saturating_mul(*count);
+                cx.send(from, Message::Parts(*page, *first, *count, Bulk(bytes)));
+            }
+            (Volatile::Browser(browser), Message::Parts(page, first, count, bulk)) => {
+                browser.receive(*page, (*first, *count), *bulk, cx)
+            }
+            _ => {}
+        }
+    }
+    fn on_timer(node: &mut Node<'_, Self>, timer: Timer, cx: &mut Cx<'_>) {
+        let Volatile::Browser(browser) = node.volatile else { return };
+        match timer {
+            Timer::Open => {
+                browser.now = Load {
+                    number: browser.now.number + 1,
+                    began_us: cx.clock_us(),
+                    ..Load::default()
+                };
+                browser.is_loading = true;
+                cx.set_timer(Timer::Patience, cx.us(PATIENCE));
+                browser.ask(cx);
+            }
+            Timer::Patience => browser.now.is_late = browser.is_loading,
+            Timer::Answer => browser.ask(cx),
+        }
+    }
+}
+
+/// The size of a part as it is sent.
+fn part_bytes(params: &Params) -> u32 {
+    if params.on(FIT) { params.count(BYTES) / FIT_FACTOR } else { params.count(BYTES) }
+}
+
+impl Browser {
+    /// Asks for the next part, or for all that are missing.
+    fn ask(&mut self, cx: &mut Cx<'_>) {
+        cx.rule("ask for parts");
+        let missing = cx.params().count(PARTS).saturating_sub(self.now.parts).max(1);
+        let count = if cx.on(ONE_CALL) { missing } else { 1 };
+        self.now.calls += 1;
+        cx.send(SERVER, Message::Get(self.now.number, self.now.parts, count));
+        cx.set_timer(Timer::Answer, LOST_US);
+    }
+
+    /// Takes in the parts that it is waiting for; those of an earlier page and repeated ones are
+    /// ignored.
+    fn receive(&mut self, page: u32, (first, count): (u32, u32), bulk: Bulk, cx: &mut Cx<'_>) {
+        cx.rule("count the parts");
+        if !self.is_loading || (page, first) != (self.now.number, self.now.parts) {
+            return;
+        }
+        self.now.parts += count;
+        self.now.bytes += u64::from(bulk.0);
+        if self.now.parts < cx.params().count(PARTS) {
+            return self.ask(cx);
+        }
+        let took_us = u64::try_from(cx.clock_us().saturating_sub(self.now.began_us)).unwrap_or(0);
+        cx.say(|| format!("The page has loaded after {}.", duration(took_us)));
+        self.is_loading = false;
+        self.loaded += 1;
+        self.last = Some((self.now.clone(), took_us));
+        cx.cancel_timer(Timer::Patience);
+        cx.cancel_timer(Timer::Answer);
+        cx.set_timer(Timer::Open, cx.us(PAUSE));
+    }
+}
+
+impl Observe for Page {
+    const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
+        name: "in-time",
+        sentence: "No reader loses patience with a page. This assumes that no message is lost.",
+        check: |_, totals| {
+            totals.late.never(|node| Broken {
+                nodes: vec![*node],
+                says: format!("The reader at node {node} has lost patience."),
+            })
+        },
+    }];
+    const FACTS: &'static [Fact<Self>] = &[
+        Fact::detail("page-opened", "The reader at node {node} asks for page {page}.", |seen| {
+            let (id, before, now) = browsers(seen)?;
+            let is_new = now.now.number > before.now.number;
+            is_new.then(|| Bindings::node(id).with("page", now.now.number))
+        }),
+        Fact::milestone(
+            "page-loaded",
+            "Page {page} has loaded after {took}; calls: {calls}.",
+            |seen| {
+                let (id, before, now) = browsers(seen)?;
+                let (load, took_us) = now.last.as_ref().filter(|_| now.loaded > before.loaded)?;
+                let about = Bindings::node(id).with("page", load.number);
+                Some(about.with("took", duration(*took_us)).with("calls", load.calls))
+            },
+        ),
+        Fact::milestone(
+            "patience-lost",
+            "The reader at node {node} loses patience: {parts} parts of page {page} have arrived.",
+            |seen| {
+                let (id, before, now) = browsers(seen)?;
+                let is_new = now.now.is_late && !before.now.is_late;
+                is_new.then(|| {
+                    Bindings::node(id).with("parts", now.now.parts).with("page", now.now.number)
+                })
+            },
+        ),
+    ];
+
+    fn layout(nodes: u16, _: &Params) -> Layout {
+        Layout::columns([1..nodes, 0..1])
+    }
+    fn clients(nodes: u16) -> Range<u16> {
+        1..nodes
+    }
+    fn observe(totals: &mut Totals, seen: &Transition<'_, Self>) {
+        let Choice::Fire(id) = seen.step().choice else { return };
+        // A reader of the site may fire it when the page has long loaded.
+        if id.code == Timer::Patience.code()
+            && browser(seen, id.node).is_some_and(|browser| browser.now.is_late)
+        {
+            totals.late.note(id.node);
+        }
+    }
+    fn role((): &(), node: &Volatile) -> Role {
+        match node {
+            Volatile::Server => Role::member("server", "S", Tone::Neutral),
+            Volatile::Browser(Browser { is_loading: false, .. }) => {
+                Role::client("browser", "B", Tone::Follower)
+            }
+            Volatile::Browser(_) => Role::client("loading", "B", Tone::Pending),
+        }
+    }
+    fn view(cluster: &Cluster<'_, Self>, id: NodeId) -> NodeView {
+        if id == SERVER {
+            return NodeView::new("all parts");
+        }
+        let Some(browser) = browser(cluster, id) else { return NodeView::default() };
+        let parts = format!("{} of {}", browser.now.parts, cluster.params().count(PARTS));
+        NodeView::new(format!("{parts} parts"))
+            .memory("page", browser.now.number, "The page under way, or the last one.")
+            .memory("parts", parts, "Parts of it that have arrived.")
+            .memory("calls", browser.now.calls, "Calls that it has taken so far.")
+            .memory("pages", browser.loaded, "Pages that have loaded.")
+            .countdown(Timer::Patience)
+    }
+    fn exhibits(cluster: &Cluster<'_, Self>, totals: &Totals, _: &Trace) -> Vec<Exhibit> {
+        let browsers = || cluster.ids().filter_map(|id| browser(cluster, id));
+        let loaded: u32 = browsers().map(|browser| browser.loaded).sum();
+        let last = browsers().find_map(|browser| browser.last.as_ref());
+        let of_last = |value: fn(&Load, u64) -> String| match last {
+            Some((load, took_us)) => value(load, *took_us),
+            None => "none yet".to_owned(),
+        };
+        figures([
+            figure(
+                "time for a page",
+                of_last(|_, took_us| duration(took_us)),
+                "the last one, from the click to the last part",
+            ),
+            figure("calls for a page", of_last(|load, _| load.calls.to_string()), "the last one"),
+            figure("data for a page", of_last(|load, _| kilobytes(load.bytes)), "the last one"),
+            figure("pages loaded", loaded, "by browsers that are up"),
+            trouble("patience lost", totals.late.count, "how often a reader had to wait too long"),
+        ])
+    }
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Totals {
+    /// Readers who lost patience.
+    late: Trouble<NodeId>,
+}
+
+fn browser<'a>(cluster: &Cluster<'a, Page>, id: NodeId) -> Option<&'a Browser> {
+    match cluster.memory(id)? {
+        Volatile::Browser(browser) => Some(browser),
+        Volatile::Server => None,
+    }
+}
+
+/// The browser that acted, before and after its step.
+fn browsers<'a>(seen: &Observation<'a, Page>) -> Option<(NodeId, &'a Browser, &'a Browser)> {
+    let acted = seen.acted()?;
+    match (acted.before.volatile.as_ref()?, acted.after.volatile.as_ref()?) {
+        (Volatile::Browser(before), Volatile::Browser(now)) => Some((acted.node, before, now)),
+        _ => None,
+    }
+}
+
+/// "240 ms", "1.85 s".
+fn duration(us: u64) -> String {
+    match us {
+        0..1_000_000 => format!("{} ms", us / 1_000),
+        _ => format!("{}.{:02} s", us / 1_000_000, us / 10_000 % 100),
+    }
+}
+
+fn kilobytes(bytes: u64) -> String {
+    format!("{} kB", (bytes + 500) / 1_000)
+}

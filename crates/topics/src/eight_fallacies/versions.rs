@@ -1,0 +1,304 @@
+//! The network is homogeneous: half of the nodes run a new version, and all send each other sales.
+//!
+//! ```text
+//!   old   1: total                       new, new meaning   1: net   2: tax      the total is their sum
+//!                                        new, new field     1: total 2: tax
+//! ```
+//!
+//! A reader of the old version knows only field 1. Whether it reads what the writer meant depends
+//! on what the new version does to that field; whether it reads anything depends on how it treats a
+//! field that it does not know.
+
+use super::{Trouble, figure, figures, trouble};
+use engine::sim::{
+    Bindings, Broken, Cluster, Context, Duration, Env, Exhibit, Fact, Invariant, MessageKind,
+    Messages, Never, Node, NodeId, NodeView, Observe, ParamSpec, Protects, Protocol, Role, Switch,
+    TimerInfo, Timers, Tone, Trace, Transition, list,
+};
+
+/// The protocol.
+pub struct Versions;
+
+const PARAMS: &[ParamSpec] = &[
+    ParamSpec::number(
+        "every_ms",
+        "Time between sales",
+        200..=5_000,
+        "ms",
+        "How often each node sends a sale to another, on average.",
+    )
+    .with_step(100)
+    .with_default(1_000),
+    ParamSpec::rule(
+        "keep",
+        "Keep the meaning of a field",
+        Protects::Invariant("same-amount"),
+        "The new version puts new data into a new field. Without this rule it gives an old field a new meaning.",
+    ),
+    ParamSpec::rule(
+        "skip",
+        "Skip unknown fields",
+        Protects::Invariant("all-read"),
+        "A reader takes the fields that it knows and ignores the rest. Without this rule it refuses the whole message.",
+    ),
+];
+
+const EVERY: Duration = Duration::named(PARAMS, "every_ms");
+const KEEP: Switch = Switch::named(PARAMS, "keep");
+const SKIP: Switch = Switch::named(PARAMS, "skip");
+
+/// A sale as its writer means it.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+struct Sale {
+    number: u32,
+    total: u32,
+    tax: u32,
+}
+
+impl Sale {
+    fn of(number: u32) -> Self {
+        let net = 100 + 5 * (number * 37 % 60);
+        Sale { number, total: net + net / 5, tax: net / 5 }
+    }
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Stable {
+    /// How many sales the node has sent.
+    sales: u32,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Volatile {
+    is_new: bool,
+    /// The last sale that it read: number and total.
+    last: Option<(u32, u32)>,
+    refused: u32,
+}
+
+/// A sale as tagged fields.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Message(Vec<(u8, u32)>);
+
+const NUMBER: u8 = 0;
+const AMOUNT: u8 = 1;
+const TAX: u8 = 2;
+
+const OLD: MessageKind =
+    MessageKind::request("Old", "V1", Tone::Follower, "A sale, written by the old version.");
+const NEW: MessageKind =
+    MessageKind::request("New", "V2", Tone::Candidate, "A sale, written by the new version.");
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] = &[OLD, NEW];
+
+    fn kind(&self) -> &'static MessageKind {
+        if self.field(TAX).is_some() { &NEW } else { &OLD }
+    }
+    fn describe(&self) -> String {
+        format!("Sale {}", list(self.0.iter().map(|(tag, value)| format!("{tag}: {value}")), ""))
+    }
+}
+
+impl Message {
+    fn field(&self, tag: u8) -> Option<u32> {
+        self.0.iter().find(|(known, _)| *known == tag).map(|(_, value)| *value)
+    }
+}
+
+/// The next sale.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Timer;
+
+impl Timers for Timer {
+    const PLAIN: &'static [(Self, TimerInfo)] =
+        &[(Timer, TimerInfo { name: "next sale", action: "sell now" })];
+
+    fn code(self) -> u32 {
+        0
+    }
+}
+
+type Cx<'a> = Context<'a, Versions>;
+
+impl Protocol for Versions {
+    type Stable = Stable;
+    type Volatile = Volatile;
+    type Message = Message;
+    type Timer = Timer;
+    type Command = Never;
+    type Ghost = Totals;
+
+    const PARAMS: &'static [ParamSpec] = PARAMS;
+
+    fn blank_disk(_: &Env<'_>) -> Stable {
+        Stable::default()
+    }
+    fn on_start(_: &mut Stable, cx: &mut Cx<'_>) -> Volatile {
+        wait_for_sale(cx);
+        // An upgrade is under way: every other node has the new version.
+        Volatile { is_new: cx.me().0.is_multiple_of(2), last: None, refused: 0 }
+    }
+    fn on_message(node: &mut Node<'_, Self>, _: NodeId, message: &Message, cx: &mut Cx<'_>) {
+        cx.rule("read a sale");
+        match read(message, node.volatile.is_new, cx) {
+            Some(sale) => node.volatile.last = Some(sale),
+            None => {
+                node.volatile.refused += 1;
+                cx.say(|| {
+                    "This version does not know one of the fields: it refuses the sale.".to_owned()
+                });
+            }
+        }
+    }
+    fn on_timer(node: &mut Node<'_, Self>, Timer: Timer, cx: &mut Cx<'_>) {
+        wait_for_sale(cx);
+        let others: Vec<NodeId> = cx.peers().collect();
+        let Some(to) = others.get(cx.choose(u32::try_from(others.len()).unwrap_or(1)) as usize)
+        else {
+            return;
+        };
+        let number = node.stable.sales * u32::from(cx.nodes()) + u32::from(cx.me().0);
+        node.stable.sales += 1;
+        cx.rule("write a sale");
+        cx.send(*to, written(Sale::of(number), node.volatile.is_new, cx));
+    }
+}
+
+fn wait_for_sale(cx: &mut Cx<'_>) {
+    let every_us = cx.us(EVERY);
+    cx.set_timer_between(Timer, every_us / 2, every_us * 3 / 2);
+}
+
+/// A sale as a version writes it.
+fn written(sale: Sale, is_new: bool, cx: &Cx<'_>) -> Message {
+    let amount = if is_new && !cx.on(KEEP) { sale.total - sale.tax } else { sale.total };
+    let mut fields = vec![(NUMBER, sale.number), (AMOUNT, amount)];
+    fields.extend(is_new.then_some((TAX, sale.tax)));
+    Message(fields)
+}
+
+/// A sale as a version reads it: number and total. `None` if it refuses it.
+fn read(message: &Message, is_new: bool, cx: &Cx<'_>) -> Option<(u32, u32)> {
+    let (number, amount) = (message.field(NUMBER)?, message.field(AMOUNT)?);
+    match message.field(TAX) {
+        None => Some((number, amount)),
+        Some(tax) if is_new => Some((number, if cx.on(KEEP) { amount } else { amount + tax })),
+        Some(_) => cx.on(SKIP).then_some((number, amount)),
+    }
+}
+
+impl Observe for Versions {
+    const INVARIANTS: &'static [Invariant<Self>] = &[
+        Invariant {
+            name: "same-amount",
+            sentence: "Old and new versions read the same amount.",
+            check: |_, totals| {
+                totals.wrong.never(|(reader, number, total)| {
+                    let meant = Sale::of(*number).total;
+                    let says = format!(
+                        "Node {reader} reads {total} where the writer of sale {number} meant {meant}."
+                    );
+                    Broken { nodes: vec![*reader], says }
+                })
+            },
+        },
+        Invariant {
+            name: "all-read",
+            sentence: "No sale is refused because its reader does not know a field.",
+            check: |_, totals| {
+                totals.refused.never(|(reader, number)| Broken {
+                    nodes: vec![*reader],
+                    says: format!("Node {reader} refuses sale {number}: it does not know a field."),
+                })
+            },
+        },
+    ];
+    const FACTS: &'static [Fact<Self>] = &[
+        Fact::milestone(
+            "read-wrongly",
+            "Node {node} reads {read}, but the writer meant {meant}.",
+            |seen| {
+                let (reader, number, total) = read_now(seen)?;
+                let (read, meant) = (total?, Sale::of(number).total);
+                let about = Bindings::node(reader).with("read", read).with("meant", meant);
+                (read != meant).then_some(about)
+            },
+        ),
+        Fact::milestone(
+            "refused",
+            "Node {node} does not know a field of sale {sale} and refuses it.",
+            |seen| match read_now(seen)? {
+                (reader, number, None) => Some(Bindings::node(reader).with("sale", number)),
+                _ => None,
+            },
+        ),
+        Fact::detail("read-rightly", "Node {node} reads {read}, as intended.", |seen| {
+            let (reader, number, total) = read_now(seen)?;
+            let read = total.filter(|read| *read == Sale::of(number).total)?;
+            Some(Bindings::node(reader).with("read", read))
+        }),
+    ];
+
+    fn observe(totals: &mut Totals, seen: &Transition<'_, Self>) {
+        match read_now(seen) {
+            None => {}
+            Some((reader, number, None)) => totals.refused.note((reader, number)),
+            Some((reader, number, Some(total))) => {
+                totals.read += 1;
+                if total != Sale::of(number).total {
+                    totals.wrong.note((reader, number, total));
+                }
+            }
+        }
+    }
+    fn role(_: &Stable, node: &Volatile) -> Role {
+        if node.is_new {
+            Role::member("new version", "2", Tone::Candidate)
+        } else {
+            Role::member("old version", "1", Tone::Follower)
+        }
+    }
+    fn view(cluster: &Cluster<'_, Self>, id: NodeId) -> NodeView {
+        let Some(disk) = cluster.disk(id) else { return NodeView::default() };
+        let node = cluster.memory(id);
+        let last = node.and_then(|node| node.last);
+        let view =
+            NodeView::new(last.map_or_else(String::new, |(_, total)| format!("read {total}")))
+                .disk("sent", disk.sales, "Sales that it has sent.");
+        let Some(node) = node else { return view };
+        view.memory(
+            "last read",
+            list(last.map(|(number, total)| format!("sale {number}: {total}")), "none"),
+            "The last sale that it read, and its total.",
+        )
+        .memory("refused", node.refused, "Sales that it did not read.")
+    }
+    fn exhibits(_: &Cluster<'_, Self>, totals: &Totals, _: &Trace) -> Vec<Exhibit> {
+        figures([
+            figure("sales read", totals.read, "by either version"),
+            trouble("read wrongly", totals.wrong.count, "with a total the writer did not mean"),
+            trouble("refused", totals.refused.count, "because the reader did not know a field"),
+        ])
+    }
+}
+
+/// What became of all sales.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Totals {
+    read: u32,
+    /// Sales that were read otherwise than they were meant: reader, number, total as read.
+    wrong: Trouble<(NodeId, u32, u32)>,
+    /// Reader and number.
+    refused: Trouble<(NodeId, u32)>,
+}
+
+/// What a step had a node read: the node, the sale's number, and its total as read, if it was not
+/// refused.
+fn read_now(seen: &Transition<'_, Versions>) -> Option<(NodeId, u32, Option<u32>)> {
+    let (id, message) = seen.delivered()?;
+    let number = message.field(NUMBER)?;
+    let last = seen.memory(id.to)?.last;
+    let total = last.filter(|(read, _)| *read == number).map(|(_, total)| total);
+    Some((id.to, number, total))
+}

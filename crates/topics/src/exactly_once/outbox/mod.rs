@@ -1,0 +1,219 @@
+//! A shop tells a billing service of its orders through a topic. The order is in the shop's database, the
+//! event in the topic, and no transaction spans both. So the event is written to the database first, in
+//! the transaction of the order: the outbox (Richardson, "Microservices Patterns", 2018, §3.3; as a queue
+//! in the database already in Bernstein, Hsu and Mann, "Implementing Recoverable Requests Using Queues",
+//! 1990).
+//!
+//! ```text
+//!   shop: commit order and event ─▶ outbox
+//!         relay ── Publish ──▶ topic ── Deliver ──▶ billing: commit charge and inbox ── Mail ──▶ mail service
+//!               ◀─ Published ─       ◀─── Ack ────                                  ◀─ Mailed ─
+//! ```
+//!
+//! Each arrow is repeated until it is answered, so whatever is behind it happens at least once. The
+//! inbox makes the charge happen once. The relay runs on the shop's node.
+
+mod params;
+mod rules;
+mod show;
+
+use engine::sim::sorted::{SortedMap, SortedSet};
+use engine::sim::{CommandId, Context, Env, Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers};
+pub use params::PlaceOrder;
+
+type Cx<'a> = Context<'a, Outbox>;
+type This<'a> = Node<'a, Outbox>;
+
+/// The protocol.
+pub struct Outbox;
+
+const SHOP: NodeId = NodeId(0);
+const TOPIC: NodeId = NodeId(1);
+const BILLING: NodeId = NodeId(2);
+const MAIL: NodeId = NodeId(3);
+
+/// The number of an order, from 1, and of the event that tells of it.
+pub type Number = u32;
+
+/// What survives a crash. Each node has the part of its role.
+#[derive(Clone, PartialEq, Hash, Debug, Default)]
+pub struct Stable {
+    pub shop: Shop,
+    pub topic: Log,
+    pub billing: Billing,
+    /// How often the mail service wrote to the customer of each order.
+    pub mails: SortedMap<Number, u32>,
+}
+
+/// The shop's database.
+#[derive(Clone, PartialEq, Hash, Debug, Default)]
+pub struct Shop {
+    /// The last number that a transaction has taken. It is taken when the transaction begins, and not
+    /// given back.
+    pub sequence: Number,
+    /// The orders, in the order of their commits.
+    pub orders: Vec<Number>,
+    /// The events, in the order of their commits.
+    pub outbox: Vec<Number>,
+    /// The events that are marked as sent.
+    pub sent: SortedSet<Number>,
+}
+
+/// The topic, and how far the billing service has read it.
+#[derive(Clone, PartialEq, Hash, Debug, Default)]
+pub struct Log {
+    pub events: Vec<Number>,
+    pub read: u32,
+}
+
+/// The database of the billing service.
+#[derive(Clone, PartialEq, Hash, Debug, Default)]
+pub struct Billing {
+    /// Events whose charge is committed.
+    pub inbox: SortedSet<Number>,
+    /// How often each order was charged.
+    pub charges: SortedMap<Number, u32>,
+}
+
+/// What a crash takes. Each node has the part of its role.
+#[derive(Clone, PartialEq, Hash, Debug, Default)]
+pub struct Volatile {
+    /// Which node it is.
+    pub node: NodeId,
+    /// Shop: transactions that have begun.
+    pub open: SortedMap<Number, Transaction>,
+    /// Relay: the event that the topic has not confirmed.
+    pub sending: Option<Number>,
+    /// Topic: whether the billing service has been sent the next event.
+    pub is_delivering: bool,
+    /// Billing: the event that it commits as soon as its mail is out, with the place in the topic.
+    pub reading: Option<(u32, Number)>,
+    /// Billing: mails that are not confirmed.
+    pub mails: Vec<Number>,
+}
+
+/// A transaction of the shop.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Transaction {
+    /// How many of its steps are done.
+    pub done: usize,
+    /// Who waits for the commit.
+    pub client: Option<CommandId>,
+}
+
+/// What nodes send each other.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum Message {
+    /// "Append this event."
+    Publish(Number),
+    /// "It is in the topic."
+    Published(Number),
+    /// "The next event, from this place of the topic."
+    Deliver(u32, Number),
+    /// "I am done with the event at this place."
+    Ack(u32),
+    /// "Tell the customer of this order."
+    Mail(Number),
+    /// "The mail is out."
+    Mailed(Number),
+}
+
+/// What nodes wait for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Timer {
+    /// Shop: time for the next order.
+    Next,
+    /// Relay: the topic has not answered.
+    Relay,
+    /// Topic: the billing service has not answered.
+    Deliver,
+    /// Billing: time to send its mails, or to send them again.
+    Mail,
+    /// Shop: the next step of this transaction.
+    Transaction(Number),
+}
+
+const TRANSACTION_CODES: u32 = 16;
+
+impl Timers for Timer {
+    const PLAIN: &'static [(Self, TimerInfo)] = &[
+        (Timer::Next, TimerInfo { name: "next order", action: "order now" }),
+        (Timer::Relay, TimerInfo { name: "relay", action: "publish again now" }),
+        (Timer::Deliver, TimerInfo { name: "delivery", action: "deliver again now" }),
+        (Timer::Mail, TimerInfo { name: "mail", action: "send the mail now" }),
+    ];
+
+    fn code(self) -> u32 {
+        match self {
+            Timer::Next => 0,
+            Timer::Relay => 1,
+            Timer::Deliver => 2,
+            Timer::Mail => 3,
+            Timer::Transaction(number) => TRANSACTION_CODES.saturating_add(number),
+        }
+    }
+    fn with_argument(code: u32) -> Option<(Self, TimerInfo)> {
+        let info = TimerInfo { name: "transaction", action: "go on with the transaction" };
+        Some((Timer::Transaction(code.checked_sub(TRANSACTION_CODES)?), info))
+    }
+}
+
+impl Protocol for Outbox {
+    type Stable = Stable;
+    type Volatile = Volatile;
+    type Message = Message;
+    type Timer = Timer;
+    type Command = PlaceOrder;
+    type Ghost = ();
+
+    const PARAMS: &'static [ParamSpec] = params::PARAMS;
+
+    fn blank_disk(_: &Env<'_>) -> Stable {
+        Stable::default()
+    }
+    fn on_start(stable: &mut Stable, cx: &mut Cx<'_>) -> Volatile {
+        let mut volatile = Volatile { node: cx.me(), ..Volatile::default() };
+        let mut node = Node { stable, volatile: &mut volatile };
+        // After a crash the relay and the topic go on with what their disks hold.
+        match cx.me() {
+            SHOP => {
+                rules::wait_for_next(cx);
+                rules::publish_next(&mut node, cx);
+            }
+            TOPIC => rules::deliver_next(&mut node, cx),
+            _ => {}
+        }
+        volatile
+    }
+    fn on_message(node: &mut This<'_>, _: NodeId, message: &Message, cx: &mut Cx<'_>) {
+        match *message {
+            Message::Publish(event) => rules::append(node, event, cx),
+            Message::Published(event) => rules::mark_as_sent(node, event, cx),
+            Message::Deliver(place, event) => rules::take_event(node, place, event, cx),
+            Message::Ack(place) => rules::move_on(node, place, cx),
+            Message::Mail(order) => rules::write_to_customer(node, order, cx),
+            Message::Mailed(order) => rules::mail_is_out(node, order, cx),
+        }
+    }
+    fn on_timer(node: &mut This<'_>, timer: Timer, cx: &mut Cx<'_>) {
+        match timer {
+            Timer::Next => {
+                rules::wait_for_next(cx);
+                rules::begin(node, None, cx);
+            }
+            Timer::Relay => {
+                node.volatile.sending = None;
+                rules::publish_next(node, cx);
+            }
+            Timer::Deliver => {
+                node.volatile.is_delivering = false;
+                rules::deliver_next(node, cx);
+            }
+            Timer::Mail => rules::send_mails(node, cx),
+            Timer::Transaction(number) => rules::go_on(node, number, cx),
+        }
+    }
+    fn on_command(node: &mut This<'_>, id: CommandId, _: &PlaceOrder, cx: &mut Cx<'_>) {
+        rules::handle_order(node, id, cx);
+    }
+}

@@ -1,0 +1,131 @@
+//! The rules, one function each, and where the papers have them.
+
+use super::params::{
+    self, DEVIATION, Detector, FRESH, GROW, INTERVAL, MARGIN, SKIP_OUTAGES, STEP, THRESHOLD,
+    TIMEOUT, WINDOW,
+};
+use super::watch::{Heard, Watch};
+use super::{Cx, Heartbeat, This, Timer};
+use crate::failure_detectors::accrual::{self, Gaps};
+use engine::sim::NodeId;
+
+/// Task 1: every node tells all others again and again that it is alive (Chandra & Toueg, figure 10).
+pub fn send_heartbeat(node: &mut This<'_>, cx: &mut Cx<'_>) {
+    cx.rule("send a heartbeat");
+    let memory = &mut *node.volatile;
+    let (born_us, number) = (memory.born_us, memory.sent);
+    memory.sent = number.saturating_add(1);
+    cx.broadcast(Heartbeat { born_us, number, sent_us: cx.clock_us() });
+    cx.set_timer(Timer::Heartbeat, cx.us(INTERVAL));
+}
+
+/// Task 2: a node from which nothing was heard for Δ is suspected (Chandra & Toueg, figure 10).
+pub fn suspect(node: &mut This<'_>, silent: NodeId, cx: &mut Cx<'_>) {
+    let now_us = cx.clock_us();
+    let Some(watch) = node.volatile.watches.get_mut(silent.index()) else { return };
+    if watch.suspected_us.is_none() {
+        cx.rule("suspect");
+        (watch.suspected_us, watch.in_a_row) = (Some(now_us), 0);
+        cx.say(|| format!("No fresh heartbeat from node {silent} for too long: I suspect it."));
+    }
+}
+
+/// A heartbeat arrives. What it says of the network is remembered, and then the other node gets more
+/// time.
+pub fn handle_heartbeat(node: &mut This<'_>, from: NodeId, beat: Heartbeat, cx: &mut Cx<'_>) {
+    let Some(watch) = node.volatile.watches.get_mut(from.index()) else { return };
+    if watch.latest.is_some_and(|latest| latest >= beat) {
+        return;
+    }
+    // A node that has restarted was down: to suspect it was right.
+    let is_same_life = watch.latest.is_none_or(|latest| latest.born_us == beat.born_us);
+    learn(watch, beat, is_same_life, cx);
+    if watch.is_stale && cx.on(FRESH) {
+        cx.cancel_timer(Timer::Silence(from));
+        return suspect(node, from, cx);
+    }
+    trust(watch, from, is_same_life, cx);
+    listen(node, from, cx);
+}
+
+/// Keeps the gaps between the last heartbeats (Hayashibara et al.) and their delays (Chen et al.).
+fn learn(watch: &mut Watch, beat: Heartbeat, is_same_life: bool, cx: &mut Cx<'_>) {
+    cx.rule("learn from a heartbeat");
+    let (at_us, most) = (cx.clock_us(), cx.params().count(WINDOW));
+    if watch.latest.is_some() && is_same_life {
+        let gap_us = watch.silence_us(at_us);
+        watch.all_gaps.add(gap_us / 1_000);
+        if watch.suspected_us.is_none() || !cx.on(SKIP_OUTAGES) {
+            watch.gaps.push(i64::try_from(gap_us).unwrap_or(i64::MAX / 8), most);
+        }
+    }
+    watch.delays.push(at_us - beat.sent_us, most);
+    watch.latest = Some(beat);
+    let due_us = due_us(watch, beat, cx);
+    watch.is_stale = params::detector(cx.params()) == Detector::Chen
+        && due_us.saturating_add_unsigned(cx.us(MARGIN)) <= at_us;
+    watch.note(Heard {
+        at_us,
+        due_us,
+        mean_us: watch.gaps.mean_us() as u32,
+        deviation_us: watch.gaps.deviation_us().max(cx.us(DEVIATION) as f64) as u32,
+    });
+}
+
+/// EA, the time at which the next heartbeat is expected: one interval after the sending of this one,
+/// and later by the mean delay (Chen et al., the detector NFD-E).
+fn due_us(watch: &Watch, beat: Heartbeat, cx: &Cx<'_>) -> i64 {
+    let delay_us = watch.delays.mean_us() as i64;
+    beat.sent_us.saturating_add_unsigned(cx.us(INTERVAL)).saturating_add(delay_us)
+}
+
+/// Task 3: a node that is heard again was suspected by mistake. It is trusted again, and its Δ grows
+/// (Chandra & Toueg, figure 10).
+fn trust(watch: &mut Watch, from: NodeId, is_same_life: bool, cx: &mut Cx<'_>) {
+    watch.in_a_row = watch.in_a_row.saturating_add(1);
+    let Some(since_us) = watch.suspected_us.take() else { return };
+    cx.rule("trust again");
+    if is_same_life {
+        watch.mistakes = watch.mistakes.saturating_add(1);
+        watch.wrong_us += u64::try_from(cx.clock_us() - since_us).unwrap_or(0);
+        cx.say(|| format!("Node {from} is alive after all. I was wrong."));
+    } else {
+        cx.say(|| format!("Node {from} is back."));
+    }
+}
+
+/// Waits for the next heartbeat of another node, for as long as the detector allows.
+pub fn listen(node: &mut This<'_>, other: NodeId, cx: &mut Cx<'_>) {
+    let Some(watch) = node.volatile.watches.get_mut(other.index()) else { return };
+    watch.allowed_us = match params::detector(cx.params()) {
+        Detector::Timeout => wait_for_timeout(watch, cx),
+        Detector::Chen => wait_until_overdue(watch, cx),
+        Detector::Phi(gaps) => wait_for_phi(watch, gaps, cx),
+    };
+    cx.set_timer(Timer::Silence(other), watch.allowed_us);
+}
+
+/// Δ: a default at first, and more with each mistake (Chandra & Toueg, figure 10).
+fn wait_for_timeout(watch: &Watch, cx: &mut Cx<'_>) -> u64 {
+    cx.rule("wait for a timeout");
+    let mistakes = if cx.on(GROW) { watch.mistakes } else { 0 };
+    cx.us(TIMEOUT) + u64::from(mistakes) * cx.us(STEP)
+}
+
+/// τ = EA + α: the freshness point, at which the next heartbeat is overdue by the safety margin (Chen et
+/// al., NFD-E).
+fn wait_until_overdue(watch: &Watch, cx: &mut Cx<'_>) -> u64 {
+    cx.rule("wait until one is overdue");
+    let from_now_us = cx.us(INTERVAL) + cx.us(MARGIN);
+    let Some(heard) = watch.heard.back().filter(|_| !watch.is_stale) else { return from_now_us };
+    let overdue_us = heard.due_us.saturating_add_unsigned(cx.us(MARGIN));
+    u64::try_from(overdue_us - heard.at_us).unwrap_or(0)
+}
+
+/// φ = −log10 P_later(silence): how long it takes to reach Φ if nothing is heard (Hayashibara et al.).
+fn wait_for_phi(watch: &Watch, gaps: Gaps, cx: &mut Cx<'_>) -> u64 {
+    cx.rule("wait until φ is high");
+    let deviation_us = watch.gaps.deviation_us().max(cx.us(DEVIATION) as f64);
+    let threshold = f64::from(cx.params().count(THRESHOLD));
+    accrual::silence(gaps, threshold, watch.gaps.mean_us(), deviation_us) as u64
+}

@@ -1,0 +1,439 @@
+//! What heartbeats show: messages in words, the invariant, facts, node views, the curve of suspicion.
+
+use super::params::{self, Detector, GROW, MARGIN, STEP, THRESHOLD, TIMEOUT};
+use super::watch::{Heard, Watch};
+use super::{Heartbeat, Heartbeats, Memory, Timer};
+use crate::failure_detectors::accrual::phi;
+use crate::failure_detectors::classes::{self, Wronged, is_alive};
+use engine::check::statistics::Histogram;
+use engine::sim::series::number;
+use engine::sim::{
+    Bindings, Broken, Cell, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind, Invariant,
+    Ledger, LedgerRow, MessageKind, Messages, NodeId, NodeView, Observation, Observe, Point, Role,
+    Scale, Series, Tone, Trace, Transition,
+};
+
+type Seen<'a> = Observation<'a, Heartbeats>;
+
+const HEARTBEAT: MessageKind =
+    MessageKind::request("Heartbeat", "hb", Tone::Follower, "\u{201c}I am alive.\u{201d}");
+
+impl Messages for Heartbeat {
+    const KINDS: &'static [MessageKind] = &[HEARTBEAT];
+
+    fn kind(&self) -> &'static MessageKind {
+        &HEARTBEAT
+    }
+    fn describe(&self) -> String {
+        format!("Heartbeat {}, sent at {} ms", self.number, self.sent_us / 1_000)
+    }
+}
+
+impl Observe for Heartbeats {
+    const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
+        name: "stale-ignored",
+        sentence: "A heartbeat that arrives after the next one was due earns no trust.",
+        check: |cluster, _| {
+            let is_broken = |watch: &Watch| watch.is_stale && watch.suspected_us.is_none();
+            let broken = cluster.up().find_map(|(node, _, memory)| {
+                let other = memory.watches.iter().position(is_broken)?;
+                Some((node, NodeId(u16::try_from(other).ok()?)))
+            });
+            let Some((node, other)) = broken else { return Ok(()) };
+            let says = format!("Node {node} trusts node {other} because of a stale heartbeat.");
+            Err(Broken { nodes: vec![node, other], says })
+        },
+    }];
+    const FACTS: &'static [Fact<Self>] = FACTS;
+
+    fn observe(wronged: &mut Wronged, seen: &Transition<'_, Self>) {
+        classes::observe(wronged, seen);
+    }
+
+    fn role(_: &(), memory: &Memory) -> Role {
+        let nodes = u16::try_from(memory.watches.len()).unwrap_or(0);
+        classes::role(&classes::suspected::<Self>(memory, nodes).collect::<Vec<_>>())
+    }
+    fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
+        let Some(memory) = cluster.memory(node) else { return NodeView::default() };
+        let of_all = |value: fn(&Watch) -> String| {
+            let others = cluster.ids().filter(|other| *other != node);
+            let words = others.filter_map(|other| {
+                Some(format!("{other}: {}", value(memory.watches.get(other.index())?)))
+            });
+            words.collect::<Vec<_>>().join(", ")
+        };
+        let mistakes: u32 = memory.watches.iter().map(|watch| watch.mistakes).sum();
+        let first = cluster.ids().find(|other| *other != node).unwrap_or(node);
+        NodeView::new(if mistakes == 1 {
+            "1 mistake".to_owned()
+        } else {
+            format!("{mistakes} mistakes")
+        })
+        .memory(
+            "patience",
+            of_all(|watch| time(watch.allowed_us as f64)),
+            "For each other node, how long it may be silent now.",
+        )
+        .memory(
+            "mean gap",
+            of_all(|watch| time(watch.gaps.mean_us())),
+            "The mean time between the last heartbeats of each.",
+        )
+        .memory(
+            "deviation",
+            of_all(|watch| time(watch.gaps.deviation_us())),
+            "How much those gaps vary: their standard deviation.",
+        )
+        .memory(
+            "mistakes",
+            of_all(|watch| watch.mistakes.to_string()),
+            "How often each was suspected and turned out to have been alive.",
+        )
+        .countdown(Timer::Silence(first))
+    }
+    fn exhibits(cluster: &Cluster<'_, Self>, wronged: &Wronged, trace: &Trace) -> Vec<Exhibit> {
+        let observer = cluster.up().next().map(|(node, _, memory)| Observer {
+            node,
+            now_us: cluster.world().clock_us(node),
+            detector: params::detector(cluster.params()),
+            memory,
+        });
+        vec![
+            Exhibit::Series(suspicion(cluster, observer.as_ref())),
+            quality(observer.as_ref()).into(),
+            Exhibit::Series(other_timeouts(observer.as_ref())),
+            classes::classes(cluster, wronged).into(),
+            Exhibit::Intervals(classes::suspicions(cluster, trace)),
+            trade_off(observer.as_ref(), cluster.params().us(params::INTERVAL)).into(),
+        ]
+    }
+}
+
+/// A duration in words, of microseconds.
+fn time(us: f64) -> String {
+    if us < 1e6 { format!("{} ms", number(us / 1e3)) } else { format!("{} s", number(us / 1e6)) }
+}
+
+/// In this step the node that acted changed its mind about another in such a way.
+fn changed<'a>(
+    seen: &Seen<'a>,
+    is_it: impl Fn(&Watch, &Watch) -> bool,
+) -> Option<(NodeId, NodeId, &'a Watch)> {
+    let acted = seen.acted()?;
+    let (before, after) = (acted.before.volatile.as_ref()?, acted.after.volatile.as_ref()?);
+    let mut watches = (0u16..).map(NodeId).zip(before.watches.iter().zip(&after.watches));
+    let (other, (_, watch)) = watches.find(|(_, (before, after))| is_it(before, after))?;
+    Some((acted.node, other, watch))
+}
+
+fn of_two(node: NodeId, other: NodeId) -> Bindings {
+    Bindings::nodes([node, other]).with("node", node).with("other", other)
+}
+
+/// In this step a node came to suspect another; whom, and after how much silence.
+fn newly_suspected(seen: &Seen<'_>) -> Option<(NodeId, NodeId, u64)> {
+    let (node, other, _) = changed(seen, |before, after| {
+        before.suspected_us.is_none() && after.suspected_us.is_some()
+    })?;
+    // A stale heartbeat may have arrived in this step, so what counts is the silence before it.
+    let acted = seen.acted()?;
+    let watch = acted.before.volatile.as_ref()?.watches.get(other.index())?;
+    Some((node, other, watch.silence_us(seen.world().clock_us(node))))
+}
+
+/// In this step a node came to suspect another that has crashed, after a silence in this range.
+fn noticed(seen: &Seen<'_>, is_it: impl Fn(u64) -> bool) -> Option<Bindings> {
+    let (node, other, silence_us) = newly_suspected(seen)?;
+    let is_right = !is_alive(seen, other) && is_it(silence_us);
+    is_right.then(|| of_two(node, other).with("silence", time(silence_us as f64)))
+}
+
+/// In this step a node came to trust another again.
+fn trusted_again(seen: &Seen<'_>, is_up: bool) -> Option<Bindings> {
+    let (node, other, _) = changed(seen, |before, after| {
+        before.suspected_us.is_some() && after.suspected_us.is_none()
+    })?;
+    (is_alive(seen, other) == is_up).then(|| of_two(node, other))
+}
+
+const FACTS: &[Fact<Heartbeats>] = &[
+    Fact::milestone(
+        "suspected-live",
+        "Node {node} suspects node {other}, which is up, after {silence} of silence.",
+        |seen| {
+            let (node, other, silence_us) = newly_suspected(seen)?;
+            is_alive(seen, other)
+                .then(|| of_two(node, other).with("silence", time(silence_us as f64)))
+        },
+    ),
+    Fact::milestone(
+        "crash-noticed",
+        "Node {node} suspects node {other}, which has crashed, after {silence} of silence.",
+        |seen| noticed(seen, |_| true),
+    ),
+    Fact::detail(
+        "noticed-in-500",
+        "Node {node} notices within 500 ms of silence that node {other} has crashed.",
+        |seen| noticed(seen, |silence_us| silence_us <= 500_000),
+    ),
+    Fact::milestone(
+        "all-noticed",
+        "Every node that is up suspects every node that has crashed.",
+        |seen| Some(Bindings::default().with("crashed", classes::all_noticed(seen)?)),
+    ),
+    Fact::milestone(
+        "slow-to-notice",
+        "Node {node} took at least ten heartbeats to notice that node {other} had crashed.",
+        |seen| {
+            let interval_us = seen.params().us(params::INTERVAL);
+            noticed(seen, |silence_us| silence_us >= 10 * interval_us)
+        },
+    ),
+    Fact::detail("trusted-again", "Node {node} trusts node {other} again.", |seen| {
+        trusted_again(seen, true)
+    }),
+    Fact::milestone("dead-trusted", "Node {node} trusts crashed node {other} again.", |seen| {
+        trusted_again(seen, false)
+    }),
+    Fact::milestone(
+        "each-other",
+        "Nodes {node} and {other} suspect each other, and both are up.",
+        |seen| classes::each_other(seen).map(|(one, other)| of_two(one, other)),
+    ),
+    Fact::milestone(
+        "suspects-all",
+        "Node {node} suspects all others, and all of them are up.",
+        |seen| classes::suspects_all(seen).map(Bindings::node),
+    ),
+    Fact::milestone(
+        "mistakes-10",
+        "Node {node} has suspected node {other} ten times by mistake.",
+        |seen| {
+            let tenth =
+                |before: &Watch, after: &Watch| before.mistakes < 10 && after.mistakes >= 10;
+            changed(seen, tenth).map(|(node, other, _)| of_two(node, other))
+        },
+    ),
+    Fact::milestone(
+        "steady",
+        "Node {node} has heard 300 heartbeats from node {other} without suspecting it.",
+        |seen| {
+            let reached =
+                |before: &Watch, after: &Watch| before.in_a_row < 300 && after.in_a_row >= 300;
+            changed(seen, reached).map(|(node, other, _)| of_two(node, other))
+        },
+    ),
+];
+
+/// The node through whose eyes the exhibits look: the first that is up.
+struct Observer<'a> {
+    node: NodeId,
+    now_us: i64,
+    detector: Detector,
+    memory: &'a Memory,
+}
+
+/// Straight pieces of which the curve between two heartbeats is made.
+const PIECES: u32 = 8;
+
+impl Observer<'_> {
+    /// Those whom it watches.
+    fn watches(&self) -> impl Iterator<Item = (NodeId, &Watch)> {
+        let all = (0u16..).map(NodeId).zip(&self.memory.watches);
+        all.filter(move |(other, _)| *other != self.node)
+    }
+    /// How suspicious a node is at some time after a heartbeat: what its detector compares.
+    fn level(&self, heard: &Heard, at_us: f64) -> f64 {
+        let silence_us = at_us - heard.at_us as f64;
+        match self.detector {
+            Detector::Timeout => silence_us / 1e3,
+            Detector::Chen => (at_us - heard.due_us as f64).max(0.0) / 1e3,
+            Detector::Phi(gaps) => {
+                phi(gaps, silence_us, heard.mean_us.into(), heard.deviation_us.into())
+            }
+        }
+    }
+    /// The level over time. It is cut off at `most`, since that of a dead node rises forever.
+    fn curve(&self, other: NodeId, watch: &Watch, most: f64) -> Curve {
+        let ends = watch.heard.iter().skip(1).map(|heard| heard.at_us).chain([self.now_us]);
+        let pieces = watch.heard.iter().zip(ends).flat_map(|(heard, end_us)| {
+            (0..=PIECES).map(move |piece| {
+                let share = f64::from(piece) / f64::from(PIECES);
+                let at_us = heard.at_us as f64 + share * (end_us - heard.at_us) as f64;
+                Point::new(at_us / 1e6, self.level(heard, at_us).min(most))
+            })
+        });
+        Curve {
+            label: format!("node {other}"),
+            drawn: Drawn::Theory,
+            tone: Tone::Series(u8::try_from(other.0).unwrap_or(0)),
+            points: pieces.collect(),
+        }
+    }
+}
+
+/// The curve of suspicion: it falls with each heartbeat, and a node is suspected where it reaches the
+/// threshold.
+fn suspicion(cluster: &Cluster<'_, Heartbeats>, observer: Option<&Observer<'_>>) -> Series {
+    let params = cluster.params();
+    let mistakes =
+        observer.and_then(|observer| observer.watches().map(|(_, watch)| watch.mistakes).max());
+    let (label, unit, threshold, param) = match params::detector(params) {
+        Detector::Timeout => {
+            let steps = mistakes.filter(|_| params.on(GROW)).unwrap_or(0);
+            let longest_us = params.us(TIMEOUT) + u64::from(steps) * params.us(STEP);
+            ("silence", "ms", longest_us as f64 / 1e3, TIMEOUT.index())
+        }
+        Detector::Chen => {
+            ("next heartbeat overdue by", "ms", params.us(MARGIN) as f64 / 1e3, MARGIN.index())
+        }
+        Detector::Phi(_) => ("φ", "", params.count(THRESHOLD).into(), THRESHOLD.index()),
+    };
+    // The axis grows in leaps, so a threshold that is dragged mostly stays where it is let go.
+    let mut most = if unit.is_empty() { 10.0 } else { 400.0 };
+    while most < 1.1 * threshold {
+        most *= 2.0;
+    }
+    let says = observer.map_or_else(String::new, |observer| {
+        format!("What node {} thinks of the others.", observer.node)
+    });
+    Series {
+        title: "Suspicion",
+        caption: "It rises while a node is silent and drops with each heartbeat. A node is suspected when its curve reaches the threshold, which you can drag.",
+        says,
+        across: Scale { label: "time", unit: "s", ..Scale::default() },
+        upwards: Scale { label, unit, log: false, least: Some((0.0, most)) },
+        curves: observer.map_or_else(Vec::new, |observer| {
+            observer.watches().map(|(other, watch)| observer.curve(other, watch, most)).collect()
+        }),
+        guides: vec![Guide {
+            label: "threshold".to_owned(),
+            at: threshold,
+            kind: GuideKind::Param(param),
+        }],
+    }
+}
+
+/// The quality of service of a detector, in the terms of Chen, Toueg & Aguilera, as one node has
+/// measured it.
+fn quality(observer: Option<&Observer<'_>>) -> Ledger {
+    let watches: Vec<(NodeId, &Watch)> =
+        observer.into_iter().flat_map(|observer| observer.watches()).collect();
+    let row = |label: &str, note: &str, value: &dyn Fn(&Watch) -> Option<String>| {
+        let cell = |(_, watch): &(NodeId, &Watch)| {
+            Cell::new(value(watch).unwrap_or_else(|| "none".to_owned()))
+        };
+        LedgerRow::new(label).note(note).cells(watches.iter().map(cell))
+    };
+    let now_us = observer.map_or(0, |observer| observer.now_us);
+    let elapsed_us = |watch: &Watch| (now_us - watch.since_us).max(1) as f64;
+    let mean = |total: f64, watch: &Watch| {
+        (watch.mistakes > 0).then(|| time(total / f64::from(watch.mistakes)))
+    };
+    Ledger::new(
+        "Quality of service",
+        "What the first node that is up has measured for each of the others. A mistake is a suspicion that turned out to be wrong.",
+    )
+    .columns(watches.iter().map(|(other, _)| format!("node {other}")))
+    .rows([
+        row("patience", "how long it may be silent now", &|watch| {
+            Some(time(watch.allowed_us as f64))
+        }),
+        row("mistakes", "so far", &|watch| Some(watch.mistakes.to_string())),
+        row("between mistakes", "on average", &|watch| mean(elapsed_us(watch), watch)),
+        row("a mistake lasts", "on average", &|watch| mean(watch.wrong_us as f64, watch)),
+        row("right", "share of the time, if it never crashed", &|watch| {
+            let wrong = watch.wrong_us as f64 / elapsed_us(watch);
+            Some(format!("{}%", number(100.0 * (1.0 - wrong))))
+        }),
+    ])
+}
+
+/// The gaps between all heartbeats that the observer received, in milliseconds, and the minutes that it
+/// has watched, summed over the other nodes.
+fn all_gaps(observer: Option<&Observer<'_>>) -> (Histogram, f64) {
+    let (mut gaps, mut minutes) = (Histogram::default(), 0.0);
+    for (observer, (_, watch)) in
+        observer.into_iter().flat_map(|one| one.watches().map(move |watch| (one, watch)))
+    {
+        gaps.join(&watch.all_gaps);
+        minutes += (observer.now_us - watch.since_us) as f64 / 60e6;
+    }
+    (gaps, minutes)
+}
+
+/// The mean detection time of a timeout, over all moments at which the heartbeats could have stopped.
+/// If they stop x into a gap, `timeout_ms` − x is left, or nothing if the node is already suspected.
+fn detection_ms(exceedances: &[(u64, f64)], timeout_ms: u64) -> Option<f64> {
+    let left = |ms: u64| timeout_ms.saturating_sub(ms) as f64;
+    let (mut from, mut area, mut mean_gap_ms) = (0, 0.0, 0.0);
+    for &(to, share) in exceedances {
+        area += share * (left(from) * left(from) - left(to) * left(to)) / 2.0;
+        mean_gap_ms += share * (to - from) as f64;
+        from = to;
+    }
+    (mean_gap_ms > 0.0).then(|| area / mean_gap_ms)
+}
+
+/// Detection time, mistake rate, and mistake duration of several timeouts, side by side.
+fn trade_off(observer: Option<&Observer<'_>>, interval_us: u64) -> Ledger {
+    let (gaps, minutes) = all_gaps(observer);
+    let exceedances = gaps.exceedances();
+    let row = |percent: u64| {
+        let timeout_ms = interval_us * percent / 100_000;
+        let longer = || exceedances.iter().filter(|(ms, _)| *ms > timeout_ms);
+        let share = longer().next().map_or(0.0, |(_, share)| *share);
+        // The mean excess of a gap over the timeout is the area under the tail beyond it.
+        let (_, excess_ms) = longer().fold((timeout_ms, 0.0), |(from, area), (ms, share)| {
+            (*ms, area + (ms - from) as f64 * share)
+        });
+        let detection = detection_ms(&exceedances, timeout_ms).map(|ms| time(1e3 * ms));
+        LedgerRow::new(time(timeout_ms as f64 * 1e3)).cells([
+            Cell::new(detection.unwrap_or_else(|| "none".to_owned())),
+            Cell::new(number(share * gaps.total() as f64 / minutes.max(1e-9))),
+            Cell::new(if share > 0.0 { time(1e3 * excess_ms / share) } else { "none".to_owned() }),
+        ])
+    };
+    Ledger::new(
+        "Trade-off",
+        "Each row is a fixed timeout, tried on the heartbeats of this run. Detection time is the mean over all moments at which they could have stopped arriving.",
+    )
+    .columns(["detection time", "mistakes per minute", "a mistake lasts about"])
+    .rows([110, 150, 250, 350, 450].map(row))
+}
+
+/// How many mistakes any other timeout would have made with the same heartbeats.
+fn other_timeouts(observer: Option<&Observer<'_>>) -> Series {
+    let (gaps, minutes) = all_gaps(observer);
+    let total = gaps.total() as f64;
+    let per_minute =
+        |(ms, share): (u64, f64)| Point::new(ms as f64, share * total / minutes.max(1e-9));
+    let patience_us = observer.and_then(|one| one.watches().next()).map(|(_, one)| one.allowed_us);
+    Series {
+        title: "Other timeouts",
+        caption: "How often a fixed timeout would have been wrong with the heartbeats of this run. A longer timeout detects crashes later.",
+        says: format!("{} gaps between heartbeats.", number(total)),
+        across: Scale { label: "timeout", unit: "ms", log: false, least: Some((0.0, 200.0)) },
+        upwards: Scale {
+            label: "mistakes per minute and node",
+            unit: "",
+            log: true,
+            least: Some((1.0, 1_000.0)),
+        },
+        curves: vec![Curve {
+            label: "would have been wrong".to_owned(),
+            drawn: Drawn::Steps,
+            tone: Tone::Series(0),
+            points: gaps.exceedances().into_iter().map(per_minute).collect(),
+        }],
+        guides: patience_us
+            .map(|us| Guide {
+                label: "patience now".to_owned(),
+                at: us as f64 / 1e3,
+                kind: GuideKind::Now,
+            })
+            .into_iter()
+            .collect(),
+    }
+}

@@ -1,0 +1,150 @@
+//! SWIM's failure detector: in each period a node probes one other, and if no answer comes, asks a few
+//! more to probe it too (Das, Gupta & Motivala 2002, sections 3.1 and 4.3).
+//!
+//! ```text
+//!   0 ── Ping ──▶ 1           no Ack in time?    0 ── PingReq ──▶ 2 ── Ping ──▶ 1
+//!   0 ◀── Ack ─── 1                              0 ◀─── Ack ───── 2 ◀── Ack ─── 1
+//! ```
+//!
+//! In SWIM the others hear of a failure by gossip, and a member that is suspected may defend itself.
+//! That is lesson 14; here each node believes its own probes only.
+
+mod params;
+mod rules;
+mod show;
+
+use crate::failure_detectors::classes::{Suspects, Wronged};
+use engine::sim::sorted::SortedSet;
+use engine::sim::{Context, Env, Never, Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers};
+
+type Cx<'a> = Context<'a, Swim>;
+type This<'a> = Node<'a, Swim>;
+
+/// The protocol.
+pub struct Swim;
+
+/// What nodes send each other. A node that only helps keeps nothing: each message says for whom it is.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum Message {
+    /// "Are you there?"
+    Ping {
+        /// Who wants to know.
+        asker: NodeId,
+        /// In which of its periods.
+        period: u32,
+    },
+    /// "Please ping that one for me."
+    PingReq {
+        /// Whom.
+        target: NodeId,
+        /// In which period of the asker.
+        period: u32,
+    },
+    /// "I am", or "it is".
+    Ack {
+        /// Who wanted to know.
+        asker: NodeId,
+        /// In which of its periods.
+        period: u32,
+        /// Who is there.
+        target: NodeId,
+    },
+}
+
+/// All of a node: nothing needs to survive a crash.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Memory {
+    /// The present period, from 1.
+    pub period: u32,
+    /// Those still to be probed in this pass; the next is the last.
+    pub left: Vec<NodeId>,
+    /// For each node, periods since it was probed.
+    pub waits: Vec<u16>,
+    /// The probe of this period.
+    pub probe: Option<Probe>,
+    /// Those whose last probe failed.
+    pub suspected: SortedSet<NodeId>,
+    /// Probes that are over, and how many of them failed.
+    pub probes: (u32, u32),
+}
+
+/// A probe.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Probe {
+    /// Who is probed.
+    pub target: NodeId,
+    /// The answer that counted.
+    pub answer: Option<Answer>,
+}
+
+/// An answer to a probe.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Answer {
+    /// The period whose Ping it answers.
+    pub period: u32,
+    /// Who passed it on, or the target itself.
+    pub by: NodeId,
+}
+
+/// What nodes wait for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Timer {
+    /// The end of the period.
+    Period,
+    /// The direct answer.
+    Patience,
+}
+
+impl Timers for Timer {
+    const PLAIN: &'static [(Self, TimerInfo)] = &[
+        (Timer::Period, TimerInfo { name: "period", action: "begin the next period now" }),
+        (Timer::Patience, TimerInfo { name: "patience", action: "give up the direct answer now" }),
+    ];
+
+    fn code(self) -> u32 {
+        self as u32
+    }
+}
+
+impl Suspects for Swim {
+    fn suspects(memory: &Memory, other: NodeId) -> bool {
+        memory.suspected.contains(&other)
+    }
+}
+
+impl Protocol for Swim {
+    type Stable = ();
+    type Volatile = Memory;
+    type Message = Message;
+    type Timer = Timer;
+    type Command = Never;
+    type Ghost = Wronged;
+
+    const PARAMS: &'static [ParamSpec] = params::PARAMS;
+
+    fn blank_disk(_: &Env<'_>) {}
+    fn on_start((): &mut (), cx: &mut Cx<'_>) -> Memory {
+        // Periods of different nodes need not begin together.
+        cx.set_timer_between(Timer::Period, 0, cx.us(params::PERIOD));
+        Memory { waits: vec![0; usize::from(cx.nodes())], ..Memory::default() }
+    }
+    fn on_message(node: &mut This<'_>, from: NodeId, message: &Message, cx: &mut Cx<'_>) {
+        match *message {
+            Message::Ping { asker, period } => rules::answer(from, asker, period, cx),
+            Message::PingReq { target, period } => rules::help(from, target, period, cx),
+            Message::Ack { asker, period, target } if asker == cx.me() => {
+                rules::handle_ack(node, target, Answer { period, by: from }, cx);
+            }
+            Message::Ack { asker, .. } => rules::pass_on(asker, *message, cx),
+        }
+    }
+    fn on_timer(node: &mut This<'_>, timer: Timer, cx: &mut Cx<'_>) {
+        match timer {
+            Timer::Period => {
+                rules::end_period(node, cx);
+                rules::begin_period(node, cx);
+            }
+            Timer::Patience => rules::ask_for_help(node, cx),
+        }
+    }
+}

@@ -1,0 +1,277 @@
+//! What SWIM's probes show: messages in words, invariants, facts, node views, chances and costs.
+
+use super::params::HELPERS;
+use super::{Answer, Memory, Message, Probe, Swim, Timer};
+use crate::failure_detectors::classes::{self, Wronged, is_alive};
+use crate::failure_detectors::quality::{false_alarm, first_probe};
+use engine::sim::series::number;
+use engine::sim::{
+    Bindings, Broken, Cell, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind, Invariant,
+    Ledger, LedgerRow, MessageKind, Messages, NodeId, NodeView, Observation, Observe, Point, Role,
+    Scale, Series, Tone, Trace, Transition, list,
+};
+
+type Seen<'a> = Observation<'a, Swim>;
+
+const PING: MessageKind =
+    MessageKind::request("Ping", "P", Tone::Follower, "\u{201c}Are you there?\u{201d}");
+const PING_REQ: MessageKind = MessageKind::request(
+    "PingReq",
+    "PR",
+    Tone::Pending,
+    "\u{201c}It doesn't answer me. Please ping it for me.\u{201d}",
+);
+const ACK: MessageKind = MessageKind::reply(
+    "Ack",
+    "OK",
+    Tone::Good,
+    "\u{201c}I am here\u{201d}, or \u{201c}it is\u{201d}.",
+);
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] = &[PING, PING_REQ, ACK];
+
+    fn kind(&self) -> &'static MessageKind {
+        match self {
+            Message::Ping { .. } => &PING,
+            Message::PingReq { .. } => &PING_REQ,
+            Message::Ack { .. } => &ACK,
+        }
+    }
+    fn describe(&self) -> String {
+        match self {
+            Message::Ping { asker, period } => {
+                format!("Ping for node {asker}, its period {period}")
+            }
+            Message::PingReq { target, period } => {
+                format!("PingReq: ping node {target} for me, in my period {period}")
+            }
+            Message::Ack { asker, period, target } => {
+                format!("Ack for node {asker}, its period {period}: node {target} is there")
+            }
+        }
+    }
+}
+
+/// Each of the others is probed at least once in this many periods: first in one pass, last in the next.
+fn periods_max(nodes: u16) -> u16 {
+    (2 * nodes).saturating_sub(3)
+}
+
+impl Observe for Swim {
+    const INVARIANTS: &'static [Invariant<Self>] = &[
+        Invariant {
+            name: "answers-fresh",
+            sentence: "A member passes a probe only by answering the Ping of that probe.",
+            check: |cluster, _| {
+                let stale = cluster.up().find_map(|(node, _, memory)| {
+                    let Probe { target, answer } = memory.probe?;
+                    let period = answer?.period;
+                    (period != memory.period).then_some((node, target, period, memory.period))
+                });
+                let Some((node, target, old, new)) = stale else { return Ok(()) };
+                let says = format!(
+                    "In period {new}, node {node} takes an answer of period {old} for a sign of life from node {target}."
+                );
+                Err(Broken { nodes: vec![node, target], says })
+            },
+        },
+        Invariant {
+            name: "probed-in-time",
+            sentence: "In a group of n, a node probes each of the others at least once in any 2n − 3 periods.",
+            check: |cluster, _| {
+                let most = periods_max(cluster.nodes());
+                let forgotten = cluster.up().find_map(|(node, _, memory)| {
+                    let mut waits = cluster.ids().zip(&memory.waits);
+                    let (other, _) =
+                        waits.find(|(other, wait)| *other != node && **wait >= most)?;
+                    Some((node, other))
+                });
+                let Some((node, other)) = forgotten else { return Ok(()) };
+                let says = format!("Node {node} has not probed node {other} for {most} periods.");
+                Err(Broken { nodes: vec![node, other], says })
+            },
+        },
+    ];
+    const FACTS: &'static [Fact<Self>] = FACTS;
+
+    fn observe(wronged: &mut Wronged, seen: &Transition<'_, Self>) {
+        classes::observe(wronged, seen);
+    }
+
+    fn role(_: &(), memory: &Memory) -> Role {
+        classes::role(&memory.suspected.iter().copied().collect::<Vec<_>>())
+    }
+    fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
+        let Some(memory) = cluster.memory(node) else { return NodeView::default() };
+        let probe = memory.probe.map(|Probe { target, answer }| match answer {
+            None => format!("node {target}, no answer yet"),
+            Some(Answer { by, .. }) if by == target => format!("node {target} has answered"),
+            Some(Answer { by, .. }) => format!("node {target} has answered, through node {by}"),
+        });
+        let badge = memory.probe.map(|probe| format!("probes {}", probe.target));
+        NodeView::new(badge.unwrap_or_default())
+            .memory("period", memory.period, "Each has one probe.")
+            .memory("probe", list(probe, "none"), "Whom it probes, and the result so far.")
+            .memory(
+                "next",
+                list(memory.left.iter().rev(), "shuffled again"),
+                "Whom it probes in the next periods.",
+            )
+            .memory(
+                "suspected",
+                list(&memory.suspected, "nobody"),
+                "Those whose last probe failed.",
+            )
+            .countdown(Timer::Period)
+            .points_at(memory.probe.map(|probe| probe.target))
+    }
+    fn exhibits(cluster: &Cluster<'_, Self>, wronged: &Wronged, trace: &Trace) -> Vec<Exhibit> {
+        vec![
+            classes::opinions(cluster).into(),
+            Exhibit::Series(false_alarms(cluster)),
+            costs(cluster.nodes()).into(),
+            classes::classes(cluster, wronged).into(),
+            Exhibit::Intervals(classes::suspicions(cluster, trace)),
+        ]
+    }
+}
+
+/// Probes of all nodes that are up, and how many of them failed.
+fn probes(cluster: &Cluster<'_, Swim>) -> (u32, u32) {
+    cluster.up().fold((0, 0), |(probes, failed), (_, _, memory)| {
+        (probes + memory.probes.0, failed + memory.probes.1)
+    })
+}
+
+fn percent(share: f64) -> String {
+    format!("{}%", number(100.0 * share))
+}
+
+/// The node that acted, as its memory was and is.
+fn acted<'a>(seen: &Seen<'a>) -> Option<(NodeId, &'a Memory, &'a Memory)> {
+    let acted = seen.acted()?;
+    Some((acted.node, acted.before.volatile.as_ref()?, acted.after.volatile.as_ref()?))
+}
+
+fn of_two(node: NodeId, other: NodeId) -> Bindings {
+    Bindings::nodes([node, other]).with("node", node).with("other", other)
+}
+
+/// In this step a node came to suspect another, which is up or not.
+fn newly_suspected(seen: &Seen<'_>, is_up: bool) -> Option<Bindings> {
+    let (node, before, after) = acted(seen)?;
+    let other = *after.suspected.iter().find(|other| !before.suspected.contains(*other))?;
+    (is_alive(seen, other) == is_up).then(|| of_two(node, other))
+}
+
+const FACTS: &[Fact<Swim>] = &[
+    Fact::milestone("suspected-live", "Node {node} suspects node {other}, which is up.", |seen| {
+        newly_suspected(seen, true)
+    }),
+    Fact::milestone(
+        "crash-noticed",
+        "Node {node} suspects node {other}, which has crashed.",
+        |seen| newly_suspected(seen, false),
+    ),
+    Fact::milestone(
+        "all-noticed",
+        "Every node that is up suspects every node that has crashed.",
+        |seen| Some(Bindings::default().with("crashed", classes::all_noticed(seen)?)),
+    ),
+    Fact::detail("trusted-again", "Node {node} trusts node {other} again.", |seen| {
+        let (node, before, after) = acted(seen)?;
+        let other = before.suspected.iter().find(|other| !after.suspected.contains(*other))?;
+        Some(of_two(node, *other))
+    }),
+    Fact::milestone(
+        "rescued",
+        "Node {other} has answered node {node} through node {helper}.",
+        |seen| {
+            let (node, before, after) = acted(seen)?;
+            let Probe { target, answer } = after.probe?;
+            let by = answer?.by;
+            let is_new = before.probe.is_some_and(|probe| probe.answer.is_none());
+            (is_new && by != target).then(|| of_two(node, target).with("helper", by))
+        },
+    ),
+    Fact::milestone(
+        "each-other",
+        "Nodes {node} and {other} suspect each other, and both are up.",
+        |seen| classes::each_other(seen).map(|(one, other)| of_two(one, other)),
+    ),
+    Fact::detail("probes-10000", "10,000 probes are over: {share} of them failed.", |seen| {
+        let (_, before, after) = acted(seen)?;
+        let (probes, failed) = probes(seen);
+        let is_now = before.probes.0 < after.probes.0 && probes == 10_000;
+        is_now.then(|| {
+            Bindings::default().with("share", percent(f64::from(failed) / f64::from(probes)))
+        })
+    }),
+];
+
+/// Shares of lost messages for which chances are drawn, in percent.
+const LOSS_MAX: u32 = 30;
+
+/// How often a probe of a healthy member fails, by the share of messages that are lost.
+fn false_alarms(cluster: &Cluster<'_, Swim>) -> Series {
+    let now = cluster.params().count(HELPERS);
+    let curve = |helpers: u32| Curve {
+        label: match helpers {
+            0 => "no helper".to_owned(),
+            1 => "1 helper".to_owned(),
+            _ => format!("{helpers} helpers"),
+        },
+        drawn: if helpers == now { Drawn::Line } else { Drawn::Theory },
+        tone: Tone::Series(u8::try_from(helpers).unwrap_or(0)),
+        points: (1..=LOSS_MAX)
+            .map(|loss| {
+                let arrives = 1.0 - f64::from(loss) / 100.0;
+                Point::new(loss.into(), 100.0 * false_alarm(arrives, helpers))
+            })
+            .collect(),
+    };
+    let (probes, failed) = probes(cluster);
+    let share = f64::from(failed) / f64::from(probes.max(1));
+    let mut helpers = vec![0, 1, 3];
+    if !helpers.contains(&now) {
+        helpers.push(now);
+    }
+    let measured =
+        Guide { label: "measured".to_owned(), at: 100.0 * share, kind: GuideKind::Level };
+    Series {
+        title: "False alarms",
+        caption: "The chance that a probe of a healthy node fails in theory, if each message is equally likely to be lost. Marked: the current setting.",
+        says: format!("{} probes so far, {failed} of them failed.", number(probes.into())),
+        across: Scale { label: "messages lost", unit: "%", ..Scale::default() },
+        upwards: Scale {
+            label: "probes that fail",
+            unit: "%",
+            log: true,
+            least: Some((0.01, 100.0)),
+        },
+        curves: helpers.into_iter().map(curve).collect(),
+        guides: if failed > 0 { vec![measured] } else { Vec::new() },
+    }
+}
+
+/// What it costs to watch a group of some size, beside heartbeats from all to all.
+fn costs(nodes: u16) -> Ledger {
+    let row = |nodes: u32| {
+        let of = f64::from(nodes);
+        LedgerRow::new(format!("{} nodes", number(of))).cells([
+            Cell::new(number(2.0 * of)).hint("Ping and Ack of each node, if all answer"),
+            Cell::new(number(of * (of - 1.0))).hint("a heartbeat from each node to all others"),
+            Cell::new(number(first_probe(nodes)))
+                .hint("until some node probes a crashed one, if each picks at random"),
+        ])
+    };
+    let mut sizes = vec![u32::from(nodes), 10, 100, 1_000];
+    sizes.dedup();
+    Ledger::new(
+        "What it costs",
+        "Messages in each period, and how many periods pass on average until somebody probes a node that has crashed.",
+    )
+    .columns(["probes", "heartbeats", "periods"])
+    .rows(sizes.into_iter().map(row))
+}

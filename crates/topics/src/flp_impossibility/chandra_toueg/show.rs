@@ -1,0 +1,238 @@
+//! What Chandra and Toueg's protocol shows: messages in words, node views, the tables of estimates
+//! and of suspicions.
+
+use super::detector::{Detector, Opinion};
+use super::rules::{coordinator, now};
+use super::{Body, ChandraToueg, Message, Phase, Stable, Timer, facts};
+use crate::flp_impossibility::consensus::{self, Bit, decision_words};
+use engine::sim::{
+    Cell, Cluster, Exhibit, Fact, Invariant, Item, ItemKind, Items, Ledger, LedgerRow, MessageKind,
+    Messages, NodeId, NodeView, Observe, Role, Tone, Trace, list,
+};
+
+// A kind for each value, so that the moving marks show it.
+const ESTIMATE_0: MessageKind = estimate("Estimate 0", "E0", 0);
+const ESTIMATE_1: MessageKind = estimate("Estimate 1", "E1", 1);
+const PROPOSAL_0: MessageKind = proposal("Proposal 0", "P0", 0);
+const PROPOSAL_1: MessageKind = proposal("Proposal 1", "P1", 1);
+const ACK: MessageKind =
+    MessageKind::reply("Ack", "ack", Tone::Good, "Phase 3: the sender has adopted the proposal.");
+const NACK: MessageKind =
+    MessageKind::reply("Nack", "no", Tone::Bad, "Phase 3: the sender suspects the coordinator.");
+const ALIVE: MessageKind = MessageKind::request(
+    "Alive",
+    "up",
+    Tone::Neutral,
+    "The sender is alive: for the failure detectors.",
+);
+const DECIDE_0: MessageKind = decide("Decide 0", "D0");
+const DECIDE_1: MessageKind = decide("Decide 1", "D1");
+
+const fn estimate(name: &'static str, short: &'static str, value: Bit) -> MessageKind {
+    let help = "Phase 1: the sender's estimate, and the round in which it adopted it.";
+    MessageKind::request(name, short, Tone::Series(value), help)
+}
+const fn proposal(name: &'static str, short: &'static str, value: Bit) -> MessageKind {
+    let help = "Phase 2: what the coordinator proposes to adopt.";
+    MessageKind::request(name, short, Tone::Series(value), help)
+}
+const fn decide(name: &'static str, short: &'static str) -> MessageKind {
+    let help = "A majority has adopted this value. Each node passes the news on once.";
+    MessageKind::request(name, short, Tone::Good, help)
+}
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] =
+        &[ESTIMATE_0, ESTIMATE_1, PROPOSAL_0, PROPOSAL_1, ACK, NACK, ALIVE, DECIDE_0, DECIDE_1];
+
+    fn kind(&self) -> &'static MessageKind {
+        match self {
+            Message::Round { body, .. } => match body {
+                Body::Estimate { value: 0, .. } => &ESTIMATE_0,
+                Body::Estimate { .. } => &ESTIMATE_1,
+                Body::Proposal { value: 0 } => &PROPOSAL_0,
+                Body::Proposal { .. } => &PROPOSAL_1,
+                Body::Ack => &ACK,
+                Body::Nack => &NACK,
+            },
+            Message::Alive => &ALIVE,
+            Message::Decide { value: 0, .. } => &DECIDE_0,
+            Message::Decide { .. } => &DECIDE_1,
+        }
+    }
+    fn describe(&self) -> String {
+        match self {
+            Message::Round { round, body } => format!("{} of round {round}", body_words(body)),
+            Message::Alive => "Alive".to_owned(),
+            Message::Decide { round, value } => format!("Decide {value} in round {round}"),
+        }
+    }
+}
+
+fn body_words(body: &Body) -> String {
+    match body {
+        Body::Estimate { value, ts } => format!("Estimate {value} with ts {ts}"),
+        Body::Proposal { value } => format!("Proposal {value}"),
+        Body::Ack => "Ack".to_owned(),
+        Body::Nack => "Nack".to_owned(),
+    }
+}
+
+const VALUE: ItemKind = ItemKind::new(
+    "value",
+    "values",
+    "A value that the node has been told in its round, its own included.",
+);
+
+fn value(body: &Body) -> Option<Bit> {
+    match body {
+        Body::Estimate { value, .. } | Body::Proposal { value } => Some(*value),
+        Body::Ack | Body::Nack => None,
+    }
+}
+
+fn item(value: Bit) -> Item {
+    Item::new(value, Tone::Series(value))
+}
+
+impl Observe for ChandraToueg {
+    const INVARIANTS: &'static [Invariant<Self>] = &consensus::invariants();
+    const FACTS: &'static [Fact<Self>] = facts::FACTS;
+
+    const ITEMS: &'static [ItemKind] = &[VALUE];
+    fn holds(cluster: &Cluster<'_, Self>, id: NodeId) -> Vec<Items> {
+        let received = cluster.disk(id).into_iter().flat_map(now);
+        vec![Items::new(&VALUE, received.filter_map(|message| value(&message.body)), item)]
+    }
+    fn carries(message: &Message) -> Vec<Items> {
+        let Message::Round { body, .. } = message else { return Vec::new() };
+        vec![Items::new(&VALUE, value(body), item)]
+    }
+    fn role(stable: &Stable, _: &Detector) -> Role {
+        consensus::role::<Self>(stable, stable.estimate)
+    }
+    fn epoch(stable: &Stable, _: &Detector) -> Option<(&'static str, u64)> {
+        Some(("round", u64::from(stable.round)))
+    }
+    fn view(cluster: &Cluster<'_, Self>, id: NodeId) -> NodeView {
+        let Some(node) = cluster.disk(id) else { return NodeView::default() };
+        let c = coordinator(node.round, cluster.nodes());
+        let received =
+            now(node).map(|message| format!("{} from {}", body_words(&message.body), message.from));
+        let view = NodeView::default()
+            .disk("input", node.input, "What the node was given to propose.")
+            .disk("estimate", node.estimate, "Its value now.")
+            .disk("ts", node.ts, "The round in which it adopted its estimate; 0 for its input.")
+            .disk("r", node.round, "Its round.")
+            .disk("c", c, "The coordinator of its round.")
+            .disk("phase", phase_words(node, c == id), "What it is waiting for.")
+            .disk(
+                "received",
+                list(received, "nothing"),
+                "What it has received in this round, its own messages included.",
+            )
+            .disk(
+                "decided",
+                decision_words(node.decided),
+                "A decision is final: no rule changes it.",
+            );
+        let Some(detector) = cluster.memory(id) else { return view };
+        let suspected = detector.suspected().map(|node| format!("node {node}"));
+        let view = view.memory(
+            "D",
+            list(suspected, "no nodes"),
+            "The nodes that its failure detector suspects.",
+        );
+        match node.decided {
+            Some((value, _)) => NodeView { badge: format!("decided {value}"), ..view },
+            None if c == id => {
+                NodeView { badge: format!("round {} · its turn", node.round), ..view }
+            }
+            None => NodeView { badge: format!("round {} · ts {}", node.round, node.ts), ..view }
+                .points_at(c)
+                .countdown(Timer::Silence(c)),
+        }
+    }
+    fn exhibits(cluster: &Cluster<'_, Self>, (): &(), _: &Trace) -> Vec<Exhibit> {
+        vec![estimates(cluster).into(), suspicions(cluster).into()]
+    }
+}
+
+fn phase_words(node: &Stable, is_coordinator: bool) -> &'static str {
+    match node.phase {
+        Phase::Estimates => "2, gathers estimates",
+        Phase::Proposal if is_coordinator => "2, proposes",
+        Phase::Proposal => "3, waits for the coordinator",
+        Phase::Replies => "4, gathers replies",
+    }
+}
+
+/// A row for each node: what it holds, since when, and what it waits for.
+fn estimates(cluster: &Cluster<'_, ChandraToueg>) -> Ledger {
+    let latest = cluster.ids().filter_map(|id| Some(cluster.disk(id)?.ts)).max().unwrap_or(0);
+    let row = |id: NodeId| {
+        let node = cluster.disk(id)?;
+        let c = coordinator(node.round, cluster.nodes());
+        let note = match node.decided {
+            Some((_, round)) => format!("decided in round {round}"),
+            None => {
+                format!("round {} of node {c}: phase {}", node.round, phase_words(node, c == id))
+            }
+        };
+        let estimate = Cell::new(node.estimate).tone(Tone::Series(node.estimate)).hint("estimate");
+        let ts = Cell::new(node.ts).hint(match node.ts {
+            0 => "its own input".to_owned(),
+            ts => format!("adopted in round {ts}"),
+        });
+        let decided = node.decided.map_or_else(Cell::default, |(value, round)| {
+            Cell::new(value).tone(Tone::Good).hint(format!("decided in round {round}"))
+        });
+        Some(LedgerRow::node(id).note(note).cells([
+            Cell::new(node.input).tone(Tone::Series(node.input)).hint("input").tentative(),
+            if node.decided.is_some() { estimate } else { estimate.tentative() },
+            if node.ts < latest {
+                ts.tentative()
+            } else if latest > 0 {
+                ts.tone(Tone::Leader)
+            } else {
+                ts
+            },
+            decided,
+        ]))
+    };
+    Ledger::new(
+        "Estimates",
+        "What each node holds, and the round in which it adopted it. The next coordinator asks a majority and proposes the estimate adopted last.",
+    )
+    .columns(["input", "estimate", "ts", "decided"])
+    .rows(cluster.ids().filter_map(row))
+}
+
+/// A row for each node: which nodes its detector suspects, and how patient it has become.
+fn suspicions(cluster: &Cluster<'_, ChandraToueg>) -> Ledger {
+    let cell = |id: NodeId, other: NodeId, opinion: &Opinion| {
+        if other == id {
+            return Cell::new("–").hint("itself").tentative();
+        }
+        let patience_ms = opinion.patience_us(cluster.params()) / 1_000;
+        let (text, tone) =
+            if opinion.suspected { ("suspects", Tone::Bad) } else { ("trusts", Tone::Follower) };
+        let cell = Cell::new(text).corner(format!("{patience_ms} ms")).tone(tone).hint(format!(
+            "node {id} {text} node {other}, after {} mistakes, and waits {patience_ms} ms for it",
+            opinion.mistakes
+        ));
+        if opinion.suspected { cell.tentative() } else { cell }
+    };
+    let row = |id: NodeId| match cluster.memory(id) {
+        None => LedgerRow::node(id).note("down"),
+        Some(detector) => LedgerRow::node(id).cells(
+            cluster.ids().zip(&detector.opinions).map(|(other, opinion)| cell(id, other, opinion)),
+        ),
+    };
+    Ledger::new(
+        "Suspicions",
+        "What each node's failure detector thinks of the others, and how long a silence it tolerates. Each mistake makes it more patient.",
+    )
+    .columns(cluster.ids().map(|id| format!("node {id}")))
+    .rows(cluster.ids().map(row))
+}

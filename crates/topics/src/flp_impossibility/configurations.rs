@@ -1,0 +1,155 @@
+//! The valency of the current configuration and of every next one, worked out by the Explorer on
+//! the spot: the adversary's map.
+
+use super::consensus::{Bit, Consensus, decisions};
+use engine::check::explorer::valency::{Study, Valency, study};
+use engine::sim::{
+    Bindings, Choice, Cluster, Fact, Messages as _, NodeId, Tone, Tree, TreeEdge, TreeNode, World,
+};
+
+/// Most configurations visited for one picture: what a page can do between two frames.
+const CONFIGURATIONS_MAX: u32 = 6_000;
+/// Most visited for a fact, which is asked after every step.
+const CONFIGURATIONS_OF_A_FACT_MAX: u32 = 2_000;
+/// Deliveries through which the reader is to keep the cluster bivalent.
+const DELIVERIES_WANTED: u64 = 20;
+/// With more nodes there are too many configurations.
+const NODES_MAX: u16 = 3;
+
+/// What a node has decided. The Explorer is told no more of a protocol.
+pub fn decision<P: Consensus>(world: &World, node: NodeId) -> Option<Bit> {
+    world.parts::<P>(node).and_then(|parts| P::decided(&parts.stable)).map(|(value, _)| value)
+}
+
+fn study_here<P: Consensus>(cluster: &Cluster<'_, P>, configurations_max: u32) -> Option<Study> {
+    if cluster.nodes() > NODES_MAX {
+        return None;
+    }
+    study(cluster.world(), decision::<P>, configurations_max).ok()
+}
+
+/// `bivalent-20`: a scheduler has kept both values open, and can go on like that. What is bivalent
+/// now was so all the way, since a step only takes values away. Where coins are flipped this shows
+/// nothing: they may fall either way for long, and no scheduler can count on it.
+pub const fn bivalent_20<P: Consensus>() -> Fact<P> {
+    Fact::milestone(
+        "bivalent-20",
+        "After {steps} deliveries, both values can still be decided.",
+        |seen| {
+            let is_now = seen.delivered().is_some() && seen.world().arrivals() == DELIVERIES_WANTED;
+            if !is_now || P::flips_coins(seen.params()) || decisions(seen).next().is_some() {
+                return None;
+            }
+            let study = study_here(seen, CONFIGURATIONS_OF_A_FACT_MAX)?;
+            study.here.is_bivalent().then(|| Bindings::default().with("steps", DELIVERIES_WANTED))
+        },
+    )
+}
+
+/// `univalent`: one value is out of reach although nobody has decided yet. Not looked for late in a
+/// run, where it is old news, nor where coins are flipped.
+pub const fn univalent<P: Consensus>() -> Fact<P> {
+    Fact::milestone("univalent", "From now on only {value} can be decided.", |seen| {
+        let may_matter = seen.delivered().is_some() || seen.crashed().is_some();
+        let is_early = seen.world().arrivals() <= DELIVERIES_WANTED;
+        if !may_matter
+            || !is_early
+            || P::flips_coins(seen.params())
+            || decisions(seen).next().is_some()
+        {
+            return None;
+        }
+        let value = study_here(seen, CONFIGURATIONS_OF_A_FACT_MAX)?.here.univalent()?;
+        Some(Bindings::default().with("value", value))
+    })
+}
+
+/// The current configuration, and what each possible step leads to.
+pub fn tree<P: Consensus>(cluster: &Cluster<'_, P>) -> Tree {
+    let empty = Tree {
+        title: "Configurations",
+        caption: "The current configuration and every next step, each with the values that can still be decided after it. The Explorer \
+                  follows all further steps to find them.",
+        ..Tree::default()
+    };
+    let Some(study) = study_here(cluster, CONFIGURATIONS_MAX) else {
+        let sentence = format!(
+            "This is worked out for up to {NODES_MAX} nodes. More have too many configurations."
+        );
+        return Tree { left_out: vec![sentence], ..empty };
+    };
+    let mut here = node(0, study.here, Vec::new());
+    here.details =
+        format!("{} Messages delivered so far: {}.", here.details, cluster.world().arrivals());
+    let mut nodes = vec![here];
+    for (choice, valency) in by_step(&study) {
+        let edge = TreeEdge { from: 0, label: words(cluster, &choice), step: Some(choice) };
+        nodes.push(node(1, valency, vec![edge]));
+    }
+    let left_out = if nodes.iter().any(|node| node.tone == Tone::Pending) {
+        format!(
+            "The Explorer stopped after {CONFIGURATIONS_MAX} configurations. A value that it did not find may still be decided."
+        )
+    } else {
+        format!("{} configurations were visited for this.", study.configurations)
+    };
+    Tree { nodes, current: Some(0), left_out: vec![left_out], ..empty }
+}
+
+/// One entry for each step, whichever way its coin falls.
+fn by_step(study: &Study) -> Vec<(Choice, Valency)> {
+    let mut order: Vec<(Choice, Valency)> = Vec::new();
+    for way in &study.ways {
+        match order.iter_mut().find(|(choice, _)| *choice == way.step.choice) {
+            Some((_, valency)) => *valency = valency.or(way.valency),
+            None => order.push((way.step.choice.clone(), way.valency)),
+        }
+    }
+    order
+}
+
+fn words<P: Consensus>(cluster: &Cluster<'_, P>, choice: &Choice) -> String {
+    match choice {
+        Choice::Deliver(id) => {
+            let what = cluster
+                .messages()
+                .find(|(other, _)| other == id)
+                .map_or_else(String::new, |(_, message)| message.describe());
+            format!("{}→{} {what}", id.from, id.to)
+                .replace(" of round ", ", r")
+                .replace(" in round ", ", r")
+        }
+        _ => String::new(),
+    }
+}
+
+fn node(depth: u32, valency: Valency, edges: Vec<TreeEdge>) -> TreeNode {
+    let values: Vec<Bit> = valency.values().collect();
+    let (label, sign, tone, details) = match (values.as_slice(), valency.is_cut) {
+        ([], false) => {
+            ("stuck".to_owned(), "–", Tone::Bad, "No message in flight can lead to a decision.")
+        }
+        ([], true) => {
+            ("unknown".to_owned(), "…", Tone::Pending, "No decision was found within the bound.")
+        }
+        ([0], false) => {
+            ("0-valent".to_owned(), "0", Tone::Series(0), "Only 0 can be decided from here.")
+        }
+        ([_], false) => {
+            ("1-valent".to_owned(), "1", Tone::Series(1), "Only 1 can be decided from here.")
+        }
+        ([value], true) => (
+            format!("{value}, perhaps more"),
+            "…",
+            Tone::Pending,
+            "One value was found within the bound.",
+        ),
+        (_, _) => (
+            "bivalent".to_owned(),
+            "01",
+            Tone::Candidate,
+            "Some run from here decides 0, and some run decides 1.",
+        ),
+    };
+    TreeNode { depth, label, sign: sign.to_owned(), tone, details: details.to_owned(), edges }
+}

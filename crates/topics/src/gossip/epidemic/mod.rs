@@ -1,0 +1,136 @@
+//! A database that spreads by gossip: Demers et al., "Epidemic Algorithms for Replicated Database
+//! Maintenance", 1987.
+//!
+//! ```text
+//!   each round, for each of a few random partners
+//!   push    Push(entries) ─▶ partner       it keeps what is newer
+//!   pull    Ask(versions) ─▶ partner       Answer(what is newer) ◀─
+//! ```
+//!
+//! With anti-entropy, a node pushes all that it has, and never stops. With rumor mongering it pushes
+//! only what is hot, and loses interest once its partners know it already. In the terms of the paper,
+//! a node is susceptible (has not heard), infective (spreads it), or removed (knows, and is silent).
+//!
+//! The paper's timestamps are times. Here an entry's version is a counter that is higher than any that
+//! its node has seen, so that no result depends on clocks.
+
+mod entry;
+pub(super) mod export;
+mod params;
+mod rules;
+mod show;
+mod story;
+mod topology;
+
+use engine::sim::sorted::SortedMap;
+use engine::sim::{CommandId, Context, Env, Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers};
+use entry::{Entry, Key, Parcel, Version};
+pub use params::Command;
+use story::Story;
+
+type Cx<'a> = Context<'a, Epidemic>;
+type This<'a> = Node<'a, Epidemic>;
+
+/// The protocol.
+pub struct Epidemic;
+
+/// An entry as a node keeps it.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Kept {
+    pub entry: Entry,
+    /// When the node got it, by its own clock.
+    pub since_us: i64,
+}
+
+/// What survives a crash.
+#[derive(Clone, PartialEq, Hash, Debug, Default)]
+pub struct Stable {
+    pub database: SortedMap<Key, Kept>,
+    /// The highest number of a version that the node has seen.
+    pub highest: u32,
+}
+
+/// What a crash takes.
+#[derive(Clone, PartialEq, Hash, Debug, Default)]
+pub struct Volatile {
+    /// Rumors that the node spreads, each with its contacts in vain so far.
+    pub hot: SortedMap<Key, u32>,
+    /// Rounds since the last one that compared whole databases; 0 where there are no such rounds.
+    pub rounds: u32,
+    /// The next message that carries entries will have a wrong bit.
+    pub flips_bit: bool,
+}
+
+/// What nodes send each other.
+#[derive(Clone, PartialEq, Hash, Debug)]
+pub enum Message {
+    /// "This is what I have. Did you know?" The answer is wanted only if `feedback` says so.
+    Push { parcel: Parcel, feedback: bool },
+    /// "I have these versions. What do you have that is newer?" Of `all` that the partner has, or only
+    /// of what it spreads.
+    Ask { versions: SortedMap<Key, Version>, all: bool },
+    /// "This is newer."
+    Answer(Parcel),
+    /// "Of these, that was news to me."
+    Feedback(Vec<(Key, bool)>),
+}
+
+/// What nodes wait for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Timer {
+    Round,
+}
+
+impl Timers for Timer {
+    const PLAIN: &'static [(Self, TimerInfo)] =
+        &[(Timer::Round, TimerInfo { name: "round", action: "gossip now" })];
+
+    fn code(self) -> u32 {
+        self as u32
+    }
+}
+
+impl Protocol for Epidemic {
+    type Stable = Stable;
+    type Volatile = Volatile;
+    type Message = Message;
+    type Timer = Timer;
+    type Command = Command;
+    type Ghost = Story;
+
+    const PARAMS: &'static [ParamSpec] = params::PARAMS;
+
+    fn blank_disk(env: &Env<'_>) -> Stable {
+        params::disk(env.params, env.me)
+    }
+    fn on_start(stable: &mut Stable, cx: &mut Cx<'_>) -> Volatile {
+        rules::wait_for_round(cx);
+        let hot = stable.database.keys().map(|key| (*key, 0)).collect();
+        Volatile { hot, ..Volatile::default() }
+    }
+    fn on_restart(stable: &mut Stable, cx: &mut Cx<'_>) -> Volatile {
+        let volatile = Self::on_start(stable, cx);
+        // What was hot is forgotten, so a node that crashed no longer spreads rumors.
+        if params::spreads_rumors(cx.params()) { Volatile::default() } else { volatile }
+    }
+    fn on_message(node: &mut This<'_>, from: NodeId, message: &Message, cx: &mut Cx<'_>) {
+        match message {
+            Message::Push { parcel, feedback } => {
+                rules::handle_push(node, from, parcel, *feedback, cx);
+            }
+            Message::Ask { versions, all } => rules::handle_ask(node, from, versions, *all, cx),
+            Message::Answer(parcel) => _ = rules::take_in(node, from, parcel, cx),
+            Message::Feedback(heard) => rules::handle_feedback(node, heard, cx),
+        }
+    }
+    fn on_timer(node: &mut This<'_>, Timer::Round: Timer, cx: &mut Cx<'_>) {
+        rules::gossip(node, cx);
+    }
+    fn on_command(node: &mut This<'_>, id: CommandId, command: &Command, cx: &mut Cx<'_>) {
+        match *command {
+            Command::Write { key, value } => rules::write(node, id, key, value, cx),
+            Command::Delete { key } => rules::delete(node, id, key, cx),
+            Command::FlipBit => rules::flip_bit(node, id, cx),
+        }
+    }
+}

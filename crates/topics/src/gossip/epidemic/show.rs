@@ -1,0 +1,409 @@
+//! What epidemic spreading shows: messages in words, invariants, facts, node views, the curve of who
+//! knows.
+
+use super::entry::{Entry, Key, Parcel, Version};
+use super::params::{
+    CHECKSUMS, DELETED_STAYS, FANOUT, INTERVAL, K, NEWER_STAYS, ONLY_WRITTEN, Stop, spreads_rumors,
+    stop, topology, ways,
+};
+use super::story::Story;
+use super::{Epidemic, Message, Stable, Timer, Volatile};
+use crate::gossip::theory;
+use engine::sim::series::number;
+use engine::sim::{
+    Bindings, Cell, Choice, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind, Invariant,
+    Layout, Ledger, LedgerRow, MessageKind, Messages, NodeId, NodeView, Observation, Observe,
+    Params, Point, Role, Scale, Series, Tone, Trace, Transition, list,
+};
+
+type Seen<'a> = Observation<'a, Epidemic>;
+
+const PUSH: MessageKind =
+    MessageKind::request("Push", "P", Tone::Leader, "This is what the sender has.");
+const ASK: MessageKind = MessageKind::request(
+    "Ask",
+    "?",
+    Tone::Follower,
+    "Pull: what does the other node have that is newer?",
+);
+const ANSWER: MessageKind = MessageKind::reply(
+    "Answer",
+    "A",
+    Tone::Good,
+    "Entries that are newer than those of the node that asked.",
+);
+const FEEDBACK: MessageKind =
+    MessageKind::reply("Feedback", "FB", Tone::Neutral, "Whether the rumor was news.");
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] = &[PUSH, ASK, ANSWER, FEEDBACK];
+
+    fn kind(&self) -> &'static MessageKind {
+        match self {
+            Message::Push { .. } => &PUSH,
+            Message::Ask { .. } => &ASK,
+            Message::Answer(_) => &ANSWER,
+            Message::Feedback(_) => &FEEDBACK,
+        }
+    }
+    fn describe(&self) -> String {
+        let entries = |parcel: &Parcel| {
+            list(parcel.entries.iter().map(|(key, entry)| in_words(*key, entry)), "nothing")
+        };
+        match self {
+            Message::Push { parcel, .. } => format!("I have {}", entries(parcel)),
+            Message::Ask { versions, .. } => {
+                let versions = versions.iter().map(|(key, version)| format!("{key} ({version})"));
+                format!("What is newer than {}?", list(versions, "nothing"))
+            }
+            Message::Answer(parcel) => format!("Newer: {}", entries(parcel)),
+            Message::Feedback(heard) => {
+                let heard = heard.iter().map(|(key, was_news)| {
+                    format!("{key} {}", if *was_news { "was news" } else { "I knew" })
+                });
+                list(heard, "nothing")
+            }
+        }
+    }
+}
+
+/// "x = 7 (1.0)".
+fn in_words(key: Key, entry: &Entry) -> String {
+    format!("{} ({})", entry.under(key), entry.version)
+}
+
+impl Observe for Epidemic {
+    const INVARIANTS: &'static [Invariant<Self>] = &[
+        Invariant {
+            name: NEWER_STAYS,
+            sentence: "No node replaces an entry by an older version of it.",
+            check: |_, story| story.kept(NEWER_STAYS),
+        },
+        Invariant {
+            name: DELETED_STAYS,
+            sentence: "What a node has deleted does not come back from an old copy.",
+            check: |_, story| story.kept(DELETED_STAYS),
+        },
+        Invariant {
+            name: ONLY_WRITTEN,
+            sentence: "Every version of an entry was written by somebody.",
+            check: |_, story| story.kept(ONLY_WRITTEN),
+        },
+    ];
+    const FACTS: &'static [Fact<Self>] = FACTS;
+
+    fn layout(nodes: u16, params: &Params) -> Layout {
+        topology(params).layout(nodes)
+    }
+    fn observe(story: &mut Story, seen: &Transition<'_, Self>) {
+        story.take_in(seen);
+    }
+    fn role(disk: &Stable, memory: &Volatile) -> Role {
+        if !memory.hot.is_empty() {
+            Role::member("infective", "I", Tone::Leader)
+        } else if disk.database.is_empty() {
+            Role::member("susceptible", "S", Tone::Neutral)
+        } else {
+            Role::member("removed", "R", Tone::Good)
+        }
+    }
+    fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
+        let Some(disk) = cluster.disk(node) else { return NodeView::default() };
+        let entries = || disk.database.iter().map(|(key, kept)| (*key, &kept.entry));
+        let badge = list(entries().map(|(key, entry)| entry.under(key)), "");
+        let view = NodeView::new(badge)
+            .disk(
+                "database",
+                list(entries().map(|(key, entry)| in_words(key, entry)), "empty"),
+                "What was last written under each key, with its version: a number, and the node where it was written.",
+            )
+            .disk("highest", disk.highest, "The next version written here has a higher number.");
+        let Some(memory) = cluster.memory(node) else { return view };
+        let hot = memory.hot.iter().map(|(key, in_vain)| format!("{key} ({in_vain} in vain)"));
+        view.memory(
+            "hot",
+            list(hot, "nothing"),
+            "Rumors that it spreads, each with how many contacts knew it already.",
+        )
+        .countdown(Timer::Round)
+    }
+    fn exhibits(cluster: &Cluster<'_, Self>, story: &Story, _: &Trace) -> Vec<Exhibit> {
+        vec![
+            Exhibit::Series(spread(cluster, story)),
+            numbers(cluster, story).into(),
+            residues(cluster.params().count(K)).into(),
+        ]
+    }
+}
+
+const FACTS: &[Fact<Epidemic>] = &[
+    Fact::detail("news-heard", "Node {node} hears from node {other} that {news}.", |seen| {
+        // In a crowd this happens too often to tell: there, rounds are told instead.
+        let (id, _) = seen.delivered().filter(|_| !Layout::is_crowd(seen.nodes()))?;
+        let (key, version) = seen.ghost().latest?;
+        let acted = seen.acted()?;
+        let has = |disk: &Stable| version_of(disk, key) == Some(version);
+        (has(&acted.after.stable) && !has(&acted.before.stable))
+            .then(|| Some(about(seen)?.with("node", id.to).with("other", id.from)))
+            .flatten()
+    }),
+    Fact::detail(
+        "round-begins",
+        "A round begins in a crowd. So far, {know} of {up} nodes know.",
+        |seen| {
+            let Story { know, up, spread, .. } = seen.ghost();
+            let begins = matches!(seen.step().choice, Choice::Fire(timer) if up.first() == Some(&timer.node));
+            let is_spreading = !spread.is_empty() && know.len() < up.len();
+            (begins && is_spreading && Layout::is_crowd(seen.nodes())).then(|| {
+                Bindings::default()
+                    .with("know", number(know.len() as f64))
+                    .with("up", number(up.len() as f64))
+            })
+        },
+    ),
+    Fact::milestone("many-down", "A quarter of the nodes or more have crashed.", |seen| {
+        seen.crashed()?;
+        (4 * seen.ghost().up.len() <= 3 * usize::from(seen.nodes())).then(Bindings::default)
+    }),
+    Fact::milestone("half-know", "Half of the nodes know that {news}.", |seen| {
+        let know = seen.ghost().know.len();
+        (2 * know >= usize::from(seen.nodes())).then(|| about(seen)).flatten()
+    }),
+    Fact::milestone("everyone-knows", "All nodes that are up know that {news}.", |seen| {
+        let Story { know, up, .. } = seen.ghost();
+        (know.len() == up.len() && up.len() > 1).then(|| about(seen)).flatten()
+    }),
+    Fact::detail(
+        "rumor-over",
+        "Nobody spreads the rumor any longer. Nodes that have not heard it: {missing}.",
+        |seen| Some(about(seen)?.with("missing", left_out(seen)?)),
+    ),
+    Fact::milestone(
+        "rumor-died",
+        "Nobody spreads the rumor any longer, and some nodes never heard it: {missing}.",
+        |seen| {
+            let missing = left_out(seen).filter(|missing| *missing > 0)?;
+            Some(about(seen)?.with("missing", missing))
+        },
+    ),
+    Fact::milestone(
+        "certificate-forgotten",
+        "Node {node} no longer remembers that {key} was deleted.",
+        |seen| {
+            let acted = seen.acted()?;
+            let after = &acted.after.stable.database;
+            let is_forgotten =
+                |key: &Key, value: Option<u32>| value.is_none() && !after.contains_key(key);
+            let mut before = acted.before.stable.database.iter();
+            let (key, _) = before.find(|(key, kept)| is_forgotten(key, kept.entry.value))?;
+            Some(Bindings::node(acted.node).with("key", key))
+        },
+    ),
+    Fact::milestone(
+        "message-refused",
+        "Node {node} throws away a message of node {other}: the checksum is wrong.",
+        |seen| {
+            let (id, message) = seen.delivered()?;
+            let (Message::Push { parcel, .. } | Message::Answer(parcel)) = message else {
+                return None;
+            };
+            (!parcel.is_intact() && seen.params().on(CHECKSUMS))
+                .then(|| Bindings::node(id.to).with("other", id.from))
+        },
+    ),
+];
+
+fn version_of(disk: &Stable, key: Key) -> Option<Version> {
+    disk.database.get(&key).map(|kept| kept.entry.version)
+}
+
+/// How many nodes have not heard the rumor, if this step was the end of it.
+fn left_out(seen: &Seen<'_>) -> Option<usize> {
+    let Story { know, up, spread, .. } = seen.ghost();
+    let has_entries =
+        |message: &Message| matches!(message, Message::Push { .. } | Message::Answer(_));
+    let was_hot = |memory: &Volatile| !memory.hot.is_empty();
+    // Only the last spreader or the last message can end it. Other steps skip the search below.
+    let may_end = || {
+        seen.delivered().or(seen.dropped()).is_some_and(|(_, message)| has_entries(message))
+            || seen.acted().is_some_and(|acted| acted.before.volatile.as_ref().is_some_and(was_hot))
+    };
+    let mut in_flight =
+        seen.world().in_flight_unordered().filter_map(|flight| flight.payload.downcast_ref());
+    let is_over = spreads_rumors(seen.params())
+        && spread.is_empty()
+        && may_end()
+        && !in_flight.any(has_entries);
+    is_over.then(|| up.len().saturating_sub(know.len()))
+}
+
+/// The latest news in words, as they stand after "that": "x = 7", "x was deleted".
+fn about(seen: &Seen<'_>) -> Option<Bindings> {
+    let (key, _) = seen.ghost().latest?;
+    let entry = latest(seen, seen.ghost())?;
+    let news = if entry.value.is_some() { entry.under(key) } else { format!("{key} was deleted") };
+    Some(Bindings::default().with("news", news))
+}
+
+/// The latest entry, as a node that knows it has it.
+fn latest<'a>(cluster: &Cluster<'a, Epidemic>, story: &Story) -> Option<&'a Entry> {
+    let (key, _) = story.latest?;
+    let kept = cluster.disk(*story.know.first()?)?.database.get(&key)?;
+    Some(&kept.entry)
+}
+
+/// The most steps of the measured curve.
+const STEPS_MAX: usize = 120;
+/// The most rounds that theory is drawn for.
+const ROUNDS_MAX: u32 = 40;
+
+/// Who knew the latest news after how many rounds, beside what theory expects.
+fn spread(cluster: &Cluster<'_, Epidemic>, story: &Story) -> Series {
+    let (nodes, interval_us) = (f64::from(cluster.nodes()), cluster.params().us(INTERVAL) as f64);
+    let heard = |id| {
+        let (key, version) = story.latest?;
+        let kept = cluster.disk(id)?.database.get(&key)?;
+        (kept.entry.version == version).then_some(kept.since_us)
+    };
+    let mut times: Vec<i64> = cluster.ids().filter_map(heard).collect();
+    times.sort_unstable();
+    let first_us = times.first().copied().unwrap_or(0);
+    // Rounds begin at multiples of the interval.
+    let begin_us = first_us - first_us.rem_euclid((interval_us as i64).max(1));
+    let place = |us: i64| (us - begin_us) as f64 / interval_us;
+    let percent = |count: usize| 100.0 * count as f64 / nodes;
+    let apart = times.len().div_ceil(STEPS_MAX).max(1);
+    let last = times.len().saturating_sub(1);
+    let shown = times.iter().enumerate().filter(|(at, _)| at.is_multiple_of(apart) || *at == last);
+    let measured = shown.map(|(at, us)| Point::new(place(*us), percent(at + 1))).collect();
+    Series {
+        title: "Who knows",
+        caption: "Theory assumes that every node is up and can reach every other.",
+        says: format!("{} of {} nodes know.", number(times.len() as f64), number(nodes)),
+        across: Scale { label: "rounds", least: Some((0.0, 5.0)), ..Scale::default() },
+        upwards: Scale {
+            label: "nodes that know",
+            unit: "%",
+            log: false,
+            least: Some((0.0, 100.0)),
+        },
+        curves: equation(cluster.params(), nodes)
+            .into_iter()
+            .chain([
+                Curve {
+                    label: if spreads_rumors(cluster.params()) {
+                        "theory, if nobody stops"
+                    } else {
+                        "theory, round by round"
+                    }
+                    .to_owned(),
+                    drawn: Drawn::Theory,
+                    tone: Tone::Good,
+                    points: expected(cluster.params(), nodes),
+                },
+                Curve {
+                    label: "this run".to_owned(),
+                    drawn: Drawn::Steps,
+                    tone: Tone::Leader,
+                    points: measured,
+                },
+            ])
+            .collect(),
+        guides: published(cluster.params()).into_iter().collect(),
+    }
+}
+
+/// The solution of the paper's differential equation, where it applies: nodes push, and stop either
+/// never or by feedback and a coin.
+fn equation(params: &Params, nodes: f64) -> Option<Curve> {
+    let k = match stop(params) {
+        _ if ways(params) != (true, false) => return None,
+        _ if !spreads_rumors(params) => f64::INFINITY,
+        Stop { feedback: true, coin: true } => params.count(K).into(),
+        Stop { .. } => return None,
+    };
+    let fanout = f64::from(params.count(FANOUT));
+    let rounds = theory::rounds_of_push(nodes, fanout);
+    let course = theory::susceptible_over_time(nodes, k)
+        .map(|(contacts, missing)| Point::new(contacts / fanout, 100.0 * (1.0 - missing)));
+    Some(Curve {
+        label: "differential equation".to_owned(),
+        drawn: Drawn::Theory,
+        tone: Tone::Follower,
+        points: course.step_by(3).take_while(|point| point.x <= rounds).collect(),
+    })
+}
+
+/// How far a rumor got in the paper's tables, if they have these settings.
+fn published(params: &Params) -> Option<Guide> {
+    let table = match stop(params) {
+        _ if !spreads_rumors(params) || ways(params) != (true, false) => return None,
+        Stop { feedback: true, coin: false } => theory::FEEDBACK_AND_COUNTER,
+        Stop { feedback: false, coin: true } => theory::BLIND_AND_COIN,
+        Stop { .. } => return None,
+    };
+    let (_, residue, _) = table.into_iter().find(|(k, ..)| *k == params.count(K))?;
+    let at = 100.0 * (1.0 - residue);
+    Some(Guide { label: format!("Demers et al.: {}%", number(at)), at, kind: GuideKind::Level })
+}
+
+/// What theory expects, round by round, until less than one node in ten runs is missing.
+fn expected(params: &Params, nodes: f64) -> Vec<Point> {
+    let (pushes, pulls) = ways(params);
+    let fanout = f64::from(params.count(FANOUT));
+    let mut missing = 1.0 - 1.0 / nodes;
+    let mut points = vec![Point::new(0.0, 100.0 * (1.0 - missing))];
+    for round in 1..=ROUNDS_MAX {
+        let by_push = if pushes { theory::after_push(missing, nodes, fanout) } else { missing };
+        let by_pull = if pulls { theory::after_pull(missing, nodes, fanout) } else { missing };
+        // Both have to pass a node over.
+        missing = by_push * by_pull / missing;
+        points.push(Point::new(f64::from(round), 100.0 * (1.0 - missing)));
+        if missing * nodes < 0.1 {
+            break;
+        }
+    }
+    points
+}
+
+/// The run in numbers.
+fn numbers(cluster: &Cluster<'_, Epidemic>, story: &Story) -> Ledger {
+    let Story { up, know, spread, .. } = story;
+    let (nodes, fanout) = (f64::from(cluster.nodes()), f64::from(cluster.params().count(FANOUT)));
+    let row = |label: &str, note: &str, value: String| {
+        LedgerRow::new(label).note(note).cell(Cell::new(value))
+    };
+    Ledger::new("Numbers", "How far the latest news has come.").rows([
+        row("up", "nodes that run", up.len().to_string()),
+        row("know", "of those that run", know.len().to_string()),
+        row("have not heard", "of those that run", up.len().saturating_sub(know.len()).to_string()),
+        row("spread it", "a rumor that is still hot", spread.len().to_string()),
+        row(
+            "rounds by theory",
+            "of push, until everybody knows: log n to the base f + 1, and ln n / f",
+            number(theory::rounds_of_push(nodes, fanout)),
+        ),
+    ])
+}
+
+/// What the paper measured and what its formula says, for each k.
+fn residues(now: u32) -> Ledger {
+    let share = |share: f64| Cell::new(format!("{}%", number(100.0 * share)));
+    let all = theory::FEEDBACK_AND_COUNTER.iter().zip(&theory::BLIND_AND_COIN);
+    let rows = all.map(|((k, counter, sent), (_, blind, blind_sent))| {
+        let row = LedgerRow::new(format!("k = {k}")).cells([
+            share(*counter),
+            Cell::new(number(*sent)),
+            share(theory::residue(*k)).hint("the solution of s = e^(−(k+1)(1−s))"),
+            share(*blind),
+            Cell::new(number(*blind_sent)),
+        ]);
+        if *k == now { row.note("now") } else { row }
+    });
+    Ledger::new(
+        "Never heard",
+        "The share of 1,000 nodes that never hear a pushed rumor, and the traffic in messages per node, as Demers et al. measured them. The middle column is from their formula.",
+    )
+    .columns(["feedback, counter", "traffic", "feedback, coin", "blind, coin", "traffic"])
+    .rows(rows)
+}

@@ -1,0 +1,211 @@
+//! What the reader may set, and what a client may ask.
+
+use super::log::{Entry, Index, Op, Term};
+use engine::sim::{
+    ArgumentKind, Choices, Commands, Duration, Number, ParamSpec, Params, Protects, Request, Switch,
+};
+
+pub const PARAMS: &[ParamSpec] = &[
+    ms(
+        "election_timeout_min_ms",
+        "Shortest election timeout",
+        300,
+        "A follower that hears from no leader for a random time, at least this long, starts an election.",
+    ),
+    ms(
+        "election_timeout_max_ms",
+        "Longest election timeout",
+        600,
+        "The random time is at most this long. The wider the range, the rarer the split votes.",
+    ),
+    ms(
+        "heartbeat_ms",
+        "Heartbeat",
+        100,
+        "How often a leader sends to each follower. Keep it well below the election timeout.",
+    ),
+    ParamSpec::number(
+        "batch_entries",
+        "Entries in a message",
+        1..=64,
+        "entries",
+        "The most entries that one AppendEntries carries.",
+    )
+    .with_default(8),
+    ParamSpec::number(
+        "compact_after",
+        "Compact after",
+        0..=100,
+        "entries",
+        "A node that has applied this many entries since its last snapshot takes a new one and drops them. 0 means never.",
+    ),
+    ParamSpec::toggle(
+        "pre_vote",
+        "Pre-vote",
+        "A node asks whether it could win before it starts a new term, so one that was cut off deposes nobody when it returns.",
+    ),
+    ParamSpec::toggle(
+        "check_quorum",
+        "Leader checks its quorum",
+        "A leader that has not heard from a majority for the longest election timeout steps down.",
+    ),
+    ParamSpec::choice(
+        "backtrack",
+        "Search for agreement",
+        &["entry by entry", "term by term"],
+        "How a leader finds the last entry that it shares with a follower: each try goes back by one entry, or by a whole term.",
+    ),
+    ParamSpec::toggle(
+        "noop_on_election",
+        "Empty entry on election",
+        "A new leader appends an empty entry, so its predecessors' entries are committed without waiting for a client.",
+    ),
+    ParamSpec::choice(
+        "start",
+        "Logs at the start",
+        &["empty", "figure 7"],
+        "Empty, or the logs of the paper's figure 7: node 0 is about to lead term 8, nodes 1 to 6 are followers (a) to (f).",
+    ),
+    ParamSpec::rule(
+        "terms_checked",
+        "Old terms are rejected",
+        Protects::Invariant("election-safety"),
+        "A message from an older term is rejected. Without this rule it counts as current: late votes elect a second leader, \
+         and a deposed leader overwrites committed entries.",
+    ),
+    ParamSpec::rule(
+        "vote_once_a_term",
+        "One vote a term",
+        Protects::Invariant("election-safety"),
+        "A node votes for one candidate in each term. Without this rule two candidates can both win a majority.",
+    ),
+    ParamSpec::rule(
+        "log_up_to_date_check",
+        "Voters compare logs",
+        Protects::Invariant("leader-completeness"),
+        "A node votes only for a candidate whose log is at least as up to date as its own. Without this rule a leader may \
+         lack committed entries, and delete them everywhere.",
+    ),
+    ParamSpec::rule(
+        "commit_only_current_term",
+        "Count only this term's entries",
+        Protects::Invariant("leader-completeness"),
+        "A leader counts copies only of entries from its own term; older ones are committed along with them. Without this \
+         rule a committed entry can be overwritten, as in figure 8.",
+    ),
+    ParamSpec::rule(
+        "votes_persisted",
+        "Votes are on disk",
+        Protects::Invariant("election-safety"),
+        "A vote is written to disk before it is sent. Without this rule a node forgets its vote in a crash and may vote again \
+         in the same term, so two candidates can win it.",
+    ),
+];
+
+const fn ms(
+    name: &'static str,
+    label: &'static str,
+    default: i64,
+    help: &'static str,
+) -> ParamSpec {
+    ParamSpec::number(name, label, 10..=20_000, "ms", help).with_step(10).with_default(default)
+}
+
+const ELECTION_TIMEOUT_MIN: Duration = Duration::named(PARAMS, "election_timeout_min_ms");
+const ELECTION_TIMEOUT_MAX: Duration = Duration::named(PARAMS, "election_timeout_max_ms");
+pub const HEARTBEAT: Duration = Duration::named(PARAMS, "heartbeat_ms");
+pub const BATCH_ENTRIES: Number = Number::named(PARAMS, "batch_entries");
+pub const COMPACT_AFTER: Number = Number::named(PARAMS, "compact_after");
+pub const PRE_VOTE: Switch = Switch::named(PARAMS, "pre_vote");
+pub const CHECK_QUORUM: Switch = Switch::named(PARAMS, "check_quorum");
+const BACKTRACK: Choices = Choices::named(PARAMS, "backtrack");
+pub const NOOP_ON_ELECTION: Switch = Switch::named(PARAMS, "noop_on_election");
+const START: Choices = Choices::named(PARAMS, "start");
+pub const TERMS_CHECKED: Switch = Switch::named(PARAMS, "terms_checked");
+pub const VOTE_ONCE_A_TERM: Switch = Switch::named(PARAMS, "vote_once_a_term");
+pub const LOG_UP_TO_DATE_CHECK: Switch = Switch::named(PARAMS, "log_up_to_date_check");
+pub const COMMIT_ONLY_CURRENT_TERM: Switch = Switch::named(PARAMS, "commit_only_current_term");
+pub const VOTES_PERSISTED: Switch = Switch::named(PARAMS, "votes_persisted");
+
+const BACKTRACK_BY_TERM: usize = 1;
+const START_FIGURE_7: usize = 1;
+
+/// The range from which election timeouts are drawn, in microseconds.
+pub fn election_timeout_us(params: &Params) -> (u64, u64) {
+    let least = params.us(ELECTION_TIMEOUT_MIN);
+    (least, params.us(ELECTION_TIMEOUT_MAX).max(least))
+}
+
+/// Whether a leader goes back by a whole term, not by one entry.
+pub fn backtracks_by_term(params: &Params) -> bool {
+    params.choice(BACKTRACK) == BACKTRACK_BY_TERM
+}
+
+/// What a client asks.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum Command {
+    /// `x ← value`.
+    Write(u16),
+    /// What is `x`?
+    Read,
+}
+
+impl Commands for Command {
+    const COMMANDS: &'static [Request<Self>] = &[
+        Request::new(
+            "write",
+            "Write x",
+            "Asks the node to append \u{201c}x ← value\u{201d} to the log. It answers with the entry's index once that is committed.",
+            |given| Ok(Command::Write(given.number(0))),
+        )
+        .taking(&[("value", ArgumentKind::Number { min: 0, max: 999, default: 1 })]),
+        Request::new(
+            "read",
+            "Read x",
+            "Asks the node for x through the log, so the answer is never stale. It is −1 if x was never written.",
+            |_| Ok(Command::Read),
+        ),
+    ];
+}
+
+impl Command {
+    /// The operation of the entry that stands for it.
+    pub fn op(self) -> Op {
+        match self {
+            Command::Write(value) => Op::Write(value),
+            Command::Read => Op::Read,
+        }
+    }
+}
+
+/// Terms of the entries in the logs of figure 7: the leader of term 8, then followers (a) to (f).
+const FIGURE_7: [&[Term]; 7] = [
+    &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6],
+    &[1, 1, 1, 4, 4, 5, 5, 6, 6],
+    &[1, 1, 1, 4],
+    &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6],
+    &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7],
+    &[1, 1, 1, 4, 4, 4, 4],
+    &[1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
+];
+/// The term in which all nodes of figure 7 are before node 0 stands for term 8.
+const FIGURE_7_TERM: Term = 7;
+
+/// Term and log on the disk of a node that never ran.
+pub fn on_disk_at_start(params: &Params, node: usize) -> (Term, Vec<Entry>) {
+    match FIGURE_7.get(node) {
+        Some(terms) if params.choice(START) == START_FIGURE_7 => {
+            let entries = (1..).zip(*terms).map(|(index, term)| Entry {
+                term: *term,
+                op: Op::Write(figure_7_value(index, *term)),
+            });
+            (FIGURE_7_TERM, entries.collect())
+        }
+        _ => (0, Vec::new()),
+    }
+}
+
+/// Tells the entries of figure 7 apart: the term, then the last digit of the index.
+fn figure_7_value(index: Index, term: Term) -> u16 {
+    u16::try_from(term * 10 + index % 10).unwrap_or(0)
+}

@@ -1,0 +1,197 @@
+//! The algorithms of the lessons, and the catalogue of them. Knows `sim` and `check`; no screen, no
+//! web crate.
+//!
+//! A topic's module is named as its lesson's folder, without the number. It has a line in the catalogue.
+//! Nothing else in the crate knows an
+//! algorithm by name.
+//!
+//! On the site each topic is a file of its own, and a page loads the one of its lesson. So the page
+//! is handed the topic it needs; only tests and the page writer look topics up here.
+
+pub mod bloom_filters;
+pub mod byzantine_faults;
+pub mod cap_theorem;
+pub mod circuit_breaker;
+pub mod clock_synchronization;
+pub mod common;
+pub mod consistency_models;
+pub mod consistent_hashing;
+pub mod crdts;
+pub mod distributed_locking;
+pub mod distributed_snapshots;
+pub mod distributed_transactions;
+pub mod eight_fallacies;
+pub mod exactly_once;
+pub mod failure_detectors;
+pub mod flp_impossibility;
+pub mod gossip;
+pub mod leader_election;
+pub mod paxos;
+pub mod queueing_theory;
+pub mod rate_limiting;
+pub mod replication;
+mod run_history;
+pub mod the_order_that_got_lost;
+pub mod transaction_isolation;
+pub mod vector_clocks;
+
+use engine::sim::{Algorithm, Conditions, ENGINE_VERSION, ExhibitKind};
+pub use run_history::{Clients, Object, Workload, exhibited_history, for_judge};
+use std::fmt;
+
+// Other names of the same modules, which programs may use.
+#[doc(hidden)]
+pub use byzantine_faults as byzantine;
+#[doc(hidden)]
+pub use cap_theorem as cap;
+#[doc(hidden)]
+pub use clock_synchronization as clocks;
+#[doc(hidden)]
+pub use common::quorum;
+#[doc(hidden)]
+pub use consistency_models as consistency;
+#[doc(hidden)]
+pub use distributed_locking as locking;
+#[doc(hidden)]
+pub use distributed_snapshots as snapshots;
+#[doc(hidden)]
+pub use distributed_transactions as transactions;
+#[doc(hidden)]
+pub use eight_fallacies as fallacies;
+#[doc(hidden)]
+pub use flp_impossibility as flp;
+#[doc(hidden)]
+pub use queueing_theory as queueing;
+#[doc(hidden)]
+pub use the_order_that_got_lost as web_shop;
+
+/// One algorithm as the catalogue offers it.
+#[derive(Clone, Copy)]
+pub struct Entry {
+    /// Stable name, used in lesson files and on the page: `raft`.
+    pub id: &'static str,
+    /// What the page calls it.
+    pub name: &'static str,
+    /// Author, title and year of the paper whose rules it implements.
+    pub source: &'static str,
+    /// One sentence: how it works.
+    pub summary: &'static str,
+    /// The code.
+    pub algorithm: &'static dyn Algorithm,
+    /// How its runs are exported as histories, if its operations fit a data type of the judge.
+    pub workload: Option<Workload>,
+    /// Smallest, usual and largest number of nodes.
+    pub nodes: (u16, u16, u16),
+    /// The network in which it is shown at first.
+    pub network: Conditions,
+}
+
+/// The algorithms of one lesson. Two are the same if they are of the same lesson.
+#[derive(Clone, Copy)]
+pub struct Topic {
+    /// Number of the lesson, from 1; part of every scenario link.
+    pub number: u8,
+    /// Raised when a corrected rule makes runs of this topic go another way.
+    pub revision: u16,
+    /// Its algorithms in the order of their indices. Append only: links name them by index.
+    pub algorithms: &'static [Entry],
+    /// The kinds of exhibits that they show: a page carries only what draws these.
+    pub exhibits: &'static [ExhibitKind],
+}
+
+/// The catalogue: a line for each topic, by number. The line says the number of the lesson, the file
+/// that the site has of it, and the module. Numbers above 21 are pages outside the path.
+///
+/// It is a macro so that it is written once: here a list is made of it, and in `src/main.rs` the
+/// files.
+#[macro_export]
+macro_rules! catalogue {
+    ($made:ident) => {
+        $made! {
+            1 topic_01 cap_theorem;
+            2 topic_02 consistency_models;
+            3 topic_03 flp_impossibility;
+            4 topic_04 replication;
+            5 topic_05 consistent_hashing;
+            6 topic_06 distributed_transactions;
+            7 topic_07 paxos;
+            8 topic_08 leader_election;
+            9 topic_09 distributed_locking;
+            10 topic_10 clock_synchronization;
+            11 topic_11 vector_clocks;
+            12 topic_12 exactly_once;
+            13 topic_13 failure_detectors;
+            14 topic_14 gossip;
+            15 topic_15 distributed_snapshots;
+            16 topic_16 crdts;
+            17 topic_17 byzantine_faults;
+            18 topic_18 rate_limiting;
+            19 topic_19 circuit_breaker;
+            20 topic_20 bloom_filters;
+            21 topic_21 queueing_theory;
+            22 topic_22 eight_fallacies;
+            23 topic_23 transaction_isolation;
+            24 topic_24 the_order_that_got_lost;
+        }
+    };
+}
+
+macro_rules! list {
+    ($($number:literal $file:ident $module:ident;)*) => {
+        /// All topics, by number.
+        // Unit tests do without it, which saves compiling every algorithm a second time.
+        #[cfg(not(test))]
+        pub static TOPICS: &[Topic] = &[$($module::TOPIC),*];
+    };
+}
+catalogue!(list);
+
+/// The topic of a lesson.
+#[cfg(not(test))]
+pub fn topic(number: u8) -> Option<&'static Topic> {
+    TOPICS.iter().find(|topic| topic.number == number)
+}
+
+impl PartialEq for Topic {
+    fn eq(&self, other: &Self) -> bool {
+        self.number == other.number
+    }
+}
+
+impl Eq for Topic {}
+
+impl fmt::Debug for Topic {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "lesson {}", self.number)
+    }
+}
+
+impl Topic {
+    /// The version that links to runs of this topic are recorded with. Both of its parts only rise,
+    /// so it is another one if and only if the engine or the topic has changed since.
+    pub fn version(&self) -> u16 {
+        ENGINE_VERSION + self.revision
+    }
+    /// The algorithm of that name, with its index.
+    pub fn by_id(&self, id: &str) -> Option<(u8, &'static Entry)> {
+        let index = self.algorithms.iter().position(|entry| entry.id == id)?;
+        Some((u8::try_from(index).ok()?, self.algorithms.get(index)?))
+    }
+}
+
+/// Several constant lists as one. The build stops if they do not have `N` items in all.
+const fn joined<T: Copy, const N: usize>(mut lists: &[&[T]]) -> [T; N] {
+    let mut all = [lists[0][0]; N];
+    let mut count = 0;
+    while let [list, others @ ..] = lists {
+        let mut item = 0;
+        while item < list.len() {
+            all[count] = list[item];
+            count += 1;
+            item += 1;
+        }
+        lists = others;
+    }
+    assert!(count == N, "the lists are shorter than the type says");
+    all
+}

@@ -1,0 +1,170 @@
+//! Paxos for a single value: Lamport, "Paxos Made Simple", 2001, §2.
+//!
+//! ```text
+//!   phase 1   Prepare(b) ─▶ all       an acceptor promises b, and says what it has accepted
+//!             Promise(b, (b', v)) ◀─  from a quorum: take the v of the highest b', or a value of one's own
+//!   phase 2   Accept(b, v) ─▶ all     an acceptor accepts, unless it has promised a higher ballot
+//!             Accepted(b) ◀─          from a quorum: v is chosen
+//!             Chosen(v) ─▶ all
+//! ```
+//!
+//! Each node is acceptor and learner, and a proposer too once somebody asks it to propose. A refusal
+//! is a message of its own (`Nack`), which the paper recommends but doesn't need (§2.2).
+
+pub(super) mod export;
+mod params;
+mod rules;
+mod show;
+
+use super::ballot::Ballot;
+use super::tally::Tally;
+use crate::common::letter::Letter;
+use engine::sim::{
+    CommandId, Context, Env, Node, NodeId, ParamSpec, Params, Protocol, TimerInfo, Timers,
+};
+pub use params::Propose;
+
+type Cx<'a> = Context<'a, Synod>;
+type This<'a> = Node<'a, Synod>;
+
+/// The protocol.
+pub struct Synod;
+
+/// An accepted proposal.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Accepted {
+    pub ballot: Ballot,
+    pub value: Letter,
+}
+
+/// What survives a crash.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Stable {
+    /// The acceptor's promise: it takes part in no lower ballot.
+    pub promised: Ballot,
+    /// The last proposal that the acceptor accepted.
+    pub accepted: Option<Accepted>,
+    /// The highest number of a ballot that the proposer has started or heard of.
+    pub highest: u32,
+    /// What the learner knows to be chosen.
+    pub learned: Option<Letter>,
+}
+
+/// What a crash takes.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Volatile {
+    /// What the proposer is doing, if it proposes.
+    pub proposer: Option<Proposer>,
+    /// Clients that wait to hear what is chosen.
+    pub waiting: Vec<CommandId>,
+}
+
+/// A proposer at work.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Proposer {
+    /// The value that it was asked to propose.
+    pub own: Letter,
+    /// Its present ballot.
+    pub ballot: Ballot,
+    /// How far that is.
+    pub phase: Phase,
+}
+
+/// Who has promised, and what it had accepted.
+pub type Answer = (NodeId, Option<Accepted>);
+
+/// How far a ballot is.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum Phase {
+    /// Phase 1: the promises, by node.
+    Preparing(Vec<Answer>),
+    /// Phase 2: the value, and who has accepted it.
+    Proposing(Letter, Vec<NodeId>),
+    /// An acceptor refused it: it has promised a higher one.
+    Refused,
+}
+
+/// What nodes send each other.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum Message {
+    /// "Will you take part in this ballot, and in no lower one?"
+    Prepare(Ballot),
+    /// "I will, and this is what I have accepted."
+    Promise(Ballot, Option<Accepted>),
+    /// "Please accept this value."
+    Accept(Ballot, Letter),
+    /// "I have accepted it."
+    Accepted(Ballot),
+    /// "Too late: I have promised a higher ballot."
+    Nack { ballot: Ballot, promised: Ballot },
+    /// "This value is chosen."
+    Chosen(Letter),
+}
+
+/// What a proposer waits for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Retry;
+
+impl Timers for Retry {
+    const PLAIN: &'static [(Self, TimerInfo)] =
+        &[(Retry, TimerInfo { name: "retry", action: "start a new ballot now" })];
+
+    fn code(self) -> u32 {
+        0
+    }
+}
+
+impl Protocol for Synod {
+    type Stable = Stable;
+    type Volatile = Volatile;
+    type Message = Message;
+    type Timer = Retry;
+    type Command = Propose;
+    type Ghost = Tally<Letter>;
+
+    const PARAMS: &'static [ParamSpec] = params::PARAMS;
+
+    /// Promises only rise, and a proposer never returns to an earlier ballot, unless a crash makes
+    /// them forget.
+    fn late_is_gone(params: &Params) -> bool {
+        params.on(params::PERSIST)
+    }
+
+    fn blank_disk(_: &Env<'_>) -> Stable {
+        Stable::default()
+    }
+    fn on_start(stable: &mut Stable, cx: &mut Cx<'_>) -> Volatile {
+        let mut volatile = Volatile::default();
+        if cx.me().0 < params::proposers(cx.params()) {
+            let own = params::own_value(cx.me());
+            rules::propose(&mut Node { stable, volatile: &mut volatile }, own, cx);
+        }
+        volatile
+    }
+    fn on_restart(stable: &mut Stable, cx: &mut Cx<'_>) -> Volatile {
+        if !cx.on(params::PERSIST) {
+            (stable.promised, stable.accepted) = (Ballot::default(), None);
+            cx.say(|| "I no longer know what I promised and accepted.".to_owned());
+        }
+        Volatile::default()
+    }
+    fn on_message(node: &mut This<'_>, from: NodeId, message: &Message, cx: &mut Cx<'_>) {
+        match *message {
+            Message::Prepare(ballot) => rules::handle_prepare(node, from, ballot, cx),
+            Message::Promise(ballot, accepted) => {
+                rules::handle_promise(node, from, ballot, accepted, cx);
+            }
+            Message::Accept(ballot, value) => rules::handle_accept(node, from, ballot, value, cx),
+            Message::Accepted(ballot) => rules::handle_accepted(node, from, ballot, cx),
+            Message::Nack { ballot, promised } => rules::give_up(node, ballot, promised, cx),
+            Message::Chosen(value) => rules::learn(node, value, cx),
+        }
+    }
+    fn on_timer(node: &mut This<'_>, Retry: Retry, cx: &mut Cx<'_>) {
+        rules::start_ballot(node, cx);
+    }
+    fn on_command(node: &mut This<'_>, id: CommandId, Propose(own): &Propose, cx: &mut Cx<'_>) {
+        node.volatile.waiting.push(id);
+        rules::propose(node, *own, cx);
+    }
+}

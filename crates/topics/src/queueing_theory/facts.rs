@@ -1,0 +1,372 @@
+//! What captions, goals and invariants refer to, and how a node is shown.
+
+use super::desk::customers_at;
+use super::params;
+use super::state::{
+    Customer, DISPATCHER, Decision, Desk, FIRST_SERVER, Message, Stable, Station, Timer, Volatile,
+    server,
+};
+use super::{Queueing, exhibits};
+use engine::sim::series::number;
+use engine::sim::{
+    Bindings, Broken, Cluster, Exhibit, Fact, Invariant, Item, ItemKind, Items, Layout, NodeId,
+    NodeView, Observation, Observe, Params, Role, Tone, Trace, list,
+};
+use std::ops::Range;
+
+/// A herd is this many customers in a row who go where another server has fewer.
+const HERD: u32 = 5;
+/// The target is judged each time that this many more customers have been served.
+const JUDGED: u64 = 1_000;
+/// A queue that crowds beside an idle server.
+const CROWD: usize = 10;
+
+type Seen<'a> = Observation<'a, Queueing>;
+
+/// The dispatcher's memory, while it is up.
+pub fn desk<'a>(cluster: &Cluster<'a, Queueing>) -> Option<&'a Desk> {
+    match cluster.memory(DISPATCHER)? {
+        Volatile::Dispatcher(desk) => Some(desk),
+        _ => None,
+    }
+}
+
+/// The servers that are up.
+pub fn stations<'a>(
+    cluster: &Cluster<'a, Queueing>,
+) -> impl Iterator<Item = (NodeId, &'a Station)> {
+    cluster.up().filter_map(|(id, _, volatile)| match volatile {
+        Volatile::Server(station) => Some((id, station)),
+        _ => None,
+    })
+}
+
+const MEASURED: &str =
+    "{customers} customers measured: mean wait {mean}, median {median}, p99 {p99}.";
+const WAITING: &str = "{count} customers wait at node {node}.";
+
+const CUSTOMER: ItemKind = ItemKind::new(
+    "customer",
+    "customers",
+    "A customer, by its last digits. The first one at a server is being served.",
+);
+
+impl Observe for Queueing {
+    const INVARIANTS: &'static [Invariant<Self>] = &[
+        Invariant {
+            name: "shortest-queue",
+            sentence: "A dispatcher that compares servers sends each customer to the one with the fewest.",
+            check: |cluster, _| match desk(cluster).and_then(|desk| desk.decision) {
+                Some(Decision { number, to, had, least, best, .. }) if had > least => {
+                    let (to, best) = (server(to as usize), server(best as usize));
+                    let says = format!(
+                        "Customer {number} goes to node {to}, which has {had}, although node {best} has {least}."
+                    );
+                    Err(Broken { nodes: vec![to, best], says })
+                }
+                _ => Ok(()),
+            },
+        },
+        Invariant {
+            name: "first-come-first-served",
+            sentence: "No customer is served before another in the same queue who came earlier.",
+            check: |cluster, _| match anywhere(
+                cluster,
+                |station| station.overtook,
+                |desk| desk.overtook,
+            ) {
+                Some((node, (number, other))) => Err(Broken {
+                    nodes: vec![node],
+                    says: format!(
+                        "At node {node}, customer {number} is served before customer {other}, who came earlier."
+                    ),
+                }),
+                None => Ok(()),
+            },
+        },
+        Invariant {
+            name: "room-kept",
+            sentence: "Where there is room for K customers, no more are let in.",
+            check: |cluster, _| match anywhere(
+                cluster,
+                |station| station.beyond_room,
+                |desk| desk.beyond_room,
+            ) {
+                Some((node, number)) => Err(Broken {
+                    nodes: vec![node],
+                    says: format!(
+                        "Node {node} lets customer {number} in, although there is no room."
+                    ),
+                }),
+                None => Ok(()),
+            },
+        },
+    ];
+    const FACTS: &'static [Fact<Self>] = &[
+        Fact::detail("measured-100", MEASURED, measured::<100>),
+        Fact::milestone("measured-1000", MEASURED, measured::<1_000>),
+        Fact::milestone("measured-10000", MEASURED, measured::<10_000>),
+        Fact::milestone("measured-100000", MEASURED, measured::<100_000>),
+        Fact::milestone(
+            "target-met",
+            "{share} of the wait is {wait} after {customers} customers: within the target of {target}.",
+            |seen| judged(seen, true),
+        ),
+        Fact::milestone(
+            "target-missed",
+            "{share} of the wait is {wait} after {customers} customers: beyond the target of {target}.",
+            |seen| judged(seen, false),
+        ),
+        Fact::detail("queue-of-10", WAITING, queue_of::<10>),
+        Fact::milestone("queue-of-50", WAITING, queue_of::<50>),
+        Fact::milestone(
+            "first-refusal",
+            "Customer {number} is the first to be turned away.",
+            |seen| {
+                let (_, Message::Full { number } | Message::Arrival { number }) =
+                    seen.delivered()?
+                else {
+                    return None;
+                };
+                let is_first =
+                    desk_before(seen)?.meter.refused == 0 && desk(seen)?.meter.refused == 1;
+                is_first.then(|| Bindings::nodes([DISPATCHER]).with("number", number))
+            },
+        ),
+        Fact::milestone(
+            "speed-set",
+            "Node {node} works at {percent}% of the usual speed.",
+            |seen| {
+                let acted = seen.acted()?;
+                let percent = acted.after.stable.percent;
+                (acted.before.stable.percent != percent)
+                    .then(|| Bindings::node(acted.node).with("percent", percent))
+            },
+        ),
+        Fact::milestone(
+            "herd",
+            "{count} customers in a row went to node {node}, although others had fewer.",
+            |seen| {
+                let decision = desk(seen)?.decision.filter(|decision| decision.herd >= HERD)?;
+                Some(Bindings::node(server(decision.to as usize)).with("count", HERD))
+            },
+        ),
+        Fact::detail(
+            "idle-beside-a-queue",
+            "Node {node} has nothing to do while ten customers wait at node {other}.",
+            |seen| {
+                let (crowded, _) =
+                    stations(seen).find(|(_, station)| station.queue.len() >= CROWD)?;
+                let (idle, _) = stations(seen).find(|(_, station)| station.present() == 0)?;
+                Some(Bindings::nodes([idle, crowded]).with("node", idle).with("other", crowded))
+            },
+        ),
+        Fact::milestone(
+            "customers-lost",
+            "Node {node} is back, and {count} customers are lost.",
+            |seen| {
+                let (id, Message::Ready) = seen.delivered()? else { return None };
+                let count = customers_at(desk_before(seen)?, id.from);
+                (count > 0).then(|| Bindings::node(id.from).with("count", count))
+            },
+        ),
+        Fact::milestone(
+            "sinkhole",
+            "Node {node} fails fast and attracts customers: {percent}% get an error.",
+            |seen| error_rate(seen, |shares| shares > 1.5),
+        ),
+        Fact::milestone(
+            "errors-avoided",
+            "The dispatcher avoids node {node}: only {percent}% get an error.",
+            |seen| error_rate(seen, |shares| shares < 0.5),
+        ),
+    ];
+
+    fn layout(nodes: u16, _: &Params) -> Layout {
+        Layout::columns([0..1, 1..FIRST_SERVER, FIRST_SERVER..nodes])
+    }
+    fn clients(_: u16) -> Range<u16> {
+        0..1
+    }
+    const ITEMS: &'static [ItemKind] = &[CUSTOMER];
+    fn holds(cluster: &Cluster<'_, Self>, id: NodeId) -> Vec<Items> {
+        let waiting = |customer: &Customer| Item::new(customer.number, Tone::Pending);
+        match cluster.memory(id) {
+            Some(Volatile::Dispatcher(desk)) => {
+                vec![Items::new(&CUSTOMER, &desk.queue, waiting)]
+            }
+            Some(Volatile::Server(station)) => {
+                let serving = station.serving.iter().map(|(customer, _)| (customer, true));
+                let queue = station.queue.iter().map(|customer| (customer, false));
+                vec![Items::new(&CUSTOMER, serving.chain(queue), |(customer, is_served)| {
+                    let item = waiting(customer);
+                    if is_served { Item { tone: Tone::Leader, ..item } } else { item }
+                })]
+            }
+            _ => Vec::new(),
+        }
+    }
+    fn carries(message: &Message) -> Vec<Items> {
+        let (number, tone) = match message {
+            Message::Arrival { number } | Message::Serve { number, .. } => (number, Tone::Pending),
+            Message::Done { number, .. } => (number, Tone::Good),
+            Message::Full { number } | Message::Error { number, .. } => (number, Tone::Bad),
+            Message::Ready => return Vec::new(),
+        };
+        vec![Items::new(&CUSTOMER, [number], |number| Item::new(number, tone))]
+    }
+    fn role(stable: &Stable, volatile: &Volatile) -> Role {
+        match volatile {
+            Volatile::Clients(_) => Role::client("clients", "C", Tone::Candidate),
+            Volatile::Dispatcher(_) => Role::member("dispatcher", "D", Tone::Leader),
+            Volatile::Server(_) if stable.is_failing => {
+                Role::member("failing server", "F", Tone::Bad)
+            }
+            Volatile::Server(_) if stable.percent < 100 => {
+                Role::member("slow server", "S", Tone::Pending)
+            }
+            Volatile::Server(station) if station.serving.is_some() => {
+                Role::member("busy server", "B", Tone::Follower)
+            }
+            Volatile::Server(_) => Role::member("idle server", "I", Tone::Neutral),
+        }
+    }
+    fn view(cluster: &Cluster<'_, Self>, id: NodeId) -> NodeView {
+        let mut view = NodeView::default();
+        if let Some(stable) = cluster.disk(id).filter(|_| id.0 >= FIRST_SERVER) {
+            view = view.disk("speed", format!("{}%", stable.percent), "Of the usual speed.");
+        }
+        match cluster.memory(id) {
+            None => view,
+            Some(Volatile::Clients(clients)) => {
+                NodeView { badge: format!("{} sent", clients.sent), ..view }
+                    .memory("sent", clients.sent, "Customers who have arrived so far.")
+                    .countdown(Timer::Arrival)
+            }
+            Some(Volatile::Dispatcher(desk)) => dispatcher(view, desk),
+            Some(Volatile::Server(station)) => {
+                let serving = station.serving.map(|(customer, _)| customer.number);
+                let badge = match (station.queue.len(), serving) {
+                    (0, None) if cluster.disk(id).is_some_and(|disk| disk.is_failing) => {
+                        "errors".to_owned()
+                    }
+                    (0, None) => "idle".to_owned(),
+                    (0, Some(_)) => "serves".to_owned(),
+                    (waiting, _) => format!("{waiting} wait"),
+                };
+                NodeView { badge, ..view }
+                    .memory(
+                        "serving",
+                        list(serving.map(|number| format!("customer {number}")), "nobody"),
+                        "The customer in service.",
+                    )
+                    .memory("waiting", station.queue.len(), "Customers in this server's queue.")
+                    .memory("served", station.served, "Customers served since it started.")
+                    .memory("turned away", station.refused, "Customers who found no room here.")
+                    .countdown(Timer::Service)
+            }
+        }
+    }
+    fn exhibits(cluster: &Cluster<'_, Self>, _: &(), _: &Trace) -> Vec<Exhibit> {
+        exhibits::all(cluster)
+    }
+}
+
+fn dispatcher(view: NodeView, desk: &Desk) -> NodeView {
+    let badge = match desk.queue.len() {
+        0 => format!("{} inside", desk.meter.inside),
+        waiting => format!("{waiting} wait"),
+    };
+    NodeView { badge, ..view }
+        .memory(
+            "at servers",
+            list(&desk.sent, "none"),
+            "For each server, the customers sent there who are not done, as far as the dispatcher knows, plus recent errors.",
+        )
+        .memory(
+            "seen",
+            list(&desk.seen, "none"),
+            "The same, as of the last update: what the dispatcher sees if its counts are stale.",
+        )
+        .memory("waiting here", desk.queue.len(), "Customers in the shared queue.")
+        .memory("inside", desk.meter.inside, "Customers in the system.")
+        .memory("served", desk.meter.served, "Customers served since the measurement began.")
+        .memory("turned away", desk.meter.refused, "Customers who found no room.")
+}
+
+/// What there is to tell of a server, or else of the dispatcher.
+fn anywhere<T>(
+    cluster: &Cluster<'_, Queueing>,
+    at_server: fn(&Station) -> Option<T>,
+    at_desk: fn(&Desk) -> Option<T>,
+) -> Option<(NodeId, T)> {
+    stations(cluster)
+        .find_map(|(id, station)| Some((id, at_server(station)?)))
+        .or_else(|| Some((DISPATCHER, at_desk(desk(cluster)?)?)))
+}
+
+/// The dispatcher's memory before this step, if the step was its own.
+fn desk_before<'a>(seen: &Seen<'a>) -> Option<&'a Desk> {
+    match &seen.acted()?.before.volatile {
+        Some(Volatile::Dispatcher(desk)) => Some(desk),
+        _ => None,
+    }
+}
+
+/// The dispatcher's memory, if this step told it of a customer who was served.
+fn served<'a>(seen: &Seen<'a>) -> Option<&'a Desk> {
+    let (_, Message::Done { .. }) = seen.delivered()? else { return None };
+    desk(seen)
+}
+
+/// `measured-…`: this step ended the N-th customer's visit.
+fn measured<const CUSTOMERS: u64>(seen: &Seen<'_>) -> Option<Bindings> {
+    let desk = served(seen).filter(|desk| desk.meter.served == CUSTOMERS)?;
+    let settled = desk.meter.waits.settled();
+    let ms = |us: f64| format!("{} ms", (us / 1e3 + 0.5) as u64);
+    Some(
+        Bindings::nodes([DISPATCHER])
+            .with("customers", desk.meter.served)
+            .with("mean", ms(settled.mean()?.value))
+            .with("median", ms(settled.quantile(0.5)?.value))
+            .with("p99", ms(settled.quantile(0.99)?.value)),
+    )
+}
+
+/// `target-met` and `target-missed`, when a round number of customers has been served.
+fn judged(seen: &Seen<'_>, is_met: bool) -> Option<Bindings> {
+    let desk = served(seen).filter(|desk| desk.meter.served.is_multiple_of(JUDGED))?;
+    let (share, name, target_s) = params::target(seen.params());
+    let wait_s = desk.meter.waits.settled().quantile(share)?.value / 1e6;
+    let ms = |seconds: f64| format!("{} ms", number(seconds * 1e3));
+    ((wait_s <= target_s) == is_met).then(|| {
+        Bindings::nodes([DISPATCHER])
+            .with("share", name)
+            .with("wait", ms(wait_s))
+            .with("target", ms(target_s))
+            .with("customers", desk.meter.served)
+    })
+}
+
+/// `sinkhole` and `errors-avoided`, after a round number of arrivals. `holds` is given the traffic of
+/// the failing servers as a multiple of their fair share.
+fn error_rate(seen: &Seen<'_>, holds: fn(f64) -> bool) -> Option<Bindings> {
+    let (_, Message::Arrival { .. }) = seen.delivered()? else { return None };
+    let meter = &desk(seen).filter(|desk| desk.meter.arrived.is_multiple_of(JUDGED))?.meter;
+    let failing = || seen.up().filter(|(_, disk, _)| disk.is_failing);
+    let (node, ..) = failing().next()?;
+    let fair = failing().count() as f64 / f64::from(seen.nodes() - FIRST_SERVER);
+    let rate = meter.failed as f64 / meter.arrived as f64;
+    (meter.failed > 0 && holds(rate / fair))
+        .then(|| Bindings::node(node).with("percent", (100.0 * rate + 0.5) as u64))
+}
+
+/// `queue-of-…`: this many customers wait at one place.
+fn queue_of<const WAITING: usize>(seen: &Seen<'_>) -> Option<Bindings> {
+    let at_desk = desk(seen).map(|desk| (DISPATCHER, desk.queue.len()));
+    let (node, length) = stations(seen)
+        .map(|(id, station)| (id, station.queue.len()))
+        .chain(at_desk)
+        .max_by_key(|(id, length)| (*length, std::cmp::Reverse(*id)))?;
+    (length >= WAITING).then(|| Bindings::node(node).with("count", WAITING))
+}

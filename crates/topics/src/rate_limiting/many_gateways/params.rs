@@ -1,0 +1,163 @@
+//! What the reader may set, and what a gateway may be sent.
+
+use crate::rate_limiting::limits::Limit;
+use engine::sim::{
+    ArgumentKind, Choices, Commands, Duration, NodeId, Number, ParamSpec, Params, Protects,
+    Request, Switch,
+};
+
+/// The invariant of the counter in the store.
+pub const COUNTED: &str = "counted";
+
+pub const PARAMS: &[ParamSpec] = &[
+    ParamSpec::choice(
+        "counting",
+        "Who counts",
+        &[
+            "the store, in one step",
+            "the store, read and written back",
+            "the store, by GCRA",
+            "each gateway, with reports",
+            "each gateway, an equal share",
+        ],
+        "The store can count by itself, or only keep the number. Gateways that count for themselves answer without asking anybody.",
+    ),
+    ParamSpec::number(
+        "limit",
+        "Limit",
+        1..=1_000,
+        "requests",
+        "How many requests all gateways together may let through in a window.",
+    )
+    .with_default(20),
+    ParamSpec::number("window_ms", "Window", 100..=60_000, "ms", "How long a window is.")
+        .with_step(100)
+        .with_default(1_000),
+    ParamSpec::number(
+        "rate_per_s",
+        "Requests",
+        0..=2_000,
+        "a second",
+        "How many requests arrive at all gateways together.",
+    )
+    .with_default(40),
+    ParamSpec::toggle(
+        "uneven",
+        "Uneven load",
+        "Node 1 gets 70% of the requests, and the other gateways share the rest.",
+    ),
+    ParamSpec::number(
+        "patience_ms",
+        "Wait for the store",
+        10..=2_000,
+        "ms",
+        "A gateway that has no answer after this long decides by itself.",
+    )
+    .with_step(10)
+    .with_default(100),
+    ParamSpec::choice(
+        "without_store",
+        "Without an answer",
+        &["let the request through", "refuse the request"],
+        "What a gateway does if the store doesn't answer: fail open, or fail closed.",
+    ),
+    ParamSpec::number(
+        "report_ms",
+        "Time between reports",
+        10..=10_000,
+        "ms",
+        "Gateways that count for themselves tell the store how many requests they let through, and get the total back.",
+    )
+    .with_step(10)
+    .with_default(100),
+    ParamSpec::rule(
+        "compare",
+        "Write only if nothing has changed",
+        Protects::Invariant(COUNTED),
+        "The store takes a new count only if the old one is still what the gateway read (compare-and-set). Without this rule two gateways that \
+         read the same count both write the next one.",
+    ),
+    ParamSpec::rule(
+        "expire_together",
+        "Count and set the expiry in one step",
+        Protects::Against("never-expires"),
+        "The first request of a window also says when its counter expires. Without this rule that is a second command, and a gateway may crash \
+         before it sends it.",
+    ),
+    ParamSpec::rule(
+        "store_clock",
+        "Go by the store's clock",
+        Protects::Against("shut-for-long"),
+        "GCRA takes the time from the store. Without this rule it takes the time from the gateway that asks, and one wrong clock affects all.",
+    ),
+];
+
+const COUNTING: Choices = Choices::named(PARAMS, "counting");
+const LIMIT: Number = Number::named(PARAMS, "limit");
+const WINDOW: Duration = Duration::named(PARAMS, "window_ms");
+const RATE_PER_S: Number = Number::named(PARAMS, "rate_per_s");
+const UNEVEN: Switch = Switch::named(PARAMS, "uneven");
+pub const PATIENCE: Duration = Duration::named(PARAMS, "patience_ms");
+const WITHOUT_STORE: Choices = Choices::named(PARAMS, "without_store");
+pub const REPORT: Duration = Duration::named(PARAMS, "report_ms");
+pub const COMPARE: Switch = Switch::named(PARAMS, "compare");
+pub const EXPIRE_TOGETHER: Switch = Switch::named(PARAMS, "expire_together");
+pub const STORE_CLOCK: Switch = Switch::named(PARAMS, "store_clock");
+
+/// Who counts, and how.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Counting {
+    OneStep,
+    ReadAndWrite,
+    Gcra,
+    Reports,
+    Shares,
+}
+
+/// Who counts, and how.
+pub fn counting(params: &Params) -> Counting {
+    match params.choice(COUNTING) {
+        0 => Counting::OneStep,
+        1 => Counting::ReadAndWrite,
+        2 => Counting::Gcra,
+        3 => Counting::Reports,
+        _ => Counting::Shares,
+    }
+}
+
+/// The limit that all gateways share.
+pub fn limit(params: &Params) -> Limit {
+    let window_us = i64::try_from(params.us(WINDOW)).unwrap_or(i64::MAX);
+    Limit::new(params.count(LIMIT).max(1), window_us.max(1))
+}
+
+/// Whether a gateway without an answer lets the request through.
+pub fn fails_open(params: &Params) -> bool {
+    params.choice(WITHOUT_STORE) == 0
+}
+
+/// How far apart the requests of a gateway are on average, in microseconds; `None` if there are none.
+pub fn apart_us(params: &Params, gateway: NodeId, gateways: u16) -> Option<u64> {
+    let all = u64::from(gateways);
+    // This gateway's part of all requests: 7 of 10, for example.
+    let (part, whole) = match (params.on(UNEVEN) && gateways > 1, gateway.0) {
+        (false, _) => (1, all),
+        (true, 1) => (7, 10),
+        (true, _) => (3, 10 * (all - 1)),
+    };
+    (whole * 1_000_000).checked_div(part * u64::from(params.count(RATE_PER_S)))
+}
+
+/// This many requests arrive at a gateway at once.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Arrive(pub u32);
+
+impl Commands for Arrive {
+    const COMMANDS: &'static [Request<Self>] = &[Request::new(
+        "send",
+        "Send requests",
+        "This many requests arrive at the gateway at once. The store takes none.",
+        |given| Ok(Arrive(given.number(0))),
+    )
+    .taking(&[("requests", ArgumentKind::Number { min: 1, max: 200, default: 1 })])];
+}

@@ -1,0 +1,279 @@
+//! What several gateways show: invariants, facts, node views, and their totals.
+
+use super::gateway::{Counts, Gateway};
+use super::message::Message;
+use super::params::{self, COUNTED};
+use super::store::Store;
+use super::tally::Tally;
+use super::{STORE, Shared, Stable, Timer, Volatile};
+use crate::rate_limiting::limits::Answer;
+use engine::sim::series::number;
+use engine::sim::{
+    Acted, Bindings, Cell, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind, Invariant,
+    Layout, Ledger, LedgerRow, NodeId, NodeView, Observation, Observe, Params, Point, Role, Scale,
+    Series, Tone, Trace, Transition, yes_no,
+};
+
+type Seen<'a> = Observation<'a, Shared>;
+
+/// GCRA refuses for longer than this many windows only if somebody's clock is wrong.
+const LONG_WINDOWS: i64 = 2;
+/// Requests that must have come before it is said that none goes through.
+const IN_VAIN: usize = 5;
+
+const FACTS: &[Fact<Shared>] = &[
+    Fact::milestone(
+        "over-limit",
+        "More than {limit} requests have gone through within {window}.",
+        |seen| {
+            let limit = params::limit(seen.params());
+            (seen.ghost().most > limit.requests).then(|| with_limit(Bindings::default(), seen))
+        },
+    ),
+    Fact::milestone(
+        "limit-gone",
+        "Nine of ten requests go through. There is no limit left.",
+        |seen| {
+            let (limit, tally) = (params::limit(seen.params()), seen.ghost());
+            // Those about which a gateway still asks may go through yet.
+            let decided = tally.arrived.len().saturating_sub(asking(seen));
+            let passed = tally.passed.len();
+            let is_whole = seen.time_us() >= limit.window_us.unsigned_abs();
+            // No limiter that works lets more than twice the limit through.
+            let is_flood = passed > 2 * limit.requests as usize;
+            (is_whole && is_flood && 10 * passed >= 9 * decided).then(Bindings::default)
+        },
+    ),
+    Fact::milestone(
+        "never-expires",
+        "The counter in the store has no expiry, and nobody is going to set one.",
+        |seen| {
+            let store = store(seen)?;
+            let is_left = store.count > 0 && !store.expires;
+            (is_left && !seen.messages().any(|(id, message)| leads_to_expiry(seen, id.to, message)))
+                .then(|| Bindings::node(STORE))
+        },
+    ),
+    Fact::milestone(
+        "shut-for-long",
+        "The store will refuse everybody for more than two windows.",
+        |seen| {
+            let (limit, mut state) = store(seen)?.gcra.clone()?;
+            match state.ask(seen.world().clock_us(STORE), &limit) {
+                Answer::Refuse(us) if us > LONG_WINDOWS * limit.window_us => {
+                    Some(Bindings::node(STORE))
+                }
+                _ => None,
+            }
+        },
+    ),
+    Fact::milestone(
+        "nobody-passes",
+        "Requests keep coming, and for a whole window none has gone through.",
+        |seen| {
+            let (limit, tally) = (params::limit(seen.params()), seen.ghost());
+            let first_us = *tally.arrived.front()?;
+            let waited_us = seen.time_us() - first_us;
+            let is_long = 2 * waited_us >= limit.window_us.unsigned_abs();
+            (tally.passed.is_empty() && is_long && tally.arrived.len() >= IN_VAIN)
+                .then(Bindings::default)
+        },
+    ),
+    Fact::detail(
+        "failed-open",
+        "Node {node} has no answer from the store, and lets the request through.",
+        |seen| decided(seen, |was, is| is.alone > was.alone && is.passed > was.passed),
+    ),
+    Fact::detail(
+        "failed-closed",
+        "Node {node} has no answer from the store, and refuses the request.",
+        |seen| decided(seen, |was, is| is.alone > was.alone && is.refused > was.refused),
+    ),
+    Fact::detail(
+        "refused-early",
+        "Node {node} refuses a request, though fewer than {limit} have gone through within {window}.",
+        |seen| {
+            let limit = params::limit(seen.params()).requests as usize;
+            decided(seen, |was, is| is.refused > was.refused)
+                .filter(|_| seen.ghost().passed.len() < limit)
+                .map(|about| with_limit(about, seen))
+        },
+    ),
+    Fact::detail("request-passed", "Node {node} lets a request through.", |seen| {
+        decided(seen, |was, is| is.passed > was.passed)
+    }),
+    Fact::detail("request-refused", "Node {node} refuses a request.", |seen| {
+        decided(seen, |was, is| is.refused > was.refused)
+    }),
+];
+
+/// Whether the counter will get its expiry once this message has arrived.
+fn leads_to_expiry(seen: &Seen<'_>, to: NodeId, message: &Message) -> bool {
+    match (message, seen.memory(to)) {
+        (Message::Expire, _) => true,
+        (
+            Message::Verdict { number, begins: true, .. }
+            | Message::Stored { number, begins: true, .. },
+            Some(Volatile::Gateway(gateway)),
+        ) => gateway.waits_for(*number),
+        _ => false,
+    }
+}
+
+/// Adds the limit and its window.
+fn with_limit(about: Bindings, seen: &Seen<'_>) -> Bindings {
+    let limit = params::limit(seen.params());
+    let window = format!("{} s", number(limit.window_us as f64 / 1e6));
+    about.with("limit", limit.requests).with("window", window)
+}
+
+/// The store's memory, while it is up.
+fn store<'a>(cluster: &Cluster<'a, Shared>) -> Option<&'a Store> {
+    match cluster.memory(STORE)? {
+        Volatile::Store(store) => Some(store),
+        Volatile::Gateway(_) => None,
+    }
+}
+
+/// Requests about which gateways wait for the store.
+fn asking(cluster: &Cluster<'_, Shared>) -> usize {
+    let open = |volatile: &Volatile| match volatile {
+        Volatile::Store(_) => 0,
+        Volatile::Gateway(gateway) => gateway.open.len(),
+    };
+    cluster.up().map(|(_, _, volatile)| open(volatile)).sum()
+}
+
+/// In this step a gateway's counts changed like that.
+fn decided(seen: &Seen<'_>, wanted: fn(&Counts, &Counts) -> bool) -> Option<Bindings> {
+    let Acted { node, before, after } = seen.acted()?;
+    let (Volatile::Gateway(was), Volatile::Gateway(is)) =
+        (before.volatile.as_ref()?, after.volatile.as_ref()?)
+    else {
+        return None;
+    };
+    wanted(&was.counts, &is.counts).then(|| Bindings::node(node))
+}
+
+impl Observe for Shared {
+    const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
+        name: COUNTED,
+        sentence: "The store counts no more requests in a window than the limit allows.",
+        check: |cluster, tally| tally.is_within(cluster.params()),
+    }];
+    const FACTS: &'static [Fact<Self>] = FACTS;
+
+    fn layout(nodes: u16, _: &Params) -> Layout {
+        Layout::columns([1..nodes, 0..1])
+    }
+    fn observe(tally: &mut Tally, seen: &Transition<'_, Self>) {
+        tally.observe(seen);
+    }
+    fn role(_: &Stable, volatile: &Volatile) -> Role {
+        match volatile {
+            Volatile::Store(_) => Role::member("store", "S", Tone::Follower),
+            Volatile::Gateway(gateway) if gateway.open.is_empty() => {
+                Role::member("gateway", "G", Tone::Neutral)
+            }
+            Volatile::Gateway(_) => Role::member("asking", "G", Tone::Pending),
+        }
+    }
+    fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
+        match cluster.memory(node) {
+            None => NodeView::default(),
+            Some(Volatile::Store(store)) => NodeView::new(format!("count {}", store.count))
+                .memory("count", store.count, "Requests that it has counted in this window.")
+                .memory("expires", yes_no(store.expires), "Whether the count will be deleted.")
+                .memory("total", store.total, "What gateways reported for the latest window.")
+                .countdown(Timer::Expiry),
+            Some(Volatile::Gateway(Gateway { counts, open, known, .. })) => {
+                NodeView::new(format!("{} passed", counts.passed))
+                    .memory("arrived", counts.arrived, "Requests since it started.")
+                    .memory("passed", counts.passed, "Those that it let through.")
+                    .memory("refused", counts.refused, "Those that it refused.")
+                    .memory("asking", open.len(), "Those still waiting on the store.")
+                    .memory(
+                        "known",
+                        known,
+                        "What all gateways let through in this window, as far as it knows.",
+                    )
+            }
+        }
+    }
+    fn exhibits(cluster: &Cluster<'_, Self>, tally: &Tally, _: &Trace) -> Vec<Exhibit> {
+        vec![Exhibit::Series(any_window(cluster, tally)), totals(cluster, tally).into()]
+    }
+}
+
+fn any_window(cluster: &Cluster<'_, Shared>, tally: &Tally) -> Series {
+    let limit = params::limit(cluster.params());
+    let curve = |label: &str, tone, value: fn(&(u32, u32)) -> u32| Curve {
+        label: label.to_owned(),
+        drawn: Drawn::Steps,
+        tone,
+        points: tally
+            .samples
+            .taken
+            .iter()
+            .map(|(ms, sample)| Point::new(f64::from(*ms) / 1e3, f64::from(value(sample))))
+            .collect(),
+    };
+    Series {
+        title: "Any window",
+        caption: "How many requests arrived at all gateways, and how many went through, in the window that ends at each moment.",
+        says: format!("At most {} in a window, with a limit of {}.", tally.most, limit.requests),
+        across: Scale {
+            label: "the window ends at",
+            unit: "s",
+            least: Some((0.0, 1.0)),
+            ..Scale::default()
+        },
+        upwards: Scale {
+            label: "requests in the window",
+            least: Some((0.0, f64::from(limit.requests))),
+            ..Scale::default()
+        },
+        curves: vec![
+            curve("arrived", Tone::Neutral, |(arrived, _)| *arrived),
+            curve("went through", Tone::Series(0), |(_, passed)| *passed),
+        ],
+        guides: vec![Guide {
+            label: "limit".to_owned(),
+            at: limit.requests.into(),
+            kind: GuideKind::Level,
+        }],
+    }
+}
+
+fn totals(cluster: &Cluster<'_, Shared>, tally: &Tally) -> Ledger {
+    let limit = params::limit(cluster.params()).requests;
+    let row = |label: &str, value: u32, says: &str, is_bad: bool| {
+        let tone = if is_bad { Tone::Bad } else { Tone::Neutral };
+        LedgerRow::new(label).note(says).cell(Cell::new(value).tone(tone).hint(says))
+    };
+    let Counts { arrived, passed, refused, alone } = tally.totals;
+    let each = f64::from(tally.messages) / f64::from(arrived.max(1));
+    Ledger::new("Totals", "What all gateways have done so far, together.").columns(["so far"]).rows(
+        [
+            row(
+                "fullest window",
+                tally.most,
+                "the most that went through in any window",
+                tally.most > limit,
+            ),
+            row("arrived", arrived, "requests of clients", false),
+            row("went through", passed, "requests", false),
+            row("refused", refused, "requests", false),
+            row(
+                "refused too early",
+                tally.early,
+                "fewer than the limit had gone through in the last window",
+                false,
+            ),
+            row("decided alone", alone, "the store did not answer in time", false),
+            LedgerRow::new("messages a request")
+                .note("between gateways and store")
+                .cell(Cell::new(number(each)).hint("between gateways and store")),
+        ],
+    )
+}

@@ -1,0 +1,124 @@
+//! What an observer counts over all gateways. Its times are those of the run, which stands still in a
+//! search.
+
+use super::gateway::Counts;
+use super::message::Message;
+use super::params::{self, Counting};
+use super::{STORE, Shared, Volatile};
+use crate::common::samples::Samples;
+use crate::rate_limiting::limits::Limit;
+use engine::sim::{Broken, Choice, NodeId, Params, Transition};
+use std::collections::VecDeque;
+
+/// Samples of the chart, and how far apart the first are.
+const SAMPLES: usize = 240;
+const APART_MS: u32 = 20;
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Tally {
+    /// The counts of each gateway, as they were last seen.
+    known: Vec<(NodeId, Counts)>,
+    pub totals: Counts,
+    /// Messages between gateways and store.
+    pub messages: u32,
+    /// Requests refused although fewer than the limit had passed in the last window.
+    pub early: u32,
+    /// When requests of the last window arrived, in microseconds.
+    pub arrived: VecDeque<u64>,
+    /// When those that passed did.
+    pub passed: VecDeque<u64>,
+    /// The most that passed in any window.
+    pub most: u32,
+    /// What the store has counted since its counter last expired.
+    counted: u32,
+    /// Requests that arrived and that passed, in the window that ends at each moment.
+    pub samples: Samples<(u32, u32), SAMPLES>,
+}
+
+fn length(times: &VecDeque<u64>) -> u32 {
+    u32::try_from(times.len()).unwrap_or(u32::MAX)
+}
+
+impl Tally {
+    pub fn observe(&mut self, seen: &Transition<'_, Shared>) {
+        let (limit, now_us) = (params::limit(seen.params()), seen.time_us());
+        for times in [&mut self.arrived, &mut self.passed] {
+            while times.front().is_some_and(|at| now_us - at >= limit.window_us.unsigned_abs()) {
+                times.pop_front();
+            }
+        }
+        self.count_at_store(seen);
+        let actor = seen.actor().and_then(|node| Some((node, seen.memory(node)?)));
+        if let Some((node, Volatile::Gateway(gateway))) = actor {
+            self.take_in(node, gateway.counts, now_us, &limit);
+        }
+        let clock_us = i64::try_from(now_us).unwrap_or(i64::MAX);
+        if self.samples.taken.is_empty() {
+            self.samples = Samples::every(APART_MS);
+        }
+        if self.samples.is_due(clock_us) {
+            self.samples.take(clock_us, (length(&self.arrived), length(&self.passed)));
+        }
+    }
+
+    /// What the store counts, from one expiry of its counter to the next.
+    fn count_at_store(&mut self, seen: &Transition<'_, Shared>) {
+        let is_over = match seen.step().choice {
+            Choice::Fire(timer) => timer.node == STORE,
+            Choice::Restart(node) => *node == STORE,
+            Choice::Param { .. } => true,
+            _ => false,
+        };
+        if is_over {
+            self.counted = 0;
+        }
+        let counts_hits = params::counting(seen.params()) == Counting::OneStep;
+        for (_, message) in seen.sent() {
+            self.messages = self.messages.saturating_add(1);
+            let is_counted = match message {
+                Message::Verdict { passes, .. } => *passes && counts_hits,
+                Message::Stored { done, .. } => *done,
+                _ => false,
+            };
+            self.counted += u32::from(is_counted);
+        }
+    }
+
+    /// Adds what is new in a gateway's counts. They begin at 0 again when it restarts.
+    fn take_in(&mut self, node: NodeId, counts: Counts, now_us: u64, limit: &Limit) {
+        let was = match self.known.iter_mut().find(|(of, _)| *of == node) {
+            Some((_, known)) => std::mem::replace(known, counts),
+            None => {
+                self.known.push((node, counts));
+                Counts::default()
+            }
+        };
+        if counts.arrived < was.arrived {
+            return;
+        }
+        let (passed, refused) = (counts.passed - was.passed, counts.refused - was.refused);
+        self.arrived.extend((was.arrived..counts.arrived).map(|_| now_us));
+        self.passed.extend((0..passed).map(|_| now_us));
+        self.most = self.most.max(length(&self.passed));
+        if length(&self.passed) < limit.requests {
+            self.early += refused;
+        }
+        self.totals.arrived += counts.arrived - was.arrived;
+        self.totals.passed += passed;
+        self.totals.refused += refused;
+        self.totals.alone += counts.alone - was.alone;
+    }
+
+    /// Whether the store counts no more than the limit in a window.
+    pub fn is_within(&self, params: &Params) -> Result<(), Broken> {
+        let limit = params::limit(params).requests;
+        if self.counted <= limit {
+            return Ok(());
+        }
+        let says = format!(
+            "{} requests were counted in one window of the store, and the limit is {limit}.",
+            self.counted
+        );
+        Err(Broken { nodes: vec![STORE], says })
+    }
+}

@@ -1,0 +1,467 @@
+//! What one gateway shows: messages in words, invariants, facts, node views, and what seven limiters make
+//! of the same requests.
+
+use super::params::{self, BOUND, ISOLATION, Retry};
+use super::record::{Account, Record, gateway};
+use super::{Client, GATEWAY, Gateway, Message, OneGateway, Timer, Volatile, Waiting};
+use crate::rate_limiting::limits::{Answer, Limit, Limiter, State, busiest_window};
+use engine::sim::{
+    Bindings, Broken, Cell, Cells, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind,
+    Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow, MessageKind, Messages, NodeId,
+    NodeView, Observation, Observe, Packed, Params, Point, Role, Scale, Series, Tone, Trace,
+    Transition, list,
+};
+use std::ops::Range;
+
+type Seen<'a> = Observation<'a, OneGateway>;
+
+const REQUEST: MessageKind =
+    MessageKind::request("Request", "R", Tone::Candidate, "A client asks for something.");
+const PASSED: MessageKind =
+    MessageKind::reply("OK", "OK", Tone::Good, "The request is within the limit and went through.");
+const REFUSED: MessageKind = MessageKind::reply(
+    "429",
+    "429",
+    Tone::Bad,
+    "Too Many Requests: the request is over the limit. Retry-After says when it would fit.",
+);
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] = &[REQUEST, PASSED, REFUSED];
+
+    fn kind(&self) -> &'static MessageKind {
+        match self {
+            Message::Request { .. } => &REQUEST,
+            Message::Passed { .. } => &PASSED,
+            Message::Refused { .. } => &REFUSED,
+        }
+    }
+    fn describe(&self) -> String {
+        match self {
+            Message::Request { number } => format!("request {number}"),
+            Message::Passed { number, .. } => format!("OK: request {number} went through"),
+            Message::Refused { number, retry_us } => {
+                format!("429 for request {number}: retry after {}", seconds(*retry_us))
+            }
+        }
+    }
+}
+
+/// "1.25 s".
+fn seconds(us: i64) -> String {
+    format!("{} s", engine::sim::series::number(us as f64 / 1e6))
+}
+
+const LEFT: ItemKind = ItemKind::new(
+    "request left",
+    "requests left",
+    "A request that would go through if it came now, by its client's letter.",
+);
+const IN_LINE: ItemKind = ItemKind::new(
+    "request in line",
+    "requests in line",
+    "A request that waits for its turn to leave the gateway, by its client's letter.",
+);
+
+/// How many requests are decided before the buckets are compared, and between two comparisons.
+const COMPARED: u32 = 100;
+
+const FACTS: &[Fact<OneGateway>] = &[
+    Fact::milestone(
+        "over-limit",
+        "More than {limit} requests by node {node} went through within {window}.",
+        |seen| busier_than(seen, |limit| limit.requests + 1),
+    ),
+    Fact::milestone(
+        "twice-the-limit",
+        "{twice} requests by node {node} went through within {window}: twice the limit.",
+        |seen| {
+            let bindings = busier_than(seen, |limit| 2 * limit.requests)?;
+            let (_, limit) = seen.ghost().rule?;
+            Some(bindings.with("twice", 2 * limit.requests))
+        },
+    ),
+    Fact::detail("request-passed", "A request by node {node} goes through.", |seen| {
+        answered(seen, |message| matches!(message, Message::Passed { .. }))
+    }),
+    Fact::detail("request-refused", "A request by node {node} is refused.", |seen| {
+        answered(seen, |message| matches!(message, Message::Refused { .. }))
+    }),
+    Fact::milestone(
+        "locked-out",
+        "Node {node} keeps trying, and nothing has gone through for two windows.",
+        |seen| {
+            let account = seen.ghost().accounts.iter().find(|account| account.is_locked_out)?;
+            Some(Bindings::node(account.client))
+        },
+    ),
+    Fact::milestone("all-done", "Every request has gone through, or was given up.", |seen| {
+        // Clients that send by themselves are never done.
+        let sends_on = seen.params().count(params::RATE_PER_MIN) > 0;
+        let asked = seen.ghost().accounts.iter().any(|account| account.arrived > 0);
+        let is_done = |volatile: &Volatile| match volatile {
+            Volatile::Client(client) => client.open == 0,
+            Volatile::Gateway(_) => true,
+        };
+        (asked && !sends_on && seen.up().all(|(_, (), volatile)| is_done(volatile)))
+            .then(Bindings::default)
+    }),
+    Fact::milestone(
+        "buckets-agree",
+        "Of the last {count} requests, token bucket, leaky bucket, and GCRA refuse the same ones.",
+        |seen| compared(seen, true),
+    ),
+    Fact::milestone(
+        "buckets-differ",
+        "Of the last {count} requests, token bucket, leaky bucket, and GCRA refuse different ones.",
+        |seen| compared(seen, false),
+    ),
+];
+
+/// The client with the fullest window, if that many requests passed in it.
+fn busier_than(seen: &Seen<'_>, least: fn(&Limit) -> u32) -> Option<Bindings> {
+    let (_, limit) = seen.ghost().rule?;
+    let account = seen.ghost().busiest().filter(|account| account.most.0 >= least(&limit))?;
+    Some(
+        Bindings::node(account.client)
+            .with("limit", limit.requests)
+            .with("window", seconds(limit.window_us)),
+    )
+}
+
+/// In this step the gateway sent such an answer.
+fn answered(seen: &Seen<'_>, wanted: fn(&Message) -> bool) -> Option<Bindings> {
+    let (id, _) = seen.sent().find(|(_, message)| wanted(message))?;
+    Some(Bindings::node(id.to))
+}
+
+/// With this step enough requests have arrived to compare the three buckets again, and they agree or
+/// don't. It takes a reader who sends them: clients that send by themselves would be compared forever.
+fn compared(seen: &Seen<'_>, agree: bool) -> Option<Bindings> {
+    let sends_on = seen.params().count(params::RATE_PER_MIN) > 0;
+    if sends_on || params::retry(seen.params()) != Retry::Never {
+        return None;
+    }
+    let (record, (_, Message::Request { .. })) = (seen.ghost(), seen.delivered()?) else {
+        return None;
+    };
+    let arrived: u32 = record.accounts.iter().map(|account| account.arrived).sum();
+    let (_, limit) = record.rule.filter(|_| arrived > 0 && arrived.is_multiple_of(COMPARED))?;
+    let [tokens, water, tat] = [Limiter::TokenBucket, Limiter::LeakyBucket, Limiter::Gcra]
+        .map(|limiter| replay(limiter, &limit, record));
+    let count = record.arrivals.len();
+    ((tokens == water && water == tat) == agree)
+        .then(|| Bindings::node(GATEWAY).with("count", count))
+}
+
+/// What a limiter would have made of the requests that arrived.
+fn replay(limiter: Limiter, limit: &Limit, record: &Record) -> Vec<Answer> {
+    let mut states: Vec<(NodeId, State)> = Vec::new();
+    let decide = |(now_us, client): &(i64, NodeId)| {
+        if let Some((_, state)) = states.iter_mut().find(|(of, _)| of == client) {
+            return state.ask(*now_us, limit);
+        }
+        let mut state = State::new(limiter, *now_us, limit);
+        let answer = state.ask(*now_us, limit);
+        states.push((*client, state));
+        answer
+    };
+    record.arrivals.iter().map(decide).collect()
+}
+
+impl Observe for OneGateway {
+    const INVARIANTS: &'static [Invariant<Self>] = &[
+        Invariant {
+            name: BOUND,
+            sentence: "In no window does a client get more requests through than the theory of its limiter says.",
+            check: |_, record| record.keeps_bound(),
+        },
+        Invariant {
+            name: ISOLATION,
+            sentence: "No client is refused for what another one has sent.",
+            check: |_, record| match record.blamed {
+                None => Ok(()),
+                Some(client) => Err(Broken {
+                    nodes: vec![client],
+                    says: format!("Node {client} has sent no more than it may, and is refused."),
+                }),
+            },
+        },
+    ];
+    const FACTS: &'static [Fact<Self>] = FACTS;
+
+    fn layout(nodes: u16, _: &Params) -> Layout {
+        Layout::columns([1..nodes, 0..1])
+    }
+    fn clients(nodes: u16) -> Range<u16> {
+        1..nodes
+    }
+    fn observe(record: &mut Record, seen: &Transition<'_, Self>) {
+        record.observe(seen);
+    }
+    const ITEMS: &'static [ItemKind] = &[LEFT, IN_LINE];
+    fn holds(cluster: &Cluster<'_, Self>, id: NodeId) -> Vec<Items> {
+        let Some(Volatile::Gateway(gateway)) = cluster.memory(id) else { return Vec::new() };
+        let (limiter, limit) = (params::limiter(cluster.params()), params::limit(cluster.params()));
+        if limiter == Limiter::Queue {
+            let waiting =
+                |waiting: &Waiting| Item::new(cluster.names().short(waiting.client), Tone::Pending);
+            return vec![Items::new(&IN_LINE, &gateway.waiting, waiting)];
+        }
+        let now_us = cluster.world().clock_us(GATEWAY).max(gateway.now_us);
+        let left = |client: NodeId| {
+            let key = if cluster.params().on(params::PER_CLIENT) { client } else { GATEWAY };
+            // After a change of the rule, the next request starts all counts over.
+            let mut counts =
+                gateway.counts.iter().filter(|_| gateway.rule == Some((limiter, limit)));
+            let left = match counts.find(|(of, _)| *of == key) {
+                Some((_, state)) => state.remaining(now_us, &limit),
+                None => State::new(limiter, now_us, &limit).remaining(now_us, &limit),
+            };
+            (0..left).map(move |_| client)
+        };
+        let clients = cluster.ids().filter(|id| *id != GATEWAY);
+        vec![Items::new(&LEFT, clients.flat_map(left), |client| {
+            Item::new(cluster.names().short(client), Tone::Good)
+        })]
+    }
+    fn role((): &(), volatile: &Volatile) -> Role {
+        match volatile {
+            Volatile::Gateway(Gateway { rule: None, .. }) => {
+                Role::member("gateway", "G", Tone::Follower)
+            }
+            Volatile::Gateway(Gateway { rule: Some((limiter, _)), .. }) => {
+                Role::member("gateway", "G", Tone::Follower).named(short_name(*limiter).to_owned())
+            }
+            Volatile::Client(Client { open: 0, .. }) => Role::client("client", "C", Tone::Neutral),
+            Volatile::Client(_) => Role::client("waiting", "C", Tone::Pending),
+        }
+    }
+    fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
+        match cluster.memory(node) {
+            None => NodeView::default(),
+            Some(Volatile::Client(client)) => {
+                let badge = match client.open {
+                    0 => String::new(),
+                    open => format!("{open} open"),
+                };
+                NodeView::new(badge)
+                    .memory(
+                        "sent",
+                        client.last,
+                        "Requests so far. One that is sent again counts once.",
+                    )
+                    .memory(
+                        "open",
+                        client.open,
+                        "Requests that have neither gone through nor been given up.",
+                    )
+                    .countdown(Timer::Next)
+            }
+            Some(Volatile::Gateway(gateway)) => {
+                let waiting = gateway.waiting.len();
+                let badge = if waiting > 0 { format!("{waiting} in line") } else { String::new() };
+                let room = gateway.counts.iter().filter_map(|(client, state)| {
+                    let (_, limit) = gateway.rule?;
+                    let room = state.remaining(gateway.now_us, &limit);
+                    let whose = if *client == GATEWAY {
+                        "everybody".to_owned()
+                    } else {
+                        format!("node {client}")
+                    };
+                    Some(format!("{room} for {whose}"))
+                });
+                NodeView::new(badge)
+                    .memory(
+                        "time",
+                        seconds(gateway.now_us),
+                        "The time it counts by: its clock, unless it went back.",
+                    )
+                    .memory(
+                        "room left",
+                        list(room, "no client yet"),
+                        "Requests that would have gone through after the last one.",
+                    )
+                    .memory("in line", waiting, "Requests that wait for their turn to leave.")
+            }
+        }
+    }
+    fn exhibits(cluster: &Cluster<'_, Self>, record: &Record, _: &Trace) -> Vec<Exhibit> {
+        let now_us = gateway(cluster)
+            .map_or(0, |gateway| gateway.now_us)
+            .max(cluster.world().clock_us(GATEWAY));
+        let limit = record.rule.map_or_else(|| params::limit(cluster.params()), |(_, limit)| limit);
+        vec![
+            Exhibit::Series(any_window(cluster, record, &limit, now_us)),
+            side_by_side(cluster, record, &limit).into(),
+            Exhibit::Cells(room(cluster, record, &limit, now_us)),
+        ]
+    }
+}
+
+/// What the stage has room for.
+fn short_name(limiter: Limiter) -> &'static str {
+    match limiter {
+        Limiter::SlidingCounter => "sliding counter",
+        Limiter::LeakyBucket => "leaky bucket",
+        Limiter::Queue => "queue",
+        other => other.name(),
+    }
+}
+
+/// For each moment, how many of these times lie in the window that ends there.
+fn in_window(times: impl Iterator<Item = i64>, window_us: i64, now_us: i64) -> Vec<Point> {
+    let mut changes: Vec<(i64, i32)> = times
+        .flat_map(|at| [(at, 1), (at.saturating_add(window_us), -1)])
+        .filter(|(at, _)| *at <= now_us)
+        .collect();
+    // What leaves a window leaves it before anything that comes at the same moment.
+    changes.sort_unstable();
+    let mut counts: Vec<(i64, i32)> = Vec::new();
+    for (at, change) in changes {
+        let count = counts.last().map_or(0, |(_, count)| *count) + change;
+        match counts.last_mut().filter(|(last, _)| *last == at) {
+            Some(last) => last.1 = count,
+            None => counts.push((at, count)),
+        }
+    }
+    let last = counts.last().map_or(0, |(_, count)| *count);
+    counts.push((now_us, last));
+    counts.into_iter().map(|(at, count)| Point::new(at as f64 / 1e6, f64::from(count))).collect()
+}
+
+/// What a client sent and what passed, in the window that ends at each moment.
+fn any_window(
+    cluster: &Cluster<'_, OneGateway>,
+    record: &Record,
+    limit: &Limit,
+    now_us: i64,
+) -> Series {
+    let account = record.busiest();
+    let client = account.map(|account| account.client);
+    let sent = record.arrivals.iter().filter(|(_, of)| Some(*of) == client).map(|(at, _)| *at);
+    let passed = account.into_iter().flat_map(|account| account.passed.iter().copied());
+    let curve = |label: &str, tone, points| Curve {
+        label: label.to_owned(),
+        drawn: Drawn::Steps,
+        tone,
+        points,
+    };
+    let mut guides = vec![Guide {
+        label: "limit".to_owned(),
+        at: limit.requests.into(),
+        kind: GuideKind::Level,
+    }];
+    // The chart begins when the requests do.
+    let begins_s = record.arrivals.front().map_or(now_us, |(at, _)| *at) as f64 / 1e6;
+    let fullest = account.filter(|account| account.most.0 > limit.requests);
+    guides.extend(fullest.map(|Account { most: (most, last_us), .. }| Guide {
+        label: format!("fullest window: {most}"),
+        at: *last_us as f64 / 1e6,
+        kind: GuideKind::Place,
+    }));
+    Series {
+        title: "Any window",
+        caption: "How many requests a client sent, and how many went through, in the window that ends at each moment.",
+        says: account.map_or_else(String::new, |Account { client, most: (most, _), .. }| {
+            format!(
+                "{}: at most {most} in {}, with a limit of {}.",
+                engine::sim::capital(&cluster.names().full(*client)),
+                seconds(limit.window_us),
+                limit.requests
+            )
+        }),
+        across: Scale {
+            label: "the window ends at",
+            unit: "s",
+            least: Some((begins_s, begins_s + 1.0)),
+            ..Scale::default()
+        },
+        upwards: Scale {
+            label: "requests in the window",
+            least: Some((0.0, f64::from(limit.requests))),
+            ..Scale::default()
+        },
+        curves: vec![
+            curve("sent", Tone::Neutral, in_window(sent, limit.window_us, now_us)),
+            curve("went through", Tone::Series(0), in_window(passed, limit.window_us, now_us)),
+        ],
+        guides,
+    }
+}
+
+/// A row for each limiter: what it would have made of the same requests.
+fn side_by_side(cluster: &Cluster<'_, OneGateway>, record: &Record, limit: &Limit) -> Ledger {
+    let now = record.rule.map_or_else(|| params::limiter(cluster.params()), |(limiter, _)| limiter);
+    let row = |limiter: Limiter| {
+        let answers = replay(limiter, limit, record);
+        let passed = |client: NodeId| -> Vec<i64> {
+            let of_client =
+                record.arrivals.iter().zip(&answers).filter(|((_, of), _)| *of == client);
+            let leaves = |((at, _), answer): (&(i64, NodeId), &Answer)| match answer {
+                Answer::Pass => Some(*at),
+                Answer::Wait(us) => Some(at + us),
+                Answer::Refuse(_) => None,
+            };
+            of_client.filter_map(leaves).collect()
+        };
+        let busiest =
+            |account: &Account| busiest_window(&passed(account.client), limit.window_us).count;
+        let most = record.accounts.iter().map(busiest).max().unwrap_or(0);
+        let refused = answers.iter().filter(|answer| matches!(answer, Answer::Refuse(_))).count();
+        let longest_us = answers.iter().map(|answer| match answer {
+            Answer::Wait(us) => *us,
+            _ => 0,
+        });
+        let bound = limiter.most_in_window(limit);
+        let tone = if most > limit.requests { Tone::Bad } else { Tone::Neutral };
+        LedgerRow::new(limiter.name())
+            .note(if limiter == now { "decides here" } else { "" })
+            .cell(Cell::new(most).tone(tone).hint("the most that went through in any window"))
+            .cell(Cell::new(bound).hint("the most that can go through in any window"))
+            .cell(Cell::new(answers.len() - refused).hint("requests that went through"))
+            .cell(Cell::new(refused).hint("requests that were refused"))
+            .cell(
+                Cell::new(seconds(longest_us.max().unwrap_or(0))).hint("the longest wait in line"),
+            )
+            .cell(Cell::new(numbers(limiter, limit)).hint("numbers to remember for each client"))
+    };
+    Ledger::new(
+        "Side by side",
+        "What each limiter would have made of the same requests, the last 1,000 at most. The first column is the fullest window of any client.",
+    )
+    .columns(["fullest window", "can reach", "went through", "refused", "longest wait", "numbers kept"])
+    .rows(Limiter::ALL.into_iter().map(row))
+}
+
+/// How many numbers a limiter keeps for a client that uses up its limit.
+fn numbers(limiter: Limiter, limit: &Limit) -> usize {
+    let mut state = State::new(limiter, 0, limit);
+    (0..limit.requests).for_each(|_| {
+        state.ask(0, limit);
+    });
+    state.numbers()
+}
+
+/// How many more requests of the busiest client would go through now.
+fn room(cluster: &Cluster<'_, OneGateway>, record: &Record, limit: &Limit, now_us: i64) -> Cells {
+    let client = record.busiest().map_or(NodeId(1), |account| account.client);
+    let key = if cluster.params().on(params::PER_CLIENT) { client } else { GATEWAY };
+    let counts = gateway(cluster).into_iter().flat_map(|gateway| &gateway.counts);
+    let state = counts.into_iter().find(|(of, _)| *of == key).map(|(_, state)| state.clone());
+    let limiter =
+        record.rule.map_or_else(|| params::limiter(cluster.params()), |(limiter, _)| limiter);
+    let fresh = State::new(limiter, now_us, limit);
+    let all = fresh.remaining(now_us, limit);
+    let left = state.unwrap_or(fresh).remaining(now_us, limit).min(all);
+    let mut values = Packed::new(1, all);
+    (0..left).for_each(|cell| values.set(cell, 1));
+    Cells {
+        title: "Room left",
+        caption: "Each filled cell is a request that would go through, or wait in line, if it came now.",
+        says: format!("{left} of {all} are left for {}.", cluster.names().full(client)),
+        unit: "request",
+        values,
+        ..Cells::default()
+    }
+}

@@ -1,0 +1,222 @@
+//! Chain replication: van Renesse & Schneider, "Chain Replication for Supporting High Throughput and
+//! Availability", OSDI 2004, with the reads of Terrace & Freedman, "Object Storage on CRAQ", 2009.
+//!
+//! ```text
+//!   update   client ─▶ head ─Forward▶ … ─Forward▶ tail ─▶ client
+//!                      head ◀Ack─ … ◀Ack─ tail               complete: everybody has it
+//!   read     client ─▶ tail ─▶ client
+//!
+//!   master   Alive ◀─ each server      a silent one is taken out, and Configure ─▶ the others
+//! ```
+//!
+//! The last node is the master; the others are the chain, in order. The paper assumes that a server that
+//! fails stops and that the master is certain of it. Here it may be wrong, which a lease makes up for. A
+//! server that has crashed does not come back into the chain.
+
+mod ghost;
+mod master;
+mod params;
+mod rules;
+mod show;
+
+use crate::common::letter::Letter;
+use engine::sim::{CommandId, Context, Env, Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers};
+use ghost::Ghost;
+use params::Command;
+
+type Cx<'a> = Context<'a, Chain>;
+type This<'a> = Node<'a, Chain>;
+
+/// The protocol.
+pub struct Chain;
+
+/// A place in the history, from 1; 0 is before the first update.
+pub type Position = u32;
+
+/// An update, and who is to be told of it.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Update {
+    pub value: Letter,
+    pub client: CommandId,
+}
+
+/// The servers in order, from the head on, and how often that has changed.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Servers {
+    pub version: u32,
+    pub order: Vec<NodeId>,
+}
+
+/// What survives a crash.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Stable {
+    /// The paper's Hist: all updates that the server has.
+    pub history: Vec<Update>,
+    /// Up to here they are complete: the tail has them. Those after it are the paper's Sent.
+    pub complete: Position,
+    /// The chain, as the master has it. Servers don't keep it on disk.
+    pub servers: Servers,
+}
+
+/// What a crash takes.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Volatile {
+    /// The chain as far as a server knows it; `None` once it is no longer in it.
+    pub servers: Option<Servers>,
+    /// Whether the master has answered lately.
+    pub has_lease: bool,
+    /// Reads that wait for the tail.
+    pub reads: Vec<CommandId>,
+    /// The last read that it answered, and up to where the answer went.
+    pub answered: Option<(CommandId, Position)>,
+}
+
+/// What nodes send each other.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum Message {
+    /// To the successor: the updates after that position, in this version of the chain.
+    Forward { version: u32, after: Position, updates: Vec<Update> },
+    /// To the predecessor: complete up to here.
+    Ack(Position),
+    /// To the tail: up to where is everything complete?
+    Ask(CommandId),
+    /// Up to here.
+    Complete(CommandId, Position),
+    /// To the master: I am there.
+    Alive,
+    /// From the master: this is the chain.
+    Configure(Servers),
+}
+
+/// What nodes wait for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Timer {
+    /// A server: time for the next sign of life.
+    Alive,
+    /// A server: an answer from the master.
+    Lease,
+    /// The master: a sign of life from that server.
+    Silence(NodeId),
+}
+
+/// The code of the first server's timer at the master.
+const FIRST: u32 = 16;
+
+impl Timers for Timer {
+    const PLAIN: &'static [(Self, TimerInfo)] = &[
+        (Timer::Alive, TimerInfo { name: "sign of life", action: "tell the master now" }),
+        (Timer::Lease, TimerInfo { name: "lease", action: "let the lease end now" }),
+    ];
+
+    fn code(self) -> u32 {
+        match self {
+            Timer::Alive => 0,
+            Timer::Lease => 1,
+            Timer::Silence(server) => FIRST + u32::from(server.0),
+        }
+    }
+    fn with_argument(code: u32) -> Option<(Self, TimerInfo)> {
+        let server = u16::try_from(code.checked_sub(FIRST)?).ok()?;
+        let info = TimerInfo { name: "patience", action: "take the silent server out now" };
+        Some((Timer::Silence(NodeId(server)), info))
+    }
+}
+
+/// The node that configures the chain.
+pub fn master(nodes: u16) -> NodeId {
+    NodeId(nodes.saturating_sub(1))
+}
+
+impl Protocol for Chain {
+    type Stable = Stable;
+    type Volatile = Volatile;
+    type Message = Message;
+    type Timer = Timer;
+    type Command = Command;
+    type Ghost = Ghost;
+
+    const PARAMS: &'static [ParamSpec] = params::PARAMS;
+
+    fn blank_disk(env: &Env<'_>) -> Stable {
+        let order = (0..master(env.nodes).0).map(NodeId).collect();
+        Stable { servers: Servers { version: 0, order }, ..Stable::default() }
+    }
+    fn on_start(stable: &mut Stable, cx: &mut Cx<'_>) -> Volatile {
+        if cx.me() == master(cx.nodes()) {
+            master::start(&stable.servers, cx);
+            return Volatile::default();
+        }
+        rules::renew_lease(cx);
+        cx.set_timer(Timer::Alive, cx.us(params::ALIVE));
+        let servers = Some(std::mem::take(&mut stable.servers));
+        Volatile { servers, has_lease: true, ..Volatile::default() }
+    }
+    fn on_restart(stable: &mut Stable, cx: &mut Cx<'_>) -> Volatile {
+        if cx.me() == master(cx.nodes()) {
+            master::start(&stable.servers, cx);
+        }
+        Volatile::default()
+    }
+    fn on_message(node: &mut This<'_>, from: NodeId, message: &Message, cx: &mut Cx<'_>) {
+        match message {
+            Message::Forward { version, after, updates } => {
+                rules::handle_forward(node, *version, *after, updates, cx);
+            }
+            Message::Ack(position) => rules::handle_ack(node, *position, cx),
+            Message::Ask(read) if node.volatile.is_tail(cx.me()) => {
+                cx.send(from, Message::Complete(*read, node.stable.complete));
+            }
+            Message::Ask(_) => {}
+            Message::Complete(read, position) => {
+                rules::handle_complete(node, *read, *position, cx);
+            }
+            Message::Alive => master::handle_alive(&node.stable.servers, from, cx),
+            Message::Configure(servers) => rules::handle_configure(node, servers, cx),
+        }
+    }
+    fn on_timer(node: &mut This<'_>, timer: Timer, cx: &mut Cx<'_>) {
+        match timer {
+            Timer::Alive => rules::say_alive(node, cx),
+            Timer::Lease => node.volatile.has_lease = false,
+            Timer::Silence(server) => master::take_out(&mut node.stable.servers, server, cx),
+        }
+    }
+    fn on_command(node: &mut This<'_>, id: CommandId, command: &Command, cx: &mut Cx<'_>) {
+        match command {
+            Command::Write(value) => rules::handle_update(node, id, *value, cx),
+            Command::Read => rules::handle_read(node, id, cx),
+        }
+    }
+}
+
+/// The last position of a history.
+pub fn end(history: &[Update]) -> Position {
+    Position::try_from(history.len()).unwrap_or(Position::MAX)
+}
+
+impl Servers {
+    /// The neighbor that many places further down the chain.
+    fn beside(&self, me: NodeId, places: isize) -> Option<NodeId> {
+        let place = self.order.iter().position(|server| *server == me)?;
+        self.order.get(place.checked_add_signed(places)?).copied()
+    }
+}
+
+impl Volatile {
+    /// The next server toward the tail, if there is one.
+    pub fn successor(&self, me: NodeId) -> Option<NodeId> {
+        self.servers.as_ref()?.beside(me, 1)
+    }
+    /// The next server toward the head, if there is one.
+    pub fn predecessor(&self, me: NodeId) -> Option<NodeId> {
+        self.servers.as_ref()?.beside(me, -1)
+    }
+    /// Whether the node takes updates, as far as it knows.
+    pub fn is_head(&self, me: NodeId) -> bool {
+        self.servers.as_ref().is_some_and(|servers| servers.order.first() == Some(&me))
+    }
+    /// Whether the node answers, as far as it knows.
+    pub fn is_tail(&self, me: NodeId) -> bool {
+        self.servers.as_ref().is_some_and(|servers| servers.order.last() == Some(&me))
+    }
+}

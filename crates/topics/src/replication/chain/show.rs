@@ -1,0 +1,286 @@
+//! What chain replication shows: messages in words, facts, node views, and the histories in the order of
+//! the chain.
+
+use super::ghost::{self, Ghost, servers};
+use super::params::LEASE;
+use super::{Chain, Message, Position, Stable, Timer, Update, Volatile, end, master};
+use crate::replication::several;
+use engine::sim::{
+    Acted, Bindings, Cell, Cluster, CommandId, EventMark, Exhibit, Fact, Invariant, Layout, Ledger,
+    LedgerRow, MessageKind, Messages, NodeId, NodeView, Observation, Observe, Params, Role, Status,
+    Tone, Trace, Transition, yes_no,
+};
+
+type Seen<'a> = Observation<'a, Chain>;
+
+/// The most positions that the histories show: the last ones.
+const POSITIONS_MAX: Position = 11;
+/// The last letters that a server shows on the stage.
+const BADGE_MAX: usize = 6;
+
+const FORWARD: MessageKind = MessageKind::request(
+    "Forward",
+    "F",
+    Tone::Leader,
+    "Updates for the next server of the chain: all that may not have reached the tail.",
+);
+const ACK: MessageKind =
+    MessageKind::reply("Ack", "ok", Tone::Leader, "The tail has the updates up to here.");
+const ASK: MessageKind = MessageKind::request(
+    "Ask",
+    "?",
+    Tone::Follower,
+    "A server asks the tail up to where all updates are complete.",
+);
+const COMPLETE: MessageKind =
+    MessageKind::reply("Complete", "C", Tone::Follower, "Complete up to here.");
+const ALIVE: MessageKind = MessageKind::request(
+    "Alive",
+    "hb",
+    Tone::Neutral,
+    "A server tells the master that it is there.",
+);
+const CONFIGURE: MessageKind = MessageKind::reply(
+    "Configure",
+    "M",
+    Tone::Neutral,
+    "The master says who is in the chain, and renews the lease of a server.",
+);
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] = &[FORWARD, ACK, ASK, COMPLETE, ALIVE, CONFIGURE];
+
+    fn kind(&self) -> &'static MessageKind {
+        match self {
+            Message::Forward { .. } => &FORWARD,
+            Message::Ack(_) => &ACK,
+            Message::Ask(_) => &ASK,
+            Message::Complete(..) => &COMPLETE,
+            Message::Alive => &ALIVE,
+            Message::Configure(_) => &CONFIGURE,
+        }
+    }
+    fn describe(&self) -> String {
+        match self {
+            Message::Forward { after, updates, .. } => {
+                format!("Forward after position {after}: {}", text(updates))
+            }
+            Message::Ack(position) => format!("The tail has everything up to position {position}"),
+            Message::Ask(_) => "Up to where is everything complete?".to_owned(),
+            Message::Complete(_, position) => format!("Complete up to position {position}"),
+            Message::Alive => "I am there".to_owned(),
+            Message::Configure(servers) => {
+                format!("The chain is {}, version {}", order(&servers.order), servers.version)
+            }
+        }
+    }
+}
+
+/// "ABC".
+fn text(history: &[Update]) -> String {
+    if history.is_empty() {
+        return "nothing".to_owned();
+    }
+    history.iter().map(|update| update.value.to_string()).collect()
+}
+
+/// "0 → 1 → 2".
+fn order(servers: &[NodeId]) -> String {
+    let names: Vec<String> = servers.iter().map(ToString::to_string).collect();
+    names.join(" → ")
+}
+
+impl Observe for Chain {
+    const INVARIANTS: &'static [Invariant<Self>] = ghost::INVARIANTS;
+    const FACTS: &'static [Fact<Self>] = FACTS;
+
+    fn observe(ghost: &mut Ghost, seen: &Transition<'_, Self>) {
+        ghost.observe(seen);
+    }
+    /// The chain runs around, and the master closes the ring.
+    fn layout(nodes: u16, _: &Params) -> Layout {
+        let master = master(nodes);
+        let links = (1..master.0).map(|server| (NodeId(server - 1), NodeId(server)));
+        let reports = (0..master.0).map(|server| (NodeId(server), master));
+        Layout { linked: Some(links.chain(reports).collect()), ..Layout::ring(nodes) }
+    }
+    fn role(disk: &Stable, memory: &Volatile) -> Role {
+        match &memory.servers {
+            Some(_) => Role::member("server", "S", Tone::Follower),
+            None if !disk.servers.order.is_empty() => Role::leader("master", "M"),
+            None => Role::member("out of the chain", "–", Tone::Pending),
+        }
+    }
+    const MARKS: &'static str = "A mark shows the update that a server stores.";
+    fn mark(seen: &Seen<'_>) -> Option<EventMark> {
+        let update = seen.changed(|disk, _| disk.history.last())??;
+        Some(EventMark::new(format!("store {}", update.value)))
+    }
+    fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
+        let Some(disk) = cluster.disk(node) else { return NodeView::default() };
+        if node == master(cluster.nodes()) {
+            return NodeView::new(order(&disk.servers.order)).disk(
+                "chain",
+                format!("{}, version {}", order(&disk.servers.order), disk.servers.version),
+                "The servers in order, from head to tail.",
+            );
+        }
+        let view = NodeView::new(badge(&disk.history))
+            .disk("Hist", text(&disk.history), "All updates that this server has.")
+            .disk("complete", disk.complete, "The tail has the updates up to this position.");
+        let Some(memory) = cluster.memory(node) else { return view };
+        let Some(servers) = &memory.servers else { return view };
+        let sent = disk.history.get(disk.complete as usize..).unwrap_or_default();
+        view.memory(
+            "Sent",
+            text(sent),
+            "Updates that are passed on and may not have reached the tail.",
+        )
+        .memory("chain", order(&servers.order), "The servers in order, as far as this one knows.")
+        .memory("lease", yes_no(memory.has_lease), "Whether the master has answered lately.")
+        .points_at(memory.successor(node))
+        .countdown(Timer::Lease)
+    }
+    fn exhibits(cluster: &Cluster<'_, Self>, _: &Ghost, _: &Trace) -> Vec<Exhibit> {
+        vec![histories(cluster).into()]
+    }
+}
+
+/// "…CDEFGH".
+fn badge(history: &[Update]) -> String {
+    let first = history.len().saturating_sub(BADGE_MAX);
+    let more = if first > 0 { "…" } else { "" };
+    match history.get(first..) {
+        Some([]) | None => "empty".to_owned(),
+        Some(last) => format!("{more}{}", text(last)),
+    }
+}
+
+const FACTS: &[Fact<Chain>] = &[
+    Fact::detail(
+        "write-acknowledged",
+        "{value} has gone through the whole chain. Node {node} tells the client.",
+        |seen| {
+            let Acted { node, before, after } = seen.acted()?;
+            let memory = after.volatile.as_ref()?;
+            let is_new = after.stable.complete > before.stable.complete && memory.is_tail(node);
+            let update = after.stable.history.get(before.stable.complete as usize)?;
+            is_new.then(|| Bindings::node(node).with("value", update.value))
+        },
+    ),
+    Fact::milestone(
+        "server-taken-out",
+        "The master takes node {node} out. The chain is now {chain}.",
+        |seen| {
+            let Acted { before, after, .. } = seen.acted()?;
+            let (was, is) = (&before.stable.servers, &after.stable.servers);
+            let gone = was.order.iter().find(|server| !is.order.contains(server))?;
+            let is_master = seen.actor() == Some(master(seen.nodes()));
+            (is_master && is.version > was.version)
+                .then(|| Bindings::node(*gone).with("chain", order(&is.order)))
+        },
+    ),
+    Fact::milestone(
+        "live-server-taken-out",
+        "The master was wrong: node {node} is alive, and out of the chain.",
+        |seen| {
+            let servers = servers(seen)?;
+            let is_out = |node: &NodeId| {
+                let thinks_otherwise =
+                    seen.memory(*node).is_some_and(|memory| memory.servers.is_some());
+                thinks_otherwise && !servers.order.contains(node)
+            };
+            seen.ids().find(is_out).map(Bindings::node)
+        },
+    ),
+    Fact::detail("read-answered", "Node {node} answers the read: it has {updates}.", |seen| {
+        let (node, (_, count)) = answered(seen)?;
+        Some(Bindings::node(node).with("updates", several(count as usize, "update")))
+    }),
+    Fact::detail(
+        "tail-asked",
+        "Node {node} may have an incomplete update, and asks the tail.",
+        |seen| {
+            let (id, _) = seen.sent().find(|(_, message)| matches!(message, Message::Ask(_)))?;
+            Some(Bindings::node(id.from))
+        },
+    ),
+    Fact::milestone(
+        "stale-read",
+        "Node {node} answers without {missing} that a client knew of before.",
+        |seen| {
+            let (node, (read, got)) = answered(seen)?;
+            let stale = seen.ghost().stale.filter(|stale| stale.read == read)?;
+            let missing = several((stale.expected - got) as usize, "update");
+            Some(Bindings::node(node).with("missing", missing))
+        },
+    ),
+    Fact::detail("lease-ended", "Node {node} stops answering: the master is silent.", |seen| {
+        let Acted { node, before, after } = seen.acted()?;
+        let (was, is) = (before.volatile.as_ref()?, after.volatile.as_ref()?);
+        let is_over = was.has_lease && !is.has_lease && is.servers.is_some();
+        (is_over && seen.params().on(LEASE)).then(|| Bindings::node(node))
+    }),
+    Fact::milestone(
+        "server-crashed",
+        "Node {node} has crashed with {updates} that the tail doesn't have.",
+        |seen| {
+            let node = seen.crashed()?;
+            let disk = seen.disk(node)?;
+            let sent = end(&disk.history).saturating_sub(disk.complete);
+            (node != master(seen.nodes()) && sent > 0)
+                .then(|| Bindings::node(node).with("updates", several(sent as usize, "update")))
+        },
+    ),
+];
+
+/// The read that the acting node answered in this step.
+fn answered(seen: &Seen<'_>) -> Option<(NodeId, (CommandId, Position))> {
+    let Acted { node, before, after } = seen.acted()?;
+    let answered = after.volatile.as_ref()?.answered?;
+    (before.volatile.as_ref()?.answered != Some(answered)).then_some((node, answered))
+}
+
+/// A row for each server in the order of the chain, then those that are out of it.
+fn histories(cluster: &Cluster<'_, Chain>) -> Ledger {
+    let order = servers(cluster).map_or(&[][..], |servers| &servers.order);
+    let all = (0..master(cluster.nodes()).0).map(NodeId);
+    let out = all.filter(|server| !order.contains(server));
+    let rows: Vec<(NodeId, &Stable)> = order
+        .iter()
+        .copied()
+        .chain(out)
+        .filter_map(|server| Some((server, cluster.disk(server)?)))
+        .collect();
+    let last = rows.iter().map(|(_, disk)| end(&disk.history)).max().unwrap_or(0);
+    let positions = last.saturating_sub(POSITIONS_MAX) + 1..=last;
+    let row = |(server, disk): &(NodeId, &Stable)| {
+        let note = match () {
+            () if !order.contains(server) => "out of the chain",
+            () if cluster.status(*server) == Status::Down => "down",
+            () if order.first() == Some(server) => "head",
+            () if order.last() == Some(server) => "tail",
+            () => "",
+        };
+        let cells =
+            positions.clone().map(|position| match disk.history.get(position as usize - 1) {
+                None => Cell::default(),
+                Some(update) => {
+                    let cell = Cell::new(update.value).tone(Tone::Series(update.value.place()));
+                    let hint = format!("position {position}: {}", update.value);
+                    if position <= disk.complete {
+                        cell.hint(format!("{hint}, known to be complete"))
+                    } else {
+                        cell.hint(format!("{hint}, may not have reached the tail")).tentative()
+                    }
+                }
+            });
+        LedgerRow::node(*server).note(note).cells(cells)
+    };
+    Ledger::new(
+        "Histories",
+        "The servers in chain order, and their updates. Dashed: as far as the server knows, the tail may lack it.",
+    )
+    .columns(positions.clone())
+    .rows(rows.iter().map(row))
+}

@@ -1,0 +1,227 @@
+//! Replication without a leader: DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store",
+//! SOSP 2007, §4.5 to §4.7.
+//!
+//! ```text
+//!   write   client ─▶ any node ─Put▶ N home nodes     counts once W have stored it
+//!   read    client ─▶ any node ─Get▶ N home nodes     answered once R have sent their copies
+//!
+//!   later   stand-in ─Handoff▶ home                   hinted handoff, §4.6
+//!           reader ─Repair▶ home with an old copy     read repair, §5
+//!           home ─Compare▶ home                       anti-entropy, §4.7
+//! ```
+//!
+//! There is one value, a letter. Of two writes the one with the later timestamp wins, as in Cassandra;
+//! Dynamo itself keeps both. With a single value the tree of hashes by which Dynamo compares copies is a
+//! single leaf: `merkle` has the tree.
+
+mod coordinator;
+pub(super) mod export;
+mod ghost;
+mod meter;
+mod params;
+mod repair;
+mod show;
+
+use crate::common::letter::Letter;
+use engine::sim::sorted::SortedMap;
+use engine::sim::{
+    CommandId, Context, Env, Node, NodeId, ParamSpec, Params, Protocol, TimerInfo, Timers,
+};
+use ghost::Ghost;
+use meter::Meter;
+use params::Command;
+
+type Cx<'a> = Context<'a, Leaderless>;
+type This<'a> = Node<'a, Leaderless>;
+
+/// The protocol.
+pub struct Leaderless;
+
+/// When a write was taken, in milliseconds by the clock of the node that took it, then that node, then
+/// the number of the request there.
+pub type Stamp = (i64, u16, u32);
+
+/// A value with its timestamp.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Record {
+    pub stamp: Stamp,
+    pub value: Letter,
+}
+
+/// The newer of two copies.
+pub fn newer(one: Option<Record>, other: Option<Record>) -> Option<Record> {
+    one.into_iter().chain(other).max_by_key(|record| record.stamp)
+}
+
+/// Whether a copy is older than another.
+pub fn is_older(one: Option<Record>, than: Option<Record>) -> bool {
+    one.map(|record| record.stamp) < than.map(|record| record.stamp)
+}
+
+/// What survives a crash.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Stable {
+    /// The node's own copy, if it is a home node.
+    pub record: Option<Record>,
+    /// What it keeps for others.
+    pub hints: SortedMap<NodeId, Record>,
+    /// Requests that it has served.
+    pub requests: u32,
+}
+
+/// What a crash takes.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Volatile {
+    /// Requests that it serves at present.
+    pub requests: Vec<Request>,
+    /// The last one of a client that it answered.
+    pub answered: Option<Answered>,
+    pub meter: Meter,
+}
+
+/// A request that a node serves: it is its coordinator.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Request {
+    pub number: u32,
+    /// Who asked; nobody if the node measures.
+    pub client: Option<CommandId>,
+    /// What is to be written; nothing for a read.
+    pub writes: Option<Record>,
+    /// Who has answered, and with what copy.
+    pub answers: Vec<(NodeId, Option<Record>)>,
+    /// Whether the client has its answer.
+    pub is_answered: bool,
+    /// Whether stand-ins were asked.
+    pub has_stand_ins: bool,
+}
+
+/// What a client was told.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Answered {
+    pub client: CommandId,
+    pub is_write: bool,
+    pub record: Option<Record>,
+}
+
+/// What nodes send each other. An answer names the request that it is for.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum Message {
+    /// "Store this", for another node if one is named.
+    Put(u32, Record, Option<NodeId>),
+    /// "I have."
+    Stored(u32),
+    /// "What do you have?"
+    Get(u32),
+    /// "This."
+    Copy(u32, Option<Record>),
+    /// "Your copy is old. This is newer."
+    Repair(Record),
+    /// "I kept this for you."
+    Handoff(Record),
+    /// "I have it now."
+    Taken(Record),
+    /// "This is my copy. Is yours newer?"
+    Compare(Option<Record>),
+}
+
+/// What nodes wait for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Timer {
+    /// Time to hand over what is kept for others.
+    Handoff,
+    /// Time to compare copies.
+    Compare,
+    /// The next write or read of a node that measures.
+    Measure,
+    /// Answers to a request: its number, modulo [`TIMERS`].
+    Patience(u32),
+}
+
+/// The code of the first request's timer.
+const FIRST: u32 = 16;
+/// Requests of a node that may wait at the same time.
+const TIMERS: u32 = 32;
+
+impl Timers for Timer {
+    const PLAIN: &'static [(Self, TimerInfo)] = &[
+        (Timer::Handoff, TimerInfo { name: "handoff", action: "hand over now" }),
+        (Timer::Compare, TimerInfo { name: "anti-entropy", action: "compare copies now" }),
+        (Timer::Measure, TimerInfo { name: "measurement", action: "measure now" }),
+    ];
+
+    fn code(self) -> u32 {
+        match self {
+            Timer::Handoff => 0,
+            Timer::Compare => 1,
+            Timer::Measure => 2,
+            Timer::Patience(number) => FIRST + number % TIMERS,
+        }
+    }
+    fn with_argument(code: u32) -> Option<(Self, TimerInfo)> {
+        let number = code.checked_sub(FIRST).filter(|number| *number < TIMERS)?;
+        let info = TimerInfo { name: "patience", action: "stop waiting now" };
+        Some((Timer::Patience(number), info))
+    }
+}
+
+impl Protocol for Leaderless {
+    type Stable = Stable;
+    type Volatile = Volatile;
+    type Message = Message;
+    type Timer = Timer;
+    type Command = Command;
+    type Ghost = Ghost;
+
+    const PARAMS: &'static [ParamSpec] = params::PARAMS;
+
+    /// An old value never becomes new again, and a request that is over stays so.
+    fn late_is_gone(_: &Params) -> bool {
+        true
+    }
+    fn blank_disk(_: &Env<'_>) -> Stable {
+        Stable::default()
+    }
+    fn on_start(stable: &mut Stable, cx: &mut Cx<'_>) -> Volatile {
+        repair::expect_comparison(cx);
+        repair::expect_handoff(stable, cx);
+        meter::start(cx);
+        Volatile::default()
+    }
+    fn on_message(node: &mut This<'_>, from: NodeId, message: &Message, cx: &mut Cx<'_>) {
+        match *message {
+            Message::Put(request, record, home) => {
+                coordinator::store(node.stable, record, home, cx);
+                cx.send(from, Message::Stored(request));
+            }
+            Message::Stored(request) => coordinator::handle_answer(node, from, request, None, cx),
+            Message::Get(request) => {
+                cx.send(from, Message::Copy(request, coordinator::newest_copy(node.stable)));
+            }
+            Message::Copy(request, record) => {
+                coordinator::handle_answer(node, from, request, record, cx);
+            }
+            Message::Repair(record) => coordinator::store(node.stable, record, None, cx),
+            Message::Handoff(record) => {
+                coordinator::store(node.stable, record, None, cx);
+                cx.send(from, Message::Taken(record));
+            }
+            Message::Taken(record) => repair::forget_hint(node.stable, from, record),
+            Message::Compare(record) => repair::handle_comparison(node.stable, from, record, cx),
+        }
+    }
+    fn on_timer(node: &mut This<'_>, timer: Timer, cx: &mut Cx<'_>) {
+        match timer {
+            Timer::Handoff => repair::hand_over(node.stable, cx),
+            Timer::Compare => repair::compare(node.stable, cx),
+            Timer::Measure => meter::go_on(node, cx),
+            Timer::Patience(place) => coordinator::run_out_of_patience(node, place, cx),
+        }
+    }
+    fn on_command(node: &mut This<'_>, id: CommandId, command: &Command, cx: &mut Cx<'_>) {
+        let value = match command {
+            Command::Write(value) => Some(*value),
+            Command::Read => None,
+        };
+        coordinator::begin(node, Some(id), value, cx);
+    }
+}

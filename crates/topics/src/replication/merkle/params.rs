@@ -1,0 +1,80 @@
+//! What the reader may set, and what a client may ask.
+
+use engine::sim::hash::{finish, fold};
+use engine::sim::{
+    ArgumentKind, Choices, CommandCall, Commands, Duration, Number, ParamSpec, Params, Protects,
+    Request, Switch,
+};
+
+/// The newest version of a key is never lost.
+pub const KEPT: &str = "newest-kept";
+const KEYS: &[&str] = &["1,024", "256", "64", "16"];
+
+pub const PARAMS: &[ParamSpec] = &[
+    ParamSpec::choice("keys", "Keys", KEYS, "How many keys each copy has. Read at the start of a run."),
+    ParamSpec::number(
+        "wrong",
+        "Keys that differ at the start",
+        0..=50,
+        "",
+        "Node 0 has a newer version of this many keys. Read at the start of a run.",
+    )
+    .with_default(1),
+    ParamSpec::number("compare_ms", "Time between comparisons", 100..=20_000, "ms", "How often each node compares its copy with the next node's.")
+        .with_step(100)
+        .with_default(1_000),
+    ParamSpec::toggle(
+        "tree",
+        "Compare by a tree of hashes",
+        "Two nodes compare the root first, and then only what is below hashes that differ. Turned off, they send each other every key.",
+    )
+    .with_default(1),
+    ParamSpec::rule(
+        "newer",
+        "Keep the newer version",
+        Protects::Invariant(KEPT),
+        "Where two copies differ, the newer version wins. Without this rule a node takes over whatever it is sent.",
+    ),
+];
+
+const COUNT: Choices = Choices::named(PARAMS, "keys");
+const WRONG: Number = Number::named(PARAMS, "wrong");
+pub const COMPARE: Duration = Duration::named(PARAMS, "compare_ms");
+pub const TREE: Switch = Switch::named(PARAMS, "tree");
+pub const NEWER: Switch = Switch::named(PARAMS, "newer");
+
+/// How many keys there are: a power of two.
+pub fn keys(params: &Params) -> u32 {
+    match params.choice(COUNT) {
+        0 => 1_024,
+        1 => 256,
+        2 => 64,
+        _ => 16,
+    }
+}
+
+/// The keys that differ at the start, anywhere among all.
+pub fn wrong(params: &Params) -> impl Iterator<Item = u32> + use<> {
+    let keys = keys(params);
+    let place = move |index: u32| (finish(fold(7, index.into())) % u64::from(keys)) as u32;
+    (0..params.count(WRONG)).map(place)
+}
+
+/// What a client asks: write this key, here only.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Write(pub u32);
+
+/// The key that a call writes.
+pub fn written(call: &CommandCall) -> Option<Write> {
+    Write::parse(call).ok()
+}
+
+impl Commands for Write {
+    const COMMANDS: &'static [Request<Self>] = &[Request::new(
+        "write",
+        "Write a key",
+        "Writes a new version of this key, here only, as if every message about it were lost.",
+        |given| Ok(Write(given.number(0))),
+    )
+    .taking(&[("key", ArgumentKind::Number { min: 0, max: 1_023, default: 7 })])];
+}

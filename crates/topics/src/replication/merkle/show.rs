@@ -1,0 +1,203 @@
+//! What anti-entropy with a tree shows: messages in words, the invariant, facts, the tree as far as it was
+//! compared, and what crossed the network.
+
+use super::params::{KEPT, TREE};
+use super::tree::{self, Place};
+use super::{Compare, Copy, Latest, Merkle, Message, Sent};
+use engine::sim::sorted::SortedMap;
+use engine::sim::{
+    Acted, Bindings, Broken, Cell, Cluster, Exhibit, Fact, Invariant, Ledger, LedgerRow,
+    MessageKind, Messages, NodeId, NodeView, Observe, Role, Tone, Trace, Transition, list,
+};
+
+/// The most hashes of a level that the page shows.
+const SHOWN_MAX: usize = 20;
+
+const HASHES: MessageKind = MessageKind::request(
+    "Hashes",
+    "H",
+    Tone::Follower,
+    "Hashes of some nodes of the tree, to be compared.",
+);
+const KEYS: MessageKind =
+    MessageKind::request("Keys", "K", Tone::Good, "Keys with their versions: the newer ones win.");
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] = &[HASHES, KEYS];
+
+    fn kind(&self) -> &'static MessageKind {
+        match self {
+            Message::Hashes(_) => &HASHES,
+            Message::Keys(_) => &KEYS,
+        }
+    }
+    fn describe(&self) -> String {
+        match self {
+            Message::Hashes(hashes) => format!("{} hashes", hashes.len()),
+            Message::Keys(keys) if keys.len() <= 4 => {
+                let keys =
+                    keys.iter().map(|(key, version)| format!("key {key}, version {version}"));
+                list(keys, "")
+            }
+            Message::Keys(keys) => format!("{} keys with their versions", keys.len()),
+        }
+    }
+}
+
+impl Observe for Merkle {
+    const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
+        name: KEPT,
+        sentence: "Some node always has the newest version of each key that was written.",
+        check: kept,
+    }];
+    const FACTS: &'static [Fact<Self>] = FACTS;
+
+    fn observe(latest: &mut Latest, seen: &Transition<'_, Self>) {
+        latest.observe(seen);
+    }
+    fn role(_: &Copy, _: &Sent) -> Role {
+        Role::member("replica", "R", Tone::Follower)
+    }
+    fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
+        let Some(disk) = cluster.disk(node) else { return NodeView::default() };
+        let root = format!("{:04x}", tree::hash(&disk.versions, 1) >> 16);
+        let view = NodeView::new(format!("root {root}"))
+            .disk("keys", disk.versions.len(), "How many keys it has.")
+            .disk("root", root, "The hash of its whole copy, shortened.")
+            .countdown(Compare);
+        let Some(sent) = cluster.memory(node) else { return view };
+        view.memory("hashes sent", sent.hashes, "Since it started.").memory(
+            "keys sent",
+            sent.keys,
+            "Since it started.",
+        )
+    }
+    fn exhibits(cluster: &Cluster<'_, Self>, _: &Latest, _: &Trace) -> Vec<Exhibit> {
+        vec![compared(cluster).into(), traffic(cluster).into()]
+    }
+}
+
+fn copies<'a>(cluster: &Cluster<'a, Merkle>) -> impl Iterator<Item = (NodeId, &'a Copy)> {
+    let cluster = *cluster;
+    cluster.ids().filter_map(move |node| Some((node, cluster.disk(node)?)))
+}
+
+fn kept(cluster: &Cluster<'_, Merkle>, latest: &Latest) -> Result<(), Broken> {
+    for (key, version) in &latest.0 {
+        if copies(cluster).all(|(_, copy)| copy.versions.get(*key) < *version) {
+            let says =
+                format!("Version {version} of key {key} is gone: every node has an older one.");
+            return Err(Broken { nodes: cluster.ids().collect(), says });
+        }
+    }
+    Ok(())
+}
+
+/// Sent so far by all nodes that are up: hashes and keys.
+fn sent(cluster: &Cluster<'_, Merkle>) -> (u32, u32) {
+    cluster
+        .up()
+        .fold((0, 0), |(hashes, keys), (_, _, sent)| (hashes + sent.hashes, keys + sent.keys))
+}
+
+const FACTS: &[Fact<Merkle>] = &[
+    Fact::detail(
+        "comparison-begun",
+        "Node {node} compares its copy with node {other}'s.",
+        |seen| {
+            let node = seen.actor()?;
+            let is_root = |message: &Message| match message {
+                Message::Hashes(hashes) => hashes.first().is_some_and(|(place, _)| *place == 1),
+                Message::Keys(keys) => !seen.params().on(TREE) && keys.len() > 1,
+            };
+            let (id, _) = seen.sent().find(|(_, message)| is_root(message))?;
+            Some(Bindings::nodes([node, id.to]).with("node", node).with("other", id.to))
+        },
+    ),
+    Fact::milestone(
+        "key-repaired",
+        "Node {node} had an old version of key {key}, and has the new one now.",
+        |seen| {
+            let Acted { node, before, after } = seen.acted()?;
+            let (_, Message::Keys(keys)) = seen.delivered()? else { return None };
+            let is_new =
+                |key: &u32| after.stable.versions.get(*key) > before.stable.versions.get(*key);
+            let key = keys.iter().map(|(key, _)| *key).find(is_new)?;
+            Some(Bindings::node(node).with("key", key))
+        },
+    ),
+    Fact::milestone(
+        "fifty-hashes",
+        "{hashes} hashes were sent, and the copies still differ.",
+        |seen| {
+            let (_, first) = copies(seen).next()?;
+            let (hashes, _) = sent(seen);
+            let differ = copies(seen).any(|(_, copy)| copy != first);
+            (hashes > 50 && differ).then(|| Bindings::nodes(seen.ids()).with("hashes", hashes))
+        },
+    ),
+    Fact::milestone(
+        "copies-agree",
+        "All copies are the same. Hashes sent: {hashes}. Keys sent: {keys}.",
+        |seen| {
+            let (_, first) = copies(seen).next()?;
+            let is_same = copies(seen).all(|(_, copy)| copy == first);
+            let (hashes, keys) = sent(seen);
+            let is_news =
+                seen.acted().is_some_and(|acted| acted.before.stable != acted.after.stable);
+            (is_same && is_news)
+                .then(|| Bindings::nodes(seen.ids()).with("hashes", hashes).with("keys", keys))
+        },
+    ),
+];
+
+/// The nodes of the tree that the last comparison looked at: a row for each level, from the root down.
+fn compared(cluster: &Cluster<'_, Merkle>) -> Ledger {
+    let mut looked_at: SortedMap<Place, bool> = SortedMap::default();
+    for (_, _, sent) in cluster.up() {
+        sent.compared.iter().for_each(|(place, differs)| {
+            looked_at.insert(*place, *differs);
+        });
+    }
+    let keys = copies(cluster).next().map_or(1, |(_, copy)| copy.versions.len());
+    let cell = |(place, differs): (&Place, &bool)| {
+        let (first, end) = tree::span(*place, keys);
+        let (below, has) = match tree::key(*place, keys) {
+            Some(key) => (format!("key {key}"), "has"),
+            None => (format!("{first}–{}", end - 1), "have"),
+        };
+        let (sign, tone, says) = if *differs {
+            ("≠", Tone::Bad, "different hashes")
+        } else {
+            ("=", Tone::Good, "the same hash")
+        };
+        Cell::new(&below).corner(sign).tone(tone).hint(format!("{below} {has} {says}"))
+    };
+    let levels = looked_at.keys().map(|place| place.ilog2()).max().map_or(0, |last| last + 1);
+    let row = |level: u32| {
+        let here = || looked_at.iter().filter(move |(place, _)| place.ilog2() == level);
+        let label = if level == 0 { "root".to_owned() } else { format!("level {level}") };
+        let note = match here().count().saturating_sub(SHOWN_MAX) {
+            0 => String::new(),
+            more => format!("and {more} more"),
+        };
+        LedgerRow::new(label).note(note).cells(here().take(SHOWN_MAX).map(cell))
+    };
+    Ledger::new(
+        "Tree of hashes",
+        "What the last comparison looked at: a row for each level of the tree, with the keys that are below each hash. Only where two hashes differ (≠) do the nodes look further down.",
+    )
+    .rows((0..levels).map(row))
+}
+
+/// What was sent, and what the rest would have cost.
+fn traffic(cluster: &Cluster<'_, Merkle>) -> Ledger {
+    let row = |(node, _, sent): (NodeId, &Copy, &Sent)| {
+        LedgerRow::node(node).cell(Cell::new(sent.hashes)).cell(Cell::new(sent.keys))
+    };
+    let (hashes, keys) = sent(cluster);
+    Ledger::new("Sent", "How many hashes, and how many keys with their versions, each node has sent to compare copies.")
+        .columns(["hashes", "keys"])
+        .rows(cluster.up().map(row))
+        .rows([LedgerRow::new("all").cell(Cell::new(hashes)).cell(Cell::new(keys))])
+}

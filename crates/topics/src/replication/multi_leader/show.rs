@@ -1,0 +1,258 @@
+//! What replication with several leaders shows: messages in words, invariants, facts, and the versions
+//! of the basket at each node.
+
+use super::basket::{Basket, Items};
+use super::params::{CONVERGE, KEPT, VECTORS};
+use super::{Message, MultiLeader, Removed, Repeat, Replica};
+use crate::common::versions::at_most;
+use engine::sim::{
+    Acted, Bindings, Broken, Cell, Cluster, Exhibit, Fact, Invariant, Ledger, LedgerRow,
+    MessageKind, Messages, NodeId, NodeView, Observe, Role, Tone, Trace, Transition, capital, list,
+};
+
+const BASKET: MessageKind = MessageKind::request(
+    "Basket",
+    "B",
+    Tone::Leader,
+    "All versions of the basket that a leader has.",
+);
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] = &[BASKET];
+
+    fn kind(&self) -> &'static MessageKind {
+        &BASKET
+    }
+    fn describe(&self) -> String {
+        let versions = self.0.versions.all().iter();
+        let versions =
+            versions.map(|(basket, seen)| format!("{} {}", words(&basket.items), vector(seen)));
+        format!("My basket: {}", list(versions, "empty"))
+    }
+}
+
+/// "{eggs, milk}".
+fn words(items: &Items) -> String {
+    format!("{{{}}}", list(items.iter(), ""))
+}
+
+/// "(2, 0, 1)".
+fn vector(counts: &[u32]) -> String {
+    format!("({})", list(counts, ""))
+}
+
+impl Observe for MultiLeader {
+    const INVARIANTS: &'static [Invariant<Self>] = &[
+        Invariant {
+            name: KEPT,
+            sentence: "A write disappears only once a write that has seen it takes its place.",
+            check: |cluster, _| kept(cluster),
+        },
+        Invariant {
+            name: CONVERGE,
+            sentence: "Nodes that have heard of the same writes show the same basket.",
+            check: |cluster, _| agree(cluster),
+        },
+    ];
+    const FACTS: &'static [Fact<Self>] = FACTS;
+
+    fn observe(removed: &mut Removed, seen: &Transition<'_, Self>) {
+        removed.observe(seen);
+    }
+    fn role(replica: &Replica, (): &()) -> Role {
+        if replica.versions.all().len() > 1 {
+            Role::member("leader, with a conflict", "!", Tone::Pending)
+        } else {
+            Role::leader("leader", "L")
+        }
+    }
+    fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
+        let Some(replica) = cluster.disk(node) else { return NodeView::default() };
+        let shown = replica.shown(node, cluster.params());
+        let versions = replica.versions.all().iter();
+        let versions =
+            versions.map(|(basket, seen)| format!("{} {}", words(&basket.items), vector(seen)));
+        NodeView::new(list(shown.iter(), "empty"))
+            .disk("shown", words(&shown), "What a client at this node sees.")
+            .disk(
+                "versions",
+                list(versions, "none"),
+                "Each with its version vector: how many writes of each node it has seen.",
+            )
+            .disk(
+                "heard",
+                vector(&replica.heard),
+                "How many writes of each node have reached this one.",
+            )
+            .countdown(Repeat)
+    }
+    fn exhibits(cluster: &Cluster<'_, Self>, _: &Removed, _: &Trace) -> Vec<Exhibit> {
+        vec![baskets(cluster).into()]
+    }
+}
+
+fn replicas<'a>(cluster: &Cluster<'a, MultiLeader>) -> impl Iterator<Item = (NodeId, &'a Replica)> {
+    let cluster = *cluster;
+    cluster.ids().filter_map(move |node| Some((node, cluster.disk(node)?)))
+}
+
+/// All that has reached a node is in what its versions have seen.
+fn kept(cluster: &Cluster<'_, MultiLeader>) -> Result<(), Broken> {
+    for (node, replica) in replicas(cluster) {
+        let seen = replica.versions.seen();
+        let lost = replica
+            .heard
+            .iter()
+            .enumerate()
+            .find(|(leader, count)| seen.get(*leader).copied().unwrap_or(0) < **count);
+        if let Some((leader, count)) = lost {
+            let says = if leader == node.index() {
+                format!(
+                    "Node {node} confirmed a change and ignored it: its basket has a later timestamp."
+                )
+            } else {
+                format!(
+                    "Node {node} discarded change {count} of node {leader}, which no version that it kept had seen."
+                )
+            };
+            return Err(Broken { nodes: vec![node], says });
+        }
+    }
+    Ok(())
+}
+
+fn agree(cluster: &Cluster<'_, MultiLeader>) -> Result<(), Broken> {
+    let shown = |node, replica: &Replica| replica.shown(node, cluster.params());
+    for (one, replica) in replicas(cluster) {
+        let differs = |(other, others): &(NodeId, &Replica)| {
+            *other > one
+                && others.heard == replica.heard
+                && shown(*other, others) != shown(one, replica)
+        };
+        if let Some((other, others)) = replicas(cluster).find(differs) {
+            let says = format!(
+                "Nodes {one} and {other} have heard of the same writes, but node {one} shows {} and node {other} shows {}.",
+                words(&shown(one, replica)),
+                words(&shown(other, others))
+            );
+            return Err(Broken { nodes: vec![one, other], says });
+        }
+    }
+    Ok(())
+}
+
+const FACTS: &[Fact<MultiLeader>] = &[
+    Fact::milestone(
+        "conflict",
+        "Node {node} has {count} versions, and none has seen another: {versions}.",
+        |seen| {
+            let Acted { node, before, after } = seen.acted()?;
+            let all = after.stable.versions.all();
+            let is_new = all.len() > 1 && before.stable.versions.all().len() < all.len();
+            let mut others = replicas(seen).filter(|(other, _)| *other != node);
+            let is_first = others.all(|(_, other)| other.versions.all().len() < 2);
+            (is_new && is_first).then(|| {
+                let versions = all.iter().map(|(basket, _)| words(&basket.items));
+                Bindings::node(node).with("count", all.len()).with("versions", list(versions, ""))
+            })
+        },
+    ),
+    Fact::milestone(
+        "write-discarded",
+        "Node {node} discards {items}: its timestamp is lower.",
+        |seen| {
+            if seen.params().on(VECTORS) {
+                return None;
+            }
+            let Acted { node, before, after } = seen.acted()?;
+            let (_, Message(other)) = seen.delivered()?;
+            if before.stable.heard == after.stable.heard {
+                return None;
+            }
+            let has_seen = after.stable.versions.seen();
+            let both = before.stable.versions.all().iter().chain(other.versions.all());
+            let (lost, _) = both.into_iter().find(|(_, seen)| !at_most(seen, &has_seen))?;
+            Some(Bindings::node(node).with("items", words(&lost.items)))
+        },
+    ),
+    Fact::milestone(
+        "own-write-ignored",
+        "A client's change at node {node} has no effect: the basket there has a later timestamp.",
+        |seen| {
+            let Acted { node, before, after } = seen.acted()?;
+            let is_write = seen.delivered().is_none() && before.stable.heard != after.stable.heard;
+            (is_write && before.stable.versions == after.stable.versions)
+                .then(|| Bindings::node(node))
+        },
+    ),
+    Fact::milestone(
+        "item-returned",
+        "{item} is back in the basket of node {node}, though it was removed.",
+        |seen| {
+            seen.delivered()?;
+            let Acted { node, before, after } = seen.acted()?;
+            let (was, is) =
+                (before.stable.shown(node, seen.params()), after.stable.shown(node, seen.params()));
+            let item =
+                seen.ghost().0.iter().find(|item| is.contains(*item) && !was.contains(*item))?;
+            Some(Bindings::node(node).with("item", capital(item)))
+        },
+    ),
+    Fact::milestone(
+        "item-lost",
+        "{item} is gone from the basket of node {node}, and nobody removed it.",
+        |seen| {
+            seen.delivered()?;
+            let Acted { node, before, after } = seen.acted()?;
+            let (was, is) =
+                (before.stable.shown(node, seen.params()), after.stable.shown(node, seen.params()));
+            let item =
+                was.iter().find(|item| !is.contains(*item) && !seen.ghost().0.contains(*item))?;
+            Some(Bindings::node(node).with("item", capital(item)))
+        },
+    ),
+    Fact::milestone(
+        "conflict-resolved",
+        "A change at node {node} replaces all versions: {items}.",
+        |seen| {
+            let Acted { node, before, after } = seen.acted()?;
+            let is_over =
+                before.stable.versions.all().len() > 1 && after.stable.versions.all().len() == 1;
+            is_over.then(|| {
+                Bindings::node(node).with("items", words(&after.stable.shown(node, seen.params())))
+            })
+        },
+    ),
+    Fact::detail("all-agree", "All nodes have heard of every write, and show {items}.", |seen| {
+        let (first, replica) = replicas(seen).next()?;
+        let is_same = replicas(seen).all(|(_, other)| other.heard == replica.heard);
+        let was_written = replica.heard.iter().any(|count| *count > 0);
+        (is_same && was_written).then(|| {
+            let shown = replica.shown(first, seen.params());
+            Bindings::nodes(seen.ids()).with("items", words(&shown))
+        })
+    }),
+];
+
+/// A row for each node, and in it the versions that it has.
+fn baskets(cluster: &Cluster<'_, MultiLeader>) -> Ledger {
+    let row = |(node, replica): (NodeId, &Replica)| {
+        let all = replica.versions.all();
+        let cell = |(basket, seen): &(Basket, Vec<u32>)| {
+            let (_, writer, _) = basket.stamp;
+            let cell = Cell::new(words(&basket.items))
+                .corner(vector(seen))
+                .tone(Tone::Series(u8::try_from(writer).unwrap_or(0)))
+                .hint(format!("written at node {writer}; has seen {} writes", vector(seen)));
+            if all.len() > 1 { cell.tentative() } else { cell }
+        };
+        LedgerRow::node(node)
+            .note(format!("shows {}", words(&replica.shown(node, cluster.params()))))
+            .cells(all.iter().map(cell))
+    };
+    Ledger::new(
+        "Baskets",
+        "A row for each node. The small numbers say how many writes of each node a version has seen. Dashed: versions that haven't seen each other.",
+    )
+    .rows(replicas(cluster).map(row))
+}

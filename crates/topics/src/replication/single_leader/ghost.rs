@@ -1,0 +1,115 @@
+//! What clients were told, over all of a run: no node knows it, since a leader may be gone.
+
+use super::params::wait_for;
+use super::{Entry, Epoch, Position, SingleLeader, Stable, Volatile, at, end};
+use crate::common::letter::Letter;
+use engine::sim::sorted::SortedMap;
+use engine::sim::{Broken, Cluster, NodeId, Transition};
+
+/// A write that was acknowledged because followers had it is never lost.
+pub const KEPT: &str = "acknowledged-kept";
+/// Logs that share a write share everything before it.
+pub const MATCH: &str = "logs-match";
+
+/// Writes that count, by position and epoch.
+#[derive(Clone, PartialEq, Hash, Debug, Default)]
+pub struct Ghost(SortedMap<(Position, Epoch), Acknowledged>);
+
+/// A write that a client was told of.
+#[derive(Clone, Copy, PartialEq, Hash, Debug)]
+pub struct Acknowledged {
+    pub value: Letter,
+    /// Whether the leader was to wait for a follower first. Otherwise nobody promised anything.
+    is_promised: bool,
+}
+
+/// Whether a log has the write of that position and epoch.
+fn has(log: &[Entry], position: Position, epoch: Epoch) -> bool {
+    at(log, position).is_some_and(|entry| entry.epoch == epoch)
+}
+
+impl Ghost {
+    /// Takes a step in.
+    pub fn observe(&mut self, seen: &Transition<'_, SingleLeader>) {
+        let Some(node) = seen.actor() else { return };
+        let Some(leading) = seen.memory(node).and_then(Volatile::leading) else { return };
+        let Some(Stable { history, .. }) = seen.disk(node) else { return };
+        let is_promised = wait_for(seen.params(), seen.nodes()) > 0;
+        for position in (1..=leading.acknowledged).rev() {
+            let Some(entry) = at(&history.log, position) else { continue };
+            let key = (position, entry.epoch);
+            if entry.epoch != leading.epoch || self.0.contains_key(&key) {
+                break;
+            }
+            self.0.insert(key, Acknowledged { value: entry.value, is_promised });
+        }
+    }
+
+    /// Writes that clients were told of, by position.
+    pub fn acknowledged(&self) -> impl Iterator<Item = (Position, Epoch, Acknowledged)> {
+        self.0.iter().map(|((position, epoch), write)| (*position, *epoch, *write))
+    }
+
+    /// Those that a log lacks.
+    pub fn missing_in(
+        &self,
+        log: &[Entry],
+    ) -> impl Iterator<Item = (Position, Epoch, Acknowledged)> {
+        self.acknowledged().filter(move |(position, epoch, _)| !has(log, *position, *epoch))
+    }
+
+    /// Every later leader has each write that was acknowledged once followers had it.
+    pub fn kept(&self, cluster: &Cluster<'_, SingleLeader>) -> Result<(), Broken> {
+        for (node, epoch, log) in leaders(cluster) {
+            let lost = self.missing_in(log).find(|(_, of, write)| *of < epoch && write.is_promised);
+            if let Some((position, _, write)) = lost {
+                let says = format!(
+                    "{} at position {position} was acknowledged, and node {node} leads without it.",
+                    write.value
+                );
+                return Err(Broken { nodes: vec![node], says });
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Nodes that think they lead, with their epochs and logs.
+fn leaders<'a>(
+    cluster: &Cluster<'a, SingleLeader>,
+) -> impl Iterator<Item = (NodeId, Epoch, &'a [Entry])> {
+    cluster.up().filter_map(|(node, disk, memory)| {
+        Some((node, memory.leading()?.epoch, &*disk.history.log))
+    })
+}
+
+/// The latest leader, with its epoch and log.
+pub fn latest_leader<'a>(
+    cluster: &Cluster<'a, SingleLeader>,
+) -> Option<(NodeId, Epoch, &'a [Entry])> {
+    leaders(cluster).max_by_key(|(_, epoch, _)| *epoch)
+}
+
+/// Where two logs have the same write, they are the same up to there.
+pub fn logs_match(cluster: &Cluster<'_, SingleLeader>) -> Result<(), Broken> {
+    let logs = || cluster.ids().filter_map(|node| Some((node, &*cluster.disk(node)?.history.log)));
+    for (one, log) in logs() {
+        for (other, others) in logs().filter(|(other, _)| *other > one) {
+            if let Some(position) = fork(log, others) {
+                let says = format!(
+                    "The logs of node {one} and node {other} differ at position {position}, and go on with the same writes."
+                );
+                return Err(Broken { nodes: vec![one, other], says });
+            }
+        }
+    }
+    Ok(())
+}
+
+/// The last position at which two logs differ, though they have the same write after it.
+fn fork(one: &[Entry], other: &[Entry]) -> Option<Position> {
+    let last = end(one).min(end(other));
+    let same = |position: &Position| at(one, *position) == at(other, *position);
+    let shared = (1..=last).rev().find(same)?;
+    (1..shared).rev().find(|position| !same(position))
+}

@@ -1,0 +1,246 @@
+//! Replication with a single leader: it puts all writes in one order, its log, and ships that to its
+//! followers.
+//!
+//! ```text
+//!   each write   client ─▶ leader ─Append▶ followers       they write it to disk
+//!                client ◀─ leader ◀Ack─ enough of them     now the write counts
+//!
+//!   failover     TakeOver(e) ─▶ all                        from now on they ignore earlier leaders
+//!                History ◀─ enough of them                 the most complete log is that of the new leader
+//! ```
+//!
+//! How many followers are enough is a param: none is asynchronous replication, all is synchronous, and one
+//! is what MySQL calls semi-synchronous. The failover is the view change of Viewstamped Replication
+//! (Liskov & Cowling, "Viewstamped Replication Revisited", 2012, §4.2), with quorums of these sizes.
+
+pub(super) mod export;
+mod failover;
+mod ghost;
+mod params;
+mod shipping;
+mod show;
+
+use crate::common::letter::Letter;
+use crate::common::samples::Samples;
+use engine::sim::{
+    CommandId, Context, Env, Node, NodeId, Outcome, ParamSpec, Params, Protocol, TimerInfo, Timers,
+};
+use ghost::Ghost;
+use params::Command;
+
+type Cx<'a> = Context<'a, SingleLeader>;
+type This<'a> = Node<'a, SingleLeader>;
+
+/// The protocol.
+pub struct SingleLeader;
+
+/// The most nodes that there may be.
+pub const NODES_MAX: u16 = 7;
+/// Number of a leader's time in office. Epoch `e` is that of node `e` modulo the number of nodes, so
+/// two leaders never share one.
+pub type Epoch = u32;
+/// A place in the log, from 1; 0 is before the first write.
+pub type Position = u32;
+/// A leader measures how far its followers are behind, at most this often.
+const SAMPLES_APART_MS: u32 = 100;
+/// Samples of the followers' lag that a leader keeps.
+const SAMPLES_MAX: usize = 128;
+
+/// A write in the log.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct Entry {
+    /// Of the leader that took it.
+    pub epoch: Epoch,
+    pub value: Letter,
+}
+
+/// A log, and the epoch of the last leader whose log it followed.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct History {
+    pub followed: Epoch,
+    pub log: Vec<Entry>,
+}
+
+/// What survives a crash.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Stable {
+    pub history: History,
+    /// The latest epoch that it has heard of.
+    pub epoch: Epoch,
+    /// Up to here the log is on disk and not only in the cache of the operating system.
+    pub flushed: Position,
+    /// Writes that it took out of its log, because a new leader didn't have them.
+    pub dropped: Vec<Entry>,
+}
+
+/// What a crash takes.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum Volatile {
+    /// It takes writes from this leader, if it knows one.
+    Following(Option<NodeId>),
+    /// It wants to lead in the epoch that it has heard of last, and asks the others for their logs.
+    TakingOver {
+        answered: Vec<NodeId>,
+        best: History,
+    },
+    Leading(Leading),
+}
+
+/// What a leader keeps.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct Leading {
+    pub epoch: Epoch,
+    /// Up to where each node is known to have its log.
+    pub has: Vec<Position>,
+    /// Up to where clients were told that their writes count.
+    pub acknowledged: Position,
+    /// Clients that wait, each for a position.
+    pub clients: Vec<(Position, CommandId)>,
+    /// Whether it has given up waiting for followers.
+    pub gave_up: bool,
+    /// Writes of its other clients so far.
+    pub streamed: u32,
+    /// How many writes each node was behind.
+    pub lag: Samples<[u16; NODES_MAX as usize], SAMPLES_MAX>,
+}
+
+/// What nodes send each other.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum Message {
+    /// "I lead in this epoch, and this is my log after that position." Without writes: a heartbeat.
+    Append { epoch: Epoch, after: Position, entries: Vec<Entry> },
+    /// "I have your log up to here."
+    Ack(Epoch, Position),
+    /// "I have your log only up to here: start from there."
+    Missing(Epoch, Position),
+    /// "I take over in this epoch. What do you have?"
+    TakeOver(Epoch),
+    /// "This. I ignore earlier leaders from now on."
+    History(Epoch, History),
+    /// "There is a later leader, in this epoch."
+    Refused(Epoch),
+}
+
+/// What nodes wait for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Timer {
+    /// A follower: a sign of life from the leader.
+    Patience,
+    /// A leader: time for the next sign of life.
+    Heartbeat,
+    /// A leader: an answer from its followers.
+    Contact,
+    /// A leader that does not wait forever: enough acknowledgments.
+    GiveUp,
+    /// A leader: the next write of its other clients.
+    Stream,
+}
+
+impl Timers for Timer {
+    const PLAIN: &'static [(Self, TimerInfo)] = &[
+        (Timer::Patience, TimerInfo { name: "patience", action: "take over now" }),
+        (Timer::Heartbeat, TimerInfo { name: "heartbeat", action: "send the heartbeat now" }),
+        (Timer::Contact, TimerInfo { name: "contact", action: "lose contact now" }),
+        (Timer::GiveUp, TimerInfo { name: "semi-sync timeout", action: "stop waiting now" }),
+        (Timer::Stream, TimerInfo { name: "next write", action: "write now" }),
+    ];
+
+    fn code(self) -> u32 {
+        self as u32
+    }
+}
+
+impl Protocol for SingleLeader {
+    type Stable = Stable;
+    type Volatile = Volatile;
+    type Message = Message;
+    type Timer = Timer;
+    type Command = Command;
+    type Ghost = Ghost;
+
+    const PARAMS: &'static [ParamSpec] = params::PARAMS;
+
+    /// Logs only grow while a leader lasts, and nobody listens to earlier ones.
+    fn late_is_gone(params: &Params) -> bool {
+        params.on(params::FLUSH) && params.on(params::FENCE)
+    }
+    fn blank_disk(_: &Env<'_>) -> Stable {
+        Stable::default()
+    }
+    fn on_start(stable: &mut Stable, cx: &mut Cx<'_>) -> Volatile {
+        let mut volatile = Volatile::Following(Some(NodeId(0)));
+        if cx.me() == NodeId(0) {
+            let mut node = Node { stable, volatile: &mut volatile };
+            failover::lead(&mut node, 0, History::default(), cx);
+        } else {
+            failover::wait_for_leader(cx);
+        }
+        volatile
+    }
+    fn on_restart(stable: &mut Stable, cx: &mut Cx<'_>) -> Volatile {
+        if !cx.on(params::FLUSH) {
+            stable.history.log.truncate(stable.flushed as usize);
+        }
+        failover::wait_for_leader(cx);
+        Volatile::Following(None)
+    }
+    fn on_message(node: &mut This<'_>, from: NodeId, message: &Message, cx: &mut Cx<'_>) {
+        match message {
+            Message::Append { epoch, after, entries } => {
+                shipping::handle_append(node, from, *epoch, *after, entries, cx);
+            }
+            Message::Ack(epoch, position) => {
+                shipping::handle_ack(node, from, *epoch, *position, cx);
+            }
+            Message::Missing(epoch, position) => {
+                shipping::handle_missing(node, from, *epoch, *position, cx);
+            }
+            Message::TakeOver(epoch) => failover::handle_take_over(node, from, *epoch, cx),
+            Message::History(epoch, history) => {
+                failover::handle_history(node, from, *epoch, history, cx);
+            }
+            Message::Refused(epoch) => failover::handle_refused(node, *epoch, cx),
+        }
+    }
+    fn on_timer(node: &mut This<'_>, timer: Timer, cx: &mut Cx<'_>) {
+        match timer {
+            Timer::Patience => failover::take_over(node, cx),
+            Timer::Heartbeat => shipping::send_heartbeat(node, cx),
+            Timer::Contact => failover::resign(node, cx),
+            Timer::GiveUp => shipping::give_up(node, cx),
+            Timer::Stream => shipping::write_for_others(node, cx),
+        }
+    }
+    fn on_command(node: &mut This<'_>, id: CommandId, command: &Command, cx: &mut Cx<'_>) {
+        match command {
+            Command::Write(value) => shipping::handle_write(node, Some(id), *value, cx),
+            Command::Read => cx.reply(id, Outcome::Done(end(&node.stable.history.log).into())),
+        }
+    }
+}
+
+/// The last position of a log.
+pub fn end(log: &[Entry]) -> Position {
+    Position::try_from(log.len()).unwrap_or(Position::MAX)
+}
+
+/// The write at a position.
+pub fn at(log: &[Entry], position: Position) -> Option<&Entry> {
+    log.get((position as usize).checked_sub(1)?)
+}
+
+impl Volatile {
+    /// What it keeps as the leader, if it leads.
+    pub fn leading(&self) -> Option<&Leading> {
+        match self {
+            Volatile::Leading(leading) => Some(leading),
+            _ => None,
+        }
+    }
+    fn leading_mut(&mut self) -> Option<&mut Leading> {
+        match self {
+            Volatile::Leading(leading) => Some(leading),
+            _ => None,
+        }
+    }
+}

@@ -1,0 +1,219 @@
+//! Compares what customers were told with what the shop did. Reports symptoms, never causes.
+
+use super::customers::{CART, NEW_ADDRESS, Visit};
+use super::message::{Action, Event, Message};
+use super::params::{self, safeguards};
+use super::replica::Record;
+use super::warehouse::Parcel;
+use super::{Account, CUSTOMERS, REPLICAS, Shop, WAREHOUSE};
+use engine::sim::{Bindings, Broken, Cluster, Fact, Invariant, NodeId, Switch, World};
+
+pub type Nodes<'a> = Cluster<'a, Shop>;
+
+/// An incident is over after this many satisfied customers in a row.
+const STREAK: u32 = 10;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Complaint {
+    Lost,
+    ChargedTwice,
+    ShippedAnyway,
+    SoldTwice,
+    OldAddress,
+    MissingItem,
+    Unserved,
+}
+
+impl Complaint {
+    const ALL: [Self; 7] = [
+        Self::Lost,
+        Self::ChargedTwice,
+        Self::ShippedAnyway,
+        Self::SoldTwice,
+        Self::OldAddress,
+        Self::MissingItem,
+        Self::Unserved,
+    ];
+
+    /// The complaint of a customer, if there is one.
+    pub fn of(nodes: &Nodes<'_>, account: Account, visit: &Visit) -> Option<Self> {
+        Self::ALL.into_iter().find(|complaint| complaint.applies(nodes, account, visit))
+    }
+
+    fn applies(self, nodes: &Nodes<'_>, account: Account, visit: &Visit) -> bool {
+        let has_ordered = || visit.confirmed(Action::Order) > 0;
+        match self {
+            Self::Lost => {
+                has_ordered()
+                    && !parcel(nodes, account).is_placed
+                    && !is_pending(nodes.world(), Event::Placed(account))
+            }
+            Self::ChargedTwice => {
+                let mut records = REPLICAS.iter().filter_map(|node| record(nodes, *node, account));
+                records.any(|record| record.charges() > 1)
+            }
+            Self::ShippedAnyway => {
+                visit.confirmed(Action::Cancel) > 0
+                    && parcel(nodes, account).ships
+                    && !is_pending(nodes.world(), Event::Canceled(account))
+            }
+            Self::SoldTwice => visit.confirmed(Action::BuyLastCopy) > 1,
+            Self::OldAddress => {
+                visit.shown(Action::ShowAddress).is_some_and(|address| address != NEW_ADDRESS)
+            }
+            Self::MissingItem => {
+                visit.shown(Action::ShowCart).is_some_and(|cart| cart != CART.join(", "))
+            }
+            Self::Unserved => visit.has_failed(),
+        }
+    }
+
+    /// Completes "Customer 3 …".
+    pub fn text(self) -> &'static str {
+        match self {
+            Self::Lost => "paid for an order that will never ship",
+            Self::ChargedTwice => "was charged twice",
+            Self::ShippedAnyway => "canceled an order that ships anyway",
+            Self::SoldTwice => "and a second buyer both got the last copy",
+            Self::OldAddress => "changed the address but doesn't see the change",
+            Self::MissingItem => "is missing an item from the cart",
+            Self::Unserved => "left without being served",
+        }
+    }
+}
+
+/// The most recent complaint among those that are `wanted`.
+fn latest(
+    nodes: &Nodes<'_>,
+    wanted: &dyn Fn(Complaint, &Visit) -> bool,
+) -> Option<(Account, Complaint)> {
+    visits(nodes).find_map(|(account, visit)| {
+        let complaint = Complaint::of(nodes, account, visit)?;
+        wanted(complaint, visit).then_some((account, complaint))
+    })
+}
+
+fn complaint(nodes: &Nodes<'_>, wanted: fn(Complaint) -> bool) -> Option<Bindings> {
+    let (account, complaint) = latest(nodes, &|complaint, _| wanted(complaint))?;
+    Some(customer(account).with("complaint", complaint.text()))
+}
+
+/// The recent visits, newest first.
+pub fn visits<'a>(nodes: &Nodes<'a>) -> impl Iterator<Item = (Account, &'a Visit)> {
+    let visits =
+        nodes.disk(CUSTOMERS).into_iter().flat_map(|disk| disk.customers.visits.iter().rev());
+    visits.map(|(account, visit)| (*account, visit))
+}
+
+pub fn record<'a>(nodes: &Nodes<'a>, replica: NodeId, account: Account) -> Option<&'a Record> {
+    Some(&nodes.disk(replica)?.replica.rows.get(&account)?.record)
+}
+
+pub fn parcel(nodes: &Nodes<'_>, account: Account) -> Parcel {
+    nodes.disk(WAREHOUSE).and_then(|disk| disk.parcels.get(&account)).copied().unwrap_or_default()
+}
+
+/// Whether an event is in flight or in an outbox.
+pub fn is_pending(world: &World, event: Event) -> bool {
+    let mut replicas = REPLICAS.iter().filter_map(|node| world.parts::<Shop>(*node));
+    let mut payloads = world.in_flight_unordered().map(|flight| &flight.payload);
+    replicas.any(|parts| parts.stable.replica.outbox.contains(&event))
+        || payloads.any(|payload| payload.downcast_ref() == Some(&Message::Event(event)))
+}
+
+/// Whether a visit is over, the warehouse agrees with the customer, and nothing went wrong.
+pub fn is_satisfied(nodes: &Nodes<'_>, account: Account, visit: &Visit) -> bool {
+    let (orders, cancellations) = (visit.confirmed(Action::Order), visit.confirmed(Action::Cancel));
+    let Parcel { is_placed, ships, .. } = parcel(nodes, account);
+    !visit.is_waiting()
+        && (is_placed, ships) == (orders > 0, orders > cancellations)
+        && Complaint::of(nodes, account, visit).is_none()
+}
+
+/// Holds if enough customers in a row were satisfied under the present safeguards, provided that
+/// those are `wanted`.
+fn recovered(nodes: &Nodes<'_>, wanted: &dyn Fn(u32) -> bool) -> Option<Bindings> {
+    let on = Some(safeguards(nodes.params())).filter(|on| wanted(*on))?;
+    let mut streak = 0;
+    let is_over = visits(nodes).any(|(account, visit)| {
+        let counts = visit.safeguards == on && is_satisfied(nodes, account, visit);
+        streak = if counts { streak + 1 } else { 0 };
+        streak == STREAK
+    });
+    is_over.then(|| Bindings::nodes([CUSTOMERS]))
+}
+
+fn fixed_by(nodes: &Nodes<'_>, safeguard: Switch) -> Option<Bindings> {
+    recovered(nodes, &|on| on == 1 << safeguard.index())
+}
+
+fn customer(account: Account) -> Bindings {
+    Bindings::nodes([CUSTOMERS]).with("customer", account)
+}
+
+/// A shop with a safeguard off promises nothing. Its incidents are facts rather than violations,
+/// because a run can recover from them.
+pub const INVARIANTS: &[Invariant<Shop>] = &[Invariant {
+    name: "safeguards-suffice",
+    sentence: "With all ten safeguards on, a customer may be turned away but never gets a wrong result.",
+    check: |nodes, _| safeguards_suffice(nodes),
+}];
+
+fn safeguards_suffice(nodes: &Nodes<'_>) -> Result<(), Broken> {
+    let on = safeguards(nodes.params());
+    let wronged = latest(nodes, &|complaint, visit| {
+        complaint != Complaint::Unserved && visit.safeguards & on == params::ALL_SAFEGUARDS
+    });
+    let Some((account, complaint)) = wronged else { return Ok(()) };
+    Err(Broken {
+        nodes: vec![CUSTOMERS],
+        says: format!("Customer {account} {}.", complaint.text()),
+    })
+}
+
+const FIXED: &str = "Ten customers in a row are satisfied with only this safeguard on.";
+
+pub const FACTS: &[Fact<Shop>] = &[
+    Fact::detail("satisfied", "Customer {customer} is satisfied.", |seen| {
+        let (account, _) =
+            visits(seen).find(|(account, visit)| is_satisfied(seen, *account, visit))?;
+        Some(customer(account))
+    }),
+    Fact::milestone("complaint", "Customer {customer} {complaint}.", |seen| {
+        complaint(seen, |_| true)
+    }),
+    Fact::detail(params::WRONG_RESULT, "Customer {customer} gets a wrong result.", |seen| {
+        complaint(seen, |kind| kind != Complaint::Unserved)
+    }),
+    Fact::detail(
+        params::LEFT_UNSERVED,
+        "Customer {customer} gets a timeout or an error.",
+        |seen| complaint(seen, |kind| kind == Complaint::Unserved),
+    ),
+    Fact::detail("fixed", "Ten customers in a row are satisfied with one safeguard on.", |seen| {
+        recovered(seen, &u32::is_power_of_two)
+    }),
+    Fact::detail(
+        "fixed-by-several",
+        "Ten customers in a row are satisfied with several safeguards on.",
+        |seen| recovered(seen, &|on| on.count_ones() > 1),
+    ),
+    Fact::milestone("fixed-by-causal-delivery", FIXED, |seen| {
+        fixed_by(seen, params::CAUSAL_DELIVERY)
+    }),
+    Fact::milestone("fixed-by-health-checks", FIXED, |seen| fixed_by(seen, params::HEALTH_CHECKS)),
+    Fact::milestone("fixed-by-hybrid-clocks", FIXED, |seen| fixed_by(seen, params::HYBRID_CLOCKS)),
+    Fact::milestone("fixed-by-idempotency-keys", FIXED, |seen| {
+        fixed_by(seen, params::IDEMPOTENCY_KEYS)
+    }),
+    Fact::milestone("fixed-by-least-requests", FIXED, |seen| {
+        fixed_by(seen, params::LEAST_REQUESTS)
+    }),
+    Fact::milestone("fixed-by-merge-carts", FIXED, |seen| fixed_by(seen, params::MERGE_CARTS)),
+    Fact::milestone("fixed-by-outbox", FIXED, |seen| fixed_by(seen, params::OUTBOX)),
+    Fact::milestone("fixed-by-rate-limit", FIXED, |seen| fixed_by(seen, params::RATE_LIMIT)),
+    Fact::milestone("fixed-by-read-your-writes", FIXED, |seen| {
+        fixed_by(seen, params::READ_YOUR_WRITES)
+    }),
+    Fact::milestone("fixed-by-stock-primary", FIXED, |seen| fixed_by(seen, params::STOCK_PRIMARY)),
+];

@@ -1,0 +1,145 @@
+//! The traffic: customers who each run one errand, and a price crawler.
+
+use super::message::{Action, Answer, Message, Request, RequestId, Response, Version};
+use super::params::{CRAWL_RATE, ERRAND, EVERY, safeguards};
+use super::{Account, CRAWLER, Cx, GATEWAY, Timer, recent};
+use engine::sim::sorted::SortedMap;
+
+/// How long a customer waits for a response.
+const PATIENCE_US: u64 = 700_000;
+
+pub const NEW_ADDRESS: &str = "office";
+pub const CART: [&str; 2] = ["book", "pen"];
+
+/// The requests of each errand, in the order of the param's options. The requests of an inner list
+/// are sent together.
+const ERRANDS: [&[&[Action]]; 6] = [
+    &[&[Action::Order]],
+    &[&[Action::Order], &[Action::Cancel]],
+    &[&[Action::BuyLastCopy], &[Action::BuyLastCopy]],
+    &[&[Action::SetAddress("home")], &[Action::SetAddress(NEW_ADDRESS)], &[Action::ShowAddress]],
+    &[&[Action::AddToCart(CART[0]), Action::AddToCart(CART[1])], &[Action::ShowCart]],
+    &[&[Action::Browse]],
+];
+
+#[derive(Clone, PartialEq, Hash, Debug, Default)]
+pub struct Customers {
+    pub count: u32,
+    pub visits: SortedMap<Account, Visit>,
+    pages_crawled: u32,
+    is_crawling: bool,
+}
+
+#[derive(Clone, PartialEq, Hash, Debug, Default)]
+pub struct Visit {
+    /// The requests sent so far, each with its answer once there is one.
+    pub requests: Vec<(Action, Option<Answer>)>,
+    /// The safeguards that were on when the visit began. Only the audit reads this.
+    pub safeguards: u32,
+    remaining: &'static [&'static [Action]],
+    session: Version,
+}
+
+impl Customers {
+    pub fn start(&mut self, cx: &mut Cx<'_>) {
+        for (account, _) in self.visits.iter().filter(|(_, visit)| visit.is_waiting()) {
+            cx.set_timer(Timer::Patience(*account), PATIENCE_US);
+        }
+        self.is_crawling = false;
+        self.schedule(cx);
+    }
+
+    fn schedule(&mut self, cx: &mut Cx<'_>) {
+        if cx.us(EVERY) > 0 {
+            cx.set_timer(Timer::Arrival, cx.us(EVERY));
+        }
+        if !self.is_crawling {
+            self.crawl(cx);
+        }
+    }
+
+    pub fn arrive(&mut self, cx: &mut Cx<'_>) {
+        let in_turn = &ERRANDS[self.count as usize % ERRANDS.len()];
+        self.count += 1;
+        if let Some(visit) = recent(&mut self.visits, self.count) {
+            visit.remaining = ERRANDS.get(cx.params().choice(ERRAND)).unwrap_or(in_turn);
+            visit.safeguards = safeguards(cx.params());
+            visit.advance(self.count, cx);
+        }
+        self.schedule(cx);
+    }
+
+    /// The crawler does not wait for responses.
+    pub fn crawl(&mut self, cx: &mut Cx<'_>) {
+        let gap_us = 1_000_000_u32.checked_div(cx.params().count(CRAWL_RATE));
+        self.is_crawling = gap_us.is_some();
+        let Some(gap_us) = gap_us else { return };
+        let id = RequestId { account: CRAWLER, step: self.pages_crawled };
+        self.pages_crawled += 1;
+        let request = Request { id, action: Action::Browse, session: Version::default() };
+        cx.send(GATEWAY, Message::Request(request));
+        cx.set_timer(Timer::Crawl, gap_us.into());
+    }
+
+    pub fn receive(&mut self, response: &Response, cx: &mut Cx<'_>) {
+        let RequestId { account, step } = response.id;
+        let Some(visit) = self.visits.get_mut(&account) else { return };
+        let Some((_, answer @ None)) = visit.requests.get_mut(step as usize) else { return };
+        *answer = Some(response.answer.clone());
+        visit.session.merge(&response.version);
+        if !visit.is_waiting() {
+            visit.advance(account, cx);
+        }
+    }
+
+    pub fn give_up(&mut self, account: Account, cx: &mut Cx<'_>) {
+        let Some(visit) = self.visits.get_mut(&account) else { return };
+        for (_, answer) in &mut visit.requests {
+            answer.get_or_insert(Answer::Timeout);
+        }
+        visit.advance(account, cx);
+    }
+}
+
+impl Visit {
+    /// Sends the next requests, or ends the visit.
+    fn advance(&mut self, account: Account, cx: &mut Cx<'_>) {
+        cx.rule("run an errand");
+        let next = self.remaining.split_first().filter(|_| !self.has_failed());
+        let Some((actions, remaining)) = next else {
+            return cx.cancel_timer(Timer::Patience(account));
+        };
+        self.remaining = remaining;
+        for &action in *actions {
+            let id = RequestId { account, step: self.requests.len() as u32 };
+            self.requests.push((action, None));
+            cx.send(GATEWAY, Message::Request(Request { id, action, session: self.session }));
+        }
+        cx.set_timer(Timer::Patience(account), PATIENCE_US);
+    }
+
+    pub fn is_waiting(&self) -> bool {
+        self.requests.iter().any(|(_, answer)| answer.is_none())
+    }
+
+    /// Whether the errand failed. One attempt to buy the last copy may fail, since only one of the
+    /// two is meant to succeed.
+    pub fn has_failed(&self) -> bool {
+        let answers = self.requests.iter().filter_map(|(_, answer)| answer.as_ref());
+        let tolerated = matches!(self.requests.first(), Some((Action::BuyLastCopy, _)));
+        answers.filter(|answer| answer.is_failure()).count() > usize::from(tolerated)
+    }
+
+    /// How many requests of this kind the shop has confirmed.
+    pub fn confirmed(&self, action: Action) -> usize {
+        self.requests.iter().filter(|request| **request == (action, Some(Answer::Ok))).count()
+    }
+
+    /// What the shop showed, if the visit ended with this read.
+    pub fn shown(&self, read: Action) -> Option<&str> {
+        match self.requests.last()? {
+            (action, Some(Answer::Value(value))) if *action == read => Some(value),
+            _ => None,
+        }
+    }
+}

@@ -1,0 +1,181 @@
+//! What the nodes of the shop send each other.
+
+use super::replica::Record;
+use super::{Account, CRAWLER};
+use crate::clock_synchronization::timestamps::hybrid::Hybrid;
+use engine::sim::{MessageKind, Messages, Tone, capital};
+
+#[derive(Clone, PartialEq, Hash, Debug)]
+pub enum Message {
+    Request(Request),
+    Response(Response),
+    Replicate(Account, Record),
+    Event(Event),
+    Ack(Event),
+    Ping,
+    Pong,
+}
+
+/// Identifies a request and all of its retries, so it doubles as the idempotency key.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct RequestId {
+    pub account: Account,
+    /// Counts the account's requests from 0.
+    pub step: u32,
+}
+
+#[derive(Clone, Copy, PartialEq, Hash, Debug)]
+pub struct Request {
+    pub id: RequestId,
+    pub action: Action,
+    /// Covers everything that the customer has seen, like a session cookie.
+    pub session: Version,
+}
+
+#[derive(Clone, PartialEq, Hash, Debug)]
+pub struct Response {
+    pub id: RequestId,
+    pub answer: Answer,
+    pub version: Version,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum Action {
+    Order,
+    Cancel,
+    BuyLastCopy,
+    SetAddress(&'static str),
+    ShowAddress,
+    AddToCart(&'static str),
+    ShowCart,
+    Browse,
+}
+
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub enum Answer {
+    Ok,
+    Value(String),
+    SoldOut,
+    Error,
+    /// Never sent: the customer stopped waiting.
+    Timeout,
+}
+
+/// Which writes a record includes.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Version {
+    /// A version vector, by zone.
+    pub writes: [u32; 2],
+    /// The highest timestamp among the writes. The replica's number breaks ties.
+    pub stamp: (Hybrid, u16),
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum Event {
+    Placed(Account),
+    /// Depends on the same account's `Placed`.
+    Canceled(Account),
+}
+
+impl Version {
+    pub fn merge(&mut self, other: &Version) {
+        self.writes = [0, 1].map(|zone| self.writes[zone].max(other.writes[zone]));
+        self.stamp = self.stamp.max(other.stamp);
+    }
+}
+
+impl Request {
+    /// A response that does not involve the store.
+    pub fn respond(&self, answer: Answer) -> Message {
+        Message::Response(Response { id: self.id, answer, version: self.session })
+    }
+}
+
+impl Answer {
+    pub fn is_failure(&self) -> bool {
+        matches!(self, Answer::Error | Answer::Timeout)
+    }
+    pub fn text(&self) -> &str {
+        match self {
+            Answer::Ok => "ok",
+            Answer::Value(value) => value,
+            Answer::SoldOut => "sold out",
+            Answer::Error => "error",
+            Answer::Timeout => "timeout",
+        }
+    }
+}
+
+fn owner(account: Account) -> String {
+    if account == CRAWLER { "the crawler".to_owned() } else { format!("customer {account}") }
+}
+
+const WRITE: MessageKind =
+    MessageKind::request("Write", "W", Tone::Candidate, "A request that changes an account.");
+const READ: MessageKind = MessageKind::request(
+    "Read",
+    "R",
+    Tone::Follower,
+    "A request for a page, an address, or a cart.",
+);
+const RESPONSE: MessageKind =
+    MessageKind::reply("Response", "OK", Tone::Good, "The answer to a request.");
+const ERROR: MessageKind =
+    MessageKind::reply("Error", "ERR", Tone::Bad, "The shop can't serve the request.");
+const REPLICATE: MessageKind =
+    MessageKind::request("Replicate", "REP", Tone::Pending, "A replica's copy of an account.");
+const PLACED: MessageKind =
+    MessageKind::request("Placed", "ORD", Tone::Leader, "Tells the warehouse to pack an order.");
+const CANCELED: MessageKind =
+    MessageKind::request("Canceled", "CAN", Tone::Leader, "Tells the warehouse to drop an order.");
+const ACK: MessageKind = MessageKind::reply("Ack", "ACK", Tone::Leader, "The queue has the event.");
+const PING: MessageKind = MessageKind::request("Ping", "?", Tone::Neutral, "A health check.");
+const PONG: MessageKind = MessageKind::reply("Pong", "!", Tone::Neutral, "The service is up.");
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] =
+        &[WRITE, READ, RESPONSE, ERROR, REPLICATE, PLACED, CANCELED, ACK, PING, PONG];
+
+    fn kind(&self) -> &'static MessageKind {
+        match self {
+            Message::Request(request) => match request.action {
+                Action::ShowAddress | Action::ShowCart | Action::Browse => &READ,
+                _ => &WRITE,
+            },
+            Message::Response(response) if response.answer.is_failure() => &ERROR,
+            Message::Response(_) => &RESPONSE,
+            Message::Replicate(..) => &REPLICATE,
+            Message::Event(Event::Placed(_)) => &PLACED,
+            Message::Event(Event::Canceled(_)) => &CANCELED,
+            Message::Ack(_) => &ACK,
+            Message::Ping => &PING,
+            Message::Pong => &PONG,
+        }
+    }
+    fn describe(&self) -> String {
+        match self {
+            Message::Request(Request { id, action, .. }) => {
+                let (verb, object) = match *action {
+                    Action::Order => ("places", "an order"),
+                    Action::Cancel => ("cancels", "the order"),
+                    Action::BuyLastCopy => ("buys", "the last copy"),
+                    Action::SetAddress(address) => ("sets the address to", address),
+                    Action::ShowAddress => ("checks", "the address"),
+                    Action::AddToCart(item) => ("adds a", item),
+                    Action::ShowCart => ("checks", "the cart"),
+                    Action::Browse => ("opens", "a page"),
+                };
+                format!("{} {verb} {object}", capital(&owner(id.account)))
+            }
+            Message::Response(Response { id, answer, .. }) => {
+                format!("To {}: {}", owner(id.account), answer.text())
+            }
+            Message::Replicate(account, record) => {
+                format!("Account {account}: {}, stamped {} ms", record.text(), record.stamp_ms())
+            }
+            Message::Event(Event::Placed(account)) => format!("Order {account} was placed"),
+            Message::Event(Event::Canceled(account)) => format!("Order {account} was canceled"),
+            Message::Ack(_) | Message::Ping | Message::Pong => self.kind().name.to_owned(),
+        }
+    }
+}

@@ -1,0 +1,183 @@
+//! The store: two replicas that both accept writes and replicate asynchronously.
+
+use super::message::{Action, Answer, Event, Message, Request, Response, Version};
+use super::params::{HYBRID_CLOCKS, IDEMPOTENCY_KEYS, MERGE_CARTS, OUTBOX, READ_YOUR_WRITES};
+use super::{Account, Cx, REPLICAS, RETRY_US, STEPS, Timer, WAREHOUSE, recent, zone};
+use crate::clock_synchronization::timestamps::hybrid::Hybrid;
+use crate::common::versions::at_most;
+use crate::crdts::replicas::set::GSet;
+use engine::sim::sorted::SortedMap;
+use engine::sim::{NodeId, list};
+
+/// The most events that the relay sends at once.
+const BATCH: usize = 4;
+
+#[derive(Clone, PartialEq, Hash, Debug, Default)]
+pub struct Replica {
+    pub rows: SortedMap<Account, Row>,
+    /// Events that the queue has not acknowledged.
+    pub outbox: Vec<Event>,
+}
+
+#[derive(Clone, PartialEq, Hash, Debug, Default)]
+pub struct Row {
+    pub record: Record,
+    /// The result of each write that this replica has executed, by the step in its key.
+    results: [Option<Answer>; STEPS],
+}
+
+/// The replicated part of an account.
+#[derive(Clone, PartialEq, Hash, Debug, Default)]
+pub struct Record {
+    version: Version,
+    /// By the zone that made them.
+    charges: [u32; 2],
+    is_canceled: bool,
+    is_sold: bool,
+    address: &'static str,
+    cart: GSet,
+}
+
+impl Replica {
+    pub fn serve(&mut self, service: NodeId, request: &Request, cx: &mut Cx<'_>) {
+        let Some(row) = recent(&mut self.rows, request.id.account) else { return };
+        let answer = match request.action {
+            Action::ShowAddress | Action::ShowCart => row.record.read(request, cx),
+            _ => row.write_once(request, &mut self.outbox, cx),
+        };
+        if let Some(answer) = answer {
+            let response = Response { id: request.id, answer, version: row.record.version };
+            cx.send(service, Message::Response(response));
+        }
+    }
+
+    pub fn receive(&mut self, account: Account, record: &Record, cx: &mut Cx<'_>) {
+        if let Some(row) = recent(&mut self.rows, account) {
+            row.record.merge(record, cx);
+        }
+    }
+
+    pub fn relay(&self, cx: &mut Cx<'_>) {
+        if self.outbox.is_empty() {
+            return;
+        }
+        cx.rule("publish an event");
+        for event in self.outbox.iter().take(BATCH) {
+            cx.send(WAREHOUSE, Message::Event(*event));
+        }
+        cx.set_timer(Timer::Relay, RETRY_US);
+    }
+}
+
+/// The transactional outbox (Richardson, "Microservices Patterns", 2018, §3.3).
+fn publish(event: Event, outbox: &mut Vec<Event>, cx: &mut Cx<'_>) {
+    cx.rule("publish an event");
+    cx.send(WAREHOUSE, Message::Event(event));
+    if cx.on(OUTBOX) {
+        if outbox.is_empty() {
+            cx.set_timer(Timer::Relay, RETRY_US);
+        }
+        outbox.push(event);
+    }
+}
+
+impl Row {
+    fn write_once(
+        &mut self,
+        request: &Request,
+        outbox: &mut Vec<Event>,
+        cx: &mut Cx<'_>,
+    ) -> Option<Answer> {
+        cx.rule("execute a write");
+        let result = self.results.get_mut(request.id.step as usize)?;
+        if cx.on(IDEMPOTENCY_KEYS) && result.is_some() {
+            cx.say(|| "I have seen this key before, so I repeat my answer.".to_owned());
+        } else {
+            *result = Some(self.record.write(request, outbox, cx));
+        }
+        result.clone()
+    }
+}
+
+impl Record {
+    /// Read your writes (Terry et al., "Session Guarantees for Weakly Consistent Replicated Data",
+    /// 1994, §3.1). A replica that is behind stays silent, and the service retries.
+    fn read(&self, request: &Request, cx: &mut Cx<'_>) -> Option<Answer> {
+        cx.rule("answer a read");
+        if cx.on(READ_YOUR_WRITES) && !at_most(&request.session.writes, &self.version.writes) {
+            cx.say(|| {
+                "I'm missing one of this customer's writes, so I can't answer yet.".to_owned()
+            });
+            return None;
+        }
+        Some(Answer::Value(self.text()))
+    }
+
+    fn write(&mut self, request: &Request, outbox: &mut Vec<Event>, cx: &mut Cx<'_>) -> Answer {
+        cx.rule("execute a write");
+        let (account, here) = (request.id.account, zone(cx.me()));
+        let mut next = self.clone();
+        match request.action {
+            Action::Order => {
+                next.charges[here] += 1;
+                publish(Event::Placed(account), outbox, cx);
+            }
+            Action::Cancel => {
+                next.is_canceled = true;
+                publish(Event::Canceled(account), outbox, cx);
+            }
+            Action::BuyLastCopy if self.is_sold => return Answer::SoldOut,
+            Action::BuyLastCopy => next.is_sold = true,
+            Action::SetAddress(address) => next.address = address,
+            Action::AddToCart(item) => next.cart.add(item),
+            Action::ShowAddress | Action::ShowCart | Action::Browse => {}
+        }
+        let clock = if cx.on(HYBRID_CLOCKS) {
+            self.version.stamp.0.merge(request.session.stamp.0, cx.clock_us())
+        } else {
+            Hybrid { l_us: cx.clock_us(), c: 0 }
+        };
+        next.version.stamp = (clock, cx.me().0);
+        next.version.writes[here] += 1;
+        cx.say(|| format!("I write “{}”, stamped {} ms.", next.text(), next.stamp_ms()));
+        self.merge(&next, cx);
+        cx.send(REPLICAS[1 - here], Message::Replicate(account, next));
+        Answer::Ok
+    }
+
+    fn merge(&mut self, other: &Record, cx: &mut Cx<'_>) {
+        cx.rule("merge two versions");
+        let is_newer = other.version.stamp >= self.version.stamp;
+        if is_newer || self.address.is_empty() {
+            self.address = other.address;
+        }
+        if cx.on(MERGE_CARTS) {
+            self.cart.merge(&other.cart);
+        } else if is_newer {
+            self.cart = other.cart.clone();
+        }
+        self.charges = [0, 1].map(|zone| self.charges[zone].max(other.charges[zone]));
+        self.is_canceled |= other.is_canceled;
+        self.is_sold |= other.is_sold;
+        self.version.merge(&other.version);
+    }
+
+    pub fn charges(&self) -> u32 {
+        self.charges.iter().sum()
+    }
+
+    pub fn stamp_ms(&self) -> i64 {
+        self.version.stamp.0.l_us / 1_000
+    }
+
+    /// The one field that the account's errand uses.
+    pub fn text(&self) -> String {
+        match self.charges() {
+            _ if self.is_canceled => "canceled".to_owned(),
+            _ if self.is_sold => "sold".to_owned(),
+            0 => list(self.cart.value(), self.address),
+            1 => "paid".to_owned(),
+            times => format!("paid {times}×"),
+        }
+    }
+}

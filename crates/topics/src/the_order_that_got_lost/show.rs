@@ -1,0 +1,186 @@
+//! What the shop shows: its nodes, and the two tables that hold the evidence.
+
+use super::audit::{self, Complaint, Nodes};
+use super::customers::Visit;
+use super::message::{Answer, Event, Message};
+use super::service::render_us;
+use super::warehouse::Parcel;
+use super::{
+    Account, CRAWLER, CUSTOMERS, GATEWAY, REPLICAS, SERVICES, Shop, Stable, Timer, Volatile,
+    WAREHOUSE, zone,
+};
+use engine::sim::{
+    Cell, EventMark, Exhibit, Fact, Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow,
+    NodeId, NodeView, Observation, Observe, Params, Role, Tone, Trace, list,
+};
+use std::ops::Range;
+
+/// Rows in the table of customers.
+const VISITS_SHOWN: usize = 6;
+
+const REQUEST: ItemKind = ItemKind::new(
+    "request",
+    "requests",
+    "Labeled with its customer's number, or C for the crawler.",
+);
+
+fn requests(accounts: Vec<Account>) -> Vec<Items> {
+    vec![Items::new(&REQUEST, accounts, |account| match account {
+        CRAWLER => Item::new("C", Tone::Neutral),
+        _ => Item::new(account, Tone::Candidate),
+    })]
+}
+
+impl Observe for Shop {
+    const INVARIANTS: &'static [Invariant<Self>] = audit::INVARIANTS;
+    const FACTS: &'static [Fact<Self>] = audit::FACTS;
+    const ITEMS: &'static [ItemKind] = &[REQUEST];
+    const MARKS: &'static str =
+        "A mark shows what a replica writes, or which event reaches the queue.";
+
+    fn layout(_: u16, _: &Params) -> Layout {
+        let tiers = Layout::columns([0..1, 1..2, 2..4, 4..6, 6..7]).with_talk_among(4..6);
+        // Five columns would leave no room for messages, so the customers stand above the gateway.
+        Layout { shape: Layout::columns([0..2, 2..4, 4..6, 6..7]).shape, ..tiers }
+    }
+    fn clients(_: u16) -> Range<u16> {
+        0..1
+    }
+    fn holds(nodes: &Nodes<'_>, node: NodeId) -> Vec<Items> {
+        let Some(Volatile { service, .. }) = nodes.memory(node) else { return Vec::new() };
+        let held = service.pages.iter().chain(service.calls.values().map(|(request, _)| request));
+        requests(held.map(|request| request.id.account).collect())
+    }
+    fn carries(message: &Message) -> Vec<Items> {
+        match message {
+            Message::Request(request) => requests(vec![request.id.account]),
+            Message::Event(Event::Placed(account) | Event::Canceled(account)) => {
+                requests(vec![*account])
+            }
+            _ => Vec::new(),
+        }
+    }
+    fn mark(seen: &Observation<'_, Self>) -> Option<EventMark> {
+        match seen.delivered()?.1 {
+            Message::Event(Event::Placed(account)) => {
+                Some(EventMark::new(format!("order {account}")))
+            }
+            Message::Event(Event::Canceled(account)) => {
+                Some(EventMark::new(format!("cancel {account}")))
+            }
+            _ => seen.sent().find_map(|(_, message)| match message {
+                Message::Replicate(_, record) => Some(EventMark::new(record.text())),
+                _ => None,
+            }),
+        }
+    }
+    fn role(_: &Stable, memory: &Volatile) -> Role {
+        match memory.node {
+            CUSTOMERS => Role::client("customers", "C", Tone::Neutral),
+            GATEWAY => Role::member("gateway", "G", Tone::Neutral),
+            WAREHOUSE => Role::member("queue", "Q", Tone::Neutral),
+            node if SERVICES.contains(&node) => Role::member("service", "S", Tone::Neutral),
+            _ => Role::member("replica", "R", Tone::Follower),
+        }
+    }
+    fn view(nodes: &Nodes<'_>, node: NodeId) -> NodeView {
+        let view = NodeView::default();
+        let Some(disk) = nodes.disk(node) else { return view };
+        match (node, nodes.memory(node)) {
+            (CUSTOMERS, _) => view
+                .disk("visits", disk.customers.count, "Customers so far.")
+                .countdown(Timer::Arrival),
+            (WAREHOUSE, _) => {
+                let orders = disk.parcels.iter().filter(|(_, parcel)| parcel.ships);
+                view.disk(
+                    "packing list",
+                    list(orders.map(|(account, _)| account), "empty"),
+                    "Recent orders that will ship.",
+                )
+            }
+            _ if REPLICAS.contains(&node) => view.disk(
+                "outbox",
+                disk.replica.outbox.len(),
+                "Events that the queue hasn't acknowledged.",
+            ),
+            (GATEWAY, Some(Volatile { gateway, .. })) => view
+                .memory(
+                    "open",
+                    list(gateway.open.iter().map(Vec::len), ""),
+                    "Unanswered requests, for each service.",
+                )
+                .memory(
+                    "pings",
+                    list(gateway.missed_pings, ""),
+                    "Unanswered pings, for each service.",
+                ),
+            (_, Some(Volatile { service, .. })) => view
+                .memory("pages", service.pages.len(), "Pages waiting or being rendered.")
+                .memory("calls", service.calls.len(), "Unanswered calls to the store.")
+                .countdown(Timer::Render),
+            (_, None) => view,
+        }
+    }
+    fn exhibits(nodes: &Nodes<'_>, _: &(), _: &Trace) -> Vec<Exhibit> {
+        // Under load, the newest visits are all still waiting and would crowd out the rest.
+        let visits = audit::visits(nodes)
+            .enumerate()
+            .filter(|(age, (_, visit))| *age == 0 || !visit.is_waiting());
+        let customers = Ledger::new(
+            "Customers",
+            "Recent visits, newest first: what each customer saw, and what the shop has stored. ✗ marks a complaint.",
+        )
+        .columns(["saw", "via node", "node 4", "node 5", "queue"])
+        .rows(
+            visits
+                .take(VISITS_SHOWN)
+                .map(|(_, (account, visit))| customer_row(nodes, account, visit)),
+        );
+        let services = Ledger::new(
+            "Services",
+            "Requests that the gateway is waiting for, and the pages in each service's queue.",
+        )
+        .columns(["open", "queued", "accounts", "per page"])
+        .rows(SERVICES.map(|node| service_row(nodes, node)));
+        vec![customers.into(), services.into()]
+    }
+}
+
+fn customer_row(nodes: &Nodes<'_>, account: Account, visit: &Visit) -> LedgerRow {
+    let last = visit.requests.last().and_then(|(_, answer)| answer.as_ref());
+    let saw = last.map_or("…", Answer::text);
+    let saw = match Complaint::of(nodes, account, visit) {
+        Some(complaint) => Cell::new(format!("✗ {saw}")).tone(Tone::Bad).hint(complaint.text()),
+        None if audit::is_satisfied(nodes, account, visit) => {
+            Cell::new(format!("✓ {saw}")).tone(Tone::Good).hint("satisfied")
+        }
+        None => Cell::new(saw),
+    };
+    let route = nodes.disk(GATEWAY).and_then(|disk| disk.access_log.get(&account));
+    let stored = REPLICAS.map(|node| {
+        audit::record(nodes, node, account).map_or_else(Cell::default, |record| {
+            Cell::new(record.text()).hint(format!("stamped {} ms", record.stamp_ms()))
+        })
+    });
+    let parcel = match audit::parcel(nodes, account) {
+        Parcel { ships: true, .. } => "ships",
+        Parcel { is_placed: true, .. } => "canceled",
+        _ => "",
+    };
+    LedgerRow::new(format!("#{account}"))
+        .cells([saw, Cell::new(list(route.into_iter().flatten().flatten(), ""))])
+        .cells(stored)
+        .cell(Cell::new(parcel))
+}
+
+fn service_row(nodes: &Nodes<'_>, node: NodeId) -> LedgerRow {
+    let open = nodes.memory(GATEWAY).map_or(0, |memory| memory.gateway.open[zone(node)].len());
+    let pages = nodes.memory(node).map_or(&[][..], |memory| &memory.service.pages);
+    // Only the crawler asks for more than one page.
+    let crawled = pages.iter().filter(|page| page.id.account == CRAWLER).count();
+    let accounts = pages.len() - crawled.saturating_sub(1);
+    LedgerRow::new(format!("node {node}"))
+        .cells([Cell::new(open), Cell::new(pages.len())])
+        .cell(Cell::new(accounts).hint("different accounts in the queue"))
+        .cell(Cell::new(format!("{} ms", render_us(node, nodes.params()) / 1_000)))
+}

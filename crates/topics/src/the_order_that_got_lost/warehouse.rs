@@ -1,0 +1,47 @@
+//! The queue that tells the warehouse what to pack.
+
+use super::message::{Event, Message};
+use super::params::{CAUSAL_DELIVERY, OUTBOX};
+use super::{Account, Cx, recent};
+use engine::sim::NodeId;
+use engine::sim::sorted::SortedMap;
+
+/// What the warehouse knows about an order.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Parcel {
+    pub is_placed: bool,
+    /// Whether a cancellation has arrived, whatever became of it.
+    pub got_cancellation: bool,
+    /// Whether the order is on the packing list.
+    pub ships: bool,
+}
+
+/// Ignores duplicates. Under causal delivery, a cancellation takes effect only after its order.
+pub fn receive(
+    parcels: &mut SortedMap<Account, Parcel>,
+    from: NodeId,
+    event: Event,
+    cx: &mut Cx<'_>,
+) {
+    cx.rule("update the packing list");
+    if cx.on(OUTBOX) {
+        cx.send(from, Message::Ack(event));
+    }
+    let (Event::Placed(account) | Event::Canceled(account)) = event;
+    let Some(parcel) = recent(parcels, account) else { return };
+    match event {
+        Event::Placed(_) if !parcel.is_placed => {
+            parcel.is_placed = true;
+            parcel.ships = !(cx.on(CAUSAL_DELIVERY) && parcel.got_cancellation);
+        }
+        Event::Canceled(_) if !parcel.got_cancellation => {
+            parcel.got_cancellation = true;
+            parcel.ships = false;
+            if !parcel.is_placed {
+                let verb = if cx.on(CAUSAL_DELIVERY) { "hold" } else { "ignore" };
+                cx.say(|| format!("I don't know order {account}, so I {verb} the cancellation."));
+            }
+        }
+        _ => {}
+    }
+}

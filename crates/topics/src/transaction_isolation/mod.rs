@@ -1,0 +1,172 @@
+//! Transaction isolation: a database with two rows and five isolation levels.
+//!
+//! A run is a series of rounds. Each round resets the rows and has every client run one
+//! transaction, a statement at a time. When all transactions have ended, the `judge` package names
+//! the anomalies. Durability is not modeled: a crash abandons the round.
+
+mod client;
+mod database;
+mod params;
+mod schedule;
+mod show;
+
+use super::{Entry, Topic, Workload};
+use client::Client;
+use database::Database;
+use engine::sim::{
+    Conditions, Context, Env, Erased, ExhibitKind, Latency, Never, Node, NodeId, ParamSpec,
+    Protocol, TimerInfo, Timers,
+};
+
+static TWO_ROWS: Erased<TwoRows> = Erased::new();
+
+/// The database of the lesson.
+pub const TOPIC: Topic = Topic {
+    number: 23,
+    revision: 1,
+    algorithms: &[Entry {
+        id: "two-row-database",
+        name: "Two-row database",
+        source: "Berenson et al., A Critique of ANSI SQL Isolation Levels, 1995; Cahill, Röhm & Fekete, Serializable Isolation for Snapshot Databases, 2008",
+        summary: "Clients run concurrent transactions on two rows, at an isolation level of your choice.",
+        algorithm: &TWO_ROWS,
+        workload: Some(Workload::Transactions(show::history)),
+        nodes: (3, 3, 4),
+        network: Conditions::faultless(Latency::Uniform(20_000, 40_000)),
+    }],
+    exhibits: &[ExhibitKind::Ledger],
+};
+
+struct TwoRows;
+type Cx<'a> = Context<'a, TwoRows>;
+
+const DATABASE: NodeId = NodeId(0);
+const FIRST_ROUND_US: u64 = 100_000;
+/// The next round begins when the database has been idle this long.
+const IDLE_US: u64 = 700_000;
+const INITIAL_VALUE: i32 = 50;
+
+/// A transaction is named after its client: node 1 runs T1.
+type Transaction = NodeId;
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+enum Row {
+    X,
+    Y,
+}
+
+impl Row {
+    const ALL: [Row; 2] = [Row::X, Row::Y];
+
+    fn name(self) -> &'static str {
+        if self == Row::X { "x" } else { "y" }
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+enum Statement {
+    Read(Row),
+    Write(Row, i32),
+    Commit,
+    Rollback,
+}
+
+/// What the database did with a statement.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+enum Effect {
+    Read(Row, i32),
+    Wrote(Row, i32),
+    /// Not reported to the client.
+    Waits,
+    Committed,
+    Aborted(Reason),
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+enum Reason {
+    Rollback,
+    Deadlock,
+    WriteConflict,
+    DangerousStructure,
+}
+
+/// Where a statement belongs, so that late and duplicate messages can be ignored.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
+struct Sequence {
+    round: u32,
+    statement: u8,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+enum Message {
+    Start { round: u32, workload: u8 },
+    Execute(Sequence, Statement),
+    Result(Sequence, Effect),
+}
+
+#[derive(Clone, PartialEq, Hash, Debug)]
+enum Volatile {
+    Database(Database),
+    Client(Client),
+}
+
+#[derive(Clone, Copy, Debug)]
+struct NextRound;
+
+impl Timers for NextRound {
+    const PLAIN: &'static [(Self, TimerInfo)] =
+        &[(NextRound, TimerInfo { name: "next round", action: "start the next round now" })];
+
+    fn code(self) -> u32 {
+        0
+    }
+}
+
+impl Protocol for TwoRows {
+    /// The latest round that the node has started.
+    type Stable = u32;
+    type Volatile = Volatile;
+    type Message = Message;
+    type Timer = NextRound;
+    type Command = Never;
+    type Ghost = ();
+
+    const PARAMS: &'static [ParamSpec] = params::PARAMS;
+
+    fn blank_disk(_: &Env<'_>) -> u32 {
+        0
+    }
+    fn on_start(_: &mut u32, cx: &mut Cx<'_>) -> Volatile {
+        if cx.me() != DATABASE {
+            return Volatile::Client(Client::default());
+        }
+        cx.set_timer(NextRound, FIRST_ROUND_US);
+        Volatile::Database(Database::new(0, cx.params()))
+    }
+    fn on_message(node: &mut Node<'_, Self>, from: NodeId, message: &Message, cx: &mut Cx<'_>) {
+        match (&mut *node.volatile, *message) {
+            (Volatile::Client(client), Message::Start { round, workload })
+                if round > *node.stable =>
+            {
+                *node.stable = round;
+                *client = Client::start(round, workload, cx);
+            }
+            (Volatile::Client(client), Message::Result(sequence, effect)) => {
+                client.receive(sequence, effect, cx)
+            }
+            (Volatile::Database(database), Message::Execute(sequence, statement)) => {
+                database.receive(from, sequence, statement, cx);
+                cx.set_timer(NextRound, IDLE_US);
+            }
+            _ => {}
+        }
+    }
+    fn on_timer(node: &mut Node<'_, Self>, _: NextRound, cx: &mut Cx<'_>) {
+        cx.rule("start a round");
+        *node.stable += 1;
+        let (round, workload) = (*node.stable, cx.params().choice(params::WORKLOAD) as u8);
+        *node.volatile = Volatile::Database(Database::new(round, cx.params()));
+        cx.broadcast(Message::Start { round, workload });
+        cx.set_timer(NextRound, IDLE_US);
+    }
+}

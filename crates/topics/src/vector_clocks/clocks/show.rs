@@ -1,0 +1,199 @@
+//! What the clocks show: messages in words, invariants, facts, node views, the events and their pairs.
+
+use super::params::{CLOCK_CONDITION, EVENTS, VECTORS_EXACT};
+use super::past::{Happened, Name, Past, in_words};
+use super::{Clocks, Message, NextEvent, Stable};
+use crate::vector_clocks::stamp::Stamp;
+use crate::vector_clocks::vector::Relation;
+use engine::sim::sorted::sort_by_key;
+use engine::sim::{
+    Acted, Bindings, Cell, Cluster, EventMark, Exhibit, Fact, Invariant, Ledger, LedgerRow,
+    MessageKind, Messages, NodeId, NodeView, Observation, Observe, Role, Room, Tone, Trace,
+    Transition, list,
+};
+
+/// The most events of a node that a table shows: the last ones.
+const EVENTS_MAX: usize = 12;
+/// The most events that are compared with each other: the last ones.
+const PAIRS_MAX: usize = 10;
+
+const MESSAGE: MessageKind = MessageKind::request(
+    "Message",
+    "m",
+    Tone::Follower,
+    "Carries its send event's Lamport stamp and vector.",
+);
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] = &[MESSAGE];
+
+    fn kind(&self) -> &'static MessageKind {
+        &MESSAGE
+    }
+    fn describe(&self) -> String {
+        format!("Message stamped {} and {}", self.lamport, self.vector)
+    }
+}
+
+impl Observe for Clocks {
+    const INVARIANTS: &'static [Invariant<Self>] = &[
+        Invariant {
+            name: CLOCK_CONDITION,
+            sentence: "If one event happened before another, its Lamport stamp is lower.",
+            check: |_, past| past.clock_condition(),
+        },
+        Invariant {
+            name: VECTORS_EXACT,
+            sentence: "One event happened before another exactly if its vector is lower.",
+            check: |_, past| past.vectors_exact(),
+        },
+    ];
+    const FACTS: &'static [Fact<Self>] = FACTS;
+
+    fn observe(past: &mut Past, seen: &Transition<'_, Self>) {
+        past.observe(seen);
+    }
+    fn role(_: &Stable, (): &()) -> Role {
+        Role::member("process", "P", Tone::Follower)
+    }
+    const ROOM: Room = Room::WideDiagram;
+    const MARKS: &'static str =
+        "Each event has its Lamport stamp above it and its vector below it.";
+    fn mark(seen: &Observation<'_, Self>) -> Option<EventMark> {
+        let (_, lamport, vector) =
+            seen.changed(|disk, ()| (disk.events, disk.lamport, &disk.vector))?;
+        Some(EventMark::new(lamport).below(vector))
+    }
+    fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
+        let Some(disk) = cluster.disk(node) else { return NodeView::default() };
+        NodeView::new(format!("{} · {}", disk.lamport, disk.vector))
+            .disk("C", disk.lamport, "The Lamport clock.")
+            .disk("V", &disk.vector, "The vector clock: how many events of each node it knows of.")
+            .disk("left", disk.left, "Events it has yet to generate on its own.")
+            .countdown(NextEvent)
+    }
+    fn exhibits(cluster: &Cluster<'_, Self>, past: &Past, _: &Trace) -> Vec<Exhibit> {
+        let both = |_, event: &Happened| format!("{}, {}", event.lamport, event.vector);
+        vec![pairs(past, &both).into(), stamps(cluster, past).into()]
+    }
+}
+
+const FACTS: &[Fact<Clocks>] = &[
+    Fact::detail(
+        "clock-jumped",
+        "The Lamport clock of node {node} jumps from {from} to {to}, past the stamp of the message.",
+        |seen| {
+            let Acted { node, before, after } = seen.acted()?;
+            let (from, to) = (before.stable.lamport, after.stable.lamport);
+            (to > from + 1).then(|| Bindings::node(node).with("from", from).with("to", to))
+        },
+    ),
+    Fact::milestone(
+        "ordered-anyway",
+        "Lamport's stamps put event {first} before event {second}, yet neither happened before the other.",
+        |seen| {
+            let (first, second) = seen.ghost().ordered_anyway()?;
+            let about = Bindings::nodes([first.node, second.node]);
+            Some(about.with("first", first).with("second", second))
+        },
+    ),
+    Fact::milestone(
+        "learned-indirectly",
+        "Node {node} now knows of node {origin}, which never wrote to it: node {via} passed that on.",
+        |seen| {
+            let Acted { node, before, after } = seen.acted()?;
+            let (id, _) = seen.delivered()?;
+            let (before, after) = (&before.stable.vector, &after.stable.vector);
+            let is_new = |other: &NodeId| before.get(*other) == 0 && after.get(*other) > 0;
+            let mut others = seen.ids().filter(|other| *other != node && *other != id.from);
+            let origin = others.find(is_new)?;
+            let about = Bindings::nodes([origin, id.from, node]).with("node", node);
+            Some(about.with("origin", origin).with("via", id.from))
+        },
+    ),
+    Fact::milestone(
+        "run-over",
+        "All {events} events have happened. Of the pairs on different nodes, {concurrent} are concurrent.",
+        |seen| {
+            let is_over = seen.ids().all(|id| seen.disk(id).is_some_and(|disk| disk.left == 0));
+            let has_run = seen.ids().all(|id| seen.ghost().last(id).is_some());
+            let is_asked = seen.params().count(EVENTS) > 0;
+            if !is_asked || !is_over || !has_run || seen.messages().next().is_some() {
+                return None;
+            }
+            let (pairs, concurrent) = seen.ghost().pairs();
+            let percent = (200 * concurrent + pairs) / (2 * pairs.max(1));
+            let events = seen.ghost().events().count();
+            let about = Bindings::nodes(seen.ids()).with("events", events);
+            Some(about.with("concurrent", format!("{percent}%")))
+        },
+    ),
+];
+
+/// The last events, in the order of Lamport's stamps.
+fn latest(past: &Past) -> Vec<(Name, &Happened)> {
+    let mut events: Vec<(Name, &Happened)> = past.events().collect();
+    sort_by_key(&mut events, |(name, event)| Stamp { time: event.lamport, node: name.node });
+    let early = events.len().saturating_sub(PAIRS_MAX);
+    events.split_off(early)
+}
+
+/// A row and a column for each event: which of the two happened first, if either did. `note` describes the event of a row.
+pub fn pairs(past: &Past, note: &dyn Fn(Name, &Happened) -> String) -> Ledger {
+    let events = latest(past);
+    let cell = |(a, one): &(Name, &Happened), (b, other): &(Name, &Happened)| {
+        let relation = one.relation(other);
+        let cell = match relation {
+            Relation::Same => return Cell::default(),
+            Relation::Before => Cell::new("→"),
+            Relation::After => Cell::new("←"),
+            Relation::Concurrent => Cell::new("∥").tone(Tone::Series(0)),
+        };
+        let messages = match relation {
+            Relation::Before => past.messages(*a, *b),
+            Relation::After => past.messages(*b, *a),
+            Relation::Same | Relation::Concurrent => Vec::new(),
+        };
+        let way = messages.iter().map(|(sending, receipt)| format!("{sending}→{receipt}"));
+        let way = if messages.is_empty() {
+            String::new()
+        } else {
+            format!(", by message {}", list(way, ""))
+        };
+        let (truth, stamps) = (in_words(relation), [one.lamport, other.lamport]);
+        cell.hint(format!(
+            "event {a} {truth} event {b}{way}; Lamport stamps {} and {}",
+            stamps[0], stamps[1]
+        ))
+    };
+    let row = |event: &(Name, &Happened)| {
+        let row = LedgerRow::new(event.0).note(note(event.0, event.1));
+        row.cells(events.iter().map(|other| cell(event, other)))
+    };
+    Ledger::new(
+        "Pairs of events",
+        "→ the row's event happened before the column's, ← after it, ∥ concurrent. The last ten events are shown, by Lamport stamp; \
+         0.2 is the second event of node 0.",
+    )
+    .columns(events.iter().map(|(name, _)| name))
+    .rows(events.iter().map(row))
+}
+
+/// A row for each node: its events with both stamps.
+fn stamps(cluster: &Cluster<'_, Clocks>, past: &Past) -> Ledger {
+    let row = |node: NodeId| {
+        let events: Vec<(Name, &Happened)> =
+            past.events().filter(|(name, _)| name.node == node).collect();
+        let cell = |(name, event): &(Name, &Happened)| {
+            let hint = format!("event {name}: Lamport stamp {}", event.lamport);
+            Cell::new(&event.vector).corner(event.lamport).hint(hint)
+        };
+        let early = events.len().saturating_sub(EVENTS_MAX);
+        LedgerRow::new(format!("node {node}")).cells(events.iter().skip(early).map(cell))
+    };
+    Ledger::new(
+        "Stamps",
+        "The events of each node from left to right: the Lamport stamp in the corner, and the vector.",
+    )
+    .rows(cluster.ids().map(row))
+}

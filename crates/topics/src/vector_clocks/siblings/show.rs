@@ -1,0 +1,190 @@
+//! What the store shows: messages in words, invariants, facts, node views, the versions of each server.
+
+use super::params::{NO_FALSE_SIBLING, NO_LOST_WRITE, WRITES, server_of};
+use super::versions::Version;
+use super::writes::Writes;
+use super::{Message, NextWrite, SERVERS, Stable, Store, Volatile, is_server};
+use engine::sim::{
+    Acted, Bindings, Cell, Cluster, EventMark, Exhibit, Fact, Invariant, Layout, Ledger, LedgerRow,
+    MessageKind, Messages, NodeId, NodeView, Observation, Observe, Params, Role, Tone, Trace,
+    Transition, list,
+};
+use std::ops::Range;
+
+type Seen<'a> = Observation<'a, Store>;
+
+const READ: MessageKind =
+    MessageKind::request("Read", "R", Tone::Follower, "A client asks which versions there are.");
+const WRITE: MessageKind = MessageKind::request(
+    "Write",
+    "W",
+    Tone::Candidate,
+    "A client writes a value, and says which writes it had seen.",
+);
+const VERSIONS: MessageKind = MessageKind::reply(
+    "Versions",
+    "V",
+    Tone::Follower,
+    "All versions that stand side by side, and the writes that led to them.",
+);
+const SYNC: MessageKind =
+    MessageKind::request("Sync", "S", Tone::Leader, "One server tells the other what it has.");
+
+impl Messages for Message {
+    const KINDS: &'static [MessageKind] = &[READ, WRITE, VERSIONS, SYNC];
+
+    fn kind(&self) -> &'static MessageKind {
+        match self {
+            Message::Read { .. } => &READ,
+            Message::Write { .. } => &WRITE,
+            Message::Versions { .. } => &VERSIONS,
+            Message::Sync(_) => &SYNC,
+        }
+    }
+    fn describe(&self) -> String {
+        match self {
+            Message::Read { .. } => "Read".to_owned(),
+            Message::Write { value, seen, .. } => format!("Write {value}; I have seen {seen}"),
+            Message::Versions { siblings, .. } | Message::Sync(siblings) => {
+                format!("Versions {}, {}", values(&siblings.versions), siblings.context)
+            }
+        }
+    }
+}
+
+fn values(versions: &[Version]) -> String {
+    list(versions.iter().map(|version| version.value), "none")
+}
+
+impl Observe for Store {
+    const INVARIANTS: &'static [Invariant<Self>] = &[
+        Invariant {
+            name: NO_LOST_WRITE,
+            sentence: "A version is dropped only if a client that saw it wrote again.",
+            check: |cluster, writes| writes.none_lost(cluster),
+        },
+        Invariant {
+            name: NO_FALSE_SIBLING,
+            sentence: "A version is dropped once a client that saw it writes another.",
+            check: |cluster, writes| writes.none_false(cluster),
+        },
+    ];
+    const FACTS: &'static [Fact<Self>] = FACTS;
+
+    fn layout(nodes: u16, _: &Params) -> Layout {
+        Layout::columns([SERVERS..nodes, 0..SERVERS]).with_talk_among(0..SERVERS)
+    }
+    fn clients(nodes: u16) -> Range<u16> {
+        SERVERS..nodes
+    }
+    fn observe(writes: &mut Writes, seen: &Transition<'_, Self>) {
+        writes.observe(seen);
+    }
+    fn role(disk: &Stable, _: &Volatile) -> Role {
+        match disk.siblings.versions.len() {
+            0 | 1 => Role::member("one version", "1", Tone::Follower),
+            _ => Role::member("siblings", "∥", Tone::Pending),
+        }
+    }
+    const MARKS: &'static str =
+        "Above a server's lane: the versions that it holds. Below it: its version vector.";
+    fn mark(seen: &Seen<'_>) -> Option<EventMark> {
+        let (node, versions) = taken_in(seen)?;
+        Some(EventMark::new(values(versions)).below(&seen.disk(node)?.siblings.context))
+    }
+    fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
+        let Some(Stable { siblings, left, .. }) = cluster.disk(node) else {
+            return NodeView::default();
+        };
+        let view = NodeView::new(match siblings.versions.len() {
+            0..=FEW => values(&siblings.versions),
+            count => format!("{count} versions"),
+        });
+        if is_server(node) {
+            view.disk("versions", values(&siblings.versions), "What stands side by side.").disk(
+                "context",
+                &siblings.context,
+                "How many writes of each server led to these versions.",
+            )
+        } else {
+            view.disk("seen", values(&siblings.versions), "The versions that it saw last.")
+                .disk(
+                    "context",
+                    &siblings.context,
+                    "The writes that it has seen. It sends this along.",
+                )
+                .disk("left", left, "Writes it has yet to make on its own.")
+                .points_at(server_of(node, cluster.params()))
+                .countdown(NextWrite)
+        }
+    }
+    fn exhibits(cluster: &Cluster<'_, Self>, _: &Writes, _: &Trace) -> Vec<Exhibit> {
+        vec![versions(cluster).into()]
+    }
+}
+
+const FACTS: &[Fact<Store>] = &[
+    Fact::detail("siblings", "Node {node} has {count} versions side by side: {values}.", |seen| {
+        let (node, versions) = taken_in(seen)?;
+        (versions.len() > 1).then(|| about(node, versions))
+    }),
+    Fact::milestone("one-version", "Node {node} has one version again: {values}.", |seen| {
+        let (node, versions) = taken_in(seen)?;
+        let before = &seen.acted()?.before.stable.siblings.versions;
+        (versions.len() == 1 && before.len() > 1).then(|| about(node, versions))
+    }),
+    Fact::milestone("many-siblings", "Node {node} has {count} versions side by side.", |seen| {
+        let (node, versions) = taken_in(seen)?;
+        let before = &seen.acted()?.before.stable.siblings.versions;
+        (versions.len() >= MANY && before.len() < MANY).then(|| about(node, versions))
+    }),
+    Fact::milestone(
+        "all-written",
+        "All {writes} writes have arrived. Versions left at node {node}: {count}.",
+        |seen| {
+            let is_over = seen.ids().all(|id| seen.disk(id).is_some_and(|disk| disk.left == 0));
+            if seen.params().count(WRITES) == 0 || !is_over || seen.messages().next().is_some() {
+                return None;
+            }
+            let server = NodeId(0);
+            let count = seen.disk(server)?.siblings.versions.len();
+            let about = Bindings::node(server).with("count", count);
+            Some(about.with("writes", seen.ghost().count()))
+        },
+    ),
+];
+
+/// As many versions as fit beside a node on the stage.
+const FEW: usize = 4;
+/// As many versions as nobody wants to choose from.
+const MANY: usize = 8;
+
+/// The server whose versions this step changed, and those that it has now.
+fn taken_in<'a>(seen: &Seen<'a>) -> Option<(NodeId, &'a [Version])> {
+    let Acted { node, before, after } = seen.acted()?;
+    let is_new = before.stable.siblings != after.stable.siblings && is_server(node);
+    is_new.then_some((node, after.stable.siblings.versions.as_slice()))
+}
+
+fn about(node: NodeId, versions: &[Version]) -> Bindings {
+    Bindings::node(node).with("count", versions.len()).with("values", values(versions))
+}
+
+/// A row for each node: at a server what stands side by side, at a client what it saw last.
+fn versions(cluster: &Cluster<'_, Store>) -> Ledger {
+    let row = |node: NodeId| {
+        let row = LedgerRow::new(cluster.names().full(node));
+        let Some(Stable { siblings, .. }) = cluster.disk(node) else { return row };
+        let cell = |version: &Version| {
+            let hint = format!("write {}", version.dot);
+            Cell::new(version.value).corner(version.dot).hint(hint)
+        };
+        let note = if is_server(node) { "has" } else { "has seen" };
+        row.note(format!("{note} {}", siblings.context)).cells(siblings.versions.iter().map(cell))
+    };
+    Ledger::new(
+        "Versions",
+        "What each server has, and what each client saw last. In the corner is the dot: 0.3 is the third write that node 0 took in.",
+    )
+    .rows(cluster.ids().map(row))
+}
