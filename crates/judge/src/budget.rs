@@ -5,6 +5,11 @@ use crate::{Model, Verdict};
 use serde::{Deserialize, Serialize};
 
 const STEPS_PER_REPORT: u64 = 1 << 16;
+/// A history with more operations than this is *long*: it is checked for speed, by methods that may
+/// choose another witness or explanation than the general search.
+pub(crate) const SHORT_MAX: usize = 200;
+
+type VerdictListener<'a> = &'a mut dyn FnMut(Model, &Verdict);
 
 /// How far the check of one model has come.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -22,6 +27,11 @@ pub struct Progress {
 /// How much work each model may take, and who hears about its progress.
 pub struct Budget<'a> {
     steps_per_model: u64,
+    /// Fewer steps for a short try. It is lifted to explain a violation.
+    pub(crate) cap: u64,
+    /// Whether nobody asked for the current model, so that only its being satisfied matters.
+    pub(crate) is_aside: bool,
+    is_refuted: bool,
     /// The step count at which the current attempt ends.
     limit: u64,
     next_report: u64,
@@ -30,6 +40,8 @@ pub struct Budget<'a> {
     /// The operations of the keys that are already checked.
     finished: usize,
     listener: Option<&'a mut dyn FnMut(Progress) -> bool>,
+    on_violation: Option<&'a mut dyn FnMut(Model)>,
+    on_verdict: Option<VerdictListener<'a>>,
 }
 
 /// Why a check ended without a verdict.
@@ -56,12 +68,17 @@ impl<'a> Budget<'a> {
     pub fn new(steps_per_model: u64) -> Self {
         Budget {
             steps_per_model,
+            cap: u64::MAX,
+            is_aside: false,
+            is_refuted: false,
             limit: steps_per_model,
             next_report: 0,
             is_stopped: false,
             progress: Progress { model: Model::Linearizable, done: 0, total: 0, steps: 0 },
             finished: 0,
             listener: None,
+            on_violation: None,
+            on_verdict: None,
         }
     }
 
@@ -72,10 +89,53 @@ impl<'a> Budget<'a> {
         Budget { listener: Some(listener), ..self }
     }
 
+    /// Calls `listener` as soon as a search knows that a model is violated. Narrowing the violation
+    /// down comes afterward, and can take much longer.
+    #[must_use]
+    pub fn on_violation(self, listener: &'a mut dyn FnMut(Model)) -> Self {
+        Budget { on_violation: Some(listener), ..self }
+    }
+
+    /// Calls `listener` once for each model of a report or of [`Model::check`], as soon as its
+    /// verdict is final. Undecided models come last.
+    #[must_use]
+    pub fn on_verdict(self, listener: &'a mut dyn FnMut(Model, &Verdict)) -> Self {
+        Budget { on_verdict: Some(listener), ..self }
+    }
+
     pub(crate) fn start(&mut self, model: Model, total: usize) {
-        let progress = Progress { model, done: 0, total, steps: 0 };
-        *self =
-            Budget { progress, listener: self.listener.take(), ..Self::new(self.steps_per_model) };
+        self.progress = Progress { model, done: 0, total, steps: 0 };
+        self.limit = self.steps_per_model.min(self.cap);
+        (self.next_report, self.finished) = (0, 0);
+        (self.is_stopped, self.is_refuted) = (false, false);
+    }
+
+    /// Enough steps for a well-behaved long history, if that is much less than the whole budget.
+    pub(crate) fn short_try(&self, operations: usize) -> Option<u64> {
+        let steps = 10_000_000 + 400 * operations as u64;
+        (operations > SHORT_MAX && steps < self.steps_per_model / 2).then_some(steps)
+    }
+
+    /// Records that the current model is violated.
+    pub(crate) fn refute(&mut self) {
+        if self.is_aside {
+            self.cap = 0;
+        } else if !std::mem::replace(&mut self.is_refuted, true) {
+            self.cap = u64::MAX;
+            if let Some(listener) = &mut self.on_violation {
+                listener(self.progress.model);
+            }
+        }
+    }
+
+    pub(crate) fn announce(&mut self, model: Model, verdict: &Verdict) {
+        if let Some(listener) = &mut self.on_verdict {
+            listener(model, verdict);
+        }
+    }
+
+    pub(crate) fn is_stopped(&self) -> bool {
+        self.is_stopped
     }
 
     pub(crate) fn spend(&mut self, steps: usize) -> Result<(), Limit> {
@@ -93,8 +153,9 @@ impl<'a> Budget<'a> {
 
     /// Limits the next attempt to one part in `parts` of the remaining steps, and to `max`.
     pub(crate) fn allot(&mut self, parts: u64, max: u64) {
-        let spent = self.progress.steps.min(self.steps_per_model);
-        self.limit = spent + ((self.steps_per_model - spent) / parts).min(max);
+        let steps = self.steps_per_model.min(self.cap);
+        let spent = self.progress.steps.min(steps);
+        self.limit = spent + ((steps - spent) / parts).min(max);
     }
 
     /// Records that the current search has put this many operations in order.

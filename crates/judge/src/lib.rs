@@ -14,6 +14,7 @@
 //! assert!(matches!(report.verdict(Model::Sequential), Some(Verdict::Satisfied(_))));
 //! ```
 
+mod agenda;
 mod anomaly;
 mod budget;
 pub mod consistency;
@@ -25,6 +26,7 @@ mod interner;
 pub mod isolation;
 mod model;
 mod verdict;
+pub mod workloads;
 
 pub use anomaly::Anomaly;
 pub use budget::{Budget, Progress};

@@ -17,7 +17,7 @@ mod shrink;
 
 use crate::budget::Limit;
 use crate::interner::{Interner, entry};
-use crate::{Budget, DataType, History, Model, Report, Verdict, View, Witness};
+use crate::{Budget, DataType, History, Model, Report, Verdict, View, Witness, agenda};
 use problem::{Problem, Solution};
 use shrink::Conflict;
 
@@ -30,9 +30,10 @@ const CONFLICTS_MAX: usize = 8;
 pub fn report(history: &History, budget: &mut Budget<'_>) -> Report {
     let mut report = Report::default();
     let mut suspects = Vec::new();
-    for &model in history.data_type.models() {
+    let (models, total) = (history.data_type.models(), history.operations.len());
+    agenda::decide_all(&mut report, models, total, budget, &mut |report, model, budget| {
         let verdict = match report.implied(model) {
-            Some(implied) if history.operations.len() > OWN_WITNESS_MAX => implied,
+            Some(implied) if total > OWN_WITNESS_MAX => implied,
             Some(implied) => match check(history, model, &mut Budget::new(100_000)) {
                 Verdict::Undecided(_) => implied,
                 verdict => verdict,
@@ -42,9 +43,8 @@ pub fn report(history: &History, budget: &mut Budget<'_>) -> Report {
         if let Verdict::Violated(violation) = &verdict {
             suspects.clone_from(&violation.operations);
         }
-        report.verdicts.push((model, verdict));
-    }
-    report.propagate_violations();
+        verdict
+    });
     report
 }
 
@@ -57,18 +57,22 @@ pub fn check(history: &History, model: Model, budget: &mut Budget<'_>) -> Verdic
 /// Whether a model allows a history, without the cost of an explanation. `None` if the default
 /// budget does not decide it.
 pub fn allows(history: &History, model: Model) -> Option<bool> {
+    allows_within(history, model, &mut Budget::default())
+}
+
+/// Like [`allows`], with a budget of your own.
+pub fn allows_within(history: &History, model: Model, budget: &mut Budget<'_>) -> Option<bool> {
     if unsupported(history, model).is_some() {
         return None;
     }
-    let mut budget = Budget::default();
+    budget.start(model, history.operations.len());
     for operations in partition(history, is_local(history, model)) {
         let problem = Problem::new(history, model, &operations).ok()?;
         let is_violated = match model {
             Model::Eventual => !problem.unwritten_reads().is_empty(),
-            _ => matches!(
-                problem.solve(&problem.completed(), &mut budget).ok()?,
-                Solution::Impossible(_)
-            ),
+            _ => {
+                matches!(problem.solve(&problem.completed(), budget).ok()?, Solution::Impossible(_))
+            }
         };
         if is_violated {
             return Some(false);
@@ -159,6 +163,7 @@ fn search_parts(
                 views.extend(found.into_iter().map(|view| View { key, ..view }))
             }
             Ok(Decision::Conflict(conflict)) => {
+                budget.refute();
                 let conflict = shrink::minimize(&problem, conflict, budget);
                 violated = Some(Verdict::Violated(explain::violation(&problem, &conflict)));
                 conflicts += 1;
@@ -212,6 +217,7 @@ fn decide(
         let whole = match problem.solve(&nodes, budget) {
             Ok(Solution::Views(views)) => return Ok(Decision::Views(views)),
             Ok(Solution::Impossible(viewer)) => {
+                budget.refute();
                 Some(Conflict { nodes: nodes.clone(), viewer, is_minimal: false })
             }
             Err(reached) => {

@@ -12,6 +12,7 @@ mod dependencies;
 mod snapshots;
 mod versions;
 
+use crate::agenda::{self, Checker};
 use crate::budget::Limit;
 use crate::{
     Anomaly, Budget, DataType, Dependency, History, Model, Report, Verdict, View, Violation,
@@ -32,32 +33,46 @@ pub fn anomalies(history: &History) -> Vec<Violation> {
 
 /// Checks a history of transactions against every isolation level.
 pub fn report(history: &History, budget: &mut Budget<'_>) -> Report {
+    let total = history.operations.len();
+    with_checker(history, Model::StrictSerializable, budget, &mut |mut report, budget, checker| {
+        agenda::decide_all(&mut report, Model::ISOLATION, total, budget, checker);
+        report
+    })
+}
+
+/// Checks a history of transactions against one isolation level.
+pub(crate) fn check(history: &History, level: Model, budget: &mut Budget<'_>) -> Verdict {
+    with_checker(history, level, budget, &mut |_, budget, checker| {
+        agenda::decide_one(history, level, budget, checker)
+    })
+}
+
+/// Finds the anomalies, on the budget of level `first`. Then calls `then` with a report that has
+/// only those, and with a checker for any level.
+fn with_checker<T>(
+    history: &History,
+    first: Model,
+    budget: &mut Budget<'_>,
+    then: &mut dyn FnMut(Report, &mut Budget<'_>, Checker<'_>) -> T,
+) -> T {
     if let Some(says) = history.data_type.mismatch(history) {
-        let undecided = |level: &Model| (*level, Verdict::Undecided(says.clone()));
-        return Report {
-            verdicts: Model::ISOLATION.iter().map(undecided).collect(),
-            anomalies: Vec::new(),
-        };
+        return then(Report::default(), budget, &mut |_, _, _| Verdict::Undecided(says.clone()));
     }
-    budget.start(Model::StrictSerializable, history.operations.len());
+    budget.start(first, history.operations.len());
     let mut findings = Findings::default();
     let versions = Versions::recover(history, &mut findings);
     let dependencies = find_cycles(&versions, &mut findings, budget);
-    let mut report = Report { verdicts: Vec::new(), anomalies: findings.0 };
-    for &level in Model::ISOLATION {
-        let forbidden = report.anomalies.iter().find(|anomaly| level.forbids(anomaly));
+    let report = Report { verdicts: Vec::new(), anomalies: findings.0.clone() };
+    then(report, budget, &mut |report, level, budget| {
+        let forbidden = findings.0.iter().find(|anomaly| level.forbids(anomaly));
         let known = forbidden.cloned().map(Verdict::Violated).or_else(|| report.implied(level));
-        let verdict =
-            known.unwrap_or_else(|| match (report.verdict(Model::Serializable), &dependencies) {
-                // The two levels differ only in reads by predicate.
-                (Some(serializable), _) if level == Model::RepeatableRead => serializable.clone(),
-                (_, Ok(dependencies)) => without_anomaly(dependencies, level, budget),
-                (_, Err(limit)) => budget.undecided(*limit),
-            });
-        report.verdicts.push((level, verdict));
-    }
-    report.propagate_violations();
-    report
+        known.unwrap_or_else(|| match (report.verdict(Model::Serializable), &dependencies) {
+            // The two levels differ only in reads by predicate.
+            (Some(serializable), _) if level == Model::RepeatableRead => serializable.clone(),
+            (_, Ok(dependencies)) => without_anomaly(dependencies, level, budget),
+            (_, Err(limit)) => budget.undecided(*limit),
+        })
+    })
 }
 
 fn find_cycles<'a>(
@@ -80,7 +95,7 @@ fn without_anomaly(
     let versions = dependencies.versions;
     let history = versions.history;
     let has_lists = history.data_type == DataType::ListTransactions;
-    if level.implies(Model::Serializable) {
+    if level.implies(Model::RepeatableRead) {
         let timing = match level {
             Model::StrictSerializable => Some(Dependency::RealTime),
             Model::StrongSessionSerializable => Some(Dependency::Process),

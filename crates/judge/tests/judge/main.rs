@@ -8,6 +8,7 @@ mod formats;
 mod generate;
 mod isolation;
 mod scale;
+mod workloads;
 
 use judge::{Budget, History, Model, Report, Verdict, Violation};
 

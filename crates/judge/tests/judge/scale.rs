@@ -3,6 +3,8 @@
 use crate::generate::Workload;
 use judge::consistency::check;
 use judge::{Budget, DataType, Model, Progress, Verdict};
+use std::cell::RefCell;
+use std::mem::discriminant;
 
 fn correct(data_type: DataType, operations: usize) -> Workload {
     Workload {
@@ -126,4 +128,45 @@ fn write_large_histories() {
         "key-value-50-clients",
         Workload { processes: 50, keys: 10, ..correct(DataType::KeyValue, 2_000) },
     );
+}
+
+#[test]
+fn a_violation_is_heard_of_before_it_is_narrowed_down() {
+    let history = Workload { stale_percent: 1, ..correct(DataType::Register, 5_000) }.record(1);
+    let refuted = RefCell::new(Vec::new());
+    let mut on_violation = |model| refuted.borrow_mut().push(model);
+    let mut later_reports = 0;
+    let mut on_progress = |_| {
+        later_reports += refuted.borrow().len();
+        true
+    };
+    let mut budget =
+        Budget::new(u64::MAX).on_violation(&mut on_violation).with_progress(&mut on_progress);
+    assert!(matches!(Model::Linearizable.check(&history, &mut budget), Verdict::Violated(_)));
+    assert_eq!(refuted.into_inner(), [Model::Linearizable]);
+    assert!(later_reports > 0);
+}
+
+#[test]
+fn every_verdict_is_announced_once_and_each_model_alone_gets_the_same() {
+    for data_type in DataType::ALL {
+        for seed in crate::seeds(60) {
+            let history = Workload::small(*data_type, seed).record(seed);
+            let mut heard = Vec::new();
+            let mut listener = |model, verdict: &Verdict| heard.push((model, verdict.clone()));
+            let report = judge::check(&history, &mut Budget::default().on_verdict(&mut listener));
+            heard.sort_by_key(|(model, _)| *model);
+            assert_eq!(heard, report.verdicts);
+            for (model, verdict) in heard {
+                let alone = model.check(&history, &mut Budget::default());
+                let is_open = matches!(alone, Verdict::Undecided(_))
+                    && history.data_type.is_transactional()
+                    && Workload::small(*data_type, seed).values.is_some();
+                assert!(
+                    is_open || discriminant(&alone) == discriminant(&verdict),
+                    "{data_type:?} {seed} {model:?}: {alone:?}, but {verdict:?}"
+                );
+            }
+        }
+    }
 }
