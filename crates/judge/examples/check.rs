@@ -3,8 +3,11 @@
 //! ```text
 //! cargo run --profile bench -p judge --example check -- history.edn [linearizable]
 //! ```
+//!
+//! It shows how to call the library. For a CI job, use `faultline judge`, whose exit status follows
+//! the verdict.
 
-use judge::{Budget, Model, Verdict, consistency, format};
+use judge::{Budget, Model, Verdict, format};
 use std::error::Error;
 use std::process::ExitCode;
 
@@ -21,7 +24,8 @@ fn main() -> ExitCode {
 fn run() -> Result<(), Box<dyn Error>> {
     let mut arguments = std::env::args().skip(1);
     let path = arguments.next().ok_or("Usage: check FILE [MODEL]")?;
-    let parsed = format::read(&std::fs::read_to_string(path)?);
+    let bytes = std::fs::read(path)?;
+    let parsed = format::read(&format::file::unpack(&bytes)?.text);
     if let Some(error) = parsed.error {
         return Err(error.into());
     }
@@ -38,7 +42,7 @@ fn run() -> Result<(), Box<dyn Error>> {
     let verdicts = match arguments.next() {
         Some(name) => {
             let model = Model::by_name(&name).ok_or("Unknown model. Leave it out to see all.")?;
-            vec![(model, consistency::check(&history, model, &mut budget))]
+            vec![(model, model.check(&history, &mut budget))]
         }
         None => judge::check(&history, &mut budget).verdicts,
     };

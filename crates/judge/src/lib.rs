@@ -24,6 +24,7 @@ mod graph;
 mod history;
 mod interner;
 pub mod isolation;
+pub mod link;
 mod model;
 mod verdict;
 pub mod workloads;

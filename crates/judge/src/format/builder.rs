@@ -1,26 +1,41 @@
 //! What the formats share: the header, names, verbs, and the guess at a data type.
 
-use super::{BYTES_MAX, Format, ParseError, Parsed, edn, expected};
+use super::{BYTES_MAX, Format, Options, ParseError, Parsed, Reading, Terms, edn, expected};
 use crate::interner::Interner;
+use crate::workloads::Workload;
 use crate::{Action, DataType, History, MicroOp, Operation, Outcome, Value};
+use std::borrow::Cow;
 
 /// The key of operations that name none.
 pub const DEFAULT_KEY: &str = "x";
+/// Stands around a history that was copied from Markdown.
+pub const FENCE: &str = "```";
+pub const RETURNS_EARLY: &str = "the operation returns before it is called. Swap the two times.";
 
 /// Reads what follows the header. An error is about [`Builder::line`].
 type BodyReader = dyn Fn(&mut Builder<'_>, &str) -> Result<(), String>;
 
 pub struct Builder<'a> {
     pub format: Format,
+    pub is_json: bool,
     /// The line being read.
     pub line: usize,
-    pub initial: Option<Value>,
+    /// What the caller chose. It overrides what the file declares.
+    pub chosen: &'a Options,
+    pub declared: Options,
     /// Other checkers start registers at nil, so an export begins with writes of the initial value.
     /// It declares their number, and this reader skips them.
     pub setup_writes: usize,
     pub notes: Vec<String>,
+    /// See [`Terms::doubt`].
+    pub doubt: Option<String>,
+    /// What the file's operations show the workload to be, if its data type does not.
+    pub implied_workload: Option<Workload>,
+    /// Whether reads are marked as final, as Maelstrom's are.
+    pub has_final_reads: bool,
+    /// Whether a client called anything. A drain that fails leaves no operation.
+    pub has_calls: bool,
     pub history: History,
-    data_type: Option<DataType>,
     lines: Vec<usize>,
     processes: Interner,
     keys: Interner,
@@ -31,15 +46,25 @@ pub struct Builder<'a> {
 }
 
 impl Builder<'_> {
-    pub fn read(text: &str, on_progress: &mut dyn FnMut(usize), read_body: &BodyReader) -> Parsed {
+    pub fn read(
+        text: &str,
+        chosen: &Options,
+        on_progress: &mut dyn FnMut(usize),
+        read_body: &BodyReader,
+    ) -> Reading {
         let mut builder = Builder {
             format: Format::Faultline,
+            is_json: false,
             line: 1,
-            initial: None,
+            chosen,
+            declared: Options::default(),
             setup_writes: 0,
             notes: Vec::new(),
+            doubt: None,
+            implied_workload: None,
+            has_final_reads: false,
+            has_calls: false,
             history: History::default(),
-            data_type: None,
             lines: Vec::new(),
             processes: Interner::default(),
             keys: Interner::default(),
@@ -62,11 +87,8 @@ impl Builder<'_> {
         let mut rest = text.trim_start_matches('\u{feff}');
         while let Some(whole) = rest.split_inclusive('\n').next() {
             let line = whole.trim();
-            let is_record = line.split(' ').next().is_some_and(|tag| tag.contains('{'));
-            let is_comment = line.starts_with(';') || line.starts_with('#') && !is_record;
-            if is_comment {
-                // A comment that only resembles a declaration is still a comment.
-                let _ = self.declare(&line[1..]);
+            if is_comment(line) {
+                self.declare_in_comment(line[1..].trim_start_matches('/'));
             } else if !line.is_empty() && !self.declare(line)? {
                 break;
             }
@@ -76,26 +98,46 @@ impl Builder<'_> {
         Ok(rest)
     }
 
+    /// A comment that only resembles a declaration is still a comment, but it gets a note.
+    pub fn declare_in_comment(&mut self, comment: &str) {
+        if let Err(says) = self.declare(comment) {
+            self.notes.push(format!("Line {} declares nothing: {says}", self.line));
+        }
+    }
+
     /// Returns whether the line is a declaration.
     fn declare(&mut self, line: &str) -> Result<bool, String> {
-        let line = edn::split_unquoted(line, b'#').map_or(line, |(code, _)| code).trim();
+        let line = edn::split_unquoted(line, b'#').map_or(line, |(code, _)| code);
+        let Some((name, value)) = line.split_once(':') else { return Ok(false) };
         if edn::split_unquoted(line, b'@').is_some() {
             return Ok(false);
         }
-        match line.split_once(':') {
-            Some(("initial", value)) => self.initial = Some(edn::parse(value)?),
-            Some(("setup writes", count)) => {
-                self.setup_writes = count.trim().parse().map_err(|_| expected("a number", count))?
+        // A spreadsheet pads every row to the width of the table.
+        let value = value.trim().trim_end_matches([',', ';', '\t', '|', ' ']);
+        match name.trim().to_ascii_lowercase().as_str() {
+            "setup writes" => {
+                self.setup_writes = value.parse().map_err(|_| expected("a number", value))?;
+                Ok(true)
             }
-            Some(("type", name)) => {
-                let names: Vec<&str> =
-                    DataType::ALL.iter().map(|data_type| data_type.name()).collect();
-                let unknown = || expected(&format!("a data type ({})", names.join(", ")), name);
-                self.data_type = Some(DataType::by_name(name.trim()).ok_or_else(unknown)?);
-            }
-            _ => return Ok(false),
+            name => self.declared.set(name, value),
         }
-        Ok(true)
+    }
+
+    /// An option as the caller chose it, or else as the file declares it.
+    pub fn option<T>(&self, get: impl Fn(&Options) -> Option<T>) -> Option<T> {
+        get(self.chosen).or_else(|| get(&self.declared))
+    }
+
+    /// The workload, if an option or the operations name one.
+    pub fn workload(&self) -> Option<Workload> {
+        let workload = self.option(|options| options.workload).or(self.implied_workload)?;
+        let Workload::Bank { total, allows_negative } = workload else { return Some(workload) };
+        Some(Workload::Bank {
+            total: self.option(|options| options.total).or(total),
+            allows_negative: self
+                .option(|options| options.allows_negative)
+                .unwrap_or(allows_negative),
+        })
     }
 
     /// Reports that everything before `part`, a slice of the text, has been read.
@@ -116,7 +158,7 @@ impl Builder<'_> {
         intern_name(&mut self.keys, &mut self.history.keys, name)
     }
 
-    /// The key and the action for one of Jepsen's functions and its value.
+    /// The key and the action for one of Jepsen's functions, in lowercase, and its value.
     pub fn keyed_action(
         &mut self,
         verb: &str,
@@ -125,6 +167,14 @@ impl Builder<'_> {
         is_ok: bool,
     ) -> Result<(usize, Action), String> {
         if verb != "txn" {
+            let (verb, workload) = match verb {
+                "generate" => ("read", Some(Workload::UniqueIds)),
+                "transfer" => ("write", Some(Workload::BANK)),
+                // Jepsen's comments workload writes an id, and reads all of them.
+                "write" if self.chosen.data_type == Some(DataType::Set) => ("add", None),
+                _ => (verb, None),
+            };
+            self.implied_workload = workload.or(self.implied_workload);
             let action = action(verb, value, is_ok)?;
             return Ok((self.key(key), action));
         }
@@ -144,33 +194,63 @@ impl Builder<'_> {
 
     pub fn push(&mut self, operation: Operation) -> Result<(), String> {
         if operation.returned().is_some_and(|returned| returned < operation.called) {
-            return Err("the operation returns before it is called. Swap the two times.".to_owned());
+            return Err(RETURNS_EARLY.to_owned());
         }
         self.history.operations.push(operation);
         self.lines.push(self.line);
         Ok(())
     }
 
-    /// Starts registers at nil, as Jepsen does, unless the file declares or suggests otherwise.
-    pub fn guess_initial(&mut self) {
-        if self.initial.is_some() {
+    /// Starts registers at nil, as Jepsen does, unless an option says otherwise.
+    pub fn start_at_nil(&mut self) {
+        if self.option(|options| options.initial.clone()).is_some() {
             return;
         }
-        let is_zero = guess_type(&self.history).has_registers() && starts_at_zero(&self.history);
-        if is_zero {
+        if self.workload().is_none()
+            && guess_type(&self.history).has_registers()
+            && starts_at_zero(&self.history)
+        {
             self.notes.push(
-                "Registers are assumed to start at 0, since 0 is read before it is written. If \
-                 they start empty, add the first line “; initial: nil”."
+                "Registers start empty, as in Jepsen, but 0 is read before it is written. If yours \
+                 start at 0, set the initial value to 0 (--initial 0)."
                     .to_owned(),
             );
         }
-        self.initial = Some(if is_zero { Value::Int(0) } else { Value::Nil });
+        self.declared.initial = Some(Value::Nil);
     }
 
-    fn finish(self, error: Option<ParseError>) -> Parsed {
-        let Builder { format, mut history, mut lines, notes, .. } = self;
-        history.initial = self.initial.unwrap_or(Value::Int(0));
-        let data_type = self.data_type.unwrap_or_else(|| guess_type(&history));
+    /// Fails if there is nothing to judge, and says so if there is too little.
+    pub fn require_evidence(&mut self) -> Result<(), String> {
+        let operations = &self.history.operations;
+        if operations.is_empty() && !self.has_calls {
+            self.line = 1;
+            return Err("the file has no operations of clients, so there is nothing to judge. \
+                        Check that the test ran, and that this is its history."
+                .to_owned());
+        }
+        let mut reads = operations.iter().filter(|one| one.action.has_result()).peekable();
+        if !operations.iter().any(Operation::is_ok) {
+            self.raise_doubt("No operation succeeded, so the history shows nothing.".to_owned());
+        } else if reads.peek().is_some() && !reads.any(Operation::is_ok) {
+            self.notes.push("No read returned a value that could be checked.".to_owned());
+        }
+        Ok(())
+    }
+
+    /// Notes a reason why the history must not pass.
+    pub fn raise_doubt(&mut self, says: String) {
+        self.notes.push(says.clone());
+        self.doubt.get_or_insert(says);
+    }
+
+    fn finish(self, error: Option<ParseError>) -> Reading {
+        let initial = self.option(|options| options.initial.clone());
+        let declared_type = self.option(|options| options.data_type);
+        let workload = self.workload();
+        let declared_type = declared_type.or(workload.map(data_type_of));
+        let Builder { format, is_json, mut history, mut lines, notes, doubt, .. } = self;
+        history.initial = initial.unwrap_or(Value::Int(0));
+        let data_type = declared_type.unwrap_or_else(|| guess_type(&history));
         history.data_type = data_type;
         let mismatch = data_type.first_unsupported(&history).zip(data_type.mismatch(&history));
         let mismatch = mismatch.map(|(index, says)| {
@@ -179,15 +259,38 @@ impl Builder<'_> {
             lines.truncate(index);
             ParseError { line, says }
         });
-        Parsed {
-            format,
-            history,
-            lines,
-            is_type_declared: self.data_type.is_some(),
-            notes,
-            error: mismatch.or(error),
-        }
+        let (is_type_declared, error) = (declared_type.is_some(), mismatch.or(error));
+        let is_maelstroms = self.has_final_reads && data_type == DataType::Counter;
+        let workload = workload.or(is_maelstroms.then_some(Workload::EventualCounter));
+        let unread = "Nothing is wrong before the file's mistake, but the rest was not checked.";
+        let doubt = error.as_ref().map(|_| unread.to_owned()).or(doubt);
+        let parsed = Parsed { format, history, lines, is_type_declared, notes, error };
+        Reading { parsed, is_json, terms: Terms { workload, doubt } }
     }
+}
+
+fn data_type_of(workload: Workload) -> DataType {
+    match workload {
+        Workload::GrowOnlySet => DataType::Set,
+        Workload::EventualCounter | Workload::BoundedCounter => DataType::Counter,
+        Workload::UniqueIds | Workload::Bank { .. } => DataType::Register,
+    }
+}
+
+/// Not a tagged event such as `#jepsen.history.Op {…}`, nor the header row of a table whose first
+/// column is unnamed or is named `#`.
+fn is_comment(line: &str) -> bool {
+    let is_header_row = |delimiter: char| {
+        let mut cells = line.trim_start_matches('#').split(delimiter);
+        cells.next() == Some("")
+            && cells.any(|cell| cell.trim_matches('"').eq_ignore_ascii_case("process"))
+    };
+    let is_tagged = line.split_once('{').is_some_and(|(tag, _)| !tag.trim_end().contains(' '));
+    (line.starts_with(';')
+        || line.starts_with("//")
+        || line.starts_with(FENCE)
+        || line.starts_with('#') && !is_tagged)
+        && ![',', ';', '\t'].into_iter().any(is_header_row)
 }
 
 fn intern_name(ids: &mut Interner, names: &mut Vec<String>, name: &str) -> usize {
@@ -230,7 +333,7 @@ fn starts_at_zero(history: &History) -> bool {
 /// The action for a verb, or for one of its usual synonyms.
 pub fn action(verb: &str, value: Value, is_ok: bool) -> Result<Action, String> {
     let result = |value| if is_ok { value } else { Value::Nil };
-    Ok(match verb {
+    Ok(match &*lowercase(verb) {
         "read" | "r" | "get" => Action::Read(result(value)),
         "write" | "w" | "put" => Action::Write(value),
         "cas" => match value.elements() {
@@ -250,6 +353,18 @@ pub fn action(verb: &str, value: Value, is_ok: bool) -> Result<Action, String> {
             return Err(expected(verbs, verb));
         }
     })
+}
+
+/// Whether an operation with this lowercase verb says nothing without its argument.
+pub fn needs_argument(verb: &str) -> bool {
+    let blank = action(verb, Value::List(vec![Value::Nil; 2]), true);
+    verb == "txn" || blank.is_ok_and(|action| action.value().is_some() && !action.has_result())
+}
+
+/// Copies a word only if it has capitals.
+pub fn lowercase(word: &str) -> Cow<'_, str> {
+    let has_capitals = word.bytes().any(|byte| byte.is_ascii_uppercase());
+    if has_capitals { word.to_ascii_lowercase().into() } else { word.into() }
 }
 
 pub fn time(text: &str) -> Result<u64, String> {

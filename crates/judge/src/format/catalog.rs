@@ -84,8 +84,9 @@ impl Format {
             Format::JepsenEdn => {
                 "One EDN map per event, with :process, :type, :f, :value, and optionally :key. \
                  An :invoke is completed by the same process's next :ok, :fail, or :info. The \
-                 order of the events counts, not their :time. Nemesis events are skipped. \
-                 The same events in JSON, as elle-cli takes them, work too."
+                 order of the events counts, not their :time. As in Jepsen, registers start at \
+                 nil, the value of an :ok event replaces that of its :invoke, and only numbered \
+                 processes are clients. The same events in JSON, as elle-cli takes them, work too."
             }
             Format::JepsenText => {
                 "One event per line: process, type, function, and value, separated by tabs or \
@@ -93,8 +94,8 @@ impl Format {
             }
             Format::Knossos => {
                 "Jepsen's events inside one vector or list. As in Knossos, a register read of \
-                 nil matches any value, unless the file starts with a comment such as “; \
-                 initial: nil”."
+                 nil matches any value, unless the file starts with the comment “; nil \
+                 reads: empty” or declares an initial value."
             }
             Format::PorcupineLog => {
                 "The lines of history.txt behind a logger's prefix. Other lines are skipped. As \
@@ -104,14 +105,15 @@ impl Format {
             Format::Maelstrom => {
                 "A history.edn in which each value is a pair of key and value, as in \
                  Maelstrom's lin-kv workload and Jepsen's tests of independent keys. \
-                 Maelstrom's set, counter, broadcast, and transaction workloads are plain \
-                 Jepsen histories."
+                 Maelstrom's set, counter, broadcast, unique-ids, and transaction workloads are \
+                 plain Jepsen histories."
             }
             Format::Csv => {
                 "A header row, then one operation per row. The columns are process, action, \
                  called, returned, and optionally key, value, and outcome (ok, fail, or info), \
-                 in any order. Values are EDN. An operation that returns at the time another is \
-                 called comes first."
+                 in any order. Cells are separated by commas, semicolons, or tabs. Times are \
+                 numbers or ISO 8601, and operations of different processes that touch at the \
+                 same time overlap. A value is a number, a text, or a list such as [1 2]."
             }
         }
     }

@@ -1,4 +1,4 @@
-//! A reader for EDN, Clojure's data notation, and for JSON, which differs little.
+//! A reader for EDN, Clojure's data notation.
 //!
 //! It hands out one form at a time, so that a large history never exists as a tree, and everything
 //! before a mistake is kept. All collections become lists, keywords lose their colon, and tags are
@@ -10,20 +10,18 @@ use crate::graph::sort_by_key;
 use crate::interner::fingerprint;
 
 /// Deeper nesting is an error rather than a stack overflow.
-const DEPTH_MAX: usize = 64;
+pub const DEPTH_MAX: usize = 64;
 
 pub struct Reader<'a> {
     pub rest: &'a str,
     /// How many line breaks were read.
     pub line_breaks: usize,
-    /// In JSON, a colon is a separator and `null` is nil.
-    pub is_json: bool,
     depth: usize,
 }
 
 impl<'a> Reader<'a> {
     pub fn new(text: &'a str) -> Self {
-        Reader { rest: text, line_breaks: 0, is_json: false, depth: 0 }
+        Reader { rest: text, line_breaks: 0, depth: 0 }
     }
 
     fn advance(&mut self, length: usize) -> &'a str {
@@ -39,7 +37,6 @@ impl<'a> Reader<'a> {
             let length = match byte {
                 b';' => self.rest.find('\n').unwrap_or(self.rest.len()),
                 b' ' | b',' | b'\t' | b'\r' | b'\n' => 1,
-                b':' if self.is_json => 1,
                 _ => return Some(byte),
             };
             self.line_breaks += usize::from(byte == b'\n');
@@ -109,7 +106,6 @@ impl<'a> Reader<'a> {
             _ => match self.token() {
                 "" => Err(expected("a value", self.rest)),
                 "nil" => Ok(Value::Nil),
-                "null" if self.is_json => Ok(Value::Nil),
                 token => Ok(match token.strip_suffix('N').unwrap_or(token).parse() {
                     Ok(number) => Value::Int(number),
                     Err(_) => Value::Text(token.strip_prefix(':').unwrap_or(token).to_owned()),
@@ -156,13 +152,7 @@ impl<'a> Reader<'a> {
                     Some('n') => '\n',
                     Some('r') => '\r',
                     Some('t') => '\t',
-                    Some('u') => {
-                        let digits: String = chars.by_ref().take(4).collect();
-                        let code = u32::from_str_radix(&digits, 16).ok().and_then(char::from_u32);
-                        code.ok_or_else(|| {
-                            expected("a character's four hex digits after \\u", &digits)
-                        })?
-                    }
+                    Some('u') => unicode_escape(&mut chars)?,
                     Some(other) => other,
                     None => break,
                 },
@@ -178,8 +168,20 @@ impl<'a> Reader<'a> {
     }
 }
 
+/// What follows `\u`. As in Java, a character beyond U+FFFF is two escapes in a row.
+fn unicode_escape(chars: &mut std::str::Chars<'_>) -> Result<char, String> {
+    let text = chars.as_str();
+    let unit = |at: usize| u16::from_str_radix(text.get(at..at + 4)?, 16).ok();
+    let units = [unit(0), unit(6).filter(|_| text.get(4..6) == Some("\\u"))];
+    let decoded = char::decode_utf16(units.into_iter().map_while(|unit| unit)).next();
+    let mistake = || expected("a character's four hex digits after \\u", text);
+    let c = decoded.and_then(Result::ok).ok_or_else(mistake)?;
+    *chars = text[6 * c.len_utf16() - 2..].chars();
+    Ok(c)
+}
+
 /// Sorts entries of `width` forms by their first form. Only numbers get a meaningful order.
-fn sorted(forms: &[Value], width: usize) -> Value {
+pub fn sorted(forms: &[Value], width: usize) -> Value {
     let mut starts: Vec<usize> = (0..forms.len()).step_by(width).collect();
     sort_by_key(&mut starts, &|start| match &forms[start] {
         Value::Int(number) => u128::from(number.abs_diff(i64::MIN)),

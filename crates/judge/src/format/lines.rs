@@ -14,13 +14,13 @@
 
 use super::builder::{self, Builder};
 use super::edn::{Reader, split_unquoted};
-use super::{ParseError, expected};
+use super::{Options, ParseError, expected};
 use crate::history::{is_plain_name, quote_name};
 use crate::{Action, History, MicroOp, Operation, Outcome, Value};
 
 /// Reads a history in this format, without linking the other readers.
 pub fn parse(text: &str) -> Result<History, ParseError> {
-    let parsed = Builder::read(text, &mut |_| {}, &read);
+    let parsed = Builder::read(text, &Options::default(), &mut |_| {}, &read).parsed;
     parsed.error.map_or(Ok(parsed.history), Err)
 }
 
@@ -67,7 +67,7 @@ fn read_operation(builder: &mut Builder<'_>, line: &str) -> Result<(), String> {
     reader.finish().map_err(|_| expected("a name without spaces", process))?;
 
     let mut reader = Reader::new(what);
-    let MicroOp { key, action } = match reader.token() {
+    let MicroOp { key, action } = match &*builder::lowercase(reader.token()) {
         "txn" => {
             let mut micro_ops = Vec::new();
             while reader.peek().is_some() {
@@ -86,7 +86,7 @@ fn read_times(text: &str) -> Result<(u64, Outcome), String> {
     let halves =
         text.split_once('.').and_then(|(called, rest)| Some((called, rest.strip_prefix('.')?)));
     let (called, end) = halves.ok_or_else(|| expected("times such as 0..20 or 40..?", text))?;
-    let outcome = match end.strip_suffix("failed") {
+    let outcome = match builder::lowercase(end).strip_suffix("failed") {
         Some(time) => Outcome::Failed(builder::time(time)?),
         None if end.trim() == "?" => Outcome::Unknown,
         None => Outcome::Ok(builder::time(end)?),
@@ -102,7 +102,7 @@ fn read_action(
 ) -> Result<MicroOp, String> {
     let is_ok = matches!(outcome, Outcome::Ok(_));
     let key = read_name(reader)?;
-    let action = if verb == "cas" {
+    let action = if verb.eq_ignore_ascii_case("cas") {
         Action::Cas(read_value(reader)?, read_value(reader)?)
     } else {
         let blank = builder::action(verb, Value::Nil, is_ok)?;
@@ -133,6 +133,9 @@ fn read_name(reader: &mut Reader<'_>) -> Result<String, String> {
 fn read_value(reader: &mut Reader<'_>) -> Result<Value, String> {
     let (first, found) = (reader.peek(), reader.rest);
     match reader.value()? {
+        Value::Text(word) if first != Some(b'"') && word.eq_ignore_ascii_case("nil") => {
+            Ok(Value::Nil)
+        }
         Value::Text(_) if first != Some(b'"') => {
             Err(expected("a whole number, nil, a quoted string, or a list", found))
         }

@@ -1,19 +1,27 @@
 //! Reads and writes histories. A file's format is detected from its content.
 //!
 //! In every format, the first lines may declare `type: queue` and `initial: 0`, as comments where
-//! the format has no other place for them.
+//! the format has no other place for them. [`Options`] lists what can be declared.
 
 mod builder;
 mod catalog;
 mod csv;
 mod edn;
+pub mod encoding;
+mod export;
+pub mod file;
 mod jepsen;
 mod jepsen_writer;
 pub mod lines;
+mod options;
+mod reading;
 
 use crate::History;
 use builder::Builder;
 pub use catalog::Format;
+pub use export::{Export, export};
+pub use options::{NilReads, Options, Ties};
+pub use reading::{Reading, Terms};
 use serde::{Deserialize, Serialize};
 
 /// The size of the largest file that is read.
@@ -60,14 +68,36 @@ pub fn read(text: &str) -> Parsed {
 
 /// Like [`read`], and reports how much of the text has been read whenever that percentage grows.
 pub fn read_with_progress(text: &str, on_progress: &mut dyn FnMut(usize)) -> Parsed {
-    Builder::read(text, on_progress, &|builder, body| {
+    read_with(text, &Options::default(), on_progress).parsed
+}
+
+/// Like [`read_with_progress`], with options that override what the file declares.
+pub fn read_with(text: &str, options: &Options, on_progress: &mut dyn FnMut(usize)) -> Reading {
+    Builder::read(&encoding::normalize(text), options, on_progress, &|builder, body| {
+        let body = body.trim_end().strip_suffix(builder::FENCE).unwrap_or(body);
         builder.format = detect(body);
         match builder.format {
             Format::Faultline => lines::read(builder, body),
             Format::Csv => csv::read(builder, body),
             _ => jepsen::read(builder, body),
-        }
+        }?;
+        builder.require_evidence()
     })
+}
+
+/// Like [`read_with`], for a file's bytes, in any encoding and compressed or not.
+///
+/// # Errors
+/// A sentence, if the bytes are not text.
+pub fn read_bytes(
+    bytes: &[u8],
+    options: &Options,
+    on_progress: &mut dyn FnMut(usize),
+) -> Result<Reading, String> {
+    let decoded = file::unpack(bytes)?;
+    let mut reading = read_with(&decoded.text, options, on_progress);
+    reading.parsed.notes.extend(decoded.note);
+    Ok(reading)
 }
 
 /// Writes a history. Jepsen's formats number the processes, and keep only the order of the times.
@@ -79,23 +109,24 @@ pub fn write(history: &History, format: Format) -> String {
     }
 }
 
-/// Goes by the first line after the header. Only a log can start with unrelated lines.
+/// Goes by the first line after the header. Only a log or a table can start with unrelated lines.
 fn detect(body: &str) -> Format {
     let first = body.lines().next().unwrap_or_default().trim();
     let is_logged = |line: &str| line.contains("jepsen.") && jepsen::split_columns(line).is_some();
-    if first.starts_with(['{', '#']) {
+    if csv::has_header(body) {
+        Format::Csv
+    } else if first.starts_with(['{', '#']) {
         Format::JepsenEdn
     } else if jepsen::split_columns(first).is_some_and(|(prefix, ..)| prefix.is_empty()) {
         Format::JepsenText
-    } else if first
-        .strip_prefix(['[', '('])
-        .is_some_and(|rest| !rest.starts_with(char::is_alphanumeric))
-    {
+    } else if first.strip_prefix(['[', '(']).is_some_and(|rest| {
+        rest.trim_start().chars().next().is_none_or(|next| "{#;])".contains(next))
+    }) {
         Format::Knossos
-    } else if first.contains(',') && !first.contains([':', '@']) {
-        Format::Csv
     } else if body.lines().any(is_logged) {
         Format::PorcupineLog
+    } else if first.contains([',', ';', '\t']) && !first.contains([':', '@']) {
+        Format::Csv
     } else {
         Format::Faultline
     }

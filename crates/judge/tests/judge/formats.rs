@@ -23,7 +23,7 @@ const SAMPLES: [(Format, &str, &str); 12] = [
         Format::Knossos,
         "; a comment\n({:process 1 :type :invoke :f :read}\n{:process 1 :type :ok :f :read :value 0}
           {:process 1 :type :invoke :f :read} {:process 1 :type :ok :f :read :value nil})",
-        "1: read x 0 @ 10..20\n1: read x ? @ 30..?\n",
+        "initial: nil\n1: read x 0 @ 10..20\n1: read x ? @ 30..?\n",
     ),
     (
         Format::JepsenText,

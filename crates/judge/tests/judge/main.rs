@@ -7,7 +7,10 @@ mod consistency;
 mod formats;
 mod generate;
 mod isolation;
+mod links;
+mod real_files;
 mod scale;
+mod tables;
 mod workloads;
 
 use judge::{Budget, History, Model, Report, Verdict, Violation};

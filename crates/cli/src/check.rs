@@ -1,0 +1,145 @@
+//! `faultline judge`: reads each file, runs the checkers, and hands their verdicts to a printer.
+
+use crate::arguments::Judge;
+use crate::input::{self, Unreadable};
+use crate::json::Json;
+use crate::output::Output;
+use crate::promise::{Name, Promise};
+use crate::text::Text;
+use crate::{Status, link};
+use judge::format::{Options, Reading};
+use judge::{Budget, Model, Progress, Verdict};
+use std::cell::RefCell;
+use std::path::Path;
+use std::time::Duration;
+
+const PROGRESS_EVERY: Duration = Duration::from_millis(100);
+/// Under a time limit, a model gets [`Budget::LARGE_STEPS`] once more for each this many seconds.
+const SECONDS_PER_BUDGET: u64 = 10;
+const BUDGETS_MAX: u64 = 10_000;
+
+/// Shows what is found out about one file.
+pub trait Printer {
+    /// A model is known to be violated. Its verdict follows once the violation is narrowed down.
+    fn violation(&mut self, _model: Model) {}
+    fn verdict(&mut self, promise: Promise, verdict: &Verdict);
+    fn finish(
+        &mut self,
+        status: Status,
+        required: &[Promise],
+        link: Option<Result<String, String>>,
+    );
+}
+
+pub fn run(arguments: &Judge, output: &Output) -> Status {
+    let names = [&arguments.model[..], &arguments.consistency_models[..]].concat();
+    let mut options = arguments.reading.options();
+    names.iter().for_each(|name| name.inform(&mut options));
+    let job = Job { arguments, names, options, output };
+    let mut worst = Status::Satisfied;
+    for given in &arguments.files {
+        let paths = input::histories(given).unwrap_or_else(|unreadable| {
+            worst = job.refuse(given, &unreadable);
+            Vec::new()
+        });
+        for path in paths {
+            worst = worst.max(job.judge(&path).unwrap_or_else(|why| job.refuse(&path, &why)));
+        }
+    }
+    worst
+}
+
+struct Job<'a> {
+    arguments: &'a Judge,
+    names: Vec<Name>,
+    options: Options,
+    output: &'a Output,
+}
+
+impl Job<'_> {
+    fn refuse(&self, path: &Path, unreadable: &Unreadable) -> Status {
+        unreadable.report(path, self.output);
+        if self.arguments.json {
+            Json::refuse(path, unreadable, self.output);
+        }
+        Status::Unreadable
+    }
+
+    fn judge(&self, path: &Path) -> Result<Status, Unreadable> {
+        let reading = input::read(path, &self.options, self.output)?;
+        let required = Promise::required(&self.names, &reading)?;
+        let mut printer: Box<dyn Printer> = if self.arguments.json {
+            Box::new(Json::new(path, &reading, self.output))
+        } else {
+            Box::new(Text::start(path, &reading, self.output))
+        };
+        let verdicts = self.check(&reading, &required, &mut *printer);
+        let worst = verdicts.iter().rev().max_by_key(|(_, verdict)| Status::of(verdict));
+        let status = worst.map_or(Status::Undecided, |(_, verdict)| Status::of(verdict));
+        let link = worst.filter(|_| self.arguments.link).map(|(promise, verdict)| {
+            link::address(&self.arguments.site, &reading, *promise, verdict)
+        });
+        printer.finish(status, &required, link);
+        Ok(status)
+    }
+
+    /// Returns the verdicts of the required promises.
+    fn check(
+        &self,
+        reading: &Reading,
+        required: &[Promise],
+        printer: &mut dyn Printer,
+    ) -> Vec<(Promise, Verdict)> {
+        let history = &reading.parsed.history;
+        let (printer, mut verdicts) = (RefCell::new(printer), Vec::new());
+        let mut tell = |promise: Promise, verdict: &Verdict| {
+            let verdict = reading.terms.qualify(verdict.clone());
+            printer.borrow_mut().verdict(promise, &verdict);
+            verdicts.extend(required.contains(&promise).then_some((promise, verdict)));
+        };
+        let mut on_progress = self.timer();
+        let budgets =
+            self.arguments.time_limit.map_or(0, |limit| limit.as_secs() / SECONDS_PER_BUDGET);
+        let steps = Budget::LARGE_STEPS * (1 + budgets.min(BUDGETS_MAX));
+        if !self.names.is_empty() {
+            for &promise in required {
+                let mut on_violation = |model| {
+                    if promise == Promise::Model(model) {
+                        printer.borrow_mut().violation(model);
+                    }
+                };
+                let budget = Budget::new(steps).with_progress(&mut on_progress);
+                tell(promise, &promise.check(history, &mut budget.on_violation(&mut on_violation)));
+            }
+            return verdicts;
+        }
+        for workload in reading.terms.workloads(&reading.parsed.history) {
+            tell(Promise::Workload(workload), &workload.check(history));
+        }
+        if !reading.terms.models(&reading.parsed.history).is_empty() {
+            judge::check(
+                history,
+                &mut Budget::new(steps)
+                    .with_progress(&mut on_progress)
+                    .on_violation(&mut |model| printer.borrow_mut().violation(model))
+                    .on_verdict(&mut |model, verdict| tell(Promise::Model(model), verdict)),
+            );
+        }
+        verdicts
+    }
+
+    /// A listener that shows progress, and stops every search once the time is up.
+    #[expect(clippy::disallowed_types, reason = "a time limit is in the user's time")]
+    fn timer(&self) -> impl FnMut(Progress) -> bool {
+        let (began, mut shown) = (std::time::Instant::now(), Duration::ZERO);
+        move |Progress { model, done, total, .. }| {
+            let elapsed = began.elapsed();
+            if elapsed >= shown + PROGRESS_EVERY {
+                shown = elapsed;
+                let (name, seconds) = (model.name(), elapsed.as_secs());
+                self.output.progress(&format!("{name}: {done} of {total} operations, {seconds} s"));
+            }
+            self.arguments.time_limit.is_none_or(|limit| elapsed < limit)
+        }
+    }
+}

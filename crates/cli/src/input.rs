@@ -1,0 +1,81 @@
+//! Finds and reads the files that the command line names.
+
+use crate::output::Output;
+use judge::format::{self, BYTES_MAX, Options, Reading, file};
+use std::fs::{self, File};
+use std::io::{self, Read};
+use std::path::{Path, PathBuf};
+
+/// Why there is no history.
+pub struct Unreadable {
+    pub line: Option<usize>,
+    pub says: String,
+}
+
+impl From<String> for Unreadable {
+    fn from(says: String) -> Self {
+        Unreadable { line: None, says }
+    }
+}
+
+impl From<io::Error> for Unreadable {
+    fn from(error: io::Error) -> Self {
+        format!("This cannot be read: {error}.").into()
+    }
+}
+
+impl Unreadable {
+    /// As compilers write it, so that an editor can jump there.
+    pub fn report(&self, path: &Path, output: &Output) {
+        let line = self.line.map(|line| format!(":{line}")).unwrap_or_default();
+        output.warn(&format!("{}{line}: {}", name(path), self.says));
+    }
+}
+
+fn is_stdin(path: &Path) -> bool {
+    path.as_os_str() == "-"
+}
+
+pub fn name(path: &Path) -> String {
+    if is_stdin(path) { "standard input".to_owned() } else { path.display().to_string() }
+}
+
+/// The path itself, or the history of each run in a folder.
+pub fn histories(path: &Path) -> Result<Vec<PathBuf>, Unreadable> {
+    if is_stdin(path) || !path.is_dir() {
+        return Ok(vec![path.to_owned()]);
+    }
+    let (mut files, mut folders) = (Vec::new(), vec![path.to_owned()]);
+    while let Some(folder) = folders.pop() {
+        for entry in fs::read_dir(folder)? {
+            // A link such as `store/latest` is not followed: it names a run that is there anyway.
+            let entry = entry?;
+            if entry.file_type()?.is_dir() { &mut folders } else { &mut files }.push(entry.path());
+        }
+    }
+    files.sort();
+    let with_slashes =
+        |file: &PathBuf| file.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/");
+    let found = file::find_histories(&files.iter().map(with_slashes).collect::<Vec<_>>())?;
+    Ok(found.into_iter().map(|index| files[index].clone()).collect())
+}
+
+/// A history without a mistake.
+pub fn read(path: &Path, options: &Options, output: &Output) -> Result<Reading, Unreadable> {
+    let source: Box<dyn Read> = if is_stdin(path) {
+        Box::new(io::stdin())
+    } else {
+        let opened = File::open(path)?;
+        file::check_size(opened.metadata()?.len())?;
+        Box::new(opened)
+    };
+    // A pipe has no size to ask for. One byte more than the limit shows that it is too long.
+    let mut bytes = Vec::new();
+    source.take(BYTES_MAX as u64 + 1).read_to_end(&mut bytes)?;
+    let mut on_progress = |percent| output.progress(&format!("Reading: {percent}%"));
+    let mut reading = format::read_bytes(&bytes, options, &mut on_progress)?;
+    match reading.parsed.error.take() {
+        Some(error) => Err(Unreadable { line: Some(error.line), says: error.says }),
+        None => Ok(reading),
+    }
+}

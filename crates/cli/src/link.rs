@@ -1,0 +1,41 @@
+//! The address that opens a verdict in the judge's page.
+
+use crate::promise::Promise;
+use judge::format::{self, Format, Reading};
+use judge::{Budget, Verdict};
+
+/// Of a longer history, a link holds only the violation, if that stands on its own.
+const WHOLE_OPERATIONS_MAX: usize = 500;
+/// Chromium takes 2 MB, and Firefox 1 MB, but a line of a log should stay well below either.
+const TEXT_BYTES_MAX: usize = 200_000;
+
+/// The error is a sentence.
+pub fn address(
+    site: &str,
+    reading: &Reading,
+    promise: Promise,
+    verdict: &Verdict,
+) -> Result<String, String> {
+    let whole = &reading.parsed.history;
+    let model = if let Promise::Model(model) = promise { Some(model) } else { None };
+    let excerpt = match (model, verdict) {
+        (Some(model), Verdict::Violated(found))
+            if whole.operations.len() > WHOLE_OPERATIONS_MAX =>
+        {
+            Some(whole.excerpt(&found.operations)).filter(|excerpt| {
+                let again = model.check(excerpt, &mut Budget::default());
+                matches!(again, Verdict::Violated(again) if again.anomaly == found.anomaly)
+            })
+        }
+        _ => None,
+    };
+    let history = excerpt.as_ref().unwrap_or(whole);
+    let workload =
+        if let Promise::Workload(one) = promise { Some(one) } else { reading.terms.workload };
+    let text = format::export(history, workload, Format::Faultline).text;
+    let page = format!("{}/judge/", site.trim_end_matches('/').trim_end_matches("/judge"));
+    if text.len() > TEXT_BYTES_MAX {
+        return Err(format!("This history is too long for a link. Drop the file on {page}"));
+    }
+    Ok(page + &judge::link::encode(&text, model))
+}

@@ -1,0 +1,229 @@
+//! Runs the `faultline` program as a CI job would.
+
+#![cfg(test)]
+
+use serde_json::{Value, json};
+use std::fs;
+use std::io::Write as _;
+use std::process::{Command, Stdio};
+use tempfile::TempDir;
+
+const GOOD: &str = "A: write x 1 @ 0..10\nB: read x 1 @ 20..30\n";
+const STALE: &str = "# A stale read.\nA: write x 1 @ 0..10\nB: read x 0 @ 20..30\n";
+const FAILED: &str = "A: write x 1 @ 0..10 failed\n";
+const WRITE_SKEW: &str =
+    "A: txn read x [], append y 1 @ 0..10\nB: txn read y [], append x 1 @ 0..10\n";
+
+struct Ran {
+    status: i32,
+    stdout: String,
+    stderr: String,
+}
+
+fn faultline(arguments: &str) -> Command {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_faultline"));
+    command.args(arguments.split_whitespace()).env_remove("FAULTLINE_SITE");
+    command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    command
+}
+
+fn finish(command: &mut Command, input: &str) -> Ran {
+    let mut child = command.spawn().unwrap();
+    // On bad usage, the program ends without reading.
+    let _ = child.stdin.take().unwrap().write_all(input.as_bytes());
+    let output = child.wait_with_output().unwrap();
+    let [stdout, stderr] =
+        [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
+    Ran { status: output.status.code().unwrap(), stdout, stderr }
+}
+
+fn judge(options: &str, input: &str) -> Ran {
+    finish(&mut faultline(&format!("judge - {options}")), input)
+}
+
+fn folder(files: &[(&str, &str)]) -> TempDir {
+    let folder = TempDir::new().unwrap();
+    for (name, text) in files {
+        let path = folder.path().join(name);
+        fs::create_dir_all(path.parent().unwrap()).unwrap();
+        fs::write(path, text).unwrap();
+    }
+    folder
+}
+
+fn run_in(folder: &TempDir, arguments: &str) -> Ran {
+    finish(faultline(arguments).current_dir(folder), "")
+}
+
+/// Jepsen's history.txt of operations that succeed one after another: `process function value`.
+fn serial(operations: &str) -> String {
+    let events = |operation: &str| {
+        let [process, f, value] = operation.trim().splitn(3, ' ').collect::<Vec<_>>()[..] else {
+            panic!("{operation}")
+        };
+        let argument = if matches!(f, "read" | "generate") { "nil" } else { value };
+        format!("{process} :invoke :{f} {argument}\n{process} :ok :{f} {value}\n")
+    };
+    operations.split(';').map(events).collect()
+}
+
+#[test]
+fn the_status_is_the_worst_of_all_files() {
+    let files = folder(&[("good", GOOD), ("stale", STALE), ("failed", FAILED), ("empty", "")]);
+    for (names, status) in [
+        ("good", 0),
+        ("stale", 1),
+        ("empty", 2),
+        ("failed", 3),
+        ("good failed good", 3),
+        ("failed stale failed", 1),
+        ("stale missing failed", 2),
+        ("", 2),
+    ] {
+        assert_eq!(run_in(&files, &format!("judge {names}")).status, status, "{names}");
+    }
+    let ran = run_in(&files, "judge missing good");
+    assert!(
+        ran.stderr.starts_with("missing: ")
+            && ran.stdout.ends_with("good: satisfied (linearizable)\n")
+    );
+}
+
+#[test]
+fn every_verdict_is_printed_once_and_a_violation_names_its_lines() {
+    let ran = judge("", STALE);
+    for model in judge::Model::CONSISTENCY {
+        let heading = format!("{}: ", model.name());
+        assert_eq!(ran.stdout.lines().filter(|line| line.starts_with(&heading)).count(), 1);
+    }
+    for words in ["linearizable: violated", "sequential: satisfied", "  line 3: B: read x 0"] {
+        assert!(ran.stdout.lines().any(|line| line == words), "{words}\n{}", ran.stdout);
+    }
+    assert_eq!(ran.stderr, "", "progress is for terminals");
+}
+
+#[test]
+fn options_choose_the_promise_and_settle_what_the_file_leaves_open() {
+    let queue = "A: enqueue q 1 @ 0..1\nA: enqueue q 2 @ 2..3\nB: dequeue q 2 @ 4..5";
+    let converges = serial("0 broadcast 1; 1 read []; 1 read [1]");
+    let lagging = serial("0 add 2; 1 read 0; 1 read 2");
+    let overdrawn = serial("0 read {0 -1, 1 11}");
+    let tied = "process,action,value,called,returned\nA,write,1,1,2\nB,read,,2,3";
+    for (input, options, status) in [
+        (STALE, "--model sequential", 0),
+        (STALE, "--model sequential,linearizable", 1),
+        (STALE, "--model cas-register", 1),
+        (STALE, "--model snapshot-isolation", 2),
+        (STALE, "--model list-append", 2),
+        (STALE, "--time-limit 0", 2),
+        (WRITE_SKEW, "", 1),
+        (WRITE_SKEW, "--model snapshot-isolation", 0),
+        (WRITE_SKEW, "--model linearizable", 1),
+        (WRITE_SKEW, "-m list-append --plot-format svg --cycle-search-timeout 1000", 1),
+        (WRITE_SKEW, "-m list-append --consistency-models read-committed,PL-SI", 0),
+        (WRITE_SKEW, "-m list-append -c strong-serializable", 1),
+        (WRITE_SKEW, "-c read-atomic", 0),
+        (WRITE_SKEW, "-c update-serializable", 3),
+        ("A: txn read x [7] @ 0..1", "-c read-atomic", 1),
+        (queue, "", 1),
+        (queue, "--type bag", 0),
+        (&serial("0 read -1"), "", 1),
+        (&serial("0 read -1"), "--initial -1", 0),
+        (&serial("0 write 1; 1 read nil"), "--nil-reads any", 0),
+        (&serial("0 write 1; 1 read [1]"), "--model comments", 0),
+        (&serial("0 write 1; 0 write 2; 1 read [2]"), "--model comments", 1),
+        (tied, "", 0),
+        (tied, "--ties ordered", 1),
+        (&converges, "", 0),
+        (&converges, "--model eventual", 0),
+        (&converges, "--model linearizable", 1),
+        (&serial("0 broadcast 1; 1 read []"), "", 1),
+        (&lagging, "", 1),
+        (&lagging, "--model g-counter", 0),
+        (&serial("0 generate 1; 1 generate 2"), "", 0),
+        (&serial("0 generate 1; 1 generate 1"), "", 1),
+        (&overdrawn, "--model bank", 1),
+        (&overdrawn, "--allow-negative-balances", 0),
+        (&overdrawn, "-n --total-amount 100", 1),
+    ] {
+        let ran = judge(options, input);
+        assert_eq!(ran.status, status, "{options}\n{input}\n{}{}", ran.stdout, ran.stderr);
+    }
+    assert!(judge("", queue).stdout.contains("--type bag"));
+    assert!(judge("--model linearisable", GOOD).stderr.contains("linearizable, sequential"));
+}
+
+#[test]
+fn json_has_one_object_for_each_file() {
+    let files = folder(&[("stale", STALE), ("typo", "A: write x 1 @ 0..1\nB: reed x 1 @ 2..3")]);
+    let ran = run_in(&files, "judge --json stale typo");
+    let objects: Vec<Value> = ran.stdout.lines().map(|line| line.parse().unwrap()).collect();
+    let [stale, typo] = &objects[..] else { panic!("{}", ran.stdout) };
+    assert_eq!(
+        (&stale["result"], &stale["required"]),
+        (&json!("violated"), &json!(["linearizable"]))
+    );
+    assert_eq!(stale["verdicts"][0]["operations"][1], json!({"line": 3, "says": "B: read x 0"}));
+    assert_eq!((&typo["status"], &typo["error"]["line"]), (&json!(2), &json!(2)));
+    assert!(ran.stderr.starts_with("typo:2: expected"));
+}
+
+#[test]
+fn a_search_that_runs_out_of_time_is_undecided() {
+    let ran = judge("--model linearizable --time-limit 0.000000001", GOOD);
+    assert!(ran.status == 3 && ran.stdout.contains("time limit"), "{}", ran.stdout);
+}
+
+#[test]
+fn a_link_holds_a_short_history_whole_and_the_violation_of_a_long_one() {
+    let linked = |input: &str| {
+        let stdout = judge("--link --site https://example.org/faultline", input).stdout;
+        let start = "link: https://example.org/faultline/judge/#h=";
+        judge::link::decode(stdout.lines().find_map(|line| line.strip_prefix(start)).unwrap())
+            .unwrap()
+    };
+    assert_eq!(linked(GOOD), (GOOD.to_owned(), Some(judge::Model::Linearizable)));
+    let padding: String = (0..600).map(|n| format!("C: write y {n} @ {n}..{}\n", n + 1)).collect();
+    assert_eq!(linked(&(padding + STALE)).0, STALE.split_once('\n').unwrap().1);
+}
+
+#[test]
+fn each_run_in_a_store_folder_is_judged() {
+    let store = folder(&[
+        ("store/kv/1/history.edn", GOOD),
+        ("store/kv/1/history.txt", STALE),
+        ("store/kv/2/history.txt", STALE),
+        ("store/kv/3/results.edn", ""),
+    ]);
+    let statuses = ["store/kv/1", "store", "store/kv/3"]
+        .map(|path| run_in(&store, &format!("judge {path}")).status);
+    assert_eq!(statuses, [0, 1, 2]);
+}
+
+#[test]
+fn a_file_past_the_limit_is_refused_by_its_size() {
+    let files = folder(&[]);
+    fs::File::create(files.path().join("huge")).unwrap().set_len(65 << 20).unwrap();
+    let ran = run_in(&files, "judge huge");
+    assert!(ran.status == 2 && ran.stderr.contains("larger than 64 MB"), "{}", ran.stderr);
+}
+
+#[test]
+fn a_closed_pipe_changes_neither_the_status_nor_standard_error() {
+    let (reader, writer) = std::io::pipe().unwrap();
+    drop(reader);
+    let ran = finish(faultline("judge -").stdout(writer), STALE);
+    assert_eq!((ran.status, ran.stderr.as_str()), (1, ""));
+}
+
+#[test]
+fn a_converted_history_keeps_its_verdict_and_warns_of_other_checkers() {
+    for format in judge::format::Format::ALL {
+        let ran = finish(&mut faultline(&format!("convert - --to {}", format.name())), STALE);
+        assert_eq!((ran.status, judge("", &ran.stdout).status), (0, 1), "{format:?}");
+    }
+    let files = folder(&[("keys", "A: write x 1 @ 0..1\nA: write y 1 @ 2..3")]);
+    let ran = run_in(&files, "convert keys --to porcupine-log -o log");
+    assert!(ran.stdout.is_empty() && ran.stderr.starts_with("warning: Porcupine"));
+    assert_eq!(run_in(&files, "judge log").status, 0);
+}

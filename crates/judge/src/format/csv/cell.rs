@@ -1,0 +1,89 @@
+//! What the text of one cell means.
+
+use crate::format::builder::lowercase;
+use crate::format::edn::Reader;
+use crate::format::jepsen::json;
+use crate::{Outcome, Value};
+
+/// How programs and spreadsheets write that there is no value.
+const BLANKS: [&str; 9] = ["", "nil", "null", "none", "na", "n/a", "#n/a", "nan", "\\n"];
+
+pub fn is_blank(cell: &str) -> bool {
+    BLANKS.iter().any(|blank| blank.eq_ignore_ascii_case(cell))
+}
+
+/// Quotes remain on a cell that has a space before them.
+pub fn unquote(cell: &str) -> &str {
+    cell.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).unwrap_or(cell)
+}
+
+/// The outcome that a word names, with 0 as its time.
+pub fn outcome(cell: &str) -> Option<Outcome> {
+    match lowercase(cell).trim_start_matches(':') {
+        "ok" | "success" | "succeeded" => Some(Outcome::Ok(0)),
+        "fail" | "failed" | "failure" => Some(Outcome::Failed(0)),
+        "info" | "unknown" | "timeout" => Some(Outcome::Unknown),
+        _ => None,
+    }
+}
+
+/// The name of a process or a key. A data frame writes 1 as `1.0` if its column has a gap.
+pub fn name(cell: &str) -> &str {
+    let whole = cell.strip_suffix(".0").or_else(|| cell.strip_suffix(",0"));
+    whole.filter(|whole| whole.parse::<i64>().is_ok()).unwrap_or(cell)
+}
+
+/// A number, a collection or string in JSON or EDN, or else the text as it stands.
+pub fn value(cell: &str, decimal_mark: Option<char>) -> Value {
+    if matches!(&*lowercase(cell), "nil" | "null") {
+        return Value::Nil;
+    }
+    if let Some(number) = whole_number(cell, decimal_mark) {
+        return Value::Int(number);
+    }
+    let edn = || {
+        let mut reader = Reader::new(cell);
+        reader.value().ok().filter(|_| reader.rest.is_empty())
+    };
+    let structured = match cell.as_bytes() {
+        [b'[' | b'{', ..] => json::parse(cell).or_else(edn),
+        [b'"' | b'(' | b':', ..] | [b'#', b'{', ..] => edn(),
+        _ => None,
+    };
+    structured.unwrap_or_else(|| Value::Text(cell.to_owned()))
+}
+
+/// `1`, `1.0`, `1,0`, `1E+03`, or `1,000`. Three digits after a mark make a number only if the
+/// table's decimal mark is known.
+fn whole_number(cell: &str, decimal_mark: Option<char>) -> Option<i64> {
+    let cell = cell.replace('−', "-");
+    let is_grouping = |c: char| match c {
+        '.' | ',' => decimal_mark.is_some_and(|mark| mark != c),
+        _ => matches!(c, '\u{a0}' | '\u{202f}'),
+    };
+    if cell.contains(is_grouping) && cell.split(is_grouping).skip(1).all(|group| group.len() == 3) {
+        return cell.replace(is_grouping, "").parse().ok();
+    }
+    let has_three = cell.split_once(['.', ',']).is_some_and(|(_, after)| after.len() == 3);
+    // `12e3` is more likely an ID in hexadecimal, and `1.` a text.
+    let is_text = cell.contains(['e', 'E']) && !cell.contains("E+") || cell.ends_with(['.', ',']);
+    let is_number = !is_text && (decimal_mark.is_some() || !has_three);
+    json::whole_number(&cell.replace(',', ".")).filter(|_| is_number)
+}
+
+/// Fails on a number such as `1.70001E+12`, whose last digits a spreadsheet has dropped.
+pub fn require_all_digits(cell: &str) -> Result<(), String> {
+    let dropped = || {
+        let (digits, exponent) = cell.split_once("E+")?;
+        let fraction = digits.split_once(['.', ',']).map_or("", |(_, fraction)| fraction);
+        digits.replace(',', ".").parse::<f64>().ok()?;
+        exponent.parse::<usize>().ok()?.checked_sub(fraction.len())
+    };
+    if dropped().is_some_and(|digits| digits > 3) {
+        return Err(format!(
+            "a spreadsheet has rounded “{cell}”, so different numbers may look alike. Format the \
+             column as whole numbers, and save it again."
+        ));
+    }
+    Ok(())
+}

@@ -1,0 +1,183 @@
+//! Histories as tables: CSV as in RFC 4180, and as spreadsheets and data frames save it.
+
+mod cell;
+mod header;
+mod ties;
+mod times;
+
+pub use header::has_header;
+
+use super::builder::{self, Builder, DEFAULT_KEY};
+use super::{Ties, expected, jepsen_writer};
+use crate::{History, Operation, Outcome, Value};
+use csv::StringRecord;
+use header::{COLUMNS, Header};
+use times::{Clock, Time};
+
+pub fn read(builder: &mut Builder<'_>, body: &str) -> Result<(), String> {
+    let mut spans = Vec::new();
+    let result = header::read(builder, body).and_then(|(header, rows)| {
+        let mut table = Table::survey(header, rows);
+        table.header.note_ignored(builder, &table.is_filled);
+        table.read(builder, rows, &mut spans)
+    });
+    let rule = builder.option(|options| options.ties).unwrap_or(Ties::Overlap);
+    builder.notes.extend(ties::assign_times(&mut builder.history.operations, &spans, rule));
+    builder.start_at_nil();
+    result
+}
+
+/// Calls `visit` with the cells of each row and its text, from the end of the row before.
+fn for_each_row<'a>(
+    text: &'a str,
+    delimiter: u8,
+    mut visit: impl FnMut(&StringRecord, &'a str) -> Result<(), String>,
+) -> Result<(), String> {
+    let mut reader = csv::ReaderBuilder::new()
+        .delimiter(delimiter)
+        .has_headers(false)
+        .flexible(true)
+        .from_reader(text.as_bytes());
+    let (mut cells, mut start) = (StringRecord::new(), 0);
+    while reader.read_record(&mut cells).map_err(|_| expected("a row", &text[start..]))? {
+        let end = reader.position().byte() as usize;
+        visit(&cells, &text[start..end])?;
+        start = end;
+    }
+    Ok(())
+}
+
+/// What only all rows together can tell about a cell.
+struct Table {
+    header: Header,
+    clock: Clock,
+    /// Whether each column has anything in it.
+    is_filled: Vec<bool>,
+    /// Words such as `None` that some operation writes, so that they cannot mean “no value”.
+    written_blanks: Vec<String>,
+}
+
+impl Table {
+    fn survey(header: Header, rows: &str) -> Self {
+        let mut clock = Clock::new(header.delimiter);
+        let (mut is_filled, mut written_blanks) = (vec![false; header.names.len()], Vec::new());
+        // A mistake is reported when its row is read.
+        let _ = for_each_row(rows, header.delimiter, |cells, _| {
+            let [_, verb, _, value, called, returned, _] =
+                header.pick(cells).map(Option::unwrap_or_default);
+            clock.survey(called);
+            clock.survey(returned);
+            for (is_filled, cell) in is_filled.iter_mut().zip(cells) {
+                *is_filled |= !cell.trim().is_empty();
+            }
+            if cell::is_blank(value)
+                && builder::needs_argument(&builder::lowercase(verb))
+                && !written_blanks.iter().any(|known| known == value)
+            {
+                written_blanks.push(value.to_owned());
+            }
+            Ok(())
+        });
+        Table { header, clock, is_filled, written_blanks }
+    }
+
+    fn read(
+        &mut self,
+        builder: &mut Builder<'_>,
+        rows: &str,
+        spans: &mut Vec<[Time; 2]>,
+    ) -> Result<(), String> {
+        for_each_row(rows, self.header.delimiter, |cells, text| {
+            let row = text.trim_start_matches(['\r', '\n']);
+            builder.line += text[..text.len() - row.len()].matches('\n').count();
+            builder.advance_to(row);
+            if self.header.is_operation(cells, row)? {
+                spans.push(self.read_operation(builder, cells)?);
+            }
+            builder.line += row.matches('\n').count();
+            Ok(())
+        })
+    }
+
+    /// Adds an operation without its times, and returns them.
+    fn read_operation(
+        &mut self,
+        builder: &mut Builder<'_>,
+        cells: &StringRecord,
+    ) -> Result<[Time; 2], String> {
+        let fields = self.header.pick(cells);
+        let [process, verb, _, _, called, returned, outcome] =
+            fields.map(|field| cell::unquote(field.unwrap_or_default()));
+        let [_, _, key, value, ..] = fields;
+        fields.into_iter().flatten().try_for_each(cell::require_all_digits)?;
+        let has_returned = !cell::is_blank(returned) && returned != "?";
+        let outcome = match cell::outcome(outcome) {
+            Some(outcome) => outcome,
+            None if !cell::is_blank(outcome) => {
+                return Err(expected("ok, fail, or info as the outcome", outcome));
+            }
+            None if has_returned => Outcome::Ok(0),
+            None => Outcome::Unknown,
+        };
+        let is_ok = matches!(outcome, Outcome::Ok(_));
+        let called = self.clock.read(called)?;
+        let is_timed = is_ok || has_returned && outcome != Outcome::Unknown;
+        let returned = if is_timed { self.clock.read(returned)? } else { called };
+        if returned < called {
+            return Err(builder::RETURNS_EARLY.to_owned());
+        }
+        if process.is_empty() {
+            return Err(expected("the name of a process", ""));
+        }
+        let verb = builder::lowercase(verb);
+        let has_argument = builder::needs_argument(&verb);
+        let parsed_value = match value {
+            Some("") if has_argument => {
+                return Err(format!(
+                    "this {verb} has no value. Fill it in, or write nil for an empty value."
+                ));
+            }
+            None if has_argument => return Err(self.header.missing("value")),
+            Some(text) if !cell::is_blank(text) || self.is_written(text) => {
+                cell::value(text, self.clock.decimal_mark())
+            }
+            _ => Value::Nil,
+        };
+        let key = key.map_or(DEFAULT_KEY, cell::name);
+        let (key, action) = builder.keyed_action(&verb, key, parsed_value, is_ok)?;
+        if value.is_none() && action.has_result() {
+            return Err(self.header.missing("value"));
+        }
+        let process = builder.process(cell::name(process));
+        builder.push(Operation { process, key, action, called: 0, outcome })?;
+        Ok([called, returned])
+    }
+
+    fn is_written(&self, blank: &str) -> bool {
+        !blank.is_empty() && self.written_blanks.iter().any(|known| known == blank)
+    }
+}
+
+pub fn write(history: &History) -> String {
+    let mut text = builder::header(history, "# ", None);
+    if ties::exist(history) {
+        text += "# ties: ordered\n";
+    }
+    let mut table = csv::Writer::from_writer(text.into_bytes());
+    // Writing rows of one length to memory does not fail.
+    let _ = table.write_record(COLUMNS.map(|names| names[0]));
+    for operation in &history.operations {
+        let verb = operation.action.verb();
+        let fields = [
+            history.process_name(operation.process),
+            verb,
+            if verb == "txn" { "" } else { history.key_name(operation.key) },
+            &jepsen_writer::value(history, &operation.action, operation.is_ok()),
+            &operation.called.to_string(),
+            &operation.returned().map(|time| time.to_string()).unwrap_or_default(),
+            jepsen_writer::completion(operation.outcome),
+        ];
+        let _ = table.write_record(fields);
+    }
+    String::from_utf8(table.into_inner().unwrap_or_default()).unwrap_or_default()
+}
