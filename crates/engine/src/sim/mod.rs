@@ -67,12 +67,15 @@ pub use id::{CommandId, MessageId, NodeId, TimerId};
 pub use import::{Import, ImportedRun};
 pub use items::{Item, ItemKind, Items};
 pub use layout::{Layout, Names, Shape};
+pub use macros::{Messages, Timers, params};
 pub use network::{Conditions, Latency, Scope};
 pub use observe::{
     Acted, Bindings, Broken, Cluster, Cuts, Fact, Invariant, Observation, Observe, Transition,
 };
-pub use params::{Choices, Duration, Number, ParamKind, ParamSpec, Params, Protects, Switch};
-pub use protocol::{Commands, Context, Messages, Never, Node, Protocol, Timers};
+pub use params::{
+    Choices, Duration, Number, ParamKind, ParamSpec, Params, Protects, Switch, joined,
+};
+pub use protocol::{Commands, Context, Messages, Never, Node, Protocol, TimerArgument, Timers};
 pub use ring::{Ring, RingKey, RingOwner, RingPlace};
 pub use series::{Curve, Drawn, Guide, GuideKind, Point, Scale, Series};
 pub use timeline::{Position, Timeline};

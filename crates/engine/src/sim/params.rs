@@ -1,29 +1,8 @@
 //! What a reader may set: sliders, choices, and the rules of an algorithm that may be turned off.
 //!
-//! An algorithm declares each param once, in a list, and reads it through a handle. The compiler
-//! finds the param by its name, so neither the order of the list nor a unit can be mistaken:
-//!
-//! ```
-//! use engine::sim::{Duration, ParamSpec, Params, Protects, Switch};
-//!
-//! const PARAMS: &[ParamSpec] = &[
-//!     ParamSpec::number("lease_ms", "Lease", 100..=10_000, "ms", "How long the lock is lent.")
-//!         .with_step(100)
-//!         .with_default(2_000),
-//!     ParamSpec::rule(
-//!         "fencing",
-//!         "Check fencing tokens",
-//!         Protects::Invariant("no-lost-update"),
-//!         "The storage refuses a token lower than one that it has seen.",
-//!     ),
-//! ];
-//! const LEASE: Duration = Duration::named(PARAMS, "lease_ms");
-//! const FENCING: Switch = Switch::named(PARAMS, "fencing");
-//!
-//! let params = Params::defaults(PARAMS);
-//! assert_eq!(params.us(LEASE), 2_000_000);
-//! assert!(params.on(FENCING));
-//! ```
+//! An algorithm declares each param once, in [`params!`](macro@super::params). That makes a list of
+//! [`ParamSpec`] for the page, and a typed handle through which handlers read the value, so neither
+//! the order of the list nor a unit can be mistaken.
 
 use std::ops::RangeInclusive;
 
@@ -139,6 +118,23 @@ impl ParamSpec {
             ParamKind::Toggle | ParamKind::Rule(_) => value == 0 || value == 1,
         }
     }
+}
+
+/// Several constant lists as one. The build stops if they do not have `N` items in all.
+pub const fn joined<T: Copy, const N: usize>(mut lists: &[&[T]]) -> [T; N] {
+    let mut all = [lists[0][0]; N];
+    let mut count = 0;
+    while let [list, others @ ..] = lists {
+        let mut item = 0;
+        while item < list.len() {
+            all[count] = list[item];
+            count += 1;
+            item += 1;
+        }
+        lists = others;
+    }
+    assert!(count == N, "the lists are shorter than the type says");
+    all
 }
 
 /// The index of the named param in `specs`.

@@ -35,7 +35,7 @@ use std::marker::PhantomData;
 pub trait Data: Clone + PartialEq + Hash + Debug + 'static {}
 impl<T: Clone + PartialEq + Hash + Debug + 'static> Data for T {}
 
-/// What nodes send each other: one type, of several kinds.
+/// What nodes send each other: one type, of several kinds. Usually [derived](macro@super::Messages).
 pub trait Messages: Data {
     /// The kinds. Append only: measures refer to them by index.
     const KINDS: &'static [MessageKind];
@@ -45,7 +45,8 @@ pub trait Messages: Data {
     fn describe(&self) -> String;
 }
 
-/// A protocol's timer type. A timer's code may include a small argument (`16 + peer`).
+/// A protocol's timer type. A timer's code may include a small argument (`16 + peer`). Usually
+/// [derived](macro@super::Timers).
 pub trait Timers: Copy + Debug + 'static {
     /// The timers that take no argument, with their display names.
     const PLAIN: &'static [(Self, TimerInfo)];
@@ -64,6 +65,41 @@ pub trait Timers: Copy + Debug + 'static {
             .find(|(timer, _)| timer.code() == code)
             .copied()
             .or_else(|| Self::with_argument(code))
+    }
+}
+
+/// The field of a derived timer, which is added to the timer's first code.
+pub trait TimerArgument: Sized {
+    /// The distance from the first code.
+    fn to_offset(self) -> u32;
+    /// The inverse of `to_offset`; `None` if no value has this offset.
+    fn from_offset(offset: u32) -> Option<Self>;
+}
+
+impl TimerArgument for u32 {
+    fn to_offset(self) -> u32 {
+        self
+    }
+    fn from_offset(offset: u32) -> Option<Self> {
+        Some(offset)
+    }
+}
+
+impl TimerArgument for u16 {
+    fn to_offset(self) -> u32 {
+        self.into()
+    }
+    fn from_offset(offset: u32) -> Option<Self> {
+        offset.try_into().ok()
+    }
+}
+
+impl TimerArgument for NodeId {
+    fn to_offset(self) -> u32 {
+        self.0.into()
+    }
+    fn from_offset(offset: u32) -> Option<Self> {
+        u16::from_offset(offset).map(NodeId)
     }
 }
 
