@@ -1,53 +1,33 @@
 //! A whole algorithm: a token goes around a ring, and only the node that has it may act.
 
 use engine::sim::{
-    Bindings, Broken, Cluster, Context, Env, Exhibit, Fact, Invariant, MessageKind, Messages,
-    Never, Node, NodeId, NodeView, Observe, ParamSpec, Protects, Protocol, Role, Switch, TimerInfo,
-    Timers, Tone, Trace,
+    Bindings, Broken, Cluster, Context, Env, Exhibit, Fact, Invariant, Messages, Never, Node,
+    NodeId, NodeView, Observe, ParamSpec, Protocol, Role, Timers, Tone, Trace, params,
 };
 
 /// Node i passes the token to node i + 1, the last to node 0.
 pub struct TokenRing;
 
-/// The token. Its number rises with each hop.
-#[derive(Clone, PartialEq, Hash, Debug)]
+/// The receiver may act.
+///
+/// The number rises with each hop.
+#[derive(Clone, PartialEq, Hash, Debug, Messages)]
+#[request("TOK", Leader)]
+#[says((number) => "Token {number}")]
 pub struct Token(u32);
 
-const TOKEN: MessageKind =
-    MessageKind::request("Token", "TOK", Tone::Leader, "The receiver may act.");
-
-impl Messages for Token {
-    const KINDS: &'static [MessageKind] = &[TOKEN];
-
-    fn kind(&self) -> &'static MessageKind {
-        &TOKEN
-    }
-    fn describe(&self) -> String {
-        format!("Token {}", self.0)
-    }
-}
-
 /// The end of a node's turn.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Timers)]
+#[timer("turn", "pass the token on")]
 pub struct TurnEnds;
 
-impl Timers for TurnEnds {
-    const PLAIN: &'static [(Self, TimerInfo)] =
-        &[(TurnEnds, TimerInfo { name: "turn", action: "pass the token on" })];
-
-    fn code(self) -> u32 {
-        0
-    }
-}
-
 const TURN_US: u64 = 50_000;
-const PARAMS: &[ParamSpec] = &[ParamSpec::rule(
-    "refuse_copies",
-    "Refuse copies of the token",
-    Protects::Invariant("one-holder"),
-    "A node accepts only a token newer than any it has seen. Without this rule, a duplicated message is a second token.",
-)];
-const REFUSE_COPIES: Switch = Switch::named(PARAMS, "refuse_copies");
+
+params! {
+    /// A node accepts only a token newer than any it has seen. Without this rule, a duplicated
+    /// message is a second token.
+    REFUSE_COPIES = refuse_copies("Refuse copies of the token"): rule protects "one-holder";
+}
 
 impl Protocol for TokenRing {
     /// The latest token that the node has seen.

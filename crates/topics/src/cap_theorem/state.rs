@@ -3,7 +3,7 @@
 use super::clients::{Client, Visits};
 use super::versions::{Seen, Versions};
 use crate::common::quorum_register::{self, Round};
-use engine::sim::{ArgumentKind, Commands, Request, TimerInfo, Timers};
+use engine::sim::{ArgumentKind, Commands, Request, Timers};
 
 /// The most replicas.
 pub const REPLICAS_MAX: u16 = 5;
@@ -66,46 +66,20 @@ impl Message {
 }
 
 /// What a replica waits for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
     /// The next request of the client that asks by itself.
+    #[timer("next request", "let its client ask now")]
     Visit,
     /// The next comparison of copies.
+    #[timer("next comparison", "compare copies with another replica now")]
     Compare,
     /// The moment to ask again those who have not answered.
+    #[timer("retry", "ask again now")]
     Again,
     /// The end of a client's patience, by the number of its round.
+    #[timer("patience of a client", "give up waiting", first_code = 16)]
     Patience(u32),
-}
-
-/// Codes from here on are those of rounds.
-const PATIENCE: u32 = 16;
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (Timer::Visit, TimerInfo { name: "next request", action: "let its client ask now" }),
-        (
-            Timer::Compare,
-            TimerInfo {
-                name: "next comparison",
-                action: "compare copies with another replica now",
-            },
-        ),
-        (Timer::Again, TimerInfo { name: "retry", action: "ask again now" }),
-    ];
-
-    fn code(self) -> u32 {
-        match self {
-            Timer::Visit => 0,
-            Timer::Compare => 1,
-            Timer::Again => 2,
-            Timer::Patience(round) => PATIENCE.saturating_add(round),
-        }
-    }
-    fn with_argument(code: u32) -> Option<(Self, TimerInfo)> {
-        let info = TimerInfo { name: "patience of a client", action: "give up waiting" };
-        code.checked_sub(PATIENCE).map(|round| (Timer::Patience(round), info))
-    }
 }
 
 /// What the reader may ask a replica.

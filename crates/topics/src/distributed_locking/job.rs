@@ -10,110 +10,39 @@
 //! The write leaves 20 ms after the check, because in a real system some time always passes. A
 //! client that freezes in between has checked in vain.
 
-use super::joined;
 use super::protocol::{Cx, Lock, storage_at};
 use super::storage::{Request, StoreMessage, Token};
-use engine::sim::{
-    self, ArgumentKind, CommandId, Commands, Duration, Outcome, ParamSpec, Protects, Switch,
-    TimerInfo, Timers,
-};
-use std::ops::RangeInclusive;
+use super::token_params::RENEW;
+use engine::sim::{self, ArgumentKind, CommandId, Commands, Outcome, Timers, params};
 
 /// Time from the check of the lock to the departure of the write, in microseconds.
 const SENDING_US: u64 = 20_000;
 /// How often a holder renews within a time to live.
 const RENEWALS: u64 = 3;
 
-/// The params of every lock begin with these.
-pub const PARAMS: [ParamSpec; 6] = [
-    ms(
-        "ttl_ms",
-        "Time to live of a lock",
-        200..=10_000,
-        1_500,
-        "A lock that is neither renewed nor released for this long runs out, and another client may get it.",
-    ),
-    ms(
-        "work_min_ms",
-        "Shortest work",
-        0..=10_000,
-        400,
-        "The least time between reading and writing.",
-    ),
-    ms(
-        "work_max_ms",
-        "Longest work",
-        0..=10_000,
-        400,
-        "The most time between reading and writing.",
-    ),
-    ms(
-        "retry_ms",
-        "Pause before the next try",
-        100..=5_000,
-        400,
-        "A client that got no lock, or no answer, asks again after about this long: half to one and a half times, at random.",
-    ),
-    ParamSpec::toggle(
-        "repeat",
-        "Clients come back for more",
-        "Each client starts another addition by itself, a while after the last.",
-    ),
-    ParamSpec::rule(
-        "validity_check",
-        "Clients watch their own time",
-        Protects::Invariant("no-lost-update"),
-        "A client gives up once its lock has run out by its own clock, counted from when it asked. Without this rule it writes \
-         however late it is, and only a fence can stop it.",
-    ),
-];
+// The params of every lock begin with these.
+params! {
+    /// A lock that is neither renewed nor released for this long runs out, and another client may
+    /// get it.
+    pub TTL = ttl_ms("Time to live of a lock"): 200..=10_000 ms, step 50, default 1_500;
 
-/// Those of a lock that hands out tokens begin with these.
-pub const TOKEN_PARAMS: [ParamSpec; 9] = joined(&[
-    &PARAMS,
-    &[
-        ParamSpec::rule(
-            "fence",
-            "The storage checks tokens",
-            Protects::Invariant("no-lost-update"),
-            "The storage remembers the highest token and refuses lower ones. Without this rule a late client overwrites its \
-             successor's work.",
-        ),
-        ParamSpec::rule(
-            "fence_reads",
-            "Reads raise the fence too",
-            Protects::Invariant("no-lost-update"),
-            "A read tells the storage that a later holder is at work. Without this rule an earlier holder can still write between \
-             its successor's read and write.",
-        ),
-        ParamSpec::toggle(
-            "renew",
-            "The holder renews",
-            "While it works, the holder asks for more time, every third of the time to live.",
-        )
-        .with_default(1),
-    ],
-]);
+    /// The least time between reading and writing.
+    WORK_MIN = work_min_ms("Shortest work"): 0..=10_000 ms, step 50, default 400;
 
-const fn ms(
-    name: &'static str,
-    label: &'static str,
-    range: RangeInclusive<i64>,
-    default: i64,
-    help: &'static str,
-) -> ParamSpec {
-    ParamSpec::number(name, label, range, "ms", help).with_step(50).with_default(default)
+    /// The most time between reading and writing.
+    WORK_MAX = work_max_ms("Longest work"): 0..=10_000 ms, step 50, default 400;
+
+    /// A client that got no lock, or no answer, asks again after about this long: half to one and a
+    /// half times, at random.
+    RETRY = retry_ms("Pause before the next try"): 100..=5_000 ms, step 50, default 400;
+
+    /// Each client starts another addition by itself, a while after the last.
+    REPEAT = repeat("Clients come back for more"): toggle;
+
+    /// A client gives up once its lock has run out by its own clock, counted from when it asked.
+    /// Without this rule it writes however late it is, and only a fence can stop it.
+    VALIDITY_CHECK = validity_check("Clients watch their own time"): rule protects "no-lost-update";
 }
-
-pub const TTL: Duration = Duration::named(&PARAMS, "ttl_ms");
-const WORK_MIN: Duration = Duration::named(&PARAMS, "work_min_ms");
-const WORK_MAX: Duration = Duration::named(&PARAMS, "work_max_ms");
-const RETRY: Duration = Duration::named(&PARAMS, "retry_ms");
-const REPEAT: Switch = Switch::named(&PARAMS, "repeat");
-const VALIDITY_CHECK: Switch = Switch::named(&PARAMS, "validity_check");
-pub const FENCE: Switch = Switch::named(&TOKEN_PARAMS, "fence");
-pub const FENCE_READS: Switch = Switch::named(&TOKEN_PARAMS, "fence_reads");
-const RENEW: Switch = Switch::named(&TOKEN_PARAMS, "renew");
 
 /// What a client may be told to do.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -133,35 +62,20 @@ impl Commands for Command {
 }
 
 /// What every client waits for, whatever its lock.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum JobTimer {
     /// No answer came, or the lock was taken.
+    #[timer("next try", "try again now")]
     Retry,
     /// Its lock runs out by its own clock.
+    #[timer("validity of its lock", "let its lock run out")]
     Validity,
     /// Its work is done.
+    #[timer("end of its work", "finish the work now")]
     Work,
     /// Its write leaves.
+    #[timer("departure of its write", "send the write now")]
     Send,
-}
-
-impl Timers for JobTimer {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (JobTimer::Retry, TimerInfo { name: "next try", action: "try again now" }),
-        (
-            JobTimer::Validity,
-            TimerInfo { name: "validity of its lock", action: "let its lock run out" },
-        ),
-        (JobTimer::Work, TimerInfo { name: "end of its work", action: "finish the work now" }),
-        (
-            JobTimer::Send,
-            TimerInfo { name: "departure of its write", action: "send the write now" },
-        ),
-    ];
-
-    fn code(self) -> u32 {
-        self as u32
-    }
 }
 
 /// Where a client is in its job.

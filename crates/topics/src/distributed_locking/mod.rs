@@ -8,6 +8,7 @@ mod redlock;
 mod replicated;
 mod show;
 mod storage;
+mod token_params;
 
 use super::{Entry, Topic, Workload, joined};
 use engine::sim::{Conditions, Erased, ExhibitKind, Latency};

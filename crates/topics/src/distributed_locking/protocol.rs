@@ -7,8 +7,9 @@
 //!   all others            clients                Disk::Client     Memory::Client
 //! ```
 
-use super::job::{self, Client, Command, FENCE, FENCE_READS, Job, JobTimer};
+use super::job::{self, Client, Command, Job, JobTimer};
 use super::storage::{Fencing, History, Request, Storage, StoreMessage};
+use super::token_params::{FENCE, FENCE_READS};
 use engine::sim::protocol::Data;
 use engine::sim::{
     CommandId, Context, Env, MessageKind, Messages, Node, NodeId, Outcome, ParamSpec, Protocol,
@@ -34,7 +35,7 @@ pub trait Lock: Sized + 'static {
     /// What an observer keeps of the keepers.
     type Ghost: Data + Default;
 
-    /// They begin with [`job::PARAMS`], or with [`job::TOKEN_PARAMS`].
+    /// They begin with [`job::PARAMS`], or with [`super::token_params::PARAMS`].
     const PARAMS: &'static [ParamSpec];
     /// Whether it hands out tokens, by which the storage can refuse a late client.
     const TOKENS: bool;

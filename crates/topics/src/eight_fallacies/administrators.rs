@@ -12,8 +12,8 @@
 use super::{Trouble, figure, figures, trouble};
 use engine::sim::{
     Bindings, Broken, Choice, Cluster, Context, Duration, Env, Exhibit, Fact, Invariant, Layout,
-    MessageKind, Messages, Never, Node, NodeId, NodeView, Observation, Observe, ParamSpec, Params,
-    Protects, Protocol, Role, Switch, TimerInfo, Timers, Tone, Trace, Transition, yes_no,
+    Messages, Never, Node, NodeId, NodeView, Observation, Observe, ParamSpec, Params, Protocol,
+    Role, Timers, Tone, Trace, Transition, params, yes_no,
 };
 use std::ops::Range;
 
@@ -26,57 +26,25 @@ const DATABASE: NodeId = NodeId(2);
 /// How often the application pings within an idle limit that it knows.
 const PINGS_IN_LIMIT: u64 = 3;
 
-const PARAMS: &[ParamSpec] = &[
-    ParamSpec::number(
-        "idle_ms",
-        "Idle limit (administrator A)",
-        800..=10_000,
-        "ms",
-        "After this long without traffic the gateway forgets a connection and frees its memory.",
-    )
-    .with_step(100)
-    .with_default(3_000),
-    ParamSpec::number(
-        "ping_ms",
-        "Time between pings (administrator B)",
-        300..=10_000,
-        "ms",
-        "How often the application shows that it is still there. Fewer pings save power.",
-    )
-    .with_step(100)
-    .with_default(1_000),
-    ParamSpec::number(
-        "query_ms",
-        "Time between queries",
-        500..=10_000,
-        "ms",
-        "How often the application queries the database.",
-    )
-    .with_step(100)
-    .with_default(1_700),
-    ParamSpec::number(
-        "wait_ms",
-        "Wait for an answer",
-        600..=5_000,
-        "ms",
-        "How long the application waits before it assumes that the connection is broken and opens another.",
-    )
-    .with_step(100)
-    .with_default(800),
-    ParamSpec::rule(
-        "agree",
-        "Announce the idle limit",
-        Protects::Invariant("not-forgotten"),
-        "The gateway states its limit in Opened and Pong, and the application pings three times within it. Without this \
-         rule each side goes by its own number.",
-    ),
-];
+params! {
+    /// After this long without traffic the gateway forgets a connection and frees its memory.
+    IDLE = idle_ms("Idle limit (administrator A)"): 800..=10_000 ms, step 100, default 3_000;
 
-const IDLE: Duration = Duration::named(PARAMS, "idle_ms");
-const PING_EVERY: Duration = Duration::named(PARAMS, "ping_ms");
-const QUERY_EVERY: Duration = Duration::named(PARAMS, "query_ms");
-const WAIT: Duration = Duration::named(PARAMS, "wait_ms");
-const AGREE: Switch = Switch::named(PARAMS, "agree");
+    /// How often the application shows that it is still there. Fewer pings save power.
+    PING_EVERY = ping_ms("Time between pings (administrator B)"):
+        300..=10_000 ms, step 100, default 1_000;
+
+    /// How often the application queries the database.
+    QUERY_EVERY = query_ms("Time between queries"): 500..=10_000 ms, step 100, default 1_700;
+
+    /// How long the application waits before it assumes that the connection is broken and opens
+    /// another.
+    WAIT = wait_ms("Wait for an answer"): 600..=5_000 ms, step 100, default 800;
+
+    /// The gateway states its limit in Opened and Pong, and the application pings three times
+    /// within it. Without this rule each side goes by its own number.
+    AGREE = agree("Announce the idle limit"): rule protects "not-forgotten";
+}
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Volatile {
@@ -103,77 +71,47 @@ pub struct Application {
 }
 
 /// A limit is in microseconds, and 0 if it is not stated. Queries are numbered.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Messages)]
 pub enum Message {
+    /// Open a connection.
+    #[request("OPEN", Leader)]
+    #[says("Open a connection")]
     Open,
+    /// The connection is open.
+    #[reply("OPEN", Leader)]
+    #[says((0) => "The connection is open")]
+    #[says((limit_us) => "The connection is open, idle for {} at most", whole_ms(*limit_us))]
     Opened(u64),
+    /// The application is still there.
+    #[request("PING", Neutral)]
+    #[says("Ping")]
     Ping,
+    /// So is the connection.
+    #[reply("PONG", Neutral)]
+    #[says((0) => "Pong")]
+    #[says((limit_us) => "Pong, idle for {} at most", whole_ms(*limit_us))]
     Pong(u64),
+    /// A query for the database.
+    #[request("ASK", Candidate)]
+    #[says((number) => "Query {number}")]
     Query(u32),
+    /// The database's answer.
+    #[reply("OK", Good)]
+    #[says((number) => "Answer to query {number}")]
     Answer(u32),
 }
 
-const OPEN: MessageKind = MessageKind::request("Open", "OPEN", Tone::Leader, "Open a connection.");
-const OPENED: MessageKind =
-    MessageKind::reply("Opened", "OPEN", Tone::Leader, "The connection is open.");
-const PING: MessageKind =
-    MessageKind::request("Ping", "PING", Tone::Neutral, "The application is still there.");
-const PONG: MessageKind =
-    MessageKind::reply("Pong", "PONG", Tone::Neutral, "So is the connection.");
-const QUERY: MessageKind =
-    MessageKind::request("Query", "ASK", Tone::Candidate, "A query for the database.");
-const ANSWER: MessageKind =
-    MessageKind::reply("Answer", "OK", Tone::Good, "The database's answer.");
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] = &[OPEN, OPENED, PING, PONG, QUERY, ANSWER];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Open => &OPEN,
-            Message::Opened(_) => &OPENED,
-            Message::Ping => &PING,
-            Message::Pong(_) => &PONG,
-            Message::Query(_) => &QUERY,
-            Message::Answer(_) => &ANSWER,
-        }
-    }
-    fn describe(&self) -> String {
-        let limit = |us: u64| match us {
-            0 => String::new(),
-            _ => format!(", idle for {} ms at most", us / 1_000),
-        };
-        match self {
-            Message::Open => "Open a connection".to_owned(),
-            Message::Opened(limit_us) => format!("The connection is open{}", limit(*limit_us)),
-            Message::Ping => "Ping".to_owned(),
-            Message::Pong(limit_us) => format!("Pong{}", limit(*limit_us)),
-            Message::Query(number) => format!("Query {number}"),
-            Message::Answer(number) => format!("Answer to query {number}"),
-        }
-    }
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
+    #[timer("next ping", "ping now")]
     Ping,
+    #[timer("next query", "query now")]
     Query,
     /// For an answer, or an open connection.
+    #[timer("answer", "stop waiting now")]
     Answer,
+    #[timer("idle limit", "forget the connection now")]
     Idle,
-}
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (Timer::Ping, TimerInfo { name: "next ping", action: "ping now" }),
-        (Timer::Query, TimerInfo { name: "next query", action: "query now" }),
-        (Timer::Answer, TimerInfo { name: "answer", action: "stop waiting now" }),
-        (Timer::Idle, TimerInfo { name: "idle limit", action: "forget the connection now" }),
-    ];
-
-    fn code(self) -> u32 {
-        self as u32
-    }
 }
 
 type Cx<'a> = Context<'a, Administrators>;

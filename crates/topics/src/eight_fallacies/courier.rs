@@ -16,9 +16,9 @@
 use super::{figure, figures, make_room, trouble};
 use engine::sim::hash::stable_hash;
 use engine::sim::{
-    Bindings, Broken, Cluster, Context, Duration, Env, Exhibit, Fact, Invariant, Layout,
-    MessageKind, Messages, Never, Node, NodeId, NodeView, Number, Observe, ParamSpec, Params,
-    Protects, Protocol, Role, Switch, TimerInfo, Timers, Tone, Trace, Transition, list,
+    Bindings, Broken, Cluster, Context, Env, Exhibit, Fact, Invariant, Layout, Messages, Never,
+    Node, NodeId, NodeView, Observe, ParamSpec, Params, Protocol, Role, Timers, Tone, Trace,
+    Transition, list, params,
 };
 use std::ops::Range;
 
@@ -35,53 +35,25 @@ const THIEF: u32 = 666;
 /// How long the router waits before it sends a copy.
 const REPLAY_US: u64 = 350_000;
 
-const PARAMS: &[ParamSpec] = &[
-    ParamSpec::number(
-        "every_ms",
-        "Time between orders",
-        200..=5_000,
-        "ms",
-        "How often the customer sends an order.",
-    )
-    .with_step(100)
-    .with_default(800),
-    ParamSpec::number(
-        "alter",
-        "Alter every nth order",
-        0..=10,
-        "",
-        "The router replaces the payee with its own account, or flips the bits where the payee must be. 0 is never.",
-    )
-    .with_default(3),
-    ParamSpec::number(
-        "replay",
-        "Replay every nth order",
-        0..=10,
-        "",
-        "The router keeps a copy of an order and sends it a little later. 0 is never.",
-    )
-    .with_default(2),
-    ParamSpec::rule(
-        "seal",
-        "Seal every order",
-        Protects::Invariant("unread"),
-        "Orders are encrypted and carry a tag that only customer and bank can make; the bank accepts no others. Without \
-         this rule anyone on the way can read and alter them.",
-    ),
-    ParamSpec::rule(
-        "number",
-        "Accept each number once",
-        Protects::Invariant("paid-once"),
-        "The bank remembers on disk which orders it has carried out. Without this rule a sealed order is paid as often as \
-         someone sends it.",
-    ),
-];
+params! {
+    /// How often the customer sends an order.
+    EVERY = every_ms("Time between orders"): 200..=5_000 ms, step 100, default 800;
 
-const EVERY: Duration = Duration::named(PARAMS, "every_ms");
-const ALTER: Number = Number::named(PARAMS, "alter");
-const REPLAY: Number = Number::named(PARAMS, "replay");
-const SEAL: Switch = Switch::named(PARAMS, "seal");
-const ONCE: Switch = Switch::named(PARAMS, "number");
+    /// The router replaces the payee with its own account, or flips the bits where the payee must
+    /// be. 0 is never.
+    ALTER = alter("Alter every nth order"): 0..=10, default 3;
+
+    /// The router keeps a copy of an order and sends it a little later. 0 is never.
+    REPLAY = replay("Replay every nth order"): 0..=10, default 2;
+
+    /// Orders are encrypted and carry a tag that only customer and bank can make; the bank accepts
+    /// no others. Without this rule anyone on the way can read and alter them.
+    SEAL = seal("Seal every order"): rule protects "unread";
+
+    /// The bank remembers on disk which orders it has carried out. Without this rule a sealed order
+    /// is paid as often as someone sends it.
+    ONCE = number("Accept each number once"): rule protects "paid-once";
+}
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 struct Order {
@@ -138,48 +110,24 @@ pub enum Volatile {
 }
 
 /// With the number of the order first.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Messages)]
 pub enum Message {
-    /// With payee and amount.
+    /// A payment order, in the clear.
+    #[request("PAY", Candidate)]
+    #[says((number, payee, amount) => "Order {number}: pay {amount} to account {payee}")]
     Plain(u32, u32, u32),
-    /// With the encrypted contents and the tag.
+    /// A payment order, encrypted and tagged.
+    #[request("SEAL", Leader)]
+    #[says((number, body, tag) => "Order {number}, sealed: {body:016x}, tag {tag:016x}")]
     Sealed(u32, u64, u64),
+    /// The order has been carried out.
+    #[reply("OK", Good)]
+    #[says((number) => "Receipt: order {number} has been carried out")]
     Receipt(u32),
+    /// The order arrived damaged: send it again.
+    #[reply("NO", Bad)]
+    #[says((number) => "Refused: order {number} arrived damaged")]
     Refused(u32),
-}
-
-const PLAIN: MessageKind =
-    MessageKind::request("Plain", "PAY", Tone::Candidate, "A payment order, in the clear.");
-const SEALED: MessageKind =
-    MessageKind::request("Sealed", "SEAL", Tone::Leader, "A payment order, encrypted and tagged.");
-const RECEIPT: MessageKind =
-    MessageKind::reply("Receipt", "OK", Tone::Good, "The order has been carried out.");
-const REFUSED: MessageKind =
-    MessageKind::reply("Refused", "NO", Tone::Bad, "The order arrived damaged: send it again.");
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] = &[PLAIN, SEALED, RECEIPT, REFUSED];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Plain(..) => &PLAIN,
-            Message::Sealed(..) => &SEALED,
-            Message::Receipt(_) => &RECEIPT,
-            Message::Refused(_) => &REFUSED,
-        }
-    }
-    fn describe(&self) -> String {
-        match self {
-            Message::Plain(number, payee, amount) => {
-                format!("Order {number}: pay {amount} to account {payee}")
-            }
-            Message::Sealed(number, body, tag) => {
-                format!("Order {number}, sealed: {body:016x}, tag {tag:016x}")
-            }
-            Message::Receipt(number) => format!("Receipt: order {number} has been carried out"),
-            Message::Refused(number) => format!("Refused: order {number} arrived damaged"),
-        }
-    }
 }
 
 impl Message {
@@ -203,21 +151,12 @@ impl Message {
     }
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
+    #[timer("next order", "order now")]
     Order,
+    #[timer("copy", "send the copy now")]
     Replay,
-}
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (Timer::Order, TimerInfo { name: "next order", action: "order now" }),
-        (Timer::Replay, TimerInfo { name: "copy", action: "send the copy now" }),
-    ];
-
-    fn code(self) -> u32 {
-        self as u32
-    }
 }
 
 type Cx<'a> = Context<'a, Courier>;

@@ -11,9 +11,9 @@
 
 use super::{Trouble, figure, figures, trouble};
 use engine::sim::{
-    Bindings, Broken, Cluster, Context, Duration, Env, Exhibit, Fact, Invariant, Layout,
-    MessageKind, Messages, Never, Node, NodeId, NodeView, Observe, ParamSpec, Params, Protects,
-    Protocol, Role, Switch, TimerInfo, Timers, Tone, Trace, Transition, yes_no,
+    Bindings, Broken, Cluster, Context, Env, Exhibit, Fact, Invariant, Layout, Messages, Never,
+    Node, NodeId, NodeView, Observe, ParamSpec, Params, Protocol, Role, Timers, Tone, Trace,
+    Transition, params, yes_no,
 };
 use std::ops::Range;
 
@@ -28,47 +28,20 @@ const FIRST_HOST: NodeId = NodeId(2);
 /// How often a client looks the service up for one request.
 const LOOK_UPS_MAX: u32 = 4;
 
-const PARAMS: &[ParamSpec] = &[
-    ParamSpec::number(
-        "every_ms",
-        "Time between requests",
-        200..=5_000,
-        "ms",
-        "How often the client sends a request, unless one is still under way.",
-    )
-    .with_step(100)
-    .with_default(500),
-    ParamSpec::number(
-        "move_ms",
-        "Time between moves",
-        500..=20_000,
-        "ms",
-        "How often the service moves to the next host.",
-    )
-    .with_step(100)
-    .with_default(2_000),
-    ParamSpec::number(
-        "wait_ms",
-        "Wait for an answer",
-        200..=5_000,
-        "ms",
-        "How long the client waits before it assumes that its request was lost.",
-    )
-    .with_step(100)
-    .with_default(400),
-    ParamSpec::rule(
-        "look_up",
-        "Look up the address",
-        Protects::Invariant("found"),
-        "A client that gets no answer asks the registry where the service is, and goes there. Without this rule it keeps \
-         its hard-coded address.",
-    ),
-];
+params! {
+    /// How often the client sends a request, unless one is still under way.
+    EVERY = every_ms("Time between requests"): 200..=5_000 ms, step 100, default 500;
 
-const EVERY: Duration = Duration::named(PARAMS, "every_ms");
-const MOVE_EVERY: Duration = Duration::named(PARAMS, "move_ms");
-const WAIT: Duration = Duration::named(PARAMS, "wait_ms");
-const LOOK_UP: Switch = Switch::named(PARAMS, "look_up");
+    /// How often the service moves to the next host.
+    MOVE_EVERY = move_ms("Time between moves"): 500..=20_000 ms, step 100, default 2_000;
+
+    /// How long the client waits before it assumes that its request was lost.
+    WAIT = wait_ms("Wait for an answer"): 200..=5_000 ms, step 100, default 400;
+
+    /// A client that gets no answer asks the registry where the service is, and goes there. Without
+    /// this rule it keeps its hard-coded address.
+    LOOK_UP = look_up("Look up the address"): rule protects "found";
+}
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Stable {
@@ -97,79 +70,50 @@ pub struct Client {
 }
 
 /// Requests are numbered.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Messages)]
 pub enum Message {
+    /// A request to the service.
+    #[request("REQ", Follower)]
+    #[says((number) => "Request {number}")]
     Request(u32),
+    /// The service's answer.
+    #[reply("OK", Good)]
+    #[says((number) => "Answer to request {number}")]
     Answer(u32),
+    /// The service does not run here.
+    #[reply("NO", Bad)]
+    #[says((number) => "Request {number}: the service is not here")]
     NotHere(u32),
+    /// Where is the service?
+    #[request("ASK", Candidate)]
+    #[says("Where is the service?")]
     Where,
+    /// The host that runs the service.
+    #[reply("ADR", Candidate)]
+    #[says((host) => "The service is at node {host}")]
     Address(NodeId),
+    /// Run the service.
+    #[request("RUN", Leader)]
+    #[says("Start the service")]
     Start,
+    /// The service runs here.
+    #[reply("RUN", Leader)]
+    #[says("The service runs here")]
     Started,
+    /// Stop the service.
+    #[request("STOP", Leader)]
+    #[says("Stop the service")]
     Stop,
 }
 
-const REQUEST: MessageKind =
-    MessageKind::request("Request", "REQ", Tone::Follower, "A request to the service.");
-const ANSWER: MessageKind = MessageKind::reply("Answer", "OK", Tone::Good, "The service's answer.");
-const NOT_HERE: MessageKind =
-    MessageKind::reply("NotHere", "NO", Tone::Bad, "The service does not run here.");
-const WHERE: MessageKind =
-    MessageKind::request("Where", "ASK", Tone::Candidate, "Where is the service?");
-const ADDRESS: MessageKind =
-    MessageKind::reply("Address", "ADR", Tone::Candidate, "The host that runs the service.");
-const START: MessageKind = MessageKind::request("Start", "RUN", Tone::Leader, "Run the service.");
-const STARTED: MessageKind =
-    MessageKind::reply("Started", "RUN", Tone::Leader, "The service runs here.");
-const STOP: MessageKind = MessageKind::request("Stop", "STOP", Tone::Leader, "Stop the service.");
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] =
-        &[REQUEST, ANSWER, NOT_HERE, WHERE, ADDRESS, START, STARTED, STOP];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Request(_) => &REQUEST,
-            Message::Answer(_) => &ANSWER,
-            Message::NotHere(_) => &NOT_HERE,
-            Message::Where => &WHERE,
-            Message::Address(_) => &ADDRESS,
-            Message::Start => &START,
-            Message::Started => &STARTED,
-            Message::Stop => &STOP,
-        }
-    }
-    fn describe(&self) -> String {
-        match self {
-            Message::Request(number) => format!("Request {number}"),
-            Message::Answer(number) => format!("Answer to request {number}"),
-            Message::NotHere(number) => format!("Request {number}: the service is not here"),
-            Message::Where => "Where is the service?".to_owned(),
-            Message::Address(host) => format!("The service is at node {host}"),
-            Message::Start => "Start the service".to_owned(),
-            Message::Started => "The service runs here".to_owned(),
-            Message::Stop => "Stop the service".to_owned(),
-        }
-    }
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
+    #[timer("next request", "ask now")]
     Request,
+    #[timer("answer", "stop waiting now")]
     Answer,
+    #[timer("next move", "move the service now")]
     Move,
-}
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (Timer::Request, TimerInfo { name: "next request", action: "ask now" }),
-        (Timer::Answer, TimerInfo { name: "answer", action: "stop waiting now" }),
-        (Timer::Move, TimerInfo { name: "next move", action: "move the service now" }),
-    ];
-
-    fn code(self) -> u32 {
-        self as u32
-    }
 }
 
 type Cx<'a> = Context<'a, Directory>;

@@ -10,9 +10,9 @@
 
 use super::{Trouble, figure, figures, trouble};
 use engine::sim::{
-    Bindings, Broken, Cluster, Context, Duration, Env, Exhibit, Fact, Invariant, Item, ItemKind,
-    Items, MessageKind, Messages, Never, Node, NodeId, NodeView, Number, Observe, ParamSpec,
-    Protects, Protocol, Role, Switch, TimerInfo, Timers, Tone, Trace, Transition,
+    Bindings, Broken, Cluster, Context, Env, Exhibit, Fact, Invariant, Item, ItemKind, Items,
+    Messages, Never, Node, NodeId, NodeView, Observe, ParamSpec, Protocol, Role, Timers, Tone,
+    Trace, Transition, params,
 };
 use std::ops::Range;
 
@@ -25,46 +25,20 @@ const WAREHOUSE: NodeId = NodeId(2);
 /// How many orders may wait at a service; further ones are turned away.
 const WAITING_MAX: usize = 4;
 
-const PARAMS: &[ParamSpec] = &[
-    ParamSpec::number(
-        "every_ms",
-        "Time between orders",
-        20..=2_000,
-        "ms",
-        "How often the shop sends an order.",
-    )
-    .with_step(20)
-    .with_default(160),
-    ParamSpec::number(
-        "coding_speed",
-        "Coding speed",
-        200..=100_000,
-        "bytes/s",
-        "How fast a processor decodes and encodes, in slow motion.",
-    )
-    .with_step(200)
-    .with_default(1_000),
-    ParamSpec::number(
-        "work_ms",
-        "Work for an order",
-        0..=500,
-        "ms",
-        "How long an order keeps a service busy excluding coding.",
-    )
-    .with_step(10)
-    .with_default(50),
-    ParamSpec::rule(
-        "compact",
-        "Compact encoding",
-        Protects::Invariant("room-for-all"),
-        "An order is numbers and lengths in a fixed order. Without this rule it is text, with the name of every field.",
-    ),
-];
+params! {
+    /// How often the shop sends an order.
+    EVERY = every_ms("Time between orders"): 20..=2_000 ms, step 20, default 160;
 
-const EVERY: Duration = Duration::named(PARAMS, "every_ms");
-const CODING_SPEED: Number = Number::named(PARAMS, "coding_speed");
-const WORK: Duration = Duration::named(PARAMS, "work_ms");
-const COMPACT: Switch = Switch::named(PARAMS, "compact");
+    /// How fast a processor decodes and encodes, in slow motion.
+    CODING_SPEED = coding_speed("Coding speed"): 200..=100_000 "bytes/s", step 200, default 1_000;
+
+    /// How long an order keeps a service busy excluding coding.
+    WORK = work_ms("Work for an order"): 0..=500 ms, step 10, default 50;
+
+    /// An order is numbers and lengths in a fixed order. Without this rule it is text, with the
+    /// name of every field.
+    COMPACT = compact("Compact encoding"): rule protects "room-for-all";
+}
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct Order {
@@ -151,61 +125,39 @@ pub struct Service {
 }
 
 /// With an encoded order.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Messages)]
 pub enum Message {
+    /// An encoded order.
+    #[request("ORD", Candidate)]
+    #[says((bytes) => "Order: {}", words(bytes))]
     Order(Vec<u8>),
+    /// The goods are on their way.
+    #[reply("OK", Good)]
+    #[says((bytes) => "Receipt: {}", words(bytes))]
     Receipt(Vec<u8>),
+    /// Too many orders are waiting.
+    #[reply("FULL", Bad)]
+    #[says("Turned away: too many orders are waiting")]
     TurnedAway,
 }
 
-const ORDER: MessageKind =
-    MessageKind::request("Order", "ORD", Tone::Candidate, "An encoded order.");
-const RECEIPT: MessageKind =
-    MessageKind::reply("Receipt", "OK", Tone::Good, "The goods are on their way.");
-const TURNED_AWAY: MessageKind =
-    MessageKind::reply("TurnedAway", "FULL", Tone::Bad, "Too many orders are waiting.");
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] = &[ORDER, RECEIPT, TURNED_AWAY];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Order(_) => &ORDER,
-            Message::Receipt(_) => &RECEIPT,
-            Message::TurnedAway => &TURNED_AWAY,
-        }
-    }
-    fn describe(&self) -> String {
-        let words = |bytes: &[u8]| match std::str::from_utf8(bytes) {
-            Ok(text) if bytes.first() == Some(&b'{') => text.to_owned(),
-            _ => Order::decode(bytes).map_or_else(String::new, |order| {
-                format!("order {} in {} bytes", order.number, bytes.len())
-            }),
-        };
-        match self {
-            Message::Order(bytes) => format!("Order: {}", words(bytes)),
-            Message::Receipt(bytes) => format!("Receipt: {}", words(bytes)),
-            Message::TurnedAway => "Turned away: too many orders are waiting".to_owned(),
-        }
+/// JSON as it is, and the binary encoding by its size.
+fn words(bytes: &[u8]) -> String {
+    match std::str::from_utf8(bytes) {
+        Ok(text) if bytes.first() == Some(&b'{') => text.to_owned(),
+        _ => Order::decode(bytes).map_or_else(String::new, |order| {
+            format!("order {} in {} bytes", order.number, bytes.len())
+        }),
     }
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
+    #[timer("next order", "order now")]
     Order,
     /// The processor is done with an order.
+    #[timer("processor", "finish the order now")]
     Done,
-}
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (Timer::Order, TimerInfo { name: "next order", action: "order now" }),
-        (Timer::Done, TimerInfo { name: "processor", action: "finish the order now" }),
-    ];
-
-    fn code(self) -> u32 {
-        self as u32
-    }
 }
 
 type Cx<'a> = Context<'a, Encodings>;

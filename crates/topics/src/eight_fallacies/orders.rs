@@ -11,9 +11,9 @@
 
 use super::{figure, figures, make_room, trouble};
 use engine::sim::{
-    Bindings, Broken, Choice, Cluster, Context, Duration, Env, Exhibit, Fact, Invariant, Layout,
-    MessageKind, Messages, Never, Node, NodeId, NodeView, Observe, ParamSpec, Params, Protects,
-    Protocol, Role, Switch, TimerInfo, Timers, Tone, Trace, Transition,
+    Bindings, Broken, Choice, Cluster, Context, Env, Exhibit, Fact, Invariant, Layout, Messages,
+    Never, Node, NodeId, NodeView, Observe, ParamSpec, Params, Protocol, Role, Timers, Tone, Trace,
+    Transition, params,
 };
 use std::ops::Range;
 
@@ -25,44 +25,21 @@ const BANK: NodeId = NodeId(0);
 /// How often a shop sends the same order at most.
 const TRIES_MAX: u32 = 6;
 
-const PARAMS: &[ParamSpec] = &[
-    ParamSpec::number(
-        "every_ms",
-        "Time between orders",
-        200..=5_000,
-        "ms",
-        "How often a shop places an order, unless one is still under way.",
-    )
-    .with_step(100)
-    .with_default(700),
-    ParamSpec::number(
-        "wait_ms",
-        "Wait for a receipt",
-        100..=5_000,
-        "ms",
-        "How long a shop waits before it assumes that its message, or the answer, was lost.",
-    )
-    .with_step(50)
-    .with_default(400),
-    ParamSpec::toggle(
-        "retry",
-        "Try again",
-        "A shop without a receipt sends the order again, up to six times in all. Off: it gives up at once.",
-    )
-    .with_default(1),
-    ParamSpec::rule(
-        "key",
-        "Charge each key once",
-        Protects::Invariant("charged-once"),
-        "The bank remembers on disk which orders it has charged, and answers a retry with the receipt alone. Without this \
-         rule a retry is a second charge.",
-    ),
-];
+params! {
+    /// How often a shop places an order, unless one is still under way.
+    EVERY = every_ms("Time between orders"): 200..=5_000 ms, step 100, default 700;
 
-const EVERY: Duration = Duration::named(PARAMS, "every_ms");
-const WAIT: Duration = Duration::named(PARAMS, "wait_ms");
-const RETRY: Switch = Switch::named(PARAMS, "retry");
-const KEY: Switch = Switch::named(PARAMS, "key");
+    /// How long a shop waits before it assumes that its message, or the answer, was lost.
+    WAIT = wait_ms("Wait for a receipt"): 100..=5_000 ms, step 50, default 400;
+
+    /// A shop without a receipt sends the order again, up to six times in all. Off: it gives up at
+    /// once.
+    RETRY = retry("Try again"): toggle, default on;
+
+    /// The bank remembers on disk which orders it has charged, and answers a retry with the receipt
+    /// alone. Without this rule a retry is a second charge.
+    KEY = key("Charge each key once"): rule protects "charged-once";
+}
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Stable {
@@ -82,49 +59,24 @@ pub struct Volatile {
 }
 
 /// With the number of the order.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Messages)]
 pub enum Message {
+    /// Charge this order.
+    #[request("PAY", Candidate)]
+    #[says((order) => "Charge order {order}")]
     Charge(u32),
+    /// The order is charged.
+    #[reply("OK", Good)]
+    #[says((order) => "Receipt: order {order} is charged")]
     Receipt(u32),
 }
 
-const CHARGE: MessageKind =
-    MessageKind::request("Charge", "PAY", Tone::Candidate, "Charge this order.");
-const RECEIPT: MessageKind =
-    MessageKind::reply("Receipt", "OK", Tone::Good, "The order is charged.");
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] = &[CHARGE, RECEIPT];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Charge(_) => &CHARGE,
-            Message::Receipt(_) => &RECEIPT,
-        }
-    }
-    fn describe(&self) -> String {
-        match self {
-            Message::Charge(order) => format!("Charge order {order}"),
-            Message::Receipt(order) => format!("Receipt: order {order} is charged"),
-        }
-    }
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
+    #[timer("next order", "order now")]
     Order,
+    #[timer("receipt", "stop waiting now")]
     Receipt,
-}
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (Timer::Order, TimerInfo { name: "next order", action: "order now" }),
-        (Timer::Receipt, TimerInfo { name: "receipt", action: "stop waiting now" }),
-    ];
-
-    fn code(self) -> u32 {
-        self as u32
-    }
 }
 
 type Cx<'a> = Context<'a, Orders>;

@@ -7,9 +7,9 @@
 
 use super::{Trouble, figure, figures, trouble};
 use engine::sim::{
-    Bindings, Broken, Choice, Cluster, Context, Duration, Env, Exhibit, Fact, Invariant, Layout,
-    MessageKind, Messages, Never, Node, NodeId, NodeView, Number, Observation, Observe, ParamSpec,
-    Params, Protects, Protocol, Role, Switch, TimerInfo, Timers, Tone, Trace, Transition, capital,
+    Bindings, Broken, Choice, Cluster, Context, Env, Exhibit, Fact, Invariant, Layout, Messages,
+    Never, Node, NodeId, NodeView, Observation, Observe, ParamSpec, Params, Protocol, Role, Timers,
+    Tone, Trace, Transition, capital, params,
 };
 use std::hash::{Hash, Hasher};
 use std::ops::Range;
@@ -24,63 +24,26 @@ const FIT_FACTOR: u32 = 10;
 /// How long a browser waits before it assumes that its call, or the answer, was lost.
 const LOST_US: u64 = 10_000_000;
 
-const PARAMS: &[ParamSpec] = &[
-    ParamSpec::number(
-        "parts",
-        "Parts of a page",
-        1..=60,
-        "",
-        "Pictures, style sheets, rows of a table.",
-    )
-    .with_default(12),
-    ParamSpec::number(
-        "bytes",
-        "Size of a part",
-        500..=200_000,
-        "bytes",
-        "The original size, before anyone asked what a screen needs.",
-    )
-    .with_step(500)
-    .with_default(2_000),
-    ParamSpec::number(
-        "patience_ms",
-        "Patience",
-        100..=20_000,
-        "ms",
-        "How long a reader is happy to wait for a page.",
-    )
-    .with_step(100)
-    .with_default(1_000),
-    ParamSpec::number(
-        "pause_ms",
-        "Time between pages",
-        100..=5_000,
-        "ms",
-        "The time from a page load to the next click.",
-    )
-    .with_step(100)
-    .with_default(500),
-    ParamSpec::rule(
-        "one_call",
-        "All parts in one call",
-        Protects::Invariant("in-time"),
-        "Without this rule a browser asks for each part only when the one before it has arrived.",
-    ),
-    ParamSpec::rule(
-        "fit",
-        "Send what the screen needs",
-        Protects::Invariant("in-time"),
-        "Parts are sent at a tenth of their size. Without this rule they are sent as they were made, which a narrow link \
-         cannot carry in time.",
-    ),
-];
+params! {
+    /// Pictures, style sheets, rows of a table.
+    PARTS = parts("Parts of a page"): 1..=60, default 12;
 
-const PARTS: Number = Number::named(PARAMS, "parts");
-const BYTES: Number = Number::named(PARAMS, "bytes");
-const PATIENCE: Duration = Duration::named(PARAMS, "patience_ms");
-const PAUSE: Duration = Duration::named(PARAMS, "pause_ms");
-const ONE_CALL: Switch = Switch::named(PARAMS, "one_call");
-const FIT: Switch = Switch::named(PARAMS, "fit");
+    /// The original size, before anyone asked what a screen needs.
+    BYTES = bytes("Size of a part"): 500..=200_000 bytes, step 500, default 2_000;
+
+    /// How long a reader is happy to wait for a page.
+    PATIENCE = patience_ms("Patience"): 100..=20_000 ms, step 100, default 1_000;
+
+    /// The time from a page load to the next click.
+    PAUSE = pause_ms("Time between pages"): 100..=5_000 ms, step 100, default 500;
+
+    /// Without this rule a browser asks for each part only when the one before it has arrived.
+    ONE_CALL = one_call("All parts in one call"): rule protects "in-time";
+
+    /// Parts are sent at a tenth of their size. Without this rule they are sent as they were made,
+    /// which a narrow link cannot carry in time.
+    FIT = fit("Send what the screen needs"): rule protects "in-time";
+}
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Volatile {
@@ -109,10 +72,27 @@ struct Load {
 }
 
 /// With the number of the page, the first part, and how many parts.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Messages)]
 pub enum Message {
+    /// Send these parts of the page.
+    #[request("GET", Follower)]
+    #[says((page, first, count) => "Get {} of page {page}", parts(*first, *count))]
     Get(u32, u32, u32),
+    /// The parts.
+    #[reply("PRT", Candidate)]
+    #[says(
+        (page, first, count, Bulk(bytes)) => "{} of page {page}, {bytes} bytes",
+        capital(&parts(*first, *count))
+    )]
     Parts(u32, u32, u32, Bulk),
+}
+
+/// "part 3", "parts 3 to 5".
+fn parts(first: u32, count: u32) -> String {
+    match count {
+        1 => format!("part {}", first + 1),
+        _ => format!("parts {} to {}", first + 1, first + count),
+    }
 }
 
 /// So many bytes whose contents do not matter.
@@ -132,53 +112,14 @@ impl Hash for Bulk {
     }
 }
 
-const GET: MessageKind =
-    MessageKind::request("Get", "GET", Tone::Follower, "Send these parts of the page.");
-const PARTS_SENT: MessageKind = MessageKind::reply("Parts", "PRT", Tone::Candidate, "The parts.");
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] = &[GET, PARTS_SENT];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Get(..) => &GET,
-            Message::Parts(..) => &PARTS_SENT,
-        }
-    }
-    fn describe(&self) -> String {
-        let parts = |first: u32, count: u32| match count {
-            1 => format!("part {}", first + 1),
-            _ => format!("parts {} to {}", first + 1, first + count),
-        };
-        match self {
-            Message::Get(page, first, count) => {
-                format!("Get {} of page {page}", parts(*first, *count))
-            }
-            Message::Parts(page, first, count, Bulk(bytes)) => {
-                let parts = capital(&parts(*first, *count));
-                format!("{parts} of page {page}, {bytes} bytes")
-            }
-        }
-    }
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
+    #[timer("next page", "open a page now")]
     Open,
+    #[timer("patience", "lose patience now")]
     Patience,
+    #[timer("answer", "ask again now")]
     Answer,
-}
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (Timer::Open, TimerInfo { name: "next page", action: "open a page now" }),
-        (Timer::Patience, TimerInfo { name: "patience", action: "lose patience now" }),
-        (Timer::Answer, TimerInfo { name: "answer", action: "ask again now" }),
-    ];
-
-    fn code(self) -> u32 {
-        self as u32
-    }
 }
 
 type Cx<'a> = Context<'a, Page>;

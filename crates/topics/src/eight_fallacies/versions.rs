@@ -11,41 +11,26 @@
 
 use super::{Trouble, figure, figures, trouble};
 use engine::sim::{
-    Bindings, Broken, Cluster, Context, Duration, Env, Exhibit, Fact, Invariant, MessageKind,
-    Messages, Never, Node, NodeId, NodeView, Observe, ParamSpec, Protects, Protocol, Role, Switch,
-    TimerInfo, Timers, Tone, Trace, Transition, list,
+    Bindings, Broken, Cluster, Context, Env, Exhibit, Fact, Invariant, MessageKind, Messages,
+    Never, Node, NodeId, NodeView, Observe, ParamSpec, Protocol, Role, Timers, Tone, Trace,
+    Transition, list, params,
 };
 
 /// The protocol.
 pub struct Versions;
 
-const PARAMS: &[ParamSpec] = &[
-    ParamSpec::number(
-        "every_ms",
-        "Time between sales",
-        200..=5_000,
-        "ms",
-        "How often each node sends a sale to another, on average.",
-    )
-    .with_step(100)
-    .with_default(1_000),
-    ParamSpec::rule(
-        "keep",
-        "Keep the meaning of a field",
-        Protects::Invariant("same-amount"),
-        "The new version puts new data into a new field. Without this rule it gives an old field a new meaning.",
-    ),
-    ParamSpec::rule(
-        "skip",
-        "Skip unknown fields",
-        Protects::Invariant("all-read"),
-        "A reader takes the fields that it knows and ignores the rest. Without this rule it refuses the whole message.",
-    ),
-];
+params! {
+    /// How often each node sends a sale to another, on average.
+    EVERY = every_ms("Time between sales"): 200..=5_000 ms, step 100, default 1_000;
 
-const EVERY: Duration = Duration::named(PARAMS, "every_ms");
-const KEEP: Switch = Switch::named(PARAMS, "keep");
-const SKIP: Switch = Switch::named(PARAMS, "skip");
+    /// The new version puts new data into a new field. Without this rule it gives an old field a
+    /// new meaning.
+    KEEP = keep("Keep the meaning of a field"): rule protects "same-amount";
+
+    /// A reader takes the fields that it knows and ignores the rest. Without this rule it refuses
+    /// the whole message.
+    SKIP = skip("Skip unknown fields"): rule protects "all-read";
+}
 
 /// A sale as its writer means it.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -107,17 +92,9 @@ impl Message {
 }
 
 /// The next sale.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
+#[timer("next sale", "sell now")]
 pub struct Timer;
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] =
-        &[(Timer, TimerInfo { name: "next sale", action: "sell now" })];
-
-    fn code(self) -> u32 {
-        0
-    }
-}
 
 type Cx<'a> = Context<'a, Versions>;
 

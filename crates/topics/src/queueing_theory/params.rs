@@ -2,7 +2,7 @@
 
 use super::law::{LAWS, Law, NAMES};
 use super::theory::Model;
-use engine::sim::{Choices, Duration, Number, ParamSpec, Params, Protects, Switch};
+use engine::sim::{Params, params};
 
 /// Where the dispatcher sends a customer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -44,153 +44,76 @@ const ARRIVAL_KINDS: [Arrivals; 3] = [Arrivals::Poisson, Arrivals::Bursts, Arriv
 const SHARES: [(f64, &str); 5] =
     [(0.5, "p50"), (0.9, "p90"), (0.95, "p95"), (0.99, "p99"), (0.999, "p99.9")];
 
-pub(super) const PARAMS: &[ParamSpec] = &[
-    ParamSpec::number(
-        "arrivals_per_min",
-        "Arrivals",
-        6..=12_000,
-        "a minute",
-        "How many customers arrive on average, λ.",
-    )
-    .with_default(1_920),
-    ParamSpec::number(
-        "service_ms",
-        "Mean service time",
-        5..=1_000,
-        "ms",
-        "How long a customer keeps a server busy on average, S.",
-    )
-    .with_default(100),
-    ParamSpec::choice(
-        "service",
-        "Service times are",
-        &NAMES,
-        "How much they vary around their mean. C² is the variance over the square of the mean.",
-    ),
-    ParamSpec::choice(
-        "dispatch",
-        "A customer goes to",
-        &[
-            "a server at random",
-            "each server in turn",
-            "the shortest queue",
-            "the best of d",
-            "a shared queue",
-        ],
-        "How the dispatcher chooses a server. With a shared queue customers wait at the dispatcher until a server is free.",
-    ),
-    ParamSpec::number(
-        "compared",
-        "Best of d: servers compared",
-        2..=8,
-        "servers",
-        "How many servers, picked at random, the dispatcher compares.",
-    ),
-    ParamSpec::number(
-        "room",
-        "Room at a station",
-        0..=1_000,
-        "customers",
-        "How many customers may be at a server, the one in service included; with a shared queue, in all. 0 means no limit.",
-    ),
-    ParamSpec::choice(
-        "arrivals",
-        "Customers arrive",
-        &["by themselves (Poisson)", "in bursts", "evenly"],
-        "Independently of each other, in bursts with nobody in between, or evenly.",
-    ),
-    ParamSpec::number(
-        "burst_times",
-        "In a burst they come",
-        2..=20,
-        "times as often",
-        "Compared to the average. Between bursts nobody comes.",
-    )
-    .with_default(4),
-    ParamSpec::number(
-        "burst_ms",
-        "Length of a burst",
-        100..=20_000,
-        "ms",
-        "How long a burst lasts on average.",
-    )
-    .with_step(100)
-    .with_default(2_000),
-    ParamSpec::rule(
-        "look",
-        "The dispatcher looks at the queues",
-        Protects::Invariant("shortest-queue"),
-        "It compares how many customers the servers have. Without this rule it sends customers to any server.",
-    ),
-    ParamSpec::rule(
-        "fresh",
-        "Keep counts up to date",
-        Protects::Invariant("shortest-queue"),
-        "It counts the customers that it sent and those that are done. Without this rule it sees counts from a while ago, and sends one \
-         customer after the other to the same server.",
-    ),
-    ParamSpec::number(
-        "stale_ms",
-        "Age that counts may reach",
-        50..=5_000,
-        "ms",
-        "Without the rule above, how often the dispatcher updates its counts.",
-    )
-    .with_step(50)
-    .with_default(500),
-    ParamSpec::rule(
-        "in_order",
-        "First come, first served",
-        Protects::Invariant("first-come-first-served"),
-        "A server takes the customer that has waited longest. Without this rule it takes the one that came last.",
-    ),
-    ParamSpec::rule(
-        "refuse",
-        "Refuse customers when full",
-        Protects::Invariant("room-kept"),
-        "A full station turns customers away at once. Without this rule they wait anyway.",
-    ),
-    ParamSpec::number(
-        "target_ms",
-        "Target: wait of at most",
-        50..=60_000,
-        "ms",
-        "How long the chosen share of customers may wait before their service begins.",
-    )
-    .with_step(50)
-    .with_default(1_000),
-    ParamSpec::choice(
-        "target_share",
-        "Target: which share",
-        &["p50", "p90", "p95", "p99", "p99.9"],
-        "How many customers must meet the target: p99 lets one in a hundred miss it.",
-    )
-    .with_default(3),
-    ParamSpec::rule(
-        "count_errors",
-        "Count errors as open requests",
-        Protects::Against("sinkhole"),
-        "An error counts against its server for one second. Without this rule a server that fails fast looks idle, and attracts customers.",
-    ),
-];
+params! {
+    /// How many customers arrive on average, λ.
+    pub(super) ARRIVALS_PER_MIN = arrivals_per_min("Arrivals"):
+        6..=12_000 "a minute", default 1_920;
 
-pub(super) const ARRIVALS_PER_MIN: Number = Number::named(PARAMS, "arrivals_per_min");
-pub(super) const SERVICE: Duration = Duration::named(PARAMS, "service_ms");
-const LAW: Choices = Choices::named(PARAMS, "service");
-const DISPATCH: Choices = Choices::named(PARAMS, "dispatch");
-pub(super) const COMPARED: Number = Number::named(PARAMS, "compared");
-pub(super) const ROOM: Number = Number::named(PARAMS, "room");
-const ARRIVALS: Choices = Choices::named(PARAMS, "arrivals");
-pub(super) const BURST_TIMES: Number = Number::named(PARAMS, "burst_times");
-pub(super) const BURST: Duration = Duration::named(PARAMS, "burst_ms");
-pub(super) const LOOK: Switch = Switch::named(PARAMS, "look");
-pub(super) const FRESH: Switch = Switch::named(PARAMS, "fresh");
-pub(super) const STALE: Duration = Duration::named(PARAMS, "stale_ms");
-pub(super) const IN_ORDER: Switch = Switch::named(PARAMS, "in_order");
-pub(super) const REFUSE: Switch = Switch::named(PARAMS, "refuse");
-pub(super) const COUNT_ERRORS: Switch = Switch::named(PARAMS, "count_errors");
-const TARGET: Duration = Duration::named(PARAMS, "target_ms");
-const TARGET_SHARE: Choices = Choices::named(PARAMS, "target_share");
+    /// How long a customer keeps a server busy on average, S.
+    pub(super) SERVICE = service_ms("Mean service time"): 5..=1_000 ms, default 100;
+
+    /// How much they vary around their mean. C² is the variance over the square of the mean.
+    LAW = service("Service times are"): choice NAMES;
+
+    /// How the dispatcher chooses a server. With a shared queue customers wait at the dispatcher
+    /// until a server is free.
+    DISPATCH = dispatch("A customer goes to"): choice [
+        "a server at random",
+        "each server in turn",
+        "the shortest queue",
+        "the best of d",
+        "a shared queue",
+    ];
+
+    /// How many servers, picked at random, the dispatcher compares.
+    pub(super) COMPARED = compared("Best of d: servers compared"): 2..=8 servers;
+
+    /// How many customers may be at a server, the one in service included; with a shared queue, in
+    /// all. 0 means no limit.
+    pub(super) ROOM = room("Room at a station"): 0..=1_000 customers;
+
+    /// Independently of each other, in bursts with nobody in between, or evenly.
+    ARRIVALS = arrivals("Customers arrive"):
+        choice ["by themselves (Poisson)", "in bursts", "evenly"];
+
+    /// Compared to the average. Between bursts nobody comes.
+    pub(super) BURST_TIMES = burst_times("In a burst they come"):
+        2..=20 "times as often", default 4;
+
+    /// How long a burst lasts on average.
+    pub(super) BURST = burst_ms("Length of a burst"): 100..=20_000 ms, step 100, default 2_000;
+
+    /// It compares how many customers the servers have. Without this rule it sends customers to any
+    /// server.
+    pub(super) LOOK = look("The dispatcher looks at the queues"): rule protects "shortest-queue";
+
+    /// It counts the customers that it sent and those that are done. Without this rule it sees
+    /// counts from a while ago, and sends one customer after the other to the same server.
+    pub(super) FRESH = fresh("Keep counts up to date"): rule protects "shortest-queue";
+
+    /// Without the rule above, how often the dispatcher updates its counts.
+    pub(super) STALE = stale_ms("Age that counts may reach"): 50..=5_000 ms, step 50, default 500;
+
+    /// A server takes the customer that has waited longest. Without this rule it takes the one that
+    /// came last.
+    pub(super) IN_ORDER = in_order("First come, first served"):
+        rule protects "first-come-first-served";
+
+    /// A full station turns customers away at once. Without this rule they wait anyway.
+    pub(super) REFUSE = refuse("Refuse customers when full"): rule protects "room-kept";
+
+    /// How long the chosen share of customers may wait before their service begins.
+    TARGET = target_ms("Target: wait of at most"): 50..=60_000 ms, step 50, default 1_000;
+
+    /// How many customers must meet the target: p99 lets one in a hundred miss it.
+    TARGET_SHARE = target_share("Target: which share"):
+        choice ["p50", "p90", "p95", "p99", "p99.9"], default "p99";
+
+    /// An error counts against its server for one second. Without this rule a server that fails
+    /// fast looks idle, and attracts customers.
+    pub(super) COUNT_ERRORS = count_errors("Count errors as open requests"):
+        rule against "sinkhole";
+}
 
 /// The values on which a measurement depends: all but the target.
 pub(super) fn measured(params: &Params) -> [&[i64]; 2] {

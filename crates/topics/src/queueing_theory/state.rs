@@ -1,9 +1,7 @@
 //! What nodes hold, send, and are asked. Knows no rule of dispatching.
 
 use super::meter::Meter;
-use engine::sim::{
-    ArgumentKind, Commands, MessageKind, Messages, NodeId, Request, TimerInfo, Timers, Tone,
-};
+use engine::sim::{ArgumentKind, Commands, Messages, NodeId, Request, Timers};
 use std::collections::VecDeque;
 
 /// Customers come from here.
@@ -135,14 +133,19 @@ impl Station {
 }
 
 /// What nodes send each other.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Messages)]
 pub enum Message {
-    /// Clients to dispatcher.
+    /// A customer arrives.
+    #[request("A", Candidate)]
+    #[says("customer {number}")]
     Arrival {
         /// Its number, from 1.
         number: u32,
     },
-    /// Dispatcher to server.
+    /// The dispatcher sends a customer to a server.
+    #[request("S", Leader)]
+    #[says({ number, waited_us: 0, .. } => "serve customer {number}")]
+    #[says("serve customer {number}, who waited {}", clock_ms(waited_us.cast_signed()))]
     Serve {
         /// Its number.
         number: u32,
@@ -151,7 +154,13 @@ pub enum Message {
         /// How long it waited there.
         waited_us: u64,
     },
-    /// Server to dispatcher.
+    /// A server has served a customer.
+    #[reply("D", Good)]
+    #[says(
+        "customer {number} is done: waited {}, served in {}",
+        clock_ms(waited_us.cast_signed()),
+        clock_ms(served_us.cast_signed())
+    )]
     Done {
         /// Its number.
         number: u32,
@@ -162,14 +171,20 @@ pub enum Message {
         /// How long its service took.
         served_us: u64,
     },
-    /// Server to dispatcher: turned away.
+    /// A server has no room and turns a customer away.
+    #[reply("F", Bad)]
+    #[says("no room for customer {number}")]
     Full {
         /// Its number.
         number: u32,
     },
-    /// Server to dispatcher, after a restart: all that was here is lost.
+    /// A server is back, and its customers are lost.
+    #[reply("R", Follower)]
+    #[says("back from a crash: all customers here are lost")]
     Ready,
-    /// Server to dispatcher: failed, without being served.
+    /// A broken server answers with an error at once.
+    #[reply("E", Bad)]
+    #[says("an error for customer {number}")]
     Error {
         /// Its number.
         number: u32,
@@ -178,89 +193,18 @@ pub enum Message {
     },
 }
 
-const ARRIVAL: MessageKind =
-    MessageKind::request("Arrival", "A", Tone::Candidate, "A customer arrives.");
-const SERVE: MessageKind = MessageKind::request(
-    "Serve",
-    "S",
-    Tone::Leader,
-    "The dispatcher sends a customer to a server.",
-);
-const DONE: MessageKind =
-    MessageKind::reply("Done", "D", Tone::Good, "A server has served a customer.");
-const FULL: MessageKind =
-    MessageKind::reply("Full", "F", Tone::Bad, "A server has no room and turns a customer away.");
-const READY: MessageKind = MessageKind::reply(
-    "Ready",
-    "R",
-    Tone::Follower,
-    "A server is back, and its customers are lost.",
-);
-const ERROR: MessageKind =
-    MessageKind::reply("Error", "E", Tone::Bad, "A broken server answers with an error at once.");
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] = &[ARRIVAL, SERVE, DONE, FULL, READY, ERROR];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Arrival { .. } => &ARRIVAL,
-            Message::Serve { .. } => &SERVE,
-            Message::Done { .. } => &DONE,
-            Message::Full { .. } => &FULL,
-            Message::Ready => &READY,
-            Message::Error { .. } => &ERROR,
-        }
-    }
-    fn describe(&self) -> String {
-        let ms = |us: u64| format!("{}.{} ms", us / 1_000, us / 100 % 10);
-        match self {
-            Message::Arrival { number } => format!("customer {number}"),
-            Message::Serve { number, waited_us: 0, .. } => format!("serve customer {number}"),
-            Message::Serve { number, waited_us, .. } => {
-                format!("serve customer {number}, who waited {}", ms(*waited_us))
-            }
-            Message::Done { number, waited_us, served_us, .. } => {
-                format!(
-                    "customer {number} is done: waited {}, served in {}",
-                    ms(*waited_us),
-                    ms(*served_us)
-                )
-            }
-            Message::Full { number } => format!("no room for customer {number}"),
-            Message::Error { number, .. } => format!("an error for customer {number}"),
-            Message::Ready => "back from a crash: all customers here are lost".to_owned(),
-        }
-    }
-}
-
 /// What nodes wait for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
     /// The next customer.
+    #[timer("next arrival", "let a customer come now")]
     Arrival,
     /// The end of a service.
+    #[timer("end of the service", "finish the service now")]
     Service,
     /// The next look at the servers, for a dispatcher without fresh counts.
+    #[timer("next look at the servers", "look at the servers now")]
     Look,
-}
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (Timer::Arrival, TimerInfo { name: "next arrival", action: "let a customer come now" }),
-        (
-            Timer::Service,
-            TimerInfo { name: "end of the service", action: "finish the service now" },
-        ),
-        (
-            Timer::Look,
-            TimerInfo { name: "next look at the servers", action: "look at the servers now" },
-        ),
-    ];
-
-    fn code(self) -> u32 {
-        self as u32
-    }
 }
 
 /// What a reader may ask of a node.

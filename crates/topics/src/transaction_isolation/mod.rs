@@ -15,7 +15,7 @@ use client::Client;
 use database::Database;
 use engine::sim::{
     Conditions, Context, Env, Erased, ExhibitKind, Latency, Never, Node, NodeId, ParamSpec,
-    Protocol, TimerInfo, Timers,
+    Protocol, Timers,
 };
 
 static TWO_ROWS: Erased<TwoRows> = Erased::new();
@@ -110,17 +110,9 @@ enum Volatile {
     Client(Client),
 }
 
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Timers)]
+#[timer("next round", "start the next round now")]
 struct NextRound;
-
-impl Timers for NextRound {
-    const PLAIN: &'static [(Self, TimerInfo)] =
-        &[(NextRound, TimerInfo { name: "next round", action: "start the next round now" })];
-
-    fn code(self) -> u32 {
-        0
-    }
-}
 
 impl Protocol for TwoRows {
     /// The latest round that the node has started.

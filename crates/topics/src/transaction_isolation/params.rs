@@ -1,6 +1,6 @@
 //! The isolation level, the workload, and the rules that the reader may turn off.
 
-use engine::sim::{Choices, Number, ParamSpec, Params, Protects, Switch};
+use engine::sim::{Params, params};
 use judge::Model;
 
 pub const LEVEL_KEPT: &str = "isolation-level";
@@ -13,67 +13,45 @@ const LEVELS: [&str; 5] = [
     "serializable (SSI)",
 ];
 
-pub const PARAMS: &[ParamSpec] = &[
-    ParamSpec::choice("level", "Isolation level", &LEVELS, "Applies from the next round on.")
-        .with_default(4),
-    ParamSpec::choice(
-        "workload",
-        "Transactions",
-        &[
-            "two withdrawals",
-            "two overwrites",
-            "a rollback",
-            "a correction",
-            "crossed reads",
-            "two deposits",
-            "a transfer",
-            "an overdraft",
-            "random",
-            "a rollback and a deposit",
-            "a deposit with a receipt",
-        ],
-        "What clients A and B do from the next round on. A third client reads both rows.",
-    ),
-    ParamSpec::number(
-        "statements",
-        "Length of a random transaction",
-        2..=4,
-        "statements",
-        "The commit is not counted.",
-    ),
-    ParamSpec::rule(
-        "write_locks",
-        "Lock written rows",
-        Protects::Invariant(LEVEL_KEPT),
-        "A writer locks its row until it ends. Without this rule, transactions overwrite each other's uncommitted data.",
-    ),
-    ParamSpec::rule(
-        "first_updater_wins",
-        "Let the first updater win",
-        Protects::Invariant(LEVEL_KEPT),
-        "A transaction aborts if it writes a row that has changed since its snapshot. Without this rule, snapshot isolation loses updates.",
-    ),
-    ParamSpec::rule(
-        "hold_read_locks",
-        "Hold read locks to the end",
-        Protects::Invariant(LEVEL_KEPT),
-        "Under 2PL, a reader blocks writers until it ends. Without this rule, 2PL is only read committed.",
-    ),
-    ParamSpec::rule(
-        "own_writes",
-        "Show a transaction its own writes",
-        Protects::Invariant(LEVEL_KEPT),
-        "A read sees what its transaction has already written. Without this rule, it returns the value from before those writes.",
-    ),
-];
+params! {
+    /// Applies from the next round on.
+    LEVEL = level("Isolation level"): choice LEVELS, default 4;
 
-const LEVEL: Choices = Choices::named(PARAMS, "level");
-pub const WORKLOAD: Choices = Choices::named(PARAMS, "workload");
-pub const STATEMENTS: Number = Number::named(PARAMS, "statements");
-pub const WRITE_LOCKS: Switch = Switch::named(PARAMS, "write_locks");
-pub const FIRST_UPDATER_WINS: Switch = Switch::named(PARAMS, "first_updater_wins");
-pub const HOLD_READ_LOCKS: Switch = Switch::named(PARAMS, "hold_read_locks");
-pub const OWN_WRITES: Switch = Switch::named(PARAMS, "own_writes");
+    /// What clients A and B do from the next round on. A third client reads both rows.
+    pub WORKLOAD = workload("Transactions"): choice [
+        "two withdrawals",
+        "two overwrites",
+        "a rollback",
+        "a correction",
+        "crossed reads",
+        "two deposits",
+        "a transfer",
+        "an overdraft",
+        "random",
+        "a rollback and a deposit",
+        "a deposit with a receipt",
+    ];
+
+    /// The commit is not counted.
+    pub STATEMENTS = statements("Length of a random transaction"): 2..=4 statements;
+
+    /// A writer locks its row until it ends. Without this rule, transactions overwrite each other's
+    /// uncommitted data.
+    pub WRITE_LOCKS = write_locks("Lock written rows"): rule protects LEVEL_KEPT;
+
+    /// A transaction aborts if it writes a row that has changed since its snapshot. Without this
+    /// rule, snapshot isolation loses updates.
+    pub FIRST_UPDATER_WINS = first_updater_wins("Let the first updater win"):
+        rule protects LEVEL_KEPT;
+
+    /// Under 2PL, a reader blocks writers until it ends. Without this rule, 2PL is only read
+    /// committed.
+    pub HOLD_READ_LOCKS = hold_read_locks("Hold read locks to the end"): rule protects LEVEL_KEPT;
+
+    /// A read sees what its transaction has already written. Without this rule, it returns the
+    /// value from before those writes.
+    pub OWN_WRITES = own_writes("Show a transaction its own writes"): rule protects LEVEL_KEPT;
+}
 
 /// In the order of [`LEVELS`].
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

@@ -13,15 +13,16 @@ use engine::sim::sorted::SortedMap;
 use engine::sim::{
     Argument, ArgumentKind, Bindings, Broken, Cluster, CommandCall, CommandId, Commands, Context,
     Env, EventMark, Exhibit, Fact, Import, Invariant, Never, Node, NodeId, NodeView, Observation,
-    Observe, Outcome, ParamSpec, Protocol, Request, Role, Room, Switch, Tone, Trace, Transition,
-    list,
+    Observe, Outcome, ParamSpec, Protocol, Request, Role, Room, Tone, Trace, Transition, list,
+    params,
 };
 
 type Cx<'a> = Context<'a, Replay>;
 type This<'a> = Node<'a, Replay>;
 
-const PARAMS: &[ParamSpec] = &[MERGE_RULE];
-const MERGE_VECTORS: Switch = Switch::named(PARAMS, "merge_vectors");
+params! {
+    MERGE_VECTORS: Switch = MERGE_RULE;
+}
 
 /// The protocol.
 pub struct Replay;

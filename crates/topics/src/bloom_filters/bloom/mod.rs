@@ -21,9 +21,7 @@ mod state;
 
 use crate::bloom_filters::filter::Kind;
 use crate::bloom_filters::keys::Keys;
-use engine::sim::{
-    CommandId, Context, Env, Node, NodeId, Outcome, ParamSpec, Protocol, TimerInfo, Timers,
-};
+use engine::sim::{CommandId, Context, Env, Node, NodeId, Outcome, ParamSpec, Protocol, Timers};
 pub use message::{Answer, Command, Message};
 use params::{ASKED, DELETE_MEMBERS, EXPIRE, REBUILD_ON_RESTART};
 pub use seen::{Sample, Seen};
@@ -46,19 +44,11 @@ const MEMBERS_ASKED: u64 = 256;
 const TICK_US: u64 = 200_000;
 
 /// What the client waits for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
     /// The next batch.
+    #[timer("next batch", "send the next batch now")]
     Tick,
-}
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] =
-        &[(Timer::Tick, TimerInfo { name: "next batch", action: "send the next batch now" })];
-
-    fn code(self) -> u32 {
-        self as u32
-    }
 }
 
 type Cx<'a> = Context<'a, Bloom>;

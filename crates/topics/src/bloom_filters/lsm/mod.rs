@@ -18,7 +18,7 @@ mod show;
 use crate::bloom_filters::hashing::{Hashing, below, hash};
 use crate::bloom_filters::sizing;
 use engine::sim::{
-    CommandId, Context, Env, Node, NodeId, Outcome, Packed, ParamSpec, Protocol, TimerInfo, Timers,
+    CommandId, Context, Env, Messages, Node, NodeId, Outcome, Packed, ParamSpec, Protocol, Timers,
 };
 use params::{
     ABSENT_PERCENT, BITS_PER_KEY, FILTERS, KEYS, NEWEST_FIRST, PERHAPS_UNTIL_LOADED, RATE,
@@ -119,32 +119,35 @@ impl Lookup {
 }
 
 /// A message.
-#[derive(Clone, PartialEq, Hash, Debug)]
+#[derive(Clone, PartialEq, Hash, Debug, Messages)]
 pub enum Message {
-    /// To a file: your filter, with this many bits per key.
+    /// The store asks a file for its filter.
+    #[request("LDF", Leader)]
+    #[says((bits_per_key) => "LoadFilter: your filter, {bits_per_key} bits per key")]
     LoadFilter(u64),
-    /// The filter, after its bits per key.
+    /// The file's filter.
+    ///
+    /// The number is its bits per key.
+    #[reply("FLT", Leader)]
+    #[says((_, filter) => "Filter of {} bits", filter.len())]
     Filter(u64, Packed),
-    /// To a file: is this key there? With the number of the lookup.
+    /// A read of a file on disk, which filters are there to avoid.
+    #[request("RD", Candidate)]
+    #[says((number, key) => "Read for lookup {number}: key {key}")]
     Read(u32, u32),
-    /// Whether it is, after lookup and key.
+    /// Whether the key is in the file.
+    #[reply("VAL", Good)]
+    #[says((number, key, true) => "Value for lookup {number}: key {key} is here")]
+    #[says((number, key, false) => "Value for lookup {number}: key {key} is not here")]
     Value(u32, u32, bool),
 }
 
 /// What the store waits for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
     /// The next lookup.
+    #[timer("next lookup", "look a key up now")]
     Next,
-}
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] =
-        &[(Timer::Next, TimerInfo { name: "next lookup", action: "look a key up now" })];
-
-    fn code(self) -> u32 {
-        self as u32
-    }
 }
 
 /// The reader's command: look up a key.

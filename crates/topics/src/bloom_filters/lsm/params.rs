@@ -1,75 +1,39 @@
 //! What the reader may set and ask.
 
 use super::Get;
-use engine::sim::{ArgumentKind, Commands, Number, ParamSpec, Params, Protects, Request, Switch};
+use engine::sim::{ArgumentKind, Commands, Params, Request, params};
 
-pub const PARAMS: &[ParamSpec] = &[
-    ParamSpec::toggle(
-        "filters",
-        "Ask the filters first",
-        "Off: the store reads one file after the other until one has the key.",
-    )
-    .with_default(1),
-    ParamSpec::number(
-        "bits_per_key",
-        "Bits per key",
-        1..=20,
-        "bits",
-        "Size of the filters, each with the best number of hash functions for it. After a change the store loads new filters.",
-    )
-    .with_default(10),
-    ParamSpec::number("rate", "Lookups", 1..=200, "a second", "How many lookups there are per second.")
-        .with_default(50),
-    ParamSpec::number(
-        "absent_percent",
-        "Lookups of absent keys",
-        0..=100,
-        "%",
-        "The share of lookups whose key is in no file.",
-    )
-    .with_step(5)
-    .with_default(80),
-    ParamSpec::number(
-        "keys",
-        "Keys",
-        4..=2_000,
-        "keys",
-        "Each file has some of the keys 0, 1, 2, and so on up to this number. Keys beyond are absent. Read at the start of a run.",
-    )
-    .with_default(1_000),
-    ParamSpec::number(
-        "share_percent",
-        "Keys of a file",
-        5..=100,
-        "%",
-        "The share of all keys that each file has, chosen by a hash function. Read at the start of a run.",
-    )
-    .with_step(5)
-    .with_default(25),
-    ParamSpec::rule(
-        "newest_first",
-        "The newest file first",
-        Protects::Invariant("newest-value"),
-        "A key may be in several files, and the newest of them has its latest value. Without this rule the store reads the \
-         oldest first.",
-    ),
-    ParamSpec::rule(
-        "perhaps_until_loaded",
-        "No filter means perhaps",
-        Protects::Invariant("no-false-negative"),
-        "After a crash the store has no filters until the files have sent them. Without this rule it treats a missing filter \
-         like an empty one.",
-    ),
-];
+params! {
+    /// Off: the store reads one file after the other until one has the key.
+    pub FILTERS = filters("Ask the filters first"): toggle, default on;
 
-pub const FILTERS: Switch = Switch::named(PARAMS, "filters");
-pub const BITS_PER_KEY: Number = Number::named(PARAMS, "bits_per_key");
-pub const RATE: Number = Number::named(PARAMS, "rate");
-pub const ABSENT_PERCENT: Number = Number::named(PARAMS, "absent_percent");
-pub const KEYS: Number = Number::named(PARAMS, "keys");
-pub const SHARE_PERCENT: Number = Number::named(PARAMS, "share_percent");
-pub const NEWEST_FIRST: Switch = Switch::named(PARAMS, "newest_first");
-pub const PERHAPS_UNTIL_LOADED: Switch = Switch::named(PARAMS, "perhaps_until_loaded");
+    /// Size of the filters, each with the best number of hash functions for it. After a change the
+    /// store loads new filters.
+    pub BITS_PER_KEY = bits_per_key("Bits per key"): 1..=20 bits, default 10;
+
+    /// How many lookups there are per second.
+    pub RATE = rate("Lookups"): 1..=200 "a second", default 50;
+
+    /// The share of lookups whose key is in no file.
+    pub ABSENT_PERCENT = absent_percent("Lookups of absent keys"): 0..=100 "%", step 5, default 80;
+
+    /// Each file has some of the keys 0, 1, 2, and so on up to this number. Keys beyond are absent.
+    /// Read at the start of a run.
+    pub KEYS = keys("Keys"): 4..=2_000 keys, default 1_000;
+
+    /// The share of all keys that each file has, chosen by a hash function. Read at the start of a
+    /// run.
+    pub SHARE_PERCENT = share_percent("Keys of a file"): 5..=100 "%", step 5, default 25;
+
+    /// A key may be in several files, and the newest of them has its latest value. Without this
+    /// rule the store reads the oldest first.
+    pub NEWEST_FIRST = newest_first("The newest file first"): rule protects "newest-value";
+
+    /// After a crash the store has no filters until the files have sent them. Without this rule it
+    /// treats a missing filter like an empty one.
+    pub PERHAPS_UNTIL_LOADED = perhaps_until_loaded("No filter means perhaps"):
+        rule protects "no-false-negative";
+}
 
 /// Bits per key of the filters that the store asks; 0 if it asks none.
 pub fn bits_asked(params: &Params) -> u64 {

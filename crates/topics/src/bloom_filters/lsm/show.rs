@@ -9,8 +9,8 @@ use engine::check::statistics::NORMAL;
 use engine::sim::series::number;
 use engine::sim::{
     Bindings, Broken, Cell, Cells, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind,
-    Invariant, Layout, Ledger, LedgerRow, MessageKind, Messages, NodeId, NodeView, Observation,
-    Observe, Packed, Params, Point, Probe, Role, Scale, Series, Tone, Trace, Transition,
+    Invariant, Layout, Ledger, LedgerRow, NodeId, NodeView, Observation, Observe, Packed, Params,
+    Point, Probe, Role, Scale, Series, Tone, Trace, Transition,
 };
 
 /// The reads are announced each time that this many absent keys have been looked up under one
@@ -18,48 +18,6 @@ use engine::sim::{
 const COUNTED: u64 = 500;
 /// Theory is drawn up to this many bits per key.
 const BITS_SHOWN: u32 = 20;
-
-const LOAD_FILTER: MessageKind = MessageKind::request(
-    "LoadFilter",
-    "LDF",
-    Tone::Leader,
-    "The store asks a file for its filter.",
-);
-const FILTER: MessageKind = MessageKind::reply("Filter", "FLT", Tone::Leader, "The file's filter.");
-const READ: MessageKind = MessageKind::request(
-    "Read",
-    "RD",
-    Tone::Candidate,
-    "A read of a file on disk, which filters are there to avoid.",
-);
-const VALUE: MessageKind =
-    MessageKind::reply("Value", "VAL", Tone::Good, "Whether the key is in the file.");
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] = &[LOAD_FILTER, FILTER, READ, VALUE];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::LoadFilter(_) => &LOAD_FILTER,
-            Message::Filter(..) => &FILTER,
-            Message::Read(..) => &READ,
-            Message::Value(..) => &VALUE,
-        }
-    }
-    fn describe(&self) -> String {
-        match self {
-            Message::LoadFilter(bits_per_key) => {
-                format!("LoadFilter: your filter, {bits_per_key} bits per key")
-            }
-            Message::Filter(_, filter) => format!("Filter of {} bits", filter.len()),
-            Message::Read(number, key) => format!("Read for lookup {number}: key {key}"),
-            Message::Value(number, key, is_here) => {
-                let is = if *is_here { "is" } else { "is not" };
-                format!("Value for lookup {number}: key {key} {is} here")
-            }
-        }
-    }
-}
 
 impl Observe for Lsm {
     const INVARIANTS: &'static [Invariant<Self>] = &[

@@ -20,7 +20,7 @@ mod show;
 use crate::bloom_filters::hashing::hash;
 use count_min::CountMin;
 use engine::sim::{
-    CommandId, Context, Env, Node, NodeId, Outcome, Packed, ParamSpec, Protocol, TimerInfo, Timers,
+    CommandId, Context, Env, Messages, Node, NodeId, Outcome, Packed, ParamSpec, Protocol, Timers,
 };
 use hyperloglog::HyperLogLog;
 use params::REPORT_EVERY;
@@ -73,28 +73,26 @@ pub enum Volatile {
     Station(Report),
 }
 
-/// The only message: a station's sketches.
-#[derive(Clone, PartialEq, Hash, Debug)]
+/// A station's sketches: as large after ten events as after a million.
+#[derive(Clone, PartialEq, Hash, Debug, Messages)]
+#[request("REP", Follower, name = "Report")]
+#[says(
+    (report) => "Report of {} events in {} counters and {} registers",
+    report.events,
+    report.counters.len(),
+    report.registers.len()
+)]
 pub struct Sent(pub Report);
 
 /// What stations wait for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
     /// The next part of the stream.
+    #[timer("next part", "let the next part come now")]
     Part,
     /// The next report.
+    #[timer("next report", "report now")]
     Report,
-}
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (Timer::Part, TimerInfo { name: "next part", action: "let the next part come now" }),
-        (Timer::Report, TimerInfo { name: "next report", action: "report now" }),
-    ];
-
-    fn code(self) -> u32 {
-        self as u32
-    }
 }
 
 /// The reader's question: how often did this key come?

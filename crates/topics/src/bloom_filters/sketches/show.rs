@@ -2,12 +2,12 @@
 //! counters and registers.
 
 use super::seen::{Sample, Seen, reports};
-use super::{COLLECTOR, Report, Sent, Sketches, Timer, Volatile, distinct, estimate, params};
+use super::{COLLECTOR, Report, Sketches, Timer, Volatile, distinct, estimate, params};
 use engine::sim::series::number;
 use engine::sim::{
     Bindings, Broken, Cell, Cells, Choice, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind,
-    Invariant, Layout, Ledger, LedgerRow, MessageKind, Messages, NodeId, NodeView, Observation,
-    Observe, Params, Point, Role, Scale, Series, Tone, Trace, Transition,
+    Invariant, Layout, Ledger, LedgerRow, NodeId, NodeView, Observation, Observe, Params, Point,
+    Role, Scale, Series, Tone, Trace, Transition,
 };
 
 /// The chart of counts draws this many of the most frequent keys, and as many of the others.
@@ -18,30 +18,6 @@ const KEYS_LISTED: u64 = 8;
 const FAR: u64 = 2;
 /// The number of distinct keys is close if it is off by no more than this.
 const CLOSE_PERCENT: f64 = 3.0;
-
-const REPORT: MessageKind = MessageKind::request(
-    "Report",
-    "REP",
-    Tone::Follower,
-    "A station's sketches: as large after ten events as after a million.",
-);
-
-impl Messages for Sent {
-    const KINDS: &'static [MessageKind] = &[REPORT];
-
-    fn kind(&self) -> &'static MessageKind {
-        &REPORT
-    }
-    fn describe(&self) -> String {
-        let Sent(report) = self;
-        format!(
-            "Report of {} events in {} counters and {} registers",
-            report.events,
-            report.counters.len(),
-            report.registers.len()
-        )
-    }
-}
 
 impl Observe for Sketches {
     const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {

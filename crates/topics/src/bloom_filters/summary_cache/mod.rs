@@ -18,7 +18,7 @@ mod show;
 use crate::bloom_filters::hashing::Hashing;
 use crate::bloom_filters::sizing;
 use engine::sim::{
-    CommandId, Context, Env, Node, NodeId, Outcome, Packed, ParamSpec, Protocol, TimerInfo, Timers,
+    CommandId, Context, Env, Messages, Node, NodeId, Outcome, Packed, ParamSpec, Protocol, Timers,
 };
 use params::{ASKED, COUNT, DIGEST_EVERY, FORGET, OBJECTS, REQUEST_EVERY};
 pub use seen::Seen;
@@ -96,40 +96,49 @@ pub struct Request {
 }
 
 /// A message, with the number of the request that it serves and the object.
-#[derive(Clone, PartialEq, Hash, Debug)]
+#[derive(Clone, PartialEq, Hash, Debug, Messages)]
 pub enum Message {
-    /// What the sender holds, one bit per counter.
+    /// What the sender holds, as the bits of a Bloom filter.
+    ///
+    /// One bit per counter.
+    #[request("DIG", Leader)]
+    #[says(
+        (digest) => "Digest of {} bits, {} of them set",
+        digest.cells.len(),
+        digest.cells.filled(0, digest.cells.len())
+    )]
     Digest(Summary),
     /// Do you have this object?
+    #[request("ASK", Follower)]
+    #[says((_, object) => "Query: do you have object {object}?")]
     Query(u32, u64),
     /// Here it is.
+    #[reply("HIT", Good)]
+    #[says((_, object) => "Hit: here is object {object}")]
     Hit(u32, u64),
-    /// I do not have it.
+    /// It is not here, whatever the digest said.
+    #[reply("MISS", Bad)]
+    #[says((_, object) => "Miss: object {object} is not here")]
     Miss(u32, u64),
     /// To the origin: send me this object.
+    #[request("GET", Candidate)]
+    #[says((_, object) => "Fetch object {object}")]
     Fetch(u32, u64),
-    /// From the origin.
+    /// The object, from the origin.
+    #[reply("OBJ", Candidate)]
+    #[says((_, object) => "Object {object}")]
     Object(u32, u64),
 }
 
 /// What nodes wait for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
     /// A user's next request.
+    #[timer("next request", "request now")]
     Request,
     /// Time for the next digest.
+    #[timer("next digest", "send a digest now")]
     Digest,
-}
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (Timer::Request, TimerInfo { name: "next request", action: "request now" }),
-        (Timer::Digest, TimerInfo { name: "next digest", action: "send a digest now" }),
-    ];
-
-    fn code(self) -> u32 {
-        self as u32
-    }
 }
 
 /// The reader's command: get this object.

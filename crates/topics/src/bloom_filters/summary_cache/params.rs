@@ -1,85 +1,37 @@
 //! What the reader may set and ask.
 
 use super::Get;
-use engine::sim::{
-    ArgumentKind, Choices, Commands, Duration, Number, ParamSpec, Params, Protects, Request, Switch,
-};
+use engine::sim::{ArgumentKind, Commands, Params, Request, params};
 
-pub const PARAMS: &[ParamSpec] = &[
-    ParamSpec::number(
-        "capacity",
-        "Objects per cache",
-        10..=100,
-        "",
-        "How many objects a cache has room for. The least recently used one is evicted first. A cache fixes the size of its summary, \
-         and its hash functions, when it starts.",
-    )
-    .with_step(10)
-    .with_default(40),
-    ParamSpec::number(
-        "bits_per_object",
-        "Bits per object",
-        1..=20,
-        "bits",
-        "Size of a digest. A change takes effect when a cache restarts.",
-    )
-    .with_default(8),
-    ParamSpec::number(
-        "digest_ms",
-        "Time between digests",
-        200..=60_000,
-        "ms",
-        "A longer interval means fewer messages, but staler digests of the other caches.",
-    )
-    .with_step(200)
-    .with_default(2_000),
-    ParamSpec::number(
-        "request_ms",
-        "Time between requests",
-        20..=2_000,
-        "ms",
-        "How often the users of a cache request an object, on average.",
-    )
-    .with_step(20)
-    .with_default(100),
-    ParamSpec::number(
-        "objects",
-        "Objects in all",
-        50..=2_000,
-        "",
-        "Users request low numbers more often.",
-    )
-    .with_step(50)
-    .with_default(200),
-    ParamSpec::choice(
-        "asked",
-        "Asked before the origin",
-        &["those whose digest says yes", "every cache in turn", "nobody"],
-        "Which other caches a cache asks for an object that it does not have.",
-    ),
-    ParamSpec::rule(
-        "count",
-        "Count in the summary",
-        Protects::Invariant("summary-covers-cache"),
-        "Without this rule a cell of the summary is a single bit, and an evicted object clears bits of others that stay.",
-    ),
-    ParamSpec::rule(
-        "forget",
-        "Remove what is evicted",
-        Protects::Against("mostly-for-nothing"),
-        "Without this rule the summary keeps objects that the cache no longer has. It fills up, \
-         and the others ask in vain.",
-    ),
-];
+params! {
+    /// How many objects a cache has room for. The least recently used one is evicted first. A cache
+    /// fixes the size of its summary, and its hash functions, when it starts.
+    CAPACITY = capacity("Objects per cache"): 10..=100, step 10, default 40;
 
-const CAPACITY: Number = Number::named(PARAMS, "capacity");
-const BITS_PER_OBJECT: Number = Number::named(PARAMS, "bits_per_object");
-pub const DIGEST_EVERY: Duration = Duration::named(PARAMS, "digest_ms");
-pub const REQUEST_EVERY: Duration = Duration::named(PARAMS, "request_ms");
-pub const OBJECTS: Number = Number::named(PARAMS, "objects");
-pub const ASKED: Choices = Choices::named(PARAMS, "asked");
-pub const COUNT: Switch = Switch::named(PARAMS, "count");
-pub const FORGET: Switch = Switch::named(PARAMS, "forget");
+    /// Size of a digest. A change takes effect when a cache restarts.
+    BITS_PER_OBJECT = bits_per_object("Bits per object"): 1..=20 bits, default 8;
+
+    /// A longer interval means fewer messages, but staler digests of the other caches.
+    pub DIGEST_EVERY = digest_ms("Time between digests"): 200..=60_000 ms, step 200, default 2_000;
+
+    /// How often the users of a cache request an object, on average.
+    pub REQUEST_EVERY = request_ms("Time between requests"): 20..=2_000 ms, step 20, default 100;
+
+    /// Users request low numbers more often.
+    pub OBJECTS = objects("Objects in all"): 50..=2_000, step 50, default 200;
+
+    /// Which other caches a cache asks for an object that it does not have.
+    pub ASKED = asked("Asked before the origin"):
+        choice ["those whose digest says yes", "every cache in turn", "nobody"];
+
+    /// Without this rule a cell of the summary is a single bit, and an evicted object clears bits
+    /// of others that stay.
+    pub COUNT = count("Count in the summary"): rule protects "summary-covers-cache";
+
+    /// Without this rule the summary keeps objects that the cache no longer has. It fills up, and
+    /// the others ask in vain.
+    pub FORGET = forget("Remove what is evicted"): rule against "mostly-for-nothing";
+}
 
 /// Objects that a cache has room for.
 pub fn capacity(params: &Params) -> u64 {

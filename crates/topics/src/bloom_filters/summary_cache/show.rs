@@ -1,62 +1,15 @@
-//! What the caches show: messages in words, the invariant, facts, node views, a summary, how
-//! questions ended.
+//! What the caches show: the invariant, facts, node views, a summary, how questions ended.
 
 use super::seen::{ENDS, Ended, Seen};
 use super::{Cache, Message, ORIGIN, SummaryCache, Timer, Volatile};
 use engine::sim::series::number;
 use engine::sim::{
     Bindings, Broken, Cell, Cells, Cluster, Exhibit, Fact, Invariant, Item, ItemKind, Items,
-    Ledger, LedgerRow, MessageKind, Messages, NodeId, NodeView, Observe, Probe, Role, Tone, Trace,
-    Transition,
+    Ledger, LedgerRow, NodeId, NodeView, Observe, Probe, Role, Tone, Trace, Transition,
 };
 
 /// With fewer questions their share says little.
 const QUESTIONS_MIN: u32 = 100;
-
-const DIGEST: MessageKind = MessageKind::request(
-    "Digest",
-    "DIG",
-    Tone::Leader,
-    "What the sender holds, as the bits of a Bloom filter.",
-);
-const QUERY: MessageKind =
-    MessageKind::request("Query", "ASK", Tone::Follower, "Do you have this object?");
-const HIT: MessageKind = MessageKind::reply("Hit", "HIT", Tone::Good, "Here it is.");
-const MISS: MessageKind =
-    MessageKind::reply("Miss", "MISS", Tone::Bad, "It is not here, whatever the digest said.");
-const FETCH: MessageKind =
-    MessageKind::request("Fetch", "GET", Tone::Candidate, "To the origin: send me this object.");
-const OBJECT: MessageKind =
-    MessageKind::reply("Object", "OBJ", Tone::Candidate, "The object, from the origin.");
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] = &[DIGEST, QUERY, HIT, MISS, FETCH, OBJECT];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Digest(_) => &DIGEST,
-            Message::Query(..) => &QUERY,
-            Message::Hit(..) => &HIT,
-            Message::Miss(..) => &MISS,
-            Message::Fetch(..) => &FETCH,
-            Message::Object(..) => &OBJECT,
-        }
-    }
-    fn describe(&self) -> String {
-        match self {
-            Message::Digest(digest) => format!(
-                "Digest of {} bits, {} of them set",
-                digest.cells.len(),
-                digest.cells.filled(0, digest.cells.len())
-            ),
-            Message::Query(_, object) => format!("Query: do you have object {object}?"),
-            Message::Hit(_, object) => format!("Hit: here is object {object}"),
-            Message::Miss(_, object) => format!("Miss: object {object} is not here"),
-            Message::Fetch(_, object) => format!("Fetch object {object}"),
-            Message::Object(_, object) => format!("Object {object}"),
-        }
-    }
-}
 
 const HELD: ItemKind = ItemKind::new(
     "object",

@@ -20,7 +20,7 @@ mod show;
 use attack::Attack;
 use engine::sim::sorted::SortedMap;
 use engine::sim::{
-    Context, Env, FastForward, Never, Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers,
+    Context, Env, FastForward, Messages, Never, Node, NodeId, ParamSpec, Protocol, Timers,
 };
 
 type Cx<'a> = Context<'a, Chain>;
@@ -68,26 +68,34 @@ pub struct Stable {
 }
 
 /// What nodes send each other.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Messages)]
 pub enum Message {
-    /// Blocks that build on one another, the first one first.
+    /// Blocks that others may build on.
+    ///
+    /// Each builds on the one before it.
+    #[request("B", Good)]
+    #[says((blocks) => blocks_in_words(blocks))]
     Blocks(Vec<Block>),
-    /// "I don't know what this builds on: send me your chain."
+    /// Asks for the whole chain of a node.
+    #[request("G", Candidate)]
+    #[says("Send me your chain")]
     GetBlocks,
 }
 
-/// What a miner waits for: luck.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Mining;
-
-impl Timers for Mining {
-    const PLAIN: &'static [(Self, TimerInfo)] =
-        &[(Mining, TimerInfo { name: "mining", action: "find a block now" })];
-
-    fn code(self) -> u32 {
-        0
+fn blocks_in_words(blocks: &[Block]) -> String {
+    match (blocks.first(), blocks.last()) {
+        (Some(first), Some(last)) if first.id != last.id => {
+            format!("Blocks {} to {}", first.height, last.height)
+        }
+        (Some(first), _) => format!("Block {} of node {}", first.height, first.id.miner),
+        _ => "No blocks".to_owned(),
     }
 }
+
+/// What a miner waits for: luck.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
+#[timer("mining", "find a block now")]
+pub struct Mining;
 
 impl Protocol for Chain {
     type Stable = Stable;

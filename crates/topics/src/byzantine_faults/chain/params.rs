@@ -1,53 +1,28 @@
 //! What the reader may set.
 
-use engine::sim::{Choices, Duration, NodeId, Number, ParamSpec, Params, Protects, Switch};
+use engine::sim::{NodeId, Params, params};
 
-pub const PARAMS: &[ParamSpec] = &[
-    ParamSpec::number(
-        "interval_ms",
-        "Time between blocks",
-        500..=5_000,
-        "ms",
-        "On average, for all miners together. Bitcoin takes ten minutes.",
-    )
-    .with_step(500)
-    .with_default(2_000),
-    ParamSpec::number(
-        "share_percent",
-        "The last node's share of the work",
-        5..=60,
-        "%",
-        "The others share the rest evenly.",
-    )
-    .with_default(10),
-    ParamSpec::choice(
-        "last_node",
-        "What the last node does",
-        &["mines like the others", "takes payments back", "hides its blocks"],
-        "To take a payment back, it waits for the goods, and then publishes a longer chain in which it never paid. If it hides its blocks, the \
-         others waste their work on a chain that is too short already.",
-    ),
-    ParamSpec::number(
-        "confirmations",
-        "Confirmations",
-        1..=12,
-        "blocks",
-        "The merchant delivers once this many blocks have been built since the payment, the one with the payment included.",
-    )
-    .with_default(2),
-    ParamSpec::rule(
-        "longest_chain",
-        "Build on the longest chain",
-        Protects::Against("split-for-good"),
-        "A miner that learns of a longer chain gives up its own. Without this rule each stays on the branch that it heard of first.",
-    ),
-];
+params! {
+    /// On average, for all miners together. Bitcoin takes ten minutes.
+    pub INTERVAL = interval_ms("Time between blocks"): 500..=5_000 ms, step 500, default 2_000;
 
-pub const INTERVAL: Duration = Duration::named(PARAMS, "interval_ms");
-const SHARE: Number = Number::named(PARAMS, "share_percent");
-const LAST_NODE: Choices = Choices::named(PARAMS, "last_node");
-pub const CONFIRMATIONS: Number = Number::named(PARAMS, "confirmations");
-pub const LONGEST_CHAIN: Switch = Switch::named(PARAMS, "longest_chain");
+    /// The others share the rest evenly.
+    SHARE = share_percent("The last node's share of the work"): 5..=60 "%", default 10;
+
+    /// To take a payment back, it waits for the goods, and then publishes a longer chain in which
+    /// it never paid. If it hides its blocks, the others waste their work on a chain that is too
+    /// short already.
+    LAST_NODE = last_node("What the last node does"):
+        choice ["mines like the others", "takes payments back", "hides its blocks"];
+
+    /// The merchant delivers once this many blocks have been built since the payment, the one with
+    /// the payment included.
+    pub CONFIRMATIONS = confirmations("Confirmations"): 1..=12 blocks, default 2;
+
+    /// A miner that learns of a longer chain gives up its own. Without this rule each stays on the
+    /// branch that it heard of first.
+    pub LONGEST_CHAIN = longest_chain("Build on the longest chain"): rule against "split-for-good";
+}
 
 /// The last node's share of the work, in percent.
 pub fn share_percent(params: &Params) -> u32 {

@@ -1,5 +1,5 @@
-//! What the miners show: blocks in words, facts, the tree of blocks, and how often a payment was
-//! reversed beside what two formulas say.
+//! What the miners show: facts, the tree of blocks, and how often a payment was reversed beside
+//! what two formulas say.
 
 use super::attack::{State, mined_on};
 use super::params::{self, CONFIRMATIONS, INTERVAL};
@@ -10,16 +10,11 @@ use engine::check::statistics::wilson;
 use engine::sim::series::number;
 use engine::sim::{
     Acted, Bindings, Broken, Cell, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind,
-    Invariant, Item, ItemKind, Items, Ledger, LedgerRow, MessageKind, Messages, NodeId, NodeView,
-    Observation, Observe, Point, Role, Scale, Series, Tone, Trace, Tree, TreeEdge, TreeNode,
+    Invariant, Item, ItemKind, Items, Ledger, LedgerRow, NodeId, NodeView, Observation, Observe,
+    Point, Role, Scale, Series, Tone, Trace, Tree, TreeEdge, TreeNode,
 };
 
 type Seen<'a> = Observation<'a, Chain>;
-
-const BLOCKS: MessageKind =
-    MessageKind::request("Blocks", "B", Tone::Good, "Blocks that others may build on.");
-const GET_BLOCKS: MessageKind =
-    MessageKind::request("GetBlocks", "G", Tone::Candidate, "Asks for the whole chain of a node.");
 
 /// Chains that differ in this many blocks are split for good.
 const DEEP: u32 = 6;
@@ -31,29 +26,6 @@ const SHOWN: u32 = 5;
 const HEIGHTS: u32 = 7;
 /// The chart shows up to this many confirmations.
 const CONFIRMATIONS_MAX: u32 = 12;
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] = &[BLOCKS, GET_BLOCKS];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Blocks(_) => &BLOCKS,
-            Message::GetBlocks => &GET_BLOCKS,
-        }
-    }
-    fn describe(&self) -> String {
-        match self {
-            Message::GetBlocks => "Send me your chain".to_owned(),
-            Message::Blocks(blocks) => match (blocks.first(), blocks.last()) {
-                (Some(first), Some(last)) if first.id != last.id => {
-                    format!("Blocks {} to {}", first.height, last.height)
-                }
-                (Some(first), _) => format!("Block {} of node {}", first.height, first.id.miner),
-                _ => "No blocks".to_owned(),
-            },
-        }
-    }
-}
 
 const BLOCK: ItemKind = ItemKind::new(
     "block",

@@ -18,7 +18,7 @@ mod show;
 
 use engine::sim::sorted::SortedMap;
 use engine::sim::{
-    CommandId, Context, Env, Node, NodeId, Outcome, ParamSpec, Params, Protocol, TimerInfo, Timers,
+    CommandId, Context, Env, Node, NodeId, Outcome, ParamSpec, Params, Protocol, Timers,
 };
 pub use params::Tell;
 use path::Path;
@@ -90,26 +90,14 @@ pub struct Message {
 }
 
 /// What generals wait for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
     /// The moment at which the commander gives the order.
+    #[timer("order", "give the order now")]
     Order,
     /// The end of the last round.
+    #[timer("deadline", "wait no longer")]
     Deadline,
-}
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (Timer::Order, TimerInfo { name: "order", action: "give the order now" }),
-        (Timer::Deadline, TimerInfo { name: "deadline", action: "wait no longer" }),
-    ];
-
-    fn code(self) -> u32 {
-        match self {
-            Timer::Order => 0,
-            Timer::Deadline => 1,
-        }
-    }
 }
 
 impl Protocol for Oral {

@@ -1,73 +1,41 @@
 //! What the reader may set, and what a traitor can be told to say.
 
 use super::{COMMANDER, Order};
-use engine::sim::{
-    ArgumentKind, Choices, Commands, Duration, NodeId, Number, ParamSpec, Params, Protects,
-    Request, Switch,
-};
+use engine::sim::{ArgumentKind, Commands, NodeId, Params, Request, params};
 
-pub const PARAMS: &[ParamSpec] = &[
-    ParamSpec::choice(
-        "order",
-        "The commander's order",
-        &["attack", "retreat"],
-        "What a loyal commander tells all lieutenants.",
-    ),
-    ParamSpec::choice(
-        "traitors",
-        "Traitors",
-        &[
-            "nobody",
-            "the commander",
-            "a lieutenant",
-            "two lieutenants",
-            "the commander and a lieutenant",
-        ],
-        "Who lies. Lieutenants turn traitor from the highest number down.",
-    )
-    .with_default(1),
-    ParamSpec::choice(
-        "lies",
-        "What traitors say",
-        &["anything", "the opposite", "attack to even numbers", "nothing", "the truth"],
-        "Unless you tell a traitor what to say to whom. “Anything” is drawn at random; the Explorer tries every word.",
-    ),
-    ParamSpec::number(
-        "relays",
-        "Rounds of relays (m)",
-        1..=3,
-        "",
-        "How often an order is passed on. Each round copes with one more traitor, if there are enough generals.",
-    ),
-    ParamSpec::number(
-        "round_ms",
-        "Length of a round",
-        50..=1_000,
-        "ms",
-        "A message that takes longer counts as never sent.",
-    )
-    .with_step(10)
-    .with_default(200),
-    ParamSpec::rule(
-        "relay",
-        "Compare what each was told",
-        Protects::Invariant("ic1"),
-        "Lieutenants tell each other what they heard. Without this rule each believes the commander, who may tell them different things.",
-    ),
-    ParamSpec::toggle(
-        "signed",
-        "Sign messages",
-        "A general can't change what another one has signed. Then two loyal generals among any number of traitors agree.",
-    ),
-];
+params! {
+    /// What a loyal commander tells all lieutenants.
+    ORDER = order("The commander's order"): choice ["attack", "retreat"];
 
-const ORDER: Choices = Choices::named(PARAMS, "order");
-const TRAITORS: Choices = Choices::named(PARAMS, "traitors");
-pub const LIES: Choices = Choices::named(PARAMS, "lies");
-const RELAYS: Number = Number::named(PARAMS, "relays");
-pub const ROUND: Duration = Duration::named(PARAMS, "round_ms");
-const RELAY: Switch = Switch::named(PARAMS, "relay");
-pub const SIGNED: Switch = Switch::named(PARAMS, "signed");
+    /// Who lies. Lieutenants turn traitor from the highest number down.
+    TRAITORS = traitors("Traitors"): choice [
+        "nobody",
+        "the commander",
+        "a lieutenant",
+        "two lieutenants",
+        "the commander and a lieutenant",
+    ], default "the commander";
+
+    /// Unless you tell a traitor what to say to whom. “Anything” is drawn at random; the Explorer
+    /// tries every word.
+    pub LIES = lies("What traitors say"):
+        choice ["anything", "the opposite", "attack to even numbers", "nothing", "the truth"];
+
+    /// How often an order is passed on. Each round copes with one more traitor, if there are enough
+    /// generals.
+    RELAYS = relays("Rounds of relays (m)"): 1..=3;
+
+    /// A message that takes longer counts as never sent.
+    pub ROUND = round_ms("Length of a round"): 50..=1_000 ms, step 10, default 200;
+
+    /// Lieutenants tell each other what they heard. Without this rule each believes the commander,
+    /// who may tell them different things.
+    RELAY = relay("Compare what each was told"): rule protects "ic1";
+
+    /// A general can't change what another one has signed. Then two loyal generals among any number
+    /// of traitors agree.
+    pub SIGNED = signed("Sign messages"): toggle;
+}
 
 /// What the commander wants.
 pub fn order(params: &Params) -> Order {

@@ -24,10 +24,11 @@ mod view_change;
 use crate::common::letter::Letter;
 use engine::sim::sorted::SortedMap;
 use engine::sim::{
-    CommandId, Context, Env, Node, NodeId, ParamSpec, Params, Protocol, TimerInfo, Timers,
+    CommandId, Context, Env, Messages, Node, NodeId, ParamSpec, Params, Protocol, Timers, list,
 };
 use log::{Certificate, Entry, Request, Slot, View};
 pub use params::Append;
+use show::text;
 
 type Cx<'a> = Context<'a, Pbft>;
 type This<'a> = Node<'a, Pbft>;
@@ -111,36 +112,66 @@ pub struct Proposal {
 }
 
 /// What replicas send each other.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Messages)]
 pub enum Message {
-    /// A client wants this letter appended.
+    /// A client wants a letter appended.
+    #[request("R", Neutral)]
+    #[says((letter) => "Request: append {letter}")]
     Request(Letter),
     /// The primary gives a request its number.
+    #[request("PP", Leader, name = "Pre-Prepare")]
+    #[says((proposal) => "Pre-Prepare: {}", proposal.in_words())]
     PrePrepare(Proposal),
-    /// "So the primary told me."
+    /// A backup tells the others what the primary told it.
+    #[request("P", Candidate)]
+    #[says((proposal) => "Prepare: {}", proposal.in_words())]
     Prepare(Proposal),
-    /// "So a quorum told me."
+    /// A replica knows that a quorum was told the same.
+    #[request("C", Good)]
+    #[says((proposal) => "Commit: {}", proposal.in_words())]
     Commit(Proposal),
-    /// "I have executed everything up to here, and this came of it."
+    /// The state of a replica after this many requests.
+    #[request("CP", Neutral)]
+    #[says((slot, state) => "Checkpoint: after slot {slot} the text is {}", text(state))]
     Checkpoint(Slot, Vec<Letter>),
-    /// "This view gets nowhere."
+    /// A replica wants the next primary, and shows what it has prepared.
+    #[request("VC", Bad, name = "View-Change")]
+    #[says(
+        (change) => "View-Change to view {}, prepared: {}",
+        change.view,
+        change.prepared_in_words()
+    )]
     ViewChange(Change),
-    /// The next primary begins its view.
+    /// The next primary begins its view, and carries over what may be executed already.
+    #[request("NV", Leader, name = "New-View")]
+    #[says((opening) => "New-View {}, carried over: {}", opening.view, opening.carried_in_words())]
     NewView(Opening),
 }
 
-/// What replicas wait for: that a request is executed, or that a view begins.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Patience;
-
-impl Timers for Patience {
-    const PLAIN: &'static [(Self, TimerInfo)] =
-        &[(Patience, TimerInfo { name: "patience", action: "distrust the primary now" })];
-
-    fn code(self) -> u32 {
-        0
+impl Proposal {
+    fn in_words(&self) -> String {
+        format!("slot {} holds {}, view {}", self.slot, self.request, self.view)
     }
 }
+
+impl Change {
+    fn prepared_in_words(&self) -> String {
+        let each = self.prepared.iter().map(|one| format!("{} in slot {}", one.request, one.slot));
+        list(each, "nothing")
+    }
+}
+
+impl Opening {
+    fn carried_in_words(&self) -> String {
+        let each = self.proposals.iter().map(|(slot, request)| format!("{request} in slot {slot}"));
+        list(each, "nothing")
+    }
+}
+
+/// What replicas wait for: that a request is executed, or that a view begins.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
+#[timer("patience", "distrust the primary now")]
+pub struct Patience;
 
 /// The primary of a view: "p = v mod |R|" (§4).
 pub fn primary(view: View, replicas: u16) -> NodeId {

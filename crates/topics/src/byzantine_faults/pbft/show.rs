@@ -1,101 +1,19 @@
-//! What PBFT shows: messages in words, the invariant, facts, node views, and the certificates of each
-//! slot and view.
+//! What PBFT shows: the invariant, facts, node views, and the certificates of each slot and view.
 
 use super::log::{Committed, Entry, Request, Slot, Stage, View};
 use super::params::{AGREEMENT, is_liar, quorum};
 use super::view_change::min_s;
-use super::{Change, Message, Opening, Patience, Pbft, Proposal, Stable, Volatile};
+use super::{Message, Opening, Patience, Pbft, Proposal, Stable, Volatile};
 use crate::byzantine_faults::theory;
 use crate::common::letter::Letter;
 use engine::sim::{
     Acted, Bindings, Cell, Cluster, EventMark, Exhibit, Fact, Invariant, Item, ItemKind, Items,
-    Ledger, LedgerRow, MessageKind, Messages, NodeId, NodeView, Observation, Observe, Role, Tone,
-    Trace, Transition, list,
+    Ledger, LedgerRow, NodeId, NodeView, Observation, Observe, Role, Tone, Trace, Transition, list,
 };
 
 type Seen<'a> = Observation<'a, Pbft>;
 
-const REQUEST: MessageKind =
-    MessageKind::request("Request", "R", Tone::Neutral, "A client wants a letter appended.");
-const PRE_PREPARE: MessageKind = MessageKind::request(
-    "Pre-Prepare",
-    "PP",
-    Tone::Leader,
-    "The primary gives a request its number.",
-);
-const PREPARE: MessageKind = MessageKind::request(
-    "Prepare",
-    "P",
-    Tone::Candidate,
-    "A backup tells the others what the primary told it.",
-);
-const COMMIT: MessageKind = MessageKind::request(
-    "Commit",
-    "C",
-    Tone::Good,
-    "A replica knows that a quorum was told the same.",
-);
-const CHECKPOINT: MessageKind = MessageKind::request(
-    "Checkpoint",
-    "CP",
-    Tone::Neutral,
-    "The state of a replica after this many requests.",
-);
-const VIEW_CHANGE: MessageKind = MessageKind::request(
-    "View-Change",
-    "VC",
-    Tone::Bad,
-    "A replica wants the next primary, and shows what it has prepared.",
-);
-const NEW_VIEW: MessageKind = MessageKind::request(
-    "New-View",
-    "NV",
-    Tone::Leader,
-    "The next primary begins its view, and carries over what may be executed already.",
-);
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] =
-        &[REQUEST, PRE_PREPARE, PREPARE, COMMIT, CHECKPOINT, VIEW_CHANGE, NEW_VIEW];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Request(_) => &REQUEST,
-            Message::PrePrepare(_) => &PRE_PREPARE,
-            Message::Prepare(_) => &PREPARE,
-            Message::Commit(_) => &COMMIT,
-            Message::Checkpoint(..) => &CHECKPOINT,
-            Message::ViewChange(_) => &VIEW_CHANGE,
-            Message::NewView(_) => &NEW_VIEW,
-        }
-    }
-    fn describe(&self) -> String {
-        let words = |Proposal { view, slot, request }: &Proposal| {
-            format!("slot {slot} holds {request}, view {view}")
-        };
-        match self {
-            Message::Request(letter) => format!("Request: append {letter}"),
-            Message::PrePrepare(proposal) => format!("Pre-Prepare: {}", words(proposal)),
-            Message::Prepare(proposal) => format!("Prepare: {}", words(proposal)),
-            Message::Commit(proposal) => format!("Commit: {}", words(proposal)),
-            Message::Checkpoint(slot, state) => {
-                format!("Checkpoint: after slot {slot} the text is {}", text(state))
-            }
-            Message::ViewChange(Change { view, prepared, .. }) => {
-                let prepared =
-                    prepared.iter().map(|one| format!("{} in slot {}", one.request, one.slot));
-                format!("View-Change to view {view}, prepared: {}", list(prepared, "nothing"))
-            }
-            Message::NewView(Opening { view, proposals, .. }) => {
-                let carried =
-                    proposals.iter().map(|(slot, request)| format!("{request} in slot {slot}"));
-                format!("New-View {view}, carried over: {}", list(carried, "nothing"))
-            }
-        }
-    }
-}
-
-fn text(letters: &[Letter]) -> String {
+pub fn text(letters: &[Letter]) -> String {
     let letters: String = letters.iter().map(Letter::to_string).collect();
     format!("\u{201c}{letters}\u{201d}")
 }

@@ -16,7 +16,7 @@ use super::breaker::Breaker;
 use super::due::Due;
 use engine::sim::{
     CommandId, Commands, Context, Env, Node, NodeId, Outcome, ParamSpec, Params, Protocol, Request,
-    TimerInfo, Timers,
+    Timers,
 };
 
 type Cx<'a> = Context<'a, Calls>;
@@ -82,29 +82,20 @@ pub enum Message {
 }
 
 /// What nodes wait for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
     /// A caller's next call.
+    #[timer("next call", "make the next call now")]
     NextCall,
     /// The end of its patience with the oldest call.
+    #[timer("timeout", "give up on the oldest call now")]
     Timeout,
     /// The end of an open breaker's wait.
+    #[timer("wait", "end the breaker's wait now")]
     Wait,
     /// The service's next slow answer.
+    #[timer("slow answer", "answer now")]
     Answer,
-}
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (Timer::NextCall, TimerInfo { name: "next call", action: "make the next call now" }),
-        (Timer::Timeout, TimerInfo { name: "timeout", action: "give up on the oldest call now" }),
-        (Timer::Wait, TimerInfo { name: "wait", action: "end the breaker's wait now" }),
-        (Timer::Answer, TimerInfo { name: "slow answer", action: "answer now" }),
-    ];
-
-    fn code(self) -> u32 {
-        self as u32
-    }
 }
 
 /// What a client asks: make a call.

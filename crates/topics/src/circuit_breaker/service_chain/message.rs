@@ -1,84 +1,50 @@
 //! What the nodes of a chain send, wait for, and are asked.
 
-use engine::sim::{
-    ArgumentKind, Commands, MessageKind, Messages, Request, TimerInfo, Timers, Tone,
-};
+use engine::sim::{ArgumentKind, Commands, Messages, Request, Timers};
 
 /// What nodes send each other. Answers have the number of their call.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Messages)]
 pub enum Message {
+    /// A request for the next service.
+    #[request("C", Candidate)]
+    #[says("call {number}, answer within {} ms", patience_us / 1_000)]
     Call {
         number: u32,
         /// How long the caller will wait, in microseconds. A duration needs no common clock.
         patience_us: u64,
     },
+    /// The call has succeeded.
+    #[reply("OK", Good)]
+    #[says((number) => "call {number} succeeded")]
     Done(u32),
+    /// The service, or one that it needs, has failed.
+    #[reply("E", Bad)]
+    #[says((number) => "call {number} failed")]
     Failed(u32),
+    /// The service has no room in its queue. It did no work.
+    #[reply("R", Pending)]
+    #[says((number) => "no room for call {number}")]
     Rejected(u32),
 }
 
-const CALL: MessageKind =
-    MessageKind::request("Call", "C", Tone::Candidate, "A request for the next service.");
-const DONE: MessageKind = MessageKind::reply("Done", "OK", Tone::Good, "The call has succeeded.");
-const FAILED: MessageKind =
-    MessageKind::reply("Failed", "E", Tone::Bad, "The service, or one that it needs, has failed.");
-const REJECTED: MessageKind = MessageKind::reply(
-    "Rejected",
-    "R",
-    Tone::Pending,
-    "The service has no room in its queue. It did no work.",
-);
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] = &[CALL, DONE, FAILED, REJECTED];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Call { .. } => &CALL,
-            Message::Done(_) => &DONE,
-            Message::Failed(_) => &FAILED,
-            Message::Rejected(_) => &REJECTED,
-        }
-    }
-    fn describe(&self) -> String {
-        match self {
-            Message::Call { number, patience_us } => {
-                format!("call {number}, answer within {} ms", patience_us / 1_000)
-            }
-            Message::Done(number) => format!("call {number} succeeded"),
-            Message::Failed(number) => format!("call {number} failed"),
-            Message::Rejected(number) => format!("no room for call {number}"),
-        }
-    }
-}
-
 /// What nodes wait for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
     /// The next request of the users.
+    #[timer("next request", "send a request now")]
     Request,
     /// The end of a service's own work on a request.
+    #[timer("end of the work", "finish a request now")]
     Work,
     /// The end of the patience with a call.
+    #[timer("timeout", "give up on a call now")]
     Timeout,
     /// The next try.
+    #[timer("next try", "try again now")]
     Retry,
     /// The end of an open breaker's wait.
+    #[timer("wait", "end the breaker's wait now")]
     Breaker,
-}
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (Timer::Request, TimerInfo { name: "next request", action: "send a request now" }),
-        (Timer::Work, TimerInfo { name: "end of the work", action: "finish a request now" }),
-        (Timer::Timeout, TimerInfo { name: "timeout", action: "give up on a call now" }),
-        (Timer::Retry, TimerInfo { name: "next try", action: "try again now" }),
-        (Timer::Breaker, TimerInfo { name: "wait", action: "end the breaker's wait now" }),
-    ];
-
-    fn code(self) -> u32 {
-        self as u32
-    }
 }
 
 /// What a reader may ask of a node.

@@ -1,141 +1,66 @@
 //! What the reader may set: the load, the services, and what callers do about failures.
 
 use crate::circuit_breaker::backoff::{BACKOFFS, Backoff};
-use engine::sim::{Choices, Duration, Number, ParamSpec, Params, Protects, Switch};
+use engine::sim::{Params, params};
 
-pub const PARAMS: &[ParamSpec] = &[
-    ParamSpec::number(
-        "requests_per_s",
-        "Requests",
-        0..=400,
-        "a second",
-        "How many requests the users send on average. 0 means only when you ask. Read at the start, and at each request.",
-    )
-    .with_default(80),
-    ParamSpec::number(
-        "work_ms",
-        "Work on a request",
-        1..=200,
-        "ms",
-        "How long each service works on a request itself, on average.",
-    )
-    .with_default(20),
-    ParamSpec::number(
-        "threads",
-        "Threads of a service",
-        1..=64,
-        "threads",
-        "How many requests a service works on at once. A thread that waits for the next service is taken.",
-    )
-    .with_default(20),
-    ParamSpec::number(
-        "room",
-        "Room in the queue",
-        0..=1_000,
-        "requests",
-        "How many requests may wait for a thread. The service rejects all others at once.",
-    )
-    .with_default(1_000),
-    ParamSpec::number(
-        "last_percent",
-        "Requests that need the last service",
-        0..=100,
-        "%",
-        "The service before the last one can answer all other requests by itself.",
-    )
-    .with_default(25),
-    ParamSpec::number(
-        "timeout_ms",
-        "Timeout",
-        10..=5_000,
-        "ms",
-        "A caller gives up on a call after this long.",
-    )
-    .with_step(10)
-    .with_default(1_000),
-    ParamSpec::number(
-        "attempts",
-        "Attempts",
-        1..=10,
-        "attempts",
-        "The maximum number of attempts, including the first.",
-    )
-    .with_default(3),
-    ParamSpec::choice(
-        "retried_by",
-        "Retries are made by",
-        &["the users", "every caller"],
-        "Only the users' clients try again, or each service does so too.",
-    ),
-    ParamSpec::choice(
-        "backoff",
-        "Pause before a retry",
-        &["none", "exponential", "full jitter", "equal jitter", "decorrelated jitter"],
-        "How long a caller waits before it tries again.",
-    )
-    .with_default(2),
-    ParamSpec::number(
-        "first_pause_ms",
-        "First pause",
-        10..=5_000,
-        "ms",
-        "The base of the backoff. Later pauses grow from it, to at most a hundred times as much.",
-    )
-    .with_step(10)
-    .with_default(100),
-    ParamSpec::number(
-        "bulkhead",
-        "Bulkhead: calls to the last service",
-        0..=64,
-        "at once",
-        "How many threads may wait for the last service. Further requests that need it fail at once. 0 means no limit.",
-    ),
-    ParamSpec::toggle(
-        "breaker",
-        "Circuit breakers",
-        "Every caller has a breaker, with the defaults of Hystrix: it opens when half of at least 20 calls in 10 s fail, and tries one call after 5 s.",
-    ),
-    ParamSpec::toggle(
-        "newest_first",
-        "Newest request first",
-        "A free thread takes the request that came last. Otherwise it takes the one that has waited longest.",
-    ),
-    ParamSpec::rule(
-        "time_out",
-        "Give up after the timeout",
-        Protects::Against("waited-10-s"),
-        "A caller stops waiting for an answer. Without this rule its thread may wait forever.",
-    ),
-    ParamSpec::rule(
-        "deadlines",
-        "Deadlines travel with the call",
-        Protects::Against("worked-for-nobody"),
-        "A call says how long its caller will wait. Nobody begins to work on it after that. Without this rule services work for callers that have gone.",
-    ),
-    ParamSpec::rule(
-        "retry_budget",
-        "Retry budget",
-        Protects::Against("retry-storm"),
-        "Ten successful calls pay for one retry, and at most ten retries are saved up. Without this rule every failed call is tried again.",
-    ),
-];
+params! {
+    /// How many requests the users send on average. 0 means only when you ask. Read at the start,
+    /// and at each request.
+    pub REQUESTS_PER_S = requests_per_s("Requests"): 0..=400 "a second", default 80;
 
-pub const REQUESTS_PER_S: Number = Number::named(PARAMS, "requests_per_s");
-pub const WORK: Duration = Duration::named(PARAMS, "work_ms");
-pub const THREADS: Number = Number::named(PARAMS, "threads");
-pub const ROOM: Number = Number::named(PARAMS, "room");
-pub const LAST_PERCENT: Number = Number::named(PARAMS, "last_percent");
-pub const TIMEOUT: Duration = Duration::named(PARAMS, "timeout_ms");
-pub const ATTEMPTS: Number = Number::named(PARAMS, "attempts");
-const RETRIED_BY: Choices = Choices::named(PARAMS, "retried_by");
-const BACKOFF: Choices = Choices::named(PARAMS, "backoff");
-pub const FIRST_PAUSE: Duration = Duration::named(PARAMS, "first_pause_ms");
-pub const BULKHEAD: Number = Number::named(PARAMS, "bulkhead");
-pub const BREAKER: Switch = Switch::named(PARAMS, "breaker");
-pub const NEWEST_FIRST: Switch = Switch::named(PARAMS, "newest_first");
-pub const TIME_OUT: Switch = Switch::named(PARAMS, "time_out");
-pub const DEADLINES: Switch = Switch::named(PARAMS, "deadlines");
-pub const RETRY_BUDGET: Switch = Switch::named(PARAMS, "retry_budget");
+    /// How long each service works on a request itself, on average.
+    pub WORK = work_ms("Work on a request"): 1..=200 ms, default 20;
+
+    /// How many requests a service works on at once. A thread that waits for the next service is
+    /// taken.
+    pub THREADS = threads("Threads of a service"): 1..=64 threads, default 20;
+
+    /// How many requests may wait for a thread. The service rejects all others at once.
+    pub ROOM = room("Room in the queue"): 0..=1_000 requests, default 1_000;
+
+    /// The service before the last one can answer all other requests by itself.
+    pub LAST_PERCENT = last_percent("Requests that need the last service"): 0..=100 "%", default 25;
+
+    /// A caller gives up on a call after this long.
+    pub TIMEOUT = timeout_ms("Timeout"): 10..=5_000 ms, step 10, default 1_000;
+
+    /// The maximum number of attempts, including the first.
+    pub ATTEMPTS = attempts("Attempts"): 1..=10 attempts, default 3;
+
+    /// Only the users' clients try again, or each service does so too.
+    RETRIED_BY = retried_by("Retries are made by"): choice ["the users", "every caller"];
+
+    /// How long a caller waits before it tries again.
+    BACKOFF = backoff("Pause before a retry"):
+        choice ["none", "exponential", "full jitter", "equal jitter", "decorrelated jitter"],
+        default "full jitter";
+
+    /// The base of the backoff. Later pauses grow from it, to at most a hundred times as much.
+    pub FIRST_PAUSE = first_pause_ms("First pause"): 10..=5_000 ms, step 10, default 100;
+
+    /// How many threads may wait for the last service. Further requests that need it fail at once.
+    /// 0 means no limit.
+    pub BULKHEAD = bulkhead("Bulkhead: calls to the last service"): 0..=64 "at once";
+
+    /// Every caller has a breaker, with the defaults of Hystrix: it opens when half of at least 20
+    /// calls in 10 s fail, and tries one call after 5 s.
+    pub BREAKER = breaker("Circuit breakers"): toggle;
+
+    /// A free thread takes the request that came last. Otherwise it takes the one that has waited
+    /// longest.
+    pub NEWEST_FIRST = newest_first("Newest request first"): toggle;
+
+    /// A caller stops waiting for an answer. Without this rule its thread may wait forever.
+    pub TIME_OUT = time_out("Give up after the timeout"): rule against "waited-10-s";
+
+    /// A call says how long its caller will wait. Nobody begins to work on it after that. Without
+    /// this rule services work for callers that have gone.
+    pub DEADLINES = deadlines("Deadlines travel with the call"): rule against "worked-for-nobody";
+
+    /// Ten successful calls pay for one retry, and at most ten retries are saved up. Without this
+    /// rule every failed call is tried again.
+    pub RETRY_BUDGET = retry_budget("Retry budget"): rule against "retry-storm";
+}
 
 /// Whether services try again too, and not only the users' clients.
 pub fn all_retry(params: &Params) -> bool {

@@ -16,10 +16,7 @@ mod show;
 
 use super::discipline::Correction;
 use engine::sim::sorted::SortedMap;
-use engine::sim::{
-    Context, Duration, Env, Never, Node, NodeId, ParamSpec, Protects, Protocol, Switch, TimerInfo,
-    Timers,
-};
+use engine::sim::{Context, Env, Never, Node, NodeId, ParamSpec, Protocol, Timers, params};
 
 type Cx<'a> = Context<'a, Ptp>;
 
@@ -35,51 +32,24 @@ const FIRST_SYNC_US: u64 = 10_000;
 /// What the rules protect.
 const ONLY_LINKS: &str = "only-links-mislead";
 
-const PARAMS: &[ParamSpec] = &[
-    ParamSpec::number(
-        "interval_ms",
-        "Sync interval",
-        100..=10_000,
-        "ms",
-        "How often the master sends a Sync.",
-    )
-    .with_step(100)
-    .with_default(500),
-    ParamSpec::number(
-        "queue_ms",
-        "Longest wait in the switch",
-        0..=100,
-        "ms",
-        "A packet waits in the switch for a random time, at most this long, while others are sent.",
-    )
-    .with_default(10),
-    ParamSpec::number(
-        "stack_ms",
-        "Longest way through the software",
-        0..=100,
-        "ms",
-        "How long a packet may take between the network card and the program that reads the clock.",
-    )
-    .with_default(5),
-    ParamSpec::rule(
-        "residence",
-        "Subtract the time in the switch",
-        Protects::Invariant(ONLY_LINKS),
-        "The switch adds to each packet how long it held it, and the slave subtracts that. Without this rule the wait counts as distance.",
-    ),
-    ParamSpec::rule(
-        "hardware",
-        "Take timestamps in hardware",
-        Protects::Invariant(ONLY_LINKS),
-        "The network card notes when a packet passes. Without this rule a program does, a little too early or too late.",
-    ),
-];
+params! {
+    /// How often the master sends a Sync.
+    INTERVAL = interval_ms("Sync interval"): 100..=10_000 ms, step 100, default 500;
 
-const INTERVAL: Duration = Duration::named(PARAMS, "interval_ms");
-const QUEUE: Duration = Duration::named(PARAMS, "queue_ms");
-const STACK: Duration = Duration::named(PARAMS, "stack_ms");
-const RESIDENCE: Switch = Switch::named(PARAMS, "residence");
-const HARDWARE: Switch = Switch::named(PARAMS, "hardware");
+    /// A packet waits in the switch for a random time, at most this long, while others are sent.
+    QUEUE = queue_ms("Longest wait in the switch"): 0..=100 ms, default 10;
+
+    /// How long a packet may take between the network card and the program that reads the clock.
+    STACK = stack_ms("Longest way through the software"): 0..=100 ms, default 5;
+
+    /// The switch adds to each packet how long it held it, and the slave subtracts that. Without
+    /// this rule the wait counts as distance.
+    RESIDENCE = residence("Subtract the time in the switch"): rule protects ONLY_LINKS;
+
+    /// The network card notes when a packet passes. Without this rule a program does, a little too
+    /// early or too late.
+    HARDWARE = hardware("Take timestamps in hardware"): rule protects ONLY_LINKS;
+}
 
 /// What a node has in memory.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -155,32 +125,14 @@ pub enum Body {
 }
 
 /// What nodes wait for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
     /// It is time for the next Sync.
+    #[timer("Sync", "send a Sync now")]
     Sync,
     /// The packet in that place of the switch is next.
+    #[timer("packet in the switch", "forward it now", first_code = 16)]
     Forward(u16),
-}
-
-/// Codes of [`Timer::Forward`] begin here.
-const FORWARD: u32 = 16;
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] =
-        &[(Timer::Sync, TimerInfo { name: "Sync", action: "send a Sync now" })];
-
-    fn code(self) -> u32 {
-        match self {
-            Timer::Sync => 0,
-            Timer::Forward(place) => FORWARD + u32::from(place),
-        }
-    }
-    fn with_argument(code: u32) -> Option<(Self, TimerInfo)> {
-        let place = u16::try_from(code.checked_sub(FORWARD)?).ok()?;
-        let info = TimerInfo { name: "packet in the switch", action: "forward it now" };
-        Some((Timer::Forward(place), info))
-    }
 }
 
 impl Protocol for Ptp {

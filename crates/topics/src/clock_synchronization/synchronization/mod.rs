@@ -18,9 +18,10 @@ mod show;
 
 use super::discipline::Correction;
 use super::exchange::Exchange;
+use crate::clock_synchronization::readings::{clock_ms, signed_ms};
 use engine::sim::sorted::SortedMap;
 use engine::sim::{
-    Context, Env, Never, Node, NodeId, ParamSpec, Params, Protocol, TimerInfo, Timers,
+    Context, Env, Messages, Never, Node, NodeId, ParamSpec, Params, Protocol, Timers,
 };
 
 type Cx<'a> = Context<'a, Synchronization>;
@@ -100,33 +101,36 @@ pub struct Claim {
 }
 
 /// What nodes send each other.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Messages)]
 pub enum Message {
-    /// "What time is it? It's T1 here."
+    /// What time is it?
+    #[request("?", Candidate)]
+    #[says("What time is it? Sent at T1 = {}", clock_ms(*t1))]
     Request { t1: i64 },
-    /// "You asked at T1 and I heard it at T2. Now it is T3."
+    /// When the request arrived and when the answer left, by the server's clock.
+    #[reply("T", Leader)]
+    #[says(
+        "Asked at T1 = {}; heard at T2 = {}; answered at T3 = {}; stratum {}",
+        clock_ms(*t1),
+        clock_ms(*t2),
+        clock_ms(*t3),
+        root.stratum
+    )]
     Answer { t1: i64, t2: i64, t3: i64, root: Root },
-    /// "Change your clock by this much."
+    /// How much the node should adjust its clock.
+    #[request("±", Good)]
+    #[says("Change your clock by {}", signed_ms(*by_us))]
     Adjust { by_us: i64 },
 }
 
 /// What nodes wait for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
+    #[timer("poll", "ask for the time now")]
     Poll,
     /// The master of Berkeley has waited long enough for answers.
+    #[timer("average", "average now")]
     Average,
-}
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (Timer::Poll, TimerInfo { name: "poll", action: "ask for the time now" }),
-        (Timer::Average, TimerInfo { name: "average", action: "average now" }),
-    ];
-
-    fn code(self) -> u32 {
-        self as u32
-    }
 }
 
 impl Protocol for Synchronization {

@@ -1,6 +1,6 @@
 //! What the reader may set.
 
-use engine::sim::{Choices, Duration, NodeId, Number, ParamSpec, Params, Protects, Switch};
+use engine::sim::{NodeId, Params, params};
 use std::ops::Range;
 
 /// A measurement is as good as it says.
@@ -10,101 +10,62 @@ pub const TRUE_TIME_INSIDE: &str = "true-time-inside";
 /// Time does not run backward.
 pub const MONOTONIC: &str = "monotonic";
 
-pub const PARAMS: &[ParamSpec] = &[
-    ParamSpec::choice(
-        "method",
-        "Method",
-        &["NTP", "Cristian", "Berkeley"],
-        "NTP asks several time servers, Cristian's algorithm asks one. Berkeley has no time server: node 0 asks everybody and averages.",
-    ),
-    ParamSpec::number(
-        "servers",
-        "Time servers",
-        1..=5,
-        "",
-        "How many nodes, from node 0 on, have a reference clock that clients can ask. For NTP only.",
-    )
-    .with_default(3),
-    ParamSpec::number("poll_ms", "Poll interval", 100..=64_000, "ms", "How often a node asks for the time. NTP does so every 64 to 1,024 s.")
-        .with_step(100)
-        .with_default(1_000),
-    ParamSpec::choice(
-        "filter",
-        "Which exchange counts",
-        &["the fastest of 8", "the mean of 8", "the last"],
-        "NTP keeps the last eight exchanges with each server and trusts the one with the smallest delay.",
-    ),
-    ParamSpec::choice(
-        "slew",
-        "Fastest slew",
-        &["83,333 ppm, as chrony", "500 ppm, as ntpd"],
-        "How much faster or slower a clock may run while it is corrected. 500 ppm is half a millisecond per second.",
-    ),
-    ParamSpec::number(
-        "drift_ppm",
-        "Assumed drift",
-        15..=1_000,
-        "ppm",
-        "How much a node expects its own oscillator to drift. Its reported error grows at this rate between polls.",
-    )
-    .with_step(5),
-    ParamSpec::number(
-        "apart_ms",
-        "Berkeley: largest difference",
-        10..=1_000,
-        "ms",
-        "Clocks that differ by more than this from the largest group don't count in the average. The paper calls it γ.",
-    )
-    .with_step(10)
-    .with_default(200),
-    ParamSpec::rule(
-        "half_delay",
-        "Allow for the way back",
-        Protects::Invariant(ERROR_BOUNDED),
-        "An answer is old when it arrives. The client assumes that it took half of the delay. Without this rule it takes the answer as it is.",
-    ),
-    ParamSpec::rule(
-        "match_answers",
-        "Match answers to requests",
-        Protects::Invariant(ERROR_BOUNDED),
-        "An answer repeats the timestamp of its request, and counts once. Without this rule a late answer passes for the latest one.",
-    ),
-    ParamSpec::rule(
-        "outvote",
-        "Outvote false servers",
-        Protects::Invariant(TRUE_TIME_INSIDE),
-        "A client believes only servers that agree with more than half of all. Without this rule it takes the mean of all.",
-    ),
-    ParamSpec::rule(
-        "slew_only",
-        "Never set the clock back",
-        Protects::Invariant(MONOTONIC),
-        "A clock that is wrong runs a little faster or slower until it is right. Without this rule it is set at once, even to an earlier time.",
-    ),
-    ParamSpec::number("secondaries", "Stratum 2 servers", 0..=3, "", "Servers without a reference clock. They ask the time servers, and clients ask them. For NTP only."),
-    ParamSpec::number("jitter_ms", "Clock jitter", 0..=20, "ms", "The time in each answer is off by a random amount, up to this. Servers include it in the error that they report."),
-    ParamSpec::rule(
-        "root_distance",
-        "Add the server's own error",
-        Protects::Invariant(TRUE_TIME_INSIDE),
-        "Each answer says how wrong the server itself may be. Without this rule a client treats every server as a perfect clock.",
-    ),
-];
+params! {
+    /// NTP asks several time servers, Cristian's algorithm asks one. Berkeley has no time server:
+    /// node 0 asks everybody and averages.
+    METHOD = method("Method"): choice ["NTP", "Cristian", "Berkeley"];
 
-const METHOD: Choices = Choices::named(PARAMS, "method");
-const SERVERS: Number = Number::named(PARAMS, "servers");
-pub const POLL: Duration = Duration::named(PARAMS, "poll_ms");
-const FILTER: Choices = Choices::named(PARAMS, "filter");
-const SLEW: Choices = Choices::named(PARAMS, "slew");
-const DRIFT: Number = Number::named(PARAMS, "drift_ppm");
-pub const APART: Duration = Duration::named(PARAMS, "apart_ms");
-pub const HALF_DELAY: Switch = Switch::named(PARAMS, "half_delay");
-pub const MATCH_ANSWERS: Switch = Switch::named(PARAMS, "match_answers");
-pub const OUTVOTE: Switch = Switch::named(PARAMS, "outvote");
-pub const SLEW_ONLY: Switch = Switch::named(PARAMS, "slew_only");
-const SECONDARIES: Number = Number::named(PARAMS, "secondaries");
-pub const JITTER: Duration = Duration::named(PARAMS, "jitter_ms");
-pub const ROOT_DISTANCE: Switch = Switch::named(PARAMS, "root_distance");
+    /// How many nodes, from node 0 on, have a reference clock that clients can ask. For NTP only.
+    SERVERS = servers("Time servers"): 1..=5, default 3;
+
+    /// How often a node asks for the time. NTP does so every 64 to 1,024 s.
+    pub POLL = poll_ms("Poll interval"): 100..=64_000 ms, step 100, default 1_000;
+
+    /// NTP keeps the last eight exchanges with each server and trusts the one with the smallest
+    /// delay.
+    FILTER = filter("Which exchange counts"):
+        choice ["the fastest of 8", "the mean of 8", "the last"];
+
+    /// How much faster or slower a clock may run while it is corrected. 500 ppm is half a
+    /// millisecond per second.
+    SLEW = slew("Fastest slew"): choice ["83,333 ppm, as chrony", "500 ppm, as ntpd"];
+
+    /// How much a node expects its own oscillator to drift. Its reported error grows at this rate
+    /// between polls.
+    DRIFT = drift_ppm("Assumed drift"): 15..=1_000 ppm, step 5;
+
+    /// Clocks that differ by more than this from the largest group don't count in the average. The
+    /// paper calls it γ.
+    pub APART = apart_ms("Berkeley: largest difference"): 10..=1_000 ms, step 10, default 200;
+
+    /// An answer is old when it arrives. The client assumes that it took half of the delay. Without
+    /// this rule it takes the answer as it is.
+    pub HALF_DELAY = half_delay("Allow for the way back"): rule protects ERROR_BOUNDED;
+
+    /// An answer repeats the timestamp of its request, and counts once. Without this rule a late
+    /// answer passes for the latest one.
+    pub MATCH_ANSWERS = match_answers("Match answers to requests"): rule protects ERROR_BOUNDED;
+
+    /// A client believes only servers that agree with more than half of all. Without this rule it
+    /// takes the mean of all.
+    pub OUTVOTE = outvote("Outvote false servers"): rule protects TRUE_TIME_INSIDE;
+
+    /// A clock that is wrong runs a little faster or slower until it is right. Without this rule it
+    /// is set at once, even to an earlier time.
+    pub SLEW_ONLY = slew_only("Never set the clock back"): rule protects MONOTONIC;
+
+    /// Servers without a reference clock. They ask the time servers, and clients ask them. For NTP
+    /// only.
+    SECONDARIES = secondaries("Stratum 2 servers"): 0..=3;
+
+    /// The time in each answer is off by a random amount, up to this. Servers include it in the
+    /// error that they report.
+    pub JITTER = jitter_ms("Clock jitter"): 0..=20 ms;
+
+    /// Each answer says how wrong the server itself may be. Without this rule a client treats every
+    /// server as a perfect clock.
+    pub ROOT_DISTANCE = root_distance("Add the server's own error"): rule protects TRUE_TIME_INSIDE;
+}
 
 /// Who asks whom, and what becomes of the answers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

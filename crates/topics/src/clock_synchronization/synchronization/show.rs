@@ -1,5 +1,5 @@
-//! What synchronized clocks show: messages in words, invariants, facts, node views, and how far each
-//! clock is from the true time.
+//! What synchronized clocks show: invariants, facts, node views, and how far each clock is from the
+//! true time.
 
 use super::params::{self, ERROR_BOUNDED, MONOTONIC, TRUE_TIME_INSIDE};
 use super::rules::KEPT_MAX;
@@ -12,47 +12,11 @@ use crate::common::quorum::majority;
 use engine::sim::sorted::{SortedMap, SortedSet};
 use engine::sim::{
     Acted, Bindings, Broken, Cell, Choice, Cluster, EventMark, Exhibit, Fact, Invariant, Layout,
-    Ledger, LedgerRow, MessageKind, Messages, NodeId, NodeView, Observation, Observe, Params, Role,
-    Tone, Trace, Transition, list,
+    Ledger, LedgerRow, NodeId, NodeView, Observation, Observe, Params, Role, Tone, Trace,
+    Transition, list,
 };
 
 type Nodes<'a> = Cluster<'a, Synchronization>;
-
-const REQUEST: MessageKind =
-    MessageKind::request("Request", "?", Tone::Candidate, "What time is it?");
-const ANSWER: MessageKind = MessageKind::reply(
-    "Answer",
-    "T",
-    Tone::Leader,
-    "When the request arrived and when the answer left, by the server's clock.",
-);
-const ADJUST: MessageKind =
-    MessageKind::request("Adjust", "±", Tone::Good, "How much the node should adjust its clock.");
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] = &[REQUEST, ANSWER, ADJUST];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Request { .. } => &REQUEST,
-            Message::Answer { .. } => &ANSWER,
-            Message::Adjust { .. } => &ADJUST,
-        }
-    }
-    fn describe(&self) -> String {
-        match self {
-            Message::Request { t1 } => format!("What time is it? Sent at T1 = {}", clock_ms(*t1)),
-            Message::Answer { t1, t2, t3, root } => format!(
-                "Asked at T1 = {}; heard at T2 = {}; answered at T3 = {}; stratum {}",
-                clock_ms(*t1),
-                clock_ms(*t2),
-                clock_ms(*t3),
-                root.stratum
-            ),
-            Message::Adjust { by_us } => format!("Change your clock by {}", signed_ms(*by_us)),
-        }
-    }
-}
 
 /// What nobody in the cluster can know: how far clocks really are apart.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]

@@ -12,7 +12,7 @@ mod rules;
 mod show;
 
 use crate::clock_synchronization::readings::clock_ms;
-use engine::sim::{CommandId, Context, Env, Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers};
+use engine::sim::{CommandId, Context, Env, Messages, Node, NodeId, ParamSpec, Protocol, Timers};
 use hybrid::Hybrid;
 use params::Store;
 use std::fmt;
@@ -71,22 +71,16 @@ pub struct Volatile {
     pub refused: u32,
 }
 
-/// What nodes send each other: "This was written here."
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+/// A value and its timestamp, for the other nodes to keep.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Messages)]
+#[request("W", Candidate)]
+#[says((write) => "{} was written at {}", write.value, write.stamp)]
 pub struct Replicate(pub Write);
 
 /// What a node waits for: the time of its next write to pass.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
+#[timer("commit wait", "look at the clock now")]
 pub struct Passed;
-
-impl Timers for Passed {
-    const PLAIN: &'static [(Self, TimerInfo)] =
-        &[(Passed, TimerInfo { name: "commit wait", action: "look at the clock now" })];
-
-    fn code(self) -> u32 {
-        0
-    }
-}
 
 impl Protocol for Timestamps {
     type Stable = Stable;

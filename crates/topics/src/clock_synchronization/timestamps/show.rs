@@ -1,5 +1,4 @@
-//! What the stored value shows: writes in words, what must hold of their timestamps, and which write was
-//! lost.
+//! What the stored value shows: what must hold of their timestamps and which write was lost.
 
 use super::params::{self, CAUSAL_ORDER, EPSILON, EXTERNAL_ORDER, OFFSET, Source};
 use super::{Passed, Replicate, Stable, Stamp, Timestamps, Volatile, Write};
@@ -9,27 +8,8 @@ use crate::clock_synchronization::readings::{
 use engine::sim::sorted::SortedMap;
 use engine::sim::{
     Acted, Bindings, Broken, Cell, Choice, Cluster, EventMark, Exhibit, Fact, Invariant, Ledger,
-    LedgerRow, MessageKind, Messages, NodeId, NodeView, Observation, Observe, Role, Tone, Trace,
-    Transition, list,
+    LedgerRow, NodeId, NodeView, Observation, Observe, Role, Tone, Trace, Transition, list,
 };
-
-const REPLICATE: MessageKind = MessageKind::request(
-    "Replicate",
-    "W",
-    Tone::Candidate,
-    "A value and its timestamp, for the other nodes to keep.",
-);
-
-impl Messages for Replicate {
-    const KINDS: &'static [MessageKind] = &[REPLICATE];
-
-    fn kind(&self) -> &'static MessageKind {
-        &REPLICATE
-    }
-    fn describe(&self) -> String {
-        format!("{} was written at {}", self.0.value, self.0.stamp)
-    }
-}
 
 /// What happened in true order, which no node knows.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]

@@ -1,7 +1,7 @@
 //! What the reader may set.
 
 use crate::common::quorum_register;
-use engine::sim::{Choices, Duration, ParamSpec, Params, Protects, Switch};
+use engine::sim::{Params, params};
 use judge::Model;
 
 /// How the copies are kept.
@@ -52,113 +52,70 @@ impl StoreKind {
     }
 }
 
-pub const PARAMS: &[ParamSpec] = &[
-    ParamSpec::choice(
-        "store",
-        "How the copies are kept",
-        &["quorum", "total order", "causal", "FIFO", "anti-entropy with sessions"],
-        "Quorum gives linearizable registers, total order sequential ones, causal and FIFO what their names say, and anti-entropy \
-         with sessions the four session guarantees.",
-    ),
-    ParamSpec::number(
-        "sync_ms",
-        "Time between rounds of anti-entropy",
-        50..=10_000,
-        "ms",
-        "How often a replica asks another for writes that it lacks. With sessions this is how far replicas lag; elsewhere it only \
-         makes up for lost messages.",
-    )
-    .with_step(50)
-    .with_default(1_000),
-    ParamSpec::number(
-        "patience_ms",
-        "Patience of clients",
-        100..=20_000,
-        "ms",
-        "A client that has no answer by then goes on. Its request may still take effect.",
-    )
-    .with_step(100)
-    .with_default(3_000),
-    ParamSpec::rule(
-        "sticky_sessions",
-        "Clients stay with their replica",
-        Protects::Invariant("sequential"),
-        "Local reads keep their promise only as long as they come from one copy. Without this rule a client may move to a replica \
-         that lags behind. The quorum register and sessions tolerate that.",
-    ),
-    ParamSpec::rule(
-        "majority",
-        "Quorum: wait for a majority",
-        Protects::Invariant("linearizable"),
-        "Any two majorities share a replica, so a read meets every earlier write. Without this rule one answer is enough.",
-    ),
-    quorum_register::ASK_FIRST,
-    quorum_register::WRITE_BACK,
-    ParamSpec::rule(
-        "wait_for_own_write",
-        "Total order: a write returns when its own replica has it",
-        Protects::Invariant("sequential"),
-        "A client's later reads see its write. Without this rule it may read the copy before its own write has arrived there.",
-    ),
-    ParamSpec::rule(
-        "in_sequence",
-        "Total order: apply in the order of numbers",
-        Protects::Invariant("sequential"),
-        "All replicas go through the same states. Without this rule they apply updates as they arrive.",
-    ),
-    ParamSpec::rule(
-        "wait_for_dependencies",
-        "Causal: wait for what an update depends on",
-        Protects::Invariant("causal"),
-        "An update waits until the replica has everything that the writer's replica had seen. Without this rule an answer may be \
-         seen before its question.",
-    ),
-    ParamSpec::rule(
-        "sender_order",
-        "Causal and FIFO: apply in each sender's order",
-        Protects::Invariant("pram"),
-        "Each replica numbers its updates, and the others wait for missing ones. Without this rule they apply updates as they arrive.",
-    ),
-    ParamSpec::rule(
-        "read_your_writes",
-        "Sessions: read your writes",
-        Protects::Invariant("read-your-writes"),
-        "A replica answers a read once it has all of the session's writes. Without this rule a client may not find its own write.",
-    ),
-    ParamSpec::rule(
-        "monotonic_reads",
-        "Sessions: monotonic reads",
-        Protects::Invariant("monotonic-reads"),
-        "A replica answers a read once it has all that the session has seen. Without this rule a client may read an older state.",
-    ),
-    ParamSpec::rule(
-        "monotonic_writes",
-        "Sessions: monotonic writes",
-        Protects::Invariant("monotonic-writes"),
-        "A replica takes a write once it has the session's earlier ones, and gives it a higher stamp. Without this rule the earlier \
-         write may win.",
-    ),
-    ParamSpec::rule(
-        "writes_follow_reads",
-        "Sessions: writes follow reads",
-        Protects::Invariant("writes-follow-reads"),
-        "A replica takes a write once it has all that the session has seen, and gives it a higher stamp. Without this rule the write \
-         may lose to a value that the client had read.",
-    ),
-];
+params! {
+    /// Quorum gives linearizable registers, total order sequential ones, causal and FIFO what their
+    /// names say, and anti-entropy with sessions the four session guarantees.
+    STORE = store("How the copies are kept"):
+        choice ["quorum", "total order", "causal", "FIFO", "anti-entropy with sessions"];
 
-const STORE: Choices = Choices::named(PARAMS, "store");
-pub const SYNC: Duration = Duration::named(PARAMS, "sync_ms");
-pub const PATIENCE: Duration = Duration::named(PARAMS, "patience_ms");
-pub const STICKY_SESSIONS: Switch = Switch::named(PARAMS, "sticky_sessions");
-pub const MAJORITY: Switch = Switch::named(PARAMS, "majority");
-pub const ASK_FIRST: Switch = Switch::named(PARAMS, "ask_first");
-pub const WRITE_BACK: Switch = Switch::named(PARAMS, "write_back");
-pub const WAIT_FOR_OWN_WRITE: Switch = Switch::named(PARAMS, "wait_for_own_write");
-pub const IN_SEQUENCE: Switch = Switch::named(PARAMS, "in_sequence");
-pub const WAIT_FOR_DEPENDENCIES: Switch = Switch::named(PARAMS, "wait_for_dependencies");
-pub const SENDER_ORDER: Switch = Switch::named(PARAMS, "sender_order");
-pub const READ_YOUR_WRITES: Switch = Switch::named(PARAMS, "read_your_writes");
-pub const MONOTONIC_READS: Switch = Switch::named(PARAMS, "monotonic_reads");
-pub const MONOTONIC_WRITES: Switch = Switch::named(PARAMS, "monotonic_writes");
-pub const WRITES_FOLLOW_READS: Switch = Switch::named(PARAMS, "writes_follow_reads");
+    /// How often a replica asks another for writes that it lacks. With sessions this is how far
+    /// replicas lag; elsewhere it only makes up for lost messages.
+    pub SYNC = sync_ms("Time between rounds of anti-entropy"):
+        50..=10_000 ms, step 50, default 1_000;
+
+    /// A client that has no answer by then goes on. Its request may still take effect.
+    pub PATIENCE = patience_ms("Patience of clients"): 100..=20_000 ms, step 100, default 3_000;
+
+    /// Local reads keep their promise only as long as they come from one copy. Without this rule a
+    /// client may move to a replica that lags behind. The quorum register and sessions tolerate
+    /// that.
+    pub STICKY_SESSIONS = sticky_sessions("Clients stay with their replica"):
+        rule protects "sequential";
+
+    /// Any two majorities share a replica, so a read meets every earlier write. Without this rule
+    /// one answer is enough.
+    pub MAJORITY = majority("Quorum: wait for a majority"): rule protects "linearizable";
+
+    pub ASK_FIRST: Switch = quorum_register::ASK_FIRST;
+    pub WRITE_BACK: Switch = quorum_register::WRITE_BACK;
+
+    /// A client's later reads see its write. Without this rule it may read the copy before its own
+    /// write has arrived there.
+    pub WAIT_FOR_OWN_WRITE = wait_for_own_write("Total order: a write returns when its own replica has it"):
+        rule protects "sequential";
+
+    /// All replicas go through the same states. Without this rule they apply updates as they
+    /// arrive.
+    pub IN_SEQUENCE = in_sequence("Total order: apply in the order of numbers"):
+        rule protects "sequential";
+
+    /// An update waits until the replica has everything that the writer's replica had seen. Without
+    /// this rule an answer may be seen before its question.
+    pub WAIT_FOR_DEPENDENCIES = wait_for_dependencies("Causal: wait for what an update depends on"):
+        rule protects "causal";
+
+    /// Each replica numbers its updates, and the others wait for missing ones. Without this rule
+    /// they apply updates as they arrive.
+    pub SENDER_ORDER = sender_order("Causal and FIFO: apply in each sender's order"):
+        rule protects "pram";
+
+    /// A replica answers a read once it has all of the session's writes. Without this rule a client
+    /// may not find its own write.
+    pub READ_YOUR_WRITES = read_your_writes("Sessions: read your writes"):
+        rule protects "read-your-writes";
+
+    /// A replica answers a read once it has all that the session has seen. Without this rule a
+    /// client may read an older state.
+    pub MONOTONIC_READS = monotonic_reads("Sessions: monotonic reads"):
+        rule protects "monotonic-reads";
+
+    /// A replica takes a write once it has the session's earlier ones, and gives it a higher stamp.
+    /// Without this rule the earlier write may win.
+    pub MONOTONIC_WRITES = monotonic_writes("Sessions: monotonic writes"):
+        rule protects "monotonic-writes";
+
+    /// A replica takes a write once it has all that the session has seen, and gives it a higher
+    /// stamp. Without this rule the write may lose to a value that the client had read.
+    pub WRITES_FOLLOW_READS = writes_follow_reads("Sessions: writes follow reads"):
+        rule protects "writes-follow-reads";
+}

@@ -2,7 +2,7 @@
 
 use super::{KEYS, REPLICAS};
 use crate::common::quorum_register::{self, Disk, Register, Round, Stamp};
-use engine::sim::{CommandId, NodeId, TimerInfo, Timers};
+use engine::sim::{CommandId, NodeId, Timers};
 
 /// How many writes of each replica; Terry et al. call it a version vector.
 pub type Vector = [u32; REPLICAS as usize];
@@ -114,26 +114,14 @@ pub enum Message {
     Updates(Vec<Write>),
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
     /// A replica's next round of anti-entropy.
+    #[timer("next round of anti-entropy", "ask another replica now")]
     Sync,
     /// The end of a client's patience.
+    #[timer("patience of the client", "give up waiting")]
     Patience,
-}
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (
-            Timer::Sync,
-            TimerInfo { name: "next round of anti-entropy", action: "ask another replica now" },
-        ),
-        (Timer::Patience, TimerInfo { name: "patience of the client", action: "give up waiting" }),
-    ];
-
-    fn code(self) -> u32 {
-        self as u32
-    }
 }
 
 impl Copies {

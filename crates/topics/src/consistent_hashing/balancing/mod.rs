@@ -19,8 +19,8 @@ use super::placement::{Method, Placement, equal_members};
 use crate::common::samples::Samples;
 use engine::sim::sorted::SortedSet;
 use engine::sim::{
-    ArgumentKind, Cluster, CommandId, Commands, Context, Env, Node, NodeId, Outcome, ParamSpec,
-    Protocol, Request, TimerInfo, Timers,
+    ArgumentKind, Cluster, CommandId, Commands, Context, Env, Messages, Node, NodeId, Outcome,
+    ParamSpec, Protocol, Request, Timers,
 };
 
 /// The protocol.
@@ -105,31 +105,27 @@ pub struct Server {
     pub found: (u32, u32),
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Messages)]
 pub enum Message {
-    /// Number and key.
+    /// A client's request, for the server of its key.
+    #[request("REQ", Follower)]
+    #[says((number, key) => "Request {number}: key {key}")]
     Request(u32, u16),
-    /// Number and key, and whether the answer came from the cache.
+    /// The answer, from the cache or fetched.
+    #[reply("OK", Good)]
+    #[says((number, key, true) => "Response {number}: key {key}, from the cache")]
+    #[says((number, key, false) => "Response {number}: key {key}, which had to be fetched")]
     Response(u32, u16, bool),
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
     /// The next request comes to the balancer.
+    #[timer("next request", "request now")]
     Next,
     /// A server is done with a request.
+    #[timer("service", "answer now")]
     Service,
-}
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (Timer::Next, TimerInfo { name: "next request", action: "request now" }),
-        (Timer::Service, TimerInfo { name: "service", action: "answer now" }),
-    ];
-
-    fn code(self) -> u32 {
-        self as u32
-    }
 }
 
 /// What a reader may ask of the balancer.

@@ -11,9 +11,8 @@ use engine::check::statistics::NORMAL;
 use engine::sim::series::number;
 use engine::sim::{
     Bindings, Broken, Cell, Choice, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind,
-    Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow, MessageKind, Messages, NodeId,
-    NodeView, Observation, Observe, Params, Point, Role, Scale, Series, Tone, Trace, Transition,
-    list,
+    Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow, NodeId, NodeView, Observation,
+    Observe, Params, Point, Role, Scale, Series, Tone, Trace, Transition, list,
 };
 
 /// Caches are warm if at least this many of the recent answers come from them.
@@ -22,37 +21,6 @@ const WARM: u32 = RECENT * 9 / 10;
 const COLD: u32 = RECENT / 2;
 /// Requests of a queue that are drawn.
 const QUEUE_SHOWN: usize = 24;
-
-const REQUEST: MessageKind = MessageKind::request(
-    "Request",
-    "REQ",
-    Tone::Follower,
-    "A client's request, for the server of its key.",
-);
-const RESPONSE: MessageKind =
-    MessageKind::reply("Response", "OK", Tone::Good, "The answer, from the cache or fetched.");
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] = &[REQUEST, RESPONSE];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Request(..) => &REQUEST,
-            Message::Response(..) => &RESPONSE,
-        }
-    }
-    fn describe(&self) -> String {
-        match self {
-            Message::Request(number, key) => format!("Request {number}: key {key}"),
-            Message::Response(number, key, true) => {
-                format!("Response {number}: key {key}, from the cache")
-            }
-            Message::Response(number, key, false) => {
-                format!("Response {number}: key {key}, which had to be fetched")
-            }
-        }
-    }
-}
 
 const QUEUED: ItemKind =
     ItemKind::new("request", "requests", "A request, by the key that it asks for.");

@@ -3,7 +3,7 @@
 use super::message::Op;
 use crate::consistent_hashing::placement::Placement;
 use engine::sim::sorted::{SortedMap, SortedSet};
-use engine::sim::{CommandId, NodeId, TimerInfo, Timers, list};
+use engine::sim::{CommandId, NodeId, Timers, list};
 use std::rc::Rc;
 
 /// Who keeps keys, and who did before: enough to tell for each key where it is and where it has to
@@ -142,17 +142,9 @@ pub struct Write {
     pub missing: SortedSet<NodeId>,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
     /// Something has not been answered.
+    #[timer("retry", "try again now")]
     Retry,
-}
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] =
-        &[(Timer::Retry, TimerInfo { name: "retry", action: "try again now" })];
-
-    fn code(self) -> u32 {
-        self as u32
-    }
 }

@@ -4,7 +4,7 @@ use super::data::{Data, Delta, Effect, Update};
 use super::params::Way;
 use super::seen::{Seen, Stamp};
 use super::text::Dot;
-use engine::sim::{MessageKind, Messages, Tone, list};
+use engine::sim::{Messages, list};
 use std::rc::Rc;
 
 /// An operation on its way.
@@ -21,9 +21,16 @@ pub struct Operation {
 }
 
 /// A message.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Messages)]
 pub enum Message {
-    /// All that a replica holds.
+    /// All that a replica holds, to be merged.
+    #[request("ST", Leader)]
+    #[says(
+        "State: text “{}”, counter {}, updates {}",
+        data.text.shown(),
+        data.small.pn_counter.value(),
+        vector(seen.counts())
+    )]
     State {
         /// What it holds.
         data: Rc<Data>,
@@ -32,19 +39,34 @@ pub enum Message {
         /// The highest count used in a name.
         clock: u32,
     },
-    /// A state was merged.
+    /// That state has been merged.
+    #[reply("ok", Leader)]
+    #[says("StateAck: merged")]
     StateAck {
         /// A hash of that state.
         digest: u64,
     },
-    /// Operations, in the order of their origin.
+    /// Updates, to be applied here too.
+    ///
+    /// They are in the order of their origin.
+    #[request("OP", Candidate)]
+    #[says((operations) => "Operations: {}", operations_in_words(operations))]
     Operations(Vec<Operation>),
-    /// The sender has all operations of the recipient up to this one.
+    /// Your operations up to that one have arrived.
+    #[reply("ok", Candidate)]
+    #[says("OperationAck: up to your {number}")]
     OperationAck {
         /// The last of them.
         number: u32,
     },
-    /// A group of deltas.
+    /// The part of a state that is new, to be merged.
+    #[request("Δ", Follower)]
+    #[says(
+        "Delta up to my {until}: {} pieces of text, {} letters removed, counter {}",
+        delta.text.pieces.len(),
+        delta.text.removed.len(),
+        delta.small.pn_counter.value()
+    )]
     Delta {
         /// What it says.
         delta: Rc<Delta>,
@@ -55,11 +77,18 @@ pub enum Message {
         /// The sender's count of deltas when it was sent.
         until: u32,
     },
-    /// A group of deltas was merged.
+    /// Your deltas up to that one have been merged.
+    #[reply("ok", Follower)]
+    #[says("DeltaAck: up to your {until}")]
     DeltaAck {
         /// The sender's count that came with it.
         until: u32,
     },
+}
+
+fn operations_in_words(operations: &[Operation]) -> String {
+    let words = |one: &Operation| format!("{} {}", one.stamp.number, effect(&one.effect));
+    operations.iter().map(words).collect::<Vec<_>>().join("; ")
 }
 
 impl Message {
@@ -82,76 +111,6 @@ impl Message {
             Message::State { .. } | Message::StateAck { .. } => Way::States,
             Message::Operations(_) | Message::OperationAck { .. } => Way::Operations,
             Message::Delta { .. } | Message::DeltaAck { .. } => Way::Deltas,
-        }
-    }
-}
-
-const STATE: MessageKind =
-    MessageKind::request("State", "ST", Tone::Leader, "All that a replica holds, to be merged.");
-const STATE_ACK: MessageKind =
-    MessageKind::reply("StateAck", "ok", Tone::Leader, "That state has been merged.");
-const OPERATIONS: MessageKind =
-    MessageKind::request("Operations", "OP", Tone::Candidate, "Updates, to be applied here too.");
-const OPERATION_ACK: MessageKind = MessageKind::reply(
-    "OperationAck",
-    "ok",
-    Tone::Candidate,
-    "Your operations up to that one have arrived.",
-);
-const DELTA: MessageKind = MessageKind::request(
-    "Delta",
-    "Δ",
-    Tone::Follower,
-    "The part of a state that is new, to be merged.",
-);
-const DELTA_ACK: MessageKind = MessageKind::reply(
-    "DeltaAck",
-    "ok",
-    Tone::Follower,
-    "Your deltas up to that one have been merged.",
-);
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] =
-        &[STATE, STATE_ACK, OPERATIONS, OPERATION_ACK, DELTA, DELTA_ACK];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::State { .. } => &STATE,
-            Message::StateAck { .. } => &STATE_ACK,
-            Message::Operations(_) => &OPERATIONS,
-            Message::OperationAck { .. } => &OPERATION_ACK,
-            Message::Delta { .. } => &DELTA,
-            Message::DeltaAck { .. } => &DELTA_ACK,
-        }
-    }
-    fn describe(&self) -> String {
-        match self {
-            Message::State { data, seen, .. } => {
-                format!(
-                    "State: text “{}”, counter {}, updates {}",
-                    data.text.shown(),
-                    data.small.pn_counter.value(),
-                    vector(seen.counts())
-                )
-            }
-            Message::StateAck { .. } => "StateAck: merged".to_owned(),
-            Message::Operations(operations) => {
-                let words = |operation: &Operation| {
-                    format!("{} {}", operation.stamp.number, effect(&operation.effect))
-                };
-                let words: Vec<String> = operations.iter().map(words).collect();
-                format!("Operations: {}", words.join("; "))
-            }
-            Message::OperationAck { number } => format!("OperationAck: up to your {number}"),
-            Message::Delta { delta, until, .. } => {
-                let (pieces, removed) = (delta.text.pieces.len(), delta.text.removed.len());
-                format!(
-                    "Delta up to my {until}: {pieces} pieces of text, {removed} letters removed, counter {}",
-                    delta.small.pn_counter.value()
-                )
-            }
-            Message::DeltaAck { until } => format!("DeltaAck: up to your {until}"),
         }
     }
 }

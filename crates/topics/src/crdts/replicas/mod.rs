@@ -36,9 +36,7 @@ mod spread;
 pub mod text;
 
 use data::Update;
-use engine::sim::{
-    CommandId, Context, Env, Node, NodeId, Outcome, ParamSpec, Protocol, TimerInfo, Timers,
-};
+use engine::sim::{CommandId, Context, Env, Node, NodeId, Outcome, ParamSpec, Protocol, Timers};
 use message::Message;
 use params::{ROUND, Rules, WAYS, Way};
 use past::Past;
@@ -65,19 +63,11 @@ pub struct Volatile {
 }
 
 /// What replicas wait for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
     /// The next round of messages.
+    #[timer("next round", "send now")]
     Round,
-}
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] =
-        &[(Timer::Round, TimerInfo { name: "next round", action: "send now" })];
-
-    fn code(self) -> u32 {
-        self as u32
-    }
 }
 
 /// Arms the timer of the next round, unless it is armed.

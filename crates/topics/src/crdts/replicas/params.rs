@@ -2,97 +2,54 @@
 
 use super::data::Update;
 use super::{ELEMENT_LETTERS_MAX, TEXT_LETTERS_MAX};
-use engine::sim::{
-    ArgumentKind, Arguments, Choices, Commands, Duration, ParamSpec, Params, Protects, Request,
-    Switch, limits,
-};
+use engine::sim::{ArgumentKind, Arguments, Commands, Params, Request, limits, params};
 
-const CONVERGENCE: Protects = Protects::Invariant("strong-eventual-consistency");
-const JOIN: Protects = Protects::Invariant("merge-is-a-join");
+const CONVERGENCE: &str = "strong-eventual-consistency";
+const JOIN: &str = "merge-is-a-join";
 
-/// The declared params.
-pub const PARAMS: &[ParamSpec] = &[
-    ParamSpec::choice(
-        "spread",
-        "What is sent",
-        &["states", "operations", "deltas", "all three"],
-        "Whole states, operations, or deltas. With all three, each node has three replicas that get the same updates, so that \
-         you can compare the costs; the documents are then those of the states.",
-    ),
-    ParamSpec::number(
-        "sync_ms",
-        "Time between rounds",
-        50..=2_000,
-        "ms",
-        "How often a replica sends what others have not confirmed. An operation is also sent at once.",
-    )
-    .with_step(50)
-    .with_default(200),
-    ParamSpec::rule(
-        "max_merge",
-        "Counters merge by the larger count",
-        JOIN,
-        "For states and deltas. Without this rule counts are added up, and a state that arrives twice counts twice.",
-    ),
-    ParamSpec::rule(
-        "tombstones",
-        "Remember what was removed",
-        JOIN,
-        "For the 2P-Set, and for the OR-Set with states and deltas. Without this rule a removed element comes back with the next \
-         state that still has it.",
-    ),
-    ParamSpec::rule(
-        "tags",
-        "Tag each add",
-        Protects::Invariant("sets-hold-what-was-added"),
-        "For the OR-Set. Without this rule all adds of an element are the same, and a remove also undoes adds that it has not seen.",
-    ),
-    ParamSpec::rule(
-        "tie_break",
-        "Order writes of the same time",
-        CONVERGENCE,
-        "For the LWW-Register: of two writes in the same millisecond, the higher replica's wins. \
-         Without this rule each replica keeps its own.",
-    ),
-    ParamSpec::rule(
-        "causal",
-        "Deliver in causal order",
-        CONVERGENCE,
-        "For operations: each waits for those that its origin had seen. Without this rule a remove may arrive before the add that it \
-         removes.",
-    ),
-    ParamSpec::rule(
-        "exactly_once",
-        "Apply each operation once",
-        Protects::Invariant("counters-count"),
-        "For operations: a replica ignores one that it already has. Without this rule the operation counts again.",
-    ),
-    ParamSpec::rule(
-        "intervals",
-        "Send deltas from the last confirmed one",
-        CONVERGENCE,
-        "For deltas: each message continues from what the other has confirmed. Without this rule a delta is sent once, and a lost one is \
-         missing forever.",
-    ),
-    ParamSpec::rule(
-        "follow",
-        "A letter hangs on the one that it follows",
-        Protects::Invariant("words-stay-whole"),
-        "For the text, Fugue's tree: a word becomes a branch. Without this rule every letter hangs on the one after it, and words \
-         that are typed at the same place mix.",
-    ),
-];
+params! {
+    /// Whole states, operations, or deltas. With all three, each node has three replicas that get
+    /// the same updates, so that you can compare the costs; the documents are then those of the
+    /// states.
+    SPREAD = spread("What is sent"): choice ["states", "operations", "deltas", "all three"];
 
-const SPREAD: Choices = Choices::named(PARAMS, "spread");
-pub(super) const ROUND: Duration = Duration::named(PARAMS, "sync_ms");
-const MAX_MERGE: Switch = Switch::named(PARAMS, "max_merge");
-const TOMBSTONES: Switch = Switch::named(PARAMS, "tombstones");
-const TAGS: Switch = Switch::named(PARAMS, "tags");
-const TIE_BREAK: Switch = Switch::named(PARAMS, "tie_break");
-pub(super) const CAUSAL: Switch = Switch::named(PARAMS, "causal");
-pub(super) const EXACTLY_ONCE: Switch = Switch::named(PARAMS, "exactly_once");
-pub(super) const INTERVALS: Switch = Switch::named(PARAMS, "intervals");
-const FOLLOW: Switch = Switch::named(PARAMS, "follow");
+    /// How often a replica sends what others have not confirmed. An operation is also sent at once.
+    pub(super) ROUND = sync_ms("Time between rounds"): 50..=2_000 ms, step 50, default 200;
+
+    /// For states and deltas. Without this rule counts are added up, and a state that arrives twice
+    /// counts twice.
+    MAX_MERGE = max_merge("Counters merge by the larger count"): rule protects JOIN;
+
+    /// For the 2P-Set, and for the OR-Set with states and deltas. Without this rule a removed
+    /// element comes back with the next state that still has it.
+    TOMBSTONES = tombstones("Remember what was removed"): rule protects JOIN;
+
+    /// For the OR-Set. Without this rule all adds of an element are the same, and a remove also
+    /// undoes adds that it has not seen.
+    TAGS = tags("Tag each add"): rule protects "sets-hold-what-was-added";
+
+    /// For the LWW-Register: of two writes in the same millisecond, the higher replica's wins.
+    /// Without this rule each replica keeps its own.
+    TIE_BREAK = tie_break("Order writes of the same time"): rule protects CONVERGENCE;
+
+    /// For operations: each waits for those that its origin had seen. Without this rule a remove
+    /// may arrive before the add that it removes.
+    pub(super) CAUSAL = causal("Deliver in causal order"): rule protects CONVERGENCE;
+
+    /// For operations: a replica ignores one that it already has. Without this rule the operation
+    /// counts again.
+    pub(super) EXACTLY_ONCE = exactly_once("Apply each operation once"):
+        rule protects "counters-count";
+
+    /// For deltas: each message continues from what the other has confirmed. Without this rule a
+    /// delta is sent once, and a lost one is missing forever.
+    pub(super) INTERVALS = intervals("Send deltas from the last confirmed one"):
+        rule protects CONVERGENCE;
+
+    /// For the text, Fugue's tree: a word becomes a branch. Without this rule every letter hangs on
+    /// the one after it, and words that are typed at the same place mix.
+    FOLLOW = follow("A letter hangs on the one that it follows"): rule protects "words-stay-whole";
+}
 
 /// A way to tell the others about updates.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

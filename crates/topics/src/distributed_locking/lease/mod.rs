@@ -17,10 +17,10 @@ pub mod message;
 mod service;
 mod show;
 
-use super::job::{self, JobTimer, Phase, TOKEN_PARAMS, TTL};
+use super::job::{self, JobTimer, Phase, TTL};
 use super::protocol::{self, Lock};
-use super::{joined, storage};
-use engine::sim::{Duration, NodeId, ParamSpec, Protects, Switch, TimerInfo, Timers};
+use super::{storage, token_params};
+use engine::sim::{NodeId, ParamSpec, TimerInfo, Timers, params};
 use message::Message;
 use service::{Lending, Service};
 use storage::Request;
@@ -34,45 +34,25 @@ pub struct Lease;
 /// The lock service.
 const SERVICE: NodeId = NodeId(0);
 
-const PARAMS: [ParamSpec; 13] = joined(&[
-    &TOKEN_PARAMS,
-    &[
-        ParamSpec::number(
-            "lock_delay_ms",
-            "Lock-delay",
-            0..=10_000,
-            "ms",
-            "For this long after a lease ran out nobody gets the lock. A lock that was released is free at once.",
-        )
-        .with_step(50),
-        ParamSpec::rule(
-            "owner_check",
-            "Only the holder can release",
-            Protects::Invariant("lease-honoured"),
-            "A release says which turn it is for, and the service checks. Without this rule a \
-             late client releases its successor's lock.",
-        ),
-        ParamSpec::rule(
-            "expiry",
-            "Leases run out",
-            Protects::Against("locked-forever"),
-            "The service takes back a lock that was not renewed for its time to live. Without this rule a holder that crashes, or \
-             whose release is lost, keeps it forever.",
-        ),
-        ParamSpec::rule(
-            "persisted",
-            "The lock table is on disk",
-            Protects::Invariant("lease-honoured"),
-            "After a crash the service still knows who has the lock, and which token was the last. Without this rule it lends the \
-             lock again, with a token that it has used before.",
-        ),
-    ],
-]);
+params! {
+    ..token_params::PARAMS;
 
-const LOCK_DELAY: Duration = Duration::named(&PARAMS, "lock_delay_ms");
-const OWNER_CHECK: Switch = Switch::named(&PARAMS, "owner_check");
-const EXPIRY: Switch = Switch::named(&PARAMS, "expiry");
-const PERSISTED: Switch = Switch::named(&PARAMS, "persisted");
+    /// For this long after a lease ran out nobody gets the lock. A lock that was released is free
+    /// at once.
+    LOCK_DELAY = lock_delay_ms("Lock-delay"): 0..=10_000 ms, step 50;
+
+    /// A release says which turn it is for, and the service checks. Without this rule a late client
+    /// releases its successor's lock.
+    OWNER_CHECK = owner_check("Only the holder can release"): rule protects "lease-honoured";
+
+    /// The service takes back a lock that was not renewed for its time to live. Without this rule a
+    /// holder that crashes, or whose release is lost, keeps it forever.
+    EXPIRY = expiry("Leases run out"): rule against "locked-forever";
+
+    /// After a crash the service still knows who has the lock, and which token was the last.
+    /// Without this rule it lends the lock again, with a token that it has used before.
+    PERSISTED = persisted("The lock table is on disk"): rule protects "lease-honoured";
+}
 
 /// What nodes wait for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -121,7 +101,7 @@ impl Lock for Lease {
     type Timer = Timer;
     type Ghost = Lending;
 
-    const PARAMS: &'static [ParamSpec] = &PARAMS;
+    const PARAMS: &'static [ParamSpec] = PARAMS;
     const TOKENS: bool = true;
 
     fn keepers(_: u16) -> u16 {

@@ -20,10 +20,9 @@ mod message;
 mod show;
 
 use super::job::{self, JobTimer};
-use super::joined;
 use super::protocol::{self, Lock};
 use client::Asking;
-use engine::sim::{Duration, NodeId, Number, ParamSpec, Protects, Switch, TimerInfo, Timers};
+use engine::sim::{NodeId, ParamSpec, TimerInfo, Timers, params};
 use master::{Key, Master};
 use message::Message;
 
@@ -41,75 +40,41 @@ fn masters(nodes: u16) -> u16 {
     nodes.saturating_sub(CLIENTS + 1)
 }
 
-const PARAMS: [ParamSpec; 14] = joined(&[
-    &job::PARAMS,
-    &[
-        ParamSpec::number(
-            "answers_ms",
-            "Master timeout",
-            50..=3_000,
-            "ms",
-            "A master that has not answered for this long counts as down. Keep it small compared to the time to live.",
-        )
-        .with_step(10)
-        .with_default(200),
-        ParamSpec::number(
-            "drift_percent",
-            "Allowance for drift",
-            0..=20,
-            "%",
-            "How much of the time to live a client gives up because clocks may not run equally fast. The specification's code \
-             uses 1%, plus 2 ms.",
-        )
-        .with_default(1),
-        ParamSpec::toggle(
-            "persisted",
-            "Masters write to disk first",
-            "A master still has its key after a crash, as with appendfsync always.",
-        ),
-        ParamSpec::rule(
-            "majority",
-            "A majority of the masters",
-            Protects::Invariant("no-lost-update"),
-            "More than half of the masters must have set the key. Without this rule one master is enough.",
-        ),
-        ParamSpec::rule(
-            "subtract_elapsed",
-            "Subtract what the locking took",
-            Protects::Invariant("no-lost-update"),
-            "A master's time runs from when it sets the key. Without this rule a client counts from when it has all answers, so it \
-             thinks it has the lock for too long.",
-        ),
-        ParamSpec::rule(
-            "subtract_drift",
-            "Subtract the allowance for drift",
-            Protects::Invariant("no-lost-update"),
-            "Without this rule a client trusts that no master's clock runs faster than its own.",
-        ),
-        ParamSpec::rule(
-            "owner_check",
-            "Only the key's own value unlocks it",
-            Protects::Invariant("no-lost-update"),
-            "A master compares before it deletes the key. Without this rule a late client deletes someone else's key.",
-        ),
-        ParamSpec::rule(
-            "delayed_restart",
-            "Stay silent after a crash",
-            Protects::Invariant("no-lost-update"),
-            "A master that lost its key in a crash answers nobody for a time to live. Without this rule it can be part of two \
-             majorities.",
-        ),
-    ],
-]);
+params! {
+    ..job::PARAMS;
 
-const ANSWERS: Duration = Duration::named(&PARAMS, "answers_ms");
-const DRIFT_PERCENT: Number = Number::named(&PARAMS, "drift_percent");
-const PERSISTED: Switch = Switch::named(&PARAMS, "persisted");
-const MAJORITY: Switch = Switch::named(&PARAMS, "majority");
-const SUBTRACT_ELAPSED: Switch = Switch::named(&PARAMS, "subtract_elapsed");
-const SUBTRACT_DRIFT: Switch = Switch::named(&PARAMS, "subtract_drift");
-const OWNER_CHECK: Switch = Switch::named(&PARAMS, "owner_check");
-const DELAYED_RESTART: Switch = Switch::named(&PARAMS, "delayed_restart");
+    /// A master that has not answered for this long counts as down. Keep it small compared to the
+    /// time to live.
+    ANSWERS = answers_ms("Master timeout"): 50..=3_000 ms, step 10, default 200;
+
+    /// How much of the time to live a client gives up because clocks may not run equally fast. The
+    /// specification's code uses 1%, plus 2 ms.
+    DRIFT_PERCENT = drift_percent("Allowance for drift"): 0..=20 "%", default 1;
+
+    /// A master still has its key after a crash, as with appendfsync always.
+    PERSISTED = persisted("Masters write to disk first"): toggle;
+
+    /// More than half of the masters must have set the key. Without this rule one master is enough.
+    MAJORITY = majority("A majority of the masters"): rule protects "no-lost-update";
+
+    /// A master's time runs from when it sets the key. Without this rule a client counts from when
+    /// it has all answers, so it thinks it has the lock for too long.
+    SUBTRACT_ELAPSED = subtract_elapsed("Subtract what the locking took"):
+        rule protects "no-lost-update";
+
+    /// Without this rule a client trusts that no master's clock runs faster than its own.
+    SUBTRACT_DRIFT = subtract_drift("Subtract the allowance for drift"):
+        rule protects "no-lost-update";
+
+    /// A master compares before it deletes the key. Without this rule a late client deletes someone
+    /// else's key.
+    OWNER_CHECK = owner_check("Only the key's own value unlocks it"):
+        rule protects "no-lost-update";
+
+    /// A master that lost its key in a crash answers nobody for a time to live. Without this rule
+    /// it can be part of two majorities.
+    DELAYED_RESTART = delayed_restart("Stay silent after a crash"): rule protects "no-lost-update";
+}
 
 /// What nodes wait for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -162,7 +127,7 @@ impl Lock for Redlock {
     type Timer = Timer;
     type Ghost = ();
 
-    const PARAMS: &'static [ParamSpec] = &PARAMS;
+    const PARAMS: &'static [ParamSpec] = PARAMS;
     const TOKENS: bool = false;
 
     fn keepers(nodes: u16) -> u16 {

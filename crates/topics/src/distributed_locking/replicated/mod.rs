@@ -13,8 +13,9 @@ mod server;
 mod show;
 mod table;
 
-use super::job::{self, JobTimer, TOKEN_PARAMS};
+use super::job::{self, JobTimer};
 use super::protocol::{self, Lock};
+use super::token_params;
 use crate::leader_election::raft::Raft;
 use client::Asking;
 use engine::sim::{Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers};
@@ -86,7 +87,7 @@ impl Lock for Replicated {
     type Timer = Timer;
     type Ghost = ();
 
-    const PARAMS: &'static [ParamSpec] = &TOKEN_PARAMS;
+    const PARAMS: &'static [ParamSpec] = token_params::PARAMS;
     const TOKENS: bool = true;
 
     fn keepers(_: u16) -> u16 {

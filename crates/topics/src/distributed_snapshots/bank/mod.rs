@@ -17,7 +17,7 @@ mod show;
 
 use cut::Cut;
 use engine::sim::{
-    CommandId, Context, Env, Node, NodeId, Outcome, ParamSpec, Protocol, TimerInfo, Timers,
+    CommandId, Context, Env, Messages, Node, NodeId, Outcome, ParamSpec, Protocol, Timers,
 };
 use params::Command;
 
@@ -100,39 +100,44 @@ pub struct Transfer {
 }
 
 /// What nodes send each other.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Messages)]
 pub enum Message {
-    /// "This is yours."
+    /// Money in flight to another account.
+    #[request("$", Neutral)]
+    #[says((Transfer { amount, hops: 0, color }) => "{amount}, sent {}", side(*color))]
+    #[says(
+        (Transfer { amount, hops, color }) => "{amount}, to be passed on {hops} times, sent {}",
+        side(*color)
+    )]
     Transfer(Transfer),
-    /// "What I sent before this belongs to that snapshot, what comes after it doesn't."
+    /// All that was sent before it on this channel belongs to the snapshot, and nothing that comes
+    /// after it.
+    #[request("M", Candidate)]
+    #[says((number) => "Marker of snapshot {number}")]
     Marker(u32),
-    /// "I have recorded my state for that snapshot. Before that I sent you this many transfers."
+    /// How many transfers the sender had sent on this channel when it recorded its state.
+    #[request("#", Candidate)]
+    #[says("Snapshot {number}: I had sent you {sent} transfers")]
     Count { number: u32, sent: u32 },
-    /// "Please record your state for that snapshot."
+    /// What is in your account? The answer is whatever is there when this arrives.
+    #[request("?", Pending)]
+    #[says((number) => "Snapshot {number}: what do you have?")]
     Request(u32),
 }
 
-/// What a node waits for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Wait {
-    /// The next transfer of its own accord.
-    Pay,
-    /// The moment to send its markers, if that isn't at once.
-    Markers,
+fn side(color: u32) -> String {
+    if color == 0 { "before any snapshot".to_owned() } else { format!("after snapshot {color}") }
 }
 
-impl Timers for Wait {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (Wait::Pay, TimerInfo { name: "payment", action: "pay somebody now" }),
-        (Wait::Markers, TimerInfo { name: "markers", action: "send the markers now" }),
-    ];
-
-    fn code(self) -> u32 {
-        match self {
-            Wait::Pay => 0,
-            Wait::Markers => 1,
-        }
-    }
+/// What a node waits for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
+pub enum Wait {
+    /// The next transfer of its own accord.
+    #[timer("payment", "pay somebody now")]
+    Pay,
+    /// The moment to send its markers, if that isn't at once.
+    #[timer("markers", "send the markers now")]
+    Markers,
 }
 
 impl Protocol for Bank {

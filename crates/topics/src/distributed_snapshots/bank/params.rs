@@ -1,8 +1,6 @@
 //! What the reader may set, and what a client may ask.
 
-use engine::sim::{
-    ArgumentKind, Choices, Commands, Duration, NodeId, ParamSpec, Params, Protects, Request, Switch,
-};
+use engine::sim::{ArgumentKind, Commands, NodeId, Params, Request, params};
 
 /// The invariant on the sum.
 pub const MONEY: &str = "money-conserved";
@@ -11,61 +9,36 @@ pub const CONSISTENT: &str = "consistent-cut";
 /// The fact that a snapshot will never be complete.
 pub const STUCK: &str = "snapshot-stuck";
 
-pub const PARAMS: &[ParamSpec] = &[
-    ParamSpec::choice(
-        "method",
-        "How a snapshot is taken",
-        &["markers", "colors", "ask every node", "by hand"],
-        "Markers: Chandy and Lamport. Colors: Lai and Yang. By hand: each node records when you tell it to, and tells nobody.",
-    ),
-    ParamSpec::number(
-        "every_ms",
-        "Time between payments",
-        0..=2_000,
-        "ms",
-        "How often each node pays another, on average. With 0, only when you ask. Read at the start and after each payment.",
-    )
-    .with_step(10)
-    .with_default(200),
-    ParamSpec::rule(
-        "marker_first",
-        "Send the markers at once",
-        Protects::Invariant(CONSISTENT),
-        "A node sends its markers in the same step in which it records. Without this rule they leave 50 ms later, and a payment may get ahead.",
-    ),
-    ParamSpec::rule(
-        "forward_markers",
-        "Every node sends markers",
-        Protects::Against(STUCK),
-        "A node that records because of a marker sends markers of its own. Without this rule, only the first node does.",
-    ),
-    ParamSpec::rule(
-        "record_channels",
-        "Record the channels",
-        Protects::Invariant(MONEY),
-        "Money in flight belongs to the snapshot. Without this rule only the accounts are recorded, and that money is missing.",
-    ),
-    ParamSpec::rule(
-        "stop_at_marker",
-        "Close each channel at its marker",
-        Protects::Invariant(MONEY),
-        "What follows the marker was sent after the cut. Without this rule a node records all channels until its last marker, and counts money twice.",
-    ),
-    ParamSpec::rule(
-        "record_first",
-        "Record before a later transfer",
-        Protects::Invariant(CONSISTENT),
-        "With colors: a node that gets money sent after the cut records its own state first. Without this rule it waits until it is told.",
-    ),
-];
+params! {
+    /// Markers: Chandy and Lamport. Colors: Lai and Yang. By hand: each node records when you tell
+    /// it to, and tells nobody.
+    METHOD = method("How a snapshot is taken"):
+        choice ["markers", "colors", "ask every node", "by hand"];
 
-const METHOD: Choices = Choices::named(PARAMS, "method");
-pub const EVERY: Duration = Duration::named(PARAMS, "every_ms");
-pub const MARKER_FIRST: Switch = Switch::named(PARAMS, "marker_first");
-pub const FORWARD_MARKERS: Switch = Switch::named(PARAMS, "forward_markers");
-pub const RECORD_CHANNELS: Switch = Switch::named(PARAMS, "record_channels");
-pub const STOP_AT_MARKER: Switch = Switch::named(PARAMS, "stop_at_marker");
-pub const RECORD_FIRST: Switch = Switch::named(PARAMS, "record_first");
+    /// How often each node pays another, on average. With 0, only when you ask. Read at the start
+    /// and after each payment.
+    pub EVERY = every_ms("Time between payments"): 0..=2_000 ms, step 10, default 200;
+
+    /// A node sends its markers in the same step in which it records. Without this rule they leave
+    /// 50 ms later, and a payment may get ahead.
+    pub MARKER_FIRST = marker_first("Send the markers at once"): rule protects CONSISTENT;
+
+    /// A node that records because of a marker sends markers of its own. Without this rule, only
+    /// the first node does.
+    pub FORWARD_MARKERS = forward_markers("Every node sends markers"): rule against STUCK;
+
+    /// Money in flight belongs to the snapshot. Without this rule only the accounts are recorded,
+    /// and that money is missing.
+    pub RECORD_CHANNELS = record_channels("Record the channels"): rule protects MONEY;
+
+    /// What follows the marker was sent after the cut. Without this rule a node records all
+    /// channels until its last marker, and counts money twice.
+    pub STOP_AT_MARKER = stop_at_marker("Close each channel at its marker"): rule protects MONEY;
+
+    /// With colors: a node that gets money sent after the cut records its own state first. Without
+    /// this rule it waits until it is told.
+    pub RECORD_FIRST = record_first("Record before a later transfer"): rule protects CONSISTENT;
+}
 
 /// How a snapshot is taken.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -1,69 +1,16 @@
-//! What the bank shows: messages in words, invariants, facts, node views, the snapshot and its cut.
+//! What the bank shows: invariants, facts, node views, the snapshot and its cut.
 
 use super::cut::{Crossing, Cut, Sum, disks, sum};
 use super::params::{CONSISTENT, MARKER_FIRST, MONEY, Method, STUCK, method};
-use super::{Account, Bank, Message, OPENING_BALANCE, Recording, Transfer, Wait};
+use super::{Account, Bank, Message, OPENING_BALANCE, Recording, Wait};
 use crate::common::roles;
 use engine::sim::{
     Bindings, Broken, Cell, Cluster, Cuts, EventMark, Exhibit, Fact, Invariant, Item, ItemKind,
-    Items, Ledger, LedgerRow, MessageKind, Messages, NodeId, NodeView, Observation, Observe, Role,
-    Room, Tone, Trace, Transition, list,
+    Items, Ledger, LedgerRow, NodeId, NodeView, Observation, Observe, Role, Room, Tone, Trace,
+    Transition, list,
 };
 
 type Seen<'a> = Observation<'a, Bank>;
-
-const TRANSFER: MessageKind =
-    MessageKind::request("Transfer", "$", Tone::Neutral, "Money in flight to another account.");
-const MARKER: MessageKind = MessageKind::request(
-    "Marker",
-    "M",
-    Tone::Candidate,
-    "All that was sent before it on this channel belongs to the snapshot, and nothing that comes after it.",
-);
-const COUNT: MessageKind = MessageKind::request(
-    "Count",
-    "#",
-    Tone::Candidate,
-    "How many transfers the sender had sent on this channel when it recorded its state.",
-);
-const REQUEST: MessageKind = MessageKind::request(
-    "Request",
-    "?",
-    Tone::Pending,
-    "What is in your account? The answer is whatever is there when this arrives.",
-);
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] = &[TRANSFER, MARKER, COUNT, REQUEST];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Transfer(_) => &TRANSFER,
-            Message::Marker(_) => &MARKER,
-            Message::Count { .. } => &COUNT,
-            Message::Request(_) => &REQUEST,
-        }
-    }
-    fn describe(&self) -> String {
-        match self {
-            Message::Transfer(Transfer { amount, hops: 0, color }) => {
-                format!("{amount}, sent {}", side(*color))
-            }
-            Message::Transfer(Transfer { amount, hops, color }) => {
-                format!("{amount}, to be passed on {hops} times, sent {}", side(*color))
-            }
-            Message::Marker(number) => format!("Marker of snapshot {number}"),
-            Message::Count { number, sent } => {
-                format!("Snapshot {number}: I had sent you {sent} transfers")
-            }
-            Message::Request(number) => format!("Snapshot {number}: what do you have?"),
-        }
-    }
-}
-
-fn side(color: u32) -> String {
-    if color == 0 { "before any snapshot".to_owned() } else { format!("after snapshot {color}") }
-}
 
 const PAYMENT: ItemKind = ItemKind::new(
     "payment",

@@ -16,7 +16,7 @@ mod params;
 mod rules;
 mod show;
 
-use engine::sim::{Context, Env, Never, Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers};
+use engine::sim::{Context, Env, Messages, Never, Node, NodeId, ParamSpec, Protocol, Timers, list};
 
 type Cx<'a> = Context<'a, Stream>;
 type This<'a> = Node<'a, Stream>;
@@ -135,45 +135,61 @@ pub enum Part {
 }
 
 /// What nodes send each other.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Messages)]
 pub enum Message {
     /// One thing to count.
+    #[request("r", Neutral)]
+    #[says("Record {offset}")]
     Record { attempt: u32, offset: u32 },
-    /// "Put a barrier into your stream."
+    /// The coordinator wants a checkpoint: put a barrier into your stream.
+    #[request("T", Leader)]
+    #[says("Please start checkpoint {number}")]
     Trigger { attempt: u32, number: u32 },
-    /// "What I sent before this belongs to that checkpoint." The offset is that of the next record.
+    /// Records before it belong to the checkpoint, records behind it don't.
+    ///
+    /// The offset is that of the next record.
+    #[request("B", Candidate)]
+    #[says("Barrier of checkpoint {number}")]
     Barrier { attempt: u32, number: u32, offset: u32 },
-    /// "This is my part of that checkpoint."
+    /// The sender's part of the checkpoint.
+    #[reply("A", Good)]
+    #[says("Checkpoint {number}: {}", words(*part))]
     Ack { number: u32, part: Part },
-    /// "I have restarted. Where do I go on?"
+    /// The sender has restarted, and has lost its state.
+    #[request("!", Bad)]
+    #[says("I have restarted. Where do I go on?")]
     Recover,
-    /// "Go on from here."
+    /// Go back to this checkpoint.
+    #[request("R", Pending)]
+    #[says("Go back to checkpoint {}", checkpoint.number)]
     Restore { attempt: u32, checkpoint: Checkpoint },
-    /// "I am ready for the records of that attempt."
+    /// The counter is ready for the records.
+    #[reply("OK", Pending)]
+    #[says("I am ready for your records")]
     Restored(u32),
 }
 
-/// What a node waits for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Wait {
-    /// A source's next record.
-    Emit,
-    /// The coordinator's next checkpoint.
-    Checkpoint,
-}
-
-impl Timers for Wait {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (Wait::Emit, TimerInfo { name: "next record", action: "send a record now" }),
-        (Wait::Checkpoint, TimerInfo { name: "checkpoint", action: "take a checkpoint now" }),
-    ];
-
-    fn code(self) -> u32 {
-        match self {
-            Wait::Emit => 0,
-            Wait::Checkpoint => 1,
+fn words(part: Part) -> String {
+    match part {
+        Part::Offset(offset) => format!("my next record is {offset}"),
+        Part::State(State { counted, under_way: [0, 0] }) => {
+            format!("{} counted", list(counted, "0"))
+        }
+        Part::State(State { counted, under_way }) => {
+            format!("{} counted, {} in flight", list(counted, "0"), list(under_way, "0"))
         }
     }
+}
+
+/// What a node waits for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
+pub enum Wait {
+    /// A source's next record.
+    #[timer("next record", "send a record now")]
+    Emit,
+    /// The coordinator's next checkpoint.
+    #[timer("checkpoint", "take a checkpoint now")]
+    Checkpoint,
 }
 
 /// Which source that is.

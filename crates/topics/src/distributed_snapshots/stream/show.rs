@@ -1,4 +1,4 @@
-//! What the stream shows: messages in words, the invariant, facts, node views, the counts.
+//! What the stream shows: the invariant, facts, node views, the counts.
 
 use super::params::EXACTLY_ONCE;
 use super::{
@@ -8,80 +8,11 @@ use super::{
 use crate::common::roles;
 use engine::sim::{
     Bindings, Broken, Cell, Cluster, Cuts, EventMark, Exhibit, Fact, Invariant, Item, ItemKind,
-    Items, Layout, Ledger, LedgerRow, MessageKind, Messages, NodeId, NodeView, Observation,
-    Observe, Params, Role, Tone, Trace, list,
+    Items, Layout, Ledger, LedgerRow, NodeId, NodeView, Observation, Observe, Params, Role, Tone,
+    Trace, list,
 };
 
 type Seen<'a> = Observation<'a, Stream>;
-
-const RECORD: MessageKind =
-    MessageKind::request("Record", "r", Tone::Neutral, "One thing to count.");
-const TRIGGER: MessageKind = MessageKind::request(
-    "Trigger",
-    "T",
-    Tone::Leader,
-    "The coordinator wants a checkpoint: put a barrier into your stream.",
-);
-const BARRIER: MessageKind = MessageKind::request(
-    "Barrier",
-    "B",
-    Tone::Candidate,
-    "Records before it belong to the checkpoint, records behind it don't.",
-);
-const ACK: MessageKind =
-    MessageKind::reply("Ack", "A", Tone::Good, "The sender's part of the checkpoint.");
-const RECOVER: MessageKind = MessageKind::request(
-    "Recover",
-    "!",
-    Tone::Bad,
-    "The sender has restarted, and has lost its state.",
-);
-const RESTORE: MessageKind =
-    MessageKind::request("Restore", "R", Tone::Pending, "Go back to this checkpoint.");
-const RESTORED: MessageKind =
-    MessageKind::reply("Restored", "OK", Tone::Pending, "The counter is ready for the records.");
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] =
-        &[RECORD, TRIGGER, BARRIER, ACK, RECOVER, RESTORE, RESTORED];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Record { .. } => &RECORD,
-            Message::Trigger { .. } => &TRIGGER,
-            Message::Barrier { .. } => &BARRIER,
-            Message::Ack { .. } => &ACK,
-            Message::Recover => &RECOVER,
-            Message::Restore { .. } => &RESTORE,
-            Message::Restored(_) => &RESTORED,
-        }
-    }
-    fn describe(&self) -> String {
-        match self {
-            Message::Record { offset, .. } => format!("Record {offset}"),
-            Message::Trigger { number, .. } => format!("Please start checkpoint {number}"),
-            Message::Barrier { number, .. } => format!("Barrier of checkpoint {number}"),
-            Message::Ack { number, part } => format!("Checkpoint {number}: {}", words(*part)),
-            Message::Recover => "I have restarted. Where do I go on?".to_owned(),
-            Message::Restore { checkpoint, .. } => {
-                format!("Go back to checkpoint {}", checkpoint.number)
-            }
-            Message::Restored(_) => "I am ready for your records".to_owned(),
-        }
-    }
-}
-
-fn words(part: Part) -> String {
-    match part {
-        Part::Offset(offset) => format!("my next record is {offset}"),
-        Part::State(State { counted, under_way: [0, 0] }) => {
-            format!("{} counted", list(counted, "0"))
-        }
-        Part::State(State { counted, under_way }) => {
-            format!("{} counted, {} in flight", list(counted, "0"), list(under_way, "0"))
-        }
-    }
-}
 
 const KEPT: ItemKind = ItemKind::new(
     "record",

@@ -27,7 +27,7 @@ use engine::sim::protocol::Data;
 use engine::sim::sorted::SortedMap;
 use engine::sim::{
     CommandId, Context, Env, Fact, Messages, Node, NodeId, Outcome, ParamSpec, Params, Protocol,
-    TimerInfo, Timers,
+    TimerArgument, Timers,
 };
 use log::Entry;
 use params::Request;
@@ -203,18 +203,16 @@ impl<M> Volatile<M> {
 }
 
 /// What a node waits for in a transfer: a vote, a decision, an acknowledgment.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
+#[timer("patience", "lose patience now", first_code = 0)]
 pub struct Patience(pub Tx);
 
-impl Timers for Patience {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[];
-
-    fn code(self) -> u32 {
-        self.0.0
+impl TimerArgument for Tx {
+    fn to_offset(self) -> u32 {
+        self.0
     }
-    fn with_argument(code: u32) -> Option<(Self, TimerInfo)> {
-        let info = TimerInfo { name: "patience", action: "lose patience now" };
-        Some((Patience(Tx(code)), info))
+    fn from_offset(offset: u32) -> Option<Self> {
+        Some(Tx(offset))
     }
 }
 

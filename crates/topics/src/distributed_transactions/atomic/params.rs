@@ -1,62 +1,37 @@
 //! What the reader may set whatever the protocol, and what a client may ask.
 
-use engine::sim::{self, ArgumentKind, Choices, Commands, Duration, ParamSpec, Protects, Switch};
+use engine::sim::{self, ArgumentKind, Commands, params};
 
 /// The invariant that all atomic commit is about.
 pub const AGREEMENT: &str = "agreement";
 /// How much the transfer at the beginning of a run moves to each payee.
 pub const AMOUNT: i32 = 10;
 
-/// The params of every protocol begin with these.
-pub const PARAMS: [ParamSpec; 6] = [
-    ParamSpec::toggle(
-        "at_once",
-        "Begin with a transfer",
-        "The coordinator starts a transfer of 10 as soon as it runs. Read at the start of a run.",
-    )
-    .with_default(1),
-    ParamSpec::choice(
-        "refuses",
-        "Frozen account",
-        &["none", "node 1", "node 2", "node 3", "node 4", "node 5"],
-        "The bank with this account votes no on every transfer.",
-    ),
-    ParamSpec::number(
-        "patience_ms",
-        "Patience",
-        50..=10_000,
-        "ms",
-        "A node that waits this long for a vote, a decision, or an acknowledgment does something about it.",
-    )
-    .with_step(50)
-    .with_default(300),
-    ParamSpec::rule(
-        "force",
-        "Write to disk before answering",
-        Protects::Invariant(AGREEMENT),
-        "Votes and commits are on disk before anybody hears of them. Without this rule a crash loses them, and the node breaks its word.",
-    ),
-    ParamSpec::rule(
-        "all_votes",
-        "Commit only if all have voted yes",
-        Protects::Invariant("all-voted-yes"),
-        "A vote that doesn't arrive counts as no. Without this rule it counts as yes.",
-    ),
-    ParamSpec::rule(
-        "hold_locks",
-        "Hold locks until the outcome is known",
-        Protects::Invariant("no-overdraft"),
-        "Others wait for an account that is part of a transfer. Without this rule a bank unlocks it after voting, and may promise the same \
-         money twice.",
-    ),
-];
+// The params of every protocol begin with these.
+params! {
+    /// The coordinator starts a transfer of 10 as soon as it runs. Read at the start of a run.
+    pub AT_ONCE = at_once("Begin with a transfer"): toggle, default on;
 
-pub const AT_ONCE: Switch = Switch::named(&PARAMS, "at_once");
-pub const REFUSES: Choices = Choices::named(&PARAMS, "refuses");
-pub const PATIENCE: Duration = Duration::named(&PARAMS, "patience_ms");
-pub const FORCE: Switch = Switch::named(&PARAMS, "force");
-pub const ALL_VOTES: Switch = Switch::named(&PARAMS, "all_votes");
-pub const HOLD_LOCKS: Switch = Switch::named(&PARAMS, "hold_locks");
+    /// The bank with this account votes no on every transfer.
+    pub REFUSES = refuses("Frozen account"):
+        choice ["none", "node 1", "node 2", "node 3", "node 4", "node 5"];
+
+    /// A node that waits this long for a vote, a decision, or an acknowledgment does something
+    /// about it.
+    pub PATIENCE = patience_ms("Patience"): 50..=10_000 ms, step 50, default 300;
+
+    /// Votes and commits are on disk before anybody hears of them. Without this rule a crash loses
+    /// them, and the node breaks its word.
+    pub FORCE = force("Write to disk before answering"): rule protects AGREEMENT;
+
+    /// A vote that doesn't arrive counts as no. Without this rule it counts as yes.
+    pub ALL_VOTES = all_votes("Commit only if all have voted yes"): rule protects "all-voted-yes";
+
+    /// Others wait for an account that is part of a transfer. Without this rule a bank unlocks it
+    /// after voting, and may promise the same money twice.
+    pub HOLD_LOCKS = hold_locks("Hold locks until the outcome is known"):
+        rule protects "no-overdraft";
+}
 
 /// What clients ask, of this lesson's atomic commits and sagas alike.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

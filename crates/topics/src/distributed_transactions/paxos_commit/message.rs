@@ -3,116 +3,64 @@
 use super::{Ballot, PaxosCommit};
 use crate::distributed_transactions::atomic::{Atomic, Tx, show};
 use engine::sim::sorted::SortedMap;
-use engine::sim::{Bindings, MessageKind, Messages, NodeId, Observation, Tone};
+use engine::sim::{Bindings, Messages, NodeId, Observation};
 
 type Seen<'a> = Observation<'a, Atomic<PaxosCommit>>;
 
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Messages)]
 pub enum Message {
-    /// "This is your part of the transfer. Can you commit it?"
-    Prepare {
-        tx: Tx,
-        change: i32,
-    },
+    /// Can you commit your part?
+    #[request("P", Candidate)]
+    #[says(show::prepare_words(*tx, *change))]
+    Prepare { tx: Tx, change: i32 },
+    /// The bank can. It says so to all acceptors, not only to the coordinator.
+    ///
     /// Phase 2a of ballot 0, from the bank itself.
+    #[request("YES", Pending)]
+    #[says((tx) => "Yes to {tx}")]
     Yes(Tx),
+    /// The bank can't. That settles it.
+    #[reply("NO", Bad)]
+    #[says((tx) => "No to {tx}")]
     No(Tx),
-    /// Phase 2b: "I have accepted a vote of every bank in this ballot."
+    /// The acceptor has every bank's vote on its disk.
+    ///
+    /// Phase 2b.
+    #[reply("AD", Leader)]
+    #[says((tx, ballot) => "All votes on {tx} accepted in ballot {ballot}")]
     Accepted(Tx, Ballot),
+    /// A node wants to finish the transfer. Which votes does the acceptor have?
+    ///
     /// Phase 1a.
+    #[request("NB", Candidate)]
+    #[says((tx, ballot) => "Ballot {ballot} for {tx}: which votes do you have?")]
     NewBallot(Tx, Ballot),
-    /// Phase 1b, with the votes that the acceptor has accepted, each with its ballot.
+    /// These votes, and the acceptor takes part in no lower ballot.
+    ///
+    /// Phase 1b. Each vote comes with its ballot.
+    #[reply("OK", Candidate)]
+    #[says(
+        (tx, ballot, votes) => "Promise for ballot {ballot}: I have {} yes votes on {tx}",
+        votes.values().filter(|(_, yes)| *yes).count()
+    )]
     Promise(Tx, Ballot, SortedMap<NodeId, (Ballot, bool)>),
+    /// Please accept these votes. Where none was found, it is a no.
+    ///
     /// Phase 2a: a vote for each bank.
+    #[request("PR", Leader)]
+    #[says(
+        (tx, ballot, votes) => "Accept these votes on {tx} in ballot {ballot}: {}",
+        if votes.values().all(|yes| *yes) { "all yes" } else { "not all yes" }
+    )]
     Propose(Tx, Ballot, SortedMap<NodeId, bool>),
+    /// All votes are chosen, and all are yes. Do it.
+    #[request("C", Good)]
+    #[says((tx) => "Commit {tx}")]
     Commit(Tx),
+    /// The transfer doesn't happen.
+    #[request("A", Bad)]
+    #[says((tx) => "Abort {tx}")]
     Abort(Tx),
-}
-
-const PREPARE: MessageKind =
-    MessageKind::request("Prepare", "P", Tone::Candidate, "Can you commit your part?");
-const YES: MessageKind = MessageKind::request(
-    "Yes",
-    "YES",
-    Tone::Pending,
-    "The bank can. It says so to all acceptors, not only to the coordinator.",
-);
-const NO: MessageKind =
-    MessageKind::reply("No", "NO", Tone::Bad, "The bank can't. That settles it.");
-const ACCEPTED: MessageKind = MessageKind::reply(
-    "Accepted",
-    "AD",
-    Tone::Leader,
-    "The acceptor has every bank's vote on its disk.",
-);
-const NEW_BALLOT: MessageKind = MessageKind::request(
-    "NewBallot",
-    "NB",
-    Tone::Candidate,
-    "A node wants to finish the transfer. Which votes does the acceptor have?",
-);
-const PROMISE: MessageKind = MessageKind::reply(
-    "Promise",
-    "OK",
-    Tone::Candidate,
-    "These votes, and the acceptor takes part in no lower ballot.",
-);
-const PROPOSE: MessageKind = MessageKind::request(
-    "Propose",
-    "PR",
-    Tone::Leader,
-    "Please accept these votes. Where none was found, it is a no.",
-);
-const COMMIT: MessageKind = MessageKind::request(
-    "Commit",
-    "C",
-    Tone::Good,
-    "All votes are chosen, and all are yes. Do it.",
-);
-const ABORT: MessageKind =
-    MessageKind::request("Abort", "A", Tone::Bad, "The transfer doesn't happen.");
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] =
-        &[PREPARE, YES, NO, ACCEPTED, NEW_BALLOT, PROMISE, PROPOSE, COMMIT, ABORT];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Prepare { .. } => &PREPARE,
-            Message::Yes(_) => &YES,
-            Message::No(_) => &NO,
-            Message::Accepted(..) => &ACCEPTED,
-            Message::NewBallot(..) => &NEW_BALLOT,
-            Message::Promise(..) => &PROMISE,
-            Message::Propose(..) => &PROPOSE,
-            Message::Commit(_) => &COMMIT,
-            Message::Abort(_) => &ABORT,
-        }
-    }
-    fn describe(&self) -> String {
-        match self {
-            Message::Prepare { tx, change } => show::prepare_words(*tx, *change),
-            Message::Yes(tx) => format!("Yes to {tx}"),
-            Message::No(tx) => format!("No to {tx}"),
-            Message::Accepted(tx, ballot) => {
-                format!("All votes on {tx} accepted in ballot {ballot}")
-            }
-            Message::NewBallot(tx, ballot) => {
-                format!("Ballot {ballot} for {tx}: which votes do you have?")
-            }
-            Message::Promise(tx, ballot, votes) => {
-                let count = votes.values().filter(|(_, yes)| *yes).count();
-                format!("Promise for ballot {ballot}: I have {count} yes votes on {tx}")
-            }
-            Message::Propose(tx, ballot, votes) => {
-                let outcome =
-                    if votes.values().all(|yes| *yes) { "all yes" } else { "not all yes" };
-                format!("Accept these votes on {tx} in ballot {ballot}: {outcome}")
-            }
-            Message::Commit(tx) => format!("Commit {tx}"),
-            Message::Abort(tx) => format!("Abort {tx}"),
-        }
-    }
 }
 
 /// In this step a node began a ballot of its own.

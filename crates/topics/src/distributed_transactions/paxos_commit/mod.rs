@@ -24,7 +24,7 @@ mod rules;
 use super::atomic::{Atomic, Commit, Cx, This, Tx, params, show};
 use super::joined;
 use engine::sim::sorted::SortedMap;
-use engine::sim::{Fact, NodeId, Number, ParamSpec, Params, Protects, Switch};
+use engine::sim::{Fact, NodeId, ParamSpec, Params, params};
 use message::Message;
 
 /// The protocol's own part.
@@ -74,35 +74,20 @@ pub struct Leading {
     pub is_proposed: bool,
 }
 
-const PARAMS: [ParamSpec; 9] = joined(&[
-    &params::PARAMS,
-    &[
-        ParamSpec::number(
-            "failures",
-            "Failures to survive (F)",
-            0..=2,
-            "",
-            "There are 2F + 1 acceptors, given enough nodes. With 0 this is two-phase commit.",
-        )
-        .with_default(1),
-        ParamSpec::rule(
-            "majority",
-            "Wait for a majority of the acceptors",
-            Protects::Invariant(params::AGREEMENT),
-            "A vote counts once a majority has accepted it. Without this rule one acceptor is enough.",
-        ),
-        ParamSpec::rule(
-            "adopt",
-            "A new leader adopts accepted votes",
-            Protects::Invariant(params::AGREEMENT),
-            "A vote that was accepted may have been counted already. Without this rule a new leader treats it as missing, and aborts.",
-        ),
-    ],
-]);
+params! {
+    ..params::PARAMS;
 
-const FAILURES: Number = Number::named(&PARAMS, "failures");
-pub const MAJORITY: Switch = Switch::named(&PARAMS, "majority");
-pub const ADOPT: Switch = Switch::named(&PARAMS, "adopt");
+    /// There are 2F + 1 acceptors, given enough nodes. With 0 this is two-phase commit.
+    FAILURES = failures("Failures to survive (F)"): 0..=2, default 1;
+
+    /// A vote counts once a majority has accepted it. Without this rule one acceptor is enough.
+    pub MAJORITY = majority("Wait for a majority of the acceptors"):
+        rule protects params::AGREEMENT;
+
+    /// A vote that was accepted may have been counted already. Without this rule a new leader
+    /// treats it as missing, and aborts.
+    pub ADOPT = adopt("A new leader adopts accepted votes"): rule protects params::AGREEMENT;
+}
 
 /// How many failures the acceptors of a cluster survive.
 pub fn failures(params: &Params, nodes: u16) -> u16 {
@@ -136,7 +121,7 @@ impl Commit for PaxosCommit {
     type Message = Message;
 
     const NAME: &'static str = "Paxos Commit";
-    const PARAMS: &'static [ParamSpec] = &PARAMS;
+    const PARAMS: &'static [ParamSpec] = PARAMS;
     const FACTS: &'static [Fact<Atomic<Self>>] = &FACTS;
     const FORCES_COMMIT: bool = false;
 

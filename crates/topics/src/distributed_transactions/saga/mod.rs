@@ -22,7 +22,7 @@ mod steps;
 use super::atomic::account;
 use engine::sim::sorted::{SortedMap, SortedSet};
 use engine::sim::{
-    CommandId, Context, Env, Node, NodeId, Outcome, ParamSpec, Protocol, TimerInfo, Timers,
+    CommandId, Context, Env, Node, NodeId, Outcome, ParamSpec, Protocol, TimerArgument, Timers,
 };
 use message::Message;
 use params::Request;
@@ -122,18 +122,16 @@ pub struct Volatile {
 }
 
 /// What a node waits for in a saga: an answer, or an acknowledgment.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
+#[timer("patience", "lose patience now", first_code = 0)]
 pub struct Patience(pub Id);
 
-impl Timers for Patience {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[];
-
-    fn code(self) -> u32 {
-        self.0.0
+impl TimerArgument for Id {
+    fn to_offset(self) -> u32 {
+        self.0
     }
-    fn with_argument(code: u32) -> Option<(Self, TimerInfo)> {
-        let info = TimerInfo { name: "patience", action: "lose patience now" };
-        Some((Patience(Id(code)), info))
+    fn from_offset(offset: u32) -> Option<Self> {
+        Some(Id(offset))
     }
 }
 

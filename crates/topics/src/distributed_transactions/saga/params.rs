@@ -1,86 +1,46 @@
 //! What the reader may set, and what a client may ask.
 
-use engine::sim::{
-    self, ArgumentKind, Choices, Commands, Duration, Number, ParamSpec, Params, Protects, Switch,
-};
+use engine::sim::{self, ArgumentKind, Commands, Params, params};
 
 /// The invariant that all sagas are about.
 pub const ALL_OR_NOTHING: &str = "all-or-nothing";
 /// How much the saga at the beginning of a run moves to each payee.
 pub const AMOUNT: i32 = 10;
 
-pub const PARAMS: &[ParamSpec] = &[
-    ParamSpec::toggle(
-        "at_once",
-        "Begin with a transfer",
-        "Node 0 starts a transfer of 10 as soon as it runs. Read at the start of a run.",
-    )
-    .with_default(1),
-    ParamSpec::choice(
-        "refuses",
-        "Frozen account",
-        &["none", "node 1", "node 2", "node 3", "node 4", "node 5"],
-        "The bank with this account refuses every transfer.",
-    ),
-    ParamSpec::number(
-        "patience_ms",
-        "Patience",
-        50..=10_000,
-        "ms",
-        "A node that waits this long for an answer asks again.",
-    )
-    .with_step(50)
-    .with_default(300),
-    ParamSpec::choice(
-        "led_by",
-        "Who leads",
-        &["an orchestrator", "nobody: each bank tells the next"],
-        "An orchestrator tells each bank in turn what to do. In a choreography each bank reacts to the one before. Read when a saga starts.",
-    ),
-    ParamSpec::number(
-        "tries",
-        "Tries before giving up",
-        1..=10,
-        "",
-        "An orchestrator that has asked a bank this often without an answer undoes the saga.",
-    )
-    .with_default(3),
-    ParamSpec::rule(
-        "once",
-        "Do each step at most once",
-        Protects::Invariant(ALL_OR_NOTHING),
-        "A bank remembers which steps it has done and undone. Without this rule it does a step again if the request comes twice.",
-    ),
-    ParamSpec::rule(
-        "tombstone",
-        "Remember an undo that comes first",
-        Protects::Invariant(ALL_OR_NOTHING),
-        "A bank that is told to undo what it has not done refuses to do it later. Without this rule a late request is carried out after its \
-         compensation.",
-    ),
-    ParamSpec::rule(
-        "log",
-        "The orchestrator keeps a log",
-        Protects::Against("abandoned"),
-        "After a crash the orchestrator resumes its work. Without this rule it forgets its sagas, and some stay half done.",
-    ),
-    ParamSpec::rule(
-        "outbox",
-        "Send an event until it is acknowledged",
-        Protects::Against("abandoned"),
-        "A bank stores its event together with its step. Without this rule it sends the event once, and if that is lost the saga stops.",
-    ),
-];
+params! {
+    /// Node 0 starts a transfer of 10 as soon as it runs. Read at the start of a run.
+    pub AT_ONCE = at_once("Begin with a transfer"): toggle, default on;
 
-pub const AT_ONCE: Switch = Switch::named(PARAMS, "at_once");
-pub const REFUSES: Choices = Choices::named(PARAMS, "refuses");
-pub const PATIENCE: Duration = Duration::named(PARAMS, "patience_ms");
-const LED_BY: Choices = Choices::named(PARAMS, "led_by");
-pub const TRIES: Number = Number::named(PARAMS, "tries");
-pub const ONCE: Switch = Switch::named(PARAMS, "once");
-pub const TOMBSTONE: Switch = Switch::named(PARAMS, "tombstone");
-pub const LOG: Switch = Switch::named(PARAMS, "log");
-pub const OUTBOX: Switch = Switch::named(PARAMS, "outbox");
+    /// The bank with this account refuses every transfer.
+    pub REFUSES = refuses("Frozen account"):
+        choice ["none", "node 1", "node 2", "node 3", "node 4", "node 5"];
+
+    /// A node that waits this long for an answer asks again.
+    pub PATIENCE = patience_ms("Patience"): 50..=10_000 ms, step 50, default 300;
+
+    /// An orchestrator tells each bank in turn what to do. In a choreography each bank reacts to
+    /// the one before. Read when a saga starts.
+    LED_BY = led_by("Who leads"): choice ["an orchestrator", "nobody: each bank tells the next"];
+
+    /// An orchestrator that has asked a bank this often without an answer undoes the saga.
+    pub TRIES = tries("Tries before giving up"): 1..=10, default 3;
+
+    /// A bank remembers which steps it has done and undone. Without this rule it does a step again
+    /// if the request comes twice.
+    pub ONCE = once("Do each step at most once"): rule protects ALL_OR_NOTHING;
+
+    /// A bank that is told to undo what it has not done refuses to do it later. Without this rule a
+    /// late request is carried out after its compensation.
+    pub TOMBSTONE = tombstone("Remember an undo that comes first"): rule protects ALL_OR_NOTHING;
+
+    /// After a crash the orchestrator resumes its work. Without this rule it forgets its sagas, and
+    /// some stay half done.
+    pub LOG = log("The orchestrator keeps a log"): rule against "abandoned";
+
+    /// A bank stores its event together with its step. Without this rule it sends the event once,
+    /// and if that is lost the saga stops.
+    pub OUTBOX = outbox("Send an event until it is acknowledged"): rule against "abandoned";
+}
 
 /// Whether new sagas have no orchestrator.
 pub fn is_choreographed(params: &Params) -> bool {

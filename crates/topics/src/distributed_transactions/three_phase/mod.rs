@@ -20,7 +20,7 @@ mod rules;
 use super::atomic::{Atomic, Commit, Cx, This, Tx, params, show, wait};
 use super::joined;
 use engine::sim::sorted::SortedMap;
-use engine::sim::{Choices, Fact, NodeId, ParamSpec, Params, Protects, Switch};
+use engine::sim::{Fact, NodeId, ParamSpec, Params, params};
 use message::Message;
 
 /// The protocol's own part.
@@ -43,28 +43,19 @@ pub struct Round {
     pub is_recovering: bool,
 }
 
-const PARAMS: [ParamSpec; 8] = joined(&[
-    &params::PARAMS,
-    &[
-        ParamSpec::choice(
-            "termination",
-            "If the coordinator is silent",
-            &["a backup takes over", "each bank decides by its own timer"],
-            "A backup is Skeen's termination protocol. The other way is what many descriptions say: after a yes, abort; after a pre-commit, \
-             commit.",
-        ),
-        ParamSpec::rule(
-            "align",
-            "A backup first brings all to its own state",
-            Protects::Invariant(params::AGREEMENT),
-            "Only when all are uncertain, or all pre-committed, does a backup decide. Without this rule the next backup may decide \
-             otherwise.",
-        ),
-    ],
-]);
+params! {
+    ..params::PARAMS;
 
-const TERMINATION: Choices = Choices::named(&PARAMS, "termination");
-pub const ALIGN: Switch = Switch::named(&PARAMS, "align");
+    /// A backup is Skeen's termination protocol. The other way is what many descriptions say: after
+    /// a yes, abort; after a pre-commit, commit.
+    TERMINATION = termination("If the coordinator is silent"):
+        choice ["a backup takes over", "each bank decides by its own timer"];
+
+    /// Only when all are uncertain, or all pre-committed, does a backup decide. Without this rule
+    /// the next backup may decide otherwise.
+    pub ALIGN = align("A backup first brings all to its own state"):
+        rule protects params::AGREEMENT;
+}
 
 /// Whether each bank decides by its own timer, which is not Skeen's protocol.
 pub fn each_decides_alone(params: &Params) -> bool {
@@ -98,7 +89,7 @@ impl Commit for ThreePhase {
     type Message = Message;
 
     const NAME: &'static str = "Three-phase commit";
-    const PARAMS: &'static [ParamSpec] = &PARAMS;
+    const PARAMS: &'static [ParamSpec] = PARAMS;
     const FACTS: &'static [Fact<Atomic<Self>>] = &FACTS;
     const PRECOMMITS: bool = true;
 

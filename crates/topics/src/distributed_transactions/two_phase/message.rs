@@ -2,91 +2,44 @@
 
 use super::TwoPhase;
 use crate::distributed_transactions::atomic::{Atomic, COORDINATOR, State, Tx, banks, show};
-use engine::sim::{Bindings, MessageKind, Messages, NodeId, Observation, Status, Tone};
+use engine::sim::{Bindings, Messages, NodeId, Observation, Status};
 
 type Seen<'a> = Observation<'a, Atomic<TwoPhase>>;
 
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Messages)]
 pub enum Message {
-    /// "This is your part of the transfer. Can you commit it?"
-    Prepare {
-        tx: Tx,
-        change: i32,
-    },
-    /// "I can, and I will if all others can."
+    /// Phase 1: can you commit your part?
+    #[request("P", Candidate)]
+    #[says(show::prepare_words(*tx, *change))]
+    Prepare { tx: Tx, change: i32 },
+    /// The bank can, and will do as the coordinator decides.
+    #[reply("YES", Pending)]
+    #[says((tx) => "Yes to {tx}")]
     Yes(Tx),
-    /// "I can't."
+    /// The bank can't. That settles it.
+    #[reply("NO", Bad)]
+    #[says((tx) => "No to {tx}")]
     No(Tx),
+    /// Phase 2: all have voted yes. Do it.
+    #[request("C", Good)]
+    #[says((tx) => "Commit {tx}")]
     Commit(Tx),
+    /// The transfer doesn't happen. Forget it.
+    #[request("A", Bad)]
+    #[says((tx) => "Abort {tx}")]
     Abort(Tx),
-    /// "It is committed, and on my disk."
+    /// The commit is on the bank's disk. Once all have said so, the coordinator may forget it.
+    #[reply("ACK", Neutral)]
+    #[says((tx) => "{tx} is committed here")]
     Ack(Tx),
-    /// "What became of it?"
+    /// An uncertain bank wants to know the outcome.
+    #[request("ASK", Pending)]
+    #[says((tx) => "What became of {tx}?")]
     Ask(Tx),
-    /// "I don't know either."
+    /// The bank that was asked doesn't know either.
+    #[reply("?", Pending)]
+    #[says((tx) => "I don't know either what became of {tx}")]
     Unsure(Tx),
-}
-
-const PREPARE: MessageKind =
-    MessageKind::request("Prepare", "P", Tone::Candidate, "Phase 1: can you commit your part?");
-const YES: MessageKind = MessageKind::reply(
-    "Yes",
-    "YES",
-    Tone::Pending,
-    "The bank can, and will do as the coordinator decides.",
-);
-const NO: MessageKind =
-    MessageKind::reply("No", "NO", Tone::Bad, "The bank can't. That settles it.");
-const COMMIT: MessageKind =
-    MessageKind::request("Commit", "C", Tone::Good, "Phase 2: all have voted yes. Do it.");
-const ABORT: MessageKind =
-    MessageKind::request("Abort", "A", Tone::Bad, "The transfer doesn't happen. Forget it.");
-const ACK: MessageKind = MessageKind::reply(
-    "Ack",
-    "ACK",
-    Tone::Neutral,
-    "The commit is on the bank's disk. Once all have said so, the coordinator may forget it.",
-);
-const ASK: MessageKind = MessageKind::request(
-    "Ask",
-    "ASK",
-    Tone::Pending,
-    "An uncertain bank wants to know the outcome.",
-);
-const UNSURE: MessageKind = MessageKind::reply(
-    "Unsure",
-    "?",
-    Tone::Pending,
-    "The bank that was asked doesn't know either.",
-);
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] = &[PREPARE, YES, NO, COMMIT, ABORT, ACK, ASK, UNSURE];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Prepare { .. } => &PREPARE,
-            Message::Yes(_) => &YES,
-            Message::No(_) => &NO,
-            Message::Commit(_) => &COMMIT,
-            Message::Abort(_) => &ABORT,
-            Message::Ack(_) => &ACK,
-            Message::Ask(_) => &ASK,
-            Message::Unsure(_) => &UNSURE,
-        }
-    }
-    fn describe(&self) -> String {
-        match self {
-            Message::Prepare { tx, change } => show::prepare_words(*tx, *change),
-            Message::Yes(tx) => format!("Yes to {tx}"),
-            Message::No(tx) => format!("No to {tx}"),
-            Message::Commit(tx) => format!("Commit {tx}"),
-            Message::Abort(tx) => format!("Abort {tx}"),
-            Message::Ack(tx) => format!("{tx} is committed here"),
-            Message::Ask(tx) => format!("What became of {tx}?"),
-            Message::Unsure(tx) => format!("I don't know either what became of {tx}"),
-        }
-    }
 }
 
 /// A bank asked about a transfer in this step.

@@ -17,7 +17,7 @@ mod rules;
 use super::atomic::{Atomic, Commit, Cx, This, Tx, params, show, wait};
 use super::joined;
 use engine::sim::sorted::SortedMap;
-use engine::sim::{Fact, NodeId, ParamSpec, Protects, Switch};
+use engine::sim::{Fact, NodeId, ParamSpec, params};
 use message::Message;
 
 /// The protocol's own part.
@@ -31,35 +31,22 @@ pub struct Coordinator {
     pub answers: SortedMap<Tx, Vec<NodeId>>,
 }
 
-const PARAMS: [ParamSpec; 9] = joined(&[
-    &params::PARAMS,
-    &[
-        ParamSpec::rule(
-            "wait_for_outcome",
-            "After a yes, wait for the outcome",
-            Protects::Invariant(params::AGREEMENT),
-            "A bank that has voted yes keeps the account locked until it knows the outcome. Without this rule it aborts when it loses \
-             patience.",
-        ),
-        ParamSpec::rule(
-            "remember",
-            "Remember a commit until all have acknowledged it",
-            Protects::Invariant(params::AGREEMENT),
-            "The coordinator presumes a transfer aborted if it has no record of it. Without this \
-             rule it forgets commits at once, and then denies them.",
-        ),
-        ParamSpec::toggle(
-            "ask_banks",
-            "Banks ask each other",
-            "A bank that waits for the outcome asks the other banks too, not only the coordinator.",
-        )
-        .with_default(1),
-    ],
-]);
+params! {
+    ..params::PARAMS;
 
-pub const WAIT_FOR_OUTCOME: Switch = Switch::named(&PARAMS, "wait_for_outcome");
-pub const REMEMBER: Switch = Switch::named(&PARAMS, "remember");
-pub const ASK_BANKS: Switch = Switch::named(&PARAMS, "ask_banks");
+    /// A bank that has voted yes keeps the account locked until it knows the outcome. Without this
+    /// rule it aborts when it loses patience.
+    pub WAIT_FOR_OUTCOME = wait_for_outcome("After a yes, wait for the outcome"):
+        rule protects params::AGREEMENT;
+
+    /// The coordinator presumes a transfer aborted if it has no record of it. Without this rule it
+    /// forgets commits at once, and then denies them.
+    pub REMEMBER = remember("Remember a commit until all have acknowledged it"):
+        rule protects params::AGREEMENT;
+
+    /// A bank that waits for the outcome asks the other banks too, not only the coordinator.
+    pub ASK_BANKS = ask_banks("Banks ask each other"): toggle, default on;
+}
 
 const FACTS: [Fact<Atomic<TwoPhase>>; 16] = joined(&[
     &show::facts(),
@@ -89,7 +76,7 @@ impl Commit for TwoPhase {
     type Message = Message;
 
     const NAME: &'static str = "Two-phase commit";
-    const PARAMS: &'static [ParamSpec] = &PARAMS;
+    const PARAMS: &'static [ParamSpec] = PARAMS;
     const FACTS: &'static [Fact<Atomic<Self>>] = &FACTS;
 
     fn prepare(tx: Tx, change: i32) -> Message {

@@ -18,7 +18,7 @@ mod rules;
 mod show;
 
 use engine::sim::sorted::{SortedMap, SortedSet};
-use engine::sim::{CommandId, Context, Env, Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers};
+use engine::sim::{CommandId, Context, Env, Messages, Node, NodeId, ParamSpec, Protocol, Timers};
 pub use params::PlaceOrder;
 
 type Cx<'a> = Context<'a, Outbox>;
@@ -102,60 +102,52 @@ pub struct Transaction {
 }
 
 /// What nodes send each other.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Messages)]
 pub enum Message {
-    /// "Append this event."
+    /// Append this event to the topic.
+    #[request("EV", Candidate)]
+    #[says((event) => "Publish: order {event} was placed")]
     Publish(Number),
-    /// "It is in the topic."
+    /// The event is in the topic.
+    #[reply("OK", Candidate)]
+    #[says((event) => "Event {event} is in the topic")]
     Published(Number),
-    /// "The next event, from this place of the topic."
+    /// The next event of the topic.
+    #[request("EV", Leader)]
+    #[says((place, event) => "Event at place {place}: order {event} was placed")]
     Deliver(u32, Number),
-    /// "I am done with the event at this place."
+    /// The billing service is done with this event.
+    #[reply("OK", Leader)]
+    #[says((place) => "Done with the event at place {place}")]
     Ack(u32),
-    /// "Tell the customer of this order."
+    /// Email the customer of this order.
+    #[request("MAIL", Pending)]
+    #[says((order) => "Email the customer of order {order}")]
     Mail(Number),
-    /// "The mail is out."
+    /// The customer has been emailed.
+    #[reply("OK", Pending)]
+    #[says((order) => "The customer of order {order} got email")]
     Mailed(Number),
 }
 
 /// What nodes wait for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
     /// Shop: time for the next order.
+    #[timer("next order", "order now")]
     Next,
     /// Relay: the topic has not answered.
+    #[timer("relay", "publish again now")]
     Relay,
     /// Topic: the billing service has not answered.
+    #[timer("delivery", "deliver again now")]
     Deliver,
     /// Billing: time to send its mails, or to send them again.
+    #[timer("mail", "send the mail now")]
     Mail,
     /// Shop: the next step of this transaction.
+    #[timer("transaction", "go on with the transaction", first_code = 16)]
     Transaction(Number),
-}
-
-const TRANSACTION_CODES: u32 = 16;
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (Timer::Next, TimerInfo { name: "next order", action: "order now" }),
-        (Timer::Relay, TimerInfo { name: "relay", action: "publish again now" }),
-        (Timer::Deliver, TimerInfo { name: "delivery", action: "deliver again now" }),
-        (Timer::Mail, TimerInfo { name: "mail", action: "send the mail now" }),
-    ];
-
-    fn code(self) -> u32 {
-        match self {
-            Timer::Next => 0,
-            Timer::Relay => 1,
-            Timer::Deliver => 2,
-            Timer::Mail => 3,
-            Timer::Transaction(number) => TRANSACTION_CODES.saturating_add(number),
-        }
-    }
-    fn with_argument(code: u32) -> Option<(Self, TimerInfo)> {
-        let info = TimerInfo { name: "transaction", action: "go on with the transaction" };
-        Some((Timer::Transaction(code.checked_sub(TRANSACTION_CODES)?), info))
-    }
 }
 
 impl Protocol for Outbox {

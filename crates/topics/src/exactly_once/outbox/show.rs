@@ -1,4 +1,4 @@
-//! What the outbox shows: messages in words, invariants, facts, node views, and who knows of which order.
+//! What the outbox shows: invariants, facts, node views, and who knows of which order.
 
 use super::params::{CHARGED_ONCE, MAILED_ONCE, NOBODY_FORGOTTEN};
 use super::rules::is_to_be_sent;
@@ -7,51 +7,11 @@ use crate::exactly_once::{how_often, number_of};
 use engine::sim::sorted::{SortedMap, SortedSet};
 use engine::sim::{
     Bindings, Broken, Cell, Cluster, EventMark, Exhibit, Fact, Invariant, Item, ItemKind, Items,
-    Layout, Ledger, LedgerRow, MessageKind, Messages, NodeId, NodeView, Observation, Observe,
-    Params, Role, Tone, Trace, list,
+    Layout, Ledger, LedgerRow, NodeId, NodeView, Observation, Observe, Params, Role, Tone, Trace,
+    list,
 };
 
 type Seen<'a> = Observation<'a, Outbox>;
-
-const PUBLISH: MessageKind =
-    MessageKind::request("Publish", "EV", Tone::Candidate, "Append this event to the topic.");
-const PUBLISHED: MessageKind =
-    MessageKind::reply("Published", "OK", Tone::Candidate, "The event is in the topic.");
-const DELIVER: MessageKind =
-    MessageKind::request("Deliver", "EV", Tone::Leader, "The next event of the topic.");
-const ACK: MessageKind =
-    MessageKind::reply("Ack", "OK", Tone::Leader, "The billing service is done with this event.");
-const MAIL_KIND: MessageKind =
-    MessageKind::request("Mail", "MAIL", Tone::Pending, "Email the customer of this order.");
-const MAILED: MessageKind =
-    MessageKind::reply("Mailed", "OK", Tone::Pending, "The customer has been emailed.");
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] = &[PUBLISH, PUBLISHED, DELIVER, ACK, MAIL_KIND, MAILED];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Publish(_) => &PUBLISH,
-            Message::Published(_) => &PUBLISHED,
-            Message::Deliver(..) => &DELIVER,
-            Message::Ack(_) => &ACK,
-            Message::Mail(_) => &MAIL_KIND,
-            Message::Mailed(_) => &MAILED,
-        }
-    }
-    fn describe(&self) -> String {
-        match self {
-            Message::Publish(event) => format!("Publish: order {event} was placed"),
-            Message::Published(event) => format!("Event {event} is in the topic"),
-            Message::Deliver(place, event) => {
-                format!("Event at place {place}: order {event} was placed")
-            }
-            Message::Ack(place) => format!("Done with the event at place {place}"),
-            Message::Mail(order) => format!("Email the customer of order {order}"),
-            Message::Mailed(order) => format!("The customer of order {order} got email"),
-        }
-    }
-}
 
 const ORDER: ItemKind = ItemKind::new(
     "order",

@@ -19,7 +19,7 @@ mod rules;
 mod show;
 
 use engine::sim::sorted::SortedMap;
-use engine::sim::{CommandId, Context, Env, Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers};
+use engine::sim::{CommandId, Context, Env, Messages, Node, NodeId, ParamSpec, Protocol, Timers};
 pub use params::Command;
 use std::fmt;
 
@@ -139,59 +139,57 @@ pub struct Handler {
 }
 
 /// What nodes send each other.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Messages)]
 pub enum Message {
-    /// "Charge this, under this key."
+    /// Charge this amount, under this idempotency key.
+    #[request("PAY", Candidate)]
+    #[says(
+        (KeyedCharge { key, charge }) => "Charge {} for order {}, key {}",
+        charge.amount,
+        charge.order.number,
+        key.number
+    )]
     Charge(KeyedCharge),
-    /// "It is charged."
+    /// The amount has been charged.
+    #[reply("OK", Good)]
+    #[says((Charge { order, amount }) => "Receipt: {amount} charged for order {}", order.number)]
     Receipt(Charge),
-    /// "I am at work on this key. Ask again later." HTTP services answer 409.
+    /// A request with this key is being worked on: ask again later.
+    ///
+    /// HTTP services answer 409.
+    #[reply("409", Pending)]
+    #[says((order) => "Order {} is in progress", order.number)]
     InProgress(Order),
-    /// "This key was used for another amount, which is charged." HTTP services answer 422.
+    /// This key was used for another amount, which has been charged.
+    ///
+    /// HTTP services answer 422.
+    #[reply("422", Bad)]
+    #[says(
+        (Charge { order, amount }) => "This key was used for {amount}, charged for order {}",
+        order.number
+    )]
     Mismatch(Charge),
 }
 
 /// What nodes wait for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
     /// Shop: time for the next order.
+    #[timer("next order", "order now")]
     Next,
     /// Shop: there is no answer.
+    #[timer("patience", "try again now")]
     Retry,
     /// Service: this handler is done with its work.
+    #[timer("work", "finish the work now", first_code = 16)]
     Work(u32),
     /// Service: the key of that place has been kept for long enough.
+    #[timer("key expiry", "let the key expire", first_code = 24)]
     Expiry(u32),
 }
 
-/// How many requests the service works on at once.
+/// How many requests the service works on at once. `Timer::Work` has that many codes.
 const HANDLERS: u32 = 8;
-const WORK_CODES: u32 = 16;
-const EXPIRY_CODES: u32 = WORK_CODES + HANDLERS;
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (Timer::Next, TimerInfo { name: "next order", action: "order now" }),
-        (Timer::Retry, TimerInfo { name: "patience", action: "try again now" }),
-    ];
-
-    fn code(self) -> u32 {
-        match self {
-            Timer::Next => 0,
-            Timer::Retry => 1,
-            Timer::Work(handler) => WORK_CODES + handler,
-            Timer::Expiry(place) => EXPIRY_CODES.saturating_add(place),
-        }
-    }
-    fn with_argument(code: u32) -> Option<(Self, TimerInfo)> {
-        let work = TimerInfo { name: "work", action: "finish the work now" };
-        let expiry = TimerInfo { name: "key expiry", action: "let the key expire" };
-        match code.checked_sub(EXPIRY_CODES) {
-            Some(place) => Some((Timer::Expiry(place), expiry)),
-            None => Some((Timer::Work(code.checked_sub(WORK_CODES)?), work)),
-        }
-    }
-}
 
 impl Protocol for Payment {
     type Stable = Stable;

@@ -1,67 +1,16 @@
-//! What charges with a key show: messages in words, invariants, facts, node views, the orders.
+//! What charges with a key show: invariants, facts, node views, the orders.
 
 use super::params::{CHARGED_ONCE, RECEIPT_IS_TRUE};
-use super::{
-    Charge, Charged, KeyedCharge, Message, Order, Payment, SERVICE, Stable, Timer, Volatile,
-};
+use super::{Charge, Charged, Message, Order, Payment, SERVICE, Stable, Timer, Volatile};
 use crate::exactly_once::{how_often, number_of, retries};
 use engine::sim::{
     Bindings, Broken, Cell, Cluster, EventMark, Exhibit, Fact, Invariant, Item, ItemKind, Items,
-    Layout, Ledger, LedgerRow, MessageKind, Messages, NodeId, NodeView, Observation, Observe,
-    Params, Role, Tone, Trace, capital, list,
+    Layout, Ledger, LedgerRow, NodeId, NodeView, Observation, Observe, Params, Role, Tone, Trace,
+    capital, list,
 };
 use std::ops::Range;
 
 type Seen<'a> = Observation<'a, Payment>;
-
-const CHARGE: MessageKind = MessageKind::request(
-    "Charge",
-    "PAY",
-    Tone::Candidate,
-    "Charge this amount, under this idempotency key.",
-);
-const RECEIPT: MessageKind =
-    MessageKind::reply("Receipt", "OK", Tone::Good, "The amount has been charged.");
-const IN_PROGRESS: MessageKind = MessageKind::reply(
-    "InProgress",
-    "409",
-    Tone::Pending,
-    "A request with this key is being worked on: ask again later.",
-);
-const MISMATCH: MessageKind = MessageKind::reply(
-    "Mismatch",
-    "422",
-    Tone::Bad,
-    "This key was used for another amount, which has been charged.",
-);
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] = &[CHARGE, RECEIPT, IN_PROGRESS, MISMATCH];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Charge(_) => &CHARGE,
-            Message::Receipt(_) => &RECEIPT,
-            Message::InProgress(_) => &IN_PROGRESS,
-            Message::Mismatch(_) => &MISMATCH,
-        }
-    }
-    fn describe(&self) -> String {
-        match self {
-            Message::Charge(KeyedCharge { key, charge }) => {
-                let Charge { order, amount } = charge;
-                format!("Charge {amount} for order {}, key {}", order.number, key.number)
-            }
-            Message::Receipt(Charge { order, amount }) => {
-                format!("Receipt: {amount} charged for order {}", order.number)
-            }
-            Message::InProgress(order) => format!("Order {} is in progress", order.number),
-            Message::Mismatch(Charge { order, amount }) => {
-                format!("This key was used for {amount}, charged for order {}", order.number)
-            }
-        }
-    }
-}
 
 const OPEN_ORDER: ItemKind = ItemKind::new(
     "open order",

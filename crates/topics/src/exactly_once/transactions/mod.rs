@@ -19,7 +19,7 @@ mod params;
 mod rules;
 mod show;
 
-use engine::sim::{Context, Env, Never, Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers};
+use engine::sim::{Context, Env, Messages, Never, Node, NodeId, ParamSpec, Protocol, Timers};
 use std::fmt;
 
 type Cx<'a> = Context<'a, Transactions>;
@@ -124,45 +124,57 @@ pub struct Work {
 }
 
 /// What nodes send each other.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Messages)]
 pub enum Message {
-    /// "Go on in this epoch, after this transfer."
+    /// The next transaction is yours.
+    #[reply("GO", Leader)]
+    #[says((epoch, first) => "Go on after transfer {first}, in epoch {epoch}")]
     Begin(Epoch, u32),
-    /// "Append this."
+    /// Append this record.
+    #[request("REC", Candidate)]
+    #[says(
+        (Record { transfer, side, epoch, sequence }) =>
+        "Append the {side} of transfer {transfer}: epoch {epoch}, record {sequence}"
+    )]
     Produce(Record),
-    /// "The record of that epoch and sequence number is in the topic."
+    /// The record is in the topic.
+    #[reply("OK", Candidate)]
+    #[says((epoch, sequence) => "Record {sequence} of epoch {epoch} is in the topic")]
     Appended(Epoch, u32),
-    /// "Commit what I have written. I have read the transfers up to this one."
+    /// Commit what I have written, and how far I have read.
+    #[request("END", Good)]
+    #[says((epoch, upto) => "Commit epoch {epoch}: I have read up to transfer {upto}")]
     End(Epoch, u32),
-    /// "It is committed." Only if the offset is stored apart.
+    /// The transaction is committed.
+    ///
+    /// Sent only if the offset is stored apart.
+    #[reply("OK", Good)]
+    #[says((epoch) => "Epoch {epoch} is committed")]
     Committed(Epoch),
-    /// "I have read the transfers up to this one." Only if the offset is stored apart.
+    /// I have read the transfers up to here.
+    ///
+    /// Sent only if the offset is stored apart.
+    #[request("OFF", Pending)]
+    #[says((_, upto) => "I have read up to transfer {upto}")]
     StoreOffset(Epoch, u32),
-    /// "That epoch is over: another worker has the work."
+    /// That epoch is over: another worker has the work.
+    #[reply("NO", Bad)]
+    #[says((epoch) => "Epoch {epoch} is over")]
     Fenced(Epoch),
 }
 
 /// What nodes wait for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
     /// Worker: the transfers are worked out, and their records can be written.
+    #[timer("work", "finish the work now")]
     Work,
     /// Worker: the broker has not answered.
+    #[timer("retry", "send again now")]
     Retry,
     /// Broker: the worker was silent for the session timeout.
+    #[timer("session timeout", "let the session expire")]
     Session,
-}
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (Timer::Work, TimerInfo { name: "work", action: "finish the work now" }),
-        (Timer::Retry, TimerInfo { name: "retry", action: "send again now" }),
-        (Timer::Session, TimerInfo { name: "session timeout", action: "let the session expire" }),
-    ];
-
-    fn code(self) -> u32 {
-        self as u32
-    }
 }
 
 impl Protocol for Transactions {

@@ -1,5 +1,5 @@
-//! What transactions on a log show: messages in words, invariants, facts, node views, the topic, and what
-//! came of each transfer.
+//! What transactions on a log show: invariants, facts, node views, the topic, and what came of each
+//! transfer.
 
 use super::params::{ALL_OR_NOTHING, NOTHING_ABORTED, ONCE, READ_COMMITTED, TRANSFERS};
 use super::rules::visible;
@@ -8,76 +8,10 @@ use crate::common::roles;
 use engine::sim::sorted::SortedSet;
 use engine::sim::{
     Bindings, Broken, Cell, Cluster, EventMark, Exhibit, Fact, Invariant, ItemKind, Items, Layout,
-    Ledger, LedgerRow, MessageKind, Messages, NodeId, NodeView, Observation, Observe, Params, Role,
-    RoleKind, Tone, Trace,
+    Ledger, LedgerRow, NodeId, NodeView, Observation, Observe, Params, Role, RoleKind, Tone, Trace,
 };
 
 type Seen<'a> = Observation<'a, Transactions>;
-
-const BEGIN: MessageKind =
-    MessageKind::reply("Begin", "GO", Tone::Leader, "The next transaction is yours.");
-const PRODUCE: MessageKind =
-    MessageKind::request("Produce", "REC", Tone::Candidate, "Append this record.");
-const APPENDED: MessageKind =
-    MessageKind::reply("Appended", "OK", Tone::Candidate, "The record is in the topic.");
-const END: MessageKind = MessageKind::request(
-    "End",
-    "END",
-    Tone::Good,
-    "Commit what I have written, and how far I have read.",
-);
-const COMMITTED: MessageKind =
-    MessageKind::reply("Committed", "OK", Tone::Good, "The transaction is committed.");
-const STORE_OFFSET: MessageKind = MessageKind::request(
-    "StoreOffset",
-    "OFF",
-    Tone::Pending,
-    "I have read the transfers up to here.",
-);
-const FENCED: MessageKind = MessageKind::reply(
-    "Fenced",
-    "NO",
-    Tone::Bad,
-    "That epoch is over: another worker has the work.",
-);
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] =
-        &[BEGIN, PRODUCE, APPENDED, END, COMMITTED, STORE_OFFSET, FENCED];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Begin(..) => &BEGIN,
-            Message::Produce(_) => &PRODUCE,
-            Message::Appended(..) => &APPENDED,
-            Message::End(..) => &END,
-            Message::Committed(_) => &COMMITTED,
-            Message::StoreOffset(..) => &STORE_OFFSET,
-            Message::Fenced(_) => &FENCED,
-        }
-    }
-    fn describe(&self) -> String {
-        match self {
-            Message::Begin(epoch, first) => {
-                format!("Go on after transfer {first}, in epoch {epoch}")
-            }
-            Message::Produce(Record { transfer, side, epoch, sequence }) => {
-                format!(
-                    "Append the {side} of transfer {transfer}: epoch {epoch}, record {sequence}"
-                )
-            }
-            Message::Appended(epoch, sequence) => {
-                format!("Record {sequence} of epoch {epoch} is in the topic")
-            }
-            Message::End(epoch, upto) => {
-                format!("Commit epoch {epoch}: I have read up to transfer {upto}")
-            }
-            Message::Committed(epoch) => format!("Epoch {epoch} is committed"),
-            Message::StoreOffset(_, upto) => format!("I have read up to transfer {upto}"),
-            Message::Fenced(epoch) => format!("Epoch {epoch} is over"),
-        }
-    }
-}
 
 const RECORD: ItemKind = ItemKind::new(
     "record",

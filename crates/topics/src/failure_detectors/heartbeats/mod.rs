@@ -17,7 +17,9 @@ mod show;
 mod watch;
 
 use crate::failure_detectors::classes::{Suspects, Wronged};
-use engine::sim::{Context, Env, Never, Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers};
+use engine::sim::{
+    Context, Env, Messages, Never, Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers,
+};
 use watch::Watch;
 
 type Cx<'a> = Context<'a, Heartbeats>;
@@ -26,8 +28,12 @@ type This<'a> = Node<'a, Heartbeats>;
 /// The protocol.
 pub struct Heartbeats;
 
-/// "p-is-alive". A later one is greater.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
+/// “I am alive.”
+///
+/// The paper's "p-is-alive". A later one is greater.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Messages)]
+#[request("hb", Follower)]
+#[says("Heartbeat {number}, sent at {}", whole_ms(*sent_us))]
 pub struct Heartbeat {
     /// When its sender started, by its own clock. After a restart this is another.
     pub born_us: i64,

@@ -1,33 +1,19 @@
-//! What heartbeats show: messages in words, the invariant, facts, node views, the curve of suspicion.
+//! What heartbeats show: the invariant, facts, node views, the curve of suspicion.
 
 use super::params::{self, Detector, GROW, MARGIN, STEP, THRESHOLD, TIMEOUT};
 use super::watch::{Heard, Watch};
-use super::{Heartbeat, Heartbeats, Memory, Timer};
+use super::{Heartbeats, Memory, Timer};
 use crate::failure_detectors::accrual::phi;
 use crate::failure_detectors::classes::{self, Wronged, is_alive};
 use engine::check::statistics::Histogram;
 use engine::sim::series::number;
 use engine::sim::{
     Bindings, Broken, Cell, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind, Invariant,
-    Ledger, LedgerRow, MessageKind, Messages, NodeId, NodeView, Observation, Observe, Point, Role,
-    Scale, Series, Tone, Trace, Transition,
+    Ledger, LedgerRow, NodeId, NodeView, Observation, Observe, Point, Role, Scale, Series, Tone,
+    Trace, Transition,
 };
 
 type Seen<'a> = Observation<'a, Heartbeats>;
-
-const HEARTBEAT: MessageKind =
-    MessageKind::request("Heartbeat", "hb", Tone::Follower, "\u{201c}I am alive.\u{201d}");
-
-impl Messages for Heartbeat {
-    const KINDS: &'static [MessageKind] = &[HEARTBEAT];
-
-    fn kind(&self) -> &'static MessageKind {
-        &HEARTBEAT
-    }
-    fn describe(&self) -> String {
-        format!("Heartbeat {}, sent at {} ms", self.number, self.sent_us / 1_000)
-    }
-}
 
 impl Observe for Heartbeats {
     const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {

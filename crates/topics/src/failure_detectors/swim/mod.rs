@@ -15,7 +15,7 @@ mod show;
 
 use crate::failure_detectors::classes::{Suspects, Wronged};
 use engine::sim::sorted::SortedSet;
-use engine::sim::{Context, Env, Never, Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers};
+use engine::sim::{Context, Env, Messages, Never, Node, NodeId, ParamSpec, Protocol, Timers};
 
 type Cx<'a> = Context<'a, Swim>;
 type This<'a> = Node<'a, Swim>;
@@ -24,23 +24,29 @@ type This<'a> = Node<'a, Swim>;
 pub struct Swim;
 
 /// What nodes send each other. A node that only helps keeps nothing: each message says for whom it is.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Messages)]
 pub enum Message {
-    /// "Are you there?"
+    /// “Are you there?”
+    #[request("P", Follower)]
+    #[says("Ping for node {asker}, its period {period}")]
     Ping {
         /// Who wants to know.
         asker: NodeId,
         /// In which of its periods.
         period: u32,
     },
-    /// "Please ping that one for me."
+    /// “It doesn't answer me. Please ping it for me.”
+    #[request("PR", Pending)]
+    #[says("PingReq: ping node {target} for me, in my period {period}")]
     PingReq {
         /// Whom.
         target: NodeId,
         /// In which period of the asker.
         period: u32,
     },
-    /// "I am", or "it is".
+    /// “I am here”, or “it is”.
+    #[reply("OK", Good)]
+    #[says("Ack for node {asker}, its period {period}: node {target} is there")]
     Ack {
         /// Who wanted to know.
         asker: NodeId,
@@ -87,23 +93,14 @@ pub struct Answer {
 }
 
 /// What nodes wait for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
     /// The end of the period.
+    #[timer("period", "begin the next period now")]
     Period,
     /// The direct answer.
+    #[timer("patience", "give up the direct answer now")]
     Patience,
-}
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (Timer::Period, TimerInfo { name: "period", action: "begin the next period now" }),
-        (Timer::Patience, TimerInfo { name: "patience", action: "give up the direct answer now" }),
-    ];
-
-    fn code(self) -> u32 {
-        self as u32
-    }
 }
 
 impl Suspects for Swim {

@@ -1,57 +1,17 @@
-//! What SWIM's probes show: messages in words, invariants, facts, node views, chances and costs.
+//! What SWIM's probes show: invariants, facts, node views, chances and costs.
 
 use super::params::HELPERS;
-use super::{Answer, Memory, Message, Probe, Swim, Timer};
+use super::{Answer, Memory, Probe, Swim, Timer};
 use crate::failure_detectors::classes::{self, Wronged, is_alive};
 use crate::failure_detectors::quality::{false_alarm, first_probe};
 use engine::sim::series::number;
 use engine::sim::{
     Bindings, Broken, Cell, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind, Invariant,
-    Ledger, LedgerRow, MessageKind, Messages, NodeId, NodeView, Observation, Observe, Point, Role,
-    Scale, Series, Tone, Trace, Transition, list,
+    Ledger, LedgerRow, NodeId, NodeView, Observation, Observe, Point, Role, Scale, Series, Tone,
+    Trace, Transition, list,
 };
 
 type Seen<'a> = Observation<'a, Swim>;
-
-const PING: MessageKind =
-    MessageKind::request("Ping", "P", Tone::Follower, "\u{201c}Are you there?\u{201d}");
-const PING_REQ: MessageKind = MessageKind::request(
-    "PingReq",
-    "PR",
-    Tone::Pending,
-    "\u{201c}It doesn't answer me. Please ping it for me.\u{201d}",
-);
-const ACK: MessageKind = MessageKind::reply(
-    "Ack",
-    "OK",
-    Tone::Good,
-    "\u{201c}I am here\u{201d}, or \u{201c}it is\u{201d}.",
-);
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] = &[PING, PING_REQ, ACK];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Ping { .. } => &PING,
-            Message::PingReq { .. } => &PING_REQ,
-            Message::Ack { .. } => &ACK,
-        }
-    }
-    fn describe(&self) -> String {
-        match self {
-            Message::Ping { asker, period } => {
-                format!("Ping for node {asker}, its period {period}")
-            }
-            Message::PingReq { target, period } => {
-                format!("PingReq: ping node {target} for me, in my period {period}")
-            }
-            Message::Ack { asker, period, target } => {
-                format!("Ack for node {asker}, its period {period}: node {target} is there")
-            }
-        }
-    }
-}
 
 /// Each of the others is probed at least once in this many periods: first in one pass, last in the next.
 fn periods_max(nodes: u16) -> u16 {

@@ -21,10 +21,7 @@ mod rules;
 mod show;
 
 use super::consensus::{self, Bit, Consensus};
-use engine::sim::{
-    Choices, Context, Env, Never, Node, NodeId, Number, ParamSpec, Params, Protects, Protocol,
-    Switch,
-};
+use engine::sim::{Context, Env, Never, Node, NodeId, ParamSpec, Params, Protocol, params};
 
 /// The protocol.
 pub struct BenOr;
@@ -100,51 +97,31 @@ pub enum Message {
     },
 }
 
-const PARAMS: &[ParamSpec] = &[
-    consensus::INPUTS,
-    ParamSpec::number(
-        "tolerated",
-        "Crashes tolerated (t)",
-        1..=3,
-        "",
-        "A node proceeds once it has the votes of all but t nodes, its own included. The value of t is capped below half of the nodes.",
-    ),
-    ParamSpec::rule(
-        "flip_coin",
-        "Flip a coin when nobody proposes",
-        Protects::Against("bivalent-20"),
-        "Sooner or later a random value breaks every tie. Without this rule a node takes the value of the lowest-numbered node that it \
-         heard, and a scheduler can keep the cluster undecided forever.",
-    ),
-    ParamSpec::rule(
-        "majority_of_all",
-        "Require a majority of all nodes",
-        Protects::Invariant("agreement"),
-        "A value is proposed only if more than half of all nodes reported it, so no two values are proposed in one round. Without this \
-         rule more than half of the reports that arrived are enough.",
-    ),
-    ParamSpec::rule(
-        "adopt_proposal",
-        "Adopt what somebody proposes",
-        Protects::Invariant("agreement"),
-        "A node that sees a single proposal adopts its value, since another node may have decided it. Without this rule it ignores the \
-         proposal.",
-    ),
-    ParamSpec::rule(
-        "more_than_t",
-        "Decide on more than t proposals",
-        Protects::Invariant("agreement"),
-        "Out of more than t proposals every node sees at least one, whichever n − t votes it waits for. Without this rule a single \
-         proposal is enough.",
-    ),
-];
+params! {
+    INPUTS: Choices = consensus::INPUTS;
 
-const INPUTS: Choices = Choices::named(PARAMS, "inputs");
-const TOLERATED: Number = Number::named(PARAMS, "tolerated");
-const FLIP_COIN: Switch = Switch::named(PARAMS, "flip_coin");
-const MAJORITY_OF_ALL: Switch = Switch::named(PARAMS, "majority_of_all");
-const ADOPT_PROPOSAL: Switch = Switch::named(PARAMS, "adopt_proposal");
-const MORE_THAN_T: Switch = Switch::named(PARAMS, "more_than_t");
+    /// A node proceeds once it has the votes of all but t nodes, its own included. The value of t
+    /// is capped below half of the nodes.
+    TOLERATED = tolerated("Crashes tolerated (t)"): 1..=3;
+
+    /// Sooner or later a random value breaks every tie. Without this rule a node takes the value of
+    /// the lowest-numbered node that it heard, and a scheduler can keep the cluster undecided
+    /// forever.
+    FLIP_COIN = flip_coin("Flip a coin when nobody proposes"): rule against "bivalent-20";
+
+    /// A value is proposed only if more than half of all nodes reported it, so no two values are
+    /// proposed in one round. Without this rule more than half of the reports that arrived are
+    /// enough.
+    MAJORITY_OF_ALL = majority_of_all("Require a majority of all nodes"): rule protects "agreement";
+
+    /// A node that sees a single proposal adopts its value, since another node may have decided it.
+    /// Without this rule it ignores the proposal.
+    ADOPT_PROPOSAL = adopt_proposal("Adopt what somebody proposes"): rule protects "agreement";
+
+    /// Out of more than t proposals every node sees at least one, whichever n − t votes it waits
+    /// for. Without this rule a single proposal is enough.
+    MORE_THAN_T = more_than_t("Decide on more than t proposals"): rule protects "agreement";
+}
 
 impl Consensus for BenOr {
     fn input(stable: &Stable) -> Bit {

@@ -25,8 +25,7 @@ mod show;
 use super::consensus::{self, Bit, Consensus};
 pub use detector::Detector;
 use engine::sim::{
-    Choices, Context, Duration, Env, Never, Node, NodeId, ParamSpec, Protects, Protocol, Switch,
-    TimerInfo, Timers,
+    Context, Env, Never, Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers, params,
 };
 
 /// The protocol.
@@ -159,72 +158,38 @@ const SILENCES: [TimerInfo; 7] = [
     TimerInfo { name: "silence of node 6", action: "suspect node 6" },
 ];
 
-const PARAMS: &[ParamSpec] = &[
-    consensus::INPUTS,
-    ParamSpec::number(
-        "heartbeat_ms",
-        "Heartbeat every",
-        10..=1_000,
-        "ms",
-        "How often a node tells all others that it is alive.",
-    )
-    .with_step(10)
-    .with_default(100),
-    ParamSpec::number(
-        "patience_ms",
-        "Patience at first (Δ)",
-        10..=5_000,
-        "ms",
-        "A node that has been silent for this long is suspected of having crashed.",
-    )
-    .with_step(10)
-    .with_default(250),
-    ParamSpec::number(
-        "patience_step_ms",
-        "More patience after a mistake",
-        0..=1_000,
-        "ms",
-        "How much longer the detector waits for a node that it suspected by mistake. At 0 it learns nothing.",
-    )
-    .with_step(10)
-    .with_default(50),
-    ParamSpec::rule(
-        "ask_majority",
-        "Ask a majority before proposing",
-        Protects::Invariant("agreement"),
-        "Some node of any majority knows what an earlier majority adopted. Without this rule a coordinator proposes its own estimate.",
-    ),
-    ParamSpec::rule(
-        "largest_timestamp",
-        "Propose the estimate adopted last",
-        Protects::Invariant("agreement"),
-        "The estimate with the largest timestamp is the one that may have been decided. Without this rule the coordinator takes that of \
-         the highest-numbered node it heard.",
-    ),
-    ParamSpec::rule(
-        "majority_of_acks",
-        "Decide when a majority has adopted",
-        Protects::Invariant("agreement"),
-        "Every later coordinator hears of a value that a majority has adopted. Without this rule a coordinator decides as soon as it has \
-         proposed.",
-    ),
-    ParamSpec::rule(
-        "suspect",
-        "Give up a coordinator that is suspected",
-        Protects::Against("held-up"),
-        "A node that suspects the coordinator says so and goes on to the next round. Without this rule a single crash of a coordinator \
-         holds all of them up forever.",
-    ),
-];
+params! {
+    INPUTS: Choices = consensus::INPUTS;
 
-const INPUTS: Choices = Choices::named(PARAMS, "inputs");
-const HEARTBEAT: Duration = Duration::named(PARAMS, "heartbeat_ms");
-const PATIENCE: Duration = Duration::named(PARAMS, "patience_ms");
-const PATIENCE_STEP: Duration = Duration::named(PARAMS, "patience_step_ms");
-const ASK_MAJORITY: Switch = Switch::named(PARAMS, "ask_majority");
-const LARGEST_TIMESTAMP: Switch = Switch::named(PARAMS, "largest_timestamp");
-const MAJORITY_OF_ACKS: Switch = Switch::named(PARAMS, "majority_of_acks");
-const SUSPECT: Switch = Switch::named(PARAMS, "suspect");
+    /// How often a node tells all others that it is alive.
+    HEARTBEAT = heartbeat_ms("Heartbeat every"): 10..=1_000 ms, step 10, default 100;
+
+    /// A node that has been silent for this long is suspected of having crashed.
+    PATIENCE = patience_ms("Patience at first (Δ)"): 10..=5_000 ms, step 10, default 250;
+
+    /// How much longer the detector waits for a node that it suspected by mistake. At 0 it learns
+    /// nothing.
+    PATIENCE_STEP = patience_step_ms("More patience after a mistake"):
+        0..=1_000 ms, step 10, default 50;
+
+    /// Some node of any majority knows what an earlier majority adopted. Without this rule a
+    /// coordinator proposes its own estimate.
+    ASK_MAJORITY = ask_majority("Ask a majority before proposing"): rule protects "agreement";
+
+    /// The estimate with the largest timestamp is the one that may have been decided. Without this
+    /// rule the coordinator takes that of the highest-numbered node it heard.
+    LARGEST_TIMESTAMP = largest_timestamp("Propose the estimate adopted last"):
+        rule protects "agreement";
+
+    /// Every later coordinator hears of a value that a majority has adopted. Without this rule a
+    /// coordinator decides as soon as it has proposed.
+    MAJORITY_OF_ACKS = majority_of_acks("Decide when a majority has adopted"):
+        rule protects "agreement";
+
+    /// A node that suspects the coordinator says so and goes on to the next round. Without this
+    /// rule a single crash of a coordinator holds all of them up forever.
+    SUSPECT = suspect("Give up a coordinator that is suspected"): rule against "held-up";
+}
 
 impl Consensus for ChandraToueg {
     fn input(stable: &Stable) -> Bit {

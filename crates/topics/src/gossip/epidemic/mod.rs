@@ -23,9 +23,12 @@ mod story;
 mod topology;
 
 use engine::sim::sorted::SortedMap;
-use engine::sim::{CommandId, Context, Env, Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers};
+use engine::sim::{
+    CommandId, Context, Env, Messages, Node, NodeId, ParamSpec, Protocol, Timers, list,
+};
 use entry::{Entry, Key, Parcel, Version};
 pub use params::Command;
+use show::in_words;
 use story::Story;
 
 type Cx<'a> = Context<'a, Epidemic>;
@@ -62,32 +65,48 @@ pub struct Volatile {
 }
 
 /// What nodes send each other.
-#[derive(Clone, PartialEq, Hash, Debug)]
+#[derive(Clone, PartialEq, Hash, Debug, Messages)]
 pub enum Message {
-    /// "This is what I have. Did you know?" The answer is wanted only if `feedback` says so.
+    /// This is what the sender has.
+    ///
+    /// An answer is wanted only if `feedback` says so.
+    #[request("P", Leader)]
+    #[says("I have {}", entries(parcel))]
     Push { parcel: Parcel, feedback: bool },
-    /// "I have these versions. What do you have that is newer?" Of `all` that the partner has, or only
-    /// of what it spreads.
+    /// Pull: what does the other node have that is newer?
+    ///
+    /// Of `all` that the partner has, or only of what it spreads.
+    #[request("?", Follower)]
+    #[says("What is newer than {}?", versions_in_words(versions))]
     Ask { versions: SortedMap<Key, Version>, all: bool },
-    /// "This is newer."
+    /// Entries that are newer than those of the node that asked.
+    #[reply("A", Good)]
+    #[says((parcel) => "Newer: {}", entries(parcel))]
     Answer(Parcel),
-    /// "Of these, that was news to me."
+    /// Whether the rumor was news.
+    #[reply("FB", Neutral)]
+    #[says((heard) => feedback_in_words(heard))]
     Feedback(Vec<(Key, bool)>),
 }
 
-/// What nodes wait for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Timer {
-    Round,
+fn entries(parcel: &Parcel) -> String {
+    list(parcel.entries.iter().map(|(key, entry)| in_words(*key, entry)), "nothing")
 }
 
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] =
-        &[(Timer::Round, TimerInfo { name: "round", action: "gossip now" })];
+fn versions_in_words(versions: &SortedMap<Key, Version>) -> String {
+    list(versions.iter().map(|(key, version)| format!("{key} ({version})")), "nothing")
+}
 
-    fn code(self) -> u32 {
-        self as u32
-    }
+fn feedback_in_words(heard: &[(Key, bool)]) -> String {
+    let verdict = |was_news| if was_news { "was news" } else { "I knew" };
+    list(heard.iter().map(|(key, was_news)| format!("{key} {}", verdict(*was_news))), "nothing")
+}
+
+/// What nodes wait for.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
+pub enum Timer {
+    #[timer("round", "gossip now")]
+    Round,
 }
 
 impl Protocol for Epidemic {

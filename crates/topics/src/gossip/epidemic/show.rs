@@ -1,7 +1,6 @@
-//! What epidemic spreading shows: messages in words, invariants, facts, node views, the curve of who
-//! knows.
+//! What epidemic spreading shows: invariants, facts, node views, the curve of who knows.
 
-use super::entry::{Entry, Key, Parcel, Version};
+use super::entry::{Entry, Key, Version};
 use super::params::{
     CHECKSUMS, DELETED_STAYS, FANOUT, INTERVAL, K, NEWER_STAYS, ONLY_WRITTEN, Stop, spreads_rumors,
     stop, topology, ways,
@@ -12,63 +11,14 @@ use crate::gossip::theory;
 use engine::sim::series::number;
 use engine::sim::{
     Bindings, Cell, Choice, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind, Invariant,
-    Layout, Ledger, LedgerRow, MessageKind, Messages, NodeId, NodeView, Observation, Observe,
-    Params, Point, Role, Scale, Series, Tone, Trace, Transition, list,
+    Layout, Ledger, LedgerRow, NodeId, NodeView, Observation, Observe, Params, Point, Role, Scale,
+    Series, Tone, Trace, Transition, list,
 };
 
 type Seen<'a> = Observation<'a, Epidemic>;
 
-const PUSH: MessageKind =
-    MessageKind::request("Push", "P", Tone::Leader, "This is what the sender has.");
-const ASK: MessageKind = MessageKind::request(
-    "Ask",
-    "?",
-    Tone::Follower,
-    "Pull: what does the other node have that is newer?",
-);
-const ANSWER: MessageKind = MessageKind::reply(
-    "Answer",
-    "A",
-    Tone::Good,
-    "Entries that are newer than those of the node that asked.",
-);
-const FEEDBACK: MessageKind =
-    MessageKind::reply("Feedback", "FB", Tone::Neutral, "Whether the rumor was news.");
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] = &[PUSH, ASK, ANSWER, FEEDBACK];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Push { .. } => &PUSH,
-            Message::Ask { .. } => &ASK,
-            Message::Answer(_) => &ANSWER,
-            Message::Feedback(_) => &FEEDBACK,
-        }
-    }
-    fn describe(&self) -> String {
-        let entries = |parcel: &Parcel| {
-            list(parcel.entries.iter().map(|(key, entry)| in_words(*key, entry)), "nothing")
-        };
-        match self {
-            Message::Push { parcel, .. } => format!("I have {}", entries(parcel)),
-            Message::Ask { versions, .. } => {
-                let versions = versions.iter().map(|(key, version)| format!("{key} ({version})"));
-                format!("What is newer than {}?", list(versions, "nothing"))
-            }
-            Message::Answer(parcel) => format!("Newer: {}", entries(parcel)),
-            Message::Feedback(heard) => {
-                let heard = heard.iter().map(|(key, was_news)| {
-                    format!("{key} {}", if *was_news { "was news" } else { "I knew" })
-                });
-                list(heard, "nothing")
-            }
-        }
-    }
-}
-
 /// "x = 7 (1.0)".
-fn in_words(key: Key, entry: &Entry) -> String {
+pub fn in_words(key: Key, entry: &Entry) -> String {
     format!("{} ({})", entry.under(key), entry.version)
 }
 

@@ -17,7 +17,9 @@ mod show;
 mod views;
 
 use engine::sim::sorted::SortedMap;
-use engine::sim::{Context, Env, Never, Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers};
+use engine::sim::{
+    Context, Env, Messages, Never, Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers, list,
+};
 use news::News;
 use views::Views;
 
@@ -56,14 +58,26 @@ pub struct Volatile {
 pub type Updates = Vec<(NodeId, News)>;
 
 /// What members send each other.
-#[derive(Clone, PartialEq, Hash, Debug)]
+#[derive(Clone, PartialEq, Hash, Debug, Messages)]
 pub enum Message {
-    /// "Are you there?" On behalf of `asker`, whose period has that number.
+    /// Are you there? It carries updates too.
+    ///
+    /// Sent on behalf of `asker`, whose period has that number.
+    #[request("P", Follower)]
+    #[says("Ping for node {asker}; {}", about(updates))]
     Ping { asker: NodeId, period: u32, updates: Updates },
-    /// "Please ping that member for me."
+    /// Please ping that member for me.
+    #[request("PR", Pending)]
+    #[says("Please ping node {target}; {}", about(updates))]
     PingReq { target: NodeId, period: u32, updates: Updates },
-    /// "That member is there."
+    /// The member is there. It carries updates too.
+    #[reply("OK", Good)]
+    #[says("Node {member} is there; {}", about(updates))]
     Ack { member: NodeId, asker: NodeId, period: u32, updates: Updates },
+}
+
+fn about(updates: &Updates) -> String {
+    list(updates.iter().map(|(member, news)| format!("node {member} is {news}")), "no updates")
 }
 
 /// What members wait for.

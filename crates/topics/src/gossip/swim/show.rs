@@ -1,53 +1,17 @@
-//! What SWIM shows: messages in words, invariants, facts, member views, who thinks what of whom.
+//! What SWIM shows: invariants, facts, member views, who thinks what of whom.
 
 use super::news::{News, State};
 use super::params::{EVICTED_ALIVE, MULTIPLIER, NEWER_COUNTS, OWN_INCARNATION, PERIOD};
 use super::views::Views;
-use super::{Message, Stable, Swim, Timer, Updates, Volatile};
+use super::{Message, Stable, Swim, Timer, Volatile};
 use crate::gossip::theory;
 use engine::sim::series::number;
 use engine::sim::{
-    Bindings, Broken, Cell, Cluster, Exhibit, Fact, Invariant, Ledger, LedgerRow, MessageKind,
-    Messages, NodeId, NodeView, Observation, Observe, Role, Tone, Trace, Transition, list,
+    Bindings, Broken, Cell, Cluster, Exhibit, Fact, Invariant, Ledger, LedgerRow, NodeId, NodeView,
+    Observation, Observe, Role, Tone, Trace, Transition, list,
 };
 
 type Seen<'a> = Observation<'a, Swim>;
-
-const PING: MessageKind =
-    MessageKind::request("Ping", "P", Tone::Follower, "Are you there? It carries updates too.");
-const PING_REQ: MessageKind =
-    MessageKind::request("PingReq", "PR", Tone::Pending, "Please ping that member for me.");
-const ACK: MessageKind =
-    MessageKind::reply("Ack", "OK", Tone::Good, "The member is there. It carries updates too.");
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] = &[PING, PING_REQ, ACK];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Ping { .. } => &PING,
-            Message::PingReq { .. } => &PING_REQ,
-            Message::Ack { .. } => &ACK,
-        }
-    }
-    fn describe(&self) -> String {
-        let about = |updates: &Updates| {
-            let updates = updates.iter().map(|(member, news)| format!("node {member} is {news}"));
-            list(updates, "no updates")
-        };
-        match self {
-            Message::Ping { asker, updates, .. } => {
-                format!("Ping for node {asker}; {}", about(updates))
-            }
-            Message::PingReq { target, updates, .. } => {
-                format!("Please ping node {target}; {}", about(updates))
-            }
-            Message::Ack { member, updates, .. } => {
-                format!("Node {member} is there; {}", about(updates))
-            }
-        }
-    }
-}
 
 impl Observe for Swim {
     const INVARIANTS: &'static [Invariant<Self>] = &[

@@ -16,8 +16,7 @@ mod procedures;
 mod show;
 
 use engine::sim::{
-    CommandId, Commands, Context, Duration, Env, Node, NodeId, ParamSpec, Protects, Protocol,
-    Request, Switch, TimerInfo, Timers,
+    CommandId, Commands, Context, Env, Node, NodeId, ParamSpec, Protocol, Request, Timers, params,
 };
 
 /// The protocol. Nodes are ranked by their numbers.
@@ -129,29 +128,17 @@ pub enum Message {
 }
 
 /// What nodes wait for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
     /// The answers to the present call.
+    #[timer("time limit T of a call", "stop waiting for answers")]
     CallLimit,
     /// A sign of life from the coordinator.
+    #[timer("coordinator timeout", "time out now")]
     Silence,
     /// The coordinator's next CHECK.
+    #[timer("next check", "check all nodes now")]
     Check,
-}
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (
-            Timer::CallLimit,
-            TimerInfo { name: "time limit T of a call", action: "stop waiting for answers" },
-        ),
-        (Timer::Silence, TimerInfo { name: "coordinator timeout", action: "time out now" }),
-        (Timer::Check, TimerInfo { name: "next check", action: "check all nodes now" }),
-    ];
-
-    fn code(self) -> u32 {
-        self as u32
-    }
 }
 
 /// What clients ask.
@@ -191,70 +178,36 @@ impl Commands for Command {
 /// The paper's assertion 1: what all of its rules are for.
 const ONE_COORDINATOR: &str = "one-coordinator";
 
-const PARAMS: &[ParamSpec] = &[
-    ParamSpec::number(
-        "call_limit_ms",
-        "Time limit T of a call",
-        20..=1_000,
-        "ms",
-        "A node that has not answered by then counts as down. The algorithm is correct only if no answer ever takes longer.",
-    )
-    .with_step(10)
-    .with_default(100),
-    ParamSpec::number(
-        "check_ms",
-        "Time between checks",
-        100..=5_000,
-        "ms",
-        "How often the coordinator asks all nodes whether they are normal.",
-    )
-    .with_step(10)
-    .with_default(300),
-    ParamSpec::number(
-        "silence_ms",
-        "Coordinator timeout",
-        200..=10_000,
-        "ms",
-        "A node that has not heard from its coordinator for this long asks whether it is up.",
-    )
-    .with_step(10)
-    .with_default(800),
-    ParamSpec::rule(
-        "ask_higher",
-        "Ask higher nodes first",
-        Protects::Invariant(ONE_COORDINATOR),
-        "A node takes over only if no higher node answers. Without this rule a lower node takes over while the coordinator is \
-         alive.",
-    ),
-    ParamSpec::rule(
-        "halt_first",
-        "Halt lower nodes before taking over",
-        Protects::Invariant(ONE_COORDINATOR),
-        "No node still works under the old coordinator when the new one begins. Without this rule it is the shorter form that \
-         textbooks give, in which nodes follow different coordinators until the news has reached them all.",
-    ),
-    ParamSpec::rule(
-        "halt_in_order",
-        "Halt one by one, from the highest down",
-        Protects::Invariant(ONE_COORDINATOR),
-        "A rival is halted before any node that it might still win over. Without this rule all are halted at once, and a fast \
-         rival can slip in between.",
-    ),
-    ParamSpec::rule(
-        "remember_halter",
-        "Follow only the node that halted last",
-        Protects::Invariant(ONE_COORDINATOR),
-        "A late NewCoordinator from a rival that has since been halted is ignored. Without this rule the node follows that rival.",
-    ),
-];
+params! {
+    /// A node that has not answered by then counts as down. The algorithm is correct only if no
+    /// answer ever takes longer.
+    CALL_LIMIT = call_limit_ms("Time limit T of a call"): 20..=1_000 ms, step 10, default 100;
 
-const CALL_LIMIT: Duration = Duration::named(PARAMS, "call_limit_ms");
-const CHECK: Duration = Duration::named(PARAMS, "check_ms");
-const SILENCE: Duration = Duration::named(PARAMS, "silence_ms");
-const ASK_HIGHER: Switch = Switch::named(PARAMS, "ask_higher");
-const HALT_FIRST: Switch = Switch::named(PARAMS, "halt_first");
-const HALT_IN_ORDER: Switch = Switch::named(PARAMS, "halt_in_order");
-const REMEMBER_HALTER: Switch = Switch::named(PARAMS, "remember_halter");
+    /// How often the coordinator asks all nodes whether they are normal.
+    CHECK = check_ms("Time between checks"): 100..=5_000 ms, step 10, default 300;
+
+    /// A node that has not heard from its coordinator for this long asks whether it is up.
+    SILENCE = silence_ms("Coordinator timeout"): 200..=10_000 ms, step 10, default 800;
+
+    /// A node takes over only if no higher node answers. Without this rule a lower node takes over
+    /// while the coordinator is alive.
+    ASK_HIGHER = ask_higher("Ask higher nodes first"): rule protects ONE_COORDINATOR;
+
+    /// No node still works under the old coordinator when the new one begins. Without this rule it
+    /// is the shorter form that textbooks give, in which nodes follow different coordinators until
+    /// the news has reached them all.
+    HALT_FIRST = halt_first("Halt lower nodes before taking over"): rule protects ONE_COORDINATOR;
+
+    /// A rival is halted before any node that it might still win over. Without this rule all are
+    /// halted at once, and a fast rival can slip in between.
+    HALT_IN_ORDER = halt_in_order("Halt one by one, from the highest down"):
+        rule protects ONE_COORDINATOR;
+
+    /// A late NewCoordinator from a rival that has since been halted is ignored. Without this rule
+    /// the node follows that rival.
+    REMEMBER_HALTER = remember_halter("Follow only the node that halted last"):
+        rule protects ONE_COORDINATOR;
+}
 
 impl Protocol for Bully {
     type Stable = Stable;

@@ -22,8 +22,8 @@ mod show;
 mod state;
 
 use engine::sim::{
-    ArgumentKind, CommandId, Commands, Context, Duration, Env, Node, NodeId, ParamSpec, Protects,
-    Protocol, Request, Switch,
+    ArgumentKind, CommandId, Commands, Context, Env, Node, NodeId, ParamSpec, Protocol, Request,
+    params,
 };
 use message::Message;
 use state::{ClientDisk, ServiceDisk, Stable, Timer, Writes};
@@ -72,72 +72,36 @@ impl Commands for Command {
     ];
 }
 
-const PARAMS: &[ParamSpec] = &[
-    ParamSpec::number(
-        "session_timeout_ms",
-        "Session timeout",
-        300..=9_000,
-        "ms",
-        "A session that is silent for this long expires, and its znode is deleted. A client counts itself as disconnected after \
-         two thirds of it.",
-    )
-    .with_step(50)
-    .with_default(1_500),
-    ParamSpec::number(
-        "ping_ms",
-        "Time between pings",
-        50..=3_000,
-        "ms",
-        "How often a client shows that it is alive.",
-    )
-    .with_step(50)
-    .with_default(400),
-    ParamSpec::number(
-        "retry_ms",
-        "Request timeout",
-        50..=3_000,
-        "ms",
-        "After this long without an answer a client tries again.",
-    )
-    .with_step(50)
-    .with_default(300),
-    ParamSpec::rule(
-        "watch_next_lower",
-        "Watch only the next lower znode",
-        Protects::Against("herd"),
-        "When a znode is deleted, one client wakes up. Without this rule all clients watch the lowest znode and wake up at once: \
-         the herd effect. It costs messages, not safety.",
-    ),
-    ParamSpec::rule(
-        "step_down_on_disconnect",
-        "Stop leading when disconnected",
-        Protects::Invariant("lowest-leads"),
-        "A leader that has not heard from the service for two thirds of its session timeout stops, by its own clock. Without \
-         this rule it still leads after its session has expired and another client has taken over.",
-    ),
-    ParamSpec::rule(
-        "find_own_znode",
-        "Look for your own znode before creating again",
-        Protects::Invariant("one-znode-a-session"),
-        "The answer to a Create may be lost. Without this rule the client then creates a second znode, and waits for its own \
-         first one to be deleted.",
-    ),
-    ParamSpec::rule(
-        "fence_writes",
-        "Refuse writes of earlier leaders",
-        Protects::Invariant("no-stale-write"),
-        "The store remembers the highest sequence number that has written, and refuses lower ones. Without this rule a frozen \
-         leader that wakes up overwrites its successor's work.",
-    ),
-];
+params! {
+    /// A session that is silent for this long expires, and its znode is deleted. A client counts
+    /// itself as disconnected after two thirds of it.
+    SESSION_TIMEOUT = session_timeout_ms("Session timeout"): 300..=9_000 ms, step 50, default 1_500;
 
-const SESSION_TIMEOUT: Duration = Duration::named(PARAMS, "session_timeout_ms");
-const PING: Duration = Duration::named(PARAMS, "ping_ms");
-const RETRY: Duration = Duration::named(PARAMS, "retry_ms");
-const WATCH_NEXT_LOWER: Switch = Switch::named(PARAMS, "watch_next_lower");
-const STEP_DOWN: Switch = Switch::named(PARAMS, "step_down_on_disconnect");
-const FIND_OWN_ZNODE: Switch = Switch::named(PARAMS, "find_own_znode");
-const FENCE: Switch = Switch::named(PARAMS, "fence_writes");
+    /// How often a client shows that it is alive.
+    PING = ping_ms("Time between pings"): 50..=3_000 ms, step 50, default 400;
+
+    /// After this long without an answer a client tries again.
+    RETRY = retry_ms("Request timeout"): 50..=3_000 ms, step 50, default 300;
+
+    /// When a znode is deleted, one client wakes up. Without this rule all clients watch the lowest
+    /// znode and wake up at once: the herd effect. It costs messages, not safety.
+    WATCH_NEXT_LOWER = watch_next_lower("Watch only the next lower znode"): rule against "herd";
+
+    /// A leader that has not heard from the service for two thirds of its session timeout stops, by
+    /// its own clock. Without this rule it still leads after its session has expired and another
+    /// client has taken over.
+    STEP_DOWN = step_down_on_disconnect("Stop leading when disconnected"):
+        rule protects "lowest-leads";
+
+    /// The answer to a Create may be lost. Without this rule the client then creates a second
+    /// znode, and waits for its own first one to be deleted.
+    FIND_OWN_ZNODE = find_own_znode("Look for your own znode before creating again"):
+        rule protects "one-znode-a-session";
+
+    /// The store remembers the highest sequence number that has written, and refuses lower ones.
+    /// Without this rule a frozen leader that wakes up overwrites its successor's work.
+    FENCE = fence_writes("Refuse writes of earlier leaders"): rule protects "no-stale-write";
+}
 
 impl Protocol for Ephemeral {
     type Stable = Stable;

@@ -3,7 +3,7 @@
 use super::message::Message;
 use super::{Ephemeral, SERVICE};
 use engine::sim::sorted::{SortedMap, SortedSet};
-use engine::sim::{Broken, NodeId, TimerInfo, Timers, Transition};
+use engine::sim::{Broken, NodeId, Timers, Transition};
 
 /// What survives a crash.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -123,45 +123,20 @@ impl Client {
 }
 
 /// What nodes wait for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
     /// Client: time for the next ping.
+    #[timer("next ping", "ping now")]
     Ping,
     /// Client: a request has not been answered.
+    #[timer("retry", "try again now")]
     Retry,
     /// Client: it has not heard from the service for two thirds of the session timeout.
+    #[timer("disconnect timeout", "give the connection up")]
     Disconnect,
     /// Service: this session was silent for the session timeout.
+    #[timer("session timeout", "let the session expire", first_code = 16)]
     Session(u32),
-}
-
-const SESSION_CODES: u32 = 16;
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (Timer::Ping, TimerInfo { name: "next ping", action: "ping now" }),
-        (Timer::Retry, TimerInfo { name: "retry", action: "try again now" }),
-        (
-            Timer::Disconnect,
-            TimerInfo { name: "disconnect timeout", action: "give the connection up" },
-        ),
-    ];
-
-    fn code(self) -> u32 {
-        match self {
-            Timer::Ping => 0,
-            Timer::Retry => 1,
-            Timer::Disconnect => 2,
-            Timer::Session(session) => SESSION_CODES.saturating_add(session),
-        }
-    }
-    fn with_argument(code: u32) -> Option<(Self, TimerInfo)> {
-        let session = code.checked_sub(SESSION_CODES)?;
-        Some((
-            Timer::Session(session),
-            TimerInfo { name: "session timeout", action: "let the session expire" },
-        ))
-    }
 }
 
 /// What an observer keeps of the store: whether a leader wrote after its successor had.

@@ -21,7 +21,7 @@ mod snapshot;
 mod state;
 mod view;
 
-use engine::sim::{CommandId, Context, Env, Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers};
+use engine::sim::{CommandId, Context, Env, Node, NodeId, ParamSpec, Protocol, Timers};
 use log::Term;
 pub use log::{Log, Op};
 use message::{Appended, Message, Verdict};
@@ -38,29 +38,20 @@ type This<'a> = Node<'a, Raft>;
 pub struct Raft;
 
 /// What nodes wait for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
     /// Followers and candidates: no leader was heard from, so stand for election.
+    #[timer("election timeout", "time out now")]
     Election,
     /// Leaders: time to send again.
+    #[timer("heartbeat", "send heartbeats now")]
     Heartbeat,
     /// With pre-vote: the leader was heard from so long ago that pre-votes may be granted.
+    #[timer("leader lease", "forget the leader now")]
     LeaderLease,
     /// Leaders, with check-quorum: time to see who has answered.
+    #[timer("quorum check", "check the quorum now")]
     QuorumCheck,
-}
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (Timer::Election, TimerInfo { name: "election timeout", action: "time out now" }),
-        (Timer::Heartbeat, TimerInfo { name: "heartbeat", action: "send heartbeats now" }),
-        (Timer::LeaderLease, TimerInfo { name: "leader lease", action: "forget the leader now" }),
-        (Timer::QuorumCheck, TimerInfo { name: "quorum check", action: "check the quorum now" }),
-    ];
-
-    fn code(self) -> u32 {
-        self as u32
-    }
 }
 
 /// A node starts from its disk and knows of no leader.

@@ -1,131 +1,69 @@
 //! What the reader may set, and what a client may ask.
 
 use super::log::{Entry, Index, Op, Term};
-use engine::sim::{
-    ArgumentKind, Choices, Commands, Duration, Number, ParamSpec, Params, Protects, Request, Switch,
-};
+use engine::sim::{ArgumentKind, Commands, Params, Request, params};
 
-pub const PARAMS: &[ParamSpec] = &[
-    ms(
-        "election_timeout_min_ms",
-        "Shortest election timeout",
-        300,
-        "A follower that hears from no leader for a random time, at least this long, starts an election.",
-    ),
-    ms(
-        "election_timeout_max_ms",
-        "Longest election timeout",
-        600,
-        "The random time is at most this long. The wider the range, the rarer the split votes.",
-    ),
-    ms(
-        "heartbeat_ms",
-        "Heartbeat",
-        100,
-        "How often a leader sends to each follower. Keep it well below the election timeout.",
-    ),
-    ParamSpec::number(
-        "batch_entries",
-        "Entries in a message",
-        1..=64,
-        "entries",
-        "The most entries that one AppendEntries carries.",
-    )
-    .with_default(8),
-    ParamSpec::number(
-        "compact_after",
-        "Compact after",
-        0..=100,
-        "entries",
-        "A node that has applied this many entries since its last snapshot takes a new one and drops them. 0 means never.",
-    ),
-    ParamSpec::toggle(
-        "pre_vote",
-        "Pre-vote",
-        "A node asks whether it could win before it starts a new term, so one that was cut off deposes nobody when it returns.",
-    ),
-    ParamSpec::toggle(
-        "check_quorum",
-        "Leader checks its quorum",
-        "A leader that has not heard from a majority for the longest election timeout steps down.",
-    ),
-    ParamSpec::choice(
-        "backtrack",
-        "Search for agreement",
-        &["entry by entry", "term by term"],
-        "How a leader finds the last entry that it shares with a follower: each try goes back by one entry, or by a whole term.",
-    ),
-    ParamSpec::toggle(
-        "noop_on_election",
-        "Empty entry on election",
-        "A new leader appends an empty entry, so its predecessors' entries are committed without waiting for a client.",
-    ),
-    ParamSpec::choice(
-        "start",
-        "Logs at the start",
-        &["empty", "figure 7"],
-        "Empty, or the logs of the paper's figure 7: node 0 is about to lead term 8, nodes 1 to 6 are followers (a) to (f).",
-    ),
-    ParamSpec::rule(
-        "terms_checked",
-        "Old terms are rejected",
-        Protects::Invariant("election-safety"),
-        "A message from an older term is rejected. Without this rule it counts as current: late votes elect a second leader, \
-         and a deposed leader overwrites committed entries.",
-    ),
-    ParamSpec::rule(
-        "vote_once_a_term",
-        "One vote a term",
-        Protects::Invariant("election-safety"),
-        "A node votes for one candidate in each term. Without this rule two candidates can both win a majority.",
-    ),
-    ParamSpec::rule(
-        "log_up_to_date_check",
-        "Voters compare logs",
-        Protects::Invariant("leader-completeness"),
-        "A node votes only for a candidate whose log is at least as up to date as its own. Without this rule a leader may \
-         lack committed entries, and delete them everywhere.",
-    ),
-    ParamSpec::rule(
-        "commit_only_current_term",
-        "Count only this term's entries",
-        Protects::Invariant("leader-completeness"),
-        "A leader counts copies only of entries from its own term; older ones are committed along with them. Without this \
-         rule a committed entry can be overwritten, as in figure 8.",
-    ),
-    ParamSpec::rule(
-        "votes_persisted",
-        "Votes are on disk",
-        Protects::Invariant("election-safety"),
-        "A vote is written to disk before it is sent. Without this rule a node forgets its vote in a crash and may vote again \
-         in the same term, so two candidates can win it.",
-    ),
-];
+params! {
+    /// A follower that hears from no leader for a random time, at least this long, starts an
+    /// election.
+    ELECTION_TIMEOUT_MIN = election_timeout_min_ms("Shortest election timeout"):
+        10..=20_000 ms, step 10, default 300;
 
-const fn ms(
-    name: &'static str,
-    label: &'static str,
-    default: i64,
-    help: &'static str,
-) -> ParamSpec {
-    ParamSpec::number(name, label, 10..=20_000, "ms", help).with_step(10).with_default(default)
+    /// The random time is at most this long. The wider the range, the rarer the split votes.
+    ELECTION_TIMEOUT_MAX = election_timeout_max_ms("Longest election timeout"):
+        10..=20_000 ms, step 10, default 600;
+
+    /// How often a leader sends to each follower. Keep it well below the election timeout.
+    pub HEARTBEAT = heartbeat_ms("Heartbeat"): 10..=20_000 ms, step 10, default 100;
+
+    /// The most entries that one AppendEntries carries.
+    pub BATCH_ENTRIES = batch_entries("Entries in a message"): 1..=64 entries, default 8;
+
+    /// A node that has applied this many entries since its last snapshot takes a new one and drops
+    /// them. 0 means never.
+    pub COMPACT_AFTER = compact_after("Compact after"): 0..=100 entries;
+
+    /// A node asks whether it could win before it starts a new term, so one that was cut off
+    /// deposes nobody when it returns.
+    pub PRE_VOTE = pre_vote("Pre-vote"): toggle;
+
+    /// A leader that has not heard from a majority for the longest election timeout steps down.
+    pub CHECK_QUORUM = check_quorum("Leader checks its quorum"): toggle;
+
+    /// How a leader finds the last entry that it shares with a follower: each try goes back by one
+    /// entry, or by a whole term.
+    BACKTRACK = backtrack("Search for agreement"): choice ["entry by entry", "term by term"];
+
+    /// A new leader appends an empty entry, so its predecessors' entries are committed without
+    /// waiting for a client.
+    pub NOOP_ON_ELECTION = noop_on_election("Empty entry on election"): toggle;
+
+    /// Empty, or the logs of the paper's figure 7: node 0 is about to lead term 8, nodes 1 to 6 are
+    /// followers (a) to (f).
+    START = start("Logs at the start"): choice ["empty", "figure 7"];
+
+    /// A message from an older term is rejected. Without this rule it counts as current: late votes
+    /// elect a second leader, and a deposed leader overwrites committed entries.
+    pub TERMS_CHECKED = terms_checked("Old terms are rejected"): rule protects "election-safety";
+
+    /// A node votes for one candidate in each term. Without this rule two candidates can both win a
+    /// majority.
+    pub VOTE_ONCE_A_TERM = vote_once_a_term("One vote a term"): rule protects "election-safety";
+
+    /// A node votes only for a candidate whose log is at least as up to date as its own. Without
+    /// this rule a leader may lack committed entries, and delete them everywhere.
+    pub LOG_UP_TO_DATE_CHECK = log_up_to_date_check("Voters compare logs"):
+        rule protects "leader-completeness";
+
+    /// A leader counts copies only of entries from its own term; older ones are committed along
+    /// with them. Without this rule a committed entry can be overwritten, as in figure 8.
+    pub COMMIT_ONLY_CURRENT_TERM = commit_only_current_term("Count only this term's entries"):
+        rule protects "leader-completeness";
+
+    /// A vote is written to disk before it is sent. Without this rule a node forgets its vote in a
+    /// crash and may vote again in the same term, so two candidates can win it.
+    pub VOTES_PERSISTED = votes_persisted("Votes are on disk"): rule protects "election-safety";
 }
-
-const ELECTION_TIMEOUT_MIN: Duration = Duration::named(PARAMS, "election_timeout_min_ms");
-const ELECTION_TIMEOUT_MAX: Duration = Duration::named(PARAMS, "election_timeout_max_ms");
-pub const HEARTBEAT: Duration = Duration::named(PARAMS, "heartbeat_ms");
-pub const BATCH_ENTRIES: Number = Number::named(PARAMS, "batch_entries");
-pub const COMPACT_AFTER: Number = Number::named(PARAMS, "compact_after");
-pub const PRE_VOTE: Switch = Switch::named(PARAMS, "pre_vote");
-pub const CHECK_QUORUM: Switch = Switch::named(PARAMS, "check_quorum");
-const BACKTRACK: Choices = Choices::named(PARAMS, "backtrack");
-pub const NOOP_ON_ELECTION: Switch = Switch::named(PARAMS, "noop_on_election");
-const START: Choices = Choices::named(PARAMS, "start");
-pub const TERMS_CHECKED: Switch = Switch::named(PARAMS, "terms_checked");
-pub const VOTE_ONCE_A_TERM: Switch = Switch::named(PARAMS, "vote_once_a_term");
-pub const LOG_UP_TO_DATE_CHECK: Switch = Switch::named(PARAMS, "log_up_to_date_check");
-pub const COMMIT_ONLY_CURRENT_TERM: Switch = Switch::named(PARAMS, "commit_only_current_term");
-pub const VOTES_PERSISTED: Switch = Switch::named(PARAMS, "votes_persisted");
 
 const BACKTRACK_BY_TERM: usize = 1;
 const START_FIGURE_7: usize = 1;

@@ -18,8 +18,8 @@ mod tokens;
 
 pub use arrangement::number_of;
 use engine::sim::{
-    Choices, CommandId, Commands, Context, Duration, Env, Node, NodeId, Number, ParamSpec,
-    Protects, Protocol, Request, Switch, TimerInfo, Timers,
+    CommandId, Commands, Context, Env, Node, NodeId, ParamSpec, Protocol, Request, TimerInfo,
+    Timers, params,
 };
 use tokens::Tokens;
 
@@ -126,69 +126,35 @@ impl Commands for Command {
 /// 12! − 1: a number for each arrangement of the largest ring.
 const PERMUTATION_MAX: i64 = 479_001_599;
 
-const PARAMS: &[ParamSpec] = &[
-    ParamSpec::choice(
-        "arrangement",
-        "Numbers along the ring",
-        &["rising (best case)", "falling (worst case)", "shuffled"],
-        "How the processes' numbers are arranged in the direction of the messages. It decides the cost. Read at the start of a run.",
-    )
-    .with_default(2),
-    ParamSpec::number(
-        "permutation",
-        "Shuffle",
-        0..=PERMUTATION_MAX,
-        "",
-        "Which of the n! arrangements to use, if the numbers are shuffled. Read at the start of a run.",
-    )
-    .with_default(1_979),
-    ParamSpec::choice(
-        "initiators",
-        "Who starts",
-        &["all at once", "node 0", "nobody"],
-        "The processes that start an election on their own. You can tell any of them to start at any time.",
-    ),
-    ParamSpec::number(
-        "begin_ms",
-        "Start after",
-        0..=5_000,
-        "ms",
-        "How long after it comes up an initiator starts.",
-    )
-    .with_step(50)
-    .with_default(200),
-    ParamSpec::rule(
-        "swallow",
-        "Swallow smaller numbers",
-        Protects::Invariant("largest-elected"),
-        "A candidate's number stops at the first process with a larger one. Without this rule every number comes home, and \
-         every candidate thinks it is the leader.",
-    ),
-    ParamSpec::toggle(
-        "skip_dead",
-        "Skip dead successors",
-        "Not in the paper, whose ring never breaks: tokens are acknowledged, and one that is not goes to the node after \
-         next. A slow or unreachable node is skipped like a dead one, so a partition elects two leaders; and the number \
-         of a candidate that crashed may circle forever.",
-    ),
-    ParamSpec::number(
-        "ack_limit_ms",
-        "Patience with a successor",
-        20..=1_000,
-        "ms",
-        "How long to wait for an acknowledgement, if dead successors are skipped.",
-    )
-    .with_step(10)
-    .with_default(100),
-];
+params! {
+    /// How the processes' numbers are arranged in the direction of the messages. It decides the
+    /// cost. Read at the start of a run.
+    ARRANGEMENT = arrangement("Numbers along the ring"):
+        choice ["rising (best case)", "falling (worst case)", "shuffled"], default "shuffled";
 
-const ARRANGEMENT: Choices = Choices::named(PARAMS, "arrangement");
-const PERMUTATION: Number = Number::named(PARAMS, "permutation");
-const INITIATORS: Choices = Choices::named(PARAMS, "initiators");
-const BEGIN: Duration = Duration::named(PARAMS, "begin_ms");
-const SWALLOW: Switch = Switch::named(PARAMS, "swallow");
-const SKIP_DEAD: Switch = Switch::named(PARAMS, "skip_dead");
-const ACK_LIMIT: Duration = Duration::named(PARAMS, "ack_limit_ms");
+    /// Which of the n! arrangements to use, if the numbers are shuffled. Read at the start of a
+    /// run.
+    PERMUTATION = permutation("Shuffle"): 0..=PERMUTATION_MAX, default 1_979;
+
+    /// The processes that start an election on their own. You can tell any of them to start at any
+    /// time.
+    INITIATORS = initiators("Who starts"): choice ["all at once", "node 0", "nobody"];
+
+    /// How long after it comes up an initiator starts.
+    BEGIN = begin_ms("Start after"): 0..=5_000 ms, step 50, default 200;
+
+    /// A candidate's number stops at the first process with a larger one. Without this rule every
+    /// number comes home, and every candidate thinks it is the leader.
+    SWALLOW = swallow("Swallow smaller numbers"): rule protects "largest-elected";
+
+    /// Not in the paper, whose ring never breaks: tokens are acknowledged, and one that is not goes
+    /// to the node after next. A slow or unreachable node is skipped like a dead one, so a
+    /// partition elects two leaders; and the number of a candidate that crashed may circle forever.
+    SKIP_DEAD = skip_dead("Skip dead successors"): toggle;
+
+    /// How long to wait for an acknowledgement, if dead successors are skipped.
+    ACK_LIMIT = ack_limit_ms("Patience with a successor"): 20..=1_000 ms, step 10, default 100;
+}
 
 impl Protocol for Ring {
     type Stable = Stable;

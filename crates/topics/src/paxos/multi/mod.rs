@@ -24,8 +24,11 @@ use super::ballot::Ballot;
 use super::tally::{Slot, Tally};
 use crate::common::letter::Letter;
 use engine::sim::sorted::SortedMap;
-use engine::sim::{CommandId, Context, Env, Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers};
+use engine::sim::{
+    CommandId, Context, Env, Messages, Node, NodeId, ParamSpec, Protocol, Timers, list,
+};
 pub use params::Append;
+use show::in_slot;
 use std::fmt;
 
 type Cx<'a> = Context<'a, Multi>;
@@ -119,43 +122,55 @@ pub struct Leading {
 }
 
 /// What nodes send each other.
-#[derive(Clone, PartialEq, Hash, Debug)]
+#[derive(Clone, PartialEq, Hash, Debug, Messages)]
 pub enum Message {
-    /// "Will you take part in this ballot, in all slots from this one on?"
+    /// Phase 1, for all slots: will you take part in this ballot, and in no lower one?
+    #[request("P", Candidate)]
+    #[says((ballot, first) => "Prepare ballot {ballot} for all slots from {first} on")]
     Prepare(Ballot, Slot),
-    /// "I will, and this is what I have accepted there."
+    /// The acceptor will, and says what it has accepted in each slot.
+    #[reply("OK", Candidate)]
+    #[says(
+        (ballot, accepted) => "Promise ballot {ballot}; accepted: {}",
+        list(accepted.iter().map(|(slot, accepted)| in_slot(*slot, accepted)), "nothing")
+    )]
     Promise(Ballot, SortedMap<Slot, Accepted>),
-    /// "Please accept this value in this slot. All slots up to `chosen` are chosen."
+    /// Phase 2, for one slot: please accept this value in it.
+    ///
+    /// All slots up to `chosen` are chosen.
+    #[request("A", Leader)]
+    #[says("Accept {value} in slot {slot}, ballot {ballot}")]
     Accept { ballot: Ballot, slot: Slot, value: Value, chosen: Slot },
-    /// "I have accepted it."
+    /// The acceptor has accepted the value.
+    #[reply("AD", Leader)]
+    #[says((ballot, slot) => "Accepted slot {slot}, ballot {ballot}")]
     Accepted(Ballot, Slot),
-    /// "Too late: I have promised a higher ballot."
+    /// Too late: the acceptor has promised a higher ballot.
+    #[reply("NO", Bad)]
+    #[says("No to ballot {ballot}: {promised} is promised")]
     Nack { ballot: Ballot, promised: Ballot },
-    /// "I still lead. All slots up to this one are chosen."
+    /// The leader still leads, and says up to which slot everything is chosen.
+    #[request("hb", Leader)]
+    #[says((ballot, chosen) => "Ballot {ballot} leads; all is chosen up to slot {chosen}")]
     Heartbeat(Ballot, Slot),
-    /// "What is chosen from this slot on?"
+    /// What is chosen from this slot on?
+    #[request("?", Follower)]
+    #[says((first) => "What is chosen from slot {first} on?")]
     Ask(Slot),
-    /// "This, from that slot on."
+    /// These values are chosen, slot by slot.
+    #[reply("CH", Good)]
+    #[says((first, values) => "Chosen from slot {first} on: {}", list(values, "nothing"))]
     Chosen(Slot, Vec<Value>),
 }
 
 /// What nodes wait for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
     /// A sign of life from a leader, or an answer to its own Prepare.
+    #[timer("patience", "stand for election now")]
     Patience,
+    #[timer("heartbeat", "send the heartbeat now")]
     Heartbeat,
-}
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (Timer::Patience, TimerInfo { name: "patience", action: "stand for election now" }),
-        (Timer::Heartbeat, TimerInfo { name: "heartbeat", action: "send the heartbeat now" }),
-    ];
-
-    fn code(self) -> u32 {
-        self as u32
-    }
 }
 
 impl Protocol for Multi {

@@ -2,61 +2,33 @@
 
 use crate::common::letter::Letter;
 use crate::paxos::rules;
-use engine::sim::{
-    ArgumentKind, Choices, Commands, Duration, Number, ParamSpec, Protects, Request, Switch,
-};
+use engine::sim::{ArgumentKind, Commands, Request, params};
 
-pub const PARAMS: &[ParamSpec] = &[
-    ParamSpec::number(
-        "patience_ms",
-        "Patience",
-        10..=20_000,
-        "ms",
-        "A node that hears from no leader for this long, or up to twice as long, stands for election.",
-    )
-    .with_step(10)
-    .with_default(400),
-    ParamSpec::number("heartbeat_ms", "Heartbeat", 10..=5_000, "ms", "How often the leader says that it still leads.")
-        .with_step(10)
-        .with_default(100),
-    ParamSpec::number(
-        "window",
-        "Window",
-        1..=50,
-        "commands",
-        "How many commands a leader may propose before the oldest of them is chosen. The paper calls it α.",
-    )
-    .with_default(10),
-    ParamSpec::choice(
-        "start",
-        "Logs at the start",
-        &["empty", "the paper's example"],
-        "Empty, or the example of section 3: node 0 knows slots 1 to 134, 138, and 139, and node 2 led until now.",
-    ),
-    rules::PHASE_1,
-    rules::PHASE_2,
-    rules::KEEP_PROMISES,
-    rules::ADOPT_ACCEPTED,
-    rules::PERSIST,
-    ParamSpec::rule(
-        "fill_gaps",
-        "Fill gaps with no-ops",
-        Protects::Against("stuck"),
-        "A new leader proposes a no-op in every slot that nobody reports a value for. Without \
-         this rule a gap stays, and nothing after it is ever executed.",
-    ),
-];
+params! {
+    /// A node that hears from no leader for this long, or up to twice as long, stands for election.
+    pub PATIENCE = patience_ms("Patience"): 10..=20_000 ms, step 10, default 400;
 
-pub const PATIENCE: Duration = Duration::named(PARAMS, "patience_ms");
-pub const HEARTBEAT: Duration = Duration::named(PARAMS, "heartbeat_ms");
-pub const WINDOW: Number = Number::named(PARAMS, "window");
-pub const START: Choices = Choices::named(PARAMS, "start");
-pub const PHASE_1: Choices = Choices::named(PARAMS, "phase_1");
-pub const PHASE_2: Choices = Choices::named(PARAMS, "phase_2");
-pub const KEEP_PROMISES: Switch = Switch::named(PARAMS, "keep_promises");
-pub const ADOPT_ACCEPTED: Switch = Switch::named(PARAMS, "adopt_accepted");
-pub const PERSIST: Switch = Switch::named(PARAMS, "persist");
-pub const FILL_GAPS: Switch = Switch::named(PARAMS, "fill_gaps");
+    /// How often the leader says that it still leads.
+    pub HEARTBEAT = heartbeat_ms("Heartbeat"): 10..=5_000 ms, step 10, default 100;
+
+    /// How many commands a leader may propose before the oldest of them is chosen. The paper calls
+    /// it α.
+    pub WINDOW = window("Window"): 1..=50 commands, default 10;
+
+    /// Empty, or the example of section 3: node 0 knows slots 1 to 134, 138, and 139, and node 2
+    /// led until now.
+    pub START = start("Logs at the start"): choice ["empty", "the paper's example"];
+
+    pub PHASE_1: Choices = rules::PHASE_1;
+    pub PHASE_2: Choices = rules::PHASE_2;
+    pub KEEP_PROMISES: Switch = rules::KEEP_PROMISES;
+    pub ADOPT_ACCEPTED: Switch = rules::ADOPT_ACCEPTED;
+    pub PERSIST: Switch = rules::PERSIST;
+
+    /// A new leader proposes a no-op in every slot that nobody reports a value for. Without this
+    /// rule a gap stays, and nothing after it is ever executed.
+    pub FILL_GAPS = fill_gaps("Fill gaps with no-ops"): rule against "stuck";
+}
 
 /// What a client asks: append this letter to the text.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

@@ -1,4 +1,4 @@
-//! What Multi-Paxos shows: messages in words, invariants, facts, node views, the log.
+//! What Multi-Paxos shows: invariants, facts, node views, the log.
 
 use super::params::{PHASE_1, PHASE_2};
 use super::{Accepted, Leading, Message, Multi, Own, Phase, Stable, Timer, Value, Volatile};
@@ -10,8 +10,8 @@ use crate::paxos::sizes;
 use crate::paxos::tally::{Slot, Tally};
 use engine::sim::{
     Acted, Bindings, Broken, Cell, Cluster, EventMark, Exhibit, Fact, Invariant, Item, ItemKind,
-    Items, Ledger, LedgerRow, MessageKind, Messages, NodeId, NodeView, Observation, Observe, Role,
-    Tone, Trace, Transition, list,
+    Items, Ledger, LedgerRow, NodeId, NodeView, Observation, Observe, Role, Tone, Trace,
+    Transition, list,
 };
 
 type Seen<'a> = Observation<'a, Multi>;
@@ -19,87 +19,7 @@ type Seen<'a> = Observation<'a, Multi>;
 /// The most slots that the log shows: the last ones.
 const SLOTS_MAX: Slot = 14;
 
-const PREPARE: MessageKind = MessageKind::request(
-    "Prepare",
-    "P",
-    Tone::Candidate,
-    "Phase 1, for all slots: will you take part in this ballot, and in no lower one?",
-);
-const PROMISE: MessageKind = MessageKind::reply(
-    "Promise",
-    "OK",
-    Tone::Candidate,
-    "The acceptor will, and says what it has accepted in each slot.",
-);
-const ACCEPT: MessageKind = MessageKind::request(
-    "Accept",
-    "A",
-    Tone::Leader,
-    "Phase 2, for one slot: please accept this value in it.",
-);
-const ACCEPTED: MessageKind =
-    MessageKind::reply("Accepted", "AD", Tone::Leader, "The acceptor has accepted the value.");
-const NACK: MessageKind = MessageKind::reply(
-    "Nack",
-    "NO",
-    Tone::Bad,
-    "Too late: the acceptor has promised a higher ballot.",
-);
-const HEARTBEAT: MessageKind = MessageKind::request(
-    "Heartbeat",
-    "hb",
-    Tone::Leader,
-    "The leader still leads, and says up to which slot everything is chosen.",
-);
-const ASK: MessageKind =
-    MessageKind::request("Ask", "?", Tone::Follower, "What is chosen from this slot on?");
-const CHOSEN: MessageKind =
-    MessageKind::reply("Chosen", "CH", Tone::Good, "These values are chosen, slot by slot.");
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] =
-        &[PREPARE, PROMISE, ACCEPT, ACCEPTED, NACK, HEARTBEAT, ASK, CHOSEN];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Prepare(..) => &PREPARE,
-            Message::Promise(..) => &PROMISE,
-            Message::Accept { .. } => &ACCEPT,
-            Message::Accepted(..) => &ACCEPTED,
-            Message::Nack { .. } => &NACK,
-            Message::Heartbeat(..) => &HEARTBEAT,
-            Message::Ask(_) => &ASK,
-            Message::Chosen(..) => &CHOSEN,
-        }
-    }
-    fn describe(&self) -> String {
-        match self {
-            Message::Prepare(ballot, first) => {
-                format!("Prepare ballot {ballot} for all slots from {first} on")
-            }
-            Message::Promise(ballot, accepted) => {
-                let accepted = accepted.iter().map(|(slot, accepted)| in_slot(*slot, accepted));
-                format!("Promise ballot {ballot}; accepted: {}", list(accepted, "nothing"))
-            }
-            Message::Accept { ballot, slot, value, .. } => {
-                format!("Accept {value} in slot {slot}, ballot {ballot}")
-            }
-            Message::Accepted(ballot, slot) => format!("Accepted slot {slot}, ballot {ballot}"),
-            Message::Nack { ballot, promised } => {
-                format!("No to ballot {ballot}: {promised} is promised")
-            }
-            Message::Heartbeat(ballot, chosen) => {
-                format!("Ballot {ballot} leads; all is chosen up to slot {chosen}")
-            }
-            Message::Ask(first) => format!("What is chosen from slot {first} on?"),
-            Message::Chosen(first, values) => {
-                format!("Chosen from slot {first} on: {}", list(values, "nothing"))
-            }
-        }
-    }
-}
-
-fn in_slot(slot: Slot, Accepted { ballot, value }: &Accepted) -> String {
+pub fn in_slot(slot: Slot, Accepted { ballot, value }: &Accepted) -> String {
     format!("{slot}:{value} ({ballot})")
 }
 

@@ -20,9 +20,10 @@ use super::ballot::Ballot;
 use super::tally::Tally;
 use crate::common::letter::Letter;
 use engine::sim::{
-    CommandId, Context, Env, Node, NodeId, ParamSpec, Params, Protocol, TimerInfo, Timers,
+    CommandId, Context, Env, Messages, Node, NodeId, ParamSpec, Params, Protocol, Timers,
 };
 pub use params::Propose;
+use show::words;
 
 type Cx<'a> = Context<'a, Synod>;
 type This<'a> = Node<'a, Synod>;
@@ -85,34 +86,42 @@ pub enum Phase {
 }
 
 /// What nodes send each other.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Messages)]
 pub enum Message {
-    /// "Will you take part in this ballot, and in no lower one?"
+    /// Phase 1: will you take part in this ballot, and in no lower one?
+    #[request("P", Candidate)]
+    #[says((ballot) => "Prepare ballot {ballot}")]
     Prepare(Ballot),
-    /// "I will, and this is what I have accepted."
+    /// The acceptor will, and says which proposal it has accepted, if any.
+    #[reply("OK", Candidate)]
+    #[says((ballot, None) => "Promise for ballot {ballot}: I have accepted nothing")]
+    #[says(
+        (ballot, Some(accepted)) => "Promise for ballot {ballot}: I have accepted {}",
+        words(accepted)
+    )]
     Promise(Ballot, Option<Accepted>),
-    /// "Please accept this value."
+    /// Phase 2: please accept this value in this ballot.
+    #[request("A", Leader)]
+    #[says((ballot, value) => "Accept {value} in ballot {ballot}")]
     Accept(Ballot, Letter),
-    /// "I have accepted it."
+    /// The acceptor has accepted the value.
+    #[reply("AD", Leader)]
+    #[says((ballot) => "Accepted in ballot {ballot}")]
     Accepted(Ballot),
-    /// "Too late: I have promised a higher ballot."
+    /// Too late: the acceptor has promised a higher ballot.
+    #[reply("NO", Bad)]
+    #[says("No to ballot {ballot}: I have promised {promised}")]
     Nack { ballot: Ballot, promised: Ballot },
-    /// "This value is chosen."
+    /// A quorum has accepted this value.
+    #[request("CH", Good)]
+    #[says((value) => "{value} is chosen")]
     Chosen(Letter),
 }
 
 /// What a proposer waits for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
+#[timer("retry", "start a new ballot now")]
 pub struct Retry;
-
-impl Timers for Retry {
-    const PLAIN: &'static [(Self, TimerInfo)] =
-        &[(Retry, TimerInfo { name: "retry", action: "start a new ballot now" })];
-
-    fn code(self) -> u32 {
-        0
-    }
-}
 
 impl Protocol for Synod {
     type Stable = Stable;

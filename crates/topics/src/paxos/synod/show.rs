@@ -1,4 +1,4 @@
-//! What single-decree Paxos shows: messages in words, invariants, facts, node views, the ballots.
+//! What single-decree Paxos shows: invariants, facts, node views, the ballots.
 
 use super::params::{PHASE_1, PHASE_2};
 use super::{Accepted, Answer, Message, Phase, Retry, Stable, Synod, Volatile};
@@ -11,74 +11,13 @@ use crate::paxos::sizes;
 use crate::paxos::tally::{Proposal, Tally};
 use engine::sim::{
     Acted, Bindings, Broken, Cell, Cluster, EventMark, Exhibit, Fact, Invariant, Item, ItemKind,
-    Items, Ledger, LedgerRow, MessageKind, Messages, NodeId, NodeView, Observation, Observe, Role,
-    Tone, Trace, Transition, list,
+    Items, Ledger, LedgerRow, NodeId, NodeView, Observation, Observe, Role, Tone, Trace,
+    Transition, list,
 };
 
 type Seen<'a> = Observation<'a, Synod>;
 
-const PREPARE: MessageKind = MessageKind::request(
-    "Prepare",
-    "P",
-    Tone::Candidate,
-    "Phase 1: will you take part in this ballot, and in no lower one?",
-);
-const PROMISE: MessageKind = MessageKind::reply(
-    "Promise",
-    "OK",
-    Tone::Candidate,
-    "The acceptor will, and says which proposal it has accepted, if any.",
-);
-const ACCEPT: MessageKind = MessageKind::request(
-    "Accept",
-    "A",
-    Tone::Leader,
-    "Phase 2: please accept this value in this ballot.",
-);
-const ACCEPTED: MessageKind =
-    MessageKind::reply("Accepted", "AD", Tone::Leader, "The acceptor has accepted the value.");
-const NACK: MessageKind = MessageKind::reply(
-    "Nack",
-    "NO",
-    Tone::Bad,
-    "Too late: the acceptor has promised a higher ballot.",
-);
-const CHOSEN: MessageKind =
-    MessageKind::request("Chosen", "CH", Tone::Good, "A quorum has accepted this value.");
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] = &[PREPARE, PROMISE, ACCEPT, ACCEPTED, NACK, CHOSEN];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Prepare(_) => &PREPARE,
-            Message::Promise(..) => &PROMISE,
-            Message::Accept(..) => &ACCEPT,
-            Message::Accepted(_) => &ACCEPTED,
-            Message::Nack { .. } => &NACK,
-            Message::Chosen(_) => &CHOSEN,
-        }
-    }
-    fn describe(&self) -> String {
-        match self {
-            Message::Prepare(ballot) => format!("Prepare ballot {ballot}"),
-            Message::Promise(ballot, None) => {
-                format!("Promise for ballot {ballot}: I have accepted nothing")
-            }
-            Message::Promise(ballot, Some(accepted)) => {
-                format!("Promise for ballot {ballot}: I have accepted {}", words(accepted))
-            }
-            Message::Accept(ballot, value) => format!("Accept {value} in ballot {ballot}"),
-            Message::Accepted(ballot) => format!("Accepted in ballot {ballot}"),
-            Message::Nack { ballot, promised } => {
-                format!("No to ballot {ballot}: I have promised {promised}")
-            }
-            Message::Chosen(value) => format!("{value} is chosen"),
-        }
-    }
-}
-
-fn words(accepted: &Accepted) -> String {
+pub fn words(accepted: &Accepted) -> String {
     format!("{} in ballot {}", accepted.value, accepted.ballot)
 }
 

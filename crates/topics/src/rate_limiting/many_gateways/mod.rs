@@ -16,9 +16,7 @@ mod show;
 mod store;
 mod tally;
 
-use engine::sim::{
-    CommandId, Context, Env, Node, NodeId, Outcome, ParamSpec, Protocol, TimerInfo, Timers,
-};
+use engine::sim::{CommandId, Context, Env, Node, NodeId, Outcome, ParamSpec, Protocol, Timers};
 use gateway::Gateway;
 use message::Message;
 use params::Arrive;
@@ -53,41 +51,20 @@ pub enum Volatile {
 }
 
 /// What nodes wait for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
     /// Gateway: its next request.
+    #[timer("next request", "let a request arrive now")]
     Next,
     /// Store: the counter expires.
+    #[timer("expiry", "let the counter expire now")]
     Expiry,
     /// Gateway: to report.
+    #[timer("next report", "report now")]
     Report,
     /// Gateway: for the store's answer about that request.
+    #[timer("patience", "stop waiting for the store", first_code = 3)]
     Patience(u32),
-}
-
-/// The codes of [`Timer::Patience`] begin here.
-const PATIENCE_CODES: u32 = 3;
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (Timer::Next, TimerInfo { name: "next request", action: "let a request arrive now" }),
-        (Timer::Expiry, TimerInfo { name: "expiry", action: "let the counter expire now" }),
-        (Timer::Report, TimerInfo { name: "next report", action: "report now" }),
-    ];
-
-    fn code(self) -> u32 {
-        match self {
-            Timer::Next => 0,
-            Timer::Expiry => 1,
-            Timer::Report => 2,
-            Timer::Patience(number) => number.saturating_add(PATIENCE_CODES),
-        }
-    }
-    fn with_argument(code: u32) -> Option<(Self, TimerInfo)> {
-        let number = code.checked_sub(PATIENCE_CODES)?;
-        let info = TimerInfo { name: "patience", action: "stop waiting for the store" };
-        Some((Timer::Patience(number), info))
-    }
 }
 
 impl Protocol for Shared {

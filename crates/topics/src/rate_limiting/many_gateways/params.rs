@@ -1,108 +1,59 @@
 //! What the reader may set, and what a gateway may be sent.
 
 use crate::rate_limiting::limits::Limit;
-use engine::sim::{
-    ArgumentKind, Choices, Commands, Duration, NodeId, Number, ParamSpec, Params, Protects,
-    Request, Switch,
-};
+use engine::sim::{ArgumentKind, Commands, NodeId, Params, Request, params};
 
 /// The invariant of the counter in the store.
 pub const COUNTED: &str = "counted";
 
-pub const PARAMS: &[ParamSpec] = &[
-    ParamSpec::choice(
-        "counting",
-        "Who counts",
-        &[
-            "the store, in one step",
-            "the store, read and written back",
-            "the store, by GCRA",
-            "each gateway, with reports",
-            "each gateway, an equal share",
-        ],
-        "The store can count by itself, or only keep the number. Gateways that count for themselves answer without asking anybody.",
-    ),
-    ParamSpec::number(
-        "limit",
-        "Limit",
-        1..=1_000,
-        "requests",
-        "How many requests all gateways together may let through in a window.",
-    )
-    .with_default(20),
-    ParamSpec::number("window_ms", "Window", 100..=60_000, "ms", "How long a window is.")
-        .with_step(100)
-        .with_default(1_000),
-    ParamSpec::number(
-        "rate_per_s",
-        "Requests",
-        0..=2_000,
-        "a second",
-        "How many requests arrive at all gateways together.",
-    )
-    .with_default(40),
-    ParamSpec::toggle(
-        "uneven",
-        "Uneven load",
-        "Node 1 gets 70% of the requests, and the other gateways share the rest.",
-    ),
-    ParamSpec::number(
-        "patience_ms",
-        "Wait for the store",
-        10..=2_000,
-        "ms",
-        "A gateway that has no answer after this long decides by itself.",
-    )
-    .with_step(10)
-    .with_default(100),
-    ParamSpec::choice(
-        "without_store",
-        "Without an answer",
-        &["let the request through", "refuse the request"],
-        "What a gateway does if the store doesn't answer: fail open, or fail closed.",
-    ),
-    ParamSpec::number(
-        "report_ms",
-        "Time between reports",
-        10..=10_000,
-        "ms",
-        "Gateways that count for themselves tell the store how many requests they let through, and get the total back.",
-    )
-    .with_step(10)
-    .with_default(100),
-    ParamSpec::rule(
-        "compare",
-        "Write only if nothing has changed",
-        Protects::Invariant(COUNTED),
-        "The store takes a new count only if the old one is still what the gateway read (compare-and-set). Without this rule two gateways that \
-         read the same count both write the next one.",
-    ),
-    ParamSpec::rule(
-        "expire_together",
-        "Count and set the expiry in one step",
-        Protects::Against("never-expires"),
-        "The first request of a window also says when its counter expires. Without this rule that is a second command, and a gateway may crash \
-         before it sends it.",
-    ),
-    ParamSpec::rule(
-        "store_clock",
-        "Go by the store's clock",
-        Protects::Against("shut-for-long"),
-        "GCRA takes the time from the store. Without this rule it takes the time from the gateway that asks, and one wrong clock affects all.",
-    ),
-];
+params! {
+    /// The store can count by itself, or only keep the number. Gateways that count for themselves
+    /// answer without asking anybody.
+    COUNTING = counting("Who counts"): choice [
+        "the store, in one step",
+        "the store, read and written back",
+        "the store, by GCRA",
+        "each gateway, with reports",
+        "each gateway, an equal share",
+    ];
 
-const COUNTING: Choices = Choices::named(PARAMS, "counting");
-const LIMIT: Number = Number::named(PARAMS, "limit");
-const WINDOW: Duration = Duration::named(PARAMS, "window_ms");
-const RATE_PER_S: Number = Number::named(PARAMS, "rate_per_s");
-const UNEVEN: Switch = Switch::named(PARAMS, "uneven");
-pub const PATIENCE: Duration = Duration::named(PARAMS, "patience_ms");
-const WITHOUT_STORE: Choices = Choices::named(PARAMS, "without_store");
-pub const REPORT: Duration = Duration::named(PARAMS, "report_ms");
-pub const COMPARE: Switch = Switch::named(PARAMS, "compare");
-pub const EXPIRE_TOGETHER: Switch = Switch::named(PARAMS, "expire_together");
-pub const STORE_CLOCK: Switch = Switch::named(PARAMS, "store_clock");
+    /// How many requests all gateways together may let through in a window.
+    LIMIT = limit("Limit"): 1..=1_000 requests, default 20;
+
+    /// How long a window is.
+    WINDOW = window_ms("Window"): 100..=60_000 ms, step 100, default 1_000;
+
+    /// How many requests arrive at all gateways together.
+    RATE_PER_S = rate_per_s("Requests"): 0..=2_000 "a second", default 40;
+
+    /// Node 1 gets 70% of the requests, and the other gateways share the rest.
+    UNEVEN = uneven("Uneven load"): toggle;
+
+    /// A gateway that has no answer after this long decides by itself.
+    pub PATIENCE = patience_ms("Wait for the store"): 10..=2_000 ms, step 10, default 100;
+
+    /// What a gateway does if the store doesn't answer: fail open, or fail closed.
+    WITHOUT_STORE = without_store("Without an answer"):
+        choice ["let the request through", "refuse the request"];
+
+    /// Gateways that count for themselves tell the store how many requests they let through, and
+    /// get the total back.
+    pub REPORT = report_ms("Time between reports"): 10..=10_000 ms, step 10, default 100;
+
+    /// The store takes a new count only if the old one is still what the gateway read
+    /// (compare-and-set). Without this rule two gateways that read the same count both write the
+    /// next one.
+    pub COMPARE = compare("Write only if nothing has changed"): rule protects COUNTED;
+
+    /// The first request of a window also says when its counter expires. Without this rule that is
+    /// a second command, and a gateway may crash before it sends it.
+    pub EXPIRE_TOGETHER = expire_together("Count and set the expiry in one step"):
+        rule against "never-expires";
+
+    /// GCRA takes the time from the store. Without this rule it takes the time from the gateway
+    /// that asks, and one wrong clock affects all.
+    pub STORE_CLOCK = store_clock("Go by the store's clock"): rule against "shut-for-long";
+}
 
 /// Who counts, and how.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

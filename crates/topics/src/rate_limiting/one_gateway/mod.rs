@@ -14,10 +14,12 @@ mod show;
 
 use super::limits::{Answer, Limit, Limiter, State};
 use engine::sim::{
-    CommandId, Context, Env, Node, NodeId, Outcome, ParamSpec, Protocol, TimerInfo, Timers,
+    CommandId, Context, Env, Messages, Node, NodeId, Outcome, ParamSpec, Protocol, TimerInfo,
+    Timers,
 };
 use params::{RATE_PER_MIN, Retry, SendRequests};
 use record::Record;
+use show::seconds;
 
 type Cx<'a> = Context<'a, OneGateway>;
 
@@ -72,20 +74,22 @@ pub struct Client {
 }
 
 /// What nodes send each other. A request keeps its number when it is sent again.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Messages)]
 pub enum Message {
-    Request {
-        number: u32,
-    },
+    /// A client asks for something.
+    #[request("R", Candidate)]
+    #[says("request {number}")]
+    Request { number: u32 },
+    /// The request is within the limit and went through.
+    ///
     /// `at_us` is when it passed, by the gateway's time.
-    Passed {
-        number: u32,
-        at_us: i64,
-    },
-    Refused {
-        number: u32,
-        retry_us: i64,
-    },
+    #[reply("OK", Good, name = "OK")]
+    #[says("OK: request {number} went through")]
+    Passed { number: u32, at_us: i64 },
+    /// Too Many Requests: the request is over the limit. Retry-After says when it would fit.
+    #[reply("429", Bad, name = "429")]
+    #[says("429 for request {number}: retry after {}", seconds(*retry_us))]
+    Refused { number: u32, retry_us: i64 },
 }
 
 /// What nodes wait for.

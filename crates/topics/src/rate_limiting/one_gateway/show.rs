@@ -1,5 +1,5 @@
-//! What one gateway shows: messages in words, invariants, facts, node views, and what seven limiters make
-//! of the same requests.
+//! What one gateway shows: invariants, facts, node views, and what seven limiters make of the same
+//! requests.
 
 use super::params::{self, BOUND, ISOLATION, Retry};
 use super::record::{Account, Record, gateway};
@@ -7,48 +7,15 @@ use super::{Client, GATEWAY, Gateway, Message, OneGateway, Timer, Volatile, Wait
 use crate::rate_limiting::limits::{Answer, Limit, Limiter, State, busiest_window};
 use engine::sim::{
     Bindings, Broken, Cell, Cells, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind,
-    Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow, MessageKind, Messages, NodeId,
-    NodeView, Observation, Observe, Packed, Params, Point, Role, Scale, Series, Tone, Trace,
-    Transition, list,
+    Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow, NodeId, NodeView, Observation,
+    Observe, Packed, Params, Point, Role, Scale, Series, Tone, Trace, Transition, list,
 };
 use std::ops::Range;
 
 type Seen<'a> = Observation<'a, OneGateway>;
 
-const REQUEST: MessageKind =
-    MessageKind::request("Request", "R", Tone::Candidate, "A client asks for something.");
-const PASSED: MessageKind =
-    MessageKind::reply("OK", "OK", Tone::Good, "The request is within the limit and went through.");
-const REFUSED: MessageKind = MessageKind::reply(
-    "429",
-    "429",
-    Tone::Bad,
-    "Too Many Requests: the request is over the limit. Retry-After says when it would fit.",
-);
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] = &[REQUEST, PASSED, REFUSED];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Request { .. } => &REQUEST,
-            Message::Passed { .. } => &PASSED,
-            Message::Refused { .. } => &REFUSED,
-        }
-    }
-    fn describe(&self) -> String {
-        match self {
-            Message::Request { number } => format!("request {number}"),
-            Message::Passed { number, .. } => format!("OK: request {number} went through"),
-            Message::Refused { number, retry_us } => {
-                format!("429 for request {number}: retry after {}", seconds(*retry_us))
-            }
-        }
-    }
-}
-
 /// "1.25 s".
-fn seconds(us: i64) -> String {
+pub fn seconds(us: i64) -> String {
     format!("{} s", engine::sim::series::number(us as f64 / 1e6))
 }
 

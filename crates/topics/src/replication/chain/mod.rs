@@ -20,9 +20,10 @@ mod rules;
 mod show;
 
 use crate::common::letter::Letter;
-use engine::sim::{CommandId, Context, Env, Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers};
+use engine::sim::{CommandId, Context, Env, Messages, Node, NodeId, ParamSpec, Protocol, Timers};
 use ghost::Ghost;
 use params::Command;
+use show::{order, text};
 
 type Cx<'a> = Context<'a, Chain>;
 type This<'a> = Node<'a, Chain>;
@@ -72,54 +73,48 @@ pub struct Volatile {
 }
 
 /// What nodes send each other.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Messages)]
 pub enum Message {
-    /// To the successor: the updates after that position, in this version of the chain.
+    /// Updates for the next server of the chain: all that may not have reached the tail.
+    ///
+    /// They follow the position `after`, in this version of the chain.
+    #[request("F", Leader)]
+    #[says("Forward after position {after}: {}", text(updates))]
     Forward { version: u32, after: Position, updates: Vec<Update> },
-    /// To the predecessor: complete up to here.
+    /// The tail has the updates up to here.
+    #[reply("ok", Leader)]
+    #[says((position) => "The tail has everything up to position {position}")]
     Ack(Position),
-    /// To the tail: up to where is everything complete?
+    /// A server asks the tail up to where all updates are complete.
+    #[request("?", Follower)]
+    #[says("Up to where is everything complete?")]
     Ask(CommandId),
-    /// Up to here.
+    /// Complete up to here.
+    #[reply("C", Follower)]
+    #[says((_, position) => "Complete up to position {position}")]
     Complete(CommandId, Position),
-    /// To the master: I am there.
+    /// A server tells the master that it is there.
+    #[request("hb", Neutral)]
+    #[says("I am there")]
     Alive,
-    /// From the master: this is the chain.
+    /// The master says who is in the chain, and renews the lease of a server.
+    #[reply("M", Neutral)]
+    #[says((servers) => "The chain is {}, version {}", order(&servers.order), servers.version)]
     Configure(Servers),
 }
 
 /// What nodes wait for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
     /// A server: time for the next sign of life.
+    #[timer("sign of life", "tell the master now")]
     Alive,
     /// A server: an answer from the master.
+    #[timer("lease", "let the lease end now")]
     Lease,
     /// The master: a sign of life from that server.
+    #[timer("patience", "take the silent server out now", first_code = 16)]
     Silence(NodeId),
-}
-
-/// The code of the first server's timer at the master.
-const FIRST: u32 = 16;
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (Timer::Alive, TimerInfo { name: "sign of life", action: "tell the master now" }),
-        (Timer::Lease, TimerInfo { name: "lease", action: "let the lease end now" }),
-    ];
-
-    fn code(self) -> u32 {
-        match self {
-            Timer::Alive => 0,
-            Timer::Lease => 1,
-            Timer::Silence(server) => FIRST + u32::from(server.0),
-        }
-    }
-    fn with_argument(code: u32) -> Option<(Self, TimerInfo)> {
-        let server = u16::try_from(code.checked_sub(FIRST)?).ok()?;
-        let info = TimerInfo { name: "patience", action: "take the silent server out now" };
-        Some((Timer::Silence(NodeId(server)), info))
-    }
 }
 
 /// The node that configures the chain.

@@ -1,5 +1,4 @@
-//! What chain replication shows: messages in words, facts, node views, and the histories in the order of
-//! the chain.
+//! What chain replication shows: facts, node views, and the histories in the order of the chain.
 
 use super::ghost::{self, Ghost, servers};
 use super::params::LEASE;
@@ -7,8 +6,8 @@ use super::{Chain, Message, Position, Stable, Timer, Update, Volatile, end, mast
 use crate::replication::several;
 use engine::sim::{
     Acted, Bindings, Cell, Cluster, CommandId, EventMark, Exhibit, Fact, Invariant, Layout, Ledger,
-    LedgerRow, MessageKind, Messages, NodeId, NodeView, Observation, Observe, Params, Role, Status,
-    Tone, Trace, Transition, yes_no,
+    LedgerRow, NodeId, NodeView, Observation, Observe, Params, Role, Status, Tone, Trace,
+    Transition, yes_no,
 };
 
 type Seen<'a> = Observation<'a, Chain>;
@@ -18,66 +17,8 @@ const POSITIONS_MAX: Position = 11;
 /// The last letters that a server shows on the stage.
 const BADGE_MAX: usize = 6;
 
-const FORWARD: MessageKind = MessageKind::request(
-    "Forward",
-    "F",
-    Tone::Leader,
-    "Updates for the next server of the chain: all that may not have reached the tail.",
-);
-const ACK: MessageKind =
-    MessageKind::reply("Ack", "ok", Tone::Leader, "The tail has the updates up to here.");
-const ASK: MessageKind = MessageKind::request(
-    "Ask",
-    "?",
-    Tone::Follower,
-    "A server asks the tail up to where all updates are complete.",
-);
-const COMPLETE: MessageKind =
-    MessageKind::reply("Complete", "C", Tone::Follower, "Complete up to here.");
-const ALIVE: MessageKind = MessageKind::request(
-    "Alive",
-    "hb",
-    Tone::Neutral,
-    "A server tells the master that it is there.",
-);
-const CONFIGURE: MessageKind = MessageKind::reply(
-    "Configure",
-    "M",
-    Tone::Neutral,
-    "The master says who is in the chain, and renews the lease of a server.",
-);
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] = &[FORWARD, ACK, ASK, COMPLETE, ALIVE, CONFIGURE];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Forward { .. } => &FORWARD,
-            Message::Ack(_) => &ACK,
-            Message::Ask(_) => &ASK,
-            Message::Complete(..) => &COMPLETE,
-            Message::Alive => &ALIVE,
-            Message::Configure(_) => &CONFIGURE,
-        }
-    }
-    fn describe(&self) -> String {
-        match self {
-            Message::Forward { after, updates, .. } => {
-                format!("Forward after position {after}: {}", text(updates))
-            }
-            Message::Ack(position) => format!("The tail has everything up to position {position}"),
-            Message::Ask(_) => "Up to where is everything complete?".to_owned(),
-            Message::Complete(_, position) => format!("Complete up to position {position}"),
-            Message::Alive => "I am there".to_owned(),
-            Message::Configure(servers) => {
-                format!("The chain is {}, version {}", order(&servers.order), servers.version)
-            }
-        }
-    }
-}
-
 /// "ABC".
-fn text(history: &[Update]) -> String {
+pub fn text(history: &[Update]) -> String {
     if history.is_empty() {
         return "nothing".to_owned();
     }
@@ -85,7 +26,7 @@ fn text(history: &[Update]) -> String {
 }
 
 /// "0 → 1 → 2".
-fn order(servers: &[NodeId]) -> String {
+pub fn order(servers: &[NodeId]) -> String {
     let names: Vec<String> = servers.iter().map(ToString::to_string).collect();
     names.join(" → ")
 }

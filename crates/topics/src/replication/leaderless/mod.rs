@@ -25,9 +25,9 @@ mod show;
 use crate::common::letter::Letter;
 use engine::sim::sorted::SortedMap;
 use engine::sim::{
-    CommandId, Context, Env, Node, NodeId, ParamSpec, Params, Protocol, TimerInfo, Timers,
+    CommandId, Context, Env, Messages, Node, NodeId, ParamSpec, Params, Protocol, TimerInfo, Timers,
 };
-use ghost::Ghost;
+use ghost::{Ghost, value};
 use meter::Meter;
 use params::Command;
 
@@ -104,23 +104,44 @@ pub struct Answered {
 }
 
 /// What nodes send each other. An answer names the request that it is for.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Messages)]
 pub enum Message {
-    /// "Store this", for another node if one is named.
+    /// Store this value.
+    ///
+    /// It is for another node if one is named.
+    #[request("P", Leader)]
+    #[says((_, record, None) => "Store {}", record.value)]
+    #[says(
+        (_, record, Some(home)) => "Store {} for node {home}, which doesn't answer", record.value
+    )]
     Put(u32, Record, Option<NodeId>),
-    /// "I have."
+    /// The node has stored the value.
+    #[reply("ok", Leader)]
+    #[says("Stored")]
     Stored(u32),
-    /// "What do you have?"
+    /// Send your copy.
+    #[request("G", Follower)]
+    #[says("What do you have?")]
     Get(u32),
-    /// "This."
+    /// A node's copy.
+    #[reply("C", Follower)]
+    #[says((_, record) => "I have {}", value(*record))]
     Copy(u32, Option<Record>),
-    /// "Your copy is old. This is newer."
+    /// This is newer than your copy.
+    #[request("R", Good)]
+    #[says((record) => "{} is newer than your copy", record.value)]
     Repair(Record),
-    /// "I kept this for you."
+    /// A stand-in delivers what it kept for a home node.
+    #[request("H", Good)]
+    #[says((record) => "I kept {} for you", record.value)]
     Handoff(Record),
-    /// "I have it now."
+    /// The home node has it, so the stand-in may forget it.
+    #[reply("ok", Good)]
+    #[says((record) => "I have {} now", record.value)]
     Taken(Record),
-    /// "This is my copy. Is yours newer?"
+    /// Two home nodes compare their copies.
+    #[request("=", Neutral)]
+    #[says((record) => "I have {}. Is yours newer?", value(*record))]
     Compare(Option<Record>),
 }
 

@@ -1,5 +1,4 @@
-//! What replication without a leader shows: messages in words, invariants, facts, the copies, and how
-//! stale reads are.
+//! What replication without a leader shows: invariants, facts, the copies, and how stale reads are.
 
 use super::ghost::{Ghost, Stale, value};
 use super::meter::{STEP_MS, STEPS};
@@ -9,8 +8,8 @@ use crate::replication::theory::stale_probability;
 use engine::sim::series::number;
 use engine::sim::{
     Acted, Bindings, Cell, Choice, Cluster, Curve, Drawn, EventMark, Exhibit, Fact, Guide,
-    GuideKind, Invariant, Ledger, LedgerRow, MessageKind, Messages, NodeId, NodeView, Observation,
-    Observe, Point, Role, Scale, Series, Tone, Trace, Transition, list,
+    GuideKind, Invariant, Ledger, LedgerRow, NodeId, NodeView, Observation, Observe, Point, Role,
+    Scale, Series, Tone, Trace, Transition, list,
 };
 
 type Seen<'a> = Observation<'a, Leaderless>;
@@ -22,61 +21,6 @@ const BEHIND_US: u64 = 5_000_000;
 const MEASURED: u32 = 1_000;
 /// and those that begin this many steps later are set beside them.
 const LATER: u32 = 2;
-
-const PUT: MessageKind = MessageKind::request("Put", "P", Tone::Leader, "Store this value.");
-const STORED: MessageKind =
-    MessageKind::reply("Stored", "ok", Tone::Leader, "The node has stored the value.");
-const GET: MessageKind = MessageKind::request("Get", "G", Tone::Follower, "Send your copy.");
-const COPY: MessageKind = MessageKind::reply("Copy", "C", Tone::Follower, "A node's copy.");
-const REPAIR: MessageKind =
-    MessageKind::request("Repair", "R", Tone::Good, "This is newer than your copy.");
-const HANDOFF: MessageKind = MessageKind::request(
-    "Handoff",
-    "H",
-    Tone::Good,
-    "A stand-in delivers what it kept for a home node.",
-);
-const TAKEN: MessageKind = MessageKind::reply(
-    "Taken",
-    "ok",
-    Tone::Good,
-    "The home node has it, so the stand-in may forget it.",
-);
-const COMPARE: MessageKind =
-    MessageKind::request("Compare", "=", Tone::Neutral, "Two home nodes compare their copies.");
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] =
-        &[PUT, STORED, GET, COPY, REPAIR, HANDOFF, TAKEN, COMPARE];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Put(..) => &PUT,
-            Message::Stored(_) => &STORED,
-            Message::Get(_) => &GET,
-            Message::Copy(..) => &COPY,
-            Message::Repair(_) => &REPAIR,
-            Message::Handoff(_) => &HANDOFF,
-            Message::Taken(_) => &TAKEN,
-            Message::Compare(_) => &COMPARE,
-        }
-    }
-    fn describe(&self) -> String {
-        match self {
-            Message::Put(_, record, None) => format!("Store {}", record.value),
-            Message::Put(_, record, Some(home)) => {
-                format!("Store {} for node {home}, which doesn't answer", record.value)
-            }
-            Message::Stored(_) => "Stored".to_owned(),
-            Message::Get(_) => "What do you have?".to_owned(),
-            Message::Copy(_, record) => format!("I have {}", value(*record)),
-            Message::Repair(record) => format!("{} is newer than your copy", record.value),
-            Message::Handoff(record) => format!("I kept {} for you", record.value),
-            Message::Taken(record) => format!("I have {} now", record.value),
-            Message::Compare(record) => format!("I have {}. Is yours newer?", value(*record)),
-        }
-    }
-}
 
 impl Observe for Leaderless {
     const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {

@@ -14,8 +14,8 @@ pub mod tree;
 
 use engine::sim::sorted::SortedMap;
 use engine::sim::{
-    CommandId, Context, Env, Node, NodeId, Outcome, Packed, ParamSpec, Protocol, TimerInfo, Timers,
-    Transition,
+    CommandId, Context, Env, Messages, Node, NodeId, Outcome, Packed, ParamSpec, Protocol, Timers,
+    Transition, list,
 };
 use params::{COMPARE, NEWER, TREE, Write, keys, wrong};
 use tree::Place;
@@ -49,26 +49,25 @@ pub struct Sent {
 }
 
 /// What nodes send each other.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Messages)]
 pub enum Message {
-    /// "These are my hashes of these nodes of the tree."
+    /// Hashes of some nodes of the tree, to be compared.
+    #[request("H", Follower)]
+    #[says((hashes) => "{} hashes", hashes.len())]
     Hashes(Vec<(Place, u32)>),
-    /// "This is my version of these keys."
+    /// Keys with their versions: the newer ones win.
+    #[request("K", Good)]
+    #[says((keys) if keys.len() > 4 => "{} keys with their versions", keys.len())]
+    #[says(
+        (keys) => list(keys.iter().map(|(key, version)| format!("key {key}, version {version}")), "")
+    )]
     Keys(Vec<(u32, u64)>),
 }
 
 /// When the next comparison begins.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
+#[timer("anti-entropy", "compare copies now")]
 pub struct Compare;
-
-impl Timers for Compare {
-    const PLAIN: &'static [(Self, TimerInfo)] =
-        &[(Compare, TimerInfo { name: "anti-entropy", action: "compare copies now" })];
-
-    fn code(self) -> u32 {
-        0
-    }
-}
 
 /// The latest version of each key that was ever written.
 #[derive(Clone, PartialEq, Hash, Debug, Default)]

@@ -1,47 +1,30 @@
 //! What the reader may set, and what a client may ask.
 
 use engine::sim::hash::{finish, fold};
-use engine::sim::{
-    ArgumentKind, Choices, CommandCall, Commands, Duration, Number, ParamSpec, Params, Protects,
-    Request, Switch,
-};
+use engine::sim::{ArgumentKind, CommandCall, Commands, Params, Request, params};
 
 /// The newest version of a key is never lost.
 pub const KEPT: &str = "newest-kept";
 const KEYS: &[&str] = &["1,024", "256", "64", "16"];
 
-pub const PARAMS: &[ParamSpec] = &[
-    ParamSpec::choice("keys", "Keys", KEYS, "How many keys each copy has. Read at the start of a run."),
-    ParamSpec::number(
-        "wrong",
-        "Keys that differ at the start",
-        0..=50,
-        "",
-        "Node 0 has a newer version of this many keys. Read at the start of a run.",
-    )
-    .with_default(1),
-    ParamSpec::number("compare_ms", "Time between comparisons", 100..=20_000, "ms", "How often each node compares its copy with the next node's.")
-        .with_step(100)
-        .with_default(1_000),
-    ParamSpec::toggle(
-        "tree",
-        "Compare by a tree of hashes",
-        "Two nodes compare the root first, and then only what is below hashes that differ. Turned off, they send each other every key.",
-    )
-    .with_default(1),
-    ParamSpec::rule(
-        "newer",
-        "Keep the newer version",
-        Protects::Invariant(KEPT),
-        "Where two copies differ, the newer version wins. Without this rule a node takes over whatever it is sent.",
-    ),
-];
+params! {
+    /// How many keys each copy has. Read at the start of a run.
+    COUNT = keys("Keys"): choice KEYS;
 
-const COUNT: Choices = Choices::named(PARAMS, "keys");
-const WRONG: Number = Number::named(PARAMS, "wrong");
-pub const COMPARE: Duration = Duration::named(PARAMS, "compare_ms");
-pub const TREE: Switch = Switch::named(PARAMS, "tree");
-pub const NEWER: Switch = Switch::named(PARAMS, "newer");
+    /// Node 0 has a newer version of this many keys. Read at the start of a run.
+    WRONG = wrong("Keys that differ at the start"): 0..=50, default 1;
+
+    /// How often each node compares its copy with the next node's.
+    pub COMPARE = compare_ms("Time between comparisons"): 100..=20_000 ms, step 100, default 1_000;
+
+    /// Two nodes compare the root first, and then only what is below hashes that differ. Turned
+    /// off, they send each other every key.
+    pub TREE = tree("Compare by a tree of hashes"): toggle, default on;
+
+    /// Where two copies differ, the newer version wins. Without this rule a node takes over
+    /// whatever it is sent.
+    pub NEWER = newer("Keep the newer version"): rule protects KEPT;
+}
 
 /// How many keys there are: a power of two.
 pub fn keys(params: &Params) -> u32 {

@@ -1,48 +1,17 @@
-//! What anti-entropy with a tree shows: messages in words, the invariant, facts, the tree as far as it was
-//! compared, and what crossed the network.
+//! What anti-entropy with a tree shows: the invariant, facts, the tree as far as it was compared,
+//! and what crossed the network.
 
 use super::params::{KEPT, TREE};
 use super::tree::{self, Place};
 use super::{Compare, Copy, Latest, Merkle, Message, Sent};
 use engine::sim::sorted::SortedMap;
 use engine::sim::{
-    Acted, Bindings, Broken, Cell, Cluster, Exhibit, Fact, Invariant, Ledger, LedgerRow,
-    MessageKind, Messages, NodeId, NodeView, Observe, Role, Tone, Trace, Transition, list,
+    Acted, Bindings, Broken, Cell, Cluster, Exhibit, Fact, Invariant, Ledger, LedgerRow, NodeId,
+    NodeView, Observe, Role, Tone, Trace, Transition,
 };
 
 /// The most hashes of a level that the page shows.
 const SHOWN_MAX: usize = 20;
-
-const HASHES: MessageKind = MessageKind::request(
-    "Hashes",
-    "H",
-    Tone::Follower,
-    "Hashes of some nodes of the tree, to be compared.",
-);
-const KEYS: MessageKind =
-    MessageKind::request("Keys", "K", Tone::Good, "Keys with their versions: the newer ones win.");
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] = &[HASHES, KEYS];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Hashes(_) => &HASHES,
-            Message::Keys(_) => &KEYS,
-        }
-    }
-    fn describe(&self) -> String {
-        match self {
-            Message::Hashes(hashes) => format!("{} hashes", hashes.len()),
-            Message::Keys(keys) if keys.len() <= 4 => {
-                let keys =
-                    keys.iter().map(|(key, version)| format!("key {key}, version {version}"));
-                list(keys, "")
-            }
-            Message::Keys(keys) => format!("{} keys with their versions", keys.len()),
-        }
-    }
-}
 
 impl Observe for Merkle {
     const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {

@@ -18,10 +18,11 @@ use crate::common::versions::{Versions, join};
 use basket::{Basket, Items, shown};
 use engine::sim::sorted::SortedSet;
 use engine::sim::{
-    Choice, CommandId, Commands, Context, Env, Node, NodeId, Outcome, ParamSpec, Params, Protocol,
-    TimerInfo, Timers, Transition,
+    Choice, CommandId, Commands, Context, Env, Messages, Node, NodeId, Outcome, ParamSpec, Params,
+    Protocol, Timers, Transition, list,
 };
 use params::{Change, REPEAT, VECTORS};
+use show::{vector, words};
 
 type Cx<'a> = Context<'a, MultiLeader>;
 type This<'a> = Node<'a, MultiLeader>;
@@ -38,22 +39,24 @@ pub struct Replica {
     pub heard: Vec<u32>,
 }
 
-/// "This is my basket."
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+/// All versions of the basket that a leader has.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Messages)]
+#[request("B", Leader, name = "Basket")]
+#[says((replica) => "My basket: {}", versions_in_words(replica))]
 pub struct Message(pub Replica);
 
-/// When the basket is sent again.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Repeat;
-
-impl Timers for Repeat {
-    const PLAIN: &'static [(Self, TimerInfo)] =
-        &[(Repeat, TimerInfo { name: "repeat", action: "send the basket again now" })];
-
-    fn code(self) -> u32 {
-        0
-    }
+fn versions_in_words(replica: &Replica) -> String {
+    let versions = replica.versions.all().iter();
+    list(
+        versions.map(|(basket, seen)| format!("{} {}", words(&basket.items), vector(seen))),
+        "empty",
+    )
 }
+
+/// When the basket is sent again.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
+#[timer("repeat", "send the basket again now")]
+pub struct Repeat;
 
 /// Items that some client removed and nobody has added since.
 #[derive(Clone, PartialEq, Hash, Debug, Default)]

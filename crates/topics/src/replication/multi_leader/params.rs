@@ -1,8 +1,6 @@
 //! What the reader may set, and what a client may ask.
 
-use engine::sim::{
-    ArgumentKind, Choices, Commands, Duration, ParamSpec, Protects, Request, Switch,
-};
+use engine::sim::{ArgumentKind, Commands, Request, params};
 
 /// A write is gone only if a later one replaced it.
 pub const KEPT: &str = "no-silent-loss";
@@ -12,42 +10,24 @@ pub const CONVERGE: &str = "baskets-agree";
 /// The longest name of an item, in letters.
 const ITEM_MAX: usize = 12;
 
-pub const PARAMS: &[ParamSpec] = &[
-    ParamSpec::choice(
-        "handler",
-        "When versions conflict, show",
-        &["the union", "the latest version", "what all versions share"],
-        "Two leaders may change the basket at the same time, without knowing of each other. This decides what a client sees of the two versions. \
-         Its next change replaces both.",
-    ),
-    ParamSpec::number(
-        "repeat_ms",
-        "Time between repeats",
-        100..=20_000,
-        "ms",
-        "Each leader sends every change at once, and repeats its basket this often, in case a message was lost.",
-    )
-    .with_step(100)
-    .with_default(1_000),
-    ParamSpec::rule(
-        "vectors",
-        "Compare version vectors",
-        Protects::Invariant(KEPT),
-        "A version replaces only those that it has seen, and coexists with the others. Without \
-         this rule a node keeps only the version with the latest timestamp.",
-    ),
-    ParamSpec::rule(
-        "same",
-        "Merge the same way everywhere",
-        Protects::Invariant(CONVERGE),
-        "What a client sees depends only on the versions. Without this rule each leader prefers the version that it took itself.",
-    ),
-];
+params! {
+    /// Two leaders may change the basket at the same time, without knowing of each other. This
+    /// decides what a client sees of the two versions. Its next change replaces both.
+    pub HANDLER = handler("When versions conflict, show"):
+        choice ["the union", "the latest version", "what all versions share"];
 
-pub const HANDLER: Choices = Choices::named(PARAMS, "handler");
-pub const REPEAT: Duration = Duration::named(PARAMS, "repeat_ms");
-pub const VECTORS: Switch = Switch::named(PARAMS, "vectors");
-pub const SAME: Switch = Switch::named(PARAMS, "same");
+    /// Each leader sends every change at once, and repeats its basket this often, in case a message
+    /// was lost.
+    pub REPEAT = repeat_ms("Time between repeats"): 100..=20_000 ms, step 100, default 1_000;
+
+    /// A version replaces only those that it has seen, and coexists with the others. Without this
+    /// rule a node keeps only the version with the latest timestamp.
+    pub VECTORS = vectors("Compare version vectors"): rule protects KEPT;
+
+    /// What a client sees depends only on the versions. Without this rule each leader prefers the
+    /// version that it took itself.
+    pub SAME = same("Merge the same way everywhere"): rule protects CONVERGE;
+}
 
 /// What clients ask.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

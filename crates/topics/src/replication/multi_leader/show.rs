@@ -1,43 +1,22 @@
-//! What replication with several leaders shows: messages in words, invariants, facts, and the versions
-//! of the basket at each node.
+//! What replication with several leaders shows: invariants, facts, and the versions of the basket
+//! at each node.
 
 use super::basket::{Basket, Items};
 use super::params::{CONVERGE, KEPT, VECTORS};
 use super::{Message, MultiLeader, Removed, Repeat, Replica};
 use crate::common::versions::at_most;
 use engine::sim::{
-    Acted, Bindings, Broken, Cell, Cluster, Exhibit, Fact, Invariant, Ledger, LedgerRow,
-    MessageKind, Messages, NodeId, NodeView, Observe, Role, Tone, Trace, Transition, capital, list,
+    Acted, Bindings, Broken, Cell, Cluster, Exhibit, Fact, Invariant, Ledger, LedgerRow, NodeId,
+    NodeView, Observe, Role, Tone, Trace, Transition, capital, list,
 };
 
-const BASKET: MessageKind = MessageKind::request(
-    "Basket",
-    "B",
-    Tone::Leader,
-    "All versions of the basket that a leader has.",
-);
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] = &[BASKET];
-
-    fn kind(&self) -> &'static MessageKind {
-        &BASKET
-    }
-    fn describe(&self) -> String {
-        let versions = self.0.versions.all().iter();
-        let versions =
-            versions.map(|(basket, seen)| format!("{} {}", words(&basket.items), vector(seen)));
-        format!("My basket: {}", list(versions, "empty"))
-    }
-}
-
 /// "{eggs, milk}".
-fn words(items: &Items) -> String {
+pub fn words(items: &Items) -> String {
     format!("{{{}}}", list(items.iter(), ""))
 }
 
 /// "(2, 0, 1)".
-fn vector(counts: &[u32]) -> String {
+pub fn vector(counts: &[u32]) -> String {
     format!("({})", list(counts, ""))
 }
 

@@ -23,7 +23,7 @@ mod show;
 use crate::common::letter::Letter;
 use crate::common::samples::Samples;
 use engine::sim::{
-    CommandId, Context, Env, Node, NodeId, Outcome, ParamSpec, Params, Protocol, TimerInfo, Timers,
+    CommandId, Context, Env, Node, NodeId, Outcome, ParamSpec, Params, Protocol, Timers,
 };
 use ghost::Ghost;
 use params::Command;
@@ -122,32 +122,23 @@ pub enum Message {
 }
 
 /// What nodes wait for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
     /// A follower: a sign of life from the leader.
+    #[timer("patience", "take over now")]
     Patience,
     /// A leader: time for the next sign of life.
+    #[timer("heartbeat", "send the heartbeat now")]
     Heartbeat,
     /// A leader: an answer from its followers.
+    #[timer("contact", "lose contact now")]
     Contact,
     /// A leader that does not wait forever: enough acknowledgments.
+    #[timer("semi-sync timeout", "stop waiting now")]
     GiveUp,
     /// A leader: the next write of its other clients.
+    #[timer("next write", "write now")]
     Stream,
-}
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (Timer::Patience, TimerInfo { name: "patience", action: "take over now" }),
-        (Timer::Heartbeat, TimerInfo { name: "heartbeat", action: "send the heartbeat now" }),
-        (Timer::Contact, TimerInfo { name: "contact", action: "lose contact now" }),
-        (Timer::GiveUp, TimerInfo { name: "semi-sync timeout", action: "stop waiting now" }),
-        (Timer::Stream, TimerInfo { name: "next write", action: "write now" }),
-    ];
-
-    fn code(self) -> u32 {
-        self as u32
-    }
 }
 
 impl Protocol for SingleLeader {

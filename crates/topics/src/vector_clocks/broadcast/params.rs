@@ -1,6 +1,6 @@
 //! What the reader may set, and what a client may ask.
 
-use engine::sim::{ArgumentKind, Choices, Commands, ParamSpec, Params, Protects, Request, Switch};
+use engine::sim::{ArgumentKind, Commands, Params, Request, params};
 
 /// The posts of one author are read in the order in which they were written.
 pub const FIFO_ORDER: &str = "fifo-order";
@@ -38,55 +38,35 @@ impl Order {
     }
 }
 
-pub const PARAMS: &[ParamSpec] = &[
-    ParamSpec::choice(
-        "order",
-        "Order of posts",
-        &["at once", "FIFO", "causal", "total, by a sequencer", "total, by acknowledgements"],
-        "When a node may read a post that has arrived. Read at the start of a run.",
-    )
-    .with_default(2),
-    ParamSpec::toggle(
-        "answers",
-        "Node 1 answers questions",
-        "Node 1 writes “I do.” as soon as it has read a post that ends with a question mark.",
-    )
-    .with_default(1),
-    ParamSpec::rule(
-        "authors_order",
-        "Wait for the author's earlier posts",
-        Protects::Invariant(FIFO_ORDER),
-        "A node reads a post only after all earlier posts by the same author. Without this rule two posts by one author may swap places.",
-    ),
-    ParamSpec::rule(
-        "wait_for_causes",
-        "Wait for what the author had read",
-        Protects::Invariant(CAUSAL_ORDER),
-        "A node reads a post only after everything that its author had read before writing it. Without this rule an answer may come before its \
-         question.",
-    ),
-    ParamSpec::rule(
-        "follow_numbers",
-        "Follow the sequencer's numbers",
-        Protects::Invariant(TOTAL_ORDER),
-        "A node reads the posts in the order of their numbers. Without this rule it reads them as they arrive, and others may read them in \
-         another order.",
-    ),
-    ParamSpec::rule(
-        "hear_from_all",
-        "Wait until all have acknowledged",
-        Protects::Invariant(TOTAL_ORDER),
-        "A node reads the post with the lowest Lamport stamp only when every other node has sent it a higher stamp. Without this rule a post \
-         with a lower stamp may still be on its way.",
-    ),
-];
+params! {
+    /// When a node may read a post that has arrived. Read at the start of a run.
+    ORDER = order("Order of posts"):
+        choice ["at once", "FIFO", "causal", "total, by a sequencer", "total, by acknowledgements"],
+        default "causal";
 
-const ORDER: Choices = Choices::named(PARAMS, "order");
-pub const ANSWERS: Switch = Switch::named(PARAMS, "answers");
-pub const AUTHORS_ORDER: Switch = Switch::named(PARAMS, "authors_order");
-pub const WAIT_FOR_CAUSES: Switch = Switch::named(PARAMS, "wait_for_causes");
-pub const FOLLOW_NUMBERS: Switch = Switch::named(PARAMS, "follow_numbers");
-pub const HEAR_FROM_ALL: Switch = Switch::named(PARAMS, "hear_from_all");
+    /// Node 1 writes “I do.” as soon as it has read a post that ends with a question mark.
+    pub ANSWERS = answers("Node 1 answers questions"): toggle, default on;
+
+    /// A node reads a post only after all earlier posts by the same author. Without this rule two
+    /// posts by one author may swap places.
+    pub AUTHORS_ORDER = authors_order("Wait for the author's earlier posts"):
+        rule protects FIFO_ORDER;
+
+    /// A node reads a post only after everything that its author had read before writing it.
+    /// Without this rule an answer may come before its question.
+    pub WAIT_FOR_CAUSES = wait_for_causes("Wait for what the author had read"):
+        rule protects CAUSAL_ORDER;
+
+    /// A node reads the posts in the order of their numbers. Without this rule it reads them as
+    /// they arrive, and others may read them in another order.
+    pub FOLLOW_NUMBERS = follow_numbers("Follow the sequencer's numbers"):
+        rule protects TOTAL_ORDER;
+
+    /// A node reads the post with the lowest Lamport stamp only when every other node has sent it a
+    /// higher stamp. Without this rule a post with a lower stamp may still be on its way.
+    pub HEAR_FROM_ALL = hear_from_all("Wait until all have acknowledged"):
+        rule protects TOTAL_ORDER;
+}
 
 /// The order that the reader has chosen.
 pub fn order(params: &Params) -> Order {

@@ -16,7 +16,7 @@ mod rules;
 pub mod show;
 
 use super::vector::Vector;
-use engine::sim::{CommandId, Context, Env, Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers};
+use engine::sim::{CommandId, Context, Env, Messages, Node, NodeId, ParamSpec, Protocol, Timers};
 pub use params::Deed;
 use past::Past;
 
@@ -40,8 +40,10 @@ pub struct Stable {
     pub left: u32,
 }
 
-/// What nodes send each other: nothing but the stamps of the sending.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+/// Carries its send event's Lamport stamp and vector.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Messages)]
+#[request("m", Follower)]
+#[says("Message stamped {lamport} and {vector}")]
 pub struct Message {
     /// Which event of its sender sent it, from 1.
     pub event: u32,
@@ -50,17 +52,9 @@ pub struct Message {
 }
 
 /// What a node waits for: the next event of its own.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
+#[timer("next event", "let something happen now")]
 pub struct NextEvent;
-
-impl Timers for NextEvent {
-    const PLAIN: &'static [(Self, TimerInfo)] =
-        &[(NextEvent, TimerInfo { name: "next event", action: "let something happen now" })];
-
-    fn code(self) -> u32 {
-        0
-    }
-}
 
 impl Protocol for Clocks {
     type Stable = Stable;

@@ -1,8 +1,6 @@
 //! What the reader may set, and what a client may ask.
 
-use engine::sim::{
-    ArgumentKind, Commands, Duration, NodeId, Number, ParamSpec, Protects, Request, Switch,
-};
+use engine::sim::{ArgumentKind, Commands, NodeId, ParamSpec, Protects, Request, params};
 
 /// If an event happened before another, its Lamport stamp is lower.
 pub const CLOCK_CONDITION: &str = "clock-condition";
@@ -18,55 +16,28 @@ pub const MERGE_RULE: ParamSpec = ParamSpec::rule(
          different nodes look concurrent.",
 );
 
-pub const PARAMS: &[ParamSpec] = &[
-    ParamSpec::number(
-        "events",
-        "Events of each node",
-        0..=200,
-        "events",
-        "How many events each node generates on its own, the messages it sends included. Read at the start of a run.",
-    )
-    .with_default(4),
-    ParamSpec::number(
-        "pause_ms",
-        "Pause between events",
-        10..=1_000,
-        "ms",
-        "How long a node waits until its next event, on average.",
-    )
-    .with_step(10)
-    .with_default(100),
-    ParamSpec::number(
-        "send_percent",
-        "Events that send a message",
-        0..=100,
-        "%",
-        "How many of a node's own events send a message to some other node. The rest stay inside the node.",
-    )
-    .with_step(10)
-    .with_default(50),
-    ParamSpec::rule(
-        "take_max",
-        "Move the clock past each message",
-        Protects::Invariant(CLOCK_CONDITION),
-        "A node that receives a message sets its Lamport clock at least to the stamp of the message. Without this rule a message can arrive \
-         before it was sent, by the stamps.",
-    ),
-    MERGE_RULE,
-    ParamSpec::rule(
-        "count_receipts",
-        "Count receipts as events",
-        Protects::Invariant(CLOCK_CONDITION),
-        "Both clocks count the receipt of a message. Without this rule a message can have the same stamp when it is sent and when it arrives.",
-    ),
-];
+params! {
+    /// How many events each node generates on its own, the messages it sends included. Read at the
+    /// start of a run.
+    pub EVENTS = events("Events of each node"): 0..=200 events, default 4;
 
-pub const EVENTS: Number = Number::named(PARAMS, "events");
-pub const PAUSE: Duration = Duration::named(PARAMS, "pause_ms");
-pub const SEND_PERCENT: Number = Number::named(PARAMS, "send_percent");
-pub const TAKE_MAX: Switch = Switch::named(PARAMS, "take_max");
-pub const MERGE_VECTORS: Switch = Switch::named(PARAMS, "merge_vectors");
-pub const COUNT_RECEIPTS: Switch = Switch::named(PARAMS, "count_receipts");
+    /// How long a node waits until its next event, on average.
+    pub PAUSE = pause_ms("Pause between events"): 10..=1_000 ms, step 10, default 100;
+
+    /// How many of a node's own events send a message to some other node. The rest stay inside the
+    /// node.
+    pub SEND_PERCENT = send_percent("Events that send a message"): 0..=100 "%", step 10, default 50;
+
+    /// A node that receives a message sets its Lamport clock at least to the stamp of the message.
+    /// Without this rule a message can arrive before it was sent, by the stamps.
+    pub TAKE_MAX = take_max("Move the clock past each message"): rule protects CLOCK_CONDITION;
+
+    pub MERGE_VECTORS: Switch = MERGE_RULE;
+
+    /// Both clocks count the receipt of a message. Without this rule a message can have the same
+    /// stamp when it is sent and when it arrives.
+    pub COUNT_RECEIPTS = count_receipts("Count receipts as events"): rule protects CLOCK_CONDITION;
+}
 
 /// What a client tells a node to do.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

@@ -1,39 +1,20 @@
-//! What the clocks show: messages in words, invariants, facts, node views, the events and their pairs.
+//! What the clocks show: invariants, facts, node views, the events and their pairs.
 
 use super::params::{CLOCK_CONDITION, EVENTS, VECTORS_EXACT};
 use super::past::{Happened, Name, Past, in_words};
-use super::{Clocks, Message, NextEvent, Stable};
+use super::{Clocks, NextEvent, Stable};
 use crate::vector_clocks::stamp::Stamp;
 use crate::vector_clocks::vector::Relation;
 use engine::sim::sorted::sort_by_key;
 use engine::sim::{
-    Acted, Bindings, Cell, Cluster, EventMark, Exhibit, Fact, Invariant, Ledger, LedgerRow,
-    MessageKind, Messages, NodeId, NodeView, Observation, Observe, Role, Room, Tone, Trace,
-    Transition, list,
+    Acted, Bindings, Cell, Cluster, EventMark, Exhibit, Fact, Invariant, Ledger, LedgerRow, NodeId,
+    NodeView, Observation, Observe, Role, Room, Tone, Trace, Transition, list,
 };
 
 /// The most events of a node that a table shows: the last ones.
 const EVENTS_MAX: usize = 12;
 /// The most events that are compared with each other: the last ones.
 const PAIRS_MAX: usize = 10;
-
-const MESSAGE: MessageKind = MessageKind::request(
-    "Message",
-    "m",
-    Tone::Follower,
-    "Carries its send event's Lamport stamp and vector.",
-);
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] = &[MESSAGE];
-
-    fn kind(&self) -> &'static MessageKind {
-        &MESSAGE
-    }
-    fn describe(&self) -> String {
-        format!("Message stamped {} and {}", self.lamport, self.vector)
-    }
-}
 
 impl Observe for Clocks {
     const INVARIANTS: &'static [Invariant<Self>] = &[

@@ -20,7 +20,7 @@ mod show;
 use super::inbox::Inbox;
 use super::stamp::Stamp;
 use super::vector::Vector;
-use engine::sim::{CommandId, Context, Env, Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers};
+use engine::sim::{CommandId, Context, Env, Node, NodeId, ParamSpec, Protocol, Timers};
 use grants::Grants;
 pub use params::Enter;
 
@@ -83,23 +83,14 @@ pub struct Message {
 }
 
 /// What nodes wait for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
     /// The end of its work with the resource.
+    #[timer("work", "release the resource now")]
     Leave,
     /// The next time that it needs the resource.
+    #[timer("pause", "ask for the resource now")]
     Again,
-}
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (Timer::Leave, TimerInfo { name: "work", action: "release the resource now" }),
-        (Timer::Again, TimerInfo { name: "pause", action: "ask for the resource now" }),
-    ];
-
-    fn code(self) -> u32 {
-        self as u32
-    }
 }
 
 impl Protocol for Mutex {

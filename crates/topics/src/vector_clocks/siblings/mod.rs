@@ -16,8 +16,9 @@ mod writes;
 
 use super::vector::Vector;
 use engine::sim::sorted::SortedMap;
-use engine::sim::{CommandId, Context, Env, Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers};
+use engine::sim::{CommandId, Context, Env, Messages, Node, NodeId, ParamSpec, Protocol, Timers};
 pub use params::Wish;
+use show::values;
 use versions::Siblings;
 use writes::Writes;
 
@@ -49,30 +50,30 @@ pub struct Stable {
 pub type Volatile = SortedMap<u32, CommandId>;
 
 /// What nodes send each other.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Messages)]
 pub enum Message {
-    /// "Which versions are there?"
+    /// A client asks which versions there are.
+    #[request("R", Follower)]
+    #[says("Read")]
     Read { request: u32 },
-    /// "Write this, in place of what I have seen."
+    /// A client writes a value, and says which writes it had seen.
+    #[request("W", Candidate)]
+    #[says("Write {value}; I have seen {seen}")]
     Write { request: u32, value: u16, seen: Vector },
-    /// "These are there now."
+    /// All versions that stand side by side, and the writes that led to them.
+    #[reply("V", Follower)]
+    #[says("Versions {}, {}", values(&siblings.versions), siblings.context)]
     Versions { request: u32, siblings: Siblings },
-    /// The same, from server to server.
+    /// One server tells the other what it has.
+    #[request("S", Leader)]
+    #[says((siblings) => "Versions {}, {}", values(&siblings.versions), siblings.context)]
     Sync(Siblings),
 }
 
 /// What a client waits for: its next write.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
+#[timer("next write", "write now")]
 pub struct NextWrite;
-
-impl Timers for NextWrite {
-    const PLAIN: &'static [(Self, TimerInfo)] =
-        &[(NextWrite, TimerInfo { name: "next write", action: "write now" })];
-
-    fn code(self) -> u32 {
-        0
-    }
-}
 
 impl Protocol for Store {
     type Stable = Stable;

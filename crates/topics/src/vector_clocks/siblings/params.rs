@@ -2,59 +2,31 @@
 
 use super::SERVERS;
 use super::versions::Rules;
-use engine::sim::{
-    ArgumentKind, Commands, Duration, NodeId, Number, ParamSpec, Params, Protects, Request, Switch,
-};
+use engine::sim::{ArgumentKind, Commands, NodeId, Params, Request, params};
 
 /// No version goes that nobody replaced.
 pub const NO_LOST_WRITE: &str = "no-lost-write";
 /// No version stays that somebody replaced.
 pub const NO_FALSE_SIBLING: &str = "no-false-sibling";
 
-pub const PARAMS: &[ParamSpec] = &[
-    ParamSpec::number(
-        "writes",
-        "Writes of each client",
-        0..=50,
-        "writes",
-        "How often each client writes on its own. The clients take turns. Read at the start of a run.",
-    )
-    .with_default(5),
-    ParamSpec::number(
-        "every_ms",
-        "Time between a client's writes",
-        100..=5_000,
-        "ms",
-        "How long a client waits after a write of its own until the next.",
-    )
-    .with_step(100)
-    .with_default(400),
-    ParamSpec::toggle(
-        "spread",
-        "Clients use both servers",
-        "Every other client reads and writes at node 1. Otherwise all of them use node 0.",
-    ),
-    ParamSpec::rule(
-        "keep_unseen",
-        "Keep what the writer had not seen",
-        Protects::Invariant(NO_LOST_WRITE),
-        "A write replaces only versions that its client had read. Without this rule it replaces everything at its server, and the other \
-         client's write is lost.",
-    ),
-    ParamSpec::rule(
-        "dots",
-        "Give each version a dot",
-        Protects::Invariant(NO_FALSE_SIBLING),
-        "Each version remembers which write it is. Without this rule all versions share one version vector, and the server cannot tell which of \
-         them a client had read.",
-    ),
-];
+params! {
+    /// How often each client writes on its own. The clients take turns. Read at the start of a run.
+    pub WRITES = writes("Writes of each client"): 0..=50 writes, default 5;
 
-pub const WRITES: Number = Number::named(PARAMS, "writes");
-pub const EVERY: Duration = Duration::named(PARAMS, "every_ms");
-const SPREAD: Switch = Switch::named(PARAMS, "spread");
-const KEEP_UNSEEN: Switch = Switch::named(PARAMS, "keep_unseen");
-const DOTS: Switch = Switch::named(PARAMS, "dots");
+    /// How long a client waits after a write of its own until the next.
+    pub EVERY = every_ms("Time between a client's writes"): 100..=5_000 ms, step 100, default 400;
+
+    /// Every other client reads and writes at node 1. Otherwise all of them use node 0.
+    SPREAD = spread("Clients use both servers"): toggle;
+
+    /// A write replaces only versions that its client had read. Without this rule it replaces
+    /// everything at its server, and the other client's write is lost.
+    KEEP_UNSEEN = keep_unseen("Keep what the writer had not seen"): rule protects NO_LOST_WRITE;
+
+    /// Each version remembers which write it is. Without this rule all versions share one version
+    /// vector, and the server cannot tell which of them a client had read.
+    DOTS = dots("Give each version a dot"): rule protects NO_FALSE_SIBLING;
+}
 
 /// The rules that are on.
 pub fn rules(params: &Params) -> Rules {

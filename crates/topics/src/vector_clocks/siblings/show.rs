@@ -1,58 +1,18 @@
-//! What the store shows: messages in words, invariants, facts, node views, the versions of each server.
+//! What the store shows: invariants, facts, node views, the versions of each server.
 
 use super::params::{NO_FALSE_SIBLING, NO_LOST_WRITE, WRITES, server_of};
 use super::versions::Version;
 use super::writes::Writes;
-use super::{Message, NextWrite, SERVERS, Stable, Store, Volatile, is_server};
+use super::{NextWrite, SERVERS, Stable, Store, Volatile, is_server};
 use engine::sim::{
     Acted, Bindings, Cell, Cluster, EventMark, Exhibit, Fact, Invariant, Layout, Ledger, LedgerRow,
-    MessageKind, Messages, NodeId, NodeView, Observation, Observe, Params, Role, Tone, Trace,
-    Transition, list,
+    NodeId, NodeView, Observation, Observe, Params, Role, Tone, Trace, Transition, list,
 };
 use std::ops::Range;
 
 type Seen<'a> = Observation<'a, Store>;
 
-const READ: MessageKind =
-    MessageKind::request("Read", "R", Tone::Follower, "A client asks which versions there are.");
-const WRITE: MessageKind = MessageKind::request(
-    "Write",
-    "W",
-    Tone::Candidate,
-    "A client writes a value, and says which writes it had seen.",
-);
-const VERSIONS: MessageKind = MessageKind::reply(
-    "Versions",
-    "V",
-    Tone::Follower,
-    "All versions that stand side by side, and the writes that led to them.",
-);
-const SYNC: MessageKind =
-    MessageKind::request("Sync", "S", Tone::Leader, "One server tells the other what it has.");
-
-impl Messages for Message {
-    const KINDS: &'static [MessageKind] = &[READ, WRITE, VERSIONS, SYNC];
-
-    fn kind(&self) -> &'static MessageKind {
-        match self {
-            Message::Read { .. } => &READ,
-            Message::Write { .. } => &WRITE,
-            Message::Versions { .. } => &VERSIONS,
-            Message::Sync(_) => &SYNC,
-        }
-    }
-    fn describe(&self) -> String {
-        match self {
-            Message::Read { .. } => "Read".to_owned(),
-            Message::Write { value, seen, .. } => format!("Write {value}; I have seen {seen}"),
-            Message::Versions { siblings, .. } | Message::Sync(siblings) => {
-                format!("Versions {}, {}", values(&siblings.versions), siblings.context)
-            }
-        }
-    }
-}
-
-fn values(versions: &[Version]) -> String {
+pub fn values(versions: &[Version]) -> String {
     list(versions.iter().map(|version| version.value), "none")
 }
 
