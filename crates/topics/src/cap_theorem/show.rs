@@ -6,6 +6,7 @@ use super::params::{ANTI_ENTROPY, Asks, DOWN, first_with_clients};
 use super::versions::Versions;
 use super::{Command, Message, ReplicatedRegister, Stable, Timer, Volatile, availability};
 use crate::common::quorum_register::{QUERY, STATE, STORE, STORED};
+use crate::common::text::{plural, whole_ms};
 use engine::sim::{
     Acted, Bindings, Choice, Cluster, Commands as _, EventMark, Exhibit, Fact, HistoryView,
     Invariant, Layout, MessageKind, Messages, NodeId, NodeView, Observation, Observe, Operation,
@@ -262,7 +263,7 @@ fn answered(seen: &Seen<'_>, is_write: bool) -> Option<(Bindings, NodeId)> {
     }?;
     let Some((done_us, Outcome::Done(value))) = operation.done else { return None };
     let writes = matches!(Command::parse(&operation.call), Ok(Command::Write(_)));
-    let time = format!("{} ms", (done_us - operation.invoked_us + 500) / 1_000);
+    let time = whole_ms(done_us - operation.invoked_us + 500);
     (writes == is_write)
         .then(|| (Bindings::node(acted.node).with("value", value).with("time", time), acted.node))
 }
@@ -295,8 +296,7 @@ fn no_answer(seen: &Seen<'_>) -> Option<Bindings> {
 
 /// "node 0", "nodes 0, 1".
 fn named(nodes: &[NodeId]) -> String {
-    let several = if nodes.len() == 1 { "" } else { "s" };
-    format!("node{several} {}", list(nodes, ""))
+    format!("{} {}", plural(nodes.len(), "node"), list(nodes, ""))
 }
 
 /// Two replicas that are up and hold different values.

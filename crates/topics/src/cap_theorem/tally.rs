@@ -3,7 +3,7 @@
 use super::REPLICAS_MAX;
 use super::requests::End;
 use crate::common::samples::Samples;
-use engine::sim::series::number;
+use crate::common::text::{percent_of, whole_ms};
 use engine::sim::{Cell, Curve, Drawn, Ledger, LedgerRow, NodeId, Point, Scale, Series, Tone};
 
 /// Samples that are kept.
@@ -34,13 +34,13 @@ impl Counts {
     fn share(&self, part: u32) -> String {
         match self.answered + self.unanswered {
             0 => "–".to_owned(),
-            all => format!("{}%", number(100.0 * f64::from(part) / f64::from(all))),
+            all => percent_of(part, all),
         }
     }
     fn mean_wait(&self) -> String {
         match u64::from(self.answered) {
             0 => "–".to_owned(),
-            answered => format!("{} ms", self.waited_us / answered / 1_000),
+            answered => whole_ms(self.waited_us / answered),
         }
     }
 }

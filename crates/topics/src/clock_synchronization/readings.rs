@@ -2,7 +2,7 @@
 //! be. For the reader: no node sees any of this.
 
 use crate::common::samples::Samples;
-use engine::sim::series::number;
+use crate::common::text::ms;
 use engine::sim::{
     Curve, Drawn, Guide, GuideKind, NodeId, Point, Scale, Series, Tone, World, list,
 };
@@ -105,17 +105,6 @@ fn says(now: &[Option<Reading>]) -> String {
     worst.map_or_else(String::new, |(node, reading)| {
         format!("The worst clock is that of node {node}: {}.", ahead(reading.ahead_us))
     })
-}
-
-/// "12.5 ms".
-pub fn ms(us: i64) -> String {
-    format!("{} ms", number(milliseconds(us)))
-}
-
-/// What a clock shows, to a tenth of a millisecond: "1234.5 ms".
-pub fn clock_ms(us: i64) -> String {
-    let (sign, tenths) = (if us < 0 { "−" } else { "" }, us.abs() / 100);
-    format!("{sign}{}.{} ms", tenths / 10, tenths % 10)
 }
 
 /// "12.5 ms ahead", "3 ms behind".

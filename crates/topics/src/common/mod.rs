@@ -5,4 +5,6 @@ pub mod quorum;
 pub(crate) mod quorum_register;
 pub(crate) mod roles;
 pub(crate) mod samples;
+pub(crate) mod text;
 pub(crate) mod versions;
+pub(crate) mod votes;

@@ -5,6 +5,7 @@ use super::job::{Job, JobTimer, Phase};
 use super::protocol::{Disk, Ghost, Lock, Locked, Memory, Message, storage_at};
 use super::storage::{Attempt, Request, Storage, StoreMessage, Token};
 use crate::common::roles;
+use crate::common::text::whole_ms;
 use engine::sim::{
     Bindings, Cell, Choice, Cluster, Exhibit, Fact, Invariant, Item, ItemKind, Items, Layout,
     Ledger, LedgerRow, Names, NodeId, NodeView, Observation, Observe, Role, Tone, Trace,
@@ -100,7 +101,7 @@ fn client_view<L: Lock>(request: Request, job: &Job) -> NodeView {
     };
     let token = if L::TOKENS { format!("token {}", job.token) } else { format!("lock {request}") };
     let (badge, token, until) = if job.has_lock() {
-        (token.clone(), token, format!("{} ms", job.until_us / 1_000))
+        (token.clone(), token, whole_ms(job.until_us))
     } else {
         (String::new(), "none".to_owned(), "–".to_owned())
     };

@@ -10,6 +10,7 @@
 //! and the application stays well within it, like BGP's hold time and HTTP's Keep-Alive header.
 
 use super::{Trouble, figure, figures, trouble};
+use crate::common::text::whole_ms;
 use engine::sim::{
     Bindings, Broken, Choice, Cluster, Context, Duration, Env, Exhibit, Fact, Invariant, Layout,
     Messages, Never, Node, NodeId, NodeView, Observation, Observe, ParamSpec, Params, Protocol,

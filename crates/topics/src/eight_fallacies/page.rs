@@ -6,6 +6,7 @@
 //! ```
 
 use super::{Trouble, figure, figures, trouble};
+use crate::common::text::whole_ms;
 use engine::sim::{
     Bindings, Broken, Choice, Cluster, Context, Env, Exhibit, Fact, Invariant, Layout, Messages,
     Never, Node, NodeId, NodeView, Observation, Observe, ParamSpec, Params, Protocol, Role, Timers,
@@ -337,7 +338,7 @@ fn browsers<'a>(seen: &Observation<'a, Page>) -> Option<(NodeId, &'a Browser, &'
 /// "240 ms", "1.85 s".
 fn duration(us: u64) -> String {
     match us {
-        0..1_000_000 => format!("{} ms", us / 1_000),
+        0..1_000_000 => whole_ms(us),
         _ => format!("{}.{:02} s", us / 1_000_000, us / 10_000 % 100),
     }
 }

@@ -19,11 +19,6 @@ fn number_of<T: Display + PartialEq + From<u8>>(count: T, one: &str) -> String {
     format!("{count} {one}{ending}")
 }
 
-/// "twice", "3 times"
-fn how_often(count: u32) -> String {
-    if count == 2 { "twice".to_owned() } else { format!("{count} times") }
-}
-
 static PAYMENT: Erased<payment::Payment> = Erased::new();
 static OUTBOX: Erased<outbox::Outbox> = Erased::new();
 static TRANSACTIONS: Erased<transactions::Transactions> = Erased::new();

@@ -5,6 +5,7 @@ use super::sizing::{self, Demand};
 use super::state::{Desk, FIRST_SERVER};
 use super::theory::{Kind, Model, Theory, Wait};
 use super::{Queueing, params};
+use crate::common::text::{percent, seconds_as_ms};
 use engine::check::statistics::{Estimate, Settled, wilson};
 use engine::sim::series::number;
 use engine::sim::{
@@ -86,14 +87,6 @@ pub fn all(cluster: &Cluster<'_, Queueing>) -> Vec<Exhibit> {
     ]
 }
 
-fn ms(seconds: f64) -> String {
-    format!("{} ms", number(seconds * 1e3))
-}
-
-fn percent(share: f64) -> String {
-    format!("{}%", number(share * 100.0))
-}
-
 impl Findings<'_> {
     /// Seconds, of an estimate in microseconds.
     fn mean(&self) -> Option<Estimate> {
@@ -162,7 +155,9 @@ impl Findings<'_> {
                 .cells(cells.map(|(text, hint)| Cell::new(list(text, "none")).hint(hint)))
         };
         let band = |estimate: Option<Estimate>| {
-            estimate?.band().map(|(low, high)| format!("{} to {}", ms(low), ms(high)))
+            estimate?
+                .band()
+                .map(|(low, high)| format!("{} to {}", seconds_as_ms(low), seconds_as_ms(high)))
         };
         let once_served = |value: f64| (meter.served > 0).then_some(value);
         let (quantile, mean) = (self.quantile(), self.mean());
@@ -195,14 +190,18 @@ impl Findings<'_> {
             row(
                 "mean wait W",
                 self.mismatch(theory.map(|theory| theory.wait_s), mean).unwrap_or("before service"),
-                [theory.map(|theory| ms(theory.wait_s)), mean.map(|mean| ms(mean.value)), band(mean)],
+                [
+                    theory.map(|theory| seconds_as_ms(theory.wait_s)),
+                    mean.map(|mean| seconds_as_ms(mean.value)),
+                    band(mean),
+                ],
             ),
             row(
                 self.share_name,
                 self.mismatch(predicted, quantile).unwrap_or("of the wait"),
                 [
-                    predicted.map(ms),
-                    quantile.map(|quantile| ms(quantile.value)),
+                    predicted.map(seconds_as_ms),
+                    quantile.map(|quantile| seconds_as_ms(quantile.value)),
                     band(quantile),
                 ],
             ),
@@ -268,7 +267,7 @@ impl Findings<'_> {
         });
         let place = |name: &str, share| {
             histogram.quantile(share).map(|us| Guide {
-                label: format!("{name} {}", ms(us / 1e6)),
+                label: format!("{name} {}", seconds_as_ms(us / 1e6)),
                 at: us * scale,
                 kind: GuideKind::Place,
             })

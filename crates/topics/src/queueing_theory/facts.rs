@@ -7,7 +7,7 @@ use super::state::{
     server,
 };
 use super::{Queueing, exhibits};
-use engine::sim::series::number;
+use crate::common::text::seconds_as_ms;
 use engine::sim::{
     Bindings, Broken, Cluster, Exhibit, Fact, Invariant, Item, ItemKind, Items, Layout, NodeId,
     NodeView, Observation, Observe, Params, Role, Tone, Trace, list,
@@ -338,12 +338,11 @@ fn judged(seen: &Seen<'_>, is_met: bool) -> Option<Bindings> {
     let desk = served(seen).filter(|desk| desk.meter.served.is_multiple_of(JUDGED))?;
     let (share, name, target_s) = params::target(seen.params());
     let wait_s = desk.meter.waits.settled().quantile(share)?.value / 1e6;
-    let ms = |seconds: f64| format!("{} ms", number(seconds * 1e3));
     ((wait_s <= target_s) == is_met).then(|| {
         Bindings::nodes([DISPATCHER])
             .with("share", name)
-            .with("wait", ms(wait_s))
-            .with("target", ms(target_s))
+            .with("wait", seconds_as_ms(wait_s))
+            .with("target", seconds_as_ms(target_s))
             .with("customers", desk.meter.served)
     })
 }

@@ -7,6 +7,7 @@
 //! square root).
 
 use super::theory::{Wait, erlang_c};
+use crate::common::text::{percent, seconds_as_ms};
 use engine::sim::series::number;
 use engine::sim::{Cell, Ledger, LedgerRow, Tone};
 
@@ -90,10 +91,9 @@ pub fn servers_needed(demand: &Demand) -> Vec<Plan> {
 pub fn ledger(demand: &Demand, share_name: &str) -> Ledger {
     let (plans, offered) = (servers_needed(demand), demand.arrivals_per_s * demand.service_s);
     let ms = |seconds: f64| {
-        if seconds.is_finite() { format!("{} ms", number(seconds * 1e3)) } else { "∞".to_owned() }
+        if seconds.is_finite() { seconds_as_ms(seconds) } else { "∞".to_owned() }
     };
     let cell = |corner: &str, text: String, hint: &str| Cell::new(text).corner(corner).hint(hint);
-    let percent = |share: f64| format!("{}%", number(share * 100.0));
     let given = LedgerRow::new("given")
         .note(format!(
             "λ = {} a second, S = {}",

@@ -1,6 +1,7 @@
 //! What nodes hold, send, and are asked. Knows no rule of dispatching.
 
 use super::meter::Meter;
+use crate::common::text::clock_ms;
 use engine::sim::{ArgumentKind, Commands, Messages, NodeId, Request, Timers};
 use std::collections::VecDeque;
 

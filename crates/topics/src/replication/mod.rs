@@ -19,11 +19,6 @@ static LEADERLESS: Erased<leaderless::Leaderless> = Erased::new();
 static CHAIN: Erased<chain::Chain> = Erased::new();
 static MERKLE: Erased<merkle::Merkle> = Erased::new();
 
-/// "1 write", "12 writes".
-fn several(count: usize, what: &str) -> String {
-    format!("{count} {what}{}", if count == 1 { "" } else { "s" })
-}
-
 /// The algorithms of the lesson.
 pub const TOPIC: Topic = Topic {
     number: 4,

@@ -9,6 +9,7 @@ use super::{
     Account, CRAWLER, CUSTOMERS, GATEWAY, REPLICAS, SERVICES, Shop, Stable, Timer, Volatile,
     WAREHOUSE, zone,
 };
+use crate::common::text::whole_ms;
 use engine::sim::{
     Cell, EventMark, Exhibit, Fact, Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow,
     NodeId, NodeView, Observation, Observe, Params, Role, Tone, Trace, list,
@@ -182,5 +183,5 @@ fn service_row(nodes: &Nodes<'_>, node: NodeId) -> LedgerRow {
     LedgerRow::new(format!("node {node}"))
         .cells([Cell::new(open), Cell::new(pages.len())])
         .cell(Cell::new(accounts).hint("different accounts in the queue"))
-        .cell(Cell::new(format!("{} ms", render_us(node, nodes.params()) / 1_000)))
+        .cell(Cell::new(whole_ms(render_us(node, nodes.params()))))
 }

@@ -10,6 +10,7 @@ use crate::bloom_filters::filter::{Kind, Shape, buckets_of, cells_of, slots};
 use crate::bloom_filters::hashing::Hashing;
 use crate::bloom_filters::keys::Keys;
 use crate::bloom_filters::sizing::{self, BLOCK_BITS, BUCKET, CELLS_FEW};
+use crate::common::text::percent;
 use engine::sim::series::number;
 use engine::sim::{
     Bindings, Cell, Cells, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind, Invariant,
@@ -237,10 +238,6 @@ fn rebuilt(seen: &Observation<'_, Bloom>) -> Option<Bindings> {
 fn percent_in_use(store: &Store) -> u64 {
     let cells = store.filter.cells();
     u64::from(cells.filled(0, cells.len())) * 100 / u64::from(cells.len().max(1))
-}
-
-fn percent(share: f64) -> String {
-    format!("{}%", number(100.0 * share))
 }
 
 /// Why a Bloom filter with this many cells may not match the formula.

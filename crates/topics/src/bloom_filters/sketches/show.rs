@@ -3,6 +3,7 @@
 
 use super::seen::{Sample, Seen, reports};
 use super::{COLLECTOR, Report, Sketches, Timer, Volatile, distinct, estimate, params};
+use crate::common::text::percent;
 use engine::sim::series::number;
 use engine::sim::{
     Bindings, Broken, Cell, Cells, Choice, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind,
@@ -265,7 +266,6 @@ fn distinct_keys(ghost: &Seen) -> Series {
 
 /// Both sketches: what theory says, and what was measured.
 fn beside_theory(ghost: &Seen) -> Ledger {
-    let percent = |share: f64| format!("{}%", number(100.0 * share));
     let rows = |sample: &Sample| {
         let (counts, distinct) = (sample.shape.counts, sample.shape.distinct);
         let keys = sample.shape.keys.max(1) as f64;

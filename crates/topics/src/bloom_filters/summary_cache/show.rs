@@ -2,7 +2,7 @@
 
 use super::seen::{ENDS, Ended, Seen};
 use super::{Cache, Message, ORIGIN, SummaryCache, Timer, Volatile};
-use engine::sim::series::number;
+use crate::common::text::percent_of;
 use engine::sim::{
     Bindings, Broken, Cell, Cells, Cluster, Exhibit, Fact, Invariant, Item, ItemKind, Items,
     Ledger, LedgerRow, NodeId, NodeView, Observe, Probe, Role, Tone, Trace, Transition,
@@ -147,7 +147,7 @@ fn questions(cluster: &Cluster<'_, SummaryCache>, ghost: &Seen) -> Ledger {
     let row = |label: &str, count: u32, tone, note: &str| {
         let share = match requests {
             0 => "none".to_owned(),
-            _ => format!("{}%", number(100.0 * f64::from(count) / f64::from(requests))),
+            _ => percent_of(count, requests),
         };
         LedgerRow::new(label)
             .note(note)

@@ -6,6 +6,7 @@ use super::params::{self, CONFIRMATIONS, INTERVAL};
 use super::rules::{branch, common_height};
 use super::{Block, BlockId, Chain, Message, Mining, Stable};
 use crate::byzantine_faults::theory;
+use crate::common::text::percent;
 use engine::check::statistics::wilson;
 use engine::sim::series::number;
 use engine::sim::{
@@ -119,10 +120,6 @@ fn words(block: &Block) -> String {
         return "the first block".to_owned();
     }
     format!("block {} of node {}", block.height, block.id.miner)
-}
-
-fn percent(share: f64) -> String {
-    format!("{}%", number(share * 100.0))
 }
 
 /// Attacks that are over, and how many of them succeeded, of a node.

@@ -1,9 +1,8 @@
 //! What PTP shows: packets in words, what may mislead a slave, and how far each clock is off.
 
 use super::{Body, MASTER, Measured, ONLY_LINKS, Packet, Ptp, SWITCH, Slave, Timer, Volatile};
-use crate::clock_synchronization::readings::{
-    Reading, Readings, Record, ahead, clock_ms, ms, signed, signed_ms,
-};
+use crate::clock_synchronization::readings::{Reading, Readings, Record, ahead, signed, signed_ms};
+use crate::common::text::{clock_ms, ms};
 use engine::sim::sorted::SortedMap;
 use engine::sim::{
     Bindings, Broken, Cell, Choice, Cluster, Exhibit, Fact, Invariant, Layout, Ledger, LedgerRow,

@@ -18,7 +18,8 @@ mod show;
 
 use super::discipline::Correction;
 use super::exchange::Exchange;
-use crate::clock_synchronization::readings::{clock_ms, signed_ms};
+use crate::clock_synchronization::readings::signed_ms;
+use crate::common::text::clock_ms;
 use engine::sim::sorted::SortedMap;
 use engine::sim::{
     Context, Env, Messages, Never, Node, NodeId, ParamSpec, Params, Protocol, Timers,

@@ -6,8 +6,9 @@ use super::params::{
 };
 use super::{Claim, Cx, Measured, Message, Root, This, Timer, UNSYNCHRONIZED, Volatile};
 use crate::clock_synchronization::exchange::Exchange;
-use crate::clock_synchronization::readings::{ms, signed, signed_ms};
+use crate::clock_synchronization::readings::{signed, signed_ms};
 use crate::clock_synchronization::selection::{Interval, agreed, certain, fault_tolerant_mean_us};
+use crate::common::text::ms;
 use engine::sim::NodeId;
 
 /// Exchanges that a client keeps of each server (RFC 5905, §10).

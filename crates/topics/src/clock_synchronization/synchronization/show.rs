@@ -6,9 +6,10 @@ use super::rules::KEPT_MAX;
 use super::{Measured, Message, Synchronization, Timer, Volatile};
 use crate::clock_synchronization::discipline::Correction;
 use crate::clock_synchronization::readings::{
-    Reading, Readings, Record, ahead, clock_ms, ms, signed, signed_ms, within_ms,
+    Reading, Readings, Record, ahead, signed, signed_ms, within_ms,
 };
 use crate::common::quorum::majority;
+use crate::common::text::{clock_ms, ms};
 use engine::sim::sorted::{SortedMap, SortedSet};
 use engine::sim::{
     Acted, Bindings, Broken, Cell, Choice, Cluster, EventMark, Exhibit, Fact, Invariant, Layout,

@@ -11,7 +11,7 @@ mod params;
 mod rules;
 mod show;
 
-use crate::clock_synchronization::readings::clock_ms;
+use crate::common::text::clock_ms;
 use engine::sim::{CommandId, Context, Env, Messages, Node, NodeId, ParamSpec, Protocol, Timers};
 use hybrid::Hybrid;
 use params::Store;

@@ -5,8 +5,9 @@ use super::params::{
     self, COMMIT_WAIT, EPSILON, LATEST, MERGE, OFFSET, PERSIST, REFUSE_FUTURE, Source,
 };
 use super::{Cx, Passed, Replicate, Stable, Stamp, This, Write};
-use crate::clock_synchronization::readings::{ms, signed};
+use crate::clock_synchronization::readings::signed;
 use crate::clock_synchronization::selection::Interval;
+use crate::common::text::ms;
 use engine::sim::{CommandId, NodeId, Outcome};
 
 /// TT.now(): an interval that is certain to contain the true time, as long as no clock is further off than

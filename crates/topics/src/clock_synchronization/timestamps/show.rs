@@ -2,9 +2,8 @@
 
 use super::params::{self, CAUSAL_ORDER, EPSILON, EXTERNAL_ORDER, OFFSET, Source};
 use super::{Passed, Replicate, Stable, Stamp, Timestamps, Volatile, Write};
-use crate::clock_synchronization::readings::{
-    Reading, ahead, clock_ms, signed, signed_ms, within_ms,
-};
+use crate::clock_synchronization::readings::{Reading, ahead, signed, signed_ms, within_ms};
+use crate::common::text::clock_ms;
 use engine::sim::sorted::SortedMap;
 use engine::sim::{
     Acted, Bindings, Broken, Cell, Choice, Cluster, EventMark, Exhibit, Fact, Invariant, Ledger,

@@ -4,6 +4,7 @@ use super::history::Observed;
 use super::state::{Copies, Message, Session, Stable, Timer, Vector, Volatile, Write};
 use super::{CLIENTS, Command, KEYS, REPLICAS, Store};
 use crate::common::quorum_register::{Disk, QUERY, Register, STATE, STORE, STORED};
+use crate::common::text::vector;
 use engine::sim::{
     Bindings, Cell, Cluster, Commands, Exhibit, Fact, HistoryView, Invariant, Item, ItemKind,
     Items, Layout, Ledger, LedgerRow, MessageKind, Messages, NodeId, NodeView, Observation,
@@ -115,11 +116,6 @@ fn key_name(key: u8) -> &'static str {
 fn client_name(node: NodeId) -> &'static str {
     let client = node.0.checked_sub(REPLICAS).and_then(|client| CLIENTS.get(usize::from(client)));
     client.copied().unwrap_or_default()
-}
-
-/// "(2, 0, 1)".
-fn vector(counts: &Vector) -> String {
-    format!("({})", list(counts, ""))
 }
 
 /// "x = 7".

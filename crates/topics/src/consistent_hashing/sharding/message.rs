@@ -1,6 +1,7 @@
 //! What nodes send each other, and what clients ask.
 
 use super::state::{Record, View};
+use crate::common::text::plural;
 use engine::sim::{
     ArgumentKind, CommandId, Commands, MessageKind, Messages, NodeId, Request, Tone, list,
 };
@@ -212,5 +213,5 @@ pub fn op_in_words(op: &Op) -> String {
 }
 
 fn keys_in_words(keys: impl ExactSizeIterator<Item = u16>) -> String {
-    format!("{} {}", if keys.len() == 1 { "key" } else { "keys" }, list(keys, ""))
+    format!("{} {}", plural(keys.len(), "key"), list(keys, ""))
 }

@@ -4,6 +4,7 @@ use super::data::{Data, Delta, Effect, Update};
 use super::params::Way;
 use super::seen::{Seen, Stamp};
 use super::text::Dot;
+use crate::common::text::vector;
 use engine::sim::{Messages, list};
 use std::rc::Rc;
 
@@ -113,11 +114,6 @@ impl Message {
             Message::Delta { .. } | Message::DeltaAck { .. } => Way::Deltas,
         }
     }
-}
-
-/// A version vector in words.
-pub fn vector(counts: &[u32]) -> String {
-    format!("({})", list(counts, ""))
 }
 
 /// What an operation does, in words.

@@ -2,11 +2,12 @@
 
 use super::data::{Effect, Update};
 use super::laws::{LAWS, try_all};
-use super::message::{Message, vector};
+use super::message::Message;
 use super::params::{Rules, Way};
 use super::past::Past;
 use super::replica::Replica;
 use super::{Replicas, Timer, Volatile, facts, invariants};
+use crate::common::text::vector;
 use engine::sim::{
     Cell, Choice, Cluster, Commands as _, Document, Documents, Exhibit, Fact, Invariant, Item,
     ItemKind, Items, Ledger, LedgerRow, NodeId, NodeView, Observe, Offer, Role, Stretch, Tone,

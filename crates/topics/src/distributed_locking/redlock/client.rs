@@ -5,6 +5,7 @@ use super::{
     ANSWERS, Client, Cx, DRIFT_PERCENT, MAJORITY, SUBTRACT_DRIFT, SUBTRACT_ELAPSED, Timer, masters,
 };
 use crate::common::quorum::majority;
+use crate::common::votes;
 use crate::distributed_locking::job::{self, JobTimer, Phase, TTL};
 use engine::sim::NodeId;
 
@@ -43,9 +44,7 @@ impl Client<'_> {
             return;
         }
         let list = if is_set { &mut *yes } else { &mut *no };
-        if let Err(place) = list.binary_search(&from) {
-            list.insert(place, from);
-        }
+        votes::add(list, from);
         if yes.len() + no.len() >= usize::from(masters(cx.nodes())) {
             self.count(cx);
         }

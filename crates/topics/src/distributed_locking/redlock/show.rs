@@ -4,6 +4,7 @@ use super::client::Asking;
 use super::master::{Key, Master};
 use super::message::Message;
 use super::{Redlock, Timer, masters};
+use crate::common::text::whole_ms;
 use crate::distributed_locking::protocol::{self, Disk, Ghost, Locked, Memory};
 use crate::distributed_locking::{joined, show};
 use engine::sim::{
@@ -128,14 +129,14 @@ fn master_view(master: &Master, clock_us: i64) -> NodeView {
     };
     let (value, until) = match master.key {
         Some(Key { client, request, expires_us }) => {
-            (format!("{request} of node {client}"), format!("{} ms", expires_us / 1_000))
+            (format!("{request} of node {client}"), whole_ms(expires_us))
         }
         None => ("not set".to_owned(), "–".to_owned()),
     };
     NodeView::new(badge)
         .memory("key", value, "Its value: a client's number with its count of attempts is unique.")
         .memory("runs out", until, "When the key runs out, by this master's clock.")
-        .memory("clock", format!("{} ms", clock_us / 1_000), "This master's own clock.")
+        .memory("clock", whole_ms(clock_us), "This master's own clock.")
         .memory(
             "silent",
             yes_no(master.silent),

@@ -3,6 +3,7 @@
 use super::message::Message;
 use super::{ADOPT, Acceptor, Ballot, Disk, Leading, MAJORITY, PaxosCommit, failures};
 use crate::common::quorum::majority;
+use crate::common::votes;
 use crate::distributed_transactions::atomic::log::Record;
 use crate::distributed_transactions::atomic::params::{ALL_VOTES, FORCE, PATIENCE};
 use crate::distributed_transactions::atomic::{
@@ -88,8 +89,9 @@ fn accept_vote(node: &mut This<'_>, bank: NodeId, tx: Tx, cx: &mut Cx<'_>) {
         return;
     }
     let votes = node.volatile.own.votes.get_or_insert_with(tx, Vec::new);
-    let Err(place) = votes.binary_search(&bank) else { return };
-    votes.insert(place, bank);
+    if !votes::add(votes, bank) {
+        return;
+    }
     if votes.len() == banks(cx.nodes()).count() {
         cx.rule("accept");
         store_votes(node, tx);
@@ -157,8 +159,9 @@ fn handle_promise(
     let Some(leading) = current(node, tx, ballot).filter(|leading| !leading.is_proposed) else {
         return;
     };
-    let Err(place) = leading.answers.binary_search(&from) else { return };
-    leading.answers.insert(place, from);
+    if !votes::add(&mut leading.answers, from) {
+        return;
+    }
     for (bank, vote) in reported {
         let latest = leading.votes.get_or_insert_with(*bank, || *vote);
         *latest = (*latest).max(*vote);
@@ -220,9 +223,7 @@ fn handle_accepted(node: &mut This<'_>, from: NodeId, tx: Tx, ballot: Ballot, cx
     let Some(leading) = current(node, tx, ballot).filter(|leading| leading.is_proposed) else {
         return;
     };
-    if let Err(place) = leading.answers.binary_search(&from) {
-        leading.answers.insert(place, from);
-    }
+    votes::add(&mut leading.answers, from);
     if leading.answers.len() >= needed {
         let commit = leading.votes.values().all(|(_, yes)| *yes);
         conclude(node, tx, commit, cx);

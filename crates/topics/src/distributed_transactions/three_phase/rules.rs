@@ -2,6 +2,7 @@
 
 use super::message::Message;
 use super::{ALIGN, Round, ThreePhase, each_decides_alone};
+use crate::common::votes;
 use crate::distributed_transactions::atomic::log::Record;
 use crate::distributed_transactions::atomic::params::{ALL_VOTES, PATIENCE};
 use crate::distributed_transactions::atomic::{
@@ -46,9 +47,7 @@ fn count(node: &mut This<'_>, tx: Tx, from: NodeId, cx: &Cx<'_>) -> bool {
     else {
         return false;
     };
-    if let Err(place) = round.answers.binary_search(&from) {
-        round.answers.insert(place, from);
-    }
+    votes::add(&mut round.answers, from);
     banks(cx.nodes()).all(|bank| bank == cx.me() || round.answers.contains(&bank))
 }
 

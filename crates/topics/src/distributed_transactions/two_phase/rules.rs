@@ -2,6 +2,7 @@
 
 use super::message::Message;
 use super::{ASK_BANKS, REMEMBER, TwoPhase, WAIT_FOR_OUTCOME};
+use crate::common::votes;
 use crate::distributed_transactions::atomic::log::Record;
 use crate::distributed_transactions::atomic::params::ALL_VOTES;
 use crate::distributed_transactions::atomic::{
@@ -40,9 +41,7 @@ fn handle_yes(node: &mut This<'_>, from: NodeId, tx: Tx, cx: &mut Cx<'_>) {
 /// Notes an answer, and says how many there are.
 fn count(node: &mut This<'_>, tx: Tx, from: NodeId) -> usize {
     let Some(answers) = node.volatile.own.answers.get_mut(&tx) else { return 0 };
-    if let Err(place) = answers.binary_search(&from) {
-        answers.insert(place, from);
-    }
+    votes::add(answers, from);
     answers.len()
 }
 

@@ -3,7 +3,8 @@
 use super::params::{CHARGED_ONCE, MAILED_ONCE, NOBODY_FORGOTTEN};
 use super::rules::is_to_be_sent;
 use super::{BILLING, MAIL, Message, Number, Outbox, SHOP, Stable, TOPIC, Timer, Volatile};
-use crate::exactly_once::{how_often, number_of};
+use crate::common::text::how_often;
+use crate::exactly_once::number_of;
 use engine::sim::sorted::{SortedMap, SortedSet};
 use engine::sim::{
     Bindings, Broken, Cell, Cluster, EventMark, Exhibit, Fact, Invariant, Item, ItemKind, Items,

@@ -2,7 +2,8 @@
 
 use super::params::{CHARGED_ONCE, RECEIPT_IS_TRUE};
 use super::{Charge, Charged, Message, Order, Payment, SERVICE, Stable, Timer, Volatile};
-use crate::exactly_once::{how_often, number_of, retries};
+use crate::common::text::how_often;
+use crate::exactly_once::{number_of, retries};
 use engine::sim::{
     Bindings, Broken, Cell, Cluster, EventMark, Exhibit, Fact, Invariant, Item, ItemKind, Items,
     Layout, Ledger, LedgerRow, NodeId, NodeView, Observation, Observe, Params, Role, Tone, Trace,

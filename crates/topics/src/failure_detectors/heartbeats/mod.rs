@@ -16,6 +16,7 @@ mod rules;
 mod show;
 mod watch;
 
+use crate::common::text::whole_ms;
 use crate::failure_detectors::classes::{Suspects, Wronged};
 use engine::sim::{
     Context, Env, Messages, Never, Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers,

@@ -3,6 +3,7 @@
 use super::params::{self, Detector, GROW, MARGIN, STEP, THRESHOLD, TIMEOUT};
 use super::watch::{Heard, Watch};
 use super::{Heartbeats, Memory, Timer};
+use crate::common::text::{ms_or_seconds, percent};
 use crate::failure_detectors::accrual::phi;
 use crate::failure_detectors::classes::{self, Wronged, is_alive};
 use engine::check::statistics::Histogram;
@@ -58,17 +59,17 @@ impl Observe for Heartbeats {
         })
         .memory(
             "patience",
-            of_all(|watch| time(watch.allowed_us as f64)),
+            of_all(|watch| ms_or_seconds(watch.allowed_us as f64)),
             "For each other node, how long it may be silent now.",
         )
         .memory(
             "mean gap",
-            of_all(|watch| time(watch.gaps.mean_us())),
+            of_all(|watch| ms_or_seconds(watch.gaps.mean_us())),
             "The mean time between the last heartbeats of each.",
         )
         .memory(
             "deviation",
-            of_all(|watch| time(watch.gaps.deviation_us())),
+            of_all(|watch| ms_or_seconds(watch.gaps.deviation_us())),
             "How much those gaps vary: their standard deviation.",
         )
         .memory(
@@ -94,11 +95,6 @@ impl Observe for Heartbeats {
             trade_off(observer.as_ref(), cluster.params().us(params::INTERVAL)).into(),
         ]
     }
-}
-
-/// A duration in words, of microseconds.
-fn time(us: f64) -> String {
-    if us < 1e6 { format!("{} ms", number(us / 1e3)) } else { format!("{} s", number(us / 1e6)) }
 }
 
 /// In this step the node that acted changed its mind about another in such a way.
@@ -132,7 +128,7 @@ fn newly_suspected(seen: &Seen<'_>) -> Option<(NodeId, NodeId, u64)> {
 fn noticed(seen: &Seen<'_>, is_it: impl Fn(u64) -> bool) -> Option<Bindings> {
     let (node, other, silence_us) = newly_suspected(seen)?;
     let is_right = !is_alive(seen, other) && is_it(silence_us);
-    is_right.then(|| of_two(node, other).with("silence", time(silence_us as f64)))
+    is_right.then(|| of_two(node, other).with("silence", ms_or_seconds(silence_us as f64)))
 }
 
 /// In this step a node came to trust another again.
@@ -150,7 +146,7 @@ const FACTS: &[Fact<Heartbeats>] = &[
         |seen| {
             let (node, other, silence_us) = newly_suspected(seen)?;
             is_alive(seen, other)
-                .then(|| of_two(node, other).with("silence", time(silence_us as f64)))
+                .then(|| of_two(node, other).with("silence", ms_or_seconds(silence_us as f64)))
         },
     ),
     Fact::milestone(
@@ -315,7 +311,7 @@ fn quality(observer: Option<&Observer<'_>>) -> Ledger {
     let now_us = observer.map_or(0, |observer| observer.now_us);
     let elapsed_us = |watch: &Watch| (now_us - watch.since_us).max(1) as f64;
     let mean = |total: f64, watch: &Watch| {
-        (watch.mistakes > 0).then(|| time(total / f64::from(watch.mistakes)))
+        (watch.mistakes > 0).then(|| ms_or_seconds(total / f64::from(watch.mistakes)))
     };
     Ledger::new(
         "Quality of service",
@@ -324,14 +320,14 @@ fn quality(observer: Option<&Observer<'_>>) -> Ledger {
     .columns(watches.iter().map(|(other, _)| format!("node {other}")))
     .rows([
         row("patience", "how long it may be silent now", &|watch| {
-            Some(time(watch.allowed_us as f64))
+            Some(ms_or_seconds(watch.allowed_us as f64))
         }),
         row("mistakes", "so far", &|watch| Some(watch.mistakes.to_string())),
         row("between mistakes", "on average", &|watch| mean(elapsed_us(watch), watch)),
         row("a mistake lasts", "on average", &|watch| mean(watch.wrong_us as f64, watch)),
         row("right", "share of the time, if it never crashed", &|watch| {
             let wrong = watch.wrong_us as f64 / elapsed_us(watch);
-            Some(format!("{}%", number(100.0 * (1.0 - wrong))))
+            Some(percent(1.0 - wrong))
         }),
     ])
 }
@@ -374,11 +370,15 @@ fn trade_off(observer: Option<&Observer<'_>>, interval_us: u64) -> Ledger {
         let (_, excess_ms) = longer().fold((timeout_ms, 0.0), |(from, area), (ms, share)| {
             (*ms, area + (ms - from) as f64 * share)
         });
-        let detection = detection_ms(&exceedances, timeout_ms).map(|ms| time(1e3 * ms));
-        LedgerRow::new(time(timeout_ms as f64 * 1e3)).cells([
+        let detection = detection_ms(&exceedances, timeout_ms).map(|ms| ms_or_seconds(1e3 * ms));
+        LedgerRow::new(ms_or_seconds(timeout_ms as f64 * 1e3)).cells([
             Cell::new(detection.unwrap_or_else(|| "none".to_owned())),
             Cell::new(number(share * gaps.total() as f64 / minutes.max(1e-9))),
-            Cell::new(if share > 0.0 { time(1e3 * excess_ms / share) } else { "none".to_owned() }),
+            Cell::new(if share > 0.0 {
+                ms_or_seconds(1e3 * excess_ms / share)
+            } else {
+                "none".to_owned()
+            }),
         ])
     };
     Ledger::new(

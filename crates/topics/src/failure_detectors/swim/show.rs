@@ -2,6 +2,7 @@
 
 use super::params::HELPERS;
 use super::{Answer, Memory, Probe, Swim, Timer};
+use crate::common::text::percent;
 use crate::failure_detectors::classes::{self, Wronged, is_alive};
 use crate::failure_detectors::quality::{false_alarm, first_probe};
 use engine::sim::series::number;
@@ -102,10 +103,6 @@ fn probes(cluster: &Cluster<'_, Swim>) -> (u32, u32) {
     cluster.up().fold((0, 0), |(probes, failed), (_, _, memory)| {
         (probes + memory.probes.0, failed + memory.probes.1)
     })
-}
-
-fn percent(share: f64) -> String {
-    format!("{}%", number(100.0 * share))
 }
 
 /// The node that acted, as its memory was and is.

@@ -7,6 +7,7 @@ use super::params::{
 };
 use super::story::Story;
 use super::{Epidemic, Message, Stable, Timer, Volatile};
+use crate::common::text::percent;
 use crate::gossip::theory;
 use engine::sim::series::number;
 use engine::sim::{
@@ -338,7 +339,7 @@ fn numbers(cluster: &Cluster<'_, Epidemic>, story: &Story) -> Ledger {
 
 /// What the paper measured and what its formula says, for each k.
 fn residues(now: u32) -> Ledger {
-    let share = |share: f64| Cell::new(format!("{}%", number(100.0 * share)));
+    let share = |share: f64| Cell::new(percent(share));
     let all = theory::FEEDBACK_AND_COUNTER.iter().zip(&theory::BLIND_AND_COIN);
     let rows = all.map(|((k, counter, sent), (_, blind, blind_sent))| {
         let row = LedgerRow::new(format!("k = {k}")).cells([

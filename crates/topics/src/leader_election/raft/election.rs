@@ -7,6 +7,7 @@ use super::params::{
 };
 use super::state::{Leadership, Progress, Standing, quorum};
 use super::{Cx, This, Timer, replication};
+use crate::common::votes;
 use engine::sim::NodeId;
 
 /// Starts the election timer over, with a new random time.
@@ -119,18 +120,11 @@ pub fn handle_vote(node: &mut This<'_>, from: NodeId, verdict: Verdict, cx: &mut
     if verdict != Verdict::Granted {
         return cx.say(|| format!("node {from} does not vote for me in term {term}"));
     }
-    count(votes, from);
+    votes::add(votes, from);
     let (got, needed) = (votes.len(), quorum(cx.nodes()));
     cx.say(|| format!("node {from} votes for me: I have {got} of the {needed} votes I need"));
     if got >= needed {
         become_leader(node, cx);
-    }
-}
-
-/// Adds a voter; a second answer of the same node (a duplicate) counts once.
-fn count(votes: &mut Vec<NodeId>, from: NodeId) {
-    if let Err(at) = votes.binary_search(&from) {
-        votes.insert(at, from);
     }
 }
 
@@ -267,7 +261,7 @@ pub fn handle_pre_vote_reply(
     if verdict != Verdict::Granted {
         return cx.say(|| format!("node {from} says I could not win term {next_term}"));
     }
-    count(votes, from);
+    votes::add(votes, from);
     let (got, needed) = (votes.len(), quorum(cx.nodes()));
     cx.say(|| format!("node {from} says I could win: {got} of the {needed} I need"));
     if got >= needed {

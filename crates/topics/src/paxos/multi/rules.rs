@@ -6,6 +6,7 @@ use super::params::{
 use super::{Accepted, Cx, Leading, Message, Own, Phase, Stable, This, Timer, Value};
 use crate::common::letter::Letter;
 use crate::common::quorum::quorum;
+use crate::common::votes;
 use crate::paxos::ballot::Ballot;
 use crate::paxos::rules::is_still_allowed;
 use crate::paxos::tally::Slot;
@@ -107,8 +108,9 @@ pub fn handle_promise(
     else {
         return;
     };
-    let Err(place) = promises.binary_search(&from) else { return };
-    promises.insert(place, from);
+    if !votes::add(promises, from) {
+        return;
+    }
     for (slot, accepted) in accepted {
         let latest = reported.get_or_insert_with(*slot, || *accepted);
         if accepted.ballot > latest.ballot {
@@ -238,9 +240,7 @@ pub fn handle_accepted(
     let Some((value, acceptors)) = leading.proposed.get_mut(&slot).filter(|_| own == ballot) else {
         return;
     };
-    if let Err(place) = acceptors.binary_search(&from) {
-        acceptors.insert(place, from);
-    }
+    votes::add(acceptors, from);
     if acceptors.len() < usize::from(needed) {
         return;
     }

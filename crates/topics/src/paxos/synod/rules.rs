@@ -7,6 +7,7 @@ use super::params::{
 use super::{Accepted, Answer, Cx, Message, Phase, Proposer, Retry, This};
 use crate::common::letter::Letter;
 use crate::common::quorum::quorum;
+use crate::common::votes;
 use crate::paxos::ballot::Ballot;
 use crate::paxos::rules::is_still_allowed;
 use engine::sim::{NodeId, Outcome};
@@ -173,9 +174,7 @@ pub fn handle_accepted(node: &mut This<'_>, from: NodeId, ballot: Ballot, cx: &m
     let needed = quorum(cx.params(), PHASE_2, cx.nodes());
     let Some(proposer) = at_work(node, ballot) else { return };
     let Phase::Proposing(value, accepted) = &mut proposer.phase else { return };
-    if let Err(place) = accepted.binary_search(&from) {
-        accepted.insert(place, from);
-    }
+    votes::add(accepted, from);
     if accepted.len() >= usize::from(needed) {
         let value = *value;
         cx.rule("choose");

@@ -6,6 +6,7 @@ use super::params::{self, COUNTED};
 use super::store::Store;
 use super::tally::Tally;
 use super::{STORE, Shared, Stable, Timer, Volatile};
+use crate::common::text::seconds;
 use crate::rate_limiting::limits::Answer;
 use engine::sim::series::number;
 use engine::sim::{
@@ -123,7 +124,7 @@ fn leads_to_expiry(seen: &Seen<'_>, to: NodeId, message: &Message) -> bool {
 /// Adds the limit and its window.
 fn with_limit(about: Bindings, seen: &Seen<'_>) -> Bindings {
     let limit = params::limit(seen.params());
-    let window = format!("{} s", number(limit.window_us as f64 / 1e6));
+    let window = seconds(limit.window_us);
     about.with("limit", limit.requests).with("window", window)
 }
 

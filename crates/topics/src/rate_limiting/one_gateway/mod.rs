@@ -13,13 +13,13 @@ mod record;
 mod show;
 
 use super::limits::{Answer, Limit, Limiter, State};
+use crate::common::text::seconds;
 use engine::sim::{
     CommandId, Context, Env, Messages, Node, NodeId, Outcome, ParamSpec, Protocol, TimerInfo,
     Timers,
 };
 use params::{RATE_PER_MIN, Retry, SendRequests};
 use record::Record;
-use show::seconds;
 
 type Cx<'a> = Context<'a, OneGateway>;
 

@@ -4,6 +4,7 @@
 use super::params::{self, BOUND, ISOLATION, Retry};
 use super::record::{Account, Record, gateway};
 use super::{Client, GATEWAY, Gateway, Message, OneGateway, Timer, Volatile, Waiting};
+use crate::common::text::seconds;
 use crate::rate_limiting::limits::{Answer, Limit, Limiter, State, busiest_window};
 use engine::sim::{
     Bindings, Broken, Cell, Cells, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind,
@@ -13,11 +14,6 @@ use engine::sim::{
 use std::ops::Range;
 
 type Seen<'a> = Observation<'a, OneGateway>;
-
-/// "1.25 s".
-pub fn seconds(us: i64) -> String {
-    format!("{} s", engine::sim::series::number(us as f64 / 1e6))
-}
 
 const LEFT: ItemKind = ItemKind::new(
     "request left",

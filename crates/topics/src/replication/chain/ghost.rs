@@ -2,7 +2,7 @@
 
 use super::params::{Command, FORWARD, PREFIX};
 use super::{Chain, Position, Servers, Update, master};
-use crate::replication::several;
+use crate::common::text::several;
 use engine::sim::sorted::SortedMap;
 use engine::sim::{Broken, Choice, Cluster, CommandId, Commands, Invariant, NodeId, Transition};
 

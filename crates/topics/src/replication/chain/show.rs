@@ -3,7 +3,7 @@
 use super::ghost::{self, Ghost, servers};
 use super::params::LEASE;
 use super::{Chain, Message, Position, Stable, Timer, Update, Volatile, end, master};
-use crate::replication::several;
+use crate::common::text::several;
 use engine::sim::{
     Acted, Bindings, Cell, Cluster, CommandId, EventMark, Exhibit, Fact, Invariant, Layout, Ledger,
     LedgerRow, NodeId, NodeView, Observation, Observe, Params, Role, Status, Tone, Trace,

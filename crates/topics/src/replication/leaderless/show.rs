@@ -4,6 +4,7 @@ use super::ghost::{Ghost, Stale, value};
 use super::meter::{STEP_MS, STEPS};
 use super::params::{BEHIND, FRESH, MEASURE, Quorums};
 use super::{Leaderless, Message, Record, Request, Stable, Timer, Volatile, is_older};
+use crate::common::text;
 use crate::replication::theory::stale_probability;
 use engine::sim::series::number;
 use engine::sim::{
@@ -264,7 +265,7 @@ fn odds(cluster: &Cluster<'_, Leaderless>) -> Ledger {
     let Quorums { n, w, r } = quorums(cluster);
     let cell = |one: u16, other: u16| {
         let chance = stale_probability(n, one, other);
-        let percent = format!("{}%", number(chance * 100.0));
+        let percent = text::percent(chance);
         let hint = if chance > 0.0 {
             format!("{one} + {other} ≤ {n}: the read may ask none of the nodes that have the write")
         } else {

@@ -14,6 +14,7 @@ pub(super) mod export;
 mod params;
 mod show;
 
+use crate::common::text::vector;
 use crate::common::versions::{Versions, join};
 use basket::{Basket, Items, shown};
 use engine::sim::sorted::SortedSet;
@@ -22,7 +23,7 @@ use engine::sim::{
     Protocol, Timers, Transition, list,
 };
 use params::{Change, REPEAT, VECTORS};
-use show::{vector, words};
+use show::words;
 
 type Cx<'a> = Context<'a, MultiLeader>;
 type This<'a> = Node<'a, MultiLeader>;

@@ -4,6 +4,7 @@
 use super::basket::{Basket, Items};
 use super::params::{CONVERGE, KEPT, VECTORS};
 use super::{Message, MultiLeader, Removed, Repeat, Replica};
+use crate::common::text::vector;
 use crate::common::versions::at_most;
 use engine::sim::{
     Acted, Bindings, Broken, Cell, Cluster, Exhibit, Fact, Invariant, Ledger, LedgerRow, NodeId,
@@ -13,11 +14,6 @@ use engine::sim::{
 /// "{eggs, milk}".
 pub fn words(items: &Items) -> String {
     format!("{{{}}}", list(items.iter(), ""))
-}
-
-/// "(2, 0, 1)".
-pub fn vector(counts: &[u32]) -> String {
-    format!("({})", list(counts, ""))
 }
 
 impl Observe for MultiLeader {

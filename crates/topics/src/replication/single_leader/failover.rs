@@ -5,6 +5,7 @@ use super::{
     Cx, Epoch, History, Leading, Message, SAMPLES_APART_MS, This, Timer, Volatile, end, shipping,
 };
 use crate::common::samples::Samples;
+use crate::common::votes;
 use engine::sim::{NodeId, Params};
 
 /// How many nodes a new leader must hear from, itself included, so that at least one of them has each
@@ -94,12 +95,10 @@ pub fn handle_history(
     let needed = needed_to_take_over(cx.params(), cx.nodes());
     let is_current = node.stable.epoch == epoch;
     let Volatile::TakingOver { answered, best } = &mut *node.volatile else { return };
-    let Err(place) = answered.binary_search(&from) else { return };
-    if !is_current {
+    if !is_current || !votes::add(answered, from) {
         return;
     }
     cx.rule("lead with the most complete log");
-    answered.insert(place, from);
     if (history.followed, history.log.len()) >= (best.followed, best.log.len()) {
         best.clone_from(history);
     }

@@ -6,7 +6,7 @@ use super::{
     end, failover,
 };
 use crate::common::letter::Letter;
-use crate::replication::several;
+use crate::common::text::several;
 use engine::sim::{CommandId, NodeId, Outcome};
 
 /// How many writes a leader takes from its other clients.

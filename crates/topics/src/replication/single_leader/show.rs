@@ -9,7 +9,7 @@ use super::{
     end,
 };
 use crate::common::roles;
-use crate::replication::several;
+use crate::common::text::several;
 use engine::sim::{
     Acted, Bindings, Cell, Choice, Cluster, Curve, Drawn, EventMark, Exhibit, Fact, Invariant,
     Ledger, LedgerRow, MessageKind, Messages, NodeId, NodeView, Observation, Observe, Point, Role,
