@@ -12,12 +12,15 @@
 //!          ── Delete ─▶         the key goes from disk; the filter may or may not be able to forget it
 //! ```
 
+mod charts;
+mod facts;
 mod message;
 mod names;
 mod params;
 mod seen;
 mod show;
 mod state;
+mod tables;
 
 use crate::bloom_filters::filter::Kind;
 use crate::bloom_filters::keys::Keys;

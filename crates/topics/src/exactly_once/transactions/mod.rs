@@ -15,9 +15,12 @@
 //! coordinator. The others are workers with one transactional id, of which one has the work. `Begin`
 //! stands for a rebalance, InitProducerId, and the fetch of offset and transfers.
 
+mod facts;
+mod invariants;
 mod params;
 mod rules;
 mod show;
+mod tables;
 
 use engine::sim::{Context, Env, Messages, Never, Node, NodeId, ParamSpec, Protocol, Timers};
 use std::fmt;

@@ -1,0 +1,122 @@
+//! What captions and goals may refer to in a run of the filters.
+
+use super::message::Message;
+use super::names::{label, name};
+use super::params;
+use super::show::{percent_in_use, store, stores};
+use super::state::Volatile;
+use super::{Bloom, Seen};
+use crate::common::text::percent;
+use engine::sim::{Bindings, Fact, Observation};
+
+pub const FACTS: &[Fact<Bloom>] = &[
+    Fact::milestone(
+        "all-inserted",
+        "Node {node} holds all {keys} keys; {fill}% of its cells are in use.",
+        all_inserted,
+    ),
+    Fact::milestone(
+        "under-target",
+        "Node {node} has a false positive rate below {target}, with 95% confidence.",
+        |seen| compared(seen, |(_, high), target| high < target),
+    ),
+    Fact::milestone(
+        "over-target",
+        "Node {node} has a false positive rate above {target}, with 95% confidence.",
+        |seen| compared(seen, |(low, _), target| low > target),
+    ),
+    Fact::milestone(
+        "false-positive",
+        "Node {node} says \u{201c}perhaps\u{201d} to key {key}, which is not there.",
+        |seen| single(seen.ghost(), true, false),
+    ),
+    Fact::detail(
+        "found",
+        "Node {node} says \u{201c}perhaps\u{201d} to key {key}, and it is there.",
+        |seen| single(seen.ghost(), true, true),
+    ),
+    Fact::detail(
+        "surely-not",
+        "Node {node} says \u{201c}no\u{201d} to key {key}: it is certainly not there.",
+        |seen| single(seen.ghost(), false, false),
+    ),
+    Fact::milestone(
+        "false-negative",
+        "Node {node} denies key {key}, which is on its disk.",
+        |seen| {
+            let (node, key) = seen.ghost().denied?;
+            Some(Bindings::node(node).with("key", label(key)))
+        },
+    ),
+    Fact::detail("deleted", "Node {node} deletes {what}.", deleted),
+    Fact::milestone(
+        "filter-full",
+        "The filter of node {node} is full at {keys} keys and accepts no more.",
+        |seen| {
+            let (node, _, keys) = stores(seen).find(|(_, store, _)| store.full)?;
+            Some(Bindings::node(node).with("keys", keys))
+        },
+    ),
+    Fact::milestone(
+        "rebuilt",
+        "Node {node} switches to a filter of {bits} bits and {k} functions.",
+        rebuilt,
+    ),
+];
+
+fn all_inserted(seen: &Observation<'_, Bloom>) -> Option<Bindings> {
+    let (id, Message::Insert(..)) = seen.delivered()? else { return None };
+    let (before, keys) = (seen.acted()?.before.stable.len(), seen.disk(id.to)?.len());
+    let total = params::inserted(seen.params(), seen.nodes());
+    let fill = percent_in_use(store(seen, id.to)?);
+    (keys >= total && before < total)
+        .then(|| Bindings::node(id.to).with("keys", keys).with("fill", fill))
+}
+
+/// A filter that holds at least the planned keys, and whose measured interval lies entirely on that
+/// side of the target.
+fn compared(
+    seen: &Observation<'_, Bloom>,
+    is_beyond: fn((f64, f64), f64) -> bool,
+) -> Option<Bindings> {
+    let (target, planned) = (params::target(seen.params()), params::planned(seen.params()));
+    let (node, ..) = stores(seen).find(|(node, store, keys)| {
+        let now = (store.filter.shape(), store.hashing, *keys);
+        let sample = seen
+            .ghost()
+            .last(*node)
+            .filter(|sample| (sample.shape, sample.hashing, sample.keys) == now);
+        *keys >= planned && sample.is_some_and(|sample| is_beyond(sample.interval(), target))
+    })?;
+    Some(Bindings::node(node).with("target", percent(target)))
+}
+
+fn single(ghost: &Seen, says: bool, is_there: bool) -> Option<Bindings> {
+    let (node, key, said, there) = ghost.single?;
+    (said == says && there == is_there).then(|| Bindings::node(node).with("key", label(key)))
+}
+
+fn deleted(seen: &Observation<'_, Bloom>) -> Option<Bindings> {
+    let (id, message) = seen.delivered()?;
+    store(seen, id.to)?;
+    let what = match message {
+        Message::Delete((key, 1), _) => name(*key),
+        Message::Delete((_, count), _) => format!("{count} keys"),
+        Message::DeleteWrong(_) => "its last false positive".to_owned(),
+        _ => return None,
+    };
+    Some(Bindings::node(id.to).with("what", what))
+}
+
+fn rebuilt(seen: &Observation<'_, Bloom>) -> Option<Bindings> {
+    let acted = seen.acted()?;
+    let (Some(Volatile::Store(before)), Some(Volatile::Store(now))) =
+        (&acted.before.volatile, &acted.after.volatile)
+    else {
+        return None;
+    };
+    let (shape, hashing) = (now.filter.shape(), now.hashing);
+    let is_other = (before.filter.shape(), before.hashing) != (shape, hashing);
+    let about = Bindings::node(acted.node).with("bits", shape.memory_bits()).with("k", hashing.k);
+    is_other.then_some(about)
+}
