@@ -20,7 +20,11 @@ const ALL = Object.keys(FILES);
 const LATER = new Set(Object.values(PROGRAMS).flat());
 
 const isMine = (path) => Object.hasOwn(FILES, path);
-const pathOf = (url) => decodeURI(url.pathname.slice(new URL(SCOPE).pathname.length)).replace(/(^|\/)$/, "$1index.html");
+/** An address with a stray % cannot be decoded. It names no file of the build, so the host answers it. */
+const decoded = (/** @type {string} */ path) => {
+  try { return decodeURI(path); } catch { return path; }
+};
+const pathOf = (url) => decoded(url.pathname.slice(new URL(SCOPE).pathname.length)).replace(/(^|\/)$/, "$1index.html");
 // Some hosts lead from index.html to its folder.
 const address = (path) => SCOPE + path.replace(/(^|\/)index\.html$/, "$1");
 

@@ -1,6 +1,6 @@
 // Applies the reader's theme, text size and division of the playground before the first paint, and what the address asks for: to stand in
 // another page (?embed), to be shown to a room (?present), or to begin with another run than the page has drawn (#s=, #a=, #tour). Keeps the
-// buttons for these working with or without the wasm module. Knows nothing else of the page.
+// buttons for these working with or without the wasm module. Preloads the italic font where the first paint needs it.
 (() => {
   const root = document.documentElement;
   const remembered = (key) => {
@@ -22,6 +22,12 @@
   }
   if (/^#(?:[aehs]=|tour$)/.test(location.hash)) root.dataset.linked = "";
   for (const name of ["embed", "present"]) if (new URLSearchParams(location.search).has(name)) root.dataset[name] = "";
+  // These pages open with a question in italics, and that face is used only if it is there for the first paint. Embedded or presented, they
+  // hide the question, and a browser warns of a preload that goes unused.
+  if (/\/(?:lessons\/[^/]+|fallacies)\/$/.test(location.pathname) && !("embed" in root.dataset || "present" in root.dataset)) {
+    const href = new URL("fonts/faultline-serif-italic.woff2", document.currentScript.src).href;
+    document.head.append(Object.assign(document.createElement("link"), { rel: "preload", as: "font", type: "font/woff2", crossOrigin: "", href }));
+  }
 
   const isDark = () => (root.dataset.theme ?? (matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light")) === "dark";
   const mark = () => {
@@ -45,7 +51,7 @@
   });
   document.addEventListener("click", (event) => {
     // A link within the page would leave the menu open.
-    event.target.closest?.(".site-nav:popover-open")?.hidePopover();
+    event.target.closest?.(".site-nav")?.togglePopover?.(false);
     const kind = event.target.closest?.("[data-switch]")?.dataset.switch;
     if (kind === "present") present(!("present" in root.dataset));
     if (kind === "panels") root.toggleAttribute("data-panels");

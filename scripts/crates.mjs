@@ -1,7 +1,7 @@
 // Breaks down the code size of one of the program's files by crate, and by module for our own code.
 //
 //   node scripts/crates.mjs                    of its core
-//   node scripts/crates.mjs topic_08           of that part; others are deferred, worker, demos
+//   node scripts/crates.mjs topic_08           of that part; others are tools, worker, judge
 //   node scripts/crates.mjs core ui::page      the largest functions whose names match
 //
 // Reads the modules in target/program/named, which still have symbol names. They predate wasm-opt, so shipped sizes are

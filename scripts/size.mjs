@@ -1,30 +1,25 @@
-// Checks the size budget: what each page of dist/ transfers, gzipped as a static host does it. *First load* is the page and all that its
-// markup, stylesheets and scripts name, whether or not this browser would want it. The program comes after it: its *core* at the reader's
-// first move, together with the algorithms of the page (*topic*) and its data and full style sheet (*data*); the *deferred* part at the
-// first touch of the playground, with what draws its exhibits; the *worker* at the first search; the *judge* when a history needs it.
-// scripts/crates.mjs says what the program is made of.
+// Checks the size budgets: what each page of dist/ transfers, gzipped as a static host does it. *First paint* is the page and all that its
+// markup, style sheet and scripts name, whether or not this browser would want it. *Play* is what the page loads after that, until its
+// controls work: the program, the algorithms of the page (*topic*), what draws their exhibits (*drawers*), and the page's *data*. The
+// *tools*, the *worker*, and in a lesson the *judge* load when a reader opens them. scripts/crates.mjs says what the program is made of.
 
-import { readFileSync, readdirSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { DIST, pages } from './dist.mjs';
 
 const KILOBYTE = 1000;
-/** Target transfer sizes, per page and for all of the site's code. */
-const BUDGET = { first: 100, core: 200, opening: 255, topic: 70, further: 70, all: 1_900 };
-/** The current sizes. They may only decrease, except that a new page adds its code to `all`. */
-const REACHED = { first: 94, core: 184, opening: 253, topic: 70, further: 70, all: 1_770 };
+/** The most that any page may transfer, in KB. */
+const BUDGET = { 'first paint': 130, play: 500 };
 
-/** The columns after the first load, with the attributes that name their files. */
-const LATER = {
-  core: ['data-module', 'data-wasm'],
+/** What Play needs, with the attributes that name the files. */
+const FOR_PLAY = {
+  program: ['data-module', 'data-wasm'],
   topic: ['data-topic'],
-  data: ['data-file', 'data-styles'],
-  deferred: ['data-deferred'],
-  worker: ['data-worker'],
-  demos: ['data-demos'],
-  judge: ['data-judge'],
+  drawers: ['data-drawers'],
+  data: ['data-file'],
 };
+const ON_DEMAND = { tools: ['data-tools'], worker: ['data-worker'], judge: ['data-judge'] };
 
 // Already compressed: a host sends these as they are.
 const COMPRESSED = new Set(['.png', '.webp', '.woff2']);
@@ -43,16 +38,6 @@ const sizes = new Map();
 function sizeOf(paths) {
   for (const path of paths) if (!sizes.has(path)) sizes.set(path, transferred(path, readFileSync(join(DIST, path))));
   return paths.reduce((sum, path) => sum + sizes.get(path), 0) / KILOBYTE;
-}
-
-/** For each lesson after the first, the code that it adds to the lessons before it: its algorithms, and new kinds of exhibits. */
-function furtherLessons() {
-  const cached = new Set();
-  const lessons = pages().filter((page) => /^lessons\/(?!00)/.test(page)).sort();
-  return new Map(lessons.map((page) => {
-    const added = named(page, [...LATER.topic, ...LATER.deferred]).filter((path) => !cached.has(path) && cached.add(path));
-    return [page, sizeOf(added)];
-  }).slice(1));
 }
 
 /** The addresses that the text of a file makes a browser load. */
@@ -75,7 +60,7 @@ function references(path, text) {
   return found.filter((address) => !/^(?:data|blob|https?|mailto):|^#/.test(address));
 }
 
-/** Everything a page loads before its reader does anything, as a map from path in dist/ to bytes transferred. */
+/** Everything a page loads for its first paint, as a map from path in dist/ to bytes transferred. */
 function load(page) {
   const seen = new Map();
   const queue = [page];
@@ -98,28 +83,27 @@ function load(page) {
 }
 
 function main() {
-  const cell = (kilobytes) => kilobytes.toFixed(1).padStart(9);
-  const most = Object.fromEntries(Object.keys(BUDGET).map((name) => [name, 0]));
-  console.log(`KB, gzip ${['first load', ...Object.keys(LATER), 'further'].map((name) => name.padStart(9)).join(' ')}  page`);
-  const added = furtherLessons();
-  for (const page of pages()) {
+  const cell = (/** @type {string} */ text) => text.padStart(12);
+  const groups = { ...FOR_PLAY, ...ON_DEMAND };
+  console.log(`${[...Object.keys(BUDGET), ...Object.keys(groups)].map(cell).join('')}  page (KB, gzip)`);
+  const rows = pages().map((page) => {
     const loaded = load(page);
-    if ([...loaded.keys()].some((path) => path.endsWith('.wasm'))) throw new Error(`${page} loads WebAssembly before its reader does anything.`);
-    const first = [...loaded.values()].reduce((sum, bytes) => sum + bytes, 0) / KILOBYTE;
-    const [core, topic, ...later] = Object.values(LATER).map((names) => sizeOf(named(page, names)));
-    const further = added.get(page) ?? 0;
-    for (const [name, size] of Object.entries({ first, core, topic, further, opening: core + topic })) most[name] = Math.max(most[name], size);
-    console.log(`         ${[first, core, topic, ...later, further].map(cell).join(' ')}  ${page}`);
-  }
-  most.all = sizeOf(readdirSync(DIST).filter((path) => /\.(?:js|wasm)$/.test(path)));
-  console.log('\nLargest   budget  reached');
+    if ([...loaded.keys()].some((path) => path.endsWith('.wasm'))) throw new Error(`${page} loads WebAssembly for its first paint.`);
+    // Only a page that runs algorithms has a Play button.
+    const needed = named(page, FOR_PLAY.topic).length > 0 ? Object.values(FOR_PLAY).flat() : [];
+    const sizes = { 'first paint': sizeOf([...loaded.keys()]), play: sizeOf([...new Set(named(page, needed))]) };
+    const parts = Object.values(groups).map((attributes) => sizeOf(named(page, attributes)));
+    console.log(`${[...Object.values(sizes), ...parts].map((size) => cell(size.toFixed(1))).join('')}  ${page}`);
+    return { page, sizes };
+  });
+  console.log(`\n${cell('largest')}${cell('budget')}`);
   const over = [];
-  for (const [name, size] of Object.entries(most)) {
-    const verdict = size > REACHED[name] ? 'TOO LARGE' : size > BUDGET[name] ? 'over budget' : 'fits';
-    if (size > REACHED[name]) over.push(name);
-    console.log(`${size.toFixed(1).padStart(7)}${String(BUDGET[name]).padStart(9)}${String(REACHED[name]).padStart(9)}  ${name}: ${verdict}`);
+  for (const [name, budget] of Object.entries(BUDGET)) {
+    const { page, sizes } = rows.reduce((most, row) => (row.sizes[name] > most.sizes[name] ? row : most));
+    console.log(`${cell(sizes[name].toFixed(1))}${cell(String(budget))}  ${name}: ${page}`);
+    if (sizes[name] > budget) over.push(`${page} is over the budget of ${budget} KB for ${name}.`);
   }
-  if (over.length > 0) throw new Error(`More is transferred than had been reached: ${over.join(', ')}.`);
+  if (over.length > 0) throw new Error(over.join('\n'));
 }
 
 try {

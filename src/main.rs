@@ -2,16 +2,17 @@
 //! native targets.
 //!
 //! The program is compiled once. Code and data reachable only from a `#[wasm_split]` function move
-//! into a separate file (`crates/site/src/programs.rs`): each lesson's algorithms, the interaction
-//! code, each kind of exhibit, the demonstrations, the search worker, and the judge. All split points
-//! are declared here.
+//! into a separate file (`crates/site/src/programs.rs`): each lesson's algorithms, each kind of
+//! exhibit, the seldom-opened panels, the search worker, and the judge. All split points are declared
+//! here.
 
 #[cfg(target_arch = "wasm32")]
 mod program {
     use faultline::sim::ExhibitKind;
     use faultline::topics;
     use faultline::ui::exhibits::Drawer;
-    use faultline::ui::{Entrance, Loading, Parts, TopicPart, deferred, demos, history, worker};
+    use faultline::ui::playground::panels::tools::{self, Tools};
+    use faultline::ui::{Entrance, Loading, Parts, TopicPart, history, worker};
     use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
     type Loaded<T> = Result<T, SplitLoaderError>;
@@ -19,21 +20,15 @@ mod program {
     /// The loader for each separately loaded part.
     pub static PARTS: Parts = Parts {
         topic: |number| topic(number),
-        deferred: || Box::pin(async { deferred().await.ok() }),
         drawer,
-        demos: || Box::pin(async { demos().await.ok() }),
+        tools: || Box::pin(async { tools().await.ok() }),
         worker: || Box::pin(async { worker().await.ok() }),
         judge: || Box::pin(async { judge().await.ok() }),
     };
 
-    #[wasm_split(deferred, fallible)]
-    fn deferred() -> Loaded<&'static deferred::Table> {
-        Ok(&deferred::TABLE)
-    }
-
-    #[wasm_split(demos, fallible)]
-    fn demos() -> Loaded<Entrance> {
-        Ok(demos::mount)
+    #[wasm_split(tools, fallible)]
+    fn tools() -> Loaded<&'static Tools> {
+        Ok(&tools::TABLE)
     }
 
     #[wasm_split(worker, fallible)]

@@ -18,7 +18,7 @@ use faultline::sim::{Choice, Intervention, NodeId, Position};
 use faultline::topics::{TOPICS, Topic, leader_election};
 use faultline::ui::action::Action;
 use faultline::ui::playground::{Msg, Playground, PlaygroundProps};
-use faultline::ui::{deferred, install_drawers, memory, page};
+use faultline::ui::{install_drawers, memory, page};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
@@ -171,9 +171,7 @@ async fn mounted() -> Mounted {
     root.set_id("playground");
     document.body().expect("the page has a body").append_child(&root).expect("it can be added");
     install_drawers(topic());
-    deferred::load_with(|| Box::pin(async { Some(&deferred::TABLE) }));
-    assert!(deferred::load().await);
-    let props = PlaygroundProps { lesson: Rc::new(lesson()), topic: topic(), stills: Vec::new() };
+    let props = PlaygroundProps { lesson: Rc::new(lesson()), topic: topic() };
     let handle = yew::Renderer::<Playground>::with_root_and_props(root.clone(), props).render();
     flush().await;
     Mounted { root, handle: Some(handle) }

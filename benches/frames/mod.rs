@@ -8,7 +8,7 @@ use faultline::scenario::Scenario;
 use faultline::topics::{Topic, gossip, leader_election};
 use faultline::ui::action::Action;
 use faultline::ui::playground::{Msg, Playground, PlaygroundProps};
-use faultline::ui::{deferred, install_drawers, page};
+use faultline::ui::{install_drawers, page};
 use js_sys::Array;
 use std::rc::Rc;
 use wasm_bindgen::prelude::*;
@@ -49,8 +49,6 @@ static BUSY: Topic = busy::TOPIC;
 
 #[wasm_bindgen_test]
 async fn frames() {
-    deferred::load_with(|| Box::pin(async { Some(&deferred::TABLE) }));
-    assert!(deferred::load().await);
     let of = |topic: &'static Topic, nodes| Scenario {
         nodes,
         ..Scenario::new(topic, 0, 1).expect("the topic has an algorithm")
@@ -83,7 +81,7 @@ async fn played(name: &str, topic: &'static Topic, scenario: Scenario) {
     let root = made("section", "playground", &body);
     root.set_class_name("pg");
     let lesson = LessonData { number: topic.number, ..LessonData::default() };
-    let props = PlaygroundProps { lesson: Rc::new(lesson), topic, stills: Vec::new() };
+    let props = PlaygroundProps { lesson: Rc::new(lesson), topic };
     let playground = yew::Renderer::<Playground>::with_root_and_props(root.clone(), props).render();
     flush().await;
 

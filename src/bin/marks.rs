@@ -1,5 +1,5 @@
-//! The program of pages without a playground: shows on them what this browser remembers. Empty on
-//! native targets.
+//! The home page's small program: shows the reader's progress without waiting for the program that
+//! plays the cluster. Empty on native targets.
 
 #[cfg(target_arch = "wasm32")]
 fn main() {

@@ -37,13 +37,6 @@ fn read(text: &str) -> Option<Progress> {
     from_json(text).filter(Progress::is_understood)
 }
 
-/// Whether any progress is stored for a lesson, even if it is unreadable.
-pub fn has_progress(slug: &str) -> bool {
-    storage().is_some_and(|storage| {
-        storage.get_item(&format!("{PROGRESS}{slug}")).is_ok_and(|text| text.is_some())
-    })
-}
-
 /// The progress in a lesson; none if nothing readable is stored.
 pub fn load(slug: &str) -> Progress {
     let stored = || read(&storage()?.get_item(&format!("{PROGRESS}{slug}")).ok()??);

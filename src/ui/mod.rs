@@ -5,17 +5,16 @@
 //! root, and renders the experiments' controls into the prose through portals.
 
 pub mod action;
-pub mod deferred;
 pub mod demos;
-pub mod el;
 pub mod exhibits;
 pub mod fast_forward;
 pub mod files;
 pub mod history;
 pub mod home;
-pub mod maths;
+pub mod markup;
 pub mod measure;
 pub mod memory;
+pub mod on_demand;
 pub mod page;
 pub mod part;
 pub mod playground;
@@ -31,12 +30,17 @@ use crate::lessons::LessonData;
 use crate::sim::ExhibitKind;
 use crate::topics::Topic;
 use exhibits::Drawer;
+use on_demand::OnDemand;
+use playground::panels::tools::{self, TOOLS, Tools};
 use playground::stage::crowd;
 use playground::{Playground, PlaygroundProps};
 use std::future::Future;
 use std::pin::Pin;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
+
+const NOT_LOADED: &str =
+    "The playground could not be loaded. Check the connection, then reload the page.";
 
 /// A pending load of a part of the program. Resolves to `None` on failure.
 pub type Loading<T> = Pin<Box<dyn Future<Output = Option<T>>>>;
@@ -61,21 +65,20 @@ impl TopicPart {
 
 /// Installs everything that draws a topic, in a program that is not split into parts.
 pub fn install_drawers(topic: &Topic) {
+    TOOLS.set(OnDemand::Loaded(&tools::TABLE));
     crowd::Renderer::of(topic).install();
     topic.exhibits.iter().for_each(|kind| Drawer::of(*kind).install());
 }
 
 /// Loaders for the separately loaded parts of the program. A part's contents are referenced only
-/// from its split point in `src/main.rs`, which lets the page writer separate them from the core.
+/// from its split point in `src/main.rs`, which lets the page writer move them to another file.
 pub struct Parts {
     /// The algorithms of a lesson, by its number.
     pub topic: fn(u8) -> Loading<&'static TopicPart>,
-    /// What a playground needs once its reader does something.
-    pub deferred: Loader<&'static deferred::Table>,
-    /// What draws a kind of exhibit. It arrives together with the deferred part.
+    /// What draws a kind of exhibit.
     pub drawer: fn(ExhibitKind) -> Loading<&'static Drawer>,
-    /// Mounts the demonstrations in a page's text.
-    pub demos: Loader<Entrance>,
+    /// The panels that few readers open.
+    pub tools: Loader<&'static Tools>,
     /// The worker's entry point.
     pub worker: Loader<Entrance>,
     /// Opens, checks, and saves history files.
@@ -84,66 +87,41 @@ pub struct Parts {
 
 /// Starts the program: runs the task in a worker, or mounts the UI on a page.
 pub fn start(parts: &'static Parts) {
-    deferred::load_with(parts.deferred);
-    history::load_with(parts.judge);
+    TOOLS.set(OnDemand::Remote(parts.tools));
+    history::JUDGE.set(OnDemand::Remote(parts.judge));
     if let Some(number) = worker::topic() {
-        return run(parts, number, parts.worker, worker::fail);
+        return spawn_local(async move {
+            match ((parts.topic)(number).await, (parts.worker)().await) {
+                (Some(part), Some(serve)) => serve(&part.topic),
+                _ => worker::fail("its program could not be loaded. Check the connection"),
+            }
+        });
     }
     yew::set_custom_panic_hook(Box::new(|info| page::show_panic(&info.to_string())));
     match (page::playground(), page::topic()) {
-        (Some(_), Some(number)) => open(parts, number),
-        (None, Some(number)) => run(parts, number, parts.demos, page::show_panic),
+        (root, Some(number)) => spawn_local(async move {
+            if let Err(cause) = mount(parts, number, root).await {
+                page::show_panic(&cause);
+            }
+        }),
         (None, None) => spawn_local(history::start()),
         (Some(_), None) => page::show_panic(page::OTHER_VERSION),
     }
 }
 
-/// Loads a topic and a part, then calls the part's entry point with the topic.
-fn run(parts: &'static Parts, number: u8, part: Loader<Entrance>, fail: fn(&str)) {
-    let (topic, part) = ((parts.topic)(number), part());
-    spawn_local(async move {
-        match (topic.await, part.await) {
-            (Some(topic), Some(part)) => part(&topic.topic),
-            _ => fail(page::NO_REST),
-        }
-    });
-}
-
-/// Opens the playground of a page.
-fn open(parts: &'static Parts, number: u8) {
-    let topic = (parts.topic)(number);
-    spawn_local(async move {
-        let Some(part) = topic.await else { return page::show_panic(page::NO_REST) };
-        part.crowd.install();
-        deferred::load_with(move || Box::pin(load_deferred(parts, &part.topic)));
-        let lesson = match page::data::<LessonData>() {
-            Ok(Some(lesson)) => lesson,
-            Ok(None) => return page::show_panic(page::OTHER_VERSION),
-            Err(cause) => return page::show_panic(&cause),
-        };
-        if !can_begin(&lesson, &part.topic) && !deferred::load().await {
-            return page::show_panic(page::NO_REST);
-        }
-        let Some(root) = page::playground() else { return };
-        let stills = page::all(".pg-transport, .pg-tabs");
-        root.set_text_content(None);
-        let props = PlaygroundProps { lesson: Rc::new(lesson), topic: &part.topic, stills };
-        yew::Renderer::<Playground>::with_root_and_props(root, props).render();
-    });
-}
-
-/// Loads the deferred part and the drawers of a topic's exhibits.
-async fn load_deferred(parts: &Parts, topic: &Topic) -> Option<&'static deferred::Table> {
-    for kind in topic.exhibits {
-        (parts.drawer)(*kind).await?.install();
+/// Loads a topic, and mounts the playground at `root`, or else the page's demonstrations.
+async fn mount(parts: &Parts, number: u8, root: Option<web_sys::Element>) -> Result<(), String> {
+    let part = (parts.topic)(number).await.ok_or(NOT_LOADED)?;
+    let Some(root) = root else {
+        demos::mount(&part.topic);
+        return Ok(());
+    };
+    part.crowd.install();
+    for kind in part.topic.exhibits {
+        (parts.drawer)(*kind).await.ok_or(NOT_LOADED)?.install();
     }
-    (parts.deferred)().await
-}
-
-/// Whether the page opens with the lesson's first run, and so can start without the deferred part.
-fn can_begin(lesson: &LessonData, topic: &'static Topic) -> bool {
-    page::shared_run().is_none()
-        && page::asked_algorithm().is_none()
-        && !page::is_tour_asked()
-        && playground::first_run(lesson, topic).is_some()
+    let lesson = page::data::<LessonData>()?.ok_or(page::OTHER_VERSION)?;
+    let props = PlaygroundProps { lesson: Rc::new(lesson), topic: &part.topic };
+    yew::Renderer::<Playground>::with_root_and_props(root, props).render();
+    Ok(())
 }

@@ -13,8 +13,6 @@ pub const OTHER_VERSION: &str =
 
 /// The font size, in CSS pixels, at which presentation mode draws at a scale of 1.
 const PRESENTED_TEXT_PX: f64 = 14.0;
-/// The error shown when a part of the program fails to load.
-pub const NO_REST: &str = "The rest of the playground could not be loaded. Check the connection and try again, or reload the page.";
 
 /// The page's window; `None` during prerendering.
 pub fn window() -> Option<Window> {
@@ -109,22 +107,6 @@ pub fn first_dock() -> Dock {
     }
 }
 
-/// Shows or hides the indicator that an action is waiting for code to load.
-pub fn show_waiting(waits: bool) {
-    if let Some(playground) = playground() {
-        // The attribute name is a valid one, so this cannot fail.
-        let _ = playground.toggle_attribute_with_force("data-waiting", waits);
-    }
-}
-
-/// Discards the input that `assets/start.js` has recorded. Returns whether any action was waiting.
-pub fn cancel_waiting() -> bool {
-    let waiting = playground().filter(|playground| playground.has_attribute("data-waiting"));
-    show_waiting(false);
-    let event = web_sys::Event::new("faultline:unavailable").ok();
-    waiting.zip(event).is_some_and(|(playground, event)| playground.dispatch_event(&event).is_ok())
-}
-
 /// Whether the playground is all that the page has.
 fn is_alone() -> bool {
     !all(".sandbox").is_empty()
@@ -137,7 +119,7 @@ pub fn scale() -> f64 {
             document()?.document_element().filter(|root| root.has_attribute("data-present"))?;
         let size =
             window()?.get_computed_style(&root).ok()??.get_property_value("font-size").ok()?;
-        // The browser's parser ignores the trailing unit, and Rust's would add 13 KB.
+        // The browser's parser ignores the trailing unit.
         Some(js_sys::parse_float(&size) / PRESENTED_TEXT_PX)
     };
     presented().filter(|scale| *scale > 0.0).unwrap_or(1.0)

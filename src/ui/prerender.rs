@@ -1,4 +1,4 @@
-//! Prerenders a playground natively, for the page to show until the reader interacts. It uses the
+//! Prerenders a playground natively, for the page to show until its program runs. It uses the
 //! same components as the browser, so nothing shifts when the program takes over.
 
 use crate::lessons::LessonData;
@@ -39,7 +39,7 @@ pub fn of(lesson: LessonData, topic: &'static Topic) -> Option<Still> {
     });
     let controls =
         controls.map(|html| draw::<Whole>(WholeProps { html })).collect::<Option<_>>()?;
-    let props = PlaygroundProps { lesson: Rc::new(lesson), topic, stills: Vec::new() };
+    let props = PlaygroundProps { lesson: Rc::new(lesson), topic };
     let playground = draw::<Playground>(props)?;
     Some(Still { playground, controls })
 }

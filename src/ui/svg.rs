@@ -1,10 +1,9 @@
-//! SVG helpers. Numbers and path data are written without `fmt`, since some of this runs every
-//! frame. Common elements are built by functions, since each `html!` element adds about 200 bytes
-//! of code.
+//! The shapes that pictures repeat, as functions. Some of this runs every frame, so numbers are
+//! written without `fmt`, and a shape's class is a plain attribute, where `html!` would parse it
+//! into a set.
 
-use crate::ui::el::list;
 use yew::virtual_dom::{AttributeOrProperty, Attributes, VTag, VText};
-use yew::{AttrValue, Html};
+use yew::{AttrValue, Html, html};
 
 /// Appends a whole number.
 pub fn push_whole(out: &mut String, value: u64) {
@@ -102,7 +101,6 @@ impl Path {
 }
 
 /// An element of a picture, as `html!` makes it: its attributes stay comparable one by one.
-#[inline(never)]
 fn element(
     tag: &'static str,
     names: &'static [&'static str],
@@ -125,42 +123,34 @@ fn element(
 
 /// A group of that class.
 pub fn layer(class: &'static str, children: impl IntoIterator<Item = Html>) -> Html {
-    group(&["class"], class.into(), list(children))
+    group(&["class"], class.into(), children.into_iter().collect())
 }
 
 /// A group with that transform.
 pub fn moved(transform: impl Into<AttrValue>, children: impl IntoIterator<Item = Html>) -> Html {
-    group(&["transform"], transform.into(), list(children))
+    group(&["transform"], transform.into(), children.into_iter().collect())
 }
 
 /// A group that is cut off by the `clipPath` with that id.
 pub fn clipped(id: &str, children: impl IntoIterator<Item = Html>) -> Html {
-    group(&["clip-path"], format!("url(#{id})").into(), list(children))
+    group(&["clip-path"], format!("url(#{id})").into(), children.into_iter().collect())
 }
 
-#[inline(never)]
 fn group(name: &'static [&'static str; 1], value: AttrValue, children: Html) -> Html {
     element("g", name, vec![value], Some(children))
 }
 
 /// A path of that class.
 pub fn path(class: &'static str, data: impl Into<AttrValue>) -> Html {
-    path_of(class, data.into())
-}
-
-#[inline(never)]
-fn path_of(class: &'static str, data: AttrValue) -> Html {
-    element("path", &["class", "d"], vec![class.into(), data], None)
+    element("path", &["class", "d"], vec![class.into(), data.into()], None)
 }
 
 /// A circle of that class around the origin.
-#[inline(never)]
 pub fn circle(class: &'static str, radius: AttrValue) -> Html {
     element("circle", &["class", "r"], vec![class.into(), radius], None)
 }
 
 /// A rectangle of that class: left, top, width, height.
-#[inline(never)]
 pub fn rect(class: &'static str, [x, y, width, height]: [AttrValue; 4]) -> Html {
     element(
         "rect",
@@ -172,18 +162,12 @@ pub fn rect(class: &'static str, [x, y, width, height]: [AttrValue; 4]) -> Html 
 
 /// A text element with this class and position.
 pub fn text(class: &'static str, x: AttrValue, y: AttrValue, words: impl Into<AttrValue>) -> Html {
-    text_of(class, x, y, words.into())
-}
-
-#[inline(never)]
-fn text_of(class: &'static str, x: AttrValue, y: AttrValue, words: AttrValue) -> Html {
-    element("text", &["class", "x", "y"], vec![class.into(), x, y], Some(VText::new(words).into()))
+    let words = VText::new(words.into()).into();
+    element("text", &["class", "x", "y"], vec![class.into(), x, y], Some(words))
 }
 
 /// A decorative icon from the page's sprite sheet, such as `#i-disk`. Adjacent text must convey its
 /// meaning.
-#[inline(never)]
 pub fn icon(href: &'static str) -> Html {
-    let sign = element("use", &["href"], vec![href.into()], None);
-    element("svg", &["class", "aria-hidden"], vec!["icon".into(), "true".into()], Some(sign))
+    html! { <svg class="icon" aria-hidden="true"><use {href}/></svg> }
 }

@@ -10,6 +10,22 @@ readerTest('the home page opens with its title and one main heading', async (pag
   await shoot(page, 'home', { fullPage: true });
 });
 
+const clock = (page) => page.locator('#demo-live .demo-time b');
+
+readerTest('the cluster on the home page moves by itself', async (page) => {
+  await page.goto('');
+  await eventually('time passes', async () => parseFloat(await clock(page).textContent()) > 0);
+});
+
+readerTest('with reduced motion the cluster on the home page waits for Play', { reducedMotion: 'reduce' }, async (page) => {
+  await page.goto('');
+  const play = page.locator('#demo-live[data-live]').getByRole('button', { name: 'Play', exact: true });
+  await play.waitFor();
+  assert.equal(await clock(page).textContent(), '0.0 s');
+  await play.click();
+  await eventually('time passes', async () => parseFloat(await clock(page).textContent()) > 0);
+});
+
 readerTest('the home page reads without any script', { javaScriptEnabled: false }, async (page) => {
   await page.goto('');
   assert.ok(await page.getByRole('heading', { level: 1 }).isVisible());

@@ -33,12 +33,10 @@ for (const [where, address] of [['beside a lesson', LESSON], ['in the sandbox', 
   readerTest(`a playground ${where} is there before its program, which changes nothing when it comes`, async (page) => {
     const held = await holdPrograms(page);
     await page.goto(address);
-    await page.waitForLoadState('networkidle');
-    assert.equal(held.count, 0, 'nothing was fetched for a reader who does nothing');
+    await page.evaluate(() => document.fonts.ready);
     assert.equal(await stage(page).locator('.node').count(), 5);
     const before = await places(page).catch(() => undefined);
     held.arrive();
-    await page.mouse.move(3, 3);
     await live(page).waitFor();
     if (where === 'beside a lesson') await eventually('all is where it was', async () => assert.deepEqual(await places(page), before));
     assert.ok(held.count > 0);
@@ -105,3 +103,121 @@ readerTest('a page whose address names another run does not show the picture of 
   assert.equal(await page.getByLabel('Algorithm').evaluate((select) => select.selectedOptions[0].textContent), 'Bully');
   assert.ok(page.url().startsWith(home()));
 });
+
+readerTest('what is typed into prerendered documents reaches their replicas, and typing goes on there', async (page) => {
+  const { arrive } = await holdPrograms(page);
+  await page.goto('lessons/16-crdts/');
+  const documents = page.locator('.document');
+  for (const [index, word] of ['milk', 'bre'].entries()) await documents.nth(index).getByRole('textbox').pressSequentially(word);
+  arrive();
+  await documents.nth(1).locator('.stretch', { hasText: 'bre' }).waitFor();
+  await page.keyboard.type('ad');
+  for (const [index, hasText] of ['milk', 'bread'].entries()) await documents.nth(index).locator('.stretch', { hasText }).waitFor();
+});
+
+readerTest('a drag of the divider goes on when the panels are replaced', async (page) => {
+  const { arrive } = await holdPrograms(page);
+  await page.goto(LESSON);
+  const line = page.locator('.pg-divider');
+  const { x, y, width, height } = await line.boundingBox();
+  await page.mouse.move(x + width / 2, y + height / 2);
+  await page.mouse.down();
+  arrive();
+  await live(page).waitFor();
+  await page.mouse.move(x + width / 2, y + 100);
+  await page.mouse.up();
+  assert.ok((await line.boundingBox()).y > y + 50);
+});
+
+readerTest('Escape leads back to an experiment whose controls were replaced meanwhile', async (page) => {
+  const { arrive } = await holdPrograms(page);
+  await page.goto(LESSON);
+  const bet = page.locator('#experiment-crash').getByRole('radio').first();
+  await bet.focus();
+  await page.locator('#reset').focus();
+  arrive();
+  await live(page).waitFor();
+  await page.keyboard.press('Escape');
+  assert.ok(await bet.evaluate((radio) => radio === document.activeElement));
+});
+
+readerTest('the focus is not lost for a moment when an experiment’s controls are replaced', async (page) => {
+  const { arrive } = await holdPrograms(page);
+  await page.goto(LESSON);
+  await page.locator('#experiment-crash').getByRole('radio').first().focus();
+  await page.locator('#playground').evaluate((playground) => {
+    new MutationObserver(() => (window.focusedWhenLive = document.activeElement.type)).observe(playground, { attributeFilter: ['data-live'] });
+  });
+  arrive();
+  await live(page).waitFor();
+  assert.equal(await page.evaluate(() => window.focusedWhenLive), 'radio');
+});
+
+readerTest('Play shows that it is waiting, and a second press does not cancel the first', async (page) => {
+  const held = await holdPrograms(page);
+  await page.goto(LESSON);
+  await key(page, 'Play').click();
+  assert.equal(await key(page, 'Play').getAttribute('aria-busy'), 'true');
+  assert.ok(!(await key(page, 'Play').locator('.icon').isVisible()));
+  await key(page, 'Play').click();
+  held.arrive();
+  await eventually('time passes', async () => (await now(page)) > 20_000);
+  assert.equal(await key(page, 'Pause').getAttribute('aria-busy'), null);
+});
+
+/**
+ * Stands in for a slow device, where input arrives after the program has drawn its controls and before it has said so: holds back the
+ * attribute `data-live` until the page's `goLive()` is called.
+ */
+function holdLive() {
+  const { setAttribute } = Element.prototype;
+  Element.prototype.setAttribute = function (name, value) {
+    if (name === 'data-live') window.goLive = () => setAttribute.call(this, name, value);
+    else setAttribute.call(this, name, value);
+  };
+}
+
+// Each of these controls shows both a lost click and a doubled one.
+const TARGETS = [
+  {
+    where: 'the judge',
+    address: 'judge/',
+    control: (page) => page.getByRole('button', { name: 'Paste or edit text' }),
+    read: (page) => page.getByRole('button', { name: 'Paste or edit text' }).getAttribute('aria-expanded'),
+    once: 'true',
+  },
+  { where: 'a playground', address: 'sandbox/08-leader-election/', control: (page) => key(page, 'Step'), read: (page) => page.locator('.readout span').textContent(), once: 'step 1' },
+];
+const ORDERS = ['down up draw live', 'down draw up live', 'down draw live up', 'draw down up live', 'draw down live up'];
+
+for (const { where, address, control, read, once } of TARGETS) {
+  for (const hasTouch of [false, true]) {
+    readerTest(`a ${hasTouch ? 'tap' : 'click'} counts once, whenever ${where} starts`, { hasTouch }, async (_, reader) => {
+      for (const order of ORDERS) {
+        const page = await reader.newPage();
+        await page.addInitScript(holdLive);
+        const held = await holdPrograms(page);
+        await page.goto(address);
+        await page.evaluate(() => document.fonts.ready);
+        const box = await control(page).boundingBox();
+        const at = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+        const screen = await reader.context.newCDPSession(page);
+        const touch = (type, touchPoints) => screen.send('Input.dispatchTouchEvent', { type, touchPoints });
+        const steps = {
+          down: () => (hasTouch ? touch('touchStart', [at]) : page.mouse.move(at.x, at.y).then(() => page.mouse.down())),
+          up: () => (hasTouch ? touch('touchEnd', []) : page.mouse.up()),
+          async draw() {
+            held.arrive();
+            await eventually('the program has drawn', () => page.evaluate(() => 'goLive' in window));
+          },
+          live: () => page.evaluate(() => window.goLive()),
+        };
+        for (const step of order.split(' ')) await steps[step]();
+        await eventually(`${order}: the click counts`, async () => (await read(page)) === once, 5_000);
+        await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => requestIdleCallback(done)))));
+        assert.equal(await read(page), once, `${order}: the click counts only once`);
+        await page.close();
+      }
+    });
+  }
+}

@@ -1,19 +1,21 @@
 //! Joins the template's style sheets and scripts, and minifies them with esbuild. Knows nothing of
 //! what they say.
 
+use crate::colors::with_light_fallback;
 use crate::programs::named;
-use crate::styles::Styles;
 use std::fs;
 use std::io::Write as _;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
 /// Takes the page `text` as Trunk left it in the folder `site`, and gives it one blocking script,
-/// one deferred script, and the token `{styles}` in place of its style sheets. The deferred
-/// script's tag names the files that it may load `later`, as `data-` attributes.
-pub fn join(text: &str, site: &Path, later: &[(&str, String)]) -> Result<(String, Styles), String> {
+/// one deferred script, and one style sheet. The deferred script's tag names the files that it may
+/// load `later`, as `data-` attributes.
+pub fn join(text: &str, site: &Path, later: &[(&str, String)]) -> Result<String, String> {
     let (mut text, place, css) = take(text, site, "<link rel=\"stylesheet\" href=\"./", "/>")?;
-    text.insert_str(place, "<!--{styles}-->");
+    let css = with_light_fallback(&minify(&css, &["--loader=css"])?)?;
+    let file = named("styles", ".css", css.as_bytes(), site)?;
+    text.insert_str(place, &format!("<link rel=\"stylesheet\" href=\"{file}\">"));
 
     let (mut text, place, early) = take(&text, site, "<script src=\"./", "></script>")?;
     let early = minify(&early, &[])?;
@@ -23,12 +25,10 @@ pub fn join(text: &str, site: &Path, later: &[(&str, String)]) -> Result<(String
     let (mut text, place, deferred) = take(&text, site, "<script src=\"./", " defer></script>")?;
     let deferred = minify(&deferred, &[])?;
     let file = named("page", ".js", deferred.as_bytes(), site)?;
-    let styles = Styles::new(minify(&css, &["--loader=css"])?, &text, &(early + &deferred));
-    let all = ("styles", named("styles", ".css", styles.for_programs().as_bytes(), site)?);
     let data: String =
-        later.iter().chain([&all]).map(|(name, file)| format!(" data-{name}=\"{file}\"")).collect();
+        later.iter().map(|(name, file)| format!(" data-{name}=\"{file}\"")).collect();
     text.insert_str(place, &format!("<script src=\"{file}\" defer{data}></script>"));
-    Ok((text, styles))
+    Ok(text)
 }
 
 /// Removes the tags that `begin` and `end` this way, and their files. Returns the rest of the text,

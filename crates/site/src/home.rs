@@ -48,7 +48,8 @@ const HOW: [(&str, &str, &str); 4] = [
 
 /// Shown by the page's program, which fills in the figures.
 const PROGRESS: &str = "<section class=\"progress\" id=\"progress\" hidden><h2>Your progress</h2><p class=\"progress-says\"></p>\
-                        <p>It is kept in this browser and nowhere else. To continue in another browser, save it to a file and load it there.</p>\
+                        <p>It is kept in this browser and nowhere else. To continue in another browser, save it to a file and load it there. \
+                        Safari deletes it after seven days of browsing without a visit to this site, so save a copy before a break.</p>\
                         <div class=\"progress-acts\"><button class=\"btn\" type=\"button\" data-do=\"save\">Save it to a file</button>\
                         <button class=\"btn\" type=\"button\" data-do=\"load\">Load a file</button>\
                         <input type=\"file\" accept=\".json,application/json\" aria-label=\"A file of progress\" hidden>\

@@ -8,6 +8,7 @@
 //! of the site.
 
 mod bundle;
+mod colors;
 mod demo;
 mod fallacies;
 mod glossary;
@@ -24,9 +25,7 @@ mod rules;
 mod run;
 mod sandbox;
 mod search;
-mod styles;
 mod template;
-mod trim;
 
 use faultline::lessons::path;
 use faultline::lessons::source::{self, Lesson};
@@ -72,7 +71,7 @@ fn write_site() -> Result<(), String> {
     let texts = beside.iter_mut().chain(lessons.values_mut()).collect();
     let glossary = Glossary::build(&repo.join("lessons"), texts)?;
     let search = search::write(beside.iter().chain(lessons.values()), &glossary, &repo, &staging)?;
-    let (text, styles) = bundle::join(&read(&staging.join("index.html"))?, &staging, &search)?;
+    let text = bundle::join(&read(&staging.join("index.html"))?, &staging, &search)?;
     // Most of the compiler's work runs on one core, which leaves the others for the pages' searches.
     let (program, pages) = rayon::join(
         || programs::build(&staging),
@@ -83,8 +82,8 @@ fn write_site() -> Result<(), String> {
         rules::write(lesson, &repo, &staging, &mut program)?;
     }
     let template = Template::new(&text, site.as_deref(), program)?;
-    for (page, sheet) in pages.iter().zip(styles.write_critical(&pages, &staging)?) {
-        write(&staging.join(&page.file), &template.fill(page, &sheet, &staging)?)?;
+    for page in &pages {
+        write(&staging.join(&page.file), &template.fill(page, &staging)?)?;
     }
     write(&staging.join("robots.txt"), &robots(site.as_deref()))?;
     if let Some(site) = &site {

@@ -21,11 +21,12 @@ const fetched = (file) => once(coming, file, async () => {
 const instantiated = (file) => once(modules, file, async () => WebAssembly.instantiate(await fetched(file), { __wasm_split: wasm }));
 const parts = new Proxy({}, {
   get: (_, name) => async (done, told) => {
-    // A page has one topic, whatever its number, and lists its drawers with the deferred part.
-    const part = name.replace("__wasm_split_load_", "").replace(/_\d+$/, "").replace(/^drawer_.*/, "deferred");
+    // A page has one topic, whatever its number, and lists all its drawers together.
+    const part = name.replace("__wasm_split_load_", "").replace(/_\d+$/, "").replace(/^drawer_.*/, "drawers");
     const isHere = await Promise.all(given[part].split(" ").map(instantiated)).then(() => true, () => false);
     wasm.__indirect_function_table.get(done)(told, isHere);
   },
 });
-// Prefetch the part that is needed at startup.
-(given.topic ?? given.judge).split(" ").forEach(fetched);
+// Fetch what is needed at startup beside the main module, not after it. A failure is reported when the part is loaded.
+const first = !given.lesson ? ["judge"] : self.given ? ["topic", "worker"] : document.getElementById("playground") ? ["topic", "drawers"] : ["topic"];
+first.flatMap((part) => given[part]?.split(" ") ?? []).forEach(fetched);

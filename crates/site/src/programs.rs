@@ -6,13 +6,12 @@
 //! chunks, most of them tiny. Each part is therefore merged with copies of its tiny chunks, and
 //! only larger chunks stay separate files. `parts.js` loads them.
 //!
-//! Trunk builds a different program, for pages without a playground. A hash of the inputs is stored
+//! Trunk builds a different program, the home page's small one. A hash of the inputs is stored
 //! with the output, and the tools rerun only if it changes. Draft builds (`FAULTLINE_DRAFT`) skip
 //! size optimization.
 
 use crate::bundle::minify;
 use crate::merge::{may_be_copied, merge};
-use crate::trim::trim;
 use faultline::sim::hash::stable_hash;
 use faultline::topics::topic;
 use rayon::prelude::*;
@@ -50,8 +49,7 @@ const FOR_SIZE: [&str; 4] = [
 ];
 const BINARY: &str = "faultline";
 /// The source of this build step. Changing it invalidates the cached output.
-const MAKER: [&str; 4] =
-    [include_str!("programs.rs"), include_str!("merge.rs"), include_str!("trim.rs"), LOADER];
+const MAKER: [&str; 3] = [include_str!("programs.rs"), include_str!("merge.rs"), LOADER];
 /// The file that holds the cached output's key.
 const MADE_OF: &str = "made-of";
 /// The folder of split modules that still have symbol names, for scripts/crates.mjs.
@@ -71,8 +69,6 @@ const TINY_BYTES: usize = 5_000;
 const TINY_DRAFT_BYTES: usize = 50_000;
 /// The part that only pages with a history need.
 const JUDGE: &str = "judge";
-/// The part that loads together with the drawers of a lesson's exhibits.
-const DEFERRED: &str = "deferred";
 /// The prefix of the parts that draw one kind of exhibit.
 const DRAWER: &str = "drawer_";
 
@@ -108,13 +104,11 @@ impl Program {
                 None if part != JUDGE && lesson.is_some() => part,
                 _ => continue,
             };
-            let mut files = files.clone();
-            if part == DEFERRED {
-                files.extend(self.drawers(lesson).cloned());
-                files.sort();
-                files.dedup();
-            }
             tag.push_str(&format!(" data-{name}=\"{}\"", files.join(" ")));
+        }
+        let drawers: BTreeSet<&str> = self.drawers(lesson).map(String::as_str).collect();
+        if !drawers.is_empty() {
+            tag.push_str(&format!(" data-drawers=\"{}\"", Vec::from_iter(drawers).join(" ")));
         }
         tag.push('>');
         tag
@@ -217,10 +211,6 @@ fn bind(folder: &Path) -> Result<(), String> {
     if !is_given {
         return Err(format!("{} does not ask for its parts as expected.", module.display()));
     }
-    let core = folder.join(WASM);
-    let (trimmed, kept) = trim(&read(&core)?, kept)
-        .map_err(|error| format!("{} is malformed: {error}", core.display()))?;
-    write(&core, &trimmed)?;
     write(&module, minify(&kept, &[])?.as_bytes())
 }
 
@@ -250,9 +240,7 @@ fn assemble(folder: &Path, parts: &Parts) -> Result<(), String> {
     }
     for (part, names) in parts {
         let (mut own, mut list) = (Vec::new(), vec![part.as_str()]);
-        // A drawer is never loaded without the deferred part.
-        let loaded = parts.get(DEFERRED).filter(|_| part.starts_with(DRAWER));
-        for name in names.iter().filter(|name| loaded.is_none_or(|loaded| !loaded.contains(name))) {
+        for name in names {
             match mergeable.get(name) {
                 Some(module) => own.push(module.as_slice()),
                 None => list.push(name),

@@ -7,7 +7,7 @@ use serde::Serialize;
 use std::path::Path;
 
 /// The tokens of the template, each of which stands in it once.
-const TOKENS: [&str; 6] = ["title", "meta", "csp", "styles", "body", "data"];
+const TOKENS: [&str; 5] = ["title", "meta", "csp", "body", "data"];
 /// What a page may load and run: itself and WebAssembly. No inline script, no inline style.
 const POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; font-src 'self'; img-src 'self' data:; \
                       connect-src 'self'; worker-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'";
@@ -39,11 +39,6 @@ impl Page {
     /// Its address, relative to the site's root.
     pub fn address(&self) -> &str {
         self.file.strip_suffix("index.html").unwrap_or(&self.file)
-    }
-
-    /// The first word of its path, which pages with the same layout share: `lessons`, `index`.
-    pub fn kind(&self) -> &str {
-        self.file.split(['/', '.']).next().unwrap_or_default()
     }
 
     /// What leads from its folder to the site's root. A page that hosts show at any address needs
@@ -85,8 +80,8 @@ impl<'a> Template<'a> {
         Ok(Template { text, site, small, program })
     }
 
-    /// The whole page, with `sheet` as its style sheet. Its data becomes a file in `folder`.
-    pub fn fill(&self, page: &Page, sheet: &str, folder: &Path) -> Result<String, String> {
+    /// The whole page. Its data becomes a file in `folder`.
+    pub fn fill(&self, page: &Page, folder: &Path) -> Result<String, String> {
         let root = page.to_root(self.site);
         let rooted = |text: &str| {
             text.replace("\"./", &format!("\"{root}")).replace("'./", &format!("'{root}"))
@@ -101,10 +96,6 @@ impl<'a> Template<'a> {
         let policy = format!("<meta http-equiv=\"Content-Security-Policy\" content=\"{POLICY}\">");
         let filled = frame
             .replace(&mark("csp"), &policy)
-            .replace(
-                &mark("styles"),
-                &rooted(&format!("<link rel=\"stylesheet\" href=\"{sheet}\">")),
-            )
             .replace(&mark("title"), &escape(&page.title))
             .replace(&mark("meta"), &self.meta(page))
             .replace(&mark("data"), &rooted(&data_block(page, folder)?))

@@ -173,7 +173,7 @@ impl Component for Demo {
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
         if let Some(stage) = self.stage.cast::<Element>().filter(|_| first) {
             if let Ok(Some(root)) = stage.closest("[data-demo]") {
-                // Tells assets/start.js to replay the input it recorded.
+                // Tells assets/replay.js to replay the input it recorded.
                 let _ = root.set_attribute("data-live", "");
             }
             self.watch = SightWatch::new(&stage, ctx.link().callback(Msg::Sight));

@@ -7,7 +7,7 @@ use crate::sim::{
     Choice, Intervention, Ledger, LedgerRow, NodeId, RoleKind, Status, Tone, capital,
 };
 use crate::ui::action::{Action, Selected};
-use crate::ui::el::button;
+use crate::ui::markup::{button, emits};
 use crate::ui::part::part;
 use crate::ui::playground::caption::{CaptionStripProps, strip};
 use crate::ui::playground::stage::Stage;
@@ -81,7 +81,7 @@ fn faults(demo: &Demo, run: &Loaded) -> Html {
     };
     let nodes = || (0..world.nodes()).map(NodeId);
     let ask = |words: String, choice| {
-        button("btn", words, &demo.act, Action::Do(Intervention::Do(choice))).done()
+        button(words, emits(&demo.act, Action::Do(Intervention::Do(choice))))
     };
     let down = nodes().find(|node| world.status(*node) == Status::Down);
     html! {

@@ -2,8 +2,8 @@
 
 use crate::sim::Import;
 use crate::ui::action::Action;
-use crate::ui::el::{el, p};
 use crate::ui::files;
+use crate::ui::markup::note;
 use crate::ui::run::Run;
 use std::cell::RefCell;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
@@ -39,7 +39,7 @@ pub fn ImportForm(props: &ImportFormProps) -> Html {
             (props.run.scenario.clone(), props.act.clone(), status.clone());
         Callback::from(move |()| match parse(&text()) {
             Ok(run) => {
-                status.set(p("", format!("Loaded {}.", run.summary)));
+                status.set(html! { <p>{ format!("Loaded {}.", run.summary) }</p> });
                 let summary = run.summary.clone();
                 act.emit(Action::Open(Box::new(scenario.with_import(run)), summary));
             }
@@ -74,7 +74,7 @@ pub fn ImportForm(props: &ImportFormProps) -> Html {
     };
     html! {
         <div class="import">
-            { p("exhibit-note", caption) }
+            { note(caption) }
             <div class="share-row">
                 <button class="btn btn-main" type="button" onclick={open.reform(|_| ())}>{ "Draw it" }</button>
                 <button class="btn" type="button" onclick={choose}>{ "Choose a file" }</button>
@@ -87,5 +87,5 @@ pub fn ImportForm(props: &ImportFormProps) -> Html {
 }
 
 fn error(why: String) -> Html {
-    el("p", "notice").set("data-tone", "fault").say(why).done()
+    html! { <p class="notice" data-tone="fault">{ why }</p> }
 }

@@ -4,7 +4,7 @@
 //! when the page is resized.
 
 use crate::sim::{Intervals, Lane, NodeId, Span, Tone};
-use crate::ui::el::{el, p};
+use crate::ui::markup::note;
 use crate::ui::playground::format_time;
 use crate::ui::tone::tone_name;
 use yew::prelude::*;
@@ -87,16 +87,16 @@ pub fn chart(props: &IntervalsChartProps) -> Html {
     let capped = intervals.lanes.iter().any(|lane| lane.spans.len() > SPANS_MAX);
     html! {
         <>
-            { p("exhibit-note", intervals.caption) }
+            { note(intervals.caption) }
             <div class="lanes">
                 { for intervals.lanes.iter().map(|lane| view_lane(lane, axis, lane.node.is_some() && lane.node == *selected)) }
                 <span></span>
                 { view_axis(axis) }
             </div>
             if intervals.lanes.iter().all(|lane| lane.spans.is_empty()) {
-                { p("exhibit-note", "Nothing to show yet. Press play.") }
+                { note("Nothing to show yet. Press play.") }
             } else {
-                if capped { { p("exhibit-note", format!("The last {SPANS_MAX} spans of each lane are shown.")) } }
+                if capped { { note(format!("The last {SPANS_MAX} spans of each lane are shown.")) } }
                 { table(intervals) }
             }
         </>
@@ -173,27 +173,33 @@ fn in_words(lane: &Lane) -> String {
 }
 
 fn table(intervals: &Intervals) -> Html {
-    let heads = [("Lane", ""), ("What", ""), ("From", "n"), ("To", "n")]
-        .map(|(words, class)| el("th", class).set("scope", "col").say(words).done());
-    let mut rows = el("tbody", "");
-    for lane in &intervals.lanes {
-        for span in shown(lane) {
-            let row = el("tr", "")
-                .hold(el("th", "").set("scope", "row").say(lane.label.clone()).done())
-                .hold(el("td", "").say(span.label.clone()).done())
-                .hold(el("td", "n").say(format_time(span.from_us)).done())
-                .hold(el("td", "n").say(format_time(span.to_us)).done());
-            rows = rows.hold(row.done());
-        }
+    let rows = intervals.lanes.iter().flat_map(|lane| {
+        shown(lane).iter().map(|span| {
+            html! {
+                <tr>
+                    <th scope="row">{ &lane.label }</th>
+                    <td>{ &span.label }</td>
+                    <td class="n">{ format_time(span.from_us) }</td>
+                    <td class="n">{ format_time(span.to_us) }</td>
+                </tr>
+            }
+        })
+    });
+    html! {
+        <details>
+            <summary>{ "Show as a table" }</summary>
+            <table>
+                <caption class="sr-only">{ intervals.title }</caption>
+                <thead>
+                    <tr>
+                        <th scope="col">{ "Lane" }</th><th scope="col">{ "What" }</th>
+                        <th class="n" scope="col">{ "From" }</th><th class="n" scope="col">{ "To" }</th>
+                    </tr>
+                </thead>
+                <tbody>{ for rows }</tbody>
+            </table>
+        </details>
     }
-    let table = el("table", "")
-        .hold(el("caption", "sr-only").say(intervals.title).done())
-        .hold(el("thead", "").hold(el("tr", "").hold_all(heads.into()).done()).done())
-        .hold(rows.done());
-    el("details", "")
-        .hold(el("summary", "").say("Show as a table").done())
-        .hold(table.done())
-        .done()
 }
 
 #[cfg(all(test, target_arch = "wasm32"))]

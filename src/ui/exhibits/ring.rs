@@ -4,7 +4,6 @@
 //! color and pattern.
 
 use crate::sim::{NodeId, Ring, RingKey, RingOwner};
-use crate::ui::maths;
 use crate::ui::svg::{Path, push_px, px, translate, view_box};
 use std::f64::consts::TAU;
 use web_sys::HtmlSelectElement;
@@ -82,7 +81,7 @@ const DIAMOND: &str = "M0-6L6 0L0 6L-6 0Z";
 /// The point at a part of the circle, clockwise from the top.
 fn point(at: f64, radius: f64) -> (f64, f64) {
     let angle = at * TAU;
-    (MIDDLE + radius * maths::sin(angle), MIDDLE - radius * maths::cos(angle))
+    (MIDDLE + radius * libm::sin(angle), MIDDLE - radius * libm::cos(angle))
 }
 
 /// The lane of an owner: its inner and outer radius, the first owner's outermost.

@@ -1,7 +1,6 @@
 //! Chart axes: mapping values to pixels, choosing ticks, and interpolating curves.
 
 use crate::sim::series::{Curve, Drawn, Point, Scale};
-use crate::ui::maths;
 
 /// An axis has about this many marks.
 const TICKS: f64 = 5.0;
@@ -35,7 +34,7 @@ impl Axis {
         }
         if log {
             // Whole decades, unless it is less than one.
-            let (low, high) = (maths::log10(from), maths::log10(to));
+            let (low, high) = (libm::log10(from), libm::log10(to));
             let is_short = high - low < 1.0;
             from = if is_short { low - 0.05 } else { f64::floor(low + 1e-9) };
             to = if is_short { high + 0.05 } else { f64::ceil(high - 1e-9) };
@@ -51,7 +50,7 @@ impl Axis {
         if !value.is_finite() || (self.log && value <= 0.0) {
             return None;
         }
-        let value = if self.log { maths::log10(value) } else { value };
+        let value = if self.log { libm::log10(value) } else { value };
         let share = (value - self.from) / (self.to - self.from);
         let (start, end) = self.ends_px;
         (-1e-6..=1.0 + 1e-6).contains(&share).then_some(start + share * (end - start))
@@ -62,14 +61,14 @@ impl Axis {
         let (start, end) = self.ends_px;
         let value =
             self.from + ((px - start) / (end - start)).clamp(0.0, 1.0) * (self.to - self.from);
-        if self.log { maths::pow(10.0, value) } else { value }
+        if self.log { libm::pow(10.0, value) } else { value }
     }
 
     /// Round values along it.
     pub fn ticks(&self) -> Vec<f64> {
         if !self.log || self.to - self.from < 1.2 {
             let (from, to) = if self.log {
-                (maths::pow(10.0, self.from), maths::pow(10.0, self.to))
+                (libm::pow(10.0, self.from), libm::pow(10.0, self.to))
             } else {
                 (self.from, self.to)
             };
@@ -81,13 +80,13 @@ impl Axis {
         let apart = f64::ceil((self.to - self.from) / (TICKS + 1.0)).max(1.0);
         let first = f64::ceil(self.from / apart) * apart;
         let count = f64::floor((self.to - first) / apart + 1e-9).clamp(0.0, 20.0) as u32;
-        (0..=count).map(|index| maths::pow(10.0, first + f64::from(index) * apart)).collect()
+        (0..=count).map(|index| libm::pow(10.0, first + f64::from(index) * apart)).collect()
     }
 }
 
 /// The next of 1, 2, 5, 10, 20 … that is not smaller.
 fn round_step(least: f64) -> f64 {
-    let decade = maths::pow(10.0, f64::floor(maths::log10(least)));
+    let decade = libm::pow(10.0, f64::floor(libm::log10(least)));
     [1.0, 2.0, 5.0, 10.0]
         .into_iter()
         .map(|times| times * decade)
@@ -135,7 +134,7 @@ mod tests {
             "{decades:?}"
         );
         for power in 0..30 {
-            let count = axis(false, &[0.0, maths::pow(1.7, f64::from(power)) / 1e4]).ticks().len();
+            let count = axis(false, &[0.0, libm::pow(1.7, f64::from(power)) / 1e4]).ticks().len();
             assert!((2..=8).contains(&count), "{count}");
         }
     }

@@ -4,7 +4,6 @@
 use super::handle::Handle;
 use super::scale::{Axis, value_at};
 use crate::sim::series::{Curve, Drawn, GuideKind, Point, Series, number};
-use crate::ui::maths;
 use crate::ui::measure::{place_in, use_size};
 use crate::ui::svg::{Path, px, translate, view_box};
 use crate::ui::tone::tone_name;
@@ -233,7 +232,7 @@ fn tick_words(tick: f64, ticks: &[f64]) -> Html {
     if ticks.iter().all(|tick| *tick <= 0.0 || *tick >= TICK_MIN) {
         return number(tick).into();
     }
-    let power = maths::log10(tick).round() as i32;
+    let power = libm::log10(tick).round() as i32;
     let sign = if power < 0 { "\u{2212}" } else { "" };
     html! { <>{ "10" }<tspan class="series-power" dy="-4">{ format!("{sign}{}", power.abs()) }</tspan></> }
 }

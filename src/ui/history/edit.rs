@@ -2,8 +2,8 @@
 
 use super::axis::{Axis, STEP};
 use super::source::Command;
-use super::{HistoryPanel, Msg, button};
-use crate::ui::el::{el, p};
+use super::{HistoryPanel, Msg, send};
+use crate::ui::markup::note;
 use judge::{Action, DataType, History, Operation, Outcome, Value};
 use yew::prelude::*;
 
@@ -129,8 +129,7 @@ pub fn for_key(event: &KeyboardEvent) -> Option<Msg> {
 pub fn tools(panel: &HistoryPanel, ctx: &Context<HistoryPanel>) -> Html {
     let (link, history) = (ctx.link(), &panel.case.history);
     let tool = |words: &'static str, label: String, msg| {
-        let tool = button("btn btn-quiet", words, link, msg);
-        tool.set("aria-label", label.clone()).set("title", label).done()
+        html! { <button class="btn btn-quiet" type="button" aria-label={label.clone()} title={label} onclick={send(link, msg)}>{ words }</button> }
     };
     let mut tools = Vec::new();
     if let Some(operation) = panel.selection() {
@@ -139,12 +138,12 @@ pub fn tools(panel: &HistoryPanel, ctx: &Context<HistoryPanel>) -> Html {
         {
             let earlier = tool("←", format!("{name} earlier"), Msg::Edit(Edit::Move(handle, -1)));
             let later = tool("→", format!("{name} later"), Msg::Edit(Edit::Move(handle, 1)));
-            tools.push(el("span", "").say(name).hold(earlier).hold(later).done());
+            tools.push(html! { <span>{ name }{ earlier }{ later }</span> });
         }
         if matches!(operation.action.value(), Some(Value::Int(_))) {
             let less = tool("−", "Smaller value".to_owned(), Msg::Edit(Edit::Value(-1)));
             let more = tool("+", "Larger value".to_owned(), Msg::Edit(Edit::Value(1)));
-            tools.push(el("span", "").say("Value").hold(less).hold(more).done());
+            tools.push(html! { <span>{ "Value" }{ less }{ more }</span> });
         }
         let has_keys = history.keys.len() > 1 && operation.action.micro_ops().is_empty();
         let is_register = history.data_type == DataType::Register;
@@ -161,7 +160,7 @@ pub fn tools(panel: &HistoryPanel, ctx: &Context<HistoryPanel>) -> Html {
         }
     } else if panel.case.total > 0 {
         let hint = "Drag an operation or one of its ends, or select it and use the arrow keys.";
-        tools.push(p("exhibit-note", hint));
+        tools.push(note(hint));
     }
     let undo = if ctx.props().act.is_some() {
         let is_other = ctx.props().is_copy || panel.source.file.is_some();
@@ -169,12 +168,13 @@ pub fn tools(panel: &HistoryPanel, ctx: &Context<HistoryPanel>) -> Html {
     } else {
         panel.source.original.as_ref().map(|_| ("Undo my changes", Msg::Command(Command::Undo)))
     };
-    // Always the same child, so that the buttons before it keep the focus when it appears.
-    let undo = undo.map(|(words, msg)| button("btn history-last", words, link, msg).done());
-    el("div", "history-tools")
-        .set("role", "group")
-        .set("aria-label", "Edit the history")
-        .hold_all(tools)
-        .hold(undo.unwrap_or_default())
-        .done()
+    html! {
+        <div class="history-tools" role="group" aria-label="Edit the history">
+            { for tools }
+            // Always one child, so that the buttons before it keep the focus when it appears.
+            if let Some((words, msg)) = undo {
+                <button class="btn history-last" type="button" onclick={send(link, msg)}>{ words }</button>
+            }
+        </div>
+    }
 }

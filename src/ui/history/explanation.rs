@@ -1,9 +1,8 @@
 //! A verdict in words: the order that satisfies a model, or the cycle or steps that violate it.
 
 use super::case::{Case, Finding, LISTED_MAX, VIEWS_MAX};
-use super::{HistoryPanel, Msg, button, lattice};
+use super::{HistoryPanel, Msg, lattice, send};
 use crate::scenario::words::thousands;
-use crate::ui::el::{El, el, p};
 use judge::{Verdict, View, Violation};
 use yew::html::Scope;
 use yew::prelude::*;
@@ -31,42 +30,46 @@ pub fn view(panel: &HistoryPanel, link: &Scope<HistoryPanel>) -> Html {
         (Some(Verdict::Undecided(says)), _) => says.clone(),
         _ => String::new(),
     };
-    let title = el("strong", "").set("role", "status").say(title).done();
     let details = match violation {
         Some(violation) => contradiction(panel, link, violation),
         None => orders(case, case.views(*finding)),
     };
-    el("div", "history-verdict")
-        .hold(el("p", "").hold(title).hold(el("span", "").say(definition).done()).done())
-        .hold(p("", says))
-        .hold(details)
-        .done()
+    html! {
+        <div class="history-verdict">
+            <p><strong role="status">{ title }</strong><span>{ definition }</span></p>
+            <p>{ says }</p>
+            { details }
+        </div>
+    }
 }
 
 /// Each operation in a box, with its sentence below. The style sheet joins the boxes of a cycle
 /// with arrows, and leads the last arrow back to the top.
 fn contradiction(panel: &HistoryPanel, link: &Scope<HistoryPanel>, violation: &Violation) -> Html {
-    let item = |index: usize, reason: El| {
+    let item = |index: usize, reason: Html| {
         let line = panel.case.line(index).map(|line| format!("line {}", thousands(line as u64)));
-        let node = button("history-node", panel.case.words(index), link, Msg::Select(index))
-            .mark("data-picked", panel.selected == Some(index))
-            .say(" ")
-            .hold(el("small", "").say(line.unwrap_or_default()).done());
-        el("li", "").hold(node.done()).hold(reason.done()).done()
+        html! {
+            <li>
+                <button class="history-node" type="button" data-picked={(panel.selected == Some(index)).then_some("")} onclick={send(link, Msg::Select(index))}>
+                    { panel.case.words(index) }{ " " }<small>{ line.unwrap_or_default() }</small>
+                </button>
+                <p>{ reason }</p>
+            </li>
+        }
     };
     let mut items = Vec::new();
     for edge in violation.cycle.iter().take(LISTED_MAX) {
-        let kind = el("b", "").say(edge.dependency.label()).done();
-        items.push(item(edge.from, el("p", "").hold(kind).say(" ").say(edge.says.clone())));
+        let reason = html! { <><b>{ edge.dependency.label() }</b>{ " " }{ edge.says.clone() }</> };
+        items.push(item(edge.from, reason));
     }
     let (class, count) = if items.is_empty() && violation.steps.is_empty() {
         for index in violation.operations.iter().take(LISTED_MAX) {
-            items.push(item(*index, el("p", "")));
+            items.push(item(*index, Html::default()));
         }
         ("history-steps history-row", violation.operations.len())
     } else if items.is_empty() {
         for step in violation.steps.iter().take(LISTED_MAX) {
-            items.push(item(step.operation, el("p", "").say(step.says.clone())));
+            items.push(item(step.operation, step.says.clone().into()));
         }
         ("history-steps", violation.steps.len())
     } else {
@@ -74,28 +77,27 @@ fn contradiction(panel: &HistoryPanel, link: &Scope<HistoryPanel>, violation: &V
     };
     if count > LISTED_MAX {
         let more = format!("… and {} more.", thousands((count - LISTED_MAX) as u64));
-        items.push(el("li", "").hold(p("", more)).done());
+        items.push(html! { <li><p>{ more }</p></li> });
     }
-    el("ol", class).hold_all(items).done()
+    html! { <ol {class}>{ for items }</ol> }
 }
 
 fn orders(case: &Case, views: &[View]) -> Html {
-    let mut list = el("ul", "history-views");
-    for view in views.iter().take(VIEWS_MAX) {
+    let item = |view: &View| {
         let whose = match (view.process, view.key) {
             (Some(process), _) => format!("As {} sees it ", case.history.process_name(process)),
             (_, Some(key)) if views.len() > 1 => format!("Key {} ", case.history.key_name(key)),
             _ => String::new(),
         };
-        let mut item = el("li", "").hold(el("b", "").say(whose).done());
-        for (place, index) in view.order.iter().take(LISTED_MAX).enumerate() {
-            let operation = el("span", "").say(case.words(*index)).done();
-            item = item.say(if place == 0 { "" } else { " → " }).hold(operation);
-        }
-        list = list.hold(item.say(if view.order.len() > LISTED_MAX { " → …" } else { "" }).done());
+        let order = view.order.iter().take(LISTED_MAX).enumerate().map(|(place, index)| {
+            html! { <>if place > 0 { { " → " } }<span>{ case.words(*index) }</span></> }
+        });
+        html! { <li><b>{ whose }</b>{ for order }if view.order.len() > LISTED_MAX { { " → …" } }</li> }
+    };
+    html! {
+        <ul class="history-views">
+            { for views.iter().take(VIEWS_MAX).map(item) }
+            if views.len() > VIEWS_MAX { <li>{ "… and so on for the others." }</li> }
+        </ul>
     }
-    if views.len() > VIEWS_MAX {
-        list = list.hold(el("li", "").say("… and so on for the others.").done());
-    }
-    list.done()
 }

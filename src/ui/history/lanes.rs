@@ -4,7 +4,7 @@
 
 use super::case::LISTED_MAX;
 use super::{HistoryPanel, Msg, operation_under};
-use crate::ui::el::{El, el, p};
+use crate::ui::markup::note;
 use crate::ui::svg;
 use judge::{Action, Edge, Outcome};
 use yew::prelude::*;
@@ -40,8 +40,8 @@ fn px(pixels: usize) -> AttrValue {
 }
 
 /// An element whose children are placed relative to this point.
-fn at(class: &'static str, x: usize, y: usize) -> El {
-    el("svg", class).set("x", percent(x)).set("y", px(y)).set("overflow", "visible")
+fn at(x: usize, y: usize, children: impl IntoIterator<Item = Html>) -> Html {
+    html! { <svg x={percent(x)} y={px(y)} overflow="visible">{ for children }</svg> }
 }
 
 pub fn view(panel: &HistoryPanel, ctx: &Context<HistoryPanel>) -> Html {
@@ -50,41 +50,38 @@ pub fn view(panel: &HistoryPanel, ctx: &Context<HistoryPanel>) -> Html {
     if case.total == 0 {
         let is_run = is_exhibit && !ctx.props().is_copy && panel.source.file.is_none();
         let hint = "No operations yet. Press play, or ask a client to read or write.";
-        return p("exhibit-note", if is_run { hint } else { "" });
+        return note(if is_run { hint } else { "" });
     }
     let processes = processes(panel);
     let room_px = if is_exhibit { EXHIBIT_PX } else { PAGE_PX };
     let lane_px = (room_px / processes.len().max(1)).clamp(LANE_PX.0, LANE_PX.1);
     let lanes = Lanes { panel, processes, lane_px };
 
-    let (mut names, mut lines) =
-        (el("div", "history-names").set("aria-hidden", "true"), el("g", ""));
-    for (lane, process) in lanes.processes.iter().enumerate() {
+    let names = lanes.processes.iter().map(|process| case.history.process_name(*process));
+    let lines = (0..lanes.processes.len()).map(|lane| {
         let y = px(lane * lane_px + lane_px / 2);
-        let line = el("line", "grid-line").set("x2", "100%").set("y1", y.clone()).set("y2", y);
-        lines = lines.hold(line.done());
-        names = names.hold(p("", case.history.process_name(*process).to_owned()));
-    }
+        html! { <line class="grid-line" x2="100%" y1={y.clone()} y2={y}/> }
+    });
     let cycle = case.violation(panel.finding).map_or(&[][..], |violation| &violation.cycle);
     let arrows = (1..=LISTED_MAX).zip(cycle).filter_map(|(number, edge)| lanes.arrow(number, edge));
-    let arrows = el("g", "history-arrows").set("aria-hidden", "true").hold_all(arrows.collect());
     let link = ctx.link();
     let up = link.callback(|_: PointerEvent| Msg::Up);
     let select = |event: FocusEvent| operation_under(&event).map(|(index, _)| Msg::Select(index));
-    let picture = html! {
-        <svg class="history-lanes" width={px(panel.axis.width_px())} height={px(lanes.height())} ref={panel.lanes.clone()}
-            role="group" aria-label="Operations, one lane for each process" onfocusin={link.batch_callback(select)}
-            onpointerdown={link.callback(Msg::Down)} onpointermove={link.callback(Msg::Move)}
-            onpointerup={up.clone()} onpointercancel={up} onkeydown={link.callback(Msg::Key)}>
-            { lines.done() }
-            <g>{ for shown.iter().filter_map(|index| lanes.operation(*index)) }</g>
-            { arrows.done() }
-        </svg>
-    };
-    el("div", "history-chart")
-        .hold(names.done())
-        .hold(el("div", "history-scroll").hold(picture).done())
-        .done()
+    html! {
+        <div class="history-chart">
+            <div class="history-names" aria-hidden="true">{ for names.map(|name| html! { <p>{ name }</p> }) }</div>
+            <div class="history-scroll">
+                <svg class="history-lanes" width={px(panel.axis.width_px())} height={px(lanes.height())} ref={panel.lanes.clone()}
+                    role="group" aria-label="Operations, one lane for each process" onfocusin={link.batch_callback(select)}
+                    onpointerdown={link.callback(Msg::Down)} onpointermove={link.callback(Msg::Move)}
+                    onpointerup={up.clone()} onpointercancel={up} onkeydown={link.callback(Msg::Key)}>
+                    <g>{ for lines }</g>
+                    <g>{ for shown.iter().filter_map(|index| lanes.operation(*index)) }</g>
+                    <g class="history-arrows" aria-hidden="true">{ for arrows }</g>
+                </svg>
+            </div>
+        </div>
+    }
 }
 
 /// The processes of the shown operations, in numerical order if their names are numbers.
@@ -153,32 +150,25 @@ impl Lanes<'_> {
             operation.called
         );
         let handle = |end: &'static str, x: &'static str| {
-            let handle = el("rect", "call-end").set("data-end", end).set("x", x);
-            handle.set("width", "9").set("height", "100%").done()
+            html! { <rect class="call-end" data-end={end} {x} width="9" height="100%"/> }
         };
         let is_read = |action: &Action| matches!(action, Action::Read(_));
         let only_reads = match &operation.action {
             Action::Transaction(parts) => parts.iter().all(|part| is_read(&part.action)),
             action => is_read(action),
         };
-        let drawn = at("call", bar.left, bar.top)
-            .set("width", percent(bar.width))
-            .set("height", px(BAR_PX))
-            .set("tabindex", "0")
-            .set("role", "button")
-            .set("aria-label", words.clone())
-            .set("data-call", px(index))
-            .set("data-outcome", outcome)
-            .mark("data-writes", !only_reads)
-            .mark("data-offends", offends)
-            .mark("data-picked", *selected == Some(index))
-            .hold(el("title", "").say(words).done())
-            .hold(svg::rect("call-bar", ["0", "0", "100%", "100%"].map(AttrValue::Static)))
-            .hold(handle("call", "-2"))
-            .hold(at("", UNITS, 0).hold(handle("return", "-7")).done())
-            .hold(svg::text("call-text", "50%".into(), px(17), axis.label(case, index)))
-            .hold(svg::text("call-place", px(5), "-4".into(), mark));
-        Some(drawn.done_as(index))
+        Some(html! {
+            <svg class="call" key={index} x={percent(bar.left)} y={px(bar.top)} overflow="visible" width={percent(bar.width)} height={px(BAR_PX)}
+                tabindex="0" role="button" aria-label={words.clone()} data-call={px(index)} data-outcome={outcome}
+                data-writes={(!only_reads).then_some("")} data-offends={offends.then_some("")} data-picked={(*selected == Some(index)).then_some("")}>
+                <title>{ words }</title>
+                { svg::rect("call-bar", ["0", "0", "100%", "100%"].map(AttrValue::Static)) }
+                { handle("call", "-2") }
+                { at(UNITS, 0, [handle("return", "-7")]) }
+                { svg::text("call-text", "50%".into(), px(17), axis.label(case, index)) }
+                { svg::text("call-place", px(5), "-4".into(), mark) }
+            </svg>
+        })
     }
 
     /// Arrows down and arrows up attach at different places, so that two never share a path.
@@ -203,18 +193,18 @@ impl Lanes<'_> {
         let bend = (self.lane_px - BAR_PX) as isize * 2 / 3 + 4;
         let control = |y: usize, is_top: bool| y as isize + if is_top { -bend } else { bend };
         let (c1, c2) = (control(y1, leaves_on_top), control(y2, lands_on_top));
-        let curve = el("svg", "")
-            .set("viewBox", format!("0 0 {UNITS} {}", self.height()))
-            .set("preserveAspectRatio", "none")
-            .set("overflow", "visible")
-            .hold(svg::path("history-arrow", format!("M{x1} {y1}C{x1} {c1} {x2} {c2} {x2} {y2}")));
         let head = if lands_on_top { "M0 1l-5-9h10z" } else { "M0-1l-5 9h10z" };
         // The number goes a third of the way along, since arrows tend to cross in the middle.
         let y = (8 * y1 + y2).saturating_add_signed(12 * c1 + 6 * c2) / 27;
-        let badge = at("", (20 * x1 + 7 * x2) / 27, y)
-            .hold(svg::circle("", px(8)))
-            .hold(svg::text("", px(0), px(4), px(number)));
-        let head = at("", x2, y2).hold(svg::path("", head));
-        Some(el("g", "").hold(curve.done()).hold(head.done()).hold(badge.done()).done())
+        let badge = [svg::circle("", px(8)), svg::text("", px(0), px(4), px(number))];
+        Some(html! {
+            <g>
+                <svg viewBox={format!("0 0 {UNITS} {}", self.height())} preserveAspectRatio="none" overflow="visible">
+                    { svg::path("history-arrow", format!("M{x1} {y1}C{x1} {c1} {x2} {c2} {x2} {y2}")) }
+                </svg>
+                { at(x2, y2, [svg::path("", head)]) }
+                { at((20 * x1 + 7 * x2) / 27, y, badge) }
+            </g>
+        })
     }
 }

@@ -1,8 +1,7 @@
 //! The models as a lattice, strong above weak, each lit by its verdict.
 
 use super::case::Finding;
-use super::{HistoryPanel, Msg, button, send};
-use crate::ui::el::{el, p};
+use super::{HistoryPanel, Msg, send};
 use crate::ui::svg::{self, Path, px};
 use judge::{Model, Verdict};
 use yew::html::Scope;
@@ -55,13 +54,15 @@ pub fn view(panel: &HistoryPanel, link: &Scope<HistoryPanel>) -> Html {
         }
     }
     let lowest = models.iter().map(|model| position(*model).1).fold(0.0, f64::max);
-    let lattice = el("svg", "lattice")
-        .set("viewBox", format!("0 0 420 {}", px(lowest + BOX_HEIGHT + 2.0)))
-        .set("role", "group")
-        .set("aria-label", "Models, strongest first")
-        .hold(svg::path("lattice-line", lines.data()))
-        .hold_all(models.iter().map(|model| view_model(panel, link, *model)).collect());
-    el("div", "").hold(lattice.done()).hold(anomalies(panel, link)).done()
+    html! {
+        <div>
+            <svg class="lattice" viewBox={svg::view_box(420, lowest + BOX_HEIGHT + 2.0)} role="group" aria-label="Models, strongest first">
+                { svg::path("lattice-line", lines.data()) }
+                { for models.iter().map(|model| view_model(panel, link, *model)) }
+            </svg>
+            { anomalies(panel, link) }
+        </div>
+    }
 }
 
 fn view_model(panel: &HistoryPanel, link: &Scope<HistoryPanel>, model: Model) -> Html {
@@ -75,18 +76,14 @@ fn view_model(panel: &HistoryPanel, link: &Scope<HistoryPanel>, model: Model) ->
             Msg::Explain(finding)
         })
     };
-    el("g", "lattice-model")
-        .set("data-state", words)
-        .set("data-id", model.name())
-        .set("role", "button")
-        .set("tabindex", "0")
-        .set("aria-pressed", (panel.finding == finding).to_string())
-        .set("aria-label", format!("{}: {words}", model.label()))
-        .clicked(send(link, Msg::Explain(finding)))
-        .keyed(link.batch_callback(on_key))
-        .hold(svg::rect("", [x - width / 2.0, y, width, BOX_HEIGHT].map(px)))
-        .hold(svg::text("", px(x), px(y + 17.0), format!("{sign} {}", model.label())))
-        .done()
+    html! {
+        <g class="lattice-model" data-state={words} data-id={model.name()} role="button" tabindex="0"
+            aria-pressed={(panel.finding == finding).to_string()} aria-label={format!("{}: {words}", model.label())}
+            onclick={send(link, Msg::Explain(finding))} onkeydown={link.batch_callback(on_key)}>
+            { svg::rect("", [x - width / 2.0, y, width, BOX_HEIGHT].map(px)) }
+            { svg::text("", px(x), px(y + 17.0), format!("{sign} {}", model.label())) }
+        </g>
+    }
 }
 
 fn anomalies(panel: &HistoryPanel, link: &Scope<HistoryPanel>) -> Html {
@@ -94,11 +91,13 @@ fn anomalies(panel: &HistoryPanel, link: &Scope<HistoryPanel>) -> Html {
     if found.is_empty() {
         return Html::default();
     }
-    let mut row = el("div", "history-row").hold(p("label", "Anomalies"));
-    for (index, violation) in found.iter().enumerate() {
+    let chips = found.iter().enumerate().map(|(index, violation)| {
         let finding = Finding::Anomaly(index);
-        let chip = button("btn", violation.name().unwrap_or_default(), link, Msg::Explain(finding));
-        row = row.hold(chip.set("aria-pressed", (panel.finding == finding).to_string()).done());
-    }
-    row.done()
+        html! {
+            <button class="btn" type="button" aria-pressed={(panel.finding == finding).to_string()} onclick={send(link, Msg::Explain(finding))}>
+                { violation.name().unwrap_or_default() }
+            </button>
+        }
+    });
+    html! { <div class="history-row"><p class="label">{ "Anomalies" }</p>{ for chips }</div> }
 }

@@ -20,9 +20,10 @@ pub use source::{TABLE, page_props};
 
 use crate::topics::Workload;
 use crate::ui::action::Action;
-use crate::ui::el::{El, Words, el, p};
+use crate::ui::markup::{self, alert, note};
+use crate::ui::on_demand::{self, OnDemand};
 use crate::ui::run::Run;
-use crate::ui::{Loader, files, page, worker};
+use crate::ui::{files, page, worker};
 use axis::Axis;
 use case::{Case, Finding};
 use edit::{Edit, Handle};
@@ -54,23 +55,13 @@ pub struct Table {
 }
 
 thread_local! {
-    static LOADED: Cell<Option<&'static Table>> = const { Cell::new(None) };
-    static LOADER: Cell<Option<Loader<&'static Table>>> = const { Cell::new(None) };
-}
-
-/// Says how the part is fetched.
-pub fn load_with(loader: Loader<&'static Table>) {
-    LOADER.set(Some(loader));
-}
-
-async fn load() -> Option<&'static Table> {
-    LOADED.set(LOADER.get()?().await);
-    LOADED.get()
+    /// Where [`TABLE`] is.
+    pub static JUDGE: Cell<OnDemand<Table>> = const { Cell::new(OnDemand::Unknown) };
 }
 
 /// Starts the judge's page, or a worker that checks a file.
 pub async fn start() {
-    match load().await {
+    match on_demand::load(&JUDGE).await {
         Some(table) => (table.start)(),
         None => {
             worker::fail(NOT_LOADED);
@@ -81,13 +72,13 @@ pub async fn start() {
 
 /// Downloads a run's history as a file. The error is a sentence.
 pub async fn save(run: &Run, workload: Workload, format: Format) -> Result<(), String> {
-    (load().await.ok_or(NOT_LOADED)?.save)(run, workload, format)
+    (on_demand::load(&JUDGE).await.ok_or(NOT_LOADED)?.save)(run, workload, format)
 }
 
 /// Makes a text in the line format the reader's copy of a run's history.
 pub fn show_as_copy(text: String, act: Callback<Action>) {
     wasm_bindgen_futures::spawn_local(async move {
-        act.emit(match load().await {
+        act.emit(match on_demand::load(&JUDGE).await {
             Some(table) => Action::History((table.parse)(&text).ok().map(Rc::new)),
             None => Action::Notice(Some(NOT_LOADED.to_owned())),
         });
@@ -96,7 +87,7 @@ pub fn show_as_copy(text: String, act: Callback<Action>) {
 
 /// Only the part can open a history of transactions, so there is none until it has loaded.
 fn check(history: &History) -> Report {
-    match LOADED.get() {
+    match JUDGE.get().loaded() {
         Some(table) => (table.check)(history),
         None => consistency::report(history, &mut Budget::new(PAGE_STEPS)),
     }
@@ -140,8 +131,8 @@ pub enum Msg {
     BackToRun,
     /// Needs the part that loads on demand.
     Command(Command),
-    /// That part did not arrive.
-    NotLoaded,
+    /// The command that waited for that part; `None` if the part did not arrive.
+    Loaded(Option<Command>),
 }
 
 struct Drag {
@@ -163,6 +154,8 @@ pub struct HistoryPanel {
     drag: Option<Drag>,
     /// Whether the lanes scroll to the contradiction once they are drawn.
     reveals: bool,
+    /// Whether a command waits for the part that loads on demand.
+    is_loading: bool,
     root: NodeRef,
     lanes: NodeRef,
     listeners: Vec<EventListener>,
@@ -182,6 +175,7 @@ impl Component for HistoryPanel {
             axis: Axis::default(),
             drag: None,
             reveals: false,
+            is_loading: false,
             root: NodeRef::default(),
             lanes: NodeRef::default(),
             listeners: Vec::new(),
@@ -250,41 +244,49 @@ impl Component for HistoryPanel {
                     act.emit(Action::History(None));
                 }
             }
-            Msg::Command(command) => match LOADED.get() {
+            Msg::Command(command) => match JUDGE.get().loaded() {
                 Some(table) => (table.run)(self, ctx, command),
-                None => ctx.link().send_future(async {
-                    load().await.map_or(Msg::NotLoaded, |_| Msg::Command(command))
-                }),
+                None => {
+                    (self.is_loading, self.source.error) = (true, None);
+                    ctx.link().send_future(async {
+                        let is_loaded = on_demand::load(&JUDGE).await.is_some();
+                        Msg::Loaded(is_loaded.then_some(command))
+                    });
+                }
             },
-            Msg::NotLoaded => self.source.error = Some(NOT_LOADED.to_owned()),
+            Msg::Loaded(command) => {
+                self.is_loading = false;
+                match command {
+                    Some(command) => return Component::update(self, ctx, Msg::Command(command)),
+                    None => self.source.error = Some(NOT_LOADED.to_owned()),
+                }
+            }
         }
         true
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
         let link = ctx.link();
-        let head = match LOADED.get().filter(|_| self.source.has_toolbar) {
+        let head = match JUDGE.get().loaded().filter(|_| self.source.has_toolbar) {
             Some(table) => (table.toolbar)(self, ctx),
-            None => {
-                let open = Msg::Command(Command::ShowToolbar);
-                el("div", "history-intro")
-                    .hold(p("exhibit-note", ctx.props().caption))
-                    .hold(button("btn", "Open or save…", link, open).done())
-                    .done()
-            }
+            None => html! {
+                <div class="history-intro">
+                    { note(ctx.props().caption) }
+                    if self.is_loading { { on_demand::waiting() } }
+                    { button("Open or save…", link, Msg::Command(Command::ShowToolbar)) }
+                </div>
+            },
         };
-        let error = self.source.error.clone().map(alert);
         // What comes and goes stands below the lanes, so that nothing moves under the pointer.
-        let findings = (self.case.total > 0).then(|| {
-            el("div", "history-findings")
-                .hold(lattice::view(self, link))
-                .hold(explanation::view(self, link))
-                .done()
-        });
         html! {
             <div class="history" ref={self.root.clone()}>
-                { head }{ error.unwrap_or_default() }{ lanes::view(self, ctx) }
-                { edit::tools(self, ctx) }{ findings.unwrap_or_default() }
+                { head }
+                if let Some(error) = &self.source.error { { alert(error.clone()) } }
+                { lanes::view(self, ctx) }
+                { edit::tools(self, ctx) }
+                if self.case.total > 0 {
+                    <div class="history-findings">{ lattice::view(self, link) }{ explanation::view(self, link) }</div>
+                }
             </div>
         }
     }
@@ -298,7 +300,7 @@ impl Component for HistoryPanel {
         if std::mem::take(&mut self.reveals) {
             lanes::reveal_contradiction(&self.lanes);
         }
-        if let Some(table) = LOADED.get() {
+        if let Some(table) = JUDGE.get().loaded() {
             (table.rendered)(self);
         }
     }
@@ -438,14 +440,10 @@ fn operation_under(event: &Event) -> Option<(usize, Handle)> {
     Some((index, handle))
 }
 
-fn button(class: &'static str, words: impl Words, link: &Scope<HistoryPanel>, msg: Msg) -> El {
-    el("button", class).set("type", "button").say(words).clicked(send(link, msg))
+fn button(words: &'static str, link: &Scope<HistoryPanel>, msg: Msg) -> Html {
+    markup::button(words, send(link, msg))
 }
 
 fn send(link: &Scope<HistoryPanel>, msg: Msg) -> Callback<MouseEvent> {
     link.callback(move |_| msg.clone())
-}
-
-fn alert(words: String) -> Html {
-    el("p", "notice").set("data-tone", "fault").set("role", "alert").say(words).done()
 }

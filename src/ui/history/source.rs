@@ -4,7 +4,8 @@
 use super::case::{Case, Finding};
 use super::examples::{self, EXAMPLES};
 use super::task::{self, FileInfo, Request, Update};
-use super::{HistoryPanel, HistoryPanelProps, LOADED, Msg, PAGE_STEPS, Table, link, toolbar};
+use super::{HistoryPanel, HistoryPanelProps, JUDGE, Msg, PAGE_STEPS, Table, link, toolbar};
+use crate::ui::on_demand::OnDemand;
 use crate::ui::worker::Job;
 use crate::ui::{files, page};
 use gloo::events::EventListener;
@@ -104,7 +105,7 @@ impl Source {
 
 /// What the judge's page begins with, in the browser and in its first picture.
 pub fn page_props() -> HistoryPanelProps {
-    LOADED.set(Some(&TABLE));
+    JUDGE.set(OnDemand::Loaded(&TABLE));
     let example = &EXAMPLES[0];
     let history = Rc::new(example.history());
     HistoryPanelProps { history, is_copy: false, caption: example.about, act: None }

@@ -3,10 +3,10 @@
 use super::case::{Case, Finding, WHOLE_MAX};
 use super::examples::EXAMPLES;
 use super::source::{Command, Drawer};
-use super::{HistoryPanel, Msg, alert, button, link};
+use super::{HistoryPanel, Msg, button, link, send};
 use crate::scenario::link::LINK_CHARS_COMFORTABLE;
 use crate::scenario::words::{count, thousands};
-use crate::ui::el::{El, el, p};
+use crate::ui::markup::{alert, note};
 use crate::ui::page;
 use crate::ui::playground::panels::copy::CopyRow;
 use judge::format::{Format, lines};
@@ -18,11 +18,8 @@ type Scope = yew::html::Scope<HistoryPanel>;
 
 pub fn view(panel: &HistoryPanel, ctx: &Context<HistoryPanel>) -> Html {
     let (source, link) = (&panel.source, ctx.link());
-    let toggle = |class, words: &'static str, drawer| {
-        button(class, words, link, Msg::Command(Command::Toggle(drawer)))
-            .set("aria-expanded", (source.drawer == Some(drawer)).to_string())
-            .done()
-    };
+    let command = |command| send(link, Msg::Command(command));
+    let is_open = |drawer| (source.drawer == Some(drawer)).to_string();
     let on_file = link.batch_callback(|event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
         let file = input.files()?.get(0)?;
@@ -30,50 +27,55 @@ pub fn view(panel: &HistoryPanel, ctx: &Context<HistoryPanel>) -> Html {
         input.set_value("");
         Some(Msg::Command(Command::OpenFile(file)))
     });
-    let row = el("div", "history-row")
-        .hold(
-            button("btn btn-main", "Choose a file", link, Msg::Command(Command::ChooseFile)).done(),
-        )
-        .hold(el("input", "").set("type", "file").mark("hidden", true).changed(on_file).done())
-        .hold(toggle("btn", "Paste or edit text", Drawer::Text))
-        .hold(examples(source.example, link))
-        .hold(toggle("btn history-last", "Share or save", Drawer::Share));
     let drawer = match source.drawer {
         Some(Drawer::Text) => editor(panel, link),
         Some(Drawer::Share) => share(panel, link),
         None => Html::default(),
     };
-    el("div", "history-head")
-        .hold(row.done())
-        .hold(drawer)
-        .hold(mistake(panel))
-        .hold(summary(panel, link))
-        .done()
+    html! {
+        <div class="history-head">
+            <div class="history-row">
+                <button class="btn btn-main" type="button" onclick={command(Command::ChooseFile)}>{ "Choose a file" }</button>
+                <input type="file" hidden=true onchange={on_file}/>
+                <button class="btn" type="button" aria-expanded={is_open(Drawer::Text)} onclick={command(Command::Toggle(Drawer::Text))}>
+                    { "Paste or edit text" }
+                </button>
+                { examples(source.example, link) }
+                <button class="btn history-last" type="button" aria-expanded={is_open(Drawer::Share)} onclick={command(Command::Toggle(Drawer::Share))}>
+                    { "Share or save" }
+                </button>
+            </div>
+            { drawer }
+            { mistake(panel) }
+            { summary(panel, link) }
+        </div>
+    }
 }
 
-fn select(value: &'static str, link: &Scope, command: fn(String) -> Option<Command>) -> El {
-    let on_change = link.batch_callback(move |event: Event| {
+/// A list's change handler, which makes a command of the chosen value.
+fn on_choice(link: &Scope, command: fn(String) -> Option<Command>) -> Callback<Event> {
+    link.batch_callback(move |event: Event| {
         command(event.target_unchecked_into::<HtmlSelectElement>().value()).map(Msg::Command)
-    });
-    el("select", "select").set("data-value", value).changed(on_change)
-}
-
-fn option(value: &'static str, words: &'static str) -> El {
-    el("option", "").set("value", value).say(words)
+    })
 }
 
 fn examples(current: &'static str, link: &Scope) -> Html {
-    let mut list = select(current, link, |name| Some(Command::OpenExample(name)))
-        .set("aria-label", "Classic histories")
-        .hold(option("", "Classic histories").mark("disabled", true).mark("selected", true).done());
-    for (label, models) in
-        [("Single operations", Model::CONSISTENCY), ("Transactions", Model::ISOLATION)]
-    {
-        let group = EXAMPLES.iter().filter(|example| models.contains(&example.model));
-        let options = group.map(|example| option(example.name, example.title).done());
-        list = list.hold(el("optgroup", "").set("label", label).hold_all(options.collect()).done());
+    let group = |label: &'static str, models: &[Model]| {
+        let examples = EXAMPLES.iter().filter(|example| models.contains(&example.model));
+        html! {
+            <optgroup {label}>
+                { for examples.map(|example| html! { <option value={example.name}>{ example.title }</option> }) }
+            </optgroup>
+        }
+    };
+    let onchange = on_choice(link, |name| Some(Command::OpenExample(name)));
+    html! {
+        <select class="select" data-value={current} aria-label="Classic histories" {onchange}>
+            <option value="" disabled=true selected=true>{ "Classic histories" }</option>
+            { group("Single operations", Model::CONSISTENCY) }
+            { group("Transactions", Model::ISOLATION) }
+        </select>
     }
-    list.done()
 }
 
 fn editor(panel: &HistoryPanel, link: &Scope) -> Html {
@@ -83,21 +85,16 @@ fn editor(panel: &HistoryPanel, link: &Scope) -> Html {
     let oninput = link.callback(|event: InputEvent| {
         Msg::Command(Command::Type(event.target_unchecked_into::<HtmlTextAreaElement>().value()))
     });
-    let formats = el("a", "").set("href", judge_address("#formats")).say("Formats");
-    let row = el("div", "history-row")
-        .hold(
-            button("btn btn-main", "Check this text", link, Msg::Command(Command::OpenDraft))
-                .done(),
-        )
-        .hold(p(
-            "exhibit-note",
-            "Jepsen, Knossos, Porcupine, Maelstrom, CSV, or lines like “A: write x 1 @ 0..20”.",
-        ))
-        .hold(formats.done());
-    let field = html! {
-        <textarea class="field" rows="7" wrap="off" spellcheck="false" aria-label="The history as text" {value} {oninput}/>
-    };
-    el("div", "history-drawer").hold(field).hold(row.done()).done()
+    html! {
+        <div class="history-drawer">
+            <textarea class="field" rows="7" wrap="off" spellcheck="false" aria-label="The history as text" {value} {oninput}/>
+            <div class="history-row">
+                <button class="btn btn-main" type="button" onclick={send(link, Msg::Command(Command::OpenDraft))}>{ "Check this text" }</button>
+                { note("Jepsen, Knossos, Porcupine, Maelstrom, CSV, or lines like “A: write x 1 @ 0..20”.") }
+                <a href={judge_address("#formats")}>{ "Formats" }</a>
+            </div>
+        </div>
+    }
 }
 
 /// The worker's script lies at the site's root, whichever page this is.
@@ -107,9 +104,8 @@ fn judge_address(fragment: &str) -> String {
 }
 
 fn share(panel: &HistoryPanel, link: &Scope) -> Html {
-    let mut drawer = el("div", "history-drawer");
     if panel.case.total == 0 {
-        return drawer.hold(p("", "There is nothing to share yet. Open a history first.")).done();
+        return html! { <div class="history-drawer"><p>{ "There is nothing to share yet. Open a history first." }</p></div> };
     }
     let model = match panel.finding {
         Finding::Model(model) => Some(model),
@@ -119,7 +115,8 @@ fn share(panel: &HistoryPanel, link: &Scope) -> Html {
     let excerpt = model
         .filter(|_| panel.source.file.is_some())
         .and_then(|model| panel.case.contradiction(model));
-    let mut note = match whole {
+    let mut rows = Vec::new();
+    let mut says = match whole {
         Some(_) => "The link itself holds the history. Nothing is uploaded.".to_owned(),
         None => format!(
             "A link holds at most {WHOLE_MAX} operations. Share the whole history as a file."
@@ -132,17 +129,18 @@ fn share(panel: &HistoryPanel, link: &Scope) -> Html {
         let Some(history) = history else { continue };
         let text = judge_address(&link::encode(&lines::print(history), model));
         if text.len() > LINK_CHARS_COMFORTABLE {
-            note += &format!(" {label} may be too long for email or chat.");
+            says += &format!(" {label} may be too long for email or chat.");
         }
-        drawer = drawer.hold(html! { <CopyRow {id} {label} button="Copy the link" {text}/> });
+        rows.push(html! { <CopyRow {id} {label} button="Copy the link" {text}/> });
     }
-    let save = |format: &Format| {
-        button("btn", format.label(), link, Msg::Command(Command::Save(*format))).done()
-    };
-    let formats = el("div", "history-row")
-        .hold(p("label", "Save as"))
-        .hold_all(Format::ALL.iter().map(save).collect());
-    drawer.hold(p("exhibit-note", note)).hold(formats.done()).done()
+    let save = |format: &Format| button(format.label(), link, Msg::Command(Command::Save(*format)));
+    html! {
+        <div class="history-drawer">
+            { for rows }
+            { note(says) }
+            <div class="history-row"><p class="label">{ "Save as" }</p>{ for Format::ALL.iter().map(save) }</div>
+        </div>
+    }
 }
 
 fn mistake(panel: &HistoryPanel) -> Html {
@@ -157,7 +155,7 @@ fn mistake(panel: &HistoryPanel) -> Html {
             count(total, "operation")
         ),
     };
-    el("div", "").hold(alert(says + &scope)).hold(p("history-line", line)).done()
+    html! { <div>{ alert(says + &scope) }<p class="history-line">{ line }</p></div> }
 }
 
 /// The verdict of the strongest model, and the strongest ones that hold in its place.
@@ -184,7 +182,7 @@ fn headline(case: &Case) -> (&'static str, String, String) {
 
 fn summary(panel: &HistoryPanel, link: &Scope) -> Html {
     let HistoryPanel { case, source, .. } = panel;
-    let command = |words: &'static str, command| button("btn", words, link, Msg::Command(command));
+    let command = |words: &'static str, command| button(words, link, Msg::Command(command));
     let (state, title, rest) = match &source.job {
         Some(_) if case.report.verdicts.is_empty() => ("", "Checking…".to_owned(), String::new()),
         None if case.total == 0 && source.file.is_none() => {
@@ -192,32 +190,29 @@ fn summary(panel: &HistoryPanel, link: &Scope) -> Html {
         }
         _ => headline(case),
     };
-    let title = el("p", "history-headline")
-        .set("role", "status")
-        .set("data-state", state)
-        .hold(el("strong", "").say(title).done())
-        .say(rest);
-    let (mut progress, mut action) = (Html::default(), Html::default());
-    if source.job.is_some() {
-        let (words, percent) = source.progress.clone();
-        let mut bar = el("progress", "").set("max", "100");
-        if let Some(percent) = percent {
-            bar = bar.set("value", percent.to_string());
-        }
-        progress = el("label", "history-row").say(words).hold(bar.done()).done();
-        action = command("Cancel", Command::Cancel).done();
+    let action = if source.job.is_some() {
+        command("Cancel", Command::Cancel)
     } else if case.report.verdicts.is_empty() && source.file.is_some() && source.error.is_none() {
-        action = command("Check", Command::Check).done();
+        command("Check", Command::Check)
     } else if case.total > 0 && case.is_undecided() {
-        action = command("Search longer", Command::SearchLonger).done();
+        command("Search longer", Command::SearchLonger)
+    } else {
+        Html::default()
+    };
+    let (doing, percent) = source.progress.clone();
+    html! {
+        <div class="history-summary">
+            <div class="history-row">
+                <p class="history-headline" role="status" data-state={state}><strong>{ title }</strong>{ rest }</p>
+                { action }
+                if source.job.is_some() {
+                    <label class="history-row">{ doing }<progress max="100" value={percent.map(|percent| percent.to_string())}/></label>
+                }
+            </div>
+            { facts(panel, link) }
+            { note(source.info.as_ref().map(|info| info.notes.join(" ")).unwrap_or_default()) }
+        </div>
     }
-    let verdict = el("div", "history-row").hold(title.done()).hold(action).hold(progress);
-    let notes = source.info.as_ref().map(|info| info.notes.join(" ")).unwrap_or_default();
-    el("div", "history-summary")
-        .hold(verdict.done())
-        .hold(facts(panel, link))
-        .hold(p("exhibit-note", notes))
-        .done()
 }
 
 /// What the history is, and how it is being read.
@@ -235,15 +230,19 @@ fn facts(panel: &HistoryPanel, link: &Scope) -> Html {
     if source.original.is_some() {
         words += " (edited)";
     }
-    let mut row = el("div", "history-row").hold(p("", words));
-    if case.total == 0 {
-        return row.done();
+    html! {
+        <div class="history-row">
+            <p>{ words }</p>
+            if case.total > 0 {
+                if source.file.is_some() && case.is_whole() {
+                    <button class="btn" type="button" aria-pressed={source.shows_all.to_string()} onclick={send(link, Msg::Command(Command::ToggleShowAll))}>
+                        { "Show all" }
+                    </button>
+                }
+                { data_type(panel, link) }
+            }
+        </div>
     }
-    if source.file.is_some() && case.is_whole() {
-        let toggle = button("btn", "Show all", link, Msg::Command(Command::ToggleShowAll));
-        row = row.hold(toggle.set("aria-pressed", source.shows_all.to_string()).done());
-    }
-    row.hold(data_type(panel, link)).done()
 }
 
 fn data_type(panel: &HistoryPanel, link: &Scope) -> Html {
@@ -254,19 +253,15 @@ fn data_type(panel: &HistoryPanel, link: &Scope) -> Html {
         Some(info) if !panel.case.is_whole() => info.data_types.contains(one),
         _ => one.fits(history),
     };
-    let options = DataType::ALL.iter().filter(fits);
-    let options =
-        options.map(|one| option(one.name(), one.label()).mark("selected", one.name() == current));
-    let list = select(current, link, |name| DataType::by_name(&name).map(Command::SetDataType))
-        .hold_all(options.map(El::done).collect());
+    let options = DataType::ALL.iter().filter(fits).map(|one| {
+        html! { <option value={one.name()} selected={one.name() == current}>{ one.label() }</option> }
+    });
     let field = |label: &'static str, value: String, command: fn(&str) -> Command| {
         let onchange = link.callback(move |event: Event| {
             let typed = event.target_unchecked_into::<HtmlInputElement>().value();
             Msg::Command(command(typed.trim()))
         });
-        el("label", "")
-            .say(label)
-            .hold(html! { <input class="field" size="4" {value} {onchange}/> })
+        html! { <label>{ label }<input class="field" size="4" {value} {onchange}/></label> }
     };
     let setting = match history.data_type {
         DataType::Semaphore(permits) => {
@@ -286,10 +281,13 @@ fn data_type(panel: &HistoryPanel, link: &Scope) -> Html {
                 }
             })
         }
-        _ => el("span", "").mark("hidden", true),
+        _ => Html::default(),
     };
-    el("div", "history-row history-last")
-        .hold(el("label", "").say("Data model ").hold(list.done()).done())
-        .hold(setting.done())
-        .done()
+    let onchange = on_choice(link, |name| DataType::by_name(&name).map(Command::SetDataType));
+    html! {
+        <div class="history-row history-last">
+            <label>{ "Data model " }<select class="select" data-value={current} {onchange}>{ for options }</select></label>
+            { setting }
+        </div>
+    }
 }

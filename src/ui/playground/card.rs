@@ -7,7 +7,6 @@ use super::{Playground, format_time};
 use crate::lessons::{Experiment, NetworkSetting};
 use crate::sim::{Choice, Scope, Timeline};
 use crate::ui::action::Action;
-use crate::ui::el::el;
 use crate::ui::page;
 use crate::ui::part::part;
 use crate::ui::run::Run;
@@ -40,19 +39,19 @@ pub fn of(playground: &Playground, experiment: &Experiment) -> Card {
     {
         status.push_str(advice(playground, experiment, &run.timeline()));
     }
-    let mut body = el("div", "");
-    if experiment.has_settings() {
-        let (params, network) = (experiment.controls.clone(), experiment.network.clone());
-        body = body.hold(part(
-            ControlsProps { run, params, network, act: playground.act.clone() },
-            controls,
-        ));
-    }
-    // A single step is the goal itself, which the card already states.
-    if experiment.steps.len() > 1 {
-        body = body.hold(checklist(&experiment.steps, attempt.reached().done));
-    }
-    Card { body: body.done(), status }
+    let (params, network) = (experiment.controls.clone(), experiment.network.clone());
+    let body = html! {
+        <div>
+            if experiment.has_settings() {
+                { part(ControlsProps { run, params, network, act: playground.act.clone() }, controls) }
+            }
+            // A single step is the goal itself, which the card already states.
+            if experiment.steps.len() > 1 {
+                { checklist(&experiment.steps, attempt.reached().done) }
+            }
+        </div>
+    };
+    Card { body, status }
 }
 
 #[derive(PartialEq)]
@@ -66,25 +65,21 @@ struct ControlsProps {
 fn controls(ControlsProps { run, params, network, act }: &ControlsProps) -> Html {
     let params = params.iter().map(|index| settings::control(run, *index, act));
     let network = network.iter().map(|setting| settings::network_control(run, *setting, act));
-    el("div", "experiment-settings")
-        .set("role", "group")
-        .set("aria-label", "Settings for this experiment")
-        .hold_all(params.chain(network).collect())
-        .done()
+    html! {
+        <div class="experiment-settings" role="group" aria-label="Settings for this experiment">{ for params.chain(network) }</div>
+    }
 }
 
 fn checklist(steps: &[String], done: u32) -> Html {
     let item = |(index, label): (u32, &String)| {
         let is_done = index < done;
-        el("li", "")
-            .mark("data-done", is_done)
-            .set("aria-current", if index == done { "step" } else { "false" })
-            .hold(icon("#i-check"))
-            .say(label.clone())
-            .hold(el("span", "sr-only").say(if is_done { " (done)" } else { "" }).done())
-            .done()
+        html! {
+            <li data-done={is_done.then_some("")} aria-current={if index == done { "step" } else { "false" }}>
+                { icon("#i-check") }{ label }<span class="sr-only">{ if is_done { " (done)" } else { "" } }</span>
+            </li>
+        }
     };
-    el("ol", "experiment-steps").hold_all((0..).zip(steps).map(item).collect()).done()
+    html! { <ol class="experiment-steps">{ for (0..).zip(steps).map(item) }</ol> }
 }
 
 /// Whether the run's last event was a client's request.

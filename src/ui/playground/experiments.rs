@@ -57,7 +57,7 @@ pub fn name_of(lesson: &LessonData, scenario: &Scenario) -> Option<String> {
     let data = lesson
         .scenarios
         .iter()
-        .find(|data| link::decode_plain(&data.link, topics).as_ref() == Ok(scenario))?;
+        .find(|data| link::decode(&data.link, topics).as_ref() == Ok(scenario))?;
     Some(data.id.clone())
 }
 

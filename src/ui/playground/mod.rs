@@ -29,8 +29,6 @@ use crate::topics::Topic;
 use crate::ui::action::{
     Action, Dock, Exploring, Look, SPEED_USUAL, SPEEDS, Selected, Side, Tab, Tool,
 };
-use crate::ui::deferred;
-use crate::ui::el::list;
 use crate::ui::history;
 use crate::ui::memory;
 use crate::ui::part::keyed;
@@ -76,8 +74,6 @@ pub struct PlaygroundProps {
     pub lesson: Rc<LessonData>,
     /// The algorithms that it runs.
     pub topic: &'static Topic,
-    /// The prerendered transport and panels, which stay until the deferred part has loaded.
-    pub stills: Vec<web_sys::Element>,
 }
 
 /// A page has only one topic, so comparing the lessons is enough.
@@ -99,20 +95,12 @@ pub enum Msg {
     Update(TaskUpdate, f64),
     /// An update from the thousand-run worker.
     Counted(TaskUpdate),
-    /// The reader touches the playground: the rest of the program will be needed.
-    Touched,
-    /// The deferred part loaded (`true`) or failed to load.
-    Loaded(bool),
 }
 
 /// The playground of a page.
 pub struct Playground {
     lesson: Rc<LessonData>,
     topic: &'static Topic,
-    /// Whether the deferred part is loading.
-    is_loading: bool,
-    /// Messages queued until the deferred part loads.
-    early: Vec<Msg>,
     progress: Progress,
     /// Whether this visit to the lesson has been recorded.
     visited: bool,
@@ -200,7 +188,6 @@ impl Component for Playground {
         let lesson = Rc::clone(&ctx.props().lesson);
         let link = ctx.link().clone();
         let mut listeners = opening::file_listeners(ctx.link().callback(Msg::Act));
-        listeners.extend(opening::touch_listeners(&ctx.link().callback(|()| Msg::Touched)));
         if let Some(window) = page::window() {
             listeners.push(EventListener::new(&window, "hashchange", move |_| {
                 link.send_message(Msg::Hash)
@@ -216,9 +203,7 @@ impl Component for Playground {
         }
         let mut playground = Playground {
             topic: ctx.props().topic,
-            is_loading: false,
-            early: Vec::new(),
-            progress: Progress::default(),
+            progress: memory::load(&lesson.slug),
             // A lesson without experiments has nothing to resume, so do not record the visit.
             visited: lesson.experiments.is_empty(),
             run: None,
@@ -255,17 +240,8 @@ impl Component for Playground {
             lesson,
         };
         playground.listeners.extend(questions::listen(&playground.lesson, &playground.act));
-        if deferred::is_loaded() {
-            deferred::recall(&mut playground);
-            deferred::begin(&mut playground);
-        } else {
-            // Reading saved progress needs the deferred part.
-            if memory::has_progress(&playground.lesson.slug) {
-                playground.load(ctx);
-            }
-            let scenario = first_run(&playground.lesson, playground.topic);
-            scenario.into_iter().for_each(|scenario| playground.open_first(scenario));
-        }
+        questions::show(&playground.lesson, &playground.progress);
+        playground.begin();
         playground
     }
 
@@ -275,27 +251,17 @@ impl Component for Playground {
                 (self.frame, self.now_ms) = (None, now_ms);
                 self.go_on_opening();
             }
-            Msg::Touched => {
-                if !deferred::is_loaded() {
-                    self.load(ctx);
-                }
-                return false;
-            }
-            Msg::Loaded(is_here) => self.loaded(is_here),
-            msg if deferred::is_loaded() => deferred::handle(self, msg),
-            msg => {
-                self.early.push(msg);
-                page::show_waiting(true);
-                self.load(ctx);
-                // Do not rerender yet: that would reset a checkbox whose action is still queued.
-                return false;
-            }
+            Msg::Frame(now_ms) => self.frame(now_ms),
+            Msg::Act(action) => self.carry_out(action),
+            Msg::Update(news, elapsed_ms) => self.hear(news, elapsed_ms),
+            Msg::Hash => self.open_asked(),
+            Msg::Counted(news) => self.hear_count(news),
         }
         self.keep_frames(ctx);
         true
     }
 
-    fn view(&self, ctx: &Context<Self>) -> Html {
+    fn view(&self, _: &Context<Self>) -> Html {
         html! {
             <>
                 <h2 class="sr-only">{ "Playground" }</h2>
@@ -305,10 +271,10 @@ impl Component for Playground {
                     data-tour={self.station().map(|station| if station.shows.is_some() { "panel" } else { "stage" })}>
                     { self.view_title() }
                     { self.view_notice() }
-                    { self.view_run(ctx.props()) }
+                    { self.view_run() }
                 </div>
-                { deferred::experiments(self) }
-                { deferred::question_runs(&self.lesson, &self.progress, &self.act) }
+                { self.view_experiments() }
+                { questions::shows(&self.lesson, &self.progress, &self.act) }
             </>
         }
     }
@@ -326,15 +292,11 @@ impl Component for Playground {
                 let _ = root.set_attribute("data-dock", dock);
             }
             if first {
-                // Tells `assets/start.js` to replay the input it recorded.
+                // Tells `assets/replay.js` to replay the input it recorded.
                 let _ = root.set_attribute("data-live", "");
             }
-            if deferred::is_loaded() && !root.has_attribute("data-whole") {
-                let _ = root.set_attribute("data-whole", "");
-                page::show_waiting(false);
-            }
         }
-        deferred::show_states(&self.lesson, &self.progress, self.attempt.as_ref());
+        experiments::show_states(&self.lesson, &self.progress, self.attempt.as_ref());
         if let Some(task) = self.after_render.take_if(|_| self.opening.is_none()) {
             task();
         }
@@ -343,60 +305,10 @@ impl Component for Playground {
 }
 
 impl Playground {
-    // ---- the rest of the program ----
-
-    fn load(&mut self, ctx: &Context<Self>) {
-        if !self.is_loading {
-            self.is_loading = true;
-            ctx.link().send_future(async { Msg::Loaded(deferred::load().await) });
-        }
-    }
-
-    /// Handles the queued messages. If loading failed, the next interaction retries.
-    fn loaded(&mut self, is_here: bool) {
-        self.is_loading = false;
-        let early = std::mem::take(&mut self.early);
-        if is_here {
-            deferred::recall(self);
-            early.into_iter().for_each(|msg| deferred::handle(self, msg));
-        } else if page::cancel_waiting() {
-            self.notice = Some(page::NO_REST.into());
-        }
-    }
-
-    /// Shows how far the reader has come in earlier visits.
-    pub(super) fn recall(&mut self) {
-        self.progress = memory::load(&self.lesson.slug);
-        questions::show(&self.lesson, &self.progress);
-    }
-
-    /// Dispatches a message.
-    pub(super) fn handle(&mut self, msg: Msg) {
-        match msg {
-            Msg::Act(action) => self.carry_out(action),
-            Msg::Frame(now_ms) => self.frame(now_ms),
-            Msg::Update(news, elapsed_ms) => self.hear(news, elapsed_ms),
-            Msg::Hash => self.open_asked(),
-            Msg::Counted(news) => self.hear_count(news),
-            Msg::Touched | Msg::Loaded(_) => {}
-        }
-    }
-
     // ---- opening runs ----
 
-    /// Opens the page's initial run.
-    fn open_first(&mut self, scenario: Scenario) {
-        match self.lesson.scenarios.first() {
-            Some(data) => {
-                let (title, note) = (data.title.clone(), data.note.clone());
-                self.open(scenario, title.into(), note.into());
-            }
-            None => self.open_untouched(scenario),
-        }
-    }
-
-    /// Opens the initial run, then whatever the URL asks for. Needs the deferred part.
-    pub(super) fn begin(&mut self) {
+    /// Opens the initial run, then whatever the URL asks for.
+    fn begin(&mut self) {
         match self.lesson.scenarios.first().map(|first| first.id.clone()) {
             Some(id) => self.open_named(&id),
             None => self.open_algorithm(0),
@@ -440,7 +352,7 @@ impl Playground {
     /// Opens one of the lesson's scenarios with a change.
     fn open_changed(&mut self, id: &str, change: &dyn Fn(Scenario) -> Scenario) {
         let Some(data) = self.lesson.scenarios.iter().find(|data| data.id == id) else { return };
-        match link::decode_plain(&data.link, slice::from_ref(self.topic)) {
+        match link::decode(&data.link, slice::from_ref(self.topic)) {
             Ok(scenario) => {
                 let (title, note) = (data.title.clone(), data.note.clone());
                 self.open(change(scenario), title.into(), note.into());
@@ -469,15 +381,13 @@ impl Playground {
     /// An algorithm of the lesson with everything at its default.
     fn open_algorithm(&mut self, algorithm: u8) {
         match Scenario::new(self.topic, algorithm, SEED_USUAL) {
-            Ok(scenario) => self.open_untouched(scenario),
+            Ok(scenario) => {
+                let note = scenario.entry().map_or("", |entry| entry.summary).into();
+                // No title: the algorithm's name is already shown.
+                self.open(scenario, "".into(), note);
+            }
             Err(error) => self.notice = Some(error.to_string().into()),
         }
-    }
-
-    fn open_untouched(&mut self, scenario: Scenario) {
-        let note = scenario.entry().map_or("", |entry| entry.summary).into();
-        // No title: the algorithm's name is already shown.
-        self.open(scenario, "".into(), note);
     }
 
     fn open(&mut self, scenario: Scenario, title: AttrValue, note: Rc<str>) {
@@ -540,7 +450,7 @@ impl Playground {
         match progressed {
             Ok(false) => return,
             Ok(true) => {
-                if let Some(sentence) = deferred::verdict(opening, &run.timeline.borrow()) {
+                if let Some(sentence) = opening.verdict(&run.timeline.borrow()) {
                     self.notice = Some(sentence.into());
                 }
             }
@@ -1001,11 +911,11 @@ impl Playground {
         }
         run.said = said;
         drop(timeline);
-        deferred::watch(self);
+        self.watch();
     }
 
     /// Checks whether the reader has reached any goals.
-    pub(super) fn watch(&mut self) {
+    fn watch(&mut self) {
         let Some(run) = &self.run else { return };
         let timeline = run.timeline.borrow();
         let news = experiments::watch(
@@ -1133,14 +1043,14 @@ impl Playground {
         }
     }
 
-    fn view_run(&self, props: &PlaygroundProps) -> Html {
+    fn view_run(&self) -> Html {
         let Some(run) = &self.run else { return Html::default() };
         if let Some(opening) = &self.opening {
             let percent = opening.percent(&run.timeline.borrow());
             return html! { <p class="pg-wait" role="status">{ format!("Replaying the run: {percent}%") }</p> };
         }
         let (handle, look, act) = (run.handle(), self.look, &self.act);
-        let split = deferred::split(self);
+        let split = self.split();
         let caption = CaptionStripProps {
             said: run.said.clone(),
             note: Rc::clone(&run.note),
@@ -1150,34 +1060,20 @@ impl Playground {
         let parted_us = split.as_ref().and_then(SplitView::parted_us);
         // Keyed, so that existing components survive when the other run opens or closes.
         let banner = BannerProps { run: handle.at_step(), act: act.clone() };
-        let mut parts = vec![keyed("banner", banner, deferred::banner)];
+        let mut parts = vec![keyed("banner", banner, banner::view)];
         let own = [
             view_stage(handle.clone(), look, act),
-            deferred::tour(self).unwrap_or_else(|| keyed("caption", caption, caption::strip)),
+            tour::strip(self).unwrap_or_else(|| keyed("caption", caption, caption::strip)),
             view_diagram(handle.clone(), look, (Side::Mine, parted_us), act),
         ];
         parts.extend(match &split {
-            Some(split) => deferred::side_by_side(self, split, own),
+            Some(split) => split_view::side_by_side(self, split, own),
             None => own.into(),
         });
-        parts.extend(if deferred::is_loaded() {
-            deferred::controls(self, handle, split)
-        } else if cfg!(target_arch = "wasm32") {
-            let stills = props.stills.iter().map(|still| Html::VRef(still.clone().into()));
-            vec![html! { <key="stills">{ list(stills) }</> }]
-        } else {
-            // Prerendering loads no parts.
-            self.view_controls(handle, split)
-        });
-        list(parts)
-    }
-
-    /// The transport and the panels.
-    pub(super) fn view_controls(&self, run: Run, split: Option<SplitView>) -> Vec<Html> {
-        let parted_us = split.as_ref().and_then(SplitView::parted_us);
-        let transport =
-            TransportProps { run: run.clone(), look: self.look, parted_us, act: self.act.clone() };
-        vec![keyed("transport", transport, transport::view), self.view_panels(run, split)]
+        let transport = TransportProps { run: handle.clone(), look, parted_us, act: act.clone() };
+        parts.push(keyed("transport", transport, transport::view));
+        parts.push(self.view_panels(handle, split));
+        parts.into_iter().collect()
     }
 
     fn view_panels(&self, here: Run, split: Option<SplitView>) -> Html {
@@ -1204,7 +1100,7 @@ impl Playground {
         caption::event_in_words(&timeline).into()
     }
 
-    pub(super) fn view_experiments(&self) -> Html {
+    fn view_experiments(&self) -> Html {
         html! { { for self.lesson.experiments.iter().filter_map(|experiment| {
             let place = experiments::place(experiment)?;
             let card = card::of(self, experiment);
@@ -1215,7 +1111,6 @@ impl Playground {
 
 // These views are rendered twice in a side-by-side comparison.
 
-#[inline(never)]
 fn view_stage(run: Run, look: Look, act: &Callback<Action>) -> Html {
     if let Some(crowd) = stage::crowd::Renderer::for_nodes(run.scenario.nodes) {
         return crowd(stage::StageProps { run, look, act: act.clone() });
@@ -1223,7 +1118,6 @@ fn view_stage(run: Run, look: Look, act: &Callback<Action>) -> Html {
     html! { <stage::Stage key="stage" {run} {look} act={act.clone()}/> }
 }
 
-#[inline(never)]
 fn view_diagram(
     run: Run,
     look: Look,
@@ -1237,9 +1131,8 @@ fn view_diagram(
 /// decides which are visible.
 fn outside(run: &Run) -> Html {
     let here = run.clone();
-    // Build the link on click, since the position changes every frame. Until the deferred part
-    // loads, the run is still the lesson's default.
-    let onclick = Callback::from(move |event: MouseEvent| deferred::link_to_now(&here, &event));
+    // Build the link on click, since the position changes every frame.
+    let onclick = Callback::from(move |event: MouseEvent| link_to_now(&here, &event));
     html! {
         <>
             <button class="btn btn-quiet pg-panels" type="button" data-switch="panels">{ "Panels" }</button>
@@ -1252,7 +1145,7 @@ fn outside(run: &Run) -> Html {
 }
 
 /// Points the clicked link at the run's current moment.
-pub fn link_to_now(here: &Run, event: &MouseEvent) {
+fn link_to_now(here: &Run, event: &MouseEvent) {
     let link = event
         .target_dyn_into::<web_sys::Element>()
         .and_then(|element| element.closest("a").ok().flatten());
@@ -1278,14 +1171,6 @@ fn pace(timeline: &mut Timeline) {
         let next_us = timeline.now_us().saturating_add(PACE_US);
         // No event is due, so this cannot fail.
         let _ = timeline.play_to(next_us, 1);
-    }
-}
-
-/// The lesson's initial run, if it can open without the deferred part.
-pub fn first_run(lesson: &LessonData, topic: &'static Topic) -> Option<Scenario> {
-    match lesson.scenarios.first() {
-        Some(first) => link::decode_plain(&first.link, slice::from_ref(topic)).ok(),
-        None => Scenario::new(topic, 0, SEED_USUAL).ok(),
     }
 }
 

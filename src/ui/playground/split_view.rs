@@ -10,7 +10,7 @@ use crate::scenario::compare::pair::Parting;
 use crate::scenario::export::value_in_words;
 use crate::sim::Timeline;
 use crate::ui::action::{Action, Comparing, Side};
-use crate::ui::el::{button, el, p};
+use crate::ui::markup::emits;
 use crate::ui::part::part;
 use crate::ui::run::Run;
 use std::rc::Rc;
@@ -74,15 +74,16 @@ fn head(split: &SplitView, side: Side, act: &Callback<Action>) -> Html {
     };
     let costs =
         format!("{} · {} · ", words::count(messages, "message"), words::count(bytes, "byte"));
-    let choice = button("half-side", words, act, Action::Compare(Comparing::Panels(side)))
-        .set("aria-pressed", if split.shown == side { "true" } else { "false" })
-        .set("title", "Show it in the panels");
-    let title =
-        el("h3", "half-name").hold(choice.done()).say(format!(" {}", name(split.difference, run)));
-    let cost = el("p", "half-cost")
-        .say(costs)
-        .hold(el("span", if broken > 0 { "half-broken" } else { "" }).say(holds).done());
-    el("div", "half-head").set("data-side", key).hold(title.done()).hold(cost.done()).done_as(words)
+    html! {
+        <div class="half-head" key={words} data-side={key}>
+            <h3 class="half-name">
+                <button class="half-side" type="button" aria-pressed={(split.shown == side).to_string()} title="Show it in the panels"
+                    onclick={emits(act, Action::Compare(Comparing::Panels(side)))}>{ words }</button>
+                { format!(" {}", name(split.difference, run)) }
+            </h3>
+            <p class="half-cost">{ costs }<span class={(broken > 0).then_some("half-broken")}>{ holds }</span></p>
+        </div>
+    }
 }
 
 /// Describes where the runs diverge.
@@ -110,25 +111,22 @@ fn strip(split: &SplitView, act: &Callback<Action>) -> Html {
         None => "No difference so far.".to_owned(),
     };
     let now_us = split.here.timeline().now_us();
-    let mut strip = el("div", "parting").hold(el("p", "").set("role", "status").say(says).done());
-    if let Some(parting) = &split.parting {
-        // Use `aria-disabled`, so that the button keeps the focus.
-        let go = button("btn", "Go there", act, Action::Compare(Comparing::GoToParting));
-        let go = if parting.time_us == now_us { go.set("aria-disabled", "true") } else { go };
-        strip = strip.hold(go.done());
+    html! {
+        <div class="parting" key="parting">
+            <p role="status">{ says }</p>
+            if let Some(parting) = &split.parting {
+                // Use `aria-disabled`, so that the button keeps the focus.
+                <button class="btn" type="button" aria-disabled={(parting.time_us == now_us).then_some("true")}
+                    onclick={emits(act, Action::Compare(Comparing::GoToParting))}>{ "Go there" }</button>
+            }
+            <button class="btn" type="button" aria-label="End the comparison" onclick={emits(act, Action::Compare(Comparing::End))}>{ "End" }</button>
+        </div>
     }
-    strip
-        .hold(
-            button("btn", "End", act, Action::Compare(Comparing::End))
-                .set("aria-label", "End the comparison")
-                .done(),
-        )
-        .done_as("parting")
 }
 
 /// Wraps a part of the other run's view in a container with this class.
 fn place(class: &'static str, part: Html) -> Html {
-    el("div", class).hold(part).done_as(class)
+    html! { <div {class} key={class}>{ part }</div> }
 }
 
 /// The other run's caption.
@@ -143,6 +141,6 @@ fn caption(split: &SplitView) -> Html {
             },
             caption::strip,
         ),
-        None => p("caption", "Nothing has happened yet."),
+        None => html! { <p class="caption">{ "Nothing has happened yet." }</p> },
     }
 }

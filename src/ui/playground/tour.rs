@@ -6,7 +6,7 @@ use crate::lessons::Station;
 use crate::scenario::{Bookmark, link};
 use crate::sim::{NodeId, Position};
 use crate::ui::action::{Action, Dock, SPEEDS, Selected, Tab};
-use crate::ui::el::{button, el, p};
+use crate::ui::markup::emits;
 use crate::ui::page;
 use gloo::events::EventListener;
 use gloo::render::{AnimationFrame, request_animation_frame};
@@ -133,7 +133,7 @@ impl Playground {
     fn open_at(&mut self, id: &str, time_us: u64) {
         let Some(data) = self.lesson.scenarios.iter().find(|data| data.id == id) else { return };
         let (title, note) = (data.title.clone().into(), data.note.clone().into());
-        match link::decode_plain(&data.link, slice::from_ref(self.topic)) {
+        match link::decode(&data.link, slice::from_ref(self.topic)) {
             Ok(mut scenario) => {
                 let at = Position { time_us, after: u32::MAX };
                 scenario.moment = Bookmark { at, fingerprint: None };
@@ -185,27 +185,23 @@ pub fn strip(playground: &Playground) -> Option<Html> {
     let station = playground.station()?;
     let (act, lesson) = (&playground.act, &playground.lesson);
     let (at, count) = (playground.tour.station + 1, lesson.tour.len());
-    let ask =
-        |class, words: &'static str, touring| button(class, words, act, Action::Tour(touring));
-    let back = ask("btn", "Back", Touring::Back);
-    let back = if at == 1 { back.set("aria-disabled", "true") } else { back };
-    let on = match lesson.experiments.first().filter(|_| at == count) {
-        // The experiment is in the text, so on a phone the playground collapses to reveal it.
-        Some(first) => el("a", "btn btn-main tour-on")
-            .set("href", format!("#experiment-{}", first.id))
-            .say("To the first experiment")
-            .press(act, Action::Dock(Dock::Bar)),
-        None => ask("btn btn-main", "Next", Touring::Next),
-    };
-    let acts = vec![
-        back.done(),
-        on.set("id", NEXT).done(),
-        ask("btn btn-quiet", "Take over", Touring::TakeOver).done(),
-    ];
-    let strip = el("section", "caption tour")
-        .set("aria-label", "Two-minute tour")
-        .hold(p("tour-at num", format!("{at} of {count}")))
-        .hold(el("p", "tour-say").set("role", "status").say(station.say.clone()).done())
-        .hold(el("div", "tour-acts").hold_all(acts).done());
-    Some(strip.done_as("tour"))
+    let ask = |touring| emits(act, Action::Tour(touring));
+    Some(html! {
+        <section class="caption tour" key="tour" aria-label="Two-minute tour">
+            <p class="tour-at num">{ format!("{at} of {count}") }</p>
+            <p class="tour-say" role="status">{ &station.say }</p>
+            <div class="tour-acts">
+                <button class="btn" type="button" aria-disabled={(at == 1).then_some("true")} onclick={ask(Touring::Back)}>{ "Back" }</button>
+                if let Some(first) = lesson.experiments.first().filter(|_| at == count) {
+                    // The experiment is in the text, so on a phone the playground collapses to reveal it.
+                    <a class="btn btn-main tour-on" id={NEXT} href={format!("#experiment-{}", first.id)} onclick={emits(act, Action::Dock(Dock::Bar))}>
+                        { "To the first experiment" }
+                    </a>
+                } else {
+                    <button class="btn btn-main" type="button" id={NEXT} onclick={ask(Touring::Next)}>{ "Next" }</button>
+                }
+                <button class="btn btn-quiet" type="button" onclick={ask(Touring::TakeOver)}>{ "Take over" }</button>
+            </div>
+        </section>
+    })
 }

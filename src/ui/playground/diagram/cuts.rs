@@ -7,9 +7,8 @@ use super::{DrawnCut, Pointing};
 use crate::scenario::causality::{Crossings, crossings};
 use crate::sim::sorted::SortedMap;
 use crate::sim::{Cuts, Event, Flight, NodeId, Timeline, capital};
-use crate::ui::el::el;
 use crate::ui::playground::format_time;
-use crate::ui::svg::{Path, path, px, text};
+use crate::ui::svg::{Path, layer, path, px, text};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -98,12 +97,8 @@ impl Pointing {
                 "",
             )
         });
-        drawn.push(
-            el("g", "drawn-cut")
-                .hold(view_cut(&line, title.to_owned(), self.window.shift()))
-                .hold_all(grips.collect())
-                .done(),
-        );
+        let line = view_cut(&line, title.to_owned(), self.window.shift());
+        drawn.push(layer("drawn-cut", [line].into_iter().chain(grips)));
 
         let names = timeline.clock().world().names();
         if let Some(flight) = crossings.backward.first() {
@@ -142,7 +137,7 @@ impl Pointing {
             let arrow =
                 |flight: &&Flight| self.scene.arrows().find(|arrow| arrow.message == flight.id);
             let arrows = flights.iter().filter_map(arrow).map(|arrow| arrow.view(true));
-            drawn.push(el("g", class).hold_all(arrows.collect()).done());
+            drawn.push(layer(class, arrows));
         }
     }
 }

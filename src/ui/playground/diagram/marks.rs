@@ -5,7 +5,6 @@ use super::lanes::Lanes;
 use super::projection::{LEFT_PX, Plot, RIGHT_PX, Scale, TOP_PX};
 use crate::sim::sorted::SortedSet;
 use crate::sim::{Choice, Event, Intervention, NodeId, Timeline};
-use crate::ui::el::list;
 use crate::ui::svg::{Path, layer, path, px, rect};
 use crate::ui::tone::deed_name;
 use std::rc::Rc;
@@ -163,7 +162,7 @@ pub struct MarksProps {
 
 /// Spikes, dots, and flags.
 pub fn marks(props: &MarksProps) -> Html {
-    list([
+    Html::from_iter([
         layer("layer-events", props.spikes.iter().map(view_spike)),
         path("event-dots", props.dots.clone()),
         layer("layer-faults", props.flags.iter().map(|flag| view_flag(flag, props.plot.bottom()))),
@@ -213,7 +212,7 @@ pub struct CutsProps {
 /// The shades of partitions.
 pub fn shades(props: &CutsProps) -> Html {
     let height = (props.plot.bottom() - TOP_PX).max(0.0);
-    list(
+    Html::from_iter(
         props
             .spans
             .iter()

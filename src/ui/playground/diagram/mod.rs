@@ -2,8 +2,8 @@
 //! event.
 //!
 //! What is drawn changes with each event ([`scene`]); between two events only the window over it
-//! moves, which costs a frame a handful of attributes. What the reader does ([`pointing`]), and what is
-//! drawn over the lanes for it ([`overlay`]), loads later.
+//! moves, which costs a frame a handful of attributes. [`pointing`] handles what the reader
+//! does, and [`overlay`] draws the response over the lanes.
 
 mod arrows;
 mod axis;
@@ -22,22 +22,17 @@ use super::format_time;
 use crate::scenario::export::sentence;
 use crate::sim::{Cuts, MessageId, Names, NodeId, Timeline};
 use crate::ui::action::{Action, Look, Selected, Side};
-use crate::ui::deferred;
-use crate::ui::el::list;
 use crate::ui::measure::{pictures_at_first, use_size};
 use crate::ui::part::{keyed, part};
 use crate::ui::run::Run;
 use crate::ui::svg::{Path, clipped, layer, moved, path, px, rect, text, translate, view_box};
 use arrows::{Arrow, ArrowsProps};
 use axis::AxisProps;
-pub use cone::Cone;
 use known::Known;
 use lanes::LaneProps;
-pub use marks::parting;
 use marks::{CutsProps, MarksProps};
-pub use overlay::Overlay;
-pub use projection::Plot;
-use projection::{LEFT_PX, RIGHT_PX, Scale, TOP_PX, window_start_us};
+use overlay::Overlay;
+use projection::{LEFT_PX, Plot, RIGHT_PX, Scale, TOP_PX, window_start_us};
 use scene::{Angle, Scene, Target};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -207,7 +202,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
         run: props.run.clone(),
         act: props.act.clone(),
     };
-    let Overlay { picture, caption, spoken } = deferred::overlay(&pointing);
+    let Overlay { picture, caption, spoken } = pointing.overlay();
     let spoken = spoken + active_words.as_str();
     let is_cutting = interact.cut.is_some();
     let algorithm = props.run.timeline().setup().algorithm;
@@ -226,7 +221,7 @@ pub fn Diagram(props: &DiagramProps) -> Html {
                 onkeydown={pointing.callback(DiagramEvent::Key)} onblur={pointing.callback(|_: FocusEvent| DiagramEvent::Blur)}>
                 <g aria-hidden="true">
                     { view((&scene, names), &window, &id, picture) }
-                    if let Some(parted_us) = props.parted_us { { deferred::parting(&plot, window.scale.px_from_time_us(parted_us) + window.shift()) } }
+                    if let Some(parted_us) = props.parted_us { { marks::parting(&plot, window.scale.px_from_time_us(parted_us) + window.shift()) } }
                 </g>
                 // Another event is another element, so that it is read out.
                 <g key={event_id.clone()} id={event_id} role="option" aria-selected="true" aria-label={spoken}
@@ -305,10 +300,10 @@ fn view(
     ];
     let events = [
         moved(&moves, [layer("layer-arrows", bundles), part(marks, marks::marks)]),
-        list(terms),
+        Html::from_iter(terms),
         rect("future", future.map(px)),
         layer("now", [moved(translate(now_x, 0.0), now)]),
-        layer("layer-flights", [moved(&moves, [flights(arrows::arrows), list(held)])]),
+        layer("layer-flights", [moved(&moves, [flights(arrows::arrows), Html::from_iter(held)])]),
         moved(
             &moves,
             [layer("layer-overlay", [overlay]), part(Rc::clone(&scene.labels), labels::texts)],
@@ -320,11 +315,11 @@ fn view(
         clipped(&id("axis"), [moved(&moves, [part(ticks(), axis::bars)])]),
         moved(&moves, [axis::labels(ticks(), shift)]),
     ];
-    list([
-        html! { <defs>{ list(clips) }</defs> },
-        list(ids),
-        list(lines),
-        clipped(&id("seen"), [moved(&moves, [shades, list(bands)])]),
+    Html::from_iter([
+        html! { <defs>{ Html::from_iter(clips) }</defs> },
+        Html::from_iter(ids),
+        Html::from_iter(lines),
+        clipped(&id("seen"), [moved(&moves, [shades, Html::from_iter(bands)])]),
         clipped(&id("past"), [moved(&moves, [flights(arrows::trails)])]),
         clipped(&id("plot"), events),
         layer("axis", axis),
@@ -382,21 +377,7 @@ impl Pointing {
 
     fn callback<E: 'static>(&self, event: fn(E) -> DiagramEvent) -> Callback<E> {
         let this = self.clone();
-        Callback::from(move |given| this.dispatch(event(given)))
-    }
-
-    #[inline(never)]
-    fn dispatch(&self, event: DiagramEvent) {
-        if deferred::is_loaded() {
-            deferred::point(self, event);
-        } else if !matches!(event, DiagramEvent::Move(_) | DiagramEvent::Leave) {
-            let this = self.clone();
-            wasm_bindgen_futures::spawn_local(async move {
-                if deferred::load().await {
-                    deferred::point(&this, event);
-                }
-            });
-        }
+        Callback::from(move |given| this.handle(event(given)))
     }
 
     fn zoom_button(&self, by: i8, sign: &'static str, label: &'static str) -> Html {

@@ -8,7 +8,6 @@ use super::{Arrow, Drag, Pointing, words_of_event};
 use crate::scenario::causality::causal_path;
 use crate::sim::{NodeId, Timeline};
 use crate::ui::action::Selected;
-use crate::ui::el::el;
 use crate::ui::playground::format_time;
 use crate::ui::svg::{Path, circle, path, px, text, translate};
 use yew::prelude::*;
@@ -16,8 +15,7 @@ use yew::prelude::*;
 /// A longer causal path is described by its length.
 const HOPS_NAMED_MAX: usize = 4;
 
-/// The parts of the diagram that load later.
-#[derive(Default)]
+/// The diagram's response to what the reader points at.
 pub struct Overlay {
     /// In pixels of the scale.
     pub picture: Html,
@@ -35,7 +33,7 @@ pub struct Verdict {
 
 impl Pointing {
     /// Draws the overlay.
-    pub(in crate::ui) fn overlay(&self) -> Overlay {
+    pub(super) fn overlay(&self) -> Overlay {
         let (timeline, known) = (self.run.timeline(), self.known.borrow());
         let mut drawn = Vec::new();
         let mut spoken = self.run_cuts(&timeline, &known, &mut drawn);
@@ -48,16 +46,17 @@ impl Pointing {
             Some(cut) => Some(self.drawn_cut(cut, &timeline, &known, &mut drawn)),
             None => self.compare(target, &timeline, &known, &mut drawn),
         };
-        let caption = el("p", "diagram-words").set("aria-hidden", "true");
+        let caption = |at: &'static str, words: Html| {
+            html! { <p class="diagram-words" aria-hidden="true" data-at={at}>{ words }</p> }
+        };
         let caption = match (verdict, target) {
             (Some(Verdict { answer, reason }), _) => {
                 spoken = format!("{answer} {reason} ");
-                let answer = el("b", "").say(answer).done();
-                caption.set("data-at", "foot").hold(answer).say(" ").say(reason).done()
+                caption("foot", html! { <><b>{ answer }</b>{ " " }{ reason }</> })
             }
             (None, Some(target)) => {
                 let at = if target_y < self.window.plot.height / 2.0 { "foot" } else { "head" };
-                caption.set("data-at", at).say(describe(&timeline, &known, target)).done()
+                caption(at, describe(&timeline, &known, target).into())
             }
             (None, None) => Html::default(),
         };
@@ -152,8 +151,7 @@ impl Pointing {
 
 /// A small circle, with a letter in it or without.
 pub fn disc(class: &'static str, (x, y): (f64, f64), letter: &'static str) -> Html {
-    let group = el("g", class).set("transform", translate(x, y)).hold(circle("", "6".into()));
-    group.hold(text("", "0".into(), "3".into(), letter)).done()
+    html! { <g {class} transform={translate(x, y)}>{ circle("", "6".into()) }{ text("", "0".into(), "3".into(), letter) }</g> }
 }
 
 fn is_of(arrow: &Arrow, target: Target) -> bool {

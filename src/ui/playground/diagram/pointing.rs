@@ -17,7 +17,7 @@ const BEHIND_PX: f64 = 20.0;
 
 impl Pointing {
     /// Handles one input event.
-    pub(in crate::ui) fn handle(&self, event: DiagramEvent) {
+    pub(super) fn handle(&self, event: DiagramEvent) {
         match event {
             DiagramEvent::Move(event) => self.moved(&event),
             DiagramEvent::Leave if self.interact.drag.is_none() => self.point_at(None),

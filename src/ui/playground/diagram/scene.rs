@@ -11,7 +11,6 @@ use super::projection::{Plot, Scale, TOP_PX, window_start_us};
 use crate::scenario::words::thousands;
 use crate::sim::sorted::{SortedSet, sort_by_key};
 use crate::sim::{Event, Flight, MessageId, NodeId, Timeline};
-use crate::ui::deferred;
 use std::rc::Rc;
 use yew::AttrValue;
 
@@ -101,7 +100,7 @@ impl Scene {
         let lanes = Lanes::new(angle.plot, timeline, angle.wanted);
         let from_us = window_start_us(now_us, scale.span_us);
         let seen = Seen::collect(timeline, known, &lanes, from_us, scale.end_us());
-        let cone = angle.cone.and_then(|step| deferred::cone(&timeline.record().trace, step));
+        let cone = angle.cone.and_then(|step| Cone::of(&timeline.record().trace, step));
 
         let kinds = algorithm.kinds();
         let kind = |flight: &Flight| algorithm.kind(&*flight.payload);

@@ -6,7 +6,7 @@ use crate::scenario::compare::Difference;
 use crate::scenario::export::{choice_in_words, value_in_words};
 use crate::sim::{Intervention, ParamKind, Timeline};
 use crate::ui::action::{Action, Comparing};
-use crate::ui::el::{button, el, p};
+use crate::ui::markup::{button, emits, note};
 use crate::ui::playground::compare::{SplitView, first_difference, last_value};
 use crate::ui::playground::format_time;
 use crate::ui::playground::split_view;
@@ -23,17 +23,21 @@ const SIDES: &str = "Use the buttons above the stages to choose which run the pa
 
 /// The panel.
 pub fn view(props: &PanelsProps) -> Html {
-    let two = section("compare-two", "Two runs side by side");
     let two = match &props.split {
-        Some(split) => two.hold_all(other_run(split, &props.act)),
-        None => two.hold_all(choose(props)),
+        Some(split) => other_run(split, &props.act),
+        None => choose(props),
     };
-    el("div", "compare").hold(two.done()).hold(thousand::view(props)).done()
+    html! {
+        <div class="compare">
+            { section("compare-two", "Two runs side by side", two) }
+            { section("compare-thousand", "This run beside a thousand", thousand::view(props)) }
+        </div>
+    }
 }
 
 /// A section of the panel under a heading.
-pub fn section(id: &'static str, title: &'static str) -> crate::ui::el::El {
-    el("section", "").set("aria-labelledby", id).hold(el("h3", "").set("id", id).say(title).done())
+fn section(id: &'static str, title: &'static str, body: Html) -> Html {
+    html! { <section aria-labelledby={id}><h3 {id}>{ title }</h3>{ body }</section> }
 }
 
 /// The available differences, each with its label and initial value.
@@ -82,7 +86,7 @@ fn differs(run: &Run, difference: Difference) -> bool {
 }
 
 /// The controls for choosing the difference.
-fn choose(props: &PanelsProps) -> Vec<Html> {
+fn choose(props: &PanelsProps) -> Html {
     let PanelsProps { run, compare, act, .. } = props;
     let offers = offers(run);
     let wanted = compare
@@ -95,12 +99,6 @@ fn choose(props: &PanelsProps) -> Vec<Html> {
         Action::Compare(Comparing::Differ(offers.get(index).map_or(wanted, |(_, offer)| *offer)))
     });
     let begin = Action::Compare(Comparing::Begin(wanted));
-    let ask = el("div", "compare-ask")
-        .hold(pick("What is different", "", &names, chosen, onset))
-        .hold(value(props, wanted))
-        .hold(
-            button("btn btn-main", "Run side by side", act, begin).set("id", "compare-go").done(),
-        );
     let help = match wanted {
         Difference::Param { index, .. } => run
             .timeline()
@@ -111,7 +109,17 @@ fn choose(props: &PanelsProps) -> Vec<Html> {
             .map_or("", |spec| spec.help),
         _ => "",
     };
-    vec![p("exhibit-note", OTHER), ask.done(), p("exhibit-note", help)]
+    html! {
+        <>
+            { note(OTHER) }
+            <div class="compare-ask">
+                { pick("What is different", "", &names, chosen, onset) }
+                { value(props, wanted) }
+                <button class="btn btn-main" type="button" id="compare-go" onclick={emits(act, begin)}>{ "Run side by side" }</button>
+            </div>
+            { note(help) }
+        </>
+    }
 }
 
 /// The value control, for a difference that is not a simple toggle.
@@ -150,37 +158,30 @@ fn value(props: &PanelsProps, difference: Difference) -> Html {
 }
 
 /// The results of both runs.
-fn other_run(split: &SplitView, act: &Callback<Action>) -> Vec<Html> {
+fn other_run(split: &SplitView, act: &Callback<Action>) -> Html {
     let (here, there) = (split.here.timeline(), split.there.timeline());
     let head = |side: &'static str, run: &Run| {
-        let name = el("small", "").say(split_view::name(split.difference, run));
-        el("th", "n").set("scope", "col").say(side).hold(name.done()).done()
+        html! { <th class="n" scope="col">{ side }<small>{ split_view::name(split.difference, run) }</small></th> }
     };
-    let heads = el("tr", "")
-        .hold(el("td", "").done())
-        .hold(head("This run", &split.here))
-        .hold(head("The other", &split.there));
     let rows = rows(&here, &there).into_iter().map(|(name, [here, there])| {
-        let differs = here != there;
-        let row = el("tr", if differs { "differs" } else { "" })
-            .hold(el("th", "").set("scope", "row").say(name).done());
-        row.hold(el("td", "n").say(here).done()).hold(el("td", "n").say(there).done()).done()
+        let class = (here != there).then_some("differs");
+        html! { <tr {class}><th scope="row">{ name }</th><td class="n">{ here }</td><td class="n">{ there }</td></tr> }
     });
-    let table = el("table", "")
-        .hold(
-            el("caption", "sr-only")
-                .say(format!("Both runs up to {}", format_time(here.now_us())))
-                .done(),
-        )
-        .hold(el("thead", "").hold(heads.done()).done())
-        .hold(el("tbody", "").hold_all(rows.collect()).done());
-    let ways = el("div", "menu-acts")
-        .hold(
-            button("btn", "Open the other alone", act, Action::Compare(Comparing::OpenOther))
-                .done(),
-        )
-        .hold(button("btn", "End the comparison", act, Action::Compare(Comparing::End)).done());
-    vec![left_out(split, &here), table.done(), ways.done(), p("exhibit-note", SIDES)]
+    html! {
+        <>
+            { left_out(split, &here) }
+            <table>
+                <caption class="sr-only">{ format!("Both runs up to {}", format_time(here.now_us())) }</caption>
+                <thead><tr><td/>{ head("This run", &split.here) }{ head("The other", &split.there) }</tr></thead>
+                <tbody>{ for rows }</tbody>
+            </table>
+            <div class="menu-acts">
+                { button("Open the other alone", emits(act, Action::Compare(Comparing::OpenOther))) }
+                { button("End the comparison", emits(act, Action::Compare(Comparing::End))) }
+            </div>
+            { note(SIDES) }
+        </>
+    }
 }
 
 /// Lists the interventions that could not be mirrored in the other run.
@@ -199,7 +200,8 @@ fn left_out(split: &SplitView, here: &Timeline) -> Html {
     } else {
         format!(" Among them: {}.", named.join("; "))
     };
-    p("notice", format!("{} done here could not be done there.{some}", words::count(all, "thing")))
+    let things = words::count(all, "thing");
+    html! { <p class="notice">{ format!("{things} done here could not be done there.{some}") }</p> }
 }
 
 /// The comparison table's rows: costs, fact counts, and violations.

@@ -15,6 +15,7 @@ pub mod settings;
 pub mod share;
 pub mod teach;
 mod thousand;
+pub mod tools;
 pub mod words;
 
 use crate::lessons::LessonData;
@@ -51,8 +52,7 @@ pub struct PanelsProps {
     pub act: Callback<Action>,
 }
 
-/// What changes is replaced, so comparing handles is enough; comparing contents would cost 2 KB of
-/// code.
+/// What changes is replaced, so comparing handles is enough. This runs in every frame.
 impl PartialEq for PanelsProps {
     fn eq(&self, other: &Self) -> bool {
         self.run == other.run
@@ -164,10 +164,10 @@ fn view_panel(panel: PanelsProps, fast_forward: &FastForward) -> Html {
         Tab::Exhibit(index) => exhibits::exhibit_at(&panel, index, fast_forward),
         Tab::Cost => cost::panel(&panel),
         Tab::Legend => legend::panel(&panel),
-        Tab::Explore => explore::view(&panel),
-        Tab::Compare => compare::view(&panel),
+        Tab::Explore => tools::view(panel, |tools| tools.explore),
+        Tab::Compare => tools::view(panel, |tools| tools.compare),
         Tab::Settings => settings::panel(&panel),
-        Tab::Share => html! { <share::Share ..panel/> },
+        Tab::Share => tools::view(panel, |tools| tools.share),
     }
 }
 

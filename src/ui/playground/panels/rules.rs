@@ -9,7 +9,7 @@ use crate::lessons::rules::{Function, Line, Rule, Rules};
 use crate::scenario::export::sentence;
 use crate::sim::{Event, Field, Flight, NodeId, Trace, capital, list};
 use crate::ui::action::{Action, Selected, Tab};
-use crate::ui::el::{button, el, p};
+use crate::ui::markup::{emits, note};
 use crate::ui::page;
 use crate::ui::part::part;
 use crate::ui::playground::format_time;
@@ -69,15 +69,12 @@ pub fn RulesPanel(props: &PanelsProps) -> Html {
     let event = selected.or_else(latest).cloned();
     let rules = match &*texts {
         Texts::Loaded(rules) => rules,
-        Texts::Loading => return p("exhibit-note", "Loading the rules."),
+        Texts::Loading => return note("Loading the rules."),
         Texts::Unwritten => {
-            return p("exhibit-note", "The rules of this algorithm are not written down yet.");
+            return note("The rules of this algorithm are not written down yet.");
         }
         Texts::Missing => {
-            return p(
-                "notice",
-                "The rules could not be loaded. Check the connection, then open this panel again.",
-            );
+            return html! { <p class="notice">{ "The rules could not be loaded. Check the connection, then open this panel again." }</p> };
         }
     };
     let lit: &[&str] = event.as_ref().map_or(&[], |event| &event.rules);
@@ -100,7 +97,7 @@ pub fn RulesPanel(props: &PanelsProps) -> Html {
                 { for others.map(|rule| card(rule, Html::default(), rules, run, act)) }
                 { part(Story { run: run.clone(), rules: rules.clone(), event: event.clone() }, story) }
             } else if open.is_none() {
-                { p("exhibit-note", "Press play. Each rule lights up when a node applies it.") }
+                { note("Press play. Each rule lights up when a node applies it.") }
             }
         </>
     };
@@ -169,7 +166,7 @@ fn heading(run: &Run, event: &Event, is_selected: bool, act: &Callback<Action>) 
         <>
             <h3>{ step_button(format!("Step {}", event.step), event.step, act) }{ format!(", at {} · {}", format_time(event.time_us), sentence(&run.timeline(), event)) }</h3>
             if is_selected {
-                { button("link-btn", "Back to the latest step", act, Action::Select(None)).done() }
+                <button class="link-btn" type="button" onclick={emits(act, Action::Select(None))}>{ "Back to the latest step" }</button>
             }
         </>
     }
@@ -200,23 +197,28 @@ fn says(lines: &[Line], run: &Run) -> Html {
     let params = timeline.clock().world().params();
     let lines = lines.iter().map(|line| {
         let is_off = line.switch.is_some_and(|index| params.value(index) == 0);
-        let text = el(if is_off { "s" } else { "span" }, "").say(line.text.clone());
-        if is_off { text.hold(el("span", "sr-only").say(" (turned off)").done()) } else { text }
-            .done()
+        html! {
+            if is_off {
+                <s>{ &line.text }<span class="sr-only">{ " (turned off)" }</span></s>
+            } else {
+                <span>{ &line.text }</span>
+            }
+        }
     });
-    el("pre", "rule-says").hold_all(lines.collect()).done()
+    html! { <pre class="rule-says">{ for lines }</pre> }
 }
 
 /// Renders a function, highlighting its `cx.rule` call.
 fn view_code(function: &Function, name: &str) -> Html {
     let call = format!("cx.rule(\"{name}\")");
     let lines = function.text.lines().map(|line| {
-        el(if line.contains(&call) { "mark" } else { "span" }, "").say(format!("{line}\n")).done()
+        let text = format!("{line}\n");
+        html! { if line.contains(&call) { <mark>{ text }</mark> } else { <span>{ text }</span> } }
     });
     html! {
         <>
-            { p("exhibit-note", format!("{}, line {}", function.file, function.line)) }
-            { el("pre", "").set("tabindex", "0").hold_all(lines.collect()).done() }
+            { note(format!("{}, line {}", function.file, function.line)) }
+            <pre tabindex="0">{ for lines }</pre>
         </>
     }
 }
@@ -236,7 +238,7 @@ fn fired(rule: &Rule, trace: &Trace, act: &Callback<Action>) -> Html {
         let who = event.actor.map_or_else(String::new, |node| format!(", node {node}"));
         html! { <li>{ step_button(format!("{}{who}", format_time(event.time_us)), event.step, act) }</li> }
     });
-    html! { <>{ p("", count) }<ul class="rule-steps">{ for steps }</ul></> }
+    html! { <><p>{ count }</p><ul class="rule-steps">{ for steps }</ul></> }
 }
 
 /// What a step read, changed and sent.

@@ -10,7 +10,6 @@ use crate::sim::{
 };
 use crate::topics::Entry;
 use crate::ui::action::{Action, Selected};
-use crate::ui::el::el;
 use crate::ui::run::Run;
 use crate::ui::svg::icon;
 use yew::prelude::*;
@@ -244,10 +243,12 @@ pub fn network_control(
 ) -> Html {
     let timeline = run.timeline();
     let clock = timeline.clock();
-    el("fieldset", "")
-        .hold(el("legend", "label").say(words::scope(scope, clock.world().names())).done())
-        .hold(network_setting((scope, setting), *clock.network().at(scope), act))
-        .done()
+    html! {
+        <fieldset>
+            <legend class="label">{ words::scope(scope, clock.world().names()) }</legend>
+            { network_setting((scope, setting), *clock.network().at(scope), act) }
+        </fieldset>
+    }
 }
 
 fn network_setting(

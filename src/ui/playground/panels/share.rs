@@ -7,11 +7,11 @@ use crate::scenario::link::Source;
 use crate::scenario::{Invalid, Scenario, export, link};
 use crate::topics::Topic;
 use crate::ui::action::{Action, Side};
-use crate::ui::el::{el, p};
+use crate::ui::markup::note;
 use crate::ui::page;
 use crate::ui::run::Run;
 use crate::ui::svg::icon;
-use crate::ui::{files, history};
+use crate::ui::{files, history, on_demand};
 use judge::format::Format;
 use std::slice;
 use wasm_bindgen_futures::spawn_local;
@@ -25,6 +25,7 @@ const EMBED_HEIGHT_PX: u32 = 720;
 #[derive(Clone, PartialEq)]
 enum Shared {
     Nothing,
+    Waiting,
     Well(&'static str),
     Badly(AttrValue),
 }
@@ -107,6 +108,7 @@ pub fn Share(props: &PanelsProps) -> Html {
             <div role="status">
                 { match &*said {
                     Shared::Nothing => Html::default(),
+                    Shared::Waiting => on_demand::waiting(),
                     Shared::Well(words) => html! { <p class="share-ok">{ words }</p> },
                     Shared::Badly(words) => html! { <p class="notice" data-tone="fault">{ words }</p> },
                 } }
@@ -154,27 +156,27 @@ fn histories(run: &Run, said: &UseStateHandle<Shared>) -> Html {
     let Some(workload) = run.scenario.entry().ok().and_then(|entry| entry.workload) else {
         let why = "This run has no history for a checker, because its requests aren't plain \
                    operations on a register, counter, set, list, or lock.";
-        return p("exhibit-note", why);
+        return note(why);
     };
     let button = |format: &'static Format| {
         let (run, said) = (run.clone(), said.clone());
         let save = Callback::from(move |_| {
             let (run, said) = (run.clone(), said.clone());
+            said.set(Shared::Waiting);
             spawn_local(async move {
                 said.set(Shared::of_download(history::save(&run, workload, *format).await));
             });
         });
-        let button = el("button", "btn").set("type", "button").clicked(save);
-        button.hold(icon("#i-download")).say(format.label()).done()
+        html! { <button class="btn" type="button" onclick={save}>{ icon("#i-download") }{ format.label() }</button> }
     };
     let title = "Save its history for a checker";
-    el("div", "")
-        .set("role", "group")
-        .set("aria-label", title)
-        .hold(p("label", title))
-        .hold(el("div", "share-row").hold_all(Format::ALL.iter().map(button).collect()).done())
-        .hold(p("exhibit-note", workload.description()))
-        .done()
+    html! {
+        <div role="group" aria-label={title}>
+            <p class="label">{ title }</p>
+            <div class="share-row">{ for Format::ALL.iter().map(button) }</div>
+            { note(workload.description()) }
+        </div>
+    }
 }
 
 fn scenario_file(run: &Run) -> Result<String, String> {

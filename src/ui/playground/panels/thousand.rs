@@ -1,16 +1,15 @@
 //! The thousand-run section: the choice of metric, the progress, and a histogram with this run
 //! marked.
 
-use super::compare::section;
 use super::{PanelsProps, focus, words};
 use crate::scenario::measure::{MICRO, Measure, Quantity};
 use crate::scenario::thousand::{Bar, Distribution, events_max};
 use crate::sim::Algorithm;
 use crate::ui::action::{Action, Comparing};
-use crate::ui::el::{button, el, p};
+use crate::ui::markup::{alert, emits, note};
 use crate::ui::playground::compare::Asked;
 use crate::ui::playground::format_time;
-use crate::ui::svg::{Path, px};
+use crate::ui::svg::{self, Path, px};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -41,20 +40,15 @@ pub fn view(props: &PanelsProps) -> Html {
     };
     let (class, says) =
         if is_running { ("btn", "Stop") } else { ("btn btn-main", "Play 1,000 runs") };
-    let ask = el("div", "compare-ask")
-        .hold(
-            el("label", "setting")
-                .say("What is measured")
-                .hold(choice(&figures, chosen, act))
-                .done(),
-        )
-        .hold(button(class, says, act, Action::Compare(go)).set("id", "thousand-go").done());
-    let section = section("compare-thousand", "This run beside a thousand")
-        .hold(p("exhibit-note", SEEDS))
-        .hold(ask.done());
-    match &compare.asked {
-        Some(asked) => section.hold_all(outcome(asked, props)).done(),
-        None => section.done(),
+    html! {
+        <>
+            { note(SEEDS) }
+            <div class="compare-ask">
+                <label class="setting">{ "What is measured" }{ choice(&figures, chosen, act) }</label>
+                <button {class} type="button" id="thousand-go" onclick={emits(act, Action::Compare(go))}>{ says }</button>
+            </div>
+            if let Some(asked) = &compare.asked { { outcome(asked, props) } }
+        </>
     }
 }
 
@@ -108,19 +102,14 @@ fn choice(figures: &[Figure], chosen: usize, act: &Callback<Action>) -> Html {
         let select: HtmlSelectElement = event.target_unchecked_into();
         Action::Compare(Comparing::Figure(usize::try_from(select.selected_index()).unwrap_or(0)))
     });
-    let mut select = el("select", "select").set("id", "thousand-figure").changed(changed);
-    let mut index = 0;
-    for group in figures.chunk_by(|(a, ..), (b, ..)| a == b) {
-        let mut options =
-            el("optgroup", "").set("label", group.first().map_or("", |(name, ..)| *name));
-        for (_, label, _) in group {
-            options = options
-                .hold(el("option", "").mark("selected", index == chosen).say(label.clone()).done());
-            index += 1;
-        }
-        select = select.hold(options.done());
-    }
-    select.done()
+    let numbered: Vec<(usize, &Figure)> = figures.iter().enumerate().collect();
+    let groups = numbered.chunk_by(|(_, a), (_, b)| a.0 == b.0).map(|group| {
+        let options = group.iter().map(|(index, (_, label, _))| {
+            html! { <option selected={*index == chosen}>{ label }</option> }
+        });
+        html! { <optgroup label={group.first().map(|(_, (name, ..))| *name)}>{ for options }</optgroup> }
+    });
+    html! { <select class="select" id="thousand-figure" onchange={changed}>{ for groups }</select> }
 }
 
 /// A measure in words: "Time from leader crashed to leader elected".
@@ -175,57 +164,37 @@ fn value_words(measure: &Measure, value: u64) -> String {
 }
 
 /// The progress and results.
-fn outcome(asked: &Asked, props: &PanelsProps) -> Vec<Html> {
+fn outcome(asked: &Asked, props: &PanelsProps) -> Html {
     if let Some(why) = &asked.refused {
-        return vec![
-            el("p", "notice")
-                .set("data-tone", "fault")
-                .set("role", "alert")
-                .say(why.clone())
-                .done(),
-        ];
+        return alert(why.clone());
     }
     let distribution = asked.distribution();
     let done = asked.sampled.runs.len() as u64;
     let own = asked.of(&props.run).map(|sample| sample.map(|sample| sample.value));
-    let mut says = vec![p(
-        "thousand-what",
-        format!(
-            "{}: {}{}.",
-            asked.label,
-            words::count(done, "run"),
-            if asked.is_running { " so far" } else { "" }
-        ),
-    )];
-    if let Some(distribution) = &distribution {
-        let value = |value: u64| value_words(&asked.measure, value);
-        says.push(p(
-            "",
-            format!(
-                "Median {}, p99 {}: 99% of them are no larger.",
-                value(distribution.median),
-                value(distribution.p99)
-            ),
-        ));
+    let so_far = if asked.is_running { " so far" } else { "" };
+    let typical = distribution.as_ref().map(|Distribution { median, p99, .. }| {
+        let [median, p99] = [median, p99].map(|value| value_words(&asked.measure, *value));
+        format!("Median {median}, p99 {p99}: 99% of them are no larger.")
+    });
+    let says = typical
+        .into_iter()
+        .chain([says_own(asked, own, distribution.as_ref())])
+        .chain(says_never(asked, distribution.as_ref(), props.run.scenario.nodes));
+    html! {
+        <>
+            if asked.is_running {
+                <progress class="thousand-far" max="1000" value={done.to_string()} aria-label="Runs played"/>
+            }
+            // Announce to screen readers only once, at the end.
+            <div role={(!asked.is_running).then_some("status")}>
+                <p class="thousand-what">{ format!("{}: {}{so_far}.", asked.label, words::count(done, "run")) }</p>
+                { for says.map(|says| html! { <p>{ says }</p> }) }
+            </div>
+            if let Some(distribution) = &distribution {
+                { chart(asked, distribution, own.flatten(), &props.act) }
+            }
+        </>
     }
-    says.push(p("", says_own(asked, own, distribution.as_ref())));
-    says.extend(
-        says_never(asked, distribution.as_ref(), props.run.scenario.nodes)
-            .into_iter()
-            .map(|says| p("", says)),
-    );
-    let mut parts = Vec::new();
-    if asked.is_running {
-        let far = el("progress", "thousand-far").set("max", "1000").set("value", done.to_string());
-        parts.push(far.set("aria-label", "Runs played").done());
-    }
-    // Announce to screen readers only once, at the end.
-    let says = el("div", "").hold_all(says);
-    parts.push(if asked.is_running { says.done() } else { says.set("role", "status").done() });
-    if let Some(distribution) = &distribution {
-        parts.push(chart(asked, distribution, own.flatten(), &props.act));
-    }
-    parts
 }
 
 fn says_own(
@@ -289,62 +258,38 @@ fn chart(
         bars.iter().enumerate().filter(|(_, bar)| bar.count > 0).map(|(index, _)| index).collect();
     let tab_stop = mine.filter(|mine| full.contains(mine)).or(full.first().copied());
     let middle = |value: u64| distribution.bar_of(value).map(|index| (index as f64 + 0.5) * width);
-    let mut plot = el("svg", "spread")
-        .set("viewBox", format!("0 -{ABOVE} {WIDTH} {}", HEIGHT + ABOVE + 1.0))
-        .set("preserveAspectRatio", "none")
-        .set("role", "group")
-        .set(
-            "aria-label",
-            "Distribution: each bar opens one of its runs. The arrow keys go from bar to bar.",
-        );
-    for index in &full {
-        if let Some(bar) = bars.get(*index) {
-            let (is_own, is_tab_stop) = (mine == Some(*index), tab_stop == Some(*index));
-            plot = plot.hold(bar_button(
-                asked,
-                distribution,
-                (*index, bar),
-                width,
-                (is_own, is_tab_stop),
-                &full,
-                act,
-            ));
-        }
-    }
-    plot = plot.hold(line("spread-axis", (0.0, HEIGHT), (WIDTH, HEIGHT)));
+    let buttons = full.iter().filter_map(|index| {
+        let state = (mine == Some(*index), tab_stop == Some(*index));
+        Some(bar_button(asked, distribution, (*index, bars.get(*index)?), width, state, &full, act))
+    });
+    let own_x = own.and_then(middle);
     let mut key = "Dashed: the median.".to_owned();
-    if let Some(x) = middle(distribution.median) {
-        plot = plot.hold(line("spread-guide", (x, HEIGHT), (x, 0.0)));
-    }
-    if let Some(x) = own.and_then(middle) {
-        plot = plot.hold(line("spread-own", (x, HEIGHT), (x, -ABOVE)));
+    if own_x.is_some() {
         key.push_str(" Solid: this run.");
     }
     if distribution.has_tail {
         key.push_str(" The last bar collects all larger values.");
     }
-    let end = |value: Option<u64>| {
-        el("span", "")
-            .say(value.map_or_else(String::new, |value| value_words(&asked.measure, value)))
-            .done()
-    };
-    let ends = el("p", "spread-ends")
-        .hold(end(bars.first().map(|bar| bar.from)))
-        .hold(el("span", "").say(key).done());
-    let most = distribution.bars.iter().map(|bar| bar.count).max().unwrap_or(0);
-    let counts = el("p", "spread-counts")
-        .set("aria-hidden", "true")
-        .hold(el("span", "").say(words::count(u64::from(most), "run")).done())
-        .hold(el("span", "").say("0").done());
-    el("div", "spread-plot")
-        .hold(counts.done())
-        .hold(plot.done())
-        .hold(ends.hold(end(bars.last().map(|bar| bar.to))).done())
-        .done()
+    let [first, last] = [bars.first().map(|bar| bar.from), bars.last().map(|bar| bar.to)]
+        .map(|value| value.map_or_else(String::new, |value| value_words(&asked.measure, value)));
+    let most = bars.iter().map(|bar| bar.count).max().unwrap_or(0);
+    html! {
+        <div class="spread-plot">
+            <p class="spread-counts" aria-hidden="true"><span>{ words::count(u64::from(most), "run") }</span><span>{ "0" }</span></p>
+            <svg class="spread" viewBox={format!("0 -{ABOVE} {WIDTH} {}", HEIGHT + ABOVE + 1.0)} preserveAspectRatio="none" role="group"
+                aria-label="Distribution: each bar opens one of its runs. The arrow keys go from bar to bar.">
+                { for buttons }
+                { line("spread-axis", (0.0, HEIGHT), (WIDTH, HEIGHT)) }
+                if let Some(x) = middle(distribution.median) { { line("spread-guide", (x, HEIGHT), (x, 0.0)) } }
+                if let Some(x) = own_x { { line("spread-own", (x, HEIGHT), (x, -ABOVE)) } }
+            </svg>
+            <p class="spread-ends"><span>{ first }</span><span>{ key }</span><span>{ last }</span></p>
+        </div>
+    }
 }
 
 fn line(class: &'static str, from: (f64, f64), to: (f64, f64)) -> Html {
-    el("path", class).set("d", Path::new().to(from.0, from.1).line(to.0, to.1).data()).done()
+    svg::path(class, Path::new().to(from.0, from.1).line(to.0, to.1).data())
 }
 
 /// A bar that opens one of its runs.
@@ -368,26 +313,20 @@ fn bar_button(
     };
     let says = format!("{}{to}: {}", value(bar.from), words::count(u64::from(bar.count), "run"));
     let rect = |class: &'static str, y: f64, height: f64| {
-        let rect = el("rect", class).set("x", px(index as f64 * width)).set("y", px(y));
-        rect.set("width", px(width)).set("height", px(height)).done()
+        svg::rect(class, [index as f64 * width, y, width, height].map(px))
     };
     let opens = Action::Compare(Comparing::OpenBar(index));
-    el("g", "spread-button")
-        .set("role", "button")
-        .set("id", format!("bar-{index}"))
-        .set("tabindex", if is_tab_stop { "0" } else { "-1" })
-        .set(
-            "aria-label",
-            format!("{says}{}. Open one.", if is_own { ", this run among them" } else { "" }),
-        )
-        .mark("data-own", is_own)
-        .mark("data-tail", is_tail)
-        .press(act, opens.clone())
-        .keyed(keys(index, full.to_vec(), act.reform(move |()| opens.clone())))
-        .hold(el("title", "").say(says).done())
-        .hold(rect("spread-hit", -ABOVE, HEIGHT + ABOVE))
-        .hold(rect("spread-bar", HEIGHT - height, height))
-        .done()
+    let onclick = emits(act, opens.clone());
+    let onkeydown = keys(index, full.to_vec(), act.reform(move |()| opens.clone()));
+    let label = format!("{says}{}. Open one.", if is_own { ", this run among them" } else { "" });
+    html! {
+        <g class="spread-button" role="button" id={format!("bar-{index}")} tabindex={if is_tab_stop { "0" } else { "-1" }} aria-label={label}
+            data-own={is_own.then_some("")} data-tail={is_tail.then_some("")} {onclick} {onkeydown}>
+            <title>{ says }</title>
+            { rect("spread-hit", -ABOVE, HEIGHT + ABOVE) }
+            { rect("spread-bar", HEIGHT - height, height) }
+        </g>
+    }
 }
 
 /// What keys do on a bar: the arrows go to its neighbors that have runs.

@@ -7,7 +7,6 @@ use super::picture::{Going, MessagePicture, Picture};
 use super::{Stage, StageEvent};
 use crate::sim::Names;
 use crate::ui::action::Selected;
-use crate::ui::deferred;
 use crate::ui::playground::format_time;
 use yew::prelude::*;
 
@@ -33,7 +32,7 @@ pub fn view(ctx: &Context<Stage>, picture: &Picture, open: bool) -> Html {
     html! {
         <div class="stage-held" {onkeydown}>
             if open {
-                { deferred::flights(ctx, picture) }
+                { list(ctx, picture) }
             }
             <button class="btn" type="button" aria-expanded={open.to_string()} onclick={ctx.link().callback(|_: MouseEvent| StageEvent::List)}>
                 { format!("{} in flight", picture.in_flight) }
@@ -61,7 +60,7 @@ fn chip(ctx: &Context<Stage>, message: &MessagePicture, names: Names) -> Html {
 }
 
 /// The open list.
-pub fn list(ctx: &Context<Stage>, picture: &Picture) -> Html {
+fn list(ctx: &Context<Stage>, picture: &Picture) -> Html {
     let row = |message: &MessagePicture| {
         let when = match (message.arrives_us(), message.motion.going) {
             (Some(us), _) => format_time(us),

@@ -1,6 +1,5 @@
 //! Where things stand on the stage, in CSS pixels: pure functions. Knows no run and no screen.
 
-use crate::ui::maths;
 use crate::ui::svg::push_px;
 
 /// A position or offset on the stage.
@@ -103,16 +102,16 @@ impl Frame {
 }
 
 pub(super) fn cos(angle: f32) -> f32 {
-    maths::cos(angle.into()) as f32
+    libm::cos(angle.into()) as f32
 }
 
 pub(super) fn sin(angle: f32) -> f32 {
-    maths::sin(angle.into()) as f32
+    libm::sin(angle.into()) as f32
 }
 
 /// The direction in whole degrees, clockwise from the right.
 pub fn degrees(way: Point) -> i16 {
-    maths::atan2(way.y.into(), way.x.into()).to_degrees().round() as i16
+    libm::atan2(way.y.into(), way.x.into()).to_degrees().round() as i16
 }
 
 /// A message's path across the stage.

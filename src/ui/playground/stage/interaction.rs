@@ -47,7 +47,7 @@ pub fn is_ours(event: &KeyboardEvent) -> bool {
 
 impl Stage {
     /// Handles input. Returns whether to rerender.
-    pub(in crate::ui) fn interact(&mut self, ctx: &Context<Self>, event: StageEvent) -> bool {
+    pub(super) fn interact(&mut self, ctx: &Context<Self>, event: StageEvent) -> bool {
         let renders = matches!(event, StageEvent::List | StageEvent::Dialog(_) | StageEvent::Tidy);
         match event {
             StageEvent::Dialog(false) | StageEvent::Tidy | StageEvent::Ask(_) => {
@@ -82,7 +82,7 @@ impl Stage {
     }
 
     /// Where the focus goes once the stage is drawn.
-    pub(in crate::ui) fn restore_focus(&mut self, ctx: &Context<Self>) {
+    pub(super) fn restore_focus(&mut self, ctx: &Context<Self>) {
         self.follow_focus();
         self.keep_focus();
         let about = ctx.props().look.menu.map(|menu| menu.about);

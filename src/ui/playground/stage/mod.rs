@@ -24,7 +24,6 @@ pub mod tools;
 
 use crate::sim::{Layout, NodeId};
 use crate::ui::action::{Action, Look, SPEEDS, Selected, Tool};
-use crate::ui::deferred;
 use crate::ui::measure::{SizeWatch, pictures_at_first};
 use crate::ui::part::keyed;
 use crate::ui::run::Run;
@@ -186,15 +185,7 @@ impl Component for Stage {
                 self.lay_out(ctx);
                 changed
             }
-            event if deferred::is_loaded() => deferred::interact(self, ctx, event),
-            // There is no gesture yet for it to be part of.
-            StageEvent::Move(_) => false,
-            event => {
-                ctx.link().send_future_batch(async move {
-                    if deferred::load().await { vec![event] } else { Vec::new() }
-                });
-                false
-            }
+            event => self.interact(ctx, event),
         }
     }
 
@@ -218,7 +209,7 @@ impl Component for Stage {
             });
         let popover = |at, close| {
             let nudge = link.callback(|(node, right, down)| StageEvent::Nudge(node, right, down));
-            deferred::popover(PopoverProps {
+            popover::view(PopoverProps {
                 run: run.clone(),
                 menu: look.menu,
                 many: None,
@@ -271,7 +262,7 @@ impl Component for Stage {
             self.watch = SizeWatch::new(element, ctx.link().callback(StageEvent::Size));
         }
         self.show();
-        deferred::restore_focus(self, ctx);
+        self.restore_focus(ctx);
     }
 }
 

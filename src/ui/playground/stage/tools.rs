@@ -7,7 +7,6 @@ use super::picture::Picture;
 use super::{Stage, StageEvent};
 use crate::sim::{Choice, Intervention};
 use crate::ui::action::{Action, Tool};
-use crate::ui::deferred;
 use crate::ui::svg::{self, icon};
 use yew::prelude::*;
 
@@ -28,7 +27,7 @@ pub fn view(ctx: &Context<Stage>, picture: &Picture, moved: bool) -> Html {
         <>
             <div class="stage-tools">
                 if moved {
-                    { deferred::moved_tools(ctx, picture, off) }
+                    { after_move(ctx, picture, off) }
                 }
                 if picture.is_cut() {
                     { button("#i-heal", "Heal".to_owned(), ctx.link().callback(|_| cut(Choice::Heal)), off) }
@@ -48,7 +47,7 @@ pub fn view(ctx: &Context<Stage>, picture: &Picture, moved: bool) -> Html {
 }
 
 /// The buttons that appear once a node was put somewhere by hand.
-pub fn moved(ctx: &Context<Stage>, picture: &Picture, off: bool) -> Html {
+fn after_move(ctx: &Context<Stage>, picture: &Picture, off: bool) -> Html {
     let arranged = &picture.key.arranged;
     let as_placed = clusters(&arranged.places, arranged.frame.radius);
     html! {

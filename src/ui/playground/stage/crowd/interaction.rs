@@ -7,7 +7,6 @@ use super::layout::Camera;
 use super::{Crowd, CrowdEvent, cursor, shapes};
 use crate::sim::NodeId;
 use crate::ui::action::{Action, Menu, Selected};
-use crate::ui::maths;
 use crate::ui::measure::place_in;
 use crate::ui::playground::still_there;
 use std::rc::Rc;
@@ -54,7 +53,7 @@ pub(super) fn of_key(event: &KeyboardEvent, node: NodeId) -> Option<CrowdEvent> 
 pub(super) fn of_wheel(event: WheelEvent) -> Option<CrowdEvent> {
     event.ctrl_key().then(|| {
         event.prevent_default();
-        CrowdEvent::Zoom(maths::pow(0.993, event.delta_y()) as f32, Some(event.into()))
+        CrowdEvent::Zoom(libm::pow(0.993, event.delta_y()) as f32, Some(event.into()))
     })
 }
 
@@ -66,7 +65,6 @@ impl Crowd {
                 self.size = size;
                 self.lay_out(ctx);
             }
-            CrowdEvent::Loaded => {}
             CrowdEvent::Down(event) => self.down(&event),
             CrowdEvent::Move(event) => return self.drag(&event),
             CrowdEvent::Up => self.up(ctx),
@@ -213,14 +211,10 @@ impl Crowd {
         }
     }
 
-    /// Stops time, and fetches the code of menus if this is the reader's first touch.
+    /// Stops time, and notes where the focus returns to.
     fn prepare_menu(&mut self, ctx: &Context<Self>) {
         self.opener = thing::focused();
         ctx.props().act.emit(Action::Pause);
-        ctx.link().send_future(async {
-            crate::ui::deferred::load().await;
-            CrowdEvent::Loaded
-        });
     }
 
     /// Gives the focus back once a menu has closed, and closes that of a message that is gone.

@@ -17,13 +17,11 @@ mod table;
 use super::StageProps;
 use super::geometry::{Point, renumber};
 use super::picture::note;
-use super::popover::PopoverProps;
+use super::popover::{self, PopoverProps};
 use crate::scenario::words::count;
 use crate::sim::{Choice, Intervention, Layout, NodeId, Params, Shape, World, capital};
 use crate::topics::Topic;
 use crate::ui::action::{Action, Selected};
-use crate::ui::deferred;
-use crate::ui::el::{El, el};
 use crate::ui::measure::{SizeWatch, pictures_at_first};
 use crate::ui::svg::{icon, path};
 use canvas::Painter;
@@ -75,8 +73,6 @@ fn view(props: StageProps) -> Html {
 #[derive(Clone)]
 enum CrowdEvent {
     Size((f32, f32)),
-    /// The code of menus has arrived.
-    Loaded,
     Down(PointerEvent),
     Move(PointerEvent),
     Up,
@@ -174,16 +170,18 @@ impl Component for Crowd {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let timeline = ctx.props().run.timeline();
         let world = timeline.clock().world();
-        let body = el("div", "crowd-body")
-            .hold(self.view_surface(ctx, world))
-            .hold(self.view_tools(ctx, world))
-            .hold(self.table.map(|first| table::view(ctx, world, first)).unwrap_or_default());
-        el("div", "pg-stage crowd")
-            .mark("data-over", ctx.props().look.menu.is_some() || self.selection.is_some())
-            .hold(body.done())
-            .hold(self.view_counts(ctx))
-            .hold(self.view_menu(ctx))
-            .done()
+        let is_over = ctx.props().look.menu.is_some() || self.selection.is_some();
+        html! {
+            <div class="pg-stage crowd" data-over={is_over.then_some("")}>
+                <div class="crowd-body">
+                    { self.view_surface(ctx, world) }
+                    { self.view_tools(ctx, world) }
+                    if let Some(first) = self.table { { table::view(ctx, world, first) } }
+                </div>
+                { self.view_counts(ctx) }
+                { self.view_menu(ctx) }
+            </div>
+        }
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
@@ -269,49 +267,52 @@ impl Crowd {
 
     /// Buttons in the corners, which the islands leave free.
     fn view_tools(&self, ctx: &Context<Self>, world: &World) -> Html {
-        let tool = |words: &'static str, event| button(ctx, "btn", event).say(words);
-        let state = |is_on: bool| if is_on { "true" } else { "false" };
-        let mut deeds = el("div", "stage-tools");
-        let mut camera = el("div", "stage-held");
-        if self.table.is_none() {
-            if !world.groups().is_empty() {
-                let heal = CrowdEvent::Ask(Action::Do(Intervention::Do(Choice::Heal)));
-                deeds = deeds.hold(tool("Heal", heal).done_as("heal"));
-            }
-            let all = tool("Select all", CrowdEvent::SelectAll).set("aria-haspopup", "dialog");
-            deeds = deeds.hold(all.done_as("all"));
-            let zoom = |sign, factor, label: &'static str| {
-                tool(sign, CrowdEvent::Zoom(factor, None)).set("aria-label", label).done_as(label)
-            };
-            camera = camera.hold(zoom("+", 2.0, "Zoom in"));
-            if self.camera != Camera::WHOLE {
-                let lasso =
-                    tool("Lasso", CrowdEvent::TogglePan).set("aria-pressed", state(!self.pans));
-                camera = camera.hold(zoom("−", 0.5, "Zoom out")).hold(lasso.done_as("lasso"));
-            }
+        let zoom = |sign: &'static str, factor, label: &'static str| {
+            html! { <button class="btn" type="button" aria-label={label} onclick={send(ctx, CrowdEvent::Zoom(factor, None))}>{ sign }</button> }
+        };
+        let heal = CrowdEvent::Ask(Action::Do(Intervention::Do(Choice::Heal)));
+        let is_listed = self.table.is_some();
+        let page = (!is_listed).then(|| cursor(ctx).0 / table::ROWS * table::ROWS);
+        html! {
+            <>
+                <div class="stage-tools">
+                    if !is_listed {
+                        if !world.groups().is_empty() {
+                            <button class="btn" type="button" onclick={send(ctx, heal)}>{ "Heal" }</button>
+                        }
+                        <button class="btn" type="button" aria-haspopup="dialog" onclick={send(ctx, CrowdEvent::SelectAll)}>{ "Select all" }</button>
+                    }
+                </div>
+                <div class="stage-held">
+                    if !is_listed {
+                        { zoom("+", 2.0, "Zoom in") }
+                        if self.camera != Camera::WHOLE {
+                            { zoom("−", 0.5, "Zoom out") }
+                            <button class="btn" type="button" aria-pressed={(!self.pans).to_string()} onclick={send(ctx, CrowdEvent::TogglePan)}>{ "Lasso" }</button>
+                        }
+                    }
+                </div>
+                <button class="btn crowd-list" type="button" aria-expanded={is_listed.to_string()} onclick={send(ctx, CrowdEvent::Table(page))}>
+                    { "Table" }
+                    if is_listed { { icon("#i-close") } }
+                </button>
+            </>
         }
-        let page = self.table.is_none().then(|| cursor(ctx).0 / table::ROWS * table::ROWS);
-        let table = button(ctx, "btn crowd-list", CrowdEvent::Table(page))
-            .set("aria-expanded", state(self.table.is_some()))
-            .say("Table")
-            .hold(self.table.map(|_| icon("#i-close")).unwrap_or_default());
-        [deeds, camera, table].into_iter().map(El::done).collect()
     }
 
     /// The legend, with a count in words. Each entry selects its nodes.
     fn view_counts(&self, ctx: &Context<Self>) -> Html {
         let entries = self.census.counts().into_iter().map(|(index, class, words)| {
-            let sign = el("svg", "icon")
-                .set("viewBox", "-8 -8 16 16")
-                .set("aria-hidden", "true")
-                .set("data-tone", class.tone)
-                .hold(path("crowd-sign", shapes::outline(class.sign, 7.0)));
-            let entry = button(ctx, "btn btn-quiet num", CrowdEvent::SelectClass(index));
-            let entry = entry.set("aria-haspopup", "dialog").hold(sign.done()).say(words);
-            html! { <key={index}>{ entry.done() }</> }
+            html! {
+                <button class="btn btn-quiet num" key={index} type="button" aria-haspopup="dialog" onclick={send(ctx, CrowdEvent::SelectClass(index))}>
+                    <svg class="icon" viewBox="-8 -8 16 16" aria-hidden="true" data-tone={class.tone}>
+                        { path("crowd-sign", shapes::outline(class.sign, 7.0)) }
+                    </svg>
+                    { words }
+                </button>
+            }
         });
-        let counts = el("div", "crowd-counts").set("role", "group");
-        counts.set("aria-label", "Nodes by role").hold_all(entries.collect()).done()
+        html! { <div class="crowd-counts" role="group" aria-label="Nodes by role">{ for entries }</div> }
     }
 
     fn view_menu(&self, ctx: &Context<Self>) -> Html {
@@ -324,7 +325,7 @@ impl Crowd {
             return Html::default();
         }
         let act = ctx.link().callback(CrowdEvent::Ask);
-        deferred::popover(PopoverProps {
+        popover::view(PopoverProps {
             run: run.clone(),
             menu: look.menu,
             many,
@@ -344,6 +345,6 @@ fn cursor(ctx: &Context<Crowd>) -> NodeId {
     }
 }
 
-fn button(ctx: &Context<Crowd>, class: &'static str, event: CrowdEvent) -> El {
-    el("button", class).set("type", "button").clicked(ctx.link().callback(move |_| event.clone()))
+fn send(ctx: &Context<Crowd>, event: CrowdEvent) -> Callback<MouseEvent> {
+    ctx.link().callback(move |_| event.clone())
 }

@@ -1,0 +1,94 @@
+// When a page loads its program, and the panels that load when they are opened.
+
+import assert from 'node:assert/strict';
+import { eventually, readerTest } from './harness.mjs';
+import { LESSON, key, now, openLesson, tab } from './lesson.mjs';
+
+const TOOLS = '**/tools-*.wasm';
+const live = (page) => page.locator('#playground[data-live]');
+
+/** Collects the WebAssembly files that a page asks for. */
+function watchPrograms(page) {
+  const asked = [];
+  page.on('request', (request) => request.url().endsWith('.wasm') && asked.push(request.url()));
+  return asked;
+}
+
+readerTest('the program starts without any input, and Play loads nothing more', async (page) => {
+  const asked = watchPrograms(page);
+  await page.goto(LESSON);
+  await live(page).waitFor();
+  const atStart = [...asked];
+  await key(page, 'Play').click();
+  await eventually('time passes', async () => (await now(page)) > 15_000);
+  assert.deepEqual(asked, atStart);
+  assert.deepEqual(asked.filter((url) => /\/(tools|worker|judge)-/.test(url)), []);
+});
+
+readerTest('a lesson asks for its italic font before it lays out its text', async (page) => {
+  await page.goto(LESSON);
+  const askedBy = await page.evaluate(() => performance.getEntriesByType('resource').filter(({ name }) => name.includes('italic')).map((one) => one.initiatorType));
+  assert.deepEqual(askedBy, ['link']);
+});
+
+readerTest('with Save-Data the program waits for the first input', async (page) => {
+  await page.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));
+  const asked = watchPrograms(page);
+  await page.goto(LESSON);
+  // Idle callbacks run in order, so the page's own would have come before this one.
+  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestIdleCallback(done))));
+  await page.waitForLoadState('networkidle');
+  assert.deepEqual(asked, []);
+  await page.keyboard.press('Shift');
+  await live(page).waitFor();
+});
+
+readerTest('a panel that loads when it is opened says so while it waits, and the run plays meanwhile', async (page) => {
+  let arrive;
+  const held = new Promise((resolve) => (arrive = resolve));
+  await page.route(TOOLS, (route) => held.then(() => route.continue()));
+  await openLesson(page);
+  await tab(page, 'Share').click();
+  await page.getByRole('tabpanel').getByText('Loading…').waitFor();
+  await key(page, 'Play').click();
+  await eventually('time passes', async () => (await now(page)) > 15_000);
+  await key(page, 'Pause').click();
+  await tab(page, 'Compare').click();
+  arrive();
+  await page.getByRole('button', { name: 'Run side by side' }).waitFor();
+});
+
+readerTest('a panel that does not arrive says so, and loads at the next try', { expected: [/Failed to load/] }, async (page) => {
+  await page.route(TOOLS, (route) => route.abort(), { times: 1 });
+  await openLesson(page);
+  await tab(page, 'Share').click();
+  await page.getByRole('alert').getByText('This panel could not be loaded.').waitFor();
+  await page.getByRole('button', { name: 'Try again' }).click();
+  await page.getByLabel('A link to this moment').waitFor();
+});
+
+for (const file of ['program', 'topic']) {
+  readerTest(`Play stops waiting when the ${file} does not arrive`, { expected: [/Failed to load/] }, async (page) => {
+    let fail;
+    const held = new Promise((resolve) => (fail = resolve));
+    await page.route(`**/${file}-*.wasm`, (route) => held.then(() => route.abort()));
+    await page.goto(LESSON);
+    await key(page, 'Play').click();
+    assert.equal(await key(page, 'Play').getAttribute('aria-busy'), 'true');
+    fail();
+    await page.locator('#panic').getByText('could not be loaded').waitFor();
+    await key(page, 'Play').click();
+    assert.equal(await page.locator('#playground[data-waiting], #playground [aria-busy]').count(), 0);
+  });
+}
+
+readerTest('an algorithm that the page does not begin with opens from its link', async (page) => {
+  await openLesson(page);
+  await page.getByLabel('Algorithm').selectOption({ label: 'Bully' });
+  await tab(page, 'Share').click();
+  const link = await page.getByLabel('A link to this moment').inputValue();
+  await page.goto('about:blank');
+  await page.goto(link);
+  await tab(page, 'Inspector').waitFor();
+  assert.equal(await page.getByLabel('Algorithm').evaluate((select) => select.selectedOptions[0].textContent), 'Bully');
+});

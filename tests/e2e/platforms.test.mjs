@@ -1,0 +1,61 @@
+// What other browsers and devices need of a page, as far as Chromium can stand in for them.
+
+import assert from 'node:assert/strict';
+import { PHONE, eventually, readerTest } from './harness.mjs';
+import { openLesson, tab } from './lesson.mjs';
+
+const notice = (page) => page.getByText('Safari 17.5');
+const colors = (page) =>
+  page.evaluate(() => [...document.querySelectorAll('html, .btn-main, .node *')].map(getComputedStyle).map(({ color, backgroundColor, fill, stroke }) => [color, backgroundColor, fill, stroke].join(' ')));
+
+readerTest('a browser without light-dark() gets the light colors, and is told which browsers work', async (page, reader) => {
+  await openLesson(page);
+  assert.ok(!(await notice(page).isVisible()));
+  const old = await reader.newPage();
+  await old.emulateMedia({ colorScheme: 'dark' });
+  await old.route('**/*.css', async (route) => {
+    const response = await route.fetch();
+    await route.fulfill({ response, body: (await response.text()).replaceAll('light-dark(', 'unheard-of(') });
+  });
+  await openLesson(old);
+  assert.ok(await notice(old).isVisible());
+  await eventually('the same colors', async () => {
+    assert.deepEqual(await colors(old), await colors(page));
+    return true;
+  });
+});
+
+readerTest('no field on a touch screen has text under 16 px, which makes an iPhone zoom in', { viewport: PHONE, hasTouch: true, isMobile: true }, async (page) => {
+  const small = () =>
+    page.locator('input:not([type=range], [type=radio], [type=checkbox], [type=file]), select, textarea').evaluateAll((fields) =>
+      fields.filter((field) => parseFloat(getComputedStyle(field).fontSize) < 16).map((field) => field.outerHTML.slice(0, 80)));
+  await openLesson(page, '', 'sandbox/08-leader-election/');
+  for (const name of ['Settings', 'Share']) {
+    await tab(page, name).click();
+    await page.locator('#panel input.field').first().waitFor();
+    assert.deepEqual(await small(), [], name);
+  }
+  await page.goto('judge/');
+  await page.getByRole('button', { name: 'Paste or edit text' }).click();
+  await page.getByLabel('The history as text').waitFor();
+  assert.deepEqual(await small(), [], 'the judge');
+});
+
+readerTest('what turns off text selection does so in Safari too', async (page) => {
+  await page.goto('');
+  const sheet = await page.evaluate(async () => (await fetch(document.styleSheets[0].href)).text());
+  const rules = sheet.match(/[^{}]*\{[^{}]*user-select[^{}]*\}/g);
+  assert.ok(rules.some((rule) => rule.includes('.history-lanes')));
+  assert.deepEqual(rules.filter((rule) => !rule.includes('-webkit-user-select')), []);
+});
+
+readerTest('an address with a stray % gets the host’s answer through the service worker', { serviceWorkers: 'allow', expected: [/40[04]/] }, async (page) => {
+  await page.goto('glossary/');
+  await eventually('the worker is in control', () => page.evaluate(() => navigator.serviceWorker.controller !== null), 60_000);
+  const answered = page.waitForResponse((response) => response.url().endsWith('100%'));
+  // An error without a body fails the navigation, but it is still the host's answer.
+  await page.goto('100%').catch(() => undefined);
+  const response = await answered;
+  assert.ok(response.fromServiceWorker());
+  assert.ok([400, 404].includes(response.status()), String(response.status()));
+});
