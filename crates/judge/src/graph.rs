@@ -70,6 +70,11 @@ impl Graph {
         self.edges.len()
     }
 
+    pub fn add_node(&mut self) -> usize {
+        self.latest.push(NO_EDGE);
+        self.node_count() - 1
+    }
+
     pub fn add_edge(&mut self, from: usize, to: usize) {
         self.edges.push((to as u32, self.latest[from]));
         self.latest[from] = self.edges.len() as u32 - 1;
@@ -101,8 +106,7 @@ impl Graph {
                 }
                 (Some((barrier, false)), true) => self.add_edge(event.node, barrier),
                 (previous, true) => {
-                    let barrier = self.node_count();
-                    self.latest.push(NO_EDGE);
+                    let barrier = self.add_node();
                     self.add_edge(event.node, barrier);
                     if let Some((previous, _)) = previous {
                         self.add_edge(previous, barrier);

@@ -13,12 +13,14 @@ mod machine;
 mod problem;
 mod rules;
 mod search;
+mod shortcut;
 mod shrink;
 
 use crate::budget::Limit;
 use crate::interner::{Interner, entry};
 use crate::{Budget, DataType, History, Model, Report, Verdict, View, Witness, agenda};
 use problem::{Problem, Solution};
+use shortcut::Shortcut;
 use shrink::Conflict;
 
 /// Up to this many operations, a model gets its own witness even if a stronger model has one.
@@ -67,6 +69,11 @@ pub fn allows_within(history: &History, model: Model, budget: &mut Budget<'_>) -
     }
     budget.start(model, history.operations.len());
     for operations in partition(history, is_local(history, model)) {
+        match shortcut::take(history, model, &operations, budget) {
+            Shortcut::Order(_) => continue,
+            Shortcut::Violated(_) => return Some(false),
+            Shortcut::Suspects(_) => budget.allot(1, u64::MAX),
+        }
         let problem = Problem::new(history, model, &operations).ok()?;
         let is_violated = match model {
             Model::Eventual => !problem.unwritten_reads().is_empty(),
@@ -154,6 +161,19 @@ fn search_parts(
     let (mut violated, mut conflicts) = (None, 0);
     for operations in partition(history, by_key) {
         let key = by_key.then(|| history.operations[operations[0]].key);
+        let own_suspects = match shortcut::take(history, model, &operations, budget) {
+            Shortcut::Order(order) => {
+                views.push(View { process: None, key, order });
+                budget.finish(operations.len());
+                continue;
+            }
+            Shortcut::Violated(violation) => {
+                budget.refute();
+                return Verdict::Violated(violation);
+            }
+            Shortcut::Suspects(suspects) => suspects,
+        };
+        let suspects = if own_suspects.is_empty() { suspects } else { &own_suspects };
         let problem = match Problem::new(history, model, &operations) {
             Ok(problem) => problem,
             Err(limit) => return violated.unwrap_or_else(|| budget.undecided(limit)),

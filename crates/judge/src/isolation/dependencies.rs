@@ -198,7 +198,7 @@ impl<'a> Dependencies<'a> {
 }
 
 /// Numbers the state that a read saw: the versions first, then each key's initial state.
-fn state(versions: &Versions<'_>, read: &Read<'_>) -> usize {
+pub fn state(versions: &Versions<'_>, read: &Read<'_>) -> usize {
     read.version.unwrap_or(versions.writes.len() + read.key)
 }
 

@@ -9,11 +9,13 @@
 
 mod cycles;
 mod dependencies;
+mod intervals;
 mod snapshots;
 mod versions;
+mod write_order;
 
 use crate::agenda::{self, Checker};
-use crate::budget::Limit;
+use crate::budget::{Limit, SHORT_MAX};
 use crate::{
     Anomaly, Budget, DataType, Dependency, History, Model, Report, Verdict, View, Violation,
     Witness, consistency,
@@ -95,14 +97,20 @@ fn without_anomaly(
     let versions = dependencies.versions;
     let history = versions.history;
     let has_lists = history.data_type == DataType::ListTransactions;
+    let is_long = history.operations.len() > SHORT_MAX;
+    let asks_for_order =
+        level.implies(Model::RepeatableRead) || level.implies(Model::SnapshotIsolation);
+    if asks_for_order
+        && is_long
+        && !has_lists
+        && versions.repeated.is_none()
+        && !dependencies.is_complete
+    {
+        return inconclusive(write_order::check(versions, level, budget));
+    }
     if level.implies(Model::RepeatableRead) {
-        let timing = match level {
-            Model::StrictSerializable => Some(Dependency::RealTime),
-            Model::StrongSessionSerializable => Some(Dependency::Process),
-            _ => None,
-        };
         let is_proof = versions.repeated.is_none() && (has_lists || dependencies.is_complete);
-        return match dependencies.serial_order(timing).filter(|_| is_proof) {
+        return match dependencies.serial_order(level.timing()).filter(|_| is_proof) {
             Some(order) => {
                 consistency::satisfied(level, vec![View { process: None, key: None, order }])
             }
@@ -122,6 +130,17 @@ fn without_anomaly(
     }
     let says = "The history has no anomaly that this level forbids.".to_owned();
     Verdict::Satisfied(Witness { says, views: Vec::new() })
+}
+
+impl Model {
+    /// The edges that an isolation level has on top of the data edges.
+    fn timing(self) -> Option<Dependency> {
+        if self.implies(Model::StrongSnapshotIsolation) {
+            Some(Dependency::RealTime)
+        } else {
+            self.implies(Model::StrongSessionSnapshotIsolation).then_some(Dependency::Process)
+        }
+    }
 }
 
 /// Adds to an undecided search what is known without it.

@@ -24,14 +24,18 @@ enum Register {
     SeenVersion,
 }
 
+pub const VIOLATED: &str = "In any order of these transactions' writes, one of them either reads \
+                            from no valid snapshot or overwrites a write that its snapshot lacks.";
+
+pub fn satisfied() -> Verdict {
+    let says = "Every result is explained by snapshots, and no two writers of a key overlap.";
+    Verdict::Satisfied(Witness { says: says.to_owned(), views: Vec::new() })
+}
+
 /// The history must have unique values, and no anomaly that snapshot isolation forbids.
 pub fn check(versions: &Versions<'_>, level: Model, budget: &mut Budget<'_>) -> Verdict {
     match consistency::search(&split(versions), level, &[], budget) {
-        Verdict::Satisfied(_) => {
-            let says =
-                "Every result is explained by snapshots, and no two writers of a key overlap.";
-            Verdict::Satisfied(Witness { says: says.to_owned(), views: Vec::new() })
-        }
+        Verdict::Satisfied(_) => satisfied(),
         Verdict::Violated(halves) | Verdict::NotYet(halves) => {
             let mut operations: Vec<usize> =
                 halves.operations.iter().map(|half| half / 2).collect();
@@ -40,12 +44,10 @@ pub fn check(versions: &Versions<'_>, level: Model, budget: &mut Budget<'_>) -> 
                 operation,
                 says: format!("{} is “{}”.", name(operation), versions.history.words(operation)),
             };
-            let says = "In any order of these transactions' writes, one of them either reads from \
-                        no valid snapshot or overwrites a write that its snapshot lacks.";
             Verdict::Violated(Violation {
                 steps: operations.iter().map(step).collect(),
                 operations,
-                says: says.to_owned(),
+                says: VIOLATED.to_owned(),
                 ..Violation::default()
             })
         }

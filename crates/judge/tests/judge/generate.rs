@@ -34,6 +34,25 @@ pub struct Workload {
     pub stale_percent: usize,
 }
 
+/// Finer points of the clients and the store.
+#[derive(Clone, Copy, Debug)]
+pub struct Habits {
+    /// The lowest value that is written or added. It may be negative.
+    pub lowest: i64,
+    /// How often a client that is about to read chooses again.
+    pub skipped_read_percent: usize,
+    /// How often an operation with an unknown outcome never takes effect.
+    pub lost_percent: usize,
+    /// Otherwise it takes effect up to this many operations late.
+    pub delay_max: usize,
+}
+
+impl Default for Habits {
+    fn default() -> Self {
+        Habits { lowest: 0, skipped_read_percent: 0, lost_percent: 50, delay_max: 0 }
+    }
+}
+
 impl Workload {
     /// Small enough for brute force, and often wrong.
     pub fn small(data_type: DataType, seed: u64) -> Self {
@@ -50,6 +69,10 @@ impl Workload {
     }
 
     pub fn record(self, seed: u64) -> History {
+        self.record_with(Habits::default(), seed)
+    }
+
+    pub fn record_with(self, habits: Habits, seed: u64) -> History {
         let names =
             |prefix: &str, count| (0..count).map(|index| format!("{prefix}{index}")).collect();
         let mut history = History {
@@ -59,10 +82,16 @@ impl Workload {
             keys: names("k", self.keys),
             operations: Vec::new(),
         };
-        let mut client = Client { workload: self, dice: Dice::new(seed), written: 0 };
+        let mut client = Client { workload: self, habits, dice: Dice::new(seed), written: 0 };
         let mut store = Store::new(&history);
         let mut copies = Vec::new();
+        // Operations that are yet to take effect, and how many others go first.
+        let mut delayed: Vec<(usize, usize, usize, Action)> = Vec::new();
         for (_, process, called, returned) in client.schedule() {
+            let now = history.operations.len();
+            for (_, process, key, action) in delayed.extract_if(.., |(due, ..)| *due <= now) {
+                store.apply(process, key, &action, false);
+            }
             if self.stale_percent > 0 {
                 copies.push(store.clone());
             }
@@ -74,8 +103,14 @@ impl Workload {
                 .percent(self.stale_percent)
                 .then(|| copies[copies.len() - 1 - age].clone());
             let mut action = client.choose();
-            let is_lost = is_unknown && client.dice.percent(50);
+            let is_lost = is_unknown && client.dice.percent(habits.lost_percent);
+            let is_delayed = is_unknown && !is_lost && habits.delay_max > 0;
+            if is_delayed {
+                let due = now + client.dice.below(habits.delay_max);
+                delayed.push((due, process, key, action.clone()));
+            }
             let is_ok = !is_lost
+                && !is_delayed
                 && perform(
                     stale.as_mut().unwrap_or(&mut store),
                     process,
@@ -126,6 +161,7 @@ fn perform(
 
 struct Client {
     workload: Workload,
+    habits: Habits,
     dice: Dice,
     written: usize,
 }
@@ -149,12 +185,14 @@ impl Client {
     fn number(&mut self) -> i64 {
         self.written += 1;
         self.workload.values.map_or(self.written, |count| self.dice.below(count)) as i64
+            + self.habits.lowest
     }
 
     fn choose(&mut self) -> Action {
         use DataType::*;
         let number = self.number();
         let value = Value::Int(number);
+        let skipped = self.habits.skipped_read_percent;
         let repeats = self.workload.values.is_some();
         match (self.workload.data_type, self.dice.below(6)) {
             (MultiRegister | RegisterTransactions | ListTransactions, roll) => {
@@ -165,6 +203,7 @@ impl Client {
             (Queue | Bag, 0..3) => Action::Enqueue(value),
             (Queue | Bag, _) => Action::Dequeue(Value::Nil),
             (Register, 0 | 3) if repeats => Action::Cas(Value::Int(self.number()), value),
+            (_, 0..3) if skipped > 0 && self.dice.percent(skipped) => self.choose(),
             (_, 0..3) => Action::Read(Value::Nil),
             (Register, _) => Action::Write(value),
             (Set, 3) if repeats => Action::Remove(value),

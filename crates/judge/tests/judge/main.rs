@@ -10,6 +10,7 @@ mod isolation;
 mod links;
 mod real_files;
 mod scale;
+mod shortcuts;
 mod tables;
 mod workloads;
 
