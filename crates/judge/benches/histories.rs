@@ -93,7 +93,7 @@ fn main() {
         return measure(&case, size.parse().unwrap());
     }
     println!(
-        "| history | operations | verdicts | time | memory |\n| --- | ---: | --- | ---: | ---: |"
+        "| history | operations | verdicts | time | memory | before the check |\n| --- | ---: | --- | ---: | ---: | ---: |"
     );
     for case in cases().iter().filter(|case| arguments.iter().all(|part| case.name.contains(part)))
     {
@@ -106,13 +106,18 @@ fn main() {
 
 fn measure(case: &Case, operations: usize) {
     let history = Workload { operations, ..case.workload }.record_with(case.habits, 1);
+    let history_mb = peak_mb();
     let began_s = processor_time_s();
     let report = judge::check(&history, &mut Budget::new(Budget::LARGE_STEPS));
     let time_s = processor_time_s() - began_s;
     let holds =
         report.verdicts.iter().filter(|(_, verdict)| matches!(verdict, Verdict::Satisfied(_)));
     let verdicts = format!("{} of {} hold", holds.count(), report.verdicts.len());
-    println!("| {} | {operations} | {verdicts} | {time_s:.2} s | {} MB |", case.name, peak_mb());
+    println!(
+        "| {} | {operations} | {verdicts} | {time_s:.2} s | {} MB | {history_mb} MB |",
+        case.name,
+        peak_mb()
+    );
 }
 
 /// User and system time, which Linux counts in hundredths of a second.

@@ -16,17 +16,20 @@ mod search;
 mod shortcut;
 mod shrink;
 
-use crate::budget::Limit;
+use crate::budget::{Limit, SHORT_MAX};
 use crate::interner::{Interner, entry};
 use crate::{Budget, DataType, History, Model, Report, Verdict, View, Witness, agenda};
 use problem::{Problem, Solution};
 use shortcut::Shortcut;
 use shrink::Conflict;
+use std::collections::VecDeque;
 
 /// Up to this many operations, a model gets its own witness even if a stronger model has one.
 const OWN_WITNESS_MAX: usize = 100;
 /// How many violated keys are tried for a conflict that is small enough to explain.
 const CONFLICTS_MAX: usize = 8;
+/// Most operations that time out take effect within this many events, if they do at all.
+const PROMPT_WINDOWS: [usize; 2] = [100, 2_000];
 
 /// Checks a history of single operations against every model that applies to its data type.
 pub fn report(history: &History, budget: &mut Budget<'_>) -> Report {
@@ -159,7 +162,12 @@ fn search_parts(
 ) -> Verdict {
     let (mut views, mut undecided) = (Vec::new(), None);
     let (mut violated, mut conflicts) = (None, 0);
-    for operations in partition(history, by_key) {
+    let parts = partition(history, by_key);
+    // In a long history, a key that a short search does not decide goes to the back of the line.
+    let is_hasty = parts.len() > 1 && history.operations.len() > SHORT_MAX;
+    let mut line: VecDeque<_> =
+        parts.into_iter().map(|operations| (operations, is_hasty)).collect();
+    while let Some((operations, is_hasty)) = line.pop_front() {
         let key = by_key.then(|| history.operations[operations[0]].key);
         let own_suspects = match shortcut::take(history, model, &operations, budget) {
             Shortcut::Order(order) => {
@@ -178,7 +186,7 @@ fn search_parts(
             Ok(problem) => problem,
             Err(limit) => return violated.unwrap_or_else(|| budget.undecided(limit)),
         };
-        match decide(&problem, suspects, budget) {
+        match decide(&problem, suspects, is_hasty, budget) {
             Ok(Decision::Views(found)) => {
                 views.extend(found.into_iter().map(|view| View { key, ..view }))
             }
@@ -190,6 +198,10 @@ fn search_parts(
                 if conflict.nodes.len() <= explain::EXPLAINED_MAX || conflicts == CONFLICTS_MAX {
                     break;
                 }
+            }
+            Err(_) if is_hasty => {
+                line.push_back((operations, false));
+                continue;
             }
             // Another key may still show a violation.
             Err(limit) => undecided = Some(limit),
@@ -219,6 +231,7 @@ enum Decision {
 fn decide(
     problem: &Problem<'_>,
     suspects: &[usize],
+    is_hasty: bool,
     budget: &mut Budget<'_>,
 ) -> Result<Decision, Limit> {
     let nodes = problem.completed();
@@ -232,7 +245,7 @@ fn decide(
     // A violation usually shows where the search first gets stuck, long before the search has
     // ruled out every order of what came earlier. So a short search goes first.
     let mut limit = Limit::Steps;
-    for steps in [100_000 + 100 * nodes.len() as u64, u64::MAX] {
+    for (steps, parts) in [(100_000 + 100 * nodes.len() as u64, 8), (u64::MAX, 1)] {
         budget.allot(2, steps);
         let whole = match problem.solve(&nodes, budget) {
             Ok(Solution::Views(views)) => return Ok(Decision::Views(views)),
@@ -240,6 +253,7 @@ fn decide(
                 budget.refute();
                 Some(Conflict { nodes: nodes.clone(), viewer, is_minimal: false })
             }
+            Err(reached) if is_hasty => return Err(reached),
             Err(reached) => {
                 limit = reached;
                 None
@@ -247,6 +261,13 @@ fn decide(
         };
         if let Some(conflict) = shrink::near_frontier(problem, budget).or(whole) {
             return Ok(Decision::Conflict(conflict));
+        }
+        if problem.has_many_timeouts() {
+            budget.allot(parts, u64::MAX);
+            let solve = |window| problem.solve_promptly(window, budget);
+            if let Some(views) = PROMPT_WINDOWS.into_iter().find_map(solve) {
+                return Ok(Decision::Views(views));
+            }
         }
     }
     Err(limit)

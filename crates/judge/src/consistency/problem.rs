@@ -2,7 +2,7 @@
 
 use super::machine::{Instruction, Opcode, Program, is_read_only};
 use super::search::{Item, NEVER, Role, Search, Strategy};
-use crate::budget::{Budget, Limit};
+use crate::budget::{Budget, Limit, SHORT_MAX};
 use crate::graph::{Event, Graph, events, sort_by_key};
 use crate::interner::{Interner, entry};
 use crate::{DataType, History, Model, Operation, View};
@@ -113,6 +113,42 @@ impl<'a> Problem<'a> {
         } else {
             self.find_views(&selection, &[], budget)
         }
+    }
+
+    /// Looks only for views in which each operation with an unknown outcome takes effect within
+    /// `window` events of its call, or never. Such operations then do not pile up in the search.
+    pub fn solve_promptly(&self, window: usize, budget: &mut Budget<'_>) -> Option<Vec<View>> {
+        let mut selection = self.select(&self.completed());
+        let mut open: Vec<usize> = Vec::new();
+        let mut expired = 0;
+        for event in std::mem::take(&mut selection.events) {
+            let (called, returned) = self.spans[selection.nodes[event.node]];
+            let now = if event.is_return { returned } else { called };
+            while let Some(&node) =
+                open.get(expired).filter(|node| selection.items[**node].deadline < now)
+            {
+                selection.events.push(Event { node, is_return: true });
+                expired += 1;
+            }
+            let item = &mut selection.items[event.node];
+            if item.role == Role::Optional {
+                (item.role, item.deadline) = (Role::Skippable, now + window);
+                open.push(event.node);
+            }
+            selection.events.push(event);
+        }
+        match self.find_views(&selection, &[], budget) {
+            Ok(Solution::Views(views)) => Some(views),
+            _ => None,
+        }
+    }
+
+    /// Whether it is long, respects real time, and has operations with an unknown outcome.
+    pub fn has_many_timeouts(&self) -> bool {
+        let count = self.operations.len();
+        count > SHORT_MAX
+            && self.model.respects_real_time()
+            && 2 * count - self.events.len() > FEW_OPTIONAL
     }
 
     /// Gives each node its role, and leaves out those that cannot help.

@@ -19,6 +19,8 @@ use crate::{Dependency, Model, Step, Verdict, View, Violation, consistency};
 const ABSENT: usize = usize::MAX;
 /// Of a larger conflict, only this many transactions get a sentence.
 const SHOWN_MAX: usize = 40;
+/// After this many attempts have run out of steps, a conflict is reported as it is.
+const UNDECIDED_MAX: usize = 12;
 
 /// The history must have unique values, and no anomaly that the level forbids.
 pub fn check(versions: &Versions<'_>, level: Model, budget: &mut Budget<'_>) -> Verdict {
@@ -65,26 +67,27 @@ fn narrow(
     mut conflict: Vec<usize>,
     budget: &mut Budget<'_>,
 ) -> (Vec<usize>, bool) {
-    let mut size = conflict.len();
+    let (mut size, mut undecided) = (conflict.len(), 0);
+    let work = versions.reads.len() + versions.writes.len();
     loop {
         size = size.min(conflict.len()).div_ceil(2);
-        let (mut end, mut is_minimal) = (conflict.len(), true);
+        let (mut end, undecided_before) = (conflict.len(), undecided);
         while end > 0 {
             let start = end.saturating_sub(size);
             let rest = [&conflict[..start], &conflict[end..]].concat();
-            budget.allot(4, u64::MAX);
-            if budget.spend(versions.reads.len() + versions.writes.len()).is_err() {
+            budget.allot(3, 200_000 + 100 * work as u64);
+            if undecided > UNDECIDED_MAX || budget.spend(work).is_err() {
                 return (conflict, false);
             }
             match solve(versions, level, &rest, budget) {
                 Ok(None) => conflict = rest,
                 Ok(Some(_)) => {}
-                Err(_) => is_minimal = false,
+                Err(_) => undecided += 1,
             }
             end = start;
         }
         if size <= 1 {
-            return (conflict, is_minimal);
+            return (conflict, undecided == undecided_before);
         }
     }
 }

@@ -100,7 +100,7 @@ pub fn out_of_bounds(log: &Log<'_>, may_lag: bool) -> Option<Violation> {
     let says = format!(
         "{} is too {side}: after the adds up to then, the counter held at {limit} {}.{}",
         log.quote(read),
-        bound as i64,
+        bound.clamp(i64::MIN.into(), i64::MAX.into()) as i64,
         how_common(wrong, reads, "read")
     );
     Some(log.violation(&[read], says))

@@ -170,3 +170,23 @@ fn every_verdict_is_announced_once_and_each_model_alone_gets_the_same() {
         }
     }
 }
+
+#[test]
+fn a_hard_model_does_not_hold_up_an_easy_one() {
+    let history =
+        Workload { processes: 30, keys: 20, unknown_percent: 0, stale_percent: 30, ..etcd(2_000) }
+            .record(1);
+    let heard = RefCell::new(Vec::new());
+    let mut on_verdict = |model, _: &Verdict| heard.borrow_mut().push(model);
+    let mut tries = Vec::new();
+    let mut on_progress = |Progress { model, steps, .. }| {
+        if model == Model::Sequential && steps == 0 {
+            tries.push(heard.borrow().contains(&Model::Eventual));
+        }
+        model.implies(Model::Sequential) && tries.len() < 2
+    };
+    let budget = Budget::new(Budget::LARGE_STEPS).on_verdict(&mut on_verdict);
+    judge::check(&history, &mut budget.with_progress(&mut on_progress));
+    assert_eq!(tries, [false, true]);
+    assert_eq!(heard.borrow().len(), Model::CONSISTENCY.len());
+}

@@ -209,6 +209,28 @@ fn long_correct_histories_with_timeouts_get_a_true_witness_within_a_small_budget
 }
 
 #[test]
+fn timeouts_that_pile_up_are_tried_promptly_and_excuse_nothing() {
+    let sets = Workload { operations: 1_500, ..with_timeouts(DataType::Set, 1, Some(100)) };
+    let registers =
+        Workload { unknown_percent: 10, ..with_timeouts(DataType::Register, 1, Some(100)) };
+    for (workload, skipped_read_percent) in [(sets, 70), (registers, 0)] {
+        let mut history = workload
+            .record_with(Habits { lowest: 1, skipped_read_percent, ..Habits::default() }, 1);
+        let verdict = Model::Linearizable.check(&history, &mut Budget::new(20_000_000));
+        assert!(matches!(verdict, Verdict::Satisfied(_)), "{workload:?} {verdict:?}");
+        assert_verdict(&history, Model::Linearizable, &verdict, true);
+
+        // The last read forgets everything.
+        let is_read =
+            |operation: &&mut Operation| operation.is_ok() && operation.action.has_result();
+        let start = brute_force::Store::new(&history).read(0);
+        history.operations.iter_mut().rfind(is_read).unwrap().action = Action::Read(start);
+        let verdict = Model::Linearizable.check(&history, &mut Budget::new(20_000_000));
+        assert!(!matches!(verdict, Verdict::Satisfied(_)), "{workload:?}");
+    }
+}
+
+#[test]
 fn a_long_counter_that_lags_names_the_read_and_its_bound() {
     let history = serial(&("A: add c 1;".repeat(300) + "B: read c 299"));
     let violation = violation(&history, Model::Linearizable);

@@ -9,7 +9,7 @@
 
 use crate::Budget;
 use crate::graph::sort_by_key;
-use crate::interner::Interner;
+use crate::interner::{Interner, entry};
 use crate::workloads::{Log, counter};
 use std::collections::BinaryHeap;
 
@@ -18,10 +18,19 @@ type Slots = u128;
 
 /// The most sets of adds that are tried from one state.
 const SUBSETS_MAX: usize = 1 << 10;
+/// The most of those sets that lead to the same value.
+const WAYS_MAX: usize = 8;
+/// After each this many states with the same moment and cost, the rest pay a penalty.
+const CROWD_MAX: usize = 32;
 /// The most states, beyond a few for each operation: about 250 MB.
 const STATES_MAX: usize = 1 << 21;
 /// How many of the latest spare adds are tried as the first of a pair.
 const RECENT_MAX: usize = 4;
+/// The penalty, in lifetimes of an operation. A high one suits rare timeouts and amounts that
+/// seldom repeat; a low one suits frequent timeouts. They are tried in this order.
+const PENALTIES: [usize; 3] = [2, 8, 0];
+/// After this many steps without getting any further, a search gives up.
+const STALL_MAX: u64 = 20_000_000;
 /// A move takes no spare add, one, two, or as many as it needs.
 const EFFORT_MAX: usize = 3;
 
@@ -48,12 +57,17 @@ struct Moment {
     start: usize,
     /// How many spare adds have been called.
     spares: usize,
+    /// If the counter only grows: the most that spare adds can contribute without overshooting a
+    /// read that is called later.
+    room: i64,
 }
 
 #[derive(Clone, Copy)]
 struct State {
     placed: Slots,
     value: i64,
+    /// What spare adds contribute to the value.
+    extra: i64,
     moment: u32,
     parent: u32,
     /// The latest entry in `Search::spent`, and the number of spare adds on this path.
@@ -83,9 +97,14 @@ struct Search<'a> {
 
 /// A legal order, as indices into the history. `None` proves nothing.
 pub fn search(log: &Log<'_>, budget: &mut Budget<'_>) -> Option<Vec<usize>> {
-    let mut search = Search::new(log)?;
+    PENALTIES.into_iter().find_map(|lifetimes| run(Search::new(log, lifetimes)?, budget))
+}
+
+fn run(mut search: Search<'_>, budget: &mut Budget<'_>) -> Option<Vec<usize>> {
+    let mut furthest = None;
     let mut visited = Interner::default();
-    while let Some((_, index, effort)) = search.agenda.pop() {
+    let (mut crowds, mut crowd_sizes): (_, Vec<usize>) = (Interner::default(), Vec::new());
+    while let Some((priority, index, effort)) = search.agenda.pop() {
         let state = search.settle(search.states[index as usize], &mut |_| {});
         if state.moment as usize == search.returned.len() {
             return Some(search.order(index));
@@ -93,18 +112,34 @@ pub fn search(log: &Log<'_>, budget: &mut Budget<'_>) -> Option<Vec<usize>> {
         if search.states.len() > STATES_MAX + 8 * search.returned.len() {
             return None;
         }
-        budget.reach(state.moment as usize);
+        if Some(state.moment) > furthest {
+            furthest = Some(state.moment);
+            budget.reach(state.moment as usize);
+            budget.allot(4, STALL_MAX);
+        }
+        budget.spend(8).ok()?;
         let key = (state.moment, state.placed, state.value);
-        let is_new = effort > 0 || visited.len() == visited.intern(key);
-        let work = if is_new { search.expand(State { parent: index, ..state }, effort) } else { 0 };
-        budget.spend(4 + work).ok()?;
+        if effort == 0 {
+            if visited.get(key).is_some() {
+                continue;
+            }
+            let crowd = entry(&mut crowd_sizes, crowds.intern((state.moment, state.cost)));
+            let deserved = search.priority(state) - search.penalty * (*crowd / CROWD_MAX) as i64;
+            if deserved < priority {
+                search.agenda.push((deserved, index, 0));
+                continue;
+            }
+            *crowd += 1;
+            visited.intern(key);
+        }
+        budget.spend(search.expand(State { parent: index, ..state }, effort)).ok()?;
     }
     None
 }
 
 impl<'a> Search<'a> {
     /// Gives up if more operations overlap than there are slots.
-    fn new(log: &'a Log<'a>) -> Option<Self> {
+    fn new(log: &'a Log<'a>, lifetimes: usize) -> Option<Self> {
         let mut positions = vec![0; log.operations.len()];
         let mut returned = Vec::new();
         for node in log.events.iter().filter(|event| event.is_return).map(|event| event.node) {
@@ -112,12 +147,17 @@ impl<'a> Search<'a> {
             let (amount, is_read) = (amount(log, node), log.has_result(node));
             returned.push(Open { node, slot: 0, amount, is_read });
         }
-        let (mut moments, mut open, mut spares) = (Vec::new(), Vec::new(), Vec::new());
+        let (mut moments, mut open, mut spares) = (Vec::<Moment>::new(), Vec::new(), Vec::new());
         let (mut current, mut taken): (Vec<u32>, Slots) = (Vec::new(), 0);
+        let only_grows = (0..positions.len()).all(|node| amount(log, node) >= 0);
+        let mut acknowledged = initial(log);
         for event in &log.events {
             let (operation, position) = (log.operation(event.node), positions[event.node]);
             if event.is_return {
-                moments.push(Moment { start: open.len(), spares: spares.len() });
+                moments.push(Moment { start: open.len(), spares: spares.len(), room: i64::MAX });
+                if !returned[position].is_read {
+                    acknowledged = acknowledged.wrapping_add(returned[position].amount);
+                }
                 open.extend(&current);
                 current.remove(0);
                 taken ^= returned[position].slot;
@@ -126,21 +166,36 @@ impl<'a> Search<'a> {
                 taken ^= returned[position].slot;
                 let earlier = current.partition_point(|other| (*other as usize) < position);
                 current.insert(earlier, position as u32);
+                if let Some(moment) =
+                    moments.last_mut().filter(|_| only_grows && returned[position].is_read)
+                {
+                    moment.room =
+                        moment.room.min(returned[position].amount.wrapping_sub(acknowledged));
+                }
             } else if !operation.action.has_result() && amount(log, event.node) != 0 {
                 spares.push(event.node);
             }
         }
-        moments.push(Moment { start: open.len(), spares: spares.len() });
+        moments.push(Moment { start: open.len(), spares: spares.len(), room: i64::MAX });
+        for later in (1..moments.len()).rev() {
+            moments[later - 1].room = moments[later - 1].room.min(moments[later].room);
+        }
         let mut spares_by_amount: Vec<usize> = (0..spares.len()).collect();
         sort_by_key(&mut spares_by_amount, &|spare| {
             amount(log, spares[spare]).abs_diff(i64::MIN).into()
         });
-        let start =
-            State { placed: 0, value: initial(log), moment: 0, parent: 0, spent: 0, cost: 0 };
+        let start = State {
+            placed: 0,
+            value: initial(log),
+            extra: 0,
+            moment: 0,
+            parent: 0,
+            spent: 0,
+            cost: 0,
+        };
         Some(Search {
-            // A wrong guess shows within the lifetimes of a few operations.
-            penalty: 8 + 4 * (open.len() / moments.len()) as i64,
-            only_grows: (0..positions.len()).all(|node| amount(log, node) >= 0),
+            penalty: (4 + lifetimes * (open.len() / moments.len())) as i64,
+            only_grows,
             log,
             moments,
             open,
@@ -224,6 +279,10 @@ impl<'a> Search<'a> {
     }
 
     fn push(&mut self, mut state: State, spares: &[Spare]) {
+        state.extra = spares.iter().fold(state.extra, |sum, (amount, _)| sum.wrapping_add(*amount));
+        if state.extra > self.moments[state.moment as usize].room {
+            return;
+        }
         for (_, spare) in spares {
             self.spent.push((*spare, state.spent));
             (state.spent, state.cost) = (self.spent.len() as u32 - 1, state.cost + 1);
@@ -276,12 +335,18 @@ impl<'a> Search<'a> {
 
 /// Sets of adds, with the value that each leads to. Of equal adds, the earlier to return goes first.
 fn subsets(value: i64, adds: &[Open], ceiling: i64) -> Vec<(Slots, i64)> {
-    let mut subsets = vec![(0, value)];
+    let (mut subsets, mut ways) = (vec![(0, value)], [0_u8; SUBSETS_MAX]);
     for (position, add) in adds.iter().enumerate() {
         let equal = adds[..position].iter().rfind(|other| other.amount == add.amount);
         for index in 0..subsets.len().min(SUBSETS_MAX.saturating_sub(subsets.len())) {
             let (slots, sum) = (subsets[index].0, subsets[index].1.wrapping_add(add.amount));
-            if sum <= ceiling && equal.is_none_or(|equal| slots & equal.slot != 0) {
+            if sum > ceiling || equal.is_some_and(|equal| slots & equal.slot == 0) {
+                continue;
+            }
+            // Sums that share a counter only lose some ways.
+            let ways = &mut ways[sum as usize % SUBSETS_MAX];
+            if usize::from(*ways) < WAYS_MAX {
+                *ways += 1;
                 subsets.push((slots | add.slot, sum));
             }
         }

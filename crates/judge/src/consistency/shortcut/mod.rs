@@ -35,8 +35,8 @@ pub fn take(
         return NONE;
     }
     let log = Log::new(history, operations);
-    budget.allot(2, u64::MAX);
     if !is_counter {
+        budget.allot(2, u64::MAX);
         return set::sort(&log, budget).unwrap_or(NONE);
     }
     // The bounds do not wrap around, but the counters of the general search do.
