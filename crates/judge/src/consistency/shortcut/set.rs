@@ -38,7 +38,7 @@ pub fn sort(log: &Log<'_>, budget: &mut Budget<'_>) -> Option<Shortcut> {
     let (mut first_reader, mut latest_reader) = (vec![UNSEEN; count], vec![UNSEEN; count]);
     let (mut size, mut previous) = (0, 0);
     for &read in &reads {
-        budget.spend(1 + elements(read).len()).ok()?;
+        budget.spend(1 + elements(read).len() / 8).ok()?;
         for element in elements(read) {
             let add = adds[ids.get(element)?];
             match std::mem::replace(&mut latest_reader[add], read) {
