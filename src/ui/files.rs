@@ -1,6 +1,7 @@
 //! What leaves the page: files to download, text to the clipboard. Knows no run.
 
 use crate::ui::page;
+use judge::format::encoding;
 use wasm_bindgen::{JsCast, JsValue, closure::Closure};
 use web_sys::{Blob, BlobPropertyBag, DragEvent, HtmlAnchorElement, Url};
 
@@ -9,6 +10,9 @@ use web_sys::{Blob, BlobPropertyBag, DragEvent, HtmlAnchorElement, Url};
 const FILE_BYTES_MAX: f64 = 1_000_000.0;
 /// How long to wait for a download to start before revoking its object URL, in milliseconds.
 const DOWNLOAD_STARTS_MS: i32 = 10_000;
+
+/// The sentence for a file whose content the browser does not hand over.
+pub const UNREADABLE: &str = "This file could not be read. Choose it again.";
 
 /// Saves `text` as a file of that name. The error is a sentence.
 pub fn download(name: &str, mime: &str, text: &str) -> Result<(), &'static str> {
@@ -48,19 +52,25 @@ pub async fn copy(text: String) -> bool {
             .is_ok()
 }
 
-/// The text of a file that the reader chose or dropped, unless it is longer than anything that this
-/// site saves. The error is a sentence.
+/// The text of a file that the reader chose or dropped, in any usual encoding, unless it is longer
+/// than anything that this site saves. The error is a sentence.
 pub async fn read(file: &Blob) -> Result<String, &'static str> {
     if file.size() > FILE_BYTES_MAX {
         return Err(
             "This file is too large to have been saved by this site. Choose a file that you saved here.",
         );
     }
-    let text = wasm_bindgen_futures::JsFuture::from(file.text())
-        .await
-        .ok()
-        .and_then(|text| text.as_string());
-    text.ok_or("This file could not be read. Choose it again.")
+    let bytes = bytes(file).await.ok_or(UNREADABLE)?;
+    let decoded = encoding::decode(&bytes).ok_or(
+        "This file is not text. If it is compressed or in an archive, unpack it and choose it again.",
+    )?;
+    Ok(decoded.text.into_owned())
+}
+
+/// A file's content. `None` if it has been moved or changed since it was chosen.
+pub async fn bytes(file: &Blob) -> Option<Vec<u8>> {
+    let buffer = wasm_bindgen_futures::JsFuture::from(file.array_buffer()).await.ok()?;
+    Some(js_sys::Uint8Array::new(&buffer).to_vec())
 }
 
 /// The files that are being dragged or dropped. The list is empty until the drop.

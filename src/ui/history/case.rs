@@ -1,7 +1,9 @@
 //! A history with its verdicts, as the page holds it. Of a long history that is only an excerpt:
 //! the operations that the verdicts mention.
 
-use judge::{History, Model, Operation, Report, Verdict, View, Violation};
+use judge::format::Terms;
+use judge::workloads::Workload;
+use judge::{Budget, DataType, History, Model, Operation, Report, Verdict, View, Violation};
 use serde::{Deserialize, Serialize};
 
 /// The longest history that the page holds whole.
@@ -16,6 +18,8 @@ pub enum Finding {
     Model(Model),
     /// An index into [`Report::anomalies`].
     Anomaly(usize),
+    /// An index into [`Case::workloads`].
+    Workload(usize),
 }
 
 /// Methods name an operation as the report does: by its index in the whole history.
@@ -30,30 +34,95 @@ pub struct Case {
     pub total: usize,
     /// Empty while the history has not been checked.
     pub report: Report,
+    /// What the history's file says about its verdicts. `None` for a run or an example.
+    pub terms: Option<Terms>,
+    /// The verdicts of the workloads that apply to a file, the usual one first.
+    pub workloads: Vec<(Workload, Verdict)>,
 }
 
 impl Case {
-    pub fn whole(history: History, report: Report) -> Self {
+    /// Not checked yet.
+    pub fn whole(history: History) -> Self {
         let total = history.operations.len();
-        Case { history, indices: (0..total).collect(), lines: Vec::new(), total, report }
+        Case { history, indices: (0..total).collect(), total, ..Case::default() }
     }
 
-    /// What the page needs to explain the report and to draw the `pinned` operations.
-    pub fn excerpt(history: &History, lines: &[usize], report: Report, pinned: &[usize]) -> Self {
-        let total = history.operations.len();
-        let mut case = Case { total, report, ..Case::default() };
+    /// Checks a whole history against all that applies to it.
+    pub fn check(&mut self, budget: &mut Budget<'_>) {
+        self.forget_verdicts();
+        if !self.models().is_empty() {
+            self.report = judge::check(&self.history, budget);
+        }
+        if let Some(terms) = &self.terms {
+            let workloads = terms.workloads(&self.history).into_iter();
+            self.workloads = workloads.map(|one| (one, one.check(&self.history))).collect();
+        }
+        self.qualify();
+    }
+
+    /// Takes back each pass that the file leaves in doubt.
+    pub fn qualify(&mut self) {
+        let Some(terms) = &self.terms else { return };
+        let of_models = self.report.verdicts.iter_mut().map(|(_, verdict)| verdict);
+        for verdict in of_models.chain(self.workloads.iter_mut().map(|(_, verdict)| verdict)) {
+            *verdict = terms.qualify(std::mem::replace(verdict, Verdict::Undecided(String::new())));
+        }
+    }
+
+    pub fn forget_verdicts(&mut self) {
+        (self.report, self.workloads) = Default::default();
+    }
+
+    pub fn is_checked(&self) -> bool {
+        !self.report.verdicts.is_empty() || !self.workloads.is_empty()
+    }
+
+    pub fn models(&self) -> &'static [Model] {
+        let usual = self.history.data_type.models();
+        self.terms.as_ref().map_or(usual, |terms| terms.models(&self.history))
+    }
+
+    /// The workload that a saved file or a link has to declare.
+    pub fn workload(&self) -> Option<Workload> {
+        self.terms.as_ref()?.workload
+    }
+
+    /// A workload belongs to the data type that it was read with.
+    pub fn set_data_type(&mut self, data_type: DataType) {
+        if let Some(terms) = self.terms.as_mut().filter(|_| data_type != self.history.data_type) {
+            terms.workload = None;
+        }
+        self.history.data_type = data_type;
+    }
+
+    /// Of a whole history, what the page needs to explain the verdicts and to draw the `pinned`
+    /// operations.
+    pub fn excerpt(&self, pinned: &[usize]) -> Self {
+        let Case { total, terms, workloads, .. } = self;
+        let (total, mut report) = (*total, self.report.clone());
         let mut is_kept: Vec<bool> =
             (0..total).map(|index| total <= WHOLE_MAX || index < LISTED_MAX).collect();
         if total > WHOLE_MAX {
-            let kept = shorten(&mut case.report);
+            let mut kept = shorten(&mut report);
+            let broken =
+                (0..workloads.len()).filter_map(|at| self.violation(Finding::Workload(at)));
+            kept.extend(broken.flat_map(mentioned));
             for index in kept.iter().chain(pinned) {
                 is_kept.get_mut(*index).into_iter().for_each(|is_kept| *is_kept = true);
             }
         }
-        case.indices = (0..total).filter(|index| is_kept[*index]).collect();
-        case.lines = case.indices.iter().filter_map(|index| lines.get(*index).copied()).collect();
-        case.history = history.excerpt(&case.indices);
-        case
+        let indices: Vec<usize> = (0..total).filter(|index| is_kept[*index]).collect();
+        let lines = indices.iter().filter_map(|index| self.lines.get(*index).copied()).collect();
+        let (terms, workloads) = (terms.clone(), workloads.clone());
+        Case {
+            history: self.history.excerpt(&indices),
+            indices,
+            lines,
+            total,
+            report,
+            terms,
+            workloads,
+        }
     }
 
     pub fn is_whole(&self) -> bool {
@@ -92,6 +161,13 @@ impl Case {
     }
 
     pub fn replace(&mut self, index: usize, operation: Operation) {
+        // The reader's first success ends the doubt about a history in which nothing succeeded.
+        if let Some(terms) = &mut self.terms
+            && operation.is_ok()
+            && !self.history.operations.iter().any(Operation::is_ok)
+        {
+            terms.doubt = None;
+        }
         if let Some(slot) = self.position(index).and_then(|at| self.history.operations.get_mut(at))
         {
             *slot = operation;
@@ -112,26 +188,34 @@ impl Case {
     }
 
     fn renumber(&mut self) {
-        *self = Case::whole(std::mem::take(&mut self.history), Report::default());
+        *self = Case { terms: self.terms.take(), ..Case::whole(std::mem::take(&mut self.history)) };
     }
 
     /// The finding if this history has it, and otherwise the strongest model.
     pub fn applicable(&self, finding: Finding) -> Finding {
-        let models = self.history.data_type.models();
+        let models = self.models();
         match finding {
             Finding::Model(model) if models.contains(&model) => finding,
             Finding::Anomaly(index) if index < self.report.anomalies.len() => finding,
-            _ => models.first().map_or(finding, |model| Finding::Model(*model)),
+            Finding::Workload(index) if index < self.workloads.len() => finding,
+            Finding::Workload(_) if self.terms.is_some() && !self.is_checked() => finding,
+            _ => models.first().map_or(Finding::Workload(0), |model| Finding::Model(*model)),
+        }
+    }
+
+    pub fn verdict(&self, finding: Finding) -> Option<&Verdict> {
+        match finding {
+            Finding::Model(model) => self.report.verdict(model),
+            Finding::Workload(index) => self.workloads.get(index).map(|(_, verdict)| verdict),
+            Finding::Anomaly(_) => None,
         }
     }
 
     pub fn violation(&self, finding: Finding) -> Option<&Violation> {
-        match finding {
-            Finding::Anomaly(index) => self.report.anomalies.get(index),
-            Finding::Model(model) => match self.report.verdict(model)? {
-                Verdict::Violated(violation) | Verdict::NotYet(violation) => Some(violation),
-                _ => None,
-            },
+        match (finding, self.verdict(finding)) {
+            (Finding::Anomaly(index), _) => self.report.anomalies.get(index),
+            (_, Some(Verdict::Violated(violation) | Verdict::NotYet(violation))) => Some(violation),
+            _ => None,
         }
     }
 
@@ -140,11 +224,12 @@ impl Case {
     pub fn contradiction(&self, model: Model) -> Option<History> {
         let violation = self.violation(Finding::Model(model))?;
         let positions = violation.operations.iter().map(|index| self.position(*index));
-        let excerpt = self.history.excerpt(&positions.collect::<Option<Vec<_>>>()?);
-        let report = super::check(&excerpt);
-        let Verdict::Violated(again) = report.verdict(model)? else { return None };
+        let mut excerpt =
+            Case::whole(self.history.excerpt(&positions.collect::<Option<Vec<_>>>()?));
+        super::check(&mut excerpt);
+        let Verdict::Violated(again) = excerpt.report.verdict(model)? else { return None };
         let shape = |one: &Violation| (one.anomaly, one.operations.len(), one.cycle.len());
-        (shape(again) == shape(violation)).then_some(excerpt)
+        (shape(again) == shape(violation)).then_some(excerpt.history)
     }
 
     /// The orders that show that a model holds.
@@ -166,12 +251,13 @@ impl Case {
         self.indices.iter().copied().filter(|index| wanted.contains(index)).collect()
     }
 
-    /// Whether some model has no verdict yet.
+    /// Whether some model has no verdict yet, which a longer search might find.
     pub fn is_undecided(&self) -> bool {
-        let is_open = |model: &Model| {
-            matches!(self.report.verdict(*model), None | Some(Verdict::Undecided(_)))
-        };
-        self.history.data_type.models().iter().any(is_open)
+        let doubt = self.terms.as_ref().and_then(|terms| terms.doubt.as_ref());
+        self.models().iter().any(|model| match self.report.verdict(*model) {
+            Some(Verdict::Undecided(says)) => Some(says) != doubt,
+            verdict => verdict.is_none(),
+        })
     }
 }
 

@@ -19,6 +19,14 @@ pub fn view(panel: &HistoryPanel, link: &Scope<HistoryPanel>) -> Html {
             let title = format!("{sign} {}: {words}{}. ", model.label(), cause.unwrap_or_default());
             (title, format!("The promise: {}", model.promise()), verdict)
         }
+        (Finding::Workload(index), _) => {
+            let Some((workload, verdict)) = case.workloads.get(index) else {
+                return Html::default();
+            };
+            let (sign, words) = lattice::state(Some(verdict));
+            let title = format!("{sign} {}: {words}. ", workload.label());
+            (title, format!("The promise: {}", workload.promise()), Some(verdict))
+        }
         (_, Some(anomaly)) => {
             (format!("✗ {}. ", anomaly.label()), anomaly.definition().to_owned(), None)
         }

@@ -45,7 +45,7 @@ pub fn state(verdict: Option<&Verdict>) -> (&'static str, &'static str) {
 }
 
 pub fn view(panel: &HistoryPanel, link: &Scope<HistoryPanel>) -> Html {
-    let models = panel.case.history.data_type.models();
+    let models = panel.case.models();
     let mut lines = Path::new();
     for (strong, weak) in Model::IMPLIES {
         if models.contains(strong) && models.contains(weak) {
@@ -56,10 +56,13 @@ pub fn view(panel: &HistoryPanel, link: &Scope<HistoryPanel>) -> Html {
     let lowest = models.iter().map(|model| position(*model).1).fold(0.0, f64::max);
     html! {
         <div>
-            <svg class="lattice" viewBox={svg::view_box(420, lowest + BOX_HEIGHT + 2.0)} role="group" aria-label="Models, strongest first">
-                { svg::path("lattice-line", lines.data()) }
-                { for models.iter().map(|model| view_model(panel, link, *model)) }
-            </svg>
+            { workloads(panel, link) }
+            if !models.is_empty() {
+                <svg class="lattice" viewBox={svg::view_box(420, lowest + BOX_HEIGHT + 2.0)} role="group" aria-label="Models, strongest first">
+                    { svg::path("lattice-line", lines.data()) }
+                    { for models.iter().map(|model| view_model(panel, link, *model)) }
+                </svg>
+            }
             { anomalies(panel, link) }
         </div>
     }
@@ -86,18 +89,35 @@ fn view_model(panel: &HistoryPanel, link: &Scope<HistoryPanel>, model: Model) ->
     }
 }
 
+fn workloads(panel: &HistoryPanel, link: &Scope<HistoryPanel>) -> Html {
+    let chips = panel.case.workloads.iter().enumerate().map(|(index, (workload, verdict))| {
+        let (sign, words) = state(Some(verdict));
+        (Finding::Workload(index), format!("{sign} {}: {words}", workload.label()))
+    });
+    chip_row(panel, link, "Workload", chips.collect())
+}
+
 fn anomalies(panel: &HistoryPanel, link: &Scope<HistoryPanel>) -> Html {
-    let found = &panel.case.report.anomalies;
-    if found.is_empty() {
+    let chips = panel.case.report.anomalies.iter().enumerate();
+    let chips = chips.map(|(index, one)| (Finding::Anomaly(index), one.name().unwrap_or_default()));
+    chip_row(panel, link, "Anomalies", chips.collect())
+}
+
+fn chip_row(
+    panel: &HistoryPanel,
+    link: &Scope<HistoryPanel>,
+    label: &'static str,
+    chips: Vec<(Finding, String)>,
+) -> Html {
+    if chips.is_empty() {
         return Html::default();
     }
-    let chips = found.iter().enumerate().map(|(index, violation)| {
-        let finding = Finding::Anomaly(index);
+    let chips = chips.into_iter().map(|(finding, words)| {
         html! {
             <button class="btn" type="button" aria-pressed={(panel.finding == finding).to_string()} onclick={send(link, Msg::Explain(finding))}>
-                { violation.name().unwrap_or_default() }
+                { words }
             </button>
         }
     });
-    html! { <div class="history-row"><p class="label">{ "Anomalies" }</p>{ for chips }</div> }
+    html! { <div class="history-row"><p class="label">{ label }</p>{ for chips }</div> }
 }

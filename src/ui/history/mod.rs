@@ -9,9 +9,9 @@ mod case;
 mod edit;
 pub mod examples;
 mod explanation;
+mod folder;
 mod lanes;
 mod lattice;
-mod link;
 mod source;
 mod task;
 mod toolbar;
@@ -29,7 +29,7 @@ use case::{Case, Finding};
 use edit::{Edit, Handle};
 use gloo::events::{EventListener, EventListenerOptions};
 use judge::format::{Format, ParseError};
-use judge::{Budget, History, Model, Operation, Report, consistency};
+use judge::{Budget, History, Model, Operation, consistency};
 use source::{Command, Source};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -46,7 +46,7 @@ const NOT_LOADED: &str = "The judge could not be loaded. Check the connection an
 /// The way into the part that loads on demand.
 pub struct Table {
     start: fn(),
-    check: fn(&History) -> Report,
+    check: fn(&mut Case),
     parse: fn(&str) -> Result<History, ParseError>,
     save: fn(&Run, Workload, Format) -> Result<(), String>,
     run: fn(&mut HistoryPanel, &Context<HistoryPanel>, Command),
@@ -70,7 +70,8 @@ pub async fn start() {
     }
 }
 
-/// Downloads a run's history as a file. The error is a sentence.
+/// Downloads a run's history as a file. The error says why that failed, or how another checker would
+/// misread the file.
 pub async fn save(run: &Run, workload: Workload, format: Format) -> Result<(), String> {
     (on_demand::load(&JUDGE).await.ok_or(NOT_LOADED)?.save)(run, workload, format)
 }
@@ -86,10 +87,10 @@ pub fn show_as_copy(text: String, act: Callback<Action>) {
 }
 
 /// Only the part can open a history of transactions, so there is none until it has loaded.
-fn check(history: &History) -> Report {
+fn check(case: &mut Case) {
     match JUDGE.get().loaded() {
-        Some(table) => (table.check)(history),
-        None => consistency::report(history, &mut Budget::new(PAGE_STEPS)),
+        Some(table) => (table.check)(case),
+        None => case.report = consistency::report(&case.history, &mut Budget::new(PAGE_STEPS)),
     }
 }
 
@@ -310,7 +311,9 @@ impl HistoryPanel {
     fn follow_props(&mut self, ctx: &Context<Self>) {
         let HistoryPanelProps { history, caption, is_copy, .. } = ctx.props();
         self.source.reset(if *is_copy { "" } else { caption });
-        self.show(ctx, Case::whole(History::clone(history), check(history)));
+        let mut case = Case::whole(History::clone(history));
+        check(&mut case);
+        self.show(ctx, case);
     }
 
     /// Shows another history, on an axis of its own.
@@ -361,10 +364,10 @@ impl HistoryPanel {
     fn recheck(&mut self, ctx: &Context<Self>) {
         (self.source.job, self.source.error) = (None, None);
         if self.source.file.is_none() {
-            self.case.report = check(&self.case.history);
+            check(&mut self.case);
             self.hand_over(ctx);
         } else {
-            self.case.report = Report::default();
+            self.case.forget_verdicts();
             if self.drag.is_none() {
                 ctx.link().send_message(Msg::Command(Command::Check));
             }
@@ -404,7 +407,7 @@ impl HistoryPanel {
         Some(share * self.axis.last() as f64)
     }
 
-    /// Opens files that are dropped on `target`. A scenario file is left to the playground.
+    /// Opens files and folders that are dropped on `target`. A scenario file is left to the playground.
     fn accept_drops(&mut self, target: &EventTarget, link: &Scope<Self>) {
         for kind in ["dragover", "dragleave", "drop"] {
             let (link, root) = (link.clone(), self.root.clone());
@@ -419,7 +422,9 @@ impl HistoryPanel {
                     && !(file.name().ends_with(".faultline") && page::playground().is_some())
                 {
                     event.stop_propagation();
-                    link.send_message(Msg::Command(Command::OpenFile(file)));
+                    let command = folder::dropped(event)
+                        .map_or(Command::OpenFiles(dropped), Command::OpenFolder);
+                    link.send_message(Msg::Command(command));
                 }
             };
             let options = EventListenerOptions::enable_prevent_default();

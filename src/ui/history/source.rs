@@ -4,16 +4,16 @@
 use super::case::{Case, Finding};
 use super::examples::{self, EXAMPLES};
 use super::task::{self, FileInfo, Request, Update};
-use super::{HistoryPanel, HistoryPanelProps, JUDGE, Msg, PAGE_STEPS, Table, link, toolbar};
+use super::{HistoryPanel, HistoryPanelProps, JUDGE, Msg, PAGE_STEPS, Table, folder, toolbar};
 use crate::ui::on_demand::OnDemand;
 use crate::ui::worker::Job;
 use crate::ui::{files, page};
 use gloo::events::EventListener;
-use judge::format::{self, BYTES_MAX, Format, lines};
-use judge::{Budget, DataType, History, Model, Report, Value};
+use judge::format::{self, Format, file, lines};
+use judge::{Budget, DataType, History, Model, Value, link};
 use std::rc::Rc;
-use wasm_bindgen::JsCast;
-use web_sys::{Blob, DataTransfer, Element, File, HtmlElement, HtmlSelectElement};
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Blob, DataTransfer, Element, FileList, HtmlElement, HtmlSelectElement};
 use yew::prelude::*;
 
 /// A history of up to this many operations is drawn whole, and edits are checked on the spot.
@@ -50,7 +50,12 @@ pub enum Command {
     Toggle(Drawer),
     ToggleShowAll,
     ChooseFile,
-    OpenFile(File),
+    ChooseFolder,
+    /// Opens the one file of the list, or the history among its files.
+    OpenFiles(FileList),
+    /// Looks for the history in a dropped folder.
+    OpenFolder(JsValue),
+    Open(folder::Found),
     /// Opens what the page's address names.
     OpenAddress,
     OpenExample(String),
@@ -85,6 +90,10 @@ pub struct Source {
     /// What the worker is doing, and how far it is, in percent.
     pub progress: (String, Option<usize>),
     pub error: Option<String>,
+    /// How another checker would misread the file that was saved last.
+    pub warnings: Vec<String>,
+    /// Whether the link that was opened names the model to explain.
+    names_model: bool,
     /// What the reader has typed or pasted, until the history changes some other way.
     pub draft: Option<String>,
     pub shows_all: bool,
@@ -121,16 +130,26 @@ fn start() {
     yew::Renderer::<HistoryPanel>::with_root_and_props(root, page_props()).render();
 }
 
-fn check(history: &History) -> Report {
-    judge::check(history, &mut Budget::new(PAGE_STEPS))
+fn check(case: &mut Case) {
+    case.check(&mut Budget::new(PAGE_STEPS));
 }
 
 fn save(history: &History, format: Format) -> Result<(), String> {
-    download(format, &format::write(history, format))
+    let export = format::export(history, None, format);
+    download(format, &export.text)?;
+    if export.warnings.is_empty() {
+        return Ok(());
+    }
+    Err(format!("Saved as a download. {}", export.warnings.join(" ")))
 }
 
 fn download(format: Format, text: &str) -> Result<(), String> {
     Ok(files::download(format.file_name(), "text/plain", text)?)
+}
+
+/// A whole history in the line format.
+pub fn as_text(case: &Case) -> String {
+    format::export(&case.history, case.workload(), Format::Faultline).text
 }
 
 fn blob(text: &str) -> Option<Blob> {
@@ -157,20 +176,36 @@ fn run(panel: &mut HistoryPanel, ctx: &Context<HistoryPanel>, command: Command) 
         Command::Toggle(drawer) => {
             source.drawer = (source.drawer != Some(drawer)).then_some(drawer);
             source.focus = Some("textarea");
+            source.warnings.clear();
         }
         Command::ToggleShowAll => {
             source.shows_all = !source.shows_all;
             panel.reveals = true;
             panel.lay_out(ctx);
         }
-        Command::ChooseFile => {
+        Command::ChooseFile | Command::ChooseFolder => {
             if let Some(input) = panel.find("[type=file]") {
+                let is_folder = matches!(command, Command::ChooseFolder);
+                // The attribute's name is valid.
+                let _ = input.toggle_attribute_with_force("webkitdirectory", is_folder);
                 input.unchecked_into::<HtmlElement>().click();
             }
         }
-        Command::OpenFile(file) => {
-            panel.close(ctx, &file.name(), None);
+        Command::OpenFiles(list) => {
+            folder::in_list(&list)
+                .into_iter()
+                .for_each(|found| run(panel, ctx, Command::Open(found)));
+        }
+        Command::OpenFolder(entry) => ctx
+            .link()
+            .send_future(async { Msg::Command(Command::Open(folder::in_entry(entry).await)) }),
+        Command::Open(Ok((file, title))) => {
+            panel.close(ctx, &title, None);
             panel.open_blob(ctx, Some(file.into()));
+        }
+        Command::Open(Err(why)) => {
+            panel.close(ctx, "", None);
+            panel.source.error = Some(why);
         }
         Command::OpenAddress => panel.open_address(ctx),
         Command::OpenExample(name) => panel.open_example(ctx, &name),
@@ -183,7 +218,7 @@ fn run(panel: &mut HistoryPanel, ctx: &Context<HistoryPanel>, command: Command) 
         }
         Command::SetDataType(data_type) => {
             source.request.data_type = Some(data_type);
-            panel.case_to_edit().history.data_type = data_type;
+            panel.case_to_edit().set_data_type(data_type);
             panel.recheck(ctx);
         }
         Command::SetInitial(initial) => {
@@ -205,7 +240,9 @@ fn run(panel: &mut HistoryPanel, ctx: &Context<HistoryPanel>, command: Command) 
         }
         Command::Cancel => source.job = None,
         Command::Save(format) if panel.case.is_whole() => {
-            source.error = save(&panel.case.history, format).err();
+            let export = format::export(&panel.case.history, panel.case.workload(), format);
+            (source.error, source.warnings) =
+                (download(format, &export.text).err(), export.warnings);
         }
         Command::Save(format) => {
             let request = Request { convert_to: Some(format), ..source.request.clone() };
@@ -216,7 +253,9 @@ fn run(panel: &mut HistoryPanel, ctx: &Context<HistoryPanel>, command: Command) 
             // A short history went to the worker as a new text, which has other line numbers.
             Update::Checked(case, _) if source.file.is_none() => panel.adopt(ctx, *case),
             Update::Checked(case, info) => panel.receive(ctx, *case, info),
-            Update::Converted(format, text) => source.error = download(format, &text).err(),
+            Update::Converted(format, text, warnings) => {
+                (source.error, source.warnings) = (download(format, &text).err(), warnings);
+            }
             Update::Done => source.job = None,
             Update::Failed(why) => (source.job, source.error) = (None, Some(why)),
         },
@@ -273,6 +312,7 @@ impl HistoryPanel {
             match decoded {
                 Ok((text, model)) => {
                     self.finding = model.map_or(self.finding, Finding::Model);
+                    self.source.names_model = model.is_some();
                     self.open_text(ctx, &text);
                 }
                 Err(why) => self.source.error = Some(why.to_owned()),
@@ -287,9 +327,9 @@ impl HistoryPanel {
         };
         self.close(ctx, example.about, Some(&format!("{}{name}", examples::PREFIX)));
         (self.source.example, self.finding) = (example.name, Finding::Model(example.model));
-        let history = example.history();
-        let report = check(&history);
-        self.show(ctx, Case::whole(history, report));
+        let mut case = Case::whole(example.history());
+        check(&mut case);
+        self.show(ctx, case);
         self.hand_over(ctx);
     }
 
@@ -302,9 +342,9 @@ impl HistoryPanel {
             window.scroll_to_with_x_and_y(0.0, 0.0);
             let address = Some(fragment.unwrap_or("./"));
             // If the browser refuses, only the address is out of date.
-            let _ = window.history().and_then(|visits| {
-                visits.replace_state_with_url(&wasm_bindgen::JsValue::NULL, "", address)
-            });
+            let _ = window
+                .history()
+                .and_then(|visits| visits.replace_state_with_url(&JsValue::NULL, "", address));
         }
     }
 
@@ -318,10 +358,9 @@ impl HistoryPanel {
 
     fn open_text(&mut self, ctx: &Context<Self>, text: &str) {
         if text.len() <= SHORT_BYTES_MAX {
-            let (parsed, info) = task::read(text, &Request::default(), &mut |_| {});
-            if parsed.history.operations.len() <= SHORT_MAX {
-                let report = check(&parsed.history);
-                let case = Case::excerpt(&parsed.history, &parsed.lines, report, &[]);
+            let (mut case, info) = task::read(text, &Request::default(), &mut |_| {});
+            if case.total <= SHORT_MAX {
+                check(&mut case);
                 return self.receive(ctx, case, info);
             }
         }
@@ -335,25 +374,23 @@ impl HistoryPanel {
 
     fn start_worker(&mut self, ctx: &Context<Self>, request: &Request) {
         let source = &mut self.source;
-        let Some(file) = source.file.clone().or_else(|| blob(&lines::print(&self.case.history)))
-        else {
+        let Some(file) = source.file.clone().or_else(|| blob(&as_text(&self.case))) else {
             return;
         };
-        let started = if file.size() > BYTES_MAX as f64 {
-            let megabytes = BYTES_MAX >> 20;
-            Err(format!(
-                "This file is larger than {megabytes} MB. Check one key at a time, or a shorter test."
-            ))
-        } else {
+        let started = file::check_size(file.size() as u64).and_then(|()| {
             let tell = ctx.link().callback(|update| Msg::Command(Command::Worker(update)));
             task::spawn(&file, request, tell)
-        };
+        });
         source.progress = (task::READING.to_owned(), None);
         (source.error, source.job) = (started.as_ref().err().cloned(), started.ok());
     }
 
     fn receive(&mut self, ctx: &Context<Self>, case: Case, info: FileInfo) {
+        let explains_workload = info.leads_with_workload && !self.source.names_model;
         self.reveals = self.source.info.replace(info).is_none();
+        if self.reveals && explains_workload && !case.workloads.is_empty() {
+            self.finding = Finding::Workload(0);
+        }
         if case.total <= SHORT_MAX {
             self.source.file = None;
         }
@@ -363,7 +400,10 @@ impl HistoryPanel {
     }
 
     fn adopt(&mut self, ctx: &Context<Self>, case: Case) {
-        self.case = Case { lines: std::mem::take(&mut self.case.lines), ..case };
+        let Case { lines, terms, .. } = std::mem::take(&mut self.case);
+        let workloads = if terms.is_some() { case.workloads } else { Vec::new() };
+        self.case = Case { lines, terms, workloads, ..case };
+        self.case.qualify();
         self.lay_out(ctx);
     }
 }

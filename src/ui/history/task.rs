@@ -5,13 +5,13 @@
 
 use super::case::Case;
 use crate::scenario::words::thousands;
+use crate::ui::files;
 use crate::ui::worker::{self, Job};
 use js_sys::{Date, Uint8Array};
-use judge::format::{self, Format, Parsed};
+use judge::format::{self, Format, Options, Reading, encoding, file};
 use judge::{Budget, DataType, Operation, Progress, Value, Verdict};
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::{JsCast, JsValue};
-use wasm_bindgen_futures::JsFuture;
 use web_sys::Blob;
 use yew::Callback;
 
@@ -40,7 +40,10 @@ pub struct Request {
 /// What was learned about a file by reading it.
 #[derive(Clone, Serialize, Deserialize)]
 pub struct FileInfo {
-    pub format: Format,
+    /// What its format is called.
+    pub format: String,
+    /// Whether it is a test of a workload, whose verdict then comes before those of the models.
+    pub leads_with_workload: bool,
     /// The data types that have all its operations.
     pub data_types: Vec<DataType>,
     pub notes: Vec<String>,
@@ -55,35 +58,36 @@ pub enum Update {
     Progress(String, usize),
     /// Verdicts. Better ones may follow.
     Checked(Box<Case>, FileInfo),
-    Converted(Format, String),
+    /// The file, and how another checker would misread it.
+    Converted(Format, String, Vec<String>),
     Done,
     Failed(String),
 }
 
 /// Reads a text and applies the reader's changes.
-pub fn read(
-    text: &str,
-    request: &Request,
-    on_progress: &mut dyn FnMut(usize),
-) -> (Parsed, FileInfo) {
-    let mut parsed = format::read_with_progress(text, on_progress);
-    let history = &mut parsed.history;
-    history.data_type = request.data_type.unwrap_or(history.data_type);
+pub fn read(text: &str, request: &Request, on_progress: &mut dyn FnMut(usize)) -> (Case, FileInfo) {
+    let reading = format::read_with(text, &Options::default(), on_progress);
+    let label = reading.format_label().to_owned();
+    let Reading { parsed, terms, .. } = reading;
+    let leads_with_workload = terms.workload.is_some() || parsed.format != Format::Faultline;
+    let mut case = Case { lines: parsed.lines, terms: Some(terms), ..Case::whole(parsed.history) };
+    case.set_data_type(request.data_type.unwrap_or(case.history.data_type));
     if let Some(initial) = &request.initial {
-        history.initial = initial.clone();
+        case.history.initial = initial.clone();
     }
     for (index, operation) in &request.edits {
-        if let Some(slot) = history.operations.get_mut(*index) {
-            slot.clone_from(operation);
-        }
+        case.replace(*index, operation.clone());
     }
-    let data_types = DataType::ALL.iter().copied().filter(|one| one.fits(history)).collect();
-    let mistake = parsed.error.as_ref().map(|error| {
+    let data_types = DataType::ALL.iter().copied().filter(|one| one.fits(&case.history)).collect();
+    let mistake = parsed.error.map(|error| {
+        let text = encoding::normalize(text);
         let line = text.lines().nth(error.line.saturating_sub(1)).unwrap_or_default();
         (error.to_string(), line.chars().take(200).collect())
     });
-    let info = FileInfo { format: parsed.format, data_types, notes: parsed.notes.clone(), mistake };
-    (parsed, info)
+    (
+        case,
+        FileInfo { format: label, leads_with_workload, data_types, notes: parsed.notes, mistake },
+    )
 }
 
 /// On the page: starts a worker on a file.
@@ -115,28 +119,27 @@ fn tell(update: &Update) {
 
 /// In the worker: does what [`spawn`] asked for.
 pub async fn serve() {
-    let Some((bytes, request)) = receive().await else {
-        return tell(&Update::Failed("This file could not be read. Choose it again.".to_owned()));
+    let (mut case, info, request) = match receive().await {
+        Ok(received) => received,
+        Err(why) => return tell(&Update::Failed(why)),
     };
-    let (parsed, info) = read(&String::from_utf8_lossy(&bytes), &request, &mut |percent| {
-        tell(&Update::Progress(READING.to_owned(), percent));
-    });
-    drop(bytes);
     match request.convert_to {
-        Some(format) => tell(&Update::Converted(format, format::write(&parsed.history, format))),
+        Some(format) => {
+            let export = format::export(&case.history, case.workload(), format);
+            tell(&Update::Converted(format, export.text, export.warnings));
+        }
         None => {
             // A quick pass first, so that one hard model does not hold up the other verdicts.
-            let quick = QUICK_STEPS.0 + QUICK_STEPS.1 * parsed.lines.len() as u64;
+            let quick = QUICK_STEPS.0 + QUICK_STEPS.1 * case.total as u64;
             let passes: &[(u64, u64)] = if request.searches_longer {
                 &[(Budget::LARGE_STEPS * LONGER, SECONDS_PER_MODEL * LONGER)]
             } else {
                 &[(quick, SECONDS_PER_MODEL), (Budget::LARGE_STEPS, SECONDS_PER_MODEL)]
             };
             for limits in passes {
-                let case = check(&parsed, &request, *limits);
-                let is_undecided = case.is_undecided();
-                tell(&Update::Checked(Box::new(case), info.clone()));
-                if !is_undecided {
+                check(&mut case, *limits);
+                tell(&Update::Checked(Box::new(case.excerpt(&request.pinned)), info.clone()));
+                if !case.is_undecided() {
                     break;
                 }
             }
@@ -145,13 +148,21 @@ pub async fn serve() {
     tell(&Update::Done);
 }
 
-async fn receive() -> Option<(Vec<u8>, Request)> {
-    let file: Blob = worker::given("file")?.dyn_into().ok()?;
-    let buffer = JsFuture::from(file.array_buffer()).await.ok()?;
-    Some((Uint8Array::new(&buffer).to_vec(), decode(&worker::given("request")?)?))
+/// The error is a sentence.
+async fn receive() -> Result<(Case, FileInfo, Request), String> {
+    let blob = worker::given("file").and_then(|file| file.dyn_into::<Blob>().ok());
+    let request = worker::given("request").and_then(|request| decode::<Request>(&request));
+    let (blob, request) = blob.zip(request).ok_or(files::UNREADABLE)?;
+    let bytes = files::bytes(&blob).await.ok_or(files::UNREADABLE)?;
+    let decoded = file::unpack(&bytes)?;
+    let (case, mut info) = read(&decoded.text, &request, &mut |percent| {
+        tell(&Update::Progress(READING.to_owned(), percent));
+    });
+    info.notes.extend(decoded.note);
+    Ok((case, info, request))
 }
 
-fn check(parsed: &Parsed, request: &Request, (steps, seconds): (u64, u64)) -> Case {
+fn check(case: &mut Case, (steps, seconds): (u64, u64)) {
     let (mut current, mut began_ms, mut told_ms) = (None, 0.0, 0.0);
     let mut timed_out = Vec::new();
     let mut on_progress = |Progress { model, done, total, .. }| {
@@ -169,12 +180,10 @@ fn check(parsed: &Parsed, request: &Request, (steps, seconds): (u64, u64)) -> Ca
         timed_out.extend((!has_time).then_some(model));
         has_time
     };
-    let mut report =
-        judge::check(&parsed.history, &mut Budget::new(steps).with_progress(&mut on_progress));
-    for (model, verdict) in &mut report.verdicts {
+    case.check(&mut Budget::new(steps).with_progress(&mut on_progress));
+    for (model, verdict) in &mut case.report.verdicts {
         if let (Verdict::Undecided(says), true) = (verdict, timed_out.contains(model)) {
             *says = format!("Not decided within {seconds} seconds.");
         }
     }
-    Case::excerpt(&parsed.history, &parsed.lines, report, &request.pinned)
 }

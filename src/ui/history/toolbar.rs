@@ -1,16 +1,16 @@
 //! What stands above the lanes: the controls that open and save a history, and its summary.
 
-use super::case::{Case, Finding, WHOLE_MAX};
+use super::case::{Finding, WHOLE_MAX};
 use super::examples::EXAMPLES;
-use super::source::{Command, Drawer};
-use super::{HistoryPanel, Msg, button, link, send};
+use super::source::{Command, Drawer, as_text};
+use super::{HistoryPanel, Msg, button, folder, lattice, send};
 use crate::scenario::link::LINK_CHARS_COMFORTABLE;
 use crate::scenario::words::{count, thousands};
 use crate::ui::markup::{alert, note};
 use crate::ui::page;
 use crate::ui::playground::panels::copy::CopyRow;
-use judge::format::{Format, lines};
-use judge::{DataType, Model, Verdict};
+use judge::format::{self, Format, lines};
+use judge::{DataType, Model, Verdict, link};
 use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement, Url};
 use yew::prelude::*;
 
@@ -22,10 +22,10 @@ pub fn view(panel: &HistoryPanel, ctx: &Context<HistoryPanel>) -> Html {
     let is_open = |drawer| (source.drawer == Some(drawer)).to_string();
     let on_file = link.batch_callback(|event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
-        let file = input.files()?.get(0)?;
+        let found = folder::in_list(&input.files()?)?;
         // So that the same file can be chosen again.
         input.set_value("");
-        Some(Msg::Command(Command::OpenFile(file)))
+        Some(Msg::Command(Command::Open(found)))
     });
     let drawer = match source.drawer {
         Some(Drawer::Text) => editor(panel, link),
@@ -36,6 +36,7 @@ pub fn view(panel: &HistoryPanel, ctx: &Context<HistoryPanel>) -> Html {
         <div class="history-head">
             <div class="history-row">
                 <button class="btn btn-main" type="button" onclick={command(Command::ChooseFile)}>{ "Choose a file" }</button>
+                { button("Choose a folder", link, Msg::Command(Command::ChooseFolder)) }
                 <input type="file" hidden=true onchange={on_file}/>
                 <button class="btn" type="button" aria-expanded={is_open(Drawer::Text)} onclick={command(Command::Toggle(Drawer::Text))}>
                     { "Paste or edit text" }
@@ -48,6 +49,11 @@ pub fn view(panel: &HistoryPanel, ctx: &Context<HistoryPanel>) -> Html {
             { drawer }
             { mistake(panel) }
             { summary(panel, link) }
+            if let Some(info) = source.info.as_ref().filter(|info| !info.notes.is_empty()) {
+                <div class="notice" role="note" aria-label="How the file was read">
+                    <div>{ for info.notes.iter().map(|says| html! { <p>{ says.clone() }</p> }) }</div>
+                </div>
+            }
         </div>
     }
 }
@@ -80,7 +86,7 @@ fn examples(current: &'static str, link: &Scope) -> Html {
 
 fn editor(panel: &HistoryPanel, link: &Scope) -> Html {
     let case = &panel.case;
-    let printed = || (case.is_whole() && case.total > 0).then(|| lines::print(&case.history));
+    let printed = || (case.is_whole() && case.total > 0).then(|| as_text(case));
     let value = panel.source.draft.clone().or_else(printed).unwrap_or_default();
     let oninput = link.callback(|event: InputEvent| {
         Msg::Command(Command::Type(event.target_unchecked_into::<HtmlTextAreaElement>().value()))
@@ -107,9 +113,10 @@ fn share(panel: &HistoryPanel, link: &Scope) -> Html {
     if panel.case.total == 0 {
         return html! { <div class="history-drawer"><p>{ "There is nothing to share yet. Open a history first." }</p></div> };
     }
-    let model = match panel.finding {
-        Finding::Model(model) => Some(model),
-        Finding::Anomaly(_) => None,
+    let (model, workload) = match panel.finding {
+        Finding::Model(model) => (Some(model), panel.case.workload()),
+        Finding::Workload(index) => (None, panel.case.workloads.get(index).map(|(one, _)| *one)),
+        Finding::Anomaly(_) => (None, None),
     };
     let whole = panel.case.is_whole().then_some(&panel.case.history);
     let excerpt = model
@@ -127,7 +134,8 @@ fn share(panel: &HistoryPanel, link: &Scope) -> Html {
         ("contradiction-link", "A link to just the contradiction", excerpt.as_ref()),
     ] {
         let Some(history) = history else { continue };
-        let text = judge_address(&link::encode(&lines::print(history), model));
+        let text = format::export(history, workload, Format::Faultline).text;
+        let text = judge_address(&link::encode(&text, model));
         if text.len() > LINK_CHARS_COMFORTABLE {
             says += &format!(" {label} may be too long for email or chat.");
         }
@@ -139,6 +147,9 @@ fn share(panel: &HistoryPanel, link: &Scope) -> Html {
             { for rows }
             { note(says) }
             <div class="history-row"><p class="label">{ "Save as" }</p>{ for Format::ALL.iter().map(save) }</div>
+            if !panel.source.warnings.is_empty() {
+                { alert(format!("Saved as a download. {}", panel.source.warnings.join(" "))) }
+            }
         </div>
     }
 }
@@ -158,8 +169,16 @@ fn mistake(panel: &HistoryPanel) -> Html {
     html! { <div>{ alert(says + &scope) }<p class="history-line">{ line }</p></div> }
 }
 
-/// The verdict of the strongest model, and the strongest ones that hold in its place.
-fn headline(case: &Case) -> (&'static str, String, String) {
+/// The verdict of a file's workload. Otherwise that of the strongest model, and the strongest ones
+/// that hold in its place.
+fn headline(panel: &HistoryPanel) -> (&'static str, String, String) {
+    let case = &panel.case;
+    let leads = panel.source.info.as_ref().is_some_and(|info| info.leads_with_workload);
+    if let Some((workload, verdict)) = case.workloads.first().filter(|_| leads) {
+        let (sign, words) = lattice::state(Some(verdict));
+        let state = if matches!(verdict, Verdict::NotYet(_)) { "violated" } else { words };
+        return (state, format!("{sign} {}: {words}", workload.label()), String::new());
+    }
     let Some((top, verdict)) = case.report.verdicts.first() else {
         return ("", "Not checked".to_owned(), String::new());
     };
@@ -184,15 +203,15 @@ fn summary(panel: &HistoryPanel, link: &Scope) -> Html {
     let HistoryPanel { case, source, .. } = panel;
     let command = |words: &'static str, command| button(words, link, Msg::Command(command));
     let (state, title, rest) = match &source.job {
-        Some(_) if case.report.verdicts.is_empty() => ("", "Checking…".to_owned(), String::new()),
+        Some(_) if !case.is_checked() => ("", "Checking…".to_owned(), String::new()),
         None if case.total == 0 && source.file.is_none() => {
             ("", "No operations".to_owned(), String::new())
         }
-        _ => headline(case),
+        _ => headline(panel),
     };
     let action = if source.job.is_some() {
         command("Cancel", Command::Cancel)
-    } else if case.report.verdicts.is_empty() && source.file.is_some() && source.error.is_none() {
+    } else if !case.is_checked() && source.file.is_some() && source.error.is_none() {
         command("Check", Command::Check)
     } else if case.total > 0 && case.is_undecided() {
         command("Search longer", Command::SearchLonger)
@@ -210,7 +229,6 @@ fn summary(panel: &HistoryPanel, link: &Scope) -> Html {
                 }
             </div>
             { facts(panel, link) }
-            { note(source.info.as_ref().map(|info| info.notes.join(" ")).unwrap_or_default()) }
         </div>
     }
 }
@@ -222,7 +240,7 @@ fn facts(panel: &HistoryPanel, link: &Scope) -> Html {
     if let Some(info) = source.info.as_ref().filter(|_| case.total > 0) {
         let keys = count(case.history.keys.len() as u64, "key");
         let operations = count(case.total as u64, "operation");
-        words += &format!(" · {} · {operations} on {keys}", info.format.label());
+        words += &format!(" · {} · {operations} on {keys}", info.format);
     }
     if panel.shown.len() < case.total {
         words += &format!(" · showing {}", thousands(panel.shown.len() as u64));
@@ -239,7 +257,7 @@ fn facts(panel: &HistoryPanel, link: &Scope) -> Html {
                         { "Show all" }
                     </button>
                 }
-                { data_type(panel, link) }
+                if !case.models().is_empty() { { data_type(panel, link) } }
             }
         </div>
     }

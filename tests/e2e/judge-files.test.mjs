@@ -1,0 +1,136 @@
+// Other people's files in the judge's page: encodings, folders, workloads, and what the page says about reading and saving them.
+
+import assert from 'node:assert/strict';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { after } from 'node:test';
+import { gzipSync } from 'node:zlib';
+import { assertAccessible, readerTest } from './harness.mjs';
+
+const button = (page, name) => page.getByRole('button', { name, exact: true });
+const headline = (page, hasText) => page.locator('.history-headline', { hasText }).waitFor();
+const notes = (page, hasText) => page.getByRole('note', { name: 'How the file was read' }).filter({ hasText }).waitFor();
+const utf16 = (text) => Buffer.from(`\ufeff${text}`, 'utf16le');
+
+async function open(page, address = 'judge/') {
+  await page.goto(address);
+  await page.keyboard.press('Shift');
+  await page.locator('[data-live]').waitFor();
+}
+
+async function choose(page, label, files) {
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button(page, label).click()]);
+  await chooser.setFiles(files);
+}
+
+const chooseFile = (page, content) => choose(page, 'Choose a file', { name: 'history', mimeType: 'text/plain', buffer: Buffer.from(content) });
+
+/** Jepsen's events for operations that succeed one after another, each given as [process, function, value]. */
+function serial(...operations) {
+  const event = (process, type, f, value) => `{:process ${process}, :type :${type}, :f :${f}, :value ${value}}\n`;
+  return operations.map(([process, f, value]) => event(process, 'invoke', f, ['read', 'generate'].includes(f) ? 'nil' : value) + event(process, 'ok', f, value)).join('');
+}
+
+const scratch = mkdtempSync(join(tmpdir(), 'faultline-store-'));
+after(() => rmSync(scratch, { recursive: true }));
+
+readerTest('a file is read in any encoding, compressed or not, and what is not text is named', async (page) => {
+  await open(page);
+  const table = 'Run 12;;;;;\rprocess;action;key;value;called;returned\rZoë;Write;x;1;0,5;1\rB;read;x;2;2;3\r';
+  await chooseFile(page, gzipSync(utf16(table)));
+  await headline(page, 'Not linearizable');
+  await page.locator('.history-names').getByText('Zoë').waitFor();
+  await button(page, 'B: read x 2 line 4').waitFor();
+
+  await chooseFile(page, Buffer.from(table.replace('x;2', 'x;1'), 'latin1'));
+  await headline(page, '✓ Linearizable');
+  await notes(page, 'read as Latin-1');
+
+  await chooseFile(page, 'JEPSEN\0\0\0\x01');
+  await page.getByRole('alert').getByText('Use the history.edn in the same folder').waitFor();
+});
+
+readerTest('no guess and no gap in a file is shown as a pass', async (page) => {
+  await open(page);
+  await chooseFile(page, serial([0, 'read', 0]));
+  await headline(page, 'Not linearizable');
+  await notes(page, 'set the initial value to 0');
+  await page.getByLabel('Initial value').fill('0');
+  await page.keyboard.press('Enter');
+  await headline(page, '✓ Linearizable');
+
+  await chooseFile(page, serial([0, 'write', 1]).replace(':ok', ':fail'));
+  await notes(page, 'No operation succeeded');
+  await headline(page, 'Undecided');
+  assert.equal(await button(page, 'Search longer').count(), 0);
+  await assertAccessible(page, '#judge');
+
+  await chooseFile(page, `${serial([0, 'write', 1])}{:process 0, :type :invoke, :f :write}`);
+  await page.getByRole('alert').getByText('Line 3: this :write has no :value').waitFor();
+  await headline(page, 'Undecided');
+});
+
+readerTest('a workload is judged by its promise, also after an edit and in a link', async (page, { newPage }) => {
+  await open(page);
+  await chooseFile(page, serial([0, 'broadcast', 1], [1, 'read', '[]'], [1, 'read', '[1]']));
+  await headline(page, '✓ Eventually consistent set: holds');
+  await button(page, 'Linearizable: violated').waitFor();
+  await page.locator('[data-call="2"]').press('Delete');
+  await headline(page, 'Eventually consistent set: not yet');
+
+  await chooseFile(page, serial([0, 'read', '{0 60, 1 40}'], [1, 'transfer', '{:from 0, :to 1, :amount 5}'], [0, 'read', '{0 55, 1 40}']));
+  await headline(page, '✗ Bank: violated');
+  assert.equal(await page.locator('.lattice').count(), 0);
+  await assertAccessible(page, '#judge');
+  await button(page, 'Share or save').click();
+  const other = await newPage();
+  await other.goto(await page.getByLabel('A link to this history').inputValue());
+  await headline(other, '✗ Bank: violated');
+
+  await chooseFile(page, serial(...Array.from({ length: 900 }, (_, id) => [id % 3, 'generate', id === 800 ? 700 : id])));
+  await headline(page, '✗ Unique IDs: violated');
+  await button(page, '2: read x 700 line 1,601').waitFor();
+});
+
+readerTest('the latest history is found in a store folder, dropped or chosen', async (page) => {
+  for (const [path, text] of Object.entries({
+    'store/kv/20260301T1000/history.edn': serial([0, 'write', 1]),
+    'store/kv/20260302T1000/history.edn': serial([0, 'write', 1], [1, 'read', 2]),
+    'store/kv/20260302T1000/independent/0/history.edn': serial([0, 'write', 1]),
+    'store/kv/20260302T1000/node-logs/n0.log': 'started',
+  })) {
+    mkdirSync(dirname(join(scratch, path)), { recursive: true });
+    writeFileSync(join(scratch, path), text);
+  }
+  await open(page);
+  const session = await page.context().newCDPSession(page);
+  const data = { items: [], files: [join(scratch, 'store')], dragOperationsMask: 1 };
+  for (const type of ['dragEnter', 'dragOver', 'drop']) await session.send('Input.dispatchDragEvent', { type, x: 400, y: 300, data });
+  await page.getByText('store/kv/20260302T1000/history.edn (the latest of 2 runs) · Jepsen history.edn · 2 operations').waitFor();
+
+  await choose(page, 'Choose a folder', join(scratch, 'store/kv/20260301T1000'));
+  await headline(page, '✓ Linearizable');
+  await choose(page, 'Choose a folder', join(scratch, 'store/kv/20260302T1000/node-logs'));
+  await page.getByRole('alert').getByText('This folder holds no history').waitFor();
+});
+
+readerTest('saving a file that its checker would misread says so', async (page) => {
+  await open(page);
+  await chooseFile(page, 'A: write x 1 @ 0..10\nA: write y 2 @ 20..30\nB: read x 0 @ 40..50');
+  await page.getByText('3 operations on 2 keys').waitFor();
+  await button(page, 'Share or save').click();
+  await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: /Porcupine/ }).click()]);
+  await page.getByRole('alert').getByText('skips lines with a key').waitFor();
+  await Promise.all([page.waitForEvent('download'), button(page, 'CSV').click()]);
+  await page.getByRole('alert').waitFor({ state: 'detached' });
+});
+
+readerTest('a file of progress opens after an editor has saved it as UTF-16', async (page) => {
+  await page.goto('./');
+  const buffer = utf16(readFileSync(new URL('../golden/progress-file-v1.json', import.meta.url), 'utf8'));
+  await page.keyboard.press('Shift');
+  await page.getByRole('heading', { name: 'Your progress' }).waitFor();
+  await page.getByLabel('A file of progress').setInputFiles({ name: 'progress.json', mimeType: 'application/json', buffer });
+  await page.locator('.progress-news').getByText(/^Loaded: \d+ things were new/).waitFor();
+});
