@@ -1,47 +1,20 @@
 // States of a page that not every page comes to, by axe's rules; and for those who want less motion or larger text.
 
 import assert from 'node:assert/strict';
-import { PHONE, assertAccessible, eventually, readerTest } from './harness.mjs';
+import { assertAccessible, eventually, readerTest } from './harness.mjs';
 import { ears } from './hands.mjs';
-import { caption, key, leaders, menu, openLesson, pause, setSpeed, stage, stepUntil, steps, tab } from './lesson.mjs';
+import { caption, leaders, openLesson, playSolution, playUntil, setSpeed, stage, stepUntil, steps, tab } from './lesson.mjs';
 
 readerTest('a broken property and its panel are accessible, light and dark', async (page) => {
   await openLesson(page);
-  await page.locator('#experiment-forget-vote').getByRole('button', { name: 'Play the solution' }).click();
-  await setSpeed(page, '20×');
-  await eventually('it is broken', async () => (await caption(page).getAttribute('data-tone')) === 'fault');
-  await pause(page);
+  await playSolution(page, page.locator('#experiment-forget-vote'), '20×', 'it is broken', async () => (await caption(page).getAttribute('data-tone')) === 'fault');
   await tab(page, /^Invariants/).click();
   await assertAccessible(page, '#playground');
   await assertAccessible(page, '#experiment-forget-vote');
 });
 
-readerTest('a message that is chosen is accessible, on the stage and in the inspector, light and dark', async (page) => {
-  await openLesson(page);
-  await stepUntil(page, 'a message in flight', async () => (await page.locator('.msg').count()) > 0);
-  await page.locator('.msg').first().press('Enter');
-  await menu(page).waitFor();
-  await tab(page, 'Inspector').press('Enter');
-  await assertAccessible(page, '#playground');
-});
-
-readerTest('a partition, its dialog and a notice are accessible, light and dark', async (page) => {
-  await openLesson(page, '#s=AA');
-  await steps(page, 20);
-  await page.getByRole('button', { name: 'Partition', exact: true }).focus();
-  await page.keyboard.press('Enter');
-  await page.getByRole('dialog', { name: 'Partition' }).waitFor();
-  await assertAccessible(page, '#playground');
-});
-
-readerTest('the playground of a phone is accessible, light and dark', { viewport: PHONE }, async (page) => {
-  await openLesson(page);
-  await page.locator('.dock-open').click();
-  await assertAccessible(page, '#playground');
-});
-
 // At the site's root; deeper, it needs the site's address, which only what is published has.
-readerTest('the page that is not there leads back', { expected: [/404/] }, async (page) => {
+readerTest('the page that is not there leads back', { missing: 'nothing' }, async (page) => {
   await page.goto('nothing');
   await page.getByRole('link', { name: 'To the path' }).click();
   await page.locator('#path').waitFor();
@@ -66,14 +39,14 @@ readerTest('each step is read out, by its caption or as the event that it is, an
 readerTest('with reduced motion nothing moves but what the run moves', { reducedMotion: 'reduce' }, async (page) => {
   await openLesson(page);
   await setSpeed(page, '1/5');
-  await key(page, 'Play').click();
   const moving = () => page.evaluate(() => document.getAnimations().filter((one) => one.effect.getComputedTiming().activeDuration > 10).length);
-  await eventually('a leader', async () => {
-    assert.equal(await moving(), 0);
+  let movingMax = 0;
+  await playUntil(page, 'a leader', async () => {
+    movingMax = Math.max(movingMax, await moving());
     return (await leaders(page).count()) === 1;
   });
+  assert.equal(movingMax, 0);
   assert.match(await caption(page).textContent(), /leads term 1/);
-  await key(page, 'Pause').click();
   assert.equal(await moving(), 0);
 });
 

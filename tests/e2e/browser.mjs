@@ -22,14 +22,5 @@ export const FLAGS = [
   '--disable-sync',
   '--disable-dev-shm-usage',
   `--disable-features=${DISABLED_FEATURES.join(',')}`,
-  '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1',
+  '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE faultline.localhost',
 ];
-
-/**
- * Runs in the page. After 16 ms of work, Yew yields with `setTimeout(…, 0)`. On a busy machine, a test's next step would land in that
- * gap and see a half-updated page. Resuming at once makes the page behave as it does on a fast machine.
- */
-export function renderWithoutYielding() {
-  const later = window.setTimeout.bind(window);
-  window.setTimeout = (work, ms, ...rest) => (ms === 0 && new Error().stack.includes('wasm-function') ? queueMicrotask(work) : later(work, ms, ...rest));
-}

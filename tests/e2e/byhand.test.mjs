@@ -38,7 +38,7 @@ async function keepOpen(page) {
   }
 }
 
-readerTest('the adversary keeps both values open for twenty deliveries by what the page says of them', { timeout: 300_000 }, async (page) => {
+readerTest('the adversary keeps both values open for twenty deliveries by what the page says of them', async (page) => {
   await openLesson(page, '', LESSON);
   assert.equal(await tab(page, 'Configurations').getAttribute('aria-selected'), 'true', 'the page opens with what is worked in');
   await setUp(page, 'adversary');

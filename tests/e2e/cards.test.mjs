@@ -1,8 +1,9 @@
 // An experiment's card: the settings that it needs, its checklist, and its search.
 
 import assert from 'node:assert/strict';
+import { playFramesUntil, withFramesHeld } from './frames.mjs';
 import { assertAccessible, eventually, readerTest } from './harness.mjs';
-import { choose, key, menu, messages, node, openLesson, setSpeed, stepUntil, tab } from './lesson.mjs';
+import { choose, isThere, key, menu, messages, node, openLesson, setSpeed, stepUntil, tab } from './lesson.mjs';
 
 async function setUp(page, id) {
   const card = page.locator(`#experiment-${id}`);
@@ -67,7 +68,7 @@ readerTest('a card has the network setting that it needs, and the playground sho
   const latency = card.getByRole('group', { name: 'the link 0→1' }).getByRole('textbox', { name: 'Latency' });
   await latency.fill('225');
   await latency.press('Enter');
-  await stepUntil(page, 'the goal', () => page.locator('#playground[data-reached]').count());
+  await stepUntil(page, 'the goal', () => isThere(page.locator('#playground[data-reached]')));
   await setUp(page, 'uneven-links');
   assert.equal(await page.locator('#playground[data-reached]').count(), 0);
 });
@@ -86,9 +87,11 @@ readerTest('cutting the only link counts as a partition, and a request resumes o
   };
   await write();
   await card.getByText('The run is paused').waitFor();
-  await key(page, 'Play').click();
-  await write();
-  await key(page, 'Pause').waitFor();
-  await setSpeed(page, '20×');
-  await card.getByText('Missed the moment?').waitFor();
+  await withFramesHeld(page, async () => {
+    await key(page, 'Play').click();
+    await write();
+    await key(page, 'Pause').waitFor();
+    await setSpeed(page, '20×');
+    await playFramesUntil(page, 'the moment is missed', () => card.getByText('Missed the moment?').isVisible());
+  });
 });

@@ -1,8 +1,9 @@
 // What a reader does to compare: two runs side by side with one difference, and one run beside a thousand. Knows one lesson.
 
 import assert from 'node:assert/strict';
-import { PHONE, assertAccessible, eventually, readerTest, shoot } from './harness.mjs';
-import { assertFocused, key, linkOf, now, openLesson, setSpeed, stepCount, steps, tab } from './lesson.mjs';
+import { withFramesHeld } from './frames.mjs';
+import { PHONE, assertAccessible, eventually, eventuallyIs, readerTest, shoot } from './harness.mjs';
+import { assertFocused, key, linkOf, now, openLesson, pause, playUntil, setSpeed, stepCount, steps, tab } from './lesson.mjs';
 
 const here = (page) => page.locator('.pg-body > .pg-stage svg.stage');
 const there = (page) => page.locator('.there svg.stage');
@@ -13,15 +14,17 @@ const begin = (page) => page.locator('#compare-go');
 const states = (svg) => svg.locator('.node').evaluateAll((all) => all.map((one) => one.getAttribute('aria-label')).sort());
 const spread = (page) => page.locator('.spread');
 const bars = (page) => page.locator('.spread-button');
-const over = (page) => eventually('the thousand are over', async () => (await page.locator('#thousand-go').textContent()) === 'Play 1,000 runs', 60_000);
+const thousand = (page) => page.locator('section[aria-labelledby=compare-thousand] [role=status]');
+const over = (page) => eventuallyIs('the thousand are over', () => thousand(page).textContent(), /: 1,000 runs\./);
 const overflow = (page) => page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
 const twins = (page) => page.evaluate(() => [...document.querySelectorAll('[id]')].map((one) => one.id).filter((id, at, all) => all.indexOf(id) !== at));
 
 /** A node forgets its vote, because votes are not on disk; and the same run with votes on disk beside it. */
 async function forget(page) {
-  await page.locator('#experiment-forget-vote').getByRole('button', { name: 'Play the solution' }).click();
-  const pause = key(page, 'Pause');
-  if (await pause.count()) await pause.click();
+  await withFramesHeld(page, async () => {
+    await page.locator('#experiment-forget-vote').getByRole('button', { name: 'Play the solution' }).click();
+    await pause(page);
+  });
   await tab(page, 'Compare').click();
   await difference(page).selectOption({ label: 'Votes are on disk: on' });
   await begin(page).click();
@@ -31,10 +34,7 @@ async function forget(page) {
 /** Plays on until `probe()` is true, and stops. */
 async function playOn(page, what, probe) {
   await setSpeed(page, 'real time');
-  await key(page, 'Play').click();
-  await eventually(what, probe, 30_000);
-  const pause = key(page, 'Pause');
-  if (await pause.count()) await pause.click();
+  await playUntil(page, what, probe);
 }
 
 readerTest('a rule switched off in one of two runs: they part, it is said where, and only one breaks', async (page) => {
@@ -114,7 +114,7 @@ readerTest('a thousand runs come to an end, say where this one lies, and a bar o
   await tab(page, 'Compare').click();
   await page.locator('#thousand-go').click();
   await over(page);
-  const says = await page.locator('section[aria-labelledby=compare-thousand] [role=status]').textContent();
+  const says = await thousand(page).textContent();
   assert.match(says, /Time until leader elected: 1,000 runs\./);
   assert.match(says, /Median 400\.0 ms, p99 831\.6 ms/);
   assert.match(says, /This run: 363\.0 ms, slower than 8% of them\./);
@@ -137,10 +137,9 @@ readerTest('runs that never come to it are counted in words, and the counting ca
   await tab(page, 'Compare').click();
   await page.locator('#thousand-figure').selectOption({ label: 'Time until “Election safety” breaks' });
   await page.locator('#thousand-go').click();
-  await eventually('some are counted', async () => /: [1-9][\d,]* runs? so far\./.test(await page.locator('.thousand-what').textContent()), 30_000);
+  await eventually('some are counted', async () => /: [1-9][\d,]* runs? so far\./.test(await page.locator('.thousand-what').textContent()));
   await page.locator('#thousand-go').click();
-  const stopped = page.locator('section[aria-labelledby=compare-thousand] [role=status]');
-  await eventually('it has stopped', async () => /never got there within 60\.000 s|had not got there after 20,000 events/.test(await stopped.textContent()));
+  await eventually('it has stopped', async () => /never got there within 60\.000 s|had not got there after 20,000 events/.test(await thousand(page).textContent()));
   assert.equal(await spread(page).count(), 0);
 });
 

@@ -1,10 +1,11 @@
-// The whole of the first lesson without a pointer: each of its experiments reached by one's own hand, its questions answered and a run sent,
-// once with the keyboard alone and once by the names and roles of the accessibility tree alone.
+// A lesson without a pointer: its experiments reached by one's own hand, its questions answered and a run sent, once with the keyboard
+// alone and once by the names and roles of the accessibility tree alone.
 
 import assert from 'node:assert/strict';
-import { eventually, openReader, readerTest } from './harness.mjs';
+import { playFramesUntil, withFramesHeld } from './frames.mjs';
+import { eventually, eventuallyIs, openReader, readerTest } from './harness.mjs';
 import { ears, keyboard, names } from './hands.mjs';
-import { caption, key, leaders, menu, node, notice, now, picture, stage, tab, time } from './lesson.mjs';
+import { caption, isThere, key, leaders, live, menu, messages, node, notice, now, picture, stage, tab } from './lesson.mjs';
 
 /** Keys that an experiment may take, from the one before to its goal. Most take about 60. */
 const KEYS_MAX = 160;
@@ -13,6 +14,8 @@ const TITLES = [
   'Elect a leader that missed two writes', 'Vote twice', 'Let the search find it', 'Nothing left to find', 'The deaf candidate', 'The deaf leader',
   'One broken link', 'The same cut, in Bully', 'Break the ring', 'The leader that slept', 'Repair six broken logs', 'Lose a committed entry',
 ];
+/** The first experiments, which between them use every kind of control that the others use. */
+const BY_KEYBOARD = TITLES.slice(0, TITLES.indexOf('Let the search find it') + 1);
 /** The right answer of each question. */
 const ANSWERS = [
   /^Yes, with the votes of all three that are left/, /^It cannot reach a majority, so it cannot commit/,
@@ -67,21 +70,25 @@ function deeds(page, hand) {
       const speed = page.getByRole('combobox', { name: 'Speed', exact: true });
       // A run that was found by a search plays at its own.
       if ((await speed.evaluate((one) => one.selectedOptions[0].text)) !== '5×') await hand.select(speed, '5×');
-      await hand.press(key(page, 'Play'));
-      await eventually(what, async () => {
-        if (await probe()) return true;
-        if (await key(page, 'Play').count()) await hand.press(key(page, 'Play'));
-        return false;
-      }, 40_000);
-      // It is one button; a violation may stop time just before it is pressed, and then it is pressed again.
-      const toggle = time(page).getByRole('button', { name: /^(?:Play|Pause)$/ });
-      while (await key(page, 'Pause').count()) await hand.press(toggle);
+      await withFramesHeld(page, async () => {
+        await hand.press(key(page, 'Play'));
+        await playFramesUntil(page, what, async () => {
+          if (await probe()) return true;
+          if (await isThere(page.locator('.keys [aria-label=Play]'))) await hand.press(key(page, 'Play'));
+          return false;
+        });
+        if (await isThere(key(page, 'Pause'))) await hand.press(key(page, 'Pause'));
+      });
     },
-    playUntilSaid: (title, words) => deeds.playUntil(`${title}: ${words}`, async () => words.test(await status(title).textContent())),
+    async playUntilSaid(title, words) {
+      // Finding an element by its role is too slow to do in each frame.
+      const said = await status(title).elementHandle();
+      await deeds.playUntil(`${title}: ${words}`, async () => words.test(await said.textContent()));
+    },
     playToGoal: (title) => deeds.playUntilSaid(title, /^Reached/),
     async search(title) {
       await hand.press(page.getByRole('button', { name: 'Search', exact: true }).and(page.locator('#explore-go')));
-      await eventually(`${title}: the verdict`, async () => /^Reached/.test(await status(title).textContent()), 90_000);
+      await eventually(`${title}: the verdict`, async () => /^Reached/.test(await status(title).textContent()));
     },
   };
   return deeds;
@@ -131,7 +138,9 @@ const EXPERIMENTS = {
     await heal();
     await on(4, 'Restart');
     await on(4, /^Time out now/);
-    await playUntil('its requests are refused', async () => true);
+    const asking = messages(page, /^Message from 4 to \d: RequestVote/);
+    assert.ok(await isThere(asking), 'node 4 asks for votes');
+    await playUntil('its requests have arrived', async () => !(await isThere(asking)));
     await on(4, /^Time out now/);
     await playToGoal(title);
   },
@@ -187,11 +196,11 @@ const EXPERIMENTS = {
   },
 };
 
-/** All of the experiments, with what `each` makes of every one of them. */
-async function experiments(page, hand, each) {
+/** The experiments of these titles, with what `each` makes of every one of them. */
+async function experiments(page, hand, titles, each) {
   assert.deepEqual(await page.getByRole('region').getByRole('heading', { level: 3 }).allTextContents(), TITLES);
   const does = deeds(page, hand);
-  for (const title of TITLES) {
+  for (const title of titles) {
     await hand.toText();
     await does.setUp(title);
     await EXPERIMENTS[title](page, does, title, hand);
@@ -223,42 +232,44 @@ async function share(page, reader, hand) {
   const somebody = await openReader();
   try {
     await somebody.page.goto(link);
-    await eventually('the same picture', async () => assert.deepEqual(await picture(somebody.page), await picture(page)));
+    await eventuallyIs('the same picture', () => picture(somebody.page), await picture(page));
     assert.equal(await notice(somebody.page).count(), 0);
   } finally {
     await somebody.close();
   }
 }
 
-readerTest('lesson 8 is done whole with the keyboard alone, from the home page to a link that is sent', { timeout: 600_000 }, async (page, reader) => {
+readerTest('lesson 8 is done with the keyboard alone, from the home page to a link that is sent', async (page, reader) => {
   await reader.context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const hand = keyboard(page);
   let pressed = 0;
   await page.goto('');
   await hand.follow(page.getByRole('link', { name: 'Leader election', exact: true }).first());
-  await page.locator('#tab-log').waitFor();
+  await page.waitForURL(/08-leader-election/);
+  await live(page);
   await hand.follow(page.getByRole('link', { name: 'Skip to the text' }));
   // The first way over is by the first experiment.
   await hand.toPlayground(card(page, TITLES[0]));
-  await experiments(page, hand, async (title) => {
+  await experiments(page, hand, BY_KEYBOARD, async (title) => {
     assert.ok(hand.keys.pressed - pressed <= KEYS_MAX, `“${title}” takes ${hand.keys.pressed - pressed} keys`);
     pressed = hand.keys.pressed;
   });
   await hand.toText();
+  for (const title of TITLES.slice(BY_KEYBOARD.length)) await hand.go(card(page, title).getByRole('button', { name: /^Set it up/ }));
   await questions(page, hand, async () => hand.settled('after an answer'));
   // Forward lie the references and the links to other lessons. The last experiment's link skips them.
   await hand.toPlayground(card(page, TITLES.at(-1)));
   await share(page, reader, hand);
 });
 
-readerTest('lesson 8 is done whole by names and roles alone, and what happens is read out', { timeout: 600_000 }, async (page, reader) => {
+readerTest('lesson 8 is done whole by names and roles alone, and what happens is read out', async (page, reader) => {
   await reader.context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const heard = await ears(page);
   const hand = names(page);
   let said = '';
   await page.goto('lessons/08-leader-election/');
-  await page.locator('#tab-log').waitFor();
-  await experiments(page, hand, async (title) => {
+  await live(page);
+  await experiments(page, hand, TITLES, async () => {
     await heard.hear(/^Reached/);
     // What the eye reads between stage and diagram; what stands there still is not read out again.
     const words = (await caption(page).getByRole('status').textContent()).trim();

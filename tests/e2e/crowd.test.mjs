@@ -1,14 +1,14 @@
 // The stage of a thousand nodes, by mouse and by keyboard.
 
 import assert from 'node:assert/strict';
-import { assertAccessible, eventually, readerTest } from './harness.mjs';
-import { key, linkOf, menu, openLesson, scrubber } from './lesson.mjs';
+import { assertAccessible, eventuallyIs, readerTest } from './harness.mjs';
+import { linkOf, menu, openLesson, scrubber, steps } from './lesson.mjs';
 
 const GOSSIP = 'lessons/14-gossip/';
 const crowd = (page) => page.getByRole('listbox', { name: /^The cluster: 1,000 nodes/ });
 const counts = (page) => page.getByRole('group', { name: 'Nodes by role' }).getByRole('button');
 const press = (page, name) => page.locator('.pg-stage').getByRole('button', { name, exact: true }).click();
-const hasCounts = (page, words) => eventually(`${words}`, async () => assert.deepEqual(await counts(page).allTextContents(), words));
+const hasCounts = (page, words) => eventuallyIs(`${words}`, () => counts(page).allTextContents(), words);
 const pixels = (page) => page.locator('.crowd canvas').last().evaluate((canvas) => canvas.toDataURL());
 
 readerTest('30% of a crowd crash, and the counts are the same after a rewind and from a link', async (page, reader) => {
@@ -18,9 +18,7 @@ readerTest('30% of a crowd crash, and the counts are the same after a rewind and
   await press(page, 'Crash 30%');
   await counts(page).getByText('300 crashed').waitFor();
   assert.notEqual(await pixels(page), before);
-  await key(page, 'Step').evaluate(async (step) => {
-    for (let done = 0; done < 10; done += 1) await step.click();
-  });
+  await steps(page, 10);
   const [after, link] = [await counts(page).allTextContents(), await linkOf(page)];
 
   await scrubber(page).fill('50000');

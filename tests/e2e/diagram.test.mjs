@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { PHONE, assertAccessible, readerTest } from './harness.mjs';
-import { key, now, openLesson, stepUntil, tab } from './lesson.mjs';
+import { isThere, now, openLesson, stepUntil, tab } from './lesson.mjs';
 
 const CLOCKS = 'lessons/11-vector-clocks/';
 const SNAPSHOTS = 'lessons/15-distributed-snapshots/';
@@ -58,7 +58,7 @@ readerTest('two events are before, after, or concurrent, and selecting them leav
 
 readerTest("the run's cut grows, and a drawn cut is judged", async (page) => {
   await openLesson(page, '', SNAPSHOTS);
-  await stepUntil(page, 'an inconsistent cut', () => diagram(page).getByText('snapshot 1: inconsistent').count());
+  await stepUntil(page, 'an inconsistent cut', () => isThere(diagram(page).getByText('snapshot 1: inconsistent')));
   assert.equal(await page.locator('.cut-backward .arrow').count(), 1);
 
   await page.getByRole('link', { name: 'three payments' }).click();
@@ -85,7 +85,6 @@ readerTest("the run's cut grows, and a drawn cut is judged", async (page) => {
 
 readerTest('a finger compares events and moves a cut', { viewport: PHONE, hasTouch: true }, async (page) => {
   await openRun(page, SNAPSHOTS, 'three payments');
-  await key(page, 'Play').waitFor();
   await page.locator('.dock-open').tap();
   await cutButton(page).tap({ trial: true });
   await diagram(page).scrollIntoViewIfNeeded();

@@ -90,7 +90,7 @@ readerTest('typing is deeds of the run: it rewinds, it replaces what is selected
   await eventually('the link has it', async () => (await texts(other))[0] === 'Zoë 🍞');
 });
 
-readerTest('documents are accessible, light and dark, and no wider than a phone', { viewport: PHONE, timeout: 120_000 }, async (page) => {
+readerTest('documents are accessible, light and dark, and no wider than a phone', { viewport: PHONE }, async (page) => {
   await openLesson(page, '', LESSON);
   const playground = page.locator('#playground');
   while ((await playground.getAttribute('data-dock')) !== 'full') await page.locator('.dock-open').click();

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { assertAccessible, eventually, home, readerTest } from './harness.mjs';
 import { linkText } from './links.mjs';
-import { LESSON, key, leaders, linkOf, notice, now, openLesson, picture, stage, stepCount, steps } from './lesson.mjs';
+import { LESSON, key, leaders, linkOf, live, notice, now, openLesson, picture, stage, stepCount, steps } from './lesson.mjs';
 
 readerTest('an embedded run is the playground alone, at its moment, and plays', async (page) => {
   await openLesson(page, `?embed#s=${linkText({ atUs: 900_000 })}`);
@@ -62,7 +62,7 @@ readerTest('a scenario file that is dropped on the text or on the stage opens', 
   const file = `faultline:${link.split('#s=')[1]}\n`;
   for (const target of [stage(page), page.locator('.prose > p').first()]) {
     await page.reload();
-    await page.locator('#playground[data-live]').waitFor({ state: 'attached' });
+    await live(page);
     assert.equal(await stepCount(page), start);
     await drop(page, target, 'run.faultline', file);
     await eventually('the run', async () => (await stepCount(page)) === start + 20);

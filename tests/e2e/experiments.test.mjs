@@ -1,8 +1,9 @@
 // What a reader does in the text of a lesson: experiments with bets and goals, solutions, questions. And what stays afterwards.
 
 import assert from 'node:assert/strict';
-import { eventually, readerTest } from './harness.mjs';
-import { caption, choose, key, leaders, messages, node, now, openLesson, playUntil, setSpeed, stepUntil } from './lesson.mjs';
+import { playFramesUntil, withFramesHeld } from './frames.mjs';
+import { eventually, eventuallyIs, readerTest } from './harness.mjs';
+import { caption, choose, key, leaders, live, messages, node, now, openLesson, playUntil, setSpeed, stepUntil } from './lesson.mjs';
 
 const card = (page, id) => page.locator(`#experiment-${id}`);
 const progress = (page, id) => card(page, id).getAttribute('data-progress');
@@ -30,7 +31,7 @@ readerTest('an experiment asks for a bet, sees its goal reached, says who won, a
   assert.equal(await crash.locator('.bet-verdict').textContent(), 'You lost this bet. Rewind and see why.');
 
   await page.reload();
-  await page.locator('#playground[data-whole]').waitFor({ state: 'attached' });
+  await live(page);
   assert.equal(await progress(page, 'crash'), 'reached');
   assert.ok(await bets(page, 'crash').first().isChecked());
   assert.equal(await where(page, 'crash').textContent(), 'You have reached this goal.');
@@ -62,14 +63,16 @@ readerTest('two votes taken away by clicking the messages reach the goal of thei
 readerTest('a solution plays and reaches the goal, but not for the reader', async (page) => {
   await openLesson(page);
   const two = card(page, 'two-leaders');
-  await two.getByRole('button', { name: 'Play the solution' }).click();
-  await eventually('it plays by itself', async () => (await where(page, 'two-leaders').textContent()) === 'The solution is playing.');
-  await setSpeed(page, 'real time');
-  await eventually('the goal', async () => /^The solution reached the goal at 1\.\d{3} s\. Your turn\.$/.test(await where(page, 'two-leaders').textContent()));
+  await withFramesHeld(page, async () => {
+    await two.getByRole('button', { name: 'Play the solution' }).click();
+    await eventuallyIs('it plays by itself', () => where(page, 'two-leaders').textContent(), 'The solution is playing.');
+    await setSpeed(page, 'real time');
+    await playFramesUntil(page, 'the goal', async () => /^The solution reached the goal at 1\.\d{3} s\. Your turn\.$/.test(await where(page, 'two-leaders').textContent()));
+  });
   assert.equal(await leaders(page).count(), 2);
   assert.notEqual(await progress(page, 'two-leaders'), 'reached');
   await page.reload();
-  await page.locator('#playground[data-live]').waitFor({ state: 'attached' });
+  await live(page);
   assert.equal(await progress(page, 'two-leaders'), 'new');
 });
 
@@ -109,7 +112,7 @@ readerTest('a right answer is marked as right, and offers no run', async (page) 
   assert.ok(await question.locator('details').getByText(/^It may notice nothing/).isVisible());
   assert.equal(await question.getByRole('button', { name: 'Open the run that shows why' }).count(), 0);
   await page.reload();
-  await page.locator('#playground[data-whole]').waitFor({ state: 'attached' });
+  await live(page);
   assert.equal(await question.locator('.choice[data-verdict=right]').count(), 1, 'it is remembered');
 });
 
@@ -141,11 +144,11 @@ readerTest('the caption of a deposed leader stays in view under the routine ones
   await stepUntil(page, 'a later caption', async () => (await page.locator('.caption .caption-earlier', { hasText: 'step down, despite its majority' }).count()) === 1, 100);
 });
 
-readerTest('two tabs of one lesson keep each other’s progress', async (page, { context }) => {
-  const other = await context.newPage();
+readerTest('two tabs of one lesson keep each other’s progress', async (page, { newPage }) => {
+  const other = await newPage();
   for (const each of [page, other]) await openLesson(each);
   await bets(other, 'crash').first().check();
-  await eventually('it is stored', () => page.evaluate(() => localStorage.getItem('faultline.progress.08-leader-election')));
+  await eventually('it is stored', () => page.evaluate(() => /"crash":0/.test(localStorage.getItem('faultline.progress.08-leader-election'))));
   await bets(page, 'lose-votes').first().check();
   await openLesson(page);
   for (const id of ['crash', 'lose-votes']) assert.ok(await bets(page, id).first().isChecked(), id);

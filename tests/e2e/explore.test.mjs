@@ -1,12 +1,13 @@
 // What a reader does with the Explorer: asks, waits or does not, and plays what was found. Knows one lesson.
 
 import assert from 'node:assert/strict';
-import { assertAccessible, eventually, readerTest, shoot } from './harness.mjs';
+import { playFramesUntil, realFrames, withFramesHeld } from './frames.mjs';
+import { assertAccessible, eventually, eventuallyIs, readerTest, shoot } from './harness.mjs';
 import { key, linkOf, openLesson, stepCount, tab } from './lesson.mjs';
 
 const go = (page) => page.locator('#explore-go');
 const answer = (page) => page.locator('.explore-answer [role=status]');
-const answered = (page, words, waitMs) => eventually(`the answer ${words}`, async () => words.test(await answer(page).textContent()), waitMs);
+const answered = (page, words) => eventuallyIs('the answer', () => answer(page).textContent(), words);
 const figure = async (page, name) => {
   const row = page.locator('.explore-far dl > div', { hasText: name }).locator('dd');
   return Number((await row.textContent()).replace(/[^\d]/g, ''));
@@ -20,13 +21,21 @@ async function setUp(page, id) {
   await page.locator('.explore').waitFor();
 }
 
+/** Opens the run that was found, in which all holds at first, and plays it until an invariant breaks. */
+function playFound(page) {
+  return withFramesHeld(page, async () => {
+    await page.locator('#explore-open').click();
+    await eventuallyIs('all holds at first', () => violated(page), '5 hold');
+    await playFramesUntil(page, 'it breaks', async () => (await violated(page)) === '1 violated', 10);
+  });
+}
+
 readerTest('a search finds what breaks, and what it found plays, rewinds and is a link', async (page, { newPage }) => {
   await openLesson(page);
   await card(page, 'search-double-vote').getByRole('button', { name: 'Search' }).click();
   await answered(page, /^Found: “Election safety” breaks in 6 steps\. No run is shorter\.$/);
   await eventually('the experiment is reached', async () => (await card(page, 'search-double-vote').getAttribute('data-progress')) === 'reached');
-  await page.locator('#explore-open').click();
-  await eventually('it breaks', async () => (await violated(page)) === '1 violated', 30_000);
+  await playFound(page);
   await key(page, 'Play').waitFor();
   // Back by the two last votes, and on again: it breaks at the same step.
   const broken = await stepCount(page);
@@ -45,45 +54,28 @@ readerTest('with its rules on the space is exhausted, twice in a row, and leavin
     await go(page).click();
     await tab(page, 'Settings').click();
     await tab(page, /^Explore/).click();
-    await answered(page, /^Exhausted: all 67,169 states were visited\./, 60_000);
+    await answered(page, /^Exhausted: all 67,169 states were visited\./);
   }
   await eventually('the experiment is reached', async () => (await card(page, 'search-exhausted').getAttribute('data-progress')) === 'reached');
   await assertAccessible(page, '.pg-tabs');
   await shoot(page, 'explore-exhausted');
 });
 
-readerTest('while a large search runs the page draws its frames, and it can be stopped and begun again', { timeout: 300_000 }, async (page) => {
+readerTest('while a large search runs the page draws its frames, and it can be stopped and begun again', async (page) => {
   await openLesson(page);
   await tab(page, 'Explore').click();
   await page.locator('.explore-may > summary').click();
   await knob(page, /^Timeouts/).selectOption('4');
   await go(page).click();
   await eventually('it has begun', async () => (await figure(page, 'distinct states')) > 0);
-  const frames = page.evaluate(
-    () =>
-      new Promise((resolve) => {
-        const times = [];
-        const next = (time) => {
-          times.push(time);
-          if (time - times[0] < 1_500) requestAnimationFrame(next);
-          else resolve(times.slice(1).map((one, index) => one - times[index]));
-        };
-        requestAnimationFrame(next);
-      }),
-  );
-  const gaps = (await frames).sort((a, b) => a - b);
-  // Told and not judged: another machine is slower. But a page that waited for the search would draw nothing at all.
-  const [median, p99] = [gaps[Math.floor(gaps.length / 2)], gaps[Math.floor(gaps.length * 0.99)]];
-  const states = await figure(page, 'distinct states');
-  const began = Date.now();
+  // A page that waited for the search would draw nothing until it is over.
+  await realFrames(page, 10);
   await go(page).click();
   await answered(page, /^Stopped after [\d,]+ states\./);
-  console.log(`frames: ${gaps.length}, median ${median.toFixed(1)} ms, 99% ${p99.toFixed(1)} ms; stopped in ${Date.now() - began} ms after ${states} states`);
-  assert.ok(gaps.length > 10, `only ${gaps.length} frames in a second and a half`);
-  // It can begin again.
   await go(page).click();
-  await eventually('it has begun again', async () => (await figure(page, 'distinct states')) > 0);
+  await eventually('it has begun again', async () => !/^Stopped/.test(await answer(page).textContent()) && (await figure(page, 'distinct states')) > 0);
   await go(page).click();
+  await answered(page, /^Stopped after/);
 });
 
 readerTest('the states of a search can be walked over, by mouse and by key, and each is a moment of a run', async (page) => {
@@ -113,21 +105,19 @@ readerTest('random runs find what breaks, and say how short they became', async 
   await page.locator('.explore-may > summary').click();
   await knob(page, /^How/).selectOption({ label: 'random runs, then shrunk' });
   await go(page).click();
-  await answered(page, /^Found: “Election safety” breaks in 6 steps\. No run is shorter\.$/, 60_000);
-  assert.match(await page.locator('.explore').textContent(), /Found after \d+ random runs?, with \d+ steps, and shrunk to 6 steps\./);
+  await eventuallyIs('it is shrunk', () => page.locator('.explore').textContent(), /Found after \d+ random runs?, with \d+ steps, and shrunk to 6 steps\./);
+  await answered(page, /^Found: “Election safety” breaks in 6 steps\. No run is shorter\.$/);
 });
 
-readerTest("a reader's own failure is shrunk to what mattered, which breaks it too", { timeout: 120_000 }, async (page) => {
+readerTest("a reader's own failure is shrunk to what mattered, which breaks it too", async (page) => {
   await openLesson(page);
   await card(page, 'search-double-vote').getByRole('button', { name: 'Search' }).click();
   await answered(page, /^Found: /);
-  await page.locator('#explore-open').click();
-  await eventually('it breaks', async () => (await violated(page)) === '1 violated', 30_000);
+  await playFound(page);
   await tab(page, /^Invariants/).click();
   await page.getByRole('button', { name: /mattered/ }).click();
-  await answered(page, /^\d+ of the \d+ actions in this run mattered\.$/, 60_000);
+  await answered(page, /^\d+ of the \d+ actions in this run mattered\.$/);
   const [left, of] = (await answer(page).textContent()).match(/\d+/g).map(Number);
   assert.ok(left > 0 && left <= of, `${left} of ${of}`);
-  await page.locator('#explore-open').click();
-  await eventually('what is left breaks it', async () => (await violated(page)) === '1 violated', 30_000);
+  await playFound(page);
 });

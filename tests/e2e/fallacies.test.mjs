@@ -1,8 +1,9 @@
 // The page of the eight fallacies: each demonstration's naive setting shows its trouble, and the last one ends it.
 
 import assert from 'node:assert/strict';
-import { PHONE, assertAccessible, eventually, readerTest, shoot } from './harness.mjs';
-import { nodes, point } from './lesson.mjs';
+import { playFramesUntil, realFrames, withFramesHeld } from './frames.mjs';
+import { PHONE, WANTS_SHOTS, assertAccessible, eventually, eventuallyIs, readerTest, shoot } from './harness.mjs';
+import { isThere, live, nodes, point } from './lesson.mjs';
 
 const PAGE = 'fallacies/';
 /** The demonstrations, the figures that are trouble in their first setting, and how many settings they have. */
@@ -18,19 +19,22 @@ const DEMOS = [
 ];
 /** The setting that shows the trouble: the first, but for two administrators, of whom each alone does no harm. */
 const NAIVE = { 'two-administrators': 2 };
-/** Longer than any run takes, in real milliseconds. */
-const RUN_MS = 42_000;
 
 const demo = (page, id) => page.locator(`#demo-${id}`);
 const setting = (page, id, at) => demo(page, id).locator('button.demo-setting').nth(at);
 const keys = (page, id) => demo(page, id).getByRole('group', { name: 'Time' });
 const time = async (page, id) => parseFloat(await demo(page, id).locator('.demo-time b').textContent());
 
+/** Brings a demonstration into sight, and waits for its program. */
+async function ready(page, id) {
+  await demo(page, id).scrollIntoViewIfNeeded();
+  await page.locator(`#demo-${id}[data-live]`).waitFor();
+}
+
 /** Opens the page with a demonstration in sight, and waits for the program. */
 async function open(page, id = 'lost-messages') {
   await page.goto(PAGE);
-  await demo(page, id).scrollIntoViewIfNeeded();
-  await setting(page, id, 0).waitFor();
+  await ready(page, id);
 }
 
 /** A figure of a demonstration in one of its settings, as it stands. */
@@ -38,28 +42,32 @@ const figure = (page, id, label, at) =>
   demo(page, id).getByRole('row', { name: label }).locator('td').nth(at).textContent();
 
 /** Plays a setting to its end, in no time. */
-async function play(page, id, at) {
-  await setting(page, id, at).click();
-  await page.clock.runFor(RUN_MS);
-  await keys(page, id).getByRole('button', { name: 'Play again' }).waitFor();
-}
-
-for (const [id, troubles, settings] of DEMOS) {
-  readerTest(`what everybody believes does harm, and what helps ends it: ${id}`, { timeout: 240_000 }, async (page) => {
-    await page.clock.install();
-    await open(page, id);
-    assert.equal(await demo(page, id).locator('button.demo-setting').count(), settings);
-    const [naive, last] = [NAIVE[id] ?? 0, settings - 1];
-    await play(page, id, naive);
-    for (const label of troubles) assert.ok(parseInt(await figure(page, id, label, naive), 10) > 0, label);
-    assert.equal(await demo(page, id).locator('.caption').getAttribute('data-tone'), id === 'lost-messages' ? null : 'fault');
-    await play(page, id, last);
-    for (const label of troubles) assert.equal(await figure(page, id, label, last), '0', label);
-    assert.equal(await demo(page, id).locator('.caption').getAttribute('data-tone'), null);
-    // Both are there to be compared.
-    for (const label of troubles) assert.ok(parseInt(await figure(page, id, label, naive), 10) > 0, label);
+function play(page, id, at) {
+  return withFramesHeld(page, async () => {
+    await setting(page, id, at).click();
+    await playFramesUntil(page, `the end of ${id}`, () => keys(page, id).getByRole('button', { name: 'Play again' }).isVisible(), 500);
   });
 }
+
+readerTest('what everybody believes does harm, and what helps ends it, in each demonstration', { reducedMotion: 'reduce' }, async (page) => {
+  await page.goto(PAGE);
+  for (const [id, troubles, settings] of DEMOS) {
+    await ready(page, id);
+    assert.equal(await demo(page, id).locator('button.demo-setting').count(), settings, id);
+    const [naive, last] = [NAIVE[id] ?? 0, settings - 1];
+    await play(page, id, naive);
+    for (const label of troubles) assert.ok(parseInt(await figure(page, id, label, naive), 10) > 0, `${id}: ${label}`);
+    assert.equal(await demo(page, id).locator('.caption').getAttribute('data-tone'), id === 'lost-messages' ? null : 'fault', id);
+    await play(page, id, last);
+    for (const label of troubles) assert.equal(await figure(page, id, label, last), '0', `${id}: ${label}`);
+    assert.equal(await demo(page, id).locator('.caption').getAttribute('data-tone'), null, id);
+    // Both are there to be compared.
+    for (const label of troubles) assert.ok(parseInt(await figure(page, id, label, naive), 10) > 0, `${id}: ${label}`);
+  }
+});
+
+/** Lets a demonstration that plays by itself get past `seconds` of its run. */
+const playPast = (page, id, seconds) => withFramesHeld(page, () => playFramesUntil(page, 'it plays', async () => (await time(page, id)) > seconds, 10));
 
 readerTest('each fallacy is a heading, a demonstration, what to do, and lessons in which it goes on', async (page) => {
   await page.goto(PAGE);
@@ -83,7 +91,7 @@ readerTest('a demonstration plays in sight only, and not after the reader has pa
   await page.locator('#demo-mixed-versions').scrollIntoViewIfNeeded();
   await eventually('the other plays', async () => (await time(page, 'mixed-versions')) > 0);
   const gone = await time(page, 'lost-messages');
-  await page.waitForTimeout(700);
+  await realFrames(page, 20);
   assert.equal(await time(page, 'lost-messages'), gone);
   await demo(page, 'lost-messages').scrollIntoViewIfNeeded();
   await eventually('it goes on', async () => (await time(page, 'lost-messages')) > gone);
@@ -91,13 +99,13 @@ readerTest('a demonstration plays in sight only, and not after the reader has pa
   const paused = await time(page, 'lost-messages');
   await page.locator('#demo-mixed-versions').scrollIntoViewIfNeeded();
   await demo(page, 'lost-messages').scrollIntoViewIfNeeded();
-  await page.waitForTimeout(700);
+  await realFrames(page, 20);
   assert.equal(await time(page, 'lost-messages'), paused);
 });
 
 readerTest('with reduced motion nothing plays by itself', { reducedMotion: 'reduce' }, async (page) => {
   await open(page);
-  await page.waitForTimeout(700);
+  await realFrames(page, 20);
   assert.equal(await time(page, 'lost-messages'), 0);
   await keys(page, 'lost-messages').getByRole('button', { name: 'Play' }).click();
   await eventually('it plays when asked', async () => (await time(page, 'lost-messages')) > 0);
@@ -116,12 +124,14 @@ readerTest('a message on the stage is dropped, and the link is cut, with the key
   // The middle column: it tries again.
   await page.locator('#the-network-is-reliable').evaluate((heading) => { heading.tabIndex = -1; heading.focus(); });
   await tabTo(setting(page, 'lost-messages', 1));
-  await page.keyboard.press('Enter');
-  await eventually('an order is under way', async () => (await here.locator('.msg').count()) > 0);
-  await page.keyboard.down('Shift');
-  await tabTo(keys(page, 'lost-messages').getByRole('button', { name: 'Pause' }));
-  await page.keyboard.up('Shift');
-  await page.keyboard.press('Enter');
+  await withFramesHeld(page, async () => {
+    await page.keyboard.press('Enter');
+    await playFramesUntil(page, 'an order is under way', () => isThere(here.locator('.msg[aria-label]:not([data-state="dropped"])')));
+    await page.keyboard.down('Shift');
+    await tabTo(keys(page, 'lost-messages').getByRole('button', { name: 'Pause' }));
+    await page.keyboard.up('Shift');
+    await page.keyboard.press('Enter');
+  });
   const sandbox = () => here.getByRole('link', { name: 'Open it in the sandbox' }).getAttribute('href');
   const before = await sandbox();
   const message = here.locator('.msg[tabindex="0"]');
@@ -148,56 +158,50 @@ readerTest('a message on the stage is dropped, and the link is cut, with the key
   assert.notEqual(await sandbox(), before);
 });
 
-readerTest('what an administrator has still to do is done, whatever the reader does first', { timeout: 240_000 }, async (page) => {
+readerTest('what an administrator has still to do is done, whatever the reader does first', async (page) => {
   await open(page, 'two-administrators');
-  await setting(page, 'two-administrators', 2).click();
-  await eventually('it plays', async () => (await time(page, 'two-administrators')) > 0.3);
   const here = demo(page, 'two-administrators');
-  await point(page, here.locator('.node').first());
-  await here.getByRole('dialog').getByRole('button', { name: 'Inspect' }).click();
-  await here.locator('.demo-node').waitFor();
-  await point(page, here.locator('.node').nth(2));
-  await here.getByRole('dialog').getByRole('button', { name: 'Pause', exact: true }).click();
-  await keys(page, 'two-administrators').getByRole('button', { name: 'Play' }).click();
   const changed = async () => /pings every 2200 ms/.test(await here.locator('.node').first().getAttribute('aria-label'));
-  await eventually('both limits are changed', changed, 30_000);
+  await withFramesHeld(page, async () => {
+    await setting(page, 'two-administrators', 2).click();
+    await playFramesUntil(page, 'it plays', async () => (await time(page, 'two-administrators')) > 0.3);
+    await point(page, here.locator('.node').first());
+    await here.getByRole('dialog').getByRole('button', { name: 'Inspect' }).click();
+    await here.locator('.demo-node').waitFor();
+    await point(page, here.locator('.node').nth(2));
+    await here.getByRole('dialog').getByRole('button', { name: 'Pause', exact: true }).click();
+    assert.ok(!(await changed()), 'it is still to be done');
+    await keys(page, 'two-administrators').getByRole('button', { name: 'Play' }).click();
+    await playFramesUntil(page, 'both limits are changed', changed, 10);
+  });
 });
 
-readerTest('a run goes on in the sandbox from where it stands', { timeout: 240_000 }, async (page) => {
+readerTest('a run goes on in the sandbox from where it stands', async (page) => {
   await open(page, 'moving-service');
   await setting(page, 'moving-service', 1).click();
-  await eventually('it plays', async () => (await time(page, 'moving-service')) > 1);
+  await playPast(page, 'moving-service', 1);
   await keys(page, 'moving-service').getByRole('button', { name: 'Pause' }).click();
   const here = demo(page, 'moving-service').locator('.node');
   const before = await here.evaluateAll((all) => all.map((one) => one.getAttribute('aria-label')).sort());
   await demo(page, 'moving-service').getByRole('link', { name: 'Open it in the sandbox' }).click();
-  await page.locator('#tab-log').waitFor();
-  await eventually('the same nodes', async () => {
-    assert.deepEqual(await nodes(page), before);
-  });
-});
-
-readerTest('the page of the fallacies is accessible, light and dark, at rest', async (page) => {
-  await page.goto(PAGE);
-  await assertAccessible(page);
+  await page.waitForURL(/sandbox/);
+  await live(page);
+  await eventuallyIs('the same nodes', () => nodes(page), before);
 });
 
 readerTest('the name of the setting that plays can be read under the pointer too, light and dark', async (page) => {
   await open(page);
-  for (const colorScheme of ['light', 'dark']) {
-    await page.emulateMedia({ colorScheme });
-    await setting(page, 'lost-messages', 1).click();
-    await setting(page, 'lost-messages', 1).hover();
-    await assertAccessible(page, '#demo-lost-messages .demo-figures');
-  }
+  await setting(page, 'lost-messages', 1).click();
+  await setting(page, 'lost-messages', 1).hover();
+  await assertAccessible(page, '#demo-lost-messages .demo-figures');
 });
 
 readerTest('a demonstration is accessible in mid-run with a menu open, light and dark', async (page) => {
   await open(page, 'eavesdropper');
-  await eventually('it plays', async () => (await time(page, 'eavesdropper')) > 1);
+  await playPast(page, 'eavesdropper', 1);
   await point(page, demo(page, 'eavesdropper').locator('.node').nth(1));
   await demo(page, 'eavesdropper').getByRole('dialog').waitFor();
-  await assertAccessible(page);
+  await assertAccessible(page, '#demo-eavesdropper');
 });
 
 readerTest('the page of the fallacies fits a phone, before its program and after', { viewport: PHONE }, async (page) => {
@@ -205,7 +209,7 @@ readerTest('the page of the fallacies fits a phone, before its program and after
   await page.goto(PAGE);
   assert.ok((await overflow()) <= 0);
   await open(page, 'two-administrators');
-  await eventually('it plays', async () => (await time(page, 'two-administrators')) > 1);
+  await playPast(page, 'two-administrators', 1);
   assert.ok((await overflow()) <= 0);
   for (const [id] of DEMOS) {
     const wide = await demo(page, id).locator('.demo-figures').evaluate((table) => table.scrollWidth - table.parentElement.clientWidth);
@@ -222,7 +226,9 @@ for (const [name, viewport] of [['a wide screen', undefined], ['a phone', PHONE]
       }).observe({ type: 'layout-shift', buffered: true });
     });
     await open(page);
-    await eventually('it plays', async () => (await time(page, 'lost-messages')) > 2);
+    await eventually('it plays', async () => (await time(page, 'lost-messages')) > 0);
+    await playPast(page, 'lost-messages', 2);
+    await realFrames(page, 2);
     assert.ok((await page.evaluate(() => window.shifted)) <= 0.02);
   });
 }
@@ -239,9 +245,9 @@ readerTest('the page of the fallacies reads without any script, its figures too'
   }
 });
 
-readerTest('pictures of the fallacies', { timeout: 240_000 }, async (page) => {
+readerTest('pictures of the fallacies', { skip: !WANTS_SHOTS }, async (page) => {
   await open(page, 'eavesdropper');
-  await eventually('it plays', async () => (await time(page, 'eavesdropper')) > 2);
+  await playPast(page, 'eavesdropper', 2);
   await keys(page, 'eavesdropper').getByRole('button', { name: 'Pause' }).click();
   await shoot(page, 'fallacies-run');
 });

@@ -33,7 +33,8 @@ export function keyboard(page) {
 
   /** Where what is wanted lies: here, in the same row as what has the focus, or before or behind it. */
   const way = (element) =>
-    element.evaluate((wanted) => {
+    element.evaluate(async (wanted) => {
+      await window.rendered();
       if (!wanted.isConnected) return 'gone';
       const here = document.activeElement;
       if (here === wanted) return 'here';
@@ -61,6 +62,7 @@ export function keyboard(page) {
 
   return {
     keys,
+    go,
     press,
     /** Goes where a link leads. */
     async follow(link) {
@@ -192,6 +194,7 @@ export async function ears(page) {
       await eventually(`“${what}” is read out`, async () => {
         const heard = await page.evaluate(() => window.heard);
         assert.ok(heard.some((words) => (what instanceof RegExp ? what.test(words) : words === what)), heard.slice(-12).join(' | '));
+        return true;
       });
     },
     forget: () => page.evaluate(() => void window.heard.splice(0)),

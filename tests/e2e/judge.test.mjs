@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { assertAccessible, readerTest } from './harness.mjs';
-import { setSpeed } from './lesson.mjs';
+import { playSolution } from './lesson.mjs';
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const verdict = (page, words) => button(page, words).waitFor();
@@ -11,7 +11,6 @@ const bar = (page, words) => page.locator(`.call[aria-label^="${words}"]`);
 
 async function open(page, address = 'judge/') {
   await page.goto(address);
-  await page.keyboard.press('Shift');
   await page.locator('[data-live]').waitFor();
 }
 
@@ -188,9 +187,8 @@ readerTest('in a lesson, a drag reaches the goal, and the readers load only for 
 
 readerTest('a lock’s run is replayed for its history, and a run without one says why', async (page) => {
   await open(page, 'lessons/09-distributed-locking/');
-  await page.getByRole('button', { name: 'Play the solution' }).first().click();
-  await setSpeed(page, '5×');
-  await page.getByText(/reached the goal/).first().waitFor();
+  const experiment = page.locator('.experiment').first();
+  await playSolution(page, experiment, '5×', 'the goal', () => experiment.getByText(/reached the goal/).isVisible());
   await page.getByRole('tab', { name: 'Share' }).click();
   assert.match(await save(page, 'Jepsen history.edn'), /:type :ok.*:f :cas/);
 
@@ -202,9 +200,7 @@ readerTest('a lock’s run is replayed for its history, and a run without one sa
 readerTest('a lesson without a history panel exports its clients’ operations too', async (page) => {
   await open(page, 'lessons/08-leader-election/');
   const experiment = page.getByRole('region', { name: 'Write to both', exact: true });
-  await experiment.getByRole('button', { name: 'Play the solution' }).click();
-  await setSpeed(page, '5×');
-  await experiment.getByText(/reached the goal/).waitFor();
+  await playSolution(page, experiment, '5×', 'the goal', () => experiment.getByText(/reached the goal/).isVisible());
   await page.getByRole('tab', { name: 'Share' }).click();
   assert.match(await save(page, 'Jepsen history.edn'), /:type :ok.*:f :write/);
 });

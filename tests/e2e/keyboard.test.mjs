@@ -1,9 +1,10 @@
 // The whole of the playground by keyboard alone. The focus is never lost, and no single letter does anything.
 
 import assert from 'node:assert/strict';
+import { yesOrNo } from './eventually.mjs';
 import { eventually, readerTest } from './harness.mjs';
 import {
-  assertFocused, caption, key, leaders, menu, node, notice, now, openLesson, pause, picture, scrubber, setSpeed, stage, stepCount, tab, termsOf, time,
+  assertFocused, caption, key, leaders, menu, node, notice, now, openLesson, picture, playSolution, scrubber, stage, stepCount, tab, termsOf, time,
 } from './lesson.mjs';
 
 const TABS_MAX = 400;
@@ -22,7 +23,7 @@ const isFocused = (locator) => locator.evaluate((element) => element === documen
 /** Presses Enter until `probe()` is true: on the Step key, mostly. */
 async function enterUntil(page, what, probe, most = 120) {
   for (let pressed = 0; pressed < most; pressed += 1) {
-    if (await probe()) return;
+    if (yesOrNo(what, await probe())) return;
     await page.keyboard.press('Enter');
   }
   throw new Error(`never: ${what}`);
@@ -39,7 +40,7 @@ readerTest('from the top of the page, Tab comes to the text, to the playground, 
   assert.ok(await page.locator('.tab[aria-selected=true]').evaluate((element) => element.matches(':focus-visible')));
 });
 
-readerTest('a reader with a keyboard plays, pauses, steps, crashes a node, drops a message, scrubs and shares', { timeout: 180_000 }, async (page) => {
+readerTest('a reader with a keyboard plays, pauses, steps, crashes a node, drops a message, scrubs and shares', async (page) => {
   await openLesson(page);
   await page.locator('#algorithm').focus();
 
@@ -122,7 +123,9 @@ readerTest('a reader with a keyboard plays, pauses, steps, crashes a node, drops
   await tabTo(page, page.locator('.tab[aria-selected=true]'));
   await page.keyboard.press('End');
   assert.ok(await isFocused(tab(page, 'Share')));
-  await tabTo(page, page.getByRole('button', { name: 'Copy the link' }));
+  const copy = page.getByRole('button', { name: 'Copy the link' });
+  await copy.waitFor();
+  await tabTo(page, copy);
   await page.keyboard.press('Enter');
   await page.locator('.panel').getByText(/^Copied\.$|copy it by hand/).waitFor();
   await assertFocused(page, 'after copying');
@@ -175,7 +178,7 @@ readerTest('no letter is a shortcut, wherever the focus is', async (page) => {
   const places = [page.locator('.dock ~ .pg-body .pg-title button'), page.locator('.node[tabindex="0"]'), scrubber(page), key(page, 'Step'), page.locator('.tab[aria-selected=true]'), page.locator('.panel')];
   for (const place of places) {
     await place.first().focus();
-    for (const letter of 'abcdefghijklmnopqrstuvwxyz0123456789?/.,'.split('')) await page.keyboard.press(letter);
+    await page.keyboard.type('abcdefghijklmnopqrstuvwxyz0123456789?/.,');
     assert.deepEqual(await picture(page), before, `at ${place}`);
     assert.equal(await menu(page).count(), 0);
     assert.equal(await key(page, 'Play').count(), 1, 'time stands still');
@@ -213,10 +216,7 @@ readerTest('a button that goes with what it did leaves the focus in the playgrou
   };
   await press(notice(page).getByRole('button', { name: 'Close this message' }));
 
-  await page.locator('#experiment-forget-vote').getByRole('button', { name: 'Play the solution' }).press('Enter');
-  await setSpeed(page, '20×');
-  await eventually('it is broken', async () => (await caption(page).getAttribute('data-tone')) === 'fault');
-  await pause(page);
+  await playSolution(page, page.locator('#experiment-forget-vote'), '20×', 'it is broken', async () => (await caption(page).getAttribute('data-tone')) === 'fault');
   await key(page, 'Step').press('Enter');
   await press(page.getByRole('button', { name: 'First violation' }));
 

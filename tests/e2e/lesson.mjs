@@ -1,28 +1,19 @@
 // What a reader does on the page of a lesson, by the names that the page gives to things. Knows one lesson, and no test.
 
 import assert from 'node:assert/strict';
-import { eventually } from './eventually.mjs';
+import { yesOrNo } from './eventually.mjs';
+import { playFramesUntil, withFramesHeld } from './frames.mjs';
 
 export const LESSON = 'lessons/08-leader-election/';
 
-/** Opens a lesson, with what follows its address, and waits for the playground. Where it is docked, a key starts it. */
+/** Opens a lesson, with what follows its address, and waits for the playground. */
 export async function openLesson(page, rest = '', lesson = LESSON) {
-  await beginLesson(page, rest, lesson);
-  await touch(page);
-}
-
-/** Opens a lesson and does nothing in its playground: the program is there as far as the page needs it. */
-export async function beginLesson(page, rest = '', lesson = LESSON) {
   await page.goto(lesson + rest);
-  await page.keyboard.press('Shift');
-  await page.locator('#playground[data-live]').waitFor({ state: 'attached' });
+  await live(page);
 }
 
-/** As a pointer that comes to the playground does: brings the rest of its program, and waits for it. */
-export async function touch(page) {
-  await page.locator('#playground').dispatchEvent('pointerenter');
-  await page.locator('#playground[data-whole]').waitFor({ state: 'attached' });
-}
+/** Waits for the program. The prerendered playground has the same controls, so seeing one of them proves nothing. */
+export const live = (page) => page.locator('#playground[data-live]').waitFor({ state: 'attached' });
 
 export const stage = (page) => page.locator('svg.stage');
 export const node = (page, id) => stage(page).getByRole('button', { name: new RegExp(`^Node ${id},`) });
@@ -37,6 +28,7 @@ export const caption = (page) => page.locator('.caption');
 export const notice = (page) => page.locator('.pg-notice');
 export const tab = (page, name) => page.getByRole('tab', { name });
 
+export const isThere = async (locator) => (await locator.count()) > 0;
 /** The number of a node, by its element. */
 export const idOf = async (element) => Number(/^Node (\d+),/.exec(await element.getAttribute('aria-label'))[1]);
 /** What a screen reader hears of each node, in order: "Node 0, leader, term 1". */
@@ -84,11 +76,23 @@ export async function setSpeed(page, label) {
   await page.getByLabel('Speed', { exact: true }).selectOption({ label });
 }
 
-/** Plays until `probe()` is true, and stops. */
-export async function playUntil(page, what, probe) {
-  await key(page, 'Play').click();
-  await eventually(what, probe, 30_000);
-  await pause(page);
+/** Plays in virtual frames until `probe()` is true, and stops. */
+export function playUntil(page, what, probe) {
+  return withFramesHeld(page, async () => {
+    await key(page, 'Play').click();
+    await playFramesUntil(page, what, probe);
+    await pause(page);
+  });
+}
+
+/** Plays the solution in an experiment's card in virtual frames, at that speed, until `probe()` is true, and stops. */
+export function playSolution(page, card, speed, what, probe) {
+  return withFramesHeld(page, async () => {
+    await card.getByRole('button', { name: 'Play the solution' }).click();
+    await setSpeed(page, speed);
+    await playFramesUntil(page, what, probe);
+    await pause(page);
+  });
 }
 
 /** Stops time, if it has not stopped by itself. */
@@ -100,21 +104,22 @@ export async function pause(page) {
 
 /** Plays one event at a time, so that a run is the same however fast the machine is, until `probe()` is true. */
 export async function stepUntil(page, what, probe, stepsMax = 300) {
+  const button = await key(page, 'Step').elementHandle();
   for (let done = 0; done < stepsMax; done += 1) {
-    if (await probe()) return;
-    await key(page, 'Step').click();
+    if (yesOrNo(what, await probe())) return;
+    // As in `steps`, only the first press uses the mouse.
+    await (done === 0 ? button.click() : button.evaluate((one) => one.click()));
   }
   throw new Error(`never in ${stepsMax} steps: ${what}`);
 }
 
 /** Presses Step `count` times. Only the first press uses the mouse, because Playwright waits several frames before each click. */
 export async function steps(page, count) {
-  if (count === 0) return;
   await key(page, 'Step').click();
   await key(page, 'Step').evaluate(async (button, left) => {
     for (; left > 0; left -= 1) {
       button.click();
-      await new Promise((resolve) => setTimeout(resolve));
+      await window.rendered();
     }
   }, count - 1);
 }

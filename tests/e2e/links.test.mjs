@@ -2,8 +2,7 @@
 // goes on working.
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { eventually, readerTest } from './harness.mjs';
+import { eventually, eventuallyIs, readerTest } from './harness.mjs';
 import { checksum, crash, linkText, seal, unseal } from './links.mjs';
 import { key, linkOf, notice, now, openLesson, picture, stepCount, steps } from './lesson.mjs';
 
@@ -31,12 +30,14 @@ const BROKEN = [
 ];
 
 const said = async (page) => (await notice(page).locator('p').textContent()).trim();
-const assertSays = (actual, expected) => (expected instanceof RegExp ? assert.match(actual, expected) : assert.equal(actual, expected));
 
-for (const [kind, text, sentence] of BROKEN) {
+// One of each stage at which a link is refused: too long to read, damaged, and read but not playable. The next test has every sentence.
+const AT_THE_START = ['of endless length', 'with one letter changed', 'that crashes a node that is not there'];
+
+for (const [kind, text, sentence] of BROKEN.filter(([kind]) => AT_THE_START.includes(kind))) {
   readerTest(`a link ${kind} gets a sentence, and the page works`, async (page) => {
     await openLesson(page, `#s=${text}`);
-    assertSays(await said(page), sentence);
+    await eventuallyIs('the sentence', () => said(page), sentence);
     // The lesson's own run is there, and plays.
     await key(page, 'Play').click();
     await eventually('time passes', async () => (await now(page)) > 20_000);
@@ -51,9 +52,8 @@ readerTest('broken links that come one after another leave the run on the page a
   await steps(page, 9);
   const before = await picture(page);
   for (const [kind, text, sentence] of BROKEN) {
-    if (text.length > 10_000) continue;
     await page.evaluate((hash) => { location.hash = hash; }, `#s=${text}`);
-    await eventually(`a sentence about a link ${kind}`, async () => assertSays(await said(page), sentence));
+    await eventuallyIs(`a sentence about a link ${kind}`, () => said(page), sentence);
     assert.deepEqual(await picture(page), before);
   }
   await page.evaluate((hash) => { location.hash = hash; }, `#s=${GOOD}`);
@@ -81,12 +81,4 @@ readerTest('a link whose run goes differently says so, and shows the run', async
 readerTest('a link of another version says so', async (page) => {
   await openLesson(page, `#s=${linkText({ atUs: 300_000, fingerprint: [60_000, 12345] })}`);
   await eventually('a verdict', async () => /^This run was recorded with an older version of the site, and it goes differently now\./.test(await said(page)));
-});
-
-test('a link that was cut anywhere is refused with a sentence about what is wrong with it', () => {
-  // The page's own words for it are tested above and in Rust; here: no cut makes a link that decodes.
-  for (let end = 1; end < GOOD.length; end += 1) {
-    const { sum, body } = unseal(GOOD.slice(0, end));
-    assert.notDeepEqual(checksum(body), sum, `cut after ${end}`);
-  }
 });

@@ -2,34 +2,25 @@
 // Two builds are made of dist/ (builds.mjs). A stopped server is no connection.
 
 import assert from 'node:assert/strict';
-import { after, before, test } from 'node:test';
-import { chromium } from 'playwright-core';
-import { CHROMIUM, FLAGS, renderWithoutYielding } from './browser.mjs';
+import { before, test } from 'node:test';
 import { MARK, build, openHost } from './builds.mjs';
-import { eventually, shoot } from './harness.mjs';
-import { key, now } from './lesson.mjs';
+import { TEST_MS_MAX, eventually, eventuallyIs, openProfile, shoot } from './harness.mjs';
+import { key, live, now } from './lesson.mjs';
 
 const LESSON = 'lessons/08-leader-election/';
 const HOST = 'faultline.localhost';
 
-let browser;
 let folders;
 
-before(async () => {
-  const rules = FLAGS.map((flag) => (flag.startsWith('--host-resolver-rules') ? `${flag}, EXCLUDE ${HOST}` : flag));
-  browser = await chromium.launch({ executablePath: CHROMIUM, args: rules });
+before(() => {
   folders = { A: build('A'), B: build('B') };
 });
 
-after(() => browser?.close());
-
 /** A test with a host that shows build A, and a reader whose browser keeps what it is given. */
 function offlineTest(name, body, { host: at = HOST, ...settings } = {}) {
-  test(name, { timeout: 150_000 }, async () => {
+  test(name, { timeout: TEST_MS_MAX }, async () => {
     const host = await openHost(at, folders);
-    const context = await browser.newContext({ baseURL: host.url, viewport: { width: 1440, height: 900 }, ...settings });
-    context.setDefaultTimeout(15_000);
-    await context.addInitScript(renderWithoutYielding);
+    const context = await openProfile({ baseURL: host.url, ...settings });
     try {
       await body(await context.newPage(), { context, host });
     } finally {
@@ -51,6 +42,7 @@ async function visit(page, address = LESSON) {
 async function plays(page) {
   // Behind another page time stands still.
   await page.bringToFront();
+  await live(page);
   const from = await now(page);
   await key(page, 'Play').click();
   await eventually('time passes', async () => (await now(page)) > from + 10_000);
@@ -58,8 +50,9 @@ async function plays(page) {
 }
 async function searches(page) {
   await page.bringToFront();
+  await live(page);
   await page.locator('#experiment-search-double-vote').getByRole('button', { name: 'Search' }).click();
-  await eventually('an answer', async () => /^Found:/.test(await page.locator('.explore-answer [role=status]').textContent()), 30_000);
+  await eventually('an answer', async () => /^Found:/.test(await page.locator('.explore-answer [role=status]').textContent()));
 }
 
 /** The build that this page is of, after asking again for each marked file that it has loaded: all must be of the same. */
@@ -77,6 +70,20 @@ async function servedOf(page) {
 }
 const shownBuild = async (page) => MARK.exec(await page.content())?.[1];
 
+/** Reloads by `ask` until the page is of build B. The page waits only five seconds for its worker, which a busy machine may exceed. */
+async function renew(page, ask) {
+  for (let tries = 0; (await shownBuild(page)) !== 'B'; tries += 1) {
+    assert.ok(tries < 5, 'the new version never comes');
+    await Promise.all([page.waitForEvent('load'), ask()]);
+  }
+}
+
+async function renewByNote(page) {
+  await note(page).waitFor();
+  // If the new worker took over just after the page gave up, there is no note, and a plain reload is enough.
+  await renew(page, () => note(page).waitFor({ timeout: 10_000 }).then(() => note(page).getByRole('button', { name: 'Reload' }).click(), () => page.reload()));
+}
+
 /** The caches of versions that this browser has. */
 const versions = (page) => page.evaluate(async () => (await caches.keys()).filter((name) => !name.endsWith(' wanted')));
 
@@ -90,7 +97,7 @@ offlineTest('after its first visit a lesson works offline, with its search, and 
   await searches(page);
   assert.equal(await servedOf(page), 'A');
   await page.goto(`${LESSON.slice(0, -1)}?embed`);
-  await key(page, 'Play').waitFor();
+  await live(page);
   assert.equal(new URL(page.url()).search, '?embed');
   await page.goto('');
   assert.ok(await page.locator('#path').isVisible());
@@ -105,7 +112,6 @@ offlineTest('after its first visit the judge checks a file offline', async (page
   await says(page, /and 1 of \d+ playgrounds/);
   await host.stop();
   await page.reload();
-  await page.keyboard.press('Shift');
   await page.locator('#judge[data-live] [type=file]').setInputFiles({ name: 'one.txt', mimeType: 'text/plain', buffer: Buffer.from('A: write x 1 @ 0..5') });
   await page.getByRole('button', { name: 'Linearizable: holds' }).waitFor();
 });
@@ -115,7 +121,6 @@ offlineTest('a lesson that was not visited reads offline, and says what its play
   await says(page, /and 0 of \d+ playgrounds/);
   await host.stop();
   await page.goto(LESSON);
-  await page.keyboard.press('Shift');
   assert.ok(await page.getByText('A candidate with votes from a majority becomes the leader').isVisible());
   await eventually('a sentence', async () => /^Its program could not be loaded \(.+\)\. Check the connection\.$/.test(await cause(page).textContent()));
 });
@@ -140,7 +145,7 @@ offlineTest('a new version comes whole, when no page of the old one is open', as
     await second.waitForTimeout(300);
     await second.goto(LESSON);
     return (await shownBuild(second)) === 'B';
-  }, 40_000);
+  });
   await plays(second);
   assert.equal(await servedOf(second), 'B');
   await eventually('the old version is gone', async () => (await versions(second)).length === 1);
@@ -156,19 +161,10 @@ offlineTest('a reader who asks has the new version at once, and another open pag
   await visit(page);
   const second = await context.newPage();
   await second.goto(LESSON);
-  await key(second, 'Play').waitFor();
+  await live(second);
   host.show('B');
   await second.evaluate(async () => (await navigator.serviceWorker.ready).update());
-  // A worker that is busy for longer than the page waits is asked again, as the note is there again.
-  let asked = 0;
-  await eventually('the new version', async () => {
-    if (Date.now() - asked > 8_000 && (await note(page).isVisible())) {
-      asked = Date.now();
-      await note(page).getByRole('button', { name: 'Reload' }).click();
-    }
-    // Nothing is fetched meanwhile: a worker that answers requests does not hand over.
-    return (await shownBuild(page)) === 'B';
-  }, 40_000);
+  await renewByNote(page);
   await plays(page);
   assert.equal(await servedOf(page), 'B');
   // The other has searched nothing so far: what it loads now is of its own version, which the host no longer has.
@@ -181,34 +177,36 @@ offlineTest('a reader who asks has the new version at once, and another open pag
 
 /** A page of A is open whose program is not there yet, and the host shows B: what the reader sees, and what a reload does. */
 async function outdated(page) {
+  await renew(page, async () => {
+    await page.keyboard.press('Shift');
+    await eventuallyIs('a sentence', () => cause(page).textContent(), /^A new version of the site is available/);
+    await page.locator('#panic').getByRole('button', { name: 'Reload', exact: true }).click();
+  });
   await page.keyboard.press('Shift');
-  await eventually('a sentence', async () => /^A new version of the site is available/.test(await cause(page).textContent()));
-  await page.locator('#panic').getByRole('button', { name: 'Reload', exact: true }).click();
-  await eventually('the new version', async () => (await shownBuild(page)) === 'B');
-  await page.waitForLoadState();
-  await page.keyboard.press('Shift');
-  await page.locator('#playground[data-live]').waitFor({ state: 'attached' });
+  await live(page);
   assert.equal(await servedOf(page), 'B');
 }
-// On a phone the program starts at the first touch or key.
-const PHONE = { width: 360, height: 740 };
+/** With Save-Data the program starts at the first touch or key, so the host can change before it does. */
+const saveData = (page) => page.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));
 
 offlineTest('a page whose program the host has replaced says so, and a reload brings the new version', async (page, { host }) => {
+  await saveData(page);
   await page.goto(LESSON);
   host.show('B');
   await outdated(page);
-}, { viewport: PHONE, serviceWorkers: 'block' });
+}, { serviceWorkers: 'block' });
 
 offlineTest('so does one out of the cache, if its program is not kept', async (page, { host }) => {
   await visit(page);
   host.show('B');
   await page.evaluate(async () => {
     const all = await Promise.all((await caches.keys()).map((name) => caches.open(name)));
-    for (const cache of all) for (const request of await cache.keys()) if (/program-|topic-|deferred-/.test(request.url)) await cache.delete(request);
+    for (const cache of all) for (const request of await cache.keys()) if (/program-|topic-/.test(request.url)) await cache.delete(request);
   });
+  await saveData(page);
   await page.reload();
   await outdated(page);
-}, { viewport: PHONE });
+});
 
 offlineTest('a harmed file of the cache is not served: the host’s is, or none', async (page, { host }) => {
   await visit(page);
@@ -234,7 +232,6 @@ offlineTest('a harmed file of the cache is not served: the host’s is, or none'
   await plays(page);
   await harm('topic-08.*wasm$');
   await page.reload();
-  await page.keyboard.press('Shift');
   await eventually('a sentence', async () => /could not be loaded/.test(await cause(page).textContent()));
   assert.ok(await page.getByText('A candidate with votes from a majority becomes the leader').isVisible());
 });
@@ -249,8 +246,7 @@ offlineTest('the whole site is kept when a reader asks, through updates, and giv
   await shoot(page, 'kept-all');
   host.show('B');
   await page.evaluate(async () => (await navigator.serviceWorker.ready).update());
-  await note(page).getByRole('button', { name: 'Reload' }).click();
-  await eventually('the new version', async () => (await shownBuild(page)) === 'B');
+  await renewByNote(page);
   await says(page, /^The whole site is kept/);
   await host.stop();
   await page.goto(LESSON);

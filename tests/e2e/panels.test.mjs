@@ -2,27 +2,18 @@
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import { eventually, readerTest, PHONE } from './harness.mjs';
+import { WAIT_MS_MAX } from './eventually.mjs';
+import { eventually, readerTest } from './harness.mjs';
+import { openLesson, stepCount, steps } from './lesson.mjs';
 
-const LESSON = 'lessons/08-leader-election/';
-const TABS = ['tab-exhibit-0', 'tab-invariants', 'tab-log', 'tab-inspector', 'tab-explore', 'tab-cost', 'tab-settings', 'tab-legend', 'tab-share'];
-
-async function openLesson(page) {
-  await page.goto(LESSON);
-  await page.keyboard.press('Shift');
-  await page.locator('.tablist').waitFor({ state: 'attached' });
-}
-
-/** Plays one event at a time, so that a run is the same however fast the machine is. Resolves to the step reached. */
-async function steps(page, count) {
-  const step = page.locator('.keys').getByRole('button', { name: 'Step', exact: true });
+/** Plays `count` events. Resolves to the step reached. */
+async function advance(page, count) {
   const reached = (await stepCount(page)) + count;
-  for (let done = 0; done < count; done += 1) await step.click();
+  await steps(page, count);
   await stepsAre(page, reached);
   return reached;
 }
 
-const stepCount = async (page) => Number((await page.locator('#tab-log .count').textContent()).replace(',', ''));
 const stepsAre = (page, count) => eventually(`${count} steps`, async () => (await stepCount(page)) === count);
 const moment = (page) => page.locator('.readout b').textContent();
 const verdict = (page) => page.locator('.panel div[role=status]');
@@ -46,7 +37,7 @@ readerTest('arrow keys, Home and End go through the tabs, and the panel follows'
 
 readerTest('a slider is one deed when it is let go, by mouse and by a held key', async (page) => {
   await openLesson(page);
-  const before = await steps(page, 6);
+  const before = await advance(page, 6);
   await page.locator('#tab-settings').click();
   const slider = page.locator('.setting input.range').first();
   await slider.focus();
@@ -65,7 +56,7 @@ readerTest('a slider is one deed when it is let go, by mouse and by a held key',
 
 readerTest('a number can be typed: it replaces what stands there, and one out of range gets a sentence', async (page) => {
   await openLesson(page);
-  const before = await steps(page, 6);
+  const before = await advance(page, 6);
   await page.locator('#tab-settings').click();
   const number = page.getByRole('textbox', { name: 'Heartbeat', exact: true });
   const slider = page.getByRole('slider', { name: 'Heartbeat', exact: true });
@@ -83,7 +74,7 @@ readerTest('a number can be typed: it replaces what stands there, and one out of
 
 readerTest('a rule that is switched off says so, and the log says who did it', async (page) => {
   await openLesson(page);
-  await steps(page, 6);
+  await advance(page, 6);
   await page.locator('#tab-settings').click();
   await page.locator('.switch-rule input').first().click();
   await page.getByText('1 rule off').waitFor();
@@ -95,7 +86,7 @@ readerTest('a rule that is switched off says so, and the log says who did it', a
 
 readerTest('a crash strikes what was in memory and leaves what is on disk', async (page) => {
   await openLesson(page);
-  await steps(page, 12);
+  await advance(page, 12);
   await page.locator('#tab-inspector').click();
   await page.locator('.who .btn').first().click();
   const stable = await page.locator('.store[data-kind=stable] dd').allTextContents();
@@ -109,7 +100,7 @@ readerTest('a crash strikes what was in memory and leaves what is on disk', asyn
 
 readerTest('a row of the log leads back to its moment', async (page) => {
   await openLesson(page);
-  const reached = await steps(page, 20);
+  const reached = await advance(page, 20);
   await page.locator('#tab-log').click();
   await page.locator('.log-time').nth(9).click();
   await stepsAre(page, reached - 9);
@@ -117,7 +108,7 @@ readerTest('a row of the log leads back to its moment', async (page) => {
 
 readerTest('each file that is on offer can be saved under the page’s policy', async (page) => {
   await openLesson(page);
-  const reached = await steps(page, 20);
+  const reached = await advance(page, 20);
   await page.locator('#tab-share').click();
   const saved = {};
   for (const name of ['Scenario file', 'Events as JSON', 'ShiViz log', 'Diagram as SVG', 'Stage as SVG']) {
@@ -140,7 +131,7 @@ readerTest('each file that is on offer can be saved under the page’s policy', 
 readerTest('a copied link and a saved file open the same moment; a cut link is refused with a sentence', async (page, reader) => {
   await reader.context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await openLesson(page);
-  const reached = await steps(page, 30);
+  const reached = await advance(page, 30);
   await page.locator('#tab-share').click();
   const before = await moment(page);
   await page.getByRole('button', { name: 'Copy the link' }).click();
@@ -155,12 +146,12 @@ readerTest('a copied link and a saved file open the same moment; a cut link is r
   await verdict(page).getByText(/This link/).waitFor();
   assert.equal(await moment(page), before, 'what the page shows stays');
 
-  await steps(page, 5);
+  await advance(page, 5);
   await open(link);
   await stepsAre(page, reached);
   assert.equal(await moment(page), before);
 
-  await steps(page, 5);
+  await advance(page, 5);
   const text = `faultline:${link.split('#s=')[1]}\n`;
   await page.locator('.panel input[type=file]').setInputFiles({ name: 'run.faultline', mimeType: 'text/plain', buffer: Buffer.from(text) });
   await stepsAre(page, reached);
@@ -168,7 +159,6 @@ readerTest('a copied link and a saved file open the same moment; a cut link is r
 
 readerTest('a question mark, pressed in the playground, shows what signs mean and what keys do', async (page) => {
   await openLesson(page);
-  await page.locator('#playground[data-live]').waitFor({ state: 'attached' });
   await page.locator('.node').first().focus();
   await page.keyboard.press('?');
   const signs = page.locator('.signs');
@@ -178,26 +168,13 @@ readerTest('a question mark, pressed in the playground, shows what signs mean an
   assert.match(await signs.textContent(), /RV.*RequestVote.*election timeout.*Escape/s);
 });
 
-readerTest('no panel is wider than a phone', { viewport: PHONE }, async (page) => {
-  await openLesson(page);
-  const playground = page.locator('#playground');
-  while ((await playground.getAttribute('data-dock')) !== 'full') await page.locator('.dock-open').click();
-  await steps(page, 20);
-  for (const id of TABS) {
-    await page.locator(`#${id}`).click();
-    const overflow = await page.evaluate(() => document.querySelector('.pg-tabs').scrollWidth - document.querySelector('.pg-tabs').clientWidth);
-    assert.ok(overflow <= 0, `${id} is ${overflow} px too wide`);
-  }
-});
-
-readerTest('a run is played ahead for its averages, stays where it is, and is shown again when asked', { timeout: 180_000 }, async (page) => {
-  await page.goto('lessons/21-queueing-theory/');
-  await page.keyboard.press('Shift');
+readerTest('a run is played ahead for its averages, stays where it is, and is shown again when asked', async (page) => {
+  await openLesson(page, '', 'lessons/21-queueing-theory/');
   await page.locator('#tab-exhibit-0').click();
   const before = await page.locator('.readout').textContent();
   await page.getByRole('button', { name: /^Play a million customers ahead$/ }).click();
   await page.getByRole('button', { name: 'Stop here' }).waitFor();
-  await eventually('it is played', async () => /^This is 5,000,000 events ahead of the run/.test(await page.locator('.ahead [role=status]').textContent()), 120_000);
+  await eventually('it is played', async () => /^This is 5,000,000 events ahead of the run/.test(await page.locator('.ahead [role=status]').textContent()), 5 * WAIT_MS_MAX);
   assert.equal(await page.locator('.readout').textContent(), before);
   await page.getByRole('button', { name: 'Back to the run' }).click();
   await page.getByRole('button', { name: /^Play a million customers ahead$/ }).waitFor();

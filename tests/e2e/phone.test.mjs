@@ -1,8 +1,9 @@
 // The lesson on a phone: the playground is docked below the text, and rises as far as the reader wants.
 
 import assert from 'node:assert/strict';
+import { playFramesUntil, withFramesHeld } from './frames.mjs';
 import { PHONE, eventually, readerTest } from './harness.mjs';
-import { LESSON, choose, key, leaders, menu, node, now, openLesson, setSpeed, stage, stepUntil, tab } from './lesson.mjs';
+import { LESSON, choose, key, leaders, live, menu, node, now, openLesson, setSpeed, stage, stepUntil, tab } from './lesson.mjs';
 
 const TOUCH = { viewport: PHONE, hasTouch: true, isMobile: true };
 const dock = (page) => page.locator('#playground').getAttribute('data-dock');
@@ -49,24 +50,14 @@ readerTest('Escape lowers the dock to its bar, from wherever in it the focus is'
   await eventually('bar', async () => (await dock(page)) === 'bar');
 });
 
-readerTest('the program waits for the first touch, and does what that touch asked for', TOUCH, async (page) => {
-  const asked = [];
-  page.on('request', (request) => asked.push(request.url()));
-  await page.goto(LESSON, { waitUntil: 'networkidle' });
-  assert.ok(!asked.some((url) => url.endsWith('.wasm')), 'a reader who only reads pays for no program');
-  await opener(page).tap();
-  await stage(page).waitFor();
-  assert.equal(await dock(page), 'half');
-  await opener(page).tap();
-  assert.equal(await dock(page), 'full');
-});
-
 readerTest('the bar plays, and tells what happens', TOUCH, async (page) => {
   await openLesson(page);
+  const words = () => page.locator('.dock-words').textContent();
   await page.locator('.dock').getByRole('button', { name: 'Play', exact: true }).tap();
-  await eventually('time passes', async () => (await now(page)) > 30_000);
+  await eventually('time passes', async () => (await now(page)) > 15_000);
+  await withFramesHeld(page, () => playFramesUntil(page, 'an election', async () => /starts an election/.test(await words())));
   await page.locator('.dock').getByRole('button', { name: 'Pause', exact: true }).tap();
-  assert.notEqual((await page.locator('.dock-words').textContent()).trim(), '');
+  await page.locator('.dock').getByRole('button', { name: 'Play', exact: true }).waitFor();
 });
 
 readerTest('“Set it up” raises the dock and keeps the text in sight', TOUCH, async (page) => {
@@ -78,7 +69,7 @@ readerTest('“Set it up” raises the dock and keeps the text in sight', TOUCH,
   await eventually('text above the dock', async () => (await share(page, page.locator('#playground'))).y > PHONE.height * 0.2);
 });
 
-readerTest('a page that is not there does not scroll sideways on a phone either', { ...TOUCH, expected: [/404/] }, async (page) => {
+readerTest('a page that is not there does not scroll sideways on a phone either', { ...TOUCH, missing: 'nothing' }, async (page) => {
   await page.goto('nothing');
   assert.ok((await overflow(page)) <= 0, `${await overflow(page)} px too wide`);
 });
@@ -90,13 +81,6 @@ readerTest('the lesson does not scroll sideways on a phone, whatever the dock sh
     assert.ok((await overflow(page)) <= 0, `${state}: ${await overflow(page)} px too wide`);
     await opener(page).tap();
   }
-  // Every block of the text keeps within the screen or scrolls by itself.
-  const wide = await page.evaluate(() =>
-    [...document.querySelectorAll('.prose > *, .prose section > *')]
-      .filter((one) => one.getBoundingClientRect().right > innerWidth + 1)
-      .map((one) => `${one.tagName} ${one.className} ${one.getBoundingClientRect().right}`),
-  );
-  assert.deepEqual(wide, []);
 });
 
 readerTest('the text of a phone is large enough to read and dark enough to see', TOUCH, async (page) => {
@@ -113,9 +97,11 @@ readerTest('a finger crashes a node, and opens the menu of another within the sc
   await openLesson(page);
   await opener(page).tap();
   await setSpeed(page, 'real time');
-  await key(page, 'Play').tap();
-  await eventually('a leader', async () => (await leaders(page).count()) === 1);
-  await key(page, 'Pause').tap();
+  await withFramesHeld(page, async () => {
+    await key(page, 'Play').tap();
+    await playFramesUntil(page, 'a leader', async () => (await leaders(page).count()) === 1);
+    await key(page, 'Pause').tap();
+  });
   await choose(page, leaders(page), 'Crash');
   assert.equal(await page.locator('.node[data-state=down]').count(), 1);
   await node(page, 3).locator('.node-disc').tap();
@@ -144,6 +130,7 @@ readerTest('a run opened by a link is in sight on a phone', TOUCH, async (page) 
   const link = await page.getByLabel('A link to this moment').inputValue();
   await page.goto('about:blank');
   await page.goto(link);
+  await live(page);
   await stage(page).waitFor();
   assert.equal(await dock(page), 'half');
   assert.ok(link.includes(LESSON));

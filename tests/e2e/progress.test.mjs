@@ -18,7 +18,6 @@ async function openHome(page, stored = {}) {
   await page.goto('');
   await page.evaluate((texts) => Object.entries(texts).forEach(([name, text]) => localStorage.setItem(name, text)), stored);
   await page.reload();
-  await page.keyboard.press('Shift');
   await page.getByRole('heading', { name: 'Your progress' }).waitFor();
 }
 

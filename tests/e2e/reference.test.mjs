@@ -66,7 +66,7 @@ readerTest('the search loads at the first keystroke, and leads to sections, expe
   await page.locator('#term-sliding-log:target').waitFor();
 });
 
-readerTest('a search that could not be loaded says so, and tries again', { expected: [/ERR_FAILED/] }, async (page) => {
+readerTest('a search that could not be loaded says so, and tries again', { expected: [/net::ERR_FAILED at \S+\/search-/] }, async (page) => {
   await page.goto('sandbox/');
   await page.route('**/search-*', (route) => route.abort());
   await opener(page).click();

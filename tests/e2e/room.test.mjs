@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { eventually, readerTest } from './harness.mjs';
-import { LESSON, key, openLesson, stepUntil, tab } from './lesson.mjs';
+import { LESSON, isThere, key, live, openLesson, stepUntil, tab } from './lesson.mjs';
 
 const WIDTHS = [320, 360, 390, 600, 768, 1024, 1100, 1280, 1440, 1920];
 const divider = (page) => page.getByRole('separator', { name: 'Size of the panel' });
@@ -21,7 +21,7 @@ readerTest('a lesson opens with the exhibit that its algorithm names first, whic
   assert.ok((await share(page)) >= 49, `${await share(page)}%`);
 });
 
-readerTest('at no width is a tab out of sight', { timeout: 180_000 }, async (page) => {
+readerTest('at no width is a tab out of sight', async (page) => {
   await openLesson(page);
   for (const width of WIDTHS) {
     await page.setViewportSize({ width, height: 800 });
@@ -51,6 +51,7 @@ readerTest('the line between run and panel is dragged, moved by keys, remembered
   assert.equal(Number(await divider(page).getAttribute('aria-valuenow')), await share(page));
   await page.reload();
   await isNear(page, atFirst + 11);
+  await live(page);
   await divider(page).press('Enter');
   await isNear(page, atFirst);
   await page.reload();
@@ -78,7 +79,7 @@ readerTest('on a wide screen the panel stands beside the run, and the line betwe
 
 readerTest('a state machine shows its last transition, and follows a rewind', async (page) => {
   await openLesson(page, '', 'lessons/06-distributed-transactions/');
-  await stepUntil(page, 'a decision', () => page.getByText('Last transition: node 0 entered “committed”').count());
+  await stepUntil(page, 'a decision', () => isThere(page.getByText('Last transition: node 0 entered “committed”')));
   await key(page, 'Step back').click();
   await page.getByText(/^Last transition: node \d entered “uncertain”/).waitFor();
   assert.equal(await page.locator('.machine-taken .machine-way').count(), 1);

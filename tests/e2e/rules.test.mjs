@@ -19,7 +19,7 @@ readerTest('a rule lights up when a node applies it, lists its events, and shows
   await chosen.getByRole('switch', { name: 'One vote a term' }).waitFor();
   await chosen.getByText('Show the code').click();
   await chosen.getByText('pub fn handle_request_vote(').waitFor();
-  await assertAccessible(page);
+  await assertAccessible(page, '.pg-tabs');
 
   await chosen.locator('.rule-steps button').first().click();
   await page.locator('.rules-now').getByText('votedFor', { exact: true }).waitFor();

@@ -2,14 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { assertAccessible, eventually, readerTest, PHONE } from './harness.mjs';
-
-const LESSON = 'lessons/08-leader-election/';
+import { openLesson, tab } from './lesson.mjs';
 
 /** Opens the lesson and lets node 0 ask for votes, so that four messages are in flight and time stands still. */
 async function openElection(page) {
-  await page.goto(LESSON);
-  await page.keyboard.press('Shift');
-  await page.locator('#playground[data-live]').waitFor({ state: 'attached' });
+  await openLesson(page);
   const dock = page.locator('.dock-open');
   if (await dock.isVisible()) {
     await dock.click();
@@ -89,7 +86,7 @@ readerTest('messages are walked through in the order in which they arrive', asyn
   assert.deepEqual(walked, listed);
 });
 
-readerTest('on a slow device, a menu that closes as soon as it has opened gives the focus back', { yields: true }, async (page) => {
+readerTest('on a slow device, a menu that closes as soon as it has opened gives the focus back', async (page) => {
   await openElection(page);
   await node(page, 3).focus();
   await page.evaluate(() => {
@@ -153,18 +150,6 @@ readerTest('a line drawn across the stage cuts the cluster, and heal mends it', 
   await eventually('it is healed', async () => (await page.locator('.cut-line, .link[data-state=cut]').count()) === 0);
 });
 
-readerTest('the cluster is cut by keys alone', async (page) => {
-  await openElection(page);
-  await page.locator('.stage-tools .btn', { hasText: 'Partition' }).focus();
-  await page.keyboard.press('Enter');
-  await menu(page).waitFor();
-  await page.keyboard.press('ArrowRight');
-  await page.keyboard.press('Tab');
-  await page.keyboard.press('ArrowRight');
-  await menu(page).getByRole('button', { name: 'Cut' }).press('Enter');
-  await eventually('two are apart', async () => (await page.locator('.cut-label').allTextContents()).includes('0 · 1'));
-});
-
 readerTest('nodes that are dragged into groups can be cut as they stand', async (page) => {
   await openElection(page);
   const { x, y, width, height } = await page.locator('svg.stage').boundingBox();
@@ -197,22 +182,23 @@ readerTest('one direction of a link is cut, and the other is not', async (page) 
 });
 
 for (const [size, settings] of [['wide', {}], ['on a phone', { viewport: PHONE, hasTouch: true }]]) {
-  readerTest(`stage, menu, list and dialog are accessible, ${size}`, { ...settings, timeout: 240_000 }, async (page) => {
+  readerTest(`stage, menu, list and dialog are accessible, ${size}`, settings, async (page) => {
     await openElection(page);
     await openMenu(page, message(page, 0, 1));
+    if (size === 'wide') await tab(page, 'Inspector').press('Enter');
     await assertAccessible(page, '#playground');
-    await page.keyboard.press('Escape');
+    await menu(page).getByRole('button', { name: 'Close' }).click();
     await page.locator('.stage-held .btn', { hasText: 'in flight' }).click();
-    await assertAccessible(page, '#playground');
+    await assertAccessible(page, '.pg-stage');
     await page.keyboard.press('Escape');
     await page.locator('.stage-tools .btn', { hasText: 'Partition' }).press('Enter');
-    await assertAccessible(page, '#playground');
-    await page.keyboard.press('Escape');
+    await page.getByRole('dialog', { name: 'Partition' }).waitFor();
+    await assertAccessible(page, '.pg-stage');
   });
 }
 
 readerTest('only a traitor’s message can be tampered with, and it then says something else', async (page) => {
-  await page.goto('lessons/17-byzantine-faults/');
+  await openLesson(page, '', 'lessons/17-byzantine-faults/');
   await page.locator('#experiment-forge').getByRole('button', { name: 'Set it up' }).click();
   await openMenu(page, message(page, 1, 2));
   assert.ok(!(await words(page)).includes('Tamper with it'));

@@ -3,8 +3,10 @@
 
 import assert from 'node:assert/strict';
 import { createServer } from 'node:http';
-import { PHONE, assertAccessible, eventually, openReader, readerTest } from './harness.mjs';
-import { LESSON, caption, key, leaders, linkOf, menu, node, notice, now, openLesson, picture, stage, stepCount, stepUntil, steps, tab } from './lesson.mjs';
+import { PHONE, assertAccessible, eventually, eventuallyIs, openReader, readerTest } from './harness.mjs';
+import {
+  LESSON, caption, key, leaders, linkOf, live, menu, node, notice, now, openLesson, picture, stage, stepCount, stepUntil, steps, tab,
+} from './lesson.mjs';
 
 const brief = (page) => page.getByRole('region', { name: 'The challenge' });
 const note = (page) => page.getByRole('region', { name: 'A note' });
@@ -44,16 +46,16 @@ async function makeChallenge(page) {
   await openLesson(page);
   await stepUntil(page, 'a leader', async () => (await leaders(page).count()) === 1);
   await openForm(page);
-  await press(page, page.locator('#teach-title'), 'End');
-  await page.keyboard.type('Topple <b>the</b> leader');
-  await addGoal(page, 'Leader crashed');
-  await addGoal(page, 'Leader elected');
+  const type = async (field, text) => {
+    await press(page, page.locator(field), 'End');
+    await page.keyboard.insertText(text);
+  };
+  await type('#teach-title', 'Topple <b>the</b> leader');
+  for (const words of ['Leader crashed', 'Leader elected']) await addGoal(page, words);
   for (const words of ['Drop messages', 'Clocks', 'Cut, partition, heal']) await press(page, tick(page, words), 'Space');
-  await press(page, page.locator('#teach-most'), 'End');
-  await page.keyboard.type('2');
+  await type('#teach-most', '2');
   await page.locator('#teach-most').blur();
-  await press(page, page.locator('#teach-note'), 'End');
-  await page.keyboard.type('Who leads <i>now</i>?');
+  await type('#teach-note', 'Who leads <i>now</i>?');
   return page.locator('#teach-link').inputValue();
 }
 
@@ -61,10 +63,10 @@ async function makeChallenge(page) {
 async function follow(page, link) {
   await page.goto('about:blank');
   await page.goto(link);
-  await page.locator('#playground[data-live]').waitFor({ state: 'attached' });
+  await live(page);
 }
 
-readerTest('a challenge made by keyboard is met in another browser, within its rules, and the answer is sent back', { timeout: 240_000 }, async (page) => {
+readerTest('a challenge made by keyboard is met in another browser, within its rules, and the answer is sent back', async (page) => {
   const link = await makeChallenge(page);
   const moment = await now(page);
   const reader = await openReader();
@@ -105,7 +107,7 @@ readerTest('a challenge made by keyboard is met in another browser, within its r
     await eventually('it counts', async () => (await state.textContent()) === '1 of 2 reached. 1 of 2 actions left.');
     await stepUntil(student, 'another leader', async () => (await leaders(student).count()) === 1);
     assert.match(await state.textContent(), /^Reached at [\d.]+ (ms|s), with 1 action\.$/);
-    await assertAccessible(student);
+    await assertAccessible(student, '#playground');
 
     // The teacher opens the answer, and sees it reached by the same run.
     const answer = await student.locator('#brief-link').inputValue();
@@ -113,7 +115,7 @@ readerTest('a challenge made by keyboard is met in another browser, within its r
     const same = async (page) => ({ ...(await picture(page)), messages: await page.locator('.msg[aria-label]').count() });
     const seen = await same(student);
     await follow(page, answer);
-    await eventually('the same run', async () => assert.deepEqual(await same(page), seen));
+    await eventuallyIs('the same run', () => same(page), seen);
     assert.match(await brief(page).getByRole('status').first().textContent(), /^Reached at .*, with 1 action\.$/);
     // And can restart it.
     await page.locator('#reset').click();
@@ -124,7 +126,7 @@ readerTest('a challenge made by keyboard is met in another browser, within its r
   }
 });
 
-readerTest('in a challenge nothing that is locked can be changed in any other way, until it is left', { timeout: 240_000 }, async (page) => {
+readerTest('in a challenge nothing that is locked can be changed in any other way, until it is left', async (page) => {
   const link = await makeChallenge(page);
   await follow(page, link);
   const before = await picture(page);
@@ -169,8 +171,10 @@ readerTest('in a challenge nothing that is locked can be changed in any other wa
   assert.equal(await brief(page).count(), 0);
   assert.equal(await page.evaluate(() => document.activeElement.id), 'reset', 'the focus is somewhere');
   assert.ok(!(await page.getByLabel('Algorithm').isDisabled()));
-  await page.getByRole('button', { name: 'Set it up' }).last().click();
-  await eventually('an experiment is set up', async () => !(await notice(page).count()));
+  const experiment = page.locator('.experiment').last();
+  await experiment.getByRole('button', { name: 'Set it up' }).click();
+  await eventuallyIs('an experiment is set up', () => experiment.getAttribute('data-progress'), 'underway');
+  assert.equal(await notice(page).count(), 0);
 });
 
 readerTest('a teacher tries a challenge, and the form is still filled in afterwards', async (page) => {
@@ -198,7 +202,7 @@ readerTest('a note is read beside the run until it is closed, and a link without
   await eventually('the run', async () => (await stepCount(page)) === count);
   assert.match(await note(page).innerText(), /Watch node 3\.\nIt waits\./);
   assert.ok(await brief(page).count() === 0);
-  await assertAccessible(page);
+  await assertAccessible(page, '#playground');
   await key(page, 'Step').click();
   assert.ok(await note(page).isVisible());
   await note(page).getByRole('button', { name: 'Close the note' }).click();
@@ -207,7 +211,7 @@ readerTest('a note is read beside the run until it is closed, and a link without
   assert.equal(await page.locator('.brief').count(), 0);
 });
 
-readerTest('the form and the card are accessible, and no wider than a phone', { viewport: PHONE, timeout: 240_000 }, async (page) => {
+readerTest('the form and the card are accessible, and no wider than a phone', { viewport: PHONE }, async (page) => {
   await openLesson(page);
   while ((await page.locator('#playground').getAttribute('data-dock')) !== 'full') await page.locator('.dock-open').click();
   await steps(page, 10);
@@ -285,7 +289,7 @@ readerTest('shown to a room, the space bar plays whatever has the focus, and lea
 readerTest('a link to a page shown to a room opens it so', async (page) => {
   await openLesson(page, '?present');
   assert.ok(!(await page.locator('.prose > p').first().isVisible()));
-  await caption(page).waitFor();
+  assert.ok(await caption(page).isVisible());
   await page.getByRole('button', { name: 'Back to the lesson' }).click();
   assert.ok(await page.locator('.prose > p').first().isVisible());
 });
@@ -298,31 +302,31 @@ async function hostElsewhere(address) {
   return { url: `http://127.0.0.1:${server.address().port}/somewhere/else`, close: () => server.close() };
 }
 
-for (const width of [320, 480, 800]) {
-  readerTest(`a challenge works in a page of another origin, in a box without storage, ${width} px wide`, { viewport: { width, height: 700 }, expected: [/asked for http:\/\/127\.0\.0\.1:\d+\/(somewhere\/else|favicon)/], timeout: 240_000 }, async (page, reader) => {
-    const maker = await reader.newPage();
-    await maker.setViewportSize({ width: 1440, height: 900 });
-    const link = await makeChallenge(maker);
-    const host = await hostElsewhere(link.replace('#s=', '?embed#s='));
-    try {
-      await page.goto(host.url);
-      const frame = page.frameLocator('iframe');
-      await frame.locator('#playground[data-live]').waitFor();
-      assert.match(await frame.getByRole('region', { name: 'The challenge' }).textContent(), /Topple/);
-      const overflow = await frame.locator('html').evaluate((root) => root.scrollWidth - root.clientWidth);
-      assert.ok(overflow <= 0, `${overflow} px too wide`);
+readerTest('a challenge works in a page of another origin, in a box without storage, at any width', { expected: [/asked for http:\/\/127\.0\.0\.1:\d+\/(somewhere\/else|favicon)/] }, async (page) => {
+  const link = await makeChallenge(page);
+  const host = await hostElsewhere(link.replace('#s=', '?embed#s='));
+  try {
+    await page.goto(host.url);
+    const frame = page.frameLocator('iframe');
+    await frame.locator('#playground[data-live]').waitFor();
+    assert.match(await frame.getByRole('region', { name: 'The challenge' }).textContent(), /Topple/);
+    const moment = async () => Number(await frame.getByLabel('Moment of the run').inputValue());
+    for (const width of [800, 480, 320]) {
+      await page.setViewportSize({ width, height: 700 });
+      await eventually(`it fits ${width} px`, () => frame.locator('html').evaluate((root, most) => root.scrollWidth <= root.clientWidth && root.clientWidth <= most, width));
+      const before = await frame.locator('.readout').textContent();
       await frame.getByRole('group', { name: 'Time', exact: true }).getByRole('button', { name: 'Step', exact: true }).click();
-      const moment = Number(await frame.getByLabel('Moment of the run').inputValue());
-      const [opened] = await Promise.all([page.waitForEvent('popup'), frame.getByRole('link', { name: 'Open in Faultline' }).click()]);
-      await opened.locator('#tab-log').waitFor({ state: 'attached' });
-      assert.ok(!opened.url().includes('embed'));
-      await eventually('the same moment', async () => (await now(opened)) === moment);
-      await opened.getByRole('region', { name: 'The challenge' }).waitFor();
-    } finally {
-      host.close();
+      await eventually('it steps', async () => (await frame.locator('.readout').textContent()) !== before);
     }
-  });
-}
+    const [opened] = await Promise.all([page.waitForEvent('popup'), frame.getByRole('link', { name: 'Open in Faultline' }).click()]);
+    await live(opened);
+    assert.ok(!opened.url().includes('embed'));
+    await eventuallyIs('the same moment', () => now(opened), await moment());
+    await opened.getByRole('region', { name: 'The challenge' }).waitFor();
+  } finally {
+    host.close();
+  }
+});
 
 readerTest('on paper a lesson is whole: what is folded is open, the answers are at the end, the run is a picture', { colorScheme: 'dark' }, async (page) => {
   await openLesson(page);

@@ -13,7 +13,7 @@ for (const [where, viewport] of [['beside the text', {}], ['on a phone', { viewp
     const says = tour(page).getByRole('status');
     const first = await says.innerText();
     assert.match(first, /Five machines need one leader/);
-    await assertAccessible(page);
+    await assertAccessible(page, '#playground');
     const count = Number((await tour(page).innerText()).match(/1 of (\d)/)[1]);
     for (let at = 2; at <= count; at += 1) {
       await press(page, 'Next');

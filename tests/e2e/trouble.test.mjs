@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { eventually, readerTest } from './harness.mjs';
-import { LESSON, key, now, openLesson, tab } from './lesson.mjs';
+import { LESSON, key, live, now, openLesson, tab } from './lesson.mjs';
 
 const banner = (page) => page.locator('#panic');
 
@@ -11,25 +11,28 @@ async function withData(page, data, isBroken = () => true) {
   await page.route('**/data-*.json', (route) => (isBroken() ? route.fulfill({ body: data }) : route.continue()));
 }
 
+/** Presses a button of the banner, and waits until the page is there again with its program. */
+async function reloadBy(page, name) {
+  await Promise.all([page.waitForEvent('load'), banner(page).getByRole('button', { name, exact: true }).click()]);
+  await live(page);
+}
+
 readerTest('a page whose data are damaged says so, keeps its text, and goes on after a reload', async (page) => {
   let broken = true;
   await withData(page, '{ this is no data', () => broken);
   await page.goto(LESSON);
-  await page.keyboard.press('Shift');
   await banner(page).waitFor();
   assert.match(await banner(page).textContent(), /The playground has broken, and not on purpose\./);
   assert.equal(await page.locator('#panic-cause').textContent(), "This page's data is damaged. Reload the page.");
   assert.ok(await page.getByText('A candidate with votes from a majority becomes the leader').isVisible());
   broken = false;
-  await banner(page).getByRole('button', { name: 'Reload', exact: true }).click();
-  await key(page, 'Play').waitFor();
+  await reloadBy(page, 'Reload');
   assert.ok(!(await banner(page).isVisible()));
 });
 
 readerTest('a page and a program of different versions ask for a reload', async (page) => {
   await withData(page, '{"number":8,"new":"field"}');
   await page.goto(LESSON);
-  await page.keyboard.press('Shift');
   await banner(page).waitFor();
   assert.match(await page.locator('#panic-cause').textContent(), /^This page and its code are from different versions of the site\. Reload the page\.$/);
 });
@@ -50,24 +53,21 @@ readerTest('“Reload without saved state” forgets what is stored here, and th
   await page.goto(link);
   await banner(page).waitFor();
   broken = false;
-  await banner(page).getByRole('button', { name: 'Reload without saved state' }).click();
-  await key(page, 'Play').waitFor();
+  await reloadBy(page, 'Reload without saved state');
   await eventually('a page without a run in its address', async () => (await page.evaluate(() => location.hash)) === '');
   assert.deepEqual(await page.evaluate(() => Object.keys(localStorage)), ['somebody.else']);
   assert.equal(await page.locator('#experiment-crash').getAttribute('data-progress'), 'new');
 });
 
-readerTest('a program that does not arrive leaves the text to read, and a way on', { expected: [/\.wasm/, /Failed to load/, /net::/, /fetch/] }, async (page) => {
+readerTest('a program that does not arrive leaves the text to read, and a way on', { expected: [/net::ERR_FAILED at \S+\.wasm$/] }, async (page) => {
   let broken = true;
   await page.route('**/*.wasm', (route) => (broken ? route.abort() : route.continue()));
   await page.goto(LESSON);
-  await page.keyboard.press('Shift');
   await banner(page).waitFor();
   assert.match(await page.locator('#panic-cause').textContent(), /^Its program could not be loaded \(.+\)\. Check the connection\.$/);
   assert.ok(await page.getByText('A candidate with votes from a majority becomes the leader').isVisible());
   broken = false;
-  await banner(page).getByRole('button', { name: 'Reload', exact: true }).click();
-  await key(page, 'Play').waitFor();
+  await reloadBy(page, 'Reload');
 });
 
 /** The smallest program that breaks: a function of one instruction, `unreachable`. It breaks as a program in Rust does. */
@@ -83,22 +83,23 @@ for (const [how, run] of [
     await banner(page).waitFor();
     assert.match(await page.locator('#panic-cause').textContent(), /^Its program stopped \(.*unreachable.*\)\.$/);
     assert.ok(await page.getByText('A candidate with votes from a majority becomes the leader').isVisible());
-    await banner(page).getByRole('button', { name: 'Reload', exact: true }).click();
-    await key(page, 'Play').waitFor();
+    await reloadBy(page, 'Reload');
     assert.ok(!(await banner(page).isVisible()));
   });
 }
 
-const CORRUPT = ['', 'null', '[]', '{', '"x"', '17', '{"version":1}', '{"version":99,"reached":{},"bets":{},"answers":{}}',
-  '{"version":1,"reached":{"crash":"yes"},"bets":{"crash":-5},"answers":{"two-of-five":1e99}}', '{"version":1,"reached":{},"bets":{"crash":200},"answers":{"two-of-five":99,"nobody":3}}', '\u0000'.repeat(50)];
+/** One of each kind: no JSON, another version, wrong types, and numbers that name no choice. tests/web.rs has more of what is no progress. */
+const CORRUPT = ['\u0000'.repeat(50), '{"version":99,"reached":{},"bets":{},"answers":{}}',
+  '{"version":1,"reached":{"crash":"yes"},"bets":{"crash":-5},"answers":{"two-of-five":1e99}}', '{"version":1,"reached":{},"bets":{"crash":200},"answers":{"two-of-five":99,"nobody":3}}'];
 
-readerTest('whatever stands in the browser’s storage, the page opens, plays and stores', { timeout: 120_000 }, async (page) => {
+readerTest('whatever stands in the browser’s storage, the page opens, plays and stores', async (page) => {
   await openLesson(page);
   for (const value of CORRUPT) {
     await page.evaluate((text) => {
       for (const name of ['progress.08-leader-election', 'theme', 'text']) localStorage.setItem(`faultline.${name}`, text);
     }, value);
     await page.reload();
+    await live(page);
     await key(page, 'Play').click();
     await eventually(`time passes over ${value}`, async () => (await now(page)) > 15_000);
     assert.ok(!(await banner(page).isVisible()), value);

@@ -2,16 +2,16 @@
 // and send the run to somebody.
 
 import assert from 'node:assert/strict';
-import { eventually, openReader, readerTest } from './harness.mjs';
+import { withFramesHeld } from './frames.mjs';
+import { eventually, eventuallyIs, openReader, readerTest } from './harness.mjs';
 import {
-  caption, choose, drawCut, idOf, key, leaders, linkOf, menu, messages, node, nodes, notice, now, openLesson, picture, playUntil, point,
-  scrubber, setSpeed, stepUntil, tab, termsOf,
+  caption, choose, drawCut, idOf, key, leaders, linkOf, menu, messages, node, nodes, notice, now, openLesson, picture, playUntil, point, scrubber, setSpeed, stepUntil, steps, tab, termsOf,
 } from './lesson.mjs';
 
 const oneLeader = (page) => async () => (await leaders(page).count()) === 1;
 const branches = (page) => page.getByLabel('Branch', { exact: true });
 
-readerTest('a reader elects, crashes, cuts, heals, rewinds, branches, and sends the run', { timeout: 180_000 }, async (page, reader) => {
+readerTest('a reader elects, crashes, cuts, heals, rewinds, branches, and sends the run', async (page, reader) => {
   await reader.context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await openLesson(page);
 
@@ -22,8 +22,10 @@ readerTest('a reader elects, crashes, cuts, heals, rewinds, branches, and sends 
   assert.match(await caption(page).textContent(), new RegExp(`Node ${first} has \\d votes, a majority, and leads term 1\\.`));
 
   // The leader crashes; opening its menu stops time.
-  await key(page, 'Play').click();
-  await choose(page, leaders(page), 'Crash');
+  await withFramesHeld(page, async () => {
+    await key(page, 'Play').click();
+    await choose(page, leaders(page), 'Crash');
+  });
   await key(page, 'Play').waitFor();
   assert.match(await caption(page).textContent(), new RegExp(`node ${first}, has crashed\\. Nobody knows yet`));
   assert.equal(await node(page, first).getAttribute('data-state'), 'down');
@@ -107,9 +109,9 @@ readerTest('a reader elects, crashes, cuts, heals, rewinds, branches, and sends 
 
   // Both futures can be returned to.
   await branches(page).selectOption({ label: 'Main run' });
-  await eventually('the healed future', async () => assert.deepEqual(await picture(page), healed));
+  await eventuallyIs('the healed future', () => picture(page), healed);
   await branches(page).selectOption({ index: 1 });
-  await eventually('the other future', async () => assert.deepEqual(await picture(page), other));
+  await eventuallyIs('the other future', () => picture(page), other);
 
   // The run is sent, and opened by somebody else.
   await tab(page, 'Share').click();
@@ -119,11 +121,11 @@ readerTest('a reader elects, crashes, cuts, heals, rewinds, branches, and sends 
   const somebody = await openReader();
   try {
     await somebody.page.goto(link);
-    await eventually('the same picture', async () => assert.deepEqual(await picture(somebody.page), other));
+    await eventuallyIs('the same picture', () => picture(somebody.page), other);
     assert.equal(await notice(somebody.page).count(), 0, 'it ends as it ended: the fingerprint is the same');
     assert.equal(await linkOf(somebody.page), link);
     // And it goes on in the same way.
-    for (const each of [page, somebody.page]) for (let step = 0; step < 12; step += 1) await key(each, 'Step').click();
+    for (const each of [page, somebody.page]) await steps(each, 12);
     assert.equal(await linkOf(somebody.page), await linkOf(page));
     assert.deepEqual(await picture(somebody.page), await picture(page));
   } finally {

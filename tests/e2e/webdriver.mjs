@@ -1,11 +1,12 @@
-// A stock Firefox, driven through geckodriver by the W3C's WebDriver protocol: the little of it that the way through the site needs. Knows no
-// page. FIREFOX and GECKODRIVER name the two programs.
+// A stock browser, driven by the W3C's WebDriver protocol: the little of it that the way through the site needs. Knows no page and no
+// browser.
 
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { eventually } from './eventually.mjs';
 
-const START_MS_MAX = 60_000;
+export const WINDOW = { width: 1440, height: 1000 };
 
 /** A port that is free now. */
 const freePort = () =>
@@ -40,7 +41,16 @@ function middle(selector, name, isPattern) {
   return { x: x + width / 2, y: y + height / 2 };
 }
 
-/** A page of Firefox in a fresh profile, after `goto`. */
+/** Ends the driver and all that it started, such as a virtual display. */
+function stop(driver) {
+  try {
+    process.kill(-driver.pid);
+  } catch (error) {
+    if (error.code !== 'ESRCH') throw error;
+  }
+}
+
+/** A page in a fresh profile, after `goto`. */
 class Page {
   constructor(driver, session) {
     this.driver = driver;
@@ -76,22 +86,35 @@ class Page {
 
   async close() {
     await ask(this.session, 'DELETE').catch(() => undefined);
-    this.driver.kill();
+    stop(this.driver);
   }
 }
 
-/** A Firefox of its own, in a fresh profile, with one page. (A driver drives one browser.) */
-export async function openFirefox({ firefox = process.env.FIREFOX, geckodriver = process.env.GECKODRIVER, width = 1440, height = 1000 } = {}) {
+/**
+ * A browser of its own with one page. (A driver drives one browser.) `command(port)` is the driver's command line, and `capabilities` are
+ * those of the session.
+ */
+export async function openBrowser({ command, capabilities }) {
   const port = await freePort();
-  const driver = spawn(geckodriver, ['--host', '127.0.0.1', '--port', String(port), '--websocket-port', '0'], { stdio: 'ignore' });
+  const [program, ...args] = command(port);
+  // In a process group of its own, so that `stop` reaches its children. Ctrl-C then does not, so it is passed on.
+  const driver = spawn(program, args, { stdio: 'ignore', detached: true });
+  await once(driver, 'spawn');
+  for (const signal of ['SIGINT', 'SIGTERM']) {
+    process.once(signal, () => {
+      stop(driver);
+      process.kill(process.pid, signal);
+    });
+  }
   try {
     const address = `http://127.0.0.1:${port}`;
-    await eventually('geckodriver is ready', async () => (await ask(`${address}/status`, 'GET')).ready, START_MS_MAX);
-    const alwaysMatch = { 'moz:firefoxOptions': { binary: firefox, args: ['-headless', `--width=${width}`, `--height=${height}`] } };
-    const { sessionId } = await ask(`${address}/session`, 'POST', { capabilities: { alwaysMatch } });
-    return new Page(driver, `${address}/session/${sessionId}`);
+    await eventually(`${program} is ready`, async () => (await ask(`${address}/status`, 'GET')).ready);
+    const { sessionId } = await ask(`${address}/session`, 'POST', { capabilities: { alwaysMatch: capabilities } });
+    const session = `${address}/session/${sessionId}`;
+    await ask(`${session}/window/rect`, 'POST', WINDOW);
+    return new Page(driver, session);
   } catch (error) {
-    driver.kill();
+    stop(driver);
     throw error;
   }
 }

@@ -2,9 +2,10 @@
 // lies over it. Knows one lesson.
 
 import assert from 'node:assert/strict';
+import { playFrames, withFramesHeld } from './frames.mjs';
 import { eventually, openReader, readerTest, shoot } from './harness.mjs';
 import { assertSeen } from './hands.mjs';
-import { beginLesson, key, leaders, menu, node, now, openLesson, setSpeed, stepUntil, steps, tab } from './lesson.mjs';
+import { key, leaders, menu, node, now, openLesson, setSpeed, stepUntil, steps, tab } from './lesson.mjs';
 
 /** 1280 × 1024 at 400%. */
 const ENLARGED = { viewport: { width: 320, height: 256 } };
@@ -35,7 +36,7 @@ readerTest('at 400% the docked playground leaves room for the text, and Escape o
   assert.ok(await page.evaluate(() => document.activeElement !== document.body && document.activeElement.checkVisibility()), 'the focus is not lost with what closed');
 });
 
-readerTest('at 400% nothing lies over what has the focus, in the text and in the playground', { ...ENLARGED, timeout: 180_000 }, async (page) => {
+readerTest('at 400% nothing lies over what has the focus, in the text and in the playground', ENLARGED, async (page) => {
   await openLesson(page);
   await walk(page, 40);
   await page.locator('.dock-open').press('Enter');
@@ -62,8 +63,8 @@ readerTest('a docked playground that covers the text makes way when the focus go
 });
 
 for (const viewport of [ENLARGED.viewport, { width: 360, height: 480 }]) {
-  readerTest(`in the sandbox, on ${viewport.width} × ${viewport.height}, nothing lies over what has the focus`, { viewport, timeout: 180_000 }, async (page) => {
-    await beginLesson(page, '', 'sandbox/08-leader-election/');
+  readerTest(`in the sandbox, on ${viewport.width} × ${viewport.height}, nothing lies over what has the focus`, { viewport }, async (page) => {
+    await openLesson(page, '', 'sandbox/08-leader-election/');
     await walk(page, 45);
   });
 }
@@ -73,13 +74,13 @@ for (const path of ['', 'sandbox/', 'sandbox/08-leader-election/', 'lessons/08-l
     const session = await page.context().newCDPSession(page);
     await session.send('Page.setFontSizes', { fontSizes: { standard: 32, fixed: 26 } });
     await page.goto(path);
-    await page.keyboard.press('Shift');
+    if (path !== 'sandbox/') await page.locator('[data-live]').waitFor({ state: 'attached' });
     assert.equal(await page.evaluate(() => getComputedStyle(document.documentElement).fontSize), '32px');
     assert.ok((await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)) <= 0);
   });
 }
 
-readerTest('with reduced motion time does not slow down for a caption, and nothing scrolls by itself', { timeout: 180_000 }, async () => {
+readerTest('with reduced motion time does not slow down for a caption, and nothing scrolls by itself', async () => {
   const reached = {};
   for (const reducedMotion of ['reduce', 'no-preference']) {
     const reader = await openReader({ reducedMotion });
@@ -94,10 +95,11 @@ readerTest('with reduced motion time does not slow down for a caption, and nothi
     });
     await openLesson(page);
     await setSpeed(page, 'real time');
-    await page.clock.install();
-    await key(page, 'Play').click();
-    for (let frames = 0; frames < 40; frames += 1) await page.clock.runFor(50);
-    reached[reducedMotion] = await now(page);
+    await withFramesHeld(page, async () => {
+      await key(page, 'Play').click();
+      await playFrames(page, 20);
+      reached[reducedMotion] = await now(page);
+    });
     assert.equal(await leaders(page).count(), 1, 'something worth a caption has happened');
     if (reducedMotion === 'reduce') assert.deepEqual(await page.evaluate(() => window.scrolled.filter((behavior) => behavior === 'smooth')), []);
     await reader.close();
