@@ -1,0 +1,35 @@
+// The main way through the site in WebKitGTK, which shares its engine with Safari and with every browser on an iPhone. Run by
+// scripts/test webkit. Needs WebKitWebDriver on the PATH, and xvfb-run where there is no display. MINIBROWSER may name the browser.
+
+import assert from 'node:assert/strict';
+import { existsSync, readdirSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { testMainWay } from './mainway.mjs';
+import { WINDOW } from './webdriver.mjs';
+
+const { DISPLAY, MINIBROWSER, PATH, WAYLAND_DISPLAY } = process.env;
+
+const inside = (folder, pattern) => (existsSync(folder) ? readdirSync(folder).filter((name) => pattern.test(name)).map((name) => join(folder, name)) : []);
+
+/** Distributions keep it off the PATH, in a folder that is named for WebKitGTK's API version. */
+function findMiniBrowser() {
+  const libraries = ['/usr/libexec', '/usr/lib', ...inside('/usr/lib', /-linux-gnu/)];
+  return libraries.flatMap((folder) => inside(folder, /^webkit2?gtk-/)).map((folder) => join(folder, 'MiniBrowser')).find(existsSync);
+}
+
+/** What goes before a command that opens a window. */
+function display() {
+  if (DISPLAY || WAYLAND_DISPLAY) return [];
+  const hasXvfb = PATH.split(delimiter).some((folder) => existsSync(join(folder, 'xvfb-run')));
+  assert.ok(hasXvfb, 'WebKitGTK needs a display, and there is none: install xvfb-run (Debian: apt-get install xvfb xauth).');
+  return ['xvfb-run', '--auto-servernum', `--server-args=-screen 0 ${WINDOW.width}x${WINDOW.height}x24`];
+}
+
+const binary = MINIBROWSER ?? findMiniBrowser();
+assert.ok(binary, 'MiniBrowser was not found: install it (Debian: apt-get install webkit2gtk-driver), or name it in MINIBROWSER.');
+const prefix = display();
+
+testMainWay({
+  command: (port) => [...prefix, 'WebKitWebDriver', `--port=${port}`],
+  capabilities: { 'webkitgtk:browserOptions': { binary, args: ['--automation'] } },
+});
