@@ -1,0 +1,43 @@
+// Runs Lighthouse, with its mobile defaults, on pages of dist/. Knows no page by name and no threshold.
+
+import { statSync } from 'node:fs';
+import { join } from 'node:path';
+import * as chromeLauncher from 'chrome-launcher';
+import lighthouse, { defaultConfig } from 'lighthouse';
+import { DIST, pages } from '../../scripts/dist.mjs';
+import { serve } from '../../scripts/serve.mjs';
+import { CHROMIUM, FLAGS } from './browser.mjs';
+
+/** The address of the largest page of each kind. Lessons are one kind, and so are the sandbox's playgrounds. No search engine sees 404.html. */
+export function oneOfEachKind() {
+  const size = (page) => statSync(join(DIST, page)).size;
+  const kind = (page) => page.replace(/\/[^/]+\//, '/*/');
+  const smallestFirst = pages().filter((page) => page !== '404.html').sort((a, b) => size(a) - size(b));
+  return [...new Map(smallestFirst.map((page) => [kind(page), page])).values()].map((page) => page.replace(/index\.html$/, '')).sort();
+}
+
+/**
+ * Audits each address in turn, and yields { address, scores, audits, failings }: the score of each of `categories` from 0 to 100,
+ * Lighthouse's audits by id, and a line for each audit that lost points. Only audits that count toward a score run, and `extraAudits`.
+ */
+export async function* audit(addresses, categories, extraAudits = []) {
+  const scored = categories.flatMap((name) => defaultConfig.categories[name].auditRefs).filter(({ weight }) => weight > 0).map(({ id }) => id);
+  const site = await serve();
+  const chrome = await chromeLauncher.launch({ chromePath: CHROMIUM, chromeFlags: ['--headless=new', ...FLAGS], logLevel: 'silent' });
+  try {
+    for (const address of addresses) {
+      const settings = { port: chrome.port, logLevel: 'error', onlyAudits: [...scored, ...extraAudits], disableFullPageScreenshot: true };
+      const { lhr } = await lighthouse(new URL(address, site.url).href, settings);
+      if (lhr.runtimeError) throw new Error(`/${address}: ${lhr.runtimeError.message}`);
+      const scores = Object.fromEntries(categories.map((name) => [name, Math.round((lhr.categories[name].score ?? 0) * 100)]));
+      const failings = scored
+        .map((id) => lhr.audits[id])
+        .filter(({ score, errorMessage }) => errorMessage || (score !== null && score < 1))
+        .map(({ id, title, errorMessage, displayValue }) => `${id}: ${title} ${errorMessage ?? displayValue ?? ''}`);
+      yield { address, scores, audits: lhr.audits, failings };
+    }
+  } finally {
+    chrome.kill();
+    await site.close();
+  }
+}
