@@ -58,7 +58,7 @@ readerTest('a panel that loads when it is opened says so while it waits, and the
   await page.getByRole('button', { name: 'Run side by side' }).waitFor();
 });
 
-readerTest('a panel that does not arrive says so, and loads at the next try', { expected: [/Failed to load/] }, async (page) => {
+readerTest('a panel that does not arrive says so, and loads at the next try', { expected: [/net::ERR_FAILED at \S+\/tools-/] }, async (page) => {
   await page.route(TOOLS, (route) => route.abort(), { times: 1 });
   await openLesson(page);
   await tab(page, 'Share').click();
@@ -68,7 +68,7 @@ readerTest('a panel that does not arrive says so, and loads at the next try', { 
 });
 
 for (const file of ['program', 'topic']) {
-  readerTest(`Play stops waiting when the ${file} does not arrive`, { expected: [/Failed to load/] }, async (page) => {
+  readerTest(`Play stops waiting when the ${file} does not arrive`, { expected: [new RegExp(`net::ERR_FAILED at \\S+/${file}-`)] }, async (page) => {
     let fail;
     const held = new Promise((resolve) => (fail = resolve));
     await page.route(`**/${file}-*.wasm`, (route) => held.then(() => route.abort()));

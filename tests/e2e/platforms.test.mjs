@@ -49,9 +49,9 @@ readerTest('what turns off text selection does so in Safari too', async (page) =
   assert.deepEqual(rules.filter((rule) => !rule.includes('-webkit-user-select')), []);
 });
 
-readerTest('an address with a stray % gets the host’s answer through the service worker', { serviceWorkers: 'allow', expected: [/40[04]/] }, async (page) => {
+readerTest('an address with a stray % gets the host’s answer through the service worker', { serviceWorkers: 'allow', expected: [/\b40[04]\b.*\/100%$/] }, async (page) => {
   await page.goto('glossary/');
-  await eventually('the worker is in control', () => page.evaluate(() => navigator.serviceWorker.controller !== null), 60_000);
+  await eventually('the worker is in control', () => page.evaluate(() => navigator.serviceWorker.controller !== null));
   const answered = page.waitForResponse((response) => response.url().endsWith('100%'));
   // An error without a body fails the navigation, but it is still the host's answer.
   await page.goto('100%').catch(() => undefined);

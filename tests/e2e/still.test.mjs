@@ -1,7 +1,7 @@
 // What a page is before its program is there: whole, with the first picture of its playground; and what a reader does to that is not lost.
 
 import assert from 'node:assert/strict';
-import { eventually, home, PHONE, readerTest } from './harness.mjs';
+import { eventually, eventuallyIs, home, PHONE, readerTest } from './harness.mjs';
 import { LESSON, key, node, now, scrubber, stage } from './lesson.mjs';
 
 const live = (page) => page.locator('#playground[data-live]');
@@ -35,10 +35,10 @@ for (const [where, address] of [['beside a lesson', LESSON], ['in the sandbox', 
     await page.goto(address);
     await page.evaluate(() => document.fonts.ready);
     assert.equal(await stage(page).locator('.node').count(), 5);
-    const before = await places(page).catch(() => undefined);
+    const before = where === 'beside a lesson' && (await places(page));
     held.arrive();
     await live(page).waitFor();
-    if (where === 'beside a lesson') await eventually('all is where it was', async () => assert.deepEqual(await places(page), before));
+    if (before) await eventuallyIs('all is where it was', () => places(page), before);
     assert.ok(held.count > 0);
   });
 }
@@ -213,7 +213,7 @@ for (const { where, address, control, read, once } of TARGETS) {
           live: () => page.evaluate(() => window.goLive()),
         };
         for (const step of order.split(' ')) await steps[step]();
-        await eventually(`${order}: the click counts`, async () => (await read(page)) === once, 5_000);
+        await eventually(`${order}: the click counts`, async () => (await read(page)) === once);
         await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => requestIdleCallback(done)))));
         assert.equal(await read(page), once, `${order}: the click counts only once`);
         await page.close();
