@@ -79,3 +79,68 @@ fn a_bad_line_is_named_by_its_number() {
     let crowd: String = (0..40).map(|k| format!("h{k} x {{\"h{k}\":1}}\n")).collect();
     assert!(import(&crowd).unwrap_err().starts_with("Line 31: "));
 }
+
+/// The summary of a log that is written with single quotes.
+fn summary(log: &str) -> String {
+    import(&log.replace('\'', "\"")).map_or_else(|error| error, |run| run.summary)
+}
+
+#[test]
+fn an_event_without_a_text_does_not_swallow_the_next() {
+    assert_eq!(
+        summary("a {'a':1}\nb {'a':1, 'b':1}\na {'a':2}\nb {'a':2, 'b':2}"),
+        "4 events on 2 hosts"
+    );
+    assert_eq!(summary("a {'a':1}\ra send {'a':2}\rb {'b':1}"), "3 events on 2 hosts");
+}
+
+#[test]
+fn a_regular_expression_says_where_host_text_and_clock_are() {
+    let plain = import("a ping {\"a\":1}\nb pong {\"a\":1, \"b\":1}").unwrap();
+    for log in [
+        "(?<clock>{.*}) \\d{2} \\<(?<host>[^[>]+)\\> (?<event>.*)\r\n\r\n{'a':1} 07 <a> ping\r\n{'a':1, 'b':1} 08 <b> pong",
+        "(?<host>\\w) (?<event>\\w+) (?<clock>{.*})\nINFO a ping {'a':1}\nINFO b pong {'a':1, 'b':1}",
+        "1700 a {'a':1}\nping\n1701 b {'a':1, 'b':1}\npong",
+        "[INFO] [app://user/a] {'a' : 1} ping\n[INFO] [app://user/b] {'a' : 1, 'b' : 1} pong",
+        "State 2: <ping x>\n/\\ Host = a\n/\\ Clock = '{\\'a\\':1}'\n\
+         State 3: <pong x>\n/\\ Host = b\n/\\ Clock = '{\\'a\\':1,\\'b\\':1}'",
+    ] {
+        assert_eq!(import(&log.replace('\'', "\"")).as_ref(), Ok(&plain), "{log}");
+    }
+    assert!(
+        summary("(?<host>\\w+)(?= )(?<clock>.*)\n").starts_with("Line 1: this regular expression")
+    );
+    assert!(summary("(?<clock>.*)\n").contains("needs a group (?<host>"));
+    assert!(
+        summary(&format!("{SHIVIZ_PATTERN}\n\na {{'a':1}}\nx\na {{a:2}}\ny"))
+            .starts_with("Line 5: write")
+    );
+}
+
+#[test]
+fn the_summary_says_what_was_skipped_or_shortened() {
+    let events = "a {'a':1}\nping\n";
+    let first =
+        "1 event on 1 host; only the first of 2 executions, “one” (delete it to see the next)";
+    for (log, expected) in [
+        (
+            format!("{SHIVIZ_PATTERN}\n-- (?<trace>.+) --\n-- one --\n{events}-- two --\n{events}"),
+            first,
+        ),
+        (format!("=== one ===\n{events}=== two ===\n{events}"), first),
+        (
+            format!("{SHIVIZ_PATTERN}\n\n{events}a warning\n\nand another\n"),
+            "1 event on 1 host; skipped 2 lines outside any event, starting with line 5",
+        ),
+        (
+            format!("(?<host>\\d+)=(?<clock>.*)\n\n{events}"),
+            "1 event on 1 host; its regular expression was not used",
+        ),
+        (
+            format!("a {} {{'a':1}}", "x".repeat(65)),
+            "1 event on 1 host; 1 text shortened to 64 characters",
+        ),
+    ] {
+        assert_eq!(summary(&log), expected);
+    }
+}

@@ -1,5 +1,6 @@
 //! Mistakes of authors: where, and what was expected. Knows files and lines, not what is in them.
 
+use judge::format::encoding;
 use std::borrow::Cow;
 use std::fmt;
 use std::ops::Range;
@@ -94,12 +95,17 @@ pub fn shifted(span: Range<usize>, base: usize) -> Range<usize> {
     span.start + base..span.end + base
 }
 
-/// Reads a text file; its path relative to `root` is what mistakes name.
+/// Reads a text file in any usual encoding, with LF for every line ending. Its path relative to
+/// `root` is what mistakes name.
 pub fn read(root: &Path, path: &Path) -> Result<(String, String), Mistake> {
     let file = path.strip_prefix(root).unwrap_or(path).display().to_string();
-    match std::fs::read_to_string(path) {
+    let text = std::fs::read(path).map_err(|error| error.to_string()).and_then(|bytes| {
+        let decoded = encoding::decode(&bytes).ok_or("it is not text. Save it as UTF-8.")?;
+        Ok(encoding::normalize(&decoded.text).replace("\r\n", "\n"))
+    });
+    match text {
         Ok(text) => Ok((file, text)),
-        Err(error) => Err(Mistake { file, line: 0, says: format!("cannot be read: {error}") }),
+        Err(why) => Err(Mistake { file, line: 0, says: format!("cannot be read: {why}") }),
     }
 }
 
@@ -138,4 +144,28 @@ fn distance(a: &str, b: &str) -> usize {
         rows.push(row);
     }
     rows[a.len()][b.len()]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_file_reads_the_same_however_an_editor_saved_it() {
+        let folder = std::env::temp_dir();
+        let path = folder.join(format!("faultline-saved-{}.toml", std::process::id()));
+        let read_back = |bytes: &[u8]| {
+            std::fs::write(&path, bytes).expect("it can be written");
+            let text = read(&folder, &path).map(|(_, text)| text);
+            std::fs::remove_file(&path).expect("it can be removed");
+            text
+        };
+        let text = "title = \"Café\"\nseed = 1\n";
+        let windows = format!("\u{feff}{}", text.replace('\n', "\r\n"));
+        let utf16: Vec<u8> = windows.encode_utf16().flat_map(u16::to_le_bytes).collect();
+        for bytes in [windows.as_bytes(), &utf16, b"title = \"Caf\xe9\"\rseed = 1\r"] {
+            assert_eq!(read_back(bytes).as_deref(), Ok(text));
+        }
+        assert!(read_back(b"PK\x03\x04\x14\0").is_err_and(|one| one.says.contains("not text")));
+    }
 }

@@ -1,6 +1,8 @@
 //! Reads a log in ShiViz's format, and infers its messages from its vector clocks.
 //!
-//! An event has a host, a text, and a vector clock as a JSON object. The first event sets the layout:
+//! An event has a host, a text, and a vector clock as a JSON object. As in ShiViz, a regular
+//! expression on the first line says where they are, and one on the second line separates
+//! executions. Without one, the first event sets the layout:
 //!
 //! ```text
 //!   api got reply {"api":2, "db":2}    on one line
@@ -13,7 +15,10 @@
 //! ```
 //!
 //! Events may come in any order. Each host numbers its own events 1, 2, 3, and so on, and a missing entry
-//! means 0. Blank lines between events are skipped, as is a regular expression on the first line.
+//! means 0. Of several executions, the first is loaded.
+
+mod layout;
+mod pattern;
 
 use super::replay::Command;
 use super::vector::Vector;
@@ -22,6 +27,7 @@ use engine::sim::timeline::Entry;
 use engine::sim::{
     Choice, CommandId, ImportedRun, Intervention, MessageId, NodeId, Position, limits,
 };
+use std::sync::OnceLock;
 
 /// A log with more hosts is refused.
 pub const HOSTS_MAX: u16 = 30;
@@ -52,6 +58,17 @@ struct Record<'a> {
     clock: Vec<(&'a str, u32)>,
 }
 
+/// The events of one execution as they are written.
+struct Log<'a> {
+    records: Vec<Record<'a>>,
+    /// What was left out, in phrases.
+    remarks: Vec<String>,
+}
+
+/// Loads a log by regular expressions. `None` if none applies to it.
+type PatternImport = fn(&str) -> Option<Result<ImportedRun, String>>;
+static PATTERN_IMPORT: OnceLock<PatternImport> = OnceLock::new();
+
 struct Event<'a> {
     line: usize,
     node: NodeId,
@@ -62,6 +79,12 @@ struct Event<'a> {
     senders: Vec<usize>,
 }
 
+/// Lets [`import`] use regular expressions in a browser; elsewhere it always does. Their engine is
+/// linked where this is called, so a lesson can play before it has loaded.
+pub fn enable_patterns() {
+    PATTERN_IMPORT.get_or_init(|| pattern::import);
+}
+
 /// Turns a log into a run. A log that is too long for a run is cut off at a consistent cut.
 ///
 /// ```
@@ -70,7 +93,31 @@ struct Event<'a> {
 /// assert_eq!(import(EXAMPLE).unwrap().summary, "8 events on 3 hosts");
 /// ```
 pub fn import(log: &str) -> Result<ImportedRun, String> {
-    let records = parse(log)?;
+    #[cfg(not(target_arch = "wasm32"))]
+    enable_patterns();
+    let log = judge::format::encoding::normalize(log);
+    let by_pattern = || PATTERN_IMPORT.get().and_then(|import| import(&log));
+    let by_layout = || layout::parse(&log).and_then(to_run);
+    if log.trim_start().lines().next().is_some_and(is_pattern) {
+        by_pattern().unwrap_or_else(by_layout)
+    } else {
+        by_layout().or_else(|error| by_pattern().unwrap_or(Err(error)))
+    }
+}
+
+/// Whether a line at the top of a log is a regular expression, for events or for executions.
+fn is_pattern(line: &str) -> bool {
+    ["(?<clock>", "(?<host>", "(?<trace>"].iter().any(|group| line.contains(group))
+}
+
+/// The remark on a log with several executions.
+fn first_execution(name: &str, count: usize) -> Option<String> {
+    let name = if name.is_empty() { String::new() } else { format!(", “{}”", truncate(name)) };
+    (count > 1)
+        .then(|| format!("only the first of {count} executions{name} (delete it to see the next)"))
+}
+
+fn to_run(Log { records, mut remarks }: Log<'_>) -> Result<ImportedRun, String> {
     let mut hosts = Vec::new();
     for Record { line, host, .. } in &records {
         if !hosts.contains(host) {
@@ -88,48 +135,32 @@ pub fn import(log: &str) -> Result<ImportedRun, String> {
     let mut events =
         records.iter().map(|record| resolve(record, &hosts)).collect::<Result<Vec<_>, _>>()?;
     infer_messages(&mut events, &hosts)?;
-    Ok(schedule(&events, &hosts))
-}
-
-fn parse(log: &str) -> Result<Vec<Record<'_>>, String> {
-    let lines = (1..).zip(log.trim_start_matches('\u{feff}').lines().map(str::trim));
-    let mut lines = lines.skip_while(|(_, line)| line.is_empty() || line.contains("(?<clock>"));
-    // Which line of two has only the host and the clock, if an event has two.
-    let clock_at = lines.clone().take(2).position(|(_, line)| {
-        line.split_once(char::is_whitespace)
-            .is_some_and(|(_, rest)| rest.starts_with('{') && !rest[1..].contains('{'))
-    });
-    let mut records = Vec::new();
-    while let Some((number, line)) = lines.find(|(_, line)| !line.is_empty()) {
-        let mut next = || lines.next().unwrap_or((number, ""));
-        records.push(match clock_at {
-            None => parse_line((number, line))?,
-            Some(0) => Record { text: next().1, ..parse_line((number, line))? },
-            Some(_) => Record { text: line, ..parse_line(next())? },
-        });
+    let texts = events.iter().map(|event| event.text).chain(hosts.iter().copied());
+    if let long @ 1.. = texts.filter(|text| text.chars().nth(CHARS_MAX).is_some()).count() {
+        remarks.push(format!("{long} text{} shortened to {CHARS_MAX} characters", plural(long)));
     }
-    Ok(records)
+    let mut run = schedule(&events, &hosts);
+    remarks.iter().for_each(|remark| run.summary += &format!("; {remark}"));
+    Ok(run)
 }
 
-fn parse_line((line, content): (usize, &str)) -> Result<Record<'_>, String> {
-    let parts = content.strip_suffix('}').and_then(|content| content.rsplit_once('{'));
-    let Some((head, entries)) = parts.filter(|(head, _)| !head.is_empty()) else {
-        return Err(format!(
-            "Line {line}: expected a host and its clock, such as api {{\"api\":1}}."
-        ));
-    };
-    let (host, text) = head.split_once(char::is_whitespace).unwrap_or((head, ""));
-    let clock = parse_clock(entries).ok_or_else(|| {
+fn plural(count: usize) -> &'static str {
+    if count == 1 { "" } else { "s" }
+}
+
+/// Parses what is between a clock's braces. The error is a sentence.
+fn read_clock(line: usize, entries: &str) -> Result<Vec<(&str, u32)>, String> {
+    parse_clock(entries).ok_or_else(|| {
         format!("Line {line}: write the clock as quoted hosts and whole numbers, such as {{\"api\":2, \"db\":1}}.")
-    })?;
-    Ok(Record { line, host, text: text.trim(), clock })
+    })
 }
 
-/// Parses what is between the braces. A host's name may contain commas and colons.
+/// A host's name may contain commas and colons. TLA+ writes a backslash before each quote.
 fn parse_clock(mut rest: &str) -> Option<Vec<(&str, u32)>> {
     let mut clock = Vec::new();
     while !rest.trim_start().is_empty() {
-        let (host, after) = rest.trim_start().strip_prefix('"')?.split_once('"')?;
+        let quote = if rest.trim_start().starts_with('\\') { "\\\"" } else { "\"" };
+        let (host, after) = rest.trim_start().strip_prefix(quote)?.split_once(quote)?;
         let after = after.trim_start().strip_prefix(':')?;
         let (count, after) = after.split_once(',').unwrap_or((after, ""));
         clock.push((host, count.trim().parse().ok()?));
@@ -252,7 +283,6 @@ fn schedule(events: &[Event<'_>], hosts: &[&str]) -> ImportedRun {
         push(&mut journal, time_us, command(to, clock.get(to), log));
         loaded += 1;
     }
-    let plural = |count: usize| if count == 1 { "" } else { "s" };
     let (all, hosts) = (events.len(), hosts.len());
     let part = if loaded < all { format!("the first {loaded} of ") } else { String::new() };
     let summary = format!("{part}{all} event{} on {hosts} host{}", plural(all), plural(hosts));
