@@ -2,7 +2,9 @@
 //! page is built for size, and so that a changed lesson builds neither again.
 //!
 //! - [`sim`]: a world of nodes, messages and timers, and what drives it.
+//! - [`view`]: what an algorithm shows of itself, as plain data.
 //! - [`check`]: trying runs by the thousand, or all there are. Knows `sim`.
 
 pub mod check;
 pub mod sim;
+pub mod view;

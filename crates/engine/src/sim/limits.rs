@@ -33,7 +33,7 @@ pub const TEXT_ARGUMENT_BYTES_MAX: usize = 256;
 /// Converts a count to a narrower type. Callers rely on one of these limits, or on the length of a
 /// declared list, to keep it in range.
 #[inline(always)]
-pub(super) fn narrow<T: TryFrom<usize> + Default>(count: usize) -> T {
+pub(crate) fn narrow<T: TryFrom<usize> + Default>(count: usize) -> T {
     let narrow = T::try_from(count);
     debug_assert!(narrow.is_ok(), "{count} is out of range");
     narrow.unwrap_or_default()

@@ -8,9 +8,7 @@
 //! ```
 //!
 //! - [`world`]: what there is, and the one way in which it changes.
-//! - [`protocol`], [`observe`]: the traits that an algorithm implements; [`view`]: what it shows; `layout`:
-//!   how its nodes are arranged and called; `items`: the small things that they hold; [`series`], [`cells`], [`ring`], [`documents`]: its
-//!   charts, arrays, circles and texts.
+//! - [`protocol`], [`observe`]: the traits that an algorithm implements.
 //! - [`clock`], [`script`]: drivers. `agenda`: what is due when. [`network`], [`rng`]: what the
 //!   clock draws.
 //! - [`trace`]: what happened. [`timeline`]: rewind, branches, marks.
@@ -24,49 +22,34 @@
 pub const ENGINE_VERSION: u16 = 2;
 
 mod agenda;
-pub mod cells;
 mod choice;
 pub mod clock;
-pub mod documents;
 pub mod erased;
 mod error;
 mod flights;
 pub mod hash;
-mod history;
 mod id;
-mod import;
-mod items;
-mod layout;
 pub mod limits;
 pub mod network;
 pub mod observe;
 mod params;
 pub mod protocol;
 mod queue;
-pub mod ring;
 pub mod rng;
 pub mod script;
-pub mod series;
 pub mod sorted;
 pub mod timeline;
 pub mod trace;
-pub mod view;
 pub mod world;
 
-pub use cells::{Cells, Packed, Probe};
 pub use choice::{
     Argument, ArgumentKind, Arguments, Choice, CommandCall, CommandSpec, Operation, Outcome,
     Request,
 };
 pub use clock::{Clock, Intervention, Setup, Tally};
-pub use documents::{Document, Documents, Edit, Offer, Stretch};
 pub use erased::{Algorithm, Env, Erased, FactInfo, InvariantInfo};
 pub use error::Error;
-pub use history::{Access, Call, History};
 pub use id::{CommandId, MessageId, NodeId, TimerId};
-pub use import::{Import, ImportedRun};
-pub use items::{Item, ItemKind, Items};
-pub use layout::{Layout, Names, Shape};
 pub use macros::{Messages, Timers, params};
 pub use network::{Conditions, Latency, Scope};
 pub use observe::{
@@ -76,13 +59,10 @@ pub use params::{
     Choices, Duration, Number, ParamKind, ParamSpec, Params, Protects, Switch, joined,
 };
 pub use protocol::{Commands, Context, Messages, Never, Node, Protocol, TimerArgument, Timers};
-pub use ring::{Ring, RingKey, RingOwner, RingPlace};
-pub use series::{Curve, Drawn, Guide, GuideKind, Point, Scale, Series};
 pub use timeline::{Position, Timeline};
 pub use trace::{Event, EventMark, Fired, Mark, MarkKind, Record, Trace, Violation};
-pub use view::{
-    Cell, Exhibit, ExhibitKind, FastForward, Field, HistoryView, Intervals, Lane, Ledger,
-    LedgerRow, Machine, MachineState, MessageKind, NodeView, Role, RoleKind, Room, Span, TimerInfo,
-    Tone, Tree, TreeEdge, TreeNode, capital, list, yes_no,
-};
 pub use world::{Flight, Status, Step, TimerSlot, World};
+
+// An algorithm imports what it does and what it shows from one place.
+#[doc(no_inline)]
+pub use crate::view::{self, *};

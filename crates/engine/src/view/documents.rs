@@ -1,7 +1,8 @@
 //! Editable texts, one per replica, and diffs between texts. Plain data, independent of rendering
 //! and of any algorithm.
 
-use super::{Argument, Choice, CommandCall, NodeId, Tone, limits};
+use super::Tone;
+use crate::sim::{Argument, Choice, CommandCall, NodeId, limits};
 
 /// Texts side by side, each of which the reader may edit.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]

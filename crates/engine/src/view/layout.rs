@@ -10,7 +10,7 @@
 //! assert_eq!(Names::new(0..2).within("Node 1 asks node 2."), "Client B asks node 2.");
 //! ```
 
-use super::NodeId;
+use crate::sim::NodeId;
 use std::ops::Range;
 
 /// How the stage arranges the nodes of a cluster, and which of them have a link.

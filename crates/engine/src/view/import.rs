@@ -1,6 +1,6 @@
 //! An exhibit that turns a text of the reader's, such as a log, into a run of the algorithm.
 
-use super::timeline::Entry;
+use crate::sim::timeline::Entry;
 
 /// A form for pasting a text or choosing a file.
 #[derive(Clone, Debug)]

@@ -1,6 +1,7 @@
 //! A hash ring as plain data: virtual nodes, their owners, and keys.
 
-use super::{NodeId, Tone};
+use super::Tone;
+use crate::sim::NodeId;
 
 /// A circle of places from 0 to 1, clockwise from the top. What lies between two places belongs to
 /// the owner of the later one.

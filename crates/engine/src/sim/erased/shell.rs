@@ -1,0 +1,238 @@
+//! The typed shell that makes an [`Algorithm`] of a protocol.
+
+use super::{Algorithm, Effects, Env, FactInfo, Input, InvariantInfo, Part, PartsOf, Payload};
+use crate::sim::observe::{Broken, Cluster, Cuts, Holders, Observation, Observe, Transition};
+use crate::sim::protocol::{Commands, Context, Messages, Node, Timers};
+use crate::sim::{
+    Bindings, CommandCall, CommandSpec, EventMark, NodeId, ParamSpec, Params, Step, Trace, World,
+    limits, observe,
+};
+use crate::view::{
+    Exhibit, FastForward, ItemKind, Items, Layout, MessageKind, Names, NodeView, Role, Room,
+    TimerInfo,
+};
+use std::any::Any;
+use std::marker::PhantomData;
+use std::rc::Rc;
+
+/// The typed shell around a protocol. A value of it is a `&'static dyn Algorithm`.
+pub struct Erased<P>(PhantomData<fn() -> P>);
+
+impl<P> Erased<P> {
+    /// The shell, for the catalogue: `static RAFT: Erased<Raft> = Erased::new();`
+    pub const fn new() -> Self {
+        Erased(PhantomData)
+    }
+}
+
+/// Removes the kinds with a count of zero.
+fn some(mut items: Vec<Items>) -> Vec<Items> {
+    items.retain(|items| items.count > 0);
+    items
+}
+
+fn index_of_kind(kinds: &[MessageKind], name: Option<&str>) -> u16 {
+    let place = kinds.iter().position(|kind| Some(kind.name) == name);
+    debug_assert!(place.is_some(), "the kind {name:?} is not among the declared ones");
+    limits::narrow(place.unwrap_or_default())
+}
+
+impl<P> Default for Erased<P> {
+    fn default() -> Self {
+        Self::new()
+    }
+}
+
+impl<P: Observe> Algorithm for Erased<P> {
+    fn params(&self) -> &'static [ParamSpec] {
+        P::PARAMS
+    }
+    fn commands(&self) -> Vec<CommandSpec> {
+        P::Command::COMMANDS.iter().map(|request| request.spec).collect()
+    }
+    fn kinds(&self) -> &'static [MessageKind] {
+        P::Message::KINDS
+    }
+
+    fn layout(&self, nodes: u16, params: &Params) -> Layout {
+        P::layout(nodes, params)
+    }
+
+    fn names(&self, nodes: u16) -> Names {
+        Names::new(P::clients(nodes))
+    }
+
+    fn items(&self) -> &'static [ItemKind] {
+        P::ITEMS
+    }
+
+    fn holds(&self, world: &World, node: NodeId) -> Vec<Items> {
+        some(P::holds(&Cluster::new(world), node))
+    }
+
+    fn carries(&self, payload: &dyn Payload) -> Vec<Items> {
+        some(payload.downcast_ref::<P::Message>().map_or_else(Vec::new, P::carries))
+    }
+
+    fn fast_forward(&self) -> Option<FastForward> {
+        P::FAST_FORWARD
+    }
+
+    fn late_is_gone(&self, params: &Params) -> bool {
+        P::late_is_gone(params)
+    }
+
+    fn tampered(&self, payload: &dyn Payload, sender: &Env<'_>) -> Option<Rc<dyn Payload>> {
+        Some(Rc::new(P::tampered(payload.downcast_ref()?, sender)?))
+    }
+
+    fn blank(&self, env: &Env<'_>) -> Box<dyn Part> {
+        Box::new(PartsOf::<P> { stable: P::blank_disk(env), volatile: None })
+    }
+
+    fn handle(
+        &self,
+        part: &mut dyn Part,
+        input: Input<'_>,
+        env: Env<'_>,
+        effects: &mut Effects,
+    ) -> Result<(), String> {
+        let Some(parts) = <dyn Any>::downcast_mut::<PartsOf<P>>(part) else { return Ok(()) };
+        let mut cx = Context::<P> { env, effects, protocol: PhantomData };
+        match input {
+            Input::Start => parts.volatile = Some(P::on_start(&mut parts.stable, &mut cx)),
+            Input::Restart => parts.volatile = Some(P::on_restart(&mut parts.stable, &mut cx)),
+            Input::Message(from, payload) => {
+                if let (Some(volatile), Some(message)) =
+                    (&mut parts.volatile, payload.downcast_ref())
+                {
+                    P::on_message(
+                        &mut Node { stable: &mut parts.stable, volatile },
+                        from,
+                        message,
+                        &mut cx,
+                    );
+                }
+            }
+            Input::Timer(code) => {
+                if let (Some(volatile), Some((timer, _))) =
+                    (&mut parts.volatile, P::Timer::of_code(code))
+                {
+                    P::on_timer(&mut Node { stable: &mut parts.stable, volatile }, timer, &mut cx);
+                }
+            }
+            Input::Command(id, call) => {
+                let command = P::Command::parse(call)?;
+                if let Some(volatile) = &mut parts.volatile {
+                    P::on_command(
+                        &mut Node { stable: &mut parts.stable, volatile },
+                        id,
+                        &command,
+                        &mut cx,
+                    );
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn crash(&self, part: &mut dyn Part) {
+        if let Some(parts) = <dyn Any>::downcast_mut::<PartsOf<P>>(part) {
+            parts.volatile = None;
+        }
+    }
+
+    fn parse(&self, call: &CommandCall) -> Result<(), String> {
+        P::Command::parse(call).map(|_| ())
+    }
+
+    fn kind(&self, payload: &dyn Payload) -> u16 {
+        let name = payload.downcast_ref().map(|message: &P::Message| message.kind().name);
+        index_of_kind(P::Message::KINDS, name)
+    }
+
+    fn describe(&self, payload: &dyn Payload) -> String {
+        payload.downcast_ref().map_or_else(String::new, P::Message::describe)
+    }
+
+    fn timer(&self, code: u32) -> Option<TimerInfo> {
+        P::Timer::of_code(code).map(|(_, info)| info)
+    }
+
+    fn ghost(&self) -> Box<dyn Part> {
+        Box::new(P::Ghost::default())
+    }
+
+    fn observe(&self, ghost: &mut dyn Part, world: &World, step: &Step<'_>) {
+        if let Some(ghost) = <dyn Any>::downcast_mut(ghost) {
+            P::observe(ghost, &Transition::new(world, step));
+        }
+    }
+
+    fn invariants(&self) -> Vec<InvariantInfo> {
+        P::INVARIANTS.iter().map(|i| InvariantInfo { name: i.name, sentence: i.sentence }).collect()
+    }
+
+    fn check(&self, world: &World, asks: &dyn Fn(usize) -> bool) -> Option<(usize, Broken)> {
+        let ghost = world.ghost::<P>()?;
+        let cluster = Cluster::new(world);
+        let mut asked = P::INVARIANTS.iter().enumerate().filter(|(index, _)| asks(*index));
+        asked.find_map(|(index, invariant)| {
+            (invariant.check)(&cluster, ghost).err().map(|broken| (index, broken))
+        })
+    }
+
+    fn facts(&self) -> Vec<FactInfo> {
+        P::FACTS
+            .iter()
+            .map(|f| FactInfo { name: f.name, sentence: f.sentence, mark: f.mark })
+            .collect()
+    }
+
+    fn fact(
+        &self,
+        index: usize,
+        world: &World,
+        step: &Step<'_>,
+        holders: Option<&mut Holders>,
+    ) -> Option<Bindings> {
+        let seen = Observation::new(world, step, world.ghost::<P>()?);
+        observe::ask(P::FACTS.get(index)?, &seen, holders)
+    }
+
+    fn role(&self, world: &World, node: NodeId) -> Option<Role> {
+        let parts = world.parts::<P>(node)?;
+        Some(P::role(&parts.stable, parts.volatile.as_ref()?).named_by(world.names()))
+    }
+
+    fn epoch(&self, world: &World, node: NodeId) -> Option<(&'static str, u64)> {
+        let parts = world.parts::<P>(node)?;
+        P::epoch(&parts.stable, parts.volatile.as_ref()?)
+    }
+
+    fn marks(&self) -> &'static str {
+        P::MARKS
+    }
+
+    fn mark(&self, world: &World, step: &Step<'_>) -> Option<EventMark> {
+        P::mark(&Observation::new(world, step, world.ghost::<P>()?))
+    }
+
+    fn view(&self, world: &World, node: NodeId) -> NodeView {
+        P::view(&Cluster::new(world), node).named_by(world.names())
+    }
+
+    fn exhibits(&self, world: &World, trace: &Trace) -> Vec<Exhibit> {
+        world
+            .ghost::<P>()
+            .map_or_else(Vec::new, |ghost| P::exhibits(&Cluster::new(world), ghost, trace))
+    }
+
+    fn cuts(&self) -> Cuts {
+        P::CUTS
+    }
+
+    fn room(&self) -> Room {
+        P::ROOM
+    }
+}
