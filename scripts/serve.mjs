@@ -1,5 +1,5 @@
 // Serves dist/ the way a plain static host does: directory indexes, gzip, ETags, 404.html. Knows nothing of the site.
-// Run by scripts/serve; imported by tests/e2e.
+// Run by scripts/serve; imported by faultline-site.mjs and tests/e2e.
 
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
@@ -111,32 +111,32 @@ export function serve({ root = DIST, base = '/', port = 0 } = {}) {
   });
 }
 
-/** The port that the reader asked for, or the first free one. */
-async function serveSomewhere() {
-  const asked = process.env.PORT;
-  if (asked && !(/^\d+$/.test(asked) && Number(asked) >= 1 && Number(asked) <= PORT_MAX)) {
-    throw new Error(`PORT=${asked} is not a port: choose one from 1 to ${PORT_MAX}.`);
+/** Serves on the port that the reader asked for, or the first free one, and prints the address. `option` is how a port is named: "PORT=". */
+export async function serveSomewhere(asked, option) {
+  if (asked !== undefined && !(/^\d+$/.test(asked) && Number(asked) >= 1 && Number(asked) <= PORT_MAX)) {
+    throw new Error(`${option}${asked} is not a port: choose one from 1 to ${PORT_MAX}.`);
   }
   const ports = asked ? [Number(asked)] : Array.from({ length: PORTS_TRIED }, (_, k) => FIRST_PORT + k);
   for (const port of ports) {
     try {
-      return await serve({ port });
+      const { url } = await serve({ port });
+      console.log(`Faultline is at ${url} (Ctrl-C stops it).`);
+      return;
     } catch (error) {
-      if (error.code === 'EACCES') throw new Error(`Port ${port} needs rights that you do not have: choose another with PORT=….`);
+      if (error.code === 'EACCES') throw new Error(`Port ${port} needs rights that you do not have: choose another with ${option}….`);
       if (error.code !== 'EADDRINUSE') throw error;
     }
   }
   throw new Error(
     asked
-      ? `Port ${asked} is taken: choose another with PORT=….`
-      : `Ports ${FIRST_PORT} to ${FIRST_PORT + PORTS_TRIED - 1} are all taken: choose another with PORT=….`,
+      ? `Port ${asked} is taken: choose another with ${option}….`
+      : `Ports ${FIRST_PORT} to ${FIRST_PORT + PORTS_TRIED - 1} are all taken: choose another with ${option}….`,
   );
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   try {
-    const { url } = await serveSomewhere();
-    console.log(`Faultline is at ${url} (Ctrl-C stops it).`);
+    await serveSomewhere(process.env.PORT || undefined, 'PORT=');
   } catch (error) {
     console.error(error.message);
     process.exitCode = 1;
