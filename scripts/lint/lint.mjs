@@ -1,0 +1,64 @@
+// Checks every JavaScript and shell file that exempt.txt does not name: ESLint, TypeScript's checkJs (not for tests), and ShellCheck.
+// Run by `scripts/test scripts`, from the repository's root.
+
+import { ESLint } from 'eslint';
+import { execFileSync, spawnSync } from 'node:child_process';
+import { existsSync, readFileSync } from 'node:fs';
+import { basename } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import ts from 'typescript';
+
+/** @param {string} name */
+const here = (name) => fileURLToPath(new URL(name, import.meta.url));
+
+/** @returns {string[]} the files that are in git or about to be, without the exempt ones */
+function checkedFiles() {
+  const exempt = new Set(readFileSync(here('exempt.txt'), 'utf8').split('\n'));
+  const listed = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], { encoding: 'utf8' });
+  return listed.split('\0').filter((file) => existsSync(file) && !exempt.has(file));
+}
+
+/** @param {string} file */
+function isShell(file) {
+  return file.endsWith('.sh') || (!basename(file).includes('.') && /^#!.*\b(ba)?sh\b/.test(readFileSync(file, 'utf8')));
+}
+
+/**
+ * @param {string[]} files
+ * @returns {Promise<string>} the complaints
+ */
+async function lint(files) {
+  const eslint = new ESLint({ overrideConfigFile: here('eslint.config.mjs') });
+  return (await eslint.loadFormatter()).format(await eslint.lintFiles(files));
+}
+
+/**
+ * Does what `tsc --checkJs` does, but is silent about the exempt files that these import.
+ * @param {string[]} files
+ * @returns {string} the complaints
+ */
+function checkTypes(files) {
+  const { compilerOptions } = JSON.parse(readFileSync(here('tsconfig.json'), 'utf8'));
+  const { options, errors } = ts.convertCompilerOptionsFromJson(compilerOptions, here('.'));
+  const program = ts.createProgram(files, options);
+  const found = files.flatMap((file) => ts.getPreEmitDiagnostics(program, program.getSourceFile(file)));
+  return ts.formatDiagnostics([...errors, ...found], ts.createCompilerHost(options));
+}
+
+/**
+ * @param {string[]} files
+ * @returns {string} the complaints
+ */
+function checkShell(files) {
+  if (files.length === 0) return '';
+  const { error, stdout, stderr } = spawnSync('shellcheck', ['--external-sources', '--source-path=SCRIPTDIR', ...files], { encoding: 'utf8' });
+  return error ? 'Install ShellCheck (Debian: apt-get install shellcheck, macOS: brew install shellcheck) and run again.' : stdout + stderr;
+}
+
+const files = checkedFiles();
+const scripts = files.filter((file) => /\.[cm]?js$/.test(file));
+const sources = scripts.filter((file) => !file.startsWith('tests/'));
+const shell = files.filter(isShell);
+const complaints = [await lint(scripts), checkTypes(sources), checkShell(shell)].filter(Boolean);
+console.log(complaints.join('\n') || `ESLint read ${scripts.length} files, TypeScript ${sources.length}, and ShellCheck ${shell.length}.`);
+process.exitCode = complaints.length > 0 ? 1 : 0;
