@@ -11,10 +11,10 @@ updates:
       - dependency-name: rand_pcg
       - dependency-name: wasm-bindgen
   - package-ecosystem: npm
-    directories: [/assets, /tests/e2e]
+    directories: [/assets, /scripts/lint, /tests/e2e]
     schedule:
       interval: monthly
   - package-ecosystem: github-actions
-    directory: /
+    directories: [/, /.github/actions/setup]
     schedule:
       interval: monthly

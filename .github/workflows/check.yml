@@ -1,4 +1,4 @@
-# Runs scripts/test, and hands the site that passed to the calling workflow.
+# Runs the steps of scripts/test as parallel jobs. Dependencies are judged in deny.yml.
 name: Check
 on:
   pull_request:
@@ -7,33 +7,52 @@ on:
 permissions:
   contents: read
 
-env:
-  CARGO_INCREMENTAL: 0
-
 jobs:
-  check:
+  code:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        steps: [format scripts lint peers, native lesson, web]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-node@v4
+      - uses: actions/checkout@v5
+      - uses: ./.github/actions/setup
         with:
-          node-version: 20
-      # rust-toolchain.toml says which.
-      - run: rustup toolchain install
-      - uses: actions/cache@v4
+          cache: ${{ matrix.steps }}
+      - run: scripts/test ${{ matrix.steps }}
+
+  site:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+      - uses: ./.github/actions/setup
         with:
-          path: |
-            ~/.cache/faultline
-            ~/.cargo/registry
-            target
-          key: ${{ runner.os }}-${{ hashFiles('Cargo.lock', 'Trunk.toml', 'scripts/lib.sh') }}
-          restore-keys: ${{ runner.os }}-
-      - run: scripts/test
-      # The tests serve the site from anywhere; what is published knows its address, for previews, the site map and deep 404s.
-      - run: scripts/build
-        env:
-          FAULTLINE_SITE: https://${{ github.repository_owner }}.github.io/${{ github.event.repository.name }}/
-      - uses: actions/upload-pages-artifact@v3
+          cache: site
+      - run: scripts/test site size package
+      - uses: actions/upload-artifact@v7
         with:
+          name: dist
           path: dist
+
+  browser:
+    needs: site
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        steps: [e2e, lighthouse, firefox, webkit]
+    steps:
+      - uses: actions/checkout@v5
+      - uses: ./.github/actions/setup
+        with:
+          cache: ${{ matrix.steps }}
+      - uses: actions/download-artifact@v7
+        with:
+          name: dist
+          path: dist
+      - if: matrix.steps == 'webkit'
+        run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends webkit2gtk-driver xvfb xauth
+      - run: scripts/test ${{ matrix.steps }}

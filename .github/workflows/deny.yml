@@ -15,7 +15,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
       - uses: taiki-e/install-action@v2
         with:
           tool: cargo-deny@0.20.2
@@ -24,4 +24,4 @@ jobs:
       - id: database
         run: cargo deny fetch db || { echo "::warning::The advisory database cannot be reached, so advisories were not checked."; echo "missing=true" >>"$GITHUB_OUTPUT"; }
       - if: steps.database.outputs.missing != 'true'
-        run: cargo deny check --disable-fetch advisories
+        run: cargo deny --offline check advisories
