@@ -10,6 +10,7 @@
 
 mod challenges;
 mod extras;
+mod packed;
 mod progress;
 mod repeats;
 
