@@ -1,5 +1,5 @@
 # Shared by scripts/serve, scripts/build and scripts/test: gets every tool that the repository needs, at the version it needs.
-# Versions are not repeated here: they are read from Cargo.toml, Trunk.toml, and the package-lock.json of assets/ and tests/e2e/.
+# Versions are not repeated here: they are read from Cargo.toml, Trunk.toml, and the package-lock.json files.
 # shellcheck shell=bash
 set -euo pipefail
 
@@ -11,6 +11,8 @@ tool_root=${FAULTLINE_TOOLS:-${XDG_CACHE_HOME:-$HOME/.cache}/faultline}
 mkdir -p "$tool_root/tools/bin"
 tools=$(cd "$tool_root/tools" && pwd)
 export PATH="$tools/bin:$PATH" NODE_PATH="$tools/assets/node_modules"
+# When npm runs a build (`npm install --global git+…`), its options are not meant for the tools that the build installs.
+unset npm_config_global npm_config_location npm_config_dry_run
 
 say() { printf '%s\n' "$*"; }
 
@@ -117,11 +119,24 @@ need_node() {
   ! older "${found#v}" 20.10.0 || stop "Node.js $found is too old: install 20.10 or newer from https://nodejs.org and run again."
 }
 
-# cargo_tool <crate> <version> <binary> <minutes> <opt-level> <cargo install's options…>
+# installed <binary> <version>
+installed() { [ "$("$1" --version 2>/dev/null | head -n 1 | cut -d' ' -f2)" = "$2" ]; }
+
+# prebuilt_tool <package> <version>: takes conda-forge's build, which saves minutes. False without micromamba or without such a build.
+prebuilt_tool() {
+  ! installed "$1" "$2" || return 0
+  have micromamba || return 1
+  say "Installing $1 $2 from conda-forge."
+  rm -rf "${tools:?}/$1-$2"
+  micromamba create --yes --root-prefix "$tools/conda" --prefix "$tools/$1-$2" --override-channels --channel conda-forge "$1=$2" \
+    >/dev/null 2>&1 </dev/null && ln -sf "$tools/$1-$2/bin/$1" "$tools/bin/$1" && hash -r && installed "$1" "$2"
+}
+
+# cargo_tool <crate> <version> <binary> <minutes> <cargo install's options…>
 cargo_tool() {
-  local crate=$1 version=$2 binary=$3 minutes=$4 level=$5
-  shift 5
-  [ "$("$binary" --version 2>/dev/null | cut -d' ' -f2)" != "$version" ] || return 0
+  local crate=$1 version=$2 binary=$3 minutes=$4
+  shift 4
+  ! installed "$binary" "$version" || return 0
   say "Installing $crate $version (once, about $minutes minutes)."
   # Little or no optimization: these tools run for seconds, and their build is the longest wait on a fresh machine.
   # The build directory outlives an interruption, so that the next run continues it; it goes when the tool is in.
@@ -130,7 +145,7 @@ cargo_tool() {
     cd /
     unset RUSTFLAGS CARGO_ENCODED_RUSTFLAGS CARGO_BUILD_TARGET
     export CARGO_TARGET_DIR="$tools/build" CARGO_INCREMENTAL=0
-    export CARGO_PROFILE_RELEASE_OPT_LEVEL=$level CARGO_PROFILE_RELEASE_LTO=off CARGO_PROFILE_RELEASE_CODEGEN_UNITS=16
+    export CARGO_PROFILE_RELEASE_OPT_LEVEL=0 CARGO_PROFILE_RELEASE_LTO=off CARGO_PROFILE_RELEASE_CODEGEN_UNITS=16
     export CARGO_PROFILE_RELEASE_DEBUG=0
     quietly "$crate $version could not be installed: see above, check the network and run again." \
       cargo install "$crate" --version "$version" --root "$tools" --force "$@"
@@ -168,14 +183,22 @@ need_esbuild() {
   cp assets/package-lock.json "$at/installed"
 }
 
+need_wasm_bindgen() {
+  # These two walk every instruction of a module, and a test's module is large.
+  local optimized=(--config=profile.release.package.{walrus,wasm-bindgen-cli-support}.opt-level=1)
+  # Without --locked: the lock file that wasm-bindgen-cli was published with names a withdrawn crate.
+  cargo_tool wasm-bindgen-cli "$(version_in Cargo.toml wasm-bindgen)" wasm-bindgen 2 "${optimized[@]}"
+}
+
 # What a build of the site needs.
 need_build_tools() {
   need_node
   need_rust
-  # Without --locked: the lock file that wasm-bindgen-cli was published with names a withdrawn crate.
-  cargo_tool wasm-bindgen-cli "$(version_in Cargo.toml wasm-bindgen)" wasm-bindgen 3 1
-  # Without its default features: Trunk then has no way to fetch anything, and must use the tools above.
-  cargo_tool trunk "$(version_in Trunk.toml trunk-version)" trunk 3 0 --locked --no-default-features
+  need_wasm_bindgen
+  local trunk
+  trunk=$(version_in Trunk.toml trunk-version)
+  # Trunk finds its tools on PATH, so it can do without the default features, which download them.
+  prebuilt_tool trunk "$trunk" || cargo_tool trunk "$trunk" trunk 3 --locked --no-default-features
   [ -n "${FAULTLINE_DRAFT:-}" ] || need_wasm_opt
   need_esbuild
 }
@@ -198,14 +221,18 @@ need_browser() {
   CHROMIUM=$(find_chromium)
   CHROMEDRIVER=$(find_chromedriver)
   export CHROMIUM CHROMEDRIVER
+  need_packages tests/e2e
+}
+
+# need_packages <folder>: installs what that folder's package-lock.json lists.
+need_packages() {
   # The stamp is written last, so that an interrupted install is retried.
-  local stamp=tests/e2e/node_modules/.faultline-lock
-  if ! cmp -s tests/e2e/package-lock.json "$stamp"; then
-    say "Installing the browser tests' packages from npm."
-    quietly "The browser tests' packages could not be installed: see above, check the network and run again." \
-      npm ci --prefix tests/e2e --ignore-scripts --no-fund --no-audit
-    cp tests/e2e/package-lock.json "$stamp"
-  fi
+  local stamp=$1/node_modules/.faultline-lock
+  ! cmp -s "$1/package-lock.json" "$stamp" || return 0
+  say "Installing the packages of $1/package.json from npm."
+  quietly "The packages of $1/package.json could not be installed: see above, check the network and run again." \
+    npm ci --prefix "$1" --ignore-scripts --no-fund --no-audit
+  cp "$1/package-lock.json" "$stamp"
 }
 
 find_firefox() {
@@ -217,11 +244,13 @@ find_geckodriver() {
 }
 
 # Installs what the Firefox tests need, or returns false. Sets FIREFOX and GECKODRIVER. Uses an existing geckodriver if
-# there is one, and otherwise builds it, since Debian has no package.
+# there is one, and otherwise installs it, since Debian has no package.
 need_firefox() {
   [ -n "$(find_firefox)" ] || debian_package firefox-esr || return 1
   if [ -z "$(find_geckodriver)" ]; then
-    (cargo_tool geckodriver "$(node -p "require('./tests/e2e/package.json').config.geckodriver")" geckodriver 2 0 --locked) || return 1
+    local version
+    version=$(node -p "require('./tests/e2e/package.json').config.geckodriver")
+    prebuilt_tool geckodriver "$version" || (cargo_tool geckodriver "$version" geckodriver 2 --locked) || return 1
   fi
   FIREFOX=$(find_firefox)
   GECKODRIVER=$(find_geckodriver)
