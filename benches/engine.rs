@@ -1,4 +1,4 @@
-//! The engine natively: events a second, seeks in a long run, links. README.md beside this has the
+//! The engine natively: events a second, seeks in a long run, links. `docs/performance.md` has the
 //! budgets and says how to read it.
 //!
 //! `cargo bench --bench engine`

@@ -276,7 +276,7 @@ fn the_repository_speaks_as_an_engineer_would() {
     let documents = documents.map(|entry| entry.expect("it can be read").path());
     let mut read: Vec<PathBuf> =
         documents.filter(|path| path.extension().is_some_and(|ending| ending == "md")).collect();
-    read.push(root.join("benches/README.md"));
+    read.extend(files(&root.join("docs"), &[".md"]));
     read.extend(files(&root.join("lessons"), &[".md", ".toml"]));
     read.extend(files(&root.join("scripts/lesson"), &[".md", ".toml"]));
     read.extend(files(&root.join("src"), &[".rs"]));

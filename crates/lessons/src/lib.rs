@@ -1,7 +1,7 @@
 //! The lessons: what the page is given of them, and when an experiment's goal is reached. Knows
 //! `scenario`; no screen.
 //!
-//! Authors write Markdown and TOML in `lessons/` (its README has the format). The page writer reads
+//! Authors write Markdown and TOML in `lessons/` (`docs/lesson-format.md`). The page writer reads
 //! them with `source`, natively, checks every name in them against the catalogue of topics, renders
 //! the prose to HTML, and puts what the playground needs into the page as one [`LessonData`]. So no
 //! prose and no parser is in the wasm module.

@@ -3,7 +3,7 @@
 //!
 //! [`read_lesson`] gives a lesson in which every name was found and every scenario was played, or
 //! all the mistakes in it, each with file, line and what was expected. The format is described in
-//! `lessons/README.md`.
+//! `docs/lesson-format.md`.
 
 mod blocks;
 mod card;
