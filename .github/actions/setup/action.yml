@@ -11,7 +11,7 @@ runs:
       with:
         node-version: 20
     # rust-toolchain.toml says which.
-    - run: rustup toolchain install && echo CARGO_INCREMENTAL=0 >>"$GITHUB_ENV"
+    - run: rustup toolchain install
       shell: bash
     - uses: actions/cache@v5
       with:

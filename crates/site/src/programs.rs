@@ -47,7 +47,7 @@ const FOR_SIZE: [&str; 4] = [
     "-Cllvm-args=-disable-lsr",
     "-Clink-arg=-zstack-size=458752",
 ];
-const BINARY: &str = "faultline";
+const BINARY: &str = "program";
 /// The source of this build step. Changing it invalidates the cached output.
 const MAKER: [&str; 3] = [include_str!("programs.rs"), include_str!("merge.rs"), LOADER];
 /// The file that holds the cached output's key.
