@@ -251,8 +251,7 @@ pub fn decode_with(text: &str, topics: &'static [Topic]) -> Result<(Scenario, Ex
     Ok((scenario, extras))
 }
 
-/// Like [`decode`], but only for runs without extras, such as a lesson's own. This keeps the code
-/// for notes and challenges out of the initial download.
+/// Like [`decode`], but only for runs without extras, such as a lesson's own.
 pub fn decode_plain(text: &str, topics: &'static [Topic]) -> Result<Scenario, LinkError> {
     let sealed = Sealed::of(text)?;
     match sealed.version {
