@@ -28,6 +28,7 @@ mod program {
 
     #[wasm_split(tools, fallible)]
     fn tools() -> Loaded<&'static Tools> {
+        topics::vector_clocks::shiviz::enable_patterns();
         Ok(&tools::TABLE)
     }
 

@@ -60,6 +60,11 @@ pub async fn read(file: &Blob) -> Result<String, &'static str> {
             "This file is too large to have been saved by this site. Choose a file that you saved here.",
         );
     }
+    text(file).await
+}
+
+/// Like [`read`], for a file of any size.
+pub async fn text(file: &Blob) -> Result<String, &'static str> {
     let bytes = bytes(file).await.ok_or(UNREADABLE)?;
     let decoded = encoding::decode(&bytes).ok_or(
         "This file is not text. If it is compressed or in an archive, unpack it and choose it again.",

@@ -134,3 +134,11 @@ readerTest('a file of progress opens after an editor has saved it as UTF-16', as
   await page.getByLabel('A file of progress').setInputFiles({ name: 'progress.json', mimeType: 'application/json', buffer });
   await page.locator('.progress-news').getByText(/^Loaded: \d+ things were new/).waitFor();
 });
+
+readerTest('a ShiViz log of over 1 MB is read by its own regular expression', async (page) => {
+  await open(page, 'lessons/11-vector-clocks/');
+  await page.getByRole('link', { name: 'Open the loader' }).first().click();
+  const log = `(?<clock>{.*}) <(?<host>\\w+)> (?<event>.*)\n-- (?<trace>.*) --\n{"a":1} <a> ping\nnoise\n{"a":1, "b":1} <b> pong\n-- two --\n${'-'.repeat(600_000)}`;
+  await page.locator('.import [type=file]').setInputFiles({ name: 'run.log', mimeType: 'text/plain', buffer: utf16(log) });
+  await page.locator('.import [role=status]').getByText(/^Loaded 2 events on 2 hosts; only the first of 2 executions.*; skipped 1 line/).waitFor();
+});

@@ -2,14 +2,16 @@
 
 use crate::sim::Import;
 use crate::ui::action::Action;
-use crate::ui::files;
 use crate::ui::markup::note;
+use crate::ui::playground::panels::tools::TOOLS;
 use crate::ui::run::Run;
+use crate::ui::{files, on_demand};
 use std::cell::RefCell;
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-const UNREADABLE: &str = "This file could not be read. Choose a text file of at most 1 MB.";
+const UNREADABLE: &str = "This file could not be read. Choose a text file of at most 4 MB.";
+const BYTES_MAX: f64 = 4_000_000.0;
 
 thread_local! {
     /// The reader's text. It outlives the form, which is dropped whenever another tab is shown.
@@ -46,6 +48,14 @@ pub fn ImportForm(props: &ImportFormProps) -> Html {
             Err(why) => status.set(error(why)),
         })
     };
+    // A parser's regular expressions come with the tools. If they do not load, it does without.
+    let open = Callback::from(move |()| {
+        let open = open.clone();
+        wasm_bindgen_futures::spawn_local(async move {
+            on_demand::load(&TOOLS).await;
+            open.emit(());
+        });
+    });
     let oninput = |event: InputEvent| {
         TEXT.set(Some(event.target_unchecked_into::<HtmlTextAreaElement>().value().into()));
     };
@@ -58,7 +68,9 @@ pub fn ImportForm(props: &ImportFormProps) -> Html {
             input.set_value("");
             let (open, status) = (open.clone(), status.clone());
             wasm_bindgen_futures::spawn_local(async move {
-                let Ok(text) = files::read(&file).await else {
+                let text =
+                    if file.size() > BYTES_MAX { None } else { files::text(&file).await.ok() };
+                let Some(text) = text else {
                     return status.set(error(UNREADABLE.to_owned()));
                 };
                 TEXT.set(Some(text.into()));
