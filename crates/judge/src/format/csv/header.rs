@@ -20,6 +20,8 @@ const DELIMITERS: [u8; 4] = *b",;\t|";
 /// How many lines may stand above the header row, and how long it may be.
 const TITLE_LINES_MAX: usize = 50;
 const HEADER_BYTES_MAX: usize = 10_000;
+/// How many of [`COLUMNS`] a row must name to be the header.
+const NAMED_COLUMNS_MIN: usize = 3;
 
 pub struct Header {
     pub delimiter: u8,
@@ -71,14 +73,28 @@ pub fn read<'a>(builder: &mut Builder<'_>, body: &'a str) -> Result<(Header, &'a
 
 /// `Start time (ms)` as `starttime`.
 fn simplified(name: &str) -> String {
-    let name = name.split(['(', '[']).next().unwrap_or_default();
-    name.chars().filter(|c| c.is_alphanumeric()).map(|c| c.to_ascii_lowercase()).collect()
+    letters(name.split(['(', '[']).next().unwrap_or_default())
+}
+
+fn letters(text: &str) -> String {
+    text.chars().filter(|c| c.is_alphanumeric()).map(|c| c.to_ascii_lowercase()).collect()
+}
+
+/// A quick test that every header passes. Setting up a CSV reader for each of a log's first lines
+/// takes longer than judging a short log.
+fn mentions_columns(line: &str) -> bool {
+    let letters = letters(line);
+    let is_mentioned = |names: &&&[&str]| names.iter().any(|name| letters.contains(name));
+    COLUMNS.iter().filter(is_mentioned).count() >= NAMED_COLUMNS_MIN
 }
 
 impl Header {
     fn of(line: &str) -> Option<Self> {
         let is_comment = line.starts_with("# ") || line.starts_with("; ");
         if line.len() > HEADER_BYTES_MAX || is_comment || line.contains(['{', '@']) {
+            return None;
+        }
+        if !mentions_columns(line) {
             return None;
         }
         DELIMITERS.into_iter().filter(|byte| line.as_bytes().contains(byte)).find_map(|delimiter| {
@@ -91,7 +107,7 @@ impl Header {
             let simple: Vec<String> = names.iter().map(|name| simplified(name)).collect();
             let position = |name: &&str| simple.iter().position(|other| other == name);
             let positions = COLUMNS.map(|known| known.iter().find_map(position));
-            let is_header = positions.iter().flatten().count() >= 3;
+            let is_header = positions.iter().flatten().count() >= NAMED_COLUMNS_MIN;
             is_header.then_some(Header { delimiter, names, positions })
         })
     }
