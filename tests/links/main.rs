@@ -523,6 +523,17 @@ fn a_link_that_was_cut_or_added_to_at_any_place_says_which() {
 }
 
 #[test]
+fn a_saved_run_whose_line_was_wrapped_is_read() {
+    let scenario = at_moment(usual(), 900_000);
+    let saved = format!("{FILE_PREFIX}{}", link::encode(&scenario).expect("it is valid"));
+    let (first, rest) = saved.split_at(20);
+    for ending in ["\n", "\r\n", "\r", " \n  "] {
+        let wrapped = format!("{first}{ending}{rest}{ending}");
+        assert_eq!(link::decode(&wrapped, TOPICS).as_ref(), Ok(&scenario), "{ending:?}");
+    }
+}
+
+#[test]
 fn the_first_character_that_no_link_has_is_named() {
     for (text, position) in [("AQ*AAA*A", 3), ("größe", 3), ("AAAA BBBB", 5)] {
         assert_eq!(link::decode(text, TOPICS), Err(LinkError::Character(position)), "{text}");

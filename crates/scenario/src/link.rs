@@ -276,8 +276,9 @@ impl Sealed {
         if text.len() > LINK_CHARS_MAX {
             return Err(LinkError::TooLong);
         }
-        let text = text.trim();
-        let text = text.rsplit_once("#s=").map_or(text, |(_, text)| text);
+        // Mail programs and editors wrap long lines.
+        let text: String = text.split(['\n', '\r']).map(str::trim).collect();
+        let text = text.rsplit_once("#s=").map_or(&*text, |(_, text)| text);
         let text = text.strip_prefix(FILE_PREFIX).unwrap_or(text).trim();
         if text.is_empty() {
             return Err(LinkError::Empty);
