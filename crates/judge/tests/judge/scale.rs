@@ -107,7 +107,7 @@ fn a_listener_hears_of_progress_and_can_stop_the_check() {
     assert!(heard.len() > 2 && heard.is_sorted(), "{heard:?}");
 }
 
-/// Writes the large histories whose figures are in the README, for the `check` example to read.
+/// Writes the large histories for the `check` example to read.
 #[test]
 #[ignore = "writes 120 MB into the folder that JUDGE_HISTORIES names"]
 fn write_large_histories() {
