@@ -34,16 +34,18 @@ pub fn answer(lessons: &Path, words: &[String]) -> Result<String, String> {
 }
 
 /// Everything in a run that goals and captions can refer to, with its time. Other scenarios and the
-/// text may have mistakes.
+/// text may have mistakes; those of scenarios are printed, since this one may build on them.
 fn run(lessons: &Path, slug: &str, scenario: &str, until_s: &str) -> Result<String, String> {
     let (scripts, mistakes) =
         source::read_scripts(lessons, slug).map_err(|mistakes| mistakes.to_string())?;
+    let own_file = format!("{scenario}.toml");
+    if mistakes.0.iter().any(|mistake| Path::new(&mistake.file).ends_with(&own_file)) {
+        return Err(mistakes.to_string());
+    }
+    eprint!("{mistakes}");
     let script = scripts.get(scenario).ok_or_else(|| {
         let known: Vec<&str> = scripts.keys().map(String::as_str).collect();
-        format!(
-            "{mistakes}There is no scenario \u{201c}{scenario}\u{201d}. Known: {}.",
-            known.join(", ")
-        )
+        format!("There is no scenario \u{201c}{scenario}\u{201d}. Known: {}.", known.join(", "))
     })?;
     let until_s: u64 = until_s
         .parse()
