@@ -159,7 +159,7 @@ fn view_panel(panel: PanelsProps, fast_forward: &FastForward) -> Html {
     match panel.look.tab {
         Tab::Inspector => inspector::panel(&panel),
         Tab::Log => html! { <log::Log ..panel/> },
-        Tab::Rules => html! { <rules::RulesPanel ..panel/> },
+        Tab::Rules => tools::view(panel, |tools| tools.rules),
         Tab::Invariants => invariants::panel(&panel),
         Tab::Exhibit(index) => exhibits::exhibit_at(&panel, index, fast_forward),
         Tab::Cost => cost::panel(&panel),

@@ -1,6 +1,6 @@
-//! The panels that few readers open: Explore, Compare, and Share. Their code loads on demand.
+//! The panels that few readers open: Rules, Explore, Compare, and Share. Their code loads on demand.
 
-use super::{PanelsProps, compare, explore, share};
+use super::{PanelsProps, compare, explore, rules, share};
 use crate::ui::markup::{alert, button};
 use crate::ui::on_demand::{self, OnDemand};
 use std::cell::Cell;
@@ -10,6 +10,7 @@ type View = fn(&PanelsProps) -> Html;
 
 /// The view of each of these panels.
 pub struct Tools {
+    pub(super) rules: View,
     pub(super) explore: View,
     pub(super) compare: View,
     pub(super) share: View,
@@ -18,6 +19,7 @@ pub struct Tools {
 /// Code that only this table leads to moves into a file of its own, as long as the program reaches
 /// the table only through its split point in `src/main.rs`.
 pub static TABLE: Tools = Tools {
+    rules: |panel| html! { <rules::RulesPanel ..panel.clone()/> },
     explore: explore::view,
     compare: compare::view,
     share: |panel| html! { <share::Share ..panel.clone()/> },
