@@ -322,7 +322,8 @@ mod tests {
     #[test]
     fn every_override_belongs_to_a_bold_text_of_its_lesson() {
         let mut stale = Vec::new();
-        for entry in std::fs::read_dir("lessons").unwrap() {
+        let lessons = concat!(env!("CARGO_MANIFEST_DIR"), "/../../lessons");
+        for entry in std::fs::read_dir(lessons).unwrap() {
             let folder = entry.unwrap().path();
             for bold in overrides(&folder).unwrap().keys() {
                 let text = crate::read(&folder.join("lesson.md")).unwrap().replace('’', "'");
