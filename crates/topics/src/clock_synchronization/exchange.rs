@@ -24,7 +24,7 @@ impl Exchange {
     /// took equally long (RFC 5905, §8).
     ///
     /// ```
-    /// use crate::clock_synchronization::exchange::Exchange;
+    /// use topics::clock_synchronization::exchange::Exchange;
     ///
     /// // The request took 40 ms, the server 5 ms, the answer 10 ms, and both clocks are right.
     /// let exchange = Exchange { t1: 0, t2: 40_000, t3: 45_000, t4: 55_000 };

@@ -48,7 +48,7 @@ pub fn shared_by(intervals: &[Interval], needed: usize) -> Option<Interval> {
 /// `sources` is how many there are; one that has not answered shares nothing.
 ///
 /// ```
-/// use crate::clock_synchronization::selection::{Interval, agreed};
+/// use topics::clock_synchronization::selection::{Interval, agreed};
 ///
 /// let around = |middle| Interval::around(middle, 20);
 /// assert_eq!(agreed(&[around(0), around(10), around(10_000)], 3), Some(Interval { low_us: -10, high_us: 20 }));

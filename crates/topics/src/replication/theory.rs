@@ -6,7 +6,7 @@
 /// Quorums", VLDB 2012, equation 1).
 ///
 /// ```
-/// # use crate::replication::theory::stale_probability;
+/// # use topics::replication::theory::stale_probability;
 /// assert_eq!(stale_probability(3, 1, 1), 2.0 / 3.0);
 /// assert_eq!(stale_probability(3, 2, 2), 0.0);
 /// ```

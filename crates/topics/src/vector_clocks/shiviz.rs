@@ -88,7 +88,7 @@ pub fn enable_patterns() {
 /// Turns a log into a run. A log that is too long for a run is cut off at a consistent cut.
 ///
 /// ```
-/// use crate::vector_clocks::shiviz::{EXAMPLE, import};
+/// use topics::vector_clocks::shiviz::{EXAMPLE, import};
 ///
 /// assert_eq!(import(EXAMPLE).unwrap().summary, "8 events on 3 hosts");
 /// ```

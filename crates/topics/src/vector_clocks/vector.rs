@@ -58,7 +58,7 @@ impl Vector {
     /// Compares the events, or the versions, that have these vectors.
     ///
     /// ```
-    /// use crate::vector_clocks::{Relation, Vector};
+    /// use topics::vector_clocks::{Relation, Vector};
     ///
     /// let [a, b, c] = [[1, 0], [2, 1], [0, 2]].map(Vector::from);
     /// assert_eq!(a.compare(&b), Relation::Before);

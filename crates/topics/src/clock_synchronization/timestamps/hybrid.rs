@@ -4,7 +4,7 @@
 /// A timestamp that is close to physical time and orders causes before effects.
 ///
 /// ```
-/// use crate::clock_synchronization::timestamps::hybrid::Hybrid;
+/// use topics::clock_synchronization::timestamps::hybrid::Hybrid;
 ///
 /// let cause = Hybrid::default().tick(150);
 /// // A node whose clock is 50 behind hears of it, and does something itself.
