@@ -2,6 +2,7 @@
 import { ears } from './hands.mjs';
 import { eventually, readerTest } from './harness.mjs';
 import { caption, leaders, openLesson, openTool, playUntil, setSpeed, stage, stepUntil, steps } from './lesson.mjs';
+import { animations } from './motion.mjs';
 import { paragraph } from './text.mjs';
 
 import assert from 'node:assert/strict';
@@ -33,14 +34,8 @@ readerTest('each step is read out, by its caption or as the event that it is, an
 readerTest('with reduced motion nothing moves but what the run moves', { reducedMotion: 'reduce' }, async (page) => {
   await openLesson(page);
   await setSpeed(page, '1/5');
-  const moving = () => page.evaluate(() => document.getAnimations().filter((one) => one.effect.getComputedTiming().activeDuration > 10).length);
-  let movingMax = 0;
-  await playUntil(page, 'a leader', async () => {
-    movingMax = Math.max(movingMax, await moving());
-    return (await leaders(page).count()) === 1;
-  });
-  assert.equal(movingMax, 0);
-  assert.equal(await moving(), 0);
+  await playUntil(page, 'a leader', async () => (await leaders(page).count()) === 1);
+  assert.deepEqual(await animations(page), []);
 });
 
 readerTest('the header’s buttons change theme and text size, and the browser remembers', { colorScheme: 'light' }, async (page) => {

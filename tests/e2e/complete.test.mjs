@@ -135,7 +135,6 @@ async function share(page, hand) {
   assert.equal(await page.evaluate(() => navigator.clipboard.readText()), await page.locator('#share-link').inputValue());
 }
 
-// With reduced motion the marks on the stage do not pulse, which would keep the browser painting.
 const STILL = { reducedMotion: 'reduce' };
 
 readerTest('a lesson is done with the keyboard alone, from the home page to a link that is sent', STILL, async (page) => {

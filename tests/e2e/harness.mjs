@@ -4,7 +4,7 @@
 
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { after, before, test } from 'node:test';
+import { after, test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright-core';
@@ -12,6 +12,7 @@ import { serve } from '../../scripts/serve.mjs';
 import { settle } from './axe.mjs';
 import { FLAGS, LIGHTEST_CHROMIUM } from './browser.mjs';
 import { WAIT_MS_MAX } from './eventually.mjs';
+import { skipAnimations } from './motion.mjs';
 import { keepInStep } from './rendered.mjs';
 
 export { assertAccessible } from './axe.mjs';
@@ -35,17 +36,13 @@ const WITHOUT_WORKER = { serviceWorkers: 'block' };
 const REFUSED = /Service Worker registration blocked by Playwright/;
 const SHOTS = fileURLToPath(new URL('../../target/shots/', import.meta.url));
 
-let site;
-let browser;
-
-before(async () => {
-  site = await serve({ base: BASE });
-  browser = await chromium.launch({ executablePath: LIGHTEST_CHROMIUM, args: FLAGS });
-});
+// Not in `before`, which the tests of a suite do not wait for.
+const site = await serve({ base: BASE });
+const browser = await chromium.launch({ executablePath: LIGHTEST_CHROMIUM, args: FLAGS });
 
 after(async () => {
-  await browser?.close();
-  await site?.close();
+  await browser.close();
+  await site.close();
 });
 
 /** The address of the site's home page; addresses given to `page.goto` are relative to it. */
@@ -86,6 +83,7 @@ export async function openProfile(settings) {
   const context = await browser.newContext({ viewport: WIDE, ...settings });
   context.setDefaultTimeout(WAIT_MS_MAX);
   await keepInStep(context);
+  await context.addInitScript(skipAnimations);
   return context;
 }
 

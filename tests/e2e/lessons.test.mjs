@@ -174,7 +174,6 @@ readerTest('in the middle of a run, each panel of the lab is accessible', async 
 });
 
 for (const lesson of LESSONS) {
-  // With reduced motion the marks on the stage do not pulse, which would keep the browser painting.
   const settings = { viewport: PHONE, reducedMotion: 'reduce' };
   readerTest(`${lesson} is calm and accessible, fits a phone and 400%, and has experiments that can be set up and solved`, settings, async (page, { context }) => {
     // Unlike Playwright's `hasTouch`, this can be turned off again. The site makes its controls larger for a finger.

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { playFramesUntil, withFramesHeld } from './frames.mjs';
 import { TOUCH, assertAccessible, eventually, eventuallyIs, readerTest } from './harness.mjs';
 import { assertFocused, control, dock, isThere, key, menu, node, openLesson, pick, point, promise, task, time } from './lesson.mjs';
+import { animations } from './motion.mjs';
 import { experiment, progress, setUp, setUpButton, status } from './text.mjs';
 
 const EXACTLY_ONCE = 'lessons/12-exactly-once/';
@@ -40,6 +41,8 @@ readerTest('the bet comes before the goal, the move is marked, a missed one can 
   assert.ok(await goal.isVisible());
   assert.match(await task(page).textContent(), /Click the marked message and choose “Hold/);
   const receipt = await marked(page).getAttribute('data-id');
+  const breathing = (await animations(page)).find(({ name }) => name === 'breathe');
+  assert.ok(breathing.lastsMs <= 5_000, 'the mark never keeps still');
 
   for (const back of [control(page, 'Go back'), card.getByRole('button', { name: 'Go back to the last chance' })]) {
     await playToPause(page);
