@@ -49,9 +49,10 @@ impl Patch {
     /// Two rectangles overlap unless the direction of some side separates them.
     fn meets(&self, other: &Patch) -> bool {
         let (dx, dy) = (other.middle.0 - self.middle.0, other.middle.1 - self.middle.1);
-        let axes = [self.along, other.along].into_iter().flat_map(|(c, s)| [(c, s), (-s, c)]);
-        axes.into_iter()
-            .all(|axis| (dx * axis.0 + dy * axis.1).abs() < self.reach(axis) + other.reach(axis))
+        let overlaps =
+            |axis: Point| (dx * axis.0 + dy * axis.1).abs() < self.reach(axis) + other.reach(axis);
+        let overlaps_both = |(c, s): Point| overlaps((-s, c)) && overlaps((c, s));
+        overlaps_both(self.along) && overlaps_both(other.along)
     }
 }
 
