@@ -255,13 +255,15 @@ pub fn sort_by_key<T, K: Ord>(items: &mut [T], key: impl Fn(&T) -> K) {
         }
         return;
     }
-    let order = order(items.len(), &|a, b| key(&items[a]).cmp(&key(&items[b])));
+    let mut order = order(items.len(), &|a, b| key(&items[a]).cmp(&key(&items[b])));
     for at in 0..items.len() {
         // An earlier swap may have moved the item that belongs here, so follow the chain.
         let mut from = order[at];
         while from < at {
             from = order[from];
         }
+        // Shortens the chain for later items. Without this, a nearly sorted list takes quadratic time.
+        order[at] = from;
         items.swap(at, from);
     }
 }
