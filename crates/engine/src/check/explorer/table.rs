@@ -34,12 +34,23 @@ impl Fingerprints {
         is_new
     }
 
+    /// Doubles the table in place. Taken in order, each key moves to the new half or toward the
+    /// front, so no later move leaves a gap on the way to it.
     fn grow(&mut self) {
-        let mut places = vec![0; self.places.len() * 2];
-        for key in self.places.iter().filter(|key| **key != 0) {
-            put(&mut places, *key);
+        let old = self.places.len();
+        self.places.resize(2 * old, 0);
+        // The keys before the first gap may have wrapped around from the end, so they go last.
+        let leading: Vec<u64> =
+            self.places.iter_mut().map(std::mem::take).take_while(|key| *key != 0).collect();
+        for at in 0..old {
+            match std::mem::take(&mut self.places[at]) {
+                0 => {}
+                key => _ = put(&mut self.places, key),
+            }
         }
-        self.places = places;
+        for key in leading {
+            put(&mut self.places, key);
+        }
     }
 
     /// Memory use, in bytes.
@@ -147,6 +158,17 @@ mod tests {
             assert_eq!(set.insert(key), plain.insert(key), "{i}");
         }
         assert!(set.insert(0) && !set.insert(0));
+    }
+
+    #[test]
+    fn fingerprints_that_wrap_around_the_table_are_found_after_it_has_grown() {
+        // The first two share the last place until the others make the table grow.
+        let size = PLACES_MIN as u64;
+        let places = [2 * size - 1, size - 1].into_iter().chain(1..size * 3 / 4);
+        let keys: Vec<u64> = places.map(|place| place << 20).collect();
+        let mut set = Fingerprints::new();
+        assert!(keys.iter().all(|key| set.insert(*key)));
+        assert!(keys.iter().all(|key| !set.insert(*key)));
     }
 
     #[test]
