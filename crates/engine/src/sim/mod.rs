@@ -25,6 +25,7 @@ pub const ENGINE_VERSION: u16 = 2;
 mod agenda;
 mod choice;
 pub mod clock;
+mod declare;
 pub mod erased;
 mod error;
 mod flights;
@@ -49,10 +50,10 @@ pub use choice::{
     Request,
 };
 pub use clock::{Clock, Intervention, Setup, Tally};
+pub use declare::{Messages, Timers, params};
 pub use erased::{Algorithm, Env, Erased, FactInfo, InvariantInfo};
 pub use error::Error;
 pub use id::{CommandId, MessageId, NodeId, TimerId};
-pub use macros::{Messages, Timers, params};
 pub use network::{Conditions, Latency, Scope};
 pub use observe::{
     Acted, Bindings, Broken, Cluster, Cuts, Fact, Invariant, Observation, Observe, Transition,
