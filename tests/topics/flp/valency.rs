@@ -7,7 +7,7 @@ use faultline::sim::erased::{Answers, Effects};
 use faultline::sim::{Choice, MessageId, NodeId, World};
 use faultline::topics::flp_impossibility::ben_or::BenOr;
 use faultline::topics::flp_impossibility::decision;
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 const MAX: u32 = 100_000;
 
@@ -34,23 +34,19 @@ fn in_flight(world: &World) -> Vec<MessageId> {
     world.in_flight().map(|flight| flight.id).collect()
 }
 
-/// All values that can be decided, found by following every delivery of every message.
-fn plainly(start: &World) -> BTreeSet<u8> {
-    let (mut found, mut seen, mut open) =
-        (BTreeSet::new(), BTreeSet::from([start.fingerprint()]), vec![start.clone()]);
-    while let Some(world) = open.pop() {
-        if let Some(value) = first_decision(&world) {
-            found.insert(value);
-            continue;
-        }
-        for id in in_flight(&world) {
-            let next = deliver(&world, id);
-            if seen.insert(next.fingerprint()) {
-                open.push(next);
-            }
-        }
+/// All values that can be decided, found by following every delivery of every message. `known` has
+/// the answers so far, by fingerprint. No run comes back to a state, since each delivers a message.
+fn plainly(world: &World, known: &mut BTreeMap<u64, BTreeSet<u8>>) -> BTreeSet<u8> {
+    if let Some(value) = first_decision(world) {
+        return BTreeSet::from([value]);
     }
-    found
+    let fingerprint = world.fingerprint();
+    if !known.contains_key(&fingerprint) {
+        let ways = in_flight(world).into_iter();
+        let found = ways.flat_map(|id| plainly(&deliver(world, id), known)).collect();
+        known.insert(fingerprint, found);
+    }
+    known[&fingerprint].clone()
 }
 
 #[test]
@@ -65,12 +61,13 @@ fn what_can_be_decided_is_what_a_plain_search_finds() {
     for start in [fixed(0b000), fixed(0b111), split, agreed] {
         let study = study(&start, decision::<BenOr>, MAX).unwrap();
         assert!(!study.here.is_cut);
-        assert_eq!(study.here.values().collect::<BTreeSet<_>>(), plainly(&start));
+        let known = &mut BTreeMap::new();
+        assert_eq!(study.here.values().collect::<BTreeSet<_>>(), plainly(&start, known));
         for way in study.ways {
             let Choice::Deliver(id) = way.step.choice else { panic!("{way:?}") };
             assert_eq!(
                 way.valency.values().collect::<BTreeSet<_>>(),
-                plainly(&deliver(&start, id)),
+                plainly(&deliver(&start, id), known),
                 "{id}"
             );
         }
