@@ -175,6 +175,11 @@ fn step(state: &Controller, experiment: &Experiment, attempt: &Attempt) -> Task 
                 param_label(*index, &timeline)
             )
         }
+        (Some(Intervention::Do(Choice::Param { index, .. })), _)
+            if step_label(experiment, attempt).contains(param_label(*index, &timeline)) =>
+        {
+            "It's in the experiment's card.".to_owned()
+        }
         // The step says what to do to the selection.
         _ if state.look.cue == Some(Cue::SelectAll) => String::new(),
         // An exhibit has neither nodes nor the stage's buttons, and the step says what to do in it.
