@@ -203,3 +203,20 @@ lessonTest('outside the lab, Share saves the stage, and says where the diagram c
   await control(page, 'Diagram as SVG').evaluateAll((buttons) => buttons[0]?.click());
   assert.match(await page.locator('#panel').innerText(), /\blab\b/);
 });
+
+readerTest('a table’s panel follows the rows that are added, until the reader scrolls up', { viewport: { width: 1366, height: 650 } }, async (page) => {
+  await openLesson(page, '', 'lessons/07-paxos/');
+  await openRun(page, 'duel-ended');
+  await openTool(page, 'Ballots');
+  const panel = page.locator('#panel');
+  const scrolled = () => panel.evaluate((one) => one.scrollTop);
+  const last = panel.locator('.ledger tbody th').last();
+  await playUntil(page, 'it scrolls', async () => (await scrolled()) > 0);
+  const [row, box] = [await last.boundingBox(), await panel.boundingBox()];
+  assert.ok(row.y + row.height <= box.y + box.height + 1, 'the last row is out of sight');
+
+  await panel.evaluate((one) => (one.scrollTop = 0));
+  const newest = await last.textContent();
+  await playUntil(page, 'another row', async () => (await last.textContent()) !== newest);
+  assert.equal(await scrolled(), 0);
+});
