@@ -23,7 +23,9 @@ use wasm_split_cli_support::{Options, transform};
 
 /// Options for wasm-opt: small before fast. The skipped passes remove repetition that gzip removes
 /// better, and sorting by name puts similar functions within its reach.
-const WASM_OPT: [&str; 9] = [
+const WASM_OPT: [&str; 10] = [
+    "-Oz",
+    // A second round finds more in what the first has inlined.
     "-Oz",
     "--one-caller-inline-max-function-size=20",
     "--reorder-functions-by-name",
