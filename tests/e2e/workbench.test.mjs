@@ -51,7 +51,10 @@ readerTest('by keyboard: completion, a mistake in place, the check, and the way 
   assert.equal(await page.evaluate(() => document.activeElement.id), 'step');
 });
 
-readerTest('a task is done by names and roles alone, and what happens is read out', { reducedMotion: 'reduce' }, async (page) => {
+/** Chromium itself tries to give one inline style to text that replaces highlighted lines. The policy blocks it, and the text arrives. */
+const BROWSERS_OWN_STYLE = /Applying inline style .*sha256-GgmPnsay9m96wtSf\+EVR26EiCATonWHKx8JvnGVI\+kA=/;
+
+readerTest('a task is done by names and roles alone, and what happens is read out', { reducedMotion: 'reduce', expected: [BROWSERS_OWN_STYLE] }, async (page) => {
   const [heard, { press }] = [await ears(page), names(page)];
   const button = (name) => page.getByRole('button', { name, exact: typeof name === 'string' });
   const editor = page.getByRole('textbox', { name: /^Your script/ });
