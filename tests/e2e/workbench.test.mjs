@@ -51,10 +51,7 @@ readerTest('by keyboard: completion, a mistake in place, the check, and the way 
   assert.equal(await page.evaluate(() => document.activeElement.id), 'step');
 });
 
-/** Chromium itself tries to give one inline style to text that replaces highlighted lines. The policy blocks it, and the text arrives. */
-const BROWSERS_OWN_STYLE = /Applying inline style .*sha256-GgmPnsay9m96wtSf\+EVR26EiCATonWHKx8JvnGVI\+kA=/;
-
-readerTest('a task is done by names and roles alone, and what happens is read out', { reducedMotion: 'reduce', expected: [BROWSERS_OWN_STYLE] }, async (page) => {
+readerTest('a task is done by names and roles alone, and what happens is read out', { reducedMotion: 'reduce' }, async (page) => {
   const [heard, { press }] = [await ears(page), names(page)];
   const button = (name) => page.getByRole('button', { name, exact: typeof name === 'string' });
   const editor = page.getByRole('textbox', { name: /^Your script/ });
@@ -71,7 +68,7 @@ readerTest('a task is done by names and roles alone, and what happens is read ou
   assert.match(await page.getByRole('group', { name: 'The last step' }).textContent(), /Node 0 ran request_generate \(lines 10, 11, 12\).*counter = 1/);
   await assertSpoken(page);
 
-  await editor.fill(SOLUTION.replace('reply(', 'replay('));
+  await write(page, SOLUTION.replace('reply(', 'replay('));
   await heard.hear(/^Line \d+: .*Did you mean reply/);
   await press(button(/^Line /));
   assert.ok(await editor.evaluate((one) => one.matches(':focus')));
