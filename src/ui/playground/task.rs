@@ -178,7 +178,7 @@ fn step(state: &Controller, experiment: &Experiment, attempt: &Attempt) -> Task 
         (Some(Intervention::Do(Choice::Param { index, .. })), _)
             if step_label(experiment, attempt).contains(param_label(*index, &timeline)) =>
         {
-            "It's in the experiment's card.".to_owned()
+            "The setting is in the experiment's card.".to_owned()
         }
         // The step says what to do to the selection.
         _ if state.look.cue == Some(Cue::SelectAll) => String::new(),
