@@ -353,10 +353,9 @@ fn table(cells: &Cells, from: u32, to: u32) -> Html {
     }
 }
 
-#[cfg(all(test, target_arch = "wasm32"))]
+#[cfg(test)]
 mod tests {
     use super::*;
-    use wasm_bindgen_test::wasm_bindgen_test;
 
     fn cells(bits: u32, len: u32, group: u32) -> Cells {
         Cells {
@@ -367,7 +366,7 @@ mod tests {
         }
     }
 
-    #[wasm_bindgen_test]
+    #[test]
     fn a_place_on_the_sheet_is_the_cell_that_is_drawn_there() {
         for (bits, group, width) in
             [(1, 1, 720.0), (4, 1, 312.0), (8, 4, 312.0), (8, 4, 720.0), (1, 512, 500.0)]
@@ -384,7 +383,7 @@ mod tests {
         }
     }
 
-    #[wasm_bindgen_test]
+    #[test]
     fn arrow_keys_walk_from_cell_to_cell_and_stop_at_both_ends() {
         let grid = Grid::of(&cells(1, 100, 1), 720.0);
         assert_eq!(grid.columns, 32);
@@ -407,7 +406,7 @@ mod tests {
         assert_eq!(grid.walk(5, "Tab"), None);
     }
 
-    #[wasm_bindgen_test]
+    #[test]
     fn tiles_cover_all_cells_and_are_as_dark_as_they_are_full() {
         for len in [1, 383, 385, 100_000, 1 << 24] {
             let tiles = Tiles::of(len);

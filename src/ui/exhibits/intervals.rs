@@ -202,16 +202,15 @@ fn table(intervals: &Intervals) -> Html {
     }
 }
 
-#[cfg(all(test, target_arch = "wasm32"))]
+#[cfg(test)]
 mod tests {
     use super::*;
-    use wasm_bindgen_test::wasm_bindgen_test;
 
     fn axis(from_us: u64, to_us: u64) -> Axis {
         Axis { from_us, to_us }
     }
 
-    #[wasm_bindgen_test]
+    #[test]
     fn marks_stand_at_round_moments_and_are_few() {
         let words = |axis: Axis| axis.ticks().map(tick_words).collect::<Vec<_>>();
         assert_eq!(words(axis(0, 2_000_000)), ["0 ms", "500 ms", "1 s", "1.5 s", "2 s"]);
@@ -225,7 +224,7 @@ mod tests {
         }
     }
 
-    #[wasm_bindgen_test]
+    #[test]
     fn what_lies_outside_is_drawn_at_the_edge() {
         let axis = axis(1_000, 3_000);
         assert_eq!(
@@ -235,7 +234,7 @@ mod tests {
         assert_eq!(percent(125), "12.5%");
     }
 
-    #[wasm_bindgen_test]
+    #[test]
     fn an_axis_begins_with_what_is_shown_and_is_never_too_short() {
         let lane = |from_us: u64| Lane {
             spans: vec![Span { from_us, to_us: from_us + 1, ..Span::default() }],

@@ -169,12 +169,11 @@ fn view_state(
     }
 }
 
-#[cfg(all(test, target_arch = "wasm32"))]
+#[cfg(test)]
 mod tests {
     use super::*;
-    use wasm_bindgen_test::wasm_bindgen_test;
 
-    #[wasm_bindgen_test]
+    #[test]
     fn states_are_said_with_the_nodes_in_them() {
         let state = |nodes: &[u16]| MachineState {
             label: "open",

@@ -290,13 +290,12 @@ fn table(ring: &Ring) -> Html {
     }
 }
 
-#[cfg(all(test, target_arch = "wasm32"))]
+#[cfg(test)]
 mod tests {
     use super::*;
     use crate::sim::RingPlace;
-    use wasm_bindgen_test::wasm_bindgen_test;
 
-    #[wasm_bindgen_test]
+    #[test]
     fn pieces_go_once_around_and_the_only_owner_has_all() {
         let ring = |places: &[(f64, u16)]| Ring {
             places: places.iter().map(|(at, owner)| RingPlace { at: *at, owner: *owner }).collect(),
@@ -308,7 +307,7 @@ mod tests {
         assert_eq!(pieces(&ring(&[(0.4, 0)]), 0).map(|(_, length)| length).sum::<f64>(), 1.0);
     }
 
-    #[wasm_bindgen_test]
+    #[test]
     fn the_circle_begins_at_the_top_and_goes_clockwise() {
         let near =
             |a: (f64, f64), b: (f64, f64)| (a.0 - b.0).abs() < 1e-9 && (a.1 - b.1).abs() < 1e-9;

@@ -114,16 +114,15 @@ pub fn value_at(curve: &Curve, x: f64) -> Option<Point> {
     }
 }
 
-#[cfg(all(test, target_arch = "wasm32"))]
+#[cfg(test)]
 mod tests {
     use super::*;
-    use wasm_bindgen_test::wasm_bindgen_test;
 
     fn axis(log: bool, values: &[f64]) -> Axis {
         Axis::of(&Scale { log, ..Scale::default() }, values.iter().copied(), (0.0, 100.0))
     }
 
-    #[wasm_bindgen_test]
+    #[test]
     fn marks_are_round_and_few() {
         assert_eq!(axis(false, &[0.0, 1.0]).ticks().len(), 6);
         assert_eq!(axis(false, &[3.0, 17.0]).ticks(), [5.0, 10.0, 15.0]);
@@ -139,7 +138,7 @@ mod tests {
         }
     }
 
-    #[wasm_bindgen_test]
+    #[test]
     fn a_value_that_has_no_place_is_not_drawn() {
         let log = axis(true, &[1.0, 100.0]);
         assert_eq!([log.px(0.0), log.px(-1.0), log.px(f64::NAN), log.px(1e9)], [None; 4]);
@@ -147,7 +146,7 @@ mod tests {
         assert!(axis(false, &[]).px(5.0).is_some(), "an empty chart has axes");
     }
 
-    #[wasm_bindgen_test]
+    #[test]
     fn values_between_points_follow_what_is_drawn() {
         let points = vec![Point::new(0.0, 1.0), Point::new(2.0, 3.0)];
         let at = |drawn, x| {

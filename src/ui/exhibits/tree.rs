@@ -335,11 +335,10 @@ fn list(
     }
 }
 
-#[cfg(all(test, target_arch = "wasm32"))]
+#[cfg(test)]
 mod tests {
     use super::*;
     use crate::sim::TreeEdge;
-    use wasm_bindgen_test::wasm_bindgen_test;
 
     /// A diamond: two ways from 0 to 3.
     fn diamond() -> Vec<TreeNode> {
@@ -351,7 +350,7 @@ mod tests {
         vec![node(0, &[]), node(1, &[0]), node(1, &[0]), node(2, &[1, 2])]
     }
 
-    #[wasm_bindgen_test]
+    #[test]
     fn things_of_a_depth_stand_in_a_column_around_the_middle() {
         let Layout { corners, box_width, width, height } = layout(&diamond());
         let (x, y): (Vec<f64>, Vec<f64>) = corners.iter().copied().unzip();
@@ -367,7 +366,7 @@ mod tests {
         assert_eq!(layout(&[]).corners.len(), 0);
     }
 
-    #[wasm_bindgen_test]
+    #[test]
     fn arrow_keys_walk_to_what_comes_before_after_and_beside() {
         let nodes = diamond();
         let keys = ["ArrowRight", "ArrowDown", "ArrowRight", "ArrowLeft", "ArrowUp", "Home"];
@@ -380,7 +379,7 @@ mod tests {
         assert_eq!(visited, [1, 2, 3, 1, 1, 0]);
     }
 
-    #[wasm_bindgen_test]
+    #[test]
     fn a_line_that_has_no_room_ends_in_dots() {
         assert_eq!(shortened("deliver 0→1"), "deliver 0→1");
         let long = "deliver 0→1 Proposal of round twelve";

@@ -124,12 +124,11 @@ pub fn tick_label(time_us: u64, tick_us: u64) -> String {
     }
 }
 
-#[cfg(all(test, target_arch = "wasm32"))]
+#[cfg(test)]
 mod tests {
     use super::*;
-    use wasm_bindgen_test::wasm_bindgen_test;
 
-    #[wasm_bindgen_test]
+    #[test]
     fn a_moment_comes_back_from_its_pixel() {
         let scale = Scale::new(3_141_592, 800_000, 640.0);
         for time_us in [scale.base_us, 2_000_000, 3_141_592] {
@@ -141,14 +140,14 @@ mod tests {
         }
     }
 
-    #[wasm_bindgen_test]
+    #[test]
     fn the_base_stays_while_the_window_moves_within_a_span() {
         let (a, b) = (Scale::new(2_300_000, 800_000, 640.0), Scale::new(2_390_000, 800_000, 640.0));
         assert_eq!(a, b);
         assert!(window_start_us(2_390_000, 800_000) + 800_000 <= a.end_us());
     }
 
-    #[wasm_bindgen_test]
+    #[test]
     fn an_axis_is_labelled_in_round_steps() {
         assert_eq!(Scale::new(0, 800_000, 688.0).tick_us(), 100_000);
         assert_eq!(tick_label(400_000, 100_000), "400 ms");

@@ -350,14 +350,13 @@ fn note(lanes: &Lanes, capped: bool) -> Option<AttrValue> {
     }
 }
 
-#[cfg(all(test, target_arch = "wasm32"))]
+#[cfg(test)]
 mod tests {
     use super::*;
     use crate::scenario::Scenario;
     use crate::sim::{Choice, Intervention};
     use crate::topics;
     use crate::ui::playground::diagram::lanes::Being;
-    use wasm_bindgen_test::wasm_bindgen_test;
 
     const PLOT: Plot = Plot { width: 738.0, height: 168.0, left: 50.0 };
 
@@ -374,7 +373,7 @@ mod tests {
         Scene::new(timeline, known, &Angle { plot: PLOT, scale, wanted: None, cone: None })
     }
 
-    #[wasm_bindgen_test]
+    #[test]
     fn every_message_that_arrived_in_the_window_has_an_arrow_between_its_lanes() {
         let timeline = run();
         let scene = scene(&timeline, &mut Known::default());
@@ -396,7 +395,7 @@ mod tests {
         }
     }
 
-    #[wasm_bindgen_test]
+    #[test]
     fn after_a_rewind_the_future_is_known_until_something_else_is_done() {
         let (mut timeline, mut known) = (run(), Known::default());
         let after = |scene: &Scene, step: u64| {
@@ -410,7 +409,7 @@ mod tests {
         assert_eq!(after(&scene(&timeline, &mut known), step + 1), 0);
     }
 
-    #[wasm_bindgen_test]
+    #[test]
     fn a_lost_message_ends_between_two_lanes() {
         let lanes = scene(&run(), &mut Known::default()).lanes;
         let y = |node| lanes.y(NodeId(node)).unwrap();
@@ -420,7 +419,7 @@ mod tests {
         }
     }
 
-    #[wasm_bindgen_test]
+    #[test]
     fn a_crash_ends_a_band() {
         let mut timeline = run();
         let crash_us = timeline.now_us();

@@ -156,12 +156,11 @@ fn references(copy: &Element) -> SortedSet<String> {
     ids
 }
 
-#[cfg(all(test, target_arch = "wasm32"))]
+#[cfg(test)]
 mod tests {
     use super::*;
-    use wasm_bindgen_test::wasm_bindgen_test;
 
-    #[wasm_bindgen_test]
+    #[test]
     fn a_reference_loses_the_address_of_the_page() {
         assert_eq!(local_reference("url(\"http://a.example/b/#p-grid\")"), "url(#p-grid)");
         assert_eq!(local_reference("url(\"#p-grid\") none"), "url(#p-grid) none");

@@ -64,12 +64,11 @@ pub fn scope(scope: Scope, names: Names) -> String {
     }
 }
 
-#[cfg(all(test, target_arch = "wasm32"))]
+#[cfg(test)]
 mod tests {
     use super::*;
-    use wasm_bindgen_test::wasm_bindgen_test;
 
-    #[wasm_bindgen_test]
+    #[test]
     fn numbers_read_as_a_person_writes_them() {
         assert_eq!([0, 999, 1_000, 1_234_567].map(thousands), ["0", "999", "1,000", "1,234,567"]);
         assert_eq!(
@@ -80,13 +79,13 @@ mod tests {
         assert_eq!([count(1, "node"), count(5, "node")], ["1 node", "5 nodes"]);
     }
 
-    #[wasm_bindgen_test]
+    #[test]
     fn nothing_is_not_shared_out() {
         assert_eq!(ratio(103, 4).as_deref(), Some("25.7"));
         assert_eq!(ratio(103, 0), None);
     }
 
-    #[wasm_bindgen_test]
+    #[test]
     fn a_stable_name_becomes_a_title() {
         assert_eq!([title("election-safety"), title("")], ["Election safety", ""]);
     }

@@ -84,12 +84,11 @@ pub fn isolate(some: &[NodeId], nodes: u16, groups: &[u8]) -> Intervention {
     Intervention::Do(Choice::Partition(renumber(&groups)))
 }
 
-#[cfg(all(test, target_arch = "wasm32"))]
+#[cfg(test)]
 mod tests {
     use super::*;
-    use wasm_bindgen_test::wasm_bindgen_test;
 
-    #[wasm_bindgen_test]
+    #[test]
     fn a_second_line_divides_the_groups_of_the_first() {
         let places = [
             Point::new(10.0, 10.0),

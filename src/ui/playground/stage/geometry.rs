@@ -361,10 +361,9 @@ pub fn renumber<T: PartialEq + Copy>(groups: &[T]) -> Vec<u8> {
         .collect()
 }
 
-#[cfg(all(test, target_arch = "wasm32"))]
+#[cfg(test)]
 mod tests {
     use super::*;
-    use wasm_bindgen_test::wasm_bindgen_test;
 
     fn square() -> Vec<Point> {
         vec![
@@ -375,13 +374,13 @@ mod tests {
         ]
     }
 
-    #[wasm_bindgen_test]
+    #[test]
     fn a_drawn_line_parts_the_nodes_on_its_two_sides() {
         let line = [Point::new(50.0, 20.0), Point::new(52.0, 80.0)];
         assert_eq!(sides(&line, &square()), [false, true, false, true]);
     }
 
-    #[wasm_bindgen_test]
+    #[test]
     fn a_loop_parts_what_is_inside() {
         let line = [
             Point::new(80.0, 2.0),
@@ -393,7 +392,7 @@ mod tests {
         assert_eq!(sides(&line, &square()), [false, true, false, false]);
     }
 
-    #[wasm_bindgen_test]
+    #[test]
     fn nodes_with_a_wide_gap_between_them_are_groups() {
         let places = [
             Point::new(0.0, 0.0),
@@ -406,7 +405,7 @@ mod tests {
         assert_eq!(clusters(&square(), 10.0), None);
     }
 
-    #[wasm_bindgen_test]
+    #[test]
     fn the_border_of_two_groups_runs_from_edge_to_edge() {
         let borders = borders(&square(), &[0, 1, 0, 1], 100.0, 100.0);
         let length: f32 = borders.iter().map(|(a, b)| a.distance(*b)).sum();
@@ -414,7 +413,7 @@ mod tests {
         assert!(borders.iter().all(|(a, _)| (a.x - 50.0).abs() < 0.1));
     }
 
-    #[wasm_bindgen_test]
+    #[test]
     fn numbers_have_at_most_one_decimal() {
         let mut out = String::new();
         push_tenths(&mut out, -3.24);

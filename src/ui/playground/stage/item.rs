@@ -84,8 +84,6 @@ fn places(items: &[Items], room: usize) -> Vec<Place<'_>> {
 mod tests {
     use super::*;
     use crate::sim::{ItemKind, Tone};
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
 
     const VOTE: ItemKind = ItemKind::new("vote", "votes", "");
     const ENTRY: ItemKind = ItemKind::new("entry", "entries", "");

@@ -80,12 +80,11 @@ pub fn focused() -> Option<Element> {
     (!nowhere).then_some(element)
 }
 
-#[cfg(all(test, target_arch = "wasm32"))]
+#[cfg(test)]
 mod tests {
     use super::*;
-    use wasm_bindgen_test::wasm_bindgen_test;
 
-    #[wasm_bindgen_test]
+    #[test]
     fn a_name_finds_its_thing_again() {
         let message = MessageId { from: NodeId(4), to: NodeId(0), k: 17, copy: 2 };
         for thing in [

@@ -95,12 +95,11 @@ fn fork(x: f64) -> AttrValue {
     Path::new().to(x - 5.0, 0.0).line(x, 6.0).line(x + 5.0, 0.0).to(x, 6.0).line(x, 12.0).data()
 }
 
-#[cfg(all(test, target_arch = "wasm32"))]
+#[cfg(test)]
 mod tests {
     use super::*;
-    use wasm_bindgen_test::wasm_bindgen_test;
 
-    #[wasm_bindgen_test]
+    #[test]
     fn the_scrubber_spans_a_round_figure_that_holds_the_run() {
         for (end_us, span) in [
             (0, 1_000_000),
