@@ -188,7 +188,8 @@ need_wasm_bindgen() {
   # These two walk every instruction of a module, and a test's module is large.
   local optimized=(--config=profile.release.package.{walrus,wasm-bindgen-cli-support}.opt-level=1)
   # Without --locked: the lock file that wasm-bindgen-cli was published with names a withdrawn crate.
-  cargo_tool wasm-bindgen-cli "$(version_in Cargo.toml wasm-bindgen)" wasm-bindgen 2 "${optimized[@]}"
+  # The default feature is TLS, for a browser on another machine.
+  cargo_tool wasm-bindgen-cli "$(version_in Cargo.toml wasm-bindgen)" wasm-bindgen 2 --no-default-features "${optimized[@]}"
 }
 
 # What a build of the site needs.
@@ -206,8 +207,19 @@ need_build_tools() {
   need_esbuild
   # If this fails, the build says why.
   cargo fetch --locked --quiet --target host-tuple --target wasm32-unknown-unknown 2>/dev/null || true
+  ! kill -0 "$compiling" 2>/dev/null || compile_ahead
   wait "$compiling"
 }
+
+# Does the two builds that Trunk begins with. They need no wasm-bindgen, so they need not wait while it is compiled.
+compile_ahead() (
+  say "Compiling the site's programs meanwhile."
+  as_site
+  # If one fails, Trunk's build says why.
+  scripts/pages compile 2>/dev/null &
+  cargo build --locked --target wasm32-unknown-unknown --profile "$profile" --bin marks || true
+  wait
+)
 
 find_chromium() {
   first_program "${CHROMIUM:-}" chromium chromium-browser google-chrome google-chrome-stable \
@@ -280,15 +292,21 @@ as_draft() {
 # Incremental state and many units make a first build slower, and save a release build little.
 build_at_once() { export CARGO_INCREMENTAL=0 CARGO_PROFILE_DEV_CODEGEN_UNITS=1; }
 
+# Exports the compiler's settings for the site's programs, and sets `profile` to Cargo's.
+as_site() {
+  profile=draft
+  [ -z "${FAULTLINE_DRAFT:-}" ] || return 0
+  profile=release
+  build_for_size
+  build_at_once
+}
+
 # Leaves either a complete site in dist/ or nothing, never a stale build.
 build_site() (
   rm -rf dist
-  local profile=(--release=false --cargo-profile draft)
-  if [ -z "${FAULTLINE_DRAFT:-}" ]; then
-    profile=(--release)
-    build_for_size
-    build_at_once
-  fi
+  as_site
+  local options=(--release)
+  [ "$profile" = release ] || options=(--release=false --cargo-profile "$profile")
   # Trunk rejects NO_COLOR=1, which some machines set.
-  env -u NO_COLOR TRUNK_SKIP_VERSION_CHECK=true trunk --log warn build "${profile[@]}"
+  env -u NO_COLOR TRUNK_SKIP_VERSION_CHECK=true trunk --log warn build "${options[@]}"
 )
