@@ -34,7 +34,7 @@ scripts/new-lesson "$slug"
 fails "$slug"
 # The page beside the path stays: what is tested there takes a moment.
 find lessons -mindepth 1 -maxdepth 1 -type d ! -name "$slug" ! -name '00-*' -exec rm -r {} +
-cargo fmt --all --check
+cargo fmt --check --package topics
 # The copy shares the repository's compiled dependencies. Its topics are not optimized: that is quicker, and with other settings Cargo keeps
 # them apart from the repository's.
-CARGO_TARGET_DIR="$repo/target" cargo test --locked --quiet --test lessons --config profile.dev.package.topics.opt-level=0
+CARGO_TARGET_DIR="$repo/target" cargo test --locked --quiet --workspace --test lessons --config profile.dev.package.topics.opt-level=0

@@ -19,8 +19,11 @@ fn scenarios() -> Vec<(String, Scenario)> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("lessons");
     let mut all = Vec::new();
     for slug in source::folders(&root).unwrap() {
-        let lesson = source::read_lesson(&root, &slug).unwrap_or_else(|wrong| panic!("{wrong}"));
-        all.extend(lesson.scenarios.into_iter().map(|(id, it)| (format!("{slug}/{id}"), it)));
+        let (scripts, mistakes) = source::read_scripts(&root, &slug).unwrap();
+        assert!(mistakes.0.is_empty(), "{mistakes}");
+        for (id, script) in scripts {
+            all.push((format!("{slug}/{id}"), script.play(script.seed()).unwrap()));
+        }
     }
     for entry in TOPICS.iter().flat_map(|topic| topic.algorithms) {
         let run = kit::run(entry.id).faults(1, &Shape::default());
