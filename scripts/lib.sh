@@ -98,7 +98,8 @@ build_for_size() {
     say "Adding the source of Rust's standard library."
     quietly "Add the source of Rust's standard library (rustup component add rust-src) and run again." rustup component add rust-src
   fi
-  export RUSTC_BOOTSTRAP=1 CARGO_UNSTABLE_BUILD_STD=std,panic_abort CARGO_UNSTABLE_BUILD_STD_FEATURES=optimize_for_size
+  # Without `test`, the tests in a browser would share no builds with the site.
+  export RUSTC_BOOTSTRAP=1 CARGO_UNSTABLE_BUILD_STD=std,panic_abort,test CARGO_UNSTABLE_BUILD_STD_FEATURES=optimize_for_size
   export CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS="-Zunstable-options -Cpanic=immediate-abort"
 }
 
