@@ -35,6 +35,8 @@ fails "$slug"
 # The page beside the path stays: what is tested there takes a moment.
 find lessons -mindepth 1 -maxdepth 1 -type d ! -name "$slug" ! -name '00-*' -exec rm -r {} +
 cargo fmt --check --package topics
+# The lessons' tests use nothing of the front end, which is slow to compile.
+grep -v '^pub mod ui;' "$repo/src/lib.rs" >src/lib.rs
 # The copy shares the repository's compiled dependencies. Its topics are not optimized: that is quicker, and with other settings Cargo keeps
 # them apart from the repository's.
 CARGO_TARGET_DIR="$repo/target" cargo test --locked --quiet --workspace --test lessons --config profile.dev.package.topics.opt-level=0
