@@ -208,7 +208,7 @@ impl Figure {
         let seeds = first.seeds.clone().unwrap_or(script.seed()..=script.seed());
         let mut samples = vec![Ok(Vec::new()); figures.len()];
         for seed in seeds.clone() {
-            let mut run = script.play_steps(seed).map(|(_, timeline)| timeline);
+            let mut run = script.open(seed).map(|(_, timeline)| timeline);
             for (figure, samples) in figures.iter().zip(&mut samples) {
                 let sample = match &mut run {
                     Ok(timeline) => figure.sample(timeline, seed),

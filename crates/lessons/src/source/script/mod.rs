@@ -178,20 +178,7 @@ impl Script {
 
     /// The same, and its run where the page opens it.
     pub fn open(&self, seed: u64) -> Result<(Scenario, Timeline), Mistake> {
-        let (mut scenario, mut timeline) = self.play_steps(seed)?;
-        timeline.seek_time(self.open_us).map_err(|error| self.mistake(error.to_string()))?;
-        let fingerprint = Some((scenario.topic.version(), timeline.clock().fingerprint()));
-        scenario.moment = Bookmark { at: timeline.at(), fingerprint };
-        Ok((scenario, timeline))
-    }
-
-    fn mistake(&self, says: String) -> Mistake {
-        Mistake { file: self.file.clone(), line: 0, says }
-    }
-
-    /// Its run just after its last step, and its scenario without an opening moment.
-    pub(super) fn play_steps(&self, seed: u64) -> Result<(Scenario, Timeline), Mistake> {
-        let whole = |says: String| self.mistake(says);
+        let whole = |says: String| Mistake { file: self.file.clone(), line: 0, says };
         let mut scenario = Scenario::new(self.topic, self.algorithm, seed)
             .map_err(|why| whole(why.to_string()))?;
         scenario.nodes = self.nodes;
@@ -214,6 +201,9 @@ impl Script {
         }
         scenario.journal = timeline.branch().journal.clone();
         scenario.validate().map_err(|why| whole(why.to_string()))?;
+        timeline.seek_time(self.open_us).map_err(|error| whole(error.to_string()))?;
+        let fingerprint = Some((scenario.topic.version(), timeline.clock().fingerprint()));
+        scenario.moment = Bookmark { at: timeline.at(), fingerprint };
         Ok((scenario, timeline))
     }
 
