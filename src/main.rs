@@ -6,7 +6,7 @@
 //! exhibit, the diagram, the tools, the search worker, the judge, and the workbench. All split
 //! points are declared here.
 
-#[cfg(target_arch = "wasm32")]
+#[cfg(all(target_arch = "wasm32", not(feature = "empty-programs")))]
 mod program {
     use faultline::sim::ExhibitKind;
     use faultline::topics;
@@ -105,10 +105,10 @@ mod program {
     }
 }
 
-#[cfg(target_arch = "wasm32")]
+#[cfg(all(target_arch = "wasm32", not(feature = "empty-programs")))]
 fn main() {
     faultline::ui::start(&program::PARTS);
 }
 
-#[cfg(not(target_arch = "wasm32"))]
+#[cfg(any(not(target_arch = "wasm32"), feature = "empty-programs"))]
 fn main() {}
