@@ -28,3 +28,10 @@ export const FLAGS = [
   `--disable-features=${DISABLED_FEATURES.join(',')}`,
   '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE faultline.localhost',
 ];
+
+/** Puts drawing and the network into the browser's own process, which saves an eighth of the tests' work. Pages keep their own processes. */
+export const FEWER_PROCESSES = [
+  '--in-process-gpu',
+  // Playwright enables the second, but only the last --enable-features counts.
+  '--enable-features=NetworkServiceInProcess2,CDPScreenshotNewSurface',
+];

@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright-core';
 import { serve } from '../../scripts/serve.mjs';
 import { settle } from './axe.mjs';
-import { FLAGS, LIGHTEST_CHROMIUM } from './browser.mjs';
+import { FEWER_PROCESSES, FLAGS, LIGHTEST_CHROMIUM } from './browser.mjs';
 import { WAIT_MS_MAX } from './eventually.mjs';
 import { skipAnimations } from './motion.mjs';
 import { keepInStep } from './rendered.mjs';
@@ -38,7 +38,7 @@ const SHOTS = fileURLToPath(new URL('../../target/shots/', import.meta.url));
 
 // Not in `before`, which the tests of a suite do not wait for.
 const site = await serve({ base: BASE });
-const browser = await chromium.launch({ executablePath: LIGHTEST_CHROMIUM, args: FLAGS });
+const browser = await chromium.launch({ executablePath: LIGHTEST_CHROMIUM, args: [...FLAGS, ...FEWER_PROCESSES] });
 
 after(async () => {
   await browser.close();
