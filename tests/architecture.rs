@@ -119,6 +119,16 @@ fn files_say_what_they_are_for(source: &Source) -> Vec<String> {
     (!says).then(|| source.complaint(complaint)).into_iter().collect()
 }
 
+/// Cargo silently leaves out the unit tests of a library whose manifest says that it has none.
+fn unit_tests_are_run(source: &Source) -> Vec<String> {
+    let package = source.path.ancestors().find(|path| path.ends_with("src")).and_then(Path::parent);
+    let manifest = package.map(|package| read(&repo().join(package).join("Cargo.toml")));
+    let is_left_out = source.text.contains("#[test]")
+        && manifest.is_some_and(|manifest| manifest.text.contains("[lib]\ntest = false"));
+    let complaint = "has a test that never runs: remove `test = false` from its Cargo.toml";
+    is_left_out.then(|| source.complaint(complaint)).into_iter().collect()
+}
+
 /// The site's content security policy refuses inline styles.
 fn styles_are_in_sheets(source: &Source) -> Vec<String> {
     let starts_a_word = |at: usize| {
@@ -160,6 +170,11 @@ fn every_source_file_opens_with_its_purpose() {
 }
 
 #[test]
+fn no_unit_test_is_left_out() {
+    hold(unit_tests_are_run, &["crates"], ".rs");
+}
+
+#[test]
 fn no_style_depends_on_whatever_stands_before() {
     hold(styles_name_the_sibling, &["assets/styles"], ".css");
 }
@@ -172,13 +187,14 @@ fn no_style_is_inline() {
 
 #[test]
 fn each_rule_notices_what_it_is_there_for() {
-    let broken: [(Rule, &str, &str); 9] = [
+    let broken: [(Rule, &str, &str); 10] = [
         (web_crates_stay_in_the_page, "crates/scenario/Cargo.toml", "web-sys = \"0.3\""),
         (the_page_names_no_algorithm, "src/ui/run.rs", "// As in Raft."),
         (the_page_names_no_algorithm, "src/ui/run.rs", "use topics::leader_election;"),
         (pages_carry_one_topic, "crates/scenario/src/link.rs", "use topics::TOPICS;"),
         (pages_carry_one_topic, "src/ui/run.rs", "topics::topic(1)"),
         (files_say_what_they_are_for, "src/ui/run.rs", "use yew::Html;"),
+        (unit_tests_are_run, "crates/judge/src/lib.rs", "#[test] fn it_works() {}"),
         (styles_are_in_sheets, "src/ui/run.rs", "html! { <p style=\"color: red\" /> }"),
         (styles_are_in_sheets, "src/ui/run.rs", "element.set_attribute(\"style\", text)"),
         (styles_name_the_sibling, "assets/styles/base.css", ".prose * + * { margin: 0 }"),
