@@ -212,13 +212,17 @@ need_build_tools() {
   wait "$compiling"
 }
 
-# Does the two builds that Trunk begins with. They need no wasm-bindgen, so they need not wait while it is compiled.
+# Rounded up. More compilers than cores slow each other down, so two equal jobs take half each.
+half_of_the_cores() { node -p 'Math.ceil(os.availableParallelism() / 2)'; }
+
+# Does the builds of the site that need no wasm-bindgen, so that they need not wait while it is compiled.
 compile_ahead() (
   say "Compiling the site's programs meanwhile."
   as_site
+  [ "$profile" = draft ] || export CARGO_BUILD_JOBS=${CARGO_BUILD_JOBS:-$(half_of_the_cores)}
   # If one fails, Trunk's build says why.
   scripts/pages compile 2>/dev/null &
-  cargo build --locked --target wasm32-unknown-unknown --profile "$profile" --bin marks || true
+  { cargo build --locked --target wasm32-unknown-unknown --profile "$profile" --bin marks && scripts/program; } || true
   wait
 )
 

@@ -38,18 +38,6 @@ const WASM_OPT: [&str; 10] = [
 ];
 /// For all modules but the core: inlines the stubs through which they call each other.
 const INLINE_STUBS: &str = "--always-inline-max-function-size=8";
-/// Arguments for cargo. Splitting requires the linker to emit relocations.
-const CARGO: [&str; 5] = ["rustc", "--quiet", "--locked", "--target", "wasm32-unknown-unknown"];
-const LINK: [&str; 2] = ["--", "-Clink-arg=--emit-relocs"];
-/// Makes a release build 4% smaller. Structs are copied by one instruction and not word by word,
-/// and a stack of 448 KiB keeps the data below 1 MiB, where an address takes one byte less.
-const FOR_SIZE: [&str; 4] = [
-    "-Cllvm-args=-max-store-memcpy=1",
-    "-Cllvm-args=-max-store-memmove=1",
-    "-Cllvm-args=-disable-lsr",
-    "-Clink-arg=-zstack-size=458752",
-];
-const BINARY: &str = "program";
 /// The source of this build step. Changing it invalidates the cached output.
 const MAKER: [&str; 3] = [include_str!("programs.rs"), include_str!("merge.rs"), LOADER];
 /// The file that holds the cached output's key.
@@ -167,13 +155,8 @@ pub fn compile() -> Result<Compiled, String> {
         .and_then(Path::parent)
         .ok_or_else(|| format!("{} is not in a target folder.", here.display()))?;
     let profile = if is_draft() { "draft" } else { "release" };
-    run(Command::new("cargo")
-        .args(CARGO)
-        .args(["--profile", profile, "--bin", BINARY])
-        .args(LINK)
-        .args(if is_draft() { &[][..] } else { &FOR_SIZE })
-        .env("CARGO_TARGET_DIR", target))?;
-    let compiled = target.join(format!("wasm32-unknown-unknown/{profile}/{BINARY}.wasm"));
+    run(Command::new("scripts/program").env("CARGO_TARGET_DIR", target))?;
+    let compiled = target.join(format!("wasm32-unknown-unknown/{profile}/program.wasm"));
     Ok(Compiled { module: read(&compiled)?, folder: target.join("program") })
 }
 
