@@ -29,7 +29,7 @@ export const FLAGS = [
   '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE faultline.localhost',
 ];
 
-/** Puts drawing and the network into the browser's own process, which saves an eighth of the tests' work. Pages keep their own processes. */
+/** Puts drawing and the network into the browser's own process, which is less work for the machine. Pages keep their own processes. */
 export const FEWER_PROCESSES = [
   '--in-process-gpu',
   // Playwright enables the second, but only the last --enable-features counts.
