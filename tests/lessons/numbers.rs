@@ -1,8 +1,6 @@
-//! Every number, trial, and search in the text is what the runs say.
+//! Every number in the text is what the runs say.
 
-use super::{all, lessons, searches};
-use faultline::lessons::source;
-use faultline::lessons::source::Lesson;
+use super::{all, lessons};
 use faultline::lessons::source::figure::Figure;
 use faultline::lessons::source::mistake::{Mistake, Mistakes};
 use std::collections::BTreeMap;
@@ -24,27 +22,6 @@ fn every_number_of_the_text_is_what_the_runs_say() {
         Figure::check_all(figures, &lesson.scripts)
     };
     none_is_wrong(all(&groups, check).into_iter().flatten());
-}
-
-/// The page writer makes the same checks for each lesson's Evidence section, and fails if one does.
-/// So `scripts/test` skips these when it also builds the site.
-mod evidence {
-    use super::*;
-
-    #[test]
-    fn every_trial_comes_out_as_the_text_says() {
-        let of =
-            |lesson: &'static Lesson| lesson.trials.iter().map(|trial| (trial, &lesson.scripts));
-        let trials: Vec<_> = lessons().iter().flat_map(of).collect();
-        none_is_wrong(all(&trials, |(trial, scripts)| trial.run(scripts)));
-    }
-
-    #[test]
-    fn every_search_of_an_experiment_reaches_its_goal() {
-        all(&searches(), |(id, goal, scenario)| {
-            assert_eq!(source::search_for(goal, scenario).err(), None, "{id}")
-        });
-    }
 }
 
 #[track_caller]

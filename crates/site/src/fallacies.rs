@@ -22,7 +22,11 @@ pub fn read(root: &Path, only: &[&str]) -> Result<Option<Lesson>, String> {
 }
 
 /// The page.
-pub fn page(text: &Lesson, lessons: &BTreeMap<String, Lesson>) -> Result<Page, String> {
+pub fn page(
+    root: &Path,
+    text: &Lesson,
+    lessons: &BTreeMap<String, Lesson>,
+) -> Result<Page, String> {
     let data = DemoPage {
         number: text.data.number,
         opens: (format!("../sandbox/{}/", text.data.slug), "Open it in the sandbox".to_owned()),
@@ -31,10 +35,11 @@ pub fn page(text: &Lesson, lessons: &BTreeMap<String, Lesson>) -> Result<Page, S
         outlines: Vec::new(),
     };
     let data = crate::template::data(&data).ok_or("The demonstrations' data cannot be written.")?;
+    let evidence = &crate::evidence::html(root, text)?;
     let body = format!(
         "<main class=\"fallacies\" id=\"main\">\n<article class=\"prose\">\n{}{}</article>\n{}</main>",
         head(text),
-        Text { lesson: text, lessons, controls: &BTreeMap::new() }.unfolded()?,
+        Text { lesson: text, lessons, controls: &BTreeMap::new(), evidence }.unfolded()?,
         turn(lessons),
     );
     Ok(Page {

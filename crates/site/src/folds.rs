@@ -1,7 +1,7 @@
 //! A lesson with a core: the core, the way on from it, and the folded sections that follow.
 
 use crate::icons::icon;
-use crate::lesson::{Text, evidence, lesson_links};
+use crate::lesson::{Text, lesson_links};
 use faultline::lessons::path;
 use faultline::lessons::source::Block;
 use faultline::lessons::source::length::Length;
@@ -29,7 +29,7 @@ pub fn text(text: &Text<'_>, shape: &Shape) -> Result<String, String> {
     }
     html.push_str(&group("Deep dives", &dives));
     let appendix = shape.sections_in(Place::Appendix).map(|one| section(one, ""));
-    let evidence = format!("<div class=\"evidence\">{}</div>", evidence(lesson)?);
+    let evidence = format!("<div class=\"evidence\">{}</div>", text.evidence);
     let appendix =
         appendix.collect::<Result<String, _>>()? + &fold("evidence", "Evidence", "", &evidence);
     Ok(html + &group("To look up", &appendix))

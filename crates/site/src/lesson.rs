@@ -3,9 +3,8 @@
 
 use crate::SITE;
 use crate::icons::{core, icon};
-use crate::run::searches;
 use crate::template::Page;
-use crate::{demo, folds};
+use crate::{demo, evidence, folds};
 use faultline::lessons::path::{self, EPILOGUE, Stop};
 use faultline::lessons::source::markdown::escape;
 use faultline::lessons::source::shape::{Place, Shape};
@@ -17,13 +16,15 @@ use faultline::ui::prerender::{self, Still};
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
 use std::ops::Range;
+use std::path::Path;
 
 /// The ways to paper: all of it, or without what a class is to find out.
 const PRINT: &str = "<span class=\"lesson-print\">Print: <button class=\"link-btn\" type=\"button\" data-print=\"with\">all of it</button>, \
                      <button class=\"link-btn\" type=\"button\" data-print=\"without\">without answers</button></span>";
 
-/// The page of a lesson.
+/// The page of a lesson in the folder `root`.
 pub fn page(
+    root: &Path,
     lesson: &Lesson,
     shape: &Shape,
     views: &Views,
@@ -33,7 +34,8 @@ pub fn page(
     let data = crate::template::data(&(&lesson.data, views))
         .ok_or_else(|| format!("{slug}: the playground's data cannot be written."))?;
     let still = first_picture(&lesson.data, views)?;
-    let text = Text { lesson, lessons, controls: &still.controls };
+    let evidence = &evidence::html(root, lesson)?;
+    let text = Text { lesson, lessons, controls: &still.controls, evidence };
     let text = match shape.core_minutes {
         Some(_) => folds::text(&text, shape)?,
         None => text.unfolded()?,
@@ -131,6 +133,8 @@ pub struct Text<'a> {
     pub lessons: &'a BTreeMap<String, Lesson>,
     /// The controls of its experiments.
     pub controls: &'a BTreeMap<String, String>,
+    /// Its Evidence section, as HTML.
+    pub evidence: &'a str,
 }
 
 impl Text<'_> {
@@ -139,7 +143,7 @@ impl Text<'_> {
         Ok(format!(
             "{}<section class=\"evidence\" aria-labelledby=\"evidence\"><h2 id=\"evidence\">Evidence</h2>{}</section>\n",
             self.blocks(0..self.lesson.blocks.len(), true)?,
-            evidence(self.lesson)?
+            self.evidence
         ))
     }
 
@@ -277,104 +281,6 @@ pub fn question(
     )
 }
 
-/// What the lesson's claims rest on: what it leaves out, what was measured, tried and searched, and
-/// the command that does it again.
-pub fn evidence(lesson: &Lesson) -> Result<String, String> {
-    let slug = &lesson.data.slug;
-    let mut html = format!(
-        "<p>The {} runs on this page are not recordings. Each is a seed and a list of inputs, so it plays out the same way everywhere, \
-         and a test replays them all. If a run's timing was adjusted, its note says so.</p>",
-        lesson.scenarios.len()
-    );
-    let simplifications =
-        lesson.blocks.iter().filter(|block| matches!(block, Block::Simplification(_))).count();
-    if simplifications > 0 {
-        let links: Vec<String> = (1..=simplifications)
-            .map(|number| format!("<a href=\"#simplification-{number}\">{number}</a>"))
-            .collect();
-        let _ =
-            write!(html, "<p>Simplifications are marked in the text: {}.</p>", links.join(", "));
-    }
-    let figures = lesson.figures.iter().map(|figure| {
-        let runs = match &figure.seeds {
-            Some(seeds) => format!(
-                "{} runs, seeds {} to {}",
-                seeds.clone().count(),
-                seeds.start(),
-                seeds.end()
-            ),
-            None => "one run".to_owned(),
-        };
-        let title = lesson.scripts.get(&figure.scenario).map_or("", |script| script.title.as_str());
-        [figure.said(), figure.says.clone(), format!("{title}, {runs}")]
-    });
-    table(
-        &mut html,
-        "Numbers measured",
-        ["Number", "What it is", "Measured in"],
-        figures.collect(),
-        &format!("cargo run --bin pages measure {slug}"),
-    );
-    if crate::programs::is_draft() {
-        return Ok(html + "<p>A draft skips the random schedules and searches.</p>");
-    }
-    let mut tried = Vec::new();
-    for trial in &lesson.trials {
-        let outcome = trial.tried(&lesson.scripts).map_err(|mistake| mistake.to_string())?;
-        let count = trial.seeds.clone().count();
-        let came = if trial.breaks.is_some() {
-            format!("{} of {count} runs break it", outcome.broke)
-        } else {
-            none_breaks(count, &outcome.in_force)
-        };
-        tried.push([
-            trial.says.clone(),
-            format!("seeds {} to {}", trial.seeds.start(), trial.seeds.end()),
-            came,
-        ]);
-    }
-    table(
-        &mut html,
-        "Random fault schedules tried",
-        ["Claim", "Schedules", "Outcome"],
-        tried,
-        "cargo test --test lessons every_trial",
-    );
-    let searched =
-        searches(lesson)?.into_iter().map(|found| [found.title, found.bounds, found.verdict]);
-    table(
-        &mut html,
-        "Runs searched",
-        ["Experiment", "What could happen", "Verdict"],
-        searched.collect(),
-        &format!("cargo run --bin pages search {slug}"),
-    );
-    Ok(html)
-}
-
-/// A table of evidence behind its heading, with the command that repeats it; nothing of nothing.
-fn table(html: &mut String, title: &str, heads: [&str; 3], rows: Vec<[String; 3]>, command: &str) {
-    if rows.is_empty() {
-        return;
-    }
-    let heads: String = heads.iter().map(|head| format!("<th scope=\"col\">{head}</th>")).collect();
-    let rows: String = rows
-        .iter()
-        .map(|row| {
-            format!(
-                "<tr>{}</tr>",
-                row.iter().map(|cell| format!("<td>{}</td>", escape(cell))).collect::<String>()
-            )
-        })
-        .collect();
-    let _ = writeln!(
-        html,
-        "<details class=\"aside\"><summary class=\"aside-title\">{title}</summary><p>Repeat it with <code>{command}</code>; a test does so on every \
-         change.</p><div class=\"table-wrap\" tabindex=\"0\" role=\"region\" aria-label=\"{title}\"><table><thead><tr>{heads}</tr></thead>\
-         <tbody>{rows}</tbody></table></div></details>"
-    );
-}
-
 /// The way on: the lessons before and after on the path.
 fn turn(slug: &str, lessons: &BTreeMap<String, Lesson>) -> String {
     let stops: Vec<&Stop> = path::lessons().collect();
@@ -428,23 +334,5 @@ pub fn playground(still: &Still, marks: &str) -> String {
         "<section class=\"pg\" id=\"playground\" aria-label=\"Playground\" data-dock=\"bar\"{marks} data-still>{}<p class=\"pg-without\">It \
          needs scripts and WebAssembly; the text does not.</p></section>\n",
         still.playground
-    )
-}
-
-/// The outcome of a trial that breaks nothing, with the promises that some of its runs ended.
-fn none_breaks(count: usize, in_force: &[(&str, u64)]) -> String {
-    let ended: Vec<String> = in_force
-        .iter()
-        .filter(|(_, runs)| *runs < count as u64)
-        .map(|(name, runs)| {
-            format!("\u{201c}{}\u{201d} in {runs}", faultline::scenario::words::title(name))
-        })
-        .collect();
-    if ended.is_empty() {
-        return format!("none of {count} runs breaks any");
-    }
-    format!(
-        "none of {count} runs breaks a promise in force; promised to the end: {}",
-        ended.join(", ")
     )
 }

@@ -11,6 +11,7 @@ mod bundle;
 mod colors;
 mod demo;
 mod drafts;
+mod evidence;
 mod fallacies;
 mod folds;
 mod glossary;
@@ -73,7 +74,7 @@ fn write_site() -> Result<(), String> {
     let repo = PathBuf::from(var("TRUNK_SOURCE_DIR").unwrap_or_else(|| ".".to_owned()));
     let site = var("FAULTLINE_SITE").map(|address| format!("{}/", address.trim_end_matches('/')));
 
-    // Beside the reading of the lessons and their searches. A mistake in a lesson doesn't wait for it.
+    // Beside the reading of the lessons. A mistake in a lesson doesn't wait for it.
     let compiling = std::thread::spawn(programs::compile);
     let only = var("FAULTLINE_LESSONS").unwrap_or_default();
     let only: Vec<&str> = only.split_whitespace().collect();
@@ -117,10 +118,10 @@ fn pages(
     let mut pages =
         vec![home::page(lessons, shapes)?, sandbox::list(lessons.values().chain(beside)), lost()];
     pages.push(judge_page::page(repo)?);
-    let views =
-        |lesson| read_views(&repo.join("lessons"), lesson).map_err(|mistakes| mistakes.to_string());
+    let root = &repo.join("lessons");
+    let views = |lesson| read_views(root, lesson).map_err(|mistakes| mistakes.to_string());
     if let Some(beside) = beside {
-        pages.push(fallacies::page(beside, lessons)?);
+        pages.push(fallacies::page(root, beside, lessons)?);
         pages.push(sandbox::page(beside, &views(beside)?)?);
     }
     let of_lessons: Result<Vec<[Page; 2]>, String> = lessons
@@ -129,7 +130,7 @@ fn pages(
             let views = views(lesson)?;
             Ok([
                 sandbox::page(lesson, &views)?,
-                lesson::page(lesson, &shapes[slug], &views, lessons)?,
+                lesson::page(root, lesson, &shapes[slug], &views, lessons)?,
             ])
         })
         .collect();

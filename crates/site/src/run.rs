@@ -2,10 +2,9 @@
 //! when, and what its searches come to.
 
 use crate::drafts;
-use faultline::check::explorer::Progress;
 use faultline::lessons::goal::deed;
-use faultline::lessons::source::{self, Lesson, script, search_for};
-use faultline::scenario::search::{Search, words};
+use faultline::lessons::source::evidence::{Finding, searches_of};
+use faultline::lessons::source::{self, Lesson, script};
 use faultline::sim::{Outcome, Standing, Timeline};
 use std::fmt::Write as _;
 use std::path::Path;
@@ -141,60 +140,17 @@ fn tour(lesson: &Lesson) -> String {
     text
 }
 
-/// A search of an experiment, done.
-pub struct Searched {
-    /// Name of the experiment.
-    pub id: String,
-    /// Its title.
-    pub title: String,
-    /// What could happen in the runs.
-    pub bounds: String,
-    /// What came of it.
-    pub verdict: String,
-    /// How far it went.
-    pub progress: Progress,
-}
-
-/// What the searches of a lesson's experiments come to.
-pub fn searches(lesson: &Lesson) -> Result<Vec<Searched>, String> {
-    let mut done = Vec::new();
-    for experiment in &lesson.data.experiments {
-        let goal = experiment
-            .search
-            .as_ref()
-            .and_then(|goal| Some((goal, Search::from_text(&goal.search)?)));
-        let Some(((goal, search), scenario)) = goal.zip(lesson.scenarios.get(&experiment.scenario))
-        else {
-            continue;
-        };
-        let report = search_for(goal, scenario)
-            .map_err(|why| format!("{}, {}: {why}", lesson.data.slug, experiment.id))?;
-        let start = goal.start(scenario);
-        let mut opened = start.timeline().map_err(|why| why.to_string())?;
-        opened.seek_at(start.moment.at).map_err(|why| why.to_string())?;
-        done.push(Searched {
-            id: experiment.id.clone(),
-            title: experiment.title.clone(),
-            bounds: words::bounds(&search),
-            verdict: words::conclusion(&report, &search, opened.clock().world()),
-            progress: report.progress,
-        });
-    }
-    Ok(done)
-}
-
 fn search(lessons: &Path, slug: &str, wanted: impl Fn(&str) -> bool) -> Result<String, String> {
     let lesson = source::read_lesson(lessons, slug).map_err(|mistakes| mistakes.to_string())?;
     let mut text = String::new();
-    for Searched { id, bounds, verdict, progress, .. } in
-        searches(&lesson)?.into_iter().filter(|searched| wanted(&searched.id))
-    {
+    for search in searches_of(&lesson).iter().filter(|search| wanted(&search.experiment.id)) {
+        let (Finding { bounds, outcome, .. }, progress) = search.run()?;
         let (generated, depth, kib) =
             (progress.generated, progress.depth, progress.memory_bytes >> 10);
         let _ = writeln!(
             text,
-            "{id}: {verdict} ({bounds}; {} states, {generated} generated, {depth} deep, {kib} KiB)",
-            progress.distinct
+            "{}: {outcome} ({bounds}; {} states, {generated} generated, {depth} deep, {kib} KiB)",
+            search.experiment.id, progress.distinct
         );
     }
     Ok(text)

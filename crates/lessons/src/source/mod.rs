@@ -9,6 +9,7 @@ mod blocks;
 mod card;
 mod demo;
 pub mod document;
+pub mod evidence;
 mod fields;
 pub mod figure;
 mod front;

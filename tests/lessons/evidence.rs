@@ -1,0 +1,57 @@
+//! Every trial and search reaches its goal, and comes out as the lesson's `evidence.toml` says.
+
+use super::{all, lessons};
+use faultline::lessons::source::Lesson;
+use faultline::lessons::source::evidence::{Evidence, RECORD};
+use std::fs;
+use std::path::{Path, PathBuf};
+
+#[test]
+fn every_trial_and_search_comes_out_as_recorded() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("lessons");
+    let is_writing = std::env::var("FAULTLINE_GOLDEN").is_ok_and(|what| what == "write");
+    all(lessons(), |lesson| {
+        let found = Evidence::find(lesson).unwrap_or_else(|why| panic!("{why}"));
+        let path = Evidence::path(&root, lesson);
+        if is_writing {
+            fs::write(&path, found.to_string()).unwrap();
+        }
+        if path.exists() {
+            let recorded = Evidence::recorded(&root, lesson).unwrap();
+            assert_eq!(recorded, Some(found), "{}: if that is meant, run {RECORD}", path.display());
+        }
+    });
+}
+
+/// A folder of lessons in which the page beside the path has this record.
+fn recording(name: &str, text: &[u8]) -> (PathBuf, &'static Lesson) {
+    let root = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name).join("lessons");
+    let lesson = lessons().last().unwrap();
+    let path = Evidence::path(&root, lesson);
+    fs::create_dir_all(path.parent().unwrap()).unwrap();
+    fs::write(path, text).unwrap();
+    (root, lesson)
+}
+
+const RECORDED: &str = include_str!("../../lessons/00-eight-fallacies/evidence.toml");
+
+#[test]
+fn a_record_is_used_only_if_it_lists_the_lessons_own_trials() {
+    let is_used = |text: &str| {
+        let (root, lesson) = recording("other-evidence", text.as_bytes());
+        Evidence::recorded(&root, lesson).unwrap().is_some()
+    };
+    assert!(is_used(RECORDED));
+    assert!(is_used(&format!("\u{feff}{}", RECORDED.replace('\n', "\r\n"))));
+    assert!(!is_used(&RECORDED.replacen("seeds 1 to ", "seeds 2 to ", 1)));
+    assert!(!is_used(&RECORDED.replacen("about = \"", "about = \"Not ", 1)));
+    assert!(!is_used(&format!("{RECORDED}[[search]]\nabout = 'A'\nbounds = 'B'\noutcome = 'C'\n")));
+    assert!(!is_used(""));
+}
+
+#[test]
+fn a_damaged_record_is_a_mistake_at_its_line() {
+    let (root, lesson) = recording("damaged-evidence", b"\n[[trial]]\nabout = 'A'\nbounds = 7\n");
+    let says = Evidence::recorded(&root, lesson).unwrap_err().to_string();
+    assert!(says.starts_with("lessons/00-eight-fallacies/evidence.toml:4: "), "{says}");
+}
