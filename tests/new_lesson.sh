@@ -35,8 +35,13 @@ fails "$slug"
 # The page beside the path stays: what is tested there takes a moment.
 find lessons -mindepth 1 -maxdepth 1 -type d ! -name "$slug" ! -name '00-*' -exec rm -r {} +
 cargo fmt --check --package topics
+# Only the topics that these tests use are compiled.
+unused=$(ls "$repo/lessons" | sed -nE '/^(00|08|12)-/d; s/^[0-9]+-//p' | tr - _ | paste -sd '|' -)
+echo '#![allow(unused)]' >lib.rs.new
+grep -vE "^#\[doc\(hidden\)\]|^(pub (mod|use)| +[0-9]+ topic_[0-9]+) ($unused)[ ;]" crates/topics/src/lib.rs >>lib.rs.new
+mv lib.rs.new crates/topics/src/lib.rs
 # The lessons' tests use nothing of the front end, which is slow to compile.
 grep -v '^pub mod ui;' "$repo/src/lib.rs" >src/lib.rs
 # The copy shares the repository's compiled dependencies. Its topics are not optimized: that is quicker, and with other settings Cargo keeps
 # them apart from the repository's.
-CARGO_TARGET_DIR="$repo/target" cargo test --locked --quiet --workspace --test lessons --config profile.dev.package.topics.opt-level=0
+CARGO_TARGET_DIR="$repo/target" cargo test --locked --quiet --workspace --test lessons --config profile.dev.package.topics.opt-level=0 --config profile.dev.package.topics.codegen-units=2
