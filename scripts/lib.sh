@@ -14,6 +14,9 @@ export PATH="$tools/bin:$PATH" NODE_PATH="$tools/assets/node_modules"
 # When npm runs a build (`npm install --global git+…`), its options are not meant for the tools that the build installs.
 unset npm_config_global npm_config_location npm_config_dry_run
 
+# For rustc's allocator, where Linux gives huge pages only to programs that ask. With them, the large packages compile sooner.
+if grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then export MALLOC_CONF=${MALLOC_CONF-thp:always,metadata_thp:always}; fi
+
 say() { printf '%s\n' "$*"; }
 
 # Exits with a one-sentence error that says what to do.
@@ -197,8 +200,8 @@ need_wasm_bindgen() {
 need_build_tools() {
   need_node
   need_rust
-  # It is compiled while the rest is downloaded.
-  need_wasm_bindgen &
+  # It is compiled while the rest is downloaded, and then beside the site's programs.
+  CARGO_BUILD_JOBS=$(jobs_beside_the_site) need_wasm_bindgen &
   local trunk compiling=$!
   trunk=$(version_in Trunk.toml trunk-version)
   # Trunk finds its tools on PATH, so it can do without the default features, which download them.
@@ -208,22 +211,30 @@ need_build_tools() {
   need_esbuild
   # If this fails, the build says why.
   cargo fetch --locked --quiet --target host-tuple --target wasm32-unknown-unknown 2>/dev/null || true
-  ! kill -0 "$compiling" 2>/dev/null || compile_ahead
+  if kill -0 "$compiling" 2>/dev/null; then
+    say "Compiling the site's programs meanwhile."
+    CARGO_BUILD_JOBS=$(jobs_beside_the_site) compile_programs &
+    local programs=$!
+    wait "$compiling"
+    # If it fails, Trunk's build says why.
+    (as_site && CARGO_BUILD_JOBS=$(jobs_beside_the_site) scripts/pages compile 2>/dev/null) || true
+    wait "$programs"
+  fi
   wait "$compiling"
 }
 
 # Rounded up. More compilers than cores slow each other down, so two equal jobs take half each.
 half_of_the_cores() { node -p 'Math.ceil(os.availableParallelism() / 2)'; }
 
-# Does the builds of the site that need no wasm-bindgen, so that they need not wait while it is compiled.
-compile_ahead() (
-  say "Compiling the site's programs meanwhile."
+# How many compilers each of two builds may run. A draft's programs are done long before the rest, which then has all cores.
+jobs_beside_the_site() {
+  if [ -n "${CARGO_BUILD_JOBS:-}${FAULTLINE_DRAFT:-}" ]; then say "${CARGO_BUILD_JOBS:-default}"; else half_of_the_cores; fi
+}
+
+# Compiles the site's two programs before the build asks for them. If one fails, the build says why.
+compile_programs() (
   as_site
-  [ "$profile" = draft ] || export CARGO_BUILD_JOBS=${CARGO_BUILD_JOBS:-$(half_of_the_cores)}
-  # If one fails, Trunk's build says why.
-  scripts/pages compile 2>/dev/null &
   { cargo build --locked --target wasm32-unknown-unknown --profile "$profile" --bin marks && scripts/program; } || true
-  wait
 )
 
 find_chromium() {
@@ -299,6 +310,7 @@ build_at_once() { export CARGO_INCREMENTAL=0 CARGO_PROFILE_DEV_CODEGEN_UNITS=1; 
 
 # Exports the compiler's settings for the site's programs, and sets `profile` to Cargo's.
 as_site() {
+  unset RUSTC_WORKSPACE_WRAPPER
   profile=draft
   [ -z "${FAULTLINE_DRAFT:-}" ] || return 0
   profile=release
