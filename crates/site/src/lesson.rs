@@ -149,7 +149,7 @@ impl Text<'_> {
 
     /// These of its blocks. Lists of lessons to continue with are left out unless `with_onward`.
     pub fn blocks(&self, range: Range<usize>, with_onward: bool) -> Result<String, String> {
-        let Text { lesson, lessons, controls } = *self;
+        let Text { lesson, lessons, controls, .. } = *self;
         let mut html = String::new();
         let mut in_quiz = false;
         let before = lesson.blocks.iter().take(range.start);
