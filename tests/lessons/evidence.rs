@@ -1,6 +1,6 @@
 //! Every trial and search reaches its goal, and comes out as the lesson's `evidence.toml` says.
 
-use super::{all, lessons};
+use super::{all, lessons, shaped};
 use faultline::lessons::source::Lesson;
 use faultline::lessons::source::evidence::{Evidence, RECORD};
 use std::fs;
@@ -21,6 +21,13 @@ fn every_trial_and_search_comes_out_as_recorded() {
             assert_eq!(recorded, Some(found), "{}: if that is meant, run {RECORD}", path.display());
         }
     });
+}
+
+#[test]
+fn every_search_finds_a_run_without_each_rule_that_it_vouches_for() {
+    let vouches: Vec<_> = shaped().flat_map(|(_, shape)| &shape.vouches).collect();
+    assert!(!vouches.is_empty() || std::env::var("FAULTLINE_LESSONS").is_ok());
+    all(&vouches, |vouch| vouch.check().unwrap_or_else(|mistake| panic!("{mistake}")));
 }
 
 /// A folder of lessons in which the page beside the path has this record.

@@ -8,8 +8,8 @@ use super::goal::Goal;
 use engine::sim::{Error, Exhibit, Ledger, Timeline};
 use serde::{Deserialize, Serialize};
 
-/// Events to play before first checking the end condition. The interval doubles after each check.
-const EVENTS_AT_FIRST: u32 = 256;
+/// The fewest events between two checks of the end condition.
+const EVENTS_AT_ONCE: u32 = 32;
 /// The fixed-point scale: values are stored in millionths of their unit.
 pub const MICRO: u64 = 1_000_000;
 
@@ -139,24 +139,22 @@ impl Measure {
     /// Plays until the measurement ends. Conditions are met in time order, so later events cannot
     /// affect it.
     fn play(&self, timeline: &mut Timeline, events_max: u32) -> Result<(), Unmeasured> {
-        let (mut left, mut slice) = (events_max, EVENTS_AT_FIRST);
-        loop {
-            let now = slice.min(left);
-            let is_over = timeline.play_to(self.until_us, now)?;
-            if is_over
-                || self
-                    .to
-                    .as_ref()
-                    .is_some_and(|to| reached_us(timeline, self.from.iter().chain([to])).is_some())
-            {
+        let mut played = 0;
+        while played < events_max {
+            // A check reads all facts so far, so checks get rarer as the run grows.
+            let events = (played / 6).max(EVENTS_AT_ONCE).min(events_max - played);
+            if timeline.play_to(self.until_us, events)? {
                 return Ok(());
             }
-            left -= now;
-            if left == 0 {
-                return Err(Unmeasured::TooLong);
+            let end = |to| reached_us(timeline, self.from.iter().chain([to]));
+            if let Some(end_us) = self.to.as_ref().and_then(end) {
+                // The rest of that moment counts too.
+                timeline.play_to(end_us.min(self.until_us), events_max)?;
+                return Ok(());
             }
-            slice = slice.saturating_mul(2);
+            played += events;
         }
+        Err(Unmeasured::TooLong)
     }
 
     fn reading(&self, timeline: &Timeline, name: &str, to_us: u64) -> Option<u64> {

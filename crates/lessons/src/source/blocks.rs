@@ -265,11 +265,11 @@ impl<'a> Writer<'a> {
             .transpose()?;
         let (goal, solution, search) = match search {
             None if history.is_some() => (Goal::default(), String::new(), None),
-            Some(table) => (
-                Goal::default(),
-                String::new(),
-                Some(search::read(table, start, &mut self.mistakes)?),
-            ),
+            Some(table) => {
+                let (search, vouches) = search::read(table, start, &mut self.mistakes)?;
+                self.shape.vouches.extend(vouches);
+                (Goal::default(), String::new(), Some(search))
+            }
             None => {
                 let (goal, solution) = self.goal_and_solution(&mut fields, &scenario)?;
                 (goal, solution, None)

@@ -28,6 +28,7 @@ pub mod tour;
 pub mod trial;
 mod units;
 pub mod views;
+pub mod vouch;
 
 use self::blocks::Writer;
 use self::document::{Item, Kind, Piece};

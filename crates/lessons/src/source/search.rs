@@ -4,6 +4,7 @@ use super::fields::{Fields, Value};
 use super::mistake::{Mistake, Mistakes, unknown};
 use super::script::{self, Script};
 use super::units;
+use super::vouch::Vouch;
 use crate::SearchGoal;
 use engine::check::explorer::{Budget, Client, Limits, Network, Request, Timers};
 use engine::sim::{NodeId, Position, Timeline};
@@ -24,12 +25,12 @@ const VERDICTS: &[(&str, bool)] = &[("found", true), ("exhausted", false)];
 /// What a property may be besides an invariant's name.
 const ANY: &str = "any";
 
-/// Reads a `[search]` of an experiment that starts from `script`.
+/// Reads a `[search]` of an experiment that starts from `script`, and the rules that it vouches for.
 pub fn read(
     mut fields: Fields<'_>,
     script: &Script,
     mistakes: &mut Mistakes,
-) -> Result<SearchGoal, Mistake> {
+) -> Result<(SearchGoal, Vec<Vouch>), Mistake> {
     let aim = aim(&mut fields, script)?;
     let verdict = fields.need("verdict", "\"found\"")?;
     let finds = one_of(&verdict, "verdict", VERDICTS)?;
@@ -63,35 +64,8 @@ pub fn read(
     fields.finish(mistakes);
     let search = Search { aim, network, timers, budget, partitions, clients, limits, walks: 0 };
     let goal = SearchGoal { search: search.to_text(), finds, params };
-    if let Some(value) = vouches {
-        vouch(value, &goal, script)?;
-    }
-    Ok(goal)
-}
-
-/// An exhausted search is evidence for a rule only if it finds a run once that rule is off.
-fn vouch(value: Value<'_>, goal: &SearchGoal, script: &Script) -> Result<(), Mistake> {
-    let place = value.mistake("");
-    let fail = |says: String| Mistake { says, ..place.clone() };
-    if goal.finds {
-        return Err(fail("only an exhausted search vouches for rules.".to_owned()));
-    }
-    let specs = (0u16..).zip(script.entry.algorithm.params());
-    let rules: Vec<_> = specs.filter(|(_, spec)| spec.protects().is_some()).collect();
-    let scenario = script.play(script.seed())?;
-    for (name, _) in value.texts("the names of rules")? {
-        let Some((index, _)) = rules.iter().find(|(_, spec)| spec.name == name) else {
-            let known: Vec<&str> = rules.iter().map(|(_, spec)| spec.name).collect();
-            return Err(fail(unknown("rule", &name, &known)));
-        };
-        let mut without = SearchGoal { finds: true, ..goal.clone() };
-        without.params.retain(|(other, _)| other != index);
-        without.params.push((*index, 0));
-        search_for(&without, &scenario).map_err(|why| {
-            fail(format!("with `{name}` off, this search must find a run. Widen it. {why}"))
-        })?;
-    }
-    Ok(())
+    let vouches = vouches.map(|value| Vouch::read(value, &goal, script)).transpose()?;
+    Ok((goal, vouches.unwrap_or_default()))
 }
 
 /// What it looks for: exactly one of `property`, `reach` and `avoid`.
@@ -255,31 +229,4 @@ fn played(scenario: &Scenario, to: Position) -> Result<Timeline, String> {
     let mut timeline = scenario.timeline().map_err(|why| why.to_string())?;
     timeline.seek_at(to).map_err(|why| why.to_string())?;
     Ok(timeline)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::source::mistake::Source;
-
-    /// What is wrong with a search of Paxos, without crashes, that vouches for a rule.
-    fn mistake(verdict: &str, rule: &str) -> Option<String> {
-        let mut mistakes = Mistakes::default();
-        let scenario = "title = \"A\"\nnote = \"B\"\nalgorithm = \"synod\"\n".to_owned();
-        let files = [("a".to_owned(), "a.toml".to_owned(), scenario)];
-        let scripts = script::read_all(topics::topic(7).unwrap(), &files, &mut mistakes);
-        let text = &format!(
-            "property = \"any\"\nverdict = \"{verdict}\"\ntimeouts = 0\nvouches = [\"{rule}\"]"
-        );
-        let fields = Fields::parse(Source { file: "a.md", text }, text, 0, "a search").unwrap();
-        read(fields, &scripts["a"], &mut mistakes).err().map(|mistake| mistake.says)
-    }
-
-    #[test]
-    fn a_search_vouches_only_for_rules_that_it_would_miss() {
-        assert_eq!(mistake("exhausted", "keep_promises"), None);
-        assert!(mistake("exhausted", "persist").unwrap().contains("with `persist` off"));
-        assert!(mistake("exhausted", "patience_ms").unwrap().contains("keep_promises"));
-        assert!(mistake("found", "persist").unwrap().contains("only an exhausted search"));
-    }
 }

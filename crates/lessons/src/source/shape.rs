@@ -4,6 +4,7 @@
 use super::length::Length;
 use super::mistake::{Mistakes, Source};
 use super::picture::Picture;
+use super::vouch::Vouch;
 use super::{Block, Lesson};
 use crate::progress::Outline;
 use std::collections::BTreeSet;
@@ -63,6 +64,8 @@ pub struct Shape {
     pub moved: Vec<(String, String)>,
     /// The addresses of its headings, experiments, questions, and pictures.
     pub addresses: BTreeSet<String>,
+    /// The rules that its searches vouch for.
+    pub vouches: Vec<Vouch>,
 }
 
 /// An experiment's `core`, and where the experiment is in the file.

@@ -220,7 +220,7 @@ impl Canvas {
 
     /// Sets an author's label in a frame, with a line to the point that it is about.
     pub fn label(&mut self, class: &str, pin: Point, text: &str) -> Result<(), Crowded> {
-        let mut spots = Vec::new();
+        let (mut spots, mut least) = (Vec::new(), f64::INFINITY);
         for lines in wrappings(text, &[300.0, 200.0, 150.0, 115.0, 85.0]) {
             let (w, h) = size(&lines);
             let (w, h) = (w + 2.0 * PADDING, h + PADDING);
@@ -230,7 +230,11 @@ impl Canvas {
                 for y in (-24..=32).map(|step| pin.1 + f64::from(step) * 7.0) {
                     let patch = Patch::at((x, y), (w, h));
                     let far = distance(pin, nearest(&patch, pin));
-                    let Some(hidden) = self.cost(&patch).filter(|_| far >= 14.0) else { continue };
+                    let if_clear = far * 0.7 + (y - pin.1).abs() * 0.2 + h * 0.3;
+                    if far < 14.0 || if_clear > least {
+                        continue;
+                    }
+                    let Some(hidden) = self.cost(&patch) else { continue };
                     let leader = Patch::line(
                         between(pin, nearest(&patch, pin), 8.0 / far),
                         nearest(&patch, pin),
@@ -239,11 +243,9 @@ impl Canvas {
                     let crossed =
                         crossed + self.lines.iter().filter(|(line, _)| line.meets(&leader)).count();
                     // A frame hides what is under it, so lines count double.
-                    let cost = far * 0.7
-                        + (y - pin.1).abs() * 0.2
-                        + h * 0.3
-                        + crossed as f64 * 25.0
-                        + hidden * 2.0;
+                    let cost = if_clear + crossed as f64 * 25.0 + hidden * 2.0;
+                    // `best` adds what is hidden once more.
+                    least = least.min(hidden + cost);
                     spots.push(Spot { patch, lines: lines.clone(), cost });
                 }
             }
