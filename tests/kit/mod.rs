@@ -172,15 +172,14 @@ impl Run {
             let ended = schedule::play(&self.setup, &deeds, until_us).unwrap();
             return End::new(ended.clock, ended.broken);
         }
+        let invariants = self.setup.algorithm.invariants();
+        let counts: Vec<_> =
+            invariants.iter().map(|one| !self.excused.contains(&one.name)).collect();
         let mut clock = Clock::new(&self.setup).unwrap();
         let (mut done, mut skipped) = (0, 0);
         while timeline::step(&mut clock, &deeds, &mut done, &mut skipped, until_us, None).unwrap() {
-            let mut broken = clock.world().check(0);
-            while let Some((index, how)) = broken {
-                if !self.excused.contains(&self.setup.algorithm.invariants()[index].name) {
-                    return End::new(clock, Some((index, how)));
-                }
-                broken = clock.world().check(index + 1);
+            if let Some(broken) = clock.world().check_those(&|index| counts[index]) {
+                return End::new(clock, Some(broken));
             }
         }
         clock.advance(until_us);
