@@ -2,10 +2,10 @@
 //! the page.
 
 use crate::page::{Page, slugs};
+use crate::parallel::all;
 use faultline::lessons::Experiment;
 use faultline::lessons::route::Next;
 use faultline::ui::action::{Action, Touring};
-use rayon::prelude::*;
 
 /// The longest that a reader watches an experiment, in real milliseconds.
 const PATIENCE_MS: f64 = 60_000.0;
@@ -18,7 +18,7 @@ fn in_each_lesson(check: impl Fn(&str) -> Vec<String> + Sync) {
     let named = |slug: &&str| {
         check(slug).into_iter().map(|says| format!("{slug}: {says}")).collect::<Vec<_>>()
     };
-    let complaints: Vec<String> = slugs.par_iter().flat_map(named).collect();
+    let complaints = all(&slugs, named).concat();
     assert!(complaints.is_empty(), "\n{}", complaints.join("\n"));
 }
 

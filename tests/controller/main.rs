@@ -8,6 +8,8 @@ mod every_lesson;
 mod experiments;
 mod menus;
 mod page;
+#[path = "../kit/parallel.rs"]
+mod parallel;
 mod playback;
 mod promises;
 mod searching;

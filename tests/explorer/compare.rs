@@ -10,7 +10,7 @@ use faultline::scenario::search::task::{Task, TaskUpdate, Work};
 use faultline::scenario::thousand::{Distribution, Sampled, Sampling};
 use faultline::sim::hash::stable_hash;
 use faultline::sim::timeline::Entry;
-use faultline::sim::{Choice, Event, Intervention, NodeId, Timeline};
+use faultline::sim::{Choice, Event, Intervention, Latency, NodeId, Timeline};
 use faultline::topics::{TOPICS, topic};
 use std::rc::Rc;
 
@@ -439,4 +439,26 @@ fn a_few_values_far_off_stand_in_one_bar() {
         distribution.bars.iter().map(|bar| bar.count).collect::<Vec<_>>(),
         vec![13, 13, 12, 12]
     );
+}
+
+#[test]
+fn a_measure_does_not_depend_on_how_far_its_run_was_played() {
+    const UNTIL_US: u64 = 500_000;
+    let mut measured = 0;
+    for (index, entry) in (0..).zip(topic(8).unwrap().algorithms) {
+        // Many nodes and one latency: each moment has many events.
+        let mut scenario = Scenario::new(topic(8).unwrap(), index, 1).unwrap();
+        scenario.nodes = entry.nodes.2.min(32);
+        scenario.network.latency = Latency::Fixed(10_000);
+        let mut whole = scenario.timeline().unwrap();
+        whole.play_to(UNTIL_US, u32::MAX).unwrap();
+        for (fact, info) in (0..).zip(entry.algorithm.facts()) {
+            let (quantity, to) = (Quantity::Often(fact), Some(info.name.to_owned()));
+            let measure = Measure { quantity, from: None, to, until_us: UNTIL_US };
+            let sample = measure.sample(&mut scenario.timeline().unwrap(), u32::MAX).unwrap();
+            assert_eq!(Ok(sample), measure.sample(&mut whole, u32::MAX), "{}", info.name);
+            measured += usize::from(sample.is_some());
+        }
+    }
+    assert!(measured > 0);
 }

@@ -8,6 +8,8 @@ mod evidence;
 mod files;
 mod mistakes;
 mod numbers;
+#[path = "../kit/parallel.rs"]
+mod parallel;
 
 use faultline::lessons::goal::Progress;
 use faultline::lessons::source::shape::Shape;
@@ -19,7 +21,7 @@ use faultline::sim::{Bindings, Position, Timeline};
 use faultline::topics::{TOPICS, topic};
 use judge::History;
 use judge::format::lines::{parse, print};
-use rayon::prelude::*;
+use parallel::all;
 use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::OnceLock;
@@ -56,11 +58,6 @@ fn lessons() -> &'static [Lesson] {
 
 fn shaped() -> impl Iterator<Item = (&'static Lesson, &'static Shape)> {
     lessons().iter().zip(&read_all().1)
-}
-
-/// Does something with each of these on all cores, and gives what came of it in their order.
-fn all<T: Sync, R: Send>(things: &[T], work: impl Fn(&T) -> R + Sync) -> Vec<R> {
-    things.par_iter().with_max_len(1).map(&work).collect()
 }
 
 /// Whether it is a lesson: the page beside the path has neither experiments nor questions.

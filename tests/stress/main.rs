@@ -6,6 +6,8 @@
 #[allow(dead_code)]
 #[path = "../engine/courier.rs"]
 mod courier;
+#[path = "../kit/parallel.rs"]
+mod parallel;
 
 use faultline::lessons::path;
 use faultline::lessons::source::mistake::Mistakes;
@@ -13,7 +15,6 @@ use faultline::lessons::source::stress::{Effort, Finding, stress};
 use faultline::lessons::source::{read_scripts, script};
 use faultline::sim::{Standing, promise};
 use faultline::topics::{self, Entry, TOPICS, Topic};
-use rayon::prelude::*;
 use std::collections::BTreeMap;
 use std::path::Path;
 
@@ -65,7 +66,7 @@ fn no_promise_fails() {
     let stops: Vec<_> = path::lessons().chain([&path::FALLACIES]).collect();
     assert_eq!(stops.len(), TOPICS.len());
     let of_lesson = |stop: &&path::Stop| complaints(stop.slug, topics::topic(stop.number).unwrap());
-    let all: Vec<String> = stops.par_iter().flat_map_iter(of_lesson).collect();
+    let all = parallel::all(&stops, of_lesson).concat();
     assert!(all.is_empty(), "\n{}\n", all.join("\n"));
 }
 

@@ -1,8 +1,8 @@
 //! The check tells right scripts from wrong ones, and its runs show what it says.
 
+use crate::parallel::all;
 use crate::{failure, grade, here, task, tasks};
 use engine::sim::{Standing, Timeline};
-use rayon::prelude::*;
 use std::fs;
 use workbench::check::{Failure, MEDALS};
 use workbench::{Script, TASKS, Task, Verdict};
@@ -28,7 +28,7 @@ fn example(name: &str) -> String {
 
 #[test]
 fn every_solution_passes_and_the_verdict_claims_only_what_was_searched() {
-    tasks().par_iter().for_each(|task| {
+    all(&tasks(), |task| {
         let Verdict::Passed(pass) = grade(task, task.solution) else { panic!("{} fails", task.id) };
         assert_eq!(pass.solution, Some(pass.cost));
         assert_eq!(pass.search.is_exhausted, task.id != "register", "{}", task.id);
@@ -51,7 +51,7 @@ fn every_starter_runs_and_breaks_a_promise_of_its_task() {
 
 #[test]
 fn every_wrong_solution_breaks_the_promise_that_it_names() {
-    tasks().par_iter().for_each(|task| {
+    all(&tasks(), |task| {
         let files = fs::read_dir(here(&format!("tasks/{}/wrong", task.id))).unwrap();
         let sources: Vec<String> =
             files.map(|file| fs::read_to_string(file.unwrap().path()).unwrap()).collect();
@@ -93,7 +93,7 @@ fn scripts_in_other_styles_get_their_verdicts() {
         ("register", "abd", None),
         ("register", "abd-no-write-back", Some("linearizable")),
     ];
-    cases.par_iter().for_each(|(id, name, breaks)| match grade(task(id), &example(name)) {
+    all(&cases, |(id, name, breaks)| match grade(task(id), &example(name)) {
         Verdict::Passed(_) => assert_eq!(*breaks, None, "{name}"),
         Verdict::Failed(failure) => {
             assert_eq!(*breaks, Some(&*failure.promise), "{name}: {}", failure.says)

@@ -1,7 +1,6 @@
 //! Each solution with one guard removed is caught, unless it is still correct.
 
-use crate::{grade, tasks};
-use rayon::prelude::*;
+use crate::{grade, parallel, tasks};
 use workbench::Verdict;
 
 /// Guards that only save work, by task and condition. Without one, the script keeps its promises.
@@ -46,9 +45,10 @@ fn a_solution_without_one_of_its_guards_fails() {
     assert!(
         SPARE.iter().all(|spare| all.iter().any(|(task, (guard, _))| *spare == (task.id, guard)))
     );
-    let needed = all.par_iter().filter(|(task, (guard, _))| !SPARE.contains(&(task.id, guard)));
-    let passing =
-        needed.filter(|(task, (_, mutant))| matches!(grade(task, mutant), Verdict::Passed(_)));
-    let passing: Vec<_> = passing.map(|(task, (guard, _))| (task.id, *guard)).collect();
-    assert_eq!(passing, []);
+    let passing = parallel::all(&all, |(task, (guard, mutant))| {
+        let is_needed = !SPARE.contains(&(task.id, guard));
+        let passes = is_needed && matches!(grade(task, mutant), Verdict::Passed(_));
+        passes.then_some((task.id, *guard))
+    });
+    assert_eq!(passing.into_iter().flatten().collect::<Vec<_>>(), []);
 }

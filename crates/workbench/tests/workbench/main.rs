@@ -7,6 +7,8 @@ mod grades;
 mod guards;
 mod links;
 mod opened;
+#[path = "../../../../tests/kit/parallel.rs"]
+mod parallel;
 
 use std::path::{Path, PathBuf};
 use workbench::check::Failure;
