@@ -60,13 +60,6 @@ impl Packed {
     }
     /// Word and shift of a cell.
     fn place(&self, cell: u32) -> (usize, u32) {
-        // Such cells leave no gap in a word, which spares two slow divisions.
-        if self.bits.is_power_of_two() {
-            return (
-                (cell >> (WORD.ilog2() - self.bits.ilog2())) as usize,
-                cell % WORD * self.bits % WORD,
-            );
-        }
         let per_word = WORD / self.bits;
         ((cell / per_word) as usize, cell % per_word * self.bits)
     }
