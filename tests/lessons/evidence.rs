@@ -26,7 +26,8 @@ fn every_trial_and_search_comes_out_as_recorded() {
 #[test]
 fn every_search_finds_a_run_without_each_rule_that_it_vouches_for() {
     let vouches: Vec<_> = shaped().flat_map(|(_, shape)| &shape.vouches).collect();
-    assert!(!vouches.is_empty() || std::env::var("FAULTLINE_LESSONS").is_ok());
+    let has_paxos = lessons().iter().any(|lesson| lesson.data.number == 7);
+    assert!(!vouches.is_empty() || !has_paxos, "the searches of Paxos vouch for its rules");
     all(&vouches, |vouch| vouch.check().unwrap_or_else(|mistake| panic!("{mistake}")));
 }
 
