@@ -15,6 +15,7 @@ use crate::merge::{may_be_copied, merge};
 use faultline::sim::hash::stable_hash;
 use faultline::topics::topic;
 use rayon::prelude::*;
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -275,7 +276,7 @@ fn assemble(folder: &Path, parts: &Parts) -> Result<(), String> {
     Ok(())
 }
 
-/// The WebAssembly modules in a folder, by name.
+/// The WebAssembly modules in a folder. The largest come first, so that all cores finish together.
 fn modules(folder: &Path) -> Result<Vec<PathBuf>, String> {
     let unreadable = |error| format!("{} cannot be read: {error}", folder.display());
     let mut modules: Vec<PathBuf> = fs::read_dir(folder)
@@ -285,7 +286,7 @@ fn modules(folder: &Path) -> Result<Vec<PathBuf>, String> {
         .map(|entry| entry.path())
         .filter(|path| path.extension().is_some_and(|ending| ending == "wasm"))
         .collect();
-    modules.sort();
+    modules.sort_by_cached_key(|path| Reverse(fs::metadata(path).map_or(0, |file| file.len())));
     Ok(modules)
 }
 
