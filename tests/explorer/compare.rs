@@ -5,7 +5,7 @@ use faultline::check::schedule::Shape;
 use faultline::scenario::Scenario;
 use faultline::scenario::compare::Difference;
 use faultline::scenario::compare::pair::{Pair, Played, Watch};
-use faultline::scenario::measure::{MICRO, Measure, Quantity, Sample};
+use faultline::scenario::measure::{MICRO, Measure, Quantity, Sample, Unmeasured};
 use faultline::scenario::search::task::{Task, TaskUpdate, Work};
 use faultline::scenario::thousand::{Distribution, Sampled, Sampling};
 use faultline::sim::hash::stable_hash;
@@ -457,6 +457,10 @@ fn a_measure_does_not_depend_on_how_far_its_run_was_played() {
             let measure = Measure { quantity, from: None, to, until_us: UNTIL_US };
             let sample = measure.sample(&mut scenario.timeline().unwrap(), u32::MAX).unwrap();
             assert_eq!(Ok(sample), measure.sample(&mut whole, u32::MAX), "{}", info.name);
+            for events_max in [2, 8, 32] {
+                let cut = measure.sample(&mut scenario.timeline().unwrap(), events_max);
+                assert!(cut == Ok(sample) || cut == Err(Unmeasured::TooLong), "{}", info.name);
+            }
             measured += usize::from(sample.is_some());
         }
     }

@@ -149,8 +149,8 @@ impl Measure {
             let end = |to| reached_us(timeline, self.from.iter().chain([to]));
             if let Some(end_us) = self.to.as_ref().and_then(end) {
                 // The rest of that moment counts too.
-                timeline.play_to(end_us.min(self.until_us), events_max)?;
-                return Ok(());
+                let is_whole = timeline.play_to(end_us.min(self.until_us), events_max)?;
+                return if is_whole { Ok(()) } else { Err(Unmeasured::TooLong) };
             }
             played += events;
         }
