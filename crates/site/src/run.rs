@@ -4,6 +4,7 @@
 use crate::drafts;
 use faultline::lessons::goal::deed;
 use faultline::lessons::source::evidence::{Finding, searches_of};
+use faultline::lessons::source::vouch::Vouch;
 use faultline::lessons::source::{self, Lesson, script};
 use faultline::sim::{Outcome, Standing, Timeline};
 use std::fmt::Write as _;
@@ -27,8 +28,8 @@ pub fn answer(lessons: &Path, words: &[String]) -> Result<String, String> {
         ["words", slug] => drafts::words(lessons, slug),
         ["picture", slug, rest @ ..] => drafts::pictures(lessons, slug, rest),
         ["addresses", slug] => drafts::addresses(lessons, slug),
-        ["search", slug] => search(lessons, slug, |_| true),
-        ["search", slug, experiment] => search(lessons, slug, |id| id == *experiment),
+        ["search", slug] => search(lessons, slug, None),
+        ["search", slug, experiment] => search(lessons, slug, Some(experiment)),
         _ => {
             let usage = "pages run <lesson> <scenario> [seconds] | pages measure <lesson> | pages tour <lesson> | pages search <lesson> [experiment] | pages stress <lesson> [runs] | pages words <lesson> | pages picture <lesson> [picture] [--to <folder>] | pages addresses <lesson>";
             Err(format!("Usage: {usage}"))
@@ -140,10 +141,23 @@ fn tour(lesson: &Lesson) -> String {
     text
 }
 
-fn search(lessons: &Path, slug: &str, wanted: impl Fn(&str) -> bool) -> Result<String, String> {
-    let lesson = source::read_lesson(lessons, slug).map_err(|mistakes| mistakes.to_string())?;
+/// Runs one experiment's search, or else all of them and those that they vouch for.
+fn search(lessons: &Path, slug: &str, experiment: Option<&str>) -> Result<String, String> {
+    let (lesson, shape) =
+        source::read_shaped(lessons, slug).map_err(|mistakes| mistakes.to_string())?;
+    let mut searches = searches_of(&lesson);
+    if let Some(id) = experiment {
+        let known: Vec<&str> = searches.iter().map(|one| one.experiment.id.as_str()).collect();
+        if !known.contains(&id) {
+            let known = known.join(", ");
+            return Err(format!("There is no search \u{201c}{id}\u{201d}. Known: {known}."));
+        }
+        searches.retain(|search| search.experiment.id == id);
+    } else {
+        shape.vouches.iter().try_for_each(Vouch::check).map_err(|mistake| mistake.to_string())?;
+    }
     let mut text = String::new();
-    for search in searches_of(&lesson).iter().filter(|search| wanted(&search.experiment.id)) {
+    for search in &searches {
         let (Finding { bounds, outcome, .. }, progress) = search.run()?;
         let (generated, depth, kib) =
             (progress.generated, progress.depth, progress.memory_bytes >> 10);

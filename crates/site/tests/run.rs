@@ -1,4 +1,4 @@
-//! `pages run` and `pages stress`, as an author calls them.
+//! `pages run`, `pages search`, and `pages stress`, as an author calls them.
 
 #![cfg(test)]
 
@@ -62,4 +62,10 @@ fn stress_reports_one_algorithm_and_names_a_wrong_word() {
         let (is_success, text) = pages(words);
         assert!(!is_success && text.contains(says), "{words:?}: {text}");
     }
+}
+
+#[test]
+fn search_names_an_unknown_experiment() {
+    let (is_success, text) = pages(&["search", "17-byzantine-faults", "five"]);
+    assert!(!is_success && text.contains("There is no search") && text.contains("four"), "{text}");
 }
