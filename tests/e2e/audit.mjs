@@ -8,12 +8,9 @@ import { DIST, pages } from '../../scripts/dist.mjs';
 import { serve } from '../../scripts/serve.mjs';
 import { CHROMIUM, FLAGS } from './browser.mjs';
 
-const SETTINGS = {
-  logLevel: 'error',
-  disableFullPageScreenshot: true,
-  // Each page loads without a worker, as on a first visit. The worker's cache stays, so that it need not fetch the site again.
-  clearStorageTypes: ['service_workers'],
-};
+const SETTINGS = { logLevel: 'error', disableFullPageScreenshot: true };
+/** Each page loads without a worker, as on a first visit. Where nothing is timed, the worker's cache stays, so that it need not fetch the site again. */
+const UNTIMED = { clearStorageTypes: ['service_workers'] };
 
 /** The address of the largest page of each kind. Lessons are one kind, and so are the sandbox's playgrounds. No search engine sees 404.html. */
 export function oneOfEachKind() {
@@ -33,7 +30,7 @@ export async function* audit(addresses, categories, extraAudits = []) {
   const chrome = await chromeLauncher.launch({ chromePath: CHROMIUM, chromeFlags: ['--headless=new', ...FLAGS], logLevel: 'silent' });
   try {
     for (const address of addresses) {
-      const settings = { ...SETTINGS, port: chrome.port, onlyAudits: [...scored, ...extraAudits] };
+      const settings = { ...SETTINGS, ...(categories.includes('performance') ? {} : UNTIMED), port: chrome.port, onlyAudits: [...scored, ...extraAudits] };
       const { lhr } = await lighthouse(new URL(address, site.url).href, settings);
       if (lhr.runtimeError) throw new Error(`/${address}: ${lhr.runtimeError.message}`);
       const scores = Object.fromEntries(categories.map((name) => [name, Math.round((lhr.categories[name].score ?? 0) * 100)]));
