@@ -184,3 +184,15 @@ fn copies_are_on_distinct_nodes_unless_that_rule_is_off() {
     // The next virtual node is of the same machine once in n times.
     assert!((count as f64 / f64::from(KEYS) - 0.25).abs() < 0.06, "{count}");
 }
+
+#[test]
+fn the_chart_of_movement_follows_the_method() {
+    for method in [Method::Modulo, Method::Circle, Method::Modulo] {
+        let placement = Placement::new(rules(method), members(1..=4));
+        let chart = placement.charts().iter().find(|chart| chart.title == "Movement").unwrap();
+        let point = chart.curves.last().unwrap().points[3];
+        let part = |seed| theory::moved_measured(Rules { seed, ..rules(method) }, 4, 600);
+        let percent = 100.0 * (0..12).map(part).sum::<f64>() / 12.0;
+        assert!(point.x == 4.0 && (point.y - percent).abs() < 1e-9, "{method:?}: {point:?}");
+    }
+}

@@ -5,6 +5,7 @@ use super::circle::capacity;
 use super::{Method, Placement, Rules, equal_members};
 use engine::check::statistics::NORMAL;
 use engine::sim::{Curve, Drawn, Guide, GuideKind, NodeId, Point, Scale, Series, Tone};
+use std::cell::RefCell;
 
 /// Seeds that a measurement is the mean of.
 const SEEDS: u32 = 12;
@@ -58,30 +59,51 @@ fn mean(samples: &[f64]) -> (f64, f64, f64) {
 
 /// Part of the keys whose owner changes when a node joins `n` others.
 pub fn moved_measured(rules: Rules, n: u16, keys: u16) -> f64 {
-    let (before, after) = (
-        Placement::new(rules, equal_members((1..=n).map(NodeId))),
-        Placement::new(rules, equal_members((1..=n + 1).map(NodeId))),
-    );
-    let moved = (0..keys).filter(|key| before.owner(*key) != after.owner(*key)).count();
-    moved as f64 / f64::from(keys.max(1))
+    part_moved(&owners(rules, n, keys), &owners(rules, n + 1, keys))
+}
+
+/// The owner of each of the first `keys` among `n` equal nodes.
+fn owners(rules: Rules, n: u16, keys: u16) -> Vec<Option<NodeId>> {
+    let placement = Placement::new(rules, equal_members((1..=n).map(NodeId)));
+    (0..keys).map(|key| placement.owner(key)).collect()
+}
+
+fn part_moved(before: &[Option<NodeId>], after: &[Option<NodeId>]) -> f64 {
+    let moved = before.iter().zip(after).filter(|(before, after)| before != after).count();
+    moved as f64 / before.len().max(1) as f64
+}
+
+thread_local! {
+    /// The last curve of movement. It takes several frames to measure, and does not change when a
+    /// node joins or leaves.
+    static MOVEMENT: RefCell<Option<(Rules, Vec<Point>)>> = const { RefCell::new(None) };
+}
+
+/// The percentage of keys that move, for each number of nodes.
+fn movement_measured(rules: Rules) -> Vec<Point> {
+    let of_all_seeds = |n: u16| -> Vec<_> {
+        let rules = Rules { keys: KEYS.into(), replicas: 1, ..rules };
+        (0..SEEDS).map(|seed| owners(Rules { seed, ..rules }, n, KEYS)).collect()
+    };
+    let mut after = of_all_seeds(1);
+    let point = |n: u16| {
+        let before = std::mem::replace(&mut after, of_all_seeds(n + 1));
+        let samples = before.iter().zip(&after).map(|(was, now)| 100.0 * part_moved(was, now));
+        let (mean, low, high) = mean(&samples.collect::<Vec<_>>());
+        Point { x: n.into(), y: mean, band: Some((low, high)) }
+    };
+    (1..=NODES_MAX).map(point).collect()
 }
 
 fn movement(placement: &Placement) -> Series {
     let curve = |of: fn(f64) -> f64| {
         (1..=NODES_MAX).map(|n| Point::new(f64::from(n), 100.0 * of(f64::from(n)))).collect()
     };
-    let measured = |n: u16| {
-        let sample = |seed| {
-            100.0
-                * moved_measured(
-                    Rules { seed, keys: KEYS.into(), replicas: 1, ..*placement.rules() },
-                    n,
-                    KEYS,
-                )
-        };
-        let (mean, low, high) = mean(&(0..SEEDS).map(sample).collect::<Vec<_>>());
-        Point { x: n.into(), y: mean, band: Some((low, high)) }
-    };
+    let rules = *placement.rules();
+    let measured = MOVEMENT.with_borrow_mut(|last| {
+        last.take_if(|(of, _)| *of != rules);
+        last.get_or_insert_with(|| (rules, movement_measured(rules))).1.clone()
+    });
     Series {
         title: "Movement",
         caption: "The share of keys that move when one more node joins. Measured: the mean over twelve seeds of the hash function, with its 95% confidence interval.",
@@ -113,7 +135,7 @@ fn movement(placement: &Placement) -> Series {
                 label: "measured, as set".to_owned(),
                 drawn: Drawn::Line,
                 tone: Tone::Series(0),
-                points: (1..=NODES_MAX).map(measured).collect(),
+                points: measured,
             },
         ],
         guides: vec![Guide {
