@@ -40,7 +40,8 @@ fn curve(
 }
 
 fn over_time(cluster: &Cluster<'_, Chain>) -> (Scale, Guide) {
-    let now_s = cluster.world().now_us() as f64 / 1e6;
+    // In whole seconds, like the points, so that a chart is not drawn again in every frame.
+    let now_s = (cluster.world().now_us() / 1_000_000) as f64;
     let across = Scale { label: "time", unit: "s", least: Some((0.0, 10.0)), ..Scale::default() };
     (across, Guide { label: "now".to_owned(), at: now_s, kind: GuideKind::Now })
 }
