@@ -161,6 +161,19 @@ fn styles_name_the_sibling(sheet: &Source) -> Vec<String> {
     lines.map(|line| sheet.complaint(format!("has `{line}`: {advice}"))).collect()
 }
 
+/// If one style asks for just anything behind a `:has()`, a browser styles the whole playground again
+/// whenever a message comes or goes.
+fn styles_name_the_descendant(sheet: &Source) -> Vec<String> {
+    let asks_for_anything = |line: &&str| {
+        let selector = line.split('{').next().unwrap_or_default();
+        let behind = selector.split_once(":has(").map_or("", |(_, behind)| behind);
+        behind.contains(" *") || behind.contains("::first-")
+    };
+    let lines = sheet.text.lines().filter(asks_for_anything);
+    let advice = "behind `:has()`, select only by class or tag";
+    lines.map(|line| sheet.complaint(format!("has `{line}`: {advice}"))).collect()
+}
+
 #[test]
 fn web_crates_are_used_by_the_page_only() {
     hold(web_crates_stay_in_the_page, &["crates"], "Cargo.toml");
@@ -197,6 +210,11 @@ fn no_style_depends_on_whatever_stands_before() {
 }
 
 #[test]
+fn no_style_makes_every_message_restyle_the_playground() {
+    hold(styles_name_the_descendant, &["assets/styles"], ".css");
+}
+
+#[test]
 fn no_style_is_inline() {
     hold(styles_are_in_sheets, &["src", "crates"], ".rs");
     assert_eq!(styles_are_in_sheets(&read(&repo().join("index.html"))), Vec::<String>::new());
@@ -204,7 +222,7 @@ fn no_style_is_inline() {
 
 #[test]
 fn each_rule_notices_what_it_is_there_for() {
-    let broken: [(Rule, &str, &str); 11] = [
+    let broken: [(Rule, &str, &str); 12] = [
         (web_crates_stay_in_the_page, "crates/scenario/Cargo.toml", "web-sys = \"0.3\""),
         (the_page_names_no_algorithm, "src/ui/run.rs", "// As in Raft."),
         (the_page_names_no_algorithm, "src/ui/run.rs", "use topics::leader_election;"),
@@ -216,6 +234,7 @@ fn each_rule_notices_what_it_is_there_for() {
         (styles_are_in_sheets, "src/ui/run.rs", "html! { <p style=\"color: red\" /> }"),
         (styles_are_in_sheets, "src/ui/run.rs", "element.set_attribute(\"style\", text)"),
         (styles_name_the_sibling, "assets/styles/base.css", ".prose * + * { margin: 0 }"),
+        (styles_name_the_descendant, "assets/styles/base.css", ".panel:has(p) > * { margin: 0 }"),
     ];
     for (rule, path, text) in broken {
         assert_eq!(rule(&Source::new(path, text)).len(), 1, "{text}");
