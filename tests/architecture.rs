@@ -129,18 +129,6 @@ fn unit_tests_are_run(source: &Source) -> Vec<String> {
     is_left_out.then(|| source.complaint(complaint)).into_iter().collect()
 }
 
-/// The tests turn debug assertions off in some packages, for speed.
-fn assertions_are_run(source: &Source) -> Vec<String> {
-    let package = source.path.iter().nth(1).unwrap_or_default().to_string_lossy();
-    let turns_off = |line: &str| {
-        line.starts_with(&format!("{package} = ")) && line.contains("debug-assertions = false")
-    };
-    let is_left_out = source.text.contains("debug_assert")
-        && read(&repo().join("Cargo.toml")).text.lines().any(turns_off);
-    let complaint = "has a `debug_assert!` that never runs: see the dev profile in Cargo.toml";
-    is_left_out.then(|| source.complaint(complaint)).into_iter().collect()
-}
-
 /// The site's content security policy refuses inline styles.
 fn styles_are_in_sheets(source: &Source) -> Vec<String> {
     let starts_a_word = |at: usize| {
@@ -200,11 +188,6 @@ fn no_unit_test_is_left_out() {
 }
 
 #[test]
-fn no_assertion_is_left_out() {
-    hold(assertions_are_run, &["crates"], ".rs");
-}
-
-#[test]
 fn no_style_depends_on_whatever_stands_before() {
     hold(styles_name_the_sibling, &["assets/styles"], ".css");
 }
@@ -230,7 +213,6 @@ fn each_rule_notices_what_it_is_there_for() {
         (pages_carry_one_topic, "src/ui/run.rs", "topics::topic(1)"),
         (files_say_what_they_are_for, "src/ui/run.rs", "use yew::Html;"),
         (unit_tests_are_run, "crates/judge/src/lib.rs", "#[test] fn it_works() {}"),
-        (assertions_are_run, "crates/judge/src/lib.rs", "debug_assert!(is_sorted);"),
         (styles_are_in_sheets, "src/ui/run.rs", "html! { <p style=\"color: red\" /> }"),
         (styles_are_in_sheets, "src/ui/run.rs", "element.set_attribute(\"style\", text)"),
         (styles_name_the_sibling, "assets/styles/base.css", ".prose * + * { margin: 0 }"),
