@@ -205,7 +205,7 @@ fn no_style_is_inline() {
 
 #[test]
 fn each_rule_notices_what_it_is_there_for() {
-    let broken: [(Rule, &str, &str); 12] = [
+    let broken: [(Rule, &str, &str); 11] = [
         (web_crates_stay_in_the_page, "crates/scenario/Cargo.toml", "web-sys = \"0.3\""),
         (the_page_names_no_algorithm, "src/ui/run.rs", "// As in Raft."),
         (the_page_names_no_algorithm, "src/ui/run.rs", "use topics::leader_election;"),
