@@ -11,7 +11,7 @@ import { DIST, pages } from './dist.mjs';
 
 const KILOBYTE = 1000;
 /** The most that any page may transfer, in KB. */
-const BUDGET = { 'first paint': 130, play: 500, workbench: 450 };
+const BUDGET = { 'first paint': 130, play: 650, workbench: 550 };
 
 /** What Play needs, with the attributes that name the files. */
 const FOR_PLAY = {

@@ -1,6 +1,6 @@
 // Checks every JavaScript, Python, and shell file that exempt.txt does not name: ESLint, Ruff, and ShellCheck, and outside the tests
 // TypeScript's checkJs and Pyright.
-// Run by `scripts/test scripts`, from the repository's root.
+// Run by `scripts/test scripts`, from the repository's root; with `--without-shell` where ShellCheck is missing.
 
 import { PositionEncoding, Workspace } from '@astral-sh/ruff-wasm-nodejs';
 import { ESLint } from 'eslint';
@@ -54,8 +54,8 @@ function checkTypes(files) {
  */
 function checkShell(files) {
   if (files.length === 0) return '';
-  const { error, stdout, stderr } = spawnSync('shellcheck', ['--external-sources', '--source-path=SCRIPTDIR', ...files], { encoding: 'utf8' });
-  return error ? 'Install ShellCheck (Debian: apt-get install shellcheck, macOS: brew install shellcheck) and run again.' : stdout + stderr;
+  const { error, stdout, stderr } = spawnSync('shellcheck', files, { encoding: 'utf8' });
+  return error ? `ShellCheck cannot be started: ${error.message}` : stdout + stderr;
 }
 
 /**
@@ -85,14 +85,14 @@ function lintPython(files) {
  * @returns {string} the complaints
  */
 function checkPythonTypes(files) {
-  const { status, stdout, stderr } = spawnSync(here('node_modules/.bin/pyright'), ['--pythonversion', '3.8', ...files], { encoding: 'utf8' });
+  const { status, stdout, stderr } = spawnSync(process.execPath, [here('node_modules/pyright/index.js'), '--pythonversion', '3.8', ...files], { encoding: 'utf8' });
   return status === 0 ? '' : stdout + stderr;
 }
 
 const files = checkedFiles();
 const scripts = files.filter((file) => /\.[cm]?js$/.test(file));
 const sources = scripts.filter((file) => !file.startsWith('tests/'));
-const shell = files.filter(isShell);
+const shell = process.argv.includes('--without-shell') ? [] : files.filter(isShell);
 const python = files.filter((file) => file.endsWith('.py'));
 const programs = python.filter((file) => !isForWorkbench(file) && !/(^|\/)tests\//.test(file));
 const complaints = [await lint(scripts), checkTypes(sources), lintPython(python), checkPythonTypes(programs), checkShell(shell)].filter(Boolean);

@@ -2,11 +2,11 @@
 //! what they say.
 
 use crate::colors::with_light_fallback;
-use crate::programs::named;
+use crate::programs::{named, tool};
 use std::fs;
 use std::io::Write as _;
 use std::path::Path;
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 
 /// Takes the page `text` as Trunk left it in the folder `site`, and gives it one blocking script,
 /// one deferred script, and one style sheet. The deferred script's tag names the files that it may
@@ -69,7 +69,7 @@ fn take(
 /// Runs esbuild on `source`, which is JavaScript unless the `options` say otherwise.
 pub fn minify(source: &str, options: &[&str]) -> Result<String, String> {
     let fail = |error| format!("esbuild cannot be run: {error}. scripts/build gets it.");
-    let mut esbuild = Command::new("esbuild")
+    let mut esbuild = tool("esbuild")
         .args(["--minify", "--log-level=warning"])
         .args(options)
         .stdin(Stdio::piped())

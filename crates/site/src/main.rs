@@ -74,8 +74,6 @@ fn write_site() -> Result<(), String> {
     let repo = PathBuf::from(var("TRUNK_SOURCE_DIR").unwrap_or_else(|| ".".to_owned()));
     let site = var("FAULTLINE_SITE").map(|address| format!("{}/", address.trim_end_matches('/')));
 
-    // Beside the reading of the lessons. A mistake in a lesson doesn't wait for it.
-    let compiling = std::thread::spawn(programs::compile);
     let only = var("FAULTLINE_LESSONS").unwrap_or_default();
     let only: Vec<&str> = only.split_whitespace().collect();
     let (mut lessons, shapes) = read_lessons(&repo.join("lessons"), &only)?;
@@ -85,9 +83,8 @@ fn write_site() -> Result<(), String> {
     let search = search::write(beside.iter().chain(lessons.values()), &glossary, &repo, &staging)?;
     let text = bundle::join(&read(&staging.join("index.html"))?, &staging, &search)?;
     let assets = workbench::assets(&repo, &staging)?;
-    let compiled = || compiling.join().map_err(|_| "Compiling the program panicked.".to_owned())?;
     let (program, pages) = rayon::join(
-        || programs::build(compiled()?, &staging),
+        || programs::build(&staging),
         || pages(&lessons, &shapes, beside.as_ref(), &glossary, &repo),
     );
     let (mut program, mut pages) = (program?, pages?);

@@ -1,5 +1,5 @@
-//! Compiles the site's program, generates its JavaScript bindings, and splits it into files that
-//! pages load on demand.
+//! Generates the JavaScript bindings of the site's program, which `cargo xtask` has compiled, and
+//! splits it into files that pages load on demand.
 //!
 //! `src/main.rs` marks the split points. Using the linker's relocations, `wasm_split` moves code
 //! and data reachable only from a marked function into a part. Shared code goes into hundreds of
@@ -139,33 +139,13 @@ impl Program {
     }
 }
 
-/// The program as the compiler leaves it.
-pub struct Compiled {
-    module: Vec<u8>,
-    /// Where its parts are kept between builds.
-    folder: PathBuf,
-}
-
-/// Compiles the program. Most of this runs on one core.
-pub fn compile() -> Result<Compiled, String> {
-    let here = std::env::current_exe()
-        .map_err(|error| format!("The page writer does not know where it is: {error}"))?;
-    // Find the target folder from this executable's path, `target/debug/pages`.
-    let target = here
-        .parent()
-        .and_then(Path::parent)
-        .ok_or_else(|| format!("{} is not in a target folder.", here.display()))?;
-    let profile = if is_draft() { "draft" } else { "release" };
-    run(Command::new("scripts/program").env("CARGO_TARGET_DIR", target))?;
-    let compiled = target.join(format!("wasm32-unknown-unknown/{profile}/program.wasm"));
-    Ok(Compiled { module: read(&compiled)?, folder: target.join("program") })
-}
-
 /// Splits the program and puts it into `site`.
-pub fn build(
-    Compiled { module: compiled, folder }: Compiled,
-    site: &Path,
-) -> Result<Program, String> {
+pub fn build(site: &Path) -> Result<Program, String> {
+    let target = target_folder()?;
+    let profile = if is_draft() { "draft" } else { "release" };
+    let compiled = read(&target.join(format!("wasm32-unknown-unknown/{profile}/program.wasm")))?;
+    // The parts are kept here between builds.
+    let folder = target.join("program");
     let made_of = made_of(&compiled)?;
     if fs::read_to_string(folder.join(MADE_OF)).is_ok_and(|text| text == made_of) {
         return publish(&folder, site);
@@ -184,6 +164,14 @@ pub fn build(
     publish(&folder, site)
 }
 
+/// Cargo's output folder, from this executable's path: `target/debug/pages`.
+fn target_folder() -> Result<PathBuf, String> {
+    let here = std::env::current_exe()
+        .map_err(|error| format!("The page writer does not know where it is: {error}"))?;
+    let target = here.ancestors().nth(2).map(Path::to_owned);
+    target.ok_or_else(|| format!("{} is not in a target folder.", here.display()))
+}
+
 /// Whether to favor build speed over output size.
 pub fn is_draft() -> bool {
     std::env::var_os("FAULTLINE_DRAFT").is_some_and(|value| !value.is_empty())
@@ -191,9 +179,8 @@ pub fn is_draft() -> bool {
 
 fn made_of(compiled: &[u8]) -> Result<String, String> {
     let mut made_of = format!("{:016x}, {:016x}", stable_hash(compiled), stable_hash(&MAKER));
-    for tool in ["wasm-bindgen"].into_iter().chain((!is_draft()).then_some("wasm-opt")) {
-        let told =
-            Command::new(tool).arg("--version").output().map_err(|error| no_tool(tool, &error))?;
+    for name in ["wasm-bindgen"].into_iter().chain((!is_draft()).then_some("wasm-opt")) {
+        let told = tool(name).arg("--version").output().map_err(|error| no_tool(name, &error))?;
         made_of.push_str(&format!(", {}", String::from_utf8_lossy(&told.stdout).trim()));
     }
     Ok(format!("{made_of}, draft: {}", is_draft()))
@@ -214,7 +201,7 @@ fn split(compiled: &[u8], folder: &Path) -> Result<Parts, String> {
 
 /// Generates the main module's JavaScript bindings and inlines the loader into them.
 fn bind(folder: &Path) -> Result<(), String> {
-    run(Command::new("wasm-bindgen")
+    run(tool("wasm-bindgen")
         .args(["--target", "web", "--no-typescript", "--out-name", "program"])
         // The other modules need the main module's linker exports.
         .args(["--keep-lld-exports", "--out-dir"])
@@ -242,7 +229,7 @@ fn bind(folder: &Path) -> Result<(), String> {
 fn shrink(folder: &Path) -> Result<(), String> {
     modules(folder)?.iter().par_bridge().try_for_each(|path| {
         let inline = (!path.ends_with(WASM)).then_some(INLINE_STUBS);
-        run(Command::new("wasm-opt").args(WASM_OPT).args(inline).arg(path).arg("-o").arg(path))
+        run(tool("wasm-opt").args(WASM_OPT).args(inline).arg(path).arg("-o").arg(path))
     })
 }
 
@@ -339,6 +326,12 @@ fn write(path: &Path, bytes: &[u8]) -> Result<(), String> {
 
 fn not_written(path: &Path, error: &std::io::Error) -> String {
     format!("{} cannot be written: {error}", path.display())
+}
+
+/// A command for one of the build's tools. On Windows some are scripts, which only their full name
+/// starts.
+pub fn tool(name: &str) -> Command {
+    Command::new(which::which(name).unwrap_or_else(|_| name.into()))
 }
 
 fn no_tool(name: &str, error: &std::io::Error) -> String {

@@ -1,2 +1,98 @@
-//! Builds.
-fn main(){}
+//! `cargo xtask`: installs the tools, and builds, serves, and tests the site. The files in
+//! `scripts/` only start it. It links nothing of the product, so it compiles in seconds.
+
+mod browsers;
+mod files;
+mod histories;
+mod lesson_trial;
+mod new_lesson;
+mod plan;
+mod process;
+mod project;
+mod site;
+mod steps;
+mod suite;
+mod system;
+mod tools;
+
+use clap::{Args, Parser, ValueEnum};
+use project::Project;
+use std::path::PathBuf;
+use std::process::ExitCode;
+
+/// An error is a sentence for the person at the terminal.
+type Result<T = ()> = std::result::Result<T, String>;
+
+/// Builds, serves, and tests Faultline, and installs the tools for that.
+#[derive(Parser)]
+#[command(bin_name = "cargo xtask")]
+enum Task {
+    /// Builds the site into dist/. Any static host can serve it, from any path.
+    Build(BuildOptions),
+    /// Builds the site and serves it on http://127.0.0.1:8080/. PORT chooses another port.
+    Serve(BuildOptions),
+    /// Runs the checks.
+    Test(plan::Request),
+    /// Starts a lesson of the path from the template, and says what is left to do.
+    NewLesson {
+        /// The lesson's folder, such as 25-quorum-systems.
+        slug: Option<String>,
+    },
+    /// Compares the judge's verdicts with those that Porcupine, Knossos, Elle, and elle-cli publish.
+    ///
+    /// It clones these projects, so it needs the network. FAULTLINE may name an existing build of the
+    /// command. Or CHECK may name one of crates/judge/examples/check.rs, which takes no options, so
+    /// elle-cli's tests are then left out.
+    PublishedHistories {
+        /// Where the clones are kept [default: target/published-histories].
+        folder: Option<PathBuf>,
+    },
+    /// Trunk's hooks: runs the page writer, or compiles it and the site's program.
+    #[command(hide = true)]
+    Pages { only: Option<Hook> },
+    /// Compiles the site's program, for the page writer to split.
+    #[command(hide = true)]
+    Program,
+}
+
+#[derive(Args)]
+struct BuildOptions {
+    /// Builds a larger site in a fraction of the time; with lessons named, only their pages.
+    #[arg(long, num_args = 0.., value_name = "LESSON")]
+    draft: Option<Vec<String>>,
+}
+
+#[derive(Clone, ValueEnum)]
+enum Hook {
+    Compile,
+}
+
+fn main() -> ExitCode {
+    let task = Task::parse();
+    match Project::find().and_then(|project| perform(&project, task)) {
+        Ok(()) => ExitCode::SUCCESS,
+        Err(why) => {
+            eprintln!("{why}");
+            ExitCode::FAILURE
+        }
+    }
+}
+
+fn perform(project: &Project, task: Task) -> Result {
+    match task {
+        Task::Build(options) => site::build(project, options.draft.as_deref()),
+        Task::Serve(options) => {
+            site::build(project, options.draft.as_deref())?;
+            site::serve(project)
+        }
+        Task::Test(request) => suite::run(project, &request.plan(&project.root)?),
+        Task::NewLesson { slug } => {
+            println!("{}", new_lesson::create(&project.root, slug.as_deref())?);
+            Ok(())
+        }
+        Task::PublishedHistories { folder } => histories::compare(project, folder),
+        Task::Pages { only: Some(Hook::Compile) } => site::compile(project),
+        Task::Pages { only: None } => site::write_pages(project),
+        Task::Program => site::compile_program(project),
+    }
+}

@@ -1,0 +1,58 @@
+//! File operations whose errors name the file.
+
+use crate::Result;
+use std::fs;
+use std::io::{self, ErrorKind};
+use std::path::{Path, PathBuf};
+
+pub fn read(path: &Path) -> Result<String> {
+    fs::read_to_string(path).map_err(cannot("read", path))
+}
+
+/// Creates the folders above the file too.
+pub fn write(path: &Path, text: &str) -> Result {
+    create_parent(path)?;
+    fs::write(path, text).map_err(cannot("written", path))
+}
+
+/// Keeps the time of the last change, by which Cargo decides what to compile again.
+pub fn copy(from: &Path, to: &Path) -> Result {
+    let changed = from.metadata().and_then(|file| file.modified()).map_err(cannot("read", from))?;
+    create_parent(to)?;
+    fs::copy(from, to)
+        .and_then(|_| fs::File::options().write(true).open(to)?.set_modified(changed))
+        .map_err(cannot("written", to))
+}
+
+/// Removes a file, a link, or a folder with all that is in it. It need not exist.
+pub fn remove(path: &Path) -> Result {
+    let removed = if path.is_dir() { fs::remove_dir_all(path) } else { fs::remove_file(path) };
+    match removed {
+        Err(error) if error.kind() != ErrorKind::NotFound => Err(cannot("removed", path)(error)),
+        _ => Ok(()),
+    }
+}
+
+/// What a folder holds, in the order of the names.
+pub fn list(folder: &Path) -> Result<Vec<PathBuf>> {
+    let mut paths: Vec<PathBuf> = fs::read_dir(folder)
+        .and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect())
+        .map_err(cannot("read", folder))?;
+    paths.sort();
+    Ok(paths)
+}
+
+/// The last part of a path, or nothing if that is not Unicode.
+pub fn name(path: &Path) -> &str {
+    path.file_name().and_then(|name| name.to_str()).unwrap_or_default()
+}
+
+/// Turns an error into a sentence; `verb` is a participle, such as "read".
+pub fn cannot(verb: &str, path: &Path) -> impl FnOnce(io::Error) -> String {
+    move |error| format!("{} cannot be {verb}: {error}.", path.display())
+}
+
+fn create_parent(path: &Path) -> Result {
+    path.parent()
+        .map_or(Ok(()), |folder| fs::create_dir_all(folder).map_err(cannot("made", folder)))
+}

@@ -1,0 +1,74 @@
+//! Checks that a new lesson from the template passes what every lesson must, at once. It is tried
+//! in a copy of the repository.
+
+use crate::new_lesson::{self, PATH, Stop, TOPICS, module_of, topic_number};
+use crate::process::Run;
+use crate::project::Project;
+use crate::{Result, files};
+use std::path::Path;
+
+const SLUG: &str = "99-quorum-systems";
+const STOP: &str =
+    r#"stop(99, "99-quorum-systems", "Quorum systems", "Which sets of nodes must meet?"),"#;
+/// The lessons whose algorithms the lessons' tests use by name.
+const USED_BY_THE_TESTS: [&str; 3] = ["00-", "08-", "12-"];
+
+pub fn run(project: &Project) -> Result {
+    // Always the same place, so that what was compiled for it once is not compiled again.
+    let copy = project.target.join("new-lesson");
+    files::remove(&copy)?;
+    let tried = try_in(project, &copy);
+    files::remove(&copy)?;
+    tried
+}
+
+fn try_in(project: &Project, copy: &Path) -> Result {
+    let listed = project.line("git ls-files -z --cached --others --exclude-standard").read()?;
+    for file in listed.split('\0').filter(|file| project.root.join(file).is_file()) {
+        files::copy(&project.root.join(file), &copy.join(file))?;
+    }
+    edit(&copy.join(PATH), |lines| {
+        let last = lines.iter().rposition(|line| Stop::in_line(line).is_some());
+        lines.insert(last.map_or(0, |last| last + 1), STOP);
+    })?;
+    new_lesson::create(copy, Some(SLUG))?;
+    project.line("cargo fmt --check --package topics").current_dir(copy).run()?;
+
+    leave_out_the_rest(copy)?;
+    let mut test = project.line("cargo test --locked --workspace --test lessons");
+    // With other settings than the repository's, Cargo keeps the two builds of the topics apart.
+    test.arg("--config=profile.dev.package.topics.opt-level=0");
+    test.arg("--target-dir").arg(&project.target).args(["--", "--quiet"]).current_dir(copy).run()
+}
+
+/// Removes the other lessons, their algorithms, and the front end, which take minutes to compile
+/// and to test.
+fn leave_out_the_rest(copy: &Path) -> Result {
+    let mut unused = Vec::new();
+    for lesson in files::list(&copy.join("lessons"))?.iter().filter(|path| path.is_dir()) {
+        let slug = files::name(lesson);
+        if slug != SLUG && !slug.starts_with("00-") {
+            files::remove(lesson)?;
+        }
+        if slug != SLUG && !USED_BY_THE_TESTS.iter().any(|number| slug.starts_with(number)) {
+            unused.push(module_of(slug));
+        }
+    }
+    let names_unused = |line: &str| {
+        let declares = line.starts_with("pub mod ") || line.starts_with("pub use ");
+        (declares || topic_number(line).is_some())
+            && line.split([' ', ';']).any(|word| unused.iter().any(|module| module == word))
+    };
+    edit(&copy.join(TOPICS), |lines| {
+        lines.retain(|line| *line != "#[doc(hidden)]" && !names_unused(line));
+        lines.insert(0, "#![allow(unused)]");
+    })?;
+    edit(&copy.join("src/lib.rs"), |lines| lines.retain(|line| *line != "pub mod ui;"))
+}
+
+fn edit(file: &Path, change: impl FnOnce(&mut Vec<&str>)) -> Result {
+    let text = files::read(file)?;
+    let mut lines = text.lines().collect();
+    change(&mut lines);
+    files::write(file, &(lines.join("\n") + "\n"))
+}

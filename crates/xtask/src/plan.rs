@@ -1,0 +1,116 @@
+//! Turns the words after `scripts/test` into the steps to run.
+
+use crate::Result;
+use crate::steps::{STEPS, Step, Tier};
+use clap::Args;
+use std::path::Path;
+
+#[derive(Args)]
+pub struct Request {
+    /// Every step, and every seed.
+    #[arg(long, conflicts_with = "fast")]
+    all: bool,
+    /// Formatting, lints, and the native tests that uncommitted changes can affect.
+    #[arg(long)]
+    fast: bool,
+    /// Only these steps, with every seed; `e2e home` runs only tests/e2e/home.test.mjs. A step that
+    /// is named fails if it lacks a tool.
+    #[arg(value_name = "STEP")]
+    words: Vec<String>,
+}
+
+pub struct Plan {
+    pub steps: Vec<&'static Step>,
+    /// The steps that may not be skipped.
+    pub named: Vec<&'static str>,
+    /// Nothing, if only named steps run.
+    pub tier: Option<Tier>,
+    /// The files of the end-to-end tests, if not all of them.
+    pub e2e_files: Vec<String>,
+}
+
+impl Request {
+    pub fn plan(&self, root: &Path) -> Result<Plan> {
+        let tier = match self {
+            Request { all: true, .. } => Some(Tier::All),
+            Request { fast: true, .. } => Some(Tier::Fast),
+            _ => self.words.is_empty().then_some(Tier::Usual),
+        };
+        let steps =
+            STEPS.iter().filter(|step| tier.is_some_and(|tier| step.tier <= tier)).collect();
+        let mut plan = Plan { steps, named: Vec::new(), tier, e2e_files: Vec::new() };
+        for word in &self.words {
+            let file = format!("tests/e2e/{word}.test.mjs");
+            if let Some(step) = STEPS.iter().find(|step| step.name == word) {
+                plan.named.push(step.name);
+                if plan.steps.iter().all(|planned| planned.name != step.name) {
+                    plan.steps.push(step);
+                }
+            } else if plan.named.last() == Some(&"e2e") && root.join(&file).is_file() {
+                plan.e2e_files.push(file);
+            } else {
+                let names = STEPS.map(|step| step.name).join(" ");
+                return Err(format!(
+                    "There is no step '{word}': choose of {names}, or --fast or --all."
+                ));
+            }
+        }
+        Ok(plan)
+    }
+}
+
+impl Plan {
+    /// Whether random tests try only a part of their seeds.
+    pub fn has_fewer_seeds(&self) -> bool {
+        self.tier.is_some_and(|tier| tier < Tier::All)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Task;
+    use clap::Parser;
+
+    fn plan(line: &str) -> Result<Plan> {
+        let task = Task::parse_from(["xtask", "test"].into_iter().chain(line.split_whitespace()));
+        let Task::Test(request) = task else { unreachable!() };
+        request.plan(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."))
+    }
+
+    fn steps(line: &str) -> String {
+        plan(line).unwrap().steps.iter().map(|step| step.name).collect::<Vec<_>>().join(" ")
+    }
+
+    #[test]
+    fn each_tier_has_its_steps() {
+        assert_eq!(steps("--fast"), "format scripts lint deny native");
+        assert_eq!(steps(""), "format scripts lint deny site size web native e2e");
+        assert_eq!(
+            steps("--all"),
+            "format scripts lint deny site size package lesson peers web firefox webkit native e2e lighthouse"
+        );
+    }
+
+    #[test]
+    fn named_steps_run_in_their_order_and_once() {
+        assert_eq!(steps("native lint"), "native lint");
+        assert_eq!(steps("--fast web lint"), "format scripts lint deny native web");
+        assert_eq!(plan("--all webkit").unwrap().named, ["webkit"]);
+    }
+
+    #[test]
+    fn only_the_lower_tiers_try_fewer_seeds() {
+        let fewer =
+            ["--fast", "", "--all", "native"].map(|line| plan(line).unwrap().has_fewer_seeds());
+        assert_eq!(fewer, [true, true, false, false]);
+    }
+
+    #[test]
+    fn a_file_of_browser_tests_follows_its_step() {
+        assert_eq!(plan("e2e home").unwrap().e2e_files, ["tests/e2e/home.test.mjs"]);
+        for line in ["home", "e2e nowhere", "lint home"] {
+            assert!(plan(line).is_err_and(|why| why.starts_with("There is no step")), "{line}");
+        }
+    }
+}

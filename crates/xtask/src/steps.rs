@@ -1,0 +1,238 @@
+//! Every step of `scripts/test`, for people and for CI. Each gets the tools that it needs.
+
+use crate::browsers::{self, Browser};
+use crate::plan::Plan;
+use crate::process::{Run, with_progress};
+use crate::project::Project;
+use crate::system::Package;
+use crate::{Result, files, lesson_trial, site, tools};
+use std::process::Command;
+
+/// Each tier has the steps of the ones before it.
+#[derive(Clone, Copy, PartialEq, PartialOrd)]
+pub enum Tier {
+    Fast,
+    Usual,
+    All,
+}
+
+pub struct Step {
+    pub name: &'static str,
+    pub tier: Tier,
+    pub about: &'static str,
+    pub run: fn(&Project, &Plan) -> Outcome,
+}
+
+pub enum Problem {
+    Failed(String),
+    /// The step is skipped, unless it was asked for by name.
+    LacksOptionalTool(String),
+}
+
+impl From<String> for Problem {
+    fn from(why: String) -> Self {
+        Problem::Failed(why)
+    }
+}
+
+type Outcome = std::result::Result<(), Problem>;
+
+pub const STEPS: [Step; 15] = [
+    step("format", Tier::Fast, "Formatting", format),
+    step("scripts", Tier::Fast, "Lints and types of JavaScript, Python, and shell", scripts),
+    step("lint", Tier::Fast, "Clippy, native and wasm32", lint),
+    step("deny", Tier::Fast, "Licenses and sources of dependencies", deny),
+    step("site", Tier::Usual, "The site, built into dist/", site),
+    step("size", Tier::Usual, "Size budgets", size),
+    step("package", Tier::All, "The npm package, installed outside the checkout", package),
+    step("lesson", Tier::All, "A new lesson from the template, in a copy", lesson),
+    step("peers", Tier::All, "The benchmark beside a peer, which must build", peers),
+    step("web", Tier::Usual, "WebAssembly tests, in Chromium", web),
+    step("firefox", Tier::All, "WebAssembly tests and the main way, in Firefox", firefox),
+    step("webkit", Tier::All, "The main way through the site, in WebKitGTK", webkit),
+    step("native", Tier::Fast, "Native tests", native),
+    step("e2e", Tier::Usual, "End-to-end tests, in Chromium", e2e),
+    step("lighthouse", Tier::All, "Lighthouse", lighthouse),
+];
+
+const fn step(
+    name: &'static str,
+    tier: Tier,
+    about: &'static str,
+    run: fn(&Project, &Plan) -> Outcome,
+) -> Step {
+    Step { name, tier, about, run }
+}
+
+const SHELLCHECK: Package = Package {
+    what: "ShellCheck",
+    apt: "shellcheck",
+    dnf: "ShellCheck",
+    pacman: "shellcheck",
+    brew: "shellcheck",
+    winget: "koalaman.shellcheck",
+};
+const PYTHON: Package = Package {
+    what: "Python 3",
+    apt: "python3",
+    dnf: "python3",
+    pacman: "python",
+    brew: "python",
+    winget: "Python.Python.3.13",
+};
+
+fn format(project: &Project, _: &Plan) -> Outcome {
+    tools::need_subcommand(project, "fmt", "rustfmt")?;
+    Ok(project.line("cargo fmt --all --check").run()?)
+}
+
+fn scripts(project: &Project, _: &Plan) -> Outcome {
+    tools::need_node(project)?;
+    tools::need_packages(project, &project.root.join("scripts/lint"))?;
+    tools::need_esbuild(project)?;
+    let shellcheck = SHELLCHECK.need(project, || project.program("shellcheck"));
+    let without_shell = shellcheck.is_err().then_some("--without-shell");
+    project.line("node scripts/lint/lint.mjs").args(without_shell).run()?;
+    shellcheck.map(drop).map_err(Problem::LacksOptionalTool)
+}
+
+fn lint(project: &Project, _: &Plan) -> Outcome {
+    tools::need_subcommand(project, "clippy", "clippy")?;
+    tools::need_wasm_target(project)?;
+    let clippy =
+        |what: &str| project.line(&format!("cargo clippy --locked {what} -- -D warnings")).run();
+    clippy("--workspace --all-targets")?;
+    Ok(clippy("-p faultline --target wasm32-unknown-unknown --lib --bins --test web --bench web")?)
+}
+
+/// cargo-deny is slow to compile, so it is never installed unasked.
+fn deny(project: &Project, _: &Plan) -> Outcome {
+    if project.line("cargo deny --version").read().is_err() {
+        let advice = "cargo-deny is missing: `cargo install cargo-deny --locked` gets it.";
+        return Err(Problem::LacksOptionalTool(advice.to_owned()));
+    }
+    Ok(project.line("cargo deny check licenses bans sources").run()?)
+}
+
+fn site(project: &Project, _: &Plan) -> Outcome {
+    Ok(site::build(project, None)?)
+}
+
+fn size(project: &Project, _: &Plan) -> Outcome {
+    Ok(on_site(project, "scripts/size.mjs")?.run()?)
+}
+
+fn package(project: &Project, _: &Plan) -> Outcome {
+    Ok(on_site(project, "--test --test-reporter=spec tests/package.test.mjs")?.run()?)
+}
+
+fn lesson(project: &Project, _: &Plan) -> Outcome {
+    tools::need_subcommand(project, "fmt", "rustfmt")?;
+    Ok(lesson_trial::run(project)?)
+}
+
+fn peers(project: &Project, _: &Plan) -> Outcome {
+    let check = "cargo check --locked --manifest-path benches/peers/Cargo.toml --target-dir";
+    Ok(project.line(check).arg(&project.target).run()?)
+}
+
+fn web(project: &Project, _: &Plan) -> Outcome {
+    let browser = browsers::chromium(project)?;
+    Ok(wasm_tests(project, &browser)?.run()?)
+}
+
+fn firefox(project: &Project, _: &Plan) -> Outcome {
+    let browser = browsers::firefox(project).map_err(Problem::LacksOptionalTool)?;
+    let mut walk = in_browser(project, "--test --test-reporter=spec tests/e2e/firefox.mjs")?;
+    let [(_, binary), _] = &browser;
+    let settings = project.target.join("firefox.json");
+    let options =
+        serde_json::json!({ "moz:firefoxOptions": { "binary": binary.to_string_lossy() } });
+    files::write(&settings, &options.to_string())?;
+    wasm_tests(project, &browser)?.env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", settings).run()?;
+    Ok(walk.envs(browser).run()?)
+}
+
+fn webkit(project: &Project, _: &Plan) -> Outcome {
+    browsers::need_webkit(project).map_err(Problem::LacksOptionalTool)?;
+    Ok(in_browser(project, "--test --test-reporter=spec tests/e2e/webkit.mjs")?.run()?)
+}
+
+fn native(project: &Project, plan: &Plan) -> Outcome {
+    // The exports for Maelstrom are tried as real processes.
+    PYTHON.need(project, || project.program("python3"))?;
+    let cargo_test = || {
+        let mut cargo = project.line("cargo test --locked --workspace --no-fail-fast");
+        cargo.envs(plan.has_fewer_seeds().then_some(("FAULTLINE_FEWER_SEEDS", "true")));
+        cargo
+    };
+    let mut changed = String::new();
+    if plan.tier == Some(Tier::Fast) {
+        tools::need_node(project)?;
+        changed = project.line("node scripts/changed.mjs").read()?;
+    }
+    let Some((lessons, filters)) = changed.split_once('\n') else {
+        return Ok(with_progress("Testing", || cargo_test().args(["--", "--quiet"]).run())?);
+    };
+
+    println!("Only for the lessons that have changed since the last commit: {lessons}.");
+    let mut others = cargo_test();
+    others.env("FAULTLINE_LESSONS", lessons).args(["--lib", "--test", "run"]);
+    for program in test_programs(project)?.iter().filter(|program| *program != "topics") {
+        others.args(["--test", program]);
+    }
+    let others = others.args(["--", "--quiet"]).run();
+    cargo_test()
+        .args(["--test", "topics", "--", "--quiet"])
+        .args(filters.split_whitespace())
+        .run()?;
+    Ok(others?)
+}
+
+fn e2e(project: &Project, plan: &Plan) -> Outcome {
+    let mut tests = in_browser(project, "tests/e2e/run.mjs")?;
+    tests.arg(std::thread::available_parallelism().map_or(1, usize::from).to_string());
+    if plan.e2e_files.is_empty() {
+        let all = files::list(&project.root.join("tests/e2e"))?;
+        tests.args(all.iter().filter(|file| files::name(file).ends_with(".test.mjs")));
+    }
+    Ok(tests.args(&plan.e2e_files).envs(browsers::chromium(project)?).run()?)
+}
+
+fn lighthouse(project: &Project, _: &Plan) -> Outcome {
+    Ok(in_browser(project, "tests/e2e/lighthouse.mjs")?.envs(browsers::chromium(project)?).run()?)
+}
+
+/// Node with these words, for a check of the built site.
+fn on_site(project: &Project, words: &str) -> Result<Command> {
+    if !project.root.join("dist/index.html").is_file() {
+        return Err("There is no site in dist/: scripts/test site builds it.".to_owned());
+    }
+    tools::need_node(project)?;
+    Ok(project.line(&format!("node {words}")))
+}
+
+/// The same, with the packages that drive a browser.
+fn in_browser(project: &Project, words: &str) -> Result<Command> {
+    let node = on_site(project, words)?;
+    tools::need_packages(project, &project.root.join("tests/e2e"))?;
+    Ok(node)
+}
+
+fn wasm_tests(project: &Project, browser: &Browser) -> Result<Command> {
+    tools::need_wasm_target(project)?;
+    tools::need_wasm_bindgen(project)?;
+    // These tests play few runs, which would not repay optimizing the topics.
+    let mut cargo = project
+        .line("cargo test --locked -p faultline --target wasm32-unknown-unknown --profile draft --test web");
+    // The runner takes the first driver that a variable names.
+    cargo.env_remove("GECKODRIVER").env_remove("CHROMEDRIVER").envs(browser.clone());
+    Ok(cargo)
+}
+
+/// The names of the test programs in `tests/`.
+fn test_programs(project: &Project) -> Result<Vec<String>> {
+    let mut all = files::list(&project.root.join("tests"))?;
+    all.retain(|path| files::name(path).ends_with(".rs") || path.join("main.rs").is_file());
+    Ok(all.iter().map(|path| files::name(path).trim_end_matches(".rs").to_owned()).collect())
+}

@@ -1,0 +1,225 @@
+//! Gets each tool at the version that `Cargo.toml`, `Trunk.toml`, or a `package-lock.json` pins.
+//! A tool on `PATH` that has this version is used as it is.
+
+use crate::process::{Run, with_progress};
+use crate::project::Project;
+use crate::{Result, files};
+use std::path::{Path, PathBuf};
+
+const NODE_OLDEST: [u32; 2] = [20, 10];
+
+pub fn need_node(project: &Project) -> Result {
+    let [major, minor] = NODE_OLDEST;
+    let advice = format!("install {major}.{minor} or newer from https://nodejs.org and run again.");
+    if ["node", "npm"].iter().any(|name| project.program(name).is_none()) {
+        return Err(format!("Node.js or its npm is missing: {advice}"));
+    }
+    let version = project.line("node --version").read()?;
+    let version = version.trim().trim_start_matches('v');
+    if version.split('.').map_while(|number| number.parse::<u32>().ok()).lt(NODE_OLDEST) {
+        return Err(format!("Node.js {version} is too old: {advice}"));
+    }
+    Ok(())
+}
+
+pub fn need_wasm_target(project: &Project) -> Result {
+    let libraries =
+        project.line("rustc --print target-libdir --target wasm32-unknown-unknown").read()?;
+    if Path::new(libraries.trim()).is_dir() {
+        return Ok(());
+    }
+    add_to_rust(project, "target", "wasm32-unknown-unknown")
+}
+
+pub fn need_rust_source(project: &Project) -> Result {
+    let sysroot = project.line("rustc --print sysroot").read()?;
+    if Path::new(sysroot.trim()).join("lib/rustlib/src/rust/library/Cargo.lock").is_file() {
+        return Ok(());
+    }
+    add_to_rust(project, "component", "rust-src")
+}
+
+/// Adds the `component` that provides `cargo <subcommand>`.
+pub fn need_subcommand(project: &Project, subcommand: &str, component: &str) -> Result {
+    if project.line(&format!("cargo {subcommand} --version")).read().is_ok() {
+        return Ok(());
+    }
+    add_to_rust(project, "component", component)
+}
+
+fn add_to_rust(project: &Project, kind: &str, name: &str) -> Result {
+    if project.program("rustup").is_none() {
+        return Err(format!(
+            "Rust's {kind} {name} is missing: install Rust from https://rustup.rs."
+        ));
+    }
+    println!("Adding Rust's {kind} {name}.");
+    project.line(&format!("rustup {kind} add {name}")).run()
+}
+
+pub fn need_wasm_bindgen(project: &Project) -> Result {
+    let version = project.pinned("Cargo.toml", &["dependencies", "wasm-bindgen"])?;
+    if is_installed(project, "wasm-bindgen", &version) {
+        return Ok(());
+    }
+    // Not `--locked`: the lock file that it was published with names a withdrawn crate.
+    let options = [
+        // The default feature is TLS, for a browser on another machine.
+        "--no-default-features",
+        // These two walk every instruction of a module, and a test's module is large.
+        "--config=profile.release.package.walrus.opt-level=1",
+        "--config=profile.release.package.wasm-bindgen-cli-support.opt-level=1",
+    ];
+    compile(project, "wasm-bindgen-cli", &version, &options)
+}
+
+pub fn need_trunk(project: &Project) -> Result {
+    let version = project.pinned("Trunk.toml", &["trunk-version"])?;
+    if prebuilt(project, "trunk", "trunk", &version) {
+        return Ok(());
+    }
+    // The default features download Trunk's tools, which it finds on PATH here.
+    compile(project, "trunk", &version, &["--locked", "--no-default-features"])
+}
+
+pub fn need_geckodriver(project: &Project) -> Result {
+    let version = project.pinned("tests/e2e/package.json", &["config", "geckodriver"])?;
+    if prebuilt(project, "geckodriver", "geckodriver", &version) {
+        return Ok(());
+    }
+    compile(project, "geckodriver", &version, &["--locked"])
+}
+
+/// conda-forge's build, or else npm's, which runs on any machine but is slower.
+pub fn need_wasm_opt(project: &Project) -> Result {
+    let version = project.pinned("Trunk.toml", &["tools", "wasm_opt"])?;
+    if prebuilt(project, "binaryen", "wasm-opt", &version) {
+        return Ok(());
+    }
+    let folder = project.tools.join(format!("binaryen-{version}"));
+    files::remove(&folder)?;
+    files::write(&folder.join("package.json"), "{}")?;
+    with_progress(&format!("Installing binaryen {version} from npm"), || {
+        npm(project, &format!("install binaryen@{version}.0.0"), &folder)
+    })?;
+    // It runs dozens of times, for seconds each: Node's optimizing compiler would cost more than it saves.
+    let script = folder.join("node_modules/binaryen/bin/wasm-opt");
+    launcher(project, "wasm-opt", &[Path::new("node"), Path::new("--liftoff-only"), &script])
+}
+
+/// esbuild, and the libraries that it bundles into the site's scripts.
+pub fn need_esbuild(project: &Project) -> Result {
+    let folder = project.tools.join("assets");
+    for file in ["package.json", "package-lock.json"] {
+        files::copy(&project.root.join("assets").join(file), &folder.join(file))?;
+    }
+    let was_there =
+        has_packages(&folder) && project.program(project.tools.join("bin/esbuild")).is_some();
+    if was_there {
+        return Ok(());
+    }
+    need_packages(project, &folder)?;
+    launcher(
+        project,
+        "esbuild",
+        &[Path::new("node"), &folder.join("node_modules/esbuild/bin/esbuild")],
+    )
+}
+
+/// Installs what the folder's `package-lock.json` lists.
+pub fn need_packages(project: &Project, folder: &Path) -> Result {
+    if has_packages(folder) {
+        return Ok(());
+    }
+    let list = folder.join("package.json");
+    with_progress(&format!("Installing the packages of {} from npm", list.display()), || {
+        npm(project, "ci", folder)
+    })?;
+    // Written last, so that an interrupted install is done again.
+    files::copy(&folder.join("package-lock.json"), &stamp(folder))
+}
+
+fn has_packages(folder: &Path) -> bool {
+    let installed = files::read(&stamp(folder));
+    installed.is_ok() && installed == files::read(&folder.join("package-lock.json"))
+}
+
+fn stamp(folder: &Path) -> PathBuf {
+    folder.join("node_modules/.faultline-lock")
+}
+
+fn npm(project: &Project, words: &str, folder: &Path) -> Result {
+    project
+        .line(&format!("npm {words} --ignore-scripts --no-fund --no-audit --prefix"))
+        .arg(folder)
+        .run()
+}
+
+fn is_installed(project: &Project, program: &str, version: &str) -> bool {
+    let told = project.command(program).arg("--version").read();
+    told.is_ok_and(|told| told.split_whitespace().any(|word| word == version))
+}
+
+/// Whether the program is there, if need be as conda-forge's build, which saves minutes.
+fn prebuilt(project: &Project, package: &str, program: &str, version: &str) -> bool {
+    if !is_installed(project, program, version)
+        && project.program("micromamba").is_some()
+        && let Err(why) = from_conda_forge(project, package, program, version)
+    {
+        println!("{why}\nGetting {package} another way.");
+    }
+    is_installed(project, program, version)
+}
+
+fn from_conda_forge(project: &Project, package: &str, program: &str, version: &str) -> Result {
+    let folder = project.tools.join(format!("{package}-{version}"));
+    files::remove(&folder)?;
+    let mut create =
+        project.line("micromamba create --yes --override-channels --channel conda-forge");
+    create.arg("--root-prefix").arg(project.tools.join("conda")).arg("--prefix").arg(&folder);
+    create.arg(format!("{package}={version}"));
+    with_progress(&format!("Installing {package} {version} from conda-forge"), || create.read())?;
+    let found = ["bin", "Library/bin"]
+        .iter()
+        .find_map(|bin| project.program(folder.join(bin).join(program)));
+    launcher(
+        project,
+        program,
+        &[&found.ok_or(format!("conda-forge's {package} has no {program}."))?],
+    )
+}
+
+/// Compiles a tool with the pinned Rust.
+fn compile(project: &Project, package: &str, version: &str, options: &[&str]) -> Result {
+    // This folder outlives an interruption, so that the next run goes on from there.
+    let scratch = project.tools.join("build");
+    let mut install = project.line(&format!("cargo install {package} --version {version} --force"));
+    install.arg("--root").arg(&project.tools).arg("--target-dir").arg(&scratch).args(options);
+    // These tools run for seconds, and optimizing them would take minutes.
+    install.args(["--config=profile.release.opt-level=0", "--config=profile.release.lto=false"]);
+    for callers in ["RUSTFLAGS", "CARGO_ENCODED_RUSTFLAGS", "CARGO_BUILD_TARGET"] {
+        install.env_remove(callers);
+    }
+    with_progress(&format!("Compiling {package} {version}, once"), || install.run())?;
+    files::remove(&scratch)
+}
+
+/// Puts a script into `tools/bin` that runs these words, followed by its own arguments.
+fn launcher(project: &Project, name: &str, words: &[&Path]) -> Result {
+    let words = words.iter().map(|word| word.display().to_string());
+    let mut file = project.tools.join("bin").join(name);
+    let text = if cfg!(windows) {
+        file.set_extension("cmd");
+        format!("@{}%*\r\n", words.map(|word| format!("\"{word}\" ")).collect::<String>())
+    } else {
+        let quoted = words.map(|word| format!("'{}' ", word.replace('\'', r"'\''")));
+        format!("#!/bin/sh\nexec {}\"$@\"\n", quoted.collect::<String>())
+    };
+    // It may be a link, and writing would then overwrite the tool.
+    files::remove(&file)?;
+    files::write(&file, &text)?;
+    #[cfg(unix)]
+    std::fs::set_permissions(&file, std::os::unix::fs::PermissionsExt::from_mode(0o755))
+        .map_err(files::cannot("made executable", &file))?;
+    Ok(())
+}
