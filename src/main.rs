@@ -6,7 +6,7 @@
 //! exhibit, the diagram, the tools, the search worker, the judge, and the workbench. All split
 //! points are declared here.
 
-#[cfg(all(target_arch = "wasm32", not(feature = "empty-programs")))]
+#[cfg(target_arch = "wasm32")]
 mod program {
     use faultline::sim::ExhibitKind;
     use faultline::topics;
@@ -105,10 +105,10 @@ mod program {
     }
 }
 
-#[cfg(all(target_arch = "wasm32", not(feature = "empty-programs")))]
+#[cfg(target_arch = "wasm32")]
 fn main() {
     faultline::ui::start(&program::PARTS);
 }
 
-#[cfg(any(not(target_arch = "wasm32"), feature = "empty-programs"))]
+#[cfg(not(target_arch = "wasm32"))]
 fn main() {}

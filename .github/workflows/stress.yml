@@ -15,8 +15,6 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: ./.github/actions/setup
-        with:
-          cache: stress
       - run: cargo build --locked --bin pages
       - name: Stress until an hour has passed
         run: |

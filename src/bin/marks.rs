@@ -1,10 +1,10 @@
 //! The home page's small program: shows the reader's progress without waiting for the program that
 //! plays the cluster. Empty on native targets.
 
-#[cfg(all(target_arch = "wasm32", not(feature = "empty-programs")))]
+#[cfg(target_arch = "wasm32")]
 fn main() {
     faultline::ui::home::start();
 }
 
-#[cfg(any(not(target_arch = "wasm32"), feature = "empty-programs"))]
+#[cfg(not(target_arch = "wasm32"))]
 fn main() {}

@@ -7,10 +7,10 @@ import { extname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { DIST } from '../../scripts/dist.mjs';
 import { serve } from '../../scripts/serve.mjs';
+import { BASE } from './base.mjs';
 
 const REPO = fileURLToPath(new URL('../../', import.meta.url));
 const FOLDER = join(REPO, 'target/builds');
-const BASE = '/some/where/';
 /** Names that change with content: the hash, before the ending. */
 const HASHED = /-([0-9a-f]{10,16})((?:_bg)?\.(?:js|wasm|css))/g;
 /** What a marked file says of itself; its build is the letter. */

@@ -9,6 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright-core';
 import { serve } from '../../scripts/serve.mjs';
+import { BASE } from './base.mjs';
 import { settle } from './axe.mjs';
 import { FEWER_PROCESSES, FLAGS, LIGHTEST_CHROMIUM } from './browser.mjs';
 import { WAIT_MS_MAX } from './eventually.mjs';
@@ -23,9 +24,6 @@ export const LAPTOP = { width: 1366, height: 768 };
 export const PHONE = { width: 360, height: 740 };
 export const TOUCH = { viewport: PHONE, hasTouch: true, isMobile: true };
 export const WANTS_SHOTS = Boolean(process.env.FAULTLINE_SHOTS);
-
-// Not the root of the host: one build must work from any path.
-const BASE = '/some/where/';
 
 /** Only a test that hangs takes this long. */
 export const TEST_MS_MAX = 600_000;

@@ -12,6 +12,8 @@ mod lessons;
 mod mutate;
 mod progress;
 mod scenarios;
+#[path = "../kit/seeds.rs"]
+mod seeds;
 mod shiviz;
 
 use faultline::sim::rng::stream;
@@ -34,7 +36,7 @@ const SENTENCE_CHARS_MAX: usize = 1_500;
 fn cases() -> Range<u64> {
     let asked = std::env::var("FAULTLINE_FUZZ").unwrap_or_default();
     let (from, to) = asked.split_once("..").unwrap_or(("0", &asked));
-    from.parse().unwrap_or_default()..to.parse().unwrap_or(CASES)
+    from.parse().unwrap_or_default()..to.parse().unwrap_or(seeds::share(CASES))
 }
 
 /// Gives each of the inputs that `make` makes to `check`, which says whether it was read, and

@@ -17,6 +17,7 @@
 pub mod acts;
 pub mod played;
 pub mod search;
+pub mod seeds;
 
 pub use acts::*;
 pub use played::{Inspect, Played};
@@ -210,9 +211,11 @@ impl End {
     }
 }
 
-/// Holds that the runs of these seeds break nothing.
+/// Holds that the runs of these seeds, or of their [share](seeds::share), break nothing.
 #[track_caller]
 pub fn hold(seeds: impl IntoIterator<Item = u64>, ms: u64, run: impl Fn(u64) -> Run) {
+    let mut seeds: Vec<u64> = seeds.into_iter().collect();
+    seeds.truncate(seeds::share(seeds.len() as u64) as usize);
     ends(seeds, ms, run, |_| ());
 }
 

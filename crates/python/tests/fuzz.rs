@@ -6,6 +6,8 @@
 #[expect(dead_code, reason = "only the programs are needed")]
 #[path = "cpython/golden.rs"]
 mod golden;
+#[path = "../../../tests/kit/seeds.rs"]
+mod seeds;
 
 use python::limits::{FUEL_MAX, STATE_CELLS_MAX};
 use python::{Call, Host, Mistake, Named, Node, Program, Value};
@@ -132,7 +134,7 @@ fn no_mutant_panics() {
         values: VALUES.split('|').collect(),
     };
     let first = setting("FAULTLINE_FUZZ_FROM").unwrap_or(0);
-    let (count, mut loaded) = (setting("FAULTLINE_FUZZ").unwrap_or(MUTANTS), 0);
+    let (count, mut loaded) = (setting("FAULTLINE_FUZZ").unwrap_or(seeds::share(MUTANTS)), 0);
     for seed in first..first + count {
         let source = mutator.mutant(&mut Random(seed));
         match std::panic::catch_unwind(|| check(&source)) {

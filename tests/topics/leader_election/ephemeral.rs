@@ -2,6 +2,7 @@
 //! frozen leader.
 
 use super::{SCHEDULES, crashes};
+use crate::kit::seeds::share;
 use crate::kit::{
     Act, Inspect, Played, Run, ask, crash, drift, ends, heal, hold, partition, pause, restart,
     resume, run, wipe,
@@ -71,9 +72,9 @@ pub fn freezes(run: Run, seed: u64) -> Run {
 #[test]
 fn a_client_that_thinks_it_leads_owns_the_lowest_znode_through_losses_crashes_and_partitions() {
     let led = |clock: &faultline::sim::Clock| u64::from(!clock.leaders().is_empty());
-    let led = ends(0..SCHEDULES, 12_000, |seed| restless(run("ephemeral"), seed), led);
+    let led = ends(0..share(SCHEDULES), 12_000, |seed| restless(run("ephemeral"), seed), led);
     let led: u64 = led.into_iter().sum();
-    assert!(led > SCHEDULES / 2, "{led}");
+    assert!(led > share(SCHEDULES) / 2, "{led}");
 }
 
 #[test]

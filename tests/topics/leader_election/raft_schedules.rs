@@ -28,7 +28,8 @@ pub fn hurried(run: Run) -> Run {
 
 /// More with `FAULTLINE_SCHEDULES=100000`.
 fn schedules() -> u64 {
-    std::env::var("FAULTLINE_SCHEDULES").ok().and_then(|count| count.parse().ok()).unwrap_or(10_000)
+    let asked = std::env::var("FAULTLINE_SCHEDULES").ok().and_then(|count| count.parse().ok());
+    asked.unwrap_or(crate::kit::seeds::share(10_000))
 }
 
 fn committed(clock: &Clock) -> usize {

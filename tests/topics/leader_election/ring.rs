@@ -1,6 +1,7 @@
 //! Chang–Roberts: what an election costs, and that only the largest wins.
 
 use super::{SCHEDULES, crashes};
+use crate::kit::seeds::share;
 use crate::kit::{Act, Inspect, Played, Run, ask, crash, ends, partition, run, runs_until};
 use faultline::check::schedule::Shape;
 use faultline::sim::{Clock, Conditions, Latency, Params, Standing};
@@ -83,7 +84,7 @@ fn every_shuffle_gives_each_process_a_number_of_its_own() {
 
 /// Whom each node thinks elected at the end of each run. None of them breaks anything.
 fn results(make: impl Fn(u64) -> Run) -> Vec<[Option<u32>; 5]> {
-    ends(0..SCHEDULES, 8_000, make, |clock| [0, 1, 2, 3, 4].map(|node| elected(clock, node)))
+    ends(0..share(SCHEDULES), 8_000, make, |clock| [0, 1, 2, 3, 4].map(|node| elected(clock, node)))
 }
 
 fn victories(results: &[[Option<u32>; 5]]) -> u64 {
@@ -95,7 +96,7 @@ fn only_the_largest_is_elected_whatever_happens_to_nodes_and_messages() {
     let shape = Shape { faults: 8, ..Shape::default() };
     let results = results(|seed| shuffled(seed).faults(seed, &shape));
     assert!(results.iter().flatten().all(|number| number.is_none_or(|number| number == 5)));
-    assert!(victories(&results) > SCHEDULES / 4, "{}", victories(&results));
+    assert!(victories(&results) > share(SCHEDULES) / 4, "{}", victories(&results));
 }
 
 #[test]
@@ -106,7 +107,7 @@ fn skipping_dead_successors_elects_the_largest_that_was_up_if_acknowledgements_a
             .all(crashes(seed, 5, 1_500, 8_000))
             .all(elections(seed, 5, 8_000))
     });
-    assert!(victories(&results) > SCHEDULES / 2, "{}", victories(&results));
+    assert!(victories(&results) > share(SCHEDULES) / 2, "{}", victories(&results));
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! The lock service with leases: what keeps its promise, and what each rule is for.
 
 use super::{PROMPT, SCHEDULES, SEARCH_MAX, busy, crashes, freezes};
+use crate::kit::seeds::share;
 use crate::kit::{Inspect, Played, Run, ask, crash, ends, pause, restart, resume, run, wipe};
 use faultline::check::schedule::Shape;
 use faultline::sim::{Outcome, Standing};
@@ -25,8 +26,8 @@ fn with_its_rules_on_no_update_is_lost_whatever_happens() {
         run.faults(seed, &shape)
     };
     let writes: u64 =
-        ends(0..SCHEDULES, 8_000, make, |clock| clock.count(1, "writes")).into_iter().sum();
-    assert!(writes > SCHEDULES, "{writes} writes");
+        ends(0..share(SCHEDULES), 8_000, make, |clock| clock.count(1, "writes")).into_iter().sum();
+    assert!(writes > share(SCHEDULES), "{writes} writes");
 }
 
 #[test]

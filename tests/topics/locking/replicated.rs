@@ -2,6 +2,7 @@
 //! know it.
 
 use super::{PROMPT, SCHEDULES, busy};
+use crate::kit::seeds::share;
 use crate::kit::{Act, Inspect, Played, Run, ask, crash, cut, ends, run};
 use faultline::check::schedule::Shape;
 use faultline::sim::{Intervention, Outcome};
@@ -27,8 +28,10 @@ fn with_its_rules_on_no_update_is_lost_whatever_happens() {
         run.faults(seed, &shape)
     };
     let writes: u64 =
-        ends(0..SCHEDULES, 8_000, make, |clock| clock.count(STORAGE, "writes")).into_iter().sum();
-    assert!(writes > SCHEDULES, "{writes} writes");
+        ends(0..share(SCHEDULES), 8_000, make, |clock| clock.count(STORAGE, "writes"))
+            .into_iter()
+            .sum();
+    assert!(writes > share(SCHEDULES), "{writes} writes");
 }
 
 fn leader(run: &Played) -> u16 {
