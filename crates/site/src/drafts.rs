@@ -38,19 +38,18 @@ pub fn words(lessons: &Path, slug: &str) -> Result<String, String> {
     each(lessons, slug, |draft| Ok(length::report(&draft.lesson, &draft.shape)))
 }
 
-/// What pictures show, in words. With `--to` and a folder, writes them there as files.
-pub fn pictures(lessons: &Path, slug: &str, words: &[&str]) -> Result<String, String> {
-    let (id, folder) = match words {
-        [] => (None, None),
-        ["--to", folder] => (None, Some(folder)),
-        [id] => (Some(id), None),
-        [id, "--to", folder] => (Some(id), Some(folder)),
-        _ => return Err("Usage: pages picture <lesson> [picture] [--to <folder>]".to_owned()),
-    };
+/// What the pictures show, or only the one with this `id`, in words. Given a `folder`, writes them
+/// there as files.
+pub fn pictures(
+    lessons: &Path,
+    slug: &str,
+    id: Option<&str>,
+    folder: Option<&str>,
+) -> Result<String, String> {
     each(lessons, slug, |Draft { lesson, shape, .. }| {
         let mut text = String::new();
         let pictures = || shape.pictures.iter().map(|(_, picture)| picture);
-        for picture in pictures().filter(|picture| id.is_none_or(|id| picture.id == *id)) {
+        for picture in pictures().filter(|picture| id.is_none_or(|id| picture.id == id)) {
             let _ = writeln!(text, "{}\n  {}", picture.id, picture.told.join("\n  "));
             if let Some(folder) = folder {
                 let file =

@@ -2,12 +2,11 @@
 //! site. Knows no algorithm.
 //!
 //! Trunk runs it as its `post_build` hook and tells it by environment variables where things are.
-//! An author asks it with words what happens in a run ([`run`]); `pages worker <folder>` writes the
-//! worker of a site that was changed by hand ([`offline`]). With `FAULTLINE_SITE` set to
-//! the address at which the site will be served, pages name their own address, and there is a map
-//! of the site.
+//! With `FAULTLINE_SITE` set to the address at which the site will be served, pages name their own
+//! address, and there is a map of the site. Its commands for authors are in [`cli`].
 
 mod bundle;
+mod cli;
 mod colors;
 mod demo;
 mod drafts;
@@ -34,6 +33,7 @@ mod stress;
 mod template;
 mod workbench;
 
+use clap::Parser as _;
 use faultline::lessons::path;
 use faultline::lessons::source::shape::Shape;
 use faultline::lessons::source::views::read_views;
@@ -49,12 +49,11 @@ use template::{Page, Template};
 const SITE: &str = "Faultline";
 
 fn main() -> ExitCode {
-    let words: Vec<String> = std::env::args().skip(1).collect();
-    let done = match words.as_slice() {
-        [] => write_site(),
-        [word, site] if word == "worker" => offline::write(Path::new(site)),
-        [word, rest @ ..] if word == "stress" => stress::command(Path::new("."), rest),
-        words => run::answer(Path::new("lessons"), words).map(|text| println!("{text}")),
+    let done = match cli::Arguments::try_parse() {
+        Ok(arguments) => arguments.command.map_or_else(write_site, cli::Command::execute),
+        Err(help) if !help.use_stderr() => help.print().map_err(|error| error.to_string()),
+        // Not clap's status 2: every failure of `pages` has status 1.
+        Err(mistake) => Err(mistake.to_string().trim_end().to_owned()),
     };
     match done {
         Ok(()) => ExitCode::SUCCESS,

@@ -1,7 +1,6 @@
 //! For authors: what happens in a run, whether the numbers of a text still hold, what its tour says
 //! when, and what its searches come to.
 
-use crate::drafts;
 use faultline::lessons::goal::deed;
 use faultline::lessons::source::evidence::{Finding, searches_of};
 use faultline::lessons::source::vouch::Vouch;
@@ -13,33 +12,9 @@ use std::path::Path;
 /// Events that a printed run may take.
 const EVENTS_MAX: u32 = 2_000_000;
 
-/// What `pages <words>` prints.
-pub fn answer(lessons: &Path, words: &[String]) -> Result<String, String> {
-    let words: Vec<&str> = words.iter().map(String::as_str).collect();
-    match words.as_slice() {
-        ["run", slug, scenario] => run(lessons, slug, scenario, "10"),
-        ["run", slug, scenario, until_s] => run(lessons, slug, scenario, until_s),
-        ["measure", slug] => source::read_lesson(lessons, slug)
-            .map(|lesson| measure(&lesson))
-            .map_err(|mistakes| mistakes.to_string()),
-        ["tour", slug] => source::read_lesson(lessons, slug)
-            .map(|lesson| tour(&lesson))
-            .map_err(|mistakes| mistakes.to_string()),
-        ["words", slug] => drafts::words(lessons, slug),
-        ["picture", slug, rest @ ..] => drafts::pictures(lessons, slug, rest),
-        ["addresses", slug] => drafts::addresses(lessons, slug),
-        ["search", slug] => search(lessons, slug, None),
-        ["search", slug, experiment] => search(lessons, slug, Some(experiment)),
-        _ => {
-            let usage = "pages run <lesson> <scenario> [seconds] | pages measure <lesson> | pages tour <lesson> | pages search <lesson> [experiment] | pages stress <lesson> [runs] | pages words <lesson> | pages picture <lesson> [picture] [--to <folder>] | pages addresses <lesson>";
-            Err(format!("Usage: {usage}"))
-        }
-    }
-}
-
 /// Everything in a run that goals and captions can refer to, with its time. Other scenarios and the
 /// text may have mistakes; those of scenarios are printed, since this one may build on them.
-fn run(lessons: &Path, slug: &str, scenario: &str, until_s: &str) -> Result<String, String> {
+pub fn run(lessons: &Path, slug: &str, scenario: &str, until_s: u64) -> Result<String, String> {
     let (scripts, mistakes) =
         source::read_scripts(lessons, slug).map_err(|mistakes| mistakes.to_string())?;
     let own_file = format!("{scenario}.toml");
@@ -51,9 +26,6 @@ fn run(lessons: &Path, slug: &str, scenario: &str, until_s: &str) -> Result<Stri
         let known: Vec<&str> = scripts.keys().map(String::as_str).collect();
         format!("There is no scenario \u{201c}{scenario}\u{201d}. Known: {}.", known.join(", "))
     })?;
-    let until_s: u64 = until_s
-        .parse()
-        .map_err(|_| format!("\u{201c}{until_s}\u{201d} is not a number of seconds."))?;
     let scenario = script.play(script.seed()).map_err(|mistake| mistake.to_string())?;
     let mut timeline = scenario.timeline().map_err(|why| why.to_string())?;
     timeline.play_to(until_s * 1_000_000, EVENTS_MAX).map_err(|error| error.to_string())?;
@@ -116,7 +88,8 @@ fn happened(timeline: &Timeline) -> String {
     text
 }
 
-fn measure(lesson: &Lesson) -> String {
+/// Whether each number of the text still holds.
+pub fn measure(lesson: &Lesson) -> String {
     let mut text = String::new();
     for figure in &lesson.figures {
         match figure.check(&lesson.scripts) {
@@ -131,7 +104,8 @@ fn measure(lesson: &Lesson) -> String {
     text
 }
 
-fn tour(lesson: &Lesson) -> String {
+/// What the tour says, and when.
+pub fn tour(lesson: &Lesson) -> String {
     let mut text = String::new();
     for station in &lesson.data.tour {
         let ms = |time_us: u64| time_us as f64 / 1_000.0;
@@ -142,7 +116,7 @@ fn tour(lesson: &Lesson) -> String {
 }
 
 /// Runs one experiment's search, or else all of them and those that they vouch for.
-fn search(lessons: &Path, slug: &str, experiment: Option<&str>) -> Result<String, String> {
+pub fn search(lessons: &Path, slug: &str, experiment: Option<&str>) -> Result<String, String> {
     let (lesson, shape) =
         source::read_shaped(lessons, slug).map_err(|mistakes| mistakes.to_string())?;
     let mut searches = searches_of(&lesson);

@@ -1,10 +1,10 @@
-//! `pages run`, `pages search`, and `pages stress`, as an author calls them.
+//! The commands of `pages`, as an author calls them.
 
 #![cfg(test)]
 
 use std::fs;
 use std::path::Path;
-use std::process::Command;
+use std::process::{Command, Output};
 
 #[test]
 fn a_step_with_a_mistake_stops_its_own_scenario_only() {
@@ -27,10 +27,14 @@ fn a_step_with_a_mistake_stops_its_own_scenario_only() {
     assert!(String::from_utf8_lossy(&bad.stderr).contains("bad.toml:6: "));
 }
 
-fn pages(words: &[&str]) -> (bool, String) {
+fn output(words: &[&str]) -> Output {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let mut pages = Command::new(env!("CARGO_BIN_EXE_pages"));
-    let done = pages.args(words).current_dir(root).output().unwrap();
+    pages.args(words).env_remove("TRUNK_STAGING_DIR").current_dir(root).output().unwrap()
+}
+
+fn pages(words: &[&str]) -> (bool, String) {
+    let done = output(words);
     (done.status.success(), String::from_utf8([done.stdout, done.stderr].concat()).unwrap())
 }
 
@@ -57,7 +61,7 @@ fn stress_reports_one_algorithm_and_names_a_wrong_word() {
         (&["stress", "07-paxos", "--algorithm", "raft"], "Known: synod, multi-paxos."),
         (&["stress", "07-paxos", "many"], "is not a whole number"),
         (&["stress", "07-paxos", "0"], "at least one"),
-        (&["stress", "07-paxos", "--seed"], "Usage"),
+        (&["stress", "07-paxos", "--seed"], "a value is required for '--seed"),
     ] {
         let (is_success, text) = pages(words);
         assert!(!is_success && text.contains(says), "{words:?}: {text}");
@@ -68,4 +72,40 @@ fn stress_reports_one_algorithm_and_names_a_wrong_word() {
 fn search_names_an_unknown_experiment() {
     let (is_success, text) = pages(&["search", "17-byzantine-faults", "five"]);
     assert!(!is_success && text.contains("There is no search") && text.contains("four"), "{text}");
+}
+
+#[test]
+fn help_lists_every_command_and_explains_each() {
+    let (is_success, all) = pages(&["--help"]);
+    assert!(is_success && all.contains("FAULTLINE_SITE"), "{all}");
+    for command in "run measure tour search stress words picture addresses worker".split(' ') {
+        assert!(all.contains(&format!("\n  {command} ")), "{command}: {all}");
+        let (is_success, text) = pages(&[command, "--help"]);
+        assert!(is_success && text.contains(&format!(" {command} ")), "{text}");
+        assert!(text.contains("Usage: ") && text.contains("'s folder"), "{text}");
+    }
+}
+
+#[test]
+fn a_wrong_command_line_has_status_1_and_names_its_mistake() {
+    for (words, says) in [
+        (&[][..], "TRUNK_STAGING_DIR is not set"),
+        (&["serach", "07-paxos"], "'search'"),
+        (&["run", "07-paxos"], "<SCENARIO>"),
+        (&["run", "07-paxos", "any", "1.5"], "is not a number of seconds"),
+        (&["picture", "07-paxos", "--into", "x"], "'--into'"),
+        (&["stress", "07-paxos", "--events", "0"], "at least one"),
+    ] {
+        let done = output(words);
+        let text = String::from_utf8_lossy(&done.stderr);
+        assert_eq!(done.status.code(), Some(1), "{words:?}: {text}");
+        assert!(done.stdout.is_empty() && text.contains(says), "{words:?}: {text}");
+    }
+}
+
+#[test]
+fn a_number_may_have_underscores_and_the_last_of_a_repeated_flag_counts() {
+    let words = "stress 07-paxos 1_0 --events 1_000_000 --algorithm raft --algorithm synod";
+    let (_, text) = pages(&words.split(' ').collect::<Vec<_>>());
+    assert!(text.contains("synod: 10 runs"), "{text}");
 }
