@@ -141,6 +141,14 @@ fn styles_are_in_sheets(source: &Source) -> Vec<String> {
     is_inline.then(|| source.complaint(complaint)).into_iter().collect()
 }
 
+/// A template escapes every value, unless `html.rs` has made markup of it.
+fn pages_come_from_templates(source: &Source) -> Vec<String> {
+    let signs = ["PreEscaped", "escape(", "format!(\"<"].into_iter();
+    let found =
+        signs.filter(|sign| !source.path.ends_with("html.rs") && source.text.contains(sign));
+    found.map(|sign| source.complaint(format!("has {sign}: see docs/pages.md"))).collect()
+}
+
 /// Where a style asks for just anything that stands before, a browser looks at all neighbors again
 /// whenever one comes or goes: on the stage that is every message, in every frame.
 fn styles_name_the_sibling(sheet: &Source) -> Vec<String> {
@@ -198,6 +206,11 @@ fn no_style_makes_every_message_restyle_the_playground() {
 }
 
 #[test]
+fn the_page_writer_escapes_nothing_by_hand() {
+    hold(pages_come_from_templates, &["crates/site/src"], ".rs");
+}
+
+#[test]
 fn no_style_is_inline() {
     hold(styles_are_in_sheets, &["src", "crates"], ".rs");
     assert_eq!(styles_are_in_sheets(&read(&repo().join("index.html"))), Vec::<String>::new());
@@ -205,7 +218,7 @@ fn no_style_is_inline() {
 
 #[test]
 fn each_rule_notices_what_it_is_there_for() {
-    let broken: [(Rule, &str, &str); 11] = [
+    let broken: [(Rule, &str, &str); 12] = [
         (web_crates_stay_in_the_page, "crates/scenario/Cargo.toml", "web-sys = \"0.3\""),
         (the_page_names_no_algorithm, "src/ui/run.rs", "// As in Raft."),
         (the_page_names_no_algorithm, "src/ui/run.rs", "use topics::leader_election;"),
@@ -215,6 +228,7 @@ fn each_rule_notices_what_it_is_there_for() {
         (unit_tests_are_run, "crates/judge/src/lib.rs", "#[test] fn it_works() {}"),
         (styles_are_in_sheets, "src/ui/run.rs", "html! { <p style=\"color: red\" /> }"),
         (styles_are_in_sheets, "src/ui/run.rs", "element.set_attribute(\"style\", text)"),
+        (pages_come_from_templates, "crates/site/src/home.rs", "PreEscaped(title)"),
         (styles_name_the_sibling, "assets/styles/base.css", ".prose * + * { margin: 0 }"),
         (styles_name_the_descendant, "assets/styles/base.css", ".panel:has(p) > * { margin: 0 }"),
     ];

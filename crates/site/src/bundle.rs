@@ -2,7 +2,9 @@
 //! what they say.
 
 use crate::colors::with_light_fallback;
+use crate::html::with_data;
 use crate::programs::{named, tool};
+use maud::html;
 use std::fs;
 use std::io::Write as _;
 use std::path::Path;
@@ -15,19 +17,17 @@ pub fn join(text: &str, site: &Path, later: &[(&str, String)]) -> Result<String,
     let (mut text, place, css) = take(text, site, "<link rel=\"stylesheet\" href=\"./", "/>")?;
     let css = with_light_fallback(&minify(&css, &["--loader=css"])?)?;
     let file = named("styles", ".css", css.as_bytes(), site)?;
-    text.insert_str(place, &format!("<link rel=\"stylesheet\" href=\"{file}\">"));
+    text.insert_str(place, &html! { link rel="stylesheet" href=(file); }.0);
 
     let (mut text, place, early) = take(&text, site, "<script src=\"./", "></script>")?;
     let early = minify(&early, &[])?;
     let file = named("theme", ".js", early.as_bytes(), site)?;
-    text.insert_str(place, &format!("<script src=\"{file}\"></script>"));
+    text.insert_str(place, &html! { script src=(file) {} }.0);
 
     let (mut text, place, deferred) = take(&text, site, "<script src=\"./", " defer></script>")?;
     let deferred = minify(&deferred, &[])?;
     let file = named("page", ".js", deferred.as_bytes(), site)?;
-    let data: String =
-        later.iter().map(|(name, file)| format!(" data-{name}=\"{file}\"")).collect();
-    text.insert_str(place, &format!("<script src=\"{file}\" defer{data}></script>"));
+    text.insert_str(place, &with_data(&html! { script src=(file) defer {} }, later)?.0);
     Ok(text)
 }
 

@@ -1,13 +1,13 @@
 //! The page of the eight fallacies, which stands beside the path: its text, and a small
 //! demonstration in each of its sections.
 
-use crate::SITE;
-use crate::lesson::Text;
-use crate::template::Page;
+use crate::blocks::Text;
+use crate::page::{self, Page, Runs};
+use crate::widgets::{turn_to, turn_to_path};
 use faultline::lessons::demo::DemoPage;
 use faultline::lessons::path::{FALLACIES, PATH};
-use faultline::lessons::source::markdown::escape;
 use faultline::lessons::source::{self, Lesson};
+use maud::{Markup, html};
 use std::collections::BTreeMap;
 use std::path::Path;
 
@@ -34,54 +34,52 @@ pub fn page(
         captions: text.data.captions.clone(),
         outlines: Vec::new(),
     };
-    let data = crate::template::data(&data).ok_or("The demonstrations' data cannot be written.")?;
-    let evidence = &crate::evidence::html(root, text)?;
-    let body = format!(
-        "<main class=\"fallacies\" id=\"main\">\n<article class=\"prose\">\n{}{}</article>\n{}</main>",
-        head(text),
-        Text { lesson: text, lessons, controls: &BTreeMap::new(), evidence }.unfolded()?,
-        turn(lessons),
-    );
+    let data = page::data(&data).ok_or("The demonstrations' data cannot be written.")?;
+    let evidence = &crate::evidence::section(root, text)?;
+    let prose = Text { lesson: text, lessons, controls: &BTreeMap::new(), evidence }.unfolded()?;
+    let body = html! {
+        main class="fallacies" id="main" {
+            article class="prose" { (head(text)) (prose) }
+            (turn(lessons))
+        }
+    };
     Ok(Page {
-        file: "fallacies/index.html".to_owned(),
-        title: format!("{} · {SITE}", text.data.title),
-        description: text.description.clone(),
-        indexed: true,
-        body,
         data: Some(data),
-        runs: Some(text.data.number),
+        runs: Some(Runs::Lesson(text.data.number)),
+        ..Page::new("fallacies/", &text.data.title, &text.description, body)
     })
 }
 
 /// Title, question, and the eight sentences themselves, each with the way to its section.
-fn head(text: &Lesson) -> String {
-    let claims = text.contents.iter().take(text.demos.len());
-    let claims: String = claims
-        .map(|(id, title)| format!("<li><a href=\"#{id}\">{}</a></li>", escape(title)))
-        .collect();
-    format!(
-        "<header class=\"fallacies-head\"><p class=\"lesson-where\"><a href=\"./#path\">Before the path</a></p><h1>{}</h1><p class=\"hook\">{}</p>\
-         <p class=\"lesson-facts\"><span>{} minutes</span><span>{} demonstrations</span></p><ol class=\"claims\">{claims}</ol></header>\n",
-        escape(&text.data.title),
-        escape(&text.hook),
-        text.minutes,
-        text.demos.len(),
-    )
+fn head(text: &Lesson) -> Markup {
+    html! {
+        header class="fallacies-head" {
+            p class="lesson-where" { a href="./#path" { "Before the path" } }
+            h1 { (text.data.title) }
+            p class="hook" { (text.hook) }
+            p class="lesson-facts" {
+                span { (text.minutes) " minutes" }
+                span { (text.demos.len()) " demonstrations" }
+            }
+            ol class="claims" {
+                @for (id, title) in text.contents.iter().take(text.demos.len()) {
+                    li { a href={ "#" (id) } { (title) } }
+                }
+            }
+        }
+    }
 }
 
 /// The way on: the path, and its first lesson that is there.
-fn turn(lessons: &BTreeMap<String, Lesson>) -> String {
+fn turn(lessons: &BTreeMap<String, Lesson>) -> Markup {
     let first =
         PATH.iter().flat_map(|part| part.stops).find(|stop| lessons.contains_key(stop.slug));
-    let first = first.map_or(String::new(), |stop| {
-        format!(
-            "<a href=\"./lessons/{}/\"><span class=\"label\">Next</span>{} · {}</a>",
-            stop.slug,
-            stop.number,
-            escape(stop.title)
-        )
-    });
-    format!(
-        "<nav class=\"turn\" aria-label=\"The way on\"><a href=\"./#path\"><span class=\"label\">All lessons</span>The path</a>{first}</nav>\n"
-    )
+    html! {
+        nav class="turn" aria-label="The way on" {
+            (turn_to_path())
+            @if let Some(stop) = first {
+                (turn_to(&format!("lessons/{}/", stop.slug), "Next", &stop.heading()))
+            }
+        }
+    }
 }

@@ -1,14 +1,14 @@
 //! The glossary: every bold term of the lessons with its definition, and links to it from other
 //! lessons. `docs/lesson-format.md` describes `terms.toml`, in which an author adjusts both.
 
+use crate::html::{self, rendered};
 use crate::lesson::address;
-use crate::template::Page;
-use crate::{SITE, html};
-use faultline::lessons::source::markdown::{escape, slug};
+use crate::page::Page;
+use faultline::lessons::source::markdown::slug;
 use faultline::lessons::source::{Block, Lesson};
+use maud::{Markup, Render, html};
 use serde::Deserialize;
 use std::collections::BTreeMap;
-use std::fmt::Write as _;
 use std::path::Path;
 
 /// Elements whose text is never linked. Italics are mostly the names of controls.
@@ -131,10 +131,9 @@ impl Glossary {
             rest = after;
             let bold = html::text(after.split("</dfn>").next().unwrap_or_default());
             let given = overrides.get(&bold.replace('’', "'")).cloned().unwrap_or_default();
-            match self.add(bold, sentence(&done, after), place, given) {
-                Some(id) => done.push_str(&format!("<dfn id=\"{id}\">")),
-                None => done.push_str("<dfn>"),
-            }
+            let id = self.add(bold, sentence(&done, after), place, given);
+            // The opening tag alone: `rest` has the term and the closing tag.
+            html! { dfn id=[id]; }.render_to(&mut done);
         }
         done + rest
     }
@@ -173,47 +172,41 @@ impl Glossary {
 
     /// The glossary's page.
     pub fn page(&self) -> Page {
-        let mut letters: BTreeMap<char, String> = BTreeMap::new();
+        let mut letters: BTreeMap<char, Vec<Markup>> = BTreeMap::new();
         for (id, term) in &self.terms {
-            let link = |place: &Place| {
-                format!("<a href=\"./{}#{id}\">{}</a>", place.address, escape(&place.title))
-            };
             let letter = slug(&term.name).chars().next().unwrap_or('0').to_ascii_uppercase();
-            let _ = writeln!(
-                letters.entry(letter).or_default(),
-                "<div id=\"{id}\"><dt>{}</dt><dd>{}</dd><dd class=\"glossary-places\">{}</dd></div>",
-                escape(&term.name),
-                escape(&term.means),
-                term.places
-                    .iter()
-                    .filter(|place| place.address != ADDRESS)
-                    .map(link)
-                    .collect::<String>(),
-            );
-        }
-        let (mut index, mut sections) = (String::new(), String::new());
-        for (letter, entries) in letters {
-            let _ = write!(index, "<a href=\"#{letter}\">{letter}</a>");
-            let _ = write!(
-                sections,
-                "<section id=\"{letter}\"><h2>{letter}</h2><dl>{entries}</dl></section>"
-            );
+            letters.entry(letter).or_default().push(entry(id, term));
         }
         let description = format!(
             "{} terms from distributed systems, each with a short definition and a link to the lesson where you can see it at work.",
             self.terms.len()
         );
-        Page {
-            file: format!("{ADDRESS}index.html"),
-            title: format!("Glossary · {SITE}"),
-            indexed: true,
-            body: format!(
-                "<main class=\"glossary\" id=\"main\"><h1>Glossary</h1><p>{description}</p>\
-                 <nav aria-label=\"Terms by letter\">{index}</nav>{sections}</main>"
-            ),
-            description,
-            data: None,
-            runs: None,
+        let body = html! {
+            main class="glossary" id="main" {
+                h1 { "Glossary" }
+                p { (description) }
+                nav aria-label="Terms by letter" {
+                    @for letter in letters.keys() { a href={ "#" (letter) } { (letter) } }
+                }
+                @for (letter, entries) in &letters {
+                    section id=(letter) { h2 { (letter) } dl { @for entry in entries { (entry) } } }
+                }
+            }
+        };
+        Page::new(ADDRESS, "Glossary", &description, body)
+    }
+}
+
+fn entry(id: &str, term: &Term) -> Markup {
+    html! {
+        div id=(id) {
+            dt { (term.name) }
+            dd { (term.means) }
+            dd class="glossary-places" {
+                @for place in term.places.iter().filter(|place| place.address != ADDRESS) {
+                    a href={ "./" (place.address) "#" (id) } { (place.title) }
+                }
+            }
         }
     }
 }
@@ -269,14 +262,14 @@ fn link(html: &str, unlinked: &mut Vec<(&String, &Term)>) -> String {
             && let Some(((start, end), index)) = first_use(text, unlinked)
         {
             let (id, term) = unlinked.remove(index);
-            let _ = write!(
-                done,
-                "{}<a class=\"term-link\" href=\"./{}#{id}\" title=\"{}\">{}</a>",
-                &text[..start],
-                term.places.first().map_or("", |place| &place.address),
-                escape(&term.means),
-                &text[start..end],
-            );
+            let address = term.places.first().map_or("", |place| &place.address);
+            let link = html! {
+                a class="term-link" href={ "./" (address) "#" (id) } title=(term.means) {
+                    (rendered(&text[start..end]))
+                }
+            };
+            done.push_str(&text[..start]);
+            link.render_to(&mut done);
             text = &text[end..];
         }
         done.extend([text, tag]);

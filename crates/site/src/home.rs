@@ -2,20 +2,20 @@
 //! and not linked.
 
 use crate::SITE;
+use crate::html::rendered;
 use crate::icons::{icon, rock, section};
-use crate::template::Page;
+use crate::page::{self, Page, Runs};
 use crate::{map, routes};
 use faultline::lessons::demo::{Demo, DemoPage, Setting};
-use faultline::lessons::path::{self, EPILOGUE, PATH, Stop};
+use faultline::lessons::path::{self, EPILOGUE, PATH, Part, Stop};
 use faultline::lessons::progress::Outline;
 use faultline::lessons::source::Lesson;
-use faultline::lessons::source::markdown::escape;
 use faultline::lessons::source::shape::Shape;
 use faultline::topics::{Topic, topic as topic_of};
 use faultline::ui::demos::DemoProps;
 use faultline::ui::prerender;
+use maud::{Markup, html};
 use std::collections::BTreeMap;
-use std::fmt::Write as _;
 use std::rc::Rc;
 
 const HEADING: &str =
@@ -47,107 +47,157 @@ const HOW: [(&str, &str, &str); 4] = [
     ),
 ];
 
-/// Shown by the page's program, which fills in the figures. `{deep}` stands for the experiments of
-/// deep dives.
-const PROGRESS: &str = "<section class=\"progress\" id=\"progress\" hidden><h2>Your progress</h2><p class=\"progress-says\"></p>\
-                        <p class=\"progress-done\" data-deep=\"{deep}\"></p>\
-                        <p>It is kept in this browser and nowhere else. To continue in another browser, save it to a file and load it there. \
-                        Safari deletes it after seven days of browsing without a visit to this site, so save a copy before a break.</p>\
-                        <div class=\"progress-acts\"><button class=\"btn\" type=\"button\" data-do=\"save\">Save it to a file</button>\
-                        <button class=\"btn\" type=\"button\" data-do=\"load\">Load a file</button>\
-                        <input type=\"file\" accept=\".json,application/json\" aria-label=\"A file of progress\" hidden>\
-                        <button class=\"btn\" type=\"button\" data-do=\"forget\">Forget it</button>\
-                        <button class=\"btn\" type=\"button\" data-do=\"undo\" hidden>Bring it back</button></div>\
-                        <p class=\"progress-news\" role=\"status\"></p></section>";
+/// The lessons that are on the site, by folder.
+type Written<'a> = BTreeMap<&'a str, (&'a Lesson, &'a Shape)>;
 
 /// The home page.
 pub fn page(
     lessons: &BTreeMap<String, Lesson>,
     shapes: &BTreeMap<String, Shape>,
 ) -> Result<Page, String> {
-    let shaped = |slug: &str| lessons.get(slug).zip(shapes.get(slug));
-    let minutes = |slug: &str| shaped(slug).map(|(lesson, shape)| shape.minutes(lesson));
-    let all = || lessons.keys().filter_map(|slug| shaped(slug));
-    let outlines: Vec<Outline> = all().map(|(lesson, shape)| shape.outline(lesson)).collect();
-    let deep = all().flat_map(|(lesson, shape)| {
+    let written: Written<'_> = lessons
+        .iter()
+        .filter_map(|(slug, lesson)| Some((slug.as_str(), (lesson, shapes.get(slug)?))))
+        .collect();
+    let live = lessons.get(LIVE).and_then(|lesson| live(lesson, topic_of(lesson.data.number)?));
+    let runs = live.as_ref().map(|(data, _)| Runs::Lesson(data.number));
+    let (mut data, cluster) = live.unwrap_or_default();
+    data.outlines = written.values().map(|(lesson, shape)| shape.outline(lesson)).collect();
+    let body = html! {
+        main class="home" id="main" {
+            section class="hero" {
+                h1 { (HEADING) }
+                (cluster)
+                (ways_in(&written, &data.outlines))
+                (section())
+            }
+            section class="how" aria-label="How it works" {
+                @for (sign, title, text) in HOW { div { (icon(sign)) h2 { (title) } p { (text) } } }
+            }
+            (routes::section(|slug| minutes(&written, slug)))
+            (whole_path(&written))
+            (map::section(|stop| minutes(&written, stop.slug)))
+            (progress(&written))
+        }
+    };
+    Ok(Page {
+        title: format!("{SITE}: learn distributed systems by breaking them"),
+        data: Some(page::data(&data).ok_or("The home page's data cannot be written.")?),
+        runs,
+        ..Page::new("", SITE, LEAD, body)
+    })
+}
+
+/// The minutes of a lesson's core, if it is on the site.
+fn minutes(written: &Written<'_>, slug: &str) -> Option<u32> {
+    written.get(slug).map(|(lesson, shape)| shape.minutes(lesson))
+}
+
+/// What stands beside the heading. The page's program shows `data-way="on"` to a reader who has begun.
+fn ways_in(written: &Written<'_>, outlines: &[Outline]) -> Markup {
+    let first =
+        PATH.iter().flat_map(|part| part.stops).find(|stop| written.contains_key(stop.slug));
+    let lessons = written.keys().filter_map(|slug| path::find(slug)).count();
+    let experiments: usize = outlines.iter().map(|outline| outline.experiments.len()).sum();
+    let questions: usize = outlines.iter().map(|outline| outline.questions.len()).sum();
+    html! {
+        div class="hero-side" {
+            p class="hero-lead" { (LEAD) }
+            p class="hero-acts" {
+                @if let Some(stop) = first {
+                    @let address = format!("./lessons/{}/", stop.slug);
+                    a class="btn btn-main" data-way="start" href=(address) {
+                        // A draft may not have it.
+                        "Start" @if stop.number == 1 { " with the CAP theorem" }
+                    }
+                    a class="btn btn-main" data-way="on" href=(address) hidden { "Go on" }
+                }
+                a class="btn" href="#routes" { "Take a short route" } " "
+                a class="btn" href="#path" { "See the path" } " "
+                a class="btn" href="#map" { "See the map" }
+            }
+            p class="hero-way" data-way="start" {
+                (lessons) " lessons, " (experiments) " experiments, " (questions) " questions."
+            }
+            p class="hero-way" data-way="on" hidden {}
+        }
+    }
+}
+
+fn whole_path(written: &Written<'_>) -> Markup {
+    let stops = || PATH.iter().flat_map(|part| part.stops);
+    let hours = routes::duration(stops().filter_map(|stop| minutes(written, stop.slug)).sum());
+    html! {
+        section class="path" id="path" {
+            h2 { "The path" }
+            p {
+                "Seven parts, best read in order: " (hours) " without the deep dives."
+                @if stops().any(|stop| !written.contains_key(stop.slug)) {
+                    " Lessons that are not there yet are marked as coming."
+                }
+                " For a short warm-up, start with "
+                a href="./fallacies/" { "the eight fallacies" } "."
+            }
+            ol class="strata" {
+                @for (number, part) in (1..).zip(PATH) {
+                    (stratum(number, &format!("Part {number}"), part, written))
+                }
+                (stratum(PATH.len(), "Epilogue", &EPILOGUE, written))
+            }
+        }
+    }
+}
+
+fn stratum(number: usize, label: &str, part: &Part, written: &Written<'_>) -> Markup {
+    html! {
+        li class="stratum" data-strat=(number) {
+            (rock(number))
+            div class="stratum-head" {
+                p class="label" { (label) }
+                h3 { (part.title) }
+                p { (part.about) }
+            }
+            ol class="topics" {
+                @for stop in part.stops { (topic(stop, written.get(stop.slug).copied())) }
+            }
+        }
+    }
+}
+
+/// Shown by the page's program, which fills in the figures. `data-deep` names the experiments of
+/// deep dives.
+fn progress(written: &Written<'_>) -> Markup {
+    let deep = written.values().flat_map(|(lesson, shape)| {
         let experiments =
             lesson.data.experiments.iter().skip(shape.outline(lesson).experiments.len());
         experiments.map(|experiment| format!("{}/{}", lesson.data.slug, experiment.id))
     });
-    let progress = PROGRESS.replace("{deep}", &deep.collect::<Vec<_>>().join(" "));
-    let hours = routes::duration(
-        PATH.iter().flat_map(|part| part.stops).filter_map(|stop| minutes(stop.slug)).sum(),
-    );
-    let (experiments, questions) =
-        outlines.iter().fold((0, 0), |(experiments, questions), outline| {
-            (experiments + outline.experiments.len(), questions + outline.questions.len())
-        });
-    let first =
-        PATH.iter().flat_map(|part| part.stops).find(|stop| lessons.contains_key(stop.slug));
-    let live = lessons.get(LIVE).and_then(|lesson| live(lesson, topic_of(lesson.data.number)?));
-    let (mut data, cluster) = live.unwrap_or_default();
-    let start = first.map_or(String::new(), |stop| {
-        // A draft may not have it.
-        let with = if stop.number == 1 { " with the CAP theorem" } else { "" };
-        format!(
-            "<a class=\"btn btn-main\" data-way=\"start\" href=\"./lessons/{0}/\">Start{with}</a>\
-             <a class=\"btn btn-main\" data-way=\"on\" href=\"./lessons/{0}/\" hidden>Go on</a>",
-            stop.slug
-        )
-    });
-    let how: String = HOW
-        .iter()
-        .map(|(sign, title, text)| {
-            format!("<div>{}<h2>{title}</h2><p>{text}</p></div>", icon(sign))
-        })
-        .collect();
-    let mut strata = String::new();
-    let parts = (1..).zip(PATH).map(|(number, part)| (number, format!("Part {number}"), part));
-    for (number, label, part) in parts.chain([(PATH.len(), "Epilogue".to_owned(), &EPILOGUE)]) {
-        let topics: String = part.stops.iter().map(|stop| topic(stop, shaped(stop.slug))).collect();
-        let _ = writeln!(
-            strata,
-            "<li class=\"stratum\" data-strat=\"{number}\">{}<div class=\"stratum-head\"><p class=\"label\">{label}</p><h3>{}</h3>\
-             <p>{}</p></div><ol class=\"topics\">{topics}</ol></li>",
-            rock(number),
-            escape(part.title),
-            escape(part.about),
-        );
+    html! {
+        section class="progress" id="progress" hidden {
+            h2 { "Your progress" }
+            p class="progress-says" {}
+            p class="progress-done" data-deep=(deep.collect::<Vec<_>>().join(" ")) {}
+            p {
+                "It is kept in this browser and nowhere else. To continue in another browser, save "
+                "it to a file and load it there. Safari deletes it after seven days of browsing "
+                "without a visit to this site, so save a copy before a break."
+            }
+            div class="progress-acts" {
+                button class="btn" type="button" data-do="save" { "Save it to a file" }
+                button class="btn" type="button" data-do="load" { "Load a file" }
+                input type="file" accept=".json,application/json"
+                    aria-label="A file of progress" hidden;
+                button class="btn" type="button" data-do="forget" { "Forget it" }
+                button class="btn" type="button" data-do="undo" hidden { "Bring it back" }
+            }
+            p class="progress-news" role="status" {}
+        }
     }
-    let is_whole =
-        PATH.iter().flat_map(|part| part.stops).all(|stop| lessons.contains_key(stop.slug));
-    let coming =
-        if is_whole { "" } else { " Lessons that are not there yet are marked as coming." };
-    data.outlines = outlines;
-    let (runs, data) =
-        (Some(data.number).filter(|number| *number > 0), crate::template::data(&data));
-    let body = format!(
-        "<main class=\"home\" id=\"main\"><section class=\"hero\"><h1>{HEADING}</h1>{cluster}<div class=\"hero-side\"><p class=\"hero-lead\">{LEAD}</p>\
-         <p class=\"hero-acts\">{start}<a class=\"btn\" href=\"#routes\">Take a short route</a> <a class=\"btn\" href=\"#path\">See the path</a> <a class=\"btn\" href=\"#map\">See the map</a></p>\
-         <p class=\"hero-way\" data-way=\"start\">{} lessons, {experiments} experiments, {questions} questions.</p>\
-         <p class=\"hero-way\" data-way=\"on\" hidden></p></div>{}</section>\n\
-         <section class=\"how\" aria-label=\"How it works\">{how}</section>\n\
-         {}<section class=\"path\" id=\"path\"><h2>The path</h2><p>Seven parts, best read in order: {hours} without the deep dives.{coming} For a short warm-up, start with <a href=\"./fallacies/\">the eight fallacies</a>.</p>\
-         <ol class=\"strata\">{strata}</ol></section>\n{}{progress}</main>",
-        lessons.keys().filter_map(|slug| path::find(slug)).count(),
-        section(),
-        routes::section(minutes),
-        map::section(|stop| minutes(stop.slug)),
-    );
-    Ok(Page {
-        file: "index.html".to_owned(),
-        title: format!("{SITE}: learn distributed systems by breaking them"),
-        description: LEAD.to_owned(),
-        indexed: true,
-        body,
-        data: Some(data.ok_or("The home page's data cannot be written.")?),
-        runs,
-    })
 }
 
 /// The cluster that plays beside the heading: what the page gives its program, and its first
 /// picture. Both are left out if the lesson is not there.
-fn live(lesson: &Lesson, topic: &'static Topic) -> Option<(DemoPage, String)> {
+fn live(lesson: &Lesson, topic: &'static Topic) -> Option<(DemoPage, Markup)> {
     let run = lesson.data.scenarios.first()?;
     let setting = Setting { link: run.link.clone(), note: run.note.clone(), ..Setting::default() };
     let demo = Demo {
@@ -172,35 +222,49 @@ fn live(lesson: &Lesson, topic: &'static Topic) -> Option<(DemoPage, String)> {
         captions,
         outlines: Vec::new(),
     };
-    let place = format!(
-        "<section class=\"demo\" id=\"demo-live\" data-demo data-still aria-label=\"A live cluster\">{drawn}</section>"
-    );
+    let place = html! {
+        section class="demo" id="demo-live" data-demo data-still aria-label="A live cluster" {
+            (rendered(&drawn))
+        }
+    };
     Some((page, place))
 }
 
-fn topic(stop: &Stop, lesson: Option<(&Lesson, &Shape)>) -> String {
-    let number = path::find(stop.slug).map_or(String::new(), |_| stop.number.to_string());
-    let title = escape(stop.title);
-    let Some((lesson, shape)) = lesson else {
-        return format!(
-            "<li class=\"topic\" data-state=\"coming\"><span class=\"topic-no num\">{number}</span><span class=\"topic-body\">\
-             <span class=\"topic-name\">{title}</span></span><span class=\"topic-note\">coming</span></li>"
-        );
+fn topic(stop: &Stop, lesson: Option<(&Lesson, &Shape)>) -> Markup {
+    let number = html! {
+        span class="topic-no num" { @if path::find(stop.slug).is_some() { (stop.number) } }
     };
-    let experiments = shape.outline(lesson).experiments;
-    // One pip for each experiment of the core; the page's module fills those that this browser remembers as
-    // reached.
-    let pips: String = (0..experiments.len())
-        .map(|index| format!("<path class=\"pip\" d=\"M{} 1l3.5 7h-7z\"/>", index * 10 + 4))
-        .collect();
-    let (width, count) = (experiments.len() * 10, experiments.len());
-    format!(
-        "<li class=\"topic\" data-state=\"ready\" data-lesson=\"{0}\"><span class=\"topic-no num\">{number}</span><span class=\"topic-body\">\
-         <a class=\"topic-name\" href=\"./lessons/{0}/\">{title}</a><span class=\"topic-q\">{1}</span></span><span class=\"topic-note\">\
-         {2} min · {count} experiments<svg class=\"topic-progress\" data-lesson=\"{0}\" width=\"{width}\" height=\"10\" \
-         viewBox=\"0 0 {width} 10\" role=\"img\" aria-label=\"{count} experiments\">{pips}</svg></span></li>",
-        stop.slug,
-        escape(stop.question),
-        shape.minutes(lesson),
-    )
+    let Some((lesson, shape)) = lesson else {
+        return html! {
+            li class="topic" data-state="coming" {
+                (number)
+                span class="topic-body" { span class="topic-name" { (stop.title) } }
+                span class="topic-note" { "coming" }
+            }
+        };
+    };
+    let count = shape.outline(lesson).experiments.len();
+    let width = count * 10;
+    html! {
+        li class="topic" data-state="ready" data-lesson=(stop.slug) {
+            (number)
+            span class="topic-body" {
+                a class="topic-name" href={ "./lessons/" (stop.slug) "/" } { (stop.title) }
+                span class="topic-q" { (stop.question) }
+            }
+            span class="topic-note" {
+                (shape.minutes(lesson)) " min · " (count) " experiments"
+                // One pip for each experiment of the core; the page's module fills those that this
+                // browser remembers as reached.
+                svg class="topic-progress" data-lesson=(stop.slug) width=(width) height="10"
+                    viewBox={ "0 0 " (width) " 10" } role="img"
+                    aria-label={ (count) " experiments" }
+                {
+                    @for index in 0..count {
+                        path class="pip" d={ "M" (index * 10 + 4) " 1l3.5 7h-7z" } {}
+                    }
+                }
+            }
+        }
+    }
 }

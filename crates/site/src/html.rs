@@ -1,10 +1,26 @@
-//! Reads HTML that the build itself has written, where `<` and `>` always delimit tags. Knows no
+//! HTML that another renderer has written: takes it in, reads it, and edits its tags. Knows no
 //! lesson.
+//!
+//! All other HTML comes from `html!` templates, which escape each value unless it is [`Markup`].
+//! This is the only module that makes `Markup` of a string.
+//!
+//! It is no general parser. It relies on what the build's renderers have in common: `<` and `>`
+//! always delimit tags, and an attribute's value stands in double quotes.
+
+use maud::{Markup, PreEscaped, Render, html};
 
 /// Elements that don't interrupt a sentence.
 const INLINE: [&str; 10] = ["a", "cite", "code", "dfn", "em", "span", "sub", "sup", "svg", "use"];
+/// Stands for every attribute in [`replace_starts`].
+pub const ANY: &str = "*";
 
-/// Each run of text with the tag that follows it. Either may be empty.
+/// Takes in the output of a renderer that has done its own escaping: Markdown's, Yew's, or Trunk's.
+/// Never give it text.
+pub fn rendered(html: &str) -> Markup {
+    PreEscaped(html.to_owned())
+}
+
+/// Each run of text, still escaped, with the tag that follows it. Either may be empty.
 pub fn pieces(html: &str) -> impl Iterator<Item = (&str, &str)> {
     html.split_inclusive('>').map(|piece| piece.split_at(piece.find('<').unwrap_or(piece.len())))
 }
@@ -12,6 +28,23 @@ pub fn pieces(html: &str) -> impl Iterator<Item = (&str, &str)> {
 /// The element's name in an opening or closing tag.
 pub fn name(tag: &str) -> &str {
     tag.trim_start_matches(['<', '/']).split([' ', '>']).next().unwrap_or_default()
+}
+
+/// The value of a tag's attribute, still escaped.
+pub fn attribute<'a>(tag: &'a str, name: &str) -> Option<&'a str> {
+    let (_, value) = attributes(tag).find(|(lead, _)| name_at_end(lead) == Some(name))?;
+    value.strip_suffix('"')
+}
+
+/// A tag, cut after each quote: what leads up to a value, and that value. The last value is empty.
+fn attributes(tag: &str) -> impl Iterator<Item = (&str, &str)> {
+    let mut parts = tag.split_inclusive('"');
+    std::iter::from_fn(move || Some((parts.next()?, parts.next().unwrap_or_default())))
+}
+
+/// The attribute whose value follows this part of a tag.
+fn name_at_end(lead: &str) -> Option<&str> {
+    lead.strip_suffix("=\"")?.split_whitespace().next_back()
 }
 
 /// The plain text, with a line for each paragraph, list item, or table cell.
@@ -30,6 +63,67 @@ pub fn text(html: &str) -> String {
     text.replace("&lt;", "<").replace("&gt;", ">").replace("&quot;", "\"").replace("&amp;", "&")
 }
 
+/// Puts markup in the place of each tag for which `replacement` has some.
+pub fn replace_tags(html: &Markup, mut replacement: impl FnMut(&str) -> Option<Markup>) -> Markup {
+    let mut done = String::new();
+    for (text, tag) in pieces(&html.0) {
+        done.push_str(text);
+        match replacement(tag) {
+            Some(markup) => markup.render_to(&mut done),
+            None => done.push_str(tag),
+        }
+    }
+    PreEscaped(done)
+}
+
+/// Puts `child` just inside the first tag that `is_parent`.
+pub fn prepend(html: &Markup, is_parent: impl Fn(&str) -> bool, child: Markup) -> Markup {
+    let mut child = Some(child);
+    replace_tags(html, |tag| {
+        let child = child.take_if(|_| is_parent(tag))?;
+        Some(html! { (PreEscaped(tag)) (child) })
+    })
+}
+
+/// Changes how the values of attributes start. A rule is an attribute's name (or [`ANY`]), the old
+/// start, and the new one. The first rule that fits a value applies.
+pub fn replace_starts(html: &Markup, rules: &[(&str, &str, &str)]) -> Markup {
+    let replaced = |lead: &str, value: &str| {
+        let name = name_at_end(lead)?;
+        let mut rules = rules.iter().filter(|(wanted, ..)| [name, ANY].contains(wanted));
+        rules.find_map(|(_, old, new)| {
+            let rest = value.strip_prefix(old)?;
+            Some(html! { (new) (PreEscaped(rest)) })
+        })
+    };
+    replace_tags(html, |tag| {
+        Some(html! {
+            @for (lead, value) in attributes(tag) {
+                (PreEscaped(lead))
+                (replaced(lead, value).unwrap_or_else(|| rendered(value)))
+            }
+        })
+    })
+}
+
+/// Adds `data-` attributes to the first tag of `element`. `html!` cannot compute their names.
+pub fn with_data(element: &Markup, data: &[(&str, String)]) -> Result<Markup, String> {
+    let fits = |sign: char| sign.is_ascii_alphanumeric() || matches!(sign, '-' | '_');
+    if let Some((name, _)) = data.iter().find(|(name, _)| !name.chars().all(fits)) {
+        return Err(format!("“{name}” cannot name an attribute: use letters, digits, - and _."));
+    }
+    let (mut done, rest) = match element.0.find('>') {
+        Some(end) => (element.0[..end].to_owned(), &element.0[end..]),
+        None => return Err(format!("“{}” has no tag to take attributes.", element.0)),
+    };
+    for (name, value) in data {
+        done.extend([" data-", name, "=\""]);
+        value.render_to(&mut done);
+        done.push('"');
+    }
+    Ok(PreEscaped(done + rest))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -38,5 +132,30 @@ mod tests {
     fn text_keeps_sentences_whole_and_blocks_apart() {
         let html = "<p>A <em>b</em>c\n&lt; 2<sup>8</sup></p>\n<ul><li>&amp;lt;</li></ul>end";
         assert_eq!(text(html), "A bc < 2^8\n&lt;\nend");
+    }
+
+    #[test]
+    fn only_the_named_attribute_changes_and_never_text_that_looks_like_it() {
+        let html = rendered(r#"<a title="./ href=" data-href="./" href="./a">href="./b"</a>"#);
+        let changed = replace_starts(&html, &[("href", "./", "\"&/"), ("href", "", "late")]);
+        assert_eq!(changed.0, html.0.replace("./a", "&quot;&amp;/a"));
+        let changed = replace_starts(&html, &[(ANY, "./", "")]);
+        assert_eq!(changed.0, r#"<a title=" href=" data-href="" href="a">href="./b"</a>"#);
+    }
+
+    #[test]
+    fn a_child_goes_into_the_first_element_that_fits() {
+        let html = rendered(r#"<p data-id="a"> id="a"</p><p id="a">1</p><p id="a">2</p>"#);
+        let changed = prepend(&html, |tag| attribute(tag, "id") == Some("a"), html! { br; });
+        assert_eq!(changed.0, html.0.replace('1', "<br>1"));
+    }
+
+    #[test]
+    fn computed_attributes_escape_their_values_and_refuse_odd_names() {
+        let element = html! { p hidden { "text" } };
+        let changed = with_data(&element, &[("a-b", "\"><".to_owned())]).unwrap();
+        assert_eq!(changed.0, "<p hidden data-a-b=\"&quot;&gt;&lt;\">text</p>");
+        let why = with_data(&element, &[("a onclick", String::new())]).unwrap_err();
+        assert!(why.contains("“a onclick” cannot name an attribute"), "{why}");
     }
 }

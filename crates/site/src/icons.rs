@@ -1,12 +1,7 @@
 //! The drawn parts of the static pages, after a geological survey: strata, a fault, a seismograph's
 //! trace. Knows no lesson.
 
-use std::fmt::Write as _;
-
-/// A trace that breaks off: what stands on the page that is not there.
-pub const LOST: &str = "<svg viewBox=\"0 0 960 112\" aria-hidden=\"true\"><path class=\"cut-ground\" d=\"M0 56H430l8-4 6 9 7-14 6 40 8-66 8 52 7-24 6 10 5-3H560\"/><path class=\"cut-fault\" d=\"M566 20l-6 26 12 8-10 40\"/><path class=\"cut-ground\" d=\"M600 72H960\"/></svg>";
-/// A trace at work: what stands where the playground will be.
-pub const WAIT: &str = "<svg viewBox=\"0 0 352 48\" aria-hidden=\"true\"><path d=\"M0 24H130l6-3 5 7 6-13 7 30 8-42 8 36 6-19 5 8 5-4H352\"/></svg>";
+use maud::{Markup, html};
 
 /// Number of strata, one for each part of the path.
 const STRATA: usize = 7;
@@ -24,74 +19,102 @@ const FAULT_TOP: f64 = 1130.0;
 const FAULT_FOOT: f64 = 930.0;
 
 /// An icon of the template's sprite.
-pub fn icon(name: &str) -> String {
-    format!("<svg class=\"icon\" aria-hidden=\"true\"><use href=\"#i-{name}\"/></svg>")
+pub fn icon(name: &str) -> Markup {
+    html! { svg class="icon" aria-hidden="true" { use href={ "#i-" (name) } {} } }
+}
+
+/// A trace that breaks off: what stands on the page that is not there.
+pub fn lost() -> Markup {
+    html! {
+        svg viewBox="0 0 960 112" aria-hidden="true" {
+            path class="cut-ground" d="M0 56H430l8-4 6 9 7-14 6 40 8-66 8 52 7-24 6 10 5-3H560" {}
+            path class="cut-fault" d="M566 20l-6 26 12 8-10 40" {}
+            path class="cut-ground" d="M600 72H960" {}
+        }
+    }
+}
+
+/// A trace at work: what stands where the playground will be.
+pub fn wait() -> Markup {
+    html! {
+        svg viewBox="0 0 352 48" aria-hidden="true" {
+            path d="M0 24H130l6-3 5 7 6-13 7 30 8-42 8 36 6-19 5 8 5-4H352" {}
+        }
+    }
 }
 
 /// The drill core at a lesson's head: all strata, its own one filled.
-pub fn core(part: usize) -> String {
-    let mut beds = String::new();
-    for stratum in 1..=STRATA {
-        let y = (stratum - 1) * 20;
-        let dim = if stratum == part { "" } else { " bed-dim" };
-        let _ = write!(
-            beds,
-            "<rect class=\"bed{dim}\" data-strat=\"{stratum}\" x=\"0\" y=\"{y}\" width=\"28\" height=\"20\"/>"
-        );
-        if stratum == part {
-            let _ = write!(
-                beds,
-                "<rect fill=\"url(#p-strat-{stratum})\" x=\"0\" y=\"{y}\" width=\"28\" height=\"20\"/>"
-            );
+pub fn core(part: usize) -> Markup {
+    html! {
+        svg class="core" viewBox="0 0 28 140" preserveAspectRatio="none" aria-hidden="true" {
+            @for stratum in 1..=STRATA {
+                @let y = (stratum - 1) * 20;
+                rect class={ "bed" @if stratum != part { " bed-dim" } } data-strat=(stratum)
+                    x="0" y=(y) width="28" height="20" {}
+                @if stratum == part {
+                    rect fill=(pattern(stratum)) x="0" y=(y) width="28" height="20" {}
+                }
+            }
         }
     }
-    format!(
-        "<svg class=\"core\" viewBox=\"0 0 28 140\" preserveAspectRatio=\"none\" aria-hidden=\"true\">{beds}</svg>"
-    )
 }
 
 /// The rock of a stratum.
-pub fn rock(part: usize) -> String {
-    format!(
-        "<svg class=\"stratum-rock\" aria-hidden=\"true\"><rect class=\"bed\" data-strat=\"{part}\" width=\"100%\" height=\"100%\" \
-         stroke=\"none\"/><rect fill=\"url(#p-strat-{part})\" width=\"100%\" height=\"100%\"/></svg>"
-    )
+pub fn rock(part: usize) -> Markup {
+    html! {
+        svg class="stratum-rock" aria-hidden="true" {
+            rect class="bed" data-strat=(part) width="100%" height="100%" stroke="none" {}
+            rect fill=(pattern(part)) width="100%" height="100%" {}
+        }
+    }
+}
+
+/// The fill of a stratum, from the template's sprite.
+fn pattern(stratum: usize) -> String {
+    format!("url(#p-strat-{stratum})")
 }
 
 /// A cut through the seven strata, broken by a fault, under the trace of the quake.
-pub fn section() -> String {
+pub fn section() -> Markup {
     let tear = torn(34.0, 5.0);
-    let fault = format!("M{}", points(&tear));
-    let (left, right) = (-STEP, WIDTH + STEP);
-    let mut beds = String::new();
-    for (index, top) in BED_TOPS.iter().enumerate() {
-        let upper = edge(*top, index);
-        let lower = match BED_TOPS.get(index + 1) {
-            Some(below) => edge(*below, index + 1).into_iter().rev().collect(),
-            None => vec![(right, HEIGHT + 40.0), (left, HEIGHT + 40.0)],
-        };
-        let outline = format!("M{}L{}Z", points(&upper), points(&lower));
-        let stratum = index + 1;
-        let _ = write!(
-            beds,
-            "<path class=\"bed\" data-strat=\"{stratum}\" d=\"{outline}\"/><path fill=\"url(#p-strat-{stratum})\" d=\"{outline}\"/>\
-             <path class=\"bed-edge\" d=\"M{}\"/>",
-            points(&upper)
-        );
-    }
+    let block = |side: f64| format!("M{}L{side} {HEIGHT}V0Z", points(&tear));
     // The line of the fault begins where the ground does.
     let below_ground: Vec<(f64, f64)> = tear.iter().copied().skip(2).collect();
-    format!(
-        "<svg class=\"section-cut\" viewBox=\"0 0 {WIDTH} {HEIGHT}\" preserveAspectRatio=\"xMaxYMin slice\" role=\"img\" \
-         aria-label=\"A cut through seven layers of rock under a seismograph\u{2019}s trace. A fault has broken them, and the block on the \
-         right has slipped down.\"><defs><clipPath id=\"cut-left\"><path d=\"{fault}L{left} {HEIGHT}V0Z\"/></clipPath>\
-         <clipPath id=\"cut-right\"><path d=\"{fault}L{right} {HEIGHT}V0Z\"/></clipPath></defs>\
-         <g clip-path=\"url(#cut-left)\"><g id=\"cut-beds\">{beds}</g></g>\
-         <g clip-path=\"url(#cut-right)\"><use href=\"#cut-beds\" y=\"{SLIP}\"/></g>\
-         <path class=\"cut-fault\" d=\"M{}\"/><path class=\"cut-trace\" d=\"M{}\"/></svg>",
-        points(&below_ground),
-        points(&trace())
-    )
+    let label = "A cut through seven layers of rock under a seismograph\u{2019}s trace. A fault has \
+                 broken them, and the block on the right has slipped down.";
+    html! {
+        svg class="section-cut" viewBox={ "0 0 " (WIDTH) " " (HEIGHT) }
+            preserveAspectRatio="xMaxYMin slice" role="img" aria-label=(label)
+        {
+            defs {
+                clipPath id="cut-left" { path d=(block(-STEP)) {} }
+                clipPath id="cut-right" { path d=(block(WIDTH + STEP)) {} }
+            }
+            g clip-path="url(#cut-left)" {
+                g id="cut-beds" {
+                    @for (index, top) in BED_TOPS.iter().enumerate() { (bed(*top, index)) }
+                }
+            }
+            g clip-path="url(#cut-right)" { use href="#cut-beds" y=(SLIP) {} }
+            path class="cut-fault" d={ "M" (points(&below_ground)) } {}
+            path class="cut-trace" d={ "M" (points(&trace())) } {}
+        }
+    }
+}
+
+/// One stratum of the cut.
+fn bed(top: f64, index: usize) -> Markup {
+    let upper = edge(top, index);
+    let lower = match BED_TOPS.get(index + 1) {
+        Some(below) => edge(*below, index + 1).into_iter().rev().collect(),
+        None => vec![(WIDTH + STEP, HEIGHT + 40.0), (-STEP, HEIGHT + 40.0)],
+    };
+    let outline = format!("M{}L{}Z", points(&upper), points(&lower));
+    html! {
+        path class="bed" data-strat=(index + 1) d=(outline) {}
+        path fill=(pattern(index + 1)) d=(outline) {}
+        path class="bed-edge" d={ "M" (points(&upper)) } {}
+    }
 }
 
 /// The upper edge of a bed.

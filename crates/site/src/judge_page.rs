@@ -2,8 +2,9 @@
 //!
 //! What the text says of each format, model, and anomaly comes from the package that implements it.
 
-use crate::SITE;
-use crate::template::Page;
+use crate::blocks::LINKS_TO_LESSONS;
+use crate::html::{self, rendered};
+use crate::page::{Page, Runs};
 use faultline::lessons::source::document::Part;
 use faultline::lessons::source::folders;
 use faultline::lessons::source::markdown::{Names, Renderer};
@@ -12,37 +13,38 @@ use faultline::ui::history::examples::{EXAMPLES, PREFIX};
 use faultline::ui::prerender;
 use judge::format::{BYTES_MAX, Format};
 use judge::{Anomaly, Model};
+use maud::{Markup, html};
 use std::path::Path;
 
-/// Its file, relative to the site's root.
-pub const FILE: &str = "judge/index.html";
+const TITLE: &str = "Judge a history: linearizability and isolation checker";
+const DESCRIPTION: &str = "Drop a Jepsen, Knossos, Porcupine, or Maelstrom history. See which consistency \
+                           models and isolation levels it satisfies, and why. It runs in your browser.";
 
 /// The page, from the repository at `root`.
 pub fn page(root: &Path) -> Result<Page, String> {
     let panel = prerender::of_judge().ok_or("The judge's first picture cannot be drawn.")?;
     let prose =
         prose(root).map_err(|mistakes| format!("The judge's text has mistakes:\n{mistakes}"))?;
-    Ok(Page {
-        file: FILE.to_owned(),
-        title: format!("Judge a history: linearizability and isolation checker · {SITE}"),
-        description:
-            "Drop a Jepsen, Knossos, Porcupine, or Maelstrom history. See which consistency \
-                      models and isolation levels it satisfies, and why. It runs in your browser."
-                .to_owned(),
-        indexed: true,
-        body: format!(
-            "<main class=\"judge\" id=\"main\"><header class=\"judge-head\"><h1>Judge a history</h1>\
-             <p>Drop or paste a Jepsen history anywhere on this page, or use <a href=\"#formats\">another format</a>. \
-             Nothing leaves your browser.</p><noscript><p>Checking your own history needs JavaScript.</p></noscript></header>\n\
-             <section class=\"judge-panel\" id=\"judge\" aria-label=\"History checker\" data-still>{panel}</section>\n\
-             <article class=\"prose\">{prose}</article></main>"
-        ),
-        data: None,
-        runs: None,
-    })
+    let body = html! {
+        main class="judge" id="main" {
+            header class="judge-head" {
+                h1 { "Judge a history" }
+                p {
+                    "Drop or paste a Jepsen history anywhere on this page, or use "
+                    a href="#formats" { "another format" } ". Nothing leaves your browser."
+                }
+                noscript { p { "Checking your own history needs JavaScript." } }
+            }
+            section class="judge-panel" id="judge" aria-label="History checker" data-still {
+                (rendered(&panel))
+            }
+            article class="prose" { (prose) }
+        }
+    };
+    Ok(Page { runs: Some(Runs::Judge), ..Page::new("judge/", TITLE, DESCRIPTION, body) })
 }
 
-fn prose(root: &Path) -> Result<String, Mistakes> {
+fn prose(root: &Path) -> Result<Markup, Mistakes> {
     let lessons = root.join("lessons");
     let (file, text) = mistake::read(root, &lessons.join("judge.md"))
         .map_err(|mistake| Mistakes(vec![mistake]))?;
@@ -60,9 +62,8 @@ fn prose(root: &Path) -> Result<String, Mistakes> {
     let mut mistakes = Mistakes::default();
     let html = renderer.render(Part { text: &text, offset: 0 }, &mut mistakes);
     renderer.finish(&mut mistakes);
-    // The renderer links to a lesson as if from another lesson.
     if mistakes.0.is_empty() {
-        Ok(html.replace("href=\"../", "href=\"./lessons/"))
+        Ok(html::replace_starts(&rendered(&html), &[LINKS_TO_LESSONS]))
     } else {
         Err(mistakes)
     }

@@ -1,13 +1,15 @@
 //! The page writer: turns `index.html`, as Trunk left it, and the lessons into every page of the
-//! site. Knows no algorithm.
+//! site. Knows no algorithm. `docs/pages.md` says how to add a page.
 //!
 //! Trunk runs it as its `post_build` hook and tells it by environment variables where things are.
 //! With `FAULTLINE_SITE` set to the address at which the site will be served, pages name their own
 //! address, and there is a map of the site. Its commands for authors are in [`cli`].
 
+mod blocks;
 mod bundle;
 mod cli;
 mod colors;
+mod crawlers;
 mod demo;
 mod drafts;
 mod evidence;
@@ -19,9 +21,11 @@ mod html;
 mod icons;
 mod judge_page;
 mod lesson;
+mod lost;
 mod map;
 mod merge;
 mod offline;
+mod page;
 mod programs;
 mod review;
 mod routes;
@@ -31,6 +35,7 @@ mod sandbox;
 mod search;
 mod stress;
 mod template;
+mod widgets;
 mod workbench;
 
 use clap::Parser as _;
@@ -39,11 +44,12 @@ use faultline::lessons::source::shape::Shape;
 use faultline::lessons::source::views::read_views;
 use faultline::lessons::source::{self, Lesson};
 use glossary::Glossary;
+use page::Page;
 use rayon::prelude::*;
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
-use template::{Page, Template};
+use template::Template;
 
 /// The site's name, as titles end.
 const SITE: &str = "Faultline";
@@ -96,9 +102,9 @@ fn write_site() -> Result<(), String> {
     for page in &pages {
         write(&staging.join(&page.file), &template.fill(page, &staging)?)?;
     }
-    write(&staging.join("robots.txt"), &robots(site.as_deref()))?;
+    write(&staging.join("robots.txt"), &crawlers::robots(site.as_deref()))?;
     if let Some(site) = &site {
-        write(&staging.join("sitemap.xml"), &sitemap(site, &pages))?;
+        write(&staging.join("sitemap.xml"), &crawlers::sitemap(site, &pages))?;
     }
     offline::write(&staging)
 }
@@ -111,8 +117,11 @@ fn pages(
     glossary: &Glossary,
     repo: &Path,
 ) -> Result<Vec<Page>, String> {
-    let mut pages =
-        vec![home::page(lessons, shapes)?, sandbox::list(lessons.values().chain(beside)), lost()];
+    let mut pages = vec![
+        home::page(lessons, shapes)?,
+        sandbox::list(lessons.values().chain(beside)),
+        lost::page(),
+    ];
     pages.push(judge_page::page(repo)?);
     let root = &repo.join("lessons");
     let views = |lesson| read_views(root, lesson).map_err(|mistakes| mistakes.to_string());
@@ -172,39 +181,6 @@ fn write(path: &Path, text: &str) -> Result<(), String> {
         std::fs::create_dir_all(folder).map_err(fail)?;
     }
     std::fs::write(path, text).map_err(fail)
-}
-
-/// What a host shows where there is no page.
-fn lost() -> Page {
-    Page {
-        file: "404.html".to_owned(),
-        title: format!("Not found · {SITE}"),
-        description: "There is no page at this address.".to_owned(),
-        indexed: false,
-        body: format!(
-            "<main class=\"lost\" id=\"main\"><h1>Nothing was ever recorded here.</h1>{}<p>The address may be mistyped, or the page may \
-             have moved. Links to runs begin with the address of a lesson.</p><a class=\"btn btn-main\" href=\"./\">To the path</a></main>",
-            icons::LOST
-        ),
-        data: None,
-        runs: None,
-    }
-}
-
-fn robots(site: Option<&str>) -> String {
-    let map = site.map_or(String::new(), |site| format!("Sitemap: {site}sitemap.xml\n"));
-    format!("User-agent: *\nAllow: /\n{map}")
-}
-
-fn sitemap(site: &str, pages: &[Page]) -> String {
-    let addresses = pages
-        .iter()
-        .filter(|page| page.indexed)
-        .map(|page| format!("<url><loc>{site}{}</loc></url>\n", page.address()));
-    format!(
-        "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<urlset xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n{}</urlset>\n",
-        addresses.collect::<String>()
-    )
 }
 
 /// The part of the path that a lesson belongs to, from 1; for its color and its sign. A page

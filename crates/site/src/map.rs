@@ -3,8 +3,7 @@
 
 use faultline::lessons::map::{Edge, MAP, Tie, of, stop};
 use faultline::lessons::path::{PATH, Stop};
-use faultline::lessons::source::markdown::escape;
-use std::fmt::Write as _;
+use maud::{Markup, html};
 
 type Point = (f64, f64);
 
@@ -29,40 +28,55 @@ const COLUMNS: &[u16] = &[
 const LINE_CHARS_MAX: usize = 18;
 
 /// The section of the home page. `minutes` gives those of a lesson's core, if it exists.
-pub fn section(minutes: impl Fn(&Stop) -> Option<u32>) -> String {
-    let mut lines = bands();
-    for edge in MAP {
-        lines.push_str(&line(edge));
+pub fn section(minutes: impl Fn(&Stop) -> Option<u32>) -> Markup {
+    let stops = || PATH.iter().flat_map(|part| part.stops);
+    html! {
+        section class="map" id="map" {
+            h2 { "How the topics connect" }
+            p {
+                "Each topic needs others, works around their limits, or is weakened by them. "
+                span class="map-hint" {
+                    "The map starts with the connections between neighbors. Point at a topic, or "
+                    "Tab to it, to see all of its connections and the reason for each."
+                }
+            }
+            div class="map-tools" {
+                (legend())
+                label class="map-find" hidden {
+                    "Find a topic " input class="field" type="search" autocomplete="off";
+                }
+            }
+            div class="map-sheet" {
+                svg class="map-chart" viewBox={ "0 0 " (WIDTH) " " (ROW * PATH.len() as f64) }
+                    role="group" aria-label="Map of the topics"
+                {
+                    (bands())
+                    @for edge in MAP { (line(edge)) }
+                    @for stop in stops() { (topic(stop, minutes(stop))) }
+                }
+                div class="map-says" role="status" {}
+            }
+            details class="map-list" {
+                summary { "The map as a list" }
+                ul { @for stop in stops() { (entry(stop, minutes(stop))) } }
+            }
+        }
     }
-    let mut boxes = String::new();
-    for stop in PATH.iter().flat_map(|part| part.stops) {
-        boxes.push_str(&topic(stop, minutes(stop)));
+}
+
+fn legend() -> Markup {
+    html! {
+        ul class="map-legend" {
+            @for tie in Tie::ALL.iter() {
+                li {
+                    svg viewBox="0 0 44 10" aria-hidden="true" {
+                        path class="map-line" data-tie=(name(*tie)) d="M2 5H42" {}
+                    }
+                    (tie.words(false))
+                }
+            }
+        }
     }
-    let legend: String = Tie::ALL
-        .iter()
-        .map(|tie| {
-            format!(
-                "<li><svg viewBox=\"0 0 44 10\" aria-hidden=\"true\"><path class=\"map-line\" data-tie=\"{}\" d=\"M2 5H42\"/></svg>{}</li>",
-                name(*tie),
-                tie.words(false)
-            )
-        })
-        .collect();
-    let height = ROW * PATH.len() as f64;
-    format!(
-        "<section class=\"map\" id=\"map\"><h2>How the topics connect</h2>\
-         <p>Each topic needs others, works around their limits, or is weakened by them. <span class=\"map-hint\">The map starts with the \
-         connections between neighbors. Point at a topic, or Tab to it, to see all of its connections and the reason for each.</span></p>\
-         <div class=\"map-tools\"><ul class=\"map-legend\">{legend}</ul><label class=\"map-find\" hidden>Find a topic \
-         <input class=\"field\" type=\"search\" autocomplete=\"off\"></label></div>\
-         <div class=\"map-sheet\"><svg class=\"map-chart\" viewBox=\"0 0 {WIDTH} {height}\" role=\"group\" aria-label=\"Map of the topics\">{lines}{boxes}</svg>\
-         <div class=\"map-says\" role=\"status\"></div></div>\
-         <details class=\"map-list\"><summary>The map as a list</summary><ul>{}</ul></details></section>",
-        PATH.iter()
-            .flat_map(|part| part.stops)
-            .map(|stop| entry(stop, minutes(stop)))
-            .collect::<String>()
-    )
 }
 
 fn name(tie: Tie) -> &'static str {
@@ -74,19 +88,16 @@ fn name(tie: Tie) -> &'static str {
 }
 
 /// A colored band for each part of the path, with its title.
-fn bands() -> String {
-    let mut svg = String::new();
-    for (number, part) in (1u8..).zip(PATH) {
-        let top = ROW * f64::from(number - 1);
-        let _ = write!(
-            svg,
-            "<rect class=\"bed\" data-strat=\"{number}\" y=\"{top}\" width=\"{WIDTH}\" height=\"{ROW}\"/>\
-             <text class=\"map-part\" transform=\"translate(20 {})\">{}</text>",
-            top + ROW / 2.0,
-            label(part.title),
-        );
+fn bands() -> Markup {
+    html! {
+        @for (number, part) in (1u8..).zip(PATH) {
+            @let top = ROW * f64::from(number - 1);
+            rect class="bed" data-strat=(number) y=(top) width=(WIDTH) height=(ROW) {}
+            text class="map-part" transform={ "translate(20 " (top + ROW / 2.0) ")" } {
+                (label(part.title))
+            }
+        }
     }
-    svg
 }
 
 /// The middle of a topic's box.
@@ -106,15 +117,17 @@ fn ends(edge: &Edge) -> (Point, Point) {
     (rim(from, to), rim(to, from))
 }
 
-fn line(edge: &Edge) -> String {
+fn line(edge: &Edge) -> Markup {
     let ((x1, y1), (x2, y2)) = ends(edge);
     let angle = libm::atan2(y2 - y1, x2 - x1).to_degrees();
-    let (from, to, tie) = (edge.from, edge.to, name(edge.tie));
-    let long = if is_short(edge) { "" } else { " data-long" };
-    format!(
-        "<g class=\"map-edge\" data-from=\"{from}\" data-to=\"{to}\"{long}><path class=\"map-line\" data-tie=\"{tie}\" d=\"M{x1:.0} {y1:.0}L{x2:.0} {y2:.0}\"/>\
-         <path class=\"map-head\" data-tie=\"{tie}\" d=\"M1 0l-12 -5v10z\" transform=\"translate({x2:.0} {y2:.0}) rotate({angle:.0})\"/></g>"
-    )
+    let tie = name(edge.tie);
+    html! {
+        g class="map-edge" data-from=(edge.from) data-to=(edge.to) data-long[!is_short(edge)] {
+            path class="map-line" data-tie=(tie) d=(format!("M{x1:.0} {y1:.0}L{x2:.0} {y2:.0}")) {}
+            path class="map-head" data-tie=(tie) d="M1 0l-12 -5v10z"
+                transform=(format!("translate({x2:.0} {y2:.0}) rotate({angle:.0})")) {}
+        }
+    }
 }
 
 /// Where the way from the middle of a box towards `target` leaves the box.
@@ -124,73 +137,70 @@ fn rim(middle: Point, target: Point) -> Point {
     (middle.0 + dx * reach, middle.1 + dy * reach)
 }
 
-fn topic(stop: &Stop, minutes: Option<u32>) -> String {
+fn topic(stop: &Stop, minutes: Option<u32>) -> Markup {
     let (x, y) = place(stop.number);
-    let drawn = format!(
-        "<rect class=\"map-box\" x=\"-{0}\" y=\"-{1}\" width=\"{2}\" height=\"{3}\"/><text class=\"map-title\">{4}</text>",
-        HALF.0,
-        HALF.1,
-        HALF.0 * 2.0,
-        HALF.1 * 2.0,
-        label(&format!("{}\u{a0}{}", stop.number, stop.title)),
-    );
-    let (number, slug, title) = (stop.number, stop.slug, escape(stop.title));
-    if let Some(minutes) = minutes {
-        format!(
-            "<a class=\"map-topic\" data-topic=\"{number}\" data-title=\"{title}\" href=\"./lessons/{slug}/\" \
-             transform=\"translate({x:.0} {y:.0})\">{drawn}<rect class=\"map-reached\" data-lesson=\"{slug}\" x=\"-{0}\" y=\"{1}\" \
-             width=\"0\" height=\"4\"/><text class=\"map-minutes\" x=\"{0}\" y=\"-{2}\">{minutes} min</text></a>",
-            HALF.0,
-            HALF.1 - 4.0,
-            HALF.1 + 4.0,
-        )
-    } else {
-        format!(
-            "<g class=\"map-topic\" data-topic=\"{number}\" data-title=\"{title}\" data-state=\"coming\" tabindex=\"0\" role=\"img\" \
-             aria-label=\"{number} {title}, coming\" transform=\"translate({x:.0} {y:.0})\">{drawn}</g>"
-        )
+    let transform = format!("translate({x:.0} {y:.0})");
+    let drawn = html! {
+        rect class="map-box" x=(-HALF.0) y=(-HALF.1) width=(HALF.0 * 2.0) height=(HALF.1 * 2.0) {}
+        text class="map-title" { (label(&format!("{}\u{a0}{}", stop.number, stop.title))) }
+    };
+    html! {
+        @if let Some(minutes) = minutes {
+            a class="map-topic" data-topic=(stop.number) data-title=(stop.title)
+                href={ "./lessons/" (stop.slug) "/" } transform=(transform)
+            {
+                (drawn)
+                rect class="map-reached" data-lesson=(stop.slug) x=(-HALF.0) y=(HALF.1 - 4.0)
+                    width="0" height="4" {}
+                text class="map-minutes" x=(HALF.0) y=(-HALF.1 - 4.0) { (minutes) " min" }
+            }
+        } @else {
+            g class="map-topic" data-topic=(stop.number) data-title=(stop.title) data-state="coming"
+                tabindex="0" role="img" aria-label={ (stop.number) " " (stop.title) ", coming" }
+                transform=(transform)
+            {
+                (drawn)
+            }
+        }
     }
 }
 
 /// A title as SVG text, on one line or on two of about the same length.
-fn label(title: &str) -> String {
+fn label(title: &str) -> Markup {
     let spaces = title.match_indices(' ').map(|(at, _)| at);
     let middle = spaces.min_by_key(|at| at.abs_diff(title.len() / 2));
-    let line = |y: i8, words: &str| format!("<tspan x=\"0\" y=\"{y}\">{}</tspan>", escape(words));
-    match middle.filter(|_| title.chars().count() > LINE_CHARS_MAX) {
-        Some(at) => line(-4, &title[..=at]) + &line(13, &title[at + 1..]),
-        None => line(5, title),
+    html! {
+        @if let Some(at) = middle.filter(|_| title.chars().count() > LINE_CHARS_MAX) {
+            tspan x="0" y="-4" { (title[..=at]) }
+            tspan x="0" y="13" { (title[at + 1..]) }
+        } @else {
+            tspan x="0" y="5" { (title) }
+        }
     }
 }
 
 /// A topic in the list, with its lines in words.
-fn entry(topic: &Stop, minutes: Option<u32>) -> String {
-    let mut lines = String::new();
-    for edge in of(topic.number) {
-        let title = |number: u8| stop(number).map_or_else(String::new, |stop| escape(stop.title));
-        let _ = write!(
-            lines,
-            "<li data-tie=\"{}\"><b>{}</b> {} <b>{}</b>. {}</li>",
-            name(edge.tie),
-            title(edge.from),
-            edge.verb(),
-            title(edge.to),
-            escape(edge.why),
-        );
+fn entry(topic: &Stop, minutes: Option<u32>) -> Markup {
+    let title = |number: u8| stop(number).map_or("", |stop| stop.title);
+    html! {
+        li {
+            details data-of=(topic.number) {
+                summary { (topic.number) " · " (topic.title) }
+                ul {
+                    @for edge in of(topic.number) {
+                        li data-tie=(name(edge.tie)) {
+                            b { (title(edge.from)) } " " (edge.verb()) " " b { (title(edge.to)) }
+                            ". " (edge.why)
+                        }
+                    }
+                }
+                @if let Some(minutes) = minutes {
+                    a href={ "./lessons/" (topic.slug) "/" } { "Open lesson " (topic.number) }
+                    " (" (minutes) " min)"
+                }
+            }
+        }
     }
-    let title = escape(topic.title);
-    let link = if let Some(minutes) = minutes {
-        format!(
-            "<a href=\"./lessons/{}/\">Open lesson {}</a> ({minutes} min)",
-            topic.slug, topic.number
-        )
-    } else {
-        String::new()
-    };
-    format!(
-        "<li><details data-of=\"{0}\"><summary>{0} · {title}</summary><ul>{lines}</ul>{link}</details></li>",
-        topic.number
-    )
 }
 
 #[cfg(test)]

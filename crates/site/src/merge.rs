@@ -134,7 +134,116 @@ pub fn may_be_copied(module: &[u8], bytes_max: usize) -> Result<bool, Error> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use wasm_encoder::ConstExpr;
+    use wasm_encoder::{
+        ConstExpr, CustomSection, Elements, EntityType, Function, MemoryType, RefType, TableType,
+    };
+    use wasmparser::{ElementItems, Operator};
+
+    /// A module as `wasm_split` cuts it, with two functions. The first calls the second, and is in
+    /// the table. A module with `data` also imports the memory.
+    fn part(name: &str, slot: i32, data: &[u8]) -> Vec<u8> {
+        let mut module = Module::new();
+        let mut types = TypeSection::new();
+        types.ty().function([], []);
+        let mut imports = ImportSection::new();
+        let table = TableType {
+            element_type: RefType::FUNCREF,
+            table64: false,
+            minimum: 8,
+            maximum: None,
+            shared: false,
+        };
+        imports.import("core", "table", table);
+        if !data.is_empty() {
+            let memory = MemoryType {
+                minimum: 1,
+                maximum: None,
+                memory64: false,
+                shared: false,
+                page_size_log2: None,
+            };
+            imports.import("core", "memory", EntityType::Memory(memory));
+        }
+        module.section(&types).section(&imports);
+        module.section(FunctionSection::new().function(0).function(0));
+        let place = ConstExpr::i32_const(slot);
+        let in_table = Elements::Functions(vec![0].into());
+        module.section(ElementSection::new().active(None, &place, in_table));
+        let mut caller = Function::new([]);
+        caller.instructions().call(1).end();
+        let mut callee = Function::new([]);
+        callee.instructions().end();
+        module.section(CodeSection::new().function(&caller).function(&callee));
+        module.section(DataSection::new().active(0, &place, data.to_vec()));
+        let mut functions = NameMap::new();
+        functions.append(0, &format!("{name}_caller"));
+        functions.append(1, &format!("{name}_callee"));
+        let mut names = NameSection::new();
+        names.functions(&functions);
+        module.section(&names);
+        module.section(&CustomSection { name: FEATURES.into(), data: vec![0].into() });
+        module.finish()
+    }
+
+    /// A line for each thing in a module that merging must get right.
+    fn listing(module: &[u8]) -> Result<Vec<String>, Error> {
+        let mut lines = Vec::new();
+        for payload in Parser::new(0).parse_all(module) {
+            match payload? {
+                Payload::TypeSection(section) => lines.push(format!("types {}", section.count())),
+                Payload::ImportSection(section) => {
+                    lines.push(format!("imports {}", section.count()));
+                }
+                Payload::ElementSection(section) => {
+                    for element in section {
+                        if let ElementItems::Functions(functions) = element?.items {
+                            for function in functions {
+                                lines.push(format!("table {}", function?));
+                            }
+                        }
+                    }
+                }
+                Payload::CodeSectionEntry(body) => {
+                    if let Operator::Call { function_index } =
+                        body.get_operators_reader()?.read()?
+                    {
+                        lines.push(format!("call {function_index}"));
+                    }
+                }
+                Payload::DataSection(section) => {
+                    for segment in section {
+                        lines.push(format!("data {:?}", segment?.data));
+                    }
+                }
+                Payload::CustomSection(section) => {
+                    let names = names_in(&section, Named::Functions)?;
+                    lines.push(section.name().to_owned());
+                    lines.extend(names.iter().map(|one| format!("{} {}", one.index, one.name)));
+                }
+                _ => {}
+            }
+        }
+        Ok(lines)
+    }
+
+    #[test]
+    fn merged_functions_are_renumbered_in_calls_in_the_table_and_in_their_names() {
+        let parts = [part("a", 1, &[]), part("b", 2, &[7, 8]), part("c", 3, &[])];
+        let merged = merge(&parts.each_ref().map(Vec::as_slice)).unwrap();
+        wasmparser::validate(&merged).map(drop).unwrap();
+        assert_eq!(
+            listing(&merged).unwrap().join(", "),
+            "types 1, imports 2, table 0, table 2, table 4, call 1, call 3, call 5, data [7, 8], \
+             name, 0 a_caller, 1 a_callee, 2 b_caller, 3 b_callee, 4 c_caller, 5 c_callee, \
+             target_features"
+        );
+    }
+
+    #[test]
+    fn a_module_that_breaks_off_is_not_merged() {
+        let whole = part("a", 1, &[7]);
+        assert!(merge(&[&whole, &whole[..whole.len() - 1]]).is_err());
+    }
 
     fn with_data(segment: &str, bytes: usize) -> Vec<u8> {
         let (mut data, mut names, mut map) =

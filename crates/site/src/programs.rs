@@ -12,6 +12,7 @@
 
 use crate::bundle::minify;
 use crate::merge::{may_be_copied, merge};
+use crate::page::Runs;
 use faultline::sim::hash::stable_hash;
 use faultline::topics::topic;
 use rayon::prelude::*;
@@ -79,15 +80,28 @@ pub struct Program {
 }
 
 impl Program {
-    /// The `<body>` tag for a lesson's page, with the attributes that `assets/start.js` and
-    /// `parts.js` read. A part whose name ends in a number belongs to that lesson. Pass `None` for
-    /// the judge's page.
-    pub fn on_body(&self, lesson: Option<u8>) -> String {
+    /// The `data-` attributes of a page's `<body>`, which `assets/start.js` and `parts.js` read.
+    pub fn on_body(&self, runs: Runs) -> Vec<(&str, String)> {
+        let mut data = vec![
+            ("module", self.module.clone()),
+            ("wasm", self.wasm.clone()),
+            ("worker-script", self.worker.clone()),
+        ];
+        data.extend(match runs {
+            Runs::Lesson(number) => self.for_lesson(Some(number)),
+            Runs::Judge => self.for_lesson(None),
+            Runs::Workbench => self.for_workbench(),
+        });
+        data
+    }
+
+    /// The parts for a lesson's page. A part whose name ends in a number belongs to that lesson.
+    /// Pass `None` for the judge's page.
+    fn for_lesson(&self, lesson: Option<u8>) -> Vec<(&str, String)> {
         let has_history = lesson
             .and_then(topic)
             .is_none_or(|topic| topic.algorithms.iter().any(|entry| entry.workload.is_some()));
-        let mut tag = self.start_of_body();
-        tag.extend(lesson.map(|lesson| format!(" data-lesson=\"{lesson}\"")));
+        let mut data = Vec::from_iter(lesson.map(|lesson| ("lesson", lesson.to_string())));
         for (part, files) in &self.parts {
             let name = match part.rsplit_once('_') {
                 Some((name, number)) if lesson.is_some() && number.parse().ok() == lesson => name,
@@ -99,35 +113,27 @@ impl Program {
                 }
                 _ => continue,
             };
-            tag.push_str(&format!(" data-{name}=\"{}\"", files.join(" ")));
+            data.push((name, files.join(" ")));
         }
         let drawers: BTreeSet<&str> = self.drawers(lesson).map(String::as_str).collect();
         if !drawers.is_empty() {
-            tag.push_str(&format!(" data-drawers=\"{}\"", Vec::from_iter(drawers).join(" ")));
+            data.push(("drawers", Vec::from_iter(drawers).join(" ")));
         }
-        tag.push('>');
-        tag
+        data
     }
 
-    /// The `<body>` tag for a page of the workbench, whose only kind of exhibit is the table.
-    pub fn on_workbench(&self) -> String {
-        let mut tag = self.start_of_body();
+    /// The parts for a page of the workbench, whose only kind of exhibit is the table.
+    fn for_workbench(&self) -> Vec<(&str, String)> {
+        let mut data = Vec::new();
         for (part, files) in &self.parts {
             let name = match part.as_str() {
                 "drawer_ledger" => "drawers",
                 name if name == JUDGE || name.contains('_') => continue,
                 name => name,
             };
-            tag.push_str(&format!(" data-{name}=\"{}\"", files.join(" ")));
+            data.push((name, files.join(" ")));
         }
-        tag + ">"
-    }
-
-    fn start_of_body(&self) -> String {
-        let Program { module, wasm, worker, .. } = self;
-        format!(
-            "<body data-module=\"{module}\" data-wasm=\"{wasm}\" data-worker-script=\"{worker}\""
-        )
+        data
     }
 
     /// The files that draw a lesson's exhibits.

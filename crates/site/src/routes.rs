@@ -1,8 +1,7 @@
 //! The home page's short routes: a few lessons for one purpose, in an order that can be read.
 
 use faultline::lessons::path;
-use faultline::lessons::source::markdown::escape;
-use std::fmt::Write as _;
+use maud::{Markup, html};
 
 /// Who a route is for, what it gives them, and the numbers of its lessons.
 const ROUTES: [(&str, &str, &[u8]); 3] = [
@@ -24,33 +23,51 @@ const ROUTES: [(&str, &str, &[u8]); 3] = [
 ];
 
 /// The section of the home page. `minutes` gives those of a lesson's core, if it is on the site.
-pub fn section(minutes: impl Fn(&str) -> Option<u32>) -> String {
-    let mut routes = String::new();
-    for (title, about, numbers) in ROUTES {
-        let (mut stops, mut total) = (String::new(), 0);
-        let found =
-            numbers.iter().filter_map(|number| path::lessons().find(|stop| stop.number == *number));
-        for (stop, minutes) in found.filter_map(|stop| Some((stop, minutes(stop.slug)?))) {
-            total += minutes;
-            let _ = write!(
-                stops,
-                "<li data-lesson=\"{0}\"><a href=\"./lessons/{0}/\">{1}</a><span class=\"topic-note\">{minutes} min</span></li>",
-                stop.slug,
-                escape(stop.title)
-            );
-        }
-        if total > 0 {
-            let _ = write!(
-                routes,
-                "<li><h3>{title}</h3><p>{about}</p><ol>{stops}</ol><p class=\"route-total\">{}</p></li>",
-                duration(total)
-            );
+pub fn section(minutes: impl Fn(&str) -> Option<u32>) -> Markup {
+    html! {
+        section class="path routes" id="routes" {
+            h2 { "Three short routes" }
+            p {
+                "If you have an evening, take one of these. The "
+                a href="./review/" { "review page" } " has every lesson’s conclusions."
+            }
+            ul {
+                @for (title, about, numbers) in ROUTES { (route(title, about, numbers, &minutes)) }
+            }
         }
     }
-    format!(
-        "<section class=\"path routes\" id=\"routes\"><h2>Three short routes</h2><p>If you have an evening, take one of these. \
-         The <a href=\"./review/\">review page</a> has every lesson’s conclusions.</p><ul>{routes}</ul></section>\n"
-    )
+}
+
+/// A route, unless none of its lessons is on the site.
+fn route(
+    title: &str,
+    about: &str,
+    numbers: &[u8],
+    minutes: impl Fn(&str) -> Option<u32>,
+) -> Markup {
+    let stops: Vec<_> = numbers
+        .iter()
+        .filter_map(|number| path::lessons().find(|stop| stop.number == *number))
+        .filter_map(|stop| Some((stop, minutes(stop.slug)?)))
+        .collect();
+    let total: u32 = stops.iter().map(|(_, minutes)| minutes).sum();
+    html! {
+        @if total > 0 {
+            li {
+                h3 { (title) }
+                p { (about) }
+                ol {
+                    @for (stop, minutes) in stops {
+                        li data-lesson=(stop.slug) {
+                            a href={ "./lessons/" (stop.slug) "/" } { (stop.title) }
+                            span class="topic-note" { (minutes) " min" }
+                        }
+                    }
+                }
+                p class="route-total" { (duration(total)) }
+            }
+        }
+    }
 }
 
 /// "1 h 50 min".
@@ -68,7 +85,7 @@ mod tests {
 
     #[test]
     fn each_route_lists_all_of_its_lessons_and_adds_up_their_minutes() {
-        let html = section(|_| Some(19));
+        let html = section(|_| Some(19)).into_string();
         assert_eq!(html.matches("<li data-lesson").count(), 18);
         assert_eq!(html.matches(">1 h 54 min<").count(), 3);
     }

@@ -1,8 +1,8 @@
 //! The files that hold the rules of algorithms, one each: fetched by a page when its reader opens
 //! them, and kept offline with the page's program. Knows no algorithm.
 
+use crate::page::data;
 use crate::programs::{Program, named};
-use crate::template::data;
 use faultline::lessons::source::{Lesson, rules};
 use faultline::topics::topic;
 use std::path::Path;

@@ -2,48 +2,50 @@
 //! page of the sandbox loads the program of the lesson that its algorithms belong to. Knows no
 //! algorithm.
 
-use crate::SITE;
 use crate::icons::rock;
-use crate::lesson::{first_picture, playground};
-use crate::template::Page;
+use crate::lesson::first_picture;
+use crate::page::{self, Page, Runs};
+use crate::widgets::{Opening, playground};
 use faultline::lessons::LessonData;
 use faultline::lessons::path::{self, EPILOGUE, FALLACIES};
 use faultline::lessons::source::Lesson;
-use faultline::lessons::source::markdown::escape;
 use faultline::lessons::views::Views;
 use faultline::sim::capital;
 use faultline::topics::{Entry, topic};
-use std::fmt::Write as _;
+use maud::{Markup, html};
 
 const ABOUT: &str = "Any algorithm from the lessons, on any number of nodes it supports, with any faults, and no lesson around it.";
 
 /// The list of all algorithms.
 pub fn list<'a>(lessons: impl Iterator<Item = &'a Lesson>) -> Page {
-    let mut topics = String::new();
-    for lesson in lessons {
-        let slug = lesson.data.slug.as_str();
-        let (label, read, address) = text(lesson);
-        let entries: String = algorithms(lesson).iter().map(|entry| item(slug, entry)).collect();
-        let part = crate::part_of(slug);
-        let _ = writeln!(
-            topics,
-            "<li class=\"stratum\" data-strat=\"{part}\">{}<div class=\"stratum-head\"><p class=\"label\">{label}</p><h2>{}</h2>\
-             <p><a href=\"{address}\">Read {read}</a></p></div><ul class=\"algorithms\">{entries}</ul></li>",
-            rock(part),
-            escape(&lesson.data.title),
-        );
-    }
-    Page {
-        file: "sandbox/index.html".to_owned(),
-        title: format!("Sandbox · {SITE}"),
-        description: ABOUT.to_owned(),
-        indexed: true,
-        body: format!(
-            "<main class=\"path sandbox-list\" id=\"main\"><h1>Sandbox</h1><p>{ABOUT} Choose one. Its rules, its network and its cluster are \
-             under Settings; any run can be shared as a link.</p><ol class=\"strata\">{topics}</ol></main>"
-        ),
-        data: None,
-        runs: None,
+    let body = html! {
+        main class="path sandbox-list" id="main" {
+            h1 { "Sandbox" }
+            p {
+                (ABOUT) " Choose one. Its rules, its network and its cluster are under Settings; "
+                "any run can be shared as a link."
+            }
+            ol class="strata" { @for lesson in lessons { (stratum(lesson)) } }
+        }
+    };
+    Page::new("sandbox/", "Sandbox", ABOUT, body)
+}
+
+/// The algorithms of one lesson.
+fn stratum(lesson: &Lesson) -> Markup {
+    let slug = &lesson.data.slug;
+    let (label, read, address) = text(lesson);
+    let part = crate::part_of(slug);
+    html! {
+        li class="stratum" data-strat=(part) {
+            (rock(part))
+            div class="stratum-head" {
+                p class="label" { (label) }
+                h2 { (lesson.data.title) }
+                p { a href=(address) { "Read " (read) } }
+            }
+            ul class="algorithms" { @for entry in algorithms(lesson) { (item(slug, entry)) } }
+        }
     }
 }
 
@@ -65,17 +67,19 @@ fn algorithms(lesson: &Lesson) -> &'static [Entry] {
     topic(lesson.data.number).map_or(&[], |topic| topic.algorithms)
 }
 
-fn item(slug: &str, entry: &Entry) -> String {
+fn item(slug: &str, entry: &Entry) -> Markup {
     let (min, _, max) = entry.nodes;
-    let nodes = if min == max { format!("{min} nodes") } else { format!("{min} to {max} nodes") };
-    format!(
-        "<li class=\"algorithm\"><p><a class=\"topic-name\" href=\"./sandbox/{slug}/#a={}\">{}</a> <span class=\"algorithm-nodes\">{nodes}</span></p>\
-         <p class=\"algorithm-about\">{}</p><p class=\"algorithm-source\">{}</p></li>",
-        entry.id,
-        escape(entry.name),
-        escape(entry.summary).replace('\'', "\u{2019}"),
-        escape(entry.source),
-    )
+    html! {
+        li class="algorithm" {
+            p {
+                a class="topic-name" href={ "./sandbox/" (slug) "/#a=" (entry.id) } { (entry.name) }
+                " "
+                span class="algorithm-nodes" { (min) @if min != max { " to " (max) } " nodes" }
+            }
+            p class="algorithm-about" { (entry.summary.replace('\'', "\u{2019}")) }
+            p class="algorithm-source" { (entry.source) }
+        }
+    }
 }
 
 /// The page on which the algorithms of a lesson run by themselves.
@@ -91,23 +95,26 @@ pub fn page(lesson: &Lesson, views: &Views) -> Result<Page, String> {
     };
     let views = views.without_lesson();
     let still = first_picture(&data, &views)?;
-    let data = crate::template::data(&(&data, views))
+    let data = page::data(&(&data, views))
         .ok_or_else(|| format!("{slug}: the sandbox's data cannot be written."))?;
+    let description = format!(
+        "The algorithms of {read} \u{201c}{title}\u{201d} on a cluster of your own making, with no lesson around them."
+    );
+    let body = html! {
+        main class="sandbox" id="main" {
+            header class="sandbox-head" {
+                h1 { (title) }
+                p {
+                    a href="./sandbox/" { "All algorithms" } " "
+                    a href=(address) { (capital(read)) }
+                }
+            }
+            (playground(&still, Opening::Lab))
+        }
+    };
     Ok(Page {
-        file: format!("sandbox/{slug}/index.html"),
-        title: format!("Sandbox: {title} · {SITE}"),
-        description: format!(
-            "The algorithms of {read} \u{201c}{title}\u{201d} on a cluster of your own making, with no lesson around them."
-        ),
-        indexed: true,
-        body: format!(
-            "<main class=\"sandbox\" id=\"main\"><header class=\"sandbox-head\"><h1>{}</h1><p><a href=\"./sandbox/\">All algorithms</a> \
-             <a href=\"{address}\">{}</a></p></header>\n{}</main>",
-            escape(title),
-            capital(read),
-            playground(&still, " data-lab"),
-        ),
         data: Some(data),
-        runs: Some(*number),
+        runs: Some(Runs::Lesson(*number)),
+        ..Page::new(&format!("sandbox/{slug}/"), &format!("Sandbox: {title}"), &description, body)
     })
 }

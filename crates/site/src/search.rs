@@ -8,6 +8,7 @@ use crate::lesson::address;
 use crate::programs::named;
 use faultline::lessons::source::{Block, Lesson};
 use faultline::workbench::{TASKS, link};
+use maud::html;
 use serde::Serialize;
 use std::path::Path;
 
@@ -89,7 +90,8 @@ fn records(lesson: &Lesson) -> Vec<Record<'_>> {
                 let caption = html
                     .split_once("</b>")
                     .and_then(|(_, rest)| rest.split_once("<a class=\"picture-run\""));
-                prose.extend(["<p>", caption.map_or("", |(caption, _)| caption), "</p>"]);
+                let caption = html::rendered(caption.map_or("", |(caption, _)| caption));
+                prose.push_str(&html! { p { (caption) } }.into_string());
             }
             Block::Prose(html)
             | Block::Simplification(html)

@@ -1,13 +1,20 @@
-//! The template of every page, and what a page puts into it. Knows no lesson.
+//! The template of every page, `index.html`, and how a page fills it. Knows no lesson.
 
+use crate::SITE;
+use crate::html::{self, ANY};
+use crate::page::{Page, Runs};
 use crate::programs::{Program, named};
-use faultline::lessons::packed::pack;
-use faultline::lessons::source::markdown::escape;
-use serde::Serialize;
+use maud::{Markup, html};
 use std::path::Path;
 
-/// The tokens of the template, each of which stands in it once.
-const TOKENS: [&str; 5] = ["title", "meta", "csp", "body", "data"];
+const TITLE: &str = "<!--{title}-->";
+const META: &str = "<!--{meta}-->";
+const CSP: &str = "<!--{csp}-->";
+const BODY: &str = "<!--{body}-->";
+const DATA: &str = "<!--{data}-->";
+const BODY_TAG: &str = "<body>";
+/// What a page replaces. Each stands in the template once.
+const TOKENS: [&str; 6] = [TITLE, META, CSP, BODY, DATA, BODY_TAG];
 /// What a page may load and run: itself and WebAssembly. No inline script, no inline style.
 const POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; font-src 'self'; img-src 'self' data:; \
                       connect-src 'self'; worker-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'";
@@ -17,45 +24,10 @@ const PREVIEW: &str = "icons/preview.png";
 /// The page that shows what this browser remembers of the lessons.
 const HOME: &str = "index.html";
 
-/// A page to be written. Addresses in it are relative to the site's root and begin with `./`.
-pub struct Page {
-    /// Its file, relative to the site's root.
-    pub file: String,
-    /// Text of its title.
-    pub title: String,
-    /// One sentence on it.
-    pub description: String,
-    /// Whether search engines should know of it.
-    pub indexed: bool,
-    /// HTML between header and footer.
-    pub body: String,
-    /// JSON for the page's program.
-    pub data: Option<String>,
-    /// The lesson whose algorithms it runs, if it runs any.
-    pub runs: Option<u8>,
-}
-
-impl Page {
-    /// Its address, relative to the site's root.
-    pub fn address(&self) -> &str {
-        self.file.strip_suffix("index.html").unwrap_or(&self.file)
-    }
-
-    /// What leads from its folder to the site's root. A page that hosts show at any address needs
-    /// the site's own, if it is known.
-    fn to_root(&self, site: Option<&str>) -> String {
-        match (self.file.matches('/').count(), site) {
-            (_, Some(site)) if !self.indexed => site.to_owned(),
-            (0, _) => "./".to_owned(),
-            (depth, _) => "../".repeat(depth),
-        }
-    }
-}
-
 /// `index.html` as Trunk left it, without Trunk's own loader: `assets/start.js` decides when the
 /// program starts.
 pub struct Template<'a> {
-    text: String,
+    frame: Markup,
     site: Option<&'a str>,
     /// Module and WebAssembly of the program that Trunk built, for the home page.
     small: [String; 2],
@@ -67,107 +39,97 @@ impl<'a> Template<'a> {
     /// Checks that every token is there, once. `site` is the address at which the site will be
     /// served, if that is known.
     pub fn new(text: &str, site: Option<&'a str>, program: Program) -> Result<Self, String> {
+        let (frame, small) = without_loader(&without_comments(text))?;
         for token in TOKENS {
-            let count = text.matches(&mark(token)).count();
+            let count = frame.0.matches(token).count();
             if count != 1 {
                 return Err(format!(
-                    "index.html has the token {} {count} times; expected it once.",
-                    mark(token)
+                    "index.html has the token {token} {count} times; expected it once."
                 ));
             }
         }
-        let (text, small) = without_loader(text)?;
-        Ok(Template { text, site, small, program })
+        Ok(Template { frame, site, small, program })
     }
 
     /// The whole page. Its data becomes a file in `folder`.
     pub fn fill(&self, page: &Page, folder: &Path) -> Result<String, String> {
         let root = page.to_root(self.site);
-        let rooted = |text: &str| {
-            text.replace("\"./", &format!("\"{root}")).replace("'./", &format!("'{root}"))
-        };
-        let has_program = page.runs.is_some() || page.file == crate::judge_page::FILE;
-        let body = match has_program {
-            true => self.program.on_body(page.runs),
-            false if page.file.starts_with(crate::workbench::FOLDER) => self.program.on_workbench(),
-            false => "<body>".to_owned(),
-        };
-        let marks = format!("<body data-marks=\"{}\"", self.small.join(" "));
-        let body = if page.file == HOME { body.replacen("<body", &marks, 1) } else { body };
-        let body = body.replace(" ./", &format!(" {root}"));
-        // assets/start.js finds the program there, and decides when it starts.
-        let frame = rooted(&without_comments(&self.text).replacen("<body>", &body, 1));
-        let policy = format!("<meta http-equiv=\"Content-Security-Policy\" content=\"{POLICY}\">");
-        let filled = frame
-            .replace(&mark("csp"), &policy)
-            .replace(&mark("title"), &escape(&page.title))
-            .replace(&mark("meta"), &self.meta(page))
-            .replace(&mark("data"), &rooted(&data_block(page, folder)?))
-            .replace(&mark("body"), &page.body.replace("href=\"./", &format!("href=\"{root}")));
-        Ok(filled)
+        let data = page.data.as_ref().map(|json| named("data", ".json", json.as_bytes(), folder));
+        let data = data.transpose()?;
+        let body_tag = self.body_tag(page, &root)?;
+        let frame = html::replace_starts(&self.frame, &[(ANY, "./", &root)]);
+        let filled = html::replace_tags(&frame, |tag| match tag {
+            CSP => Some(html! { meta http-equiv="Content-Security-Policy" content=(POLICY); }),
+            TITLE => Some(html! { (page.title) }),
+            META => Some(self.meta(page)),
+            BODY_TAG => Some(body_tag.clone()),
+            BODY => Some(html::replace_starts(&page.body, &[("href", "./", &root)])),
+            // `assets/start.js` fills this block from its file.
+            DATA => Some(html! {
+                @if let Some(file) = &data {
+                    script type="application/json" id="page-data" data-file=(rooted(file, &root)) {}
+                }
+            }),
+            _ => None,
+        });
+        Ok(filled.into_string())
     }
 
-    fn meta(&self, page: &Page) -> String {
-        let (title, description) = (escape(&page.title), escape(&page.description));
-        let mut meta = format!(
-            "<meta name=\"description\" content=\"{description}\">\n  <meta property=\"og:title\" content=\"{title}\">\n  \
-             <meta property=\"og:description\" content=\"{description}\">\n  <meta property=\"og:type\" content=\"{}\">\n  \
-             <meta property=\"og:site_name\" content=\"{}\">\n  <meta name=\"twitter:card\" content=\"summary_large_image\">",
-            if page.runs.is_some() { "article" } else { "website" },
-            crate::SITE,
-        );
-        match (page.indexed, self.site) {
-            (false, _) => meta.push_str("\n  <meta name=\"robots\" content=\"noindex\">"),
-            // Both must be whole addresses, so they are left out where the site's is not known.
-            (true, Some(site)) => {
-                let address = escape(&format!("{site}{}", page.address()));
-                meta.push_str(&format!(
-                    "\n  <link rel=\"canonical\" href=\"{address}\">\n  <meta property=\"og:url\" content=\"{address}\">\n  \
-                     <meta property=\"og:image\" content=\"{}{PREVIEW}\">",
-                    escape(site)
-                ));
+    /// The tag that opens the body. `assets/start.js` finds the page's programs there.
+    fn body_tag(&self, page: &Page, root: &str) -> Result<Markup, String> {
+        let marks = (page.file == HOME).then(|| ("marks", self.small.join(" ")));
+        let program = page.runs.map(|runs| self.program.on_body(runs)).unwrap_or_default();
+        let data = marks.into_iter().chain(program);
+        let data: Vec<_> = data.map(|(name, files)| (name, rooted(&files, root))).collect();
+        html::with_data(&html! { body; }, &data)
+    }
+
+    fn meta(&self, page: &Page) -> Markup {
+        let kind = if matches!(page.runs, Some(Runs::Lesson(_))) { "article" } else { "website" };
+        html! {
+            meta name="description" content=(page.description);
+            meta property="og:title" content=(page.title);
+            meta property="og:description" content=(page.description);
+            meta property="og:type" content=(kind);
+            meta property="og:site_name" content=(SITE);
+            meta name="twitter:card" content="summary_large_image";
+            @if !page.indexed {
+                meta name="robots" content="noindex";
+            } @else if let Some(site) = self.site {
+                // These must be whole addresses, so they are left out where the site's is not known.
+                link rel="canonical" href={ (site) (page.address()) };
+                meta property="og:url" content={ (site) (page.address()) };
+                meta property="og:image" content={ (site) (PREVIEW) };
             }
-            (true, None) => {}
         }
-        meta
     }
 }
 
-fn mark(token: &str) -> String {
-    format!("<!--{{{token}}}-->")
+/// Addresses with spaces between them, for a page from which `root` leads to the site's root.
+fn rooted(addresses: &str, root: &str) -> String {
+    let one = |address: &str| match address.strip_prefix("./") {
+        Some(path) => format!("{root}{path}"),
+        None => address.to_owned(),
+    };
+    addresses.split(' ').map(one).collect::<Vec<_>>().join(" ")
 }
 
 /// Comments in the template are for its authors and are left out of the page.
 fn without_comments(text: &str) -> String {
     let mut kept = String::new();
     let mut rest = text;
-    while let Some((before, after)) = rest.split_once("<!--") {
-        let (comment, after) = after.split_once("-->").unwrap_or((after, ""));
+    while let Some(start) = rest.find("<!--") {
+        let (before, comment) = rest.split_at(start);
         kept.push_str(before);
-        if TOKENS.iter().any(|token| mark(token) == format!("<!--{comment}-->")) {
-            kept.push_str(&format!("<!--{comment}-->"));
-        }
-        rest = after;
+        kept.extend(TOKENS.into_iter().find(|token| comment.starts_with(token)));
+        rest = comment.split_once("-->").map_or("", |(_, after)| after);
     }
-    kept.push_str(rest);
-    kept
-}
-
-/// What a page gives its program, as JSON.
-pub fn data<T: Serialize>(value: &T) -> Option<String> {
-    serde_json::to_string(&pack(value)?).ok()
-}
-
-/// Writes the page's data into `folder`. Returns the empty block that `assets/start.js` fills with it.
-fn data_block(page: &Page, folder: &Path) -> Result<String, String> {
-    let Some(json) = &page.data else { return Ok(String::new()) };
-    let file = named("data", ".json", json.as_bytes(), folder)?;
-    Ok(format!("<script type=\"application/json\" id=\"page-data\" data-file=\"{file}\"></script>"))
+    kept + rest
 }
 
 /// Takes out Trunk's loader and its preloads, which would fetch the program before the text is
 /// there; returns the program's files.
-fn without_loader(text: &str) -> Result<(String, [String; 2]), String> {
+fn without_loader(text: &str) -> Result<(Markup, [String; 2]), String> {
     let missing = |what: &str| format!("index.html, as Trunk left it, has no {what}.");
     let (before, after) = text
         .split_once("<script type=\"module\">")
@@ -179,19 +141,12 @@ fn without_loader(text: &str) -> Result<(String, [String; 2]), String> {
     };
     let module = quoted(".js").ok_or_else(|| missing("name of the program's module"))?;
     let wasm = quoted(".wasm").ok_or_else(|| missing("name of the program's WebAssembly"))?;
-    let mut kept = String::new();
-    let mut rest = format!("{before}{after}");
-    while let Some((ahead, tag)) = rest.split_once("<link ") {
-        let (tag, behind) = tag.split_once('>').ok_or_else(|| missing("end of a link"))?;
-        kept.push_str(ahead);
-        if !tag.contains(module) && !tag.contains(wasm) {
-            kept.push_str(&format!("<link {tag}>"));
-        }
-        rest = behind.to_owned();
-    }
-    kept.push_str(&rest);
-    if !kept.contains("<body>") {
-        return Err(missing("plain <body>"));
-    }
+    let kept = html::replace_tags(&html::rendered(&[before, after].concat()), |tag| {
+        let is_preload = html::name(tag) == "link" && (tag.contains(module) || tag.contains(wasm));
+        is_preload.then(Markup::default)
+    });
     Ok((kept, [module.to_owned(), wasm.to_owned()]))
 }
+
+#[cfg(test)]
+mod tests;

@@ -1,22 +1,23 @@
 //! The workbench's pages: for each task its brief, its starter, and the places that the program takes.
 
-use crate::SITE;
 use crate::bundle::minify;
-use crate::lesson::playground;
+use crate::html::rendered;
+use crate::page::{Page, Runs};
 use crate::programs::named;
-use crate::template::Page;
+use crate::widgets::{Opening, lesson_links, onward, playground};
 use faultline::lessons::path;
 use faultline::lessons::source::Lesson;
-use faultline::lessons::source::markdown::escape;
 use faultline::ui::prerender;
 use faultline::ui::workbench::staging::Staged;
 use faultline::workbench::{API, Script, TASKS, Task, builtin_names, limits, link};
-use pulldown_cmark::{Options, Parser, html};
+use maud::{Markup, html};
+use pulldown_cmark::html::push_html;
+use pulldown_cmark::{Options, Parser};
 use std::collections::BTreeMap;
 use std::path::Path;
 
 /// The folder of its pages.
-pub const FOLDER: &str = "workbench/";
+const FOLDER: &str = "workbench/";
 const HINTS: &str = "## Hints\n";
 
 /// The files that only the workbench loads, relative to the site's root.
@@ -48,34 +49,27 @@ pub fn pages(
         .map(|task| page(task, repo, assets, lessons))
         .collect::<Result<Vec<_>, _>>()?;
     let first = page(&TASKS[0], repo, assets, lessons)?;
-    pages.push(Page {
-        file: format!("{FOLDER}index.html"),
-        title: format!("Workbench · {SITE}"),
-        ..first
-    });
+    let own = Page::new(FOLDER, "Workbench", &first.description, first.body);
+    pages.push(Page { runs: first.runs, ..own });
     Ok(pages)
 }
 
 /// Links to the tasks that a lesson prepares for.
-pub fn build_it(lesson: u8) -> String {
-    let tasks = TASKS.iter().filter(|task| task.lessons.contains(&lesson));
-    let items: String = tasks
-        .map(|task| {
-            format!("<li><a href=\"./{}\">{}</a></li>", link::page(task), escape(task.title))
-        })
-        .collect();
-    match items.is_empty() {
-        true => items,
-        false => format!(
-            "<div class=\"onward\"><p class=\"label\">Now build it</p><ul>{items}</ul></div>\n"
-        ),
+pub fn build_it(lesson: u8) -> Markup {
+    let tasks: Vec<&Task> = TASKS.iter().filter(|task| task.lessons.contains(&lesson)).collect();
+    if tasks.is_empty() {
+        return Markup::default();
     }
+    let items = html! {
+        @for task in tasks { li { a href={ "./" (link::page(task)) } { (task.title) } } }
+    };
+    onward("Now build it", items)
 }
 
-fn markdown(text: &str) -> String {
-    let mut rendered = String::new();
-    html::push_html(&mut rendered, Parser::new_ext(text, Options::ENABLE_SMART_PUNCTUATION));
-    rendered
+fn markdown(text: &str) -> Markup {
+    let mut html = String::new();
+    push_html(&mut html, Parser::new_ext(text, Options::ENABLE_SMART_PUNCTUATION));
+    rendered(&html)
 }
 
 fn page(
@@ -93,36 +87,30 @@ fn page(
     let (lesson, views) = staged.lesson();
     let still = prerender::of(lesson, views, staged.topic)
         .ok_or_else(|| format!("The first picture of the task {id} cannot be drawn."))?;
-    let body = format!(
-        "<link rel=\"stylesheet\" href=\"{}\"><main class=\"lesson workbench\" id=\"main\">\n<article class=\"prose\">{}{}{}\
-         <div class=\"bench-desk\"><code-editor><pre tabindex=\"0\">{}\n</pre></code-editor>\
-         <div class=\"bench\" id=\"bench\" data-task=\"{id}\"><div class=\"bench-step\"></div>\
-         <div class=\"bench-acts\"><button class=\"btn btn-main\" type=\"button\" aria-disabled=\"true\">Check</button></div></div></div>\
-         <noscript><p>The editor needs scripts and WebAssembly.</p></noscript>{}{}</article>\n{}</main>",
-        assets.styles,
-        head(task),
-        markdown(brief),
-        terms(task, &staged.script),
-        escape(task.starter),
-        help(task, hints),
-        taught_in(task, lessons),
-        playground(&still, ""),
+    let body = html! {
+        link rel="stylesheet" href=(assets.styles);
+        main class="lesson workbench" id="main" {
+            article class="prose" {
+                (head(task))
+                (markdown(brief))
+                (terms(task, &staged.script))
+                (desk(task))
+                (help(task, hints))
+                (taught_in(task, lessons))
+            }
+            (playground(&still, Opening::Plain))
+        }
+    };
+    let title = format!("Workbench: {}", task.title);
+    let description = format!(
+        "{}: write it in Python, watch it run on a simulated cluster, and get a run that breaks it.",
+        task.title
     );
-    Ok(Page {
-        file: format!("{}index.html", link::page(task)),
-        title: format!("Workbench: {} · {SITE}", task.title),
-        description: format!(
-            "{}: write it in Python, watch it run on a simulated cluster, and get a run that breaks it.",
-            task.title
-        ),
-        indexed: true,
-        body,
-        data: None,
-        runs: None,
-    })
+    let page = Page::new(&link::page(task), &title, &description, body);
+    Ok(Page { runs: Some(Runs::Workbench), ..page })
 }
 
-fn head(task: &Task) -> String {
+fn head(task: &Task) -> Markup {
     let number = |one: &Task| {
         TASKS
             .iter()
@@ -130,35 +118,61 @@ fn head(task: &Task) -> String {
             .filter(|_| !one.solution.is_empty())
             .map(|place| place + 1)
     };
-    let item = |one: &Task| {
-        format!(
-            "<li><a href=\"./{}\" data-task=\"{}\"{}><span class=\"num\">{}</span> {} <span class=\"task-passed\" hidden>passed</span></a></li>",
-            link::page(one),
-            one.id,
-            if one.id == task.id { " aria-current=\"page\"" } else { "" },
-            number(one).map_or_else(String::new, |number| number.to_string()),
-            escape(one.title),
-        )
-    };
-    let place = number(task).map_or_else(String::new, |number| {
-        format!("<small>Task {number} of {}</small> ", TASKS.len() - 1)
-    });
-    format!(
-        "<header class=\"bench-head\"><h1>{place}{}</h1><button class=\"btn\" type=\"button\" popovertarget=\"tasks\">All tasks</button>\
-         <nav class=\"bench-tasks\" id=\"tasks\" popover aria-label=\"Tasks\"><ol>{}</ol></nav></header>",
-        escape(task.title),
-        TASKS.iter().map(item).collect::<String>(),
-    )
+    html! {
+        header class="bench-head" {
+            h1 {
+                @if let Some(number) = number(task) {
+                    small { "Task " (number) " of " (TASKS.len() - 1) } " "
+                }
+                (task.title)
+            }
+            button class="btn" type="button" popovertarget="tasks" { "All tasks" }
+            nav class="bench-tasks" id="tasks" popover aria-label="Tasks" {
+                ol { @for one in TASKS.iter() { (item(one, number(one), one.id == task.id)) } }
+            }
+        }
+    }
+}
+
+/// A task in the list of all.
+fn item(task: &Task, number: Option<usize>, is_current: bool) -> Markup {
+    html! {
+        li {
+            a href={ "./" (link::page(task)) } data-task=(task.id)
+                aria-current=[is_current.then_some("page")]
+            {
+                span class="num" { @if let Some(number) = number { (number) } }
+                " " (task.title) " "
+                span class="task-passed" hidden { "passed" }
+            }
+        }
+    }
+}
+
+/// The places that the editor and the program take.
+fn desk(task: &Task) -> Markup {
+    html! {
+        div class="bench-desk" {
+            code-editor { pre tabindex="0" { (task.starter) "\n" } }
+            div class="bench" id="bench" data-task=(task.id) {
+                div class="bench-step" {}
+                div class="bench-acts" {
+                    button class="btn btn-main" type="button" aria-disabled="true" { "Check" }
+                }
+            }
+        }
+        noscript { p { "The editor needs scripts and WebAssembly." } }
+    }
 }
 
 /// What clients ask and what is promised, from the task's own declaration.
-fn terms(task: &Task, script: &Script) -> String {
+fn terms(task: &Task, script: &Script) -> Markup {
     if task.solution.is_empty() {
-        return String::new();
+        return Markup::default();
     }
-    let requests = task.requests().map(|(signature, help)| {
-        format!("<p><code>{}</code> {}</p>", escape(&signature), escape(help))
-    });
+    let requests = html! {
+        @for (signature, help) in task.requests() { p { code { (signature) } " " (help) } }
+    };
     let algorithm = script.algorithm();
     let mut invariants = algorithm.invariants();
     // That a script has no error goes without saying.
@@ -168,49 +182,49 @@ fn terms(task: &Task, script: &Script) -> String {
         .iter()
         .skip(usize::from(task.answers_at_once()))
         .map(|one| one.sentence);
-    let sentences = |all: Vec<&str>| escape(&all.join(" "));
+    let sentences = |all: Vec<&str>| html! { (all.join(" ")) };
     let rows = [
-        ("Requests", requests.collect()),
+        ("Requests", requests),
         ("Always", sentences(invariants.iter().map(|one| one.sentence).collect())),
         ("Eventually", sentences(progress.collect())),
     ];
-    let rows: String = rows
-        .iter()
-        .filter(|(_, html)| !html.is_empty())
-        .map(|(label, html)| format!("<dt class=\"label\">{label}</dt><dd>{html}</dd>"))
-        .collect();
-    format!("<dl class=\"bench-terms\">{rows}</dl>")
+    html! {
+        dl class="bench-terms" {
+            @for (label, says) in rows.iter().filter(|(_, says)| !says.0.is_empty()) {
+                dt class="label" { (label) }
+                dd { (says) }
+            }
+        }
+    }
 }
 
-fn fold(title: &str, body: &str) -> String {
-    format!(
-        "<details class=\"fold\"><summary><h2>{title}</h2></summary><div class=\"fold-body\">{body}</div></details>\n"
-    )
+fn fold(title: &str, body: Markup) -> Markup {
+    html! {
+        details class="fold" { summary { h2 { (title) } } div class="fold-body" { (body) } }
+    }
 }
 
 /// The hints, the API, the language, and the solution.
-fn help(task: &Task, hints: &str) -> String {
-    let hints = hints.lines().filter_map(|line| line.strip_prefix("- ")).zip(1..);
-    let hints: String = hints
-        .map(|(hint, number)| {
-            format!(
-                "<details class=\"hint\"><summary>Hint {number}</summary>{}</details>",
-                markdown(hint)
-            )
-        })
-        .collect();
-    let solution = format!(
-        "<pre>{}</pre><p><button class=\"btn\" id=\"use-solution\" type=\"button\">Put it in the editor</button></p>",
-        escape(task.solution)
-    );
-    let own = |html: String| if task.solution.is_empty() { String::new() } else { html };
-    own(fold("Hints", &hints))
-        + &fold("What a script can do", &api())
-        + &fold("Which Python is this?", &language())
-        + &own(fold("A solution", &solution))
+fn help(task: &Task, hints: &str) -> Markup {
+    let hints = html! {
+        @for (index, hint) in hints.lines().filter_map(|line| line.strip_prefix("- ")).enumerate() {
+            details class="hint" { summary { "Hint " (index + 1) } (markdown(hint)) }
+        }
+    };
+    let solution = html! {
+        pre { (task.solution) }
+        p { button class="btn" id="use-solution" type="button" { "Put it in the editor" } }
+    };
+    let has_solution = !task.solution.is_empty();
+    html! {
+        @if has_solution { (fold("Hints", hints)) }
+        (fold("What a script can do", api()))
+        (fold("Which Python is this?", language()))
+        @if has_solution { (fold("A solution", solution)) }
+    }
 }
 
-fn api() -> String {
+fn api() -> Markup {
     let handlers = [
         ("def on_first_start(node):", "Runs once, when the node is new."),
         ("def on_start(node):", "Runs at the start, and again after each crash."),
@@ -232,15 +246,12 @@ fn api() -> String {
         ("print(…)", "Shows under the editor when that step is played."),
     ];
     let all = handlers.into_iter().chain(API.iter().map(|one| (one.usage, one.help)));
-    let entries: String = all
-        .map(|(usage, help)| {
-            format!("<dt><code>{}</code></dt><dd>{}</dd>", escape(usage), escape(help))
-        })
-        .collect();
-    format!("<dl>{entries}</dl>")
+    html! {
+        dl { @for (usage, help) in all { dt { code { (usage) } } dd { (help) } } }
+    }
 }
 
-fn language() -> String {
+fn language() -> Markup {
     let builtins: Vec<String> = builtin_names().map(|name| format!("`{name}`")).collect();
     markdown(&format!(
         "A subset: functions, the usual statements, comprehensions, f-strings, integers, strings, tuples, lists, dicts, and sets. \
@@ -255,14 +266,10 @@ fn language() -> String {
     ))
 }
 
-fn taught_in(task: &Task, lessons: &BTreeMap<String, Lesson>) -> String {
+fn taught_in(task: &Task, lessons: &BTreeMap<String, Lesson>) -> Markup {
     let slugs: Vec<&str> = path::lessons()
         .filter(|stop| task.lessons.contains(&stop.number))
         .map(|stop| stop.slug)
         .collect();
-    if slugs.is_empty() {
-        String::new()
-    } else {
-        crate::lesson::lesson_links("Taught in", &slugs, lessons)
-    }
+    if slugs.is_empty() { Markup::default() } else { lesson_links("Taught in", &slugs, lessons) }
 }
