@@ -1,13 +1,16 @@
 //! The same scenario makes the same run: now, later, on every machine. The browser checks the same
 //! table in `tests/web.rs`.
 //!
-//! A line of the table changes when the engine, the draws or an algorithm do. If that was meant:
-//! `FAULTLINE_GOLDEN=write cargo test --test determinism`, and raise `sim::ENGINE_VERSION`, or
-//! the topic's `revision` if only its runs changed.
+//! A line of the table changes when the engine, the draws, an algorithm, or its observers do. If that
+//! was meant: `FAULTLINE_GOLDEN=write cargo test --test determinism`.
 
 #![cfg(test)]
 #![cfg(not(target_arch = "wasm32"))]
 
+#[path = "runs/events.rs"]
+mod events;
+#[path = "kit/parallel.rs"]
+mod parallel;
 mod runs;
 
 use faultline::check::schedule::{self, Shape};
@@ -16,33 +19,37 @@ use faultline::sim::{
     Messages, Never, Node, NodeId, NodeView, Observe, ParamSpec, Params, Protocol, Role, Setup,
     Timeline, TimerInfo, Timers, Tone, Trace,
 };
-use std::fmt::Write as _;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 const HEADER: &str = "# algorithm, seed, steps, fingerprint: runs with random faults. tests/determinism.rs says how to rewrite them.\n";
 
+/// Rewrites a golden table if that is asked for, and says whether it did. Blank lines keep the
+/// algorithms apart, so that Git merges changes to neighbors.
+fn rewrite(file: &str, header: &str, algorithms: &[Vec<String>]) -> bool {
+    let is_asked = std::env::var("FAULTLINE_GOLDEN").is_ok_and(|what| what == "write");
+    if is_asked {
+        let blocks: Vec<String> = algorithms.iter().map(|lines| lines.join("\n")).collect();
+        let path = format!("{}/tests/golden/{file}", env!("CARGO_MANIFEST_DIR"));
+        std::fs::write(path, format!("{header}{}\n", blocks.join("\n\n"))).expect("it is writable");
+    }
+    is_asked
+}
+
 #[test]
 fn runs_with_random_faults_end_at_the_fingerprints_written_down() {
-    let mut table = HEADER.to_owned();
-    for entry in runs::algorithms() {
-        for seed in 0..runs::SEEDS {
-            writeln!(table, "{}", runs::line(entry, seed)).expect("it is memory");
-        }
-    }
-    if std::env::var("FAULTLINE_GOLDEN").is_ok_and(|what| what == "write") {
-        std::fs::write(
-            concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/fingerprints.txt"),
-            &table,
-        )
-        .expect("it can be written");
+    let algorithms: Vec<_> = runs::algorithms().collect();
+    let table: Vec<Vec<String>> = parallel::all(&algorithms, |entry| {
+        (0..runs::SEEDS).map(|seed| runs::line(entry, seed)).collect()
+    });
+    if rewrite("fingerprints.txt", HEADER, &table) {
         return;
     }
-    for (now, then) in table.lines().zip(runs::GOLDEN.lines()) {
+    for (now, then) in table.iter().flatten().zip(runs::golden()) {
         assert_eq!(now, then, "a run goes another way than it did");
     }
     assert_eq!(
-        table.lines().count(),
-        runs::GOLDEN.lines().count(),
+        table.iter().flatten().count(),
+        runs::golden().count(),
         "there are other algorithms than when the table was written"
     );
 }
@@ -50,7 +57,7 @@ fn runs_with_random_faults_end_at_the_fingerprints_written_down() {
 #[test]
 fn runs_of_different_seeds_and_algorithms_end_at_different_fingerprints() {
     let mut fingerprints: Vec<&str> =
-        runs::GOLDEN.lines().skip(1).filter_map(|line| line.rsplit(' ').next()).collect();
+        runs::golden().filter_map(|line| line.rsplit(' ').next()).collect();
     let count = fingerprints.len();
     fingerprints.sort_unstable();
     fingerprints.dedup();
@@ -183,4 +190,5 @@ fn an_algorithm_that_looks_outside_of_its_world_is_caught() {
     let (first, second) = (run(), run());
     assert_eq!(first.world().steps(), second.world().steps(), "only what messages say differs");
     assert_ne!(first.fingerprint(), second.fingerprint());
+    assert_eq!(first.events_fingerprint(), second.events_fingerprint(), "no event differs");
 }

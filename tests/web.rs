@@ -34,7 +34,7 @@ wasm_bindgen_test_configure!(run_in_browser);
 fn runs_with_random_faults_end_as_they_do_natively() {
     let lines = runs::algorithms()
         .flat_map(|entry| (0..runs::SEEDS).map(move |seed| runs::line(entry, seed)));
-    let golden: Vec<&str> = runs::GOLDEN.lines().skip(1).collect();
+    let golden: Vec<&str> = runs::golden().collect();
     let mut count = 0;
     for (here, there) in lines.zip(&golden) {
         assert_eq!(here, *there);
@@ -147,7 +147,7 @@ fn shared() -> Scenario {
     scenario.journal.push(Entry { at: Position { time_us: 1_000_000, after: 0 }, what: crash });
     let mut timeline = scenario.timeline().expect("it is valid");
     timeline.play_to(2_000_000, u32::MAX).expect("it plays");
-    scenario.capture(&timeline)
+    scenario.share(&timeline)
 }
 
 fn lesson() -> LessonData {

@@ -45,15 +45,18 @@ lessonTest('broken links that come one after another leave the run on the page a
   assert.equal(await notice(page).count(), 0);
 });
 
-lessonTest('a link whose run goes differently says so, and shows the run', async (page) => {
-  await follow(page, `#s=${linkText({ atUs: 300_000, fingerprint: [1, 12345] })}`);
-  await eventually('a verdict', async () => /does not end as it did when it was shared|recorded with an older version/.test(await said(page)));
+lessonTest('a link whose events differ says so, and shows the run', async (page) => {
+  const { body } = unseal(linkText({ atUs: 300_000, fingerprint: [0, 12345] }));
+  // Format 5: no repeats, and no extras.
+  await follow(page, `#s=${seal([...body, 0, 0], 5)}`);
+  await eventually('a verdict', async () => /^This run does not end as it did when it was shared/.test(await said(page)));
   assert.ok((await stepCount(page)) > 0);
 });
 
-lessonTest('a link of another version says so', async (page) => {
+lessonTest('a link of format 1 has no notice for a state that is merely stored differently', async (page) => {
   await follow(page, `#s=${linkText({ atUs: 300_000, fingerprint: [60_000, 12345] })}`);
-  await eventually('a verdict', async () => /^This run was recorded with an older version of the site, and it goes differently now\./.test(await said(page)));
+  await eventually('its moment', async () => (await now(page)) === 300_000);
+  assert.equal(await notice(page).count(), 0);
 });
 
 readerTest('a page that is opened at a broken link says so, and works', async (page) => {

@@ -86,7 +86,7 @@ fn every_scenario_opens_where_its_link_says() {
             );
             let timeline = opened(&scenario);
             let (_, fingerprint) = scenario.moment.fingerprint.unwrap();
-            assert_eq!(timeline.clock().fingerprint(), fingerprint, "{}", data.id);
+            assert_eq!(timeline.clock().events_fingerprint(), fingerprint, "{}", data.id);
         }
     }
 }

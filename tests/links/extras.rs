@@ -1,13 +1,14 @@
 //! What a link of version 2 says beside its run: read back as it was written, refused with a
 //! sentence where it makes no sense, and forever.
 
-use super::{at_moment, body, config, scenario, sealed, sound, usual};
+use super::{body, config, scenario, sealed, sound, usual};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use faultline::check::schedule::{Shape, random_schedule};
 use faultline::scenario::Scenario;
 use faultline::scenario::challenge::{
-    ALL_TOOLS, Challenge, Extras, NOTE_CHARS_MAX, STEPS_MAX, TITLE_CHARS_MAX, beginning, plain,
+    ALL_TOOLS, Challenge, Extras, NOTE_CHARS_MAX, STEPS_MAX, TITLE_CHARS_MAX, plain,
+    shared_beginning,
 };
 use faultline::scenario::deed::DEEDS;
 use faultline::scenario::goal::Goal;
@@ -15,7 +16,6 @@ use faultline::scenario::link::{self, LinkError};
 use faultline::sim::limits;
 use faultline::topics::TOPICS;
 use proptest::prelude::*;
-use std::fmt::Write as _;
 
 /// Everything that a goal may wait for in the runs of a scenario's algorithm.
 fn conditions(scenario: &Scenario) -> Vec<String> {
@@ -71,16 +71,17 @@ proptest! {
     fn whatever_is_said_beside_a_run_is_read_back_as_it_was_written((scenario, extras) in with_extras()) {
         let text = link::encode_with(&scenario, &extras).expect("it is valid");
         prop_assert_eq!(link::decode(&text, TOPICS), Ok(scenario.clone()));
-        let plain = if extras.is_empty() { Ok(scenario.clone()) } else { Err(LinkError::Newer(2)) };
+        let version = if scenario.moment.is_of_events() { 5 } else { 2 };
+        let plain = if extras.is_empty() { Ok(scenario.clone()) } else { Err(LinkError::Newer(version)) };
         prop_assert_eq!(link::decode_plain(&text, TOPICS), plain);
         prop_assert_eq!(link::decode_with(&text, TOPICS), Ok((scenario, extras)));
     }
 
     #[test]
-    fn a_run_beside_which_nothing_is_said_is_written_as_version_1(scenario in scenario()) {
+    fn a_run_beside_which_nothing_is_said_is_written_as_version_1_or_5(scenario in scenario()) {
         let text = link::encode_with(&scenario, &Extras::default()).expect("it is valid");
         prop_assert_eq!(&text, &link::encode(&scenario).expect("it is valid"));
-        prop_assert_eq!(URL_SAFE_NO_PAD.decode(&text).expect("it is base64")[0], 1);
+        prop_assert_eq!(URL_SAFE_NO_PAD.decode(&text).expect("it is base64")[0], if scenario.moment.is_of_events() { 5 } else { 1 });
     }
 
     #[test]
@@ -100,6 +101,7 @@ proptest! {
         }
         sound(&URL_SAFE_NO_PAD.encode(&bytes));
         sound(&sealed(2, &bytes[5..]));
+        sound(&sealed(5, &bytes[5..]));
     }
 
     #[test]
@@ -326,21 +328,20 @@ fn a_challenge_as_a_teacher_makes_it_fits_in_a_comfortable_link() {
 
 const GOLDEN: &str = include_str!("../golden/links-v2.txt");
 
-/// For each algorithm a challenge after some faults, whose goal names as many of its names as go
-/// in, and a run with a note.
-fn golden() -> Vec<(Scenario, Extras)> {
+/// For each algorithm a challenge after some faults, whose goal names as many of its names as go in.
+pub fn golden() -> Vec<(Scenario, Extras)> {
     let algorithms = TOPICS
         .iter()
         .flat_map(|topic| (0u8..).zip(topic.algorithms).map(move |(index, _)| (topic, index)));
     algorithms
-        .flat_map(|(topic, algorithm)| {
+        .map(|(topic, algorithm)| {
             let mut scenario = Scenario::new(topic, algorithm, 7).expect("the algorithm is there");
             let entry = scenario.entry().expect("it is there");
             scenario.journal =
                 random_schedule(3, scenario.nodes, &entry.algorithm.commands(), &Shape::default());
             let mut timeline = scenario.timeline().expect("it is valid");
             timeline.play_to(1_500_000, u32::MAX).expect("it plays");
-            let begun = beginning(&scenario, &timeline);
+            let begun = shared_beginning(&scenario, &timeline);
             let specs = entry.algorithm.params();
             let challenge = Challenge {
                 title: format!("A challenge of lesson {}: größer 🙂", topic.number),
@@ -357,42 +358,17 @@ fn golden() -> Vec<(Scenario, Extras)> {
                 deeds_max: (topic.number % 2 == 0).then_some(3),
                 begins_us: begun.moment.at.time_us,
             };
-            let note =
-                Extras { note: "Look at node 2.\nWhy does it wait?".to_owned(), challenge: None };
-            [
-                (begun, Extras { note: String::new(), challenge: Some(challenge) }),
-                (at_moment(scenario, 900_000), note),
-            ]
+            (begun, Extras { note: String::new(), challenge: Some(challenge) })
         })
         .collect()
 }
 
 #[test]
-fn golden_links_of_format_2_say_what_they_said_and_end_where_they_ended() {
-    if std::env::var("FAULTLINE_GOLDEN").is_ok_and(|what| what == "write") {
-        let mut text = GOLDEN.to_owned();
-        for (scenario, extras) in golden() {
-            let link = link::encode_with(&scenario, &extras).expect("it is valid");
-            if !GOLDEN.contains(&link) {
-                writeln!(text, "{:016x} {link}", super::opened(&link).1).expect("it is memory");
-            }
-        }
-        std::fs::write(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/links-v2.txt"), &text)
-            .expect("it can be written");
-        return;
-    }
+fn golden_links_of_format_2_open_as_they_were_written() {
     let (mut challenges, mut notes) = (0, 0);
     for line in GOLDEN.lines().skip(1) {
         let (fingerprint, text) = line.split_once(' ').expect("a fingerprint and a link");
-        let (scenario, extras) =
-            link::decode_with(text, TOPICS).unwrap_or_else(|error| panic!("{error}\n{text}"));
-        // What a link says is written as it was written, for as long as this version is.
-        assert_eq!(link::encode_with(&scenario, &extras).as_deref(), Ok(text));
-        let (version, then) = scenario.moment.fingerprint.expect("it was captured");
-        assert_eq!(format!("{then:016x}"), fingerprint);
-        if version == scenario.topic.version() {
-            assert_eq!(format!("{:016x}", super::opened(text).1), fingerprint, "{text}");
-        }
+        let (_, extras) = super::open_old(fingerprint, text);
         challenges += u32::from(extras.challenge.is_some());
         notes += u32::from(!extras.note.is_empty());
     }

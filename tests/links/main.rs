@@ -2,13 +2,13 @@
 //! sentence, what was once shared plays forever.
 //!
 //! `FAULTLINE_FUZZ=1000000 cargo test --release --test links` tries so many inputs in each test of
-//! chance. `FAULTLINE_GOLDEN=write cargo test --test links` rewrites the golden links; for
-//! format 1 that ends with the first publication.
+//! chance. `FAULTLINE_GOLDEN=write cargo test --test links` adds golden links of format 5.
 
 #![cfg(test)]
 #![cfg(not(target_arch = "wasm32"))]
 
 mod challenges;
+mod events;
 mod extras;
 mod packed;
 mod progress;
@@ -17,6 +17,7 @@ mod repeats;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use faultline::check::schedule::{Shape, random_schedule};
+use faultline::scenario::challenge::Extras;
 use faultline::scenario::deed::DEEDS;
 use faultline::scenario::link::{
     self, FILE_PREFIX, LINK_CHARS_COMFORTABLE, LINK_CHARS_MAX, LinkError, Source,
@@ -26,11 +27,10 @@ use faultline::sim::hash::stable_hash;
 use faultline::sim::timeline::Entry;
 use faultline::sim::{
     Argument, ArgumentKind, Choice, CommandCall, CommandId, Conditions, Intervention, Latency,
-    MessageId, NodeId, ParamKind, ParamSpec, Position, Scope, TimerId, limits,
+    MessageId, NodeId, ParamKind, ParamSpec, Position, Scope, Timeline, TimerId, limits,
 };
 use faultline::topics::{TOPICS, Topic, leader_election};
 use proptest::prelude::*;
-use std::fmt::Write as _;
 
 /// How often a test of chance is tried when nothing is said.
 const CASES: u32 = 256;
@@ -194,8 +194,9 @@ fn scenario() -> impl Strategy<Value = Scenario> {
                     (later_us, 0..4u32, intervention(topic, algorithm, nodes)),
                     0..30,
                 );
-                let moment =
-                    (0..=limits::TIME_US_MAX, any::<u32>(), prop::option::of(any::<(u16, u64)>()));
+                let version = prop_oneof![Just(Bookmark::EVENTS), any::<u16>()];
+                let fingerprint = prop::option::of((version, any::<u64>()));
+                let moment = (0..=limits::TIME_US_MAX, any::<u32>(), fingerprint);
                 (any::<u64>(), journal, moment).prop_map(
                     move |(seed, journal, (time_us, after, fingerprint))| {
                         let mut scenario =
@@ -262,6 +263,7 @@ proptest! {
     #[test]
     fn any_bytes_behind_a_right_checksum_are_a_scenario_or_a_sentence(body in prop::collection::vec(any::<u8>(), 0..200)) {
         sound(&sealed(1, &body));
+        sound(&sealed(5, &body));
     }
 
     #[test]
@@ -271,11 +273,12 @@ proptest! {
         resealed in any::<bool>(),
     ) {
         let mut bytes = URL_SAFE_NO_PAD.decode(link::encode(&scenario).expect("it is valid")).expect("it is base64");
+        let version = bytes[0];
         for (place, byte) in changes {
             let place = place.index(bytes.len());
             bytes[place] = byte;
         }
-        let text = if resealed { sealed(1, &bytes[5..]) } else { URL_SAFE_NO_PAD.encode(&bytes) };
+        let text = if resealed { sealed(version, &bytes[5..]) } else { URL_SAFE_NO_PAD.encode(&bytes) };
         sound(&text);
     }
 
@@ -427,8 +430,8 @@ fn each_kind_of_broken_link_gets_its_own_sentence() {
         ),
         (
             "newer",
-            sealed(5, &body()),
-            "This link was made by a newer version of the page (format 5). Reload the page to get that version.",
+            sealed(6, &body()),
+            "This link was made by a newer version of the page (format 6). Reload the page to get that version.",
         ),
         (
             "version 0",
@@ -602,7 +605,7 @@ fn busy_reader(algorithm: u8, count: u32) -> Scenario {
     scenario.journal.truncate(count as usize);
     let mut timeline = scenario.timeline().expect("it is valid");
     timeline.play_to(60_000_000, u32::MAX).expect("it plays");
-    scenario.capture(&timeline)
+    scenario.share(&timeline)
 }
 
 #[test]
@@ -623,14 +626,25 @@ fn a_link_of_another_lesson_says_on_whose_page_it_opens() {
     assert_eq!(said, Err("This link cannot be played here. It belongs to lesson 8. Open that lesson's page and try it there.".to_owned()));
 }
 
-/// Where a link says that its reader stood, and what the run is when played to there.
-fn opened(text: &str) -> (Scenario, u64) {
-    let scenario =
-        link::decode(text, TOPICS).unwrap_or_else(|error: LinkError| panic!("{error}\n{text}"));
+/// A run, played to its bookmark.
+fn replayed(scenario: &Scenario) -> Timeline {
     let mut timeline = scenario.timeline().expect("it is valid");
     timeline.seek_at(scenario.moment.at).expect("it plays");
-    let fingerprint = timeline.clock().fingerprint();
-    (scenario, fingerprint)
+    timeline
+}
+
+/// Holds a golden link of formats 1 to 4 to what it said, and plays it. `tests/golden/events.txt`
+/// guards the events, which such a link cannot tell from the state.
+fn open_old(fingerprint: &str, text: &str) -> (Scenario, Extras) {
+    let (scenario, extras) =
+        link::decode_with(text, TOPICS).unwrap_or_else(|error| panic!("{error}\n{text}"));
+    assert_eq!(link::encode_with(&scenario, &extras).as_deref(), Ok(text));
+    let (version, then) = scenario.moment.fingerprint.expect("it was captured");
+    assert_eq!(format!("{then:016x}"), fingerprint);
+    if scenario.goes_differently(replayed(&scenario).clock()) {
+        assert!(version < scenario.topic.version(), "a notice without a revision: {text}");
+    }
+    (scenario, extras)
 }
 
 const GOLDEN: &str = include_str!("../golden/links-v1.txt");
@@ -643,32 +657,16 @@ fn golden_scenarios() -> Vec<Scenario> {
         .flat_map(|topic| (0u8..).zip(topic.algorithms).map(move |(index, _)| (topic, index)))
     {
         let entry = &topic.algorithms[usize::from(algorithm)];
-        for seed in 0..4 {
-            let mut scenario = Scenario::new(topic, algorithm, seed * 0x1234_5678_9abc_def1)
-                .expect("the algorithm is there");
-            scenario.journal = if seed == 0 {
-                Vec::new()
-            } else {
-                random_schedule(
-                    seed,
-                    scenario.nodes,
-                    &entry.algorithm.commands(),
-                    &Shape::default(),
-                )
-            };
-            if seed == 2 {
-                scenario.nodes = entry.nodes.1;
-                scenario.network = Conditions {
-                    latency: Latency::Exponential(5_000, 20_000),
-                    bytes_per_s: 20_000,
-                    ..scenario.network
-                };
-                let specs = entry.algorithm.params();
-                let off = (0u16..).zip(specs).find(|(_, spec)| spec.protects().is_some());
-                off.map(|(index, _)| scenario.params.set(index, 0));
-            }
-            scenarios.push(at_moment(scenario, 1_500_000 * (seed + 1)));
-        }
+        let mut scenario =
+            Scenario::new(topic, algorithm, 0x1234_5678_9abc_def1).expect("the algorithm is there");
+        let shape = Shape { calm_from_us: 3_000_000, faults: 6, calls: 6, wipes: false };
+        scenario.journal = random_schedule(2, scenario.nodes, &entry.algorithm.commands(), &shape);
+        scenario.journal.retain(|entry| entry.at.time_us < shape.calm_from_us);
+        scenario.network.latency = Latency::Exponential(5_000, 20_000);
+        let off =
+            (0u16..).zip(entry.algorithm.params()).find(|(_, spec)| spec.protects().is_some());
+        off.map(|(index, _)| scenario.params.set(index, 0));
+        scenarios.push(at_moment(scenario, shape.calm_from_us));
     }
     let mut by_hand = usual();
     let message = MessageId { from: NodeId(0), to: NodeId(1), k: 0, copy: 0 };
@@ -714,37 +712,17 @@ fn golden_scenarios() -> Vec<Scenario> {
 fn at_moment(scenario: Scenario, time_us: u64) -> Scenario {
     let mut timeline = scenario.timeline().expect("it is valid");
     timeline.play_to(time_us, u32::MAX).expect("it plays");
-    scenario.capture(&timeline)
+    scenario.share(&timeline)
 }
 
 #[test]
-fn golden_links_of_format_1_end_where_they_ended() {
-    if std::env::var("FAULTLINE_GOLDEN").is_ok_and(|what| what == "write") {
-        // Links of earlier versions stay: they must still open.
-        let mut text = GOLDEN.to_owned();
-        for scenario in golden_scenarios() {
-            let link = link::encode(&scenario).expect("it is valid");
-            if !GOLDEN.contains(&link) {
-                writeln!(text, "{:016x} {link}", opened(&link).1).expect("it is memory");
-            }
-        }
-        std::fs::write(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/links-v1.txt"), &text)
-            .expect("it can be written");
-        return;
-    }
-    let mut count = 0;
-    for line in GOLDEN.lines().skip(1) {
+fn golden_links_of_format_1_open_as_they_were_written() {
+    let lines: Vec<&str> = GOLDEN.lines().skip(1).collect();
+    assert_eq!(lines.len(), 819);
+    for line in lines {
         let (fingerprint, text) = line.split_once(' ').expect("a fingerprint and a link");
-        let (scenario, now) = opened(text);
-        let (version, then) = scenario.moment.fingerprint.expect("it was captured");
-        assert_eq!(format!("{then:016x}"), fingerprint);
-        // A later engine may play another run; it then has another version, and the page says so.
-        if version == scenario.topic.version() {
-            assert_eq!(format!("{now:016x}"), fingerprint, "{text}");
-        }
-        count += 1;
+        open_old(fingerprint, text);
     }
-    assert!(count >= 13, "only {count} golden links");
 }
 
 #[test]
@@ -753,7 +731,7 @@ fn golden_links_between_them_hold_everything_that_a_link_can_hold() {
         .lines()
         .skip(1)
         .filter_map(|line| line.split(' ').nth(1))
-        .flat_map(|text| opened(text).0.journal)
+        .flat_map(|text| link::decode(text, TOPICS).expect("it opens").journal)
         .map(|entry| entry.what)
         .collect();
     let mut kinds: Vec<&str> = done.iter().map(faultline::lessons::goal::deed).collect();

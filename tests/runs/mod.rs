@@ -11,7 +11,9 @@ pub const SEEDS: u64 = 100;
 const UNTIL_US: u64 = 8_000_000;
 
 /// What the table says: every line of every algorithm.
-pub const GOLDEN: &str = include_str!("../golden/fingerprints.txt");
+pub fn golden() -> impl Iterator<Item = &'static str> {
+    include_str!("../golden/fingerprints.txt").lines().skip(1).filter(|line| !line.is_empty())
+}
 
 /// All algorithms of the catalogue.
 pub fn algorithms() -> impl Iterator<Item = &'static Entry> {

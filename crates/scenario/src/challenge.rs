@@ -9,7 +9,7 @@ use super::deed::{Deed, TOOLS, Target};
 use super::goal::{self, Goal};
 use super::{Bookmark, Invalid, Scenario};
 use engine::sim::timeline::Entry;
-use engine::sim::{Algorithm, Choice, Intervention, Position, Scope, Timeline};
+use engine::sim::{Algorithm, Choice, Clock, Intervention, Position, Scope, Timeline};
 
 /// Longest note, in characters.
 pub const NOTE_CHARS_MAX: usize = 600;
@@ -254,26 +254,36 @@ fn is_other_way(
 ///
 /// The challenge begins one microsecond later, which separates the setup from the solver's first
 /// action.
+pub fn shared_beginning(scenario: &Scenario, timeline: &Timeline) -> Scenario {
+    begin(scenario, timeline, |clock| (Bookmark::EVENTS, clock.events_fingerprint()))
+}
+
+/// Like [`shared_beginning`], but with the fingerprint of [`Scenario::capture`].
 pub fn beginning(scenario: &Scenario, timeline: &Timeline) -> Scenario {
+    begin(scenario, timeline, |clock| (scenario.topic.version(), clock.fingerprint()))
+}
+
+fn begin(
+    scenario: &Scenario,
+    timeline: &Timeline,
+    fingerprint: impl FnOnce(&Clock) -> (u16, u64),
+) -> Scenario {
     let journal = timeline.journal().to_vec();
     if journal.is_empty() && timeline.step_count() == 0 {
         return Scenario { journal, moment: Bookmark::default(), ..scenario.clone() };
     }
     let at = Position { time_us: timeline.now_us() + 1, after: 0 };
-    Scenario {
-        journal,
-        moment: Bookmark { at, fingerprint: fingerprint_at(scenario, timeline, at.time_us) },
-        ..scenario.clone()
-    }
+    let fingerprint = clock_at(timeline, at.time_us).as_ref().map(fingerprint);
+    Scenario { journal, moment: Bookmark { at, fingerprint }, ..scenario.clone() }
 }
 
-/// The fingerprint of the run a moment later, if no more is done.
-fn fingerprint_at(scenario: &Scenario, timeline: &Timeline, time_us: u64) -> Option<(u16, u64)> {
+/// The run a moment later, if no more is done.
+fn clock_at(timeline: &Timeline, time_us: u64) -> Option<Clock> {
     let mut clock = timeline.clock().clone();
     for _ in 0..EVENTS_AT_ONCE_MAX {
         if !clock.step(time_us - 1, None).ok()? {
             clock.advance(time_us);
-            return Some((scenario.topic.version(), clock.fingerprint()));
+            return Some(clock);
         }
     }
     None

@@ -1,8 +1,8 @@
 //! A run as data: its setup, its interventions, and the reader's position. Depends on `sim` and the
 //! catalogue of topics.
 //!
-//! A scenario holds inputs, never state. Opening one replays it, and [`Bookmark::fingerprint`]
-//! shows whether the replay matches the original.
+//! A scenario holds inputs, never state. Opening one replays it, and
+//! [`Scenario::goes_differently`] says whether the replay departs from the original.
 
 pub mod base64;
 pub mod causality;
@@ -20,8 +20,8 @@ pub mod words;
 
 use engine::sim::timeline::Entry;
 use engine::sim::{
-    Argument, Choice, Conditions, Error, ImportedRun, Intervention, ParamSpec, Params, Position,
-    Scope, Setup, Timeline, limits,
+    Argument, Choice, Clock, Conditions, Error, ImportedRun, Intervention, ParamSpec, Params,
+    Position, Scope, Setup, Timeline, limits,
 };
 use std::fmt;
 use topics::Topic;
@@ -52,8 +52,25 @@ pub struct Scenario {
 pub struct Bookmark {
     /// The position.
     pub at: Position,
-    /// The run's fingerprint there, with the version of the engine that computed it.
+    /// The run's fingerprint there: [`Bookmark::EVENTS`] and [`Clock::events_fingerprint`], or the
+    /// topic's version and [`Clock::fingerprint`].
     pub fingerprint: Option<(u16, u64)>,
+}
+
+impl Bookmark {
+    /// Marks a fingerprint of events, which needs no version. No topic has this one.
+    pub const EVENTS: u16 = 0;
+
+    /// The present position of a run, with the fingerprint of its events.
+    pub fn of(clock: &Clock) -> Self {
+        let at = Position { time_us: clock.world().now_us(), after: clock.at_this_instant() };
+        Bookmark { at, fingerprint: Some((Self::EVENTS, clock.events_fingerprint())) }
+    }
+
+    /// Whether it has a fingerprint of events.
+    pub fn is_of_events(&self) -> bool {
+        matches!(self.fingerprint, Some((Self::EVENTS, _)))
+    }
 }
 
 /// Why something is not a scenario: a sentence for its author.
@@ -271,13 +288,34 @@ impl Scenario {
     }
 
     /// This scenario with the journal of `timeline`'s active branch, bookmarked at the current
-    /// position.
-    pub fn capture(&self, timeline: &Timeline) -> Scenario {
-        let fingerprint = Some((self.topic.version(), timeline.clock().fingerprint()));
+    /// position: what a link or a saved run holds.
+    pub fn share(&self, timeline: &Timeline) -> Scenario {
         Scenario {
             journal: timeline.branch().journal.clone(),
-            moment: Bookmark { at: timeline.at(), fingerprint },
+            moment: Bookmark::of(timeline.clock()),
             ..self.clone()
+        }
+    }
+
+    /// Like [`share`](Self::share), but with the fingerprint of link formats 1 to 4, which also
+    /// covers the state.
+    pub fn capture(&self, timeline: &Timeline) -> Scenario {
+        let fingerprint = Some((self.topic.version(), timeline.clock().fingerprint()));
+        Scenario { moment: Bookmark { at: timeline.at(), fingerprint }, ..self.share(timeline) }
+    }
+
+    /// Whether `replayed`, this run at its bookmark, has other events than when it was shared.
+    ///
+    /// A fingerprint of the state also differs after a mere change of a field or an observer, so
+    /// it counts only if the algorithm's events were revised since.
+    pub fn goes_differently(&self, replayed: &Clock) -> bool {
+        match self.moment.fingerprint {
+            None => false,
+            Some((Bookmark::EVENTS, then)) => then != replayed.events_fingerprint(),
+            Some((version, then)) => {
+                let is_revised = self.entry().is_ok_and(|entry| version < entry.events_version());
+                is_revised && then != replayed.fingerprint()
+            }
         }
     }
 }

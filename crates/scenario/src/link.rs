@@ -4,10 +4,12 @@
 //!   version 1   base64url( 1: u8 · checksum: u32 · postcard(RawScenario) )
 //!   version 2   base64url( 2: u8 · checksum: u32 · postcard(RawScenario) · postcard(RawExtras) )
 //!   versions 3 and 4: as 1 and 2, with postcard(Vec<Repeat>) right after the scenario
+//!   version 5   as 3, then a bool: whether postcard(RawExtras) follows
 //! ```
 //!
-//! A run without extras is written as version 1, or as version 3 if an action was applied to many
-//! nodes at once.
+//! A run with a fingerprint of its events is written as version 5. Any other is written in the
+//! lowest version that fits it: 2 if it has extras, 3 or 4 if an action was applied to many nodes
+//! at once.
 //!
 //! Links must work forever, so every version keeps its decoder and has golden tests. Links are
 //! untrusted input: the length is checked before parsing, counts are bounded by the remaining
@@ -33,6 +35,8 @@ const VERSION_RUN: u8 = 1;
 const VERSION_EXTRAS: u8 = 2;
 /// Added to either version if the journal is packed.
 const PACKED: u8 = 2;
+/// The format version for a run with a fingerprint of its events.
+const VERSION_EVENTS: u8 = 5;
 /// The maximum input length that the decoder accepts.
 pub const LINK_CHARS_MAX: usize = 65_536;
 /// Links up to this length survive email, chat, and address bars. Longer runs should be shared as
@@ -175,7 +179,11 @@ pub fn encode_with(scenario: &Scenario, extras: &Extras) -> Result<String, Inval
     let mut version = if extras.is_empty() { VERSION_RUN } else { VERSION_EXTRAS };
     // Writing into memory cannot fail: every type here has a definite length.
     let mut body = postcard::to_allocvec(&raw).unwrap_or_default();
-    if !repeats.is_empty() {
+    if scenario.moment.is_of_events() {
+        version = VERSION_EVENTS;
+        body.extend(postcard::to_allocvec(&repeats).unwrap_or_default());
+        body.push(u8::from(!extras.is_empty()));
+    } else if !repeats.is_empty() {
         version += PACKED;
         body.extend(postcard::to_allocvec(&repeats).unwrap_or_default());
     }
@@ -241,23 +249,14 @@ pub fn decode(text: &str, topics: &'static [Topic]) -> Result<Scenario, LinkErro
 /// Like [`decode`], but also returns the extras.
 pub fn decode_with(text: &str, topics: &'static [Topic]) -> Result<(Scenario, Extras), LinkError> {
     let sealed = Sealed::of(text)?;
-    let reads: Reads = if sealed.version == VERSION_EXTRAS {
-        |bytes| postcard::take_from_bytes(bytes)
-    } else {
-        read_none
-    };
-    let (scenario, said) = unseal(&sealed, reads, topics)?;
+    let (scenario, said) = unseal(&sealed, Some(|bytes| postcard::take_from_bytes(bytes)), topics)?;
     let extras = elevate_extras(&said, &scenario).map_err(LinkError::Invalid)?;
     Ok((scenario, extras))
 }
 
 /// Like [`decode`], but only for runs without extras, such as a lesson's own.
 pub fn decode_plain(text: &str, topics: &'static [Topic]) -> Result<Scenario, LinkError> {
-    let sealed = Sealed::of(text)?;
-    match sealed.version {
-        VERSION_RUN => unseal(&sealed, read_none, topics).map(|(scenario, _)| scenario),
-        other => Err(LinkError::Newer(other)),
-    }
+    unseal(&Sealed::of(text)?, None, topics).map(|(scenario, _)| scenario)
 }
 
 /// A link that is base64-decoded but not yet parsed.
@@ -309,6 +308,9 @@ impl Sealed {
                 let version = if is_packed { written - PACKED } else { written };
                 Ok(Sealed { version, is_packed, bytes, has_trailing })
             }
+            VERSION_EVENTS => {
+                Ok(Sealed { version: VERSION_EVENTS, is_packed: true, bytes, has_trailing })
+            }
             newer => Err(LinkError::Newer(newer)),
         }
     }
@@ -317,14 +319,10 @@ impl Sealed {
 /// A parser for the extras, which also returns the remaining bytes.
 type Reads = for<'a> fn(&'a [u8]) -> postcard::Result<(RawExtras<'a>, &'a [u8])>;
 
-/// Version 1 has no extras.
-fn read_none(bytes: &[u8]) -> postcard::Result<(RawExtras<'_>, &[u8])> {
-    Ok((RawExtras { note: "", challenge: None }, bytes))
-}
-
+/// Without `reads`, a link with extras is refused.
 fn unseal<'a>(
     sealed: &'a Sealed,
-    reads: Reads,
+    reads: Option<Reads>,
     topics: &'static [Topic],
 ) -> Result<(Scenario, RawExtras<'a>), LinkError> {
     let (sum, body) = sealed.bytes.split_at_checked(4).ok_or(LinkError::Cut)?;
@@ -342,7 +340,15 @@ fn unseal<'a>(
     } else {
         (Vec::new(), rest)
     };
-    let (said, rest) = reads(rest).map_err(refuse)?;
+    let (has_extras, rest) = match sealed.version {
+        VERSION_EVENTS => postcard::take_from_bytes(rest).map_err(refuse)?,
+        version => (version == VERSION_EXTRAS, rest),
+    };
+    let (said, rest) = if has_extras {
+        reads.ok_or(LinkError::Newer(sealed.version))?(rest).map_err(refuse)?
+    } else {
+        (RawExtras { note: "", challenge: None }, rest)
+    };
     let own = body.get(..body.len() - rest.len()).unwrap_or(body);
     if (has_trailing || !rest.is_empty()) && (sum == checksum(own) || sum == checksum(body)) {
         return Err(LinkError::Trailing);

@@ -30,6 +30,7 @@ pub mod paxos;
 pub mod queueing_theory;
 pub mod rate_limiting;
 pub mod replication;
+mod revisions;
 mod run_history;
 pub mod the_order_that_got_lost;
 pub mod transaction_isolation;
@@ -91,7 +92,8 @@ pub struct Entry {
 pub struct Topic {
     /// Number of the lesson, from 1; part of every scenario link.
     pub number: u8,
-    /// Raised when a corrected rule makes runs of this topic go another way.
+    /// Raised when a corrected rule changes the events of one of its algorithms, which
+    /// [`Entry::events_version`] then names.
     pub revision: u16,
     /// Its algorithms in the order of their indices. Append only: links name them by index.
     pub algorithms: &'static [Entry],
@@ -167,8 +169,8 @@ impl fmt::Debug for Topic {
 }
 
 impl Topic {
-    /// The version that links to runs of this topic are recorded with. Both of its parts only rise,
-    /// so it is another one if and only if the engine or the topic has changed since.
+    /// The version that links of formats 1 to 4 are recorded with. Both of its parts only rise, so
+    /// it is another one if and only if the engine or the topic was revised since.
     pub fn version(&self) -> u16 {
         ENGINE_VERSION + self.revision
     }

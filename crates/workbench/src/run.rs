@@ -24,7 +24,8 @@ pub struct Run {
     pub journal: Vec<Entry>,
     /// Where it opens.
     pub at: Position,
-    /// The engine's version and the run's fingerprint there, if a reader stood there.
+    /// If a reader stood there: 0 and the fingerprint of the run's events, or the engine's version
+    /// and that of its state.
     pub fingerprint: Option<(u16, u64)>,
     /// If the run shows a promise failing: when that happens, in virtual microseconds. Such a run
     /// is told step by step.

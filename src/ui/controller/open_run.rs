@@ -1,7 +1,7 @@
 //! The run that the playground has open.
 
 use super::caption::{self, Utterance};
-use super::replay::Opening;
+use super::replay::{Opening, notice};
 use crate::check::explorer::replay::PACE_US;
 use crate::lessons::{Caption, LessonData, ScenarioData};
 use crate::scenario::challenge::Extras;
@@ -158,7 +158,7 @@ impl OpenRun {
         let timeline = self.timeline.borrow();
         let done = timeline.journal().len();
         (done < timeline.branch().journal.len()).then(|| {
-            let mut scenario = self.scenario.capture(&timeline);
+            let mut scenario = self.scenario.share(&timeline);
             scenario.journal.truncate(done);
             self.again(scenario)
         })
@@ -193,7 +193,7 @@ impl OpenRun {
     pub fn replay(&mut self) -> Option<String> {
         let mut opening = self.opening.take()?;
         match self.change(|timeline| opening.go_on(timeline)) {
-            Ok(true) => opening.verdict(&self.timeline.borrow()),
+            Ok(true) => notice(&self.scenario, &self.timeline.borrow()),
             Ok(false) => {
                 self.opening = Some(opening);
                 None

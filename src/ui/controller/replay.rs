@@ -10,8 +10,6 @@ const EVENTS_PER_SLICE: u32 = 10_000;
 /// A replay under way to the moment that a scenario names.
 pub struct Opening {
     moment: Bookmark,
-    /// The topic's current version, for comparing fingerprints.
-    version: u16,
 }
 
 impl Opening {
@@ -20,7 +18,7 @@ impl Opening {
         let at = scenario.moment.at;
         // Things can be done before any time has passed.
         (at.time_us > 0 || scenario.journal.first().is_some_and(|first| first.at < at))
-            .then(|| Opening { moment: scenario.moment, version: scenario.topic.version() })
+            .then_some(Opening { moment: scenario.moment })
     }
 
     /// Replays a slice; says whether it got there.
@@ -37,23 +35,24 @@ impl Opening {
     pub fn percent(&self, timeline: &Timeline) -> u64 {
         timeline.now_us() * 100 / self.moment.at.time_us.max(1)
     }
+}
 
-    /// A warning if the replay does not match the original run.
-    pub fn verdict(&self, timeline: &Timeline) -> Option<String> {
-        let (version, fingerprint) = self.moment.fingerprint?;
-        if timeline.skipped() > 0 {
-            return Some(format!(
-                "{} of this run's actions could not be replayed. The rest are unchanged.",
-                timeline.skipped()
-            ));
-        }
-        if fingerprint == timeline.clock().fingerprint() {
-            return None;
-        }
-        Some(if version == self.version {
-            "This run does not end as it did when it was shared. The actions are the same, but the sender may have seen a different result.".to_owned()
-        } else {
-            "This run was recorded with an older version of the site, and it goes differently now. You see the same actions replayed.".to_owned()
-        })
+/// A warning if `timeline`, the replay of `scenario`, does not match the original run.
+pub fn notice(scenario: &Scenario, timeline: &Timeline) -> Option<String> {
+    if !scenario.goes_differently(timeline.clock()) {
+        return None;
     }
+    if timeline.skipped() > 0 {
+        return Some(format!(
+            "{} of this run's actions could not be replayed. The rest are unchanged.",
+            timeline.skipped()
+        ));
+    }
+    // Only a fingerprint of events tells for certain.
+    let says = if scenario.moment.is_of_events() {
+        "This run does not end as it did when it was shared. The actions are the same, but the sender may have seen a different result."
+    } else {
+        "This run was recorded with an older version of the site, and its algorithm was corrected since. You see the same actions replayed, but the result may differ."
+    };
+    Some(says.to_owned())
 }

@@ -311,7 +311,7 @@ impl Demo {
         if let Some(figures) = self.figures.get_mut(self.chosen) {
             *figures = demo::figures(&timeline);
         }
-        if let Ok(link) = link::encode(&run.scenario.capture(&timeline)) {
+        if let Ok(link) = link::encode(&run.scenario.share(&timeline)) {
             run.link = link.into();
         }
     }

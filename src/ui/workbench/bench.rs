@@ -179,7 +179,7 @@ impl Bench {
 
     fn present_run(&self) -> Option<workbench::Run> {
         let run = self.run.as_ref()?;
-        let mut present = run_of(run.scenario.capture(&run.timeline()));
+        let mut present = run_of(run.scenario.share(&run.timeline()));
         present.fails_us =
             self.hosted.fails_us.filter(|_| present.journal == self.hosted.scenario.journal);
         Some(present)

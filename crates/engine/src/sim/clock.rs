@@ -167,6 +167,23 @@ impl Clock {
         finish(fold(self.fingerprint.value(), fold(self.world.fingerprint(), self.world.now_us())))
     }
 
+    /// The fingerprint of what has happened so far: every event with its time, which messages are on
+    /// their way, and the answers to clients. It leaves out what nodes, messages, and the ghost
+    /// hold. Links store it, so its definition never changes.
+    pub fn events_fingerprint(&self) -> u64 {
+        let sent = self
+            .world
+            .in_flight_unordered()
+            .fold(0u64, |sum, flight| sum.wrapping_add(stable_hash(&(flight.id, flight.sent_us))));
+        let answers =
+            self.world.operations().iter().fold(0, |hash, operation| {
+                fold(hash, stable_hash(&(operation.id, &operation.done)))
+            });
+        finish(
+            [self.world.now_us(), sent, answers].into_iter().fold(self.fingerprint.value(), fold),
+        )
+    }
+
     /// The messages that the last step sent and that are still on their way.
     pub fn sent(&self) -> impl Iterator<Item = &Flight> {
         self.effects.sent().iter().filter_map(|id| self.world.flight(*id))

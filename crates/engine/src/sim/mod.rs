@@ -19,7 +19,7 @@
 //! are `inline(always)`, which saves about 8% per event and costs half a kilobyte.
 
 /// The version of the engine's behavior, including its random draws. Increment it when a change
-/// affects the runs or fingerprints of all algorithms.
+/// affects the events of all algorithms.
 pub const ENGINE_VERSION: u16 = 2;
 
 mod agenda;

@@ -62,7 +62,7 @@ impl Comparison {
     /// Closes the other run, and returns it as it stands.
     pub fn end(&mut self) -> Option<Scenario> {
         let other = self.other.take()?.loaded;
-        let mut scenario = other.scenario.capture(&other.timeline.borrow());
+        let mut scenario = other.scenario.share(&other.timeline.borrow());
         scenario.moment.fingerprint = None;
         Some(scenario)
     }

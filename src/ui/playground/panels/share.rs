@@ -57,7 +57,7 @@ impl Link {
     /// The link for a run's current moment, including any challenge.
     pub fn of_now(run: &Run, note: String) -> Result<Self, Invalid> {
         Link::of(
-            &run.scenario.capture(&run.timeline()),
+            &run.scenario.share(&run.timeline()),
             &Extras { note, challenge: run.challenge().cloned() },
         )
     }
@@ -185,7 +185,7 @@ fn scenario_file(run: &Run) -> Result<String, String> {
 }
 
 fn exported(run: &Run) -> Result<export::Export, String> {
-    let scenario = run.scenario.capture(&run.timeline());
+    let scenario = run.scenario.share(&run.timeline());
     export::export(&scenario).map_err(|error| error.to_string())
 }
 

@@ -4,7 +4,8 @@ use super::PanelsProps;
 use super::copy::CopyRow;
 use super::share::Link;
 use crate::scenario::challenge::{
-    ALL_TOOLS, Challenge, Extras, NOTE_CHARS_MAX, STEPS_MAX, TITLE_CHARS_MAX, beginning, plain,
+    ALL_TOOLS, Challenge, Extras, NOTE_CHARS_MAX, STEPS_MAX, TITLE_CHARS_MAX, plain,
+    shared_beginning,
 };
 use crate::scenario::deed::{DEEDS, TOOLS};
 use crate::scenario::goal::{Goal, in_words, param_in_words};
@@ -26,7 +27,7 @@ impl Teach {
     /// The link of a challenge that begins at the present moment of a run; the error is a sentence.
     fn link(&self, run: &Run) -> Result<Link, String> {
         let timeline = run.timeline();
-        let scenario = beginning(&run.scenario, &timeline);
+        let scenario = shared_beginning(&run.scenario, &timeline);
         let (all, params) = ((1 << TOOLS.len()) - 1, timeline.setup().algorithm.params().len());
         let draft = &self.challenge;
         let challenge = Challenge {

@@ -202,8 +202,7 @@ impl Script {
         scenario.journal = timeline.branch().journal.clone();
         scenario.validate().map_err(|why| whole(why.to_string()))?;
         timeline.seek_time(self.open_us).map_err(|error| whole(error.to_string()))?;
-        let fingerprint = Some((scenario.topic.version(), timeline.clock().fingerprint()));
-        scenario.moment = Bookmark { at: timeline.at(), fingerprint };
+        scenario.moment = Bookmark::of(timeline.clock());
         Ok((scenario, timeline))
     }
 
