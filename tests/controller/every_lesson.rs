@@ -1,14 +1,12 @@
-//! What holds in every lesson: something moves at once, and every experiment can be done by following
-//! the page.
+//! What holds in every lesson: something moves at once, and solutions and tours pause where they should.
 
 use crate::page::{Page, slugs};
 use crate::parallel::all;
 use faultline::lessons::Experiment;
-use faultline::lessons::route::Next;
 use faultline::ui::action::{Action, Touring};
 
 /// The longest that a reader watches an experiment, in real milliseconds.
-const PATIENCE_MS: f64 = 60_000.0;
+pub const PATIENCE_MS: f64 = 60_000.0;
 
 /// Checks each lesson, and fails with all complaints.
 fn in_each_lesson(check: impl Fn(&str) -> Vec<String> + Sync) {
@@ -22,7 +20,7 @@ fn in_each_lesson(check: impl Fn(&str) -> Vec<String> + Sync) {
     assert!(complaints.is_empty(), "\n{}", complaints.join("\n"));
 }
 
-fn in_each_experiment(check: impl Fn(&mut Page, &Experiment) -> Result<(), String> + Sync) {
+pub fn in_each_experiment(check: impl Fn(&mut Page, &Experiment) -> Result<(), String> + Sync) {
     in_each_lesson(|slug| {
         let lesson = Page::of(slug).lesson.clone();
         let with_goal = lesson.experiments.iter().filter(|experiment| !experiment.goal.is_empty());
@@ -71,41 +69,6 @@ fn a_solution_pauses_at_its_goal_and_the_bet_is_settled_there() {
             }
             Some(_) => Ok(()),
         }
-    });
-}
-
-#[test]
-fn a_reader_who_does_what_the_page_says_reaches_the_goal() {
-    in_each_experiment(|page, experiment| {
-        page.act(Action::SetUp(experiment.id.clone()));
-        // A solution that is too long to rehearse gets no guidance.
-        if page.attempt.as_ref().unwrap().next == Next::Unknown {
-            return Ok(());
-        }
-        for _ in 0..200 {
-            let attempt = page.attempt.as_ref().unwrap();
-            if attempt.is_reached() {
-                let is_open = experiment.bet.is_some() && attempt.settled.is_none();
-                return if is_open {
-                    Err("the guided run leaves the bet open".to_owned())
-                } else {
-                    Ok(())
-                };
-            }
-            if attempt.is_astray() {
-                return Err(format!(
-                    "led astray at {} µs, after {} steps of the goal",
-                    page.run.now_us(),
-                    attempt.reached.done
-                ));
-            }
-            match page.due() {
-                Some(what) => page.intervene(what),
-                None if page.play(PATIENCE_MS) < PATIENCE_MS => {}
-                None => break,
-            }
-        }
-        Err(format!("the guidance does not end: {:?}", page.attempt.as_ref().unwrap().next))
     });
 }
 

@@ -6,6 +6,7 @@
 mod comparing;
 mod every_lesson;
 mod experiments;
+mod guidance;
 mod menus;
 mod page;
 #[path = "../kit/parallel.rs"]
@@ -14,5 +15,6 @@ mod playback;
 mod promises;
 mod searching;
 mod stage;
+mod subjects;
 mod views;
 mod workbench;

@@ -75,6 +75,8 @@ enum Likeness {
     Usual,
     /// A request also needs the solution's node.
     SameNode,
+    /// Any deed needs the solution's target, and a request also its arguments.
+    Exact,
 }
 
 /// A copy of a run, with the events that it may still take.
@@ -155,6 +157,9 @@ impl Move {
             "mend" => "heal",
             name => name,
         };
+        if likeness == Likeness::Exact && !is_aimed_alike(&self.what, done) {
+            return false;
+        }
         match (&self.what, done) {
             (
                 Intervention::Do(Choice::Command { call, node, .. }),
@@ -168,6 +173,23 @@ impl Move {
             (what, done) => name(what) == name(done),
         }
     }
+}
+
+/// Whether two deeds are done to the same node, link, or sides, with the same arguments.
+fn is_aimed_alike(one: &Intervention, other: &Intervention) -> bool {
+    let aim = |what| match Target::of(what) {
+        Target::Message(id) => Target::Link(id.from, id.to),
+        target => target,
+    };
+    aim(one) == aim(other)
+        && match (one, other) {
+            (
+                Intervention::Do(Choice::Command { call, .. }),
+                Intervention::Do(Choice::Command { call: other, .. }),
+            ) => call == other,
+            (Intervention::Do(Choice::Partition(_)), _) => one == other,
+            _ => true,
+        }
 }
 
 impl Route {
@@ -198,7 +220,10 @@ impl Route {
                 break reached_us;
             }
             let now_us = run.timeline.now_us();
-            let to_us = run.timeline.next_us()?.max(now_us + (now_us - since_us) / LOOKS);
+            // A goal may come true a while after the run's last event.
+            let last_us = moves.last().map_or(since_us, |last| last.at_us) + PATIENCE_US;
+            let next_us = run.timeline.next_us().or((now_us < last_us).then_some(last_us))?;
+            let to_us = next_us.max(now_us + (now_us - since_us) / LOOKS);
             run.play_to(to_us)?;
         };
         let takes = (reached_us - since_us, EVENTS_MAX - run.events);
@@ -223,8 +248,8 @@ impl Route {
     /// Rehearses the moves that the reader has not made, on a copy of the run.
     pub fn next(&self, timeline: &Timeline) -> Next {
         let done = timeline.journal().get(self.opening.1..).unwrap_or_default();
-        let likenesses = [Likeness::AnyValue, Likeness::Usual, Likeness::SameNode];
-        let [fewer, left, more] = likenesses.map(|likeness| {
+        let likenesses = [Likeness::AnyValue, Likeness::Usual, Likeness::SameNode, Likeness::Exact];
+        let [fewer, left, more, most] = likenesses.map(|likeness| {
             let mut left: Vec<&Move> = self.moves.iter().collect();
             for entry in done {
                 let is_made = |next: &&Move| next.is_made_by(&entry.what, likeness);
@@ -239,11 +264,15 @@ impl Route {
         if let Some(next @ (Next::Move(..) | Next::Play)) = own {
             return next;
         }
-        match self.next_of(&left, timeline, done) {
-            // Several requests may stand for one move, as when a word is typed letter by letter.
-            Next::Lost if more.len() > left.len() => self.next_of(&more, timeline, done),
-            next => next,
+        let mut next = self.next_of(&left, timeline, done);
+        // Several requests may stand for one move, as when a word is typed letter by letter. And a
+        // move with the wrong node or value can often be made again.
+        for (looser, stricter) in [(&left, &more), (&more, &most)] {
+            if next == Next::Lost && stricter.len() > looser.len() {
+                next = self.next_of(stricter, timeline, done);
+            }
         }
+        next
     }
 
     /// Rehearses the moves that are `left` after those that the reader has `done`.

@@ -1,10 +1,21 @@
 //! Goals: what must happen in a run, in order, for an experiment or a challenge to be done. Knows
 //! no lesson.
 
+mod condition;
+mod subject;
+mod wording;
+
+pub use condition::Condition;
+pub use wording::in_words;
+
 use super::deed::{DEEDS, Deed};
-use super::{export, words};
+use super::export;
 use engine::sim::sorted::sort_by_key;
-use engine::sim::{Algorithm, Intervention, MarkKind, ParamSpec, Timeline, promise};
+use engine::sim::timeline::Entry;
+use engine::sim::{
+    Algorithm, Bindings, Choice, Intervention, MarkKind, NodeId, ParamSpec, Params, Timeline,
+    promise,
+};
 use serde::{Deserialize, Serialize};
 
 /// Conditions that must come true one after the other, with params as demanded when the last one
@@ -13,7 +24,7 @@ use serde::{Deserialize, Serialize};
 pub struct Goal {
     /// Each is the name of a fact of the algorithm, `do:` with an intervention ([`deed`]),
     /// `broken:` with an invariant (promised or not), `not-promised:` with any promise, or `stuck:`
-    /// with a promise of progress.
+    /// with a promise of progress. It may name its subject: see [`Condition`].
     pub steps: Vec<String>,
     /// Params by name that must have these values at the end.
     pub params: Vec<(String, i64)>,
@@ -34,14 +45,14 @@ pub fn deed(what: &Intervention) -> &'static str {
 }
 
 /// Something that a condition can match, at a moment of the run.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
+#[derive(Clone, Copy)]
 enum Happened<'a> {
     /// An intervention.
-    Deed(&'static str),
+    Deed(&'a Intervention),
     /// A fact.
-    Fact(&'a str),
-    /// An invariant that broke.
-    Broken(&'a str),
+    Fact(&'a str, &'a Bindings),
+    /// An invariant that broke, with the nodes that show it.
+    Broken(&'a str, &'a [NodeId]),
     /// A promise that ended.
     NotPromised(&'a str),
     /// A promise of progress whose time ran out.
@@ -49,52 +60,72 @@ enum Happened<'a> {
 }
 
 impl Happened<'_> {
-    fn matches(self, condition: &str, nodes: u16) -> bool {
+    fn matches(self, condition: Condition<'_>, timeline: &Timeline) -> bool {
+        let is_named = |prefix, name| condition.name().strip_prefix(prefix) == Some(name);
         match self {
-            // Cutting the only link of a cluster is the same as partitioning it.
-            Happened::Deed("cut" | "partition") if nodes == 2 => {
-                matches!(condition, "do:cut" | "do:partition")
+            Happened::Deed(what) => {
+                condition.is_met_by(what, timeline.setup().algorithm, timeline.setup().nodes)
             }
-            Happened::Deed("mend" | "heal") if nodes == 2 => {
-                matches!(condition, "do:mend" | "do:heal")
+            Happened::Fact(name, bindings) => {
+                condition.name() == name
+                    && condition.is_about(|key| subject::of_fact(bindings, key))
             }
-            Happened::Deed(name) => condition.strip_prefix("do:") == Some(name),
-            Happened::Fact(name) => condition == name,
-            Happened::Broken(name) => condition.strip_prefix("broken:") == Some(name),
-            Happened::NotPromised(name) => condition.strip_prefix("not-promised:") == Some(name),
-            Happened::Stuck(name) => condition.strip_prefix("stuck:") == Some(name),
+            Happened::Broken(name, nodes) => {
+                is_named("broken:", name)
+                    && condition.is_about(|_| nodes.iter().map(ToString::to_string).collect())
+            }
+            Happened::NotPromised(name) => is_named("not-promised:", name),
+            Happened::Stuck(name) => is_named("stuck:", name),
+        }
+    }
+
+    /// The index of the param that it sets, and the value.
+    fn setting(self) -> Option<(u16, i64)> {
+        match self {
+            Happened::Deed(
+                Intervention::Do(Choice::Param { index, value })
+                | Intervention::Scripted(Choice::Param { index, value }, _),
+            ) => Some((*index, *value)),
+            _ => None,
         }
     }
 }
 
-/// Everything up to the present of the run that a condition can match, in order, from `since_us`
-/// on.
-fn happened(timeline: &Timeline, since_us: u64) -> Vec<(u64, Happened<'static>)> {
-    let algorithm = timeline.setup().algorithm;
-    let (facts, invariants) = (algorithm.facts(), algorithm.invariants());
+/// What was done to the run up to its present, each with the number of its step.
+pub fn deeds(timeline: &Timeline) -> impl Iterator<Item = (u64, &Entry)> {
     let mut by_hand =
         timeline.record().marks.iter().filter(|mark| mark.kind == MarkKind::Fault).peekable();
-    let deeds = timeline.journal().iter().map(|entry| {
+    timeline.journal().iter().map(move |entry| {
         let time_us = entry.at.time_us;
         while by_hand.next_if(|mark| mark.time_us < time_us).is_some() {}
         // An entry without a mark sorts first within its instant.
-        let step = by_hand.next_if(|mark| mark.time_us == time_us).map_or(0, |mark| mark.step);
-        (time_us, step, Happened::Deed(deed(&entry.what)))
-    });
+        (by_hand.next_if(|mark| mark.time_us == time_us).map_or(0, |mark| mark.step), entry)
+    })
+}
+
+/// Everything up to the present of the run that a condition can match, in order, from `since_us`
+/// on. Earlier changes of params are included too.
+fn happened(timeline: &Timeline, since_us: u64) -> Vec<(u64, Happened<'_>)> {
+    let algorithm = timeline.setup().algorithm;
+    let (facts, invariants) = (algorithm.facts(), algorithm.invariants());
+    let deeds =
+        deeds(timeline).map(|(step, entry)| (entry.at.time_us, step, Happened::Deed(&entry.what)));
     let fired = timeline.fired().iter().filter_map(|fired| {
         let fact = facts.get(usize::from(fired.fact))?;
-        Some((fired.time_us, fired.step, Happened::Fact(fact.name)))
+        Some((fired.time_us, fired.step, Happened::Fact(fact.name, &fired.bindings)))
     });
     let broken = timeline.violations().iter().filter_map(|violation| {
         let invariant = invariants.get(usize::from(violation.invariant))?;
-        Some((violation.time_us, violation.step, Happened::Broken(invariant.name)))
+        let broken = Happened::Broken(invariant.name, &violation.broken.nodes);
+        Some((violation.time_us, violation.step, broken))
     });
     let lapses = timeline.clock().lapses().iter();
     let lapses = lapses.map(|one| (one.time_us, one.step, Happened::NotPromised(one.promise)));
     let stalls = timeline.clock().stalls().into_iter();
     let stalls = stalls.map(|one| (one.time_us, one.step, Happened::Stuck(one.promise)));
     let all = deeds.chain(lapses).chain(fired).chain(broken).chain(stalls);
-    let mut all: Vec<_> = all.filter(|(time_us, ..)| *time_us >= since_us).collect();
+    let mut all: Vec<_> =
+        all.filter(|(time_us, _, one)| *time_us >= since_us || one.setting().is_some()).collect();
     // Stable: a deed comes before what follows from it, and facts of one step stay in order.
     sort_by_key(&mut all, |(time_us, step, _)| (*time_us, *step));
     all.into_iter().map(|(time_us, _, happened)| (time_us, happened)).collect()
@@ -108,26 +139,54 @@ impl Goal {
 
     /// How far the goal is reached at the present moment, counting from `since_us`.
     pub fn progress(&self, timeline: &Timeline, since_us: u64) -> Progress {
-        let mut progress = Progress::default();
-        let mut wanted = self.steps.iter();
-        let mut next = wanted.next();
+        let specs = timeline.setup().algorithm.params();
+        let steps: Vec<Condition<'_>> = self.steps.iter().map(|step| Condition::of(step)).collect();
+        let mut params = timeline.setup().params.clone();
+        let mut done: u32 = 0;
+        let mut from_us = since_us;
+        // The param whose change made the latest step true.
+        let mut ticked_by = None;
         for (time_us, happened) in happened(timeline, since_us) {
-            let Some(condition) = next else { break };
-            if happened.matches(condition, timeline.setup().nodes) {
-                progress.done += 1;
-                next = wanted.next();
-                if next.is_none() && self.wrong_param(timeline).is_none() {
-                    progress.reached_us = Some(time_us);
+            let setting = happened.setting();
+            if let Some((index, value)) = setting {
+                params.set(index, value);
+            }
+            let set = setting.map(|(index, _)| index);
+            let is_met = |step: u32| {
+                let step = steps.get(step as usize);
+                time_us >= from_us && step.is_some_and(|step| happened.matches(*step, timeline))
+            };
+            let is_last = done as usize + 1 == steps.len();
+            if is_met(done) && !(is_last && self.wrong_among(specs, &params).is_some()) {
+                from_us = time_us + steps.get(done as usize).map_or(0, |step| step.later_us());
+                if from_us > timeline.now_us() {
+                    break;
                 }
+                done += 1;
+                ticked_by = set;
+                if is_last {
+                    return Progress { done, reached_us: Some(from_us) };
+                }
+            } else if set.is_some() && set == ticked_by && !is_met(done - 1) {
+                // The setting was taken back before it had any effect.
+                done -= 1;
+                ticked_by = None;
             }
         }
-        progress
+        Progress { done, reached_us: None }
     }
 
     /// The first param that does not have the value that the goal asks for.
     pub fn wrong_param(&self, timeline: &Timeline) -> Option<&'static ParamSpec> {
-        let specs = timeline.setup().algorithm.params();
-        let values = timeline.clock().world().params().values();
+        self.wrong_among(timeline.setup().algorithm.params(), timeline.clock().world().params())
+    }
+
+    fn wrong_among(
+        &self,
+        specs: &'static [ParamSpec],
+        params: &Params,
+    ) -> Option<&'static ParamSpec> {
+        let values = params.values();
         specs.iter().zip(values).find_map(|(spec, value)| {
             let is_wrong = |(name, wanted): &(String, i64)| spec.name == name && value != wanted;
             self.params.iter().any(is_wrong).then_some(spec)
@@ -157,10 +216,17 @@ impl Goal {
         goal
     }
 
-    /// The first name in the goal that `algorithm` does not know, with the valid alternatives.
+    /// The first name in the goal that `algorithm` does not know, with the valid alternatives; or the
+    /// first condition whose subject makes no sense, with the reason.
     pub fn unknown_name(&self, algorithm: &dyn Algorithm) -> Option<(String, String)> {
         let list = |names: Vec<&str>| names.join(", ");
-        self.steps.iter().find_map(|step| unknown_condition(step, algorithm)).or_else(|| {
+        let unknown = |step: &String| {
+            let condition = Condition::of(step);
+            unknown_condition(condition.name(), algorithm).or_else(|| {
+                condition.checked(algorithm, u16::MAX).err().map(|why| (step.clone(), why))
+            })
+        };
+        self.steps.iter().find_map(unknown).or_else(|| {
             let names: Vec<&str> = algorithm.params().iter().map(|spec| spec.name).collect();
             let (name, _) = self.params.iter().find(|(name, _)| !names.contains(&name.as_str()))?;
             Some((name.clone(), list(names)))
@@ -168,7 +234,7 @@ impl Goal {
     }
 }
 
-/// If `algorithm` does not know the condition, returns it with the valid alternatives.
+/// If `algorithm` does not know the condition, which has no subject, returns it with the valid alternatives.
 pub fn unknown_condition(condition: &str, algorithm: &dyn Algorithm) -> Option<(String, String)> {
     let (name, known): (&str, Vec<&str>) = if let Some(name) = condition.strip_prefix("do:") {
         (name, DEEDS.iter().map(|deed| deed.name).collect())
@@ -184,37 +250,6 @@ pub fn unknown_condition(condition: &str, algorithm: &dyn Algorithm) -> Option<(
     (!known.contains(&name)).then(|| (condition.to_owned(), known.join(", ")))
 }
 
-/// A condition's short label and optional explanation. Placeholders become ellipses: "Node …
-/// leads".
-pub fn in_words(condition: &str, algorithm: &dyn Algorithm) -> (String, String) {
-    if let Some(name) = condition.strip_prefix("do:") {
-        let words = Deed::named(name).map_or(name, |deed| deed.words);
-        return (format!("You {words}"), String::new());
-    }
-    if let Some(name) = condition.strip_prefix("broken:") {
-        let info = algorithm.invariants().into_iter().find(|info| info.name == name);
-        return (
-            format!("{} is broken", words::title(name)),
-            info.map_or(String::new(), |info| info.sentence.to_owned()),
-        );
-    }
-    if let Some(name) = condition.strip_prefix("not-promised:") {
-        let needed = algorithm.assumptions().iter().filter(|assumption| assumption.is_for(name));
-        let sentences: Vec<&str> = needed.map(|assumption| assumption.sentence).collect();
-        let label = format!("{} is no longer promised", words::title(name));
-        return (label, format!("It assumes: {}", sentences.join(" ")));
-    }
-    if let Some(name) = condition.strip_prefix("stuck:") {
-        let liveness = algorithm.liveness().iter().find(|liveness| liveness.name == name);
-        return (
-            format!("{} is stuck", words::title(name)),
-            liveness.map_or(String::new(), |liveness| liveness.sentence.to_owned()),
-        );
-    }
-    let info = algorithm.facts().into_iter().find(|info| info.name == condition);
-    (words::title(condition), info.map_or(String::new(), |info| open_values(info.sentence)))
-}
-
 /// A param that a goal demands, in words: "Pre-vote: off".
 pub fn param_in_words((name, value): &(String, i64), algorithm: &dyn Algorithm) -> String {
     let spec = algorithm.params().iter().find(|spec| spec.name == name);
@@ -223,15 +258,4 @@ pub fn param_in_words((name, value): &(String, i64), algorithm: &dyn Algorithm) 
         spec.map_or(name.as_str(), |spec| spec.label),
         export::value_in_words(spec, *value)
     )
-}
-
-/// Replaces each placeholder in braces with an ellipsis.
-fn open_values(sentence: &str) -> String {
-    let mut words = sentence.split('{');
-    let mut text = words.next().unwrap_or_default().to_owned();
-    for rest in words {
-        text.push('\u{2026}');
-        text.push_str(rest.split_once('}').map_or("", |(_, rest)| rest));
-    }
-    text
 }

@@ -7,8 +7,9 @@ use crate::sim::Timeline;
 const EVENTS_AHEAD_MAX: u32 = 50_000;
 
 /// The right answer of a bet, once the run has decided: the option that came true first, or the one
-/// without a condition when the time is up.
-pub fn settle(bet: &Bet, timeline: &Timeline, since_us: u64) -> Option<u8> {
+/// without a condition when the time is up. That time counts from `acted_us`, so a slow reader doesn't
+/// change the answer.
+pub fn settle(bet: &Bet, timeline: &Timeline, since_us: u64, acted_us: u64) -> Option<u8> {
     let options = (0u8..).zip(&bet.options);
     let first = options
         .clone()
@@ -17,7 +18,7 @@ pub fn settle(bet: &Bet, timeline: &Timeline, since_us: u64) -> Option<u8> {
             Some((option.when.progress(timeline, since_us).reached_us?, index))
         })
         .min();
-    let deadline_us = since_us.saturating_add(bet.settles_us);
+    let deadline_us = acted_us.saturating_add(bet.settles_us);
     match first {
         Some((time_us, index)) if time_us <= deadline_us => Some(index),
         _ if timeline.now_us() >= deadline_us => {
@@ -28,11 +29,11 @@ pub fn settle(bet: &Bet, timeline: &Timeline, since_us: u64) -> Option<u8> {
 }
 
 /// The option without a condition, if playing on would make none of the others true in time.
-pub fn settle_early(bet: &Bet, timeline: &Timeline, since_us: u64) -> Option<u8> {
+pub fn settle_early(bet: &Bet, timeline: &Timeline, since_us: u64, acted_us: u64) -> Option<u8> {
     let mut ahead = timeline.fork();
-    ahead.play_to(since_us.saturating_add(bet.settles_us), EVENTS_AHEAD_MAX).ok()?;
+    ahead.play_to(acted_us.saturating_add(bet.settles_us), EVENTS_AHEAD_MAX).ok()?;
     let is_open = |index: &u8| {
         bet.options.get(usize::from(*index)).is_some_and(|option| option.when.is_empty())
     };
-    settle(bet, &ahead, since_us).filter(is_open)
+    settle(bet, &ahead, since_us, acted_us).filter(is_open)
 }

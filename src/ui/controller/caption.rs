@@ -2,8 +2,10 @@
 //! rewind.
 
 use crate::lessons::{Caption, goal};
-use crate::scenario::export::sentence;
-use crate::sim::{Bindings, Timeline, Violation};
+use crate::scenario::Scenario;
+use crate::scenario::deed::{Deed, Form, Target};
+use crate::scenario::export::{sentence, value_in_words};
+use crate::sim::{Bindings, Choice, Intervention, Timeline, Violation, capital};
 use crate::ui::time::format_time;
 use std::rc::Rc;
 
@@ -17,6 +19,8 @@ pub struct Utterance {
     pub text: Rc<str>,
     /// When it came true, in virtual microseconds.
     pub time_us: u64,
+    /// The number of the step in which it did.
+    pub step: u64,
     /// Whether it tells of a broken property.
     pub fault: bool,
     /// Whether time slows down for it.
@@ -37,6 +41,7 @@ fn of_violation(violation: &Violation) -> Utterance {
     Utterance {
         text: violation.broken.says.clone().into(),
         time_us: violation.time_us,
+        step: violation.step,
         fault: true,
         slow: false,
         earlier: None,
@@ -61,16 +66,71 @@ pub fn at_goal(timeline: &Timeline, captions: &[Caption], reached_us: u64) -> Op
     })
 }
 
+/// What stands in place of a caption, or of the run's note, once its premise has ended: a setting, the
+/// network, or a node was changed after it. What `start` does before it opens is part of the premise.
+pub fn unless_outdated(
+    said: Option<Utterance>,
+    timeline: &Timeline,
+    start: &Scenario,
+) -> Option<Utterance> {
+    if said.as_ref().is_some_and(|said| said.fault) {
+        return said;
+    }
+    let opened_us = start.moment.at.time_us;
+    let given = start.journal.partition_point(|entry| entry.at.time_us <= opened_us);
+    let later = goal::deeds(timeline).skip(given).filter(|(step, entry)| {
+        is_change(&entry.what) && said.as_ref().is_none_or(|said| said.step < *step)
+    });
+    let Some((step, entry)) = later.last() else { return said };
+    let text = change_in_words(&entry.what, timeline).into();
+    Some(Utterance {
+        text,
+        time_us: entry.at.time_us,
+        step,
+        fault: false,
+        slow: false,
+        earlier: None,
+    })
+}
+
+/// Whether a deed changes what a caption may take for granted. Those on one message or timer don't.
+fn is_change(what: &Intervention) -> bool {
+    Deed::of(what).is_some_and(|deed| match deed.form {
+        Form::Node(_) | Form::Link(_) | Form::Cluster(_) => true,
+        Form::Message(_) => false,
+        Form::Custom(_) => matches!(deed.name, "param" | "network" | "partition"),
+    })
+}
+
+fn change_in_words(what: &Intervention, timeline: &Timeline) -> String {
+    let names = timeline.clock().world().names();
+    let words = match what {
+        Intervention::Do(Choice::Param { index, value })
+        | Intervention::Scripted(Choice::Param { index, value }, _) => {
+            let spec = timeline.setup().algorithm.params().get(usize::from(*index));
+            let label = spec.map_or("", |spec| spec.label);
+            format!("\u{201c}{label}\u{201d} is now set to {}", value_in_words(spec, *value))
+        }
+        Intervention::Network { .. } => "the network has changed".to_owned(),
+        what => match Deed::of(what).filter(|deed| deed.name != "partition") {
+            Some(deed) => deed.sentence(Target::of(what), "", names),
+            None => "the network is partitioned".to_owned(),
+        },
+    };
+    format!("{}.", capital(&words))
+}
+
 /// The last caption, whatever promise was broken before it.
 fn news(timeline: &Timeline, captions: &[Caption]) -> Option<Utterance> {
     let (algorithm, names) = (timeline.setup().algorithm, timeline.clock().world().names());
     // The same fact may have a caption for each algorithm's bindings: the first that can be filled
     // in counts.
-    let find = |condition: &str, bindings: &Bindings, time_us: u64| {
+    let find = |condition: &str, bindings: &Bindings, (time_us, step): (u64, u64)| {
         captions.iter().filter(|caption| caption.when == condition).find_map(|caption| {
             Some(Utterance {
                 text: names.within(&caption.filled(bindings)?).into(),
                 time_us,
+                step,
                 fault: false,
                 slow: caption.slow,
                 earlier: None,
@@ -79,7 +139,7 @@ fn news(timeline: &Timeline, captions: &[Caption]) -> Option<Utterance> {
     };
     let facts = algorithm.facts();
     let mut said = timeline.fired().iter().rev().filter_map(|fired| {
-        find(facts.get(usize::from(fired.fact))?.name, &fired.bindings, fired.time_us)
+        find(facts.get(usize::from(fired.fact))?.name, &fired.bindings, (fired.time_us, fired.step))
     });
     let mut fact = said.next();
     if let Some(fact) = fact.as_mut().filter(|fact| !fact.slow) {
@@ -87,12 +147,13 @@ fn news(timeline: &Timeline, captions: &[Caption]) -> Option<Utterance> {
         let mut since = said.take(EARLIER_MAX).take_while(|said| said.time_us >= acted_us);
         fact.earlier = since.find(|said| said.slow).map(|key| key.dated());
     }
-    let later = timeline.journal().iter().rev();
-    let mut later =
-        later.take_while(|entry| fact.as_ref().is_none_or(|fact| entry.at.time_us > fact.time_us));
-    let deed = later.find_map(|entry| {
-        find(&format!("do:{}", goal::deed(&entry.what)), &Bindings::default(), entry.at.time_us)
+    let later = goal::deeds(timeline)
+        .filter(|(_, entry)| fact.as_ref().is_none_or(|fact| entry.at.time_us > fact.time_us));
+    let deeds = later.filter_map(|(step, entry)| {
+        let condition = format!("do:{}", goal::deed(&entry.what));
+        find(&condition, &Bindings::default(), (entry.at.time_us, step))
     });
+    let deed = deeds.last();
     let last = deed.or(fact);
     // What the settings never promised is news like any other.
     let harm = timeline.violations().last().map(of_violation);

@@ -4,7 +4,7 @@ use super::bet;
 use super::open_run::OpenRun;
 use super::outline::{Hint, Outline};
 use crate::lessons::Experiment;
-use crate::lessons::goal::{Goal, Progress as Reached, deed};
+use crate::lessons::goal::{Condition, Goal, Progress as Reached, deed};
 use crate::lessons::route::{Next, Route};
 use crate::scenario::deed::Target;
 use crate::sim::timeline::Entry;
@@ -153,6 +153,15 @@ impl Attempt {
             && (self.is_other_way || (self.next == Next::Lost && self.trial.is_none()))
     }
 
+    /// The later step of the goal that the reader's last deed was meant for, if it came too early.
+    pub fn early_step(&self, goal: &Goal, timeline: &Timeline) -> Option<usize> {
+        let last = self.deeds(timeline).last()?;
+        let setup = timeline.setup();
+        let is_met =
+            |step: &String| Condition::of(step).is_met_by(&last.what, setup.algorithm, setup.nodes);
+        goal.steps.iter().position(is_met).filter(|step| *step > self.reached.done as usize)
+    }
+
     /// Follows a change of the run. Returns whether there is news to pause for.
     pub fn watch(&mut self, experiment: &Experiment, run: &OpenRun, cause: Cause) -> bool {
         let before = (self.is_reached(), self.is_astray(), self.settled.is_some());
@@ -161,12 +170,13 @@ impl Attempt {
         let timeline = run.timeline.borrow();
         self.params.get_or_insert_with(|| timeline.clock().world().params().clone());
         if let Some(bet) = &experiment.bet {
+            let acted_us = self.acted_us(&timeline);
             let early = match (before.0, self.is_reached()) {
                 (_, false) => None,
                 (true, true) => self.settled,
-                (false, true) => bet::settle_early(bet, &timeline, self.since_us),
+                (false, true) => bet::settle_early(bet, &timeline, self.since_us, acted_us),
             };
-            self.settled = bet::settle(bet, &timeline, self.since_us).or(early);
+            self.settled = bet::settle(bet, &timeline, self.since_us, acted_us).or(early);
         }
         let mut is_readers_turn = false;
         if !self.is_shown && !self.is_reached() {
@@ -184,11 +194,22 @@ impl Attempt {
             || is_readers_turn
     }
 
+    /// When the last move on the way to the goal was made, in virtual microseconds. While one is still to
+    /// come, that is the present.
+    fn acted_us(&self, timeline: &Timeline) -> u64 {
+        let end_us = self.reached.reached_us.unwrap_or(timeline.now_us());
+        if !self.is_reached() && matches!(self.next, Next::Move(..)) {
+            return end_us;
+        }
+        let last = timeline.journal().iter().rfind(|entry| entry.at.time_us <= end_us);
+        last.map_or(0, |entry| entry.at.time_us).max(self.since_us)
+    }
+
     /// A step has just come true. If the next one is a deed that works already, that deed is due now,
     /// and not only when the solution does it. Returns whether it is.
     fn hand_over(&mut self, goal: &Goal, timeline: &Timeline) -> bool {
         let step = goal.steps.get(self.reached.done as usize);
-        let Some(asked) = step.and_then(|step| step.strip_prefix("do:")) else { return false };
+        let Some(asked) = step.and_then(|step| Condition::of(step).deed()) else { return false };
         if let Some(Next::Move(what, due_us)) = self.route().map(|route| route.next(timeline))
             && deed(&what) == asked
         {
@@ -290,10 +311,9 @@ impl Attempt {
     }
 
     /// Notes that the run has waited for this move, or that the reader plays on without making it.
+    /// If no move is due, the run will wait for the next chance.
     pub fn let_pass(&mut self, timeline: &Timeline) {
-        if self.due(timeline).is_some() {
-            self.paused_at = Some(timeline.journal().len());
-        }
+        self.paused_at = self.due(timeline).map(|_| timeline.journal().len());
     }
 
     /// Takes the run back to the last moment from which the goal could be reached. What the reader

@@ -1,11 +1,11 @@
 //! Guidance for an experiment that is too long to rehearse, such as one in a crowd: its solution's
 //! moves, placed by the goal's steps. It cannot tell whether they still lead to the goal.
 
-use crate::lessons::goal::{Goal, deed};
+use crate::lessons::goal::{Condition, Goal, deed};
 use crate::scenario::Scenario;
 use crate::scenario::deed::Target;
 use crate::sim::timeline::Entry;
-use crate::sim::{Choice, Intervention, Layout};
+use crate::sim::{Algorithm, Choice, Intervention, Layout};
 
 /// A move that the solution makes this soon after the opening is due at once, in virtual microseconds.
 const AT_ONCE_US: u64 = 100_000;
@@ -34,6 +34,8 @@ pub struct Outline {
     goal: Goal,
     moves: Vec<Move>,
     opened_us: u64,
+    algorithm: &'static dyn Algorithm,
+    nodes: u16,
 }
 
 impl Move {
@@ -48,7 +50,7 @@ impl Move {
     }
 
     fn is_asked_by(&self, step: &str) -> bool {
-        step.strip_prefix("do:") == Some(deed(&self.what))
+        Condition::of(step).deed() == Some(deed(&self.what))
     }
 }
 
@@ -69,7 +71,21 @@ impl Outline {
                 _ => moves.push(Move { what: what.clone(), is_to_many: false, at_us: at.time_us }),
             }
         }
-        Some(Outline { goal: goal.clone(), moves, opened_us: start.moment.at.time_us })
+        Some(Outline {
+            goal: goal.clone(),
+            moves,
+            opened_us: start.moment.at.time_us,
+            algorithm: start.entry().ok()?.algorithm,
+            nodes: start.nodes,
+        })
+    }
+
+    /// Whether a deed makes every step true that the move would.
+    fn does_as_well(&self, done: &Intervention, next: &Move) -> bool {
+        self.goal.steps.iter().map(|step| Condition::of(step)).all(|step| {
+            let is_met_by = |what| step.is_met_by(what, self.algorithm, self.nodes);
+            is_met_by(done) || !is_met_by(&next.what)
+        })
     }
 
     /// What follows the reader's deeds `done`, once `reached` steps of the goal are true. `None` if
@@ -77,7 +93,9 @@ impl Outline {
     pub fn hint(&self, reached: usize, done: &[Entry], now_us: u64) -> Option<Hint<'_>> {
         let mut left: Vec<&Move> = self.moves.iter().collect();
         for entry in done {
-            if let Some(made) = left.iter().position(|next| next.is_made_by(&entry.what)) {
+            let is_made =
+                |next: &&Move| next.is_made_by(&entry.what) && self.does_as_well(&entry.what, next);
+            if let Some(made) = left.iter().position(is_made) {
                 left.remove(made);
             }
         }

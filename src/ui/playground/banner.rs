@@ -95,6 +95,7 @@ fn rules(challenge: &Challenge, timeline: &Timeline, done: u32) -> Html {
     let algorithm = timeline.setup().algorithm;
     let step = |(index, step): (u32, &String)| {
         let (words, meaning) = in_words(step, algorithm);
+        let meaning = timeline.clock().world().names().within(&meaning);
         let is_done = index < done;
         html! {
             <li data-done={is_done.then_some("")}>

@@ -164,7 +164,7 @@ fn status(state: &Controller, experiment: &Experiment, attempt: Option<&Attempt>
         _ if attempt.trial == Some(Trial::Failed) => {
             "That setting wasn't enough. Undo it, and try another.".to_owned()
         }
-        (.., Some(spec)) if done == steps => {
+        (.., Some(spec)) if done + 1 == steps && done > 0 => {
             format!("Almost: the goal needs a different value for \u{201c}{}\u{201d}.", spec.label)
         }
         _ if steps > 1 => format!("Under way{again}: {done} of {steps} steps done."),

@@ -1,5 +1,6 @@
 //! The experiment's task, above the picture: first the bet, then the current step, then how it ended.
 
+use crate::lessons::goal::Condition;
 use crate::lessons::route::Next;
 use crate::lessons::{Bet, Experiment};
 use crate::scenario::deed::{Deed, Target};
@@ -40,7 +41,7 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
         _ if experiment.search.is_some() => search(state, experiment, act),
         _ if attempt.is_reached() => reached(state, experiment, attempt, act),
         _ if attempt.is_shown => Task::new("step", "The solution", step_label(experiment, attempt)),
-        _ if attempt.is_astray() => astray(experiment, attempt, act),
+        _ if attempt.is_astray() => astray(state, experiment, attempt, act),
         _ if attempt.trial == Some(Trial::Failed) => Task {
             how: "Undo your change in the experiment's card, and try another.".to_owned(),
             ..Task::new("astray", "Not solved", "That setting wasn't enough.")
@@ -133,17 +134,24 @@ fn step_label<'a>(experiment: &'a Experiment, attempt: &Attempt) -> &'a str {
     step.unwrap_or(&experiment.title)
 }
 
-fn astray(experiment: &Experiment, attempt: &Attempt, act: &Callback<Action>) -> Task {
-    let (label, how) = match attempt.is_other_way {
-        true => ("Another way", "That worked too, but this step is still open."),
-        false => ("Missed", "From here, the experiment's steps no longer lead to its goal."),
+fn astray(
+    state: &Controller,
+    experiment: &Experiment,
+    attempt: &Attempt,
+    act: &Callback<Action>,
+) -> Task {
+    let early = attempt.early_step(&experiment.goal, &state.run.timeline.borrow());
+    let (label, how) = match early.and_then(|step| experiment.steps.get(step)) {
+        _ if attempt.is_other_way => {
+            ("Another way", "That worked too, but this step is still open.".to_owned())
+        }
+        Some(step) => ("Too early", format!("\u{201c}{step}\u{201d} comes after this step.")),
+        None => {
+            ("Missed", "From here, the experiment's steps no longer lead to its goal.".to_owned())
+        }
     };
     let buttons = button("btn btn-main", "Go back", Action::GoBack, act);
-    Task {
-        how: how.to_owned(),
-        buttons,
-        ..Task::new("astray", label, sentence(step_label(experiment, attempt)))
-    }
+    Task { how, buttons, ..Task::new("astray", label, sentence(step_label(experiment, attempt))) }
 }
 
 fn step(state: &Controller, experiment: &Experiment, attempt: &Attempt) -> Task {
@@ -159,7 +167,11 @@ fn step(state: &Controller, experiment: &Experiment, attempt: &Attempt) -> Task 
     let only_plays = attempt.is_on_the_way() || matches!(hint, Some(Hint::Play));
     let is_set_again = |index: u16| {
         attempt.last_setting(&timeline).is_some_and(|(last, _)| last == index)
-            && experiment.goal.steps.get(done).is_none_or(|step| step != "do:param")
+            && experiment
+                .goal
+                .steps
+                .get(done)
+                .is_none_or(|step| Condition::of(step).deed() != Some("param"))
     };
     let how = match (attempt.due(&timeline), experiment.goal.wrong_param(&timeline)) {
         _ if experiment.history.is_some() => {
@@ -189,7 +201,7 @@ fn step(state: &Controller, experiment: &Experiment, attempt: &Attempt) -> Task 
             String::new()
         }
         (Some(what), ..) => instruction(what, &timeline),
-        (None, Some(spec)) if done == all => {
+        (None, Some(spec)) if done + 1 == all && !waits => {
             format!("The goal needs another value for \u{201c}{}\u{201d}.", spec.label)
         }
         _ if state.look.playing => String::new(),

@@ -14,10 +14,9 @@ use super::script::{self, Script, exhibit};
 use super::search;
 use super::shape::{Claim, DIVE, Shape};
 use crate::demo::Demo;
-use crate::goal::{Goal, unknown_condition};
+use crate::goal::{Condition, Goal, unknown_condition};
 use crate::{Bet, BetOption, Experiment, Question};
 use std::collections::BTreeMap;
-use topics::Entry;
 
 /// Renders piece by piece, and gathers what the playground needs.
 pub struct Writer<'a> {
@@ -296,7 +295,7 @@ impl<'a> Writer<'a> {
             Some(bet) if search.is_some() || history.is_some() => {
                 return Err(bet.mistake("a bet is decided by a run, and the goal of this experiment is not one: leave the bet out."));
             }
-            Some(bet) => Some(self.bet(bet, start.entry)?),
+            Some(bet) => Some(self.bet(bet, start)?),
             None => None,
         };
         self.claims.push(Claim { is_core: fields.switch("core")? == Some(true), offset });
@@ -343,8 +342,8 @@ impl<'a> Writer<'a> {
     ) -> Result<(Goal, String), Mistake> {
         let solution_value = fields.need("solution", "\"crash-the-leader\"")?;
         let solution = self.script(&solution_value)?;
-        let entry = match (self.scripts.get(scenario), self.scripts.get(&solution)) {
-            (Some(start), Some(end)) if end.goes_on_from(start) => start.entry,
+        let start = match (self.scripts.get(scenario), self.scripts.get(&solution)) {
+            (Some(start), Some(end)) if end.goes_on_from(start) => start,
             _ => {
                 let says = format!(
                     "the solution must go on from \u{201c}{scenario}\u{201d}: write `from = \"{scenario}\"` in it, and steps that come after \
@@ -354,7 +353,7 @@ impl<'a> Writer<'a> {
             }
         };
         let goal = fields.need("goal", "[\"do:crash\", \"leader-elected\"]")?;
-        let goal = self.goal(goal, fields.table("goal_params", "[goal_params]")?, entry)?;
+        let goal = self.goal(goal, fields.table("goal_params", "[goal_params]")?, start)?;
         Ok((goal, solution))
     }
 
@@ -362,15 +361,21 @@ impl<'a> Writer<'a> {
         &mut self,
         steps: Value<'_>,
         params: Option<Fields<'_>>,
-        entry: &Entry,
+        start: &Script,
     ) -> Result<Goal, Mistake> {
+        let entry = start.entry;
+        let nodes = start.play(start.seed())?.nodes;
         let mut goal = Goal::default();
         for (step, offset) in steps.texts("a list of conditions")? {
-            if let Some((name, known)) = unknown_condition(&step, entry.algorithm) {
-                let known: Vec<&str> = known.split(", ").collect();
-                self.mistakes.add(self.source.mistake(offset, unknown("condition", &name, &known)));
-            }
-            goal.steps.push(step);
+            let condition = Condition::of(&step);
+            let checked = match unknown_condition(condition.name(), entry.algorithm) {
+                Some((name, known)) => {
+                    Err(unknown("condition", &name, &known.split(", ").collect::<Vec<_>>()))
+                }
+                None => condition.checked(entry.algorithm, nodes),
+            };
+            let checked = checked.map_err(|says| self.source.mistake(offset, says));
+            goal.steps.push(self.mistakes.keep(checked).unwrap_or(step));
         }
         let wanted = params.map(|table| script::params(entry, table, &mut self.mistakes));
         let specs = entry.algorithm.params();
@@ -384,7 +389,7 @@ impl<'a> Writer<'a> {
         Ok(goal)
     }
 
-    fn bet(&mut self, mut fields: Fields<'_>, entry: &Entry) -> Result<Bet, Mistake> {
+    fn bet(&mut self, mut fields: Fields<'_>, start: &Script) -> Result<Bet, Mistake> {
         let question = fields.need_text("question", "\"Can the old leader still commit?\"")?;
         let settles_us = fields.need("settles", "\"2 s\"")?.duration_us()?;
         let options = fields
@@ -395,7 +400,7 @@ impl<'a> Writer<'a> {
             let mut option = option.table("an option")?;
             let text = option.need_text("text", "\"Yes\"")?;
             let when = match option.take("when") {
-                Some(when) => self.goal(when, None, entry)?,
+                Some(when) => self.goal(when, None, start)?,
                 None => Goal::default(),
             };
             option.finish(&mut self.mistakes);

@@ -1,12 +1,13 @@
 //! Playing, seeking, and intervening.
 
+use crate::check::explorer::replay::PACE_US;
 use crate::scenario::compare::pair::Played;
 use crate::sim::limits::TIME_US_MAX;
 use crate::sim::{Choice, Error, Intervention, Timeline};
 use crate::ui::action::Touring;
 use crate::ui::controller::experiment::Cause;
 
-use crate::ui::controller::{Controller, Done, told};
+use crate::ui::controller::{Controller, Done, caption, told};
 
 /// The maximum number of events per slice of a frame. The rest wait for the next frame.
 const EVENTS_PER_SLICE_MAX: u32 = 4_000;
@@ -45,8 +46,12 @@ impl Controller {
         let before = self.run.timeline.borrow().step_count();
         let played = self.pass(now_ms);
         self.look.playing = played == Ok(true);
-        let is_bet_pending = self.attempt.as_ref().is_some_and(|attempt| attempt.settled.is_none());
-        if self.run.timeline.borrow().step_count() != before || is_bet_pending {
+        // Time alone may settle a bet, or reach a goal.
+        let is_pending = self
+            .attempt
+            .as_ref()
+            .is_some_and(|attempt| attempt.settled.is_none() || !attempt.is_reached());
+        if self.run.timeline.borrow().step_count() != before || is_pending {
             self.changed(Cause::Frame);
         }
         played.map_err(told)?;
@@ -155,6 +160,7 @@ impl Controller {
             return Ok(());
         }
         self.pass_over_bet();
+        self.space_requests(&interventions)?;
         let branches = self.run.timeline.borrow().branches().len();
         let (done, result) = self.run.intervene(interventions);
         let timeline = self.run.timeline.borrow();
@@ -171,12 +177,40 @@ impl Controller {
         result.map_err(told).and(mirrored)
     }
 
+    /// Lets a moment pass between two requests in a run where nothing else would happen in it. At
+    /// one instant, their events would cover each other in the timeline.
+    fn space_requests(&mut self, next: &[Intervention]) -> Done {
+        let is_request =
+            |what: &Intervention| matches!(what, Intervention::Do(Choice::Command { .. }));
+        let mut timeline = self.run.timeline.borrow_mut();
+        let now_us = timeline.now_us();
+        let is_crowded = next.first().is_some_and(is_request)
+            && timeline
+                .journal()
+                .last()
+                .is_some_and(|last| last.at.time_us == now_us && is_request(&last.what));
+        let is_idle = !timeline.clock().is_manual()
+            && timeline.step_count() >= timeline.end().0
+            && timeline.journal().len() == timeline.branch().journal.len()
+            && timeline.next_us().is_none();
+        if !(is_crowded && is_idle) {
+            return Ok(());
+        }
+        timeline.play_to(now_us + PACE_US, 1).map_err(told)?;
+        drop(timeline);
+        self.comparison.follow(&self.run)
+    }
+
     /// Updates captions, slow motion, and goals after a change of the run.
     pub(in crate::ui::controller) fn changed(&mut self, cause: Cause) {
         self.watch_goals(cause);
         self.comparison.say(&self.lesson.captions);
         let reached_us = self.attempt.as_ref().and_then(|attempt| attempt.reached.reached_us);
-        if let Some(said) = self.run.say(&self.lesson.captions, reached_us) {
+        let before = self.run.said.take();
+        let said = self.run.say(&self.lesson.captions, reached_us).cloned();
+        self.run.said =
+            caption::unless_outdated(said, &self.run.timeline.borrow(), &self.run.scenario);
+        if let Some(said) = self.run.said.as_ref().filter(|said| Some(*said) != before.as_ref()) {
             self.playback.notice(said.slow && self.look.playing && !self.is_still);
         }
     }

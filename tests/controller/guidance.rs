@@ -1,0 +1,89 @@
+//! Every experiment, done as the page says: at once, and late. Both must end as its solution does, since
+//! the explanation describes that run.
+
+use crate::every_lesson::{PATIENCE_MS, in_each_experiment};
+use crate::page::Page;
+use faultline::lessons::Experiment;
+use faultline::lessons::route::Next;
+use faultline::sim::Intervention;
+use faultline::ui::action::{Action, Cue};
+use std::collections::BTreeSet;
+
+/// How long a slow reader lets the run play while a move is due, in real milliseconds.
+const DAWDLE_MS: f64 = 2_000.0;
+
+/// Sets the experiment up. Returns whether the page then guides it click by click.
+pub fn set_up(page: &mut Page, experiment: &Experiment) -> bool {
+    page.act(Action::SkipBet(experiment.id.clone()));
+    page.act(Action::SetUp(experiment.id.clone()));
+    let attempt = page.attempt.as_ref().unwrap();
+    let has_hint = attempt.hint(&page.run.timeline.borrow()).is_some();
+    (attempt.next != Next::Unknown || has_hint) && page.look.cue != Some(Cue::SelectAll)
+}
+
+/// Plays, and hands each move that is due to `make`, until the goal is reached.
+pub fn follow(
+    page: &mut Page,
+    mut make: impl FnMut(&mut Page, Intervention),
+) -> Result<(), String> {
+    for _ in 0..200 {
+        let attempt = page.attempt.as_ref().unwrap();
+        if attempt.is_reached() {
+            return Ok(());
+        }
+        if attempt.is_astray() {
+            let done = attempt.reached.done;
+            return Err(format!("led astray at {} µs, after {done} steps", page.run.now_us()));
+        }
+        match page.due() {
+            Some(what) => make(page, what),
+            None if page.play(PATIENCE_MS) < PATIENCE_MS => {}
+            None => break,
+        }
+    }
+    let attempt = page.attempt.as_ref().unwrap();
+    Err(format!("the guidance ends after {} steps: {:?}", attempt.reached.done, attempt.next))
+}
+
+fn ends_as_the_solution(
+    page: &mut Page,
+    experiment: &Experiment,
+    make: impl FnMut(&mut Page, Intervention),
+) -> Result<(), String> {
+    if !set_up(page, experiment) {
+        return Ok(());
+    }
+    follow(page, make)?;
+    let Some(bet) = &experiment.bet else { return Ok(()) };
+    let answer = |page: &Page| {
+        page.attempt.as_ref().unwrap().settled.map(|index| &bet.options[usize::from(index)].text)
+    };
+    let own = answer(page);
+    page.act(Action::Solution(experiment.id.clone()));
+    page.watch(PATIENCE_MS, |_| false);
+    let right = answer(page);
+    if own == right { Ok(()) } else { Err(format!("the bet ends {own:?}, and not {right:?}")) }
+}
+
+#[test]
+fn a_reader_who_obeys_at_once_gets_what_the_explanation_says() {
+    in_each_experiment(|page, experiment| ends_as_the_solution(page, experiment, Page::intervene));
+}
+
+#[test]
+fn a_reader_who_obeys_late_gets_what_the_explanation_says() {
+    in_each_experiment(|page, experiment| {
+        let mut dawdled = BTreeSet::new();
+        ends_as_the_solution(page, experiment, |page, what| {
+            let made = page.run.timeline.borrow().journal().len();
+            if !dawdled.insert(made) {
+                return page.intervene(what);
+            }
+            page.play(DAWDLE_MS);
+            page.act(Action::Pause);
+            if page.attempt.as_ref().unwrap().is_astray() {
+                page.act(Action::GoBack);
+            }
+        })
+    });
+}
