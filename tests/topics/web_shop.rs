@@ -1,11 +1,12 @@
-//! The shop's exam is fair: each incident has one fix, and no other safeguard will do.
+//! The shop's exam is fair: every safeguard that cures an incident is accepted, and no other.
 
+use crate::kit::played::bound;
 use crate::kit::{
-    Inspect, Played, Run, Search, ask, crash, cut, entry, heal, restart, run, set, wipe,
+    Act, Inspect, Played, Run, Search, ask, crash, cut, entry, heal, restart, run, set, wipe,
 };
 use faultline::lessons::source::read_lesson;
-use faultline::sim::Standing;
-use std::collections::BTreeSet;
+use faultline::scenario::goal::Goal;
+use faultline::sim::{Conditions, Intervention, NodeId, Scope, Standing};
 use std::path::Path;
 
 /// A search in which this many customers run the same errand concurrently.
@@ -18,20 +19,54 @@ pub fn browsing(run: Run, every_ms: i64) -> Run {
     run.set("errand", "browse").set("every_ms", every_ms)
 }
 
+/// The safeguards that wait for both replicas are off. They would hide what several others do.
+pub fn asynchronous(run: Run) -> Run {
+    run.without(&["atomic_commit", "two_copies"])
+}
+
 fn safeguards() -> Vec<&'static str> {
     let params = entry("web-shop").algorithm.params().iter();
     params.filter(|spec| spec.protects().is_some()).map(|spec| spec.name).collect()
 }
 
+/// Each incident's scenario, and the safeguards that cure it alone.
+const CURES: &[(&str, &[&str])] = &[
+    // A dual write: make it one write, or make it atomic.
+    ("lost-order", &["atomic_commit", "outbox"]),
+    // A stale read: the read waits, or the write does.
+    ("old-address-again", &["atomic_commit", "read_your_writes", "two_copies"]),
+    // The only copy is lost.
+    ("pre-order", &["atomic_commit", "two_copies"]),
+    // One replica has the balance, so neither copies nor atomicity stop the old holder.
+    ("coupons", &["fencing_tokens"]),
+    // Events are lost and reordered. Neither happens to an event that commits with its write.
+    ("two-causes", &["atomic_commit"]),
+    // A retry needs an identity: a key, or a transaction.
+    ("double-charge", &["atomic_commit", "idempotency_keys"]),
+    ("canceled-order", &["atomic_commit", "causal_delivery"]),
+    // The second buyer starts after the first one's confirmation.
+    ("last-copy-race", &["atomic_commit", "stock_primary", "two_copies"]),
+    // In a partition, whatever needs both replicas serves nobody.
+    ("last-copy", &["stock_primary"]),
+    ("gift-card", &["atomic_commit"]),
+    // Both replicas get both writes in these two, and last writer wins discards one.
+    ("old-address", &["hybrid_clocks"]),
+    ("missing-item", &["merge_carts"]),
+    ("monday", &["least_requests"]),
+    ("tuesday", &["rate_limit"]),
+    ("wednesday", &["health_checks"]),
+];
+
 #[test]
-fn each_incident_is_fixed_by_its_own_safeguard_and_by_no_other() {
+fn every_cure_reaches_the_goal_with_the_right_bet_and_a_price_and_nothing_else_does() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("lessons");
     let lesson = read_lesson(&root, "24-the-order-that-got-lost");
     let lesson = lesson.unwrap_or_else(|mistakes| panic!("{mistakes}"));
-    let mut fixes = BTreeSet::new();
+    assert_eq!(lesson.data.experiments.len(), CURES.len());
     for incident in &lesson.data.experiments {
-        let (id, goal) = (&incident.id, &incident.goal.steps[0]);
-        let scenario = &lesson.scenarios[&incident.scenario];
+        let id = &incident.scenario;
+        let (_, cures) = CURES.iter().find(|(name, _)| name == id).unwrap();
+        let scenario = &lesson.scenarios[id];
         let play_with = |on: &[&str], after_ms: u64| {
             let mut played = Played(scenario.timeline().unwrap());
             played.0.seek_at(scenario.moment.at).unwrap();
@@ -43,19 +78,70 @@ fn each_incident_is_fixed_by_its_own_safeguard_and_by_no_other() {
             played.run_ms(15_000);
             played
         };
+        let reaches =
+            |played: &Played, goal: &Goal| goal.progress(&played.0, 0).reached_us.is_some();
+        let right_bets = |played: &Played| {
+            let options = incident.bet.iter().flat_map(|bet| &bet.options);
+            options.map(|option| reaches(played, &option.when)).collect::<Vec<_>>()
+        };
+        let mut solution = Played(lesson.scenarios[&incident.solution].timeline().unwrap());
+        let diagnosis = right_bets(solution.run_ms(15_000));
         for name in safeguards() {
-            let is_right = *goal == format!("fixed-by-{}", name.replace('_', "-"));
             // The second reader acts in the middle of a visit.
             for after_ms in [0, 950] {
-                assert_eq!(play_with(&[name], after_ms).has("fixed"), is_right, "{id}, {name}");
+                let played = play_with(&[name], after_ms);
+                let is_cure = cures.contains(&name);
+                assert_eq!(reaches(&played, &incident.goal), is_cure, "{id}, {name}");
+                if is_cure {
+                    assert_eq!(right_bets(&played), diagnosis, "{id}, {name}");
+                    assert_ne!(bound(&played.fired("fixed")[0], "price"), "", "{id}, {name}");
+                }
             }
-            fixes.extend(is_right.then_some(name));
         }
         let all = play_with(&safeguards(), 0);
-        assert!(all.has("fixed-by-several"), "{id}");
-        assert_eq!(all.has(goal), *goal == "fixed-by-several", "{id}");
+        assert_eq!(all.has("fixed-by-several"), id != "last-copy", "{id}");
+        assert!(!reaches(&all, &incident.goal), "{id}");
     }
-    assert_eq!(fixes, safeguards().into_iter().collect());
+    assert!(safeguards().iter().all(|name| CURES.iter().any(|(_, cures)| cures.contains(name))));
+}
+
+fn only(safeguard: &str, errand: &str) -> Run {
+    run("web-shop").without(&safeguards()).set(safeguard, true).set("errand", errand)
+}
+
+#[test]
+fn waiting_for_more_nodes_makes_every_kind_of_write_slower() {
+    for errand in ["order and cancel", "buy", "change", "fill", "pre-order"] {
+        let wait_ms = |safeguard, label| {
+            let row = only(safeguard, errand).play_s(5).row("Prices", label);
+            row.cells[0].text.trim_end_matches(" ms").parse::<u32>().unwrap()
+        };
+        let waits = [
+            wait_ms("outbox", "Publish through an outbox"),
+            wait_ms("two_copies", "Wait for two copies"),
+            wait_ms("atomic_commit", "Use two-phase commit"),
+        ];
+        assert!(waits.is_sorted_by(|less, more| less + 10 < *more), "{errand}: {waits:?}");
+    }
+}
+
+#[test]
+fn while_the_queue_is_down_two_phase_commit_charges_nobody_and_an_outbox_ships_late() {
+    let first_customer = |safeguard| {
+        let played = only(safeguard, "order").at(1, crash(6)).at(1_500, restart(6)).play_s(3);
+        let cells = played.row("Customers", "#1").cells;
+        [0, 2, 3, 4].map(|at| cells[at].text.clone())
+    };
+    assert_eq!(first_customer("atomic_commit"), ["✗ error", "", "", ""]);
+    assert_eq!(first_customer("outbox"), ["✓ ok", "paid", "paid", "ships"]);
+}
+
+#[test]
+fn two_phase_commit_loses_no_order_even_if_its_own_messages_to_the_queue_are_lost() {
+    let conditions = Some(Conditions { loss_ppm: 400_000, ..entry("web-shop").network });
+    let lossy = Act::Do(Intervention::Network { scope: Scope::Node(NodeId(6)), conditions });
+    let played = only("atomic_commit", "order and cancel").at(1, lossy).play_s(30);
+    played.happens("satisfied").happens("left-unserved").never("wrong-result");
 }
 
 #[test]
@@ -69,18 +155,19 @@ fn without_a_fault_only_the_cart_and_the_gift_card_need_a_safeguard() {
 
 #[test]
 fn an_outbox_survives_a_crash_but_not_a_wiped_disk() {
-    let mut played = run("web-shop").at(1, cut(4, 6)).at(700, crash(4)).play_ms(900);
+    let mut played = asynchronous(run("web-shop")).at(1, cut(4, 6)).at(700, crash(4)).play_ms(900);
     assert_eq!(played.breaks(&[]).count(4, "outbox"), 1);
     played.now(wipe(4)).breaks(&["safeguards-suffice"]);
-    let standing = &played.0.promises()[0].standing;
+    let wiped = run("web-shop").at(700, crash(4)).at(900, wipe(4)).play_s(1);
+    let standing = wiped.standing("safeguards-suffice");
     assert!(matches!(standing, Standing::NotPromised { reason: "a disk was wiped", .. }));
 }
 
 #[test]
 fn an_error_for_a_request_that_was_carried_out_is_a_complaint_of_its_own() {
     for errand in ["order", "buy"] {
-        let run = run("web-shop").set("errand", errand).set("every_ms", 1_000).at(1, cut(4, 2));
-        let played = run.play_ms(1_950);
+        let run = asynchronous(run("web-shop")).set("errand", errand).set("every_ms", 1_000);
+        let played = run.at(1, cut(4, 2)).play_ms(1_950);
         let saw = &played.breaks(&[]).row("Customers", "#1").cells[0];
         assert_eq!(saw.hint, "got an error, but the shop carried out the request", "{errand}");
     }
@@ -89,7 +176,7 @@ fn an_error_for_a_request_that_was_carried_out_is_a_complaint_of_its_own() {
 #[test]
 fn orders_that_wait_out_a_long_partition_ship() {
     // Only the first customer and the last few order, so that the packing list shows them all.
-    let run = run("web-shop").set("errand", "order").at(1, cut(4, 6));
+    let run = asynchronous(run("web-shop")).set("errand", "order").at(1, cut(4, 6));
     let run = run.at(700, set("errand", 5)).at(15_000, set("errand", 0));
     let played = run.at(16_600, heal()).play_s(18);
     assert!(played.field(6, "packing list").starts_with("1, "));
@@ -109,8 +196,11 @@ fn a_prepared_purchase_waits_for_its_coordinator_and_ends_after_the_restart() {
 
 #[test]
 fn a_pre_order_is_not_confirmed_while_a_replica_is_down() {
-    let played = run("web-shop").set("errand", "pre-order").at(1, crash(5)).play_ms(1_200);
-    assert_eq!(played.breaks(&[]).row("Customers", "#1").cells[0].text, "✗ error");
+    for (safeguard, stored) in [("two_copies", "ordered"), ("atomic_commit", "")] {
+        let played = only(safeguard, "pre-order").at(1, crash(5)).play_ms(1_200);
+        let cells = played.breaks(&[]).row("Customers", "#1").cells;
+        assert_eq!([&*cells[0].text, &*cells[2].text], ["✗ error", stored], "{safeguard}");
+    }
 }
 
 #[test]

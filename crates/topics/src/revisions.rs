@@ -38,7 +38,7 @@ const EVENTS_CHANGED: &[(&str, u16)] = &[
     ("moving-service", 4),
     ("idle-connection", 3),
     ("order-encodings", 3),
-    ("web-shop", 3),
+    ("web-shop", 4),
 ];
 
 impl Entry {

@@ -1,13 +1,13 @@
 //! Compares what customers were told with what the shop did. Reports symptoms, never causes.
 
-use super::checkout::Part;
 use super::coupons::BALANCES;
 use super::customers::{CART, NEW_ADDRESS, Visit};
 use super::message::{Action, Answer, Event, Message};
 use super::params::{self, safeguards};
+use super::participant::Part;
 use super::replica::{Record, Row};
 use super::warehouse::Parcel;
-use super::{Account, CUSTOMERS, REPLICAS, SERVICES, Shop, Timer, WAREHOUSE};
+use super::{Account, CUSTOMERS, REPLICAS, SERVICES, Shop, Timer, WAREHOUSE, prices};
 use engine::sim::{
     Assumption, Bindings, Broken, Cluster, Fact, Invariant, Liveness, NodeId, Switch, Timers, World,
 };
@@ -203,7 +203,7 @@ fn recovered(nodes: &Nodes<'_>, wanted: &dyn Fn(u32) -> bool) -> Option<Bindings
         streak = if counts { streak + 1 } else { 0 };
         streak == STREAK
     });
-    is_over.then(|| Bindings::nodes([CUSTOMERS]))
+    is_over.then(|| Bindings::nodes([CUSTOMERS]).with("price", prices::of(on)))
 }
 
 fn fixed_by(nodes: &Nodes<'_>, safeguard: Switch) -> Option<Bindings> {
@@ -296,9 +296,11 @@ pub const FACTS: &[Fact<Shop>] = &[
     Fact::detail(params::LEFT_UNSERVED, "A customer gets a timeout or an error.", |seen| {
         complaint(seen, |kind| !kind.is_wrong_result())
     }),
-    Fact::detail("fixed", "Ten customers in a row are satisfied with one safeguard on.", |seen| {
-        recovered(seen, &u32::is_power_of_two)
-    }),
+    Fact::detail(
+        "fixed",
+        "Ten customers in a row are satisfied with one safeguard on. The price: {price}.",
+        |seen| recovered(seen, &u32::is_power_of_two),
+    ),
     Fact::detail(
         "fixed-by-several",
         "Ten customers in a row are satisfied with several safeguards on.",
@@ -327,4 +329,9 @@ pub const FACTS: &[Fact<Shop>] = &[
         fixed_by(seen, params::FENCING_TOKENS)
     }),
     Fact::milestone("fixed-by-two-copies", FIXED, |seen| fixed_by(seen, params::TWO_COPIES)),
+    Fact::detail(
+        "fixed-by-one-or-two",
+        "Ten customers in a row are satisfied with at most two safeguards on.",
+        |seen| recovered(seen, &|on| matches!(on.count_ones(), 1 | 2)),
+    ),
 ];

@@ -1,157 +1,177 @@
-//! A purchase by gift card, which changes two nodes: replica 4 keeps the cards, and replica 5 the
-//! stock. The service coordinates, with or without two-phase commit (Gray, "Notes on Data Base
-//! Operating Systems", 1978).
+//! A service coordinates a change that spans several nodes, with or without two-phase commit (Gray,
+//! "Notes on Data Base Operating Systems", 1978).
+//!
+//! A purchase by gift card changes two nodes: replica 4 keeps the cards, and replica 5 the stock.
+//! Any other write changes both replicas, and the queue if it has an event and there is no outbox.
 
-use super::message::{Answer, Message, Request};
+use super::message::{Action, Answer, Event, Message, Request, RequestId, Response, Version};
 use super::params::ATOMIC_COMMIT;
-use super::service::{ATTEMPTS_MAX, call_number};
-use super::{Account, Cx, GATEWAY, REPLICAS, RETRY_US, Timer, recent, zone};
+use super::replica::Record;
+use super::service::{ATTEMPTS_MAX, call_number, home};
+use super::{
+    Account, Cx, GATEWAY, REPLICAS, RETRY_US, STEPS, Timer, WAREHOUSE, other_replica, recent,
+};
 use engine::sim::NodeId;
 use engine::sim::sorted::SortedMap;
 
-const STOCK: NodeId = REPLICAS[1];
-
-/// Two customers in five want a book that is out of stock.
-fn is_in_stock(account: Account) -> bool {
-    account % 5 < 3
-}
-
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Hash, Debug)]
 pub enum Step {
-    /// Do your part right away, if you can.
+    /// Do your part of a purchase right away, if you can.
     Apply,
-    Prepare,
+    Prepare(Work),
     /// The answer to `Apply` or `Prepare`.
     Vote(bool),
+    /// The yes to [`Work::Write`], with what the other nodes have to prepare.
+    Staged(Record, Option<Event>),
     /// Whether to commit.
     Decision(bool),
     Done,
 }
 
-/// A replica's part of a purchase. The last two states are final.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Part {
-    Prepared,
-    Committed,
-    Aborted,
+/// A node's part of a change.
+#[derive(Clone, PartialEq, Hash, Debug)]
+pub enum Work {
+    /// Spend the card, or take the book.
+    Purchase,
+    Write(Request),
+    Copy(Record),
+    Enqueue(Event),
 }
 
-impl Part {
-    pub fn text(self, replica: NodeId) -> &'static str {
-        match (self, replica == STOCK) {
-            (Part::Prepared, _) => "prepared",
-            (Part::Committed, false) => "card spent",
-            (Part::Aborted, false) => "card intact",
-            (Part::Committed, true) => "book taken",
-            (Part::Aborted, true) => "no book",
-        }
-    }
-}
-
-/// A replica's answer to the coordinator.
-pub fn take_part(part: &mut Option<Part>, account: Account, step: Step, cx: &mut Cx<'_>) -> Step {
-    cx.rule("take part in a purchase");
-    if let Step::Decision(commits) = step {
-        if matches!(part, None | Some(Part::Prepared)) {
-            *part = Some(if commits { Part::Committed } else { Part::Aborted });
-        }
-        return Step::Done;
-    }
-    let first = match step {
-        _ if cx.me() == STOCK && !is_in_stock(account) => Part::Aborted,
-        Step::Prepare => Part::Prepared,
-        _ => Part::Committed,
-    };
-    Step::Vote(*part.get_or_insert(first) != Part::Aborted)
-}
-
-/// A service's log of purchases. It keeps finished ones, so that none is decided twice.
+/// A service's log of changes. It keeps finished ones, so that none is decided twice.
 #[derive(Clone, PartialEq, Hash, Debug, Default)]
-pub struct Checkouts(SortedMap<Account, Option<Purchase>>);
+pub struct Checkouts(SortedMap<Account, [Option<Transaction>; STEPS]>);
 
 #[derive(Clone, PartialEq, Hash, Debug)]
-struct Purchase {
+struct Transaction {
     request: Request,
-    /// What the replicas are being sent; `Done` at the end.
-    step: Step,
-    /// Which replicas have answered this step, by zone.
-    answered: [bool; 2],
+    /// The nodes that were asked to prepare, and so need the decision.
+    participants: Vec<NodeId>,
+    /// What has been sent and not answered.
+    open: Vec<(NodeId, Step)>,
     attempts: u8,
+    /// What the customer's session has to cover afterward.
+    version: Version,
+    outcome: Option<Answer>,
 }
 
 impl Checkouts {
     pub fn begin(&mut self, request: &Request, cx: &mut Cx<'_>) {
-        cx.rule("coordinate a purchase");
-        let Some(entry @ None) = recent(&mut self.0, request.id.account) else { return };
-        let step = if cx.on(ATOMIC_COMMIT) { Step::Prepare } else { Step::Apply };
-        entry
-            .insert(Purchase { request: *request, step, answered: [false; 2], attempts: 0 })
-            .ask(cx);
+        cx.rule("coordinate a change");
+        let steps = recent(&mut self.0, request.id.account);
+        let entry = steps.and_then(|steps| steps.get_mut(request.id.step as usize));
+        let Some(entry @ None) = entry else { return };
+        let open = if request.action == Action::PayByGiftCard {
+            let step =
+                if cx.on(ATOMIC_COMMIT) { Step::Prepare(Work::Purchase) } else { Step::Apply };
+            REPLICAS.map(|replica| (replica, step.clone())).into()
+        } else {
+            vec![(home(request, cx), Step::Prepare(Work::Write(*request)))]
+        };
+        let transaction = Transaction {
+            request: *request,
+            participants: Vec::new(),
+            open: Vec::new(),
+            attempts: 0,
+            version: request.session,
+            outcome: None,
+        };
+        entry.insert(transaction).enter(open, cx);
     }
 
-    /// Continues every unfinished purchase after a restart.
+    /// Continues every unfinished change after a restart.
     pub fn recover(&mut self, cx: &mut Cx<'_>) {
-        let accounts: Vec<_> = self.0.keys().copied().collect();
-        for account in accounts {
-            self.retry(account, cx);
+        for transaction in self.0.values_mut().flatten().flatten() {
+            transaction.ask(cx);
         }
     }
 
-    pub fn retry(&mut self, account: Account, cx: &mut Cx<'_>) {
-        if let Some(Some(purchase)) = self.0.get_mut(&account) {
-            purchase.ask(cx);
+    pub fn retry(&mut self, call: u32, cx: &mut Cx<'_>) {
+        let id = RequestId { account: call / STEPS as u32, step: call % STEPS as u32 };
+        if let Some(transaction) = self.find(id) {
+            transaction.ask(cx);
         }
     }
 
-    pub fn receive(&mut self, from: NodeId, account: Account, answer: Step, cx: &mut Cx<'_>) {
-        cx.rule("coordinate a purchase");
-        let Some(Some(purchase)) = self.0.get_mut(&account) else { return };
-        match (purchase.step, answer) {
-            (Step::Apply | Step::Prepare, Step::Vote(false)) => {
-                purchase.decide(Answer::SoldOut, cx)
-            }
-            (Step::Apply | Step::Prepare, Step::Vote(true)) => {
-                purchase.answered[zone(from)] = true;
-                if purchase.answered == [true; 2] {
-                    purchase.decide(Answer::Ok, cx);
-                }
-            }
-            (Step::Decision(_), Step::Done) => {
-                purchase.answered[zone(from)] = true;
-                if purchase.answered == [true; 2] {
-                    purchase.enter(Step::Done, cx);
-                }
-            }
-            _ => {}
+    pub fn receive(&mut self, from: NodeId, id: RequestId, answer: &Step, cx: &mut Cx<'_>) {
+        if let Some(transaction) = self.find(id) {
+            transaction.receive(from, answer, cx);
         }
+    }
+
+    fn find(&mut self, id: RequestId) -> Option<&mut Transaction> {
+        self.0.get_mut(&id.account)?.get_mut(id.step as usize)?.as_mut()
     }
 }
 
-impl Purchase {
-    /// Only a decision is repeated without limit: a prepared replica waits for it.
-    fn ask(&mut self, cx: &mut Cx<'_>) {
-        cx.rule("coordinate a purchase");
-        let timer = Timer::Retry(call_number(self.request.id));
-        match self.step {
-            Step::Done => return cx.cancel_timer(timer),
-            Step::Decision(_) => {}
-            _ if self.attempts == ATTEMPTS_MAX => return self.decide(Answer::Error, cx),
-            _ => self.attempts += 1,
+impl Transaction {
+    fn receive(&mut self, from: NodeId, answer: &Step, cx: &mut Cx<'_>) {
+        cx.rule("coordinate a change");
+        let is_awaited = self.open.iter().any(|(node, _)| *node == from);
+        if !is_awaited || self.outcome.is_some() != (*answer == Step::Done) {
+            return;
         }
-        for replica in REPLICAS.into_iter().filter(|replica| !self.answered[zone(*replica)]) {
-            cx.send(replica, Message::Checkout(self.request.id.account, self.step));
+        self.open.retain(|(node, _)| *node != from);
+        match answer {
+            Step::Vote(false) => self.decide(Answer::SoldOut, cx),
+            Step::Staged(record, event) => {
+                self.version = record.version();
+                let copy = (other_replica(from), Step::Prepare(Work::Copy(record.clone())));
+                let event = event.map(|event| (WAREHOUSE, Step::Prepare(Work::Enqueue(event))));
+                self.enter([copy].into_iter().chain(event).collect(), cx);
+            }
+            _ if !self.open.is_empty() => {}
+            Step::Done => self.finish(cx),
+            _ => self.decide(Answer::Ok, cx),
         }
-        cx.set_timer(timer, RETRY_US);
     }
 
-    fn decide(&mut self, answer: Answer, cx: &mut Cx<'_>) {
-        let is_atomic = self.step == Step::Prepare;
-        self.enter(if is_atomic { Step::Decision(answer == Answer::Ok) } else { Step::Done }, cx);
-        cx.send(GATEWAY, self.request.respond(answer));
-    }
-
-    fn enter(&mut self, step: Step, cx: &mut Cx<'_>) {
-        (self.step, self.answered) = (step, [false; 2]);
+    fn enter(&mut self, open: Vec<(NodeId, Step)>, cx: &mut Cx<'_>) {
+        let preparing = open.iter().filter(|(_, step)| matches!(step, Step::Prepare(_)));
+        self.participants.extend(preparing.map(|(node, _)| *node));
+        self.open = open;
+        self.attempts = 0;
         self.ask(cx);
+    }
+
+    /// Only a decision is repeated without limit: a prepared node waits for it.
+    fn ask(&mut self, cx: &mut Cx<'_>) {
+        if self.open.is_empty() {
+            return;
+        }
+        cx.rule("coordinate a change");
+        if self.outcome.is_none() {
+            if self.attempts == ATTEMPTS_MAX {
+                return self.decide(Answer::Error, cx);
+            }
+            self.attempts += 1;
+        }
+        for (node, step) in &self.open {
+            cx.send(*node, Message::Checkout(self.request.id, step.clone()));
+        }
+        cx.set_timer(Timer::Retry(call_number(self.request.id)), RETRY_US);
+    }
+
+    /// The customer hears of an abort at once, and of a commit when every node has it.
+    fn decide(&mut self, answer: Answer, cx: &mut Cx<'_>) {
+        let commits = answer == Answer::Ok;
+        self.outcome = Some(answer.clone());
+        let decisions = self.participants.iter().map(|node| (*node, Step::Decision(commits)));
+        self.enter(decisions.collect(), cx);
+        if !commits {
+            cx.send(GATEWAY, self.request.respond(answer));
+        }
+        if self.open.is_empty() {
+            self.finish(cx);
+        }
+    }
+
+    fn finish(&self, cx: &mut Cx<'_>) {
+        cx.cancel_timer(Timer::Retry(call_number(self.request.id)));
+        if self.outcome == Some(Answer::Ok) {
+            let id = self.request.id;
+            let response = Response { id, answer: Answer::Ok, version: self.version };
+            cx.send(GATEWAY, Message::Response(response));
+        }
     }
 }

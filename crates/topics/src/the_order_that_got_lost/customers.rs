@@ -2,6 +2,7 @@
 
 use super::message::{Action, Answer, Message, Request, RequestId, Response, Version};
 use super::params::{CRAWL_RATE, ERRAND, EVERY, safeguards};
+use super::prices::Waits;
 use super::{Account, CRAWLER, Cx, GATEWAY, Timer, recent};
 use engine::sim::sorted::SortedMap;
 
@@ -31,6 +32,8 @@ const EVERYTHING: usize = 6;
 pub struct Customers {
     pub count: u32,
     pub visits: SortedMap<Account, Visit>,
+    /// By the safeguards that were on when a visit began.
+    pub waits: SortedMap<u32, Waits>,
     pages_crawled: u32,
     is_crawling: bool,
 }
@@ -39,10 +42,12 @@ pub struct Customers {
 pub struct Visit {
     /// The requests sent so far, each with its answer once there is one.
     pub requests: Vec<(Action, Option<Answer>)>,
-    /// The safeguards that were on when the visit began. Only the audit reads this.
+    /// The safeguards that were on when the visit began. Only the audit and the prices read this.
     pub safeguards: u32,
     remaining: &'static [&'static [Action]],
     session: Version,
+    /// When the latest requests left, by the customers' clock.
+    asked_us: i64,
 }
 
 impl Customers {
@@ -94,6 +99,8 @@ impl Customers {
         let Some(visit) = self.visits.get_mut(&account) else { return };
         let Some((_, answer @ None)) = visit.requests.get_mut(step as usize) else { return };
         *answer = Some(response.answer.clone());
+        let waits = self.waits.get_or_insert_with(visit.safeguards, Waits::default);
+        waits.add(cx.clock_us() - visit.asked_us, response.answer.is_failure());
         visit.session.merge(&response.version);
         if !visit.is_waiting() {
             visit.advance(account, cx);
@@ -102,8 +109,10 @@ impl Customers {
 
     pub fn give_up(&mut self, account: Account, cx: &mut Cx<'_>) {
         let Some(visit) = self.visits.get_mut(&account) else { return };
-        for (_, answer) in &mut visit.requests {
-            answer.get_or_insert(Answer::Timeout);
+        for (_, answer) in visit.requests.iter_mut().filter(|(_, answer)| answer.is_none()) {
+            *answer = Some(Answer::Timeout);
+            let waits = self.waits.get_or_insert_with(visit.safeguards, Waits::default);
+            waits.add(cx.clock_us() - visit.asked_us, true);
         }
         visit.advance(account, cx);
     }
@@ -118,6 +127,7 @@ impl Visit {
             return cx.cancel_timer(Timer::Patience(account));
         };
         self.remaining = remaining;
+        self.asked_us = cx.clock_us();
         for &action in *actions {
             let id = RequestId { account, step: self.requests.len() as u32 };
             self.requests.push((action, None));

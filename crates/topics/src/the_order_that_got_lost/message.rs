@@ -14,8 +14,12 @@ pub enum Message {
     Ack(Event),
     Ping,
     Pong,
-    Checkout(Account, checkout::Step),
+    Checkout(RequestId, checkout::Step),
     Coupon(RequestId, coupons::Step),
+    /// One replica has a write. The service passes the response on once the other has the record.
+    Written(Response, Record),
+    Copy(RequestId, Record),
+    Copied(RequestId),
 }
 
 /// Identifies a request and all of its retries, so it doubles as the idempotency key.
@@ -96,6 +100,12 @@ impl Request {
     }
 }
 
+impl Action {
+    pub fn is_write(self) -> bool {
+        !matches!(self, Action::ShowAddress | Action::ShowCart | Action::Browse)
+    }
+}
+
 impl Answer {
     pub fn is_failure(&self) -> bool {
         matches!(self, Answer::Error | Answer::Timeout)
@@ -140,19 +150,15 @@ const PREPARE: MessageKind = MessageKind::request(
     "Prepare",
     "PRE",
     Tone::Pending,
-    "Asks a replica whether it can do its part of a purchase.",
+    "Asks a node whether it can do its part of a change.",
 );
-const VOTE: MessageKind = MessageKind::reply(
-    "Vote",
-    "V",
-    Tone::Pending,
-    "Whether a replica can do its part of a purchase.",
-);
+const VOTE: MessageKind =
+    MessageKind::reply("Vote", "V", Tone::Pending, "Whether a node can do its part of a change.");
 const DECISION: MessageKind = MessageKind::request(
     "Decision",
     "DEC",
     Tone::Leader,
-    "Tells a replica to commit or abort a purchase.",
+    "Tells a node to commit or abort a change.",
 );
 const ACQUIRE: MessageKind =
     MessageKind::request("Acquire", "ACQ", Tone::Pending, "Asks for an account's lock.");
@@ -169,13 +175,11 @@ impl Messages for Message {
 
     fn kind(&self) -> &'static MessageKind {
         match self {
-            Message::Request(request) => match request.action {
-                Action::ShowAddress | Action::ShowCart | Action::Browse => &READ,
-                _ => &WRITE,
-            },
+            Message::Request(request) if request.action.is_write() => &WRITE,
+            Message::Request(_) => &READ,
             Message::Response(response) if response.answer.is_failure() => &ERROR,
-            Message::Response(_) => &RESPONSE,
-            Message::Replicate(..) => &REPLICATE,
+            Message::Response(_) | Message::Written(..) | Message::Copied(_) => &RESPONSE,
+            Message::Replicate(..) | Message::Copy(..) => &REPLICATE,
             Message::Event(Event::Placed(_)) => &PLACED,
             Message::Event(Event::Canceled(_)) => &CANCELED,
             Message::Ack(_) => &ACK,
@@ -183,8 +187,8 @@ impl Messages for Message {
             Message::Pong => &PONG,
             Message::Checkout(_, step) => match step {
                 checkout::Step::Apply => &WRITE,
-                checkout::Step::Prepare => &PREPARE,
-                checkout::Step::Vote(_) => &VOTE,
+                checkout::Step::Prepare(_) => &PREPARE,
+                checkout::Step::Vote(_) | checkout::Step::Staged(..) => &VOTE,
                 checkout::Step::Decision(_) => &DECISION,
                 checkout::Step::Done => &RESPONSE,
             },
@@ -220,13 +224,17 @@ impl Messages for Message {
             Message::Response(Response { id, answer, .. }) => {
                 format!("To {}: {}", owner(id.account), answer.text())
             }
-            Message::Replicate(account, record) => {
+            Message::Replicate(account, record)
+            | Message::Copy(RequestId { account, .. }, record) => {
                 format!("Account {account}: {}, stamped {} ms", record.text(), record.stamp_ms())
             }
             Message::Event(Event::Placed(account)) => format!("Order {account} was placed"),
             Message::Event(Event::Canceled(account)) => format!("Order {account} was canceled"),
-            Message::Checkout(account, _) | Message::Coupon(RequestId { account, .. }, _) => {
-                format!("Account {account}: {}", self.label())
+            Message::Checkout(id, _)
+            | Message::Coupon(id, _)
+            | Message::Written(Response { id, .. }, _)
+            | Message::Copied(id) => {
+                format!("Account {}: {}", id.account, self.label())
             }
             Message::Ack(_) | Message::Ping | Message::Pong => self.kind().name.to_owned(),
         }
@@ -247,13 +255,17 @@ impl Messages for Message {
                 Action::RedeemCoupon => "Coupon".to_owned(),
             },
             Self::Response(Response { answer, .. }) => capital(answer.text()),
-            Self::Replicate(account, _) => format!("Copy #{account}"),
+            Self::Replicate(account, _) | Self::Copy(RequestId { account, .. }, _) => {
+                format!("Copy #{account}")
+            }
+            Self::Written(..) => "Written".to_owned(),
+            Self::Copied(_) => "Copied".to_owned(),
             Self::Event(Event::Placed(account)) => format!("Placed #{account}"),
             Self::Event(Event::Canceled(account)) => format!("Canceled #{account}"),
             Self::Checkout(_, step) => match step {
                 checkout::Step::Apply => "Buy",
-                checkout::Step::Prepare => "Prepare",
-                checkout::Step::Vote(true) => "Yes",
+                checkout::Step::Prepare(_) => "Prepare",
+                checkout::Step::Vote(true) | checkout::Step::Staged(..) => "Yes",
                 checkout::Step::Vote(false) => "No",
                 checkout::Step::Decision(true) => "Commit",
                 checkout::Step::Decision(false) => "Abort",

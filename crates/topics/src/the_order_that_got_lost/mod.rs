@@ -18,6 +18,8 @@ mod export;
 mod gateway;
 mod message;
 mod params;
+mod participant;
+mod prices;
 mod replica;
 mod service;
 mod show;
@@ -36,7 +38,7 @@ static SHOP: Erased<Shop> = Erased::new();
 /// The shop.
 pub const TOPIC: Topic = Topic {
     number: 24,
-    revision: 1,
+    revision: 2,
     algorithms: &[Entry {
         id: "web-shop",
         name: "Web shop",
@@ -62,6 +64,10 @@ const WAREHOUSE: NodeId = NodeId(6);
 /// The zone of a service or replica: its index in [`SERVICES`] or [`REPLICAS`].
 fn zone(node: NodeId) -> usize {
     node.index() % 2
+}
+
+fn other_replica(replica: NodeId) -> NodeId {
+    REPLICAS[1 - zone(replica)]
 }
 
 /// Each customer visits once and has an account of their own, numbered from 1.
@@ -185,6 +191,9 @@ impl Protocol for Shop {
                 _ if is_service => match request.action {
                     Action::PayByGiftCard => checkouts.begin(request, cx),
                     Action::RedeemCoupon => coupons.begin(request, cx),
+                    action if action.is_write() && cx.on(params::ATOMIC_COMMIT) => {
+                        checkouts.begin(request, cx);
+                    }
                     _ => service.accept(request, cx),
                 },
                 _ => replica.serve(from, request, cx),
@@ -192,17 +201,21 @@ impl Protocol for Shop {
             Message::Response(response) => match cx.me() {
                 CUSTOMERS => customers.receive(response, cx),
                 GATEWAY => gateway.forward(response, cx),
-                _ => service.finish_call(from, response, cx),
+                _ => service.finish_call(response, cx),
             },
+            Message::Written(response, record) => service.copy(from, response, record, cx),
+            Message::Copy(id, record) => replica.keep_copy(from, *id, record, cx),
+            Message::Copied(id) => service.confirm_copy(*id, cx),
             Message::Replicate(account, record) => replica.receive(*account, record, cx),
             Message::Event(event) => warehouse::receive(parcels, from, *event, cx),
             Message::Ack(event) => replica.outbox.retain(|other| other != event),
             Message::Ping => cx.send(GATEWAY, Message::Pong),
             Message::Pong => gateway.missed_pings[zone(from)] = 0,
-            Message::Checkout(account, step) if is_service => {
-                checkouts.receive(from, *account, *step, cx)
-            }
-            Message::Checkout(account, step) => replica.serve_checkout(from, *account, *step, cx),
+            Message::Checkout(id, step) => match cx.me() {
+                WAREHOUSE => warehouse::take_part(parcels, from, *id, step, cx),
+                _ if is_service => checkouts.receive(from, *id, step, cx),
+                _ => replica.serve_checkout(from, *id, step, cx),
+            },
             Message::Coupon(id, step) if is_service => coupons.receive(*id, *step, cx),
             Message::Coupon(id, step) => replica.serve_coupon(from, *id, *step, cx),
         }
@@ -218,7 +231,7 @@ impl Protocol for Shop {
                 // At most one of the three knows the call.
                 node.volatile.service.call_store(call, cx);
                 node.volatile.coupons.retry(call, cx);
-                node.stable.checkouts.retry(call / STEPS as u32, cx);
+                node.stable.checkouts.retry(call, cx);
             }
             Timer::DiskFailure => {
                 node.stable.replica.lose_disk(&mut node.volatile.is_disk_failing, cx)

@@ -64,13 +64,15 @@ params! {
     /// Service 2 always takes 80 ms.
     pub RENDER = render_ms("Time per page on service 3"): 20..=1_000 ms, step 20, default 80;
 
-    /// A change that spans two replicas takes effect on both or on neither.
+    /// A write takes effect on both replicas and in the queue, or nowhere. So does a purchase by
+    /// gift card.
     pub ATOMIC_COMMIT = atomic_commit("Use two-phase commit"): rule against WRONG_RESULT;
 
     /// Replica 4 refuses a lease's holder once it has heard from a later one.
     pub FENCING_TOKENS = fencing_tokens("Check fencing tokens"): rule against WRONG_RESULT;
 
-    /// Where a service would confirm a write after one replica has it, it waits for both.
+    /// A service confirms a write only once both replicas have it. Gift cards and balances aren't
+    /// replicated.
     pub TWO_COPIES = two_copies("Wait for two copies"): rule against WRONG_RESULT;
 
     /// So long after its first use, the disk is replaced by a blank one. At 0, it lasts forever.

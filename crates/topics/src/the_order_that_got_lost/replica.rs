@@ -1,12 +1,15 @@
 //! The store: two replicas that both accept writes and replicate asynchronously.
 
-use super::checkout::{self, Part};
+use super::checkout;
 use super::coupons::{self, Lock, Wallet};
 use super::message::{Action, Answer, Event, Message, Request, RequestId, Response, Version};
 use super::params::{
-    DISK_LIFE, HYBRID_CLOCKS, IDEMPOTENCY_KEYS, MERGE_CARTS, OUTBOX, READ_YOUR_WRITES,
+    DISK_LIFE, HYBRID_CLOCKS, IDEMPOTENCY_KEYS, MERGE_CARTS, OUTBOX, READ_YOUR_WRITES, TWO_COPIES,
 };
-use super::{Account, Cx, REPLICAS, RETRY_US, STEPS, Timer, WAREHOUSE, recent, zone};
+use super::participant::{self, Part, Staged};
+use super::{
+    Account, Cx, REPLICAS, RETRY_US, STEPS, Timer, WAREHOUSE, other_replica, recent, zone,
+};
 use crate::clock_synchronization::timestamps::hybrid::Hybrid;
 use crate::common::versions::at_most;
 use crate::crdts::replicas::set::GSet;
@@ -30,6 +33,8 @@ pub struct Row {
     results: [Option<Answer>; STEPS],
     /// This replica's part of a purchase by gift card.
     pub part: Option<Part>,
+    /// Its part of each write under two-phase commit, by the step of the request.
+    pub staged: [Option<Staged>; STEPS],
     pub lock: Lock,
     pub wallet: Option<Wallet>,
 }
@@ -54,22 +59,37 @@ impl Replica {
             Action::ShowAddress | Action::ShowCart => row.record.read(request, cx),
             _ => row.write_once(request, &mut self.outbox, cx),
         };
-        if let Some(answer) = answer {
-            let response = Response { id: request.id, answer, version: row.record.version };
+        let Some(answer) = answer else { return };
+        let needs_copy = cx.on(TWO_COPIES) && answer == Answer::Ok;
+        let response = Response { id: request.id, answer, version: row.record.version };
+        if needs_copy {
+            cx.send(service, Message::Written(response, row.record.clone()));
+        } else {
             cx.send(service, Message::Response(response));
         }
+    }
+
+    pub fn keep_copy(&mut self, service: NodeId, id: RequestId, record: &Record, cx: &mut Cx<'_>) {
+        let Some(row) = recent(&mut self.rows, id.account) else { return };
+        row.record.merge(record, cx);
+        cx.send(service, Message::Copied(id));
     }
 
     pub fn serve_checkout(
         &mut self,
         service: NodeId,
-        account: Account,
-        step: checkout::Step,
+        id: RequestId,
+        step: &checkout::Step,
         cx: &mut Cx<'_>,
     ) {
-        let Some(row) = recent(&mut self.rows, account) else { return };
-        let answer = checkout::take_part(&mut row.part, account, step, cx);
-        cx.send(service, Message::Checkout(account, answer));
+        let answer = match recent(&mut self.rows, id.account) {
+            Some(row) => participant::take_part(row, &mut self.outbox, id, step, cx),
+            // A forgotten account has nothing left to decide.
+            None => matches!(step, checkout::Step::Decision(_)).then_some(checkout::Step::Done),
+        };
+        if let Some(answer) = answer {
+            cx.send(service, Message::Checkout(id, answer));
+        }
     }
 
     pub fn serve_coupon(
@@ -120,7 +140,7 @@ pub fn wear_disk(is_failing: &mut bool, cx: &mut Cx<'_>) {
 }
 
 /// The transactional outbox (Richardson, "Microservices Patterns", 2018, §3.3).
-fn publish(event: Event, outbox: &mut Vec<Event>, cx: &mut Cx<'_>) {
+pub fn publish(event: Event, outbox: &mut Vec<Event>, cx: &mut Cx<'_>) {
     cx.rule("publish an event");
     cx.send(WAREHOUSE, Message::Event(event));
     if cx.on(OUTBOX) {
@@ -137,6 +157,9 @@ impl Row {
         match (self.part, &self.wallet) {
             (Some(part), _) => part.text(replica).to_owned(),
             (_, Some(wallet)) => wallet.balance.text(),
+            _ if self.staged.iter().flatten().any(|staged| staged.part == Part::Prepared) => {
+                "prepared".to_owned()
+            }
             _ => self.record.text(),
         }
     }
@@ -173,19 +196,31 @@ impl Record {
     }
 
     fn write(&mut self, request: &Request, outbox: &mut Vec<Event>, cx: &mut Cx<'_>) -> Answer {
+        let Some((next, event)) = self.after(request, cx) else { return Answer::SoldOut };
+        if let Some(event) = event {
+            publish(event, outbox, cx);
+        }
+        self.merge(&next, cx);
+        cx.send(other_replica(cx.me()), Message::Replicate(request.id.account, next));
+        Answer::Ok
+    }
+
+    /// The version that a write makes of this one, and its event. `None` if the book is sold out.
+    pub fn after(&self, request: &Request, cx: &mut Cx<'_>) -> Option<(Record, Option<Event>)> {
         cx.rule("execute a write");
-        let (account, here) = (request.id.account, zone(cx.me()));
+        let here = zone(cx.me());
         let mut next = self.clone();
+        let mut event = None;
         match request.action {
             Action::Order => {
                 next.charges[here] += 1;
-                publish(Event::Placed(account), outbox, cx);
+                event = Some(Event::Placed(request.id.account));
             }
             Action::Cancel => {
                 next.is_canceled = true;
-                publish(Event::Canceled(account), outbox, cx);
+                event = Some(Event::Canceled(request.id.account));
             }
-            Action::BuyLastCopy if self.is_sold => return Answer::SoldOut,
+            Action::BuyLastCopy if self.is_sold => return None,
             Action::BuyLastCopy => next.is_sold = true,
             Action::SetAddress(address) => next.address = address,
             Action::AddToCart(item) => next.cart.add(item),
@@ -204,12 +239,10 @@ impl Record {
         next.version.stamp = (clock, cx.me().0);
         next.version.writes[here] += 1;
         cx.say(|| format!("I write “{}”, stamped {} ms.", next.text(), next.stamp_ms()));
-        self.merge(&next, cx);
-        cx.send(REPLICAS[1 - here], Message::Replicate(account, next));
-        Answer::Ok
+        Some((next, event))
     }
 
-    fn merge(&mut self, other: &Record, cx: &mut Cx<'_>) {
+    pub fn merge(&mut self, other: &Record, cx: &mut Cx<'_>) {
         cx.rule("merge two versions");
         let is_newer = other.version.stamp >= self.version.stamp;
         if is_newer || self.address.is_empty() {
@@ -225,6 +258,10 @@ impl Record {
         self.is_sold |= other.is_sold;
         self.is_preordered |= other.is_preordered;
         self.version.merge(&other.version);
+    }
+
+    pub fn version(&self) -> Version {
+        self.version
     }
 
     pub fn charges(&self) -> u32 {

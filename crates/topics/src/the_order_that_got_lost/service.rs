@@ -1,8 +1,9 @@
 //! A service renders pages one at a time and passes all other requests to the store.
 
 use super::message::{Action, Answer, Message, Request, RequestId, Response};
-use super::params::{RENDER, STOCK_PRIMARY, TWO_COPIES};
-use super::{Cx, GATEWAY, REPLICAS, RETRY_US, STEPS, Timer, zone};
+use super::params::{RENDER, STOCK_PRIMARY};
+use super::replica::Record;
+use super::{Cx, GATEWAY, REPLICAS, RETRY_US, STEPS, Timer, other_replica, zone};
 use engine::sim::sorted::SortedMap;
 use engine::sim::{NodeId, Params};
 
@@ -23,8 +24,9 @@ pub struct Service {
 pub struct Call {
     pub request: Request,
     attempts: u8,
-    /// For a write that needs two copies: the replicas that have yet to answer, by zone.
-    awaited: Option<[bool; 2]>,
+    /// For a write that waits for its second copy: the replica that lacks it, the copy, and the
+    /// answer that the customer gets afterward.
+    copying: Option<(NodeId, Record, Response)>,
 }
 
 pub fn call_number(id: RequestId) -> u32 {
@@ -35,16 +37,20 @@ pub fn render_us(service: NodeId, params: &Params) -> u64 {
     [RENDER_US, params.us(RENDER)][zone(service)]
 }
 
+/// The replica that executes a request of this service.
+pub fn home(request: &Request, cx: &Cx<'_>) -> NodeId {
+    let needs_primary = cx.on(STOCK_PRIMARY) && request.action == Action::BuyLastCopy;
+    REPLICAS[if needs_primary { 0 } else { zone(cx.me()) }]
+}
+
 impl Service {
     pub fn accept(&mut self, request: &Request, cx: &mut Cx<'_>) {
         if request.action == Action::Browse {
             return self.queue_page(request, cx);
         }
         cx.rule("call the store");
-        let awaited =
-            (cx.on(TWO_COPIES) && request.action == Action::Preorder).then_some([true; 2]);
-        self.calls
-            .insert(call_number(request.id), Call { request: *request, attempts: 0, awaited });
+        let call = Call { request: *request, attempts: 0, copying: None };
+        self.calls.insert(call_number(request.id), call);
         self.call_store(call_number(request.id), cx);
     }
 
@@ -69,7 +75,7 @@ impl Service {
     }
 
     pub fn call_store(&mut self, call: u32, cx: &mut Cx<'_>) {
-        let Some(Call { request, attempts, awaited }) = self.calls.get_mut(&call) else { return };
+        let Some(Call { request, attempts, copying }) = self.calls.get_mut(&call) else { return };
         cx.rule("call the store");
         if *attempts == ATTEMPTS_MAX {
             cx.send(GATEWAY, request.respond(Answer::Error));
@@ -77,23 +83,36 @@ impl Service {
             return;
         }
         *attempts += 1;
-        let needs_primary = cx.on(STOCK_PRIMARY) && request.action == Action::BuyLastCopy;
-        let usual = if needs_primary { 0 } else { zone(cx.me()) };
-        for replica in REPLICAS {
-            if awaited.map_or(zone(replica) == usual, |awaited| awaited[zone(replica)]) {
-                cx.send(replica, Message::Request(*request));
+        match copying {
+            Some((replica, record, _)) => {
+                cx.send(*replica, Message::Copy(request.id, record.clone()));
             }
+            None => cx.send(home(request, cx), Message::Request(*request)),
         }
         cx.set_timer(Timer::Retry(call), RETRY_US);
     }
 
-    pub fn finish_call(&mut self, from: NodeId, response: &Response, cx: &mut Cx<'_>) {
+    /// One replica has executed a write, and the service takes the result to the other.
+    pub fn copy(&mut self, from: NodeId, response: &Response, record: &Record, cx: &mut Cx<'_>) {
+        let number = call_number(response.id);
+        let Some(call @ Call { copying: None, .. }) = self.calls.get_mut(&number) else { return };
+        call.copying = Some((other_replica(from), record.clone(), response.clone()));
+        call.attempts = 0;
+        self.call_store(number, cx);
+    }
+
+    pub fn confirm_copy(&mut self, id: RequestId, cx: &mut Cx<'_>) {
+        let copying = self.calls.get_mut(&call_number(id)).and_then(|call| call.copying.take());
+        if let Some((.., response)) = copying {
+            self.finish_call(&response, cx);
+        }
+    }
+
+    pub fn finish_call(&mut self, response: &Response, cx: &mut Cx<'_>) {
         let call = call_number(response.id);
-        if let Some(Call { awaited: Some(awaited), .. }) = self.calls.get_mut(&call) {
-            awaited[zone(from)] = false;
-            if awaited.contains(&true) {
-                return;
-            }
+        // A repeated sale says "sold out" of the very sale that is being copied.
+        if self.calls.get(&call).is_some_and(|call| call.copying.is_some()) {
+            return;
         }
         if self.calls.remove(&call).is_some() {
             cx.cancel_timer(Timer::Retry(call));

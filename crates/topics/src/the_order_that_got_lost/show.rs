@@ -1,6 +1,7 @@
-//! What the shop shows: its nodes, and the two tables that hold the evidence.
+//! What the shop shows: its nodes, and the tables that hold the evidence.
 
 use super::audit::{self, Complaint, Nodes};
+use super::checkout::Step;
 use super::customers::Visit;
 use super::message::{Answer, Event, Message};
 use super::replica::Record;
@@ -8,7 +9,7 @@ use super::service::render_us;
 use super::warehouse::Parcel;
 use super::{
     ACCOUNTS_KEPT, Account, CRAWLER, CUSTOMERS, GATEWAY, REPLICAS, SERVICES, Shop, Stable, Timer,
-    Volatile, WAREHOUSE, zone,
+    Volatile, WAREHOUSE, prices, zone,
 };
 use crate::common::text::whole_ms;
 use engine::sim::{
@@ -87,6 +88,8 @@ impl Observe for Shop {
             Message::Event(Event::Canceled(account)) => {
                 Some(EventMark::new(format!("cancel {account}")))
             }
+            Message::Copy(_, record) => Some(EventMark::new(record.text())),
+            Message::Checkout(_, Step::Decision(true)) => Some(EventMark::new("commit")),
             _ => seen.sent().find_map(|(_, message)| match message {
                 Message::Replicate(_, record) => Some(EventMark::new(record.text())),
                 _ => None,
@@ -162,7 +165,7 @@ impl Observe for Shop {
         )
         .columns(["open", "queued", "accounts", "per page"])
         .rows(SERVICES.map(|node| service_row(nodes, node)));
-        vec![customers.into(), services.into()]
+        vec![customers.into(), services.into(), prices::table(nodes).into()]
     }
 }
 
