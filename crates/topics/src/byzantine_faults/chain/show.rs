@@ -228,6 +228,16 @@ const FACTS: &[Fact<Chain>] = &[
             Some(Bindings::nodes([node, other]).with("node", node).with("other", other))
         },
     ),
+    Fact::milestone(
+        "confirmed-block-reversed",
+        "Node {node} abandons a block that had all the confirmations that the merchant waits for.",
+        |seen| {
+            let Acted { node, before, after } = seen.acted()?;
+            let undone = after.stable.undone.saturating_sub(before.stable.undone);
+            let is_deep = undone >= seen.params().count(CONFIRMATIONS);
+            is_deep.then(|| Bindings::node(node)).or_else(|| over(seen, |won| won > 0))
+        },
+    ),
 ];
 
 /// In this step an attack ended, with this many successes.

@@ -31,7 +31,7 @@ params! {
     SLEW = slew("Fastest slew"): choice ["83,333 ppm, as chrony", "500 ppm, as ntpd"];
 
     /// How much a node expects its own oscillator to drift. Its reported error grows at this rate
-    /// between polls.
+    /// between polls. NTP's 15 ppm is for what remains after it has corrected the steady drift.
     pub DRIFT = drift_ppm("Assumed drift"): 15..=1_000 ppm, step 5;
 
     /// Clocks that differ by more than this from the largest group don't count in the average. The

@@ -55,7 +55,17 @@ impl Observe for Synchronization {
             sentence: "A measured offset is wrong by at most half of the delay.",
             check: |_, truth| match truth.unbounded {
                 None => Ok(()),
-                Some(Mistake { client, server, error_us, bound_us }) => Err(Broken {
+                Some(Mistake { client, server, error_us, delay_us: delay_us @ ..0, .. }) => {
+                    Err(Broken {
+                        nodes: vec![client, server],
+                        says: format!(
+                            "Node {client} mismeasured node {server} by {}, with an impossible delay of {}.",
+                            ms(error_us.abs()),
+                            signed_ms(delay_us)
+                        ),
+                    })
+                }
+                Some(Mistake { client, server, error_us, bound_us, .. }) => Err(Broken {
                     nodes: vec![client, server],
                     says: format!(
                         "Node {client} mismeasured node {server} by {}, and half of the delay is {}.",
@@ -220,7 +230,7 @@ const FACTS: &[Fact<Synchronization>] = &[
         "Node {node} measures {offset} to node {other}, with a delay of {delay}.",
         |seen| {
             let (measured, mistake) = measured(seen)?;
-            Some(about(&measured, &mistake).with("delay", ms(measured.exchange.delay_us())))
+            Some(about(seen, &measured, &mistake)?.with("delay", ms(measured.exchange.delay_us())))
         },
     ),
     Fact::detail(
@@ -228,8 +238,8 @@ const FACTS: &[Fact<Synchronization>] = &[
         "Node {node} measures {offset} to node {other}. It can't tell that is off by {error}.",
         |seen| {
             let (measured, mistake) = measured(seen)?;
-            (mistake.error_us.abs() >= WRONG_US)
-                .then(|| about(&measured, &mistake).with("error", ms(mistake.error_us.abs())))
+            let error_us = Some(mistake.error_us.abs()).filter(|us| *us >= WRONG_US)?;
+            Some(about(seen, &measured, &mistake)?.with("error", ms(error_us)))
         },
     ),
     Fact::milestone("in-sync", "All clocks are corrected, as far as the nodes know.", |seen| {
@@ -282,13 +292,31 @@ const FACTS: &[Fact<Synchronization>] = &[
         };
         seen.ids().find(is_far).map(Bindings::node)
     }),
+    Fact::milestone(
+        "clock-made-worse",
+        "Node {node}'s correction has moved its clock away from the true time.",
+        |seen| {
+            let now_us = signed(seen.world().now_us());
+            let is_worse = |node: &NodeId| {
+                let uncorrected_us = (seen.world().clock_us(*node) - now_us).abs();
+                let reading = reading(seen, *node).filter(|reading| reading.claim_us.is_some());
+                reading.is_some_and(|reading| reading.ahead_us.abs() >= uncorrected_us + WRONG_US)
+            };
+            seen.ids().find(is_worse).map(Bindings::node)
+        },
+    ),
 ];
 
-fn about(measured: &Measured, mistake: &Mistake) -> Bindings {
-    Bindings::nodes([mistake.client, mistake.server])
-        .with("node", mistake.client)
-        .with("other", mistake.server)
-        .with("offset", signed_ms(measured.offset_us))
+/// The offset is the one that remained to the client's clock, and not to its oscillator.
+fn about(
+    seen: &Observation<'_, Synchronization>,
+    measured: &Measured,
+    mistake: &Mistake,
+) -> Option<Bindings> {
+    let corrected_us = seen.acted()?.before.volatile.as_ref()?.correction.at(measured.exchange.t4);
+    let about = Bindings::nodes([mistake.client, mistake.server]).with("node", mistake.client);
+    let offset = signed_ms(measured.offset_us - corrected_us);
+    Some(about.with("other", mistake.server).with("offset", offset))
 }
 
 /// A row for each server that a client has measured: the last exchange, and what is true.

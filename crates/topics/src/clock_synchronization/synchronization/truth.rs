@@ -36,6 +36,8 @@ pub struct Mistake {
     pub server: NodeId,
     pub error_us: i64,
     pub bound_us: i64,
+    /// As measured. Only a clock that was set back makes it negative.
+    pub delay_us: i64,
 }
 
 impl Truth {
@@ -99,5 +101,6 @@ pub fn measured(seen: &Seen<'_>) -> Option<(Measured, Mistake)> {
     let took_us = signed(seen.time_us() - seen.step().message?.sent_us);
     let error_us = measured.offset_us - (t3 + took_us - t4);
     let bound_us = measured.exchange.error_us();
-    Some((measured, Mistake { client, server, error_us, bound_us }))
+    let delay_us = measured.exchange.delay_us();
+    Some((measured, Mistake { client, server, error_us, bound_us, delay_us }))
 }

@@ -15,6 +15,7 @@
 //! ```
 
 mod client;
+mod deadlines;
 mod master;
 mod message;
 mod promises;
@@ -126,7 +127,7 @@ impl Lock for Redlock {
     type Asking = Asking;
     type Message = Message;
     type Timer = Timer;
-    type Ghost = ();
+    type Ghost = deadlines::Deadlines;
 
     const PARAMS: &'static [ParamSpec] = PARAMS;
     const TOKENS: bool = false;

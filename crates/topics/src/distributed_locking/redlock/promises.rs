@@ -5,8 +5,7 @@ use crate::common::sources::{FIXED_SETTING, PLAYGROUND_LIMIT};
 use crate::common::timing::{PROMPT, is_prompt};
 use crate::distributed_locking::job::{RETRY, TTL, VALIDITY_CHECK};
 use crate::distributed_locking::promises::{WORK_BEGINS, fixed_times, work_begins};
-use crate::distributed_locking::protocol::{Disk, Locked, Message, storage_at};
-use crate::distributed_locking::storage::StoreMessage;
+use crate::distributed_locking::protocol::{Locked, storage_at};
 use engine::sim::{Assumption, Liveness, Step, World};
 
 const TIMING: &str = "Distributed Locks with Redis, Is the Algorithm Asynchronous?";
@@ -72,14 +71,6 @@ pub const LIVENESS: &[Liveness] =
 
 /// Mutual exclusion holds only if the holder ends its work within the validity of its lock, and the
 /// work ends when its write arrives.
-fn write_is_in_time(world: &World, step: &Step<'_>) -> bool {
-    let Some((id, Message::Store(StoreMessage::Write { request, .. }))) =
-        step.delivered::<Locked<Redlock>>()
-    else {
-        return true;
-    };
-    let cluster = world.cluster::<Locked<Redlock>>();
-    let job = cluster.memory(id.from).and_then(|memory| memory.client());
-    cluster.disk(id.from) == Some(&Disk::Client(*request))
-        && job.is_some_and(|(job, _)| job.has_lock() && world.clock_us(id.from) < job.until_us)
+fn write_is_in_time(world: &World, _: &Step<'_>) -> bool {
+    world.ghost::<Locked<Redlock>>().is_none_or(|ghost| !ghost.lock.was_missed)
 }

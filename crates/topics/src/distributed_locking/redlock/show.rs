@@ -1,6 +1,7 @@
 //! What Redlock shows: facts and node views.
 
 use super::client::Asking;
+use super::deadlines::Deadlines;
 use super::master::{Key, Master};
 use super::message::Message;
 use super::{Redlock, Timer, masters, promises};
@@ -96,8 +97,9 @@ impl Observe for Locked<Redlock> {
             _ => Vec::new(),
         }
     }
-    fn observe(ghost: &mut Ghost<()>, seen: &Transition<'_, Self>) {
+    fn observe(ghost: &mut Ghost<Deadlines>, seen: &Transition<'_, Self>) {
         show::observe(ghost, seen);
+        ghost.lock.observe(seen);
     }
     fn role(_: &Disk<Option<Key>>, memory: &Memory<Master, Asking>) -> Role {
         match memory {
@@ -127,7 +129,7 @@ impl Observe for Locked<Redlock> {
             _ => show::view(cluster, id),
         }
     }
-    fn exhibits(cluster: &Cluster<'_, Self>, _: &Ghost<()>, trace: &Trace) -> Vec<Exhibit> {
+    fn exhibits(cluster: &Cluster<'_, Self>, _: &Ghost<Deadlines>, trace: &Trace) -> Vec<Exhibit> {
         let caption = "Above, whose key each master had. Below, when each client thought that it had the lock. For all that time a majority \
                        of the masters should have its key.";
         show::exhibits(cluster, trace, caption)

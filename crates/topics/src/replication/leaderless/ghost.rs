@@ -1,5 +1,5 @@
 //! What clients were told, over all of a run: which write a read has to see. One write replaces
-//! another if it begins after that one was acknowledged, whatever their timestamps say.
+//! another if it begins after that one was acknowledged or read, whatever their timestamps say.
 
 use super::{Answered, Leaderless, Record, newer};
 use engine::sim::sorted::SortedMap;
@@ -10,8 +10,10 @@ use engine::sim::{Broken, Choice, Cluster, CommandId, NodeId, Transition};
 pub struct Ghost {
     /// The acknowledged write with the latest timestamp: the one that copies converge to.
     pub acknowledged: Option<Record>,
-    /// All acknowledged writes, in the order in which their clients were told.
+    /// All writes that a client knows of, by an acknowledgement or a read, in that order.
     told: Vec<Record>,
+    /// Those of them that only reads have shown.
+    only_read: Vec<Record>,
     /// How many of them are replaced, and by which acknowledged write.
     replaced: Option<(usize, Record)>,
     /// For each open request: the length of `told`, and `replaced`, when it began.
@@ -42,6 +44,7 @@ impl Ghost {
         if let Some(write) = record.filter(|_| is_write) {
             self.acknowledged = newer(self.acknowledged, record);
             self.told.push(write);
+            self.only_read.retain(|read| *read != write);
             if self.replaced.is_none_or(|(count, _)| count < told) {
                 self.replaced = Some((told, write));
             }
@@ -49,12 +52,20 @@ impl Ghost {
             && record.is_none_or(|got| self.told.iter().take(count).any(|old| *old == got))
         {
             self.stale = Some(Stale { node, read: client, expected, got: record });
+        } else if let Some(read) = record.filter(|read| !self.told.contains(read)) {
+            self.told.push(read);
+            self.only_read.push(read);
         }
+    }
+
+    /// The write with the latest timestamp that any client knows of.
+    pub fn latest_known(&self) -> Option<Record> {
+        self.only_read.iter().fold(self.acknowledged, |latest, read| newer(latest, Some(*read)))
     }
 
     /// Whether that write was acknowledged.
     pub fn was_told(&self, write: &Record) -> bool {
-        self.told.contains(write)
+        self.told.contains(write) && !self.only_read.contains(write)
     }
 
     /// No read has missed a write, not even one of the client that measures.

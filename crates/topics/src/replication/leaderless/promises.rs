@@ -1,6 +1,7 @@
 //! What the promise of overlapping quorums assumes, and their progress.
 
 use super::Leaderless;
+use super::ghost::Ghost;
 use super::params::{Command, FRESH, N, PATIENCE, Quorums, R, REPAIR, W};
 use crate::common::quorum::intersect;
 use crate::common::quorum_register::reached;
@@ -62,11 +63,11 @@ pub const LIVENESS: &[Liveness] = &[
     ),
 ];
 
-/// A node that takes a write has a clock that is past the timestamps of all acknowledged writes.
-/// Within one millisecond, the node's number decides.
+/// A node that takes a write has a clock that is past the timestamps of all writes that were
+/// acknowledged or read. Within one millisecond, the node's number decides.
 fn clock_is_ahead(world: &World, step: &Step<'_>) -> bool {
     let Choice::Command { node, call, .. } = step.choice else { return true };
-    let latest = world.ghost::<Leaderless>().and_then(|ghost| ghost.acknowledged);
+    let latest = world.ghost::<Leaderless>().and_then(Ghost::latest_known);
     let now = (world.clock_us(*node) / 1_000, node.0, u32::MAX);
     Command::parse(call) == Ok(Command::Read) || latest.is_none_or(|record| record.stamp < now)
 }

@@ -3,7 +3,7 @@
 use super::{Entry, Epoch, Position, SingleLeader, Stable, Volatile, at, end};
 use crate::common::letter::Letter;
 use engine::sim::sorted::SortedMap;
-use engine::sim::{Broken, Cluster, NodeId, Transition};
+use engine::sim::{Broken, Choice, Cluster, NodeId, Transition};
 
 /// A write that was acknowledged is never lost.
 pub const KEPT: &str = "acknowledged-kept";
@@ -12,7 +12,11 @@ pub const MATCH: &str = "logs-match";
 
 /// Writes that count, by position and epoch.
 #[derive(Clone, PartialEq, Hash, Debug, Default)]
-pub struct Ghost(SortedMap<(Position, Epoch), Acknowledged>);
+pub struct Ghost {
+    acknowledged: SortedMap<(Position, Epoch), Acknowledged>,
+    /// The last write of each log that a read has returned.
+    read: SortedMap<(Position, Epoch), Letter>,
+}
 
 /// A write that a client was told of.
 #[derive(Clone, Copy, PartialEq, Hash, Debug)]
@@ -24,21 +28,24 @@ impl Ghost {
     /// Takes a step in.
     pub fn observe(&mut self, seen: &Transition<'_, SingleLeader>) {
         let Some(node) = seen.actor() else { return };
-        let Some(leading) = seen.memory(node).and_then(Volatile::leading) else { return };
         let Some(Stable { history, .. }) = seen.disk(node) else { return };
+        if let Some(last) = history.log.last().filter(|_| is_read(seen.step().choice)) {
+            self.read.insert((end(&history.log), last.epoch), last.value);
+        }
+        let Some(leading) = seen.memory(node).and_then(Volatile::leading) else { return };
         for position in (1..=leading.acknowledged).rev() {
             let Some(entry) = at(&history.log, position) else { continue };
             let key = (position, entry.epoch);
-            if entry.epoch != leading.epoch || self.0.contains_key(&key) {
+            if entry.epoch != leading.epoch || self.acknowledged.contains_key(&key) {
                 break;
             }
-            self.0.insert(key, Acknowledged { value: entry.value });
+            self.acknowledged.insert(key, Acknowledged { value: entry.value });
         }
     }
 
     /// Writes that clients were told of, by position.
     pub fn acknowledged(&self) -> impl Iterator<Item = (Position, Epoch, Acknowledged)> {
-        self.0.iter().map(|((position, epoch), write)| (*position, *epoch, *write))
+        self.acknowledged.iter().map(|((position, epoch), write)| (*position, *epoch, *write))
     }
 
     /// Those that a log lacks.
@@ -49,6 +56,13 @@ impl Ghost {
         self.acknowledged().filter(move |&(position, epoch, Acknowledged { value })| {
             at(log, position) != Some(&Entry { epoch, value })
         })
+    }
+
+    /// A write that some read has returned, and that a log lacks.
+    pub fn read_but_missing_in(&self, log: &[Entry]) -> Option<Letter> {
+        let mut read = self.read.iter().rev();
+        let lacks = |(position, epoch), value| at(log, position) != Some(&Entry { epoch, value });
+        read.find(|(key, value)| lacks(**key, **value)).map(|(_, value)| *value)
     }
 
     /// Every later leader has each write that was acknowledged.
@@ -65,6 +79,11 @@ impl Ghost {
         }
         Ok(())
     }
+}
+
+/// Whether a client reads. A read is the only command without an argument.
+pub fn is_read(choice: &Choice) -> bool {
+    matches!(choice, Choice::Command { call, .. } if call.arguments.is_empty())
 }
 
 /// Nodes that think they lead, with their epochs and logs.

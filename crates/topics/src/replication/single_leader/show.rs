@@ -307,7 +307,9 @@ const FACTS: &[Fact<SingleLeader>] = &[
         |seen| {
             let Acted { node, before, after } = seen.acted()?;
             let dropped = after.stable.dropped.get(before.stable.dropped.len()..)?;
-            (!dropped.is_empty()).then(|| Bindings::node(node).with("writes", text(dropped)))
+            let is_long = dropped.len() > BADGE_MAX;
+            let writes = if is_long { several(dropped.len(), "write") } else { text(dropped) };
+            (!dropped.is_empty()).then(|| Bindings::node(node).with("writes", writes))
         },
     ),
     Fact::milestone(
@@ -343,6 +345,15 @@ const FACTS: &[Fact<SingleLeader>] = &[
             let missing = seen.ghost().missing_in(log).count();
             (call.arguments.is_empty() && missing > 0)
                 .then(|| Bindings::node(*node).with("missing", several(missing, "write")))
+        },
+    ),
+    Fact::milestone(
+        "read-went-back",
+        "Node {node} answers a read without {value}, which an earlier read returned.",
+        |seen| {
+            let node = seen.actor().filter(|_| ghost::is_read(seen.step().choice))?;
+            let value = seen.ghost().read_but_missing_in(&seen.disk(node)?.history.log)?;
+            Some(Bindings::node(node).with("value", value))
         },
     ),
 ];
