@@ -50,6 +50,13 @@ pub fn interventions(action: &Action, timeline: &Timeline) -> Result<Vec<Interve
         Action::Network(scope, changes) => {
             let network = timeline.clock().network();
             let scopes = match scope {
+                Where::Everywhere if changes.is_none() => {
+                    let ids = || (0..world.nodes()).map(NodeId);
+                    let links = ids().flat_map(|from| ids().map(move |to| Scope::Link(from, to)));
+                    let all = links.chain(ids().map(Scope::Node)).chain([Scope::Everywhere]);
+                    let set = all.filter(|scope| network.is_set(*scope));
+                    set.map(|scope| (scope, *network.at(scope))).collect()
+                }
                 Where::Everywhere => vec![(
                     Scope::Everywhere,
                     *network.conditions(NodeId(u16::MAX), NodeId(u16::MAX)),

@@ -55,6 +55,8 @@ pub fn action(algorithm: &dyn Algorithm, what: &Intervention) -> String {
                 Scope::Node(node) => format!("on = {node}, "),
                 Scope::Link(from, to) => format!("on = \"{from}>{to}\", "),
             };
+            // Without `on`, a reset would also undo what single links and nodes have.
+            let new = new.or_else(|| (*scope == Scope::Everywhere).then(Conditions::default));
             let new = new.as_ref().map_or_else(|| "reset = true".to_owned(), conditions);
             format!("network = {{ {on}{new} }}")
         }
