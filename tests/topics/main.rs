@@ -25,6 +25,7 @@ mod flp;
 mod gossip;
 mod histories;
 mod leader_election;
+mod lesson_cases;
 mod locking;
 mod paxos;
 mod promises;

@@ -1,0 +1,114 @@
+//! Scenario files that try what a lesson says. Each is in `lesson_cases/`, may continue a scenario
+//! of the lesson whose number it bears, and states the right result in its note.
+
+use crate::kit::played::bound;
+use crate::kit::{Inspect, Played};
+use faultline::lessons::source::mistake::Mistakes;
+use faultline::lessons::source::{folders, script};
+use faultline::sim::{NodeId, Outcome, Standing};
+use faultline::topics::topic;
+use std::fs;
+use std::path::Path;
+
+/// A file's name, the seconds to play, and what must be so by then.
+type Case = (&'static str, u64, fn(&Played));
+
+const CASES: &[Case] = &[
+    ("04-fenced-minority", 10, |run| _ = run.happens("split-brain")),
+    ("04-future-write", 20, |run| {
+        let standing = run.happens("stale-read").standing("reads-see-writes");
+        assert!(matches!(standing, Standing::NotPromised { harm: Some(_), .. }), "{standing:?}");
+    }),
+    ("04-power-cut", 10, |run| assert_eq!(run.breaks(&[]).field(run.leaders()[0], "log"), "A")),
+    ("04-seen-then-lost", 10, |run| assert_eq!(said(run, "read-went-back", "value"), ["A"])),
+    ("04-stale-standby-promoted", 10, |run| _ = run.breaks(&["acknowledged-kept"])),
+    ("08-new-leader-read", 6, |run| {
+        assert_eq!(run.fired("entry-committed")[1].time_us, 4_040_000);
+        assert_eq!(run.outcomes()[1], Some(Outcome::Done(7)));
+    }),
+    ("08-snapshot-over-conflict", 10, |run| {
+        assert_eq!(run.happens("cluster-agrees").breaks(&[]).fired("snapshot-installed").len(), 1);
+    }),
+    ("09-holder-crashes", 3, |run| {
+        assert_eq!(run.happens("write-taken").standing("no-lost-update"), Standing::Holds);
+    }),
+    ("09-lease-clock", 8, both_additions_count),
+    ("09-raft-lock-paused-leader", 16, both_additions_count),
+    ("10-leap-round-trip", 10, |run| {
+        let mut harms = run.0.violations().iter().map(|violation| &violation.broken.says);
+        assert!(harms.any(|says| says.ends_with("an impossible delay of −940 ms.")));
+    }),
+    ("10-quartz-50", 10, |run| {
+        assert!(matches!(run.standing("true-time-inside"), Standing::NotPromised { .. }));
+        let offset = said(run, "measured", "offset").pop().unwrap().replace(['+', '−'], "");
+        assert!(offset.trim_end_matches(" ms").parse::<f64>().unwrap() < 10.0, "{offset}");
+    }),
+    ("12-record-fails", 5, |run| assert_eq!(run.fired("charged-twice").len(), 4)),
+    ("13-phi-never-learns", 75, |run| assert_eq!(run.fired("suspected-live").len(), 2 * 199)),
+    ("14-mass-restart", 40, |run| {
+        assert_eq!(run.fired("complete").pop().unwrap().time_us, 8_200_000);
+    }),
+    ("14-reset-links", 12, |run| {
+        assert_eq!(run.clock().network().conditions(NodeId(0), NodeId(1)).loss_ppm, 0);
+    }),
+    ("16-replace-all", 6, |run| assert!(format!("{:?}", run.exhibits()).contains("Buy Buy "))),
+    ("17-split-miners", 75, |run| _ = run.happens("confirmed-block-reversed")),
+    ("19-dynamodb", 100, |run| {
+        assert!(run.happens("down-30-s").fired("recovered")[0].time_us > 45_000_000);
+        assert_eq!(run.fired("down").len(), 1);
+    }),
+    ("20-hits-filtered", 5, |run| assert_eq!(reads_per_key_found(run), "1.02")),
+    ("20-hits-unfiltered", 5, |run| assert_eq!(reads_per_key_found(run), "2.63")),
+    ("21-pool", 90, |run| assert_eq!(said(run, "measured-10000", "mean"), ["8 ms"])),
+    ("21-two-hosts", 60, |run| _ = run.happens("target-missed")),
+    ("24-address-two-copies", 15, |run| _ = run.happens("fixed-by-two-copies")),
+    ("24-lost-order-2pc", 15, |run| _ = run.happens("fixed-by-atomic-commit")),
+];
+
+/// One value of a fact, for each time that the fact came true.
+fn said(run: &Played, fact: &str, name: &str) -> Vec<String> {
+    run.fired(fact).iter().map(|fired| bound(fired, name)).collect()
+}
+
+fn both_additions_count(run: &Played) {
+    assert_eq!(run.breaks(&[]).outcomes(), [1, 11].map(|sum| Some(Outcome::Done(sum))));
+}
+
+fn reads_per_key_found(run: &Played) -> String {
+    let reads = said(run, "found", "reads");
+    let sum: f64 = reads.iter().map(|count| count.parse::<f64>().unwrap()).sum();
+    format!("{:.2}", sum / reads.len() as f64)
+}
+
+/// The name, path, and text of each file.
+fn files(folder: &Path) -> Vec<(String, String, String)> {
+    let file = |path: &Path| {
+        let name = path.file_stem().unwrap().to_string_lossy().into_owned();
+        (name, path.display().to_string(), fs::read_to_string(path).unwrap())
+    };
+    fs::read_dir(folder).unwrap().map(|entry| file(&entry.unwrap().path())).collect()
+}
+
+#[test]
+fn every_case_ends_as_its_note_says() {
+    let repo = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let lessons = repo.join("lessons");
+    let slugs = folders(&lessons).unwrap();
+    let cases = files(&repo.join("tests/topics/lesson_cases"));
+    assert_eq!(cases.len(), CASES.len());
+    for (name, seconds, check) in CASES {
+        println!("{name}");
+        let number = &name[..2];
+        let slug = slugs.iter().find(|slug| slug.starts_with(number)).unwrap();
+        let mut all = files(&lessons.join(slug).join("scenarios"));
+        all.extend(cases.iter().find(|(id, ..)| id == name).cloned());
+        let mut mistakes = Mistakes::default();
+        let scripts =
+            script::read_all(topic(number.parse().unwrap()).unwrap(), &all, &mut mistakes);
+        assert!(mistakes.0.is_empty(), "{mistakes}");
+        let script = &scripts[*name];
+        let mut timeline = script.play(script.seed()).unwrap().timeline().unwrap();
+        timeline.seek_time(seconds * 1_000_000).unwrap();
+        check(&Played(timeline));
+    }
+}
