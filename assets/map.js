@@ -13,6 +13,8 @@
   const mark = (element, name, on) => (on ? element.setAttribute(name, "") : element.removeAttribute(name));
 
   let chosen;
+  /** The topics that match what is typed into the field. */
+  let found = [];
   const light = (topic) => {
     chosen = topic;
     const number = topic?.dataset.topic;
@@ -45,16 +47,31 @@
       }
     }
   };
-  const topicOf = (event) => event.target.closest?.("[data-topic]");
+  const topicOf = (event) => topics.find((topic) => topic.contains(event.target));
   // A finger can't hover: its first tap chooses a topic, and its second opens the lesson.
   let isFirstTap = false;
+  /** The topic that the mouse was moved onto. */
+  let pointed;
+  const point = (topic) => {
+    if (topic === pointed) return;
+    pointed = topic;
+    light(topic ?? topics.find((one) => one === document.activeElement) ?? found[0]);
+  };
   chart.addEventListener("pointerover", (event) => {
     isFirstTap = event.pointerType === "touch" && topicOf(event) !== chosen;
-    if (topicOf(event) || isFirstTap) light(topicOf(event));
+    if (isFirstTap) light(topicOf(event));
+    else if (topicOf(event) !== pointed) point(undefined);
+  });
+  // A topic that scrolls under a resting mouse is not chosen. Some browsers report that as a move to the same place.
+  let mouseAt;
+  addEventListener("pointermove", (event) => {
+    const at = `${event.clientX} ${event.clientY}`;
+    if (event.pointerType !== "touch" && at !== mouseAt) point(topicOf(event));
+    mouseAt = at;
   });
   chart.addEventListener("click", (event) => isFirstTap && event.detail > 0 && event.preventDefault());
   chart.addEventListener("focusin", (event) => light(topicOf(event)));
-  chart.addEventListener("pointerleave", (event) => event.pointerType === "touch" || light(topics.find((topic) => topic === document.activeElement)));
+  chart.addEventListener("pointerleave", (event) => event.pointerType === "touch" || point(undefined));
   addEventListener("keydown", ({ key }) => key === "Escape" && light());
   map.querySelector(".map-list").open = !chart.checkVisibility();
 
@@ -70,7 +87,7 @@
   find.hidden = false;
   find.querySelector("input").addEventListener("input", (event) => {
     const wanted = event.target.value.trim().toLowerCase();
-    const found = topics.filter((topic) => wanted && topic.dataset.title.toLowerCase().includes(wanted));
+    found = topics.filter((topic) => wanted && topic.dataset.title.toLowerCase().includes(wanted));
     for (const topic of topics) mark(topic, "data-dim", wanted && !found.includes(topic));
     light(found[0]);
   });
