@@ -2,7 +2,7 @@
 
 use crate::ui::page;
 use judge::format::encoding;
-use judge::format::file::{DAMAGED_GZIP, GZIP_START};
+use judge::format::file::{GZIP_START, gunzip};
 use wasm_bindgen::prelude::*;
 use web_sys::{Blob, BlobPropertyBag, DragEvent, HtmlAnchorElement, Url};
 
@@ -16,29 +16,6 @@ const DOWNLOAD_STARTS_MS: i32 = 10_000;
 
 /// The sentence for a file whose content the browser does not hand over.
 pub const UNREADABLE: &str = "This file could not be read. Choose it again.";
-
-// `web_sys` has `DecompressionStream` only among its unstable APIs.
-#[wasm_bindgen]
-extern "C" {
-    type DecompressionStream;
-    #[wasm_bindgen(constructor, catch)]
-    fn new(format: &str) -> Result<DecompressionStream, JsValue>;
-
-    /// A blob, its stream, that stream's reader, or what the reader gives.
-    type Streamed;
-    #[wasm_bindgen(method)]
-    fn stream(this: &Streamed) -> Streamed;
-    #[wasm_bindgen(method, js_name = pipeThrough)]
-    fn pipe_through(this: &Streamed, transform: &DecompressionStream) -> Streamed;
-    #[wasm_bindgen(method, js_name = getReader)]
-    fn reader(this: &Streamed) -> Streamed;
-    #[wasm_bindgen(method, js_name = read)]
-    fn next_chunk(this: &Streamed) -> js_sys::Promise;
-    #[wasm_bindgen(method)]
-    fn cancel(this: &Streamed) -> js_sys::Promise;
-    #[wasm_bindgen(method, getter)]
-    fn value(this: &Streamed) -> Option<js_sys::Uint8Array>;
-}
 
 /// Saves `text` as a file of that name. The error is a sentence.
 pub fn download(name: &str, mime: &str, text: &str) -> Result<(), &'static str> {
@@ -99,33 +76,16 @@ async fn text_within(
     unpacked_bytes_max: usize,
     too_large: &'static str,
 ) -> Result<String, &'static str> {
-    let mut bytes = bytes(file).await.ok_or(UNREADABLE)?;
-    if bytes.starts_with(GZIP_START) {
-        bytes = gunzip(file, unpacked_bytes_max).await?.ok_or(too_large)?;
+    let stored = bytes(file).await.ok_or(UNREADABLE)?;
+    // The browser's `DecompressionStream` refuses a gzip file of several members.
+    let bytes = gunzip(&stored, unpacked_bytes_max)?;
+    if stored.starts_with(GZIP_START) && bytes.len() > unpacked_bytes_max {
+        return Err(too_large);
     }
     let decoded = encoding::decode(&bytes).ok_or(
         "This file is not text. If it is compressed or in an archive, unpack it and choose it again.",
     )?;
     Ok(decoded.text.into_owned())
-}
-
-/// Has the browser unpack a file, so that the page's program needs no code for that. `None` as soon
-/// as there are more than `bytes_max` bytes.
-async fn gunzip(file: &Blob, bytes_max: usize) -> Result<Option<Vec<u8>>, &'static str> {
-    let unpacker = DecompressionStream::new("gzip")
-        .map_err(|_| "Your browser cannot read gzip files. Unpack this one and choose it again.")?;
-    let reader = file.unchecked_ref::<Streamed>().stream().pipe_through(&unpacker).reader();
-    let mut plain = Vec::new();
-    while plain.len() <= bytes_max {
-        let next = wasm_bindgen_futures::JsFuture::from(reader.next_chunk()).await;
-        match next.map_err(|_| DAMAGED_GZIP)?.unchecked_ref::<Streamed>().value() {
-            Some(chunk) => plain.extend(chunk.to_vec()),
-            None => return Ok(Some(plain)),
-        }
-    }
-    // It fails only if the rest is damaged, which no longer matters.
-    let _ = wasm_bindgen_futures::JsFuture::from(reader.cancel()).await;
-    Ok(None)
 }
 
 /// A file's content. `None` if it has been moved or changed since it was chosen.

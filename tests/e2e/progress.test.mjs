@@ -100,6 +100,14 @@ readerTest('a file of progress may be compressed with gzip', async (page) => {
   assert.match(await says(page).textContent(), /^2 of \d+ experiments reached/);
 });
 
+readerTest('the chooser offers gzip files, and one of several members is read whole', async (page) => {
+  await openHome(page);
+  assert.ok((await page.getByLabel('A file of progress').getAttribute('accept')).split(',').includes('.gz'));
+  await load(page, Buffer.concat([FILE.slice(0, 40), FILE.slice(40)].map((part) => gzipSync(part))));
+  await news(page).getByText(/^Loaded: /).waitFor();
+  assert.match(await says(page).textContent(), /^2 of \d+ experiments reached/);
+});
+
 readerTest('what was forgotten can be brought back', async (page) => {
   await openHome(page, { [NAME]: STORED, 'faultline.theme': 'dark' });
   await page.getByRole('button', { name: 'Forget it' }).click();

@@ -185,7 +185,7 @@ fn progress(written: &Written<'_>) -> Markup {
             div class="progress-acts" {
                 button class="btn" type="button" data-do="save" { "Save it to a file" }
                 button class="btn" type="button" data-do="load" { "Load a file" }
-                input type="file" accept=".json,application/json"
+                input type="file" accept=".json,.gz,application/json"
                     aria-label="A file of progress" hidden;
                 button class="btn" type="button" data-do="forget" { "Forget it" }
                 button class="btn" type="button" data-do="undo" hidden { "Bring it back" }
