@@ -83,6 +83,26 @@ pub fn worker() -> Option<String> {
     Some(web_sys::Url::new_with_base(&script, &document.base_uri().ok()??).ok()?.href())
 }
 
+/// Whether the page has no origin, as in a sandboxed frame without `allow-same-origin`.
+pub fn is_sandboxed() -> bool {
+    window().is_some_and(|window| window.origin() == "null")
+}
+
+/// Ends the current task, so that the browser can paint and handle input before the caller goes on.
+pub async fn next_task() {
+    let timer = js_sys::Promise::new(&mut |resolve, reject| {
+        let set = |window: Window| {
+            window.set_timeout_with_callback_and_timeout_and_arguments_0(&resolve, 0).ok()
+        };
+        if window().and_then(set).is_none() {
+            // The promise's own function does not throw.
+            let _ = reject.call0(&wasm_bindgen::JsValue::NULL);
+        }
+    });
+    // Without a timer, the caller goes on at once.
+    let _ = JsFuture::from(timer).await;
+}
+
 /// The part of the address from `#` on.
 pub fn fragment() -> String {
     window().and_then(|window| window.location().hash().ok()).unwrap_or_default()

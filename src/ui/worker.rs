@@ -8,8 +8,12 @@ use crate::topics::Topic;
 use crate::ui::page;
 use gloo::events::EventListener;
 use js_sys::{Array, Reflect, Uint8Array};
+use std::cell::OnceCell;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{DedicatedWorkerGlobalScope, MessageEvent, Worker, WorkerOptions, WorkerType};
+use web_sys::{
+    Blob, BlobPropertyBag, DedicatedWorkerGlobalScope, MessageEvent, Url, Worker, WorkerOptions,
+    WorkerType,
+};
 use yew::Callback;
 
 /// The key of the task in a worker's first message.
@@ -54,10 +58,7 @@ impl Job {
     }
 
     fn start(given: &[(&str, JsValue)], tell: Callback<Option<JsValue>>) -> Result<Self, JsValue> {
-        let script = page::worker().ok_or(JsValue::NULL)?;
-        let options = WorkerOptions::new();
-        options.set_type(WorkerType::Module);
-        let worker = Worker::new_with_options(&script, &options)?;
+        let worker = new_worker()?;
         let failed = tell.clone();
         let heard = [
             EventListener::new(&worker, "message", move |event| {
@@ -75,6 +76,31 @@ impl Job {
         worker.post_message(&message)?;
         Ok(Job { worker, _heard: heard })
     }
+}
+
+/// Starts the worker's entry script. A worker must have its page's origin, and in a sandboxed frame
+/// no file has that. There it starts from a blob, which loads the script.
+fn new_worker() -> Result<Worker, JsValue> {
+    thread_local! {
+        static LOADER: OnceCell<Result<String, JsValue>> = const { OnceCell::new() };
+    }
+    let script = page::worker().ok_or(JsValue::NULL)?;
+    if page::is_sandboxed() {
+        // A classic worker, because Chromium starts no module worker without an origin.
+        return Worker::new(&LOADER.with(|url| url.get_or_init(|| loader(&script)).clone())?);
+    }
+    let options = WorkerOptions::new();
+    options.set_type(WorkerType::Module);
+    Worker::new_with_options(&script, &options)
+}
+
+/// The URL of a blob that runs the script at this address.
+fn loader(script: &str) -> Result<String, JsValue> {
+    let quoted = String::from(js_sys::JSON::stringify(&script.into())?);
+    let source = Array::of1(&format!("importScripts({quoted});").into());
+    let kind = BlobPropertyBag::new();
+    kind.set_type("text/javascript");
+    Url::create_object_url_with_blob(&Blob::new_with_str_sequence_and_options(&source, &kind)?)
 }
 
 /// Decodes a message from a worker.

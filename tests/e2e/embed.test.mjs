@@ -1,11 +1,13 @@
 // A run in somebody else's page, and a file that is dropped on ours.
-import { assertAccessible, eventually, home, readerTest } from './harness.mjs';
+import { assertAccessible, eventually, eventuallyIs, home, readerTest } from './harness.mjs';
 import { LESSON, key, leaders, linkOf, notice, now, openLesson, picture, stage, stepCount, steps } from './lesson.mjs';
 import { linkText } from './links.mjs';
 import { lessonTest } from './tests.mjs';
 import { openRun, paragraph } from './text.mjs';
+import { check } from './workbench.mjs';
 
 import assert from 'node:assert/strict';
+import { gzipSync } from 'node:zlib';
 
 /** Drops a file on an element of the page, as a hand does. */
 async function drop(page, target, name, text) {
@@ -38,6 +40,15 @@ lessonTest('a scenario file that is dropped on the text or on the stage opens', 
     assert.deepEqual(await picture(page), before);
     assert.equal(await leaders(page).count(), 1);
   }
+});
+
+lessonTest('a scenario file may be a gzip file of several members', async (page) => {
+  await steps(page, 20);
+  const count = await stepCount(page);
+  const members = ['faultline:', (await linkOf(page)).split('#s=')[1]].map((part) => gzipSync(part));
+  await steps(page, 3);
+  await page.locator('.panel input[type=file]').setInputFiles({ name: 'run.faultline.gz', mimeType: 'application/gzip', buffer: Buffer.concat(members) });
+  await eventuallyIs('the run', () => stepCount(page), count);
 });
 
 lessonTest('a file that is no scenario gets a sentence, dropped or chosen, and the run stays', async (page) => {
@@ -89,4 +100,30 @@ readerTest('the code for embedding works in a page of another make', async (page
   assert.equal(await frame.locator('.node').count(), 5);
   await eventually('its moment', async () => (await stepCount(frame)) === count);
   assert.ok(!(await frame.locator('.prose p').first().isVisible()));
+});
+
+/** Opens a page of the site in a frame that has no origin, as docs/teaching.md describes, and resolves to the frame. */
+async function openSandboxed(page, address) {
+  const body = `<!doctype html><title>Host</title><iframe sandbox="allow-scripts allow-popups" src="${address}" width="1300" height="800"></iframe>`;
+  await page.route(new URL('host.html', home()).href, (route) => route.fulfill({ contentType: 'text/html', body }));
+  await page.goto('host.html');
+  const frame = page.frameLocator('iframe');
+  await frame.locator('#playground[data-live]').waitFor();
+  assert.equal(await frame.locator('body').evaluate(() => origin), 'null');
+  return frame;
+}
+
+// Playwright's way of blocking service workers throws in such a frame, where there are none.
+const SANDBOXED = { serviceWorkers: 'allow' };
+
+readerTest('the Explorer searches in a sandboxed frame', SANDBOXED, async (page) => {
+  const frame = await openSandboxed(page, `${LESSON}?embed#a=bully`);
+  await frame.locator('#tools').click();
+  await frame.locator('.tools .tool', { hasText: /^Explore/ }).click();
+  await frame.locator('#explore-go').click();
+  await eventuallyIs('the answer', () => frame.locator('.explore-answer [role=status]').textContent(), /^(Found|Exhausted)/);
+});
+
+readerTest('the workbench checks a script in a sandboxed frame', SANDBOXED, async (page) => {
+  assert.equal(await check(await openSandboxed(page, 'workbench/unique-ids/')), 'failed');
 });

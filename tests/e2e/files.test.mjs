@@ -10,7 +10,7 @@ import { DIST, pages } from '../../scripts/dist.mjs';
 /** Written a second time on purpose: loosening it takes two hands. */
 const POLICY =
   "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; font-src 'self'; img-src 'self' data:; " +
-  "connect-src 'self'; worker-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'";
+  "connect-src 'self'; worker-src 'self' blob:; manifest-src 'self'; base-uri 'none'; form-action 'none'";
 
 const read = (path) => readFileSync(join(DIST, path), 'utf8');
 const tags = (html) => [...html.matchAll(/<([a-z][a-z0-9-]*)((?:\s+[^\s=>"']+(?:="[^"]*"|='[^']*')?)*)\s*\/?>/gi)].map(([, name, rest]) => ({

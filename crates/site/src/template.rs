@@ -16,8 +16,9 @@ const BODY_TAG: &str = "<body>";
 /// What a page replaces. Each stands in the template once.
 const TOKENS: [&str; 6] = [TITLE, META, CSP, BODY, DATA, BODY_TAG];
 /// What a page may load and run: itself and WebAssembly. No inline script, no inline style.
+/// A page in a sandboxed frame can start a worker only from a blob.
 const POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; font-src 'self'; img-src 'self' data:; \
-                      connect-src 'self'; worker-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'";
+                      connect-src 'self'; worker-src 'self' blob:; manifest-src 'self'; base-uri 'none'; form-action 'none'";
 /// The picture of previews, relative to the site's root.
 const PREVIEW: &str = "icons/preview.png";
 
