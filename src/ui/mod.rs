@@ -35,10 +35,10 @@ use crate::sim::ExhibitKind;
 use crate::topics::Topic;
 use exhibits::Drawer;
 use on_demand::OnDemand;
+use playground::PlaygroundProps;
 use playground::diagram::{DIAGRAM, PAINTER, Painter};
 use playground::panels::tools::{self, TOOLS, Tools};
 use playground::stage::crowd;
-use playground::{Playground, PlaygroundProps};
 use std::future::Future;
 use std::pin::Pin;
 use std::rc::Rc;
@@ -139,8 +139,7 @@ pub fn start(parts: &'static Parts) {
 async fn mount(parts: &Parts, number: u8, root: Option<web_sys::Element>) -> Result<(), String> {
     let part = (parts.topic)(number).await.ok_or(NOT_LOADED)?;
     let Some(root) = root else {
-        demos::mount(&part.topic);
-        return Ok(());
+        return demos::mount(&part.topic).await;
     };
     part.crowd.install();
     for kind in part.topic.exhibits {
@@ -150,6 +149,7 @@ async fn mount(parts: &Parts, number: u8, root: Option<web_sys::Element>) -> Res
     if !page::all("#playground :is(.picture-body, .panel) .diagram").is_empty() {
         on_demand::load(&DIAGRAM).await.ok_or(NOT_LOADED)?;
     }
+    page::next_task().await;
     let (lesson, views) = page::data::<(LessonData, Views)>()?.ok_or(page::OTHER_VERSION)?;
     let props = PlaygroundProps {
         lesson: Rc::new(lesson),
@@ -157,7 +157,7 @@ async fn mount(parts: &Parts, number: u8, root: Option<web_sys::Element>) -> Res
         topic: &part.topic,
         host: None,
     };
-    yew::Renderer::<Playground>::with_root_and_props(root, props).render();
+    playground::start::mount(root, props).await;
     Ok(())
 }
 

@@ -1,5 +1,7 @@
 // The home page, as any reader first meets it.
-import { eventually, eventuallyIs, readerTest, shoot } from './harness.mjs';
+import { playFrames, realFrames, withFramesHeld } from './frames.mjs';
+import { PHONE, eventually, eventuallyIs, readerTest, shoot } from './harness.mjs';
+import { choose, idOf, leaders } from './lesson.mjs';
 
 import assert from 'node:assert/strict';
 
@@ -11,6 +13,63 @@ readerTest('the cluster on the home page moves by itself', async (page) => {
   await shoot(page, 'home', { fullPage: true });
   await eventually('time passes', async () => parseFloat(await clock(page).textContent()) > 0);
 });
+
+const button = (page, name) => page.locator('#demo-live').getByRole('button', { name, exact: true });
+const hint = (page) => page.getByText('Try crashing the leader');
+
+async function openAtRest(page) {
+  await page.goto('');
+  await hint(page).waitFor();
+}
+
+readerTest('the cluster rests once it has a leader, and nothing on a phone moves for that', { viewport: PHONE }, async (page) => {
+  let arrive;
+  const held = new Promise((resolve) => (arrive = resolve));
+  await page.route('**/*.wasm', (route) => held.then(() => route.continue()));
+  await page.goto('');
+  await page.evaluate(() => document.fonts.ready);
+  const places = () => Promise.all(['#demo-live', '.demo-open'].map((part) => page.locator(part).boundingBox()));
+  const before = await places();
+  arrive();
+  await hint(page).waitFor();
+  assert.equal(await leaders(page).count(), 1);
+  assert.ok(await button(page, 'Play').isVisible());
+  const atRest = await clock(page).textContent();
+  await realFrames(page, 90);
+  assert.equal(await clock(page).textContent(), atRest);
+  assert.deepEqual(await places(), before);
+});
+
+for (const [how, touch] of [
+  ['Play', (page) => button(page, 'Play').press('Enter')],
+  ['a click on the stage', (page) => page.locator('#demo-live svg.stage').click({ position: { x: 4, y: 150 } })],
+]) {
+  readerTest(`after ${how}, the cluster goes on and does not rest again`, async (page) => {
+    await openAtRest(page);
+    await withFramesHeld(page, async () => {
+      await touch(page);
+      await button(page, 'Pause').waitFor();
+      assert.equal(await playFrames(page, 100), 100);
+    });
+    assert.equal(await hint(page).count(), 0);
+  });
+}
+
+for (const [how, crash] of [
+  ['its button', (page) => button(page, 'Crash the leader').click()],
+  ['its menu', (page) => choose(page, leaders(page), 'Crash')],
+]) {
+  readerTest(`when the resting leader is crashed by ${how}, another is elected`, async (page) => {
+    await openAtRest(page);
+    const first = await idOf(leaders(page));
+    await withFramesHeld(page, async () => {
+      await crash(page);
+      await button(page, 'Pause').waitFor();
+      await playFrames(page, 100);
+    });
+    assert.notEqual(await idOf(leaders(page)), first);
+  });
+}
 
 readerTest('with reduced motion the cluster on the home page waits for Play', { reducedMotion: 'reduce' }, async (page) => {
   await page.goto('');
@@ -60,4 +119,32 @@ readerTest('a tap on a topic shows only its connections, and the explanation cov
   }
   await page.locator('.map-topic').last().tap();
   await page.waitForURL(/21-queueing-theory/);
+});
+
+readerTest('the map keeps its arrows unless the mouse is moved onto a topic', async (page) => {
+  await page.goto('');
+  const arrows = () => page.locator('.map-edge:visible').count();
+  const all = await arrows();
+  const topic = page.locator('.map-topic[data-topic="9"]');
+  const { x, width } = await topic.boundingBox();
+  await page.mouse.move(x + width / 2, 450);
+  const scrollUnderMouse = async (offset) => {
+    await topic.evaluate((one, by) => {
+      const { top, height } = one.getBoundingClientRect();
+      scrollBy({ top: top + height / 2 - 450 + by, behavior: 'instant' });
+    }, offset);
+    await eventuallyIs('the browser knows what is under the mouse', () => topic.evaluate((one) => one.matches(':hover')), offset === 0);
+  };
+  await scrollUnderMouse(0);
+  assert.equal(await arrows(), all, 'a topic has scrolled under the mouse');
+
+  await page.mouse.move(x + width / 2 + 2, 450);
+  assert.ok((await arrows()) < all, 'the mouse has moved on it');
+  await scrollUnderMouse(60);
+  assert.equal(await arrows(), all, 'it has scrolled away');
+
+  await topic.hover();
+  await page.locator('.map-chart').hover({ position: { x: 3, y: 3 } });
+  assert.equal(await arrows(), all, 'the mouse is between the topics');
+  assert.equal(await page.locator('.map-chart[data-on]').count(), 0);
 });

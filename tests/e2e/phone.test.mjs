@@ -1,6 +1,6 @@
 // The lesson on a phone: the playground is docked below the text, and rises as far as the reader wants.
 import { playFrames, playFramesUntil, withFramesHeld } from './frames.mjs';
-import { PHONE, TOUCH, eventually, readerTest } from './harness.mjs';
+import { LAPTOP, PHONE, TOUCH, eventually, readerTest } from './harness.mjs';
 import { dock, isThere, key, leaders, menu, message, node, now, openLesson, stage, stepUntil } from './lesson.mjs';
 import { linkText } from './links.mjs';
 import { phoneTest } from './tests.mjs';
@@ -154,4 +154,28 @@ readerTest('an experiment on a history opens at the history', TOUCH, async (page
   await setUp(page, 'drag');
   const { seen, height } = await share(page, page.locator('[data-picture] .call').first());
   assert.ok(seen >= height - 1, 'an operation is in sight');
+});
+
+/** Only the first picture has a second, narrow stage. */
+const isDrawn = async (page) => !(await isThere(page.locator('.stage-narrow')));
+
+for (const [when, show] of [
+  ['the dock opens', (page) => opener(page).press('Enter')],
+  ['the window is made wide', (page) => page.setViewportSize(LAPTOP)],
+]) {
+  readerTest(`the program draws only the dock’s bar until ${when}`, { viewport: PHONE }, async (page) => {
+    await openLesson(page);
+    assert.equal(await isDrawn(page), false);
+    await show(page);
+    await eventually('the rest is drawn', () => isDrawn(page));
+    const before = await now(page);
+    await key(page, 'Step').click();
+    assert.ok((await now(page)) > before);
+  });
+}
+
+readerTest('behind a closed dock, the lesson still prints with its picture', { viewport: PHONE }, async (page) => {
+  await openLesson(page);
+  await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+  assert.equal(await page.locator('.print-run .node').count(), 5);
 });

@@ -2,15 +2,19 @@
 //! chooses between. Knows no algorithm.
 //!
 //! A demonstration plays while it is visible, up to its end time. Its figures come from the
-//! algorithm's table, and are kept for each setting and shown side by side.
+//! algorithm's table, and are kept for each setting and shown side by side. One
+//! without figures has made its point once it has a leader, and rests until the reader touches it.
 
 mod sight;
+mod start;
 mod view;
 
+pub use start::mount;
+
 use crate::lessons::Caption;
-use crate::lessons::demo::{self, Demo as Data, DemoPage};
+use crate::lessons::demo::{self, Demo as Data, Setting};
 use crate::scenario::{Scenario, link};
-use crate::sim::{Error, Intervention, Ledger, Timeline};
+use crate::sim::{Error, Intervention, Ledger, NodeId, RoleKind, Status, Timeline};
 use crate::topics::Topic;
 use crate::ui::action::{Action, Look, Tab, Tool};
 use crate::ui::controller::caption::{Utterance, latest};
@@ -31,32 +35,6 @@ const FRAME_MS_MAX: f64 = 100.0;
 
 /// How many times slower a run goes while the reader points at a message.
 const CRAWL: f64 = 12.0;
-
-/// Mounts the demonstrations of a page.
-pub fn mount(topic: &'static Topic) {
-    match page::data::<DemoPage>() {
-        Ok(Some(DemoPage { opens, demos, captions, .. })) => {
-            let (opens, captions): (_, Rc<[Caption]>) = (Rc::new(opens), captions.into());
-            for demo in demos {
-                let Some(root) = page::document()
-                    .and_then(|document| document.get_element_by_id(&format!("demo-{}", demo.id)))
-                else {
-                    continue;
-                };
-                root.set_text_content(None);
-                let props = DemoProps {
-                    opens: Rc::clone(&opens),
-                    demo: Rc::new(demo),
-                    captions: Rc::clone(&captions),
-                    topic,
-                };
-                yew::Renderer::<Demo>::with_root_and_props(root, props).render();
-            }
-        }
-        Ok(None) => {}
-        Err(cause) => page::show_panic(&cause),
-    }
-}
 
 /// Properties of [`Demo`].
 #[derive(Properties, PartialEq)]
@@ -79,6 +57,8 @@ pub enum Msg {
     Frame(f64),
     /// The demonstration scrolled into or out of view.
     Sight(bool),
+    /// A click anywhere on the stage.
+    Touch,
     /// Play, or pause; from the beginning if the run is over.
     Toggle,
     /// The run again, from its beginning.
@@ -100,6 +80,10 @@ pub struct Demo {
     look: Look,
     /// Whether it plays whenever it is in sight.
     wanted: bool,
+    /// Whether it has stopped by itself, and goes on at the reader's first touch.
+    is_resting: bool,
+    /// Whether it was playing when a menu opened.
+    was_playing: bool,
     in_sight: bool,
     /// Whether the reader points at a message.
     is_pointing: bool,
@@ -139,6 +123,8 @@ impl Component for Demo {
             figures: vec![None; demo.settings.len()],
             look: Look::default(),
             wanted: !page::reduced_motion(),
+            is_resting: false,
+            was_playing: false,
             in_sight: false,
             is_pointing: false,
             is_inspecting: false,
@@ -157,6 +143,7 @@ impl Component for Demo {
             Msg::Act(action) => self.carry_out(ctx, action),
             Msg::Frame(now_ms) => self.pass(ctx, now_ms),
             Msg::Sight(in_sight) => self.in_sight = in_sight,
+            Msg::Touch => self.wake(),
             Msg::Toggle => {
                 self.used = true;
                 self.wanted = !self.wanted || self.is_over(ctx);
@@ -169,6 +156,7 @@ impl Component for Demo {
                 self.open(ctx, if let Msg::Choose(setting) = msg { setting } else { self.chosen });
             }
         }
+        self.is_resting &= !self.used;
         self.keep_frames(ctx);
         true
     }
@@ -200,35 +188,30 @@ impl Demo {
     fn open(&mut self, ctx: &Context<Self>, setting: usize) {
         let DemoProps { demo, topic, .. } = ctx.props();
         let Some(chosen) = demo.settings.get(setting) else { return };
-        let opened =
-            link::decode(&chosen.link, slice::from_ref(*topic)).map_err(|error| error.to_string());
-        let opened = opened.and_then(|scenario| {
-            let mut timeline = scenario.timeline().map_err(|error| error.to_string())?;
-            timeline.seek_at(scenario.moment.at).map_err(|error| error.to_string())?;
-            Ok((timeline, scenario))
-        });
+        let opened = start::take_opened(demo).unwrap_or_else(|| Loaded::open(chosen, topic));
         self.chosen = setting;
         self.carry_us = 0.0;
         self.look = Look { playing: self.look.playing, ..Look::default() };
         self.notice = None;
         match opened {
-            Ok((timeline, scenario)) => {
-                let link = AttrValue::from(chosen.link.clone());
-                self.run = Some(Loaded {
-                    scenario: Rc::new(scenario),
-                    timeline: Rc::new(RefCell::new(timeline)),
-                    edits: 0,
-                    said: None,
-                    link,
-                });
+            Ok(run) => {
+                self.run = Some(run);
                 self.after_change(ctx);
             }
             Err(why) => self.notice = Some(why.into()),
         }
     }
 
+    /// Notes that the reader has touched it.
+    fn wake(&mut self) {
+        self.used = true;
+        self.wanted |= std::mem::take(&mut self.is_resting);
+    }
+
     fn carry_out(&mut self, ctx: &Context<Self>, action: Action) {
-        self.used |= !matches!(action, Action::Point(_));
+        if !matches!(action, Action::Point(_)) {
+            self.wake();
+        }
         match action {
             Action::Point(is_pointing) => self.is_pointing = is_pointing,
             Action::Play => self.wanted = true,
@@ -238,7 +221,11 @@ impl Demo {
             Action::Select(selected) => {
                 (self.look.selected, self.is_inspecting) = (selected, false)
             }
-            Action::Menu(menu) => self.look.menu = menu,
+            Action::Menu(menu) => {
+                self.look.menu = menu;
+                self.was_playing = self.wanted;
+                self.wanted &= menu.is_none();
+            }
             Action::Tool(tool) => self.look.tool = tool,
             // The only panel that there is shows what is selected.
             Action::Tab(Tab::Inspector) => self.is_inspecting = true,
@@ -248,7 +235,7 @@ impl Demo {
     }
 
     fn intervene(&mut self, ctx: &Context<Self>, what: Vec<Intervention>) {
-        self.look.menu = None;
+        self.wanted |= self.look.menu.take().is_some() && self.was_playing;
         self.look.tool = Tool::Point;
         let Some(run) = &mut self.run else { return };
         run.edits += 1;
@@ -301,6 +288,10 @@ impl Demo {
         if steps > 0 {
             self.after_change(ctx);
         }
+        if !self.used && !has_figures(ctx) && self.run.as_ref().is_some_and(Loaded::is_settled) {
+            self.is_resting = true;
+            self.wanted = false;
+        }
     }
 
     /// Updates the caption, figures, and link after the run changes.
@@ -308,13 +299,18 @@ impl Demo {
         let Some(run) = &mut self.run else { return };
         let timeline = run.timeline.borrow();
         run.said = latest(&timeline, &ctx.props().captions);
-        if let Some(figures) = self.figures.get_mut(self.chosen) {
+        if let Some(figures) = self.figures.get_mut(self.chosen).filter(|_| has_figures(ctx)) {
             *figures = demo::figures(&timeline);
         }
         if let Ok(link) = link::encode(&run.scenario.share(&timeline)) {
             run.link = link.into();
         }
     }
+}
+
+/// Whether there are settings to compare.
+fn has_figures(ctx: &Context<Demo>) -> bool {
+    ctx.props().demo.settings.len() > 1
 }
 
 /// Applies an intervention now, keeping the scenario's future interventions.
@@ -332,6 +328,38 @@ fn intervene(timeline: &mut Timeline, what: Intervention) -> Result<(), Error> {
 }
 
 impl Loaded {
+    /// The run of a setting, at its beginning. The error is a sentence.
+    fn open(setting: &Setting, topic: &'static Topic) -> Result<Self, String> {
+        let scenario = link::decode(&setting.link, slice::from_ref(topic))
+            .map_err(|error| error.to_string())?;
+        let mut timeline = scenario.timeline().map_err(|error| error.to_string())?;
+        timeline.seek_at(scenario.moment.at).map_err(|error| error.to_string())?;
+        Ok(Loaded {
+            scenario: Rc::new(scenario),
+            timeline: Rc::new(RefCell::new(timeline)),
+            edits: 0,
+            said: None,
+            link: setting.link.clone().into(),
+        })
+    }
+
+    /// A node that is up and leads.
+    fn leader(&self) -> Option<NodeId> {
+        let timeline = self.timeline.borrow();
+        let world = timeline.clock().world();
+        (0..world.nodes()).map(NodeId).find(|node| {
+            let role = world.algorithm().role(world, *node);
+            world.status(*node) == Status::Up
+                && role.is_some_and(|role| role.kind == RoleKind::Leader)
+        })
+    }
+
+    /// Whether it has a leader, and no message would be stopped in midair.
+    fn is_settled(&self) -> bool {
+        self.leader().is_some()
+            && self.timeline.borrow().clock().world().in_flight_unordered().next().is_none()
+    }
+
     fn handle(&self) -> Run {
         Run::new(&self.timeline, &self.scenario, self.edits, None, &Rc::default())
     }

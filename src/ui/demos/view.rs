@@ -1,11 +1,9 @@
 //! How a demonstration looks: stage, caption, keys, and the figures of all its settings. Decides
 //! nothing.
 
-use super::{Demo, Loaded, Msg};
+use super::{Demo, Loaded, Msg, has_figures};
 use crate::lessons::demo::Setting;
-use crate::sim::{
-    Choice, Intervention, Ledger, LedgerRow, NodeId, RoleKind, Status, Tone, capital,
-};
+use crate::sim::{Choice, Intervention, Ledger, LedgerRow, NodeId, Status, Tone, capital};
 use crate::ui::action::{Action, Selected};
 use crate::ui::markup::{button, emits};
 use crate::ui::part::part;
@@ -30,15 +28,18 @@ pub fn demo(demo: &Demo, ctx: &Context<Demo>) -> Html {
     let caption = CaptionStripProps { said, note, step: AttrValue::default(), speaks: demo.used };
     html! {
         <>
-            <div class="demo-stage" ref={demo.stage.clone()}>
+            <div class="demo-stage" ref={demo.stage.clone()} onclick={ctx.link().callback(|_: MouseEvent| Msg::Touch)}>
                 if let Some(run) = &demo.run {
                     <Stage run={run.handle()} look={demo.look} act={demo.act.clone()}/>
                     { inspected(demo, run) }
                 }
+                if demo.is_resting {
+                    <p class="demo-rest">{ "Paused. Try crashing the leader." }</p>
+                }
             </div>
             { part(caption, strip) }
             { keys(demo, ctx) }
-            if settings.len() > 1 {
+            if has_figures(ctx) {
                 { figures(demo, ctx, settings) }
             }
         </>
@@ -75,18 +76,13 @@ fn keys(demo: &Demo, ctx: &Context<Demo>) -> Html {
 fn faults(demo: &Demo, run: &Loaded) -> Html {
     let timeline = run.timeline.borrow();
     let world = timeline.clock().world();
-    let leads = |node: &NodeId| {
-        let role = world.algorithm().role(world, *node);
-        world.status(*node) == Status::Up && role.is_some_and(|role| role.kind == RoleKind::Leader)
-    };
-    let nodes = || (0..world.nodes()).map(NodeId);
     let ask = |words: String, choice| {
         button(words, emits(&demo.act, Action::Do(Intervention::Do(choice))))
     };
-    let down = nodes().find(|node| world.status(*node) == Status::Down);
+    let down = (0..world.nodes()).map(NodeId).find(|node| world.status(*node) == Status::Down);
     html! {
         <>
-            { for nodes().find(leads).map(|node| ask("Crash the leader".to_owned(), Choice::Crash(node))) }
+            { for run.leader().map(|node| ask("Crash the leader".to_owned(), Choice::Crash(node))) }
             { for down.map(|node| ask(format!("Restart {}", world.names().full(node)), Choice::Restart(node))) }
         </>
     }

@@ -3,6 +3,7 @@
 use super::banner::{self, BannerProps};
 use super::caption::{self, CaptionStripProps};
 use super::panels::{Panels, PanelsProps};
+use super::start::HiddenBody;
 use super::transport::{self, TransportProps};
 use super::{picture, split_view, tabs, task, title, tour};
 use crate::ui::action::{Action, Dock, Look, Side, Tab};
@@ -24,20 +25,26 @@ pub struct Wires {
 }
 
 /// The whole playground.
-pub fn view(state: &Controller, wires: &Wires) -> Html {
-    let (act, split) = (&wires.act, state.comparison.split(&state.run));
+pub fn view(state: &Controller, wires: &Wires, hidden_body: Option<&HiddenBody>) -> Html {
     html! {
         <>
             <h2 class="sr-only">{ "Playground" }</h2>
             <a class="to-text" href="#main">{ "Back to the text (Escape)" }</a>
-            { dock(state, act) }
-            <div class="pg-body" id="pg-body" data-pair={split.is_some().then_some("")} data-tool={state.showing.tool().map(|_| "")}
-                data-tour={state.tour.leads.then_some("")}>
-                { title::view(state, act) }
-                { notice(state, act) }
-                { run(state, split, wires) }
-            </div>
+            { dock(state, &wires.act) }
+            { hidden_body.map_or_else(|| body(state, wires), HiddenBody::view) }
         </>
+    }
+}
+
+fn body(state: &Controller, wires: &Wires) -> Html {
+    let (act, split) = (&wires.act, state.comparison.split(&state.run));
+    html! {
+        <div class="pg-body" id="pg-body" data-pair={split.is_some().then_some("")} data-tool={state.showing.tool().map(|_| "")}
+            data-tour={state.tour.leads.then_some("")}>
+            { title::view(state, act) }
+            { notice(state, act) }
+            { run(state, split, wires) }
+        </div>
     }
 }
 

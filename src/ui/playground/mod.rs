@@ -13,6 +13,7 @@ mod picture;
 mod promise;
 pub mod split_view;
 pub mod stage;
+pub mod start;
 mod tabs;
 mod task;
 mod title;
@@ -32,6 +33,7 @@ use crate::ui::{history, memory, page, questions};
 use frame::Wires;
 use gloo::events::EventListener;
 use gloo::render::{AnimationFrame, request_animation_frame};
+use start::{HiddenBody, Prepared};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -71,6 +73,8 @@ pub struct Playground {
     /// The error says why not even the first run could be opened.
     controller: Result<Controller, String>,
     wires: Wires,
+    /// Stands in for everything below the dock's bar, until that is needed.
+    hidden_body: Option<HiddenBody>,
     /// The workers that are running, by kind.
     jobs: [Option<Job>; 2],
     /// Effects that wait until the run is drawn.
@@ -87,7 +91,7 @@ impl Component for Playground {
     type Properties = PlaygroundProps;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let PlaygroundProps { lesson, views, topic, host } = ctx.props();
+        let PlaygroundProps { lesson, host, .. } = ctx.props();
         let act = ctx.link().callback(Input::Act);
         let mut listeners =
             if host.is_some() { Vec::new() } else { dropped::file_listeners(act.clone()) };
@@ -99,7 +103,7 @@ impl Component for Playground {
                 link.send_message(Input::Address(page::fragment()))
             })
         }));
-        let mut controller = Controller::new(Rc::clone(lesson), Rc::clone(views), topic);
+        let Prepared { mut controller, hidden_body } = Prepared::take(ctx.props());
         if let Ok(controller) = &mut controller {
             controller.progress = memory::load(&lesson.slug);
             controller.look.dock = page::first_dock();
@@ -111,6 +115,7 @@ impl Component for Playground {
         let mut playground = Playground {
             controller,
             wires,
+            hidden_body: None,
             jobs: [None, None],
             once_drawn: Vec::new(),
             frame: None,
@@ -123,6 +128,8 @@ impl Component for Playground {
             ctx,
             first.unwrap_or_else(|| Input::Address(page::fragment())),
         );
+        playground.hidden_body =
+            hidden_body.and_then(|body| HiddenBody::new(body, &playground.wires.act));
         playground
     }
 
@@ -133,6 +140,7 @@ impl Component for Playground {
 
     fn update(&mut self, ctx: &Context<Self>, input: Input) -> bool {
         let Ok(controller) = &mut self.controller else { return false };
+        self.hidden_body = None;
         match input {
             Input::Frame(_) => self.frame = None,
             _ => controller.is_still = page::reduced_motion(),
@@ -147,7 +155,7 @@ impl Component for Playground {
         match &self.controller {
             Ok(controller) => html! {
                 <>
-                    { frame::view(controller, &self.wires) }
+                    { frame::view(controller, &self.wires, self.hidden_body.as_ref()) }
                     { card::portals(controller, &self.wires.act) }
                     { questions::shows(&controller.lesson, &controller.progress, &self.wires.act) }
                 </>
