@@ -36,6 +36,9 @@
     successors.set(part, () => live.querySelector(`.stage [data-id="${part.getAttribute("data-for")}"]`));
   }
 
+  /** As the page was written: a browser may translate them later. */
+  const playLabels = new Map([...live.querySelectorAll(PLAY)].map((button) => [button, button.getAttribute("aria-label")]));
+
   /** @param {Event} event @returns {Element | undefined} The prerendered control that it happened on. */
   const controlOf = ({ target }) => {
     const control = target instanceof Element ? target.closest(`${CONTROLS}, ${DEPICTED}`) : null;
@@ -62,7 +65,7 @@
     queue.push({
       control,
       redo(successor) {
-        if (isPlay && successor.getAttribute("aria-label") !== control.getAttribute("aria-label")) return;
+        if (isPlay && successor.getAttribute("aria-label") !== playLabels.get(control)) return;
         successor.dispatchEvent(new MouseEvent("click", { bubbles: true, cancelable: true, clientX, clientY }));
       },
     });
