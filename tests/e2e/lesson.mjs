@@ -32,7 +32,7 @@ export const tab = (page, name) => page.locator('[role=tab]', { hasText: name })
 export const task = (page) => page.locator('.task');
 /** A button of the playground, by its name. */
 export const control = (page, name) => page.locator('#playground').getByRole('button', { name, exact: true });
-/** Where the promise on the picture stands: holds, broken, off, or harm. */
+/** Where the promise on the picture stands: holds, waiting, broken, off, or harm. */
 export const promise = (page) => page.locator('.promise').getAttribute('data-state');
 export const dock = (page) => page.locator('#playground').getAttribute('data-dock');
 /** The sides of the partition, as a screen reader hears them: ['0 · 1', '2 · 3 · 4']. */

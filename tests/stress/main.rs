@@ -3,11 +3,17 @@
 #![cfg(test)]
 #![cfg(not(target_arch = "wasm32"))]
 
+mod cases;
 #[allow(dead_code)]
 #[path = "../engine/courier.rs"]
 mod courier;
+mod first_steps;
 #[path = "../kit/parallel.rs"]
 mod parallel;
+mod pictures;
+#[path = "../kit/seeds.rs"]
+mod seeds;
+mod witness;
 
 use faultline::lessons::path;
 use faultline::lessons::source::mistake::Mistakes;
@@ -21,7 +27,8 @@ use std::path::Path;
 const EFFORT: Effort = Effort { seed: 1, runs: 500, events: 150_000 };
 /// Algorithms whose events are slow to play or to check, and the runs that they get.
 const SLOW: &[(&str, u64)] = &[("bloom", 60), ("crdts", 60), ("sketches", 60)];
-/// The least percentage of runs that each promise must be in force in.
+/// The least percentage of runs that each promise must be in force in. A run that is stuck for a
+/// reason does not count: a reason that is always given would pass without one finished job.
 const IN_FORCE_MIN: u64 = 10;
 
 /// Whether a finding's file, played as `pages run` plays it, shows its promise failing.
@@ -53,8 +60,8 @@ fn complaints(slug: &str, topic: &'static Topic) -> Vec<String> {
             all.push(format!("{id}: {} fails:\n{}", finding.promise, finding.file));
         }
         for score in &stressed.scores {
-            if score.in_force * 100 < stressed.runs * IN_FORCE_MIN {
-                all.push(format!("{id}: {} is hardly ever in force.\n{stressed}", score.promise));
+            if (score.in_force - score.stuck) * 100 < stressed.runs * IN_FORCE_MIN {
+                all.push(format!("{id}: {} is hardly ever kept.\n{stressed}", score.promise));
             }
         }
     }

@@ -1,7 +1,10 @@
 //! What the playground shows of a run: its picture, its tabs, its promise, and the actions that its
 //! menus put first. Authors choose these in a lesson's `views.toml`.
 
+mod verdict;
+
 use serde::{Deserialize, Serialize};
+pub use verdict::{Verdict, verdict};
 
 /// The panels that are no exhibits and that a lesson may show, as authors name them.
 pub const TOOLS: &[&str] =
@@ -29,6 +32,8 @@ pub struct Promise {
     pub holds: String,
     /// What has happened once it is broken: "A customer was charged twice".
     pub broken: String,
+    /// The params, by index, after whose change it is judged again. Only for a fact.
+    pub again_after: Vec<u16>,
 }
 
 /// What is shown of one run.

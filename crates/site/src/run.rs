@@ -5,6 +5,7 @@ use faultline::lessons::goal::deed;
 use faultline::lessons::source::evidence::{Finding, searches_of};
 use faultline::lessons::source::vouch::Vouch;
 use faultline::lessons::source::{self, Lesson, script};
+use faultline::lessons::views::verdict;
 use faultline::sim::{Outcome, Standing, Timeline};
 use std::fmt::Write as _;
 use std::path::Path;
@@ -29,7 +30,11 @@ pub fn run(lessons: &Path, slug: &str, scenario: &str, until_s: u64) -> Result<S
     let scenario = script.play(script.seed()).map_err(|mistake| mistake.to_string())?;
     let mut timeline = scenario.timeline().map_err(|why| why.to_string())?;
     timeline.play_to(until_s * 1_000_000, EVENTS_MAX).map_err(|error| error.to_string())?;
-    Ok(happened(&timeline))
+    let promise = source::views::read_promise(lessons, slug, &script.id, &scenario);
+    let promise = promise.map_err(|mistake| mistake.to_string())?;
+    let picture = verdict(promise.as_ref(), &timeline)
+        .map(|verdict| format!("\npicture: {}  {}", verdict.state(), verdict.why()));
+    Ok(happened(&timeline) + &picture.unwrap_or_default())
 }
 
 fn happened(timeline: &Timeline) -> String {
@@ -66,6 +71,9 @@ fn happened(timeline: &Timeline) -> String {
     }
     for lapse in timeline.clock().lapses() {
         add(lapse.time_us, format!("not-promised:{}", lapse.promise), lapse.assumption.reason);
+        if let Some(renewed_us) = lapse.renewed_us() {
+            add(renewed_us, format!("renewed:{}", lapse.promise), "its assumptions hold again");
+        }
     }
     for promise in timeline.promises() {
         let (word, violation) = match promise.standing {

@@ -6,21 +6,27 @@ use yew::prelude::*;
 
 /// The promise; nothing if the algorithm makes none.
 pub fn view(verdict: &Option<Verdict>) -> Html {
-    let (state, sign, label, words, off) = match verdict {
-        Some(Verdict::Holds(words)) => ("holds", "#i-check", "So far: ", words.as_str(), None),
-        Some(Verdict::Broken(words)) => ("broken", "#i-warn", "Broken: ", words.as_str(), None),
-        Some(Verdict::Earlier(words)) => ("off", "#i-hint", "Earlier: ", words.as_str(), None),
-        Some(Verdict::Stuck(words)) => ("broken", "#i-warn", "Stuck: ", words.as_str(), None),
-        Some(Verdict::NotPromised(reason)) => ("off", "#i-hint", "Not promised: ", *reason, None),
-        Some(Verdict::Harm(words, reason)) => ("harm", "#i-warn", "", words.as_str(), Some(reason)),
-        None => return Html::default(),
+    let (state, sign, label, words) = match verdict {
+        Some(Verdict::Holds(words)) => ("holds", "#i-check", "So far: ", words.as_str()),
+        Some(Verdict::Waiting(words, _)) => ("waiting", "#i-clock", "So far: ", words.as_str()),
+        Some(Verdict::Broken(words)) => ("broken", "#i-warn", "Broken: ", words.as_str()),
+        Some(Verdict::Earlier(words)) => ("off", "#i-hint", "Earlier: ", words.as_str()),
+        Some(Verdict::Stuck(words)) => ("broken", "#i-warn", "Stuck: ", words.as_str()),
+        Some(Verdict::NotPromised(reason)) => ("off", "#i-hint", "Not promised: ", *reason),
+        Some(Verdict::Harm(words, _)) => ("harm", "#i-warn", "", words.as_str()),
+        _ => return Html::default(),
+    };
+    let note = match verdict {
+        Some(Verdict::Waiting(_, why)) => Some(("promise-why", format!("Waiting: {why}"))),
+        Some(Verdict::Harm(_, reason)) => Some(("promise-off", format!("Not promised: {reason}"))),
+        _ => None,
     };
     html! {
         <p class="promise" role="status" data-state={state}>
             { icon(sign) }
             <span>
                 <span class="promise-state">{ label }</span>{ words }
-                if let Some(reason) = off { { " " }<span class="promise-off">{ "Not promised: " }{ *reason }</span> }
+                if let Some((class, note)) = note { { " " }<span {class}>{ note }</span> }
             </span>
         </p>
     }

@@ -8,6 +8,7 @@
 mod fork;
 
 use super::clock::{Clock, Intervention, Setup};
+use super::promise::Pulse;
 use super::trace::{Fired, Record, Violation};
 use super::{Choice, Error, limits};
 use serde::{Deserialize, Serialize};
@@ -47,8 +48,10 @@ pub struct Branch {
     pub end: (u64, u64),
 }
 
+#[derive(Clone)]
 struct Snapshot {
     clock: Clock,
+    pulse: Pulse,
     /// Entries of the journal done by then.
     done: usize,
 }
@@ -57,6 +60,7 @@ struct Snapshot {
 pub struct Timeline {
     setup: Setup,
     clock: Clock,
+    pulse: Pulse,
     record: Record,
     /// Entries of the active branch's journal done so far.
     done: usize,
@@ -127,12 +131,14 @@ impl Timeline {
             return Err(Error::limit("interventions", limits::INTERVENTIONS_MAX));
         }
         let clock = Clock::new(&setup)?;
-        let snapshots = vec![Snapshot { clock: clock.clone(), done: 0 }];
+        let pulse = Pulse::new(clock.world());
+        let snapshots = vec![Snapshot { clock: clock.clone(), pulse: pulse.clone(), done: 0 }];
         let branch = Branch { id: 0, parent: None, journal, end: (0, 0) };
         Ok(Timeline {
             spacing: SPACING.max(setup.nodes.into()),
             setup,
             clock,
+            pulse,
             record: Record::default(),
             done: 0,
             branches: vec![branch],
@@ -194,6 +200,11 @@ impl Timeline {
         let (all, steps) = (&self.record.violations, self.step_count());
         all.get(..all.partition_point(|violation| violation.step < steps)).unwrap_or_default()
     }
+    /// Why nothing is getting done at present, as a clause: "the only server is down". `None` if the
+    /// system is doing its job or has none, and while the reader schedules the run by hand.
+    pub fn why_waiting(&self) -> Option<String> {
+        self.pulse.why_waiting(&self.clock)
+    }
     /// Entries of the journal that could not be done when their time came.
     pub fn skipped(&self) -> u32 {
         self.skipped
@@ -254,11 +265,15 @@ impl Timeline {
     }
 
     fn after_step(&mut self) {
+        if let Some(event) = self.record.trace.last() {
+            self.pulse.take_in(&self.clock, event);
+        }
         let steps = self.step_count();
         if steps.is_multiple_of(self.spacing)
             && self.snapshots.last().is_none_or(|last| last.clock.world().steps() < steps)
         {
-            self.snapshots.push(Snapshot { clock: self.clock.clone(), done: self.done });
+            let (clock, pulse) = (self.clock.clone(), self.pulse.clone());
+            self.snapshots.push(Snapshot { clock, pulse, done: self.done });
             if self.snapshots.len() > limits::SNAPSHOTS_MAX {
                 self.spacing *= 2;
                 let spacing = self.spacing;
@@ -372,7 +387,7 @@ impl Timeline {
         }
         let is_past = |snapshot: &Snapshot| snapshot.clock.world().steps() <= number;
         let nearest = self.snapshots.partition_point(is_past).checked_sub(1)?;
-        let Snapshot { clock, done } = self.snapshots.get(nearest)?;
+        let Snapshot { clock, done, .. } = self.snapshots.get(nearest)?;
         let (mut clock, mut done, mut skipped) = (clock.clone(), *done, 0);
         loop {
             // Record only the last step, to capture the acting node's previous state.
@@ -399,6 +414,7 @@ impl Timeline {
             return;
         }
         self.clock = snapshot.clock.clone();
+        self.pulse = snapshot.pulse.clone();
         self.done = snapshot.done;
         self.record.trace.clear();
         self.predict();
@@ -492,6 +508,7 @@ impl Timeline {
         self.record.truncate(kept);
         if let Some(snapshot) = self.snapshots.last() {
             self.clock = snapshot.clock.clone();
+            self.pulse = snapshot.pulse.clone();
             self.done = snapshot.done;
         }
         while self.step_count() < end_steps && self.step()? {}

@@ -189,6 +189,11 @@ impl Names {
         node.0 < self.clients_end
             && node.0.checked_sub(self.first_client).and_then(letter).is_some()
     }
+    /// What nodes of its kind are called: "server".
+    pub fn noun(self, node: NodeId) -> &'static str {
+        let plain = if self.is_client(node) { Actor::CLIENT } else { Actor::NODE };
+        self.cast.part(node.0, self.nodes).map_or(plain, |(actor, _)| actor).noun
+    }
     /// The picture of its kind.
     pub fn figure(self, node: NodeId) -> Figure {
         self.part(node).0.figure

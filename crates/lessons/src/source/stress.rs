@@ -125,9 +125,12 @@ impl fmt::Display for Stressed {
         if self.scores.is_empty() {
             writeln!(f, "  promises nothing")?;
         }
-        for Score { promise, in_force, failed, first, .. } in &self.scores {
+        for Score { promise, in_force, stuck, failed, first, .. } in &self.scores {
             let percent = in_force * 100 / self.runs.max(1);
             write!(f, "  {promise}: in force in {in_force} runs ({percent}%)")?;
+            if *stuck > 0 {
+                write!(f, ", stuck for a reason in {stuck} of them")?;
+            }
             match first {
                 Some(first) => writeln!(f, ", FAILS in {failed}, first in run {first}")?,
                 None => writeln!(f)?,

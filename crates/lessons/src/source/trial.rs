@@ -132,7 +132,7 @@ impl Trial {
 }
 
 fn is_promised(clock: &Clock, name: &str) -> bool {
-    clock.lapses().iter().all(|lapse| lapse.promise != name)
+    clock.lapses().iter().all(|lapse| lapse.promise != name || !lapse.lasts())
 }
 
 /// Plays a schedule up to `until_us`, or until an invariant fails that `is_judged` at that moment.

@@ -23,13 +23,38 @@ type Section<'a> = BTreeMap<String, Fields<'a>>;
 
 /// Reads the views of a lesson in the folder `root`. Without a file, all are the defaults.
 pub fn read_views(root: &Path, lesson: &Lesson) -> Result<Views, Mistakes> {
-    let path = root.join(&lesson.data.slug).join("views.toml");
-    let (file, text) = match path.exists() {
-        true => mistake::read(root.parent().unwrap_or(root), &path)
-            .map_err(|mistake| Mistakes(vec![mistake]))?,
-        false => Default::default(),
-    };
+    let (file, text) = file_of(root, &lesson.data.slug).map_err(|one| Mistakes(vec![one]))?;
     read(lesson, Source { file: &file, text: &text })
+}
+
+/// Reads only the main promise of the scenario `name`, so the lesson's text may have mistakes.
+pub fn read_promise(
+    root: &Path,
+    slug: &str,
+    name: &str,
+    run: &Scenario,
+) -> Result<Option<Promise>, Mistake> {
+    let (file, text) = file_of(root, slug)?;
+    let mut file = Fields::parse(Source { file: &file, text: &text }, &text, 0, "the views")?;
+    let algorithm = run.entry().map_or("", |entry| entry.id);
+    for (key, name) in [("scenario", name), ("algorithm", algorithm)] {
+        let Some(mut tables) = file.table(key, "views by name")? else { continue };
+        if let Some((_, view)) = tables.take_rest().into_iter().find(|(own, _)| own == name)
+            && let Some(fields) = view.table("a view")?.table("promise", "a promise")?
+        {
+            return promise(fields, run, &mut Mistakes::default()).map(Some);
+        }
+    }
+    Ok(None)
+}
+
+/// The name and the text of a lesson's file of views; both are empty if it has none.
+fn file_of(root: &Path, slug: &str) -> Result<(String, String), Mistake> {
+    let path = root.join(slug).join("views.toml");
+    match path.exists() {
+        true => mistake::read(root.parent().unwrap_or(root), &path),
+        false => Ok(Default::default()),
+    }
 }
 
 /// Reads the views of a lesson from the text of its file.
@@ -271,6 +296,25 @@ fn promise(
     };
     let holds = words("holds", "\"Nobody is charged twice\"")?;
     let broken = words("broken", "\"A customer was charged twice\"")?;
+    let again_after = match fields.take("again_after") {
+        Some(list) if broken_by.contains(':') => {
+            return Err(list.mistake("only a promise that a fact breaks can be judged again."));
+        }
+        Some(list) => params(list, run)?,
+        None => Vec::new(),
+    };
     fields.finish(mistakes);
-    Ok(Promise { broken_by, holds, broken })
+    Ok(Promise { broken_by, holds, broken, again_after })
+}
+
+/// The indices of the params in a list of names.
+fn params(list: Value<'_>, run: &Scenario) -> Result<Vec<u16>, Mistake> {
+    let specs = run.entry().map_or(&[][..], |entry| entry.algorithm.params());
+    let known: Vec<&str> = specs.iter().map(|spec| spec.name).collect();
+    let index = |value: &Value<'_>| {
+        let name = value.parsed("the name of a param", |text| Some(text.to_owned()))?;
+        let found = (0..).zip(&known).find(|(_, known)| **known == name);
+        found.map(|(index, _)| index).ok_or_else(|| value.mistake(unknown("param", &name, &known)))
+    };
+    list.list("a list of params")?.iter().map(index).collect()
 }

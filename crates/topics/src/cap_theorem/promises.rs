@@ -48,6 +48,7 @@ pub const ASSUMPTIONS: &[Assumption] = &[
 
 pub const LIVENESS: &[Liveness] = &[Liveness::answers(|_, _| ANSWER_US)
     .despite_down(|params, nodes| nodes - needed(params, nodes))
+    .despite_cut()
     .stuck_when(why_silent)];
 
 /// How many replicas a request needs.

@@ -62,6 +62,7 @@ pub const SYNOD_PROGRESS: Liveness = Liveness::new(
     |world| proposers(world) == 0,
 )
 .despite_down(|params, nodes| spare(synod_sizes(params, nodes), nodes))
+.despite_cut()
 .stuck_when(|world| {
     use synod::params::{BACK_OFF, BACKOFF, PATIENCE};
     let (params, latency_us) = (world.params(), latency_us(world, LATENCY_US_MAX));
@@ -112,6 +113,7 @@ pub const MULTI_PROGRESS: Liveness = Liveness::new(
     is_executed,
 )
 .despite_down(|params, nodes| spare(multi_sizes(params, nodes), nodes))
+.despite_cut()
 .stuck_when(|world| {
     use multi::params::{HEARTBEAT, PATIENCE};
     let params = world.params();

@@ -1,15 +1,14 @@
 //! What captions, goals and invariants refer to, and how a node is shown.
 
 use super::desk::{customers_at, timeout_us};
-use super::params;
 use super::state::{
     CLIENTS, Customer, DISPATCHER, Desk, FIRST_SERVER, Message, Stable, Station, Timer, Volatile,
     server,
 };
+use super::target::{JUDGED, judged, why_behind};
 use super::watch::{Breach, Watch};
 use super::{Queueing, exhibits};
 use crate::common::sources::PLAYGROUND_LIMIT;
-use crate::common::text::seconds_as_ms;
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Cluster, Exhibit, Fact, Figure, Invariant, Item,
     ItemKind, Items, Layout, Liveness, NodeId, NodeView, Observation, Observe, Params, Role, Tone,
@@ -19,8 +18,6 @@ use std::ops::Range;
 
 /// A herd is this many customers in a row who go where another server has fewer.
 const HERD: u32 = 5;
-/// The target is judged each time that this many more customers have been served.
-const JUDGED: u64 = 1_000;
 /// A queue that crowds beside an idle server.
 const CROWD: usize = 10;
 
@@ -125,7 +122,8 @@ impl Observe for Queueing {
         // The dispatcher looks for silent servers at least every 5 s.
         |params, _| timeout_us(params) + 16_000_000,
         |world| world.ghost::<Self>().is_none_or(|watch| watch.round == 0),
-    )];
+    )
+    .behind_when(why_behind)];
     const FACTS: &'static [Fact<Self>] = &[
         Fact::detail("measured-100", MEASURED, measured::<100>),
         Fact::milestone("measured-1000", MEASURED, measured::<1_000>),
@@ -350,20 +348,6 @@ fn measured<const CUSTOMERS: u64>(seen: &Seen<'_>) -> Option<Bindings> {
             .with("median", ms(settled.quantile(0.5)?.value))
             .with("p99", ms(settled.quantile(0.99)?.value)),
     )
-}
-
-/// `target-met` and `target-missed`, when a round number of customers has been served.
-fn judged(seen: &Seen<'_>, is_met: bool) -> Option<Bindings> {
-    let desk = served(seen).filter(|desk| desk.meter.served.is_multiple_of(JUDGED))?;
-    let (share, name, target_s) = params::target(seen.params());
-    let wait_s = desk.meter.waits.settled().quantile(share)?.value / 1e6;
-    ((wait_s <= target_s) == is_met).then(|| {
-        Bindings::nodes([DISPATCHER])
-            .with("share", name)
-            .with("wait", seconds_as_ms(wait_s))
-            .with("target", seconds_as_ms(target_s))
-            .with("customers", desk.meter.served)
-    })
 }
 
 /// `sinkhole` and `errors-avoided`, after a round number of arrivals. `holds` is given the traffic of

@@ -22,6 +22,7 @@ pub mod params;
 mod sizing;
 mod state;
 mod station;
+mod target;
 pub mod theory;
 mod watch;
 

@@ -103,7 +103,7 @@ params! {
     pub(super) REFUSE = refuse("Refuse customers when full"): rule protects "room-kept";
 
     /// How long the chosen share of customers may wait before their service begins.
-    TARGET = target_ms("Target: wait of at most"): 50..=60_000 ms, step 50, default 1_000;
+    pub(super) TARGET = target_ms("Target: wait of at most"): 50..=60_000 ms, step 50, default 1_000;
 
     /// How many customers must meet the target: p99 lets one in a hundred miss it.
     TARGET_SHARE = target_share("Target: which share"):

@@ -6,6 +6,7 @@ use super::desk::position;
 use super::facts::{desk, stations};
 use super::params::{self, COMPARED, Dispatch, ROOM};
 use super::state::{DISPATCHER, FIRST_SERVER, Message, server};
+use super::target::Unserved;
 use engine::sim::{NodeId, Transition};
 use std::collections::VecDeque;
 
@@ -20,6 +21,7 @@ pub struct Watch {
     /// A bit for each server that has been idle beside the shared queue since this round began. It is 0
     /// between two rounds.
     pub(super) round: u32,
+    pub(super) unserved: Unserved,
 }
 
 /// What went wrong in the last step.
@@ -43,15 +45,18 @@ impl Watch {
         if let Some((id, _)) = seen.dropped().filter(|(_, lost)| **lost != Message::Ready) {
             self.close(id.from.max(id.to), 1);
         }
+        let mut crashed = 0;
         if let Some(node) = seen.crashed() {
-            let lost = std::mem::take(&mut self.lines[node.index()]);
-            self.close(node, lost.len() as u32);
+            crashed = std::mem::take(&mut self.lines[node.index()]).len();
+            self.close(node, crashed as u32);
         }
         match seen.actor() {
             Some(DISPATCHER) => self.dispatch(seen),
             Some(node) if node.0 >= FIRST_SERVER => self.serve(node, seen),
             _ => {}
         }
+        let longest = self.lines.iter().map(VecDeque::len).max().unwrap_or(0);
+        self.unserved.observe(seen, crashed, longest);
         let mut idle = 0;
         if !self.lines[DISPATCHER.index()].is_empty() {
             let works = |id| seen.disk(id).is_some_and(|disk| !disk.is_failing);

@@ -8,7 +8,8 @@ use super::draw::Dice;
 use super::stage::{Stage, Stop};
 use super::{Run, Subject, Timed};
 use crate::sim::{
-    Choice, Conditions, Intervention, Latency, MessageId, NodeId, Scope, Standing, Status, limits,
+    Choice, Conditions, Intervention, Latency, Liveness, MessageId, NodeId, Scope, Standing,
+    Status, limits,
 };
 
 /// Events before the repair.
@@ -30,6 +31,8 @@ pub(super) struct Ending {
     pub(super) events: u64,
     /// For each promise: whether it was in force to the end, and judged.
     pub(super) judged: Vec<bool>,
+    /// For each promise: whether it ended stuck for a reason.
+    pub(super) stuck: Vec<bool>,
     pub(super) failure: Option<(&'static str, String)>,
 }
 
@@ -154,7 +157,13 @@ impl<'a> Attack<'a> {
             Some(Stop::Failed(promise, says)) => Some((promise, says)),
             _ => None,
         };
-        Some(Ending { events: attack.stage.world().steps(), judged, failure })
+        let is_stuck = |promise: usize| {
+            let standing =
+                promise.checked_sub(invariants).map(|at| attack.stage.clock.progress(at));
+            matches!(standing, Some(Standing::Stuck { why: Some(_) }))
+        };
+        let stuck = (0..promises).map(is_stuck).collect();
+        Some(Ending { events: attack.stage.world().steps(), judged, stuck, failure })
     }
 
     /// The opening, then a few moves, with traps in between.
@@ -210,6 +219,9 @@ impl<'a> Attack<'a> {
         self.traps.clear();
         let stay_down = if self.dice.percent(25) { may_stay_down } else { 0 };
         self.repair(stay_down)?;
+        if stay_down == 0 && liveness.iter().any(Liveness::survives_cuts) && self.dice.percent(30) {
+            self.cut_off(may_stay_down)?;
+        }
         let Some(within_us) = within_us else {
             for _ in 0..2 {
                 let span_us = self.span_us().max(6 * self.trip_us);
@@ -232,6 +244,19 @@ impl<'a> Attack<'a> {
             }
         }
         Ok(())
+    }
+
+    /// Cuts off up to this many nodes for good, the one that most faults were aimed at among them.
+    fn cut_off(&mut self, most: u16) -> Result<(), Stop> {
+        if most == 0 {
+            return Ok(());
+        }
+        let mut groups = vec![0; usize::from(self.nodes())];
+        groups[self.focus.index()] = 1;
+        for _ in 1..most {
+            groups[self.dice.node(self.nodes()).index()] = 1;
+        }
+        self.choose(Choice::Partition(groups)).map(drop)
     }
 
     /// Ends every fault, except that some nodes may stay down.
@@ -409,7 +434,8 @@ impl<'a> Attack<'a> {
         };
         let mut trial = self.stage.clock.clone();
         trial.intervene(what, None).is_ok()
-            && trial.lapses().iter().any(|lapse| lapse.promise == self.stage.promises[promise])
+            && (trial.lapses().iter())
+                .any(|lapse| lapse.promise == self.stage.promises[promise] && lapse.lasts())
     }
 
     /// Causes a fault, if this run allows its kind.

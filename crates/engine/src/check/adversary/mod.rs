@@ -41,6 +41,8 @@ pub struct Score {
     pub promise: &'static str,
     /// Runs that it was in force to the end of. A promise of progress must also have been judged.
     pub in_force: u64,
+    /// Those of them that ended stuck for a reason, and so never finished the job.
+    pub stuck: u64,
     /// Runs in which it failed while in force.
     pub failed: u64,
     /// The number of the first of them, from 1.
@@ -68,6 +70,7 @@ impl Adversary {
         let score = |promise: &&'static str| Score {
             promise,
             in_force: 0,
+            stuck: 0,
             failed: 0,
             first: None,
             examples: Vec::new(),
@@ -92,6 +95,7 @@ impl Adversary {
         for (index, score) in self.scores.iter_mut().enumerate() {
             let failure = ending.failure.as_ref().filter(|failure| failure.0 == score.promise);
             score.in_force += u64::from(ending.judged[index] || failure.is_some());
+            score.stuck += u64::from(ending.judged[index] && ending.stuck[index]);
             let Some((promise, says)) = failure.cloned() else { continue };
             score.failed += 1;
             score.first.get_or_insert(self.runs);

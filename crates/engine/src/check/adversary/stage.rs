@@ -32,7 +32,8 @@ impl Stage {
     }
 
     pub(super) fn is_in_force(&self, promise: usize) -> bool {
-        self.clock.lapses().iter().all(|lapse| lapse.promise != self.promises[promise])
+        let name = self.promises[promise];
+        self.clock.lapses().iter().all(|lapse| lapse.promise != name || !lapse.lasts())
     }
 
     fn is_asked(&self, promise: &str) -> bool {

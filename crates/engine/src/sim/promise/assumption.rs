@@ -5,7 +5,8 @@ use crate::sim::{NodeId, Params, Step, Switch, World};
 /// A value that depends on the params and the number of nodes.
 pub type Setting<T> = fn(&Params, u16) -> T;
 
-/// Something that promises take for granted. Once it fails, they are off for the rest of the run.
+/// Something that promises take for granted. Once it fails, they are off for the rest of the run,
+/// unless it is [renewed](Self::renewed_after).
 ///
 /// Each constructor takes the source: where the paper or the real system makes this assumption.
 ///
@@ -33,6 +34,7 @@ pub struct Assumption {
     pub(super) test: Test,
     pub(super) spares: fn(&World, NodeId) -> bool,
     when: Setting<bool>,
+    pub(super) calm_us: Option<Setting<u64>>,
 }
 
 /// How the engine judges an assumption.
@@ -63,7 +65,17 @@ impl Assumption {
     const fn new([name, sentence, reason]: Words, source: &'static str, test: Test) -> Self {
         let spares = |_: &World, _| false;
         let when = |_: &Params, _| true;
-        Assumption { name, sentence, reason, source, promises: &[], test, spares, when }
+        Assumption {
+            name,
+            sentence,
+            reason,
+            source,
+            promises: &[],
+            test,
+            spares,
+            when,
+            calm_us: None,
+        }
     }
 
     /// No disk is wiped.
@@ -179,6 +191,11 @@ impl Assumption {
     /// Faults of these nodes, and of the messages that they send, do not count: clients, traitors.
     pub const fn except(self, spares: fn(&World, NodeId) -> bool) -> Self {
         Assumption { spares, ..self }
+    }
+    /// Its promises are in force again once it has held for this many microseconds: for a fault whose
+    /// effects pass. An invariant that has failed meanwhile stays out of force.
+    pub const fn renewed_after(self, calm_us: Setting<u64>) -> Self {
+        Assumption { calm_us: Some(calm_us), ..self }
     }
     /// Replaces the sentence and the reason, for example to state a bound.
     pub const fn worded(self, sentence: &'static str, reason: &'static str) -> Self {

@@ -1,6 +1,6 @@
 //! Promises of progress, as an algorithm declares them, and the timer that judges each.
 
-use super::{Setting, Standing};
+use super::{Setting, Standing, fault};
 use crate::sim::{Choice, Flight, NodeId, Status, World};
 
 /// A message counts as a fault if it takes longer than the allowed time divided by this.
@@ -22,6 +22,8 @@ pub struct Liveness {
     is_done: Option<fn(&World) -> bool>,
     why: fn(&World) -> Option<&'static str>,
     down: Setting<u16>,
+    survives_cuts: bool,
+    behind: fn(&World) -> Option<&'static str>,
 }
 
 impl Liveness {
@@ -45,6 +47,8 @@ impl Liveness {
             is_done: None,
             why: |_| None,
             down: |_, _| 0,
+            survives_cuts: false,
+            behind: |_| None,
         }
     }
     /// Says why the algorithm is stuck by design, as a clause: "the coordinator is down". It is
@@ -56,6 +60,17 @@ impl Liveness {
     pub const fn despite_down(self, down: Setting<u16>) -> Self {
         Liveness { down, ..self }
     }
+    /// The job is done on the majority's side of a lasting cut. Nodes that are cut off from that side
+    /// or paused count as down, so [`despite_down`](Self::despite_down) says how many there may be,
+    /// and the promise's functions get a world in which they are.
+    pub const fn despite_cut(self) -> Self {
+        Liveness { survives_cuts: true, ..self }
+    }
+    /// Says why the system is not doing its job although the promise is kept, as a clause: "a long
+    /// line has built up". It only makes the picture [wait](crate::sim::Timeline::why_waiting).
+    pub const fn behind_when(self, behind: fn(&World) -> Option<&'static str>) -> Self {
+        Liveness { behind, ..self }
+    }
 
     /// The time that it allows with the world's settings, in microseconds.
     pub fn within_us(&self, world: &World) -> u64 {
@@ -66,30 +81,73 @@ impl Liveness {
         (self.down)(world.params(), world.nodes())
     }
 
+    /// Whether it is made [despite a cut](Self::despite_cut).
+    pub fn survives_cuts(&self) -> bool {
+        self.survives_cuts
+    }
+
+    pub(super) fn is_about_requests(&self) -> bool {
+        self.is_done.is_none()
+    }
+    pub(super) fn is_done(&self, world: &World) -> bool {
+        self.is_done.is_none_or(|is_done| is_done(world))
+    }
+    pub(super) fn why_behind(&self, world: &World) -> Option<&'static str> {
+        (self.behind)(world)
+    }
+    /// Its reason to be stuck, on the side that it is about.
+    pub(super) fn why_stuck(&self, world: &World) -> Option<&'static str> {
+        (self.why)(&world.without(&self.cut_off(world)))
+    }
+
+    /// The nodes that it does without: paused, or cut off from the majority's side. None if it makes
+    /// no promise under the present cut.
+    pub(super) fn cut_off(&self, world: &World) -> Vec<NodeId> {
+        let is_enough = |side: &Vec<NodeId>| {
+            usize::from(world.nodes()) - side.len() <= usize::from(self.down_at_most(world))
+        };
+        let side = self.survives_cuts.then(|| fault::largest_side(world)).flatten();
+        let Some(side) = side.filter(is_enough) else { return Vec::new() };
+        let alive = (0..world.nodes()).map(NodeId).filter(|id| world.status(*id) != Status::Down);
+        alive.filter(|node| !side.contains(node)).collect()
+    }
+
+    /// Whether more nodes, links, or messages are stopped than the promise covers.
+    pub(super) fn is_exceeded(&self, world: &World) -> bool {
+        let side = world.without(&self.cut_off(world));
+        self.lacks_nodes_or_links(&side)
+            || side.in_flight_unordered().any(|flight| flight.ends_us == u64::MAX)
+    }
+
+    fn lacks_nodes_or_links(&self, world: &World) -> bool {
+        let count = |status| fault::having(world, status).count();
+        count(Status::Down) > usize::from(self.down_at_most(world))
+            || count(Status::Paused) > 0
+            || fault::has_cut(world)
+    }
+
     fn is_slow(&self, world: &World, flight: &Flight, ends_us: u64) -> bool {
         ends_us.saturating_sub(flight.sent_us) > self.within_us(world) / TRIPS
     }
 
     /// Whether a fault lasts that the promise does not cover.
     fn is_hindered(&self, world: &World) -> bool {
-        let count =
-            |status| (0..world.nodes()).filter(|id| world.status(NodeId(*id)) == status).count();
-        let links = world.links_handle();
-        count(Status::Down) > usize::from(self.down_at_most(world))
-            || count(Status::Paused) > 0
-            || !links.cuts.is_empty()
-            || links.groups.iter().any(|group| Some(group) != links.groups.first())
+        self.lacks_nodes_or_links(world)
             || world.in_flight_unordered().any(|flight| self.is_slow(world, flight, flight.ends_us))
     }
 }
 
 /// How long a job has been waiting.
-#[derive(Clone, Copy, Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Wait {
     /// The time of the last fault.
     pub(super) calm_us: u64,
     /// Since when the job is open, if it is.
     open_us: Option<u64>,
+    /// The nodes that the promise does without.
+    cut_off: Vec<NodeId>,
+    /// Whether all open requests are at those nodes.
+    is_open_outside: bool,
 }
 
 impl Wait {
@@ -115,16 +173,28 @@ impl Wait {
         }
     }
 
+    /// Takes in a choice that has been applied, in case it has moved the majority's side.
+    pub(super) fn note_cut(&mut self, of: &Liveness, world: &World, choice: &Choice) {
+        let is_traffic = matches!(choice, Choice::Deliver(_) | Choice::Drop(_) | Choice::Fire(_));
+        if of.survives_cuts && !is_traffic {
+            self.cut_off = of.cut_off(world);
+        }
+    }
+
     /// Takes in the world after a step.
     pub(super) fn after(&mut self, of: &Liveness, world: &World) {
         self.open_us = match of.is_done {
-            Some(is_done) => (!is_done(world)).then(|| self.open_us.unwrap_or(world.now_us())),
+            Some(is_done) => (!is_done(&world.without(&self.cut_off)))
+                .then(|| self.open_us.unwrap_or(world.now_us())),
             None => {
                 let from_us = self.calm_us.saturating_add(of.within_us(world));
                 let recent = world.operations().iter().rev();
                 let recent = recent.take_while(|operation| operation.invoked_us >= from_us);
                 let open = recent.filter(|operation| operation.done.is_none());
-                open.map(|operation| operation.invoked_us).min()
+                let first =
+                    open.map(|one| (self.cut_off.contains(&one.node), one.invoked_us)).min();
+                self.is_open_outside = first.is_some_and(|(is_outside, _)| is_outside);
+                first.map(|(_, invoked_us)| invoked_us)
             }
         };
     }
@@ -139,10 +209,13 @@ impl Wait {
         match self.deadline_us(of, world) {
             None => Standing::Holds,
             Some(deadline_us) if is_manual || world.now_us() <= deadline_us => Standing::Waiting,
-            Some(_) => match (of.why)(world) {
-                None if of.is_hindered(world) => Standing::Waiting,
-                why => Standing::Stuck { why },
-            },
+            Some(_) => {
+                let side = world.without(if self.is_open_outside { &[] } else { &self.cut_off });
+                match (of.why)(&side) {
+                    None if of.is_hindered(&side) => Standing::Waiting,
+                    why => Standing::Stuck { why },
+                }
+            }
         }
     }
 }

@@ -1,17 +1,22 @@
 //! What an algorithm promises, what it assumes for that, and where each promise stands in a run.
 //!
 //! A promise is an [`Invariant`](super::Invariant) or a [`Liveness`]. It is in force until one of
-//! its [`Assumption`]s ends, and then stays out of force for the rest of the run.
+//! its [`Assumption`]s ends, and then stays out of force, unless that one is
+//! [renewed](Assumption::renewed_after).
 //!
 //! Switching a rule off ends no promise. The changed algorithm is held to the same promises, and
 //! breaks them: that is what the switch is there to show.
 
 mod assumption;
+mod fault;
 mod liveness;
+mod pulse;
+mod traffic;
 mod watch;
 
 pub use assumption::{Assumption, Setting};
 pub use liveness::Liveness;
+pub(super) use pulse::Pulse;
 pub(super) use watch::Watch;
 
 use super::{Algorithm, Timeline, Violation};
@@ -67,6 +72,23 @@ pub struct Lapse {
     pub step: u64,
     /// When, in virtual microseconds.
     pub time_us: u64,
+    /// The step from which the promise was in force again, and its time.
+    renewed: Option<(u64, u64)>,
+}
+
+impl Lapse {
+    /// Whether the promise is still out of force.
+    pub fn lasts(&self) -> bool {
+        self.renewed.is_none()
+    }
+    /// When the promise was [in force again](Assumption::renewed_after), in virtual microseconds.
+    pub fn renewed_us(&self) -> Option<u64> {
+        self.renewed.map(|(_, time_us)| time_us)
+    }
+
+    fn covers(&self, step: u64) -> bool {
+        self.step <= step && self.renewed.is_none_or(|(from, _)| step < from)
+    }
 }
 
 /// A promise of progress whose time ran out while it was in force.
@@ -101,7 +123,8 @@ impl Timeline {
     pub fn promises(&self) -> Vec<PromiseState> {
         let (clock, algorithm) = (self.clock(), self.setup().algorithm);
         let world = clock.world();
-        let lapse = |name| clock.lapses().iter().find(|lapse| lapse.promise == name);
+        let lapses = |name| clock.lapses().iter().filter(move |lapse| lapse.promise == name);
+        let lapse = |name| lapses(name).find(|lapse| lapse.lasts());
         let state = |name, sentence, within_us, standing| {
             let all = algorithm.assumptions().iter();
             let assumptions = all.filter(|one| one.is_for(name) && one.applies(world)).collect();
@@ -110,12 +133,13 @@ impl Timeline {
         let mut all = Vec::new();
         for (index, info) in (0..).zip(algorithm.invariants()) {
             let harm = self.violations().iter().find(|known| known.invariant == index).cloned();
-            let standing = match (lapse(info.name), harm) {
+            let excuse = match &harm {
+                Some(violation) => lapses(info.name).find(|lapse| lapse.covers(violation.step)),
+                None => lapse(info.name),
+            };
+            let standing = match (excuse, harm) {
                 (None, None) => Standing::Holds,
                 (None, Some(violation)) => Standing::Broken(violation),
-                (Some(lapse), Some(violation)) if violation.step < lapse.step => {
-                    Standing::Broken(violation)
-                }
                 (Some(lapse), harm) => {
                     Standing::NotPromised { reason: lapse.assumption.reason, harm }
                 }

@@ -10,8 +10,10 @@ use crate::sim::{Choice, MessageId, NodeId, Status, Step, World};
 /// What a run has done to its promises so far.
 #[derive(Clone)]
 pub(in crate::sim) struct Watch {
-    /// The assumptions that have not ended.
+    /// The assumptions that have not ended for good.
     kept: Vec<Kept>,
+    /// Those that have.
+    ended: Vec<&'static Assumption>,
     liveness: &'static [Liveness],
     /// One for each promise of progress.
     waits: Vec<Wait>,
@@ -33,6 +35,8 @@ struct Kept {
     delivered: SortedMap<(NodeId, NodeId), u32>,
     /// No message that counts and is in flight was sent before this.
     oldest_us: u64,
+    /// When it last failed, if it is waiting to be renewed.
+    failed_us: Option<u64>,
 }
 
 impl Watch {
@@ -49,9 +53,11 @@ impl Watch {
             paused_us: SortedMap::new(),
             delivered: SortedMap::new(),
             oldest_us: 0,
+            failed_us: None,
         });
         let mut watch = Watch {
             kept: kept.collect(),
+            ended: Vec::new(),
             liveness,
             waits: vec![Wait::default(); liveness.len()],
             lapses: Vec::new(),
@@ -80,7 +86,7 @@ impl Watch {
         let mut new = Vec::new();
         for (wait, of) in self.waits.iter().zip(self.liveness) {
             if let Standing::Stuck { why } = wait.standing(of, world, is_manual)
-                && self.lapses.iter().all(|lapse| lapse.promise != of.name)
+                && self.is_in_force(of.name)
                 && self.stalls.iter().all(|stall| (stall.promise, stall.why) != (of.name, why))
                 && let Some(deadline_us) = wait.deadline_us(of, world)
             {
@@ -128,11 +134,19 @@ impl Watch {
             Test::Skew(_) if matches!(step.choice, Choice::ClockJump { .. }) => {
                 kept.survives(world, step.choice, true)
             }
-            _ => !is_param || kept.fits_settings(world),
+            _ => (!is_param && kept.failed_us.is_none()) || kept.fits_settings(world),
         });
         for (wait, of) in self.waits.iter_mut().zip(self.liveness) {
+            wait.note_cut(of, world, step.choice);
             wait.after(of, world);
         }
+        if let Some(index) = self.kept.iter().position(|kept| kept.is_calm(world)) {
+            self.renew(index, world);
+        }
+    }
+
+    fn is_in_force(&self, promise: &str) -> bool {
+        self.lapses.iter().all(|lapse| lapse.promise != promise || !lapse.lasts())
     }
 
     /// Ends the assumptions that apply and fail `holds`, and the promises that need them.
@@ -141,24 +155,62 @@ impl Watch {
         while let Some(kept) = self.kept.get_mut(index) {
             if holds(kept) || !kept.assumption.applies(world) {
                 index += 1;
-            } else {
-                self.end(index, world, step);
+                continue;
             }
+            let assumption = kept.assumption;
+            if assumption.calm_us.is_some() {
+                index += 1;
+                if kept.failed_us.replace(world.now_us()).is_some() {
+                    continue;
+                }
+            } else {
+                self.ended.push(self.kept.remove(index).assumption);
+            }
+            self.end(assumption, world, step);
         }
     }
 
     #[cold]
-    fn end(&mut self, index: usize, world: &World, step: u64) {
-        let assumption = self.kept.remove(index).assumption;
+    fn end(&mut self, assumption: &'static Assumption, world: &World, step: u64) {
+        let time_us = world.now_us();
         for promise in names(world.algorithm()) {
-            if assumption.is_for(promise) && self.lapses.iter().all(|old| old.promise != promise) {
-                self.lapses.push(Lapse { promise, assumption, step, time_us: world.now_us() });
+            if assumption.is_for(promise) && self.is_in_force(promise) {
+                self.lapses.push(Lapse { promise, assumption, step, time_us, renewed: None });
+            }
+        }
+    }
+
+    /// Puts the promises back in force that lack no other assumption, and that hold.
+    #[cold]
+    fn renew(&mut self, index: usize, world: &World) {
+        self.kept[index].failed_us = None;
+        let failing = self.kept.iter().filter(|kept| kept.failed_us.is_some());
+        let lacking: Vec<_> =
+            self.ended.iter().copied().chain(failing.map(|kept| kept.assumption)).collect();
+        let names = names(world.algorithm());
+        for lapse in self.lapses.iter_mut().filter(|lapse| lapse.lasts()) {
+            let promise = lapse.promise;
+            if lacking.iter().any(|assumption| assumption.is_for(promise))
+                || world.check_those(&|index| names[index] == promise).is_some()
+            {
+                continue;
+            }
+            lapse.renewed = Some((world.steps(), world.now_us()));
+            if let Some(at) = self.liveness.iter().position(|of| of.name == promise) {
+                self.waits[at].calm_us = world.now_us();
             }
         }
     }
 }
 
 impl Kept {
+    /// Whether it has failed, and has held for long enough since.
+    fn is_calm(&self, world: &World) -> bool {
+        self.failed_us.zip(self.assumption.calm_us).is_some_and(|(failed_us, calm_us)| {
+            world.now_us() - failed_us >= calm_us(world.params(), world.nodes())
+        })
+    }
+
     fn fits_settings(&self, world: &World) -> bool {
         match self.assumption.test {
             Test::Given(holds) => holds(world.params(), world.nodes()),

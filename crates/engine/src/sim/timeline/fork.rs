@@ -1,6 +1,6 @@
 //! A copy of a run to try things on.
 
-use super::{Branch, Snapshot, Timeline};
+use super::{Branch, Timeline};
 
 impl Timeline {
     /// The run up to the present, without its future and its other branches. The copy is for playing
@@ -14,18 +14,15 @@ impl Timeline {
             journal: self.journal().to_vec(),
             end: (self.step_count(), self.now_us()),
         };
-        let beginning = self
-            .snapshots
-            .first()
-            .map(|first| Snapshot { clock: first.clock.clone(), done: first.done });
         Timeline {
             setup: self.setup.clone(),
             clock: self.clock.clone(),
+            pulse: self.pulse.clone(),
             record,
             done: self.done,
             branches: vec![branch],
             active: 0,
-            snapshots: beginning.into_iter().collect(),
+            snapshots: self.snapshots.first().cloned().into_iter().collect(),
             spacing: self.spacing,
             skipped: self.skipped,
         }

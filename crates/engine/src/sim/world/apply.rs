@@ -1,9 +1,18 @@
 //! What each choice does to a world.
 
-use super::{Driver, Flight, LinkState, LocalClock, Status, Step, TimerSlot, World};
-use crate::sim::erased::{Effects, Env, Input, Payload, Requested};
+use super::{Driver, Flight, LinkState, LocalClock, Slot, Status, Step, TimerSlot, World};
+use crate::sim::erased::{Algorithm, Effects, Env, Input, Payload, Requested};
 use crate::sim::{Choice, Error, MessageId, NodeId, Operation, TimerId, limits};
+use std::borrow::Cow;
 use std::rc::Rc;
+
+fn crash(algorithm: &dyn Algorithm, slot: &mut Slot) {
+    algorithm.crash(&mut *slot.parts);
+    slot.status = Status::Down;
+    for timer in &mut slot.timers {
+        timer.armed = false;
+    }
+}
 
 impl World {
     /// The one way in which a world changes. `effects` then holds what the step did: what it sent
@@ -60,12 +69,7 @@ impl World {
             }
             Choice::Crash(node) => {
                 let algorithm = self.algorithm;
-                let slot = self.expect_slot(*node)?;
-                algorithm.crash(&mut *slot.parts);
-                slot.status = Status::Down;
-                for timer in &mut slot.timers {
-                    timer.armed = false;
-                }
+                crash(algorithm, self.expect_slot(*node)?);
             }
             Choice::Restart(node) => {
                 let slot = self.expect_slot(*node)?;
@@ -106,6 +110,26 @@ impl World {
         self.observe(choice, effects);
         self.steps += 1;
         Ok(())
+    }
+
+    /// The world as the other nodes see it if they are cut off from these: these are down, no message
+    /// travels to or from them, and no link is cut. The ghost is told nothing.
+    pub(in crate::sim) fn without(&self, nodes: &[NodeId]) -> Cow<'_, World> {
+        if nodes.is_empty() {
+            return Cow::Borrowed(self);
+        }
+        let mut side = World { cuts: Rc::default(), groups: Rc::default(), ..self.clone() };
+        for node in nodes {
+            if let Some(slot) = side.slot_mut(*node) {
+                crash(self.algorithm, slot);
+            }
+        }
+        for Flight { id, .. } in self.in_flight_unordered() {
+            if nodes.contains(&id.from) || nodes.contains(&id.to) {
+                side.flights.remove(*id);
+            }
+        }
+        Cow::Owned(side)
     }
 
     #[inline(always)]

@@ -30,6 +30,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
         tips.next().is_none_or(|first| tips.all(|tip| tip == first))
     },
 )
+.despite_down(|_, nodes| (nodes - 1) / 2)
 .stuck_when(|world| {
     let interval_us = world.params().us(INTERVAL);
     let mut flights = world.in_flight_unordered();

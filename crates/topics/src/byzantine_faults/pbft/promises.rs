@@ -69,6 +69,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     let spare = nodes - u16::try_from(quorum(params, nodes)).unwrap_or(nodes);
     spare.min(tolerated(nodes)).saturating_sub(liars(params, nodes))
 })
+.despite_cut()
 .stuck_when(|world| {
     // A view that fails may cost half of the time, and the one before it a quarter. A hang makes the
     // patience grow too, so it counts only if the growth began during the faults.

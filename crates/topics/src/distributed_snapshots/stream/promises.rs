@@ -2,7 +2,7 @@
 
 use super::params::CHECKPOINT;
 use super::{COORDINATOR, Memory, Stream, TIMEOUT_US};
-use engine::sim::{Assumption, Liveness, World};
+use engine::sim::{Assumption, Liveness, Status, World};
 
 pub const ASSUMPTIONS: &[Assumption] =
     &[Assumption::durable_disks("Flink's documentation, Checkpointing: Prerequisites")];
@@ -18,7 +18,9 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
 fn is_saved(world: &World) -> bool {
     let cluster = world.cluster::<Stream>();
     let Some(Memory::Coordinator(coordinator)) = cluster.memory(COORDINATOR) else { return false };
-    !coordinator.is_restoring
+    // A paused coordinator begins no checkpoint.
+    world.status(COORDINATOR) == Status::Up
+        && !coordinator.is_restoring
         && cluster.disk(COORDINATOR).is_some_and(|disk| disk.complete.number == disk.number)
 }
 

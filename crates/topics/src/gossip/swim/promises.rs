@@ -23,6 +23,7 @@ pub const ASSUMPTIONS: &[Assumption] = &[
     .only(&[REMOVED, LISTED]),
     Assumption::delay_at_most(PAPER, |params, _| params.us(PERIOD) / 2 - 1)
         .worded("A message takes less than half a period.", "a message took half a period")
+        .renewed_after(|params, _| params.us(PERIOD) + params.us(SUSPICION))
         .only(&[LISTED]),
 ];
 

@@ -18,7 +18,8 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     leader_is_done,
 )
 .despite_down(|_, nodes| (nodes - 1) / 2)
-.stuck_when(bad_timing)];
+.despite_cut()
+.stuck_when(|world| deaf_leader(world).or_else(|| bad_timing(world)))];
 
 /// Elections succeed by chance, so this allows for fifteen of them.
 fn within_us(params: &Params, _: u16) -> u64 {
@@ -38,6 +39,19 @@ fn leader_is_done(world: &World) -> bool {
     // With a rule off, another node may have won the same term.
     is_done(first)
         || (world.status(first) != Status::Up && (0..world.nodes()).map(NodeId).any(is_done))
+}
+
+/// Its heartbeats keep the others from electing a leader that could commit.
+fn deaf_leader(world: &World) -> Option<&'static str> {
+    let cluster = world.cluster::<Raft>();
+    let is_deaf = |leader| {
+        let heard = cluster.ids().filter(|id| *id == leader || !world.is_cut(*id, leader));
+        let hearing = cluster.ids().filter(|id| *id == leader || !world.is_cut(leader, *id));
+        let half = usize::from(world.nodes() / 2);
+        heard.count() <= half && hearing.count() > half
+    };
+    let mut leaders = cluster.up().filter(|(.., memory)| memory.is_leader());
+    leaders.any(|(id, ..)| is_deaf(id)).then_some("the leader is heard, but hears no majority")
 }
 
 /// "broadcastTime ≪ electionTimeout" (§5.6), with timeouts that chance can tell apart (§5.2).

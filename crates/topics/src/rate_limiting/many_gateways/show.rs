@@ -23,6 +23,9 @@ const LONG_WINDOWS: i64 = 2;
 /// Requests that must have come before it is said that none goes through.
 const IN_VAIN: usize = 5;
 
+/// The longest window, in microseconds. After it, no counter from earlier settings is left.
+const WINDOW_US_MAX: u64 = 60_000_000;
+
 const FACTS: &[Fact<Shared>] = &[
     Fact::milestone(
         "over-limit",
@@ -177,6 +180,7 @@ impl Observe for Shared {
                 matches!(params::counting(params), Counting::OneStep | Counting::ReadAndWrite)
             },
         )
+        .renewed_after(|_, _| WINDOW_US_MAX)
         .only(&[COUNTED]),
         Assumption::no_crashes(REDIS)
             .except(|_, node| node != STORE)
@@ -190,7 +194,8 @@ impl Observe for Shared {
             ],
             FIXED_SETTING,
             &[LIMIT.index(), WINDOW.index()],
-        ),
+        )
+        .renewed_after(|_, _| WINDOW_US_MAX),
     ];
     const LIVENESS: &'static [Liveness] = &[Liveness::new(
         "requests-pass",

@@ -28,6 +28,8 @@ pub struct Record {
     /// A bit for each client that was being refused when this round began, until one of its requests
     /// passes. It is 0 between two rounds.
     pub round: u32,
+    /// Requests that were already in line when the limit changed. The old limit has let them in.
+    inherited: Vec<(NodeId, u32)>,
 }
 
 /// What became of a client's requests.
@@ -52,6 +54,14 @@ pub struct Account {
 fn request(seen: &Transition<'_, OneGateway>) -> Option<NodeId> {
     let (id, Message::Request { .. }) = seen.delivered()? else { return None };
     Some(id.from)
+}
+
+/// The requests in line, without the one that has just reached the gateway.
+fn in_line_before(seen: &Transition<'_, OneGateway>) -> Vec<(NodeId, u32)> {
+    let line = gateway(seen).map_or(&[][..], |gateway| &gateway.waiting);
+    // A request that gets no answer at once has joined the line.
+    let older = line.len().saturating_sub(usize::from(seen.sent().next().is_none()));
+    line[..older].iter().map(|waiting| (waiting.client, waiting.number)).collect()
 }
 
 /// The gateway's memory, while it is up.
@@ -86,7 +96,8 @@ impl Record {
             let rule = Some((params::limiter(seen.params()), limit));
             if rule != self.rule {
                 let was_set_back = self.was_set_back;
-                *self = Record { rule, now_us, was_set_back, ..Record::default() };
+                let inherited = in_line_before(seen);
+                *self = Record { rule, now_us, was_set_back, inherited, ..Record::default() };
             }
             if self.arrivals.len() >= KEPT_MAX {
                 self.arrivals.pop_front();
@@ -102,6 +113,8 @@ impl Record {
         let Some((_, limit)) = self.rule else { return };
         for (id, message) in seen.sent() {
             match message {
+                Message::Passed { number, .. }
+                    if request(seen).is_none() && self.inherited.contains(&(id.to, *number)) => {}
                 Message::Passed { .. } => self.account(id.to).pass(now_us, &limit),
                 Message::Refused { .. } => self.refuse(id.to, now_us, &limit),
                 Message::Request { .. } => {}

@@ -7,8 +7,8 @@ use super::{Client, GATEWAY, Gateway, Message, OneGateway, Timer, Volatile, Wait
 use crate::common::text::seconds;
 use crate::rate_limiting::limits::{Answer, Limit, Limiter, State, busiest_window};
 use engine::sim::{
-    Actor, Assumption, Bindings, Broken, Cast, Cell, Cells, Choice, Cluster, Curve, Drawn, Exhibit,
-    Fact, Figure, Guide, GuideKind, Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow,
+    Actor, Assumption, Bindings, Broken, Cast, Cell, Cells, Cluster, Curve, Drawn, Exhibit, Fact,
+    Figure, Guide, GuideKind, Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow,
     Liveness, NodeId, NodeView, Observation, Observe, Packed, Params, Point, Role, Scale, Series,
     Tone, Trace, Transition, list,
 };
@@ -157,23 +157,6 @@ impl Observe for OneGateway {
             .except(|_, node| node != GATEWAY)
             .worded("The gateway keeps its counts.", "the gateway crashed and lost its counts")
             .only(&[BOUND]),
-        Assumption::custom(
-            [
-                "same-limit",
-                "Limiter and limit stay the same once requests have come.",
-                "the limit changed, so all counts start over",
-            ],
-            "ITU-T I.371: rate and tolerance are fixed by a contract",
-            |world, step| {
-                let shape = |(limiter, limit): (Limiter, Limit)| {
-                    (limiter, limit.requests, limit.window_us, limit.burst)
-                };
-                let now = || (params::limiter(world.params()), params::limit(world.params()));
-                !matches!(step.choice, Choice::Param { .. })
-                    || (world.ghost::<Self>().and_then(|record| record.rule))
-                        .is_none_or(|rule| shape(rule) == shape(now()))
-            },
-        ),
         Assumption::custom(
             [
                 "punctual-queue",

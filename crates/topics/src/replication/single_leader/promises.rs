@@ -46,6 +46,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
 .despite_down(|params, nodes| {
     nodes - needed_to_take_over(params, nodes).max(wait_for(params, nodes).max(1) + 1)
 })
+.despite_cut()
 .stuck_when(why_stuck)];
 
 fn why_stuck(world: &World) -> Option<&'static str> {

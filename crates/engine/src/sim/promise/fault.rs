@@ -1,0 +1,85 @@
+//! The faults that last in a world: whom they cut off, and what the page calls them.
+
+use crate::sim::{NodeId, Status, World};
+
+fn ids(world: &World) -> impl Iterator<Item = NodeId> + use<> {
+    (0..world.nodes()).map(NodeId)
+}
+
+pub(super) fn having(world: &World, status: Status) -> impl Iterator<Item = NodeId> {
+    ids(world).filter(move |node| world.status(*node) == status)
+}
+
+fn is_split(world: &World) -> bool {
+    world.groups().iter().any(|group| Some(group) != world.groups().first())
+}
+
+pub(super) fn has_cut(world: &World) -> bool {
+    is_split(world) || !world.links_handle().cuts.is_empty()
+}
+
+/// The largest group of running nodes that all hear each other and nobody else. `None` if there is
+/// no clean line around it, as with a link that is cut in one direction.
+pub(super) fn largest_side(world: &World) -> Option<Vec<NodeId>> {
+    let running: Vec<NodeId> = having(world, Status::Up).collect();
+    let ways = |one, other| {
+        let is_open = |from, to| from == to || !world.is_cut(from, to);
+        u8::from(is_open(one, other)) + u8::from(is_open(other, one))
+    };
+    let near = |one: &NodeId| -> Vec<NodeId> {
+        running.iter().copied().filter(|other| ways(*one, *other) > 0).collect()
+    };
+    let side = running.iter().map(near).max_by_key(Vec::len)?;
+    let is_clean = |one: &NodeId| {
+        running.iter().all(|other| ways(*one, *other) == 2 * u8::from(side.contains(other)))
+    };
+    side.iter().all(is_clean).then_some(side)
+}
+
+/// A fault that lasts, as a clause: "the only server is down".
+pub(super) fn lasting(world: &World) -> Option<String> {
+    for (status, word) in [(Status::Down, "down"), (Status::Paused, "paused")] {
+        let mut nodes = having(world, status);
+        match (nodes.next(), nodes.count()) {
+            (None, _) => {}
+            (Some(node), 0) => return stopped(world, node),
+            (Some(_), more) => return Some(format!("{} nodes are {word}", more + 1)),
+        }
+    }
+    let is_held = || world.in_flight_unordered().any(|flight| flight.ends_us == u64::MAX);
+    let says = if is_split(world) {
+        "the network is split"
+    } else if has_cut(world) {
+        "a link is cut"
+    } else {
+        is_held().then_some("a message is held back")?
+    };
+    Some(says.to_owned())
+}
+
+/// The same where a majority is needed, if the faults leave none.
+pub(super) fn no_majority(world: &World) -> Option<String> {
+    let is_few = |count: usize| 2 * count <= usize::from(world.nodes());
+    let says = if is_few(having(world, Status::Up).count()) {
+        "no majority is running"
+    } else {
+        is_few(largest_side(world)?.len()).then_some("no side has a majority")?
+    };
+    Some(says.to_owned())
+}
+
+/// Why a node does not run, if it doesn't.
+pub(super) fn stopped(world: &World, node: NodeId) -> Option<String> {
+    let word = match world.status(node) {
+        Status::Up => return None,
+        Status::Paused => "paused",
+        Status::Down => "down",
+    };
+    let names = world.names();
+    let (noun, name) = (names.noun(node), names.full(node));
+    let is_alone = ids(world).all(|other| other == node || names.noun(other) != noun);
+    Some(match is_alone && !name.starts_with("the ") {
+        true => format!("the only {noun} is {word}"),
+        false => format!("{name} is {word}"),
+    })
+}

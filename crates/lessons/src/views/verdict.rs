@@ -1,0 +1,111 @@
+//! What the picture says of the algorithm's promises: the lesson's main one, unless another has failed.
+
+use super::Promise;
+use engine::sim::{Choice, Intervention, PromiseState, Standing, Timeline, capital};
+use scenario::words::title;
+
+/// A promise in a few words.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Verdict {
+    /// What has been true so far, of a system that is doing its job or has none.
+    Holds(String),
+    /// What has been true so far, and why nothing is getting done.
+    Waiting(String, String),
+    /// What has happened although it was promised not to.
+    Broken(String),
+    /// What had happened before the reader repaired the system.
+    Earlier(String),
+    /// Why the promise has ended.
+    NotPromised(&'static str),
+    /// What has happened after the promise ended, and why it ended.
+    Harm(String, &'static str),
+    /// Which job is overdue, with no fault or reason to excuse it.
+    Stuck(String),
+}
+
+impl Verdict {
+    /// One of the picture's four states: `holds`, `waiting`, `broken`, or `not promised`.
+    pub fn state(&self) -> &'static str {
+        match self {
+            Verdict::Holds(_) => "holds",
+            Verdict::Waiting(..) => "waiting",
+            Verdict::Broken(_) | Verdict::Earlier(_) | Verdict::Stuck(_) => "broken",
+            Verdict::NotPromised(_) | Verdict::Harm(..) => "not promised",
+        }
+    }
+
+    /// Why it is in that state, in whole sentences.
+    pub fn why(&self) -> String {
+        match self {
+            Verdict::Holds(words)
+            | Verdict::Waiting(_, words)
+            | Verdict::Broken(words)
+            | Verdict::Earlier(words)
+            | Verdict::Stuck(words) => capital(words) + ".",
+            Verdict::NotPromised(reason) => capital(reason) + ".",
+            Verdict::Harm(words, reason) => format!("{}. {words}.", capital(reason)),
+        }
+    }
+}
+
+/// The verdict at the present moment; `None` if the algorithm promises nothing.
+pub fn verdict(main: Option<&Promise>, timeline: &Timeline) -> Option<Verdict> {
+    if let Some(main) = main.filter(|main| is_broken_by_fact(main, timeline)) {
+        return Some(Verdict::Broken(main.broken.clone()));
+    }
+    let all = timeline.promises();
+    let main_name = main
+        .map_or(all.first().map(|first| first.name), |main| main.broken_by.strip_prefix("broken:"));
+    let is_main = |state: &PromiseState| Some(state.name) == main_name;
+    let quoted = |state: &PromiseState| format!("\u{201c}{}\u{201d}", title(state.name));
+    let failure = |state: &PromiseState| match main.filter(|_| is_main(state)) {
+        Some(main) => main.broken.clone(),
+        None => format!("{} does not hold", quoted(state)),
+    };
+    let failed = |state: &PromiseState| match &state.standing {
+        Standing::Broken(_) => Some(Verdict::Broken(failure(state))),
+        Standing::NotPromised { reason, harm: Some(harm) }
+            if is_main(state) || !timeline.was_never_promised(harm) =>
+        {
+            Some(Verdict::Harm(failure(state), reason))
+        }
+        Standing::Stuck { why: None } => {
+            Some(Verdict::Stuck(format!("{} is overdue", quoted(state))))
+        }
+        _ => None,
+    };
+    let own = all.iter().find(|state| is_main(state));
+    own.into_iter().chain(&all).find_map(failed).or_else(|| {
+        let sentence = match (own.map(|own| &own.standing), main) {
+            (Some(Standing::NotPromised { reason, .. }), _) => {
+                return Some(Verdict::NotPromised(reason));
+            }
+            (_, Some(main)) => main.holds.clone(),
+            (_, None) => format!("{} holds", quoted(own?)),
+        };
+        Some(match timeline.why_waiting() {
+            Some(why) => Verdict::Waiting(sentence, why),
+            None => Verdict::Holds(sentence),
+        })
+    })
+}
+
+/// Whether its fact has fired while the params that it depends on were as they are now.
+fn is_broken_by_fact(main: &Promise, timeline: &Timeline) -> bool {
+    let facts = timeline.setup().algorithm.facts();
+    let Some(index) = facts.iter().position(|info| info.name == main.broken_by) else {
+        return false;
+    };
+    let was_as_now = |param: u16, time_us: u64| {
+        let mut before = timeline.journal().iter().rev().filter(|done| done.at.time_us <= time_us);
+        let set = before.find_map(|done| match done.what {
+            Intervention::Do(Choice::Param { index, value }) if index == param => Some(value),
+            _ => None,
+        });
+        let then = set.unwrap_or(timeline.setup().params.value(param));
+        then == timeline.clock().world().params().value(param)
+    };
+    let mut fired = timeline.fired().iter().filter(|fired| usize::from(fired.fact) == index);
+    fired.any(|fired| main.again_after.iter().all(|param| was_as_now(*param, fired.time_us)))
+}

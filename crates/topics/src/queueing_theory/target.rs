@@ -1,0 +1,106 @@
+//! Whether customers meet the wait target. Those who never get served count too: a measurement of the
+//! served alone looks best when the servers are dead.
+
+use super::Queueing;
+use super::facts::{desk, stations};
+use super::params::{self, Dispatch, SERVICE, TARGET};
+use super::state::{Customer, DISPATCHER, Desk, FIRST_SERVER, Message};
+use crate::common::text::seconds_as_ms;
+use engine::sim::{Bindings, Cluster, Observation, Transition, World};
+
+/// The target is judged each time that this many more customers have been served.
+pub const JUDGED: u64 = 1_000;
+/// The least and the most customers that it takes for a line to count as long.
+const LONG: (u64, u64) = (10, 50);
+
+/// What the dispatcher's measurement does not show.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub struct Unserved {
+    /// When the measurement began.
+    since_us: i64,
+    /// Customers lost since then, in the network or in a crash.
+    lost: u64,
+    /// Whether a line has grown long, and has not yet shrunk to a quarter of that.
+    is_backed_up: bool,
+}
+
+impl Unserved {
+    /// Takes in a step, in which a node may have crashed with `crashed` customers.
+    pub fn observe(&mut self, seen: &Transition<'_, Queueing>, crashed: usize, longest: usize) {
+        if let Some(desk) = desk(seen).filter(|desk| desk.meter.since_us != self.since_us) {
+            self.since_us = desk.meter.since_us;
+            // A restart begins a measurement too, but does not make up for the outage.
+            if seen.started().is_none() {
+                self.lost = 0;
+            }
+        }
+        let is_dropped =
+            matches!(seen.dropped(), Some((_, Message::Arrival { .. } | Message::Serve { .. })));
+        self.lost += crashed as u64 + u64::from(is_dropped);
+        let share = if self.is_backed_up { 4 } else { 1 };
+        self.is_backed_up = share * longest as u64 >= long_line(seen);
+    }
+}
+
+/// The length of a line whose last customer will wait twice as long as the target allows.
+fn long_line(cluster: &Cluster<'_, Queueing>) -> u64 {
+    let params = cluster.params();
+    let is_shared = params::dispatch(params) == Dispatch::Shared;
+    let servers = if is_shared { cluster.nodes().saturating_sub(FIRST_SERVER) } else { 1 };
+    (2 * u64::from(servers) * params.us(TARGET) / params.us(SERVICE).max(1)).clamp(LONG.0, LONG.1)
+}
+
+/// Why the next judgment of the target can't be waited for in good faith.
+pub fn why_behind(world: &World) -> Option<&'static str> {
+    let Unserved { lost, is_backed_up, .. } = world.ghost::<Queueing>()?.unserved;
+    let (failed, arrived) =
+        desk(&world.cluster()).map_or((0, 0), |desk| (desk.meter.failed, desk.meter.arrived));
+    let (share, ..) = params::target(world.params());
+    if (lost + failed) as f64 > (1.0 - share) * arrived.max(JUDGED) as f64 {
+        Some(if lost >= failed { "customers have been lost" } else { "customers have got errors" })
+    } else {
+        is_backed_up.then_some("a long line has built up")
+    }
+}
+
+/// Customers of this measurement who are still in line, and have waited longer than the target.
+fn overdue(cluster: &Cluster<'_, Queueing>, desk: &Desk) -> u64 {
+    let lines = stations(cluster).map(|(id, station)| (id, &station.queue));
+    let count = lines.chain([(DISPATCHER, &desk.queue)]).map(|(id, line)| {
+        let is_overdue = |customer: &&Customer| {
+            let here_us = u64::try_from(cluster.world().clock_us(id) - customer.joined_us);
+            customer.came_us >= desk.meter.since_us
+                && customer.waited_us + here_us.unwrap_or(0) > cluster.params().us(TARGET)
+        };
+        line.iter().filter(is_overdue).count() as u64
+    });
+    count.sum()
+}
+
+/// `target-met` and `target-missed`, when a round number of customers has been served.
+pub fn judged(seen: &Observation<'_, Queueing>, is_met: bool) -> Option<Bindings> {
+    let (_, Message::Done { .. }) = seen.delivered()? else { return None };
+    let desk = desk(seen).filter(|desk| desk.meter.served.is_multiple_of(JUDGED))?;
+    let (share, name, target_s) = params::target(seen.params());
+    let (served, waits) = (desk.meter.served, desk.meter.waits.settled());
+    let wait_s = |share| waits.quantile(share).map(|wait| wait.value / 1e6);
+    let of_served_s = wait_s(share)?;
+    let misses = seen.ghost().unserved.lost + desk.meter.failed + overdue(seen, desk);
+    // The misses are the longest waits of all, so the quantile moves up among the served.
+    let among_served = share * ((served + misses) as f64 / served as f64);
+    let (is_within, wait) = if of_served_s > target_s {
+        (false, seconds_as_ms(of_served_s))
+    } else if among_served > 1.0 {
+        (false, format!("open-ended ({misses} customers are lost or still waiting)"))
+    } else {
+        let of_all_s = wait_s(among_served)?;
+        (of_all_s <= target_s, seconds_as_ms(of_all_s))
+    };
+    (is_within == is_met).then(|| {
+        Bindings::nodes([DISPATCHER])
+            .with("share", name)
+            .with("wait", wait)
+            .with("target", seconds_as_ms(target_s))
+            .with("customers", served)
+    })
+}
