@@ -103,7 +103,8 @@ fn two_writes_with_one_number_end_as_one_value_everywhere() {
     for method in ["pushes", "pulls"] {
         let written = run("epidemic").set("method", method).at(2_100, ask(0, "write x 9"));
         let wiped = written.at(4_000, crash(0)).at(4_010, wipe(0)).at(4_020, restart(0));
-        let played = wiped.at(4_021, ask(0, "write x 5")).play_s(8);
+        let counted = wiped.at(4_021, ask(0, "write x 4"));
+        let played = counted.at(4_022, ask(0, "write x 5")).play_s(8);
         assert!((0..7).all(|node| played.field(node, "database") == "x = 9 (2.0)"), "{method}");
         assert_eq!(played.standing("nodes-converge"), Standing::Holds);
     }

@@ -51,6 +51,9 @@ const CASES: &[Case] = &[
     ("14-reset-links", 12, |run| {
         assert_eq!(run.clock().network().conditions(NodeId(0), NodeId(1)).loss_ppm, 0);
     }),
+    ("14-wipe-revives", 15, |run| {
+        assert!((0..7).all(|node| !run.breaks(&[]).field(node, "database").contains("x = 7")));
+    }),
     ("16-replace-all", 6, |run| assert!(format!("{:?}", run.exhibits()).contains("Buy Buy "))),
     ("17-split-miners", 75, |run| _ = run.happens("confirmed-block-reversed")),
     ("19-dynamodb", 100, |run| {

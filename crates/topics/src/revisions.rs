@@ -22,7 +22,7 @@ const EVENTS_CHANGED: &[(&str, u16)] = &[
     ("outbox", 3),
     ("heartbeats", 3),
     ("swim", 3),
-    ("epidemic", 3),
+    ("epidemic", 4),
     ("stream", 3),
     ("crdts", 5),
     ("oral-messages", 3),

@@ -79,7 +79,8 @@ impl World {
                 self.run(*node, input, driver, effects)?;
             }
             Choice::Wipe(node) => {
-                let env = Env { me: *node, nodes: self.nodes(), params: &self.params, clock_us: 0 };
+                let clock_us = self.clock_us(*node);
+                let env = Env { me: *node, nodes: self.nodes(), params: &self.params, clock_us };
                 let blank = self.algorithm.blank(&env);
                 let slot = self.expect_slot(*node)?;
                 slot.parts = blank;

@@ -104,7 +104,7 @@ pub fn topology(params: &Params) -> Topology {
     Topology::ALL.get(params.choice(TOPOLOGY)).copied().unwrap_or(Topology::Everyone)
 }
 
-/// The disk of a node that never ran.
+/// The disk of a node at the start of the run.
 pub fn disk(params: &Params, node: NodeId) -> Stable {
     if params.choice(START) != 0 || node.0 != 0 {
         return Stable::default();

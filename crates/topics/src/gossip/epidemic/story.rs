@@ -77,7 +77,7 @@ impl Story {
             had.iter_mut().for_each(|(_, had)| had.is_gone = true);
         }
         self.has_expired_early |= self.drops_too_soon(node, disk, seen);
-        // Only a client makes a new version, and the first of all is on a blank disk.
+        // Only a client makes a new version, and the first of all is on a disk at the start.
         let writes =
             matches!(choice, Choice::Command { .. } | Choice::Restart(_) | Choice::Wipe(_));
         self.compare(node, disk, seen.memory(node).is_some(), writes);
