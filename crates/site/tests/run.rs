@@ -52,6 +52,17 @@ fn a_run_lists_what_clients_are_told() {
 }
 
 #[test]
+fn a_run_ends_with_what_the_picture_says() {
+    for (seconds, last) in [
+        ("3", "picture: holds  No term has two leaders."),
+        ("5", "picture: broken  Two nodes won the same term."),
+    ] {
+        let (_, text) = pages(&["run", "08-leader-election", "vote-forgotten", seconds]);
+        assert_eq!(text.lines().last(), Some(last));
+    }
+}
+
+#[test]
 fn stress_reports_one_algorithm_and_names_a_wrong_word() {
     let (_, text) = pages(&["stress", "07-paxos", "5", "--algorithm", "synod"]);
     assert!(text.contains("synod: 5 runs") && text.contains("in force in"), "{text}");
