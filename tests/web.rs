@@ -3,6 +3,8 @@
 //!
 //! `scripts/test web` runs this in headless Chromium. Nothing here waits for time to pass: `flush`
 //! returns when all is rendered, and animation frames are handed to the playground by the tests.
+//! `flush` does not end the browser's task, and the driver gives up on a page that never does. So
+//! every test that takes a while calls `next_task`, a long one again and again.
 
 #![cfg(test)]
 #![cfg(target_arch = "wasm32")]
@@ -31,7 +33,7 @@ use yew::scheduler::flush;
 wasm_bindgen_test_configure!(run_in_browser);
 
 #[wasm_bindgen_test]
-fn runs_with_random_faults_end_as_they_do_natively() {
+async fn runs_with_random_faults_end_as_they_do_natively() {
     let lines = runs::algorithms()
         .flat_map(|entry| (0..runs::SEEDS).map(move |seed| runs::line(entry, seed)));
     let golden: Vec<&str> = runs::golden().collect();
@@ -39,6 +41,7 @@ fn runs_with_random_faults_end_as_they_do_natively() {
     for (here, there) in lines.zip(&golden) {
         assert_eq!(here, *there);
         count += 1;
+        page::next_task().await;
     }
     assert_eq!(count, golden.len());
 }
@@ -168,6 +171,7 @@ fn lesson() -> LessonData {
 }
 
 async fn mounted() -> Mounted {
+    page::next_task().await;
     let document = page::document().expect("there is a page");
     let root = document.create_element("div").expect("it can be made");
     root.set_id("playground");
@@ -376,6 +380,7 @@ async fn every_panel_opens_on_every_algorithm() {
     let page = mounted().await;
     page.tell(Input::Act(Action::Lab(true))).await;
     for algorithm in 0..topic().algorithms.len() {
+        page::next_task().await;
         page.tell(Input::Act(Action::Algorithm(u8::try_from(algorithm).expect("there are few"))))
             .await;
         page.tell(Input::Act(Action::SeekStep(60))).await;

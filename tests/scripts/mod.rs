@@ -6,26 +6,30 @@ mod cpython;
 #[path = "../../crates/workbench/tests/workbench/opened.rs"]
 mod opened;
 
+use faultline::ui::page::next_task;
 use wasm_bindgen_test::wasm_bindgen_test;
 use workbench::Task;
 
 const LINKS: &str = include_str!("../../crates/workbench/tests/golden/links-v1.txt");
 
 #[wasm_bindgen_test]
-fn programs_compare_with_cpython_as_they_do_natively() {
+async fn programs_compare_with_cpython_as_they_do_natively() {
+    next_task().await;
     assert_eq!(cpython::counts(cpython::GOLDEN), cpython::GOLDEN_COUNTS);
 }
 
 #[wasm_bindgen_test]
-fn links_to_scripts_open_to_the_same_runs() {
+async fn links_to_scripts_open_to_the_same_runs() {
     for line in LINKS.lines() {
+        next_task().await;
         assert_eq!(opened::opened(line.rsplit(' ').next().unwrap()), line);
     }
 }
 
 #[wasm_bindgen_test]
-fn the_check_finds_the_same_runs() {
+async fn the_check_finds_the_same_runs() {
     for task in ["unique-ids", "broadcast", "paxos"] {
+        next_task().await;
         assert!(LINKS.contains(&opened::of_starter(Task::by_id(task).unwrap())), "{task}");
     }
 }

@@ -89,6 +89,8 @@ fn format(project: &Project, _: &Plan) -> Outcome {
 fn scripts(project: &Project, _: &Plan) -> Outcome {
     tools::need_node(project)?;
     tools::need_packages(project, &project.root.join("scripts/lint"))?;
+    // The benches are checked against the types of the packages that drive a browser.
+    tools::need_packages(project, &project.root.join("tests/e2e"))?;
     tools::need_esbuild(project)?;
     let shellcheck = SHELLCHECK.need(project, || project.program("shellcheck"));
     let without_shell = shellcheck.is_err().then_some("--without-shell");
@@ -146,8 +148,10 @@ fn firefox(project: &Project, _: &Plan) -> Outcome {
     let mut walk = in_browser(project, "--test --test-reporter=spec tests/e2e/firefox.mjs")?;
     let [(_, binary), _] = &browser;
     let settings = project.target.join("firefox.json");
-    let options =
-        serde_json::json!({ "moz:firefoxOptions": { "binary": binary.to_string_lossy() } });
+    let options = serde_json::json!({
+        "timeouts": { "script": 600_000 },
+        "moz:firefoxOptions": { "binary": binary.to_string_lossy() },
+    });
     files::write(&settings, &options.to_string())?;
     wasm_tests(project, &browser)?.env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", settings).run()?;
     Ok(walk.envs(browser).run()?)
