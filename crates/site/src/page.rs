@@ -58,14 +58,20 @@ impl Page {
     }
 
     /// What leads from its folder to the site's root. A page that hosts show at any address needs
-    /// the site's own, if it is known.
+    /// the site's own path, if it is known.
     pub fn to_root(&self, site: Option<&str>) -> String {
         match (self.file.matches('/').count(), site) {
-            (_, Some(site)) if !self.indexed => site.to_owned(),
+            (_, Some(site)) if !self.indexed => path_of(site).to_owned(),
             (0, _) => "./".to_owned(),
             (depth, _) => "../".repeat(depth),
         }
     }
+}
+
+/// An address without its scheme and host, so that a copy of the site works on any host.
+fn path_of(address: &str) -> &str {
+    let rest = address.split_once("://").map_or(address, |(_, rest)| rest);
+    rest.find('/').map_or("/", |start| &rest[start..])
 }
 
 /// What a page gives its program, as JSON.

@@ -79,8 +79,9 @@ fn a_hostile_address_of_the_site_stays_an_address() {
     assert!(sitemap.contains(&["<loc>", ESCAPED, "a/</loc>"].concat()), "{sitemap}");
     let indexed = written(page(), Some(HOSTILE));
     assert!(indexed.contains(&["rel=\"canonical\" href=\"", ESCAPED, "a/\">"].concat()));
-    let lost = written(Page { indexed: false, ..page() }, Some(HOSTILE));
-    assert!(lost.contains(&["<a href=\"", ESCAPED, "b/\">"].concat()));
+    let site = format!("https://example.org/{HOSTILE}");
+    let lost = written(Page { indexed: false, ..page() }, Some(&site));
+    assert!(lost.contains(&["<a href=\"/", ESCAPED, "b/\">"].concat()));
     assert!(!indexed.contains("<script>") && !lost.contains("<script>"));
 }
 
