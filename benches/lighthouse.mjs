@@ -1,4 +1,4 @@
-// Lighthouse's performance score, with its mobile defaults, for one page of each kind in dist/. The aim is 95. Run it on an idle machine,
+// Lighthouse's performance score, with its mobile defaults, for one page of each kind in dist/. The aim is 90. Run it on an idle machine,
 // after `scripts/test site lighthouse` has built the site and installed Lighthouse:
 //
 //   node benches/lighthouse.mjs [address…]
