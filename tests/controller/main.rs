@@ -18,3 +18,4 @@ mod stage;
 mod subjects;
 mod views;
 mod workbench;
+mod wrong_moves;
