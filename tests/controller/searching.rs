@@ -59,3 +59,21 @@ fn a_result_that_comes_after_stop_is_ignored() {
     page.work();
     assert!(!has_found(&page) && page.progress.reached.is_empty());
 }
+
+#[test]
+fn a_search_that_is_too_large_is_decided_with_the_smaller_bounds_on_offer() {
+    let mut page = Page::of("08");
+    let mut large = page.explore.search.clone();
+    large.limits.states_max = 20_000;
+    page.act(Action::Explore(Exploring::Ask(Box::new(large.clone()))));
+    let is_too_large = |page: &mut Page| {
+        page.act(Action::Explore(Exploring::Start));
+        page.work();
+        page.explore.asked.as_ref().unwrap().is_too_large()
+    };
+    assert!(is_too_large(&mut page));
+    let labels: Vec<String> = large.smaller().into_iter().map(|(label, _)| label).collect();
+    assert_eq!(labels, ["1 timeout"]);
+    page.act(Action::Nodes(large.fewer_nodes(page.run.scenario.nodes, 1).unwrap()));
+    assert!(page.explore.search == large && !is_too_large(&mut page));
+}

@@ -12,6 +12,9 @@ mod models;
 
 mod compare;
 mod counts;
+#[path = "../kit/parallel.rs"]
+mod parallel;
 mod plain;
 mod raft;
+mod reductions;
 mod searches;

@@ -229,7 +229,8 @@ fn an_exhausted_search_says_what_it_covers_and_what_it_leaves_out() {
         concluded(&scenario(&[]), &two_timeouts()),
         "Exhausted: all 9,184 states were visited. There is no run that breaks an invariant. \
          That covers 3 nodes, with at most 2 timeouts; messages in any order. \
-         It leaves out crashes, duplicates, further requests, wiped disks, changed settings, and the passing of time."
+         It leaves out crashes, duplicates, further requests, wiped disks, changed settings, and the passing of time. \
+         The search skips steps that change nothing."
     );
 }
 

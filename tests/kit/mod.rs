@@ -16,6 +16,7 @@
 
 pub mod acts;
 pub mod played;
+pub mod reductions;
 pub mod search;
 pub mod seeds;
 

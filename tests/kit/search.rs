@@ -98,6 +98,7 @@ impl Search {
         self
     }
     /// What comes too late now comes too late forever, so it need not be told apart.
+    /// [`go`](Self::go) checks that.
     pub fn late_is_gone(mut self) -> Self {
         self.query.pruning = Pruning::Late;
         self
@@ -145,6 +146,10 @@ impl Search {
             .map(|property| (self.name(property), explorer.witness(property).unwrap().unwrap()));
         let found = Found { run, verdict: explorer.verdict(), progress };
         println!("{:?} {:?} {:?}", found.steps(), found.verdict, found.progress);
+        if found.verdict == Verdict::Exhausted && self.query.pruning == Pruning::Late {
+            let faults = super::reductions::faults(&self.world, &self.query);
+            assert!(faults.is_empty(), "a forced reduction is wrong: {faults:#?}");
+        }
         found
     }
 

@@ -81,7 +81,7 @@ fn a_change_of_view_loses_what_one_replica_has_committed_only_if_claims_need_no_
     let links = (0..4).flat_map(|from| [(from, 2), (from, 3)]).filter(|(from, to)| from != to);
     let run = run.all(links.map(|(from, to)| (175, cut(from, to)))).at(195, heal());
     let search = run.at(196, crash(0)).play_ms(200).search().invariant("agreement");
-    let search = search.fires(2).in_order().late_is_gone();
+    let search = search.fires(2).in_order().late_is_gone().states(4_000_000);
     let believed = search.clone().set("check_certificates", 0).go();
     assert_eq!(believed.name(), Some("agreement"));
     search.go().is_exhausted();

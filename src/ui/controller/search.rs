@@ -121,6 +121,11 @@ impl Asked {
         }
     }
 
+    /// Whether it was a search that had too many states.
+    pub fn is_too_large(&self) -> bool {
+        matches!(&self.news, Some(TaskUpdate::Search(report)) if report.is_too_large())
+    }
+
     /// The states that were visited first, if it was a search and has ended.
     pub fn map(&self) -> Option<&Map> {
         match self.news.as_ref()? {

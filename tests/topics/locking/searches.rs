@@ -76,5 +76,5 @@ fn of_two_clients_of_the_replicated_lock_only_one_has_it() {
     };
     search().go().is_exhausted();
     // Until its time runs out, of which the holder hears nothing.
-    assert!(search().fires(1).go().run.is_some());
+    assert!(search().fires(1).in_order().go().run.is_some());
 }

@@ -100,6 +100,15 @@ pub trait Algorithm: Sync {
     fn fast_forward(&self) -> Option<FastForward>;
     /// See [`Protocol::late_is_gone`].
     fn late_is_gone(&self, params: &Params) -> bool;
+    /// See [`Protocol::may_matter_later`](super::Protocol::may_matter_later).
+    fn may_matter_later(
+        &self,
+        _payload: &dyn Payload,
+        _sender: &dyn Part,
+        _params: &Params,
+    ) -> bool {
+        false
+    }
     /// See [`Protocol::tampered`].
     fn tampered(&self, payload: &dyn Payload, sender: &Env<'_>) -> Option<Rc<dyn Payload>>;
     /// The state of a node that never ran.

@@ -170,9 +170,19 @@ pub trait Protocol: Sized + 'static {
     const FAST_FORWARD: Option<FastForward> = None;
 
     /// Whether stale messages stay stale: if a message and its reply would have no effect now, they
-    /// never will. The Explorer can then discard them, which may shrink the state space a
-    /// hundredfold.
+    /// never will, and the ghost ignores them. The Explorer can then discard them, which may shrink
+    /// the state space a hundredfold. [`may_matter_later`](Self::may_matter_later) names exceptions.
     fn late_is_gone(_params: &Params) -> bool {
+        false
+    }
+    /// Whether this message may have an effect later even if it has none now, so that the Explorer
+    /// must keep it. `sender` is its sender's memory, unless that node is down. Once false, the
+    /// answer must stay false.
+    fn may_matter_later(
+        _message: &Self::Message,
+        _sender: Option<&Self::Volatile>,
+        _params: &Params,
+    ) -> bool {
         false
     }
     /// The lie that `sender` could have sent instead of this message. `None` if the sender is honest

@@ -12,6 +12,7 @@
 
 mod inquiry;
 pub mod map;
+mod smaller;
 pub mod task;
 pub mod words;
 

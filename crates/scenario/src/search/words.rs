@@ -3,7 +3,7 @@
 use super::{Aim, Report, Search};
 use crate::words::{count, thousands, title};
 use engine::check::explorer::hunt::{Chase, Phase};
-use engine::check::explorer::{Network, Timers, Verdict};
+use engine::check::explorer::{Bound, Network, Reduction, Timers, Verdict};
 use engine::sim::{Algorithm, World};
 
 /// What is looked for: "run that breaks “Election safety”".
@@ -77,7 +77,7 @@ pub fn bounds(search: &Search) -> String {
     format!("at most {}; {network}{timers}", may.join(", "))
 }
 
-fn some(number: u8, what: &str) -> String {
+pub(super) fn some(number: u8, what: &str) -> String {
     match (number, what) {
         (1, what) => format!("1 {what}"),
         (_, "crash") => format!("{number} crashes"),
@@ -127,19 +127,32 @@ pub fn verdict(report: &Report, search: &Search, algorithm: &dyn Algorithm) -> S
             )
         }
         (Verdict::Cut(bounds), _) => {
-            let why: Vec<String> = bounds.iter().map(ToString::to_string).collect();
+            let why: Vec<String> = bounds.iter().map(reached).collect();
             format!("Not decided: nothing was found in {states}, but {}.", why.join(", and "))
         }
     }
 }
 
+fn reached(bound: &Bound) -> String {
+    match bound {
+        Bound::States(max) => format!("it reached its limit of {}", count(*max, "state")),
+        other => other.to_string(),
+    }
+}
+
 /// The [`verdict`] of a search that began in `world`, with its limits: what an exhausted search
-/// covers, what it leaves out, and which promises it cannot decide.
+/// covers, what it leaves out, which promises it cannot decide, and the reductions that it used.
 pub fn conclusion(report: &Report, search: &Search, world: &World) -> String {
     let algorithm = world.algorithm();
     let verdict = verdict(report, search, algorithm);
+    let reductions = search.query_from(world).reductions(world);
+    let used: Vec<String> = reductions.iter().map(ToString::to_string).collect();
+    let reduced = format!("The search {}.", used.join(", and "));
     if report.verdict != Verdict::Exhausted || report.witness.is_some() {
-        return verdict;
+        // "No run is shorter" rests on what the algorithm declares, too.
+        let is_shortest = report.witness.as_ref().is_some_and(|witness| witness.is_shortest);
+        let is_declared = reductions.contains(&Reduction::LateMessages);
+        return if is_shortest && is_declared { format!("{verdict} {reduced}") } else { verdict };
     }
     let unpromised = search.unpromised(world);
     let quoted = |index: &u16| format!("\u{201c}{}\u{201d}", invariant_name(algorithm, *index));
@@ -152,12 +165,7 @@ pub fn conclusion(report: &Report, search: &Search, world: &World) -> String {
             names.join(", ")
         )
     };
-    let invariants =
-        (0u16..).zip(algorithm.invariants()).filter(|(index, _)| !unpromised.contains(index));
-    let asked = invariants
-        .filter(|(index, _)| [Aim::AnyInvariant, Aim::Invariant(*index)].contains(&search.aim));
-    let (timed, untimed): (Vec<_>, Vec<_>) =
-        asked.map(|(_, info)| info.name).partition(|name| rests_on_clocks(name, world));
+    let (timed, untimed) = timed_and_untimed(search, world);
     let timed: Vec<String> =
         timed.iter().map(|name| format!("\u{201c}{}\u{201d}", title(name))).collect();
     let undecided = format!(
@@ -171,13 +179,32 @@ pub fn conclusion(report: &Report, search: &Search, world: &World) -> String {
         left_out(search, algorithm).join(", ")
     );
     match (timed.is_empty(), untimed.is_empty()) {
-        (true, _) => format!("{verdict} {covers} {leaves_out}"),
-        (false, false) => format!("{verdict} {covers} {leaves_out} {undecided}"),
+        (true, _) => format!("{verdict} {covers} {leaves_out} {reduced}"),
+        (false, false) => format!("{verdict} {covers} {leaves_out} {reduced} {undecided}"),
         (false, true) => {
             let states = count(report.progress.distinct, "state");
-            format!("{undecided} Nothing was found in {states}. {covers}")
+            format!("{undecided} Nothing was found in {states}. {covers} {reduced}")
         }
     }
+}
+
+/// Whether a search that began in `world` has answered its question: it found a run, or there is none.
+pub fn is_decided(report: &Report, search: &Search, world: &World) -> bool {
+    let (timed, untimed) = timed_and_untimed(search, world);
+    let is_proof =
+        report.verdict == Verdict::Exhausted && (timed.is_empty() || !untimed.is_empty());
+    report.witness.is_some() || is_proof
+}
+
+/// The invariants that a search checks: those that rest on clocks, and the others.
+fn timed_and_untimed(search: &Search, world: &World) -> (Vec<&'static str>, Vec<&'static str>) {
+    let unpromised = search.unpromised(world);
+    let invariants = (0u16..)
+        .zip(world.algorithm().invariants())
+        .filter(|(index, _)| !unpromised.contains(index));
+    let asked = invariants
+        .filter(|(index, _)| [Aim::AnyInvariant, Aim::Invariant(*index)].contains(&search.aim));
+    asked.map(|(_, info)| info.name).partition(|name| rests_on_clocks(name, world))
 }
 
 fn rests_on_clocks(promise: &str, world: &World) -> bool {

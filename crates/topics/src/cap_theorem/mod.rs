@@ -34,6 +34,7 @@ mod tally;
 mod versions;
 
 use super::{Entry, Topic, Workload};
+use crate::common::quorum_register;
 use clients::Client;
 use engine::sim::{
     CommandId, Conditions, Context, Env, Erased, ExhibitKind, Latency, Node, NodeId, ParamSpec,
@@ -78,9 +79,21 @@ impl Protocol for ReplicatedRegister {
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
 
     /// Of a quorum's questions none matters once its round is over, and stamps only rise, unless a crash
-    /// makes a replica forget. But a comparison of copies may find more the later it comes.
+    /// makes a replica forget. But a comparison of copies may find more the later it comes, and a
+    /// machine that is down may work after a restart.
     fn late_is_gone(params: &Params) -> bool {
-        params.on(params::PERSIST) && params::Asks::of(params) == params::Asks::Quorum
+        params.on(params::PERSIST)
+            && params::Asks::of(params) == params::Asks::Quorum
+            && params.count(params::DOWN) == 0
+    }
+
+    /// A repeated question may draw a newer copy, as long as its round is in the first phase.
+    fn may_matter_later(message: &Message, sender: Option<&Volatile>, _: &Params) -> bool {
+        let Message::Quorum(quorum_register::Message::Query { round, .. }) = message else {
+            return false;
+        };
+        let mut rounds = sender.into_iter().flat_map(|sender| &sender.rounds);
+        rounds.any(|open| open.number == *round && !open.is_storing)
     }
 
     fn blank_disk(_: &Env<'_>) -> Stable {

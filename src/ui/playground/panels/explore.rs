@@ -3,6 +3,7 @@
 use super::controls::pick;
 use super::{PanelsProps, words};
 use crate::check::explorer::{Client, Network, Request, Timers};
+use crate::scenario::Scenario;
 use crate::scenario::search::map::{Map, Place};
 use crate::scenario::search::task::{Task, TaskUpdate};
 use crate::scenario::search::{Aim, Report, Search, words as says};
@@ -23,6 +24,9 @@ const ANY: u64 = u64::MAX;
 const WALKS: u32 = 20_000;
 /// Client requests on offer.
 const REQUESTS_MAX: u16 = 3;
+
+/// The tone of a search that has no answer.
+const UNDECIDED: Option<&str> = Some("undecided");
 
 const EVERYTHING: &str = "The search runs the same code as the stage, tries every order of events, and visits each state once.";
 const BY_CHANCE: &str =
@@ -126,6 +130,9 @@ pub fn view(props: &PanelsProps) -> Html {
                 <p class="notice">{ "The result below is for different settings. Search again to update it." }</p>
             }
             { outcome(asked.as_ref(), timeline.clock().world(), act) }
+            if !is_outdated && asked.as_ref().is_some_and(Asked::is_too_large) {
+                { smaller(search, &run.scenario, act) }
+            }
             <details class="explore-may">
                 <summary>{ "What may happen: " }<span>{ says::bounds(search) }</span></summary>
                 <fieldset class="explore-grid" disabled={is_running}>
@@ -356,28 +363,61 @@ fn outcome(asked: Option<&Asked>, world: &World, act: &Callback<Action>) -> Html
     }
 }
 
+/// Buttons that lower one bound each, and search again.
+fn smaller(search: &Search, scenario: &Scenario, act: &Callback<Action>) -> Html {
+    let fewest = scenario.entry().map_or(scenario.nodes, |entry| entry.nodes.0);
+    let nodes = search
+        .fewer_nodes(scenario.nodes, fewest)
+        .map(|nodes| (words::count(nodes.into(), "node"), Action::Nodes(nodes)));
+    let bounds = search
+        .smaller()
+        .into_iter()
+        .map(|(label, search)| (label, Action::Explore(Exploring::Ask(Box::new(search)))));
+    let button = |(label, change): (String, Action)| {
+        let act = act.clone();
+        let onclick = move |_: MouseEvent| {
+            act.emit(change.clone());
+            act.emit(Action::Explore(Exploring::Start));
+        };
+        html! { <button class="btn" type="button" {onclick}>{ label }</button> }
+    };
+    let buttons: Vec<Html> = nodes.into_iter().chain(bounds).map(button).collect();
+    html! {
+        if !buttons.is_empty() {
+            <div class="explore-smaller" role="group" aria-labelledby="explore-smaller">
+                <span id="explore-smaller">{ "Search again with only" }</span>
+                { for buttons }
+            </div>
+        }
+    }
+}
+
 /// What is said, and in which tone.
 fn sentence(asked: &Asked, world: &World) -> (Option<&'static str>, String) {
     match (&asked.task, &asked.news) {
         (_, Some(TaskUpdate::Refused(why))) => (Some("fault"), why.clone()),
         // A search never receives `Thousand` updates.
         (_, None | Some(TaskUpdate::Thousand(_))) => {
-            (None, if asked.is_running { "Searching." } else { "Stopped." }.to_owned())
+            (UNDECIDED, if asked.is_running { "Searching." } else { "Stopped." }.to_owned())
         }
         (Task::Search(search), Some(TaskUpdate::Search(report))) if report.is_over() => {
             let breaks = report.witness.as_ref().is_some_and(|witness| witness.invariant.is_some());
-            (breaks.then_some("fault"), says::conclusion(report, search, world))
+            let is_decided = says::is_decided(report, search, world);
+            (
+                if is_decided { breaks.then_some("fault") } else { UNDECIDED },
+                says::conclusion(report, search, world),
+            )
         }
         (Task::Search(_), Some(TaskUpdate::Search(report))) if !asked.is_running => {
             let visited = words::count(report.progress.distinct, "state");
             (
-                None,
+                UNDECIDED,
                 format!(
                     "Stopped after {visited}. Nothing was found, but the search was incomplete."
                 ),
             )
         }
-        (_, Some(TaskUpdate::Search(_))) => (None, "Searching.".to_owned()),
+        (_, Some(TaskUpdate::Search(_))) => (UNDECIDED, "Searching.".to_owned()),
         (_, Some(TaskUpdate::Shrink(shrunk))) if shrunk.is_over => (
             None,
             format!(

@@ -26,16 +26,18 @@ promises! {
     each_slot_of_multi_paxos_has_one_value: promise("multi-paxos")
         // Node 0 leads, and any other may take over.
         .searched(&["keep_promises", "fill_gaps"], |run| {
-            let search = run.nodes(3).play_ms(2_000).search();
+            let mut search = run.nodes(3).play_ms(2_000).search().in_order();
+            // On links that keep their order, only a loss leaves a gap.
+            search.query.budget.drops = 1;
             two_clients_of(search, 0, "append A", "append B").fires(1).late_is_gone()
         })
         .searched(&["keep_promises", "adopt_accepted"], |run| {
             let search = two_clients(run.nodes(3), (0, &["append A"]), (1, &["append B"]));
-            search.fires(2).late_is_gone()
+            search.fires(2).late_is_gone().states(3_000_000)
         })
         .searched(&["persist"], |run| {
             let search = two_clients(run.nodes(3), (0, &["append A"]), (1, &["append B"]));
-            search.fires(2).crashes(1).late_is_gone()
+            search.fires(2).crashes(1).in_order().late_is_gone()
         })
         .drawn((1_000, 8_000), &["keep_promises", "adopt_accepted"], |run, seed| {
             let appends = (1..20).map(|at| (at * 300, ask((at % 5) as u16, "append A")));

@@ -8,7 +8,8 @@ use faultline::check::schedule::Shape;
 promises! {
     acknowledged_writes_outlive_their_leader: promise("single-leader")
         .searched(&["compare", "fence"], |run| {
-            two_clients_of(run.search(), 0, "write A", "write B").fires(1).crashes(1).late_is_gone()
+            let search = two_clients_of(run.search(), 0, "write A", "write B");
+            search.fires(1).crashes(1).late_is_gone().states(2_000_000)
         })
         .searched(&["wait"], |run| run.search().client(&[ask(0, "write A")]).fires(2).late_is_gone())
         .searched(&["flush"], |run| {

@@ -7,7 +7,7 @@
 use super::judge;
 use super::query::{Property, Query, Stop};
 use super::space::{Action, Edge, Space};
-use super::state::{Row, at};
+use super::state::Row;
 use super::{Bound, Explorer, Verdict, check};
 use crate::check::shrink::Shrink;
 use crate::sim::script::Recorded;
@@ -136,6 +136,9 @@ impl Hunt {
                 Phase::Prove => self.prove(left),
                 Phase::Over => 0,
             };
+            if self.space.layout.check().is_err() {
+                self.chase.phase = Phase::Over;
+            }
         }
         self.chase
     }
@@ -147,6 +150,9 @@ impl Hunt {
 
     /// The shortest run so far, as a script for the world that the hunt began with.
     pub fn script(&mut self) -> Option<Result<Vec<Recorded>, Error>> {
+        if let Err(error) = self.space.layout.check() {
+            return Some(Err(error));
+        }
         if let Some(script) = &self.script {
             return Some(Ok(script.clone()));
         }
@@ -165,10 +171,10 @@ impl Hunt {
         }
         let property = self.query.properties.first()?;
         let is_witness = judge::is_witness(&mut self.space, property, row, edge, &child);
-        let ghost_state = self.space.layout.ghost_state();
+        let layout = &self.space.layout;
         if !is_witness
             && self.space.may_be_pruned(edge)
-            && at(&child, ghost_state) == at(row, ghost_state)
+            && layout.ghost_of(&child) == layout.ghost_of(row)
         {
             return None;
         }

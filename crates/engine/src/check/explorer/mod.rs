@@ -30,6 +30,8 @@ mod state;
 mod survey;
 pub mod symmetry;
 mod table;
+#[cfg(test)]
+mod tests;
 pub mod valency;
 
 use crate::sim::erased::{Answers, Effects};
@@ -37,8 +39,8 @@ use crate::sim::hash::finish;
 use crate::sim::script::Recorded;
 use crate::sim::{Algorithm, Choice, Error, NodeId, Params, World};
 pub use query::{
-    Bound, Budget, Client, Goal, Limits, Network, Property, Pruning, Query, Request, Stop, Test,
-    Timers,
+    Bound, Budget, Client, Goal, Limits, Network, Property, Pruning, Query, Reduction, Request,
+    Stop, Test, Timers,
 };
 use serde::{Deserialize, Serialize};
 use space::{Edge, Space};
@@ -295,6 +297,10 @@ impl Explorer {
         self.frontier -= 1;
         self.expand(state, &row);
         self.row = row;
+        if let Err(error) = self.space.layout.check() {
+            self.found.fill(None);
+            self.ended = Some(Verdict::Cut(vec![Bound::Engine(error.to_string())]));
+        }
         if self.ended.is_none() {
             self.check_limits();
         }
@@ -399,8 +405,8 @@ impl Explorer {
                 if self.ended.is_some() {
                     return false;
                 }
-                let ghost_state = self.space.layout.ghost_state();
-                if may_be_pruned && state::at(child, ghost_state) == state::at(row, ghost_state) {
+                let layout = &self.space.layout;
+                if may_be_pruned && layout.ghost_of(child) == layout.ghost_of(row) {
                     continue;
                 }
                 is_stuck = false;

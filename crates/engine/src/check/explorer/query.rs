@@ -1,5 +1,6 @@
 //! Search queries: the properties to check, the network, timer, and fault models, and the limits.
 
+use super::judge::fact_of;
 use super::symmetry::Symmetry;
 use crate::sim::{Algorithm, CommandCall, NodeId, World};
 use serde::{Deserialize, Serialize};
@@ -85,15 +86,14 @@ pub enum Timers {
     /// `t2` waits for `t1` when the shortest duration of `t2` is at least the longest of `t1`
     /// (the rule of DSLabs, Michael et al., EuroSys 2019).
     InOrder,
-    /// Only once every message that changes something has arrived or is lost: every delay is shorter
-    /// than every timeout. A message is lost if its addressee is down, and may be if its sender is,
-    /// which may have crashed before it had sent all. This is what fail-stop protocols assume (Skeen,
-    /// SIGMOD 1981).
+    /// Only once every message has arrived or is lost: every delay is shorter than every timeout. A
+    /// message is lost if its addressee is down, and may be if its sender is, which may have crashed
+    /// before it had sent all. This is what fail-stop protocols assume (Skeen, SIGMOD 1981).
     AfterMessages,
 }
 
 /// Which steps are left out because they lead nowhere. A message that would change nothing then
-/// stays in flight.
+/// stays in flight, unless other messages or timers wait for it.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Pruning {
     /// None.
@@ -101,12 +101,37 @@ pub enum Pruning {
     /// Prune steps that change nothing and whose handler requested no effects.
     Idle,
     /// Prune steps that change nothing. Acts as [`Late`](Pruning::Late) if the algorithm allows it.
+    /// A search for a fact delivers every message, since a fact may be about any.
     #[default]
     Unchanged,
     /// Also discard stale messages, where neither the message nor its reply would change anything.
     /// This can shrink the state space a hundredfold. Sound only if a stale message stays stale
-    /// forever and the ghost ignores it.
+    /// forever and no observer looks at it. Messages that
+    /// [may matter later](crate::sim::Protocol::may_matter_later) are kept.
     Late,
+}
+
+/// A way in which a search visits fewer states than there are. Its verdict rests on each that it
+/// uses.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Reduction {
+    /// A step that changes nothing is not taken.
+    IdleSteps,
+    /// A message that can no longer change anything is discarded.
+    LateMessages,
+    /// States that differ only in the names of interchangeable nodes count as one.
+    Symmetry,
+}
+
+impl fmt::Display for Reduction {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Reduction::IdleSteps => "skips steps that change nothing",
+            Reduction::LateMessages => "discards messages that come too late to matter",
+            Reduction::Symmetry => "treats interchangeable nodes as one",
+        })
+    }
 }
 
 /// How many faults a run may have, by kind. Restarts, repairs and resumptions are free.
@@ -225,6 +250,41 @@ impl Query {
     /// "Get me to": one goal.
     pub fn goal(goal: Goal) -> Self {
         Query::new(vec![Property::Sometimes(goal)])
+    }
+
+    /// The reductions that this search uses from `start`.
+    pub fn reductions(&self, start: &World) -> Vec<Reduction> {
+        let pruning = self.pruning_in(start);
+        let all = [
+            (pruning != Pruning::Nothing, Reduction::IdleSteps),
+            (pruning == Pruning::Late, Reduction::LateMessages),
+            (self.symmetry.is_some(), Reduction::Symmetry),
+        ];
+        all.into_iter().filter(|(is_used, _)| *is_used).map(|(_, reduction)| reduction).collect()
+    }
+
+    /// The pruning that applies from `start`, where the algorithm may allow more than was asked for.
+    pub(super) fn pruning_in(&self, start: &World) -> Pruning {
+        let is_allowed = start.algorithm().late_is_gone(start.params()) && !self.asks_for_a_fact();
+        if self.pruning == Pruning::Unchanged && is_allowed { Pruning::Late } else { self.pruning }
+    }
+
+    /// Whether a message that would change nothing may stay in flight instead of arriving. Not if
+    /// it holds up its link or the timers, or if a fact may be waiting for it to be gone.
+    pub(super) fn postpones(&self) -> bool {
+        match self.network {
+            // Here an arrival takes nothing out of the network.
+            Network::Growing => true,
+            Network::Fifo => false,
+            Network::Unordered => {
+                let is_watched = self.pruning == Pruning::Unchanged && self.asks_for_a_fact();
+                self.timers != Timers::AfterMessages && !is_watched
+            }
+        }
+    }
+
+    fn asks_for_a_fact(&self) -> bool {
+        self.properties.iter().any(|property| fact_of(property).is_some())
     }
 }
 

@@ -16,7 +16,7 @@ pub use actions::Action;
 use super::parts::{Parts, armed_at_start, progress_hash, spent_hash};
 use super::query::{Budget, Client, Network, Pruning, Query, Timers};
 use super::scene::Scene;
-use super::state::{Layout, Row, at};
+use super::state::{Layout, Row};
 use super::table::Numbers;
 use crate::sim::erased::Part;
 use crate::sim::hash::{finish, fold};
@@ -64,6 +64,8 @@ pub struct Space {
     network: Network,
     timers: Timers,
     pruning: Pruning,
+    /// Whether a message that would change nothing may stay in flight instead of arriving.
+    postpones: bool,
     budget: Budget,
     clients: Vec<Client>,
     clients_wait: bool,
@@ -151,17 +153,13 @@ impl Space {
         });
         let healed = parts.topology(&Links::default(), nodes);
         let space = Space {
-            scene: Scene::new(start, layout, query.network),
+            scene: Scene::new(start, layout.clone(), query.network),
             start: start.clone(),
             layout,
             network: query.network,
             timers: query.timers,
-            pruning: match query.pruning {
-                Pruning::Unchanged if start.algorithm().late_is_gone(start.params()) => {
-                    Pruning::Late
-                }
-                pruning => pruning,
-            },
+            pruning: query.pruning_in(start),
+            postpones: query.postpones(),
             budget: query.budget,
             first_k: query.clients.iter().map(|client| start.next_command(client.id).k).collect(),
             clients: query.clients.clone(),
@@ -213,7 +211,7 @@ impl Space {
 
     /// The sum of the hashes of a state.
     pub fn sum(&self, row: &[u32]) -> u64 {
-        let layout = self.layout;
+        let layout = &self.layout;
         let node_state = |number: &u32| {
             self.parts.node_states.get(*number as usize).map_or(0, |node_state| node_state.hash)
         };
@@ -230,7 +228,7 @@ impl Space {
             sum = sum.wrapping_add(hash);
         }
         for client in 0..layout.clients() {
-            sum = sum.wrapping_add(progress_hash(client, at(row, layout.progress(client))));
+            sum = sum.wrapping_add(progress_hash(client, layout.at(row, layout.progress(client))));
         }
         let messages = layout.messages_of(row);
         match self.network {
@@ -262,7 +260,7 @@ impl Space {
     }
 
     fn status(&self, row: &[u32], node: NodeId) -> Status {
-        let number = at(self.layout.nodes_of(row), node.index());
+        let number = self.layout.at(self.layout.nodes_of(row), node.index());
         self.parts
             .node_states
             .get(number as usize)

@@ -7,7 +7,6 @@
 //! other. Sorting node states alone is not enough: it finds 665 orbits in a space that has 314.
 
 use super::space::Space;
-use super::state::at;
 use crate::sim::erased::{Part, Parts, PartsOf, Payload};
 use crate::sim::hash::{finish, fold, stable_hash};
 use crate::sim::sorted::SortedMap;
@@ -211,17 +210,17 @@ const WIRING: u8 = 3;
 const LETTER: u8 = 4;
 
 fn parts_of<'a>(space: &Space, row: &'a [u32]) -> impl Iterator<Item = PartOfState> + 'a {
-    let layout = space.layout;
+    let layout = &space.layout;
     let fields =
         [(SHADOW, layout.ghost_state()), (BOOK, layout.history()), (WIRING, layout.topology())];
     let node_states = layout.nodes_of(row).iter().map(|number| (LOCAL, *number));
     let messages = layout.messages_of(row).iter().map(|number| (LETTER, *number));
-    node_states.chain(fields.map(|(kind, field)| (kind, at(row, field)))).chain(messages)
+    node_states.chain(fields.map(|(kind, field)| (kind, layout.at(row, field)))).chain(messages)
 }
 
 /// The fingerprint of a renamed state. The budget and the clients' progress contain no node ids.
 fn renamed(space: &Space, symmetry: &dyn Symmetry, row: &[u32], renaming: &Renaming) -> u64 {
-    let layout = space.layout;
+    let layout = &space.layout;
     let progress = row.get(layout.progress(0)..layout.messages()).unwrap_or(&[]);
     let sum = stable_hash(&(layout.spent_of(row), progress));
     finish(

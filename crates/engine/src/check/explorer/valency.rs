@@ -18,7 +18,7 @@
 
 use super::query::Query;
 use super::space::{Action, Edge, Space};
-use super::state::{Row, at, put};
+use super::state::Row;
 use super::table::{NONE, Numbers};
 use crate::sim::hash::{finish, fold};
 use crate::sim::rng;
@@ -149,6 +149,7 @@ pub fn study(world: &World, decision: Decision, configurations_max: u32) -> Resu
         let step = map.space.script(&[*edge])?.pop().ok_or(Error::Range(LOST.to_owned()))?;
         ways.push(Way { step, valency: to.map_or(here, valency) });
     }
+    map.space.layout.check()?;
     Ok(Study { here, ways, configurations: u32::try_from(map.places.len()).unwrap_or(u32::MAX) })
 }
 
@@ -161,7 +162,7 @@ impl Map {
             (self.space.layout.messages_of(before), self.space.layout.nodes_of(before));
         let mut kept = from;
         for place in from..child.len() {
-            let message = at(child, place);
+            let message = self.space.layout.at(child, place);
             let to = self
                 .space
                 .parts
@@ -177,7 +178,7 @@ impl Map {
                     continue;
                 }
             }
-            put(child, kept, message);
+            self.space.layout.put(child, kept, message);
             kept += 1;
         }
         child.truncate(kept);
@@ -213,7 +214,7 @@ impl Map {
     fn first_decision(&mut self, row: &[u32]) -> Option<u8> {
         let nodes = u16::try_from(self.space.layout.nodes_of(row).len()).unwrap_or(u16::MAX);
         (0..nodes).find_map(|node| {
-            let node_state = at(row, usize::from(node)) as usize;
+            let node_state = self.space.layout.at(row, usize::from(node)) as usize;
             if let Some(Some(known)) = self.decided.get(node_state) {
                 return *known;
             }

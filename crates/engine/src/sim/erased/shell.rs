@@ -95,6 +95,13 @@ impl<P: Observe> Algorithm for Erased<P> {
         P::late_is_gone(params)
     }
 
+    fn may_matter_later(&self, payload: &dyn Payload, sender: &dyn Part, params: &Params) -> bool {
+        let sender = <dyn Any>::downcast_ref::<PartsOf<P>>(sender);
+        payload.downcast_ref().zip(sender).is_none_or(|(message, sender)| {
+            P::may_matter_later(message, sender.volatile.as_ref(), params)
+        })
+    }
+
     fn tampered(&self, payload: &dyn Payload, sender: &Env<'_>) -> Option<Rc<dyn Payload>> {
         Some(Rc::new(P::tampered(payload.downcast_ref()?, sender)?))
     }

@@ -204,6 +204,11 @@ impl Protocol for Pbft {
     fn tampered(message: &Message, sender: &Env<'_>) -> Option<Message> {
         lies::tampered(message).filter(|_| params::is_liar(sender.params, sender.me))
     }
+    /// A repeated request or View-Change draws the New-View of a later view.
+    fn may_matter_later(message: &Message, _: Option<&Self::Volatile>, _: &Params) -> bool {
+        matches!(message, Message::Request(_) | Message::ViewChange(_))
+    }
+
     fn blank_disk(env: &Env<'_>) -> Stable {
         Stable { is_primary: env.me == primary(0, env.nodes), ..Stable::default() }
     }

@@ -122,9 +122,10 @@ impl Protocol for Calls {
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
 
-    /// An answer that comes after the timeout is never looked at.
-    fn late_is_gone(_: &Params) -> bool {
-        true
+    /// An answer that comes after the timeout is never looked at. But the observer of a breaker
+    /// that opens too early takes note of every step.
+    fn late_is_gone(params: &Params) -> bool {
+        params.on(params::ENOUGH_CALLS)
     }
 
     fn blank_disk(_: &Env<'_>) -> Stable {

@@ -67,7 +67,7 @@ params! {
 
     /// A breaker judges once it has enough results. Without this rule the first failure is a
     /// failure rate of 100%.
-    ENOUGH_CALLS = enough_calls("Wait for enough calls"): rule protects "enough-calls";
+    pub ENOUGH_CALLS = enough_calls("Wait for enough calls"): rule protects "enough-calls";
 
     /// A result counts only in the state in which its call was sent. Without this rule an old
     /// failure may reopen a breaker.

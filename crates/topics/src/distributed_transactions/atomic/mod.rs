@@ -166,6 +166,10 @@ pub trait Commit: Sized + 'static {
     fn leads(_memory: &Self::Memory, me: NodeId) -> bool {
         me == COORDINATOR
     }
+    /// See [`Protocol::may_matter_later`].
+    fn may_matter_later(_message: &Self::Message) -> bool {
+        false
+    }
 }
 
 /// The protocol.
@@ -250,6 +254,14 @@ impl<C: Commit> Protocol for Atomic<C> {
     type Ghost = Past;
 
     const PARAMS: &'static [ParamSpec] = C::PARAMS;
+
+    fn may_matter_later(
+        message: &C::Message,
+        _: Option<&Self::Volatile>,
+        _: &engine::sim::Params,
+    ) -> bool {
+        C::may_matter_later(message)
+    }
 
     fn blank_disk(env: &Env<'_>) -> Self::Stable {
         Stable { me: env.me, log: Vec::new(), last: Tx::default(), own: C::Disk::default() }

@@ -149,6 +149,18 @@ impl Commit for PaxosCommit {
     const TIMEOUTS: u64 = 30;
     const FORCES_COMMIT: bool = false;
 
+    /// A request is answered from what its addressee knows by then.
+    fn may_matter_later(message: &Message) -> bool {
+        matches!(
+            message,
+            Message::Prepare { .. }
+                | Message::NewBallot(..)
+                | Message::Propose(..)
+                | Message::Commit(_)
+                | Message::Abort(_)
+        )
+    }
+
     fn prepare(tx: Tx, change: i32) -> Message {
         Message::Prepare { tx, change }
     }

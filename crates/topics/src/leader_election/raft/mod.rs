@@ -99,6 +99,21 @@ impl Protocol for Raft {
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
 
+    /// A reply carries its sender's term, which may have risen by then.
+    fn may_matter_later(
+        message: &Message,
+        _: Option<&Self::Volatile>,
+        _: &engine::sim::Params,
+    ) -> bool {
+        matches!(
+            message,
+            Message::RequestVote { .. }
+                | Message::AppendEntries { .. }
+                | Message::InstallSnapshot { .. }
+                | Message::PreVote { .. }
+        )
+    }
+
     fn blank_disk(env: &Env<'_>) -> Stable {
         let (current_term, entries) = params::on_disk_at_start(env.params, env.me.index());
         Stable { current_term, voted_for: None, log: Log::of(entries) }

@@ -189,6 +189,16 @@ impl Protocol for Multi {
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
 
+    /// What an acceptor would only confirm now, it may refuse later. A leader's word also ends a
+    /// wait that begins later.
+    fn may_matter_later(
+        message: &Message,
+        _: Option<&Self::Volatile>,
+        _: &engine::sim::Params,
+    ) -> bool {
+        matches!(message, Message::Prepare(..) | Message::Accept { .. } | Message::Heartbeat(..))
+    }
+
     fn blank_disk(env: &Env<'_>) -> Stable {
         start::disk(env.params, env.me)
     }

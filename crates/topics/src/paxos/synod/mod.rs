@@ -146,6 +146,17 @@ impl Protocol for Synod {
         params.on(params::PERSIST)
     }
 
+    /// What an acceptor would only confirm now, it may refuse later, which stops a proposer that is
+    /// still at that ballot. An acceptor that breaks a rule may accept an old proposal again.
+    fn may_matter_later(message: &Message, sender: Option<&Volatile>, params: &Params) -> bool {
+        let (Message::Prepare(ballot) | Message::Accept(ballot, _)) = message else { return false };
+        let proposer = sender.and_then(|sender| sender.proposer.as_ref());
+        let rules = [params::KEEP_PROMISES, params::ACCEPTING_PROMISES, params::UNIQUE_BALLOTS];
+        proposer
+            .is_some_and(|proposer| proposer.ballot == *ballot && proposer.phase != Phase::Refused)
+            || !rules.into_iter().all(|rule| params.on(rule))
+    }
+
     fn blank_disk(_: &Env<'_>) -> Stable {
         Stable::default()
     }

@@ -145,6 +145,15 @@ impl Protocol for Chain {
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
 
+    /// Repeated updates draw an acknowledgment of whatever has reached the tail by then.
+    fn may_matter_later(
+        message: &Message,
+        _: Option<&Self::Volatile>,
+        _: &engine::sim::Params,
+    ) -> bool {
+        matches!(message, Message::Forward { .. })
+    }
+
     fn blank_disk(env: &Env<'_>) -> Stable {
         let order = (0..master(env.nodes).0).map(NodeId).collect();
         Stable { servers: Servers { version: 0, order }, ..Stable::default() }

@@ -206,6 +206,11 @@ impl Protocol for Leaderless {
     fn late_is_gone(_: &Params) -> bool {
         true
     }
+    /// A comparison finds more the later it comes.
+    fn may_matter_later(message: &Message, _: Option<&Self::Volatile>, _: &Params) -> bool {
+        matches!(message, Message::Compare(_))
+    }
+
     fn blank_disk(_: &Env<'_>) -> Stable {
         Stable::default()
     }

@@ -71,9 +71,9 @@ impl Protocol for MultiLeader {
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
 
-    /// A basket that has nothing new never will.
-    fn late_is_gone(_: &Params) -> bool {
-        true
+    /// A basket that has nothing new never will, as long as version vectors tell what is new.
+    fn late_is_gone(params: &Params) -> bool {
+        params.on(params::VECTORS)
     }
     fn blank_disk(env: &Env<'_>) -> Replica {
         Replica { versions: Versions::default(), heard: vec![0; env.nodes.into()] }

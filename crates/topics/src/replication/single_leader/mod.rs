@@ -156,6 +156,15 @@ impl Protocol for SingleLeader {
     fn late_is_gone(params: &Params) -> bool {
         params.on(params::FLUSH) && params.on(params::FENCE)
     }
+    /// What a node would only confirm now, it may refuse later, or take as news after a restart.
+    fn may_matter_later(message: &Message, _: Option<&Self::Volatile>, params: &Params) -> bool {
+        match message {
+            Message::Append { .. } | Message::TakeOver(_) => true,
+            Message::Ack(..) => !params.on(params::RESIGN),
+            _ => false,
+        }
+    }
+
     fn blank_disk(_: &Env<'_>) -> Stable {
         Stable::default()
     }

@@ -3,7 +3,7 @@
 use super::Space;
 use crate::check::explorer::parts::Parts;
 use crate::check::explorer::query::{Network, Timers};
-use crate::check::explorer::state::{Spending, at};
+use crate::check::explorer::state::Spending;
 use crate::sim::{CommandId, NodeId, Status};
 
 /// One thing that can happen next in a state.
@@ -94,7 +94,7 @@ impl Space {
         }
     }
 
-    /// Whether a message has yet to be lost at a node that is down, or to arrive and change something.
+    /// Whether a message has yet to be lost at a node that is down, or to arrive.
     fn is_awaited(&mut self, row: &[u32], actions: &[Action]) -> bool {
         let is_at_its_end = |step: &Action| match step {
             Action::Drop(number, false) => self.status(row, self.link(*number).1) == Status::Down,
@@ -113,7 +113,7 @@ impl Space {
     /// Lists the possible actions, before timers are held back for pending messages.
     fn possible(&self, row: &[u32], actions: &mut Vec<Action>) {
         actions.clear();
-        let layout = self.layout;
+        let layout = &self.layout;
         let Some(topology) = self.parts.topologies.get(layout.topology_of(row)) else { return };
         let messages = layout.messages_of(row);
         for (position, number) in messages.iter().enumerate() {
@@ -186,7 +186,7 @@ impl Space {
                 actions.push(Action::Jump(node_state.node));
             }
         }
-        let here = at(row, layout.topology());
+        let here = layout.at(row, layout.topology());
         if left(Spending::Partition, self.budget.partitions) {
             let [with_cuts, without] = &self.partitions;
             let partitions = if topology.links.cuts.is_empty() { without } else { with_cuts };

@@ -1,11 +1,11 @@
 //! Shows a step to ghosts and facts. They see the whole world, so nothing here is memoized.
 
 use super::{Action, Edge, Space};
-use crate::check::explorer::state::{Row, at, put};
+use crate::check::explorer::state::Row;
 use crate::sim::{Choice, Flight, Step, World};
 
 impl Space {
-    /// Updates the ghost for a step and stores the result in `child`.
+    /// Updates the ghost for a step and stores the result in `child`, less its stale messages.
     pub fn observe(&mut self, row: &[u32], edge: Edge, child: &mut Row) {
         let Some(before) = self
             .parts
@@ -24,9 +24,10 @@ impl Space {
         // Most steps leave the ghost unchanged, and comparing is faster than hashing.
         if !ghost.equals(&**before) {
             let ghost_state = self.parts.ghost_state_like(&*ghost);
-            put(child, self.layout.ghost_state(), ghost_state);
+            self.layout.put(child, self.layout.ghost_state(), ghost_state);
         }
         self.draft = Some(ghost);
+        self.forget_late(child);
     }
 
     /// Whether the algorithm's fact of that index is true with a step.
@@ -78,10 +79,9 @@ impl Space {
             self.scene.message_id(child, position, &self.parts)
         };
         let sent: Vec<_> = sends.iter().enumerate().filter_map(name).collect();
-        let before = edge
-            .step
-            .node(&self.parts)
-            .and_then(|node| self.parts.node_states.get(at(row, node.index()) as usize));
+        let before = edge.step.node(&self.parts).and_then(|node| {
+            self.parts.node_states.get(self.layout.at(row, node.index()) as usize)
+        });
         let world = self.scene.world();
         let step = Step {
             number: world.steps(),

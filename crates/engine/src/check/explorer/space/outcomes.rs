@@ -3,7 +3,6 @@
 use super::{Action, Edge, Outcome, Space};
 use crate::check::explorer::parts::armed_after;
 use crate::check::explorer::query::Network;
-use crate::check::explorer::state::at;
 use crate::check::explorer::table::NONE;
 use crate::sim::erased::{Answers, Effects};
 use crate::sim::{Choice, CommandId, Error, NodeId, TimerId, World};
@@ -27,7 +26,7 @@ impl Space {
             edges.push(Edge { step, outcome: NONE });
             return;
         };
-        let node_state = at(self.layout.nodes_of(row), node.index());
+        let node_state = self.layout.at(self.layout.nodes_of(row), node.index());
         let key = (u64::from(node_state) << 36) | step.input();
         let mut outcome = self.known.get(key);
         if outcome == NONE {
@@ -61,7 +60,8 @@ impl Space {
             Action::Drop(number, _) => Choice::Drop(name(number)?),
             Action::Duplicate(number) => Choice::Duplicate(name(number)?),
             Action::Fire(node, code) => {
-                let node_state = self.parts.node_states.get(at(row, node.index()) as usize)?;
+                let node_state =
+                    self.parts.node_states.get(self.layout.at(row, node.index()) as usize)?;
                 let timer = node_state.slot.timers().find(|timer| timer.code == code)?;
                 Choice::Fire(TimerId { node, code, generation: timer.generation })
             }
@@ -202,7 +202,7 @@ impl Space {
     /// The edge's index among the outcomes of its step.
     pub fn way(&self, row: &[u32], edge: Edge) -> u32 {
         let Some(node) = edge.step.node(&self.parts) else { return 0 };
-        let node_state = at(self.layout.nodes_of(row), node.index());
+        let node_state = self.layout.at(self.layout.nodes_of(row), node.index());
         edge.outcome
             .saturating_sub(self.known.get((u64::from(node_state) << 36) | edge.step.input()))
     }

@@ -9,6 +9,7 @@ use crate::sim::{Choice, Error, Flight, MessageId, TimerId, World};
 impl Space {
     /// The run along `edges` as a script for the world that the search began with.
     pub fn script(&self, edges: &[Edge]) -> Result<Vec<Recorded>, Error> {
+        self.layout.check()?;
         let mut writer = Writer { world: self.start.clone(), script: Vec::new() };
         for (index, edge) in edges.iter().enumerate() {
             let choice = match edge.step {

@@ -2,7 +2,7 @@
 
 use super::{Action, Edge, Space};
 use crate::check::explorer::query::{Network, Pruning};
-use crate::check::explorer::state::{Row, at, put};
+use crate::check::explorer::state::Row;
 use crate::check::explorer::table::NONE;
 use crate::sim::erased::{Answers, Effects};
 use crate::sim::hash::fold;
@@ -63,24 +63,23 @@ impl Space {
     /// Writes the state that an edge leads to into `child`, all but its ghost: that is still the
     /// one of `row`.
     pub fn build(&mut self, row: &[u32], edge: Edge, child: &mut Row) -> Result<(), Error> {
-        let layout = self.layout;
         child.clear();
-        child.extend_from_slice(row.get(..layout.messages()).unwrap_or(row));
+        child.extend_from_slice(row.get(..self.layout.messages()).unwrap_or(row));
         if let Some(kind) = edge.step.costs(self.budget.fires.is_some()) {
-            layout.spend(child, kind);
+            self.layout.spend(child, kind);
         }
         if let Action::Command { client, position, .. } = edge.step {
-            put(child, layout.progress(usize::from(client)), position + 1);
+            self.layout.put(child, self.layout.progress(usize::from(client)), position + 1);
         }
         if let Action::Rewire(topology, _) = edge.step {
-            put(child, layout.topology(), topology);
+            self.layout.put(child, self.layout.topology(), topology);
         }
         let outcome = self.outcome_of(edge).copied();
         if let (Some(outcome), Some(node)) = (outcome, edge.step.node(&self.parts)) {
-            put(child, node.index(), outcome.node_state);
+            self.layout.put(child, node.index(), outcome.node_state);
             if outcome.replies || matches!(edge.step, Action::Command { .. }) {
                 let history = self.history_after(row, edge, node)?;
-                put(child, layout.history(), history);
+                self.layout.put(child, self.layout.history(), history);
             }
         }
         let copied;
@@ -95,16 +94,17 @@ impl Space {
             }
             _ => (None, outcome.as_ref().map_or(&[], |o| self.sends_of(o))),
         };
-        let messages = layout.messages_of(row);
+        let messages = self.layout.messages_of(row);
         match self.network {
             Network::Unordered => merge(messages, taken, added, false, child),
             Network::Growing => merge(messages, taken, added, true, child),
             Network::Fifo => self.queue(messages, taken, added, child),
         }
-        if self.pruning == Pruning::Late {
+        // A ghost must first see all that the step sent, so `observe` does this where there is one.
+        if !self.observes {
             self.forget_late(child);
         }
-        Ok(())
+        self.layout.check()
     }
 
     /// Updates the per-link FIFO queues: removes the first occurrence of `taken`, and appends each
@@ -129,7 +129,8 @@ impl Space {
 
     /// The client history after a step that issues or answers a request.
     fn history_after(&mut self, row: &[u32], edge: Edge, node: NodeId) -> Result<u32, Error> {
-        let (history, node_state) = (at(row, self.layout.history()), at(row, node.index()));
+        let (history, node_state) =
+            (self.layout.at(row, self.layout.history()), self.layout.at(row, node.index()));
         let key = fold(
             fold(u64::from(history), u64::from(node_state)),
             fold(edge.step.input(), u64::from(edge.outcome)),
