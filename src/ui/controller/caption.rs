@@ -2,7 +2,6 @@
 //! rewind.
 
 use crate::lessons::{Caption, goal};
-use crate::scenario::Scenario;
 use crate::scenario::deed::{Deed, Form, Target};
 use crate::scenario::export::{sentence, value_in_words};
 use crate::sim::{Bindings, Choice, Intervention, Timeline, Violation, capital};
@@ -67,17 +66,15 @@ pub fn at_goal(timeline: &Timeline, captions: &[Caption], reached_us: u64) -> Op
 }
 
 /// What stands in place of a caption, or of the run's note, once its premise has ended: a setting, the
-/// network, or a node was changed after it. What `start` does before it opens is part of the premise.
+/// network, or a node was changed after it. The first `given` deeds are part of the premise.
 pub fn unless_outdated(
     said: Option<Utterance>,
     timeline: &Timeline,
-    start: &Scenario,
+    given: usize,
 ) -> Option<Utterance> {
     if said.as_ref().is_some_and(|said| said.fault) {
         return said;
     }
-    let opened_us = start.moment.at.time_us;
-    let given = start.journal.partition_point(|entry| entry.at.time_us <= opened_us);
     let later = goal::deeds(timeline).skip(given).filter(|(step, entry)| {
         is_change(&entry.what) && said.as_ref().is_none_or(|said| said.step < *step)
     });

@@ -241,6 +241,20 @@ impl OpenRun {
         self.said.as_ref().filter(|_| is_new)
     }
 
+    /// How many of its first deeds don't end a caption, or its note if it has no caption. A
+    /// lesson's set-up doesn't, nor does a fault that the reader is to find. A link's deeds do, as they
+    /// did for its sender.
+    pub fn given_deeds(&self, has_caption: bool, hides_faults: bool) -> usize {
+        let journal = &self.scenario.journal;
+        if hides_faults {
+            journal.len()
+        } else if self.name.is_none() && has_caption {
+            0
+        } else {
+            journal.partition_point(|entry| entry.at.time_us <= self.opened_us())
+        }
+    }
+
     /// Removes one of the extras that came with the run.
     pub fn dismiss(&mut self, what: impl FnOnce(&mut Extras)) {
         self.edits += 1;

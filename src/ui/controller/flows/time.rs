@@ -208,8 +208,8 @@ impl Controller {
         let reached_us = self.attempt.as_ref().and_then(|attempt| attempt.reached.reached_us);
         let before = self.run.said.take();
         let said = self.run.say(&self.lesson.captions, reached_us).cloned();
-        self.run.said =
-            caption::unless_outdated(said, &self.run.timeline.borrow(), &self.run.scenario);
+        let given = self.run.given_deeds(said.is_some(), self.showing.hides_network);
+        self.run.said = caption::unless_outdated(said, &self.run.timeline.borrow(), given);
         if let Some(said) = self.run.said.as_ref().filter(|said| Some(*said) != before.as_ref()) {
             self.playback.notice(said.slow && self.look.playing && !self.is_still);
         }
