@@ -14,6 +14,8 @@ use std::path::Path;
 type Case = (&'static str, u64, fn(&Played));
 
 const CASES: &[Case] = &[
+    ("03-ct-healed", 2, all_five_decide),
+    ("03-ct-restart", 2, all_five_decide),
     ("04-fenced-minority", 10, |run| _ = run.happens("split-brain")),
     ("04-future-write", 20, |run| {
         let standing = run.happens("stale-read").standing("reads-see-writes");
@@ -71,6 +73,11 @@ const CASES: &[Case] = &[
 /// One value of a fact, for each time that the fact came true.
 fn said(run: &Played, fact: &str, name: &str) -> Vec<String> {
     run.fired(fact).iter().map(|fired| bound(fired, name)).collect()
+}
+
+fn all_five_decide(run: &Played) {
+    assert_eq!(said(run, "all-decided", "up"), ["5"]);
+    assert_eq!(run.standing("termination"), Standing::Holds);
 }
 
 fn both_additions_count(run: &Played) {

@@ -96,6 +96,8 @@ pub(super) struct Agenda {
     sequence: u64,
     /// What waits at paused nodes, in order, with the time at which it would have happened.
     parked: SortedMap<NodeId, Vec<(u64, Due)>>,
+    /// Reliable messages that wait for a repair, in order, with the time at which they were due.
+    stranded: Vec<(u64, MessageId)>,
     /// Whether nothing is scheduled.
     manual: bool,
 }
@@ -104,9 +106,17 @@ impl Agenda {
     pub(super) fn new(seed: u64, network: Network, nodes: u16) -> Self {
         let (latencies, timers) =
             (Luck::new(seed, Purpose::Latency), Luck::new(seed, Purpose::Timer));
-        let (queue, parked) = (Queue::default(), SortedMap::new());
-        let mut agenda =
-            Agenda { seed, latencies, timers, network, queue, sequence: 0, parked, manual: false };
+        let mut agenda = Agenda {
+            seed,
+            latencies,
+            timers,
+            network,
+            queue: Queue::default(),
+            sequence: 0,
+            parked: SortedMap::new(),
+            stranded: Vec::new(),
+            manual: false,
+        };
         for node in 0..nodes {
             agenda.push(0, Class::Start, u64::from(node) << 32, 0, NOWHERE);
         }
@@ -142,17 +152,19 @@ impl Agenda {
 
     /// The next thing that will happen if it is due by `until_us`, and when.
     ///
-    /// Events for a paused node are parked in order, except for messages that will be lost.
+    /// Events for a paused node are parked in order, except for messages that will be lost. A
+    /// reliable message that can't arrive is set aside until a [repair](Self::send_stranded).
     pub(super) fn next(&mut self, world: &mut World, until_us: u64) -> Option<Next> {
         while let Some(entry) =
             self.queue.first().filter(|entry| entry.time_us() <= until_us).copied()
         {
             let time_us = entry.time_us();
-            let mut place = None;
+            let (mut place, mut is_stranded) = (None, false);
             let found = if entry.is_of(Class::End) {
                 let flight = world.flight_near(entry.message(), entry.hint as usize);
                 flight.filter(|(_, flight)| flight.ends_us == time_us).map(|(at, flight)| {
                     place = Some(at);
+                    is_stranded = !flight.will_be_lost && world.awaits_repair(flight);
                     (
                         if flight.will_be_lost {
                             Due::Loss(flight.id)
@@ -181,7 +193,9 @@ impl Agenda {
                     .filter(|node| world.status(*node) == Status::Down)
                     .map(|node| (Due::Start(node), node))
             };
-            if let Some((due, at)) = found {
+            if is_stranded {
+                self.stranded.push((time_us, entry.message()));
+            } else if let Some((due, at)) = found {
                 let waits =
                     matches!(due, Due::End(_) | Due::Fire(_)) && world.status(at) == Status::Paused;
                 if !waits {
@@ -245,6 +259,7 @@ impl Agenda {
         }
         self.queue.retain(|entry| entry.is_of(Class::Start));
         self.parked.clear();
+        self.stranded.clear();
         for id in messages {
             if let Some(flight) = world.flight_mut(id) {
                 (flight.ends_us, flight.will_be_lost) = (u64::MAX, false);
@@ -293,9 +308,25 @@ impl Agenda {
         }
     }
 
+    /// Sends the stranded messages again whose way is free now.
+    pub(super) fn send_stranded(&mut self, world: &mut World) {
+        for (was_due_us, id) in std::mem::take(&mut self.stranded) {
+            // The reader may have dropped, held, or delayed it meanwhile.
+            let Some(flight) = world.flight(id).filter(|flight| flight.ends_us == was_due_us)
+            else {
+                continue;
+            };
+            if world.awaits_repair(flight) {
+                self.stranded.push((was_due_us, id));
+            } else if let Some(fate) = self.fate(world, id) {
+                self.expect_end(id, fate.ends_us);
+            }
+        }
+    }
+
     /// Draws the fate of a message that is released now, and records it in the world.
     pub(super) fn fate(&mut self, world: &mut World, id: MessageId) -> Option<Fate> {
-        let (now_us, is_cut) = (world.now_us(), world.is_cut(id.from, id.to));
+        let (now_us, is_cut) = (world.now_us(), world.is_lost_to_cut(world.flight(id)?));
         Some(self.decide(world.flight_mut(id)?, is_cut, now_us))
     }
 

@@ -413,6 +413,11 @@ impl Clock {
         if let Choice::Resume(node) | Choice::Crash(node) = choice {
             self.agenda.unpark(&mut self.world, *node);
         }
+        if let Choice::Restart(_) | Choice::Mend { .. } | Choice::Partition(_) | Choice::Heal =
+            choice
+        {
+            self.agenda.send_stranded(&mut self.world);
+        }
         if let Some((node, before)) = drifting {
             self.agenda.reschedule_timers(&mut self.world, node, before);
         }

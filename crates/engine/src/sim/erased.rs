@@ -111,6 +111,10 @@ pub trait Algorithm: Sync {
     }
     /// See [`Protocol::tampered`].
     fn tampered(&self, payload: &dyn Payload, sender: &Env<'_>) -> Option<Rc<dyn Payload>>;
+    /// See [`Protocol::is_reliable`](super::Protocol::is_reliable).
+    fn is_reliable(&self, _payload: &dyn Payload) -> bool {
+        false
+    }
     /// The state of a node that never ran.
     fn blank(&self, env: &Env<'_>) -> Box<dyn Part>;
     /// Runs one handler. The error is a sentence: a command that does not parse.

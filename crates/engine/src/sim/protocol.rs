@@ -190,6 +190,11 @@ pub trait Protocol: Sized + 'static {
     fn tampered(_message: &Self::Message, _sender: &Env<'_>) -> Option<Self::Message> {
         None
     }
+    /// Whether this message travels on a reliable link: if a cut or its addressee's crash keeps it from
+    /// arriving, it waits for the repair. A drop by the reader or the network's loss rate still loses it.
+    fn is_reliable(_message: &Self::Message) -> bool {
+        false
+    }
     /// The contents of the disk of a node that never ran.
     fn blank_disk(env: &Env<'_>) -> Self::Stable;
     /// First start, on a blank disk.

@@ -61,8 +61,8 @@ impl LinkState<'_> {
 /// Schedules the messages and timers that a step creates. The world passes each one directly, which
 /// saves a lookup.
 pub(super) trait Driver {
-    /// A message is on its way, in that place of the table of flights. `is_cut`: its link lets
-    /// nothing through at present.
+    /// A message is on its way, in that place of the table of flights. `is_cut`: a cut link
+    /// loses it.
     fn sent(&mut self, flight: &mut Flight, place: usize, is_cut: bool, now_us: u64);
     /// A timer was armed at `node`, whose local clock is `clock`.
     fn armed(&mut self, node: NodeId, timer: &mut TimerSlot, clock: &LocalClock, now_us: u64);
@@ -192,6 +192,18 @@ impl World {
     /// Whether messages from `from` to `to` are kept from arriving.
     pub fn is_cut(&self, from: NodeId, to: NodeId) -> bool {
         LinkState { cuts: &self.cuts, groups: &self.groups }.is_cut(from, to)
+    }
+    /// Whether a cut link will lose this message, as things stand.
+    pub fn is_lost_to_cut(&self, flight: &Flight) -> bool {
+        self.is_cut(flight.id.from, flight.id.to) && !self.algorithm.is_reliable(&*flight.payload)
+    }
+    /// Whether this message is [reliable](Protocol::is_reliable), and can't arrive until its link is
+    /// healed or its addressee is restarted.
+    #[inline(always)]
+    pub fn awaits_repair(&self, flight: &Flight) -> bool {
+        let MessageId { from, to, .. } = flight.id;
+        (self.is_cut(from, to) || self.status(to) == Status::Down)
+            && self.algorithm.is_reliable(&*flight.payload)
     }
     /// The group of each node in a partition; empty when there is none.
     pub fn groups(&self) -> &[u8] {

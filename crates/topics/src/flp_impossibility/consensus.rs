@@ -5,7 +5,7 @@
 use super::past::Past;
 use engine::sim::{
     Assumption, Bindings, Cluster, Fact, Invariant, Liveness, NodeId, Observation, Observe,
-    ParamSpec, Params, Role, Status, Tone, World,
+    ParamSpec, Params, Role, Tone, World,
 };
 
 /// A value: 0 or 1.
@@ -71,21 +71,12 @@ pub const fn termination<P: Consensus>(within_us: fn(&Params, u16) -> u64) -> Li
     })
 }
 
-/// A paper's model: links are reliable, and a crash is for good. A node that comes back with its disk
-/// has only missed messages, which can't harm agreement. One that comes back without it can.
-pub const fn model(paper: &'static str) -> [Assumption; 3] {
+/// A paper's model. A node that comes back with its disk gets the messages that it missed, so it was only
+/// slow. One that comes back without it can contradict itself.
+pub const fn model(paper: &'static str) -> [Assumption; 2] {
     [
-        Assumption::durable_disks(paper).only(&["agreement"]),
-        Assumption::no_restarts(paper)
-            .worded(
-                "A crashed node stays down.",
-                "a crashed node came back, and nobody resends what it missed",
-            )
-            .only(&[TERMINATION]),
-        // A node may crash halfway through sending to all.
-        Assumption::no_loss(paper)
-            .except(|world, node| world.status(node) == Status::Down)
-            .only(&[TERMINATION]),
+        Assumption::durable_disks(paper).only(&["agreement", TERMINATION]),
+        Assumption::reliable_links(paper).only(&[TERMINATION]),
     ]
 }
 

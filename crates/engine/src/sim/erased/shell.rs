@@ -106,6 +106,10 @@ impl<P: Observe> Algorithm for Erased<P> {
         Some(Rc::new(P::tampered(payload.downcast_ref()?, sender)?))
     }
 
+    fn is_reliable(&self, payload: &dyn Payload) -> bool {
+        payload.downcast_ref().is_some_and(P::is_reliable)
+    }
+
     fn blank(&self, env: &Env<'_>) -> Box<dyn Part> {
         Box::new(PartsOf::<P> { stable: P::blank_disk(env), volatile: None })
     }

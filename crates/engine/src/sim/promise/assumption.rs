@@ -45,6 +45,7 @@ pub(super) enum Test {
     Down(Setting<u16>),
     Restarts,
     Losses,
+    ReliableLosses,
     Copies,
     Order,
     Delay(Setting<u64>),
@@ -107,6 +108,13 @@ impl Assumption {
     pub const fn no_loss(source: &'static str) -> Self {
         let words = ["no-loss", "The network loses no message.", "a message was lost"];
         Self::new(words, source, Test::Losses)
+    }
+    /// No [reliable](crate::sim::Protocol::is_reliable) message is lost, unless its sender or its
+    /// addressee is down and stays down.
+    pub const fn reliable_links(source: &'static str) -> Self {
+        let sentence =
+            "Every message arrives in the end, unless one of its nodes is down for good.";
+        Self::new(["reliable-links", sentence, "a message was lost"], source, Test::ReliableLosses)
     }
     /// No message is duplicated.
     pub const fn no_duplicates(source: &'static str) -> Self {

@@ -27,7 +27,7 @@ pub(in crate::sim) struct Watch {
 #[derive(Clone)]
 struct Kept {
     assumption: &'static Assumption,
-    /// The nodes that count against it: crashed, down, or lying.
+    /// The nodes that count against it: crashed, down, or lying, or down when a message was lost.
     nodes: SortedSet<NodeId>,
     /// Since when each paused node is paused.
     paused_us: SortedMap<NodeId, u64>,
@@ -242,7 +242,18 @@ impl Kept {
                 self.nodes.insert(*node);
                 true
             }
-            (Test::Restarts, Choice::Restart(node)) => !self.nodes.contains(node),
+            (Test::Restarts | Test::ReliableLosses, Choice::Restart(node)) => {
+                !self.nodes.contains(node)
+            }
+            (Test::ReliableLosses, Choice::Drop(id)) if counts(id.from) => {
+                let payload = world.flight(*id).map(|flight| &*flight.payload);
+                if !payload.is_some_and(|payload| world.algorithm().is_reliable(payload)) {
+                    return true;
+                }
+                let down =
+                    [id.to, id.from].into_iter().find(|end| world.status(*end) == Status::Down);
+                down.map(|node| self.nodes.insert(node)).is_some()
+            }
             (Test::Losses, Choice::Drop(id)) => {
                 !counts(id.from) || world.status(id.to) == Status::Down
             }

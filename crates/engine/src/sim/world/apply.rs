@@ -159,7 +159,7 @@ impl World {
             ..original.clone()
         };
         effects.sent.push(copy.id);
-        let is_cut = self.is_cut(id.from, id.to);
+        let is_cut = self.is_lost_to_cut(&copy);
         self.flights.launch(copy, is_cut, self.now_us, driver);
         effects.cause = Some(original.cause);
         effects.message = Some(original);
@@ -250,7 +250,8 @@ impl World {
                 will_be_lost: false,
             };
             effects.sent.push(id);
-            self.flights.launch(flight, links.is_cut(node, to), now_us, driver);
+            let is_cut = links.is_cut(node, to) && !algorithm.is_reliable(&*flight.payload);
+            self.flights.launch(flight, is_cut, now_us, driver);
         }
         for (id, outcome) in effects.replies.iter().cloned() {
             let open = self

@@ -51,8 +51,7 @@ pub struct Vote {
     pub value: Option<Bit>,
 }
 
-/// All of a node. It is on disk, so a crash takes nothing but the messages that arrive while the
-/// node is down.
+/// All of a node. It is on disk, so a crash takes nothing.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Stable {
     /// What the node was given to propose.
@@ -150,6 +149,10 @@ impl Protocol for BenOr {
     type Ghost = Past;
 
     const PARAMS: &'static [ParamSpec] = PARAMS;
+
+    fn is_reliable(_: &Message) -> bool {
+        true
+    }
 
     fn blank_disk(env: &Env<'_>) -> Stable {
         let input = consensus::input(env.params.choice(INPUTS), env.me);

@@ -13,7 +13,7 @@ const PAPER: &str = "Ben-Or 1983, the model of protocol A";
 const WITHIN_US: u64 = 20_000_000;
 const SLOW_US: u64 = 100_000;
 
-pub const ASSUMPTIONS: [Assumption; 4] = joined(&[
+pub const ASSUMPTIONS: [Assumption; 3] = joined(&[
     &consensus::model(PAPER),
     &[Assumption::fixed(
         [

@@ -14,7 +14,7 @@
 //! ```
 //!
 //! Coordinators take turns from node 0, where the paper's first is its second process. In the paper
-//! links lose nothing and a crashed process stays down; here a node that is restarted goes on from
+//! a crashed process stays down; here a node that is restarted goes on from
 //! its disk. What a node sends itself counts at once.
 
 mod detector;
@@ -77,8 +77,7 @@ pub struct Received {
     pub from: NodeId,
 }
 
-/// All of a node but its detector. It is on disk, so a crash takes only the messages that arrive
-/// while the node is down.
+/// All of a node but its detector. It is on disk, so a crash takes none of it.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Stable {
     /// What the node was given to propose.
@@ -214,6 +213,11 @@ impl Protocol for ChandraToueg {
     type Ghost = Past;
 
     const PARAMS: &'static [ParamSpec] = PARAMS;
+
+    /// The next heartbeat says the same as a lost one, and they would pile up at a crashed node.
+    fn is_reliable(message: &Message) -> bool {
+        *message != Message::Alive
+    }
 
     fn blank_disk(env: &Env<'_>) -> Stable {
         let input = consensus::input(env.params.choice(INPUTS), env.me);

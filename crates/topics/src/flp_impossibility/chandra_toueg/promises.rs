@@ -7,7 +7,7 @@ use crate::flp_impossibility::consensus::{self, TERMINATION};
 use crate::joined;
 use engine::sim::{Assumption, Liveness, Params, World};
 
-pub const ASSUMPTIONS: [Assumption; 4] = joined(&[
+pub const ASSUMPTIONS: [Assumption; 3] = joined(&[
     &consensus::model("Chandra and Toueg 1996, section 2"),
     &[TIMERS_FIT.only(&[TERMINATION])],
 ]);
