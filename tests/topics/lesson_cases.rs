@@ -56,6 +56,14 @@ const CASES: &[Case] = &[
     ("14-wipe-revives", 15, |run| {
         assert!((0..7).all(|node| !run.breaks(&[]).field(node, "database").contains("x = 7")));
     }),
+    ("15-backlog-aligned", 90, |run| {
+        assert!(run.fired("checkpoint-complete").pop().unwrap().time_us < 30_000_000);
+        assert!(run.happens("state-restored").0.why_waiting().is_some());
+    }),
+    ("15-backlog-unaligned", 90, |run| {
+        assert_eq!(run.breaks(&[]).never("state-restored").fired("checkpoint-complete").len(), 89);
+        assert_eq!(run.0.why_waiting(), None);
+    }),
     ("16-replace-all", 6, |run| assert!(format!("{:?}", run.exhibits()).contains("Buy Buy "))),
     ("17-split-miners", 75, |run| _ = run.happens("confirmed-block-reversed")),
     ("19-dynamodb", 100, |run| {

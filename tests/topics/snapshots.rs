@@ -152,6 +152,24 @@ fn a_checkpoint_keeps_the_kind_of_barriers_that_it_began_with() {
     }
 }
 
+#[test]
+fn records_that_a_barrier_overtook_count_once_after_a_crash_only_if_they_were_stored() {
+    let narrow = Conditions { fifo: true, bytes_per_s: 50, ..fixed(50) };
+    for crash_ms in (2_500..5_000).step_by(130) {
+        let crashed = |stores: bool| {
+            let run = run("stream").set("barriers", "unaligned").set("store_under_way", stores);
+            // Both inputs have a queue, so the first barrier overtakes as well.
+            let run = [0, 1].into_iter().fold(run, |run, source| {
+                let scope = Scope::Link(NodeId(source), NodeId(2));
+                run.at(1, Act::Do(Intervention::Network { scope, conditions: Some(narrow) }))
+            });
+            run.at(crash_ms, crash(2)).at(crash_ms + 50, restart(2)).play_s(15)
+        };
+        crashed(true).happens("checkpoint-after-crash").breaks(&[]);
+        crashed(false).happens("records-lost");
+    }
+}
+
 /// With copies of both messages, it would report a second offset for the same checkpoint.
 #[test]
 fn a_restarted_source_ignores_a_copy_of_an_old_restore() {

@@ -8,7 +8,7 @@
 use super::network::{Fate, Network};
 use super::queue::{Entry, Queue};
 use super::rng::{self, Luck, Purpose};
-use super::world::{Driver, LocalClock, NEVER, Status};
+use super::world::{Driver, LocalClock, NEVER, Status, Way};
 use super::{Flight, MessageId, NodeId, TimerId, TimerSlot, World};
 use crate::sim::sorted::SortedMap;
 
@@ -326,12 +326,14 @@ impl Agenda {
 
     /// Draws the fate of a message that is released now, and records it in the world.
     pub(super) fn fate(&mut self, world: &mut World, id: MessageId) -> Option<Fate> {
-        let (now_us, is_cut) = (world.now_us(), world.is_lost_to_cut(world.flight(id)?));
-        Some(self.decide(world.flight_mut(id)?, is_cut, now_us))
+        let now_us = world.now_us();
+        let (flight, way) = world.flight_and_way(id)?;
+        Some(self.decide(flight, way, now_us))
     }
 
     #[inline(always)]
-    fn decide(&mut self, flight: &mut Flight, is_cut: bool, now_us: u64) -> Fate {
+    fn decide(&mut self, flight: &mut Flight, way: Way<'_>, now_us: u64) -> Fate {
+        let is_cut = way.loses(flight);
         let undisturbed_us =
             if is_cut { None } else { self.network.undisturbed_us(self.latencies, flight.id) };
         let fate = match undisturbed_us {
@@ -340,12 +342,13 @@ impl Agenda {
                 will_be_lost: false,
                 copied: false,
             },
-            None => self.network.fate(
+            None => self.network.fate_in_line(
                 self.seed,
                 flight.id,
                 || flight.payload.wire_bytes(),
                 now_us,
                 is_cut,
+                way.algorithm.overtakes(&*flight.payload, way.params),
             ),
         };
         (flight.ends_us, flight.will_be_lost) = (fate.ends_us, fate.will_be_lost);
@@ -379,12 +382,12 @@ impl Agenda {
 }
 
 impl Driver for Agenda {
-    fn sent(&mut self, flight: &mut Flight, place: usize, is_cut: bool, now_us: u64) {
+    fn sent(&mut self, flight: &mut Flight, place: usize, way: Way<'_>, now_us: u64) {
         if self.manual {
             // The message stays in flight with no arrival time.
             return;
         }
-        let fate = self.decide(flight, is_cut, now_us);
+        let fate = self.decide(flight, way, now_us);
         let (name, copy, hint) = (flight.id.word(), flight.id.copy, place as u32);
         self.push(fate.ends_us, Class::End, name, copy, hint);
         if fate.copied {

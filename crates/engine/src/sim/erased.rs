@@ -115,6 +115,10 @@ pub trait Algorithm: Sync {
     fn is_reliable(&self, _payload: &dyn Payload) -> bool {
         false
     }
+    /// See [`Protocol::overtakes`](super::Protocol::overtakes).
+    fn overtakes(&self, _payload: &dyn Payload, _params: &Params) -> bool {
+        false
+    }
     /// The state of a node that never ran.
     fn blank(&self, env: &Env<'_>) -> Box<dyn Part>;
     /// Runs one handler. The error is a sentence: a command that does not parse.

@@ -6,7 +6,7 @@
 //! wherever order matters.
 
 use super::sorted::sort_by_key;
-use super::world::Driver;
+use super::world::{Driver, Way};
 use super::{Flight, MessageId};
 
 /// The minimum number of slots.
@@ -103,13 +103,13 @@ impl Flights {
     pub(super) fn launch(
         &mut self,
         flight: Flight,
-        is_cut: bool,
+        way: Way<'_>,
         now_us: u64,
         driver: &mut dyn Driver,
     ) {
         let place = self.insert(flight);
         if let Some(flight) = self.at_mut(place) {
-            driver.sent(flight, place, is_cut, now_us);
+            driver.sent(flight, place, way, now_us);
         }
     }
 

@@ -214,6 +214,20 @@ impl Network {
         now_us: u64,
         cut: bool,
     ) -> Fate {
+        self.fate_in_line(seed, id, bytes, now_us, cut, false)
+    }
+
+    /// The same for a message that may be `first` in line: it doesn't wait for earlier ones, but later
+    /// ones wait for it.
+    pub(super) fn fate_in_line(
+        &mut self,
+        seed: u64,
+        id: MessageId,
+        bytes: impl FnOnce() -> u32,
+        now_us: u64,
+        cut: bool,
+        first: bool,
+    ) -> Fate {
         let conditions = *self.conditions(id.from, id.to);
         let draw = |purpose| Luck::new(seed, purpose).message(id);
         let latency_purpose = if id.copy == 0 { Purpose::Latency } else { Purpose::CopyLatency };
@@ -231,14 +245,14 @@ impl Network {
         if conditions.bytes_per_s > 0 {
             let queue = self.queues.get_or_insert_with((id.from, id.to), Default::default);
             let takes_us = u64::from(bytes()) * 1_000_000 / u64::from(conditions.bytes_per_s);
-            starts_us = queue.0.max(now_us) + takes_us;
-            queue.0 = starts_us;
+            queue.0 = queue.0.max(now_us) + takes_us;
+            starts_us = if first { now_us + takes_us } else { queue.0 };
         }
         let mut ends_us = starts_us.saturating_add(travel_us);
         if conditions.fifo {
             let queue = self.queues.get_or_insert_with((id.from, id.to), Default::default);
-            ends_us = ends_us.max(queue.1);
-            queue.1 = ends_us;
+            queue.1 = ends_us.max(queue.1);
+            ends_us = if first { ends_us } else { queue.1 };
         }
         let lost = cut
             || (conditions.loss_ppm > 0 && rng::happens(draw(Purpose::Loss), conditions.loss_ppm));

@@ -195,6 +195,11 @@ pub trait Protocol: Sized + 'static {
     fn is_reliable(_message: &Self::Message) -> bool {
         false
     }
+    /// Whether this message, sent now, passes those that are queued on its link. It still takes its own
+    /// latency and its own time to transmit.
+    fn overtakes(_message: &Self::Message, _params: &Params) -> bool {
+        false
+    }
     /// The contents of the disk of a node that never ran.
     fn blank_disk(env: &Env<'_>) -> Self::Stable;
     /// First start, on a blank disk.

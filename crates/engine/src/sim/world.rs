@@ -58,12 +58,28 @@ impl LinkState<'_> {
     }
 }
 
+/// What a message's fate depends on, besides the network's conditions.
+#[derive(Clone, Copy)]
+pub(super) struct Way<'a> {
+    /// Whether its link lets nothing through at present.
+    pub(super) is_cut: bool,
+    pub(super) algorithm: &'static dyn Algorithm,
+    pub(super) params: &'a Params,
+}
+
+impl Way<'_> {
+    /// Whether a cut loses this message.
+    #[inline(always)]
+    pub(super) fn loses(self, flight: &Flight) -> bool {
+        self.is_cut && !self.algorithm.is_reliable(&*flight.payload)
+    }
+}
+
 /// Schedules the messages and timers that a step creates. The world passes each one directly, which
 /// saves a lookup.
 pub(super) trait Driver {
-    /// A message is on its way, in that place of the table of flights. `is_cut`: a cut link
-    /// loses it.
-    fn sent(&mut self, flight: &mut Flight, place: usize, is_cut: bool, now_us: u64);
+    /// A message is on its way, in that place of the table of flights.
+    fn sent(&mut self, flight: &mut Flight, place: usize, way: Way<'_>, now_us: u64);
     /// A timer was armed at `node`, whose local clock is `clock`.
     fn armed(&mut self, node: NodeId, timer: &mut TimerSlot, clock: &LocalClock, now_us: u64);
 }
@@ -195,7 +211,8 @@ impl World {
     }
     /// Whether a cut link will lose this message, as things stand.
     pub fn is_lost_to_cut(&self, flight: &Flight) -> bool {
-        self.is_cut(flight.id.from, flight.id.to) && !self.algorithm.is_reliable(&*flight.payload)
+        let is_cut = self.is_cut(flight.id.from, flight.id.to);
+        Way { is_cut, algorithm: self.algorithm, params: &self.params }.loses(flight)
     }
     /// Whether this message is [reliable](Protocol::is_reliable), and can't arrive until its link is
     /// healed or its addressee is restarted.
@@ -275,6 +292,12 @@ impl World {
     /// Lets a driver update a message's scheduling fields.
     pub(super) fn flight_mut(&mut self, id: MessageId) -> Option<&mut Flight> {
         self.flights.get_mut(id)
+    }
+    /// The same, with the way that lies ahead of it.
+    pub(super) fn flight_and_way(&mut self, id: MessageId) -> Option<(&mut Flight, Way<'_>)> {
+        let is_cut = self.is_cut(id.from, id.to);
+        let way = Way { is_cut, algorithm: self.algorithm, params: &self.params };
+        Some((self.flights.get_mut(id)?, way))
     }
     /// Finds a message and its slot, trying `hint` first.
     pub(super) fn flight_near(&self, id: MessageId, hint: usize) -> Option<(usize, &Flight)> {

@@ -110,6 +110,10 @@ impl<P: Observe> Algorithm for Erased<P> {
         payload.downcast_ref().is_some_and(P::is_reliable)
     }
 
+    fn overtakes(&self, payload: &dyn Payload, params: &Params) -> bool {
+        payload.downcast_ref().is_some_and(|message| P::overtakes(message, params))
+    }
+
     fn blank(&self, env: &Env<'_>) -> Box<dyn Part> {
         Box::new(PartsOf::<P> { stable: P::blank_disk(env), volatile: None })
     }

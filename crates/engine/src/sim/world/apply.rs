@@ -1,6 +1,6 @@
 //! What each choice does to a world.
 
-use super::{Driver, Flight, LinkState, LocalClock, Slot, Status, Step, TimerSlot, World};
+use super::{Driver, Flight, LinkState, LocalClock, Slot, Status, Step, TimerSlot, Way, World};
 use crate::sim::erased::{Algorithm, Effects, Env, Input, Payload, Requested};
 use crate::sim::{Choice, Error, MessageId, NodeId, Operation, TimerId, limits};
 use std::borrow::Cow;
@@ -159,8 +159,9 @@ impl World {
             ..original.clone()
         };
         effects.sent.push(copy.id);
-        let is_cut = self.is_lost_to_cut(&copy);
-        self.flights.launch(copy, is_cut, self.now_us, driver);
+        let is_cut = self.is_cut(id.from, id.to);
+        let way = Way { is_cut, algorithm: self.algorithm, params: &self.params };
+        self.flights.launch(copy, way, self.now_us, driver);
         effects.cause = Some(original.cause);
         effects.message = Some(original);
         Ok(())
@@ -250,8 +251,8 @@ impl World {
                 will_be_lost: false,
             };
             effects.sent.push(id);
-            let is_cut = links.is_cut(node, to) && !algorithm.is_reliable(&*flight.payload);
-            self.flights.launch(flight, is_cut, now_us, driver);
+            let way = Way { is_cut: links.is_cut(node, to), algorithm, params: &self.params };
+            self.flights.launch(flight, way, now_us, driver);
         }
         for (id, outcome) in effects.replies.iter().cloned() {
             let open = self
@@ -287,7 +288,7 @@ impl World {
 struct Nobody;
 
 impl Driver for Nobody {
-    fn sent(&mut self, _: &mut Flight, _: usize, _: bool, _: u64) {}
+    fn sent(&mut self, _: &mut Flight, _: usize, _: Way<'_>, _: u64) {}
     fn armed(&mut self, _: NodeId, _: &mut TimerSlot, _: &LocalClock, _: u64) {}
 }
 

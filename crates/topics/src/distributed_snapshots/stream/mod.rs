@@ -18,7 +18,9 @@ mod rules;
 mod show;
 mod taken;
 
-use engine::sim::{Context, Env, Messages, Never, Node, NodeId, ParamSpec, Protocol, Timers, list};
+use engine::sim::{
+    Context, Env, Messages, Never, Node, NodeId, ParamSpec, Params, Protocol, Timers, list,
+};
 
 type Cx<'a> = Context<'a, Stream>;
 type This<'a> = Node<'a, Stream>;
@@ -149,7 +151,7 @@ pub enum Message {
     #[says("Please start checkpoint {number}")]
     #[label("Checkpoint {number}")]
     Trigger { attempt: u32, number: u32 },
-    /// Records before it belong to the checkpoint, records behind it don't.
+    /// Records sent before it belong to the checkpoint, later ones don't.
     ///
     /// The offset is that of the next record.
     #[request("B", Candidate)]
@@ -235,6 +237,10 @@ impl Protocol for Stream {
     type Ghost = taken::Taken;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
+
+    fn overtakes(message: &Message, params: &Params) -> bool {
+        matches!(message, Message::Barrier { .. }) && !params::is_aligned(params)
+    }
 
     fn blank_disk(_: &Env<'_>) -> Storage {
         let start = Checkpoint::default();

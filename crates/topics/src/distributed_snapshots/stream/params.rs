@@ -6,8 +6,8 @@ use engine::sim::{Params, params};
 pub const EXACTLY_ONCE: &str = "exactly-once";
 
 params! {
-    /// Aligned: the counter waits for both barriers before it records its state. Unaligned: it
-    /// records at the first, and stores what is still in flight.
+    /// Aligned: the counter waits for both barriers before it records its state. Unaligned:
+    /// barriers overtake queued records. It records at the first, and stores what is still in flight.
     BARRIERS = barriers("Barriers"): choice ["aligned", "unaligned"];
 
     /// How often each source sends a record.
@@ -22,8 +22,8 @@ params! {
     /// checkpoint, and are counted again after a crash.
     pub ALIGN = align("Hold back records behind a barrier"): rule protects EXACTLY_ONCE;
 
-    /// With unaligned barriers. Without this rule, records ahead of the second barrier are in no
-    /// part of the checkpoint, and a crash loses them.
+    /// With unaligned barriers. Without this rule, records sent before their barrier and not yet counted
+    /// are in no part of the checkpoint, and a crash loses them.
     pub STORE_UNDER_WAY = store_under_way("Store records in flight"): rule protects EXACTLY_ONCE;
 
     /// Without this rule each node goes back to the latest part it stored, and the parts may be

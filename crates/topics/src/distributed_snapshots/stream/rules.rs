@@ -91,8 +91,8 @@ pub fn take_record(counter: &mut Counter, from: usize, offset: u32, cx: &mut Cx<
     }
     cx.rule("count");
     add(&mut counter.counted, from, 1);
-    if !counter.is_ahead(from) && cx.on(STORE_UNDER_WAY) {
-        store(counter, from, cx);
+    if !counter.is_ahead(from) {
+        store(counter, from, 1, cx);
     }
 }
 
@@ -102,27 +102,34 @@ fn add(numbers: &mut [u32; 2], from: usize, more: u32) {
     }
 }
 
-/// Unaligned: a record that comes after the first barrier and ahead of its own source's was under
-/// way.
-fn store(counter: &mut Counter, from: usize, cx: &mut Cx<'_>) {
-    if let Some(state) = &mut counter.recorded {
+/// Unaligned: a record was in flight if it was sent before its source's barrier, and comes after the
+/// first barrier of all.
+fn store(counter: &mut Counter, from: usize, records: u32, cx: &mut Cx<'_>) {
+    if let Some(state) = counter.recorded.as_mut().filter(|_| records > 0 && cx.on(STORE_UNDER_WAY))
+    {
         cx.rule("store what is in flight");
-        add(&mut state.under_way, from, 1);
+        add(&mut state.under_way, from, records);
     }
 }
 
 /// Aligned: with the last barrier a task records its state, and takes from all inputs again.
-/// Unaligned: it records its state at the first barrier, and goes on counting.
+/// Unaligned: it records its state at the first barrier, and goes on counting. The records that a
+/// barrier has overtaken are stored at once, so the checkpoint doesn't wait for them.
 pub fn take_barrier(counter: &mut Counter, from: usize, number: u32, offset: u32, cx: &mut Cx<'_>) {
     let is_new = counter.barriers.get(from).is_some_and(|last| number > *last);
-    if !is_new || !is_next(counter, from, offset, cx) {
+    // The first barrier decides for the whole checkpoint, even if the setting changes.
+    let is_unaligned =
+        if counter.is_between() { counter.recorded.is_some() } else { !is_aligned(cx.params()) };
+    let next = counter.next.get(from).copied().unwrap_or(0);
+    let overtaken = if is_unaligned { offset.saturating_sub(next) } else { 0 };
+    if !is_new || !is_next(counter, from, offset - overtaken, cx) {
         return;
     }
     cx.rule("receive a barrier");
     let now = State { counted: counter.counted, ..State::default() };
-    // The first barrier decides for the whole checkpoint, even if the setting changes.
-    if !is_aligned(cx.params()) && !counter.is_between() {
-        counter.recorded = Some(now);
+    if is_unaligned {
+        counter.recorded.get_or_insert(now);
+        store(counter, from, overtaken, cx);
     }
     if let Some(last) = counter.barriers.get_mut(from) {
         *last = number;

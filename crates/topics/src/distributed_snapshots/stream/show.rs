@@ -52,10 +52,11 @@ impl Observe for Stream {
     const ITEMS: &'static [ItemKind] = &[KEPT];
     fn holds(cluster: &Cluster<'_, Self>, node: NodeId) -> Vec<Items> {
         let Some(counter) = counter(cluster.memory(node)) else { return Vec::new() };
-        let kept = counter.recorded.map_or(counter.held, |state| state.under_way);
-        // They are the last that came from each source.
-        let records = counter.next.into_iter().zip(kept);
-        let records = records.flat_map(|(next, kept)| next.saturating_sub(kept)..next);
+        // They follow those that are counted, now or in the recorded state.
+        let held = (counter.counted, counter.held);
+        let (counted, kept) =
+            counter.recorded.map_or(held, |state| (state.counted, state.under_way));
+        let records = counted.into_iter().zip(kept).flat_map(|(first, kept)| first..first + kept);
         vec![Items::new(&KEPT, records, item)]
     }
     fn carries(message: &Message) -> Vec<Items> {
@@ -208,12 +209,13 @@ const FACTS: &[Fact<Stream>] = &[
     ),
     Fact::detail(
         "state-recorded",
-        "Node {node} records its state. It held back {held} records, and stored {stored}.",
+        "Node {node} records its state for checkpoint {number}. It held back {held} records, and stored {stored}.",
         |seen| {
-            let (_, state) = recorded(seen)?;
+            let (number, state) = recorded(seen)?;
             let (before, _) = counters(seen)?;
             Some(
                 Bindings::node(COUNTER)
+                    .with("number", number)
                     .with("held", before.held.iter().sum::<u32>())
                     .with("stored", state.under_way.iter().sum::<u32>()),
             )
