@@ -70,6 +70,9 @@ const CASES: &[Case] = &[
         assert!(run.happens("down-30-s").fired("recovered")[0].time_us > 45_000_000);
         assert_eq!(run.fired("down").len(), 1);
     }),
+    ("19-rate-zero", 30, |run| {
+        assert!(run.happens("down").fired("down")[0].time_us > 20_000_000);
+    }),
     ("20-hits-filtered", 5, |run| assert_eq!(reads_per_key_found(run), "1.02")),
     ("20-hits-unfiltered", 5, |run| assert_eq!(reads_per_key_found(run), "2.63")),
     ("21-pool", 90, |run| assert_eq!(said(run, "measured-10000", "mean"), ["8 ms"])),

@@ -6,6 +6,8 @@
 
 #[path = "../kit/mod.rs"]
 mod kit;
+#[path = "../kit/parallel.rs"]
+mod parallel;
 
 mod bloom_filters;
 mod byzantine;
@@ -32,6 +34,7 @@ mod promises;
 mod queueing;
 mod rate_limiting;
 mod replication;
+mod settings;
 mod shiviz;
 mod shown;
 mod snapshots;

@@ -129,6 +129,8 @@ pub trait Algorithm: Sync {
         env: Env<'_>,
         effects: &mut Effects,
     ) -> Result<(), String>;
+    /// See [`Protocol::wanted_timers`](super::Protocol::wanted_timers).
+    fn wanted_timers(&self, _part: &dyn Part, _env: Env<'_>, _effects: &mut Effects) {}
     /// Discards the node's volatile state.
     fn crash(&self, part: &mut dyn Part);
     /// Whether a call is one that this algorithm understands.

@@ -217,6 +217,16 @@ pub trait Protocol: Sized + 'static {
     );
     /// A timer fired.
     fn on_timer(node: &mut Node<'_, Self>, timer: Self::Timer, cx: &mut Context<'_, Self>);
+    /// Sets the timers that a setting can switch off, if the node should have them running in this state.
+    ///
+    /// When a param changes, this is asked with the old and with the new settings. A timer that only
+    /// the new ones want is armed, unless it is armed already. Nothing else that it asks for is done.
+    fn wanted_timers(
+        _stable: &Self::Stable,
+        _volatile: &Self::Volatile,
+        _cx: &mut Context<'_, Self>,
+    ) {
+    }
     /// A client asked for something. The answer, now or later, is [`Context::reply`].
     fn on_command(
         _node: &mut Node<'_, Self>,

@@ -9,6 +9,7 @@ pub(crate) mod exchange;
 mod local_clock;
 mod slot;
 mod step;
+mod wake;
 
 pub use local_clock::LocalClock;
 pub(super) use slot::NEVER;

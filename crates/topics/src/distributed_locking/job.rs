@@ -129,12 +129,17 @@ pub struct Client<'a, L: Lock> {
     pub asking: &'a mut L::Asking,
 }
 
-/// A client starts. One that comes back for more begins after a while.
+/// A client starts.
 pub fn start<L: Lock>(cx: &mut Cx<'_, L>) -> Job {
+    come_back(cx);
+    Job::default()
+}
+
+/// An idle client that comes back for more begins after a while.
+pub fn come_back<L: Lock>(cx: &mut Cx<'_, L>) {
     if cx.on(REPEAT) {
         retry_later(cx);
     }
-    Job::default()
 }
 
 /// Whether a node that starts on a blank disk may have run before, on another. Only the start of the
@@ -325,9 +330,7 @@ impl<L: Lock> Client<'_, L> {
         for timer in [JobTimer::Validity, JobTimer::Work, JobTimer::Send, JobTimer::Retry] {
             cx.cancel_timer(timer);
         }
-        if cx.on(REPEAT) {
-            retry_later(cx);
-        }
+        come_back(cx);
         L::release(self, cx);
     }
 }

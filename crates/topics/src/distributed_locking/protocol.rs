@@ -84,6 +84,11 @@ pub trait Lock: Sized + 'static {
     );
     /// Its timer fires.
     fn on_client_timer(client: &mut Client<'_, Self>, timer: Self::Timer, cx: &mut Cx<'_, Self>);
+
+    /// The [timers](Protocol::wanted_timers) of a keeper that a setting can switch off.
+    fn keeper_timers(_disk: &Self::Disk, _cx: &mut Cx<'_, Self>) {}
+    /// Those of a client that has the lock.
+    fn holder_timers(_cx: &mut Cx<'_, Self>) {}
 }
 
 /// The protocol.
@@ -239,6 +244,14 @@ impl<L: Lock> Protocol for Locked<L> {
                     Message::Lock(message) => L::on_answer(&mut client, from, message, cx),
                 }
             }
+            _ => {}
+        }
+    }
+    fn wanted_timers(stable: &Self::Stable, volatile: &Self::Volatile, cx: &mut Cx<'_, L>) {
+        match (stable, volatile) {
+            (Disk::Keeper(disk), _) => L::keeper_timers(disk, cx),
+            (_, Memory::Client(job, _)) if job.phase == job::Phase::Idle => job::come_back(cx),
+            (_, Memory::Client(job, _)) if job.has_lock() => L::holder_timers(cx),
             _ => {}
         }
     }

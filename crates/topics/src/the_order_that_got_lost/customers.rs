@@ -50,6 +50,20 @@ pub struct Visit {
     asked_us: i64,
 }
 
+fn expect_customer(cx: &mut Cx<'_>) {
+    if cx.us(EVERY) > 0 {
+        cx.set_timer(Timer::Arrival, cx.us(EVERY));
+    }
+}
+
+/// The crawler starts with the next customer, or at once if none will come.
+pub fn expect_traffic(cx: &mut Cx<'_>) {
+    expect_customer(cx);
+    if cx.us(EVERY) == 0 && cx.params().count(CRAWL_RATE) > 0 {
+        cx.set_timer(Timer::Crawl, 0);
+    }
+}
+
 impl Customers {
     pub fn start(&mut self, cx: &mut Cx<'_>) {
         for (account, _) in self.visits.iter().filter(|(_, visit)| visit.is_waiting()) {
@@ -60,9 +74,7 @@ impl Customers {
     }
 
     fn schedule(&mut self, cx: &mut Cx<'_>) {
-        if cx.us(EVERY) > 0 {
-            cx.set_timer(Timer::Arrival, cx.us(EVERY));
-        }
+        expect_customer(cx);
         if !self.is_crawling {
             self.crawl(cx);
         }

@@ -220,6 +220,11 @@ impl Protocol for Shop {
             Message::Coupon(id, step) => replica.serve_coupon(from, *id, *step, cx),
         }
     }
+    fn wanted_timers(_: &Stable, _: &Volatile, cx: &mut Cx<'_>) {
+        if cx.me() == CUSTOMERS {
+            customers::expect_traffic(cx);
+        }
+    }
     fn on_timer(node: &mut Node<'_, Self>, timer: Timer, cx: &mut Cx<'_>) {
         match timer {
             Timer::Arrival => node.stable.customers.arrive(cx),

@@ -164,6 +164,16 @@ impl<P: Observe> Algorithm for Erased<P> {
         Ok(())
     }
 
+    fn wanted_timers(&self, part: &dyn Part, env: Env<'_>, effects: &mut Effects) {
+        if let Some(PartsOf::<P> { stable, volatile: Some(volatile) }) = part.downcast_ref() {
+            P::wanted_timers(
+                stable,
+                volatile,
+                &mut Context { env, effects, protocol: PhantomData },
+            );
+        }
+    }
+
     fn crash(&self, part: &mut dyn Part) {
         if let Some(parts) = <dyn Any>::downcast_mut::<PartsOf<P>>(part) {
             parts.volatile = None;

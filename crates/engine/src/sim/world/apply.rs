@@ -105,7 +105,9 @@ impl World {
                 self.expect_slot(*node)?.clock.drift(now_us, *ppm);
             }
             Choice::Param { index, value } => {
+                let old = Rc::clone(&self.params);
                 Rc::make_mut(&mut self.params).set(*index, *value);
+                self.wake_timers(&old, driver, effects);
             }
         }
         self.observe(choice, effects);

@@ -149,6 +149,11 @@ impl Protocol for Calls {
             _ => {}
         }
     }
+    fn wanted_timers(_: &Stable, _: &Volatile, cx: &mut Cx<'_>) {
+        if cx.me() != SERVICE {
+            rules::expect_next_call(cx);
+        }
+    }
     fn on_timer(node: &mut Node<'_, Self>, timer: Timer, cx: &mut Cx<'_>) {
         match (&mut *node.volatile, timer) {
             (Volatile::Caller(caller), Timer::NextCall) => {

@@ -160,6 +160,11 @@ impl Protocol for Chain {
             }
         }
     }
+    fn wanted_timers(_: &Stable, _: &Volatile, cx: &mut Cx<'_>) {
+        if cx.me() == USERS {
+            caller::expect_next_request(cx);
+        }
+    }
     fn on_timer(node: &mut This<'_>, timer: Timer, cx: &mut Cx<'_>) {
         match timer {
             Timer::Request => {

@@ -165,6 +165,12 @@ impl Lock for Lease {
             _ => {}
         }
     }
+    fn keeper_timers(service: &Service, cx: &mut Cx<'_>) {
+        service.watch_holder(cx);
+    }
+    fn holder_timers(cx: &mut Cx<'_>) {
+        job::renew_later(Timer::Renew, cx);
+    }
     fn on_client_timer(client: &mut Client<'_>, timer: Timer, cx: &mut Cx<'_>) {
         match timer {
             Timer::Job(timer) => client.on_timer(timer, cx),

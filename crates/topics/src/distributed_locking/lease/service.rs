@@ -37,11 +37,16 @@ impl Service {
             }
             *self = Service::default();
         }
-        if self.holding.is_some() {
-            start_lease(cx);
-        }
+        self.watch_holder(cx);
         if std::mem::take(&mut self.delayed) {
             self.delay(cx);
+        }
+    }
+
+    /// Starts the lease of the holder, if there is one.
+    pub fn watch_holder(&self, cx: &mut Cx<'_>) {
+        if self.holding.is_some() {
+            start_lease(cx);
         }
     }
 

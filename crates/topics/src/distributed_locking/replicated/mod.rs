@@ -122,6 +122,9 @@ impl Lock for Replicated {
     fn on_answer(client: &mut Client<'_>, _: NodeId, message: &Message, cx: &mut Cx<'_>) {
         client.on_answer(message, cx);
     }
+    fn holder_timers(cx: &mut Cx<'_>) {
+        job::renew_later(Timer::Renew, cx);
+    }
     fn on_client_timer(client: &mut Client<'_>, timer: Timer, cx: &mut Cx<'_>) {
         match timer {
             Timer::Job(timer) => client.on_timer(timer, cx),

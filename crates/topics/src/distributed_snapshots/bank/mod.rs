@@ -175,6 +175,9 @@ impl Protocol for Bank {
             Message::Request(number) => rules::handle_request(node, number, cx),
         }
     }
+    fn wanted_timers(_: &Account, (): &(), cx: &mut Cx<'_>) {
+        rules::wait_for_payment(cx);
+    }
     fn on_timer(node: &mut This<'_>, timer: Wait, cx: &mut Cx<'_>) {
         match timer {
             Wait::Pay => rules::pay_somebody(node, cx),

@@ -194,6 +194,11 @@ impl Protocol for Outbox {
             Message::Mailed(order) => rules::mail_is_out(node, order, cx),
         }
     }
+    fn wanted_timers(_: &Stable, _: &Volatile, cx: &mut Cx<'_>) {
+        if cx.me() == SHOP {
+            rules::wait_for_next(cx);
+        }
+    }
     fn on_timer(node: &mut This<'_>, timer: Timer, cx: &mut Cx<'_>) {
         match timer {
             Timer::Next => {

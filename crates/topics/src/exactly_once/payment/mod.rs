@@ -230,6 +230,9 @@ impl Protocol for Payment {
             Message::InProgress(_) => {}
         }
     }
+    fn wanted_timers(_: &Stable, _: &Volatile, cx: &mut Cx<'_>) {
+        rules::wait_for_next(cx);
+    }
     fn on_timer(node: &mut This<'_>, timer: Timer, cx: &mut Cx<'_>) {
         match timer {
             Timer::Next => rules::order_unasked(node, cx),

@@ -242,6 +242,13 @@ impl Protocol for Leaderless {
             Message::Compare(record) => repair::handle_comparison(node.stable, from, record, cx),
         }
     }
+    fn wanted_timers(_: &Stable, volatile: &Volatile, cx: &mut Cx<'_>) {
+        repair::expect_comparison(cx);
+        // A measurement that is under way goes on by itself.
+        if volatile.requests.iter().all(|request| request.client.is_some() || request.is_answered) {
+            meter::start(cx);
+        }
+    }
     fn on_timer(node: &mut This<'_>, timer: Timer, cx: &mut Cx<'_>) {
         match timer {
             Timer::Handoff => repair::hand_over(node.stable, cx),

@@ -203,6 +203,11 @@ impl Protocol for SingleLeader {
             Message::Refused(epoch) => failover::handle_refused(node, *epoch, cx),
         }
     }
+    fn wanted_timers(_: &Stable, volatile: &Volatile, cx: &mut Cx<'_>) {
+        if volatile.leading().is_some_and(|leading| leading.streamed < shipping::STREAM_MAX) {
+            shipping::expect_others(cx);
+        }
+    }
     fn on_timer(node: &mut This<'_>, timer: Timer, cx: &mut Cx<'_>) {
         match timer {
             Timer::Patience => failover::take_over(node, cx),

@@ -10,7 +10,7 @@ use crate::common::text::several;
 use engine::sim::{CommandId, NodeId, Outcome};
 
 /// How many writes a leader takes from its other clients.
-const STREAM_MAX: u32 = 1_000;
+pub const STREAM_MAX: u32 = 1_000;
 /// How far apart the letters of two epochs are.
 const LETTERS_APART: u32 = 7;
 const NOT_THE_LEADER: &str = "not the leader";

@@ -119,6 +119,11 @@ impl Protocol for Mutex {
     fn on_message(node: &mut This<'_>, from: NodeId, message: &Message, cx: &mut Cx<'_>) {
         rules::receive(node.stable, from, *message, cx);
     }
+    fn wanted_timers(stable: &Stable, _: &Volatile, cx: &mut Cx<'_>) {
+        if stable.request(cx.me()).is_none() {
+            rules::pause(cx);
+        }
+    }
     fn on_timer(node: &mut This<'_>, timer: Timer, cx: &mut Cx<'_>) {
         match timer {
             Timer::Leave => rules::leave(node, cx),
