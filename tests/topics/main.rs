@@ -42,3 +42,4 @@ mod transaction_isolation;
 mod transactions;
 mod vector_clocks;
 mod web_shop;
+mod wipes;

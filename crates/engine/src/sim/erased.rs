@@ -121,6 +121,10 @@ pub trait Algorithm: Sync {
     }
     /// The state of a node that never ran.
     fn blank(&self, env: &Env<'_>) -> Box<dyn Part>;
+    /// The state of a node whose disk was wiped.
+    fn wiped(&self, env: &Env<'_>) -> Box<dyn Part> {
+        self.blank(env)
+    }
     /// Runs one handler. The error is a sentence: a command that does not parse.
     fn handle(
         &self,

@@ -200,9 +200,14 @@ pub trait Protocol: Sized + 'static {
     fn overtakes(_message: &Self::Message, _params: &Params) -> bool {
         false
     }
-    /// The contents of the disk of a node that never ran.
+    /// The contents of a node's disk at the start of the run.
     fn blank_disk(env: &Env<'_>) -> Self::Stable;
-    /// First start, on a blank disk.
+    /// The contents of a disk that was wiped. Implement it if the run opens with data on a disk, which a
+    /// wipe must not bring back.
+    fn wiped_disk(env: &Env<'_>) -> Self::Stable {
+        Self::blank_disk(env)
+    }
+    /// First start, on a blank or wiped disk.
     fn on_start(stable: &mut Self::Stable, cx: &mut Context<'_, Self>) -> Self::Volatile;
     /// Start after a crash, from what the disk holds.
     fn on_restart(stable: &mut Self::Stable, cx: &mut Context<'_, Self>) -> Self::Volatile {

@@ -141,6 +141,9 @@ impl Protocol for Directory {
     fn blank_disk(env: &Env<'_>) -> Stable {
         Stable { home: FIRST_HOST, serves: env.me == FIRST_HOST, moves: 0 }
     }
+    fn wiped_disk(env: &Env<'_>) -> Stable {
+        Stable { serves: false, ..Self::blank_disk(env) }
+    }
     fn on_start(_: &mut Stable, cx: &mut Cx<'_>) -> Volatile {
         match cx.me() {
             CLIENT => {

@@ -118,6 +118,10 @@ impl<P: Observe> Algorithm for Erased<P> {
         Box::new(PartsOf::<P> { stable: P::blank_disk(env), volatile: None })
     }
 
+    fn wiped(&self, env: &Env<'_>) -> Box<dyn Part> {
+        Box::new(PartsOf::<P> { stable: P::wiped_disk(env), volatile: None })
+    }
+
     fn handle(
         &self,
         part: &mut dyn Part,

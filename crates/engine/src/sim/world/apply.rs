@@ -81,9 +81,9 @@ impl World {
             Choice::Wipe(node) => {
                 let clock_us = self.clock_us(*node);
                 let env = Env { me: *node, nodes: self.nodes(), params: &self.params, clock_us };
-                let blank = self.algorithm.blank(&env);
+                let wiped = self.algorithm.wiped(&env);
                 let slot = self.expect_slot(*node)?;
-                slot.parts = blank;
+                slot.parts = wiped;
                 slot.started = false;
             }
             Choice::Pause(node) => self.expect_slot(*node)?.status = Status::Paused,

@@ -180,6 +180,9 @@ impl Protocol for Lsm {
         };
         Stable::File((0..env.params.count(KEYS)).filter(is_here).collect())
     }
+    fn wiped_disk(env: &Env<'_>) -> Stable {
+        if env.me == STORE { Stable::Store } else { Stable::File(Vec::new()) }
+    }
     fn on_start(stable: &mut Stable, cx: &mut Cx<'_>) -> Volatile {
         match stable {
             Stable::File(_) => Volatile::File,

@@ -164,6 +164,9 @@ impl Protocol for Bank {
             received: none,
         }
     }
+    fn wiped_disk(env: &Env<'_>) -> Account {
+        Account { balance: 0, ..Self::blank_disk(env) }
+    }
     fn on_start(_: &mut Account, cx: &mut Cx<'_>) {
         rules::wait_for_payment(cx);
     }

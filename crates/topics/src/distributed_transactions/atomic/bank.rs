@@ -1,9 +1,9 @@
 //! What a bank does whatever the protocol: it votes, commits, aborts, and recovers. One function each.
 
-use super::account::{START, Waiting};
+use super::account::Waiting;
 use super::log::{Entry, Record};
 use super::params::{FORCE, HOLD_LOCKS, REFUSES};
-use super::{Commit, Cx, Patience, State, This, Transfer, Tx, Volatile};
+use super::{Commit, Cx, Patience, Stable, State, This, Transfer, Tx, Volatile};
 use engine::sim::sorted::SortedMap;
 use engine::sim::{CommandId, Outcome};
 
@@ -155,16 +155,16 @@ pub fn replay(log: &[Entry]) -> SortedMap<Tx, Transfer> {
 }
 
 /// The balance after all committed transfers.
-pub fn balance(transfers: &SortedMap<Tx, Transfer>) -> i32 {
+pub fn balance(opening: i32, transfers: &SortedMap<Tx, Transfer>) -> i32 {
     let committed = transfers.values().filter(|transfer| transfer.state == State::Committed);
-    START + committed.map(|transfer| transfer.change).sum::<i32>()
+    opening + committed.map(|transfer| transfer.change).sum::<i32>()
 }
 
 /// What a node knows after a crash: what its log says. The account is locked again for what is in doubt.
-pub fn recover<M: Default>(log: &[Entry]) -> Volatile<M> {
-    let transfers = replay(log);
+pub fn recover<D, M: Default>(disk: &Stable<D>) -> Volatile<M> {
+    let transfers = replay(&disk.log);
     let mut volatile = Volatile::default();
-    volatile.account.balance = balance(&transfers);
+    volatile.account.balance = balance(disk.opening, &transfers);
     volatile.account.holder = in_doubt(&transfers).next();
     volatile.transfers = transfers;
     volatile

@@ -180,6 +180,8 @@ pub struct Atomic<C>(PhantomData<C>);
 pub struct Stable<D> {
     /// Whose it is.
     pub me: NodeId,
+    /// The balance before the first entry of the log.
+    pub opening: i32,
     /// The write-ahead log.
     pub log: Vec<Entry>,
     /// The number of the coordinator's last transfer. Real systems reserve many numbers at a time, so
@@ -264,17 +266,26 @@ impl<C: Commit> Protocol for Atomic<C> {
     }
 
     fn blank_disk(env: &Env<'_>) -> Self::Stable {
-        Stable { me: env.me, log: Vec::new(), last: Tx::default(), own: C::Disk::default() }
+        Stable {
+            me: env.me,
+            opening: account::START,
+            log: Vec::new(),
+            last: Tx::default(),
+            own: C::Disk::default(),
+        }
+    }
+    fn wiped_disk(env: &Env<'_>) -> Self::Stable {
+        Stable { opening: 0, ..Self::blank_disk(env) }
     }
     fn on_start(stable: &mut Self::Stable, cx: &mut Cx<'_, C>) -> Self::Volatile {
-        let mut volatile = Volatile::default();
+        let mut volatile = bank::recover(stable);
         if cx.me() == COORDINATOR && cx.on(params::AT_ONCE) {
             ask_for_votes(&mut Node { stable, volatile: &mut volatile }, params::AMOUNT, cx);
         }
         volatile
     }
     fn on_restart(stable: &mut Self::Stable, cx: &mut Cx<'_, C>) -> Self::Volatile {
-        let mut volatile = bank::recover(&stable.log);
+        let mut volatile = bank::recover(stable);
         C::on_recovery(&mut Node { stable, volatile: &mut volatile }, cx);
         volatile
     }

@@ -411,7 +411,9 @@ fn machine<C: Commit>(cluster: &Cluster<'_, Atomic<C>>) -> Machine {
 fn accounts<C: Commit>(cluster: &Cluster<'_, Atomic<C>>) -> Ledger {
     let balance = |node: NodeId| match cluster.memory(node) {
         Some(memory) => memory.account.balance,
-        None => cluster.disk(node).map_or(0, |disk| bank::balance(&bank::replay(&disk.log))),
+        None => cluster
+            .disk(node)
+            .map_or(0, |disk| bank::balance(disk.opening, &bank::replay(&disk.log))),
     };
     let row = |node: NodeId| {
         let balance = Cell::new(balance(node)).hint(format!("the balance at node {node}"));

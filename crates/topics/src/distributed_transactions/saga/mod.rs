@@ -157,6 +157,9 @@ impl Protocol for Saga {
             outbox: SortedMap::new(),
         }
     }
+    fn wiped_disk(env: &Env<'_>) -> Stable {
+        Stable { balance: 0, ..Self::blank_disk(env) }
+    }
     fn on_start(stable: &mut Stable, cx: &mut Cx<'_>) -> Volatile {
         let mut volatile = Volatile::default();
         if cx.me() == STARTER && cx.on(params::AT_ONCE) {

@@ -128,8 +128,10 @@ impl Protocol for Epidemic {
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
 
     fn blank_disk(env: &Env<'_>) -> Stable {
-        // A disk that is wiped in the course of the run is empty.
-        if env.clock_us == 0 { params::disk(env.params, env.me) } else { Stable::default() }
+        params::disk(env.params, env.me)
+    }
+    fn wiped_disk(_: &Env<'_>) -> Stable {
+        Stable::default()
     }
     fn on_start(stable: &mut Stable, cx: &mut Cx<'_>) -> Volatile {
         rules::wait_for_round(cx);

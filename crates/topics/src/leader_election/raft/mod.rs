@@ -118,6 +118,9 @@ impl Protocol for Raft {
         let (current_term, entries) = params::on_disk_at_start(env.params, env.me.index());
         Stable { current_term, voted_for: None, log: Log::of(entries) }
     }
+    fn wiped_disk(_: &Env<'_>) -> Stable {
+        Stable::default()
+    }
     fn on_start(stable: &mut Stable, cx: &mut Cx<'_>) -> Volatile {
         wake(stable, cx)
     }

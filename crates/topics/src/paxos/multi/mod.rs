@@ -202,6 +202,9 @@ impl Protocol for Multi {
     fn blank_disk(env: &Env<'_>) -> Stable {
         start::disk(env.params, env.me)
     }
+    fn wiped_disk(_: &Env<'_>) -> Stable {
+        Stable::default()
+    }
     fn on_start(stable: &mut Stable, cx: &mut Cx<'_>) -> Volatile {
         let mut volatile = Volatile { executed: stable.discarded, ..Volatile::default() };
         let mut node = Node { stable, volatile: &mut volatile };

@@ -26,7 +26,7 @@ const ACCEPTED: [&[Slot]; 4] =
 /// Those that the new leader, and the old one, know to be chosen.
 const CHOSEN: [&[Slot]; 4] = [&[138, 139], &[], &[138, 139], &[]];
 
-/// The disk of a node that never ran.
+/// The disk of a node at the start of the run.
 pub fn disk(params: &Params, node: NodeId) -> Stable {
     if params.choice(START) != THE_PAPERS_EXAMPLE {
         return Stable::default();

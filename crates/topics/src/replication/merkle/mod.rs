@@ -33,7 +33,7 @@ const VERSION_BITS: u32 = 16;
 /// What survives a crash.
 #[derive(Clone, PartialEq, Hash, Debug, Default)]
 pub struct Copy {
-    /// The version of each key.
+    /// The version of each key; 0 if the node lacks it.
     pub versions: Packed,
 }
 
@@ -96,6 +96,9 @@ impl Protocol for Merkle {
             wrong(env.params).for_each(|key| versions.set(key, 2));
         }
         Copy { versions }
+    }
+    fn wiped_disk(env: &Env<'_>) -> Copy {
+        Copy { versions: Packed::new(VERSION_BITS, keys(env.params)) }
     }
     fn on_start(_: &mut Copy, cx: &mut Cx<'_>) -> Sent {
         cx.set_timer(Compare, cx.us(COMPARE));

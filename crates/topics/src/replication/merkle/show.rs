@@ -37,8 +37,9 @@ impl Observe for Merkle {
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(disk) = cluster.disk(node) else { return NodeView::default() };
         let root = format!("{:04x}", tree::hash(&disk.versions, 1) >> 16);
+        let keys = (0..disk.versions.len()).filter(|key| disk.versions.get(*key) > 0);
         let view = NodeView::new(format!("root {root}"))
-            .disk("keys", disk.versions.len(), "How many keys it has.")
+            .disk("keys", keys.count(), "How many keys it has.")
             .disk("root", root, "The hash of its whole copy, shortened.")
             .countdown(Compare);
         let Some(sent) = cluster.memory(node) else { return view };
