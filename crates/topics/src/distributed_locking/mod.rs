@@ -25,7 +25,7 @@ static REDLOCK: Erased<Locked<redlock::Redlock>> = Erased::new();
 /// The algorithms of the lesson.
 pub const TOPIC: Topic = Topic {
     number: 9,
-    revision: 2,
+    revision: 3,
     algorithms: &[
         Entry {
             id: "lease",

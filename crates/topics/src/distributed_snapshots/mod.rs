@@ -16,7 +16,7 @@ static STREAM: Erased<stream::Stream> = Erased::new();
 /// The algorithms of the lesson.
 pub const TOPIC: Topic = Topic {
     number: 15,
-    revision: 1,
+    revision: 2,
     algorithms: &[
         Entry {
             id: "bank",

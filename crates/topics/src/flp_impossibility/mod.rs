@@ -22,7 +22,7 @@ static CHANDRA_TOUEG: Erased<chandra_toueg::ChandraToueg> = Erased::new();
 /// The algorithms of the lesson.
 pub const TOPIC: Topic = Topic {
     number: 3,
-    revision: 1,
+    revision: 2,
     algorithms: &[
         Entry {
             id: "ben-or",

@@ -16,7 +16,7 @@ static SWIM: Erased<swim::Swim> = Erased::new();
 /// The algorithms of the lesson.
 pub const TOPIC: Topic = Topic {
     number: 14,
-    revision: 2,
+    revision: 3,
     algorithms: &[
         Entry {
             id: "epidemic",

@@ -23,7 +23,7 @@ const PROMISED: ItemKind =
 /// The algorithms of the lesson.
 pub const TOPIC: Topic = Topic {
     number: 7,
-    revision: 1,
+    revision: 2,
     algorithms: &[
         Entry {
             id: "synod",

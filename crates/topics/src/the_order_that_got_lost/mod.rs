@@ -38,7 +38,7 @@ static SHOP: Erased<Shop> = Erased::new();
 /// The shop.
 pub const TOPIC: Topic = Topic {
     number: 24,
-    revision: 2,
+    revision: 3,
     algorithms: &[Entry {
         id: "web-shop",
         name: "Web shop",

@@ -28,7 +28,7 @@ static REPLAY: Erased<replay::Replay> = Erased::new();
 /// The algorithms of the lesson.
 pub const TOPIC: Topic = Topic {
     number: 11,
-    revision: 1,
+    revision: 2,
     algorithms: &[
         Entry {
             id: "logical-clocks",
