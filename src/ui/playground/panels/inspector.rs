@@ -324,9 +324,10 @@ fn flying(timeline: &Timeline, flight: &Flight, act: &Callback<Action>) -> Html 
     };
     let (ends, when) = match flight.ends_us {
         u64::MAX => ("arrives", "when you release it".to_owned()),
-        ends_us if flight.will_be_lost || world.is_cut(id.from, id.to) => {
+        ends_us if flight.will_be_lost || world.is_lost_to_cut(flight) => {
             ("will be lost at", left(ends_us))
         }
+        _ if world.awaits_repair(flight) => ("arrives", "after the repair".to_owned()),
         ends_us => ("arrives at", left(ends_us)),
     };
     html! {

@@ -267,6 +267,7 @@ fn fate(world: &World, flight: &Flight) -> String {
     let name = || world.names().full(to);
     match world.status(to) {
         _ if flight.will_be_lost => format!("The network will lose it in {left}."),
+        _ if world.awaits_repair(flight) => "Waits until the link or the node is back.".to_owned(),
         _ if world.is_cut(from, to) => format!("Would arrive in {left}, but the link is cut."),
         Status::Up => format!("Arrives in {left}."),
         Status::Paused if flight.ends_us <= world.now_us() => {

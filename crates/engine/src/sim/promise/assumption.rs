@@ -113,7 +113,7 @@ impl Assumption {
     /// addressee is down and stays down.
     pub const fn reliable_links(source: &'static str) -> Self {
         let sentence =
-            "Every message arrives in the end, unless one of its nodes is down for good.";
+            "Every message arrives eventually, unless one of its nodes is down for good.";
         Self::new(["reliable-links", sentence, "a message was lost"], source, Test::ReliableLosses)
     }
     /// No message is duplicated.
