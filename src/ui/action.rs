@@ -64,6 +64,8 @@ pub enum Action {
     CloseTab,
     /// Show the stage in place of the lesson's picture, or the picture again.
     SwapPicture,
+    /// Show the network in place of a drawing that takes the whole stage, or the drawing again.
+    Sight(Sight),
     /// Open or close the list of tools.
     Tools(bool),
     /// Open or leave the lab, which shows everything at once.
@@ -220,6 +222,18 @@ pub enum Tool {
     Cut,
 }
 
+/// How the stage shows an algorithm.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Sight {
+    /// With the drawings of its idea.
+    #[default]
+    Idea,
+    /// With its network, even if its drawings would take the whole stage.
+    Network,
+    /// As plain nodes, without any drawing.
+    Bare,
+}
+
 /// A panel.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 pub enum Tab {
@@ -331,6 +345,8 @@ pub struct Look {
     pub menu: Option<Menu>,
     /// The active tool.
     pub tool: Tool,
+    /// How the stage shows the algorithm.
+    pub sight: Sight,
     /// The panel shown.
     pub tab: Tab,
     /// The step whose past and future are lit up.

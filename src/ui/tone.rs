@@ -4,7 +4,7 @@ use crate::scenario::deed::{Deed, Effect};
 use crate::sim::{Intervention, Status, Tone};
 
 /// Number of colors that a series has before they come round again.
-const SERIES_COLOURS: u8 = 6;
+const SERIES_COLOURS: u8 = 10;
 
 /// `data-tone`, or `data-role` on a node and its band.
 pub fn tone_name(tone: Tone) -> &'static str {
@@ -22,7 +22,11 @@ pub fn tone_name(tone: Tone) -> &'static str {
             2 => "series-2",
             3 => "series-3",
             4 => "series-4",
-            _ => "series-5",
+            5 => "series-5",
+            6 => "series-6",
+            7 => "series-7",
+            8 => "series-8",
+            _ => "series-9",
         },
     }
 }

@@ -30,7 +30,8 @@ impl Played {
         let timeline = scenario.timeline().unwrap();
         let world = timeline.clock().world();
         let layout = world.algorithm().layout(world.nodes(), world.params());
-        let arranged = Rc::new(Arrangement::new(size, &layout, world));
+        let staging = world.algorithm().staging(world.nodes(), world.params());
+        let arranged = Rc::new(Arrangement::new(size, &layout, staging, world));
         Played { scenario: Rc::new(scenario), timeline: Rc::new(RefCell::new(timeline)), arranged }
     }
     fn first_of(topic: Topic) -> Self {
@@ -240,4 +241,49 @@ fn a_paxos_client_is_told_the_chosen_value() {
     let calls = paint(key, &page.run.timeline.borrow(), None).calls;
     let lines: Vec<_> = calls.iter().map(|call| &call.lines).collect();
     assert!(lines.iter().any(|lines| **lines == ["propose C", "→ A"]), "{lines:?}");
+}
+
+/// Every way to put this many nodes into groups.
+fn partitions(nodes: u16) -> Vec<Vec<u8>> {
+    (1..nodes).fold(vec![vec![0]], |shorter, _| {
+        let longer = |groups: &Vec<u8>| {
+            let next = 0..=groups.iter().max().unwrap() + 1;
+            Vec::from_iter(next.map(|group| [groups.as_slice(), &[group]].concat()))
+        };
+        shorter.iter().flat_map(longer).collect()
+    })
+}
+
+#[test]
+fn a_crack_crosses_no_working_link_in_any_partition_of_up_to_five_nodes() {
+    let algorithms = TOPICS.iter().flat_map(|topic| {
+        (0..).zip(topic.algorithms).map(move |(index, entry)| (topic, index, entry))
+    });
+    let wrong = crate::parallel::all(&Vec::from_iter(algorithms), |(topic, index, entry)| {
+        let mut wrong = Vec::new();
+        for nodes in entry.nodes.0.max(3)..=entry.nodes.2.min(5) {
+            let scenario = Scenario { nodes, ..Scenario::new(topic, *index, 1).unwrap() };
+            for groups in partitions(nodes).into_iter().skip(1) {
+                let mut timeline = scenario.timeline().unwrap();
+                timeline.intervene(Intervention::Do(Choice::Partition(groups.clone()))).unwrap();
+                let world = timeline.clock().world();
+                let (layout, staging) = (
+                    world.algorithm().layout(nodes, world.params()),
+                    world.algorithm().staging(nodes, world.params()),
+                );
+                for size in [SIZES[0], SIZES[2]] {
+                    let arranged = Arrangement::new(size, &layout, staging.clone(), world);
+                    let bodies = Vec::from_iter((0..nodes).map(|node| arranged.body(NodeId(node))));
+                    if arranged.cracks().is_empty()
+                        || arranged.is_cracked_wrongly()
+                        || !are_apart(&bodies)
+                    {
+                        wrong.push(format!("{} as {groups:?} on {size:?}", entry.id));
+                    }
+                }
+            }
+        }
+        wrong
+    });
+    assert_eq!(wrong.concat(), [""; 0]);
 }

@@ -28,7 +28,7 @@ use crate::lessons::{Experiment, LessonData};
 use crate::scenario::compare::Difference;
 use crate::sim::Error;
 use crate::topics::Topic;
-use crate::ui::action::{Action, Dock, Look, SPEED_AUTO, Tab};
+use crate::ui::action::{Action, Cue, Dock, Look, SPEED_AUTO, Selected, Sight, Tab};
 use comparison::{Comparison, in_both};
 use experiment::{Attempt, Cause};
 use open_run::OpenRun;
@@ -164,6 +164,10 @@ impl Controller {
         self.conceal();
         let guided = self.attempt.as_ref().filter(|_| !self.is_bet_open());
         self.look.cue = guided.and_then(|attempt| attempt.cue(&self.run.timeline.borrow()));
+        // A drawing that takes the whole stage has its nodes, and nothing else of the network.
+        if self.look.cue.is_some_and(|cue| !matches!(cue, Cue::At(Selected::Node(_)))) {
+            self.look.sight = Sight::Network;
+        }
         std::mem::take(&mut self.effects)
     }
 
@@ -283,6 +287,7 @@ impl Controller {
             Action::Tab(tab) => self.open_tab(tab),
             Action::CloseTab => self.look.tab = self.showing.close(),
             Action::SwapPicture => self.look.tab = self.showing.swap(),
+            Action::Sight(sight) => self.look.sight = sight,
             Action::Tools(is_open) => self.showing.is_listing = is_open,
             Action::Lab(is_lab) => {
                 self.set_lab(is_lab);

@@ -5,6 +5,7 @@ use super::{Demo, Loaded, Msg, has_figures};
 use crate::lessons::demo::Setting;
 use crate::sim::{Choice, Intervention, Ledger, LedgerRow, NodeId, Status, Tone, capital};
 use crate::ui::action::{Action, Selected};
+use crate::ui::action::{Look, Sight};
 use crate::ui::markup::{button, emits};
 use crate::ui::part::part;
 use crate::ui::playground::caption::{CaptionStripProps, strip};
@@ -30,7 +31,7 @@ pub fn demo(demo: &Demo, ctx: &Context<Demo>) -> Html {
         <>
             <div class="demo-stage" ref={demo.stage.clone()} onclick={ctx.link().callback(|_: MouseEvent| Msg::Touch)}>
                 if let Some(run) = &demo.run {
-                    <Stage run={run.handle()} look={demo.look} act={demo.act.clone()}/>
+                    <Stage run={run.handle()} look={Look { sight: Sight::Bare, ..demo.look }} act={demo.act.clone()}/>
                     { inspected(demo, run) }
                 }
                 if demo.is_resting {

@@ -17,6 +17,7 @@ use super::{
     Bindings, CommandCall, CommandId, CommandSpec, EventMark, NodeId, ParamSpec, Params, Step,
     Trace, World,
 };
+use crate::view::scene::{Scene, Staging};
 use crate::view::{
     Cast, Exhibit, FastForward, ItemKind, Items, Layout, MessageKind, Names, NodeView, Role, Room,
     TimerInfo,
@@ -96,6 +97,14 @@ pub trait Algorithm: Sync {
     fn holds(&self, world: &World, node: NodeId) -> Vec<Items>;
     /// The items that a message carries, omitting empty kinds.
     fn carries(&self, payload: &dyn Payload) -> Vec<Items>;
+    /// [`Observe::staging`](super::Observe::staging).
+    fn staging(&self, _nodes: u16, _params: &Params) -> Staging {
+        Staging::default()
+    }
+    /// [`Observe::scene`](super::Observe::scene).
+    fn scene(&self, _world: &World, _trace: &Trace, _now_us: u64) -> Scene {
+        Scene::default()
+    }
     /// How far a run may be fast-forwarded.
     fn fast_forward(&self) -> Option<FastForward>;
     /// See [`Protocol::late_is_gone`].

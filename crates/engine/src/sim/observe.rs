@@ -11,6 +11,7 @@
 
 use super::erased::PartsOf;
 use super::protocol::Protocol;
+use super::scene::{Scene, Staging};
 use super::sorted::SortedSet;
 use super::{
     Cast, Choice, EventMark, Exhibit, ItemKind, Items, Layout, MessageId, Names, NodeId, NodeView,
@@ -50,6 +51,16 @@ pub trait Observe: Protocol {
     /// The items that a message carries.
     fn carries(_message: &Self::Message) -> Vec<Items> {
         Vec::new()
+    }
+
+    /// The room that the [`scene`](Self::scene) needs.
+    fn staging(_nodes: u16, _params: &Params) -> Staging {
+        Staging::default()
+    }
+    /// The algorithm's idea as drawings. `now_us` is the moment that is shown, which may lie after the
+    /// last event.
+    fn scene(_: &Cluster<'_, Self>, _: &Self::Ghost, _: &Trace, _now_us: u64) -> Scene {
+        Scene::default()
     }
 
     /// Updates the ghost after a step.

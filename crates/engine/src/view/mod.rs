@@ -15,6 +15,7 @@ mod ledger;
 mod machine;
 mod node;
 pub mod ring;
+pub mod scene;
 pub mod series;
 mod tone;
 mod tree;

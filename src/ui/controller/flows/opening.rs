@@ -3,6 +3,7 @@
 use crate::lessons::views::View;
 use crate::scenario::link::{self, Source};
 use crate::scenario::{Bookmark, Scenario};
+use crate::ui::action::Sight;
 use crate::ui::action::{Action, Comparing, Exploring, Look, Tab, Touring};
 use crate::ui::controller::experiment::Cause;
 use crate::ui::controller::open_run::OpenRun;
@@ -128,6 +129,7 @@ impl Controller {
         let usual = View::default();
         let view = view.unwrap_or(&usual);
         self.showing.adopt(view, &self.run.exhibits);
+        self.look.sight = Sight::Idea;
         // In the lab, a tool stays open from run to run.
         if !self.showing.is_lab || matches!(self.look.tab, Tab::Exhibit(_) | Tab::Steps) {
             self.look.tab = self.showing.close();

@@ -2,17 +2,22 @@
 //!
 //! Nodes follow the algorithm's layout unless the reader has moved them. Each size of card is tried
 //! in a few variants of that layout, and the one wins that best trades the size of the cards against
-//! room for messages between them.
+//! room for messages between them. If a partition's crack would cross a working link, the groups
+//! slide apart.
 
 use super::card::Card;
-use super::geometry::{Area, Point, Track, between, cos, sin, within};
+use super::geometry::{Area, Point, Track, between, borders, cos, cross, sin, within};
+use super::seating;
+use crate::sim::scene::{Seats, Staging};
 use crate::sim::{Layout, Names, NodeId, Shape, World};
 use std::f32::consts::{FRAC_PI_2, TAU};
 
 /// Above this many links, only those in an unusual state are drawn.
 const LINKS_DRAWN_MAX: usize = 91;
+/// Up to this many nodes slide apart, if a partition's crack would cross a working link.
+const SLIDING_MAX: usize = 10;
 /// The band at the top that belongs to the buttons and the promise.
-const BAND: f32 = 38.0;
+pub(super) const BAND: f32 = 38.0;
 /// How far the signs at a card's corners stick out.
 const RIM: f32 = 8.0;
 /// The size of a typical message.
@@ -30,6 +35,16 @@ pub struct Arrangement {
     pub names: Names,
     /// The whole stage.
     pub stage: Area,
+    /// The part of it that the nodes have.
+    pub floor: Area,
+    /// The part that the drawings of the whole cluster have.
+    pub board: Option<Area>,
+    /// The room that the drawings have asked for.
+    pub staging: Staging,
+    /// The room for drawings in a node's row, seen from its middle.
+    pub(super) seat: Option<Area>,
+    /// The group of each node, as it was when they were placed; empty without a partition.
+    pub groups: Vec<u8>,
     /// The size of all nodes.
     pub card: Card,
     /// The middle of each node.
@@ -48,39 +63,111 @@ impl PartialEq for Arrangement {
 
 impl Arrangement {
     /// Arranges a cluster in its default positions.
-    pub fn new((width, height): (f32, f32), layout: &Layout, world: &World) -> Self {
-        let (nodes, algorithm) = (world.nodes(), world.algorithm());
+    pub fn new(
+        (width, height): (f32, f32),
+        layout: &Layout,
+        staging: Staging,
+        world: &World,
+    ) -> Self {
+        let (nodes, has_callers) = (world.nodes(), !world.algorithm().commands().is_empty());
+        let stage = Area { left: 0.0, top: 0.0, right: width, bottom: height };
+        let (floor, board) = seating::divide(stage, &staging);
         let mut trial = Arrangement {
             names: world.names(),
-            stage: Area { left: 0.0, top: 0.0, right: width, bottom: height },
+            stage,
+            floor,
+            board,
+            staging,
+            seat: None,
+            groups: Vec::new(),
             card: Card::default(),
             places: vec![Point::default(); nodes.into()],
             bubbles: Vec::new(),
             links: links(nodes, layout),
         };
-        // On a small stage or in a large cluster, the nodes need all the room that there is.
-        let plans_callers =
-            !algorithm.commands().is_empty() && nodes <= 8 && width >= 560.0 && height >= 320.0;
-        let mut best = (f32::MIN, Card::default(), Vec::new());
-        for card in Card::sizes(!algorithm.items().is_empty()) {
-            trial.card = card;
-            for variant in 0..VARIANTS {
-                let Some(cost) = trial.rest(&layout.shape, variant) else { continue };
-                let mut score = trial.score() - cost;
-                if score > best.0 && plans_callers {
-                    trial.place_bubbles();
-                    score -= if trial.bubbles.contains(&None) { 100.0 } else { 0.0 };
-                }
-                if score > best.0 {
-                    best = (score, card, trial.places.clone());
-                }
+        let has_rows = trial.staging.seats == Seats::Rows && trial.line_up(world.groups());
+        if !has_rows {
+            trial.choose(&layout.shape, world);
+        }
+        trial.groups = world.groups().to_vec();
+        if !has_rows && trial.is_cracked_wrongly() {
+            let groups = trial.groups_in_order();
+            trial.choose(&Shape::Columns(groups.clone()), world);
+            // Many columns are too close together on a narrow stage.
+            if trial.is_cracked_wrongly() {
+                trial.choose(&Shape::Ring(groups.concat()), world);
             }
         }
-        (_, trial.card, trial.places) = best;
-        if !algorithm.commands().is_empty() {
+        if has_callers {
             trial.place_bubbles();
         }
         trial
+    }
+    /// Takes the best card and the best variant of a shape.
+    fn choose(&mut self, shape: &Shape, world: &World) {
+        let algorithm = world.algorithm();
+        // On a small stage or in a large cluster, the nodes need all the room that there is.
+        let plans_callers = !algorithm.commands().is_empty()
+            && self.places.len() <= 8
+            && self.stage.right >= 560.0
+            && self.stage.bottom >= 320.0;
+        let mut cards = Vec::new();
+        if let Seats::Inside(width, height) = self.staging.seats {
+            cards.extend(Card::around_drawings(width.into(), height.into()));
+        }
+        cards.extend(Card::sizes(!algorithm.items().is_empty()));
+        let mut best = (f32::MIN, Card::default(), Vec::new());
+        for card in cards {
+            self.card = card;
+            for variant in 0..VARIANTS {
+                let Some(cost) = self.rest(shape, variant) else { continue };
+                let mut score = self.score() - cost;
+                if score > best.0 && self.is_cracked_wrongly() {
+                    score -= UNFIT / 2.0;
+                }
+                if score > best.0 && plans_callers {
+                    self.place_bubbles();
+                    score -= if self.bubbles.contains(&None) { 100.0 } else { 0.0 };
+                }
+                if score > best.0 {
+                    best = (score, card, self.places.clone());
+                }
+            }
+        }
+        (_, self.card, self.places) = best;
+    }
+    /// The pieces of a partition's crack.
+    pub fn cracks(&self) -> Vec<(Point, Point)> {
+        borders(&self.places, &self.groups, self.floor.right, self.floor.bottom)
+    }
+    /// Whether the crack crosses a link within a group.
+    pub fn is_cracked_wrongly(&self) -> bool {
+        let cracks = if self.places.len() <= SLIDING_MAX { self.cracks() } else { Vec::new() };
+        let mut working = self
+            .links
+            .iter()
+            .filter(|(a, b)| self.groups.get(a.index()) == self.groups.get(b.index()));
+        working.any(|(a, b)| {
+            cracks.iter().any(|crack| cross(self.place(*a), self.place(*b), crack.0, crack.1))
+        })
+    }
+    /// The groups from left to right, each from the top, as they stand now.
+    fn groups_in_order(&self) -> Vec<Vec<NodeId>> {
+        let mut nodes: Vec<NodeId> = (0..).map(NodeId).take(self.places.len()).collect();
+        nodes.sort_by(|a, b| self.place(*a).x.total_cmp(&self.place(*b).x));
+        let mut columns: Vec<Vec<NodeId>> = Vec::new();
+        let group = |node: &NodeId| self.groups.get(node.index());
+        for node in nodes {
+            match columns.iter_mut().find(|column| column.first().map(group) == Some(group(&node)))
+            {
+                Some(column) => column.push(node),
+                None => columns.push(vec![node]),
+            }
+        }
+        columns.iter_mut().for_each(|column| {
+            column.sort_by(|a, b| self.place(*a).y.total_cmp(&self.place(*b).y))
+        });
+        columns
     }
     /// The same with some nodes where the reader has put them, in fractions of the stage.
     pub fn moved(&self, moved: &[Option<Point>]) -> Self {
@@ -97,7 +184,7 @@ impl Arrangement {
     }
     /// The nearest place to `at` at which a whole card can be seen.
     pub fn clamp(&self, at: Point) -> Point {
-        self.stage.grown(-self.card.width / 2.0 - 2.0, -self.card.height / 2.0 - 2.0).nearest(at)
+        self.floor.grown(-self.card.width / 2.0 - 2.0, -self.card.height / 2.0 - 2.0).nearest(at)
     }
     /// Where a node stands.
     pub fn place(&self, node: NodeId) -> Point {
@@ -114,7 +201,7 @@ impl Arrangement {
     }
     /// Whether an area is on the stage and clear of all nodes.
     pub fn is_free(&self, area: &Area) -> bool {
-        self.stage.holds(area) && !self.places.iter().any(|at| self.taken(*at).meets(area))
+        self.floor.holds(area) && !self.places.iter().any(|at| self.taken(*at).meets(area))
     }
     /// Whether links in their normal state are drawn too.
     pub fn draws_all_links(&self) -> bool {
@@ -122,6 +209,10 @@ impl Arrangement {
     }
     /// The piece of the line between two nodes that can be seen.
     pub fn line(&self, a: NodeId, b: NodeId) -> (Point, Point) {
+        let left = |node| Point::new(self.body(node).left, self.place(node).y);
+        if self.has_rows() {
+            return (left(a), left(b));
+        }
         between((self.place(a), self.place(b)), &self.body(a), &self.body(b))
     }
     /// The path on which a mark of that size goes from the edge of one node to the edge of another,
@@ -129,23 +220,30 @@ impl Arrangement {
     pub fn track(&self, from: NodeId, to: NodeId, (width, height): (f32, f32)) -> Track {
         let (a, b) = (self.place(from), self.place(to));
         let clear = |at| self.taken(at).grown(width / 2.0 + 2.0, height / 2.0 + 2.0);
+        if self.has_rows() {
+            // A message to the node itself goes round a small loop.
+            let (loop_y, bow) = if from == to { (8.0, -16.0) } else { (0.0, self.bow(from, to)) };
+            let (start, end) = self.line(from, to);
+            let (start, end) = (start.plus(-7.0, -loop_y), end.plus(-7.0, loop_y));
+            return Track { start, end, way: start.direction(end), bow: bow + 7.0 };
+        }
         if from == to {
             // Along the edge that faces the middle of the stage.
-            let y = if a.y < self.stage.middle().y { clear(a).bottom } else { clear(a).top };
+            let y = if a.y < self.floor.middle().y { clear(a).bottom } else { clear(a).top };
             let (start, end) = (Point::new(a.x - 20.0, y), Point::new(a.x + 20.0, y));
-            return Track { start, end, way: start.direction(end) };
+            return Track { start, end, way: start.direction(end), bow: 0.0 };
         }
         let way = a.direction(b);
         let lane = (height / 2.0 + 1.0).max(LANE).min(self.card.height / 2.0);
         let aside = |at: Point| at.plus(-way.y * lane, way.x * lane);
         let (start, end) = between((aside(a), aside(b)), &clear(a), &clear(b));
-        Track { start, end, way }
+        Track { start, end, way, bow: 0.0 }
     }
 
     /// Puts the nodes into one variant of a shape, and returns what that variant costs. `None` if the
     /// shape has no such variant.
     fn rest(&mut self, shape: &Shape, variant: u8) -> Option<f32> {
-        let Area { right: width, bottom: height, .. } = self.stage;
+        let Area { right: width, bottom: height, .. } = self.floor;
         let margin = if width < 480.0 { RIM + 2.0 } else { width * 0.04 };
         let rim = if self.card.has_name() { RIM } else { 0.0 };
         let bottom = height - (height * 0.04).max(self.card.overhang + 4.0);
@@ -213,7 +311,7 @@ impl Arrangement {
         let gap = if self.card.has_name() { GAP / 2.0 } else { 0.5 };
         let crowded = self.places.iter().enumerate().any(|(index, at)| {
             let area = self.taken(*at).grown(2.0 * gap, 2.0 * gap);
-            !Area { top: BAND - 0.05, ..self.stage }.holds(&self.taken(*at))
+            !Area { top: BAND - 0.05, ..self.floor }.holds(&self.taken(*at))
                 || self.places.iter().skip(index + 1).any(|other| self.taken(*other).meets(&area))
         });
         if crowded {
@@ -245,7 +343,12 @@ impl Arrangement {
     /// over no link and no other bubble.
     fn place_bubbles(&mut self) {
         self.bubbles.clear();
-        let below_band = Area { top: BAND, ..self.stage.grown(-3.0, -3.0) };
+        if self.has_rows() {
+            self.bubbles = self.places.iter().map(|at| Some(self.bubble_in_row(*at))).collect();
+            return;
+        }
+        let (below_band, cracks) =
+            (Area { top: BAND, ..self.floor.grown(-3.0, -3.0) }, self.cracks());
         for at in &self.places {
             let taken = self.taken(*at);
             let mut best: Option<(f32, Area)> = None;
@@ -260,7 +363,9 @@ impl Arrangement {
                 });
                 for (spot, shifted) in spots {
                     let area = Area::around(inside.nearest(spot), width, height);
-                    if !self.is_free(&area.grown(2.0, 2.0)) {
+                    let parts =
+                        |crack: &(Point, Point)| cross(*at, area.middle(), crack.0, crack.1);
+                    if !self.is_free(&area.grown(2.0, 2.0)) || cracks.iter().any(parts) {
                         continue;
                     }
                     let lanes = area.grown(LANE, LANE);

@@ -1,5 +1,12 @@
 //! The card that a node is drawn as: the sizes that it comes in, and what text fits on it.
 
+use super::geometry::{Area, Point};
+
+/// The height of the name and the line of state above a card's drawings.
+pub const HEAD: f32 = 38.0;
+/// The margin around them.
+const PADDING: f32 = 7.0;
+
 /// One size of card. Lengths are CSS pixels.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
 pub struct Card {
@@ -17,6 +24,8 @@ pub struct Card {
     pub lines: u8,
     /// How far the things that it holds reach over its lower edge.
     pub overhang: f32,
+    /// The height of the drawings in it; 0 if it has none.
+    pub drawn: f32,
     /// What an arrangement gains by this size, in pixels of room for messages.
     pub worth: f32,
 }
@@ -27,7 +36,7 @@ const fn size(
     lines: u8,
     worth: f32,
 ) -> Card {
-    Card { width, height, figure, title, text, lines, overhang: 0.0, worth }
+    Card { width, height, figure, title, text, lines, overhang: 0.0, drawn: 0.0, worth }
 }
 
 /// From the largest down.
@@ -36,9 +45,9 @@ const SIZES: [Card; 10] = [
     size((104.0, 102.0), [34.0, 15.0, 12.0], 2, 294.0),
     size((138.0, 72.0), [22.0, 16.0, 13.5], 2, 300.0),
     size((114.0, 59.0), [17.0, 14.5, 12.5], 2, 282.0),
-    size((88.0, 50.0), [15.0, 13.0, 11.0], 2, 245.0),
-    size((104.0, 37.0), [15.0, 13.0, 11.0], 1, 230.0),
-    size((76.0, 34.0), [0.0, 12.0, 11.0], 1, 180.0),
+    size((88.0, 50.0), [15.0, 13.0, 12.0], 2, 245.0),
+    size((104.0, 37.0), [15.0, 13.0, 12.0], 1, 230.0),
+    size((76.0, 34.0), [0.0, 12.0, 12.0], 1, 180.0),
     size((68.0, 22.0), [0.0, 12.0, 0.0], 0, 110.0),
     size((24.0, 17.0), [0.0, 11.0, 0.0], 0, -100.0),
     size((7.0, 7.0), [0.0, 0.0, 0.0], 0, -400.0),
@@ -54,6 +63,46 @@ impl Card {
             }
             false => card,
         })
+    }
+    /// Sizes with room for drawings of about this size inside. Each is worth more than a plain card.
+    pub fn around_drawings(width: f32, height: f32) -> impl Iterator<Item = Card> {
+        let scales = [
+            (1.45, 1.35),
+            (1.2, 1.15),
+            (1.0, 1.0),
+            (1.0, 0.8),
+            (0.8, 0.8),
+            (0.68, 0.8),
+            (0.68, 0.62),
+        ];
+        scales.into_iter().map(move |(across, down): (f32, f32)| {
+            let outside =
+                ((width * across + 2.0 * PADDING).max(84.0), HEAD + height * down + PADDING);
+            let worth =
+                620.0 + 110.0 * across.min(1.0 + across / 8.0) + 110.0 * down.min(1.0 + down / 8.0);
+            Card { drawn: height * down, ..size(outside, [16.0, 14.5, 12.5], 1, worth) }
+        })
+    }
+    /// The card of a node that has a row of this height.
+    pub fn in_row(is_wide: bool, row: f32) -> Card {
+        let (width, height) = (if is_wide { 122.0 } else { 92.0 }, (row * 0.84).min(54.0));
+        size(
+            (width, height),
+            [if is_wide { 15.0 } else { 0.0 }, 13.5, 12.0],
+            u8::from(height >= 31.0),
+            0.0,
+        )
+    }
+    /// The room for drawings in it, seen from its middle.
+    pub fn inside(&self) -> Option<Area> {
+        let inner =
+            Area::around(Point::default(), self.width, self.height).grown(-PADDING, -PADDING);
+        (self.drawn > 0.0).then_some(Area { top: inner.bottom - self.drawn, ..inner })
+    }
+    /// The same card for a node that has no drawings. Its picture takes their place.
+    pub fn without_drawings(self) -> Card {
+        let figure = if self.height >= 88.0 { (self.height - 56.0).min(48.0) } else { self.figure };
+        if self.drawn > 0.0 { Card { drawn: 0.0, figure, lines: 2, ..self } } else { self }
     }
     /// Whether there is room for a whole name, and for signs at the corners.
     pub fn has_name(&self) -> bool {

@@ -2,7 +2,7 @@
 //! one.
 
 use super::arrangement::Arrangement;
-use super::geometry::{Point, borders, jag, renumber, sides};
+use super::geometry::{Point, jag, renumber, sides};
 use crate::sim::{Choice, Intervention, Names, NodeId};
 use crate::ui::svg::path;
 use yew::prelude::*;
@@ -10,13 +10,14 @@ use yew::prelude::*;
 /// More members of a group than this are counted, not named.
 const NAMES_MAX: usize = 8;
 
-/// The fault line of a partition. `groups`: of each node; empty without a partition.
-pub fn view(groups: &[u8], arranged: &Arrangement) -> Html {
-    if groups.iter().all(|group| Some(group) == groups.first()) {
+/// The fault line of a partition.
+pub fn view(arranged: &Arrangement) -> Html {
+    let cracks = arranged.cracks();
+    if cracks.is_empty() {
         return Html::default();
     }
-    let borders = borders(&arranged.places, groups, arranged.stage.right, arranged.stage.bottom);
-    let line: String = borders.iter().map(|(a, b)| jag(*a, *b, 9.0, 26.0)).collect();
+    let amplitude = if arranged.has_rows() { 4.0 } else { 9.0 };
+    let line: String = cracks.iter().map(|(a, b)| jag(*a, *b, amplitude, 26.0)).collect();
     let line = AttrValue::from(line);
     html! {
         <g class="cut" aria-hidden="true">

@@ -13,7 +13,7 @@ const CROSS: &str = "M-3.5-3.5l7 7M3.5-3.5l-7 7";
 
 /// One path, around the origin. Closed parts are filled, and all run clockwise so that none cuts a
 /// hole into another.
-fn outline(figure: Figure) -> &'static str {
+pub fn outline(figure: Figure) -> &'static str {
     match figure {
         Figure::Person => "M0-10a4.5 4.5 0 0 1 0 9a4.5 4.5 0 0 1 0-9ZM-9 10c0-11 18-11 18 0Z",
         Figure::Shop => {

@@ -61,12 +61,14 @@ pub struct Track {
     pub end: Point,
     /// The unit vector from its sender to its recipient.
     pub way: Point,
+    /// How far to the right of the straight line its middle lies.
+    pub bow: f32,
 }
 
 impl Track {
     /// The place after a fraction of the way.
     pub fn at(&self, t: f32) -> Point {
-        self.start.toward(self.end, t)
+        self.start.toward(self.end, t).plus(self.bow * 4.0 * t * (1.0 - t), 0.0)
     }
 
     /// Negative if the message is too large for the gap between the two nodes.
@@ -104,6 +106,32 @@ pub fn polyline(points: impl IntoIterator<Item = Point>) -> String {
     for at in points {
         let command = if out.is_empty() { 'M' } else { 'L' };
         push_point(&mut out, command, at);
+    }
+    out
+}
+
+/// The path from one point to another, with its middle `bow` to the right of the straight line.
+pub fn curve((start, end): (Point, Point), bow: f32) -> String {
+    let mut out = polyline([start]);
+    push_point(&mut out, 'Q', start.toward(end, 0.5).plus(2.0 * bow, 0.0));
+    push_point(&mut out, ' ', end);
+    out
+}
+
+/// The place on a circle, this many turns clockwise from the top.
+pub fn turned(middle: Point, radius: f32, turns: f64) -> Point {
+    let angle = turns.fract() as f32 * std::f32::consts::TAU;
+    middle.plus(radius * sin(angle), -radius * cos(angle))
+}
+
+/// The path along a circle between two places, which are less than a turn apart.
+pub fn arc(middle: Point, radius: f32, (from, to): (f64, f64)) -> String {
+    let mut out = polyline([turned(middle, radius, from)]);
+    // In two halves, so that none is the longer way round.
+    for turns in [from.midpoint(to), to] {
+        push_point(&mut out, 'A', Point::new(radius, radius));
+        out.push_str(" 0 0 1");
+        push_point(&mut out, ' ', turned(middle, radius, turns));
     }
     out
 }
@@ -288,7 +316,7 @@ pub fn sides(line: &[Point], places: &[Point]) -> Vec<bool> {
 }
 
 /// Whether the piece from `p` to `q` and the piece from `a` to `b` cross.
-fn cross(p: Point, q: Point, a: Point, b: Point) -> bool {
+pub fn cross(p: Point, q: Point, a: Point, b: Point) -> bool {
     let left = |o: Point, d: Point, at: Point| {
         f64::from(d.x - o.x) * f64::from(at.y - o.y) - f64::from(d.y - o.y) * f64::from(at.x - o.x)
             > 0.0

@@ -83,6 +83,12 @@ impl Stage {
                 self.moved.clear();
                 self.lay_out(ctx);
             }
+            StageEvent::Press(press, is_typed) => self.press(ctx, &press, is_typed),
+            StageEvent::Preview(preview) => {
+                self.preview = preview;
+                self.look(ctx);
+                return true;
+            }
             StageEvent::Ask(action) => ctx.props().act.emit(action),
         }
         renders
@@ -120,8 +126,8 @@ impl Stage {
         self.opener = thing::focused();
         act.emit(Action::Select(Some(thing)));
         let middle = || match thing {
-            Selected::Link(a, b) => self.arranged.place(a).toward(self.arranged.place(b), 0.5),
-            _ => Point::default(),
+            Selected::Link(a, b) => self.arranged.track(a, b, (0.0, 0.0)).at(0.5),
+            _ => self.arranged.floor.middle(),
         };
         let Point { x, y } = near.unwrap_or_else(middle);
         act.emit(Action::Menu(Some(Menu { about: thing, x: x as i32, y: y as i32 })));
@@ -135,6 +141,7 @@ impl Stage {
     pub(super) fn menu_target(&self, menu: Menu) -> Area {
         let clicked = Area::around(Point::new(menu.x as f32, menu.y as f32), 16.0, 16.0);
         match menu.about {
+            Selected::Node(_) if self.arranged.has_whole_board() => clicked,
             Selected::Node(id) => self.arranged.body(id),
             Selected::Message(id) => self.area_of(id).unwrap_or(clicked),
             Selected::Link(..) | Selected::Step(_) => clicked,
@@ -153,6 +160,7 @@ impl Stage {
                 self.capture(event);
                 Gesture::Draw(vec![at])
             }
+            _ if self.arranged.has_whole_board() => Gesture::None,
             (Tool::Point, Some(Selected::Node(id))) => Gesture::Press(id, at),
             _ => Gesture::None,
         };
@@ -262,7 +270,9 @@ impl Stage {
             _ => return false,
         };
         match thing {
-            Selected::Node(id) if event.shift_key() => self.nudge(ctx, id, dx, dy),
+            Selected::Node(id) if event.shift_key() && !self.arranged.has_whole_board() => {
+                self.nudge(ctx, id, dx, dy)
+            }
             _ => {
                 self.walk(thing, dx + dy > 0.0);
                 false

@@ -1,6 +1,6 @@
 //! The links between nodes: lines with what is unusual about them.
 
-use super::geometry::{Area, Point, jag, polyline};
+use super::geometry::{Area, Point, curve, jag};
 use super::picture::LinkPicture;
 use super::{figure, thing};
 use crate::sim::Names;
@@ -30,7 +30,7 @@ fn place_note<'a>(link: &'a LinkPicture, placed: &mut Vec<(&'a str, Area)>) -> O
         return None;
     }
     let area = |at| Area::around(at, NOTE.0, NOTE.1);
-    let spots = [0.5, 0.3, 0.7].map(|along| link.line.0.toward(link.line.1, along));
+    let spots = [0.5, 0.3, 0.7].map(|along| link.at(along));
     let at =
         spots.into_iter().find(|at| placed.iter().all(|(_, other)| !other.meets(&area(*at))))?;
     placed.push((note, area(at)));
@@ -39,7 +39,7 @@ fn place_note<'a>(link: &'a LinkPicture, placed: &mut Vec<(&'a str, Area)>) -> O
 
 fn mark(link: &LinkPicture, note_at: Option<Point>, names: Names, tab_stop: bool) -> Html {
     let (start, end) = link.line;
-    let line = AttrValue::from(polyline([start, end]));
+    let line = AttrValue::from(curve(link.line, link.bow));
     let name = AttrValue::from(thing::name(Selected::Link(link.a, link.b)));
     let state = match link.state {
         "cut" => "cut",
@@ -57,10 +57,10 @@ fn mark(link: &LinkPicture, note_at: Option<Point>, names: Names, tab_stop: bool
             { path("link-hit", line.clone()) }
             { path("link-line", line) }
             if link.cracked {
-                { path("link-crack", crack(start, end)) }
+                { path("link-crack", crack(link.at(0.5), start.direction(end))) }
             }
             if link.cued {
-                { figure::cue(Area::around(start.toward(end, 0.5), 16.0, 16.0), 8.0) }
+                { figure::cue(Area::around(link.at(0.5), 16.0, 16.0), 8.0) }
             }
             if let Some(at) = note_at {
                 <text class="link-note" text-anchor="middle" x={(at.x as i32).to_string()} y={(at.y as i32 - 8).to_string()}>{ link.note.clone() }</text>
@@ -69,9 +69,8 @@ fn mark(link: &LinkPicture, note_at: Option<Point>, names: Names, tab_stop: bool
     }
 }
 
-/// A short crack across the middle of the line.
-fn crack(start: Point, end: Point) -> String {
-    let (middle, way) = (start.toward(end, 0.5), start.direction(end));
+/// A short crack across a line that runs this way.
+fn crack(middle: Point, way: Point) -> String {
     jag(
         middle.plus(-way.y * 13.0, way.x * 13.0),
         middle.plus(way.y * 13.0, -way.x * 13.0),

@@ -10,11 +10,13 @@ mod call;
 mod card;
 pub mod crowd;
 mod cut;
+pub mod drawing;
 pub mod figure;
 pub mod flights;
 pub mod geometry;
 mod interaction;
 pub mod item;
+pub mod knobs;
 mod link;
 pub mod menu;
 pub mod message;
@@ -25,16 +27,19 @@ pub mod node;
 pub mod picture;
 mod pointing;
 pub mod popover;
+mod seating;
 mod thing;
 pub mod tools;
 
-use crate::sim::{Layout, NodeId};
-use crate::ui::action::{Action, Cue, Look, Selected, Tool};
+use crate::sim::scene::{Press, Scene, Staging};
+use crate::sim::{Choice, Intervention, Layout, NodeId};
+use crate::ui::action::{Action, Cue, Look, Selected, Sight, Tool};
 use crate::ui::measure::{STAGE_AT_FIRST, SizeWatch};
 use crate::ui::part::keyed;
 use crate::ui::run::Run;
 use crate::ui::svg::{layer, path};
 use arrangement::Arrangement;
+use drawing::{Pen, region};
 use geometry::{Area, Point};
 use gloo::events::EventListener;
 use interaction::{Gesture, Moved};
@@ -91,6 +96,10 @@ pub enum StageEvent {
     Nudge(NodeId, i8, i8),
     /// Nodes go back to where they rest.
     Tidy,
+    /// A button of the scene is pressed, with what was typed beside it or without.
+    Press(Press, bool),
+    /// A slider of the scene holds this param at this value, or has let go.
+    Preview(Option<(u16, i64)>),
     /// Something for the playground to do.
     Ask(Action),
 }
@@ -103,6 +112,8 @@ pub struct Stage {
     swarm: NodeRef,
     nodes: NodeRef,
     drop: NodeRef,
+    /// The field among the knobs.
+    field: NodeRef,
     size: (f32, f32),
     watch: Option<SizeWatch>,
     moved: Moved,
@@ -110,6 +121,10 @@ pub struct Stage {
     layout: Layout,
     arranged: Rc<Arrangement>,
     picture: Rc<Picture>,
+    /// The picture's scene, or a later one if it flows or a slider is held.
+    scene: Rc<Scene>,
+    /// The param that a slider holds, and its value.
+    preview: Option<(u16, i64)>,
     /// The moment that is shown, in virtual microseconds.
     now_us: u64,
     /// Where the picture's messages are at that moment.
@@ -150,6 +165,9 @@ impl Component for Stage {
             swarm: NodeRef::default(),
             nodes: NodeRef::default(),
             drop: NodeRef::default(),
+            field: NodeRef::default(),
+            scene: Rc::clone(&picture.scene),
+            preview: None,
             size,
             watch: None,
             moved: Moved::new(),
@@ -180,9 +198,10 @@ impl Component for Stage {
             self.listing = None;
         }
         let (before, spots) = (Rc::clone(&self.picture), std::mem::take(&mut self.spots));
+        let scene = Rc::clone(&self.scene);
         self.look(ctx);
         self.let_go(ctx, old.look.menu.is_some() && ctx.props().look.menu.is_none());
-        if !Rc::ptr_eq(&before, &self.picture) {
+        if !Rc::ptr_eq(&before, &self.picture) || old.look.sight != ctx.props().look.sight {
             // Changing a param may change the layout. Another algorithm may need other cards in the same one.
             let layout = layout(ctx);
             let names = ctx.props().run.timeline().clock().world().names();
@@ -191,9 +210,15 @@ impl Component for Stage {
                 self.layout = layout;
                 self.moved.clear();
                 self.lay_out(ctx);
+            } else if (&self.arranged.staging, &self.arranged.groups)
+                != (&staging(ctx), &self.picture.groups)
+                || old.look.sight != ctx.props().look.sight
+            {
+                self.lay_out(ctx);
             }
         }
         let same = Rc::ptr_eq(&before, &self.picture)
+            && (Rc::ptr_eq(&scene, &self.scene) || scene == self.scene)
             && spots.iter().zip(&self.spots).all(|(old, new)| old.is_dot == new.is_dot)
             && old.look == ctx.props().look
             && ctx.props().look.menu.is_none();
@@ -255,32 +280,32 @@ impl Component for Stage {
         };
         #[cfg(not(target_arch = "wasm32"))]
         let popover = html! { <>{ popover }{ narrow::view(ctx, &self.layout) }</> };
+        let is_moved = self.moved.iter().any(Option::is_some);
+        let pen = Pen {
+            picture,
+            scene: &self.scene,
+            press: Some(link.callback(|press| StageEvent::Press(press, false))),
+        };
         let over = look.menu.is_some() || self.dialog || self.listing.is_some();
         html! {
             <div class="pg-stage" data-over={over.then_some("")} ref={self.root.clone()}>
                 <svg class="stage" viewBox={format!("0 0 {width} {height}")} role="group" aria-label={cut::cluster_in_words(&picture.groups, picture.nodes.len(), self.arranged.names)}
-                    ref={self.svg.clone()} data-tool={cutting.then_some("cut")} onclick={link.callback(StageEvent::Click)} {onkeydown}
+                    ref={self.svg.clone()} data-tool={cutting.then_some("cut")} data-moved={is_moved.then_some("")} onclick={link.callback(StageEvent::Click)} {onkeydown}
                     onpointerdown={link.callback(StageEvent::Down)} onpointermove={link.callback(StageEvent::Move)}
                     onpointerup={link.callback(|_: PointerEvent| StageEvent::Up)} onpointercancel={link.callback(|_: PointerEvent| StageEvent::Cancel)}
                     onpointerleave={link.callback(|_: PointerEvent| StageEvent::Leave)} onfocusin={link.callback(StageEvent::FocusIn)} onfocusout={link.callback(StageEvent::FocusOut)}>
                     <rect class="stage-ground" width="100%" height="100%"/>
-                    { link::view(&picture.links, self.arranged.names) }
-                    { cut::view(&picture.groups, &self.arranged) }
-                    { layer("layer-losses", picture.losses.iter().map(message::loss_mark)) }
-                    { layer("layer-calls", picture.calls.iter().map(call::call_mark)) }
-                    <g class="layer-swarm" ref={self.swarm.clone()}>
-                        { for picture.swarm.iter().map(|tone| html! { <path data-tone={*tone}/> }) }
-                    </g>
-                    <g class="layer-messages" ref={self.messages.clone()}>{ for self.view_messages() }</g>
-                    <g class="layer-nodes" ref={self.nodes.clone()}>
-                        { for picture.nodes.iter().map(|node| keyed(node.id.0, NodeMarkProps { node: Rc::clone(node) }, node::node_mark)) }
-                    </g>
+                    if !self.arranged.has_whole_board() {
+                        { self.view_network(&pen) }
+                    }
+                    { for self.arranged.board.map(|board| drawing::on_board(&pen, board)) }
                     { self.view_drop(ctx) }
                     if !self.draft.is_empty() {
                         { path("cut-draft", self.draft.clone()) }
                     }
                 </svg>
-                { tools::view(ctx, picture, self.moved.iter().any(Option::is_some)) }
+                { tools::view(ctx, picture, is_moved) }
+                { self.view_knobs(ctx) }
                 { flights::view(ctx, picture, self.listing.is_some()) }
                 { popover }
             </div>
@@ -308,6 +333,16 @@ fn layout(ctx: &Context<Stage>) -> Layout {
     world.algorithm().layout(world.nodes(), world.params())
 }
 
+/// The room that the drawings need, as the reader looks at them.
+fn staging(ctx: &Context<Stage>) -> Staging {
+    let timeline = ctx.props().run.timeline();
+    let world = timeline.clock().world();
+    match ctx.props().look.sight {
+        Sight::Bare => Staging::default(),
+        Sight::Idea | Sight::Network => world.algorithm().staging(world.nodes(), world.params()),
+    }
+}
+
 fn arrange(
     ctx: &Context<Stage>,
     size: (f32, f32),
@@ -315,7 +350,10 @@ fn arrange(
     moved: &Moved,
 ) -> Rc<Arrangement> {
     let timeline = ctx.props().run.timeline();
-    let resting = Arrangement::new(size, layout, timeline.clock().world());
+    let mut resting = Arrangement::new(size, layout, staging(ctx), timeline.clock().world());
+    if resting.has_whole_board() && ctx.props().look.sight == Sight::Network {
+        resting.board = None;
+    }
     Rc::new(if moved.iter().any(Option::is_some) { resting.moved(moved) } else { resting })
 }
 
@@ -345,7 +383,42 @@ impl Stage {
     fn look(&mut self, ctx: &Context<Self>) {
         (self.picture, self.now_us) =
             look_at(ctx.props(), &self.arranged, self.pointed, Some(&self.picture));
-        self.spots = self.picture.spots(self.now_us);
+        // Messages that are out of sight have no place, and can't be pointed at.
+        let is_hidden = self.arranged.has_whole_board();
+        self.spots = if is_hidden { Vec::new() } else { self.picture.spots(self.now_us) };
+        let timeline = ctx.props().run.timeline();
+        self.scene = match self.preview {
+            Some((index, value)) => {
+                let mut tried = timeline.fork();
+                // A value that is refused leaves the picture as it is.
+                let _ = tried.intervene(Intervention::Do(Choice::Param { index, value }));
+                Rc::new(picture::scene(&self.arranged, &tried))
+            }
+            None if self.picture.scene.flows => Rc::new(picture::scene(&self.arranged, &timeline)),
+            None => Rc::clone(&self.picture.scene),
+        };
+    }
+
+    /// The nodes with their drawings, and all that lies between them.
+    fn view_network(&self, pen: &Pen<'_>) -> Html {
+        let picture = pen.picture;
+        html! {
+            <>
+                { region::view(&pen.scene.regions, &self.arranged) }
+                { link::view(&picture.links, self.arranged.names) }
+                { cut::view(&self.arranged) }
+                { layer("layer-losses", picture.losses.iter().map(message::loss_mark)) }
+                <g class="layer-swarm" ref={self.swarm.clone()}>
+                    { for picture.swarm.iter().map(|tone| html! { <path data-tone={*tone}/> }) }
+                </g>
+                <g class="layer-messages" ref={self.messages.clone()}>{ for self.view_messages() }</g>
+                <g class="layer-nodes" ref={self.nodes.clone()}>
+                    { for picture.nodes.iter().map(|node| keyed(node.id.0, NodeMarkProps { node: Rc::clone(node) }, node::node_mark)) }
+                </g>
+                { drawing::at_nodes(pen) }
+                { layer("layer-calls", picture.calls.iter().map(call::call_mark)) }
+            </>
+        }
     }
 
     /// Places all nodes again.

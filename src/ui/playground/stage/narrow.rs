@@ -1,7 +1,8 @@
 //! The first picture for a narrow stage. A page is written without knowing its reader's screen, and
 //! the wide picture would shrink until nobody could read it.
 
-use super::geometry::{polyline, translate};
+use super::drawing::{self, Pen, region};
+use super::geometry::{curve, translate};
 use super::{Moved, Stage, arrange, cut, look_at, node, thing};
 use crate::sim::Layout;
 use crate::ui::action::Selected;
@@ -17,14 +18,22 @@ pub fn view(ctx: &Context<Stage>, layout: &Layout) -> Html {
     let arranged = arrange(ctx, SIZE, layout, &Moved::new());
     let (picture, _) = look_at(ctx.props(), &arranged, None, None);
     let links = picture.links.iter().map(|link| {
-        let line = polyline([link.line.0, link.line.1]);
+        let line = curve(link.line, link.bow);
         html! { <g data-for={thing::name(Selected::Link(link.a, link.b))}>{ path("link-hit", line.clone()) }{ path("link-line", line) }</g> }
     });
+    let pen = Pen { picture: &picture, scene: &picture.scene, press: None };
+    let board = arranged.board.map(|board| drawing::on_board(&pen, board));
+    if arranged.has_whole_board() {
+        return html! { <svg class="stage-narrow" viewBox={view_box(SIZE.0, SIZE.1)} aria-hidden="true">{ for board }</svg> };
+    }
     html! {
         <svg class="stage-narrow" viewBox={view_box(SIZE.0, SIZE.1)} aria-hidden="true">
+            { region::view(&picture.scene.regions, &arranged) }
             { for links }
-            { cut::view(&picture.groups, &arranged) }
+            { cut::view(&arranged) }
             { for picture.nodes.iter().map(|it| html! { <g data-for={thing::name(Selected::Node(it.id))} data-role={it.role} transform={translate(it.at)}>{ for node::parts(it) }</g> }) }
+            { drawing::at_nodes(&pen) }
+            { for board }
         </svg>
     }
 }

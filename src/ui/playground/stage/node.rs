@@ -1,7 +1,7 @@
 //! A node on the stage: a card with the picture of its kind, its name, and its state. Its timer is
 //! moved by [`motion`](super::motion).
 
-use super::card::text_width;
+use super::card::{HEAD, text_width};
 use super::geometry::{Area, Point, jag, translate};
 use super::picture::NodePicture;
 use super::{figure, item, thing};
@@ -85,7 +85,9 @@ fn face(node: &NodePicture, body: Area) -> Html {
     // An upright card keeps its picture in place when a line comes or goes.
     let count = if card.is_upright() { card.lines.into() } else { lines.clone().count() };
     let height = above + head + count as f32 * line;
-    let top = (body.top + body.bottom - card.overhang * 0.75 - height) / 2.0;
+    let bottom =
+        if card.drawn > 0.0 { body.top + HEAD } else { body.bottom - card.overhang * 0.75 };
+    let top = (body.top + bottom - height) / 2.0;
     let mut parts = Vec::new();
     let mut x = 0.0;
     if let Some(kind) = node.figure {

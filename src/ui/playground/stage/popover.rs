@@ -378,7 +378,7 @@ fn suggested(kind: ArgumentKind) -> String {
 }
 
 /// The arguments that were typed, or what is wrong with them.
-fn read(spec: &CommandSpec, typed: &[String]) -> Result<Vec<Argument>, String> {
+pub(super) fn read(spec: &CommandSpec, typed: &[String]) -> Result<Vec<Argument>, String> {
     spec.arguments
         .iter()
         .zip(typed)

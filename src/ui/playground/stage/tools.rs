@@ -5,8 +5,9 @@ use super::cut::in_words;
 use super::geometry::clusters;
 use super::picture::Picture;
 use super::{Stage, StageEvent, figure};
+use crate::sim::scene::Board;
 use crate::sim::{Choice, Intervention};
-use crate::ui::action::{Action, Cue, Tool};
+use crate::ui::action::{Action, Cue, Sight, Tool};
 use crate::ui::svg::{self, icon};
 use yew::prelude::*;
 
@@ -23,9 +24,17 @@ pub fn view(ctx: &Context<Stage>, picture: &Picture, moved: bool) -> Html {
         false if event.detail() == 0 => StageEvent::Dialog(true),
         false => StageEvent::Ask(Action::Tool(Tool::Cut)),
     });
+    let arranged = &picture.key.arranged;
+    let look_at = |sight| ctx.link().callback(move |_| StageEvent::Ask(Action::Sight(sight)));
+    if arranged.has_whole_board() {
+        return html! { <div class="stage-tools">{ button("", "Network".to_owned(), look_at(Sight::Network), false, false) }</div> };
+    }
     html! {
         <>
             <div class="stage-tools">
+                if arranged.staging.board == Board::Whole {
+                    { button("", "Drawing".to_owned(), look_at(Sight::Idea), false, false) }
+                }
                 <button class="btn" type="button" aria-pressed={cutting.to_string()} aria-disabled={off.then_some("true")} onclick={partition}>
                     { icon(if off { "#i-lock" } else { "#i-cut" }) }<span class="btn-words">{ "Partition" }</span>
                     { cued(cue == Some(Cue::Partition) && !cutting) }

@@ -7,6 +7,7 @@ use crate::sim::{
     Bindings, CommandCall, CommandSpec, EventMark, NodeId, ParamSpec, Params, Step, Trace, World,
     limits, observe,
 };
+use crate::view::scene::{Scene, Staging};
 use crate::view::{
     Cast, Exhibit, FastForward, ItemKind, Items, Layout, MessageKind, Names, NodeView, Role, Room,
     TimerInfo,
@@ -85,6 +86,15 @@ impl<P: Observe> Algorithm for Erased<P> {
 
     fn carries(&self, payload: &dyn Payload) -> Vec<Items> {
         some(payload.downcast_ref::<P::Message>().map_or_else(Vec::new, P::carries))
+    }
+
+    fn staging(&self, nodes: u16, params: &Params) -> Staging {
+        P::staging(nodes, params)
+    }
+
+    fn scene(&self, world: &World, trace: &Trace, now_us: u64) -> Scene {
+        let scene = |ghost| P::scene(&Cluster::new(world), ghost, trace, now_us);
+        world.ghost::<P>().map_or_else(Scene::default, scene)
     }
 
     fn fast_forward(&self) -> Option<FastForward> {

@@ -119,11 +119,11 @@ fn noted(world: &World, history: &History, node: NodeId) -> Option<Asked> {
 
 fn paint_call(key: &Key, asked: Asked, room: Area) -> CallPicture {
     let Asked { node, number, question, told: (state, answer, why) } = asked;
-    let (names, body) = (key.arranged.names, key.arranged.body(node));
+    let (names, body) = (key.arranged.names, key.arranged.addressed(node, room));
     let words = format!("Asked of {}: {question} {answer} {}", names.full(node), names.within(why));
     let is_person = names.figure(node) == Figure::Person;
     let person = if is_person || room.width() < 100.0 { 0.0 } else { room.height() * 0.8 };
-    let text = if room.height() > 40.0 { 14.0 } else { 11.5 };
+    let text = if room.height() > 40.0 { 14.0 } else { 12.0 };
     let lines = [question, answer].map(|line| shortened(&line, text, room.width() - person - 10.0));
     let width = text_width(&lines[0], text).max(text_width("→ refused", text)) + 16.0;
     let width = (width + person).min(room.width());

@@ -3,7 +3,7 @@
 use super::{Key, MessagePicture};
 use crate::sim::{Conditions, Latency, NodeId, Timeline, World};
 use crate::ui::action::Selected;
-use crate::ui::playground::stage::geometry::Point;
+use crate::ui::playground::stage::geometry::{Point, Track};
 use yew::AttrValue;
 
 /// A link.
@@ -15,6 +15,8 @@ pub struct LinkPicture {
     pub b: NodeId,
     /// Both ends of what is drawn of it.
     pub line: (Point, Point),
+    /// How far to the right of the straight line its middle lies.
+    pub bow: f32,
     /// `data-state`.
     pub state: &'static str,
     /// Whether it is drawn broken: cut by itself, and not by a partition, which has a line of its
@@ -28,6 +30,13 @@ pub struct LinkPicture {
     pub cued: bool,
     /// `data-tone` of a message that it carries.
     pub carries: Option<&'static str>,
+}
+
+impl LinkPicture {
+    /// The place after a fraction of its length.
+    pub fn at(&self, along: f32) -> Point {
+        Track { start: self.line.0, end: self.line.1, bow: self.bow, ..Track::default() }.at(along)
+    }
 }
 
 pub(super) fn paint_links(
@@ -82,6 +91,7 @@ fn paint_link(
         a,
         b,
         line,
+        bow: key.arranged.bow(a, b),
         state,
         cracked: (there || back) && !parted,
         note: note.into(),

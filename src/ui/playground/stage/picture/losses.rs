@@ -82,6 +82,7 @@ pub(super) fn paint_losses(
         let (step, by_hand) = (event.step, event.by_hand);
         // Away from the very ends, where the word under it would touch a node.
         let at = mark.track.at(progress.clamp(0.15, 0.85));
+        let at = key.arranged.readable(at, (mark.pill.width, mark.pill.height));
         let mut loss = LossPicture { step, by_hand, at, is_whole: mark.fits, mark, progress };
         let is_clear =
             |loss: &LossPicture| !losses.iter().any(|other| other.area().meets(&loss.area()));

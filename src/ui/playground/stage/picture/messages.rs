@@ -92,9 +92,10 @@ impl MessagePicture {
     }
 }
 
-/// Whether a message has come to a frozen node, which has not read it.
+/// Whether a message is due, and waits for its node to resume or for a repair.
 pub(super) fn is_waiting(world: &World, flight: &Flight) -> bool {
-    flight.ends_us <= world.now_us() && world.status(flight.id.to) == Status::Paused
+    let is_stuck = world.status(flight.id.to) == Status::Paused || world.awaits_repair(flight);
+    flight.ends_us <= world.now_us() && is_stuck
 }
 
 pub(super) fn paint_messages(
@@ -121,7 +122,7 @@ fn paint_message(
         () if is_waiting(world, flight) => Going::Waiting,
         () => Going::Flying,
     };
-    let fate = (going, flight.will_be_lost || world.is_cut(id.from, id.to));
+    let fate = (going, flight.will_be_lost || world.is_lost_to_cut(flight));
     let old = before
         .and_then(|before| before.message(id))
         .filter(|old| old.flight.sent_us == flight.sent_us && old.flight.cause == flight.cause);
@@ -156,7 +157,7 @@ pub(super) fn mark(arranged: &Arrangement, world: &World, flight: &Flight) -> Ma
     let kind = algorithm.kinds().get(usize::from(algorithm.kind(payload)));
     let (tone, reply) = kind.map_or((Tone::Neutral, false), |kind| (kind.tone, kind.reply));
     let text = match arranged.places.len() {
-        _ if arranged.stage.right < 480.0 => 11.5,
+        _ if arranged.stage.right < 480.0 => 12.0,
         0..=3 if arranged.stage.right >= 600.0 => 15.0,
         _ => 13.0,
     };

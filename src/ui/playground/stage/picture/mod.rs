@@ -18,6 +18,7 @@ pub use nodes::{NodePicture, Ring, is_yet_to_start, note};
 pub use spots::{DOT, Spot};
 
 use super::arrangement::Arrangement;
+use crate::sim::scene::{Scene, Staging};
 use crate::sim::{MessageId, Timeline};
 use crate::ui::action::Selected;
 use crate::ui::run::Run;
@@ -32,6 +33,8 @@ const SWARM_STOPS: usize = 3;
 pub struct Picture {
     /// What it was made from: the run at its last event.
     pub key: Key,
+    /// What the algorithm's drawings showed when it was made.
+    pub scene: Rc<Scene>,
     /// The nodes, by id.
     pub nodes: Vec<Rc<NodePicture>>,
     /// The timer that is drawn at each of them.
@@ -82,7 +85,8 @@ impl Key {
 /// positions.
 pub fn paint(key: Key, timeline: &Timeline, before: Option<&Picture>) -> Picture {
     let world = timeline.clock().world();
-    let (nodes, rings) = nodes::paint_nodes(&key, timeline);
+    let scene = Rc::new(scene(&key.arranged, timeline));
+    let (nodes, rings) = nodes::paint_nodes(&key, timeline, &scene);
     // A picture of another cluster says nothing about this one.
     let before = before.filter(|before| before.nodes.len() == nodes.len());
     let (mut messages, in_flight) = messages::paint_messages(&key, world, before);
@@ -106,6 +110,7 @@ pub fn paint(key: Key, timeline: &Timeline, before: Option<&Picture>) -> Picture
         losses: losses::paint_losses(&key, timeline, before),
         calls: calls::paint_calls(&key, timeline),
         key,
+        scene,
         nodes,
         rings,
         messages,
@@ -113,6 +118,15 @@ pub fn paint(key: Key, timeline: &Timeline, before: Option<&Picture>) -> Picture
         swarm,
         in_flight,
     }
+}
+
+/// What the algorithm's drawings show at the present moment, if the stage has made room for any.
+pub fn scene(arranged: &Arrangement, timeline: &Timeline) -> Scene {
+    let world = timeline.clock().world();
+    if arranged.staging == Staging::default() {
+        return Scene::default();
+    }
+    world.algorithm().scene(world, &timeline.record().trace, timeline.now_us())
 }
 
 impl Picture {

@@ -2,6 +2,7 @@
 
 use super::Key;
 use super::messages::is_waiting;
+use crate::sim::scene::{Scene, Seat};
 use crate::sim::view::NodeView;
 use crate::sim::{Figure, Items, NodeId, Role, RoleKind, Status, Timeline, Tone, World, capital};
 use crate::ui::action::Selected;
@@ -79,12 +80,13 @@ impl Ring {
 pub(super) fn paint_nodes(
     key: &Key,
     timeline: &Timeline,
+    scene: &Scene,
 ) -> (Vec<Rc<NodePicture>>, Vec<Option<Ring>>) {
     let world = timeline.clock().world();
     (0..world.nodes())
         .map(NodeId)
         .map(|id| {
-            let (node, ring) = paint_node(key, world, id);
+            let (node, ring) = paint_node(key, world, id, scene);
             let violations = timeline.violations().iter();
             let mut violations = violations.filter(|one| !timeline.was_never_promised(one));
             let witness = violations.any(|violation| violation.broken.nodes.contains(&id));
@@ -93,9 +95,11 @@ pub(super) fn paint_nodes(
         .unzip()
 }
 
-fn paint_node(key: &Key, world: &World, id: NodeId) -> (NodePicture, Option<Ring>) {
+fn paint_node(key: &Key, world: &World, id: NodeId, scene: &Scene) -> (NodePicture, Option<Ring>) {
     let (arranged, status, algorithm) = (&*key.arranged, world.status(id), world.algorithm());
-    let (card, names, at) = (arranged.card, arranged.names, arranged.place(id));
+    let is_drawn = scene.at(Seat::Node(id)).next().is_some();
+    let card = if is_drawn { arranged.card } else { arranged.card.without_drawings() };
+    let (names, at) = (arranged.names, arranged.place(id));
     let role = algorithm.role(world, id).unwrap_or_default();
     let view = if card.has_name() { algorithm.view(world, id) } else { NodeView::default() };
     let armed = view
@@ -151,7 +155,7 @@ fn paint_node(key: &Key, world: &World, id: NodeId) -> (NodePicture, Option<Ring
         ),
         items,
         has_ring: ring.is_some(),
-        points: view.points_at.filter(|to| *to != id).map(|to| {
+        points: view.points_at.filter(|to| *to != id && !arranged.has_rows()).map(|to| {
             let (edge, _) = arranged.line(id, to);
             (edge.plus(-at.x, -at.y), degrees(at.direction(arranged.place(to))))
         }),

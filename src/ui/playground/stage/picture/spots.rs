@@ -46,10 +46,7 @@ impl Picture {
                 continue;
             };
             let pill = message.mark.pill;
-            let at = arranged
-                .stage
-                .grown(-pill.width / 2.0 - 1.0, -pill.height / 2.0 - 1.0)
-                .nearest(spot.at);
+            let at = arranged.readable(spot.at, (pill.width, pill.height));
             let area = pill.around(at);
             let mut taken = pills.iter().chain(self.calls.iter().map(|call| &call.bubble));
             if turn.is_none() || (arranged.is_free(&area) && !taken.any(|other| other.meets(&area)))

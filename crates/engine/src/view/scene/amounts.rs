@@ -1,0 +1,35 @@
+//! Amounts that have a size: a level, and a pile.
+
+use crate::view::Tone;
+
+described! {
+    /// A bar that fills or drains.
+    Level {
+        /// What it measures.
+        label: String,
+        /// Its value in words: "1.2 s left".
+        says: String,
+        /// How full it is, from 0 to 1.
+        share: f64,
+        /// Its color.
+        tone: Tone,
+        /// Where a threshold is drawn, from 0 to 1.
+        threshold: Option<f64>,
+    }
+}
+
+described! {
+    /// Coins or tokens, in a heap or in a bucket.
+    Pile {
+        /// How many there are, in words: "3 left".
+        label: String,
+        /// How many there are.
+        count: usize,
+        /// How many there may be. It sets the size of a coin.
+        most: usize,
+        /// Whether they lie in a bucket that holds `most`.
+        has_bucket: bool,
+        /// Their color.
+        tone: Tone,
+    }
+}

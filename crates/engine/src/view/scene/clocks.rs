@@ -1,0 +1,58 @@
+//! Drawings of time: the face of a clock, and lanes with things pinned to their moments.
+
+use super::Piece;
+use crate::view::Tone;
+
+described! {
+    /// The face of a clock. Places are in turns, clockwise from the true time at the top.
+    Dial {
+        /// How far it is off, in words: "50 ms fast".
+        label: String,
+        /// Where its hand is.
+        hand: f64,
+        /// Between which places it says that the true time lies, less than a turn apart.
+        wedge: (f64, f64),
+        /// The color of its hand.
+        tone: Tone,
+    }
+}
+
+described! {
+    /// Lanes of time from left to right. Places are from 0 to 1.
+    Lanes {
+        /// What each lane is called, from the top.
+        names: Vec<String>,
+        /// What happened.
+        pins: Vec<Pin>,
+        /// Lines between two pins, by the ids of their pieces.
+        ties: Vec<(u64, u64, Tone)>,
+        /// Stretches of time.
+        bands: Vec<Band>,
+    }
+}
+
+described! {
+    /// A piece at its moment.
+    Pin {
+        /// The position of its lane.
+        lane: usize,
+        /// Its place on the lane.
+        at: f64,
+        /// What is drawn there: a dot, if it has no text.
+        piece: Piece,
+    }
+}
+
+described! {
+    /// A stretch of time on a lane, such as a window.
+    Band {
+        /// The position of its lane.
+        lane: usize,
+        /// Where it begins and ends.
+        ends: (f64, f64),
+        /// What it is, in a few words.
+        label: String,
+        /// Its color.
+        tone: Tone,
+    }
+}

@@ -1,0 +1,53 @@
+//! What a reader does on the picture. Each use of a knob is one ordinary intervention.
+
+use crate::sim::NodeId;
+
+/// A control on the picture.
+#[derive(Clone, PartialEq, Debug)]
+#[non_exhaustive]
+pub enum Knob {
+    /// A button.
+    Press(Press),
+    /// A slider.
+    Slider(Slider),
+    /// A field with its buttons.
+    Typing(Typing),
+}
+
+described! {
+    /// A button that asks a node for something.
+    Press {
+        /// What it says.
+        label: String,
+        /// The node that is asked.
+        node: NodeId,
+        /// The name of the command.
+        command: &'static str,
+        /// Its first arguments. The others have their defaults.
+        numbers: Vec<i64>,
+    }
+}
+
+described! {
+    /// A slider that sets a param. While it is dragged, the picture shows what letting go would do.
+    Slider {
+        /// What it sets, in a word or two.
+        label: &'static str,
+        /// The index of the param.
+        param: u16,
+        /// Its smallest value, its largest, and its step.
+        range: (i64, i64, i64),
+        /// Its value in words: "95%".
+        says: String,
+    }
+}
+
+described! {
+    /// A field for the first argument of some commands.
+    Typing {
+        /// What is typed, in a word.
+        label: &'static str,
+        /// A button for each command. The Enter key presses the first.
+        presses: Vec<Press>,
+    }
+}

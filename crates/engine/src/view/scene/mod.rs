@@ -1,0 +1,174 @@
+//! An algorithm's idea, drawn on the stage: general drawings, described as plain data.
+//!
+//! A [`Staging`] says how much room the drawings need, and stays the same while a run plays. A
+//! [`Scene`] says what they show at one moment. Neither knows a place on a screen.
+//!
+//! ```
+//! use engine::sim::scene::{Fill, Piece, Scene, Seat, Slots};
+//! use engine::sim::{NodeId, Tone};
+//!
+//! let vote = |voter: u16| Piece::new(voter, voter, Tone::Candidate).filled_if(voter < 2, Fill::Empty);
+//! let votes = Slots::default().label("2 of 5, needs 3").pieces(Vec::from_iter((0..5).map(vote)));
+//! let mut scene = Scene::default();
+//! scene.put(Seat::Node(NodeId(0)), votes.needs(3_usize));
+//! assert_eq!(scene.drawings.len(), 1);
+//! ```
+
+/// Declares a struct that starts from its default, and has a method to set each field.
+macro_rules! described {
+    ($(#[$about:meta])* $name:ident { $($(#[$doc:meta])* $field:ident: $type:ty,)* }) => {
+        $(#[$about])*
+        #[derive(Clone, PartialEq, Debug, Default)]
+        #[non_exhaustive]
+        pub struct $name {
+            $($(#[$doc])* pub $field: $type,)*
+        }
+
+        impl $name {
+            $(
+                $(#[$doc])*
+                #[must_use]
+                pub fn $field(mut self, $field: impl Into<$type>) -> Self {
+                    self.$field = $field.into();
+                    self
+                }
+            )*
+        }
+    };
+}
+
+mod amounts;
+mod bits;
+mod clocks;
+mod knob;
+mod lines;
+mod piece;
+mod ring;
+mod slots;
+
+pub use amounts::{Level, Pile};
+pub use bits::{BitKey, Bits};
+pub use clocks::{Band, Dial, Lanes, Pin};
+pub use knob::{Knob, Press, Slider, Typing};
+pub use lines::{Line, Lines};
+pub use piece::{Fill, Piece};
+pub use ring::{Bin, Bins, Ring};
+pub use slots::{Log, Slots};
+
+use super::Tone;
+use crate::sim::NodeId;
+
+described! {
+    /// The room that an algorithm's drawings need. A stage that lacks it shows plain nodes.
+    Staging {
+        /// The room at each node.
+        seats: Seats,
+        /// The room for drawings of the whole cluster.
+        board: Board,
+        /// Whether the scene has knobs, which stand in a row below it.
+        has_knobs: bool,
+    }
+}
+
+/// Where a node's drawings are.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub enum Seats {
+    /// It has none.
+    #[default]
+    None,
+    /// In its card, in about this width and height of CSS pixels.
+    Inside(u16, u16),
+    /// Beside it. Each node has a row of the stage, so that their drawings line up.
+    Rows,
+}
+
+/// Where the drawings of the whole cluster are.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub enum Board {
+    /// There are none.
+    #[default]
+    None,
+    /// Below the nodes, about this high.
+    Below(u16),
+    /// They take the whole picture, and the network is one click away.
+    Whole,
+}
+
+/// Where a drawing sits.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Seat {
+    /// At a node, where [`Seats`] says.
+    Node(NodeId),
+    /// On the [`Board`].
+    Board,
+}
+
+macro_rules! drawings {
+    ($($kind:ident)*) => {
+        /// One of the general drawings.
+        #[derive(Clone, PartialEq, Debug)]
+        #[non_exhaustive]
+        pub enum Drawing {
+            $(
+                #[doc = concat!("[`", stringify!($kind), "`].")]
+                $kind($kind),
+            )*
+            /// Several side by side, each with its share of the width.
+            Row(Vec<(u8, Drawing)>),
+            /// Room that is kept free.
+            Blank,
+        }
+
+        $(
+            impl From<$kind> for Drawing {
+                fn from(drawing: $kind) -> Self {
+                    Drawing::$kind(drawing)
+                }
+            }
+        )*
+    };
+}
+
+drawings!(Bins Bits Dial Lanes Level Lines Log Pile Ring Slots);
+
+described! {
+    /// Nodes that belong together, such as a majority.
+    Region {
+        /// Its nodes.
+        nodes: Vec<NodeId>,
+        /// Its color.
+        tone: Tone,
+        /// What they share, in a few words.
+        label: String,
+    }
+}
+
+/// What the drawings show at one moment.
+#[derive(Clone, PartialEq, Debug, Default)]
+#[non_exhaustive]
+pub struct Scene {
+    /// The drawings. Those of one seat stand below each other.
+    pub drawings: Vec<(Seat, Drawing)>,
+    /// What is drawn around nodes.
+    pub regions: Vec<Region>,
+    /// What has gone wrong at a node, in at most six words: "read 1, should be 7".
+    pub harms: Vec<(NodeId, String)>,
+    /// What the reader can do on the picture.
+    pub knobs: Vec<Knob>,
+    /// Whether it changes between two events, as a clock does. It is then drawn in every frame.
+    pub flows: bool,
+}
+
+impl Scene {
+    /// Adds a drawing.
+    pub fn put(&mut self, seat: Seat, drawing: impl Into<Drawing>) {
+        self.drawings.push((seat, drawing.into()));
+    }
+    /// The drawings of one seat, from the top.
+    pub fn at(&self, seat: Seat) -> impl Iterator<Item = &Drawing> {
+        self.drawings.iter().filter(move |(other, _)| *other == seat).map(|(_, drawing)| drawing)
+    }
+}

@@ -1,0 +1,50 @@
+//! The small things that most drawings are made of.
+
+use crate::view::Tone;
+
+/// How a piece stands.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub enum Fill {
+    /// It is there, and settled.
+    #[default]
+    Solid,
+    /// It is there, and may still be lost.
+    Outline,
+    /// Its place is free.
+    Empty,
+    /// It was refused, deleted, or replaced.
+    Struck,
+    /// It decides what is happening now.
+    Lit,
+    /// It is the harm.
+    Harm,
+}
+
+described! {
+    /// One thing: a vote, an entry, a key, a customer.
+    Piece {
+        /// Tells it from the others in its drawing. A piece that keeps its id glides to its new place.
+        id: u64,
+        /// A few letters, which are left out where they don't fit.
+        text: String,
+        /// A second, smaller line, such as a stamp.
+        under: String,
+        /// Its color.
+        tone: Tone,
+        /// How it stands.
+        fill: Fill,
+    }
+}
+
+impl Piece {
+    /// A solid piece.
+    pub fn new(id: impl Into<u64>, text: impl ToString, tone: Tone) -> Self {
+        Piece { id: id.into(), text: text.to_string(), tone, ..Piece::default() }
+    }
+    /// Keeps its fill if `is_so`, and takes the `other` if not.
+    #[must_use]
+    pub fn filled_if(self, is_so: bool, other: Fill) -> Self {
+        if is_so { self } else { self.fill(other) }
+    }
+}

@@ -1,0 +1,45 @@
+//! Where keys belong, and where they are: a ring, and bins.
+
+use super::{Piece, Press};
+use crate::sim::NodeId;
+use crate::view::Tone;
+
+described! {
+    /// A circle of places from 0 to 1, clockwise from the top.
+    Ring {
+        /// Places in their order, each with its node and color. A place owns the arc before it.
+        places: Vec<(f64, NodeId, Tone)>,
+        /// What lies on the circle.
+        pieces: Vec<(f64, Piece)>,
+    }
+}
+
+described! {
+    /// A column of pieces for each node. A piece that changes its node flies there.
+    Bins {
+        /// What stands above them: "12 of 60 keys moved".
+        label: String,
+        /// A node that holds nothing, and decides who does.
+        manager: Option<NodeId>,
+        /// The columns.
+        bins: Vec<Bin>,
+        /// How many pieces a column should have room for. It sets their size.
+        most: usize,
+    }
+}
+
+described! {
+    /// What one node holds.
+    Bin {
+        /// The node.
+        node: NodeId,
+        /// Its color.
+        tone: Tone,
+        /// Whether it is spare.
+        is_spare: bool,
+        /// Its pieces, from the bottom.
+        pieces: Vec<Piece>,
+        /// What takes it in if it is spare, and out if not.
+        press: Option<Press>,
+    }
+}

@@ -1,0 +1,37 @@
+//! Pieces in a row: slots that fill, and logs.
+
+use super::Piece;
+
+described! {
+    /// Places that fill: votes, threads, remembered keys, the slots of a counter. They wrap if they
+    /// must.
+    Slots {
+        /// What they are, or how many: "2 of 5, needs 3".
+        label: String,
+        /// The pieces, with the free places among them.
+        pieces: Vec<Piece>,
+        /// After how many a threshold is drawn; 0 for none.
+        needs: usize,
+        /// Whether the pieces are round.
+        is_round: bool,
+    }
+}
+
+described! {
+    /// Entries by their index. The logs of all nodes show the same indices below each other.
+    Log {
+        /// How many entries come before the first piece, and are left out.
+        skipped: usize,
+        /// The entries.
+        pieces: Vec<Piece>,
+        /// A few words behind the last: "2 of 5 have it".
+        note: String,
+    }
+}
+
+impl Log {
+    /// How many entries it has in all.
+    pub fn length(&self) -> usize {
+        self.skipped + self.pieces.len()
+    }
+}

@@ -1,0 +1,106 @@
+//! Pieces: the entries, votes, keys, and people of the other drawings.
+
+use super::TEXT;
+use crate::sim::Figure;
+use crate::sim::scene::{Fill, Piece};
+use crate::ui::playground::stage::card::{shortened, text_width};
+use crate::ui::playground::stage::figure::outline;
+use crate::ui::playground::stage::geometry::{Area, Point, polyline, translate};
+use crate::ui::svg::{layer, moved, path, px, rounded, sized_text};
+use crate::ui::tone::tone_name;
+use yew::prelude::*;
+
+/// A piece's shape.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Form {
+    Box,
+    Round,
+    Person,
+}
+
+/// Pieces, each in its area. They are ordered by id, because an element that changes its place among
+/// its neighbors jumps.
+pub fn all<'a>(placed: impl IntoIterator<Item = (&'a Piece, Area)>, form: Form) -> Html {
+    let mut placed: Vec<_> = placed.into_iter().collect();
+    placed.sort_by_key(|(piece, _)| piece.id);
+    placed.dedup_by_key(|(piece, _)| piece.id);
+    layer("pieces", placed.into_iter().map(|(piece, area)| one(piece, area, form)))
+}
+
+fn one(piece: &Piece, area: Area, form: Form) -> Html {
+    let body = Area::around(Point::default(), area.width(), area.height());
+    let short = body.width().min(body.height());
+    let shape = match form {
+        Form::Box => rounded("piece-shape", body.sides(), (short / 5.0).min(5.0)),
+        Form::Round => rounded("piece-shape", body.sides(), short / 2.0),
+        Form::Person => {
+            let scale = format!("scale({})", px((short / 19.0).into()));
+            moved(scale, [path("piece-shape", outline(Figure::Person))])
+        }
+    };
+    let ends = [Point::new(body.left, body.bottom), Point::new(body.right, body.top)];
+    html! {
+        <g key={piece.id} class="piece" data-tone={tone_name(piece.tone)} data-fill={fill_name(piece.fill)} transform={translate(area.middle())}>
+            { shape }
+            if form != Form::Person { { inscription(piece, body) } }
+            if piece.fill == Fill::Struck { { path("piece-strike", polyline(ends)) } }
+        </g>
+    }
+}
+
+/// Its text, as large as fits, and its second line if there is room for both.
+fn inscription(piece: &Piece, body: Area) -> Html {
+    let room = body.width() - 2.0;
+    if piece.text.is_empty() || body.height() < TEXT || room < text_width("0", TEXT) + 2.0 {
+        return Html::default();
+    }
+    let has_under = !piece.under.is_empty()
+        && body.height() >= 2.0 * TEXT + 1.0
+        && text_width(&piece.under, 12.0) <= room + 5.0;
+    let high = if has_under { body.height() - TEXT } else { body.height() };
+    let size = (high * 0.6).min((room - 4.0) / text_width(&piece.text, 1.0)).clamp(12.0, 22.0);
+    let text = shortened(&piece.text, size, room);
+    if text == "…" {
+        return Html::default();
+    }
+    let y = if has_under { -TEXT / 2.0 } else { 0.0 };
+    html! {
+        <>
+            { sized_text("piece-text", [0.0, y + size * 0.35, size], text) }
+            if has_under {
+                { sized_text("piece-under", [0.0, y + size / 2.0 + 10.0, 12.0], piece.under.clone()) }
+            }
+        </>
+    }
+}
+
+/// The width that a piece needs for its text.
+pub fn width(piece: &Piece) -> f32 {
+    text_width(&piece.text, TEXT + 1.0).max(text_width(&piece.under, 12.0)) + 10.0
+}
+
+fn fill_name(fill: Fill) -> &'static str {
+    match fill {
+        Fill::Outline => "outline",
+        Fill::Empty => "empty",
+        Fill::Struck => "struck",
+        Fill::Lit => "lit",
+        Fill::Harm => "harm",
+        _ => "solid",
+    }
+}
+
+/// Pieces as a screen reader says them: "x←1, x←2 (not settled)".
+pub fn in_words(pieces: &[Piece]) -> String {
+    let there = pieces.iter().filter(|piece| piece.fill != Fill::Empty && !piece.text.is_empty());
+    let words = there.map(|piece| {
+        let how = match piece.fill {
+            Fill::Outline => " (not settled)",
+            Fill::Struck => " (struck out)",
+            Fill::Harm => " (wrong)",
+            _ => "",
+        };
+        format!("{}{how}", format!("{} {}", piece.text, piece.under).trim_end())
+    });
+    words.collect::<Vec<_>>().join(", ")
+}

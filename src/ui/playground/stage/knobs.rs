@@ -1,0 +1,100 @@
+//! The controls of a scene, in a row at the foot of the stage. Each use is one ordinary intervention.
+
+use super::popover::read;
+use super::{CLIENT, Stage, StageEvent};
+use crate::sim::scene::{Knob, Press, Slider, Typing};
+use crate::sim::{ArgumentKind, Choice, CommandCall, Intervention, World};
+use crate::ui::action::Action;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+/// The command that a button asks for, or what is wrong with it. `typed` is its first argument.
+pub fn command(press: &Press, typed: Option<String>, world: &World) -> Result<Choice, String> {
+    let mut commands = (0..).zip(world.algorithm().commands());
+    let found = commands.find(|(_, spec)| spec.name == press.command);
+    let (command, spec) = found.ok_or_else(|| format!("There is no command {}.", press.command))?;
+    let defaults = spec.arguments.iter().map(|(_, kind)| match kind {
+        ArgumentKind::Number { default, .. } => default.to_string(),
+        ArgumentKind::Text { default } => (*default).to_owned(),
+    });
+    let mut texts: Vec<String> =
+        typed.into_iter().chain(press.numbers.iter().map(i64::to_string)).collect();
+    texts.extend(defaults.skip(texts.len()));
+    let call = CommandCall { command, arguments: read(&spec, &texts)? };
+    Ok(Choice::Command { id: world.next_command(CLIENT), node: press.node, call })
+}
+
+impl Stage {
+    /// Carries out a press.
+    pub(super) fn press(&self, ctx: &Context<Self>, press: &Press, is_typed: bool) {
+        let typed = self.field.cast::<HtmlInputElement>().filter(|_| is_typed).map(|it| it.value());
+        let asked = command(press, typed, ctx.props().run.timeline().clock().world());
+        ctx.props().act.emit(match asked {
+            Ok(choice) => Action::Do(Intervention::Do(choice)),
+            Err(why) => Action::Notice(Some(why)),
+        });
+    }
+
+    pub(super) fn view_knobs(&self, ctx: &Context<Self>) -> Html {
+        let knobs = self.scene.knobs.iter().map(|knob| match knob {
+            Knob::Press(press) => button(ctx, press, false),
+            Knob::Slider(slider) => self.slider(ctx, slider),
+            Knob::Typing(typing) => self.typing(ctx, typing),
+            _ => Html::default(),
+        });
+        html! { if self.arranged.staging.has_knobs { <div class="knobs">{ for knobs }</div> } }
+    }
+
+    /// The param is set when the slider is let go, so that a whole drag is one deed.
+    fn slider(&self, ctx: &Context<Self>, slider: &Slider) -> Html {
+        let (index, (min, max, step)) = (slider.param, slider.range);
+        let dragged = self.preview.filter(|(param, _)| *param == index).map(|(_, value)| value);
+        let value = dragged
+            .unwrap_or_else(|| ctx.props().run.timeline().clock().world().params().value(index));
+        let of = move |event: &Event| {
+            Some((index, event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?))
+        };
+        let oninput = ctx.link().callback(move |event: InputEvent| StageEvent::Preview(of(&event)));
+        let onchange = ctx.link().batch_callback(move |event: Event| {
+            let set = of(&event)
+                .map(|(index, value)| Action::Do(Intervention::Do(Choice::Param { index, value })));
+            set.map(StageEvent::Ask)
+                .into_iter()
+                .chain([StageEvent::Preview(None)])
+                .collect::<Vec<_>>()
+        });
+        // A drag that ends where it began changes nothing.
+        let onblur = ctx.link().callback(|_: FocusEvent| StageEvent::Preview(None));
+        html! {
+            <div class="knob">
+                <span aria-hidden="true">{ slider.label }</span>
+                <input class="range" type="range" min={min.to_string()} max={max.to_string()} step={step.to_string()} value={value.to_string()}
+                    aria-label={slider.label} aria-valuetext={slider.says.clone()} {oninput} {onchange} {onblur}/>
+                <span class="knob-says num" aria-hidden="true">{ slider.says.clone() }</span>
+            </div>
+        }
+    }
+
+    fn typing(&self, ctx: &Context<Self>, typing: &Typing) -> Html {
+        let first = typing.presses.first().cloned();
+        let onkeydown = ctx.link().batch_callback(move |event: KeyboardEvent| {
+            first
+                .clone()
+                .filter(|_| event.key() == "Enter")
+                .map(|press| StageEvent::Press(press, true))
+        });
+        html! {
+            <div class="knob">
+                <input class="field" type="text" ref={self.field.clone()} aria-label={typing.label} placeholder={typing.label} autocomplete="off" {onkeydown}/>
+                { for typing.presses.iter().map(|press| button(ctx, press, true)) }
+            </div>
+        }
+    }
+}
+
+fn button(ctx: &Context<Stage>, press: &Press, is_typed: bool) -> Html {
+    let (label, press) = (press.label.clone(), press.clone());
+    let onclick =
+        ctx.link().callback(move |_: MouseEvent| StageEvent::Press(press.clone(), is_typed));
+    html! { <button class="btn btn-main" type="button" {onclick}>{ label }</button> }
+}
