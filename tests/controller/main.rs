@@ -13,6 +13,7 @@ mod page;
 mod parallel;
 mod playback;
 mod promises;
+mod scenes;
 mod searching;
 mod stage;
 mod subjects;

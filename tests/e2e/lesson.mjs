@@ -176,41 +176,16 @@ export async function choose(page, thing, what) {
   await menu(page).waitFor({ state: 'detached' });
 }
 
-/** Takes up the tool and draws a line with the mouse, so that the nodes of `side` are on one side of it. */
+/** Takes up the tool and draws a loop with the mouse around the nodes of `side`, which stand next to each other. */
 export async function drawCut(page, side) {
-  const boxes = await page.locator('.node').evaluateAll((all) =>
-    all.map((one) => {
-      const { x, y, width, height } = one.querySelector('.node-disc').getBoundingClientRect();
-      return { id: Number(one.dataset.id.slice(1)), x: x + width / 2, y: y + height / 2 };
-    }),
-  );
-  // Of all directions the one in which the two sides are furthest apart.
-  const lines = Array.from({ length: 72 }, (_, at) => {
-    const [nx, ny] = [Math.cos((at * Math.PI) / 36), Math.sin((at * Math.PI) / 36)];
-    const far = (some) => some.map(({ x, y }) => x * nx + y * ny);
-    const [before, behind] = [Math.max(...far(boxes.filter(({ id }) => side.includes(id)))), Math.min(...far(boxes.filter(({ id }) => !side.includes(id))))];
-    return { nx, ny, gap: behind - before, from: (before + behind) / 2 };
-  });
-  const line = lines.reduce((best, one) => (one.gap > best.gap ? one : best));
-  assert.ok(line.gap > 20, `no straight line parts ${side} from the others`);
+  const boxes = await Promise.all(side.map((id) => node(page, id).locator('.node-disc').boundingBox()));
+  const [left, top] = [Math.min(...boxes.map(({ x }) => x)), Math.min(...boxes.map(({ y }) => y))];
+  const [right, bottom] = [Math.max(...boxes.map(({ x, width }) => x + width)), Math.max(...boxes.map(({ y, height }) => y + height))];
   await control(page, 'Partition').click();
   await page.locator('.stage-hint').waitFor();
-  // From one edge of the stage to the other, but not from on top of a button.
-  const buttons = await page.locator('.pg-picture :is(.btn, .promise)').evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
-  const isCovered = ({ x, y }) => buttons.some(({ left, right, top, bottom }) => x > left - 2 && x < right + 2 && y > top - 2 && y < bottom + 2);
-  const area = await stage(page).boundingBox();
-  const middle = { x: area.x + area.width / 2, y: area.y + area.height / 2 };
-  const off = line.from - (middle.x * line.nx + middle.y * line.ny);
-  const at = (way) => {
-    const point = { x: middle.x + off * line.nx, y: middle.y + off * line.ny };
-    const inside = ({ x, y }) => x > area.x + 3 && x < area.x + area.width - 3 && y > area.y + 3 && y < area.y + area.height - 3;
-    const next = () => ({ x: point.x - line.ny * way, y: point.y + line.nx * way });
-    while (inside(next()) && !isCovered(next())) Object.assign(point, next());
-    return point;
-  };
-  await page.mouse.move(at(-1).x, at(-1).y);
+  await page.mouse.move(right, bottom);
   await page.mouse.down();
-  await page.mouse.move(at(1).x, at(1).y, { steps: 12 });
+  for (const [x, y] of [[left, bottom], [left, top], [right, top], [right, bottom]]) await page.mouse.move(x, y, { steps: 3 });
   await page.mouse.up();
   await stage(page).locator('.cut').waitFor({ state: 'attached' });
 }

@@ -56,10 +56,10 @@ readerTest('a reader elects, crashes, cuts, heals, rewinds, branches, and sends 
     return new Set(termsOf(words)).size === 1 && words.filter((one) => /follower/.test(one)).length === 4;
   });
 
-  // The cut: the leader and a neighbor on one side.
+  // The cut: the leader and a neighbor on one side. They may stand between the others, so the line goes around them.
   const old = await idOf(leaders(page));
   const oldTerm = termsOf(await nodes(page))[old];
-  const side = [old, (old + 1) % 5].sort();
+  const side = [old, old === 4 ? 3 : old + 1].sort();
   await drawCut(page, side);
   const cutUs = await now(page);
   assert.equal(await page.locator('.link[data-state=cut]').count(), 6);

@@ -3,6 +3,7 @@
 
 pub mod discipline;
 pub mod exchange;
+mod face;
 mod ptp;
 mod readings;
 pub mod selection;

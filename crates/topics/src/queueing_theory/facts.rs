@@ -7,8 +7,9 @@ use super::state::{
 };
 use super::target::{JUDGED, judged, why_behind};
 use super::watch::{Breach, Watch};
-use super::{Queueing, exhibits};
+use super::{Queueing, exhibits, scene};
 use crate::common::sources::PLAYGROUND_LIMIT;
+use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Cluster, Exhibit, Fact, Figure, Invariant, Item,
     ItemKind, Items, Layout, Liveness, NodeId, NodeView, Observation, Observe, Params, Role, Tone,
@@ -294,6 +295,12 @@ impl Observe for Queueing {
                     .countdown(Timer::Service)
             }
         }
+    }
+    fn staging(_: u16, _: &Params) -> Staging {
+        scene::staging()
+    }
+    fn scene(cluster: &Cluster<'_, Self>, _: &Watch, _: &Trace, _: u64) -> Scene {
+        scene::scene(cluster)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Watch, _: &Trace) -> Vec<Exhibit> {
         exhibits::all(cluster)

@@ -19,6 +19,7 @@ mod facts;
 pub mod law;
 pub mod meter;
 pub mod params;
+mod scene;
 mod sizing;
 mod state;
 mod station;

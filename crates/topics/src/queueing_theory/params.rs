@@ -2,7 +2,7 @@
 
 use super::law::{LAWS, Law, NAMES};
 use super::theory::Model;
-use engine::sim::{Params, params};
+use engine::sim::{ParamKind, Params, params};
 
 /// Where the dispatcher sends a customer.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -43,6 +43,12 @@ const ARRIVAL_KINDS: [Arrivals; 3] = [Arrivals::Poisson, Arrivals::Bursts, Arriv
 /// Shares that a target may name.
 const SHARES: [(f64, &str); 5] =
     [(0.5, "p50"), (0.9, "p90"), (0.95, "p95"), (0.99, "p99"), (0.999, "p99.9")];
+
+/// The fewest and the most customers in a minute.
+pub(super) const ARRIVALS_RANGE: (i64, i64) = match PARAMS[ARRIVALS_PER_MIN.index() as usize].kind {
+    ParamKind::Range { min, max, .. } => (min, max),
+    _ => (0, 0),
+};
 
 params! {
     /// How many customers arrive on average, λ.

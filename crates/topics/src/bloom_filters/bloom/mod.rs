@@ -17,6 +17,7 @@ mod facts;
 mod message;
 mod names;
 mod params;
+mod scene;
 mod seen;
 mod show;
 mod state;

@@ -9,6 +9,7 @@ use super::{Bloom, CLIENT, Seen, Timer};
 use crate::bloom_filters::filter::{Kind, Shape, buckets_of, cells_of, slots};
 use crate::bloom_filters::keys::Keys;
 use crate::bloom_filters::sizing::{BLOCK_BITS, BUCKET};
+use engine::sim::scene::{Scene, Staging};
 use engine::sim::series::number;
 use engine::sim::{
     Actor, Cast, Cells, Cluster, Exhibit, Fact, Figure, Invariant, Layout, Liveness, NodeId,
@@ -98,6 +99,12 @@ impl Observe for Bloom {
         }
     }
     const ROOM: Room = Room::Most;
+    fn staging(nodes: u16, params: &Params) -> Staging {
+        super::scene::staging(nodes, params)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, _: &Seen, _: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster)
+    }
     fn exhibits(cluster: &Cluster<'_, Self>, ghost: &Seen, _: &Trace) -> Vec<Exhibit> {
         let mut exhibits: Vec<Exhibit> =
             stores(cluster).map(|(_, store, keys)| Exhibit::Cells(cells(store, keys))).collect();

@@ -7,10 +7,12 @@ use super::rules::KEPT_MAX;
 use super::truth::{Mistake, Truth, measured};
 use super::{Measured, Message, Synchronization, Timer, Volatile};
 use crate::clock_synchronization::discipline::Correction;
+use crate::clock_synchronization::face::face;
 use crate::clock_synchronization::readings::{
     Reading, Readings, ahead, signed, signed_ms, within_ms,
 };
 use crate::common::text::{clock_ms, ms};
+use engine::sim::scene::{Scene, Seat, Seats, Staging};
 use engine::sim::{
     Acted, Actor, Assumption, Bindings, Broken, Cast, Cell, Cluster, EventMark, Exhibit, Fact,
     Figure, Invariant, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe,
@@ -190,6 +192,16 @@ impl Observe for Synchronization {
             "Clocks that disagree with the majority.",
         )
         .countdown(Timer::Poll)
+    }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Inside(110, 66))
+    }
+    fn scene(cluster: &Nodes<'_>, _: &Truth, _: &Trace, _: u64) -> Scene {
+        let mut scene = Scene::default();
+        for (node, reading) in cluster.ids().zip(readings(cluster)) {
+            reading.into_iter().for_each(|reading| scene.put(Seat::Node(node), face(reading)));
+        }
+        scene
     }
     fn exhibits(cluster: &Nodes<'_>, truth: &Truth, _: &Trace) -> Vec<Exhibit> {
         vec![

@@ -10,6 +10,7 @@ pub mod hybrid;
 mod params;
 mod promises;
 mod rules;
+mod scene;
 mod show;
 
 use crate::common::text::clock_ms;

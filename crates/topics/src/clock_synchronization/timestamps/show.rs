@@ -5,6 +5,7 @@ use super::promises;
 use super::{Passed, Replicate, Stable, Stamp, Timestamps, Volatile, Write};
 use crate::clock_synchronization::readings::{Reading, ahead, signed, signed_ms, within_ms};
 use crate::common::text::clock_ms;
+use engine::sim::scene::{Board, Scene, Seats, Staging};
 use engine::sim::sorted::SortedMap;
 use engine::sim::{
     Acted, Actor, Assumption, Bindings, Broken, Cast, Cell, Choice, Cluster, CommandId, EventMark,
@@ -16,7 +17,7 @@ use engine::sim::{
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Past {
     /// Writes in the order in which clients asked for them, the last ones.
-    writes: Vec<Asked>,
+    pub(super) writes: Vec<Asked>,
     /// The acknowledged write with the highest timestamp.
     acknowledged: Option<Write>,
     /// For each node the write with the highest timestamp that it has made or received, refused or not.
@@ -31,14 +32,14 @@ pub struct Past {
 
 /// A write, and what had been acknowledged when a client asked for it.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-struct Asked {
-    write: Write,
+pub(super) struct Asked {
+    pub write: Write,
     after: Option<Write>,
 }
 
 impl Asked {
     /// The earlier write that wins over it.
-    fn loses_to(&self) -> Option<Write> {
+    pub fn loses_to(&self) -> Option<Write> {
         self.after.filter(|after| after.stamp > self.write.stamp)
     }
 }
@@ -205,6 +206,12 @@ impl Observe for Timestamps {
             }
         }
     }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Inside(160, 60)).board(Board::Below(70))
+    }
+    fn scene(cluster: &Cluster<'_, Self>, past: &Past, _: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster, past)
+    }
     fn exhibits(cluster: &Cluster<'_, Self>, past: &Past, _: &Trace) -> Vec<Exhibit> {
         vec![writes(past).into(), clocks(cluster).into()]
     }
@@ -291,7 +298,7 @@ fn writes(past: &Past) -> Ledger {
 }
 
 /// How far a node's clock is ahead of the true time, and how far off the node says that it can be.
-fn reading(cluster: &Cluster<'_, Timestamps>, node: NodeId) -> Reading {
+pub fn reading(cluster: &Cluster<'_, Timestamps>, node: NodeId) -> Reading {
     let has_bound = params::source(cluster.params()) == Source::TrueTime;
     Reading {
         ahead_us: cluster.world().clock_us(node) - signed(cluster.world().now_us()),

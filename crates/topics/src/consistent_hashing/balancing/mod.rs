@@ -12,6 +12,7 @@
 //! ```
 
 mod params;
+mod scene;
 mod show;
 
 use super::placement::circle::capacity;

@@ -3,11 +3,12 @@
 
 use super::{
     BALANCER, Balancing, Desk, HOT, Message, OVERLOADED, Past, RECENT, RELIEVED, Server, Timer,
-    Volatile, desk, params,
+    Volatile, desk, params, scene,
 };
 use crate::consistent_hashing::node_tone;
 use crate::consistent_hashing::placement::Method;
 use engine::check::statistics::NORMAL;
+use engine::sim::scene::{Board, Scene, Staging};
 use engine::sim::series::number;
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Cell, Choice, Cluster, Curve, Drawn, Exhibit, Fact,
@@ -175,6 +176,12 @@ impl Observe for Balancing {
         }
     }
     /// Queues, requests in flight, requests given; always the same three.
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().board(Board::Whole)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, _: &Past, _: &Trace, _: u64) -> Scene {
+        scene::scene(cluster)
+    }
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Past, _: &Trace) -> Vec<Exhibit> {
         let Some(desk) = desk(cluster) else { return Vec::new() };
         vec![

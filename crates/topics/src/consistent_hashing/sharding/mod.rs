@@ -16,6 +16,7 @@ mod membership;
 mod message;
 mod params;
 mod promises;
+mod scene;
 mod show;
 mod state;
 mod storage;

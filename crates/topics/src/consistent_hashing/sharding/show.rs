@@ -4,10 +4,11 @@
 use super::ghost::{Ghost, disk, disks, membership};
 use super::message::Message;
 use super::state::{Stable, Timer, View, Volatile};
-use super::{MEMBERSHIP, Store, facts, promises};
+use super::{MEMBERSHIP, Store, facts, promises, scene};
 use crate::consistent_hashing::node_tone;
 use crate::consistent_hashing::placement::circle::{Circle, Spot};
 use crate::consistent_hashing::placement::{Method, Placement, Rules, theory};
+use engine::sim::scene::{Board, Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, Cluster, Exhibit, Fact, Figure, Invariant, Item, ItemKind,
     Items, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Ring, RingKey,
@@ -125,6 +126,12 @@ impl Observe for Store {
             None => NodeView::default(),
         }
     }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().board(Board::Whole)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, ghost: &Ghost, _: &Trace, _: u64) -> Scene {
+        scene::scene(cluster, ghost)
+    }
     const ROOM: Room = Room::Most;
     /// Placement, keys, and charts; always the same five.
     fn exhibits(cluster: &Cluster<'_, Self>, ghost: &Ghost, _: &Trace) -> Vec<Exhibit> {
@@ -191,7 +198,7 @@ fn ring(cluster: &Cluster<'_, Store>, ghost: &Ghost, view: &View, circle: &Circl
 }
 
 /// A hash as a part of the circle.
-fn turn(hash: u64) -> f64 {
+pub fn turn(hash: u64) -> f64 {
     hash as f64 / 18_446_744_073_709_551_616.0
 }
 

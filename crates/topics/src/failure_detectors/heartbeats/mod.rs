@@ -14,6 +14,7 @@
 mod params;
 mod promises;
 mod rules;
+mod scene;
 mod show;
 mod watch;
 

@@ -8,11 +8,12 @@ use crate::common::text::{ms_or_seconds, percent};
 use crate::failure_detectors::accrual::phi;
 use crate::failure_detectors::classes::{self, is_alive};
 use engine::check::statistics::Histogram;
+use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::series::number;
 use engine::sim::{
     Assumption, Bindings, Cell, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind, Invariant,
-    Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Point, Role, Scale,
-    Series, Tone, Trace, Transition,
+    Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Params, Point, Role,
+    Scale, Series, Tone, Trace, Transition,
 };
 
 type Seen<'a> = Observation<'a, Heartbeats>;
@@ -72,6 +73,13 @@ impl Observe for Heartbeats {
             "How often each was suspected and turned out to have been alive.",
         )
         .countdown(Timer::Silence(first))
+    }
+    fn staging(nodes: u16, _: &Params) -> Staging {
+        let others = nodes.saturating_sub(1).clamp(1, super::scene::OTHERS_SHOWN);
+        Staging::default().seats(Seats::Inside(160, 33 * others))
+    }
+    fn scene(cluster: &Cluster<'_, Self>, _: &Story, _: &Trace, now_us: u64) -> Scene {
+        super::scene::scene(cluster, now_us)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, story: &Story, trace: &Trace) -> Vec<Exhibit> {
         let observer = cluster.up().next().map(|(node, _, memory)| Observer {

@@ -18,6 +18,7 @@ mod message;
 mod params;
 mod promises;
 mod replication;
+mod scene;
 mod snapshot;
 mod state;
 mod view;

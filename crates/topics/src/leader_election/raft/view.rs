@@ -5,12 +5,13 @@ use super::log::{Entry, Index, Log, Op, Term};
 use super::message::{Message, Verdict, place};
 use super::params::PRE_VOTE;
 use super::state::{Leadership, Stable, Standing, Volatile, quorum};
-use super::{Raft, Timer, facts, invariants, promises};
+use super::{Raft, Timer, facts, invariants, promises, scene};
 use crate::common::roles;
+use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Assumption, Cell, Cluster, EventMark, Exhibit, Fact, Invariant, Item, ItemKind, Items, Ledger,
-    LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Role, Tone, Trace, Transition,
-    list, yes_no,
+    LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Params, Role, Tone, Trace,
+    Transition, list, yes_no,
 };
 
 /// The most entries that the ledger shows; older ones are summed up in the first column.
@@ -115,6 +116,12 @@ impl Observe for Raft {
             Standing::Leader(leadership) => as_leader(view, leadership, node),
         }
     }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Rows)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, ghost: &Ghost, _: &Trace, _: u64) -> Scene {
+        scene::scene(cluster, ghost)
+    }
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Ghost, trace: &Trace) -> Vec<Exhibit> {
         let caption = "Who stood for election and who led, as far back as the diagram reaches. Two leaders may overlap, but never in \
                        one term.";
@@ -193,7 +200,7 @@ fn register(register: Option<u16>) -> String {
     register.map_or_else(|| "x was never written".to_owned(), |value| format!("x = {value}"))
 }
 
-fn op(op: Op) -> String {
+pub fn op(op: Op) -> String {
     match op {
         Op::Write(value) => format!("x←{value}"),
         Op::Read => "x?".to_owned(),
@@ -272,6 +279,6 @@ fn entry_cell(log: &Log, index: Index, known: Index) -> Cell {
 }
 
 /// The color of a term.
-fn tone(term: Term) -> Tone {
+pub fn tone(term: Term) -> Tone {
     Tone::Series(u8::try_from(term % 256).unwrap_or(0))
 }

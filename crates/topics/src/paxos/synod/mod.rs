@@ -14,6 +14,7 @@
 pub(super) mod export;
 pub(super) mod params;
 mod rules;
+mod scene;
 mod show;
 
 use super::ballot::Ballot;

@@ -10,10 +10,11 @@ use crate::paxos::promises::{SYNOD_ASSUMES, SYNOD_PROGRESS};
 use crate::paxos::rules::ONE_VALUE;
 use crate::paxos::sizes;
 use crate::paxos::tally::{Proposal, Tally};
+use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Acted, Assumption, Bindings, Broken, Cell, Cluster, EventMark, Exhibit, Fact, Invariant, Item,
-    ItemKind, Items, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Role,
-    Tone, Trace, Transition, list,
+    ItemKind, Items, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Params,
+    Role, Tone, Trace, Transition, list,
 };
 
 type Seen<'a> = Observation<'a, Synod>;
@@ -23,7 +24,7 @@ pub fn words(accepted: &Accepted) -> String {
 }
 
 /// The color of a value, by the node that proposes it unasked.
-fn tone(value: Letter) -> Tone {
+pub fn tone(value: Letter) -> Tone {
     Tone::Series(value.place())
 }
 
@@ -161,6 +162,12 @@ impl Observe for Synod {
         view.memory("own value", proposer.own, "What it was asked to propose.")
             .memory("proposer", phase_words(proposer.ballot, &proposer.phase), help)
             .countdown(Retry)
+    }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Inside(132, 40))
+    }
+    fn scene(cluster: &Cluster<'_, Self>, tally: &Tally<Letter>, _: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster, tally)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, tally: &Tally<Letter>, _: &Trace) -> Vec<Exhibit> {
         let nodes = cluster.nodes();

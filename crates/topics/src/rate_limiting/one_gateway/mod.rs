@@ -10,6 +10,7 @@
 
 mod params;
 mod record;
+mod scene;
 mod show;
 
 use super::limits::{Answer, Limit, Limiter, State};

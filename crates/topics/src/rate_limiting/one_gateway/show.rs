@@ -6,6 +6,7 @@ use super::record::{Account, Record, gateway};
 use super::{Client, GATEWAY, Gateway, Message, OneGateway, Timer, Volatile, Waiting};
 use crate::common::text::seconds;
 use crate::rate_limiting::limits::{Answer, Limit, Limiter, State, busiest_window};
+use engine::sim::scene::{Board, Scene, Seats, Staging};
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Cell, Cells, Cluster, Curve, Drawn, Exhibit, Fact,
     Figure, Guide, GuideKind, Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow,
@@ -205,24 +206,13 @@ impl Observe for OneGateway {
     const ITEMS: &'static [ItemKind] = &[LEFT, IN_LINE];
     fn holds(cluster: &Cluster<'_, Self>, id: NodeId) -> Vec<Items> {
         let Some(Volatile::Gateway(gateway)) = cluster.memory(id) else { return Vec::new() };
-        let (limiter, limit) = (params::limiter(cluster.params()), params::limit(cluster.params()));
-        if limiter == Limiter::Queue {
+        if params::limiter(cluster.params()) == Limiter::Queue {
             let waiting =
                 |waiting: &Waiting| Item::new(cluster.names().short(waiting.client), Tone::Pending);
             return vec![Items::new(&IN_LINE, &gateway.waiting, waiting)];
         }
         let now_us = cluster.world().clock_us(GATEWAY).max(gateway.now_us);
-        let left = |client: NodeId| {
-            let key = if cluster.params().on(params::PER_CLIENT) { client } else { GATEWAY };
-            // After a change of the rule, the next request starts all counts over.
-            let mut counts =
-                gateway.counts.iter().filter(|_| gateway.rule == Some((limiter, limit)));
-            let left = match counts.find(|(of, _)| *of == key) {
-                Some((_, state)) => state.remaining(now_us, &limit),
-                None => State::new(limiter, now_us, &limit).remaining(now_us, &limit),
-            };
-            (0..left).map(move |_| client)
-        };
+        let left = |client| (0..left(cluster, gateway, client, now_us)).map(move |_| client);
         let clients = cluster.ids().filter(|id| *id != GATEWAY);
         vec![Items::new(&LEFT, clients.flat_map(left), |client| {
             Item::new(cluster.names().short(client), Tone::Good)
@@ -289,6 +279,12 @@ impl Observe for OneGateway {
             }
         }
     }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Inside(120, 76)).board(Board::Below(88)).has_knobs(true)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, record: &Record, _: &Trace, now_us: u64) -> Scene {
+        super::scene::scene(cluster, record, now_us)
+    }
     fn exhibits(cluster: &Cluster<'_, Self>, record: &Record, _: &Trace) -> Vec<Exhibit> {
         let now_us = gateway(cluster)
             .map_or(0, |gateway| gateway.now_us)
@@ -303,6 +299,23 @@ impl Observe for OneGateway {
 }
 
 /// What the stage has room for.
+/// How many requests a client may send at once, at this time of the gateway.
+pub fn left(
+    cluster: &Cluster<'_, OneGateway>,
+    gateway: &Gateway,
+    client: NodeId,
+    now_us: i64,
+) -> u32 {
+    let (limiter, limit) = (params::limiter(cluster.params()), params::limit(cluster.params()));
+    let key = if cluster.params().on(params::PER_CLIENT) { client } else { GATEWAY };
+    // After a change of the rule, the next request starts all counts over.
+    let mut counts = gateway.counts.iter().filter(|_| gateway.rule == Some((limiter, limit)));
+    match counts.find(|(of, _)| *of == key) {
+        Some((_, state)) => state.remaining(now_us, &limit),
+        None => State::new(limiter, now_us, &limit).remaining(now_us, &limit),
+    }
+}
+
 fn short_name(limiter: Limiter) -> &'static str {
     match limiter {
         Limiter::SlidingCounter => "sliding counter",

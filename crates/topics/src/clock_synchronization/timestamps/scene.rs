@@ -1,0 +1,49 @@
+//! Each node's clock and the value that it holds, above the writes in their real and their stamped order.
+
+use super::show::{Past, reading};
+use super::{Timestamps, Write};
+use crate::clock_synchronization::face::face;
+use engine::sim::scene::{Drawing, Fill, Lanes, Piece, Pin, Scene, Seat, Slots};
+use engine::sim::{Cluster, Tone};
+
+/// How many of the last writes the lanes show.
+const WRITES_SHOWN: usize = 4;
+
+pub fn scene(cluster: &Cluster<'_, Timestamps>, past: &Past) -> Scene {
+    let mut scene = Scene::default();
+    for node in cluster.ids() {
+        let held = match cluster.disk(node).and_then(|disk| disk.latest) {
+            Some(write) => Piece::new(write.value, format!("x = {}", write.value), tone(write))
+                .under(write.stamp.to_string()),
+            None => Piece::new(u64::MAX, "x", Tone::Neutral).fill(Fill::Empty),
+        };
+        let parts = vec![
+            (1, face(reading(cluster, node)).label("").into()),
+            (1, Slots::default().pieces([held]).into()),
+        ];
+        scene.put(Seat::Node(node), Drawing::Row(parts));
+    }
+    scene.put(Seat::Board, orders(past));
+    scene
+}
+
+fn tone(write: Write) -> Tone {
+    Tone::Series(write.value.to_le_bytes()[0])
+}
+
+/// Lines cross where a later write has the lower stamp.
+fn orders(past: &Past) -> Lanes {
+    let shown = &past.writes[past.writes.len().saturating_sub(WRITES_SHOWN)..];
+    let place = |rank: usize| (rank as f64 + 0.5) / shown.len().max(2) as f64;
+    let mut lanes = Lanes::default().names(["really".to_owned(), "stamped".to_owned()]);
+    for (rank, asked) in shown.iter().enumerate() {
+        let (write, id, is_lost) = (asked.write, 2 * rank as u64, asked.loses_to().is_some());
+        let stamped = shown.iter().filter(|other| other.write.stamp < write.stamp).count();
+        let real = Piece::new(id, format!("x = {}", write.value), tone(write));
+        let stamp = Piece::new(id + 1, write.stamp, tone(write)).filled_if(!is_lost, Fill::Harm);
+        lanes.pins.push(Pin::default().at(place(rank)).piece(real));
+        lanes.pins.push(Pin::default().lane(1_usize).at(place(stamped)).piece(stamp));
+        lanes.ties.push((id, id + 1, if is_lost { Tone::Bad } else { tone(write) }));
+    }
+    lanes
+}

@@ -1,0 +1,113 @@
+//! The store as a ring beside a column of keys for each node. A key keeps the color of the node that it
+//! was on before the last change, so that one sees which have moved, and from where.
+
+use super::ghost::{Ghost, disk, membership};
+use super::message::Message;
+use super::show::turn;
+use super::state::View;
+use super::{MEMBERSHIP, Store};
+use crate::common::text::several;
+use crate::consistent_hashing::node_tone;
+use crate::consistent_hashing::placement::Method;
+use engine::sim::scene::{Bin, Bins, Drawing, Fill, Piece, Press, Ring, Scene, Seat};
+use engine::sim::{Cluster, NodeId};
+
+/// More than the copies that a key can have, before and after a change together.
+const COPIES: u64 = 8;
+
+/// One copy of a key, and the node at which it is drawn.
+struct Copy {
+    key: u16,
+    node: NodeId,
+    piece: Piece,
+}
+
+pub fn scene(cluster: &Cluster<'_, Store>, ghost: &Ghost) -> Scene {
+    let mut scene = Scene::default();
+    let Some(view) = membership(cluster).and_then(|membership| membership.view.as_ref()) else {
+        return scene;
+    };
+    let copies: Vec<Copy> =
+        ghost.acknowledged.iter().flat_map(|key| copies(cluster, view, *key)).collect();
+    let bin = |node: NodeId| {
+        let (is_spare, mut own) =
+            (!view.now.has(node), Vec::from_iter(copies.iter().filter(|copy| copy.node == node)));
+        // What has come lies on top of what was there.
+        own.sort_by_key(|copy| (copy.piece.fill == Fill::Harm, copy.piece.fill == Fill::Lit));
+        let command = if is_spare { "join" } else { "leave" };
+        let press = Press::default()
+            .label(format!("Let node {node} {command}"))
+            .node(MEMBERSHIP)
+            .command(command);
+        Bin::default()
+            .node(node)
+            .tone(node_tone(node))
+            .is_spare(is_spare)
+            .pieces(Vec::from_iter(own.into_iter().map(|copy| copy.piece.clone())))
+            .press(press.numbers([node.0.into()]))
+    };
+    let bins = Bins::default()
+        .label(summary(&copies, view, ghost.acknowledged.len()))
+        .manager(MEMBERSHIP)
+        .bins(Vec::from_iter(cluster.ids().filter(|node| *node != MEMBERSHIP).map(bin)))
+        .most(5 * copies.len() / 3 / view.now.members().len().min(view.was.members().len()).max(1));
+    let Some(circle) = view.now.circle() else {
+        scene.put(Seat::Board, bins);
+        return scene;
+    };
+    let places = circle.spots().iter().map(|spot| (turn(spot.at), spot.node, node_tone(spot.node)));
+    let firsts = copies.iter().filter(|copy| copy.piece.id.is_multiple_of(COPIES));
+    let keys = firsts.map(|copy| (turn(view.now.key_hash(copy.key)), copy.piece.clone()));
+    let ring = Ring::default().places(Vec::from_iter(places)).pieces(Vec::from_iter(keys));
+    scene.put(Seat::Board, Drawing::Row(vec![(4, ring.into()), (5, bins.into())]));
+    scene
+}
+
+/// Where each copy of a key is: on its new node once that has it, and until then on its old one.
+fn copies(cluster: &Cluster<'_, Store>, view: &View, key: u16) -> Vec<Copy> {
+    let holds =
+        |node: NodeId| disk(cluster, node).is_some_and(|disk| disk.records.contains_key(&key));
+    let is_flying = || {
+        cluster.messages().any(|(_, message)| matches!(message, Message::HandOff { records, .. } if records.iter().any(|(other, _)| *other == key)))
+    };
+    let is_lost = !cluster.ids().any(holds) && !is_flying();
+    let (old, new) = (view.was.preference(key), view.now.preference(key));
+    let mut comers = new.iter().copied().filter(|node| !old.contains(node));
+    let mut ways: Vec<(NodeId, NodeId)> = Vec::new();
+    for from in &old {
+        ways.push((*from, if new.contains(from) { *from } else { comers.next().unwrap_or(*from) }));
+    }
+    ways.extend(comers.map(|to| (old.first().copied().unwrap_or(to), to)));
+    let copy = |(copy, (from, to)): (u64, (NodeId, NodeId))| {
+        let (node, fill) = match (holds(to), holds(from)) {
+            _ if is_lost => (to, Fill::Harm),
+            (true, _) => (to, if from == to { Fill::Solid } else { Fill::Lit }),
+            (false, true) => (from, Fill::Outline),
+            (false, false) => (to, Fill::Empty),
+        };
+        Copy {
+            key,
+            node,
+            piece: Piece::new(u64::from(key) * COPIES + copy, "", node_tone(from)).fill(fill),
+        }
+    };
+    (0..).zip(ways).map(copy).collect()
+}
+
+fn summary(copies: &[Copy], view: &View, keys: usize) -> String {
+    let count = |fill: Fill| {
+        let mut keys: Vec<u16> =
+            copies.iter().filter(|copy| copy.piece.fill == fill).map(|copy| copy.key).collect();
+        keys.dedup();
+        keys.len()
+    };
+    let what = match (count(Fill::Harm), count(Fill::Lit)) {
+        (0, 0) => several(keys, "key"),
+        (0, moved) => format!("{moved} of {keys} keys moved"),
+        (lost, _) => format!("{lost} of {keys} keys lost"),
+    };
+    match view.now.rules().method {
+        Method::Modulo => format!("Modulo {}: {what}", view.now.members().len()),
+        _ => what,
+    }
+}

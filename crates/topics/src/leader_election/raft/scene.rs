@@ -1,0 +1,112 @@
+//! Raft as logs beside their nodes, colored by term, and the votes that a candidate gathers.
+
+use super::Raft;
+use super::invariants::Ghost;
+use super::log::Index;
+use super::state::{Stable, Standing, Volatile, quorum};
+use super::view::{op, tone};
+use engine::sim::scene::{Drawing, Fill, Log, Piece, Scene, Seat, Slots};
+use engine::sim::{Cluster, NodeId};
+
+/// How many entries before the end of the longest log are described. No row has room for more.
+const ENTRIES_MAX: Index = 32;
+
+pub fn scene(cluster: &Cluster<'_, Raft>, ghost: &Ghost) -> Scene {
+    let disks = || cluster.ids().filter_map(|node| Some((node, cluster.disk(node)?)));
+    let longest = disks().map(|(_, disk)| disk.log.last_index()).max().unwrap_or(0);
+    let mut scene = Scene::default();
+    for (node, disk) in disks() {
+        let memory = cluster.memory(node);
+        let log = log(disk, memory, ghost, longest.saturating_sub(ENTRIES_MAX));
+        let is_harmed =
+            log.pieces.iter().any(|piece| matches!(piece.fill, Fill::Harm | Fill::Struck));
+        let is_leader = memory.is_some_and(Volatile::is_leader);
+        if is_harmed && is_leader {
+            scene.harms.push((node, "lacks committed entries".to_owned()));
+        }
+        let note = memory.filter(|_| !is_harmed).and_then(|memory| copies(node, disk, memory));
+        let log = log.note(note.unwrap_or_default());
+        // Votes stand where the log will be, or else at the end of the row until the election is won.
+        let row = match memory.and_then(|memory| votes(cluster, node, disk, memory)) {
+            Some(votes) if log.length() == 0 => [(4, votes.into()), (5, Drawing::Blank)],
+            Some(votes) if !is_leader => [(5, log.into()), (2, votes.into())],
+            _ => [(5, log.into()), (2, Drawing::Blank)],
+        };
+        scene.put(Seat::Node(node), Drawing::Row(row.into()));
+    }
+    scene
+}
+
+fn log(disk: &Stable, memory: Option<&Volatile>, ghost: &Ghost, hidden: Index) -> Log {
+    let (log, is_leader) = (&disk.log, memory.is_some_and(Volatile::is_leader));
+    let known = memory.map_or(0, |memory| memory.commit_index).max(log.snapshot().last_index);
+    let skipped = hidden.max(log.snapshot().last_index).min(log.last_index());
+    let entry = |index: Index| {
+        let committed = ghost.committed.get(index as usize - 1);
+        // A leader must have all that was committed before its term.
+        let owed = committed.filter(|one| is_leader && one.in_term < disk.current_term);
+        let (entry, fill) = match log.entry(index) {
+            Some(own)
+                if committed.is_some_and(|one| one.in_term < own.term && one.entry != *own) =>
+            {
+                (own, Fill::Harm)
+            }
+            Some(own) => (own, if index <= known { Fill::Solid } else { Fill::Outline }),
+            None => (&owed?.entry, Fill::Struck),
+        };
+        // An entry that replaces another is a new piece.
+        let id = (u64::from(index) << 32) + u64::from(entry.term);
+        Some(
+            Piece::new(id, op(entry.op), tone(entry.term))
+                .under(format!("t{}", entry.term))
+                .fill(fill),
+        )
+    };
+    Log::default()
+        .skipped(skipped as usize)
+        .pieces(Vec::from_iter((skipped + 1..).map_while(entry)))
+}
+
+/// How many nodes have a leader's last entry, as far as it knows, until that is committed.
+fn copies(node: NodeId, disk: &Stable, memory: &Volatile) -> Option<String> {
+    let (progress, last) = (&memory.leadership()?.progress, disk.log.last_index());
+    let have = progress
+        .iter()
+        .enumerate()
+        .filter(|(at, one)| *at == node.index() || one.match_index >= last);
+    (memory.commit_index < last).then(|| format!("{} of {} have it", have.count(), progress.len()))
+}
+
+/// The votes that a candidate has received, or that a leader still holds in its term.
+fn votes(
+    cluster: &Cluster<'_, Raft>,
+    node: NodeId,
+    disk: &Stable,
+    memory: &Volatile,
+) -> Option<Slots> {
+    let (nodes, needs) = (cluster.nodes(), quorum(cluster.nodes()));
+    let voted = |other: &NodeId| {
+        cluster
+            .disk(*other)
+            .is_some_and(|its| (its.current_term, its.voted_for) == (disk.current_term, Some(node)))
+    };
+    let voters: Vec<NodeId> = match &memory.standing {
+        Standing::Follower => return None,
+        Standing::PreCandidate(voters) | Standing::Candidate(voters) => voters.clone(),
+        Standing::Leader(_) => {
+            Some(cluster.ids().filter(voted).collect()).filter(|all: &Vec<_>| all.len() >= needs)?
+        }
+    };
+    let vote = |at: u16| match voters.get(usize::from(at)) {
+        Some(voter) => Piece::new(voter.0, voter, tone(disk.current_term)),
+        None => Piece::default().id(nodes + at).fill(Fill::Empty),
+    };
+    let label = format!("{} of {nodes} votes, needs {needs}", voters.len());
+    Some(
+        Slots::default()
+            .label(label)
+            .pieces(Vec::from_iter((0..nodes).map(vote)))
+            .needs(needs)
+            .is_round(true),
+    )
+}

@@ -1,0 +1,134 @@
+//! The queues as people in line, colored by how long they have waited.
+
+use super::Queueing;
+use super::facts::{desk, stations};
+use super::params::{self, ARRIVALS_PER_MIN, Dispatch, REFUSE, ROOM, SERVICE};
+use super::state::{CLIENTS, Customer, DISPATCHER, Desk, FIRST_SERVER};
+use crate::common::text::{ms_or_seconds, percent};
+use engine::sim::scene::{
+    Board, Fill, Knob, Level, Line, Lines, Piece, Scene, Seat, Slider, Staging,
+};
+use engine::sim::{Cluster, NodeId, Params, Status, Tone};
+
+/// How many of those who were turned away are drawn.
+const REFUSED_SHOWN: u64 = 5;
+/// Where the target stands on the bar of the measured wait.
+const TARGET_AT: f64 = 0.5;
+/// The loads between which the slider moves, in percent.
+const LOADS: (i64, i64) = (10, 130);
+
+pub fn staging() -> Staging {
+    Staging::default().board(Board::Whole).has_knobs(true)
+}
+
+pub fn scene(cluster: &Cluster<'_, Queueing>) -> Scene {
+    let (params, servers) = (cluster.params(), cluster.nodes().saturating_sub(FIRST_SERVER));
+    let target_us = params::target(params).2 * 1e6;
+    let is_shared = params::dispatch(params) == Dispatch::Shared;
+    let shared = desk(cluster)
+        .iter()
+        .flat_map(|desk| &desk.queue)
+        .map(|one| waiting(cluster, DISPATCHER, one))
+        .collect();
+    let refused = desk(cluster).map_or(0, |desk| desk.meter.refused);
+    let away =
+        (0..refused.min(REFUSED_SHOWN)).map(|id| Piece::new(id, "", Tone::Bad).fill(Fill::Struck));
+    let per_s = f64::from(params.count(ARRIVALS_PER_MIN)) / 60.0;
+    let lines = Lines::default()
+        .sources([(CLIENTS, format!("{per_s:.1} a second")), (DISPATCHER, policy(params, servers))])
+        .lines(Vec::from_iter(
+            (FIRST_SERVER..cluster.nodes()).map(|node| line(cluster, NodeId(node))),
+        ))
+        .shared(is_shared.then_some(shared))
+        .turned_away((
+            away.collect(),
+            if refused > 0 { format!("{refused} turned away") } else { String::new() },
+        ))
+        .legend([
+            (Tone::Follower, "just came".to_owned()),
+            (Tone::Leader, format!("waited {}", ms_or_seconds(target_us / 2.0))),
+            (Tone::Bad, format!("over {}", ms_or_seconds(target_us))),
+        ]);
+    let mut scene = Scene::default();
+    scene.put(Seat::Board, lines);
+    scene.put(Seat::Board, measured_wait(desk(cluster), params));
+    scene.knobs.push(Knob::Slider(load(params, servers)));
+    scene
+}
+
+fn line(cluster: &Cluster<'_, Queueing>, node: NodeId) -> Line {
+    let (params, disk) = (cluster.params(), cluster.disk(node));
+    let speed = disk.map_or(100, |disk| disk.percent);
+    let note = match cluster.status(node) {
+        Status::Down => "down".to_owned(),
+        Status::Paused => "paused".to_owned(),
+        Status::Up if disk.is_some_and(|disk| disk.is_failing) => "failing".to_owned(),
+        Status::Up => format!("{:.1} a second", f64::from(speed) * 1e4 / params.us(SERVICE) as f64),
+    };
+    let line = Line::default().node(node).note(note);
+    let Some((_, station)) = stations(cluster).find(|(id, _)| *id == node) else { return line };
+    let served = station.serving.map(|(one, since_us)| customer(&one, since_us, params));
+    // The one in service takes a place too.
+    let room = (params.count(ROOM) as usize).checked_sub(1).filter(|_| params.on(REFUSE));
+    line.served(served)
+        .room(room)
+        .waiting(Vec::from_iter(station.queue.iter().map(|one| waiting(cluster, node, one))))
+}
+
+fn waiting(cluster: &Cluster<'_, Queueing>, node: NodeId, one: &Customer) -> Piece {
+    customer(one, cluster.world().clock_us(node), cluster.params())
+}
+
+/// A customer who has waited until then, by the clock of its queue's node.
+fn customer(one: &Customer, until_us: i64, params: &Params) -> Piece {
+    let waited_s = (one.waited_us as f64 + (until_us - one.joined_us) as f64) / 1e6;
+    let tone = match waited_s / params::target(params).2 {
+        ..0.5 => Tone::Follower,
+        ..=1.0 => Tone::Leader,
+        _ => Tone::Bad,
+    };
+    Piece::new(one.number, "", tone)
+}
+
+fn policy(params: &Params, servers: u16) -> String {
+    let model = params::model(params, servers.into(), 0.0);
+    match model.dispatch {
+        _ if servers == 1 => String::new(),
+        Dispatch::Random => "at random".to_owned(),
+        Dispatch::RoundRobin => "in turn".to_owned(),
+        Dispatch::Shortest => "shortest line".to_owned(),
+        Dispatch::BestOf => format!("best of {}", model.compared),
+        Dispatch::Shared => "one line".to_owned(),
+    }
+}
+
+/// The wait of those who were served, against its target.
+fn measured_wait(desk: Option<&Desk>, params: &Params) -> Level {
+    let (share, name, target_s) = params::target(params);
+    let wait_us =
+        desk.and_then(|desk| desk.meter.waits.settled().quantile(share)).map(|wait| wait.value);
+    let of_target = wait_us.unwrap_or(0.0) / 1e6 / target_s;
+    Level::default()
+        .label(format!(
+            "{name} of the waits so far; the target is {}",
+            ms_or_seconds(target_s * 1e6)
+        ))
+        .says(wait_us.map(ms_or_seconds).unwrap_or_default())
+        .share(of_target * TARGET_AT)
+        .threshold(TARGET_AT)
+        .tone(if of_target > 1.0 { Tone::Bad } else { Tone::Good })
+}
+
+/// The arrivals, as a share of what the servers can do at their usual speed.
+fn load(params: &Params, servers: u16) -> Slider {
+    let capacity = 60e6 * f64::from(servers) / params.us(SERVICE) as f64;
+    let (least, most) = params::ARRIVALS_RANGE;
+    let step = ((capacity / 100.0).round() as i64).max(1);
+    let ends = [LOADS.0, LOADS.1].map(|load| (load * step).clamp(least, most));
+    let arrivals = params.count(ARRIVALS_PER_MIN);
+    Slider::default()
+        .label("Load")
+        .param(ARRIVALS_PER_MIN.index())
+        .range((ends[0], ends[1], step))
+        .says(format!("{}: {arrivals} a minute", percent(f64::from(arrivals) / capacity)))
+}

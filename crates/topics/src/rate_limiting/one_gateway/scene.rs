@@ -1,0 +1,82 @@
+//! What the first client may still send, as tokens in a bucket, above its requests in a sliding window.
+
+use super::params;
+use super::record::{Record, gateway};
+use super::show::left;
+use super::{GATEWAY, OneGateway};
+use crate::common::text::seconds;
+use crate::rate_limiting::limits::Limiter;
+use engine::sim::scene::{Band, Fill, Knob, Lanes, Piece, Pile, Pin, Press, Scene, Seat};
+use engine::sim::{Cluster, NodeId, Tone};
+
+/// The client whose requests are drawn.
+const CLIENT: NodeId = NodeId(1);
+/// How many windows the lanes reach back.
+const WINDOWS: f64 = 1.6;
+/// How many requests a lane shows at most.
+const PINS_MAX: usize = 48;
+/// The least distance of two requests on a lane, so that a burst looks like one.
+const APART: f64 = 0.017;
+
+pub fn scene(cluster: &Cluster<'_, OneGateway>, record: &Record, now_us: u64) -> Scene {
+    let world = cluster.world();
+    let now_us = world.clock_us(GATEWAY) + now_us.saturating_sub(world.now_us()).cast_signed();
+    let mut scene = Scene::default();
+    scene.flows = true;
+    if let Some(gateway) = gateway(cluster) {
+        let limit = params::limit(cluster.params());
+        let pile = Pile::default().most(limit.burst as usize).has_bucket(true);
+        let pile = if params::limiter(cluster.params()) == Limiter::Queue {
+            let count = gateway.waiting.len();
+            pile.count(count).tone(Tone::Candidate).label(format!("{count} waiting"))
+        } else {
+            let count = left(cluster, gateway, CLIENT, now_us.max(gateway.now_us));
+            pile.count(count as usize).tone(Tone::Leader).label(format!("{count} left for A"))
+        };
+        scene.put(Seat::Node(GATEWAY), pile);
+    }
+    scene.put(Seat::Board, window(cluster, record, now_us));
+    let send = |count: i64| {
+        Press::default()
+            .label(format!("Send {count}"))
+            .node(CLIENT)
+            .command("send")
+            .numbers([count])
+    };
+    scene.knobs.extend([1, 10].map(|count| Knob::Press(send(count))));
+    scene
+}
+
+fn window(cluster: &Cluster<'_, OneGateway>, record: &Record, now_us: i64) -> Lanes {
+    let limit = params::limit(cluster.params());
+    let place = |us: i64| 1.0 - (now_us - us) as f64 / (limit.window_us as f64 * WINDOWS);
+    let arrived =
+        Vec::from_iter(record.arrivals.iter().filter(|(_, of)| *of == CLIENT).map(|(us, _)| *us));
+    let account = record.accounts.iter().find(|account| account.client == CLIENT);
+    let passed = Vec::from_iter(account.iter().flat_map(|account| account.passed.iter().copied()));
+    let inside = passed.iter().filter(|us| now_us - **us < limit.window_us).count();
+    let is_over = inside > limit.requests as usize;
+    let mut lanes = Lanes::default().names(["A sent".to_owned(), "passed".to_owned()]);
+    for (lane, (times, tone)) in
+        [(arrived, Tone::Candidate), (passed, Tone::Good)].into_iter().enumerate()
+    {
+        let mut edge = 1.0 + APART;
+        for (number, us) in times.iter().enumerate().rev().take(PINS_MAX) {
+            edge = place(*us).min(edge - APART);
+            let is_excess =
+                lane == 1 && is_over && number + inside >= times.len() + limit.requests as usize;
+            let piece =
+                Piece::new((2 * number + lane) as u64, "", tone).filled_if(!is_excess, Fill::Harm);
+            lanes
+                .pins
+                .extend((edge >= 0.0).then(|| Pin::default().lane(lane).at(edge).piece(piece)));
+        }
+    }
+    let label = format!(
+        "{inside} in the last {}; the limit is {}",
+        seconds(limit.window_us),
+        limit.requests
+    );
+    let band = Band::default().lane(1_usize).ends((1.0 - 1.0 / WINDOWS, 1.0)).label(label);
+    lanes.bands([band.tone(if is_over { Tone::Bad } else { Tone::Neutral })])
+}
