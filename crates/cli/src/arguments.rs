@@ -3,7 +3,7 @@
 use crate::promise::{self, Name};
 use clap::builder::{PossibleValuesParser, TypedValueParser as _};
 use clap::{Args, Parser, Subcommand};
-use judge::format::{Format, NilReads, Options, Ties};
+use judge::format::{Format, NilReads, Options, Order, Ties};
 use judge::{DataType, Value};
 use std::path::PathBuf;
 use std::time::Duration;
@@ -159,7 +159,11 @@ pub struct Reading {
     /// [default: overlap]
     #[arg(long, value_name = "RULE", value_parser = declared("ties", |options| options.ties))]
     ties: Option<Ties>,
-    /// A table's column that holds neither keys nor outcomes
+    /// Whether events are in the order of their "lines" or of their "times" [default: both must
+    /// give the same verdict]
+    #[arg(long, value_name = "BY", value_parser = declared("order", |options| options.order))]
+    order: Option<Order>,
+    /// A column or field that holds no keys, values, or outcomes
     #[arg(long, value_name = "NAME")]
     ignore_column: Vec<String>,
     /// What a bank's balances add up to [default: what the reads agree on]
@@ -176,6 +180,7 @@ impl Reading {
         (options.data_type, options.initial) = (self.data_type, self.initial.clone());
         (options.nil_reads, options.ties) = (self.nil_reads, self.ties);
         options.ignored_columns.clone_from(&self.ignore_column);
+        options.order = self.order;
         options.total = self.total_amount;
         options.allows_negative = self.allow_negative_balances.then_some(true);
         options

@@ -7,7 +7,7 @@ use crate::output::Output;
 use crate::promise::{Name, Promise};
 use crate::text::Text;
 use crate::{Status, link};
-use judge::format::{Options, Reading};
+use judge::format::{Options, Order, Reading};
 use judge::{Budget, Model, OwnOrder, Progress, Verdict};
 use std::cell::RefCell;
 use std::path::Path;
@@ -66,7 +66,7 @@ impl Job<'_> {
     }
 
     fn judge(&self, path: &Path) -> Result<Status, Unreadable> {
-        let mut reading = input::read(path, &self.options, self.output)?;
+        let (mut reading, disagreement) = self.read(path)?;
         let own = reading.terms.take_own_order();
         let required = Promise::required(&self.names, &reading)?;
         let mut printer: Box<dyn Printer> = if self.arguments.json {
@@ -74,7 +74,13 @@ impl Job<'_> {
         } else {
             Box::new(Text::start(path, &reading, self.output))
         };
-        let verdicts = self.check(&reading, &own, &required, &mut *printer);
+        let verdicts = match disagreement {
+            None => self.check(&reading, &own, &required, &mut *printer),
+            Some(verdict) => {
+                required.iter().for_each(|promise| printer.verdict(*promise, &verdict));
+                required.iter().map(|promise| (*promise, verdict.clone())).collect()
+            }
+        };
         let worst = verdicts.iter().rev().max_by_key(|(_, verdict)| Status::of(verdict));
         let status = worst.map_or(Status::Undecided, |(_, verdict)| Status::of(verdict));
         let link = worst.filter(|_| self.arguments.link).map(|(promise, verdict)| {
@@ -82,6 +88,48 @@ impl Job<'_> {
         });
         printer.finish(status, &required, link);
         Ok(status)
+    }
+
+    /// Where times contradict the order of the lines, checks both orders. If they disagree, also
+    /// returns the verdict that says so.
+    fn read(&self, path: &Path) -> Result<(Reading, Option<Verdict>), Unreadable> {
+        let bytes = input::bytes(path)?;
+        let reading = input::parse(&bytes, &self.options, self.output)?;
+        if !reading.is_order_open {
+            return Ok((reading, None));
+        }
+        drop(reading);
+        let mut on_progress = self.timer();
+        let mut judge = |order| -> Result<(Reading, Status), Unreadable> {
+            let mut options = self.options.clone();
+            options.order = Some(order);
+            let reading = input::parse(&bytes, &options, self.output)?;
+            let statuses = Promise::required(&self.names, &reading)?.into_iter().map(|promise| {
+                let mut budget = Budget::new(self.steps()).with_progress(&mut on_progress);
+                let verdict =
+                    promise.check(&reading.parsed.history, &OwnOrder::default(), &mut budget);
+                Status::of(&reading.terms.qualify(verdict))
+            });
+            let status = statuses.max().unwrap_or(Status::Undecided);
+            Ok((reading, status))
+        };
+        let by_times = judge(Order::Times).map_or(Status::Unreadable, |(_, status)| status);
+        let (mut reading, by_lines) = judge(Order::Lines)?;
+        let says = format!(
+            "The events' times contradict the order of the lines. The history is {} by its lines, \
+             and {} by its times. --order lines or --order times chooses.",
+            by_lines.name(),
+            by_times.name()
+        );
+        reading.parsed.notes.push(says.clone());
+        Ok((reading, (by_lines != by_times).then_some(Verdict::Undecided(says))))
+    }
+
+    /// The steps that a model gets if it is checked in full.
+    fn steps(&self) -> u64 {
+        let budgets =
+            self.arguments.time_limit.map_or(0, |limit| limit.as_secs() / SECONDS_PER_BUDGET);
+        Budget::LARGE_STEPS * (1 + budgets.min(BUDGETS_MAX))
     }
 
     /// Returns the verdicts of the required promises.
@@ -100,9 +148,7 @@ impl Job<'_> {
             verdicts.extend(required.contains(&promise).then_some((promise, verdict)));
         };
         let mut on_progress = self.timer();
-        let budgets =
-            self.arguments.time_limit.map_or(0, |limit| limit.as_secs() / SECONDS_PER_BUDGET);
-        let steps = Budget::LARGE_STEPS * (1 + budgets.min(BUDGETS_MAX));
+        let steps = self.steps();
         if !self.names.is_empty() {
             for &promise in required {
                 let mut on_violation = |model| {

@@ -78,6 +78,11 @@ pub fn histories(path: &Path) -> Result<Vec<PathBuf>, Unreadable> {
 
 /// A history without a mistake.
 pub fn read(path: &Path, options: &Options, output: &Output) -> Result<Reading, Unreadable> {
+    parse(&bytes(path)?, options, output)
+}
+
+/// The content of a history's file.
+pub fn bytes(path: &Path) -> Result<Vec<u8>, Unreadable> {
     let source: Box<dyn Read> = if is_stdin(path) {
         Box::new(io::stdin())
     } else {
@@ -88,8 +93,13 @@ pub fn read(path: &Path, options: &Options, output: &Output) -> Result<Reading, 
     // A pipe has no size to ask for. One byte more than the limit shows that it is too long.
     let mut bytes = Vec::new();
     source.take(BYTES_MAX as u64 + 1).read_to_end(&mut bytes)?;
+    Ok(bytes)
+}
+
+/// Like [`read`], for the content.
+pub fn parse(bytes: &[u8], options: &Options, output: &Output) -> Result<Reading, Unreadable> {
     let mut on_progress = |percent| output.progress(&format!("Reading: {percent}%"));
-    let mut reading = format::read_bytes(&bytes, options, &mut on_progress)?;
+    let mut reading = format::read_bytes(bytes, options, &mut on_progress)?;
     match reading.parsed.error.take() {
         Some(error) => Err(Unreadable { line: Some(error.line), says: error.says }),
         None => Ok(reading),

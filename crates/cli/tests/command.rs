@@ -248,3 +248,44 @@ fn sequential_transactions_are_serializable_in_the_order_of_each_session() {
     assert_eq!(judge(options, stale).status, 0);
     assert_eq!(judge(options, &stale.replace('B', "A")).status, 1);
 }
+
+#[test]
+fn what_a_reader_drops_is_named_and_withholds_the_pass() {
+    let event = |process: &str, f: &str, asked: &str, told: &str| {
+        let start = format!("{{:process {process} :f :{f} :type");
+        format!("{start} :invoke {asked}}}\n{start} :ok {told}}}\n")
+    };
+    let write = event("0", "write", ":value 1 :time 0", ":value 1 :time 10 :node 1");
+    let table = |rows: &str| format!("process,action,key,value,start,end,outcome,result\n{rows}");
+    let stale = event("1", "read", ":time 20", ":value nil :time 30");
+    let fresh = event("1", "read", ":time 20", ":value 1 :time 30");
+    for (input, words) in [
+        (event("0", "write", ":value 1 :k 1", ":value 1"), "“k”"),
+        (write.clone() + &event(":b", "read", "", ":value 7"), "“b” invokes"),
+        (event("0", "write", ":value 1", ":value 2"), "line 2 has another"),
+        (event("0", "txn", ":value [[:r 8 nil] [:w 8 1]]", ":value [[:r 8 nil]]"), "line 2 has"),
+        (write.clone() + &fresh.replace(":ok", ":fail"), "No read returned"),
+        (stale.clone() + &write, "satisfied by its lines, and violated by its times"),
+        (fresh.clone() + &write, "violated by its lines, and satisfied by its times"),
+        (table("B,read,x,,2,3,ok,7"), "“result”"),
+        (table("A,write,x,007,0,1,ok\nB,read,x,7,2,3,ok"), "“007” and “7”"),
+        (table("A,write,x,1,23:59:50,23:59:55,ok\nB,read,x,,00:00:05,00:00:06,ok"), "midnight"),
+    ] {
+        let ran = judge("", &input);
+        assert!(
+            ran.status == 3 && ran.stdout.contains(words),
+            "{input}{}{}",
+            ran.stdout,
+            ran.stderr
+        );
+    }
+    for (input, options, status) in [
+        (write.clone() + &fresh, "", 0),
+        (event("0", "write", ":value 1 :k 1", ":value 1"), "--ignore-column k", 0),
+        (stale.clone() + &write, "--order times", 1),
+        (stale + &write, "--order lines", 0),
+        (event("1", "write", ":value 2 :time 35", ":value 2 :time 40") + &write, "", 0),
+    ] {
+        assert_eq!(judge(options, &input).status, status, "{options}\n{input}");
+    }
+}

@@ -30,12 +30,16 @@ pub struct Builder<'a> {
     /// See [`Terms::doubt`].
     pub doubt: Option<String>,
     pub own_order: OwnOrder,
+    /// The line from which times contradict the order of the events, unless an option chooses.
+    pub disorder: Option<usize>,
     /// What the file's operations show the workload to be, if its data type does not.
     pub implied_workload: Option<Workload>,
     /// Whether reads are marked as final, as Maelstrom's are.
     pub has_final_reads: bool,
     /// Whether a client called anything. A drain that fails leaves no operation.
     pub has_calls: bool,
+    /// Whether reads of nil succeeded, and are left unchecked by a rule that a note names.
+    pub has_nil_reads: bool,
     pub history: History,
     lines: Vec<usize>,
     processes: Interner,
@@ -62,10 +66,12 @@ impl Builder<'_> {
             setup_writes: 0,
             notes: Vec::new(),
             doubt: None,
+            disorder: None,
             own_order: OwnOrder::default(),
             implied_workload: None,
             has_final_reads: false,
             has_calls: false,
+            has_nil_reads: false,
             history: History::default(),
             lines: Vec::new(),
             processes: Interner::default(),
@@ -233,8 +239,8 @@ impl Builder<'_> {
         let mut reads = operations.iter().filter(|one| one.action.has_result()).peekable();
         if !operations.iter().any(Operation::is_ok) {
             self.raise_doubt("No operation succeeded, so the history shows nothing.".to_owned());
-        } else if reads.peek().is_some() && !reads.any(Operation::is_ok) {
-            self.notes.push("No read returned a value that could be checked.".to_owned());
+        } else if !self.has_nil_reads && reads.peek().is_some() && !reads.any(Operation::is_ok) {
+            self.raise_doubt("No read returned a value that could be checked.".to_owned());
         }
         Ok(())
     }
@@ -245,7 +251,15 @@ impl Builder<'_> {
         self.doubt.get_or_insert(says);
     }
 
-    fn finish(self, error: Option<ParseError>) -> Reading {
+    fn finish(mut self, error: Option<ParseError>) -> Reading {
+        let is_order_open = self.disorder.is_some();
+        if let Some(line) = self.disorder {
+            self.raise_doubt(format!(
+                "The events' times contradict the order of the lines, first on line {line}, and \
+                 the verdict may depend on which counts. To choose, add the first line \
+                 “; order: times” or “; order: lines” (--order)."
+            ));
+        }
         let initial = self.option(|options| options.initial.clone());
         let declared_type = self.option(|options| options.data_type);
         let workload = self.workload();
@@ -267,7 +281,7 @@ impl Builder<'_> {
         let unread = "Nothing is wrong before the file's mistake, but the rest was not checked.";
         let doubt = error.as_ref().map(|_| unread.to_owned()).or(doubt);
         let parsed = Parsed { format, history, lines, is_type_declared, notes, error };
-        Reading { parsed, is_json, terms: Terms::new(workload, doubt, own_order) }
+        Reading { parsed, is_json, is_order_open, terms: Terms::new(workload, doubt, own_order) }
     }
 }
 

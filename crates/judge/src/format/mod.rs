@@ -20,7 +20,7 @@ use crate::History;
 use builder::Builder;
 pub use catalog::Format;
 pub use export::{Export, export};
-pub use options::{NilReads, Options, Ties};
+pub use options::{NilReads, Options, Order, Ties};
 pub use reading::{Reading, Terms};
 use serde::{Deserialize, Serialize};
 

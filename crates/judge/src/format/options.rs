@@ -22,8 +22,20 @@ pub struct Options {
     pub nil_reads: Option<NilReads>,
     /// Declared as `ties: overlap` or `ties: ordered`.
     pub ties: Option<Ties>,
-    /// Columns of a table that are known not to matter. Each is declared as `ignore column: host`.
+    /// Columns and fields that are known not to matter. Each is declared as `ignore column: host`.
     pub ignored_columns: Vec<String>,
+    /// Declared as `order: lines` or `order: times`.
+    pub order: Option<Order>,
+}
+
+/// What puts Jepsen's events in order.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Order {
+    /// Their place in the file, as in Jepsen.
+    Lines,
+    /// Their `:time`. Events with equal times keep their order.
+    Times,
 }
 
 /// What it means when a read of a register in Jepsen's events returns nil.
@@ -76,6 +88,9 @@ impl Options {
             ("ties", "overlap") => self.ties = Some(Ties::Overlap),
             ("ties", "ordered") => self.ties = Some(Ties::Ordered),
             ("ties", _) => return Err(expected("overlap or ordered", value)),
+            ("order", "lines") => self.order = Some(Order::Lines),
+            ("order", "times") => self.order = Some(Order::Times),
+            ("order", _) => return Err(expected("lines or times", value)),
             ("ignore column", _) => self.ignored_columns.push(value.to_owned()),
             _ => return Ok(false),
         }

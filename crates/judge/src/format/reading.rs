@@ -20,6 +20,9 @@ pub struct Reading {
     pub is_json: bool,
     /// What the history is judged by.
     pub terms: Terms,
+    /// Whether the events' times contradict the order of the lines, and no option chooses between
+    /// them. The history then follows the lines, and a pass is in doubt.
+    pub is_order_open: bool,
 }
 
 impl Reading {

@@ -16,6 +16,10 @@ pub const COLUMNS: [&[&str]; 7] = [
     &["outcome", "status"],
 ];
 const OPTIONAL_COLUMNS: [&str; 3] = ["key", "value", "outcome"];
+/// Names of columns that may hold what an operation was given or returned.
+const EVIDENCE: &str = "result results output out response reply ret retval returnvalue read \
+    readvalue got observed actual val input arg args argument expected old new oldvalue newvalue \
+    from to success ok found";
 const DELIMITERS: [u8; 4] = *b",;\t|";
 /// How many lines may stand above the header row, and how long it may be.
 const TITLE_LINES_MAX: usize = 50;
@@ -162,6 +166,13 @@ impl Header {
             .collect();
         let Some(first) = ignored.first() else { return };
         let says = format!("Columns ignored: “{}”.", ignored.join("”, “"));
+        let is_evidence = |name: &&&str| EVIDENCE.split(' ').any(|one| one == simplified(name));
+        if let Some(name) = ignored.iter().find(is_evidence) {
+            return builder.raise_doubt(format!(
+                "{says} If “{name}” holds values or outcomes, move them to the column “value” or \
+                 “outcome”. If not, add the first line “# ignore column: {name}” (--ignore-column)."
+            ));
+        }
         let absent = match self.positions {
             [_, _, None, .., None] => "“key” or “outcome”",
             [_, _, None, ..] => "“key”",

@@ -6,13 +6,14 @@ pub mod ties;
 mod times;
 
 pub use header::has_header;
-pub use times::Time;
+pub use times::{Time, parse_time};
 
 use super::builder::{self, Builder, DEFAULT_KEY};
 use super::{Ties, expected, jepsen_writer};
 use crate::{History, Operation, Outcome, OwnOrder, Value};
 use csv::StringRecord;
 use header::{COLUMNS, Header};
+use std::collections::BTreeMap;
 use ties::{Keep, Resolved};
 use times::Clock;
 
@@ -21,7 +22,19 @@ pub fn read(builder: &mut Builder<'_>, body: &str) -> Result<(), String> {
     let result = header::read(builder, body).and_then(|(header, rows)| {
         let mut table = Table::survey(header, rows);
         table.header.note_ignored(builder, &table.is_filled);
-        table.read(builder, rows, &mut spans)
+        table.read(builder, rows, &mut spans)?;
+        if table.clock.may_wrap() {
+            let says = "The times of day are more than 12 hours apart, so they may wrap at \
+                        midnight. Add the date to each time.";
+            builder.raise_doubt(says.to_owned());
+        }
+        if let Some([one, other]) = table.respelled {
+            builder.raise_doubt(format!(
+                "“{one}” and “{other}” are read as the same value. If they are the same, spell \
+                 them alike. If not, put a letter before each."
+            ));
+        }
+        Ok(())
     });
     let rule = builder.option(|options| options.ties).unwrap_or(Ties::Overlap);
     let Resolved { ties, unordered } =
@@ -60,6 +73,10 @@ struct Table {
     is_filled: Vec<bool>,
     /// Words such as `None` that some operation writes, so that they cannot mean “no value”.
     written_blanks: Vec<String>,
+    /// How each number was first spelled: in an argument, or else in a result.
+    spellings: BTreeMap<i64, (String, bool)>,
+    /// Two spellings of one number that may be different values.
+    respelled: Option<[String; 2]>,
 }
 
 impl Table {
@@ -83,7 +100,14 @@ impl Table {
             }
             Ok(())
         });
-        Table { header, clock, is_filled, written_blanks }
+        Table {
+            header,
+            clock,
+            is_filled,
+            written_blanks,
+            spellings: BTreeMap::new(),
+            respelled: None,
+        }
     }
 
     fn read(
@@ -148,6 +172,9 @@ impl Table {
             }
             _ => Value::Nil,
         };
+        if let (Value::Int(number), Some(text)) = (&parsed_value, value) {
+            self.compare_spelling(*number, text, has_argument);
+        }
         let key = key.map_or(DEFAULT_KEY, cell::name);
         let (key, action) = builder.keyed_action(&verb, key, parsed_value, is_ok)?;
         if value.is_none() && action.has_result() {
@@ -156,6 +183,20 @@ impl Table {
         let process = builder.process(cell::name(process));
         builder.push(Operation { process, key, action, called: 0, outcome })?;
         Ok([called, returned])
+    }
+
+    /// A data frame may turn a result of 1 into `1.0`, but it pads no number, and spells all
+    /// arguments alike.
+    fn compare_spelling(&mut self, number: i64, text: &str, is_argument: bool) {
+        let is_padded =
+            |text: &str| matches!(text.as_bytes(), [b'+', ..] | [b'0', b'0'..=b'9', ..]);
+        let known = self.spellings.entry(number).or_insert_with(|| (text.to_owned(), is_argument));
+        if known.0 != text && (is_argument && known.1 || is_padded(text) || is_padded(&known.0)) {
+            self.respelled.get_or_insert_with(|| [known.0.clone(), text.to_owned()]);
+        }
+        if is_argument && !known.1 {
+            *known = (text.to_owned(), true);
+        }
     }
 
     fn is_written(&self, blank: &str) -> bool {

@@ -27,6 +27,13 @@ pub struct Clock {
     /// Whether a date with slashes begins with the day, once some date has shown it.
     has_day_first: Option<bool>,
     kind: Option<Kind>,
+    /// The earliest and the latest time of day.
+    day: Option<[Time; 2]>,
+}
+
+/// A time that stands alone: a number with a decimal point, or a date.
+pub fn parse_time(text: &str) -> Option<Time> {
+    Clock::new(b',').read(text).ok()
 }
 
 impl Clock {
@@ -37,6 +44,7 @@ impl Clock {
             has_plain_number: false,
             has_day_first: None,
             kind: None,
+            day: None,
         }
     }
 
@@ -83,7 +91,16 @@ impl Clock {
         if *self.kind.get_or_insert(kind) != kind {
             return Err(expected("a time in the same notation as the first one", cell));
         }
+        if kind == Kind::TimeOfDay {
+            let [first, last] = self.day.unwrap_or([time; 2]);
+            self.day = Some([first.min(time), last.max(time)]);
+        }
         Ok(time)
+    }
+
+    /// Whether times of day are more than half a day apart, and so closer across midnight.
+    pub fn may_wrap(&self) -> bool {
+        self.day.is_some_and(|[first, last]| last - first > 12 * 3_600 * ONE)
     }
 
     fn number(&self, cell: &str) -> Result<Option<Time>, String> {

@@ -3,6 +3,7 @@
 //! In Jepsen, only numbered processes are clients. A file without any was not written by Jepsen, and
 //! there the named processes are.
 
+use super::audit::Audit;
 use super::event::Event;
 use super::pairing::Pairing;
 use crate::Value;
@@ -23,9 +24,34 @@ pub struct Clients<'a> {
     skipped_events: u64,
     skipped_processes: Vec<String>,
     pub skipped_lines: u64,
+    /// A skipped process that invokes operations, as a client does.
+    skipped_caller: Option<String>,
+    audit: Audit,
+    /// The clients' events, if they have to be sorted by time before they are paired.
+    unsorted: Option<Vec<Event<'a>>>,
+}
+
+fn is_nemesis(name: &str) -> bool {
+    name.trim_start_matches(':').eq_ignore_ascii_case("nemesis")
 }
 
 impl<'a> Clients<'a> {
+    pub fn new(sorts_by_time: bool) -> Self {
+        Clients { unsorted: sorts_by_time.then(Vec::new), ..Clients::default() }
+    }
+
+    fn accept(&mut self, mut event: Event<'a>) -> Result<(), String> {
+        self.audit.add(&mut event);
+        match &mut self.unsorted {
+            None => return self.pairing.add(event),
+            Some(_) if event.time.is_none() => {
+                return Err("this event has no :time to order it by. Use --order lines.".to_owned());
+            }
+            Some(events) => events.push(event),
+        }
+        Ok(())
+    }
+
     pub fn add(&mut self, mut event: Event<'a>) -> Result<(), String> {
         if let Ok(number) = event.process.text().parse() {
             event.process = Value::Int(number);
@@ -33,13 +59,13 @@ impl<'a> Clients<'a> {
         if matches!(event.process, Value::Int(_) | Value::Nil) {
             self.has_numbers = true;
             for earlier in std::mem::take(&mut self.named) {
-                self.skip(&edn::name(&earlier.process));
+                self.skip(&edn::name(&earlier.process), earlier.kind == "invoke");
             }
-            return self.pairing.add(event);
+            return self.accept(event);
         }
         let name = edn::name(&event.process);
-        if self.has_numbers || name.trim_start_matches(':').eq_ignore_ascii_case("nemesis") {
-            self.skip(&name);
+        if self.has_numbers || is_nemesis(&name) {
+            self.skip(&name, event.kind == "invoke");
         } else {
             self.named.push(event);
         }
@@ -47,9 +73,12 @@ impl<'a> Clients<'a> {
     }
 
     /// Counts an event of a process that is no client.
-    pub fn skip(&mut self, process: &str) {
+    pub fn skip(&mut self, process: &str, is_call: bool) {
         self.skipped_events += 1;
         let name = abbreviate(process, 40);
+        if is_call && !is_nemesis(process) {
+            self.skipped_caller.get_or_insert_with(|| name.clone());
+        }
         if self.skipped_processes.len() < NAMES_MAX && !self.skipped_processes.contains(&name) {
             self.skipped_processes.push(name);
         }
@@ -68,10 +97,23 @@ impl<'a> Clients<'a> {
             let count = with_commas(self.skipped_lines);
             builder.notes.push(format!("Lines skipped because they are not events: {count}."));
         }
-        let result = self.named.into_iter().try_for_each(|event| {
+        let result = std::mem::take(&mut self.named).into_iter().try_for_each(|event| {
+            let line = event.line;
+            self.accept(event).inspect_err(|_| builder.line = line)
+        });
+        let mut events = self.unsorted.unwrap_or_default();
+        events.sort_by_key(|event| event.time);
+        let sorted = events.into_iter().try_for_each(|event| {
             let line = event.line;
             self.pairing.add(event).inspect_err(|_| builder.line = line)
         });
-        (self.pairing, result)
+        if let Some(name) = self.skipped_caller {
+            builder.raise_doubt(format!(
+                "The process “{name}” invokes operations, but was skipped. If it is a client, \
+                 give it a number. If not, remove its events."
+            ));
+        }
+        self.audit.report(builder);
+        (self.pairing, result.and(sorted))
     }
 }

@@ -1,6 +1,8 @@
 //! One of Jepsen's events, in whatever notation it was written.
 
+use super::audit;
 use crate::Value;
+use crate::format::csv::{Time, parse_time};
 use crate::format::edn;
 use std::borrow::Cow;
 
@@ -18,6 +20,9 @@ pub struct Event<'a> {
     pub is_map: bool,
     /// Maelstrom marks the reads that it makes once the system has settled.
     pub is_final: bool,
+    pub time: Option<Time>,
+    /// The names of the fields that were dropped although they might matter.
+    pub unknown: Vec<String>,
 }
 
 pub fn has_result(function: &str) -> bool {
@@ -46,6 +51,19 @@ impl Event<'_> {
             has_value: false,
             is_map: false,
             is_final: false,
+            time: None,
+            unknown: Vec::new(),
+        }
+    }
+
+    /// Takes a field that is no part of the operation.
+    pub fn add_extra(&mut self, name: &str, text: &str) {
+        if matches!(name, "time" | "timestamp" | "ts")
+            && let Some(time) = parse_time(text)
+        {
+            self.time = self.time.filter(|_| name != "time").or(Some(time));
+        } else if !audit::is_harmless(name) && !matches!(text, "nil" | "null") {
+            self.unknown.push(name.to_owned());
         }
     }
 

@@ -77,7 +77,7 @@ fn event(object: Object<'_>, line: usize) -> Result<Event<'static>, String> {
                 event.value = value()?;
             }
             "final?" => event.is_final = raw.get() == "true",
-            _ => {}
+            name => event.add_extra(name, raw.get().trim_matches('"')),
         }
     }
     Ok(event)

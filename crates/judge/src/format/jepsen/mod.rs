@@ -1,6 +1,7 @@
 //! Reads Jepsen's histories, in which an invocation and its completion are separate events.
 //! Knossos, Elle, Maelstrom, and Porcupine's test data all use them.
 
+mod audit;
 mod clients;
 mod event;
 pub mod json;
@@ -10,7 +11,7 @@ mod pairing;
 pub use notation::split_columns;
 
 use super::builder::{Builder, guess_type};
-use super::{Format, NilReads};
+use super::{Format, NilReads, Order};
 use crate::budget::with_commas;
 use crate::{Action, DataType, Outcome, Value};
 use clients::Clients;
@@ -19,7 +20,7 @@ use clients::Clients;
 pub const TICK: u64 = 10;
 
 pub fn read(builder: &mut Builder<'_>, body: &str) -> Result<(), String> {
-    let mut clients = Clients::default();
+    let mut clients = Clients::new(builder.option(|options| options.order) == Some(Order::Times));
     builder.is_json = json::is_json(body);
     let result = match builder.format {
         Format::JepsenText | Format::PorcupineLog => {
@@ -67,6 +68,7 @@ fn ignore_nil_reads(builder: &mut Builder<'_>) {
         }
     }
     if count > 0 {
+        builder.has_nil_reads = true;
         builder.notes.push(format!(
             "Reads of nil ignored, as in Knossos: {}. To check them too, add the first line \
              “; nil reads: empty” (--nil-reads empty).",

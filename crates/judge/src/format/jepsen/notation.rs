@@ -51,7 +51,7 @@ fn read_map<'a>(reader: &mut Reader<'a>, line: usize) -> Result<Event<'a>, Strin
                 event.value = reader.value()?;
             }
             "final?" => event.is_final = reader.keyword()? == "true",
-            _ => drop(reader.value()?),
+            name => event.add_extra(name, reader.keyword()?),
         }
     }
     Ok(event)
@@ -83,9 +83,9 @@ pub fn read_columns<'a>(
     for line in body.lines() {
         builder.advance_to(line);
         match split_columns(line).filter(|(prefix, ..)| !is_log || prefix.contains("jepsen.")) {
-            Some((_, process, _)) if process.starts_with(':') => {
+            Some((_, process, rest)) if process.starts_with(':') => {
                 is_in_message = true;
-                clients.skip(&process[1..]);
+                clients.skip(&process[1..], rest.starts_with(":invoke"));
             }
             Some((_, process, rest)) => {
                 let (mut reader, mut event) = (Reader::new(rest), Event::on_line(builder.line));

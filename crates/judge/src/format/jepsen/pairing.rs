@@ -29,8 +29,8 @@ pub struct Pairing<'a> {
     has_plain_value: bool,
     /// How many `:info` events complete nothing.
     remarks: u64,
-    /// How many `:ok` events have another argument than their invocation.
-    replaced: u64,
+    /// The line of the first `:ok` event that contradicts its invocation.
+    contradiction: Option<usize>,
 }
 
 impl<'a> Pairing<'a> {
@@ -54,7 +54,12 @@ impl<'a> Pairing<'a> {
             return Ok(());
         }
         match entry(&mut self.open, process).take().map(|index| &mut self.invocations[index]) {
-            Some(invocation) => self.replaced += u64::from(invocation.complete(event, outcome)?),
+            Some(invocation) => {
+                let line = event.line;
+                if invocation.complete(event, outcome)? {
+                    self.contradiction.get_or_insert(line);
+                }
+            }
             None if outcome == Outcome::Unknown => self.remarks += 1,
             None => return Err(unexpected("an :invoke by this process first", &event.kind)),
         }
@@ -128,10 +133,15 @@ impl<'a> Pairing<'a> {
         let blank = reads.filter(|one| one.is_ok() && !one.event.has_value).count() as u64;
         for (count, what) in [
             (self.remarks, "Events of type :info that complete no operation, skipped"),
-            (self.replaced, "Updates whose value is that of their :ok event, not of their :invoke"),
             (blank, "Reads that succeeded without a :value, read as nil"),
         ] {
             builder.notes.extend((count > 0).then(|| format!("{what}: {}.", with_commas(count))));
+        }
+        if let Some(line) = self.contradiction {
+            builder.raise_doubt(format!(
+                "The :ok event on line {line} has another key or argument than its :invoke, and \
+                 only one of them can count. Make them agree."
+            ));
         }
         if self.any(|one| one.event.process == Value::Nil) {
             builder
@@ -153,7 +163,7 @@ impl Invocation<'_> {
         matches!(self.outcome, Outcome::Ok(_))
     }
 
-    /// As in Knossos, the value of an `:ok` event counts. Returns whether it replaced an argument.
+    /// As in Knossos, the value of an `:ok` event counts. Returns whether the two disagree.
     fn complete(&mut self, completion: Event<'_>, outcome: Outcome) -> Result<bool, String> {
         let function = &self.event.function;
         if completion.function != *function {
@@ -167,14 +177,21 @@ impl Invocation<'_> {
         let is_argument = completion.value != Value::Nil
             && (is_pair(&completion.value) || !is_pair(&self.event.value))
             && !is_transaction(&self.event.value);
+        let has_other_key = completion.key.is_some() && completion.key != self.event.key;
         if !self.is_ok() || !is_result && !is_argument {
-            return Ok(false);
+            return Ok(self.is_ok() && has_other_key);
         }
-        let is_replaced =
-            !is_result && self.event.value != Value::Nil && self.event.value != completion.value;
+        let (asked, told) = (&self.event.value, &completion.value);
+        let is_replaced = if is_transaction(asked) {
+            !keeps_transaction(asked.elements(), told.elements())
+        } else if is_result {
+            is_pair(asked) && is_pair(told) && !fills_in(&asked.elements()[0], &told.elements()[0])
+        } else {
+            !fills_in(asked, told)
+        };
         let Event { value, has_value, is_map, .. } = completion;
         (self.event.value, self.event.has_value, self.event.is_map) = (value, has_value, is_map);
-        Ok(is_replaced)
+        Ok(is_replaced || has_other_key)
     }
 
     fn build(self, builder: &mut Builder<'_>, is_keyed: bool) -> Result<(), String> {
@@ -215,6 +232,27 @@ impl Invocation<'_> {
         let process = builder.process(&process);
         builder.push(Operation { process, key, action, called, outcome })
     }
+}
+
+/// Whether a completion's value differs from its invocation's only where that has nil.
+fn fills_in(asked: &Value, told: &Value) -> bool {
+    match (asked, told) {
+        (Value::List(asked), Value::List(told)) => {
+            asked.len() == told.len() && asked.iter().zip(told).all(|(a, b)| fills_in(a, b))
+        }
+        _ => *asked == Value::Nil || asked == told,
+    }
+}
+
+/// Whether a completed transaction has the parts that were invoked, whatever its reads returned.
+fn keeps_transaction(asked: &[Value], told: &[Value]) -> bool {
+    let is_kept = |(asked, told): (&Value, &Value)| match (asked.elements(), told.elements()) {
+        ([verb, key, _], [same, other, _]) if has_result(verb.text()) => {
+            verb == same && key == other
+        }
+        _ => fills_in(asked, told),
+    };
+    asked.len() == told.len() && asked.iter().zip(told).all(is_kept)
 }
 
 /// The elements that a `:drain` took from its queue.
