@@ -92,6 +92,9 @@ pub struct Judge {
     /// Isolation levels, as elle-cli takes them. They add to --model
     #[arg(short, long, value_name = "NAMES", value_delimiter = ',', value_parser = Name::parse)]
     pub consistency_models: Vec<Name>,
+    /// Search the models that do not set the status as long as the one that does
+    #[arg(long)]
+    pub all: bool,
     /// Print one JSON object per file, each on one line
     #[arg(long, short_alias = 'v', alias = "verbose")]
     pub json: bool,

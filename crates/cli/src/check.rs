@@ -6,9 +6,9 @@ use crate::json::Json;
 use crate::output::Output;
 use crate::promise::{Name, Promise};
 use crate::text::Text;
-use crate::{Status, link};
+use crate::{Status, link, run_log};
 use judge::format::{Options, Order, Reading};
-use judge::{Budget, Model, OwnOrder, Progress, Verdict};
+use judge::{Budget, Model, OwnOrder, Progress, Verdict, Witness};
 use std::cell::RefCell;
 use std::path::Path;
 use std::time::Duration;
@@ -17,6 +17,8 @@ const PROGRESS_EVERY: Duration = Duration::from_millis(100);
 /// Under a time limit, a model gets [`Budget::LARGE_STEPS`] once more for each this many seconds.
 const SECONDS_PER_BUDGET: u64 = 10;
 const BUDGETS_MAX: u64 = 10_000;
+/// About a second's worth of steps, which the models that do not set the status share.
+const OTHER_STEPS: u64 = 27_000_000;
 
 /// Shows what is found out about one file.
 pub trait Printer {
@@ -43,7 +45,9 @@ pub fn run(arguments: &Judge, output: &Output) -> Status {
             Vec::new()
         });
         for path in paths {
-            worst = worst.max(job.judge(&path).unwrap_or_else(|why| job.refuse(&path, &why)));
+            let logged = if path == *given { Vec::new() } else { run_log::levels(&path) };
+            worst =
+                worst.max(job.judge(&path, &logged).unwrap_or_else(|why| job.refuse(&path, &why)));
         }
     }
     worst
@@ -65,10 +69,15 @@ impl Job<'_> {
         Status::Unreadable
     }
 
-    fn judge(&self, path: &Path) -> Result<Status, Unreadable> {
-        let (mut reading, disagreement) = self.read(path)?;
+    fn judge(&self, path: &Path, logged: &[Name]) -> Result<Status, Unreadable> {
+        let (mut reading, disagreement) = self.read(path, logged)?;
         let own = reading.terms.take_own_order();
-        let required = Promise::required(&self.names, &reading)?;
+        let required = self.required(&reading, logged)?;
+        if required != self.required(&reading, &[])? {
+            let says =
+                "The promise is the one that the run's jepsen.log names. --model overrides it.";
+            reading.parsed.notes.push(says.to_owned());
+        }
         let mut printer: Box<dyn Printer> = if self.arguments.json {
             Box::new(Json::new(path, &reading, self.output))
         } else {
@@ -90,9 +99,17 @@ impl Job<'_> {
         Ok(status)
     }
 
+    /// Maelstrom logs levels for every workload, but checks them only for transactions.
+    fn required(&self, reading: &Reading, logged: &[Name]) -> Result<Vec<Promise>, String> {
+        let follows_log =
+            self.names.is_empty() && reading.parsed.history.data_type.is_transactional();
+        let from_log = follows_log.then(|| Promise::required(logged, reading).ok()).flatten();
+        from_log.map_or_else(|| Promise::required(&self.names, reading), Ok)
+    }
+
     /// Where times contradict the order of the lines, checks both orders. If they disagree, also
     /// returns the verdict that says so.
-    fn read(&self, path: &Path) -> Result<(Reading, Option<Verdict>), Unreadable> {
+    fn read(&self, path: &Path, logged: &[Name]) -> Result<(Reading, Option<Verdict>), Unreadable> {
         let bytes = input::bytes(path)?;
         let reading = input::parse(&bytes, &self.options, self.output)?;
         if !reading.is_order_open {
@@ -104,7 +121,7 @@ impl Job<'_> {
             let mut options = self.options.clone();
             options.order = Some(order);
             let reading = input::parse(&bytes, &options, self.output)?;
-            let statuses = Promise::required(&self.names, &reading)?.into_iter().map(|promise| {
+            let statuses = self.required(&reading, logged)?.into_iter().map(|promise| {
                 let mut budget = Budget::new(self.steps()).with_progress(&mut on_progress);
                 let verdict =
                     promise.check(&reading.parsed.history, &OwnOrder::default(), &mut budget);
@@ -149,33 +166,62 @@ impl Job<'_> {
         };
         let mut on_progress = self.timer();
         let steps = self.steps();
+        let is_in_report = |promise: &Promise| {
+            self.arguments.all
+                && self.names.is_empty()
+                && !matches!(promise, Promise::Between { .. })
+        };
+        let mut decided = Vec::new();
+        for &promise in required.iter().filter(|promise| !is_in_report(promise)) {
+            let mut on_violation = |model| {
+                if promise == Promise::Model(model) {
+                    printer.borrow_mut().violation(model);
+                }
+            };
+            let budget = Budget::new(steps).with_progress(&mut on_progress);
+            let verdict = promise.check(history, own, &mut budget.on_violation(&mut on_violation));
+            tell(promise, &verdict);
+            decided.push((promise, verdict));
+        }
         if !self.names.is_empty() {
-            for &promise in required {
-                let mut on_violation = |model| {
-                    if promise == Promise::Model(model) {
-                        printer.borrow_mut().violation(model);
-                    }
-                };
-                let budget = Budget::new(steps).with_progress(&mut on_progress);
-                tell(
-                    promise,
-                    &promise.check(history, own, &mut budget.on_violation(&mut on_violation)),
-                );
-            }
             return verdicts;
         }
-        for workload in reading.terms.workloads(&reading.parsed.history) {
-            tell(Promise::Workload(workload), &own.check_workload(history, workload));
+        let is_open = |promise: Promise| decided.iter().all(|(other, _)| *other != promise);
+        for workload in reading.terms.workloads(history) {
+            if is_open(Promise::Workload(workload)) {
+                tell(Promise::Workload(workload), &own.check_workload(history, workload));
+            }
         }
-        if !reading.terms.models(&reading.parsed.history).is_empty() {
-            own.report(
-                history,
-                &mut Budget::new(steps)
-                    .with_progress(&mut on_progress)
-                    .on_violation(&mut |model| printer.borrow_mut().violation(model))
-                    .on_verdict(&mut |model, verdict| tell(Promise::Model(model), verdict)),
-            );
+        let models = reading.terms.models(history);
+        let mut searched = Vec::new();
+        for &model in models.iter().filter(|model| is_open(Promise::Model(**model))) {
+            match implied(model, &decided) {
+                Some(verdict) => tell(Promise::Model(model), &verdict),
+                None => searched.push(model),
+            }
         }
+        if searched.is_empty() {
+            return verdicts;
+        }
+        let steps = if self.arguments.all { steps } else { OTHER_STEPS / models.len() as u64 };
+        let mut on_violation = |model| {
+            if searched.contains(&model) {
+                printer.borrow_mut().violation(model);
+            }
+        };
+        let mut on_verdict = |model, verdict: &Verdict| match verdict {
+            _ if !searched.contains(&model) => {}
+            Verdict::Undecided(says) if !self.arguments.all => {
+                let says = format!("{says} --all searches longer.");
+                tell(Promise::Model(model), &Verdict::Undecided(says));
+            }
+            _ => tell(Promise::Model(model), verdict),
+        };
+        let budget = Budget::new(steps).with_progress(&mut on_progress);
+        own.report(
+            history,
+            &mut budget.on_violation(&mut on_violation).on_verdict(&mut on_verdict),
+        );
         verdicts
     }
 
@@ -193,4 +239,18 @@ impl Job<'_> {
             self.arguments.time_limit.is_none_or(|limit| elapsed < limit)
         }
     }
+}
+
+/// The verdict of a model that follows from those that are decided.
+fn implied(model: Model, decided: &[(Promise, Verdict)]) -> Option<Verdict> {
+    decided.iter().find_map(|(promise, verdict)| match (*promise, verdict) {
+        (Promise::Model(stronger), Verdict::Satisfied(_)) if stronger.implies(model) => {
+            let says = format!("This follows from the stronger model “{}”.", stronger.label());
+            Some(Verdict::Satisfied(Witness { says, views: Vec::new() }))
+        }
+        (Promise::Model(weaker), Verdict::Violated(_)) if model.implies(weaker) => {
+            Some(verdict.clone())
+        }
+        _ => None,
+    })
 }

@@ -10,6 +10,7 @@ mod json;
 mod link;
 mod output;
 mod promise;
+mod run_log;
 mod text;
 
 use arguments::{Arguments, Command};

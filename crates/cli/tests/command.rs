@@ -289,3 +289,23 @@ fn what_a_reader_drops_is_named_and_withholds_the_pass() {
         assert_eq!(judge(options, &input).status, status, "{options}\n{input}");
     }
 }
+
+#[test]
+fn a_run_of_transactions_is_held_to_the_level_in_its_log() {
+    let log = "{:args []\n :consistency-models [:read-committed]}\n";
+    let store = folder(&[
+        ("txn/history.txt", WRITE_SKEW),
+        ("txn/jepsen.log", log),
+        ("kv/history.txt", STALE),
+        ("kv/jepsen.log", log),
+    ]);
+    for (arguments, ending) in [
+        ("txn", "satisfied (read-committed)\n"),
+        ("txn --all", "satisfied (read-committed)\n"),
+        ("txn -m serializable", "violated (serializable)\n"),
+        ("kv", "violated (linearizable)\n"),
+    ] {
+        let stdout = run_in(&store, &format!("judge {arguments}")).stdout;
+        assert!(stdout.ends_with(ending), "{stdout}");
+    }
+}
