@@ -309,3 +309,16 @@ fn a_run_of_transactions_is_held_to_the_level_in_its_log() {
         assert!(stdout.ends_with(ending), "{stdout}");
     }
 }
+
+#[test]
+fn json_may_have_one_object_per_operation_and_a_delete_writes_nil() {
+    let objects = r#"{"client":1,"op":"put","key":"x","value":"1","call":0,"return":10}
+        {"client":1,"op":"delete","key":"x","call":20,"return":30}
+
+        {"client":2,"op":"get","key":"x","value":"1","call":40,"return":50}"#;
+    let ran = judge("", objects);
+    assert!(ran.status == 1 && ran.stdout.contains("line 4: 2: read x \"1\""), "{}", ran.stderr);
+    assert_eq!(judge("", &objects.replace(r#""1","call":40"#, r#"null,"call":40"#)).status, 0);
+    assert!(judge("", &objects.replace("get", "peek")).stderr.starts_with("standard input:4:"));
+    assert_eq!(judge("", "A: delete x @ 0..1\nB: read x nil @ 2..3").status, 0);
+}

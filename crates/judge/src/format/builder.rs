@@ -152,9 +152,16 @@ impl Builder<'_> {
     pub fn advance_to(&mut self, part: &str) {
         let offset = part.as_ptr().addr().saturating_sub(self.text.as_ptr().addr());
         let percent = offset / (self.text.len() / 100 + 1);
-        if percent > self.percent {
+        if percent > self.percent && offset <= self.text.len() {
             self.percent = percent;
             (self.on_progress)(percent);
+        }
+    }
+
+    /// Turns the line numbers so far, which are positions in `lines`, into those of the file.
+    pub fn renumber(&mut self, lines: &[usize]) {
+        for line in self.lines.iter_mut().chain([&mut self.line]) {
+            *line = lines.get(*line).or(lines.last()).copied().unwrap_or(1);
         }
     }
 
@@ -183,6 +190,13 @@ impl Builder<'_> {
                 _ => (verb, None),
             };
             self.implied_workload = workload.or(self.implied_workload);
+            if is_delete(verb) && value != Value::Nil && self.doubt.is_none() {
+                self.raise_doubt(format!(
+                    "A delete writes nil, so its value {} was ignored. Leave the value out, or \
+                     use remove for an element of a set.",
+                    value.brief()
+                ));
+            }
             let action = action(verb, value, is_ok)?;
             return Ok((self.key(key), action));
         }
@@ -352,6 +366,7 @@ pub fn action(verb: &str, value: Value, is_ok: bool) -> Result<Action, String> {
     Ok(match &*lowercase(verb) {
         "read" | "r" | "get" => Action::Read(result(value)),
         "write" | "w" | "put" => Action::Write(value),
+        verb if is_delete(verb) => Action::Write(Value::Nil),
         "cas" => match value.elements() {
             [old, new] => Action::Cas(old.clone(), new.clone()),
             _ => return Err(expected("an old and a new value such as [1 2]", &value.brief())),
@@ -364,17 +379,23 @@ pub fn action(verb: &str, value: Value, is_ok: bool) -> Result<Action, String> {
         "release" | "unlock" => Action::Release,
         "append" => Action::Append(value),
         _ => {
-            let verbs =
-                "read, write, cas, add, remove, enqueue, dequeue, acquire, release, append, or txn";
+            let verbs = "read, write, delete, cas, add, remove, enqueue, dequeue, acquire, release, append, or txn";
             return Err(expected(verbs, verb));
         }
     })
 }
 
+/// Whether this lowercase verb is a write of nil.
+pub fn is_delete(verb: &str) -> bool {
+    matches!(verb, "delete" | "del")
+}
+
 /// Whether an operation with this lowercase verb says nothing without its argument.
 pub fn needs_argument(verb: &str) -> bool {
     let blank = action(verb, Value::List(vec![Value::Nil; 2]), true);
-    verb == "txn" || blank.is_ok_and(|action| action.value().is_some() && !action.has_result())
+    verb == "txn"
+        || !is_delete(verb)
+            && blank.is_ok_and(|action| action.value().is_some() && !action.has_result())
 }
 
 /// Copies a word only if it has capitals.

@@ -106,7 +106,10 @@ fn read_action(
         Action::Cas(read_value(reader)?, read_value(reader)?)
     } else {
         let blank = builder::action(verb, Value::Nil, is_ok)?;
-        if blank.value().is_none() || blank.has_result() && !is_ok && reader.eat(b'?') {
+        if blank.value().is_none()
+            || builder::is_delete(&builder::lowercase(verb))
+            || blank.has_result() && !is_ok && reader.eat(b'?')
+        {
             blank
         } else if blank.has_result() && outcome == Outcome::Unknown {
             return Err(expected(

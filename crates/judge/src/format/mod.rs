@@ -75,9 +75,11 @@ pub fn read_with_progress(text: &str, on_progress: &mut dyn FnMut(usize)) -> Par
 pub fn read_with(text: &str, options: &Options, on_progress: &mut dyn FnMut(usize)) -> Reading {
     Builder::read(&encoding::normalize(text), options, on_progress, &|builder, body| {
         let body = body.trim_end().strip_suffix(builder::FENCE).unwrap_or(body);
-        builder.format = detect(body);
+        builder.is_json = csv::objects::is_objects(body);
+        builder.format = if builder.is_json { Format::Csv } else { detect(body) };
         match builder.format {
             Format::Faultline => lines::read(builder, body),
+            Format::Csv if builder.is_json => csv::objects::read(builder, body),
             Format::Csv => csv::read(builder, body),
             _ => jepsen::read(builder, body),
         }?;

@@ -1,6 +1,6 @@
 //! A file that was read, and what it is to be judged by.
 
-use super::Parsed;
+use super::{Format, Parsed};
 use crate::workloads::Workload;
 use crate::{History, Model, OwnOrder, Verdict};
 use serde::{Deserialize, Serialize};
@@ -16,7 +16,7 @@ const OWN_ORDER_LOST: &str = "Several processes return and call again at the sam
 pub struct Reading {
     /// The history, with its notes and its first mistake.
     pub parsed: Parsed,
-    /// Whether Jepsen's events are written in JSON rather than EDN.
+    /// Whether the file is JSON: Jepsen's events, or a table's rows as objects.
     pub is_json: bool,
     /// What the history is judged by.
     pub terms: Terms,
@@ -28,7 +28,11 @@ pub struct Reading {
 impl Reading {
     /// What to call the file's format.
     pub fn format_label(&self) -> &'static str {
-        if self.is_json { "Jepsen events in JSON" } else { self.parsed.format.label() }
+        match self.parsed.format {
+            Format::Csv if self.is_json => "Operations in JSON",
+            _ if self.is_json => "Jepsen events in JSON",
+            format => format.label(),
+        }
     }
 }
 

@@ -75,6 +75,11 @@ pub fn read<'a>(builder: &mut Builder<'_>, body: &'a str) -> Result<(Header, &'a
     Ok((header, rest))
 }
 
+/// Whether a name is one of those of this column.
+pub fn is_named(name: &str, column: &str) -> bool {
+    COLUMNS.iter().any(|names| names[0] == column && names.contains(&simplified(name).as_str()))
+}
+
 /// `Start time (ms)` as `starttime`.
 fn simplified(name: &str) -> String {
     letters(name.split(['(', '[']).next().unwrap_or_default())

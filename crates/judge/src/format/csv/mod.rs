@@ -2,6 +2,7 @@
 
 mod cell;
 mod header;
+pub mod objects;
 pub mod ties;
 mod times;
 

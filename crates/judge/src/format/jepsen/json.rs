@@ -12,7 +12,7 @@ use crate::format::expected;
 use serde_json::value::RawValue;
 use std::collections::BTreeMap;
 
-type Object<'a> = BTreeMap<String, &'a RawValue>;
+pub type Object<'a> = BTreeMap<String, &'a RawValue>;
 
 /// Whether the first event begins with a quoted name and a colon.
 pub fn is_json(body: &str) -> bool {
@@ -25,6 +25,15 @@ pub fn read(
     builder: &mut Builder<'_>,
     body: &str,
     clients: &mut Clients<'_>,
+) -> Result<(), String> {
+    for_each_object(builder, body, &mut |object, line| clients.add(event(object, line)?))
+}
+
+/// Calls `visit` with each object and its line.
+pub fn for_each_object(
+    builder: &mut Builder<'_>,
+    body: &str,
+    visit: &mut dyn FnMut(Object<'_>, usize) -> Result<(), String>,
 ) -> Result<(), String> {
     // Between events, EDN's rules are JSON's, and also allow the comments that declare options.
     let mut reader = Reader::new(body);
@@ -43,7 +52,7 @@ pub fn read(
             builder.line += if error.is_eof() { 0 } else { error.line().saturating_sub(1) };
             mistake(&error, reader.rest)
         })?;
-        clients.add(event(object.unwrap_or_default(), builder.line)?)?;
+        visit(object.unwrap_or_default(), builder.line)?;
         let (text, rest) = reader.rest.split_at(objects.byte_offset());
         reader.line_breaks += text.matches('\n').count();
         reader.rest = rest;
