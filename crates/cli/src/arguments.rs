@@ -183,6 +183,7 @@ impl Reading {
         (options.data_type, options.initial) = (self.data_type, self.initial.clone());
         (options.nil_reads, options.ties) = (self.nil_reads, self.ties);
         options.ignored_columns.clone_from(&self.ignore_column);
+        options.bytes_max = Some(crate::input::BYTES_MAX);
         options.order = self.order;
         options.total = self.total_amount;
         options.allows_negative = self.allow_negative_balances.then_some(true);

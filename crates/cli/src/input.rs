@@ -1,11 +1,13 @@
 //! Finds and reads the files that the command line names.
 
 use crate::output::Output;
-use judge::format::{self, BYTES_MAX, Options, Reading, file};
+use judge::format::{self, Options, Reading, file};
 use std::fs::{self, File};
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
+/// The size of the largest history, before and after gzip.
+pub const BYTES_MAX: usize = 1 << 30;
 /// Enough of a link to tell it from others, since its checksum comes first.
 const LINK_CHARS_SHOWN: usize = 16;
 
@@ -87,7 +89,7 @@ pub fn bytes(path: &Path) -> Result<Vec<u8>, Unreadable> {
         Box::new(io::stdin())
     } else {
         let opened = File::open(path)?;
-        file::check_size(opened.metadata()?.len())?;
+        file::check_size_within(opened.metadata()?.len(), BYTES_MAX)?;
         Box::new(opened)
     };
     // A pipe has no size to ask for. One byte more than the limit shows that it is too long.

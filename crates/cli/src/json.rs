@@ -29,7 +29,7 @@ impl<'a> Json<'a> {
             "status": Status::Unreadable.code(),
             "error": { "line": unreadable.line, "says": unreadable.says },
         });
-        output.write(&format!("{object}\n"));
+        output.write(&judge::escape_marks(&format!("{object}\n")));
     }
 }
 
@@ -76,6 +76,6 @@ impl Printer for Json<'_> {
             "verdicts": self.verdicts,
             "link": link.as_ref().and_then(|link| link.as_ref().ok()),
         });
-        self.output.write(&format!("{object}\n"));
+        self.output.write(&judge::escape_marks(&format!("{object}\n")));
     }
 }

@@ -68,5 +68,6 @@ fn to_stderr(text: &str) {
 
 /// With a line break at its end. Names from a file must not steer the terminal or begin a new line.
 fn printable(line: &str) -> String {
+    let line = judge::escape_marks(line);
     line.chars().map(|c| if c.is_control() { ' ' } else { c }).chain(['\n']).collect()
 }

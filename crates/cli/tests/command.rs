@@ -203,9 +203,9 @@ fn each_run_in_a_store_folder_is_judged() {
 #[test]
 fn a_file_past_the_limit_is_refused_by_its_size() {
     let files = folder(&[]);
-    fs::File::create(files.path().join("huge")).unwrap().set_len(65 << 20).unwrap();
+    fs::File::create(files.path().join("huge")).unwrap().set_len(1025 << 20).unwrap();
     let ran = run_in(&files, "judge huge");
-    assert!(ran.status == 2 && ran.stderr.contains("larger than 64 MB"), "{}", ran.stderr);
+    assert!(ran.status == 2 && ran.stderr.contains("larger than 1024 MB"), "{}", ran.stderr);
 }
 
 #[test]
@@ -321,4 +321,28 @@ fn json_may_have_one_object_per_operation_and_a_delete_writes_nil() {
     assert_eq!(judge("", &objects.replace(r#""1","call":40"#, r#"null,"call":40"#)).status, 0);
     assert!(judge("", &objects.replace("get", "peek")).stderr.starts_with("standard input:4:"));
     assert_eq!(judge("", "A: delete x @ 0..1\nB: read x nil @ 2..3").status, 0);
+}
+
+#[test]
+fn text_stays_text() {
+    let history = "\"=1+1\": write \"@a\" \"=2\" @ 0..1\n\"'=b\": read \"@a\" \"\\u202e\" @ 2..3\n";
+    let table = finish(&mut faultline("convert - --to csv"), history).stdout;
+    assert!(table.contains("'=1+1,write,'@a,") && table.contains("''=b,read"), "{table}");
+    assert_eq!(finish(&mut faultline("convert - --to faultline"), &table).stdout, history);
+    for options in ["", "--json"] {
+        let stdout = judge(options, &history.replace("'=b", "\u{202e}")).stdout;
+        assert!(stdout.contains("\\u202e") && !stdout.contains('\u{202e}'), "{stdout}");
+    }
+}
+
+#[test]
+fn a_huge_value_is_refused() {
+    let text = "a".repeat(9 << 20);
+    for input in [
+        format!("A: write x [\"{text}\"] @ 0..1"),
+        format!(r#"{{"process":0,"type":"invoke","f":"write","value":"{text}"}}"#),
+        format!("process,action,value,called,returned\nA,write,{text},0,1"),
+    ] {
+        assert!(judge("", &input).stderr.contains("larger than 8 MB"));
+    }
 }

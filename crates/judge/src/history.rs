@@ -1,6 +1,7 @@
 //! A history as plain data: what clients asked, when, and what they were told.
 
 use crate::DataType;
+use crate::text::{escape_marks, is_direction_mark};
 use serde::{Deserialize, Serialize};
 use std::fmt::{self, Display, Write as _};
 
@@ -75,6 +76,7 @@ impl Display for Value {
                         '\0'..' ' | '\u{85}' | '\u{2028}' | '\u{2029}' => {
                             write!(f, "\\u{:04x}", u32::from(c))?;
                         }
+                        _ if is_direction_mark(c) => write!(f, "\\u{:04x}", u32::from(c))?,
                         _ => f.write_char(c)?,
                     }
                 }
@@ -259,7 +261,7 @@ impl History {
     /// An operation with its process: `B: read x 1`. Long values are abbreviated.
     pub fn words(&self, index: usize) -> String {
         let Some(operation) = self.operations.get(index) else { return String::new() };
-        format!("{}: {}", self.process_name(operation.process), self.label(index))
+        format!("{}: {}", escape_marks(self.process_name(operation.process)), self.label(index))
     }
 
     /// An operation without its process: `read x 1`, or `txn read x 1, write y 2`.

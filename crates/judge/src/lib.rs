@@ -27,6 +27,7 @@ pub mod isolation;
 pub mod link;
 mod model;
 mod own_order;
+mod text;
 mod verdict;
 pub mod workloads;
 
@@ -36,6 +37,7 @@ pub use data_type::DataType;
 pub use history::{Action, History, MicroOp, Operation, Outcome, Value};
 pub use model::Model;
 pub use own_order::OwnOrder;
+pub use text::escape_marks;
 pub use verdict::{Dependency, Edge, Report, Step, Verdict, View, Violation, Witness};
 
 /// Checks a history against every model that applies to its data type.

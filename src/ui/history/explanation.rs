@@ -3,7 +3,7 @@
 use super::case::{Case, Finding, LISTED_MAX, VIEWS_MAX};
 use super::{HistoryPanel, Msg, lattice, send};
 use crate::scenario::words::thousands;
-use judge::{Model, Verdict, View, Violation};
+use judge::{Model, Verdict, View, Violation, escape_marks};
 use yew::html::Scope;
 use yew::prelude::*;
 
@@ -58,7 +58,7 @@ pub fn view(panel: &HistoryPanel, link: &Scope<HistoryPanel>) -> Html {
     html! {
         <div class="history-verdict">
             <p><strong role="status">{ title }</strong><span>{ definition }</span></p>
-            <p>{ says }</p>
+            <p>{ escape_marks(&says) }</p>
             { details }
         </div>
     }
@@ -80,7 +80,8 @@ fn contradiction(panel: &HistoryPanel, link: &Scope<HistoryPanel>, violation: &V
     };
     let mut items = Vec::new();
     for edge in violation.cycle.iter().take(LISTED_MAX) {
-        let reason = html! { <><b>{ edge.dependency.label() }</b>{ " " }{ edge.says.clone() }</> };
+        let reason =
+            html! { <><b>{ edge.dependency.label() }</b>{ " " }{ escape_marks(&edge.says) }</> };
         items.push(item(edge.from, reason));
     }
     let (class, count) = if items.is_empty() && violation.steps.is_empty() {
@@ -90,7 +91,7 @@ fn contradiction(panel: &HistoryPanel, link: &Scope<HistoryPanel>, violation: &V
         ("history-steps history-row", violation.operations.len())
     } else if items.is_empty() {
         for step in violation.steps.iter().take(LISTED_MAX) {
-            items.push(item(step.operation, step.says.clone().into()));
+            items.push(item(step.operation, escape_marks(&step.says).into()));
         }
         ("history-steps", violation.steps.len())
     } else {
@@ -113,7 +114,7 @@ fn orders(case: &Case, views: &[View]) -> Html {
         let order = view.order.iter().take(LISTED_MAX).enumerate().map(|(place, index)| {
             html! { <>if place > 0 { { " → " } }<span>{ case.words(*index) }</span></> }
         });
-        html! { <li><b>{ whose }</b>{ for order }if view.order.len() > LISTED_MAX { { " → …" } }</li> }
+        html! { <li><b>{ escape_marks(&whose) }</b>{ for order }if view.order.len() > LISTED_MAX { { " → …" } }</li> }
     };
     html! {
         <ul class="history-views">

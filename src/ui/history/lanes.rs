@@ -6,7 +6,7 @@ use super::case::LISTED_MAX;
 use super::{HistoryPanel, Msg, operation_under};
 use crate::ui::markup::note;
 use crate::ui::svg;
-use judge::{Action, Edge, Outcome};
+use judge::{Action, Edge, Outcome, escape_marks};
 use yew::prelude::*;
 
 const BAR_PX: usize = 26;
@@ -69,7 +69,7 @@ pub fn view(panel: &HistoryPanel, ctx: &Context<HistoryPanel>) -> Html {
     let select = |event: FocusEvent| operation_under(&event).map(|(index, _)| Msg::Select(index));
     html! {
         <div class="history-chart">
-            <div class="history-names" aria-hidden="true">{ for names.map(|name| html! { <p>{ name }</p> }) }</div>
+            <div class="history-names" aria-hidden="true">{ for names.map(|name| html! { <p>{ escape_marks(name) }</p> }) }</div>
             <div class="history-scroll">
                 <svg class="history-lanes" width={px(panel.axis.width_px())} height={px(lanes.height())} ref={panel.lanes.clone()}
                     role="group" aria-label="Operations, one lane for each process" onfocusin={link.batch_callback(select)}

@@ -10,7 +10,7 @@ use crate::ui::markup::{alert, note};
 use crate::ui::page;
 use crate::ui::playground::panels::copy::CopyRow;
 use judge::format::{self, Format, lines};
-use judge::{DataType, Model, Verdict, link};
+use judge::{DataType, Model, Verdict, escape_marks, link};
 use web_sys::{HtmlInputElement, HtmlSelectElement, HtmlTextAreaElement, Url};
 use yew::prelude::*;
 
@@ -51,7 +51,7 @@ pub fn view(panel: &HistoryPanel, ctx: &Context<HistoryPanel>) -> Html {
             { summary(panel, link) }
             if let Some(info) = source.info.as_ref().filter(|info| !info.notes.is_empty()) {
                 <div class="notice" role="note" aria-label="How the file was read">
-                    <div>{ for info.notes.iter().map(|says| html! { <p>{ says.clone() }</p> }) }</div>
+                    <div>{ for info.notes.iter().map(|says| html! { <p>{ escape_marks(says) }</p> }) }</div>
                 </div>
             }
         </div>
@@ -166,7 +166,7 @@ fn mistake(panel: &HistoryPanel) -> Html {
             count(total, "operation")
         ),
     };
-    html! { <div>{ alert(says + &scope) }<p class="history-line">{ line }</p></div> }
+    html! { <div>{ alert(escape_marks(&says) + &scope) }<p class="history-line">{ escape_marks(&line) }</p></div> }
 }
 
 /// The verdict of a file's workload. Otherwise that of the strongest model, and the strongest ones
@@ -250,7 +250,7 @@ fn facts(panel: &HistoryPanel, link: &Scope) -> Html {
     }
     html! {
         <div class="history-row">
-            <p>{ words }</p>
+            <p>{ escape_marks(&words) }</p>
             if case.total > 0 {
                 if source.file.is_some() && case.is_whole() {
                     <button class="btn" type="button" aria-pressed={source.shows_all.to_string()} onclick={send(link, Msg::Command(Command::ToggleShowAll))}>

@@ -87,11 +87,8 @@ impl Builder<'_> {
 
     /// Reads the comments and declarations at the top, and returns the rest.
     fn read_header<'t>(&mut self, text: &'t str) -> Result<&'t str, String> {
-        if text.len() > BYTES_MAX {
-            return Err(
-                "the file is larger than 64 MB. Split it by key, or cut it short.".to_owned()
-            );
-        }
+        let bytes_max = self.chosen.bytes_max.unwrap_or(BYTES_MAX);
+        super::file::check_size_within(text.len() as u64, bytes_max)?;
         let mut rest = text.trim_start_matches('\u{feff}');
         while let Some(whole) = rest.split_inclusive('\n').next() {
             let line = whole.trim();

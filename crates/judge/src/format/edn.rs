@@ -12,16 +12,30 @@ use crate::interner::fingerprint;
 /// Deeper nesting is an error rather than a stack overflow.
 pub const DEPTH_MAX: usize = 64;
 
+/// A value takes up to 32 times the memory of its text.
+const VALUE_BYTES_MAX: usize = 8 << 20;
+
+/// Refuses a value by the length of its text.
+pub fn check_size(bytes: usize) -> Result<(), String> {
+    if bytes <= VALUE_BYTES_MAX {
+        return Ok(());
+    }
+    let megabytes = VALUE_BYTES_MAX >> 20;
+    Err(format!("this value is larger than {megabytes} MB. Record a hash of it instead."))
+}
+
 pub struct Reader<'a> {
     pub rest: &'a str,
     /// How many line breaks were read.
     pub line_breaks: usize,
     depth: usize,
+    /// The length of `rest` where the outermost value began.
+    start: usize,
 }
 
 impl<'a> Reader<'a> {
     pub fn new(text: &'a str) -> Self {
-        Reader { rest: text, line_breaks: 0, depth: 0 }
+        Reader { rest: text, line_breaks: 0, depth: 0, start: 0 }
     }
 
     fn advance(&mut self, length: usize) -> &'a str {
@@ -89,6 +103,9 @@ impl<'a> Reader<'a> {
         if self.depth == DEPTH_MAX {
             return Err(expected("at most 64 levels of nesting", self.rest));
         }
+        if self.depth == 0 {
+            self.start = self.rest.len();
+        }
         self.depth += 1;
         self.skip_tags()?;
         let value = match self.peek() {
@@ -113,6 +130,7 @@ impl<'a> Reader<'a> {
             },
         };
         self.depth -= 1;
+        check_size(self.start - self.rest.len())?;
         value
     }
 

@@ -31,10 +31,18 @@ const SIGNATURES: [(&[u8], &str, &str); 6] = [
 /// # Errors
 /// A sentence, if it is larger than [`BYTES_MAX`].
 pub fn check_size(bytes: u64) -> Result<(), String> {
-    if bytes <= BYTES_MAX as u64 {
+    check_size_within(bytes, BYTES_MAX)
+}
+
+/// Like [`check_size`], with a limit of your own.
+///
+/// # Errors
+/// A sentence, if it is larger than `bytes_max`.
+pub fn check_size_within(bytes: u64, bytes_max: usize) -> Result<(), String> {
+    if bytes <= bytes_max as u64 {
         return Ok(());
     }
-    let megabytes = BYTES_MAX >> 20;
+    let megabytes = bytes_max >> 20;
     Err(format!(
         "This file is larger than {megabytes} MB. Check one key at a time, or a shorter test."
     ))
@@ -45,7 +53,13 @@ pub fn check_size(bytes: u64) -> Result<(), String> {
 /// # Errors
 /// A sentence that says what the file is instead.
 pub fn unpack(bytes: &[u8]) -> Result<Decoded<'_>, String> {
-    match gunzip(bytes, BYTES_MAX)? {
+    unpack_within(bytes, BYTES_MAX)
+}
+
+pub(super) fn unpack_within(bytes: &[u8], bytes_max: usize) -> Result<Decoded<'_>, String> {
+    let plain = gunzip(bytes, bytes_max)?;
+    check_size_within(plain.len() as u64, bytes_max)?;
+    match plain {
         Cow::Borrowed(plain) => as_text(plain),
         Cow::Owned(plain) => {
             let Decoded { text, note } = as_text(&plain)?;
@@ -71,7 +85,6 @@ pub fn gunzip(bytes: &[u8], bytes_max: usize) -> Result<Cow<'_, [u8]>, &'static 
 }
 
 fn as_text(bytes: &[u8]) -> Result<Decoded<'_>, String> {
-    check_size(bytes.len() as u64)?;
     if bytes.get(257..262) == Some(b"ustar") {
         return Err("This file is a tar archive. Unpack it, and use the folder.".to_owned());
     }

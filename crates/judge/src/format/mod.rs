@@ -24,7 +24,7 @@ pub use options::{NilReads, Options, Order, Ties};
 pub use reading::{Reading, Terms};
 use serde::{Deserialize, Serialize};
 
-/// The size of the largest file that is read.
+/// The size of the largest file that is read, unless [`Options::bytes_max`] names another.
 pub const BYTES_MAX: usize = 64 << 20;
 
 /// What was understood of a file.
@@ -96,7 +96,7 @@ pub fn read_bytes(
     options: &Options,
     on_progress: &mut dyn FnMut(usize),
 ) -> Result<Reading, String> {
-    let decoded = file::unpack(bytes)?;
+    let decoded = file::unpack_within(bytes, options.bytes_max.unwrap_or(BYTES_MAX))?;
     let mut reading = read_with(&decoded.text, options, on_progress);
     reading.parsed.notes.extend(decoded.note);
     Ok(reading)

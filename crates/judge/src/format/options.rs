@@ -26,6 +26,8 @@ pub struct Options {
     pub ignored_columns: Vec<String>,
     /// Declared as `order: lines` or `order: times`.
     pub order: Option<Order>,
+    /// The size of the largest file to read, in place of [`BYTES_MAX`](super::BYTES_MAX).
+    pub bytes_max: Option<usize>,
 }
 
 /// What puts Jepsen's events in order.

@@ -27,8 +27,22 @@ pub fn outcome(cell: &str) -> Option<Outcome> {
     }
 }
 
+/// Whether a spreadsheet would take this text for a formula, apart from apostrophes before it.
+fn is_formula(text: &str) -> bool {
+    let text = text.trim_start_matches('\'').trim_start();
+    text.starts_with(['=', '+', '-', '@']) && text.parse::<i64>().is_err()
+}
+
+/// The cell that [`name`] reads as this name. An apostrophe marks it as text.
+pub fn of_name(name: &str) -> String {
+    if is_formula(name) { format!("'{name}") } else { name.to_owned() }
+}
+
 /// The name of a process or a key. A data frame writes 1 as `1.0` if its column has a gap.
 pub fn name(cell: &str) -> &str {
+    if let Some(text) = cell.strip_prefix('\'').filter(|text| is_formula(text)) {
+        return text;
+    }
     let whole = cell.strip_suffix(".0").or_else(|| cell.strip_suffix(",0"));
     whole.filter(|whole| whole.parse::<i64>().is_ok()).unwrap_or(cell)
 }

@@ -10,7 +10,7 @@ pub use header::has_header;
 pub use times::{Time, parse_time};
 
 use super::builder::{self, Builder, DEFAULT_KEY};
-use super::{Ties, expected, jepsen_writer};
+use super::{Ties, edn, expected, jepsen_writer};
 use crate::{History, Operation, Outcome, OwnOrder, Value};
 use csv::StringRecord;
 use header::{COLUMNS, Header};
@@ -139,6 +139,7 @@ impl Table {
         let [process, verb, _, _, called, returned, outcome] =
             fields.map(|field| cell::unquote(field.unwrap_or_default()));
         let [_, _, key, value, ..] = fields;
+        edn::check_size(value.map_or(0, str::len))?;
         fields.into_iter().flatten().try_for_each(cell::require_all_digits)?;
         let has_returned = !cell::is_blank(returned) && returned != "?";
         let outcome = match cell::outcome(outcome) {
@@ -216,9 +217,9 @@ pub fn write(history: &History) -> String {
     for operation in &history.operations {
         let verb = operation.action.verb();
         let fields = [
-            history.process_name(operation.process),
+            &cell::of_name(history.process_name(operation.process)),
             verb,
-            if verb == "txn" { "" } else { history.key_name(operation.key) },
+            &cell::of_name(if verb == "txn" { "" } else { history.key_name(operation.key) }),
             &jepsen_writer::value(history, &operation.action, operation.is_ok()),
             &operation.called.to_string(),
             &operation.returned().map(|time| time.to_string()).unwrap_or_default(),

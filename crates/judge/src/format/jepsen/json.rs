@@ -75,6 +75,7 @@ fn event(object: Object<'_>, line: usize) -> Result<Event<'static>, String> {
     let word = |text: &str| text.trim().trim_start_matches(':').to_ascii_lowercase();
     let mut event = Event::on_line(line);
     for (name, raw) in object {
+        edn::check_size(raw.get().len())?;
         let value = || value(raw, 0).ok_or_else(|| expected("a JSON value", raw.get()));
         match word(&name).as_str() {
             "process" => event.process = value()?,
