@@ -8,7 +8,7 @@ use crate::promise::{Name, Promise};
 use crate::text::Text;
 use crate::{Status, link, run_log};
 use judge::format::{Options, Order, Reading};
-use judge::{Budget, Model, OwnOrder, Progress, Verdict, Witness};
+use judge::{Budget, Culprit, Model, OwnOrder, Progress, Verdict, Witness};
 use std::cell::RefCell;
 use std::path::Path;
 use std::time::Duration;
@@ -25,6 +25,8 @@ pub trait Printer {
     /// A model is known to be violated. Its verdict follows once the violation is narrowed down.
     fn violation(&mut self, _model: Model) {}
     fn verdict(&mut self, promise: Promise, verdict: &Verdict);
+    /// Follows the verdicts, if the violation that sets the status has no cycle.
+    fn culprit(&mut self, line: usize, says: &str);
     fn finish(
         &mut self,
         status: Status,
@@ -92,6 +94,12 @@ impl Job<'_> {
         };
         let worst = verdicts.iter().rev().max_by_key(|(_, verdict)| Status::of(verdict));
         let status = worst.map_or(Status::Undecided, |(_, verdict)| Status::of(verdict));
+        if let Some((Promise::Model(model), Verdict::Violated(violation))) = worst
+            && let Some(culprit) = Culprit::find(&reading.parsed.history, *model, violation)
+        {
+            let line = reading.parsed.lines[culprit.operation];
+            printer.culprit(line, &reading.terms.describe(&reading.parsed.history, line, &culprit));
+        }
         let link = worst.filter(|_| self.arguments.link).map(|(promise, verdict)| {
             link::address(&self.arguments.site, &reading, &own, *promise, verdict)
         });

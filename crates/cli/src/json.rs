@@ -15,11 +15,12 @@ pub struct Json<'a> {
     reading: &'a Reading,
     output: &'a Output,
     verdicts: Vec<Value>,
+    culprit: Option<Value>,
 }
 
 impl<'a> Json<'a> {
     pub fn new(path: &'a Path, reading: &'a Reading, output: &'a Output) -> Self {
-        Json { path, reading, output, verdicts: Vec::new() }
+        Json { path, reading, output, verdicts: Vec::new(), culprit: None }
     }
 
     pub fn refuse(path: &Path, unreadable: &Unreadable, output: &Output) {
@@ -56,6 +57,10 @@ impl Printer for Json<'_> {
         self.verdicts.push(object);
     }
 
+    fn culprit(&mut self, line: usize, says: &str) {
+        self.culprit = Some(json!({ "line": line, "says": says }));
+    }
+
     fn finish(
         &mut self,
         status: Status,
@@ -74,6 +79,7 @@ impl Printer for Json<'_> {
             "operations": parsed.history.operations.len(),
             "notes": parsed.notes.iter().chain(refusal).map(String::as_str).collect::<Value>(),
             "verdicts": self.verdicts,
+            "culprit": self.culprit,
             "link": link.as_ref().and_then(|link| link.as_ref().ok()),
         });
         self.output.write(&judge::escape_marks(&format!("{object}\n")));

@@ -143,6 +143,11 @@ impl Printer for Text<'_> {
         }
     }
 
+    fn culprit(&mut self, _line: usize, says: &str) {
+        self.release_waiting();
+        self.output.line(&format!("culprit: {says}"));
+    }
+
     fn finish(
         &mut self,
         status: Status,

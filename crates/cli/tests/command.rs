@@ -346,3 +346,21 @@ fn a_huge_value_is_refused() {
         assert!(judge("", &input).stderr.contains("larger than 8 MB"));
     }
 }
+
+#[test]
+fn a_violation_without_a_cycle_names_its_culprit() {
+    let events = "{:process 0 :type :invoke :f :write :value 1 :time 5}
+        {:process 0 :type :ok :f :write :value 1 :time 6}
+        {:process :nemesis :type :info :f :kill :value \"n1\" :time 7}
+        {:process 1 :type :invoke :f :read :time 80}
+        {:process 1 :type :ok :f :read :value 7 :time 90}
+        {:process :nemesis :type :info :f :start :time 95}";
+    let stdout = judge("", events).stdout;
+    let says = "culprit: “1: read x 7” (line 4, called at 80) cannot fit on key x. It could have \
+                returned 1. The last fault before it: :kill \"n1\" (line 3).";
+    assert!(stdout.contains(says), "{stdout}");
+    let session = "A: txn write x 1 @ 0..1\nA: txn write x 2 @ 2..3\nA: txn read x 1 @ 4..5";
+    let stdout = judge("-m strong-session-snapshot-isolation", session).stdout;
+    assert!(stdout.contains("on key x. It could have returned 2."), "{stdout}");
+    assert!(!judge("", STALE).stdout.contains("culprit"));
+}

@@ -18,6 +18,7 @@ mod agenda;
 mod anomaly;
 mod budget;
 pub mod consistency;
+mod culprit;
 mod data_type;
 pub mod format;
 mod graph;
@@ -33,6 +34,7 @@ pub mod workloads;
 
 pub use anomaly::Anomaly;
 pub use budget::{Budget, Progress};
+pub use culprit::Culprit;
 pub use data_type::DataType;
 pub use history::{Action, History, MicroOp, Operation, Outcome, Value};
 pub use model::Model;

@@ -3,7 +3,9 @@
 
 use judge::format::Terms;
 use judge::workloads::Workload;
-use judge::{Budget, DataType, History, Model, Operation, Report, Verdict, View, Violation};
+use judge::{
+    Budget, Culprit, DataType, History, Model, Operation, Report, Verdict, View, Violation,
+};
 use serde::{Deserialize, Serialize};
 
 /// The longest history that the page holds whole.
@@ -40,6 +42,8 @@ pub struct Case {
     pub workloads: Vec<(Workload, Verdict)>,
     /// Whether its operations may differ from the file's, so that the file's order no longer fits them.
     pub is_edited: bool,
+    /// For a file as it was read: the strongest violated model, and the operation that cannot fit.
+    pub culprit: Option<(Model, String)>,
 }
 
 impl Case {
@@ -66,7 +70,16 @@ impl Case {
             self.workloads =
                 workloads.map(|one| (one, own.check_workload(&self.history, one))).collect();
             self.qualify_by(terms);
+            self.culprit = if self.is_edited { None } else { self.find_culprit(terms) };
         }
+    }
+
+    fn find_culprit(&self, terms: &Terms) -> Option<(Model, String)> {
+        let mut models = self.models().iter().copied();
+        let (model, violation) =
+            models.find_map(|model| Some((model, self.violation(Finding::Model(model))?)))?;
+        let culprit = Culprit::find(&self.history, model, violation)?;
+        Some((model, terms.describe(&self.history, self.line(culprit.operation)?, &culprit)))
     }
 
     /// Takes back each pass that the file leaves in doubt.
@@ -84,7 +97,7 @@ impl Case {
     }
 
     pub fn forget_verdicts(&mut self) {
-        (self.report, self.workloads) = Default::default();
+        (self.report, self.workloads, self.culprit) = Default::default();
     }
 
     pub fn is_checked(&self) -> bool {
@@ -137,6 +150,7 @@ impl Case {
             terms,
             workloads,
             is_edited: self.is_edited,
+            culprit: self.culprit.clone(),
         }
     }
 

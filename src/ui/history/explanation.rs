@@ -51,6 +51,7 @@ pub fn view(panel: &HistoryPanel, link: &Scope<HistoryPanel>) -> Html {
         (Some(Verdict::Undecided(says)), _) => says.clone(),
         _ => String::new(),
     };
+    let culprit = case.culprit.as_ref().filter(|(model, _)| *finding == Finding::Model(*model));
     let details = match violation {
         Some(violation) => contradiction(panel, link, violation),
         None => orders(case, case.views(*finding)),
@@ -59,6 +60,7 @@ pub fn view(panel: &HistoryPanel, link: &Scope<HistoryPanel>) -> Html {
         <div class="history-verdict">
             <p><strong role="status">{ title }</strong><span>{ definition }</span></p>
             <p>{ escape_marks(&says) }</p>
+            if let Some((_, says)) = culprit { <p>{ escape_marks(says) }</p> }
             { details }
         </div>
     }

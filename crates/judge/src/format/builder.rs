@@ -1,5 +1,6 @@
 //! What the formats share: the header, names, verbs, and the guess at a data type.
 
+use super::context::Context;
 use super::{BYTES_MAX, Format, Options, ParseError, Parsed, Reading, Terms, edn, expected};
 use crate::interner::Interner;
 use crate::workloads::Workload;
@@ -40,6 +41,9 @@ pub struct Builder<'a> {
     pub has_calls: bool,
     /// Whether reads of nil succeeded, and are left unchecked by a rule that a note names.
     pub has_nil_reads: bool,
+    pub context: Context,
+    /// When the operation being read was called, as the file has it.
+    pub time: String,
     pub history: History,
     lines: Vec<usize>,
     processes: Interner,
@@ -71,6 +75,8 @@ impl Builder<'_> {
             implied_workload: None,
             has_final_reads: false,
             has_calls: false,
+            context: Context::default(),
+            time: String::new(),
             has_nil_reads: false,
             history: History::default(),
             lines: Vec::new(),
@@ -217,6 +223,7 @@ impl Builder<'_> {
         }
         self.history.operations.push(operation);
         self.lines.push(self.line);
+        self.context.times.extend([&self.time, "\n"]);
         Ok(())
     }
 
@@ -292,7 +299,12 @@ impl Builder<'_> {
         let unread = "Nothing is wrong before the file's mistake, but the rest was not checked.";
         let doubt = error.as_ref().map(|_| unread.to_owned()).or(doubt);
         let parsed = Parsed { format, history, lines, is_type_declared, notes, error };
-        Reading { parsed, is_json, is_order_open, terms: Terms::new(workload, doubt, own_order) }
+        Reading {
+            parsed,
+            is_json,
+            is_order_open,
+            terms: Terms::new(workload, doubt, own_order, self.context),
+        }
     }
 }
 

@@ -79,6 +79,7 @@ fn read_operation(builder: &mut Builder<'_>, line: &str) -> Result<(), String> {
     };
     reader.finish()?;
     let process = builder.process(&name);
+    builder.time = called.to_string();
     builder.push(Operation { process, key, action, called, outcome })
 }
 

@@ -5,6 +5,7 @@
 
 mod builder;
 mod catalog;
+mod context;
 pub(crate) mod csv;
 mod edn;
 pub mod encoding;

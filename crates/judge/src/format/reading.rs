@@ -1,8 +1,9 @@
 //! A file that was read, and what it is to be judged by.
 
+use super::context::Context;
 use super::{Format, Parsed};
 use crate::workloads::Workload;
-use crate::{History, Model, OwnOrder, Verdict};
+use crate::{Culprit, History, Model, OwnOrder, Verdict};
 use serde::{Deserialize, Serialize};
 
 /// The doubt about a history that is checked without its [`OwnOrder`].
@@ -46,6 +47,8 @@ pub struct Terms {
     pub doubt: Option<String>,
     #[serde(skip)]
     own_order: OwnOrder,
+    #[serde(skip)]
+    context: Context,
 }
 
 impl Terms {
@@ -53,9 +56,10 @@ impl Terms {
         workload: Option<Workload>,
         doubt: Option<String>,
         own_order: OwnOrder,
+        context: Context,
     ) -> Self {
         let doubt = doubt.or_else(|| own_order.is_needed().then(|| OWN_ORDER_LOST.to_owned()));
-        Terms { workload, doubt, own_order }
+        Terms { workload, doubt, own_order, context }
     }
 
     /// Hands over the order that the history's times cannot hold, and ends the doubt that it raised.
@@ -78,6 +82,11 @@ impl Terms {
     pub fn models(&self, history: &History) -> &'static [Model] {
         let has_models = self.workload.is_none_or(Workload::has_models);
         if has_models { history.data_type.models() } else { &[] }
+    }
+
+    /// Sentences on a culprit, which starts on `line`, with its time and the last fault before it.
+    pub fn describe(&self, history: &History, line: usize, culprit: &Culprit) -> String {
+        self.context.describe(history, line, culprit)
     }
 
     /// The verdict to show for a checker's verdict: a pass that is in doubt is undecided.

@@ -7,7 +7,7 @@ pub mod ties;
 mod times;
 
 pub use header::has_header;
-pub use times::{Time, parse_time};
+pub use times::{Time, parse_time, spell_time};
 
 use super::builder::{self, Builder, DEFAULT_KEY};
 use super::{Ties, edn, expected, jepsen_writer};
@@ -151,6 +151,7 @@ impl Table {
             None => Outcome::Unknown,
         };
         let is_ok = matches!(outcome, Outcome::Ok(_));
+        called.clone_into(&mut builder.time);
         let called = self.clock.read(called)?;
         let is_timed = is_ok || has_returned && outcome != Outcome::Unknown;
         let returned = if is_timed { self.clock.read(returned)? } else { called };

@@ -175,3 +175,10 @@ fn clock_time(cell: &str, has_day_first: bool) -> Option<(Kind, Time)> {
     };
     Some((kind, time(moment.timestamp(), moment.timestamp_subsec_nanos())))
 }
+
+/// A time as a number. That of a date counts seconds since 1970.
+pub fn spell_time(time: Time) -> String {
+    let sign = if time < 0 { "-" } else { "" };
+    let text = format!("{sign}{}.{:018}", (time / ONE).abs(), (time % ONE).abs());
+    text.trim_end_matches('0').trim_end_matches('.').to_owned()
+}

@@ -9,6 +9,7 @@ use super::pairing::Pairing;
 use crate::Value;
 use crate::budget::with_commas;
 use crate::format::builder::Builder;
+use crate::format::context::Fault;
 use crate::format::edn;
 use crate::history::abbreviate;
 
@@ -27,11 +28,12 @@ pub struct Clients<'a> {
     /// A skipped process that invokes operations, as a client does.
     skipped_caller: Option<String>,
     audit: Audit,
+    pub faults: Vec<Fault>,
     /// The clients' events, if they have to be sorted by time before they are paired.
     unsorted: Option<Vec<Event<'a>>>,
 }
 
-fn is_nemesis(name: &str) -> bool {
+pub fn is_nemesis(name: &str) -> bool {
     name.trim_start_matches(':').eq_ignore_ascii_case("nemesis")
 }
 
@@ -64,6 +66,10 @@ impl<'a> Clients<'a> {
             return self.accept(event);
         }
         let name = edn::name(&event.process);
+        if is_nemesis(&name) {
+            let says = format!(":{} {}", event.function, event.value.brief());
+            self.faults.push(Fault { line: event.line, says, time: event.time });
+        }
         if self.has_numbers || is_nemesis(&name) {
             self.skip(&name, event.kind == "invoke");
         } else {
@@ -113,6 +119,7 @@ impl<'a> Clients<'a> {
                  give it a number. If not, remove its events."
             ));
         }
+        builder.context.faults = self.faults;
         self.audit.report(builder);
         (self.pairing, result.and(sorted))
     }

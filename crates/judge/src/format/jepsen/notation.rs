@@ -1,11 +1,13 @@
 //! Jepsen's events as EDN maps, and as the columns of `history.txt` and of its log.
 
-use super::clients::Clients;
+use super::clients::{Clients, is_nemesis};
 use super::event::{Event, has_result};
 use crate::Value;
 use crate::format::builder::{Builder, lowercase};
+use crate::format::context::Fault;
 use crate::format::edn::{self, Reader};
 use crate::format::{Format, expected};
+use crate::history::abbreviate;
 
 pub fn read_maps<'a>(
     builder: &mut Builder<'_>,
@@ -85,6 +87,11 @@ pub fn read_columns<'a>(
         match split_columns(line).filter(|(prefix, ..)| !is_log || prefix.contains("jepsen.")) {
             Some((_, process, rest)) if process.starts_with(':') => {
                 is_in_message = true;
+                if is_nemesis(process) {
+                    let words: Vec<&str> = rest.split_whitespace().skip(1).collect();
+                    let says = abbreviate(&words.join(" "), 64);
+                    clients.faults.push(Fault { line: builder.line, says, time: None });
+                }
                 clients.skip(&process[1..], rest.starts_with(":invoke"));
             }
             Some((_, process, rest)) => {

@@ -4,6 +4,7 @@ use super::TICK;
 use super::event::{Event, has_result, is_transaction};
 use crate::budget::with_commas;
 use crate::format::builder::{Builder, DEFAULT_KEY, needs_argument};
+use crate::format::csv::spell_time;
 use crate::format::{Format, edn, expected};
 use crate::interner::{Interner, entry};
 use crate::workloads::Workload;
@@ -197,6 +198,7 @@ impl Invocation<'_> {
     fn build(self, builder: &mut Builder<'_>, is_keyed: bool) -> Result<(), String> {
         let is_ok = self.is_ok();
         let Invocation { event, called, outcome } = self;
+        builder.time = event.time.map(spell_time).unwrap_or_default();
         let function = &*event.function;
         if !event.has_value && needs_argument(function) && !matches!(outcome, Outcome::Failed(_)) {
             return Err(format!(
