@@ -82,6 +82,7 @@ fn the_status_is_the_worst_of_all_files() {
     ] {
         assert_eq!(run_in(&files, &format!("judge {names}")).status, status, "{names}");
     }
+    assert!(judge("", "10:00\tINFO\tjepsen.core: Command line:").stderr.contains("no operations"));
     let ran = run_in(&files, "judge missing good");
     assert!(
         ran.stderr.starts_with("missing: ")

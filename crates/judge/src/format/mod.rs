@@ -126,7 +126,7 @@ fn detect(body: &str) -> Format {
         rest.trim_start().chars().next().is_none_or(|next| "{#;])".contains(next))
     }) {
         Format::Knossos
-    } else if body.lines().any(is_logged) {
+    } else if first.contains("jepsen.core") && !first.contains('@') || body.lines().any(is_logged) {
         Format::PorcupineLog
     } else if first.contains([',', ';', '\t']) && !first.contains([':', '@']) {
         Format::Csv
