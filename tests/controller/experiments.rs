@@ -174,10 +174,10 @@ fn set(page: &mut Page, name: &str, value: i64) {
 
 #[test]
 fn a_view_that_answers_the_bet_waits_for_it() {
-    let mut page = Page::of("21");
-    page.act(Action::SetUp("hockey-stick".to_owned()));
+    let mut page = Page::of("20");
+    page.act(Action::SetUp("only-k".to_owned()));
     assert!(page.showing.picture().is_none() && page.showing.tabs().is_empty());
-    page.act(Action::Bet("hockey-stick".to_owned(), 0));
+    page.act(Action::Bet("only-k".to_owned(), 0));
     assert!(page.showing.picture().is_some());
     assert_eq!(page.showing.tabs().first(), Some(&page.look.tab));
 }
