@@ -81,6 +81,18 @@ readerTest('no guess and no gap in a file is shown as a pass', async (page) => {
   await headline(page, 'Undecided');
 });
 
+readerTest('events whose times contradict their lines get a verdict only once an order is chosen', async (page) => {
+  const times = [20, 30, 0, 10];
+  const regrouped = serial([1, 'read', 1], [0, 'write', 1]).replaceAll('}', () => `, :time ${times.shift()}}`);
+  await open(page);
+  await chooseFile(page, regrouped);
+  await headline(page, 'Undecided');
+  await page.locator('.history-verdict').getByText('violated by its lines, and satisfied by its times').waitFor();
+  assert.equal(await button(page, 'Search longer').count(), 0);
+  await chooseFile(page, `; order: times\n${regrouped}`);
+  await headline(page, '✓ Linearizable');
+});
+
 readerTest('a workload is judged by its promise, also after an edit and in a link', async (page, { newPage }) => {
   await open(page);
   await chooseFile(page, serial([0, 'broadcast', 1], [1, 'read', '[]'], [1, 'read', '[1]']));

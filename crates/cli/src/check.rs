@@ -7,7 +7,7 @@ use crate::output::Output;
 use crate::promise::{Name, Promise};
 use crate::text::Text;
 use crate::{Status, link, run_log};
-use judge::format::{Options, Order, Reading};
+use judge::format::{Options, Order, OrderComparison, Reading};
 use judge::{Budget, Culprit, Model, OwnOrder, Progress, Verdict, Witness};
 use std::cell::RefCell;
 use std::path::Path;
@@ -125,29 +125,26 @@ impl Job<'_> {
         }
         drop(reading);
         let mut on_progress = self.timer();
-        let mut judge = |order| -> Result<(Reading, Status), Unreadable> {
+        let mut judge = |order| -> Result<(Reading, Option<Verdict>), Unreadable> {
             let mut options = self.options.clone();
             options.order = Some(order);
             let reading = input::parse(&bytes, &options, self.output)?;
-            let statuses = self.required(&reading, logged)?.into_iter().map(|promise| {
+            let verdicts = self.required(&reading, logged)?.into_iter().map(|promise| {
                 let mut budget = Budget::new(self.steps()).with_progress(&mut on_progress);
                 let verdict =
                     promise.check(&reading.parsed.history, &OwnOrder::default(), &mut budget);
-                Status::of(&reading.terms.qualify(verdict))
+                reading.terms.qualify(verdict)
             });
-            let status = statuses.max().unwrap_or(Status::Undecided);
-            Ok((reading, status))
+            let worst = verdicts.max_by_key(Status::of);
+            Ok((reading, worst))
         };
-        let by_times = judge(Order::Times).map_or(Status::Unreadable, |(_, status)| status);
+        let by_times = judge(Order::Times).ok().and_then(|(_, worst)| worst);
         let (mut reading, by_lines) = judge(Order::Lines)?;
-        let says = format!(
-            "The events' times contradict the order of the lines. The history is {} by its lines, \
-             and {} by its times. --order lines or --order times chooses.",
-            by_lines.name(),
-            by_times.name()
-        );
+        let Some(by_lines) = by_lines else { return Ok((reading, None)) };
+        let OrderComparison { says, differs, .. } =
+            OrderComparison::new(&by_lines, by_times.as_ref());
         reading.parsed.notes.push(says.clone());
-        Ok((reading, (by_lines != by_times).then_some(Verdict::Undecided(says))))
+        Ok((reading, differs.then_some(Verdict::Undecided(says))))
     }
 
     /// The steps that a model gets if it is checked in full.

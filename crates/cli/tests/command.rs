@@ -365,3 +365,44 @@ fn a_violation_without_a_cycle_names_its_culprit() {
     assert!(stdout.contains("on key x. It could have returned 2."), "{stdout}");
     assert!(!judge("", STALE).stdout.contains("culprit"));
 }
+
+#[test]
+fn events_that_pair_up_only_by_their_times_name_that_order() {
+    let events = "{:process 0 :type :ok :f :write :value 1 :time 9}
+        {:process 0 :type :invoke :f :write :value 1 :time 5}";
+    for input in [events.to_owned(), events.replace(":process 0", ":process :a")] {
+        let ran = judge("", &input);
+        assert!(ran.status == 2 && ran.stderr.contains("--order times"), "{}", ran.stderr);
+        assert_eq!(judge("--order times", &input).status, 0);
+    }
+    for ran in [judge("", &events.replace('9', "4")), judge("--order lines", events)] {
+        assert!(ran.status == 2 && !ran.stderr.contains("--order"), "{}", ran.stderr);
+    }
+}
+
+#[test]
+fn the_models_that_do_not_set_the_status_share_one_limit_of_steps() {
+    // Results that ignore the register: only real time refutes them quickly.
+    let mut state = 1_u64;
+    let mut roll = |sides: u64| {
+        state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);
+        (state >> 33) % sides
+    };
+    let operation = |index: u64| {
+        let action = match roll(3) {
+            0 => format!("read x {}", roll(5)),
+            1 => format!("write x {}", roll(5)),
+            _ => format!("cas x {} {}", roll(5), roll(5)),
+        };
+        format!("P{}: {action} @ {}..{}\n", roll(10), index * 10, index * 10 + 5)
+    };
+    let ran = judge("--time-limit 60", &(0..500).map(operation).collect::<String>());
+    assert_eq!(ran.status, 1, "{}", ran.stderr);
+    let cut_short: Vec<&str> = ran.stdout.split("within a budget of ").skip(1).collect();
+    assert!(!cut_short.is_empty(), "{}", ran.stdout);
+    for says in cut_short {
+        let steps: usize = says.split(' ').next().unwrap().replace(',', "").parse().unwrap();
+        assert!(steps * (judge::Model::CONSISTENCY.len() - 1) <= 27_000_000, "{says}");
+        assert!(says.lines().next().unwrap().ends_with("--all searches longer."), "{says}");
+    }
+}

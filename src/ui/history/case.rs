@@ -1,7 +1,7 @@
 //! A history with its verdicts, as the page holds it. Of a long history that is only an excerpt:
 //! the operations that the verdicts mention.
 
-use judge::format::Terms;
+use judge::format::{OrderComparison, Terms};
 use judge::workloads::Workload;
 use judge::{
     Budget, Culprit, DataType, History, Model, Operation, Report, Verdict, View, Violation,
@@ -44,6 +44,11 @@ pub struct Case {
     pub is_edited: bool,
     /// For a file as it was read: the strongest violated model, and the operation that cannot fit.
     pub culprit: Option<(Model, String)>,
+    /// The file in the order of its times, if that contradicts its lines and no operation was edited.
+    /// It is empty if the file cannot be read that way.
+    pub by_times: Option<Box<Case>>,
+    /// The models on which the two orders disagree, however long the search.
+    pub disputed: Vec<Model>,
 }
 
 impl Case {
@@ -65,7 +70,12 @@ impl Case {
         if !self.models().is_empty() {
             self.report = own.report(&self.history, budget);
         }
-        if let Some(terms) = &terms {
+        if let Some(other) = self.by_times.as_mut().filter(|other| other.total > 0) {
+            other.set_data_type(self.history.data_type);
+            other.history.initial = self.history.initial.clone();
+            other.check(budget);
+        }
+        if let Some(terms) = &mut terms {
             let workloads = terms.workloads(&self.history).into_iter();
             self.workloads =
                 workloads.map(|one| (one, own.check_workload(&self.history, one))).collect();
@@ -82,22 +92,51 @@ impl Case {
         Some((model, terms.describe(&self.history, self.line(culprit.operation)?, &culprit)))
     }
 
-    /// Takes back each pass that the file leaves in doubt.
+    /// Takes back each pass that the file leaves in doubt, and each verdict that its times dispute.
     pub fn qualify(&mut self) {
-        if let Some(terms) = self.terms.clone() {
-            self.qualify_by(&terms);
+        if let Some(mut terms) = self.terms.clone() {
+            self.qualify_by(&mut terms);
         }
     }
 
-    fn qualify_by(&mut self, terms: &Terms) {
+    fn qualify_by(&mut self, terms: &mut Terms) {
+        if self.by_times.is_some() {
+            terms.expect_both_orders();
+        }
         let of_models = self.report.verdicts.iter_mut().map(|(_, verdict)| verdict);
         for verdict in of_models.chain(self.workloads.iter_mut().map(|(_, verdict)| verdict)) {
             *verdict = terms.qualify(std::mem::replace(verdict, Verdict::Undecided(String::new())));
         }
+        self.compare_orders();
+    }
+
+    fn compare_orders(&mut self) {
+        let Some(other) = &self.by_times else { return };
+        let dispute = |verdict: &mut Verdict, by_times: Option<&Verdict>| {
+            let OrderComparison { says, differs, .. } = OrderComparison::new(verdict, by_times);
+            if differs {
+                *verdict = Verdict::Undecided(says);
+            }
+            differs
+        };
+        let mut is_final = self.models().to_vec();
+        is_final
+            .retain(|model| !self.is_open(*model) && (other.total == 0 || !other.is_open(*model)));
+        for (model, verdict) in &mut self.report.verdicts {
+            if dispute(verdict, other.report.verdict(*model)) && is_final.contains(model) {
+                self.disputed.push(*model);
+            }
+        }
+        for (workload, verdict) in &mut self.workloads {
+            let same = other.workloads.iter().find(|(one, _)| one == workload);
+            dispute(verdict, same.map(|(_, verdict)| verdict));
+        }
+        let shown = &other.report.anomalies;
+        self.report.anomalies.retain(|one| shown.iter().any(|same| same.anomaly == one.anomaly));
     }
 
     pub fn forget_verdicts(&mut self) {
-        (self.report, self.workloads, self.culprit) = Default::default();
+        (self.report, self.workloads, self.culprit, self.disputed) = Default::default();
     }
 
     pub fn is_checked(&self) -> bool {
@@ -151,6 +190,8 @@ impl Case {
             workloads,
             is_edited: self.is_edited,
             culprit: self.culprit.clone(),
+            by_times: self.by_times.as_ref().filter(|_| total <= WHOLE_MAX).cloned(),
+            disputed: self.disputed.clone(),
         }
     }
 
@@ -199,7 +240,7 @@ impl Case {
         }
         if let Some(slot) = self.position(index).and_then(|at| self.history.operations.get_mut(at))
         {
-            (*slot, self.is_edited) = (operation, true);
+            (*slot, self.is_edited, self.by_times) = (operation, true, None);
         }
     }
 
@@ -286,11 +327,17 @@ impl Case {
 
     /// Whether some model has no verdict yet, which a longer search might find.
     pub fn is_undecided(&self) -> bool {
+        self.models().iter().any(|model| self.is_open(*model))
+    }
+
+    fn is_open(&self, model: Model) -> bool {
         let doubt = self.terms.as_ref().and_then(|terms| terms.doubt.as_ref());
-        self.models().iter().any(|model| match self.report.verdict(*model) {
-            Some(Verdict::Undecided(says)) => Some(says) != doubt,
+        match self.report.verdict(model) {
+            Some(Verdict::Undecided(says)) => {
+                Some(says) != doubt && !self.disputed.contains(&model)
+            }
             verdict => verdict.is_none(),
-        })
+        }
     }
 }
 

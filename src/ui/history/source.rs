@@ -400,9 +400,9 @@ impl HistoryPanel {
     }
 
     fn adopt(&mut self, ctx: &Context<Self>, case: Case) {
-        let Case { lines, terms, .. } = std::mem::take(&mut self.case);
+        let Case { lines, terms, by_times, .. } = std::mem::take(&mut self.case);
         let workloads = if terms.is_some() { case.workloads } else { Vec::new() };
-        self.case = Case { lines, terms, workloads, is_edited: true, ..case };
+        self.case = Case { lines, terms, workloads, by_times, is_edited: true, ..case };
         self.case.qualify();
         self.lay_out(ctx);
     }

@@ -8,7 +8,7 @@ use crate::scenario::words::thousands;
 use crate::ui::files;
 use crate::ui::worker::{self, Job};
 use js_sys::{Date, Uint8Array};
-use judge::format::{self, Format, Options, Reading, encoding, file};
+use judge::format::{self, Format, Options, Order, Reading, encoding, file};
 use judge::{Budget, DataType, Operation, Progress, Value, Verdict};
 use serde::{Deserialize, Serialize};
 use wasm_bindgen::{JsCast, JsValue};
@@ -68,9 +68,10 @@ pub enum Update {
 pub fn read(text: &str, request: &Request, on_progress: &mut dyn FnMut(usize)) -> (Case, FileInfo) {
     let reading = format::read_with(text, &Options::default(), on_progress);
     let label = reading.format_label().to_owned();
-    let Reading { parsed, terms, .. } = reading;
+    let Reading { parsed, terms, is_order_open, .. } = reading;
     let leads_with_workload = terms.workload.is_some() || parsed.format != Format::Faultline;
     let mut case = Case { lines: parsed.lines, terms: Some(terms), ..Case::whole(parsed.history) };
+    case.by_times = is_order_open.then(|| Box::new(read_by_times(text)));
     case.set_data_type(request.data_type.unwrap_or(case.history.data_type));
     if let Some(initial) = &request.initial {
         case.history.initial = initial.clone();
@@ -88,6 +89,17 @@ pub fn read(text: &str, request: &Request, on_progress: &mut dyn FnMut(usize)) -
         case,
         FileInfo { format: label, leads_with_workload, data_types, notes: parsed.notes, mistake },
     )
+}
+
+/// Empty if the text has a mistake in that order.
+fn read_by_times(text: &str) -> Case {
+    let mut options = Options::default();
+    options.order = Some(Order::Times);
+    let Reading { parsed, terms, .. } = format::read_with(text, &options, &mut |_| {});
+    match parsed.error {
+        None => Case { terms: Some(terms), ..Case::whole(parsed.history) },
+        Some(_) => Case::default(),
+    }
 }
 
 /// On the page: starts a worker on a file.
@@ -185,5 +197,60 @@ fn check(case: &mut Case, (steps, seconds): (u64, u64)) {
         if let (Verdict::Undecided(says), true) = (verdict, timed_out.contains(model)) {
             *says = format!("Not decided within {seconds} seconds.");
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use judge::Model;
+
+    fn operation(process: u8, f: &str, value: &str, called: u8) -> String {
+        let start = format!("{{:process {process} :f :{f} :value {value} :type");
+        format!("{start} :invoke :time {called}}}\n{start} :ok :time {}}}\n", called + 1)
+    }
+
+    /// As the page gets it from the worker.
+    fn checked(text: &str) -> Case {
+        let (mut case, _) = read(text, &Request::default(), &mut |_| {});
+        case.check(&mut Budget::default());
+        postcard::from_bytes(&postcard::to_allocvec(&case.excerpt(&[])).unwrap()).unwrap()
+    }
+
+    fn linearizable(case: &Case) -> &str {
+        match case.report.verdict(Model::Linearizable).unwrap() {
+            Verdict::Undecided(says) => says,
+            Verdict::Satisfied(_) => "holds",
+            _ => "fails",
+        }
+    }
+
+    #[test]
+    fn a_verdict_is_claimed_only_if_lines_and_times_agree_on_it() {
+        let regrouped = |value| operation(1, "read", value, 20) + &operation(0, "write", "1", 0);
+        for (text, words) in [
+            (regrouped("1"), "violated by its lines, and satisfied by its times. To choose"),
+            (regrouped("nil"), "satisfied by its lines, and violated by its times. To choose"),
+            (regrouped("1").replace(" :time 1}", "}"), "unreadable by its times"),
+            (regrouped("7"), "fails"),
+            (operation(1, "write", "2", 20) + &operation(0, "write", "1", 0), "holds"),
+            (format!("; order: times\n{}", regrouped("1")), "holds"),
+            (format!("; order: lines\n{}", regrouped("1")), "fails"),
+        ] {
+            let case = checked(&text);
+            assert!(linearizable(&case).contains(words), "{text}{}", linearizable(&case));
+            assert!(!case.is_undecided(), "no search would help: {text}");
+        }
+    }
+
+    #[test]
+    fn both_orders_follow_the_initial_value_until_an_operation_is_edited() {
+        let mut case = checked(&(operation(1, "read", "7", 20) + &operation(0, "read", "7", 0)));
+        case.history.initial = Value::Int(7);
+        case.check(&mut Budget::default());
+        assert_eq!(linearizable(&case), "holds");
+        case.replace(0, case.history.operations[0].clone());
+        case.check(&mut Budget::default());
+        assert!(linearizable(&case).contains("may depend on which counts"));
     }
 }

@@ -1,6 +1,7 @@
 //! What the formats share: the header, names, verbs, and the guess at a data type.
 
 use super::context::Context;
+use super::reading::ORDER_OPEN;
 use super::{BYTES_MAX, Format, Options, ParseError, Parsed, Reading, Terms, edn, expected};
 use crate::interner::Interner;
 use crate::workloads::Workload;
@@ -33,6 +34,8 @@ pub struct Builder<'a> {
     pub own_order: OwnOrder,
     /// The line from which times contradict the order of the events, unless an option chooses.
     pub disorder: Option<usize>,
+    /// Whether the events do not pair up in the order of the lines, which no option chose.
+    pub is_unpaired: bool,
     /// What the file's operations show the workload to be, if its data type does not.
     pub implied_workload: Option<Workload>,
     /// Whether reads are marked as final, as Maelstrom's are.
@@ -71,6 +74,7 @@ impl Builder<'_> {
             notes: Vec::new(),
             doubt: None,
             disorder: None,
+            is_unpaired: false,
             own_order: OwnOrder::default(),
             implied_workload: None,
             has_final_reads: false,
@@ -273,9 +277,8 @@ impl Builder<'_> {
         let is_order_open = self.disorder.is_some();
         if let Some(line) = self.disorder {
             self.raise_doubt(format!(
-                "The events' times contradict the order of the lines, first on line {line}, and \
-                 the verdict may depend on which counts. To choose, add the first line \
-                 “; order: times” or “; order: lines” (--order)."
+                "{ORDER_OPEN}, first on line {line}, and the verdict may depend on which counts. \
+                 To choose, add the first line “; order: times” or “; order: lines” (--order)."
             ));
         }
         let initial = self.option(|options| options.initial.clone());
@@ -303,6 +306,7 @@ impl Builder<'_> {
             parsed,
             is_json,
             is_order_open,
+            is_unpaired: self.is_unpaired,
             terms: Terms::new(workload, doubt, own_order, self.context),
         }
     }

@@ -11,10 +11,12 @@ mod edn;
 pub mod encoding;
 mod export;
 pub mod file;
+mod harmless;
 mod jepsen;
 mod jepsen_writer;
 pub mod lines;
 mod options;
+mod orders;
 mod reading;
 
 use crate::History;
@@ -22,6 +24,7 @@ use builder::Builder;
 pub use catalog::Format;
 pub use export::{Export, export};
 pub use options::{NilReads, Options, Order, Ties};
+pub use orders::OrderComparison;
 pub use reading::{Reading, Terms};
 use serde::{Deserialize, Serialize};
 
@@ -74,7 +77,20 @@ pub fn read_with_progress(text: &str, on_progress: &mut dyn FnMut(usize)) -> Par
 
 /// Like [`read_with_progress`], with options that override what the file declares.
 pub fn read_with(text: &str, options: &Options, on_progress: &mut dyn FnMut(usize)) -> Reading {
-    Builder::read(&encoding::normalize(text), options, on_progress, &|builder, body| {
+    let text = encoding::normalize(text);
+    let mut reading = read_normalized(&text, options, on_progress);
+    if let Some(error) = reading.parsed.error.as_mut().filter(|_| reading.is_unpaired) {
+        let by_times = Options { order: Some(Order::Times), ..options.clone() };
+        if read_normalized(&text, &by_times, &mut |_| {}).parsed.error.is_none() {
+            error.says += " The events do pair up in the order of their times. To use that, add \
+                           the first line “; order: times” (--order times).";
+        }
+    }
+    reading
+}
+
+fn read_normalized(text: &str, options: &Options, on_progress: &mut dyn FnMut(usize)) -> Reading {
+    Builder::read(text, options, on_progress, &|builder, body| {
         let body = body.trim_end().strip_suffix(builder::FENCE).unwrap_or(body);
         builder.is_json = csv::objects::is_objects(body);
         builder.format = if builder.is_json { Format::Csv } else { detect(body) };

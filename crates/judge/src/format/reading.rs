@@ -11,6 +11,9 @@ const OWN_ORDER_LOST: &str = "Several processes return and call again at the sam
     check keeps only one of them in its own order. The command “faultline judge” keeps them all. If \
     a return always came before a call at the same time, add the first line “# ties: ordered”.";
 
+/// How the doubt about an [open order](Reading::is_order_open) begins.
+pub(super) const ORDER_OPEN: &str = "The events' times contradict the order of the lines";
+
 /// A [`Parsed`] file, and what else a verdict on it depends on.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
@@ -24,6 +27,8 @@ pub struct Reading {
     /// Whether the events' times contradict the order of the lines, and no option chooses between
     /// them. The history then follows the lines, and a pass is in doubt.
     pub is_order_open: bool,
+    /// Whether the events do not pair up in the order of the lines, which no option chose.
+    pub(super) is_unpaired: bool,
 }
 
 impl Reading {
@@ -70,6 +75,12 @@ impl Terms {
             self.doubt.take_if(|doubt| doubt == OWN_ORDER_LOST);
         }
         std::mem::take(&mut self.own_order)
+    }
+
+    /// Ends the doubt about an [open order](Reading::is_order_open). From then on, pass each verdict
+    /// through an [`OrderComparison`](super::OrderComparison).
+    pub fn expect_both_orders(&mut self) {
+        self.doubt.take_if(|doubt| doubt.starts_with(ORDER_OPEN));
     }
 
     /// The workloads whose promises apply, the usual one first.

@@ -145,6 +145,28 @@ fn a_column_that_may_hold_outcomes_or_keys_prevents_a_pass() {
 }
 
 #[test]
+fn only_a_column_that_is_known_to_be_harmless_leaves_a_pass() {
+    let doubts = |name: &str| {
+        let rows = ROWS.replace('\n', ",7\n");
+        let object = format!(
+            r#"{{"client":1,"op":"put","key":"x","value":1,"call":0,"return":1,"status":"ok","{name}":7}}"#
+        );
+        [format!("{},{name}\n{rows}", HEADER.trim()), object].map(|text| reading(&text).terms.doubt)
+    };
+    for name in ["answer", "seen", "Ergebnis", "value2", "node_value", "keyId", "name", "type"] {
+        for doubt in doubts(name) {
+            assert!(doubt.unwrap().contains(&format!("ignore column: {name}")), "{name}");
+        }
+    }
+    for name in ["node", "Latency (ms)", "durationNs", "request_id", "Unnamed: 0", "#", "time"] {
+        assert_eq!(doubts(name), [None, None], "{name}");
+    }
+    let unnamed = format!("{},\n{}", HEADER.trim(), ROWS.replace('\n', ",7\n"));
+    assert!(reading(&unnamed).terms.doubt.unwrap().contains("“column 8”"));
+    assert_eq!(reading(&format!("# ignore column: column 8\n{unnamed}")).terms.doubt, None);
+}
+
+#[test]
 fn a_declaration_survives_a_spreadsheet() {
     let rows = table("A,enqueue,q,1,0,10,ok");
     for first in ["# type: bag,,,,,,", "\"# Type: Bag\",,,", "sep=,\n# type: bag"] {

@@ -3,6 +3,7 @@
 use super::{cell, for_each_row};
 use crate::format::builder::Builder;
 use crate::format::expected;
+use crate::format::harmless::is_harmless;
 use csv::StringRecord;
 
 /// Each column's name, and then its other usual names, without case, spaces, or punctuation.
@@ -16,10 +17,8 @@ pub const COLUMNS: [&[&str]; 7] = [
     &["outcome", "status"],
 ];
 const OPTIONAL_COLUMNS: [&str; 3] = ["key", "value", "outcome"];
-/// Names of columns that may hold what an operation was given or returned.
-const EVIDENCE: &str = "result results output out response reply ret retval returnvalue read \
-    readvalue got observed actual val input arg args argument expected old new oldvalue newvalue \
-    from to success ok found";
+/// When a row was logged. The times that count have their own columns.
+const LOG_TIMES: [&str; 4] = ["time", "timestamp", "ts", "date"];
 const DELIMITERS: [u8; 4] = *b",;\t|";
 /// How many lines may stand above the header row, and how long it may be.
 const TITLE_LINES_MAX: usize = 50;
@@ -156,26 +155,39 @@ impl Header {
         format!("the table has no column “{column}”. Its columns are {names}. Rename or add one.")
     }
 
-    /// Names the columns that are not read. While the table has no keys or no outcomes, one of them
-    /// may hold those, and then a pass would mean nothing.
+    /// What to call a column that is not read. `None` for the row numbers of a spreadsheet or a data
+    /// frame, which are named `#`, or stand first and have no name.
+    fn ignored_name(&self, index: usize) -> Option<String> {
+        let name = &self.names[index];
+        if !simplified(name).is_empty() {
+            return Some(name.clone());
+        }
+        let is_leading = self.names[..index].iter().all(|name| simplified(name).is_empty());
+        (!is_leading && name != "#").then(|| format!("column {}", index + 1))
+    }
+
+    /// Names the columns that are not read, and withholds the pass unless all are known to be harmless.
+    /// While the table has no keys or no outcomes, even `id` or `error` may hold those.
     pub fn note_ignored(&self, builder: &mut Builder<'_>, is_filled: &[bool]) {
         let is_dismissed = |name: &str| {
             let mut dismissed =
                 builder.chosen.ignored_columns.iter().chain(&builder.declared.ignored_columns);
             dismissed.any(|other| simplified(other) == simplified(name))
         };
-        let ignored: Vec<&str> = (0..self.names.len())
+        let ignored: Vec<String> = (0..self.names.len())
             .filter(|index| is_filled[*index] && !self.positions.contains(&Some(*index)))
-            .map(|index| self.names[index].as_str())
-            .filter(|name| !simplified(name).is_empty() && !is_dismissed(name))
+            .filter_map(|index| self.ignored_name(index))
+            .filter(|name| !is_dismissed(name))
             .collect();
         let Some(first) = ignored.first() else { return };
         let says = format!("Columns ignored: “{}”.", ignored.join("”, “"));
-        let is_evidence = |name: &&&str| EVIDENCE.split(' ').any(|one| one == simplified(name));
-        if let Some(name) = ignored.iter().find(is_evidence) {
+        let is_known =
+            |name: &str| is_harmless(name) || LOG_TIMES.contains(&simplified(name).as_str());
+        if let Some(name) = ignored.iter().find(|name| !is_known(name)) {
             return builder.raise_doubt(format!(
-                "{says} If “{name}” holds values or outcomes, move them to the column “value” or \
-                 “outcome”. If not, add the first line “# ignore column: {name}” (--ignore-column)."
+                "{says} If “{name}” holds keys, values, or outcomes, move them to the column “key”, \
+                 “value”, or “outcome”. If not, add the first line “# ignore column: {name}” \
+                 (--ignore-column)."
             ));
         }
         let absent = match self.positions {

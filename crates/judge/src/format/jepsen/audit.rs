@@ -4,9 +4,6 @@ use super::event::Event;
 use crate::format::builder::Builder;
 use crate::history::abbreviate;
 
-/// Fields that Jepsen, its tests, and loggers add, and that hold no key, value, or outcome.
-const HARMLESS: &str = "index op-index error exception node host client thread debug latency \
-    duration message msg level note comment trace id";
 const FIELDS_MAX: usize = 20;
 
 #[derive(Default)]
@@ -16,10 +13,6 @@ pub struct Audit {
     latest: [Option<i128>; 2],
     /// The first line on which times and lines disagree about a call and a return.
     disorder: Option<usize>,
-}
-
-pub fn is_harmless(field: &str) -> bool {
-    HARMLESS.split(' ').any(|known| known == field)
 }
 
 impl Audit {

@@ -28,6 +28,8 @@ pub struct Clients<'a> {
     /// A skipped process that invokes operations, as a client does.
     skipped_caller: Option<String>,
     audit: Audit,
+    /// Whether an event did not pair up in the order of the lines.
+    is_unpaired: bool,
     pub faults: Vec<Fault>,
     /// The clients' events, if they have to be sorted by time before they are paired.
     unsorted: Option<Vec<Event<'a>>>,
@@ -45,7 +47,7 @@ impl<'a> Clients<'a> {
     fn accept(&mut self, mut event: Event<'a>) -> Result<(), String> {
         self.audit.add(&mut event);
         match &mut self.unsorted {
-            None => return self.pairing.add(event),
+            None => return self.pairing.add(event).inspect_err(|_| self.is_unpaired = true),
             Some(_) if event.time.is_none() => {
                 return Err("this event has no :time to order it by. Use --order lines.".to_owned());
             }
@@ -119,6 +121,7 @@ impl<'a> Clients<'a> {
                  give it a number. If not, remove its events."
             ));
         }
+        builder.is_unpaired = self.is_unpaired && builder.option(|one| one.order).is_none();
         builder.context.faults = self.faults;
         self.audit.report(builder);
         (self.pairing, result.and(sorted))

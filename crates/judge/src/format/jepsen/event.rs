@@ -1,9 +1,9 @@
 //! One of Jepsen's events, in whatever notation it was written.
 
-use super::audit;
 use crate::Value;
 use crate::format::csv::{Time, parse_time};
 use crate::format::edn;
+use crate::format::harmless::is_harmless;
 use std::borrow::Cow;
 
 pub struct Event<'a> {
@@ -62,7 +62,7 @@ impl Event<'_> {
             && let Some(time) = parse_time(text)
         {
             self.time = self.time.filter(|_| name != "time").or(Some(time));
-        } else if !audit::is_harmless(name) && !matches!(text, "nil" | "null") {
+        } else if !is_harmless(name) && !matches!(text, "nil" | "null") {
             self.unknown.push(name.to_owned());
         }
     }
