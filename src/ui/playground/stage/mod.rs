@@ -386,6 +386,7 @@ impl Stage {
         // Messages that are out of sight have no place, and can't be pointed at.
         let is_hidden = self.arranged.has_whole_board();
         self.spots = if is_hidden { Vec::new() } else { self.picture.spots(self.now_us) };
+        self.keep_pointed();
         let timeline = ctx.props().run.timeline();
         self.scene = match self.preview {
             Some((index, value)) => {

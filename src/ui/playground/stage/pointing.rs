@@ -21,6 +21,8 @@ pub struct Pointed {
     pub id: MessageId,
     /// Where the button is, seen from the message. It keeps its side, so that the pointer can reach it.
     pub offset: Point,
+    /// How far it had stepped aside as a dot. It stays there, under the pointer.
+    pub aside: Point,
     /// Where the mouse is; `None` after a tap.
     pub mouse: Option<Point>,
 }
@@ -38,12 +40,14 @@ impl Stage {
         Some(area(&self.picture.messages.get(at)?.mark, spot.at, spot.is_dot))
     }
 
-    /// The nearest message within `reach` of a place.
+    /// The nearest message within `reach` of a place. Of two that lie there, the pointed one wins.
     pub(super) fn message_near(&self, at: Point, reach: f32) -> Option<MessageId> {
         let all = self.picture.messages.iter().zip(&self.spots).map(|(message, spot)| {
             (area(&message.mark, spot.at, spot.is_dot).distance(at), message.mark.id)
         });
-        let nearest = all.min_by(|a, b| a.0.total_cmp(&b.0));
+        let is_other = |id: MessageId| self.pointed.is_none_or(|pointed| pointed.id != id);
+        let nearest =
+            all.min_by(|a, b| a.0.total_cmp(&b.0).then(is_other(a.1).cmp(&is_other(b.1))));
         nearest.filter(|(distance, _)| *distance <= reach).map(|(_, id)| id)
     }
 
@@ -78,8 +82,10 @@ impl Stage {
     ) -> bool {
         let old = self.pointed;
         self.pointed = id.and_then(|id| {
-            let kept = old.filter(|old| old.id == id).map(|old| old.offset);
-            Some(Pointed { id, offset: kept.or_else(|| self.button_offset(id))?, mouse })
+            let kept = old.filter(|old| old.id == id).map(|old| Pointed { mouse, ..old });
+            kept.or_else(|| {
+                Some(Pointed { id, offset: self.button_offset(id)?, aside: self.aside(id)?, mouse })
+            })
         });
         let slows = |pointed: Option<Pointed>| pointed.is_some_and(|it| it.mouse.is_some());
         if slows(old) != slows(self.pointed) {
@@ -99,6 +105,25 @@ impl Stage {
         let is_near = |at| self.distances(at).is_some_and(|[a, b]| a.min(b) <= 2.0 * REACH);
         if self.picture.message(id).is_none() || !mouse.map_or(!has_menu_closed, is_near) {
             self.point(ctx, None, None);
+        }
+    }
+
+    /// How far a dot is drawn from its message's place.
+    fn aside(&self, id: MessageId) -> Option<Point> {
+        let spot = self.spots.get(self.picture.position(id)?)?;
+        let place = self.picture.message(id)?.motion.place(self.now_us);
+        Some(if spot.is_dot { spot.at.plus(-place.x, -place.y) } else { Point::default() })
+    }
+
+    /// Leaves the pointed message where the pointer found it. If it went back to its place, its button
+    /// could come to lie under the pointer.
+    pub(super) fn keep_pointed(&mut self) {
+        let Some(Pointed { id, aside, .. }) = self.pointed else { return };
+        let spot = self.picture.position(id).and_then(|at| self.spots.get_mut(at));
+        if let (Some(spot), Some(message)) = (spot, self.picture.message(id)) {
+            let (place, pill) = (message.motion.place(self.now_us), message.mark.pill);
+            spot.at =
+                self.arranged.readable(place.plus(aside.x, aside.y), (pill.width, pill.height));
         }
     }
 
