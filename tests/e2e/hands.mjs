@@ -18,8 +18,8 @@ export async function assertSeen(page, where) {
     const parts = [0.5, 0.1, 0.9];
     const points = parts.flatMap((x) => parts.map((y) => [left + (right - left) * x, top + (bottom - top) * y]));
     const near = (hit) => hit && (element.contains(hit) || hit.contains(element));
-    // What catches a click beside the list of tools is transparent.
-    const topmost = ([x, y]) => document.elementsFromPoint(x, y).find((hit) => !hit.matches('.tools-backdrop'));
+    // What catches a click beside the list of tools or beside a link is transparent.
+    const topmost = ([x, y]) => document.elementsFromPoint(x, y).find((hit) => element.contains(hit) || !hit.matches('.tools-backdrop, .link-hit'));
     return points.some((point) => near(topmost(point))) ? undefined : `${element.outerHTML.slice(0, 120)} is covered`;
   });
   assert.equal(wrong, undefined, where);

@@ -149,6 +149,8 @@ readerTest('prose, cards, captions, and buttons are translated, and code, values
   await page.locator('.tools .tool', { hasText: /^Inspector/ }).click();
   await assertVerbatim('.fields dd');
   await playSolution(page, 'two-writes');
+  await page.locator('#tools').click();
+  await page.locator('.tools .tool', { hasText: /^Logs/ }).click();
   await assertVerbatim('td.cell');
 });
 
