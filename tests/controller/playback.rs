@@ -81,8 +81,8 @@ fn a_request_resumes_a_run_that_its_menu_stopped_and_a_fault_does_not() {
 
 #[test]
 fn a_first_message_that_the_picture_does_not_draw_arrives_within_a_second() {
+    // Its bits take the whole stage.
     let mut page = Page::of("20");
-    assert!(page.showing.picture().is_some());
     page.act(Action::Play);
     let sent_ms = page.watch(1_000.0, |page| !page.in_flight().is_empty());
     let message = page.in_flight()[0];

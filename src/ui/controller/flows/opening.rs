@@ -3,6 +3,7 @@
 use crate::lessons::views::View;
 use crate::scenario::link::{self, Source};
 use crate::scenario::{Bookmark, Scenario};
+use crate::sim::scene::Board;
 use crate::ui::action::Sight;
 use crate::ui::action::{Action, Comparing, Exploring, Look, Tab, Touring};
 use crate::ui::controller::experiment::Cause;
@@ -137,7 +138,15 @@ impl Controller {
         self.run.first = view.actions.as_slice().into();
         self.playback = Playback::default();
         self.playback.cover(view.lasts_us.unwrap_or(0), RUN_MS);
-        self.playback.begin_slowly(!matches!(self.showing.picture(), Some(Tab::Exhibit(_))));
+        let draws_messages = match self.showing.picture() {
+            None => {
+                let timeline = self.run.timeline.borrow();
+                let world = timeline.clock().world();
+                world.algorithm().staging(world.nodes(), world.params()).board != Board::Whole
+            }
+            Some(tab) => !matches!(tab, Tab::Exhibit(_)),
+        };
+        self.playback.begin_slowly(draws_messages);
     }
 
     /// Replays one frame's worth of the run being opened.
