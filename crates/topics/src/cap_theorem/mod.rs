@@ -28,6 +28,7 @@ mod params;
 mod promises;
 mod quorum;
 mod requests;
+mod scene;
 mod show;
 mod state;
 mod tally;

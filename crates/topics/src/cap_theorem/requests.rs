@@ -192,6 +192,11 @@ impl Requests {
         }
     }
 
+    /// The requests at a replica, each with whether its client still waits.
+    pub fn at(&self, node: NodeId) -> impl Iterator<Item = (&Call, bool)> {
+        let own = self.kept.iter().filter(move |noted| noted.call.process == node.0);
+        own.map(|noted| (&noted.call, noted.is_open))
+    }
     /// The request that was answered in the last step that was noted, if one was.
     pub fn latest(&self) -> Option<&Call> {
         let mut calls = self.kept.iter().map(|noted| &noted.call);

@@ -9,6 +9,7 @@ use super::{
 };
 use crate::common::quorum_register::{QUERY, STATE, STORE, STORED};
 use crate::common::text::{plural, whole_ms};
+use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Acted, Actor, Assumption, Bindings, Cast, Choice, Cluster, Commands as _, EventMark, Exhibit,
     Fact, Figure, HistoryView, Invariant, Layout, Liveness, MessageKind, Messages, NodeId,
@@ -147,6 +148,12 @@ impl Observe for ReplicatedRegister {
         }
     }
     const ROOM: Room = Room::Most;
+    fn staging(nodes: u16, _: &Params) -> Staging {
+        super::scene::staging(nodes)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, trace: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster, ghost, trace)
+    }
     fn exhibits(cluster: &Cluster<'_, Self>, observed: &Observed, _: &Trace) -> Vec<Exhibit> {
         let (nodes, lost) = (cluster.nodes(), observed.losses.count);
         let down = match cluster.params().count(DOWN) {

@@ -12,7 +12,8 @@
 //! The rules are those of resilience4j 2.4 (`CircuitBreakerStateMachine`, `CircuitBreakerMetrics`).
 //! That a result counts only in the state in which its call was sent is taken from sony/gobreaker.
 
-use engine::sim::{Context, Protocol};
+use engine::sim::scene::Switch;
+use engine::sim::{Context, Protocol, Tone};
 use std::collections::VecDeque;
 
 /// What the breaker does with calls.
@@ -144,6 +145,15 @@ pub struct Breaker {
 }
 
 impl Breaker {
+    /// How it looks in its wire.
+    pub fn switch(&self) -> Switch {
+        let (label, opening, tone) = match self.state {
+            State::Closed => ("closed", 0.0, Tone::Good),
+            State::HalfOpen => ("half-open", 0.35, Tone::Leader),
+            State::Open => ("open", 1.0, Tone::Bad),
+        };
+        Switch::default().label(label).opening(opening).tone(tone)
+    }
     /// The results that count at present, from the earliest on.
     pub fn window(&self) -> impl Iterator<Item = Results> {
         self.window.iter().map(|(_, results)| *results)

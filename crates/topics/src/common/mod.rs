@@ -5,6 +5,7 @@ pub mod quorum;
 pub(crate) mod quorum_register;
 pub(crate) mod roles;
 pub(crate) mod samples;
+pub(crate) mod scene;
 pub(crate) mod sources;
 pub(crate) mod text;
 pub(crate) mod timing;

@@ -7,6 +7,7 @@ mod promises;
 mod protocol;
 mod redlock;
 mod replicated;
+mod scene;
 mod show;
 mod storage;
 mod token_params;

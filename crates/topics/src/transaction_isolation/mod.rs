@@ -9,6 +9,7 @@ mod client;
 mod database;
 mod params;
 mod promises;
+mod scene;
 mod schedule;
 mod show;
 

@@ -7,6 +7,7 @@ use super::schedule::newest;
 use super::{
     DATABASE, Effect, Message, NextRound, Reason, Row, Statement, TwoRows, Volatile, promises,
 };
+use engine::sim::scene::{Board, Scene, Seats, Staging};
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Cell, Cluster, EventMark, Exhibit, Fact, Figure,
     Invariant, Layout, Ledger, LedgerRow, Liveness, MessageKind, Messages, NodeId, NodeView,
@@ -62,7 +63,7 @@ impl Messages for Message {
 }
 
 /// "x=−50"
-fn equation(row: Row, value: i32) -> String {
+pub(super) fn equation(row: Row, value: i32) -> String {
     format!("{}={}{}", row.name(), if value < 0 { "−" } else { "" }, value.unsigned_abs())
 }
 
@@ -111,7 +112,7 @@ impl Effect {
     }
 }
 
-fn database<'a>(nodes: &Nodes<'a>) -> Option<&'a Database> {
+pub(super) fn database<'a>(nodes: &Nodes<'a>) -> Option<&'a Database> {
     match nodes.memory(DATABASE)? {
         Volatile::Database(database) => Some(database),
         Volatile::Client(_) => None,
@@ -135,7 +136,7 @@ pub(super) fn finished(world: &World) -> Option<&Database> {
 }
 
 /// The anomalies of a finished round, the most severe first.
-fn anomalies(nodes: &Nodes<'_>) -> Option<Vec<Violation>> {
+pub(super) fn anomalies(nodes: &Nodes<'_>) -> Option<Vec<Violation>> {
     history(nodes.world()).map(|history| judge::isolation::anomalies(&history))
 }
 
@@ -266,6 +267,12 @@ impl Observe for TwoRows {
             nodes.disk(node).unwrap_or(&0),
             "The latest round that the node has started.",
         )
+    }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Rows).board(Board::Below(116)).has_knobs(true)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, _: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster)
     }
     fn exhibits(nodes: &Nodes<'_>, _: &Answers, _: &Trace) -> Vec<Exhibit> {
         vec![schedule(nodes).into(), verdict(nodes).into()]

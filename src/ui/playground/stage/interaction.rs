@@ -2,6 +2,7 @@
 
 use super::cut::divide;
 use super::geometry::{Area, Point, polyline};
+use super::grips::Held;
 use super::message::REACH;
 use super::pointing::{DROP, dropping};
 use super::{Stage, StageEvent, thing};
@@ -62,7 +63,7 @@ impl Stage {
             StageEvent::Down(event) => self.down(ctx, &event),
             StageEvent::Move(event) => return self.moves(ctx, &event),
             StageEvent::Up => return self.up(ctx),
-            StageEvent::Cancel => return self.cancel(),
+            StageEvent::Cancel => return self.cancel(ctx),
             StageEvent::Leave if self.is_touched => {}
             StageEvent::Leave => return self.point(ctx, None, None),
             StageEvent::Click(event) => return self.click(ctx, &event),
@@ -83,7 +84,18 @@ impl Stage {
                 self.moved.clear();
                 self.lay_out(ctx);
             }
-            StageEvent::Press(press, is_typed) => self.press(ctx, &press, is_typed),
+            StageEvent::Press(knob, is_typed) => self.press(ctx, &knob, is_typed),
+            StageEvent::Grasp(held, event) if event.button() == 0 && event.is_primary() => {
+                self.capture(&event);
+                return self.hold(ctx, Some(Held { is_dragged: true, ..held }));
+            }
+            StageEvent::Grasp(..) => {}
+            // A press on one grip takes the focus from another.
+            StageEvent::Hold(None) if self.held.as_ref().is_some_and(|held| held.is_dragged) => {}
+            StageEvent::Hold(held) => return self.hold(ctx, held),
+            StageEvent::Pin(pinned) => {
+                return std::mem::replace(&mut self.pinned, pinned) != pinned;
+            }
             StageEvent::Preview(preview) => {
                 self.preview = preview;
                 self.look(ctx);
@@ -169,6 +181,9 @@ impl Stage {
     /// The pointer moves.
     pub(super) fn moves(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
         let Some(at) = self.place_of(event) else { return false };
+        if let Some(held) = self.held.clone().filter(|held| held.is_dragged) {
+            return self.drag_grip(ctx, &held, at);
+        }
         match &mut self.gesture {
             Gesture::Draw(points) => {
                 let farther = points.len() < DRAW_POINTS_MAX
@@ -205,6 +220,9 @@ impl Stage {
 
     /// The pointer goes up.
     pub(super) fn up(&mut self, ctx: &Context<Self>) -> bool {
+        if let Some(held) = self.held.clone() {
+            return self.release(ctx, &held);
+        }
         let Gesture::Draw(points) = std::mem::take(&mut self.gesture) else { return false };
         self.draft = AttrValue::default();
         let act = &ctx.props().act;
@@ -222,10 +240,10 @@ impl Stage {
     }
 
     /// The gesture is broken off.
-    pub(super) fn cancel(&mut self) -> bool {
+    pub(super) fn cancel(&mut self, ctx: &Context<Self>) -> bool {
         self.gesture = Gesture::None;
         self.draft = AttrValue::default();
-        true
+        self.hold(ctx, None)
     }
 
     /// The target of a click. A message nearby wins over a link, but not over a node.

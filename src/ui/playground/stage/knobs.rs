@@ -1,5 +1,6 @@
 //! The controls of a scene, in a row at the foot of the stage. Each use is one ordinary intervention.
 
+use super::drawing::legend;
 use super::popover::read;
 use super::{CLIENT, Stage, StageEvent};
 use crate::sim::scene::{Knob, Press, Slider, Typing};
@@ -24,11 +25,20 @@ pub fn command(press: &Press, typed: Option<String>, world: &World) -> Result<Ch
     Ok(Choice::Command { id: world.next_command(CLIENT), node: press.node, call })
 }
 
+/// What a button does.
+pub fn choice(knob: &Knob, typed: Option<String>, world: &World) -> Result<Choice, String> {
+    match knob {
+        Knob::Press(press) => command(press, typed, world),
+        Knob::Deed(_, choice) => Ok(choice.clone()),
+        _ => Err("This control is not a button.".to_owned()),
+    }
+}
+
 impl Stage {
     /// Carries out a press.
-    pub(super) fn press(&self, ctx: &Context<Self>, press: &Press, is_typed: bool) {
+    pub(super) fn press(&self, ctx: &Context<Self>, knob: &Knob, is_typed: bool) {
         let typed = self.field.cast::<HtmlInputElement>().filter(|_| is_typed).map(|it| it.value());
-        let asked = command(press, typed, ctx.props().run.timeline().clock().world());
+        let asked = choice(knob, typed, ctx.props().run.timeline().clock().world());
         ctx.props().act.emit(match asked {
             Ok(choice) => Action::Do(Intervention::Do(choice)),
             Err(why) => Action::Notice(Some(why)),
@@ -37,27 +47,30 @@ impl Stage {
 
     pub(super) fn view_knobs(&self, ctx: &Context<Self>) -> Html {
         let knobs = self.scene.knobs.iter().map(|knob| match knob {
-            Knob::Press(press) => button(ctx, press, false),
+            Knob::Press(Press { label, .. }) | Knob::Deed(label, _) => {
+                button(ctx, label, knob.clone(), false)
+            }
             Knob::Slider(slider) => self.slider(ctx, slider),
             Knob::Typing(typing) => self.typing(ctx, typing),
             _ => Html::default(),
         });
-        html! { if self.arranged.staging.has_knobs { <div class="knobs">{ for knobs }</div> } }
+        html! { if self.arranged.staging.has_knobs { <div class="knobs">{ legend::view(&self.scene.legend) }{ for knobs }</div> } }
     }
 
     /// The param is set when the slider is let go, so that a whole drag is one deed.
     fn slider(&self, ctx: &Context<Self>, slider: &Slider) -> Html {
         let (index, (min, max, step)) = (slider.param, slider.range);
-        let dragged = self.preview.filter(|(param, _)| *param == index).map(|(_, value)| value);
-        let value = dragged
-            .unwrap_or_else(|| ctx.props().run.timeline().clock().world().params().value(index));
+        let value = match self.preview {
+            Some(Choice::Param { index: dragged, value }) if dragged == index => value,
+            _ => ctx.props().run.timeline().clock().world().params().value(index),
+        };
         let of = move |event: &Event| {
-            Some((index, event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?))
+            let value = event.target_dyn_into::<HtmlInputElement>()?.value().parse().ok()?;
+            Some(Choice::Param { index, value })
         };
         let oninput = ctx.link().callback(move |event: InputEvent| StageEvent::Preview(of(&event)));
         let onchange = ctx.link().batch_callback(move |event: Event| {
-            let set = of(&event)
-                .map(|(index, value)| Action::Do(Intervention::Do(Choice::Param { index, value })));
+            let set = of(&event).map(|choice| Action::Do(Intervention::Do(choice)));
             set.map(StageEvent::Ask)
                 .into_iter()
                 .chain([StageEvent::Preview(None)])
@@ -81,20 +94,19 @@ impl Stage {
             first
                 .clone()
                 .filter(|_| event.key() == "Enter")
-                .map(|press| StageEvent::Press(press, true))
+                .map(|press| StageEvent::Press(Knob::Press(press), true))
         });
         html! {
             <div class="knob">
                 <input class="field" type="text" ref={self.field.clone()} aria-label={typing.label} placeholder={typing.label} autocomplete="off" {onkeydown}/>
-                { for typing.presses.iter().map(|press| button(ctx, press, true)) }
+                { for typing.presses.iter().map(|press| button(ctx, &press.label, Knob::Press(press.clone()), true)) }
             </div>
         }
     }
 }
 
-fn button(ctx: &Context<Stage>, press: &Press, is_typed: bool) -> Html {
-    let (label, press) = (press.label.clone(), press.clone());
+fn button(ctx: &Context<Stage>, label: &str, knob: Knob, is_typed: bool) -> Html {
     let onclick =
-        ctx.link().callback(move |_: MouseEvent| StageEvent::Press(press.clone(), is_typed));
-    html! { <button class="btn btn-main" type="button" {onclick}>{ label }</button> }
+        ctx.link().callback(move |_: MouseEvent| StageEvent::Press(knob.clone(), is_typed));
+    html! { <button class="btn btn-main" type="button" {onclick}>{ label.to_owned() }</button> }
 }

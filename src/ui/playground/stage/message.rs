@@ -1,9 +1,11 @@
 //! A message on the stage: a pill with its label and an arrow, or a dot where it is crowded.
 //! [`motion`](super::motion) sets its position.
 
+use super::drawing::cargo;
 use super::geometry::{Area, Point, polyline, translate};
 use super::picture::{DOT, Going, LossPicture, MarkPicture, Pill};
 use super::{figure, item, thing};
+use crate::sim::scene::Cargo;
 use crate::ui::action::Selected;
 use crate::ui::svg::{moved, path, rounded, sized_text};
 use std::rc::Rc;
@@ -36,6 +38,8 @@ pub struct MessageMarkProps {
     pub is_manual: bool,
     /// Whether it has shrunk.
     pub is_dot: bool,
+    /// What rides on it.
+    pub cargo: Option<Cargo>,
     /// Whether the reader has selected it or points at it.
     pub selected: bool,
     /// Whether the reader should click it next.
@@ -75,6 +79,7 @@ pub fn message_mark(props: &MessageMarkProps) -> Html {
     } else {
         parts.extend(inscription(mark));
     }
+    parts.extend(props.cargo.map(|load| cargo::draw(load, body)));
     if props.going == Going::Held && !props.is_dot && !props.is_manual {
         let corner = translate(Point::new(body.left + 1.0, body.top - 1.0)) + "scale(.75)";
         parts.push(moved(corner, [figure::sign(figure::Sign::Paused)]));
@@ -126,6 +131,6 @@ pub fn loss_mark(loss: &LossPicture) -> Html {
         parts.push(path("loss-stroke", "M-5-5L5 5M5-5L-5 5"));
     }
     html! {
-        <g key={loss.step} class="loss" data-state={word} transform={translate(loss.at)} aria-hidden="true">{ for parts }</g>
+        <g key={loss.step} class="loss" data-state={word} data-old={loss.is_old.then_some("")} transform={translate(loss.at)} aria-hidden="true">{ for parts }</g>
     }
 }

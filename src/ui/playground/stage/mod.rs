@@ -14,6 +14,7 @@ pub mod drawing;
 pub mod figure;
 pub mod flights;
 pub mod geometry;
+pub mod grips;
 mod interaction;
 pub mod item;
 pub mod knobs;
@@ -31,7 +32,7 @@ mod seating;
 mod thing;
 pub mod tools;
 
-use crate::sim::scene::{Press, Scene, Staging};
+use crate::sim::scene::{Knob, Scene, Staging};
 use crate::sim::{Choice, Intervention, Layout, NodeId};
 use crate::ui::action::{Action, Cue, Look, Selected, Sight, Tool};
 use crate::ui::measure::{STAGE_AT_FIRST, SizeWatch};
@@ -42,6 +43,7 @@ use arrangement::Arrangement;
 use drawing::{Pen, region};
 use geometry::{Area, Point};
 use gloo::events::EventListener;
+use grips::Held;
 use interaction::{Gesture, Moved};
 pub use menu::CLIENT;
 use message::MessageMarkProps;
@@ -97,9 +99,15 @@ pub enum StageEvent {
     /// Nodes go back to where they rest.
     Tidy,
     /// A button of the scene is pressed, with what was typed beside it or without.
-    Press(Press, bool),
-    /// A slider of the scene holds this param at this value, or has let go.
-    Preview(Option<(u16, i64)>),
+    Press(Knob, bool),
+    /// A slider of the scene would make this choice if it were let go, or has been let go.
+    Preview(Option<Choice>),
+    /// The pointer went down on a grip.
+    Grasp(Held, PointerEvent),
+    /// The keyboard holds a grip, or has put it back.
+    Hold(Option<Held>),
+    /// The pointer is on this pin of a lane, or on none.
+    Pin(Option<u64>),
     /// Something for the playground to do.
     Ask(Action),
 }
@@ -121,10 +129,13 @@ pub struct Stage {
     layout: Layout,
     arranged: Rc<Arrangement>,
     picture: Rc<Picture>,
-    /// The picture's scene, or a later one if it flows or a slider is held.
+    /// The picture's scene, or a later one if it flows or shows a preview.
     scene: Rc<Scene>,
-    /// The param that a slider holds, and its value.
-    preview: Option<(u16, i64)>,
+    /// What the slider or the grip in the reader's hand would do.
+    preview: Option<Choice>,
+    held: Option<Held>,
+    /// The pin that the reader points at.
+    pinned: Option<u64>,
     /// The moment that is shown, in virtual microseconds.
     now_us: u64,
     /// Where the picture's messages are at that moment.
@@ -168,6 +179,8 @@ impl Component for Stage {
             field: NodeRef::default(),
             scene: Rc::clone(&picture.scene),
             preview: None,
+            held: None,
+            pinned: None,
             size,
             watch: None,
             moved: Moved::new(),
@@ -282,9 +295,10 @@ impl Component for Stage {
         let popover = html! { <>{ popover }{ narrow::view(ctx, &self.layout) }</> };
         let is_moved = self.moved.iter().any(Option::is_some);
         let pen = Pen {
-            picture,
-            scene: &self.scene,
-            press: Some(link.callback(|press| StageEvent::Press(press, false))),
+            tell: Some(link.callback(|event| event)),
+            pinned: self.pinned,
+            held: self.held.as_ref(),
+            ..Pen::still(picture, &self.scene)
         };
         let over = look.menu.is_some() || self.dialog || self.listing.is_some();
         html! {
@@ -388,11 +402,11 @@ impl Stage {
         self.spots = if is_hidden { Vec::new() } else { self.picture.spots(self.now_us) };
         self.keep_pointed();
         let timeline = ctx.props().run.timeline();
-        self.scene = match self.preview {
-            Some((index, value)) => {
+        self.scene = match &self.preview {
+            Some(choice) => {
                 let mut tried = timeline.fork();
-                // A value that is refused leaves the picture as it is.
-                let _ = tried.intervene(Intervention::Do(Choice::Param { index, value }));
+                // A choice that is refused leaves the picture as it is.
+                let _ = tried.intervene(Intervention::Do(choice.clone()));
                 Rc::new(picture::scene(&self.arranged, &tried))
             }
             None if self.picture.scene.flows => Rc::new(picture::scene(&self.arranged, &timeline)),
@@ -440,6 +454,12 @@ impl Stage {
                 going: message.motion.going,
                 is_manual: self.picture.is_manual,
                 is_dot: spot.is_dot,
+                cargo: self
+                    .scene
+                    .cargo
+                    .iter()
+                    .find(|(id, _)| *id == message.mark.id)
+                    .map(|(_, cargo)| *cargo),
                 selected: key.selected == thing || key.pointed == thing,
                 cued: key.cued == thing,
                 tab_stop: arrivals.first() == Some(&at),

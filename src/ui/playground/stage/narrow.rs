@@ -21,7 +21,7 @@ pub fn view(ctx: &Context<Stage>, layout: &Layout) -> Html {
         let line = curve(link.line, link.bow);
         html! { <g data-for={thing::name(Selected::Link(link.a, link.b))}>{ path("link-hit", line.clone()) }{ path("link-line", line) }</g> }
     });
-    let pen = Pen { picture: &picture, scene: &picture.scene, press: None };
+    let pen = Pen::still(&picture, &picture.scene);
     let board = arranged.board.map(|board| drawing::on_board(&pen, board));
     if arranged.has_whole_board() {
         return html! { <svg class="stage-narrow" viewBox={view_box(SIZE.0, SIZE.1)} aria-hidden="true">{ for board }</svg> };

@@ -11,7 +11,7 @@ const KNOBS: f32 = 38.0;
 /// The margin around drawings.
 const MARGIN: f32 = 10.0;
 /// The least and the greatest distance of two rows.
-const ROW: (f32, f32) = (24.0, 76.0);
+const ROW: (f32, f32) = (24.0, 92.0);
 /// A stage of at least this width is wide.
 const WIDE: f32 = 560.0;
 
@@ -24,6 +24,10 @@ pub fn divide(stage: Area, staging: &Staging) -> (Area, Option<Area>) {
         Board::Below(height) if board.height() >= 150.0 => {
             let top = board.bottom - f32::from(height).min(board.height() * 0.36);
             (Area { bottom: top - 2.0, ..floor }, Some(Area { top, ..board }))
+        }
+        Board::Beside(width) if stage.right >= 340.0 => {
+            let left = board.right - f32::from(width).min(stage.right * 0.34);
+            (Area { right: left - 4.0, ..floor }, Some(Area { left, ..board }))
         }
         Board::Whole => (floor, Some(board)),
         _ => (floor, None),
@@ -53,6 +57,11 @@ impl Arrangement {
             right: self.floor.right - MARGIN - left - self.card.width / 2.0,
             ..Area::around(Point::default(), 0.0, self.card.height)
         });
+        if self.staging.board == Board::Across {
+            let (left, bottom) =
+                (left + self.card.width + 4.0, top + pitch * self.places.len() as f32);
+            self.board = Some(Area { left, top, right: self.floor.right - MARGIN, bottom });
+        }
         true
     }
 

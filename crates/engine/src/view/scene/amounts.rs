@@ -1,4 +1,4 @@
-//! Amounts that have a size: a level, and a pile.
+//! Amounts and states that have a shape: a level, a pile, a sheet of sums, and a switch.
 
 use crate::view::Tone;
 
@@ -30,6 +30,32 @@ described! {
         /// Whether they lie in a bucket that holds `most`.
         has_bucket: bool,
         /// Their color.
+        tone: Tone,
+    }
+}
+
+described! {
+    /// A sheet that fills in, and adds up.
+    Sheet {
+        /// Its heading.
+        title: String,
+        /// What each row is, and its value; empty while that is missing.
+        rows: Vec<(String, String)>,
+        /// What the sum is called, and its value.
+        total: (String, String),
+        /// The color of the sum.
+        tone: Tone,
+    }
+}
+
+described! {
+    /// A switch in a wire.
+    Switch {
+        /// Its state in a word.
+        label: String,
+        /// How far it is open, from 0 to 1.
+        opening: f64,
+        /// Its color.
         tone: Tone,
     }
 }

@@ -1,6 +1,6 @@
 //! Drawings of time: the face of a clock, and lanes with things pinned to their moments.
 
-use super::Piece;
+use super::{Grip, Piece};
 use crate::view::Tone;
 
 described! {
@@ -14,6 +14,8 @@ described! {
         wedge: (f64, f64),
         /// The color of its hand.
         tone: Tone,
+        /// What turns its hand. The places of the stops are in turns.
+        grip: Option<Grip>,
     }
 }
 
@@ -28,6 +30,11 @@ described! {
         ties: Vec<(u64, u64, Tone)>,
         /// Stretches of time.
         bands: Vec<Band>,
+        /// Whether ties lead from causes to effects. The past and the future of one pin are then shaded:
+        /// of the last, or of the one that the reader points at.
+        is_causal: bool,
+        /// A grip for each lane. The places of the stops are the positions of lanes.
+        grips: Vec<Grip>,
     }
 }
 

@@ -1,6 +1,6 @@
 //! What a reader does on the picture. Each use of a knob is one ordinary intervention.
 
-use crate::sim::NodeId;
+use crate::sim::{Choice, NodeId};
 
 /// A control on the picture.
 #[derive(Clone, PartialEq, Debug)]
@@ -12,6 +12,33 @@ pub enum Knob {
     Slider(Slider),
     /// A field with its buttons.
     Typing(Typing),
+    /// A button with these words that causes a fault, or ends one.
+    Deed(String, Choice),
+}
+
+described! {
+    /// A part of a drawing that is dragged to one of its stops. Until it is let go, the picture shows what
+    /// that would do.
+    Grip {
+        /// What is dragged: "The clock of node 0".
+        label: String,
+        /// Where it may go, in their order.
+        stops: Vec<Stop>,
+        /// The position of the stop at which it is.
+        at: usize,
+    }
+}
+
+described! {
+    /// Where a grip may be let go.
+    Stop {
+        /// Its place in the drawing.
+        place: f64,
+        /// Its value in words: "50 ms fast".
+        says: String,
+        /// The button that letting go here presses, if any.
+        knob: Option<Knob>,
+    }
 }
 
 described! {

@@ -46,17 +46,17 @@ mod piece;
 mod ring;
 mod slots;
 
-pub use amounts::{Level, Pile};
+pub use amounts::{Level, Pile, Sheet, Switch};
 pub use bits::{BitKey, Bits};
 pub use clocks::{Band, Dial, Lanes, Pin};
-pub use knob::{Knob, Press, Slider, Typing};
+pub use knob::{Grip, Knob, Press, Slider, Stop, Typing};
 pub use lines::{Line, Lines};
 pub use piece::{Fill, Piece};
 pub use ring::{Bin, Bins, Ring};
 pub use slots::{Log, Slots};
 
 use super::Tone;
-use crate::sim::NodeId;
+use crate::sim::{MessageId, NodeId};
 
 described! {
     /// The room that an algorithm's drawings need. A stage that lacks it shows plain nodes.
@@ -65,7 +65,7 @@ described! {
         seats: Seats,
         /// The room for drawings of the whole cluster.
         board: Board,
-        /// Whether the scene has knobs, which stand in a row below it.
+        /// Whether the scene has knobs or a legend, which stand in a row below it.
         has_knobs: bool,
     }
 }
@@ -94,6 +94,10 @@ pub enum Board {
     Below(u16),
     /// They take the whole picture, and the network is one click away.
     Whole,
+    /// To the right of the nodes, about this wide.
+    Beside(u16),
+    /// Across all [`Seats::Rows`], so that a lane begins at its node.
+    Across,
 }
 
 /// Where a drawing sits.
@@ -104,6 +108,18 @@ pub enum Seat {
     Node(NodeId),
     /// On the [`Board`].
     Board,
+    /// In the middle of the link between two nodes.
+    Link(NodeId, NodeId),
+}
+
+/// What rides on a message.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Cargo {
+    /// This many coins.
+    Coins(usize),
+    /// A flag.
+    Flag,
 }
 
 macro_rules! drawings {
@@ -132,7 +148,7 @@ macro_rules! drawings {
     };
 }
 
-drawings!(Bins Bits Dial Lanes Level Lines Log Pile Ring Slots);
+drawings!(Bins Bits Dial Lanes Level Lines Log Pile Ring Sheet Slots Switch);
 
 described! {
     /// Nodes that belong together, such as a majority.
@@ -156,6 +172,10 @@ pub struct Scene {
     pub regions: Vec<Region>,
     /// What has gone wrong at a node, in at most six words: "read 1, should be 7".
     pub harms: Vec<(NodeId, String)>,
+    /// What rides on messages in flight.
+    pub cargo: Vec<(MessageId, Cargo)>,
+    /// What the looks of pieces mean here: a sample of each, with its meaning as its text.
+    pub legend: Vec<Piece>,
     /// What the reader can do on the picture.
     pub knobs: Vec<Knob>,
     /// Whether it changes between two events, as a clock does. It is then drawn in every frame.

@@ -24,7 +24,7 @@ params! {
     BITS_PER_KEY = bits_per_key("Bits per key"): 1..=32 bits, default 10;
 
     /// How many cells a key sets, and how many must be set for a yes. A cuckoo filter ignores it.
-    HASHES = hashes("Hash functions, k"): 1..=(HASHES_MAX as i64), default 7;
+    pub HASHES = hashes("Hash functions, k"): 1..=(HASHES_MAX as i64), default 7;
 
     /// Set bits and functions yourself, or have them computed from the target. A computed k is the
     /// best one for each kind of filter.

@@ -1,11 +1,14 @@
 //! A small filter as its bits, with lines from the key that is asked for and from the keys that set them.
+//! A large one as how full it is, and how often it is wrong.
 
 use super::names::label;
+use super::seen::Seen;
 use super::show::stores;
 use super::{Bloom, CLIENT, params};
 use crate::bloom_filters::filter::{Kind, cells_of};
+use crate::common::text::percent;
 use engine::sim::scene::{
-    BitKey, Bits, Board, Fill, Knob, Piece, Press, Scene, Seat, Staging, Typing,
+    BitKey, Bits, Board, Fill, Knob, Level, Piece, Press, Scene, Seat, Slider, Staging, Typing,
 };
 use engine::sim::{Cluster, Params, Tone};
 
@@ -19,12 +22,60 @@ pub fn staging(nodes: u16, params: &Params) -> Staging {
     let is_small = nodes == 2 && shape.cells <= CELLS_MAX && shape.kind != Kind::Cuckoo;
     if is_small {
         Staging::default().board(Board::Whole).has_knobs(true)
+    } else if nodes == 2 && shape.kind != Kind::Cuckoo {
+        Staging::default().board(Board::Below(3 * 36)).has_knobs(true)
     } else {
         Staging::default()
     }
 }
 
-pub fn scene(cluster: &Cluster<'_, Bloom>) -> Scene {
+pub fn scene(cluster: &Cluster<'_, Bloom>, seen: &Seen) -> Scene {
+    match staging(cluster.nodes(), cluster.params()).board {
+        Board::Whole => small(cluster),
+        _ => large(cluster, seen),
+    }
+}
+
+fn large(cluster: &Cluster<'_, Bloom>, seen: &Seen) -> Scene {
+    let mut scene = Scene::default();
+    let Some((node, store, _)) = stores(cluster).next() else { return scene };
+    let full = store.filter.rate_from_fill(1);
+    scene.put(
+        Seat::Board,
+        Level::default()
+            .label("bits that are set")
+            .says(percent(full))
+            .share(full)
+            .tone(Tone::Leader),
+    );
+    let (target, own) = (
+        params::target(cluster.params()),
+        seen.samples.iter().filter(|sample| sample.node == node),
+    );
+    let mut last = Vec::from_iter(own.rev().take(2));
+    last.reverse();
+    let most = last.iter().map(|sample| sample.measured()).fold(target, f64::max) * 1.25;
+    for sample in last {
+        let (rate, functions) = (sample.measured(), sample.hashing.k);
+        let level = Level::default()
+            .label(format!("false positives with {functions} functions and {} keys", sample.keys));
+        let level = level
+            .says(format!("{}; the target is {}", percent(rate), percent(target)))
+            .threshold(target / most);
+        scene.put(
+            Seat::Board,
+            level.share(rate / most).tone(if rate > target { Tone::Bad } else { Tone::Good }),
+        );
+    }
+    let slider =
+        Slider::default().label("Hash functions").param(params::HASHES.index()).range((1, 12, 1));
+    scene.knobs.push(Knob::Slider(
+        slider.says(cluster.params().value(params::HASHES.index()).to_string()),
+    ));
+    scene
+}
+
+fn small(cluster: &Cluster<'_, Bloom>) -> Scene {
     let mut scene = Scene::default();
     let press = |label: &str, command| Press::default().label(label).node(CLIENT).command(command);
     let presses = [press("Ask", "ask"), press("Delete", "delete")];

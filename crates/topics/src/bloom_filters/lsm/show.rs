@@ -6,6 +6,7 @@ use super::seen::{Sample, Seen, is_absent, last, memory};
 use super::{Lsm, Memory, Message, STORE, Stable, Timer, Visit, Volatile, hashing};
 use crate::bloom_filters::sizing;
 use engine::check::statistics::NORMAL;
+use engine::sim::scene::{Board, Scene, Staging};
 use engine::sim::series::number;
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Cell, Cells, Cluster, Curve, Drawn, Exhibit, Fact,
@@ -165,6 +166,12 @@ impl Observe for Lsm {
             )
             .memory("under way", memory.open.len(), "Lookups that are waiting for a file.")
             .countdown(Timer::Next)
+    }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().board(Board::Below(104)).has_knobs(true)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, _: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster, ghost)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, ghost: &Seen, _: &Trace) -> Vec<Exhibit> {
         let newest = memory(cluster)

@@ -15,6 +15,7 @@ mod params;
 mod path;
 mod promises;
 mod rules;
+mod scene;
 mod show;
 
 use engine::sim::sorted::SortedMap;

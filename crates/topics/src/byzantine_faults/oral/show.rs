@@ -5,6 +5,7 @@ use super::path::Path;
 use super::rules::weigh;
 use super::{COMMANDER, Message, Oral, Order, Plan, Stable, Timer, promises};
 use crate::byzantine_faults::theory::oral_messages;
+use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Acted, Actor, Assumption, Bindings, Broken, Cast, Cell, Cluster, EventMark, Exhibit, Fact,
     Figure, Invariant, Item, ItemKind, Items, Ledger, LedgerRow, Liveness, MessageId, MessageKind,
@@ -47,7 +48,7 @@ impl Messages for Message {
     }
 }
 
-fn tone(order: Order) -> Tone {
+pub(super) fn tone(order: Order) -> Tone {
     match order {
         Order::Attack => Tone::Series(0),
         Order::Retreat => Tone::Series(1),
@@ -154,19 +155,25 @@ impl Observe for Oral {
         };
         view.countdown(if node == COMMANDER { Timer::Order } else { Timer::Deadline })
     }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Inside(132, 58)).has_knobs(true)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, _: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster)
+    }
     fn exhibits(cluster: &Cluster<'_, Self>, (): &(), _: &Trace) -> Vec<Exhibit> {
         vec![heard(cluster).into(), price(cluster).into()]
     }
 }
 
 /// What is on the disk of a general, if it is loyal.
-fn loyal<'a>(cluster: &Cluster<'a, Oral>, node: NodeId) -> Option<&'a Stable> {
+pub(super) fn loyal<'a>(cluster: &Cluster<'a, Oral>, node: NodeId) -> Option<&'a Stable> {
     let is_traitor = params::is_traitor(cluster.params(), cluster.nodes(), node);
     cluster.disk(node).filter(|_| !is_traitor)
 }
 
 /// What loyal lieutenants have decided.
-fn decisions(cluster: &Cluster<'_, Oral>) -> impl Iterator<Item = (NodeId, Order)> {
+pub(super) fn decisions(cluster: &Cluster<'_, Oral>) -> impl Iterator<Item = (NodeId, Order)> {
     let lieutenants = cluster.ids().filter(|node| *node != COMMANDER);
     lieutenants.filter_map(move |node| Some((node, loyal(cluster, node)?.decided?)))
 }

@@ -19,6 +19,7 @@ mod log;
 mod normal;
 mod params;
 mod promises;
+mod scene;
 mod show;
 mod view_change;
 

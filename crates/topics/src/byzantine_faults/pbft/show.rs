@@ -7,6 +7,7 @@ use super::view_change::min_s;
 use super::{Message, Opening, Patience, Pbft, Proposal, Stable, Volatile, primary, promises};
 use crate::byzantine_faults::theory;
 use crate::common::letter::Letter;
+use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Acted, Actor, Assumption, Bindings, Cast, Cell, Cluster, EventMark, Exhibit, Fact, Figure,
     Invariant, Item, ItemKind, Items, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation,
@@ -20,7 +21,7 @@ pub fn text(letters: &[Letter]) -> String {
     format!("\u{201c}{letters}\u{201d}")
 }
 
-fn tone(request: Request) -> Tone {
+pub(super) fn tone(request: Request) -> Tone {
     match request {
         Request::Null => Tone::Neutral,
         Request::Append(letter) => Tone::Series(letter.place()),
@@ -144,6 +145,12 @@ impl Observe for Pbft {
         let Some(memory) = cluster.memory(node) else { return view };
         let help = "View changes since a request was last executed.";
         view.memory("attempts", memory.attempts, help).countdown(Patience)
+    }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Rows).has_knobs(true)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, _: &Trace, now_us: u64) -> Scene {
+        super::scene::scene(cluster, now_us)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Ghost, _: &Trace) -> Vec<Exhibit> {
         vec![certificates(cluster).into(), price(cluster).into()]

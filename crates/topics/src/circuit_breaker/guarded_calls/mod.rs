@@ -10,6 +10,7 @@
 
 mod params;
 mod rules;
+mod scene;
 mod show;
 mod watch;
 

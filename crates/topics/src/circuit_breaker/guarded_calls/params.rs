@@ -23,7 +23,7 @@ const HEALTHS: [Health; 5] =
 params! {
     /// Slow: answers take 700 ms. Failing: it answers with errors. Unpredictable: each answer is an
     /// OK, an error, or “bad request”.
-    SERVICE = service("The service is"):
+    pub SERVICE = service("The service is"):
         choice ["healthy", "slow", "failing", "silent", "unpredictable"];
 
     /// How often each caller calls on average. 0 means only when you ask. Read when a caller

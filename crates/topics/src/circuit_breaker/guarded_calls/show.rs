@@ -6,6 +6,7 @@ use super::{Caller, Calls, Message, SERVICE, Stable, Status, Timer, Volatile};
 use crate::circuit_breaker::STEADY_CLOCKS;
 use crate::circuit_breaker::breaker::{Breaker, Results, State, changed};
 use crate::common::roles;
+use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Cell, Cluster, Exhibit, Fact, Figure, Invariant,
     Item, ItemKind, Items, Layout, Ledger, LedgerRow, Liveness, Machine, MachineState, MessageKind,
@@ -82,7 +83,7 @@ fn unbroken(watch: &Watch, says: fn(NodeId, Breach) -> Option<String>) -> Result
 }
 
 /// A breaker as it would judge now: results leave a window of seconds while nothing happens, too.
-fn present(cluster: &Cluster<'_, Calls>, id: NodeId, caller: &Caller) -> Breaker {
+pub(super) fn present(cluster: &Cluster<'_, Calls>, id: NodeId, caller: &Caller) -> Breaker {
     let mut breaker = caller.breaker.clone();
     breaker.expire(cluster.world().clock_us(id), &params::settings(cluster.params()));
     breaker
@@ -285,6 +286,12 @@ impl Observe for Calls {
                 caller_view(view, caller, &present(cluster, id, caller))
             }
         }
+    }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Inside(150, 56)).has_knobs(true)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, _: &Trace, now_us: u64) -> Scene {
+        super::scene::scene(cluster, now_us)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Watch, trace: &Trace) -> Vec<Exhibit> {
         let mut lanes = roles::intervals(

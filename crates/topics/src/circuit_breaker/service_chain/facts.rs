@@ -6,6 +6,7 @@ use super::meter::Health;
 use super::{Chain, Stable, USERS, Volatile, exhibits};
 use crate::circuit_breaker::STEADY_CLOCKS;
 use crate::circuit_breaker::breaker::{State, changed};
+use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Bindings, Cast, Cluster, Exhibit, Fact, Figure, Invariant, Item, ItemKind,
     Items, Layout, Liveness, NodeId, NodeView, Observation, Observe, Params, Role, Shape, Status,
@@ -206,6 +207,12 @@ impl Observe for Chain {
             Some(memory) if id == USERS => users_view(view, memory),
             Some(memory) => service_view(view, memory),
         }
+    }
+    fn staging(nodes: u16, _: &Params) -> Staging {
+        super::scene::staging(nodes)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, _: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Audit, _: &Trace) -> Vec<Exhibit> {
         exhibits::all(cluster)

@@ -15,6 +15,7 @@ mod facts;
 mod message;
 mod meter;
 mod params;
+mod scene;
 mod server;
 
 use super::breaker::{Breaker, Settings};

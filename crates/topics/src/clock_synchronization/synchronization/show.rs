@@ -199,7 +199,9 @@ impl Observe for Synchronization {
     fn scene(cluster: &Nodes<'_>, _: &Truth, _: &Trace, _: u64) -> Scene {
         let mut scene = Scene::default();
         for (node, reading) in cluster.ids().zip(readings(cluster)) {
-            reading.into_iter().for_each(|reading| scene.put(Seat::Node(node), face(reading)));
+            reading
+                .into_iter()
+                .for_each(|reading| scene.put(Seat::Node(node), face(node, reading)));
         }
         scene
     }

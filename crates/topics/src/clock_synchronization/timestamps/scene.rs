@@ -3,8 +3,9 @@
 use super::show::{Past, reading};
 use super::{Timestamps, Write};
 use crate::clock_synchronization::face::face;
-use engine::sim::scene::{Drawing, Fill, Lanes, Piece, Pin, Scene, Seat, Slots};
-use engine::sim::{Cluster, Tone};
+use crate::common::scene::asking;
+use engine::sim::scene::{Drawing, Fill, Knob, Lanes, Piece, Pin, Scene, Seat, Slots};
+use engine::sim::{Cluster, NodeId, Tone};
 
 /// How many of the last writes the lanes show.
 const WRITES_SHOWN: usize = 4;
@@ -18,12 +19,17 @@ pub fn scene(cluster: &Cluster<'_, Timestamps>, past: &Past) -> Scene {
             None => Piece::new(u64::MAX, "x", Tone::Neutral).fill(Fill::Empty),
         };
         let parts = vec![
-            (1, face(reading(cluster, node)).label("").into()),
+            (1, face(node, reading(cluster, node)).label("").into()),
             (1, Slots::default().pieces([held]).into()),
         ];
         scene.put(Seat::Node(node), Drawing::Row(parts));
     }
     scene.put(Seat::Board, orders(past));
+    let write = |node: u16| {
+        asking(format!("Write {} at node {node}", node + 1), NodeId(node), "write")
+            .numbers([i64::from(node) + 1])
+    };
+    scene.knobs.extend([0, 1].map(write).map(Knob::Press));
     scene
 }
 

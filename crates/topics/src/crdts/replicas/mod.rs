@@ -30,6 +30,7 @@ mod past;
 mod promises;
 pub mod register;
 mod replica;
+mod scene;
 pub mod seen;
 pub mod set;
 mod show;

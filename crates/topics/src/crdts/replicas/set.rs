@@ -99,6 +99,16 @@ impl OrSet {
             }
         }
     }
+    /// Every tag that it knows, with its element and whether it is removed.
+    pub fn known(&self) -> impl Iterator<Item = (&str, Dot, bool)> {
+        let live = self.added.iter().filter(|tagged| !self.removed.contains(*tagged));
+        let all = self
+            .removed
+            .iter()
+            .map(|tagged| (tagged, true))
+            .chain(live.map(|tagged| (tagged, false)));
+        all.map(|((element, tag), is_removed)| (element.as_str(), *tag, is_removed))
+    }
     /// How many removed tags it remembers.
     pub fn tombstones(&self) -> usize {
         self.removed.len()

@@ -8,6 +8,7 @@ use super::past::Past;
 use super::replica::Replica;
 use super::{Replicas, Timer, Volatile, facts, invariants, promises};
 use crate::common::text::vector;
+use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, Choice, Cluster, Commands as _, Document, Documents, Exhibit,
     Fact, Figure, Invariant, Item, ItemKind, Items, Ledger, LedgerRow, Liveness, NodeId, NodeView,
@@ -96,6 +97,12 @@ impl Observe for Replicas {
         let help = "Operations that arrived before others on which they depend.";
         view.disk("waiting", replica.waiting.len(), help)
     }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Inside(156, 96)).has_knobs(true)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, trace: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster, ghost, trace)
+    }
     fn exhibits(cluster: &Cluster<'_, Self>, past: &Past, _: &Trace) -> Vec<Exhibit> {
         vec![
             Exhibit::Documents(documents(cluster, past)),
@@ -106,7 +113,7 @@ impl Observe for Replicas {
     }
 }
 
-fn shown<'a>(cluster: &Cluster<'a, Replicas>, id: NodeId) -> Option<&'a Replica> {
+pub(super) fn shown<'a>(cluster: &Cluster<'a, Replicas>, id: NodeId) -> Option<&'a Replica> {
     cluster.disk(id)?.get(Way::shown(cluster.params()).index())
 }
 

@@ -14,6 +14,7 @@
 //! ```
 
 pub mod message;
+mod scene;
 mod service;
 mod show;
 

@@ -9,6 +9,7 @@ use crate::distributed_locking::job::{Phase, RETRY, TTL};
 use crate::distributed_locking::promises::{WORK_BEGINS, fixed_times, work_begins};
 use crate::distributed_locking::protocol::{self, Disk, Ghost, Locked, Memory};
 use crate::distributed_locking::{joined, show};
+use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Bindings, Cast, Choice, Cluster, Exhibit, Fact, Figure, Invariant, ItemKind,
     Items, Layout, Liveness, MessageId, NodeId, NodeView, Observation, Observe, Params, Role,
@@ -211,6 +212,12 @@ impl Observe for Locked<Lease> {
             )
             .countdown(Timer::Expiry)
             .points_at(service.holding.map(|holding| holding.client))
+    }
+    fn staging(nodes: u16, _: &Params) -> Staging {
+        crate::distributed_locking::scene::staging(nodes)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, trace: &Trace, now_us: u64) -> Scene {
+        super::scene::scene(cluster, trace, now_us)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Ghost<Lending>, trace: &Trace) -> Vec<Exhibit> {
         let caption = "Above, to whom the service has lent the lock. Below, when each client \

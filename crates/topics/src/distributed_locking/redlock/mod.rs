@@ -19,6 +19,7 @@ mod deadlines;
 mod master;
 mod message;
 mod promises;
+mod scene;
 mod show;
 
 use super::job::{self, JobTimer};

@@ -8,6 +8,7 @@ use super::{Redlock, Timer, masters, promises};
 use crate::common::text::whole_ms;
 use crate::distributed_locking::protocol::{self, Disk, Ghost, Locked, Memory};
 use crate::distributed_locking::{joined, show};
+use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Bindings, Cast, Choice, Cluster, Exhibit, Fact, Figure, Invariant, Item,
     ItemKind, Items, Layout, Liveness, Names, NodeId, NodeView, Observation, Observe, Params, Role,
@@ -128,6 +129,12 @@ impl Observe for Locked<Redlock> {
             }
             _ => show::view(cluster, id),
         }
+    }
+    fn staging(nodes: u16, _: &Params) -> Staging {
+        crate::distributed_locking::scene::staging(nodes)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, trace: &Trace, now_us: u64) -> Scene {
+        super::scene::scene(cluster, trace, now_us)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Ghost<Deadlines>, trace: &Trace) -> Vec<Exhibit> {
         let caption = "Above, whose key each master had. Below, when each client thought that it had the lock. For all that time a majority \

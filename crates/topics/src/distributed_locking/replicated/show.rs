@@ -10,6 +10,7 @@ use crate::distributed_locking::job::{RETRY, TTL};
 use crate::distributed_locking::promises::{WORK_BEGINS, fixed_times, work_begins};
 use crate::distributed_locking::protocol::{self, Disk, Ghost, Locked, Memory};
 use crate::distributed_locking::{joined, show};
+use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Choice, Cluster, Exhibit, Fact, Figure, Invariant,
     ItemKind, Items, Layout, Liveness, NodeId, NodeView, Observation, Observe, Params, Role,
@@ -159,6 +160,12 @@ impl Observe for Locked<Replicated> {
             ),
             _ => show::view(cluster, id),
         }
+    }
+    fn staging(nodes: u16, _: &Params) -> Staging {
+        crate::distributed_locking::scene::staging(nodes)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, trace: &Trace, now_us: u64) -> Scene {
+        crate::distributed_locking::scene::scene(cluster, trace, now_us)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Ghost<()>, trace: &Trace) -> Vec<Exhibit> {
         let caption = "Above, who had the lock by the log that each server knew to be committed. Below, when each client thought that it had \

@@ -14,6 +14,7 @@ mod cut;
 mod params;
 mod promises;
 mod rules;
+mod scene;
 mod show;
 
 use cut::Cut;

@@ -5,6 +5,7 @@ use super::params::{CONSISTENT, MARKER_FIRST, MONEY, Method, STUCK, method};
 use super::promises;
 use super::{Account, Bank, Message, OPENING_BALANCE, Recording, Wait};
 use crate::common::roles;
+use engine::sim::scene::{Board, Scene, Seats, Staging};
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Cell, Cluster, Cuts, EventMark, Exhibit, Fact,
     Figure, Invariant, Item, ItemKind, Items, Ledger, LedgerRow, Liveness, NodeId, NodeView,
@@ -107,6 +108,12 @@ impl Observe for Bank {
         };
         view.countdown(Wait::Pay)
     }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Inside(92, 54)).board(Board::Beside(170)).has_knobs(true)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, _: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster, ghost)
+    }
     fn exhibits(cluster: &Cluster<'_, Self>, cut: &Cut, trace: &Trace) -> Vec<Exhibit> {
         let caption = "A lane for each node. It changes color where the node recorded its state: those places together are the cut.";
         vec![
@@ -118,7 +125,7 @@ impl Observe for Bank {
 }
 
 /// All money that the bank began with.
-fn all_money(cluster: &Cluster<'_, Bank>) -> u32 {
+pub(super) fn all_money(cluster: &Cluster<'_, Bank>) -> u32 {
     OPENING_BALANCE * u32::from(cluster.nodes())
 }
 

@@ -8,6 +8,7 @@ use super::{
     Storage, Stream, Wait,
 };
 use crate::common::roles;
+use engine::sim::scene::{Board, Scene, Seats, Staging};
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Cell, Cluster, Cuts, EventMark, Exhibit, Fact,
     Figure, Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow, Liveness, NodeId,
@@ -163,6 +164,12 @@ impl Observe for Stream {
                     .countdown(Wait::Checkpoint)
             }
         }
+    }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Inside(112, 36)).board(Board::Beside(180)).has_knobs(true)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, _: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster, ghost)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, taken: &Taken, trace: &Trace) -> Vec<Exhibit> {
         let caption = "A lane for each node. The counter is between barriers from the first barrier of a checkpoint to the last.";

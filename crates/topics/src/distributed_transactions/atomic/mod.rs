@@ -22,6 +22,7 @@ pub mod log;
 pub mod params;
 pub mod past;
 pub mod promises;
+mod scene;
 pub mod show;
 
 use account::Account;

@@ -10,6 +10,7 @@ use super::{
     promises,
 };
 use crate::distributed_transactions::price;
+use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Acted, Actor, Assumption, Bindings, Broken, Cast, Cell, Choice, Cluster, EventMark, Exhibit,
     Fact, Figure, Invariant, Ledger, LedgerRow, Liveness, Machine, MachineState, NodeId, NodeView,
@@ -327,6 +328,17 @@ impl<C: Commit> Observe for Atomic<C> {
             Some((tx, _)) => view.countdown(Patience(tx)),
             None => view,
         }
+    }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Inside(128, 78)).has_knobs(true)
+    }
+    fn scene(
+        cluster: &Cluster<'_, Self>,
+        ghost: &Self::Ghost,
+        trace: &Trace,
+        now_us: u64,
+    ) -> Scene {
+        super::scene::scene(cluster, ghost, trace, now_us)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Past, _: &Trace) -> Vec<Exhibit> {
         vec![

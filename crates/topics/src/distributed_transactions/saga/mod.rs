@@ -18,6 +18,7 @@ mod orchestrated;
 pub mod params;
 mod past;
 mod promises;
+mod scene;
 mod show;
 mod steps;
 

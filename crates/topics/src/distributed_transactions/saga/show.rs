@@ -8,6 +8,7 @@ use super::{
 };
 use crate::distributed_transactions::atomic::banks;
 use crate::distributed_transactions::price;
+use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Acted, Actor, Assumption, Bindings, Broken, Cast, Cell, Choice, Cluster, Commands as _,
     EventMark, Exhibit, Fact, Figure, Invariant, Layout, Ledger, LedgerRow, Liveness, NodeId,
@@ -269,6 +270,12 @@ impl Observe for Saga {
         } else {
             view
         }
+    }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Inside(116, 56)).has_knobs(true)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, _: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster, ghost)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Past, _: &Trace) -> Vec<Exhibit> {
         vec![

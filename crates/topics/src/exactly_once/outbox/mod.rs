@@ -16,6 +16,7 @@
 mod params;
 mod promises;
 mod rules;
+mod scene;
 mod show;
 
 use engine::sim::sorted::{SortedMap, SortedSet};

@@ -6,6 +6,7 @@ use super::rules::is_to_be_sent;
 use super::{BILLING, MAIL, Message, Number, Outbox, SHOP, Stable, TOPIC, Timer, Volatile};
 use crate::common::text::how_often;
 use crate::exactly_once::number_of;
+use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::sorted::{SortedMap, SortedSet};
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Cell, Cluster, EventMark, Exhibit, Fact, Figure,
@@ -175,6 +176,12 @@ impl Observe for Outbox {
             }
         }
     }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Inside(104, 84)).has_knobs(true)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, _: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster)
+    }
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Outside, _: &Trace) -> Vec<Exhibit> {
         vec![who_knows(cluster).into()]
     }
@@ -220,7 +227,7 @@ fn once(
 }
 
 /// A committed order whose event is neither in the topic nor on its way there.
-fn forgotten(cluster: &Cluster<'_, Outbox>) -> Option<Number> {
+pub(super) fn forgotten(cluster: &Cluster<'_, Outbox>) -> Option<Number> {
     let shop = &cluster.disk(SHOP)?.shop;
     let topic: SortedSet<Number> = cluster.disk(TOPIC)?.topic.events.iter().copied().collect();
     let is_on_its_way = |order: Number| {
@@ -238,7 +245,7 @@ fn forgotten(cluster: &Cluster<'_, Outbox>) -> Option<Number> {
 }
 
 /// An event in the topic without an order, which is not about to be committed either.
-fn phantom(cluster: &Cluster<'_, Outbox>) -> Option<Number> {
+pub(super) fn phantom(cluster: &Cluster<'_, Outbox>) -> Option<Number> {
     let orders: SortedSet<Number> = cluster.disk(SHOP)?.shop.orders.iter().copied().collect();
     let open = cluster.memory(SHOP).map(|memory| &memory.open);
     let is_open = |order: &Number| open.is_some_and(|open| open.contains_key(order));

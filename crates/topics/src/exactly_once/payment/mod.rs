@@ -16,6 +16,7 @@
 pub(super) mod export;
 mod params;
 mod rules;
+mod scene;
 mod show;
 
 use engine::sim::sorted::SortedMap;

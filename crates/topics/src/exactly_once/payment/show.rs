@@ -5,6 +5,7 @@ use super::{Charge, Charged, Message, Order, Payment, SERVICE, Stable, Timer, Vo
 use crate::common::text::how_often;
 use crate::exactly_once::pace::Pace;
 use crate::exactly_once::{number_of, retries};
+use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Cell, Cluster, EventMark, Exhibit, Fact, Figure,
     Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView,
@@ -157,6 +158,12 @@ impl Observe for Payment {
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(disk) = cluster.disk(node) else { return NodeView::default() };
         if node == SERVICE { service_view(cluster, disk) } else { shop_view(cluster, node, disk) }
+    }
+    fn staging(nodes: u16, _: &Params) -> Staging {
+        super::scene::staging(nodes)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, trace: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster, trace)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Pace, _: &Trace) -> Vec<Exhibit> {
         vec![

@@ -20,6 +20,7 @@ mod invariants;
 mod params;
 mod promises;
 mod rules;
+mod scene;
 mod show;
 mod tables;
 

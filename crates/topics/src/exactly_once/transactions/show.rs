@@ -7,6 +7,7 @@ use super::tables::{topic, transfers};
 use super::{BROKER, Item, Message, Record, Side, Stable, Timer, Transactions, Volatile};
 use crate::common::roles;
 use crate::exactly_once::pace::Pace;
+use engine::sim::scene::{Board, Scene, Seats, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cluster, EventMark, Exhibit, Fact, Figure, Invariant, ItemKind, Items,
     Layout, Liveness, NodeId, NodeView, Observation, Observe, Params, Role, RoleKind, Tone, Trace,
@@ -117,6 +118,12 @@ impl Observe for Transactions {
             .memory("transfers", span(work.first, work.last), "What it carries out.")
             .memory("unconfirmed", work.open.len(), "Records that the broker has not confirmed.")
             .countdown(Timer::Retry)
+    }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Inside(96, 34)).board(Board::Below(64)).has_knobs(true)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, _: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Pace, trace: &Trace) -> Vec<Exhibit> {
         let at_work = roles::intervals(

@@ -1,9 +1,11 @@
 //! For each node, how long the others have been silent: a level that rises toward its threshold.
 
 use super::Heartbeats;
+use super::params::{Detector, MARGIN, THRESHOLD, TIMEOUT, detector};
 use super::watch::Watch;
-use engine::sim::scene::{Level, Scene, Seat};
-use engine::sim::{Cluster, NodeId, Status, Tone};
+use crate::common::scene::clock_at;
+use engine::sim::scene::{Knob, Level, Scene, Seat, Slider};
+use engine::sim::{Cluster, NodeId, Params, Status, Tone};
 
 /// How many others a node shows.
 pub const OTHERS_SHOWN: u16 = 2;
@@ -15,7 +17,7 @@ pub fn scene(cluster: &Cluster<'_, Heartbeats>, now_us: u64) -> Scene {
     scene.flows = true;
     // A frozen node counts nothing.
     for (node, _, memory) in cluster.up().filter(|(node, ..)| world.status(*node) == Status::Up) {
-        let own_us = world.clock_us(node) + now_us.saturating_sub(world.now_us()).cast_signed();
+        let own_us = clock_at(cluster, node, now_us);
         let mut others =
             Vec::from_iter(cluster.ids().zip(&memory.watches).filter(|(other, _)| *other != node));
         // Suspects come first, and the others keep their places.
@@ -32,7 +34,23 @@ pub fn scene(cluster: &Cluster<'_, Heartbeats>, now_us: u64) -> Scene {
             .harms
             .extend(wronged.map(|(other, _)| (node, format!("suspects {other}, which is alive"))));
     }
+    scene.knobs.push(Knob::Slider(threshold(cluster.params())));
     scene
+}
+
+/// The setting that moves the threshold of the present detector.
+fn threshold(params: &Params) -> Slider {
+    let (label, param, range, unit) = match detector(params) {
+        Detector::Timeout => ("Timeout", TIMEOUT.index(), (10, 1_000, 10), " ms"),
+        Detector::Chen => ("Margin", MARGIN.index(), (10, 1_000, 10), " ms"),
+        Detector::Phi(_) => ("Threshold", THRESHOLD.index(), (1, 16, 1), ""),
+    };
+    let (value, (min, max, step)) = (params.value(param), range);
+    Slider::default()
+        .label(label)
+        .param(param)
+        .range((min, value.max(max), step))
+        .says(format!("{value}{unit}"))
 }
 
 fn silence(other: NodeId, watch: &Watch, now_us: i64) -> Level {

@@ -76,7 +76,7 @@ impl Observe for Heartbeats {
     }
     fn staging(nodes: u16, _: &Params) -> Staging {
         let others = nodes.saturating_sub(1).clamp(1, super::scene::OTHERS_SHOWN);
-        Staging::default().seats(Seats::Inside(160, 33 * others))
+        Staging::default().seats(Seats::Inside(160, 33 * others)).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, _: &Story, _: &Trace, now_us: u64) -> Scene {
         super::scene::scene(cluster, now_us)

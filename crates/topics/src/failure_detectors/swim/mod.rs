@@ -12,6 +12,7 @@
 mod params;
 mod promises;
 mod rules;
+mod scene;
 mod show;
 
 use crate::failure_detectors::classes::Suspects;

@@ -6,11 +6,12 @@ use super::{Answer, Disk, Memory, Probe, Swim, Timer, promises};
 use crate::common::text::percent;
 use crate::failure_detectors::classes::{self, is_alive};
 use crate::failure_detectors::quality::{false_alarm, first_probe};
+use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::series::number;
 use engine::sim::{
     Assumption, Bindings, Cell, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind, Invariant,
-    Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Point, Role, Scale,
-    Series, Tone, Trace, Transition, list,
+    Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Params, Point, Role,
+    Scale, Series, Tone, Trace, Transition, list,
 };
 
 type Seen<'a> = Observation<'a, Swim>;
@@ -62,6 +63,16 @@ impl Observe for Swim {
             )
             .countdown(Timer::Period)
             .points_at(memory.probe.map(|probe| probe.target))
+    }
+    fn staging(nodes: u16, _: &Params) -> Staging {
+        if nodes <= 7 {
+            Staging::default().seats(Seats::Inside(100, 38)).has_knobs(true)
+        } else {
+            Staging::default()
+        }
+    }
+    fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, trace: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster, trace)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, story: &Story, trace: &Trace) -> Vec<Exhibit> {
         vec![

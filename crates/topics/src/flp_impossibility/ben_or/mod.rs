@@ -19,6 +19,7 @@
 
 mod promises;
 mod rules;
+mod scene;
 mod show;
 
 use super::consensus::{self, Bit, Consensus};

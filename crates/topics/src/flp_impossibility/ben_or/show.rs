@@ -4,10 +4,11 @@ use super::{ADOPT_PROPOSAL, BenOr, Message, Phase, Stable, Vote, promises};
 use crate::flp_impossibility::configurations;
 use crate::flp_impossibility::consensus::{self, Bit, decision_words, decisions};
 use crate::flp_impossibility::past::Past;
+use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Assumption, Bindings, Cell, Cluster, Exhibit, Fact, Invariant, Item, ItemKind, Items, Ledger,
-    LedgerRow, Liveness, MessageKind, Messages, NodeId, NodeView, Observation, Observe, Role, Tone,
-    Trace, Transition, list,
+    LedgerRow, Liveness, MessageKind, Messages, NodeId, NodeView, Observation, Observe, Params,
+    Role, Tone, Trace, Transition, list,
 };
 
 // A kind for each value, so that the moving marks show it.
@@ -161,6 +162,12 @@ impl Observe for BenOr {
                 "A decision is final: no rule changes it.",
             )
     }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Inside(150, 92)).has_knobs(true)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, trace: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster, trace)
+    }
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Past, _: &Trace) -> Vec<Exhibit> {
         vec![Exhibit::Tree(configurations::tree(cluster)), votes(cluster).into()]
     }
@@ -218,12 +225,12 @@ fn phase_words(phase: Phase) -> &'static str {
     }
 }
 
-fn value_words(value: Option<Bit>) -> String {
+pub(super) fn value_words(value: Option<Bit>) -> String {
     list(value, "?")
 }
 
 /// The votes of the step at which the node is.
-fn now(node: &Stable) -> impl Iterator<Item = &Vote> {
+pub(super) fn now(node: &Stable) -> impl Iterator<Item = &Vote> {
     node.votes.iter().filter(|vote| (vote.round, vote.phase) == (node.round, node.phase))
 }
 

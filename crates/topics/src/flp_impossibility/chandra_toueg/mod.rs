@@ -21,6 +21,7 @@ mod detector;
 mod facts;
 mod promises;
 mod rules;
+mod scene;
 mod show;
 
 use super::consensus::{self, Bit, Consensus};

@@ -6,10 +6,11 @@ use super::rules::{coordinator, now};
 use super::{Body, ChandraToueg, Message, Phase, Stable, Timer, facts, promises};
 use crate::flp_impossibility::consensus::{self, Bit, decision_words};
 use crate::flp_impossibility::past::Past;
+use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Assumption, Cell, Cluster, Exhibit, Fact, Invariant, Item, ItemKind, Items, Ledger, LedgerRow,
-    Liveness, MessageKind, Messages, NodeId, NodeView, Observe, Role, Tone, Trace, Transition,
-    list,
+    Liveness, MessageKind, Messages, NodeId, NodeView, Observe, Params, Role, Tone, Trace,
+    Transition, list,
 };
 
 // A kind for each value, so that the moving marks show it.
@@ -170,6 +171,12 @@ impl Observe for ChandraToueg {
                 .points_at(c)
                 .countdown(Timer::Silence(c)),
         }
+    }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Rows).has_knobs(true)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, _: &Trace, now_us: u64) -> Scene {
+        super::scene::scene(cluster, now_us)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Past, _: &Trace) -> Vec<Exhibit> {
         vec![estimates(cluster).into(), suspicions(cluster).into()]

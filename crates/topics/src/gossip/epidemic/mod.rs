@@ -19,6 +19,7 @@ pub(super) mod export;
 mod params;
 mod promises;
 mod rules;
+mod scene;
 mod show;
 mod story;
 mod topology;

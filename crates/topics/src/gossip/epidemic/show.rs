@@ -9,6 +9,7 @@ use super::story::Story;
 use super::{Epidemic, Message, Stable, Timer, Volatile, promises};
 use crate::common::text::percent;
 use crate::gossip::theory;
+use engine::sim::scene::{Scene, Staging};
 use engine::sim::series::number;
 use engine::sim::{
     Assumption, Bindings, Cell, Choice, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind,
@@ -79,6 +80,12 @@ impl Observe for Epidemic {
             "Rumors that it spreads, each with how many contacts knew it already.",
         )
         .countdown(Timer::Round)
+    }
+    fn staging(nodes: u16, _: &Params) -> Staging {
+        super::scene::staging(nodes)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, _: &Trace, now_us: u64) -> Scene {
+        super::scene::scene(cluster, ghost, now_us)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, story: &Story, _: &Trace) -> Vec<Exhibit> {
         vec![

@@ -175,6 +175,11 @@ impl Story {
         }
     }
 
+    /// The node at which a deleted key came back, and the key.
+    pub fn revived(&self) -> Option<(NodeId, Key)> {
+        let breach = self.breaches.iter().find(|breach| breach.invariant == DELETED_STAYS)?;
+        Some((breach.node, breach.key))
+    }
     /// Whether that promise was ever broken, and where.
     pub fn kept(&self, invariant: &str) -> Result<(), Broken> {
         let breach = self.breaches.iter().find(|breach| breach.invariant == invariant);

@@ -14,6 +14,7 @@ mod news;
 mod params;
 mod promises;
 mod rules;
+mod scene;
 mod show;
 mod views;
 

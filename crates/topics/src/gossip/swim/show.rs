@@ -5,10 +5,11 @@ use super::params::{EVICTED_ALIVE, MULTIPLIER, NEWER_COUNTS, OWN_INCARNATION, PE
 use super::views::Views;
 use super::{Message, Stable, Swim, Timer, Volatile, promises};
 use crate::gossip::theory;
+use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::series::number;
 use engine::sim::{
     Assumption, Bindings, Broken, Cell, Cluster, Exhibit, Fact, Invariant, Ledger, LedgerRow,
-    Liveness, NodeId, NodeView, Observation, Observe, Role, Tone, Trace, Transition, list,
+    Liveness, NodeId, NodeView, Observation, Observe, Params, Role, Tone, Trace, Transition, list,
 };
 
 type Seen<'a> = Observation<'a, Swim>;
@@ -73,6 +74,16 @@ impl Observe for Swim {
             "Whom it still spreads news about, and how often it has done so.",
         )
         .countdown(Timer::Period)
+    }
+    fn staging(nodes: u16, _: &Params) -> Staging {
+        if nodes <= 8 {
+            Staging::default().seats(Seats::Rows).has_knobs(true)
+        } else {
+            Staging::default()
+        }
+    }
+    fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, _: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Views, _: &Trace) -> Vec<Exhibit> {
         vec![table(cluster).into(), limits(cluster).into()]

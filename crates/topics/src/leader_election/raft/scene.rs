@@ -5,7 +5,8 @@ use super::invariants::Ghost;
 use super::log::Index;
 use super::state::{Stable, Standing, Volatile, quorum};
 use super::view::{op, tone};
-use engine::sim::scene::{Drawing, Fill, Log, Piece, Scene, Seat, Slots};
+use crate::common::scene::{asking, crashing, meaning};
+use engine::sim::scene::{Drawing, Fill, Knob, Log, Piece, Scene, Seat, Slots};
 use engine::sim::{Cluster, NodeId};
 
 /// How many entries before the end of the longest log are described. No row has room for more.
@@ -33,6 +34,17 @@ pub fn scene(cluster: &Cluster<'_, Raft>, ghost: &Ghost) -> Scene {
             _ => [(5, log.into()), (2, Drawing::Blank)],
         };
         scene.put(Seat::Node(node), Drawing::Row(row.into()));
+    }
+    scene.legend = vec![
+        meaning(tone(1), Fill::Solid, "known to be committed"),
+        meaning(tone(1), Fill::Outline, "not yet"),
+        meaning(tone(2), Fill::Solid, "a later term"),
+    ];
+    let leaders = cluster.up().filter(|(_, _, memory)| memory.is_leader());
+    if let Some((node, disk, _)) = leaders.max_by_key(|(_, disk, _)| disk.current_term) {
+        let write =
+            asking("Write", node, "write").numbers([i64::from(disk.log.last_index() % 1_000)]);
+        scene.knobs.extend([Knob::Press(write), crashing(cluster, node)]);
     }
     scene
 }

@@ -117,7 +117,7 @@ impl Observe for Raft {
         }
     }
     fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().seats(Seats::Rows)
+        Staging::default().seats(Seats::Rows).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, ghost: &Ghost, _: &Trace, _: u64) -> Scene {
         scene::scene(cluster, ghost)

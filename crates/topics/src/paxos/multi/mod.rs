@@ -17,6 +17,7 @@
 
 pub(super) mod params;
 mod rules;
+mod scene;
 mod show;
 mod start;
 

@@ -11,10 +11,11 @@ use crate::paxos::promises::{MULTI_ASSUMES, MULTI_PROGRESS};
 use crate::paxos::rules::ONE_VALUE;
 use crate::paxos::sizes;
 use crate::paxos::tally::{Slot, Tally};
+use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Acted, Assumption, Bindings, Broken, Cell, Cluster, Commands as _, EventMark, Exhibit, Fact,
     Invariant, Item, ItemKind, Items, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation,
-    Observe, Role, Tone, Trace, Transition, list,
+    Observe, Params, Role, Tone, Trace, Transition, list,
 };
 
 type Seen<'a> = Observation<'a, Multi>;
@@ -166,6 +167,12 @@ impl Observe for Multi {
             ),
         }
     }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Rows).has_knobs(true)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, _: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster)
+    }
     fn exhibits(cluster: &Cluster<'_, Self>, tally: &Tally<Value>, trace: &Trace) -> Vec<Exhibit> {
         let nodes = cluster.nodes();
         let size = |size| quorum(cluster.params(), size, nodes);
@@ -205,7 +212,7 @@ fn as_leader(view: NodeView, leading: &Leading) -> NodeView {
 }
 
 /// How many acceptances choose a value.
-fn needed(cluster: &Cluster<'_, Multi>) -> u16 {
+pub(super) fn needed(cluster: &Cluster<'_, Multi>) -> u16 {
     quorum(cluster.params(), PHASE_2, cluster.nodes())
 }
 
@@ -360,7 +367,7 @@ fn cell(disk: &Stable, slot: Slot) -> Cell {
     }
 }
 
-fn tone(value: Value) -> Tone {
+pub(super) fn tone(value: Value) -> Tone {
     match value {
         Value::Noop => Tone::Neutral,
         Value::Append(letter) => Tone::Series(letter.place()),

@@ -3,9 +3,10 @@
 use super::show::tone;
 use super::{Phase, Stable, Synod};
 use crate::common::letter::Letter;
+use crate::common::scene::asking;
 use crate::paxos::ballot::Ballot;
 use crate::paxos::tally::Tally;
-use engine::sim::scene::{Fill, Piece, Region, Scene, Seat, Slots};
+use engine::sim::scene::{Fill, Knob, Piece, Region, Scene, Seat, Slots};
 use engine::sim::{Cluster, NodeId, Tone};
 
 pub fn scene(cluster: &Cluster<'_, Synod>, tally: &Tally<Letter>) -> Scene {
@@ -29,6 +30,8 @@ pub fn scene(cluster: &Cluster<'_, Synod>, tally: &Tally<Letter>) -> Scene {
     } else {
         scene.regions.extend(gathering(cluster));
     }
+    let last = NodeId(cluster.nodes() - 1);
+    scene.knobs.push(Knob::Press(asking(format!("Node {last} proposes C"), last, "propose")));
     scene
 }
 

@@ -164,7 +164,7 @@ impl Observe for Synod {
             .countdown(Retry)
     }
     fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().seats(Seats::Inside(132, 40))
+        Staging::default().seats(Seats::Inside(132, 40)).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, tally: &Tally<Letter>, _: &Trace, _: u64) -> Scene {
         super::scene::scene(cluster, tally)

@@ -12,6 +12,7 @@
 mod gateway;
 mod message;
 mod params;
+mod scene;
 mod show;
 mod store;
 mod tally;

@@ -9,6 +9,7 @@ use super::{STORE, Shared, Stable, Timer, Volatile};
 use crate::common::sources::{FIXED_SETTING, PLAYGROUND_LIMIT};
 use crate::common::text::seconds;
 use crate::rate_limiting::limits::Answer;
+use engine::sim::scene::{Board, Scene, Seats, Staging};
 use engine::sim::series::number;
 use engine::sim::{
     Acted, Actor, Assumption, Bindings, Cast, Cell, Cluster, Curve, Drawn, Exhibit, Fact, Figure,
@@ -256,6 +257,12 @@ impl Observe for Shared {
                     )
             }
         }
+    }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Inside(124, 40)).board(Board::Below(68)).has_knobs(true)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, _: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster, ghost)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, tally: &Tally, _: &Trace) -> Vec<Exhibit> {
         vec![Exhibit::Series(any_window(cluster, tally)), totals(cluster, tally).into()]

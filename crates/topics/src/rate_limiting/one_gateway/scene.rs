@@ -4,6 +4,7 @@ use super::params;
 use super::record::{Record, gateway};
 use super::show::left;
 use super::{GATEWAY, OneGateway};
+use crate::common::scene::clock_at;
 use crate::common::text::seconds;
 use crate::rate_limiting::limits::Limiter;
 use engine::sim::scene::{Band, Fill, Knob, Lanes, Piece, Pile, Pin, Press, Scene, Seat};
@@ -19,8 +20,7 @@ const PINS_MAX: usize = 48;
 const APART: f64 = 0.017;
 
 pub fn scene(cluster: &Cluster<'_, OneGateway>, record: &Record, now_us: u64) -> Scene {
-    let world = cluster.world();
-    let now_us = world.clock_us(GATEWAY) + now_us.saturating_sub(world.now_us()).cast_signed();
+    let now_us = clock_at(cluster, GATEWAY, now_us);
     let mut scene = Scene::default();
     scene.flows = true;
     if let Some(gateway) = gateway(cluster) {

@@ -21,6 +21,7 @@ mod meter;
 mod params;
 mod promises;
 mod repair;
+mod scene;
 mod show;
 
 use crate::common::letter::Letter;

@@ -6,6 +6,7 @@ use super::params::{BEHIND, FRESH, MEASURE, Quorums};
 use super::{Leaderless, Message, Record, Request, Stable, Timer, Volatile, is_older, promises};
 use crate::common::text;
 use crate::replication::theory::stale_probability;
+use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::series::number;
 use engine::sim::{
     Acted, Actor, Assumption, Bindings, Cast, Cell, Choice, Cluster, Curve, Drawn, EventMark,
@@ -94,6 +95,12 @@ impl Observe for Leaderless {
             None if !disk.hints.is_empty() => view.countdown(Timer::Handoff),
             None => view.countdown(Timer::Compare),
         }
+    }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Inside(104, 38)).has_knobs(true)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, trace: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster, ghost, trace)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, ghost: &Ghost, _: &Trace) -> Vec<Exhibit> {
         let shown = [copies(cluster, ghost).into(), odds(cluster).into()];

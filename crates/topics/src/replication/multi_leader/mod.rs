@@ -14,6 +14,7 @@ pub(super) mod export;
 mod ghost;
 mod params;
 mod promises;
+mod scene;
 mod show;
 
 use crate::common::text::vector;

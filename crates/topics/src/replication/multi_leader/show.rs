@@ -6,6 +6,7 @@ use super::params::{CONVERGE, KEPT, VECTORS};
 use super::{Ghost, Message, MultiLeader, Repeat, Replica, promises};
 use crate::common::text::vector;
 use crate::common::versions::at_most;
+use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Acted, Actor, Assumption, Bindings, Cast, Cell, Cluster, Exhibit, Fact, Figure, Invariant,
     Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Role, Tone, Trace, Transition,
@@ -67,6 +68,12 @@ impl Observe for MultiLeader {
                 "How many writes of each node have reached this one.",
             )
             .countdown(Repeat)
+    }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Inside(150, 100)).has_knobs(true)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, _: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster, ghost)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Ghost, _: &Trace) -> Vec<Exhibit> {
         vec![baskets(cluster).into()]

@@ -18,6 +18,7 @@ mod failover;
 mod ghost;
 mod params;
 mod promises;
+mod scene;
 mod shipping;
 mod show;
 

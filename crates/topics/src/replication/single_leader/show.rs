@@ -10,6 +10,7 @@ use super::{
 };
 use crate::common::roles;
 use crate::common::text::several;
+use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Acted, Actor, Assumption, Bindings, Cast, Cell, Choice, Cluster, Curve, Drawn, EventMark,
     Exhibit, Fact, Figure, Invariant, Ledger, LedgerRow, Liveness, MessageKind, Messages, NodeId,
@@ -188,6 +189,12 @@ impl Observe for SingleLeader {
                 .countdown(Timer::Patience),
             Some(Volatile::Leading(leading)) => as_leader(view, leading, node),
         }
+    }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Rows).has_knobs(true)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, _: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster, ghost)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, ghost: &Ghost, trace: &Trace) -> Vec<Exhibit> {
         let caption = "Who led, and when, as far back as the diagram reaches. Where two bars overlap, two nodes thought they led.";
@@ -474,7 +481,7 @@ fn told_cell(here: &[(Position, Epoch, ghost::Acknowledged)], lost: usize) -> Ce
     }
 }
 
-fn tone(epoch: Epoch) -> Tone {
+pub(super) fn tone(epoch: Epoch) -> Tone {
     Tone::Series(u8::try_from(epoch % 256).unwrap_or(0))
 }
 

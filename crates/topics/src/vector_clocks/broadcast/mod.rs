@@ -17,6 +17,7 @@ mod causes;
 mod params;
 mod promises;
 mod rules;
+mod scene;
 mod show;
 
 use super::inbox::Inbox;

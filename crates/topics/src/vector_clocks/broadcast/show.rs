@@ -4,10 +4,11 @@ use super::causes::{Causes, Early, differ, of_one_author};
 use super::params::{CAUSAL_ORDER, FIFO_ORDER, TOTAL_ORDER};
 use super::promises;
 use super::{Broadcast, Message, Post, Stable};
+use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Acted, Assumption, Bindings, Broken, Cell, Cluster, EventMark, Exhibit, Fact, Invariant,
     Ledger, LedgerRow, Liveness, MessageKind, Messages, NodeId, NodeView, Observation, Observe,
-    Role, Room, Tone, Trace, Transition, list,
+    Params, Role, Room, Tone, Trace, Transition, list,
 };
 
 type Seen<'a> = Observation<'a, Broadcast>;
@@ -123,6 +124,12 @@ impl Observe for Broadcast {
                 disk.inbox.waiting(),
                 "Messages that wait for an earlier one of their sender.",
             )
+    }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Rows).has_knobs(true)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, _: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster, ghost)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Causes, _: &Trace) -> Vec<Exhibit> {
         vec![posts(cluster).into()]

@@ -13,6 +13,7 @@
 pub mod params;
 pub mod past;
 mod rules;
+mod scene;
 pub mod show;
 
 use super::vector::Vector;

@@ -97,6 +97,16 @@ impl Past {
         Some((Name { node, k: u32::try_from(events.len()).ok()? }, events.last()?))
     }
 
+    /// All events with those whose messages they received. Each comes after its causes.
+    pub fn in_causal_order(&self, nodes: u16) -> Vec<(Name, &Happened, &[Name])> {
+        let mut events = Vec::from_iter(
+            self.events().map(|(name, event)| (name, event, event.senders.as_slice())),
+        );
+        events.sort_by_key(|(_, event, _)| {
+            (0..nodes).map(|node| event.past.get(NodeId(node))).sum::<u32>()
+        });
+        events
+    }
     /// The messages that led from one event to a later one, each by its sending and its receipt. Between
     /// them time passes on one node.
     pub fn messages(&self, from: Name, to: Name) -> Vec<(Name, Name)> {

@@ -5,10 +5,12 @@ use super::past::{Happened, Name, Past, in_words};
 use super::{Clocks, NextEvent, Stable};
 use crate::vector_clocks::stamp::Stamp;
 use crate::vector_clocks::vector::Relation;
+use engine::sim::scene::{Board, Scene, Seats, Staging};
 use engine::sim::sorted::sort_by_key;
 use engine::sim::{
     Acted, Assumption, Bindings, Cell, Cluster, EventMark, Exhibit, Fact, Invariant, Ledger,
-    LedgerRow, NodeId, NodeView, Observation, Observe, Role, Room, Tone, Trace, Transition, list,
+    LedgerRow, NodeId, NodeView, Observation, Observe, Params, Role, Room, Tone, Trace, Transition,
+    list,
 };
 
 /// The most events of a node that a table shows: the last ones.
@@ -55,6 +57,12 @@ impl Observe for Clocks {
             .disk("V", &disk.vector, "The vector clock: how many events of each node it knows of.")
             .disk("left", disk.left, "Events it has yet to generate on its own.")
             .countdown(NextEvent)
+    }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Rows).board(Board::Across).has_knobs(true)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, trace: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster, ghost, trace)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, past: &Past, _: &Trace) -> Vec<Exhibit> {
         let both = |_, event: &Happened| format!("{}, {}", event.lamport, event.vector);

@@ -1,13 +1,13 @@
 //! The face of a clock: its hand, the true time behind it, and its uncertainty as a wedge.
 
-use super::{described, with_footer};
+use super::{Pen, described, handle, with_footer};
 use crate::sim::scene::Dial;
 use crate::ui::playground::stage::geometry::{Area, Point, arc, polyline, translate, turned};
 use crate::ui::svg::{circle, moved, path, px};
 use crate::ui::tone::tone_name;
 use yew::prelude::*;
 
-pub fn draw(dial: &Dial, area: Area) -> Html {
+pub fn draw(dial: &Dial, area: Area, pen: &Pen<'_>) -> Html {
     let (area, footer) = with_footer(area, &dial.label);
     let (radius, middle) = (area.width().min(area.height()) / 2.0 - 1.0, Point::default());
     let on = |turns: f64, share: f32| turned(middle, radius * share, turns);
@@ -22,5 +22,9 @@ pub fn draw(dial: &Dial, area: Area) -> Html {
         path("dial-hand", polyline([middle, on(dial.hand, 0.82)])),
     ];
     let face = html! { <g data-tone={tone_name(dial.tone)}>{ moved(translate(area.middle()), parts) }</g> };
-    described("dial", format!("Clock: {}", dial.label), [face, footer])
+    let tip = |turns: f64| turned(area.middle(), radius * 0.82, turns);
+    let grip = dial.grip.as_ref().map(|grip| {
+        handle::grip(grip, (tip(dial.hand), Area::around(tip(dial.hand), 30.0, 30.0)), &tip, pen)
+    });
+    html! { <>{ described("dial", format!("Clock: {}", dial.label), [face, footer]) }{ for grip }</> }
 }

@@ -10,6 +10,8 @@ use yew::Html;
 
 /// The least and the greatest distance of two entries.
 const PITCH: (f32, f32) = (30.0, 50.0);
+/// The least distance of entries that are single letters.
+const NARROW: f32 = 15.0;
 /// The room for the dots that stand for earlier entries.
 const DOTS: f32 = 14.0;
 
@@ -19,14 +21,17 @@ pub fn draw(log: &Log, area: Area, scene: &Scene) -> Html {
     let longest = logs.iter().map(|log| log.length()).max().unwrap_or(0);
     let skipped = logs.iter().map(|log| log.skipped).min().unwrap_or(0);
     let room = area.width() - DOTS;
-    let pitch = (room / (longest - skipped).max(1) as f32).clamp(PITCH.0, PITCH.1);
+    let mut pieces = logs.iter().flat_map(|log| &log.pieces);
+    let is_narrow = pieces.all(|piece| piece.under.is_empty() && piece.text.len() <= 1);
+    let least = if is_narrow { NARROW } else { PITCH.0 };
+    let pitch = (room / (longest - skipped).max(1) as f32).clamp(least, PITCH.1);
     let first = longest.saturating_sub((room / pitch + 0.01) as usize).max(skipped);
     let (left, y) = (area.left + if first > 0 { DOTS } else { 0.0 }, area.middle().y);
     let x = |index: usize| left + index.saturating_sub(first) as f32 * pitch;
     let shown = (log.skipped..).zip(&log.pieces).filter(|(index, _)| *index >= first);
     let placed = shown.map(|(index, piece)| {
         let at = Point::new(x(index) + pitch / 2.0, y);
-        (piece, Area::around(at, pitch - 4.0, area.height().min(38.0)))
+        (piece, Area::around(at, pitch - (pitch / 7.0).min(4.0), area.height().min(38.0)))
     });
     let end = x(log.length()) + 4.0;
     let has_note = !log.note.is_empty() && text_width(&log.note, TEXT) <= area.right - end;

@@ -5,9 +5,12 @@
 
 mod bins;
 mod bits;
+pub mod cargo;
+mod cones;
 mod dial;
 mod handle;
 mod lanes;
+pub mod legend;
 mod level;
 mod lines;
 mod log;
@@ -15,13 +18,17 @@ mod piece;
 mod pile;
 pub mod region;
 mod ring;
+mod sheet;
 mod slots;
+mod switch;
 
+use super::StageEvent;
 use super::card::{shortened, text_width};
 use super::geometry::{Area, Point, translate};
+use super::grips::Held;
 use super::picture::Picture;
 use crate::sim::NodeId;
-use crate::sim::scene::{Drawing, Press, Scene, Seat};
+use crate::sim::scene::{Drawing, Scene, Seat};
 use crate::ui::svg::{layer, rounded, sized_text};
 use yew::prelude::*;
 
@@ -33,25 +40,49 @@ const LINE: f32 = 16.0;
 const GAP: f32 = 4.0;
 
 /// What drawings need beside their own data.
+#[derive(Clone)]
 pub struct Pen<'a> {
     /// The stage's picture, for the names and states of nodes.
     pub picture: &'a Picture,
     /// The scene that they belong to.
     pub scene: &'a Scene,
-    /// Where the press of a button goes; `None` in a picture that has no controls.
-    pub press: Option<Callback<Press>>,
+    /// Where the use of a control goes; `None` in a picture that has no controls.
+    pub tell: Option<Callback<StageEvent>>,
+    /// The place on the stage from which the drawing's own places are counted.
+    pub origin: Point,
+    /// The pin that the reader points at.
+    pub pinned: Option<u64>,
+    /// The grip that the reader holds.
+    pub held: Option<&'a Held>,
 }
 
-/// The drawings at nodes, and the harms.
+impl<'a> Pen<'a> {
+    /// A pen for a picture that has no controls.
+    pub fn still(picture: &'a Picture, scene: &'a Scene) -> Self {
+        Pen { picture, scene, tell: None, origin: Point::default(), pinned: None, held: None }
+    }
+}
+
+/// The drawings at nodes and on links, and the harms.
 pub fn at_nodes(pen: &Pen<'_>) -> Html {
     let arranged = &*pen.picture.key.arranged;
     let seat = arranged.seat();
     let nodes = pen.picture.nodes.iter().filter_map(|node| {
-        let drawings = stack(pen.scene.at(Seat::Node(node.id)), seat?, pen);
+        let drawings = stack(pen.scene.at(Seat::Node(node.id)), seat?, &Pen { origin: node.at, ..pen.clone() });
         Some(html! { <g key={node.id.0} class="seat" data-state={node.state} transform={translate(node.at)}>{ drawings }</g> })
     });
+    let links = pen.scene.drawings.iter().filter_map(|(seat, drawing)| {
+        let Seat::Link(a, b) = *seat else { return None };
+        let (start, end) = arranged.line(a, b);
+        let (length, way) = ((start.distance(end) - 8.0).min(96.0), start.direction(end));
+        let area = Area::around(start.toward(end, 0.5), length, 64.0);
+        (length >= 32.0).then(|| match drawing {
+            Drawing::Switch(switch) => switch::draw(switch, area, way),
+            other => draw(other, area, pen),
+        })
+    });
     let harms = pen.scene.harms.iter().map(|(node, words)| harm(*node, words, pen));
-    layer("drawings", [layer("seats", nodes), layer("harms", harms)])
+    layer("drawings", [layer("seats", nodes), layer("on-links", links), layer("harms", harms)])
 }
 
 /// The drawings of the whole cluster.
@@ -94,14 +125,16 @@ fn draw(drawing: &Drawing, area: Area, pen: &Pen<'_>) -> Html {
     match drawing {
         Drawing::Bins(bins) => bins::draw(bins, area, pen),
         Drawing::Bits(bits) => bits::draw(bits, area),
-        Drawing::Dial(dial) => dial::draw(dial, area),
-        Drawing::Lanes(lanes) => lanes::draw(lanes, area),
+        Drawing::Dial(dial) => dial::draw(dial, area, pen),
+        Drawing::Lanes(lanes) => lanes::draw(lanes, area, pen),
         Drawing::Level(level) => level::draw(level, area),
         Drawing::Lines(lines) => lines::draw(lines, area, pen),
         Drawing::Log(log) => log::draw(log, area, pen.scene),
         Drawing::Pile(pile) => pile::draw(pile, area),
         Drawing::Ring(ring) => ring::draw(ring, area, pen),
         Drawing::Slots(slots) => slots::draw(slots, area),
+        Drawing::Sheet(sheet) => sheet::draw(sheet, area),
+        Drawing::Switch(switch) => switch::draw(switch, area, Point::new(1.0, 0.0)),
         Drawing::Row(drawings) => beside(drawings, area, pen),
         _ => Html::default(),
     }

@@ -13,6 +13,8 @@ const LOSSES_MAX: usize = 3;
 /// For how many events a mark stays: if the reader dropped the message, and if the network lost it.
 const DROPPED_EVENTS: usize = 150;
 const LOST_EVENTS: usize = 20;
+/// After how many events a mark fades.
+const FRESH_EVENTS: u64 = 10;
 
 /// A message that never arrived.
 #[derive(Clone, PartialEq, Debug)]
@@ -23,6 +25,8 @@ pub struct LossPicture {
     pub mark: Rc<MarkPicture>,
     /// Whether the reader dropped it.
     pub by_hand: bool,
+    /// Whether much has happened since.
+    pub is_old: bool,
     /// Where it ended.
     pub at: Point,
     /// Whether there is room for its label.
@@ -83,7 +87,9 @@ pub(super) fn paint_losses(
         // Away from the very ends, where the word under it would touch a node.
         let at = mark.track.at(progress.clamp(0.15, 0.85));
         let at = key.arranged.readable(at, (mark.pill.width, mark.pill.height));
-        let mut loss = LossPicture { step, by_hand, at, is_whole: mark.fits, mark, progress };
+        let is_old = world.steps().saturating_sub(step) > FRESH_EVENTS;
+        let mut loss =
+            LossPicture { step, by_hand, is_old, at, is_whole: mark.fits, mark, progress };
         let is_clear =
             |loss: &LossPicture| !losses.iter().any(|other| other.area().meets(&loss.area()));
         loss.is_whole &= key.arranged.is_free(&loss.area());

@@ -1,0 +1,124 @@
+//! What many scenes are made of: rows of pieces, timers that run out, past messages, and buttons.
+
+use engine::sim::scene::{Drawing, Fill, Knob, Piece, Press, Slots};
+use engine::sim::{Choice, Cluster, Event, Flight, NodeId, Protocol, Status, Timers, Tone, Trace};
+
+/// How many events a scene looks back.
+const EVENTS_MAX: usize = 600;
+
+/// The color of a number, for the whole run.
+pub fn hue(number: impl Into<u64>) -> Tone {
+    Tone::Series((number.into() % 10).to_le_bytes()[0])
+}
+
+/// A piece in the color of its node, with the node's number on it.
+pub fn of_node(node: NodeId) -> Piece {
+    Piece::new(node.0, node, hue(node.0))
+}
+
+/// One piece.
+pub fn single(piece: Piece) -> Slots {
+    Slots::default().pieces([piece])
+}
+
+/// Exactly `count` slots: the last pieces, and free places behind them.
+pub fn places(pieces: impl IntoIterator<Item = Piece>, count: usize) -> Slots {
+    let mut pieces = Vec::from_iter(pieces);
+    pieces.drain(..pieces.len().saturating_sub(count));
+    let free = (pieces.len()..count).map(|at| Piece::default().id(u64::MAX - at as u64));
+    pieces.extend(free.map(|piece| piece.fill(Fill::Empty)));
+    Slots::default().pieces(pieces)
+}
+
+/// Votes that gather toward a threshold.
+pub fn tally(votes: impl IntoIterator<Item = Piece>, of: u16, needs: usize, noun: &str) -> Slots {
+    let votes = Vec::from_iter(votes);
+    let label = format!("{} of {of} {noun}, needs {needs}", votes.len());
+    places(votes, of.into()).needs(needs).is_round(true).label(label)
+}
+
+/// Drawings side by side, each with its share of the width.
+pub fn row<const N: usize>(parts: [(u8, Drawing); N]) -> Drawing {
+    Drawing::Row(parts.into())
+}
+
+/// A drawing, or the room that it would have.
+pub fn or_blank(drawing: Option<impl Into<Drawing>>) -> Drawing {
+    drawing.map_or(Drawing::Blank, Into::into)
+}
+
+/// An entry of a legend.
+pub fn meaning(tone: Tone, fill: Fill, words: &str) -> Piece {
+    Piece::new(0_u8, words, tone).fill(fill)
+}
+
+/// What a node's clock shows at a moment of true time.
+pub fn clock_at<P: Protocol>(cluster: &Cluster<'_, P>, node: NodeId, at_us: u64) -> i64 {
+    let world = cluster.world();
+    world.clock_us(node) + at_us.cast_signed() - world.now_us().cast_signed()
+}
+
+/// How long a timer still runs, in microseconds and as a share of its whole time.
+pub fn time_left<P: Protocol>(
+    cluster: &Cluster<'_, P>,
+    node: NodeId,
+    timer: P::Timer,
+    now_us: u64,
+) -> Option<(i64, f64)> {
+    let mut timers = cluster.world().slot(node)?.timers();
+    let slot = timers.find(|slot| slot.armed && slot.code == timer.code())?;
+    let left_us = slot.due_us.saturating_sub(now_us);
+    Some((
+        left_us.cast_signed(),
+        left_us as f64 / slot.due_us.saturating_sub(slot.set_us).max(1) as f64,
+    ))
+}
+
+/// The last events, the latest first.
+pub fn recent(trace: &Trace) -> impl Iterator<Item = &Event> {
+    trace.events().rev().take(EVENTS_MAX).map(|event| &**event)
+}
+
+/// The messages that have arrived lately, the latest first.
+pub fn arrived<P: Protocol>(trace: &Trace) -> impl Iterator<Item = (&Event, &Flight, &P::Message)> {
+    recent(trace).filter(|event| matches!(event.choice(), Some(Choice::Deliver(_)))).filter_map(
+        |event| {
+            let flight = event.message.as_ref()?;
+            Some((event, flight, flight.payload.downcast_ref()?))
+        },
+    )
+}
+
+/// The messages that were sent lately, whatever became of them.
+pub fn sent<'a, P: Protocol>(
+    cluster: &Cluster<'a, P>,
+    trace: &'a Trace,
+) -> impl Iterator<Item = (&'a Flight, &'a P::Message)> + use<'a, P> {
+    let ended = recent(trace).filter_map(|event| event.message.as_ref());
+    let all = cluster.world().in_flight_unordered().chain(ended);
+    all.filter_map(|flight| Some((flight, flight.payload.downcast_ref()?)))
+}
+
+/// A request to a node, with the default arguments.
+pub fn asking(label: impl Into<String>, node: NodeId, command: &'static str) -> Press {
+    Press::default().label(label).node(node).command(command)
+}
+
+/// A button that crashes a node, or restarts it.
+pub fn crashing<P: Protocol>(cluster: &Cluster<'_, P>, node: NodeId) -> Knob {
+    let name = cluster.names().full(node);
+    match cluster.status(node) {
+        Status::Down => Knob::Deed(format!("Restart {name}"), Choice::Restart(node)),
+        _ => Knob::Deed(format!("Crash {name}"), Choice::Crash(node)),
+    }
+}
+
+/// A button that pauses a node, or lets it run again.
+pub fn pausing<P: Protocol>(cluster: &Cluster<'_, P>, node: NodeId) -> Knob {
+    let name = cluster.names().full(node);
+    match cluster.status(node) {
+        Status::Down => crashing(cluster, node),
+        Status::Paused => Knob::Deed(format!("Resume {name}"), Choice::Resume(node)),
+        Status::Up => Knob::Deed(format!("Pause {name}"), Choice::Pause(node)),
+    }
+}

@@ -1,0 +1,120 @@
+//! A counter as a slot for each replica, and a set as its tags. A merge goes slot by slot.
+
+use super::Replicas;
+use super::data::{Effect, Update};
+use super::invariants::wrong_element;
+use super::message::Message;
+use super::params::Way;
+use super::past::Past;
+use super::replica::Replica;
+use super::show::shown;
+use crate::common::scene::{arrived, asking, hue, meaning, places};
+use engine::sim::scene::{Fill, Knob, Piece, Scene, Seat, Slots, Typing};
+use engine::sim::{Cluster, NodeId, Tone, Trace, list};
+
+/// How many tags or operations a replica shows.
+const SHOWN: usize = 3;
+
+pub fn scene(cluster: &Cluster<'_, Replicas>, past: &Past, trace: &Trace) -> Scene {
+    let (mut scene, way) = (Scene::default(), Way::shown(cluster.params()));
+    let Some(story) = past.stories.get(way.index()) else { return scene };
+    let is_set = story.made.iter().rev().find_map(|made| match made.update {
+        Update::Add(_) | Update::Remove(_) => Some(true),
+        Update::Increment(_) | Update::Decrement(_) => Some(false),
+        _ => None,
+    });
+    for (node, replica) in cluster.ids().filter_map(|node| Some((node, shown(cluster, node)?))) {
+        let (seat, small) = (Seat::Node(node), &replica.data.small);
+        match is_set {
+            None => {}
+            Some(true) => {
+                scene.put(seat, tags(replica));
+                scene.put(
+                    seat,
+                    if way == Way::Operations {
+                        arrivals(node, replica, trace)
+                    } else {
+                        two_phase(replica)
+                    },
+                );
+                let wrong = wrong_element(story, replica);
+                scene.harms.extend(wrong.map(|(_, element, is_held)| {
+                    (node, format!("should {}have {element}", if is_held { "not " } else { "" }))
+                }));
+            }
+            Some(false) => {
+                let (value, (due, _)) = (small.g_counter.value(), story.counts(&replica.seen));
+                let slot = |of: NodeId| {
+                    Piece::new(of.0, small.g_counter.of(of.0), hue(of.0)).under(format!("by {of}"))
+                };
+                scene.put(
+                    seat,
+                    Slots::default()
+                        .pieces(Vec::from_iter(cluster.ids().map(slot)))
+                        .label("increments"),
+                );
+                let sum =
+                    Piece::new(0_u8, value, Tone::Neutral).filled_if(value == due, Fill::Harm);
+                scene.put(seat, places([sum], 1).label("their sum"));
+                scene.harms.extend(
+                    (value != due).then(|| (node, format!("shows {value}, should be {due}"))),
+                );
+            }
+        }
+    }
+    if is_set == Some(true) {
+        scene.legend = vec![meaning(Tone::Neutral, Fill::Struck, "removed")];
+        let presses = [
+            asking("Add at replica 1", NodeId(1), "add"),
+            asking("Remove at replica 0", NodeId(0), "remove"),
+        ];
+        scene.knobs.push(Knob::Typing(Typing::default().label("An element").presses(presses)));
+    } else {
+        scene.knobs.push(Knob::Press(asking("Increment at replica 0", NodeId(0), "increment")));
+    }
+    scene
+}
+
+fn tags(replica: &Replica) -> Slots {
+    let set = &replica.data.small.or_set;
+    let tags = set.known().map(|(element, tag, is_removed)| {
+        Piece::new(
+            (u64::from(tag.counter) << 16) + u64::from(tag.replica),
+            element,
+            hue(tag.replica),
+        )
+        .under(format!("tag {}.{}", tag.counter, tag.replica))
+        .filled_if(!is_removed, Fill::Struck)
+    });
+    places(tags, SHOWN).label(format!("OR-Set: {}", list(set.value(), "empty")))
+}
+
+fn two_phase(replica: &Replica) -> Slots {
+    let (ever, set) = (replica.data.small.g_set.value(), &replica.data.small.two_phase_set);
+    let elements = (0_u64..).zip(ever).map(|(id, element)| {
+        Piece::new(id, element, Tone::Neutral).filled_if(set.contains(element), Fill::Struck)
+    });
+    places(elements, SHOWN).label(format!("2P-Set: {}", list(set.value(), "empty")))
+}
+
+/// The operations of others, in the order in which they first arrived.
+fn arrivals(node: NodeId, replica: &Replica, trace: &Trace) -> Slots {
+    let batches = arrived::<Replicas>(trace).filter_map(|(_, flight, message)| match message {
+        Message::Operations(operations) if flight.id.to == node => Some(operations),
+        _ => None,
+    });
+    let mut pieces: Vec<Piece> = Vec::new();
+    for operation in Vec::from_iter(batches).into_iter().rev().flatten() {
+        let (verb, element) = match &operation.effect {
+            Effect::Add { element, .. } => ("add", element),
+            Effect::Remove { element, .. } => ("remove", element),
+            _ => continue,
+        };
+        let id = (u64::from(operation.stamp.number) << 16) + u64::from(operation.stamp.replica);
+        let piece = Piece::new(id, verb, hue(operation.stamp.replica)).under(element);
+        if pieces.iter().all(|other| other.id != id) {
+            pieces.push(piece.filled_if(replica.seen.contains(operation.stamp), Fill::Outline));
+        }
+    }
+    places(pieces, SHOWN).label("arrived in this order")
+}

@@ -1,0 +1,42 @@
+//! Each master's key as it drains by that master's clock, and the majority of each client that holds the lock.
+
+use super::Redlock;
+use crate::common::scene::clock_at;
+use crate::common::text::seconds;
+use crate::distributed_locking::protocol::{Locked, Memory};
+use crate::distributed_locking::scene;
+use crate::distributed_locking::show::held;
+use engine::sim::scene::{Level, Region, Scene, Seat};
+use engine::sim::{Cluster, Trace};
+
+/// A clock that is this far ahead has jumped.
+const JUMP_US: i64 = 500_000;
+
+pub fn scene(cluster: &Cluster<'_, Locked<Redlock>>, trace: &Trace, now_us: u64) -> Scene {
+    let mut scene = scene::scene(cluster, trace, now_us);
+    for (node, _, memory) in cluster.up() {
+        let clock_us = clock_at(cluster, node, now_us);
+        match memory {
+            Memory::Keeper(master) => {
+                let key = master
+                    .key
+                    .map(|key| scene::lease(cluster, key.client, key.expires_us - clock_us));
+                scene
+                    .put(Seat::Node(node), key.unwrap_or_else(|| Level::default().label("no key")));
+                let ahead_us = clock_us - now_us.cast_signed();
+                scene.harms.extend(
+                    (ahead_us >= JUMP_US)
+                        .then(|| (node, format!("clock {} ahead", seconds(ahead_us)))),
+                );
+            }
+            Memory::Client(job, asking) if job.has_lock() => {
+                let label = format!("said yes to {}", cluster.names().short(node));
+                scene.regions.push(
+                    Region::default().nodes(asking.yes.clone()).tone(held(node).tone).label(label),
+                );
+            }
+            _ => {}
+        }
+    }
+    scene
+}

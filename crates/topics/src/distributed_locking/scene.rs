@@ -1,0 +1,123 @@
+//! A lease that drains, as its holder and as its keeper see it, and the writes that meet the storage's fence.
+
+use super::job::{Job, Phase, TTL};
+use super::protocol::{Lock, Locked, Memory, storage_at};
+use super::show::{clients, held};
+use super::storage::{Attempt, Storage};
+use super::token_params::FENCE;
+use crate::common::scene::{asking, clock_at, pausing, places, recent};
+use crate::common::text::seconds;
+use engine::sim::scene::{Fill, Knob, Level, Piece, Scene, Seat, Seats, Slots, Staging};
+use engine::sim::{Choice, Cluster, NodeId, Status, Tone, Trace};
+
+/// With more nodes than this, a card has room for one drawing only.
+const ROOMY_MAX: u16 = 5;
+/// How many attempts to write the storage shows.
+const WRITES_SHOWN: usize = 3;
+
+pub fn staging(nodes: u16) -> Staging {
+    let seats = if nodes <= ROOMY_MAX { Seats::Inside(150, 70) } else { Seats::Inside(120, 28) };
+    Staging::default().seats(seats).has_knobs(true)
+}
+
+/// The clients and the storage. Each lock adds its keepers.
+pub fn scene<L: Lock>(cluster: &Cluster<'_, Locked<L>>, trace: &Trace, now_us: u64) -> Scene {
+    let (mut scene, at) = (Scene::default(), storage_at::<L>(cluster.nodes()));
+    scene.flows = true;
+    let job = |client: NodeId| Some((client, cluster.memory(client).and_then(Memory::client)?.0));
+    let jobs = Vec::from_iter(clients::<L>(cluster.nodes()).map(NodeId).filter_map(job));
+    for (client, job) in &jobs {
+        // A paused client believes what it believed when it stopped.
+        let paused = recent(trace).find(|event| event.choice() == Some(&Choice::Pause(*client)));
+        let seen_us = paused
+            .filter(|_| cluster.status(*client) == Status::Paused)
+            .map_or(now_us, |event| event.time_us);
+        let left_us = job.until_us.saturating_sub(clock_at(cluster, *client, seen_us));
+        scene.put(
+            Seat::Node(*client),
+            match job.has_lock() {
+                true => lease(cluster, *client, left_us).label("thinks it has"),
+                false => Level::default().label("has no lock"),
+            },
+        );
+        if cluster.nodes() <= ROOMY_MAX {
+            scene.put(Seat::Node(*client), work::<L>(*client, job));
+        }
+    }
+    if let Some(storage) = cluster.disk(at).and_then(|disk| disk.storage()) {
+        scene.put(Seat::Node(at), writes(cluster, storage));
+        let mut taken = storage.attempts.iter().rev().filter(|attempt| attempt.taken);
+        if let (Some(last), Some(before)) =
+            (taken.next().filter(|last| is_blind(last)), taken.next())
+        {
+            scene.harms.push((at, format!("{} overwrote {}, unread", last.value, before.value)));
+        }
+    }
+    let is_paused = |client: &NodeId| cluster.status(*client) == Status::Paused;
+    let holder = jobs.iter().find(|(_, job)| job.has_lock()).map(|(client, _)| *client);
+    let chosen = jobs.iter().map(|(client, _)| *client).find(is_paused).or(holder);
+    let asks = |client: NodeId| {
+        Knob::Press(asking(format!("{} adds 1", cluster.names().title(client)), client, "add"))
+    };
+    scene.knobs.extend(
+        chosen
+            .map(|client| pausing(cluster, client))
+            .or_else(|| jobs.first().map(|(client, _)| asks(*client))),
+    );
+    scene
+}
+
+/// What is left of a client's lease, as its keeper sees it.
+pub fn lease<L: Lock>(cluster: &Cluster<'_, Locked<L>>, client: NodeId, left_us: i64) -> Level {
+    let level = Level::default()
+        .label(format!("{} has it", cluster.names().short(client)))
+        .tone(held(client).tone);
+    let ttl_us = cluster.params().us(TTL) as f64;
+    // A lock without a time limit ends in no time that a run could reach.
+    if left_us as f64 > 1_000.0 * ttl_us {
+        return level.says("no limit").share(1.0);
+    }
+    level.says(seconds(left_us.max(0))).share(left_us as f64 / ttl_us)
+}
+
+fn work<L: Lock>(client: NodeId, job: &Job) -> Slots {
+    let piece =
+        |id: u8, value: i64, words: &str| Piece::new(id, value, held(client).tone).under(words);
+    let has_read = matches!(job.phase, Phase::Working | Phase::Sending | Phase::Writing);
+    let pieces = [
+        (L::TOKENS && job.has_lock()).then(|| piece(0, job.token.into(), "token")),
+        has_read.then(|| piece(1, job.value, "read")),
+        has_read.then(|| piece(2, job.value + job.amount, "writes").fill(Fill::Outline)),
+    ];
+    places(pieces.into_iter().flatten(), 3)
+}
+
+/// Whether a write was taken although its client had not read the one before it.
+fn is_blind(attempt: &Attempt) -> bool {
+    attempt.taken && attempt.seen < attempt.found
+}
+
+fn writes<L: Lock>(cluster: &Cluster<'_, Locked<L>>, storage: &Storage) -> Slots {
+    let piece = |attempt: &Attempt| {
+        let under = if L::TOKENS {
+            format!("token {}", attempt.token)
+        } else {
+            format!("by {}", cluster.names().short(attempt.client))
+        };
+        let tone = if attempt.taken { held(attempt.client).tone } else { Tone::Bad };
+        Piece::new(
+            (u64::from(attempt.request) << 16) + u64::from(attempt.client.0),
+            attempt.value,
+            tone,
+        )
+        .under(under)
+        .filled_if(attempt.taken, Fill::Struck)
+        .filled_if(!is_blind(attempt), Fill::Harm)
+    };
+    let label = match L::TOKENS && cluster.params().on(FENCE) {
+        true => format!("fence: no token below {}", storage.fence),
+        false => "its last writes".to_owned(),
+    };
+    let slots = places(storage.attempts.iter().map(piece), WRITES_SHOWN);
+    if cluster.nodes() <= ROOMY_MAX { slots.label(label) } else { slots }
+}

@@ -1,0 +1,70 @@
+//! Money as coins, markers as flags, and the snapshot as a sheet that fills in and adds up.
+
+use super::cut::{Cut, sum};
+use super::show::all_money;
+use super::{Bank, Message};
+use crate::common::scene::asking;
+use engine::sim::scene::{Cargo, Knob, Pile, Scene, Seat, Sheet};
+use engine::sim::{Cluster, NodeId, Tone};
+
+/// What a coin is worth, and how many a pile has room for.
+const COIN: u32 = 10;
+const COINS: usize = 16;
+
+pub fn scene(cluster: &Cluster<'_, Bank>, cut: &Cut) -> Scene {
+    let mut scene = Scene::default();
+    let coins = |amount: u32| amount.div_ceil(COIN) as usize;
+    for (node, disk) in cluster.ids().filter_map(|node| Some((node, cluster.disk(node)?))) {
+        let pile = Pile::default().count(coins(disk.balance)).most(COINS).tone(Tone::Leader);
+        scene.put(Seat::Node(node), pile.label(format!("has {}", disk.balance)));
+    }
+    scene.cargo.extend(cluster.messages().filter_map(|(id, message)| match message {
+        Message::Transfer(transfer) => Some((id, Cargo::Coins(coins(transfer.amount)))),
+        Message::Marker(_) => Some((id, Cargo::Flag)),
+        _ => None,
+    }));
+    scene.put(Seat::Board, sheet(cluster, cut));
+    scene.harms.extend(cut.backward().map(|crossing| {
+        (crossing.to, format!("{} from node {} counts twice", crossing.amount, crossing.from))
+    }));
+    let last = cluster.nodes() - 1;
+    let pay = asking(
+        format!("Node 1 pays 30 to node {}", if last > 1 { last } else { 0 }),
+        NodeId(1),
+        "transfer",
+    );
+    let pay = pay.numbers([if last > 1 { last.into() } else { 0 }, 30]);
+    scene.knobs.extend([asking("Take a snapshot", NodeId(0), "snapshot"), pay].map(Knob::Press));
+    scene
+}
+
+fn sheet(cluster: &Cluster<'_, Bank>, cut: &Cut) -> Sheet {
+    let parts = Vec::from_iter(
+        cluster
+            .ids()
+            .map(|node| (node, cluster.disk(node).and_then(|disk| disk.recording(cut.number)))),
+    );
+    let accounts = parts
+        .iter()
+        .map(|(node, part)| (format!("node {node} had"), part.map(|part| part.balance)));
+    let channels = parts.iter().flat_map(|(node, part)| {
+        let found = (0..)
+            .zip(part.iter().flat_map(|part| &part.channels))
+            .filter(|(_, channel)| channel.amount > 0);
+        found.map(move |(from, channel): (u16, _)| {
+            (format!("in flight, {from} to {node}"), Some(channel.amount))
+        })
+    });
+    let rows = Vec::from_iter(accounts.chain(channels));
+    let (total, money) =
+        (rows.iter().filter_map(|(_, amount)| *amount).sum::<u32>(), all_money(cluster));
+    let is_complete = sum(cluster, cut.number).is_some();
+    let name = if is_complete { format!("sum, of {money}") } else { "so far".to_owned() };
+    Sheet::default()
+        .title("The snapshot")
+        .rows(Vec::from_iter(rows.into_iter().map(|(name, amount)| {
+            (name, amount.map_or_else(String::new, |amount| amount.to_string()))
+        })))
+        .total((name, if cut.number == 0 { String::new() } else { total.to_string() }))
+        .tone(if is_complete && total != money { Tone::Bad } else { Tone::Neutral })
+}

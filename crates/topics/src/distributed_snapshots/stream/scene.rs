@@ -1,0 +1,64 @@
+//! What the sources have sent and the counter has counted, beside the last checkpoint. Barriers are flags.
+
+use super::taken::Taken;
+use super::{COORDINATOR, COUNTER, Checkpoint, Memory, Message, Stream};
+use crate::common::scene::{crashing, hue, places};
+use engine::sim::scene::{Cargo, Fill, Piece, Scene, Seat, Sheet};
+use engine::sim::{Cluster, NodeId, Tone};
+
+pub fn scene(cluster: &Cluster<'_, Stream>, taken: &Taken) -> Scene {
+    let (mut scene, wrong) = (Scene::default(), taken.wrong());
+    for (node, _, memory) in cluster.up() {
+        match memory {
+            Memory::Source(source) => scene.put(
+                Seat::Node(node),
+                places([Piece::new(0_u8, source.offset, hue(node.0)).under("sent")], 1),
+            ),
+            Memory::Counter(counter) => {
+                let counts = (0_u16..).zip(counter.counted).map(|(source, count)| {
+                    let is_right = wrong.is_none_or(|(wronged, ..)| wronged != NodeId(source));
+                    Piece::new(source, count, hue(source))
+                        .under(format!("from {source}"))
+                        .filled_if(is_right, Fill::Harm)
+                });
+                scene.put(Seat::Node(node), places(counts, 2));
+            }
+            Memory::Coordinator(_) => {}
+        }
+    }
+    scene
+        .drawings
+        .extend(cluster.disk(COORDINATOR).map(|disk| (Seat::Board, sheet(&disk.complete).into())));
+    let barriers =
+        cluster.messages().filter(|(_, message)| matches!(message, Message::Barrier { .. }));
+    scene.cargo.extend(barriers.map(|(id, _)| (id, Cargo::Flag)));
+    scene
+        .harms
+        .extend(wrong.map(|(_, has, due)| (COUNTER, format!("counted {has}, should be {due}"))));
+    scene.knobs.push(crashing(cluster, COUNTER));
+    scene
+}
+
+fn sheet(Checkpoint { number, offsets, state }: &Checkpoint) -> Sheet {
+    let (mut rows, mut excess) = (Vec::new(), 0);
+    for (source, (sent, (counted, under_way))) in
+        offsets.iter().zip(state.counted.iter().zip(state.under_way)).enumerate()
+    {
+        rows.push((format!("source {source} had sent"), sent.to_string()));
+        rows.push(("of those, counted".to_owned(), counted.to_string()));
+        rows.extend((under_way > 0).then(|| ("and in flight".to_owned(), under_way.to_string())));
+        excess += i64::from(counted + under_way) - i64::from(*sent);
+    }
+    Sheet::default()
+        .title(if *number == 0 {
+            "No checkpoint yet".to_owned()
+        } else {
+            format!("Checkpoint {number}")
+        })
+        .rows(rows)
+        .total((
+            if excess < 0 { "too few" } else { "too many" }.to_owned(),
+            excess.abs().to_string(),
+        ))
+        .tone(if excess == 0 { Tone::Neutral } else { Tone::Bad })
+}

@@ -1,0 +1,100 @@
+//! The votes that the coordinator or an acceptor has collected, and at each bank its lock and who waits for it.
+
+use super::account::{Account, Waiting};
+use super::past::Past;
+use super::{Atomic, COORDINATOR, Commit, Tx, banks};
+use crate::common::scene::{arrived, asking, crashing, places, row, sent};
+use crate::common::text::ms_or_seconds;
+use engine::sim::scene::{Fill, Knob, Level, Piece, Scene, Seat, Slots};
+use engine::sim::{Cluster, NodeId, Tone, Trace};
+
+/// A lock that has been held for this long fills half of its level.
+const HALF_US: f64 = 500_000.0;
+/// How many of those who wait for an account are shown.
+const WAITING_SHOWN: usize = 2;
+
+pub fn scene<C: Commit>(
+    cluster: &Cluster<'_, Atomic<C>>,
+    past: &Past,
+    trace: &Trace,
+    now_us: u64,
+) -> Scene {
+    let mut scene = Scene::default();
+    let tx = cluster.disk(COORDINATOR).map_or(Tx(0), |disk| disk.last);
+    scene.put(Seat::Node(COORDINATOR), votes(cluster, COORDINATOR, tx, trace).1);
+    for (bank, _, memory) in cluster.up().filter(|(node, ..)| *node != COORDINATOR) {
+        let since_us = memory.account.holder.map(|holder| {
+            let yes = sent(cluster, trace).filter(|(flight, message)| {
+                flight.id.from == bank && **message == C::vote(holder, true)
+            });
+            yes.map(|(flight, _)| flight.sent_us).min()
+        });
+        scene.flows |= since_us.is_some();
+        scene.put(Seat::Node(bank), lock(since_us, now_us));
+        match votes(cluster, bank, tx, trace) {
+            (true, votes) => scene.put(
+                Seat::Node(bank),
+                row([(1, account(&memory.account).into()), (1, votes.into())]),
+            ),
+            (false, _) => scene.put(Seat::Node(bank), account(&memory.account)),
+        }
+    }
+    if let Some(tx) = past.conflict() {
+        scene.harms.extend(past.committed(tx).last().map(|node| (node, format!("committed {tx}"))));
+        scene.harms.extend(past.aborted(tx).next().map(|node| (node, format!("aborted {tx}"))));
+    }
+    scene.knobs.extend([
+        Knob::Press(asking("Transfer money", COORDINATOR, "pay")),
+        crashing(cluster, COORDINATOR),
+    ]);
+    scene
+}
+
+/// `since_us` is there while the account is locked, and says since when, if the run still knows.
+fn lock(since_us: Option<Option<u64>>, now_us: u64) -> Level {
+    let level = Level::default().tone(Tone::Leader);
+    match since_us.map(|since_us| since_us.map(|since_us| now_us.saturating_sub(since_us) as f64)) {
+        None => level.label("not locked"),
+        Some(None) => level.label("locked").share(1.0),
+        Some(Some(us)) => {
+            level.label("locked for").says(ms_or_seconds(us)).share(us / (us + HALF_US))
+        }
+    }
+}
+
+fn account(account: &Account) -> Slots {
+    let balance = Piece::new(0_u8, format!("${}", account.balance), Tone::Neutral);
+    let waiting = (1_u64..).zip(&account.queue).take(WAITING_SHOWN).map(|(id, waiting)| {
+        let who = match waiting {
+            Waiting::Transfer(tx) => tx.to_string(),
+            Waiting::Reader(_) => "a read".to_owned(),
+        };
+        Piece::new(id, who, Tone::Bad).under("waits").fill(Fill::Harm)
+    });
+    Slots::default().pieces(Vec::from_iter([balance].into_iter().chain(waiting)))
+}
+
+/// The votes on a transfer that have reached a node, and whether any came from another.
+fn votes<C: Commit>(
+    cluster: &Cluster<'_, Atomic<C>>,
+    node: NodeId,
+    tx: Tx,
+    trace: &Trace,
+) -> (bool, Slots) {
+    let has_voted = |bank: NodeId, yes: bool| match bank == node {
+        true => sent(cluster, trace)
+            .any(|(flight, message)| flight.id.from == bank && *message == C::vote(tx, yes)),
+        false => arrived::<Atomic<C>>(trace).any(|(_, flight, message)| {
+            (flight.id.from, flight.id.to) == (bank, node) && *message == C::vote(tx, yes)
+        }),
+    };
+    let votes = banks(cluster.nodes()).filter_map(|bank| {
+        Some((bank, [true, false].into_iter().find(|yes| has_voted(bank, *yes))?))
+    });
+    let (votes, count) = (Vec::from_iter(votes), banks(cluster.nodes()).count());
+    let pieces = votes.iter().map(|(bank, yes)| {
+        Piece::new(bank.0, cluster.names().short(*bank), Tone::Good).filled_if(*yes, Fill::Struck)
+    });
+    let label = format!("{} of {count} yes", votes.iter().filter(|(_, yes)| *yes).count());
+    (votes.iter().any(|(bank, _)| *bank != node), places(pieces, count).is_round(true).label(label))
+}

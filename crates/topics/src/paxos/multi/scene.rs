@@ -1,0 +1,55 @@
+//! Each node's log, slot by slot: solid where it knows what is chosen, and open where it has a gap.
+
+use super::show::{needed, tone};
+use super::{Multi, Phase, Stable};
+use crate::common::scene::{asking, meaning, of_node, or_blank, row, tally};
+use engine::sim::scene::{Fill, Knob, Log, Piece, Scene, Seat};
+use engine::sim::{Cluster, Tone};
+
+/// How many slots before the last are described. No row has room for more.
+const SLOTS_MAX: u32 = 24;
+
+pub fn scene(cluster: &Cluster<'_, Multi>) -> Scene {
+    let mut scene = Scene::default();
+    let disks = || cluster.ids().filter_map(|node| Some((node, cluster.disk(node)?)));
+    let last = |disk: &Stable| {
+        let last = disk.chosen.keys().next_back().max(disk.accepted.keys().next_back());
+        last.copied().unwrap_or(disk.discarded)
+    };
+    let hidden = disks().map(|(_, disk)| last(disk)).max().unwrap_or(0).saturating_sub(SLOTS_MAX);
+    for (node, disk) in disks() {
+        let skipped = hidden.max(disk.discarded).min(last(disk));
+        let slots = (skipped + 1..=last(disk)).map(|slot| {
+            let piece = match (disk.chosen.get(&slot), disk.accepted.get(&slot)) {
+                (Some(value), _) => Piece::new(slot, value, tone(*value)),
+                (None, Some(accepted)) => {
+                    Piece::new(slot, accepted.value, tone(accepted.value)).fill(Fill::Outline)
+                }
+                (None, None) => Piece::new(slot, "?", Tone::Neutral).fill(Fill::Empty),
+            };
+            piece.under(slot.to_string())
+        });
+        let log = Log::default().skipped(skipped as usize).pieces(Vec::from_iter(slots));
+        let phase =
+            cluster.memory(node).and_then(|memory| memory.own.as_ref()).map(|own| &own.phase);
+        let promises = match phase {
+            Some(Phase::Preparing { promises, .. }) => {
+                let votes = promises.iter().map(|from| of_node(*from).tone(Tone::Candidate));
+                Some(tally(votes, cluster.nodes(), needed(cluster).into(), "say yes"))
+            }
+            Some(Phase::Leading(_)) => {
+                scene.knobs =
+                    vec![Knob::Press(asking(format!("Append at node {node}"), node, "append"))];
+                None
+            }
+            None => None,
+        };
+        scene.put(Seat::Node(node), row([(5, log.into()), (2, or_blank(promises))]));
+    }
+    scene.legend = vec![
+        meaning(Tone::Series(0), Fill::Solid, "known to be chosen"),
+        meaning(Tone::Series(0), Fill::Outline, "accepted"),
+        meaning(Tone::Neutral, Fill::Empty, "a gap"),
+    ];
+    scene
+}

@@ -1,0 +1,78 @@
+//! The copy or the hints of each node, and who took part in the last write and in the last read.
+
+use super::ghost::{Ghost, value};
+use super::params::Quorums;
+use super::{Leaderless, Message, Record};
+use crate::common::scene::{arrived, asking, hue, places};
+use engine::sim::scene::{Fill, Knob, Piece, Region, Scene, Seat};
+use engine::sim::{Cluster, NodeId, Outcome, Tone, Trace};
+
+pub fn scene(cluster: &Cluster<'_, Leaderless>, ghost: &Ghost, trace: &Trace) -> Scene {
+    let (mut scene, quorums) = (Scene::default(), Quorums::of(cluster.params(), cluster.nodes()));
+    let piece = |id: u16, record: &Record| Piece::new(id, record.value, hue(record.value.place()));
+    for (node, disk) in cluster.ids().filter_map(|node| Some((node, cluster.disk(node)?))) {
+        let is_home = node.0 < quorums.n;
+        let free = Piece::new(u64::MAX, "–", Tone::Neutral).fill(Fill::Empty);
+        let own = disk.record.map_or(free.clone(), |record| piece(node.0, &record)).under("home");
+        let hints = disk.hints.iter().map(|(home, record)| {
+            piece(home.0, record).under(format!("for {home}")).fill(Fill::Outline)
+        });
+        let mut pieces = Vec::from_iter(is_home.then_some(own).into_iter().chain(hints));
+        pieces.extend(pieces.is_empty().then(|| free.under("stand-in")));
+        let count = pieces.len();
+        scene.put(Seat::Node(node), places(pieces, count));
+    }
+    scene.regions.extend(last_quorum(cluster, trace, true, quorums.w));
+    scene.regions.extend(last_quorum(cluster, trace, false, quorums.r));
+    scene.harms.extend(ghost.stale.as_ref().map(|stale| {
+        (stale.node, format!("read {}, should be {}", value(stale.got), stale.expected.value))
+    }));
+    let last = NodeId(cluster.nodes() - 1);
+    let presses = [
+        asking(format!("Write X at node {last}"), last, "write"),
+        asking("Read at node 0", NodeId(0), "read"),
+    ];
+    scene.knobs.extend(presses.map(Knob::Press));
+    scene
+}
+
+/// The nodes whose answers ended the last write, or the last read.
+fn last_quorum(
+    cluster: &Cluster<'_, Leaderless>,
+    trace: &Trace,
+    is_write: bool,
+    needed: u16,
+) -> Option<Region> {
+    let mut asked = cluster
+        .operations()
+        .iter()
+        .rev()
+        .filter(|asked| asked.call.arguments.is_empty() != is_write);
+    let (asked, done_us) = asked.find_map(|asked| match asked.done {
+        Some((done_us, Outcome::Done(_))) => Some((asked, done_us)),
+        _ => None,
+    })?;
+    let answers = arrived::<Leaderless>(trace).filter(|(event, flight, message)| {
+        let is_answer = if is_write {
+            matches!(message, Message::Stored(_))
+        } else {
+            matches!(message, Message::Copy(..))
+        };
+        is_answer
+            && flight.id.to == asked.node
+            && flight.sent_us >= asked.invoked_us
+            && event.time_us <= done_us
+    });
+    let mut nodes = Vec::from_iter(answers.map(|(_, flight, _)| flight.id.from));
+    nodes.sort();
+    nodes.dedup();
+    // A node's own answer is no message.
+    nodes.extend((nodes.len() < needed.into()).then_some(asked.node));
+    let (tone, label) = if is_write {
+        (Tone::Leader, "stored the write")
+    } else {
+        (Tone::Candidate, "answered the read")
+    };
+    (nodes.len() == usize::from(needed))
+        .then(|| Region::default().nodes(nodes).tone(tone).label(label))
+}

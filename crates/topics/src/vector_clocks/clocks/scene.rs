@@ -1,0 +1,73 @@
+//! A lane of time for each node, with the stamps on events and on the messages that are under way.
+
+use super::Clocks;
+use super::past::{Name, Past};
+use crate::common::scene::{asking, meaning, recent};
+use crate::vector_clocks::vector::Vector;
+use engine::sim::scene::{Fill, Grip, Knob, Lanes, Piece, Pin, Scene, Seat, Stop};
+use engine::sim::sorted::SortedMap;
+use engine::sim::{Cluster, NodeId, Tone, Trace};
+
+/// How many stamps of three numbers fit on a lane.
+const COLUMNS: u32 = 7;
+
+pub fn scene(cluster: &Cluster<'_, Clocks>, past: &Past, trace: &Trace) -> Scene {
+    let stamp = |id: u64, lamport: u32, vector: &Vector| {
+        let counts = Vec::from_iter(cluster.ids().map(|node| vector.get(node).to_string()));
+        Piece::new(id, lamport, Tone::Follower).under(format!("[{}]", counts.join(",")))
+    };
+    let id = |name: Name| (u64::from(name.k) << 16) + u64::from(name.node.0);
+    // An event stands one column to the right of the last of its causes.
+    let (mut columns, mut ends) =
+        (SortedMap::<u64, u32>::default(), SortedMap::<NodeId, u32>::default());
+    let (mut pins, mut lanes) = (Vec::new(), Lanes::default().is_causal(true));
+    let mut add = |node: NodeId, piece: Piece, senders: &[Name]| {
+        let causes = senders.iter().filter_map(|sender| columns.get(&id(*sender)));
+        let column = causes.chain(ends.get(&node)).max().map_or(0, |column| column + 1);
+        lanes.ties.extend(senders.iter().map(|sender| (id(*sender), piece.id, Tone::Follower)));
+        columns.insert(piece.id, column);
+        ends.insert(node, column);
+        pins.push((column, Pin::default().lane(node.index()).piece(piece)));
+    };
+    for (name, event, senders) in past.in_causal_order(cluster.nodes()) {
+        add(name.node, stamp(id(name), event.lamport, &event.vector), senders);
+    }
+    for (count, (flight, message)) in (0..).zip(cluster.messages()) {
+        let piece = stamp(u64::MAX - count, message.lamport, &message.vector).fill(Fill::Outline);
+        add(flight.to, piece, &[Name { node: flight.from, k: message.event }]);
+    }
+    let shown = (COLUMNS * 4 / (u32::from(cluster.nodes().max(3)) + 1)).max(3);
+    let first = pins.iter().map(|(column, _)| column + 1).max().unwrap_or(0).saturating_sub(shown);
+    let place =
+        |column: u32| Some((f64::from(column.checked_sub(first)?) + 0.5) / f64::from(shown));
+    lanes.pins.extend(pins.into_iter().filter_map(|(column, pin)| Some(pin.at(place(column)?))));
+    let latest = recent(trace).find_map(|event| past.last(event.actor?)).map(|(name, _)| id(name));
+    lanes.pins.sort_by_key(|pin| Some(pin.piece.id) == latest);
+    lanes.names.extend(cluster.ids().map(|node| cluster.names().title(node)));
+    lanes.grips.extend(cluster.ids().map(|node| grip(cluster, node)));
+    let mut scene = Scene::default();
+    scene.put(Seat::Board, lanes);
+    scene.legend = vec![
+        meaning(Tone::Follower, Fill::Lit, "an event: Lamport time, and vector"),
+        meaning(Tone::Leader, Fill::Solid, "its past"),
+        meaning(Tone::Good, Fill::Solid, "its future"),
+        meaning(Tone::Neutral, Fill::Empty, "concurrent with it"),
+        meaning(Tone::Follower, Fill::Outline, "under way: drag from one lane to another to send"),
+    ];
+    scene
+}
+
+/// Let go on its own lane, it makes an event. On another, it sends a message.
+fn grip(cluster: &Cluster<'_, Clocks>, node: NodeId) -> Grip {
+    let stop = |to: NodeId| {
+        let press = match to == node {
+            true => asking("something happens", node, "event"),
+            false => asking(format!("sends to node {to}"), node, "send").numbers([to.0.into()]),
+        };
+        Stop::default().place(to.0).says(press.label.clone()).knob(Knob::Press(press))
+    };
+    Grip::default()
+        .label(format!("The next event of node {node}"))
+        .at(node.index())
+        .stops(Vec::from_iter(cluster.ids().map(stop)))
+}
