@@ -6,8 +6,8 @@ use super::params::{Asks, quorums};
 use super::requests::Requests;
 use super::state::Message;
 use crate::common::quorum_register::{self, Register};
-use crate::common::scene::{arrived, asking, hue, of_node, or_blank, places, row, tally};
-use engine::sim::scene::{Fill, Knob, Piece, Scene, Seat, Seats, Slots, Staging};
+use crate::common::scene::{arrived, asking, hue, of_node, places, row, tally};
+use engine::sim::scene::{Drawing, Fill, Knob, Piece, Scene, Seat, Seats, Slots, Staging};
 use engine::sim::{Access, Call, Cluster, NodeId, Tone, Trace};
 
 type Nodes<'a> = Cluster<'a, ReplicatedRegister>;
@@ -18,7 +18,7 @@ const AROUND_MAX: u16 = 2;
 const REQUESTS_SHOWN: usize = 3;
 
 pub fn staging(nodes: u16) -> Staging {
-    let seats = if nodes <= AROUND_MAX { Seats::Inside(140, 132) } else { Seats::Rows };
+    let seats = if nodes <= AROUND_MAX { Seats::Inside(140, 112) } else { Seats::Rows };
     Staging::default().seats(seats).has_knobs(true)
 }
 
@@ -34,7 +34,11 @@ pub fn scene(cluster: &Nodes<'_>, observed: &Observed, trace: &Trace) -> Scene {
         } else {
             scene.put(
                 Seat::Node(node),
-                row([(3, copy.into()), (6, or_blank(answers)), (6, requests.into())]),
+                row([
+                    (3, copy.into()),
+                    (6, answers.unwrap_or(requests).into()),
+                    (4, Drawing::Blank),
+                ]),
             );
         }
         let lost = lost.map(|lost| format!("acknowledged {} is lost", lost.value));

@@ -26,6 +26,10 @@ pub fn scene<L: Lock>(cluster: &Cluster<'_, Locked<L>>, trace: &Trace, now_us: u
     scene.flows = true;
     let job = |client: NodeId| Some((client, cluster.memory(client).and_then(Memory::client)?.0));
     let jobs = Vec::from_iter(clients::<L>(cluster.nodes()).map(NodeId).filter_map(job));
+    for client in clients::<L>(cluster.nodes()).map(NodeId).filter(|client| job(*client).is_none())
+    {
+        scene.put(Seat::Node(client), Level::default().label("has no lock"));
+    }
     for (client, job) in &jobs {
         // A paused client believes what it believed when it stopped.
         let paused = recent(trace).find(|event| event.choice() == Some(&Choice::Pause(*client)));
@@ -36,7 +40,7 @@ pub fn scene<L: Lock>(cluster: &Cluster<'_, Locked<L>>, trace: &Trace, now_us: u
         scene.put(
             Seat::Node(*client),
             match job.has_lock() {
-                true => lease(cluster, *client, left_us).label("thinks it has"),
+                true => lease(cluster, *client, left_us).label("believes"),
                 false => Level::default().label("has no lock"),
             },
         );
@@ -77,7 +81,8 @@ pub fn lease<L: Lock>(cluster: &Cluster<'_, Locked<L>>, client: NodeId, left_us:
     if left_us as f64 > 1_000.0 * ttl_us {
         return level.says("no limit").share(1.0);
     }
-    level.says(seconds(left_us.max(0))).share(left_us as f64 / ttl_us)
+    let says = if left_us > 0 { seconds(left_us) } else { "ran out".to_owned() };
+    level.says(says).share(left_us as f64 / ttl_us)
 }
 
 fn work<L: Lock>(client: NodeId, job: &Job) -> Slots {
@@ -115,7 +120,7 @@ fn writes<L: Lock>(cluster: &Cluster<'_, Locked<L>>, storage: &Storage) -> Slots
         .filled_if(!is_blind(attempt), Fill::Harm)
     };
     let label = match L::TOKENS && cluster.params().on(FENCE) {
-        true => format!("fence: no token below {}", storage.fence),
+        true => format!("the fence is at token {}", storage.fence),
         false => "its last writes".to_owned(),
     };
     let slots = places(storage.attempts.iter().map(piece), WRITES_SHOWN);

@@ -28,7 +28,10 @@ pub fn scene(cluster: &Nodes<'_>) -> Scene {
     for of in [Row::X, Row::Y] {
         scene.put(
             Seat::Board,
-            row([(1, versions(database, of).into()), (1, locks(cluster, database, of).into())]),
+            row([
+                (1, versions(database, of).is_stretched(true).into()),
+                (1, locks(cluster, database, of).is_stretched(true).into()),
+            ]),
         );
     }
     let found = anomalies(cluster).into_iter().flatten().find_map(|violation| violation.anomaly);
@@ -46,7 +49,7 @@ fn statement(effect: Effect, tone: Tone) -> Piece {
     match effect {
         Effect::Read(row, value) => piece(&equation(row, value), "reads"),
         Effect::Wrote(row, value) => piece(&equation(row, value), "writes"),
-        Effect::Waits => piece("…", "waits").fill(Fill::Outline),
+        Effect::Waits => piece("waits", "").fill(Fill::Outline),
         Effect::Committed => piece("✓", "commit").fill(Fill::Lit),
         Effect::Aborted(reason) => {
             let why = match reason {

@@ -1,5 +1,6 @@
 //! The links between nodes: lines with what is unusual about them.
 
+use super::card::text_width;
 use super::geometry::{Area, Point, curve, jag};
 use super::picture::LinkPicture;
 use super::{figure, thing};
@@ -31,6 +32,8 @@ fn place_note<'a>(link: &'a LinkPicture, placed: &mut Vec<(&'a str, Area)>) -> O
     }
     let area = |at| Area::around(at, NOTE.0, NOTE.1);
     let spots = [0.5, 0.3, 0.7].map(|along| link.at(along));
+    // The arcs of rows come close to the stage's left edge.
+    let spots = spots.map(|at| Point::new(at.x.max(text_width(note, 12.0) / 2.0 + 2.0), at.y));
     let at =
         spots.into_iter().find(|at| placed.iter().all(|(_, other)| !other.meets(&area(*at))))?;
     placed.push((note, area(at)));

@@ -1,7 +1,7 @@
 //! The room that an arrangement leaves for a scene's drawings: the board, rows, and the inside of cards.
 
 use super::arrangement::{Arrangement, BAND};
-use super::card::Card;
+use super::card::{Card, HEAD};
 use super::geometry::{Area, Point};
 use crate::sim::NodeId;
 use crate::sim::scene::{Board, Seats, Staging};
@@ -112,14 +112,16 @@ impl Arrangement {
         if self.has_rows() { Area { right: room.left - 8.0, ..body } } else { body }
     }
 
-    /// Where the middle of a tag of this width goes, to belong to a node.
-    pub fn tag(&self, node: NodeId, width: f32) -> Point {
+    /// Where the middle of a tag of this width goes, to belong to a node. `has_caller` says whether a
+    /// caller stands at that node now.
+    pub fn tag(&self, node: NodeId, width: f32, has_caller: bool) -> Point {
         let (at, body) = (self.place(node), self.body(node));
+        let end = self.floor.right - 4.0 - width / 2.0;
         match self.seat {
-            Some(_) if self.floor.right >= WIDE => {
-                Point::new(self.bubble_in_row(at).left - 8.0 - width / 2.0, at.y)
-            }
-            Some(seat) => Point::new(at.x + seat.right - width / 2.0, body.top - 6.0),
+            Some(_) if self.floor.right >= WIDE && !has_caller => Point::new(end, at.y),
+            Some(_) => Point::new(end, body.top - 3.0),
+            // It takes the place of the line of state, above the drawings.
+            None if self.card.drawn > 0.0 => Point::new(at.x, body.top + HEAD - 8.0),
             None if body.bottom + 17.0 <= self.floor.bottom => Point::new(at.x, body.bottom + 7.0),
             None => Point::new(at.x, body.top - 8.0),
         }

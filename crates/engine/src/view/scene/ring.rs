@@ -1,6 +1,6 @@
 //! Where keys belong, and where they are: a ring, and bins.
 
-use super::{Piece, Press};
+use super::{Grip, Piece, Press};
 use crate::sim::NodeId;
 use crate::view::Tone;
 
@@ -11,6 +11,8 @@ described! {
         places: Vec<(f64, NodeId, Tone)>,
         /// What lies on the circle.
         pieces: Vec<(f64, Piece)>,
+        /// What drags places along it.
+        grips: Vec<Grip>,
     }
 }
 

@@ -14,6 +14,8 @@ described! {
         needs: usize,
         /// Whether the pieces are round.
         is_round: bool,
+        /// Whether they share the whole width, so that those of several nodes line up.
+        is_stretched: bool,
     }
 }
 

@@ -34,7 +34,7 @@ pub fn scene(cluster: &Cluster<'_, Oral>) -> Scene {
                     Piece::new(from.0, order, tone(order))
                 }
             };
-            piece.under(format!("says {from}"))
+            piece.under(format!("from {from}"))
         });
         scene.put(
             Seat::Node(node),
@@ -45,10 +45,10 @@ pub fn scene(cluster: &Cluster<'_, Oral>) -> Scene {
     for (node, order) in decisions(cluster) {
         match first {
             _ if is_loyal && order != ordered => {
-                scene.harms.push((node, "disobeys a loyal commander".to_owned()))
+                scene.harms.push((node, format!("{order}s, against its order")))
             }
             Some((other, its)) if !is_loyal && its != order => {
-                scene.harms.push((node, format!("differs from loyal {other}")))
+                scene.harms.push((node, format!("{order}s, unlike loyal {other}")))
             }
             _ => {}
         }

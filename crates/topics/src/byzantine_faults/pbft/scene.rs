@@ -23,7 +23,7 @@ pub fn scene(cluster: &Cluster<'_, Pbft>, now_us: u64) -> Scene {
         places(pieces, cluster.nodes().into())
             .is_round(true)
             .needs(needs)
-            .label(format!("{count} {noun}, needs {needs}"))
+            .label(format!("{count} {noun} of {needs}"))
     };
     for (node, disk) in cluster.ids().filter_map(|node| Some((node, cluster.disk(node)?))) {
         let latest = disk.log.iter().filter(|((_, view), _)| *view == disk.view).last();
@@ -43,7 +43,7 @@ pub fn scene(cluster: &Cluster<'_, Pbft>, now_us: u64) -> Scene {
                     (3, places(told, 1).into()),
                     (5, prepares.into()),
                     (5, commits.into()),
-                    (1, Drawing::Blank),
+                    (4, Drawing::Blank),
                 ])
             }
             None => {
@@ -53,7 +53,7 @@ pub fn scene(cluster: &Cluster<'_, Pbft>, now_us: u64) -> Scene {
                     Level::default().label(label).says(whole_ms(us)).share(share).tone(Tone::Leader)
                 });
                 scene.flows |= patience.is_some();
-                row([(3, pending(disk).into()), (7, or_blank(patience)), (4, Drawing::Blank)])
+                row([(3, pending(disk).into()), (9, or_blank(patience)), (5, Drawing::Blank)])
             }
         };
         scene.put(Seat::Node(node), drawing);

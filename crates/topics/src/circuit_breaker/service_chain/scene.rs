@@ -11,6 +11,8 @@ const ROOMY_MAX: u16 = 3;
 /// How many threads are drawn at most, and how many requests at the head of a line.
 const THREADS_MAX: usize = 30;
 const QUEUED_MAX: usize = 60;
+/// The color of a thread that waits for the next service.
+const WAITS: Tone = Tone::Leader;
 
 pub fn staging(nodes: u16) -> Staging {
     let seats = if nodes <= ROOMY_MAX { Seats::Inside(160, 140) } else { Seats::Inside(124, 76) };
@@ -35,13 +37,14 @@ pub fn scene(cluster: &Cluster<'_, Chain>) -> Scene {
             scene.harms.extend(
                 percent
                     .filter(|percent| *percent < 10)
-                    .map(|_| (node, "hardly any get an answer".to_owned())),
+                    .map(|_| (node, "hardly any succeed".to_owned())),
             );
             continue;
         }
         let clock_us = cluster.world().clock_us(node);
         let piece = |id: u64, request: &Request, tone| {
-            Piece::new(id, "", tone).filled_if(request.until_us > clock_us, Fill::Harm)
+            Piece::new(id, "", tone)
+                .filled_if(tone == WAITS || request.until_us > clock_us, Fill::Harm)
         };
         scene.put(
             Seat::Node(node),
@@ -67,7 +70,7 @@ pub fn scene(cluster: &Cluster<'_, Chain>) -> Scene {
     }
     scene.legend = vec![
         meaning(Tone::Good, Fill::Solid, "works"),
-        meaning(Tone::Leader, Fill::Solid, "waits for the next service"),
+        meaning(WAITS, Fill::Solid, "waits for the next service"),
         meaning(Tone::Bad, Fill::Harm, "its caller has given up"),
     ];
     let (verb, percent) = match cluster.disk(last).and_then(|disk| disk.percent) {
@@ -84,7 +87,7 @@ pub fn scene(cluster: &Cluster<'_, Chain>) -> Scene {
 fn threads(memory: &Volatile, count: usize, piece: &dyn Fn(u64, &Request, Tone) -> Piece) -> Slots {
     let jobs = memory.calls.iter().map(|call| &call.job).chain(memory.retries.iter());
     let busy = jobs
-        .map(|job| (&job.request, Tone::Leader))
+        .map(|job| (&job.request, WAITS))
         .chain(memory.working.iter().map(|request| (request, Tone::Good)));
     let pieces =
         (0..).zip(busy).take(THREADS_MAX).map(|(id, (request, tone))| piece(id, request, tone));

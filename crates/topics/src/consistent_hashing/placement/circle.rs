@@ -18,6 +18,12 @@ pub struct Spot {
     pub node: NodeId,
 }
 
+/// A node's first virtual node: where it was put, or else at its hash.
+pub(super) fn first_spot(rules: &Rules, node: NodeId, chosen: &[Spot]) -> Spot {
+    let hashed = || Spot { at: hash_of(rules.seed, OF_TOKEN, node.0.into(), 0), node };
+    chosen.iter().copied().find(|spot| spot.node == node).unwrap_or_else(hashed)
+}
+
 /// All virtual nodes, in the order of the circle.
 #[derive(Clone, Debug)]
 pub struct Circle {
@@ -29,9 +35,18 @@ pub struct Circle {
 impl Circle {
     /// Puts the virtual nodes of all members on the circle: `rules.tokens` for each unit of weight.
     pub fn new(rules: &Rules, members: &[Member]) -> Self {
-        let token = |member: &Member, i: u32| Spot {
-            at: hash_of(rules.seed, OF_TOKEN, member.node.0.into(), i),
-            node: member.node,
+        Self::with_chosen(rules, members, &[])
+    }
+
+    /// The same, with the first virtual nodes of some members at chosen places.
+    pub(super) fn with_chosen(rules: &Rules, members: &[Member], chosen: &[Spot]) -> Self {
+        let token = |member: &Member, i: u32| {
+            let first = first_spot(rules, member.node, chosen);
+            if i == 0 {
+                first
+            } else {
+                Spot { at: hash_of(rules.seed, OF_TOKEN, member.node.0.into(), i), ..first }
+            }
         };
         let tokens = |member: &Member| rules.tokens.max(1).saturating_mul(member.weight.max(1));
         let mut spots: Vec<Spot> = members

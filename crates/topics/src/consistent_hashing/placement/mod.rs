@@ -104,6 +104,7 @@ pub fn equal_members(nodes: impl IntoIterator<Item = NodeId>) -> Vec<Member> {
 pub struct Placement {
     rules: Rules,
     members: Vec<Member>,
+    chosen: Vec<Spot>,
     made: Rc<Made>,
 }
 
@@ -141,6 +142,11 @@ const OF_SKIP: u32 = 4;
 impl Placement {
     /// Works out where keys go.
     pub fn new(rules: Rules, members: Vec<Member>) -> Self {
+        Self::with_chosen(rules, members, Vec::new())
+    }
+
+    /// The same, with the first virtual nodes of some members at chosen places on the circle.
+    pub fn with_chosen(rules: Rules, members: Vec<Member>, chosen: Vec<Spot>) -> Self {
         let how = match rules.method {
             Method::Modulo => How::Modulo,
             Method::Rendezvous => How::Rendezvous,
@@ -148,9 +154,11 @@ impl Placement {
             Method::Maglev => {
                 How::Maglev(maglev::lookup_table(&maglev_names(&rules, &members), rules.table))
             }
-            Method::Circle | Method::Bounded => How::Circle(Circle::new(&rules, &members)),
+            Method::Circle | Method::Bounded => {
+                How::Circle(Circle::with_chosen(&rules, &members, &chosen))
+            }
         };
-        Placement { rules, members, made: Rc::new(Made { how, charts: OnceCell::new() }) }
+        Placement { rules, members, chosen, made: Rc::new(Made { how, charts: OnceCell::new() }) }
     }
 
     /// The rules.
@@ -160,6 +168,14 @@ impl Placement {
     /// The members, in the order in which they joined.
     pub fn members(&self) -> &[Member] {
         &self.members
+    }
+    /// The virtual nodes whose places were chosen.
+    pub fn chosen(&self) -> &[Spot] {
+        &self.chosen
+    }
+    /// A node's first virtual node.
+    pub fn first_spot(&self, node: NodeId) -> Spot {
+        circle::first_spot(&self.rules, node, &self.chosen)
     }
     /// The members' nodes, in the same order.
     pub fn nodes(&self) -> impl Iterator<Item = NodeId> {
@@ -297,7 +313,7 @@ fn first_distinct(nodes: impl Iterator<Item = NodeId>, count: usize) -> Vec<Node
 
 impl PartialEq for Placement {
     fn eq(&self, other: &Self) -> bool {
-        self.rules == other.rules && self.members == other.members
+        self.rules == other.rules && self.members == other.members && self.chosen == other.chosen
     }
 }
 
@@ -307,6 +323,8 @@ impl Hash for Placement {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.rules.hash(state);
         self.members.hash(state);
+        // Without a length, so that a placement with no chosen places has the hash that links store.
+        self.chosen.iter().for_each(|spot| (spot.at, spot.node).hash(state));
     }
 }
 

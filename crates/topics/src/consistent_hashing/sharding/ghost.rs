@@ -153,8 +153,11 @@ impl Ghost {
         }
         self.arrived.insert((to, key));
         let same_rules = view.now.rules() == view.was.rules();
-        let is_needed = view.joined() == Some(to)
-            || view.left().is_some_and(|left| view.was.preference(key).contains(&left));
+        let is_needed = view.joined().or(view.moved()) == Some(to)
+            || view
+                .left()
+                .or(view.moved())
+                .is_some_and(|left| view.was.preference(key).contains(&left));
         if same_rules && !is_needed {
             self.needless.get_or_insert((key, to));
         }

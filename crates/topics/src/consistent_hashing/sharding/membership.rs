@@ -7,6 +7,7 @@ use super::Cx;
 use super::message::{Command, Message};
 use super::params::{self, MEMBERS, RETRY};
 use super::state::{DiskId, Membership, Timer, View};
+use crate::consistent_hashing::placement::circle::Spot;
 use crate::consistent_hashing::placement::{Member, Placement, Rules, equal_members};
 use engine::sim::{CommandId, NodeId, Outcome};
 use std::rc::Rc;
@@ -120,7 +121,10 @@ fn next_view(
     cx: &mut Cx<'_>,
 ) -> Result<View, &'static str> {
     let node = match command {
-        Command::Join { node, .. } | Command::Leave(node) | Command::Remove(node) => node,
+        Command::Join { node, .. }
+        | Command::Move { node, .. }
+        | Command::Leave(node)
+        | Command::Remove(node) => node,
         Command::Client { .. } => {
             return Err("the membership keeps no keys: ask a storage node");
         }
@@ -134,7 +138,8 @@ fn next_view(
         return Err("the keys of the last dead node have not been copied again yet");
     }
     let mut members = view.now.members().to_vec();
-    let mut dead = Vec::new();
+    let (mut dead, mut chosen) = (Vec::new(), view.now.chosen().to_vec());
+    chosen.retain(|spot| spot.node != node);
     match command {
         Command::Join { .. } if view.now.has(node) => return Err("that node is already a member"),
         Command::Join { .. } if node.0 == 0 || node.0 >= cx.nodes() => {
@@ -145,18 +150,26 @@ fn next_view(
             dead.push(node)
         }
         _ if !view.now.has(node) => return Err("that node is not a member"),
+        Command::Move { .. } if view.now.circle().is_none() => {
+            return Err("this placement has no ring");
+        }
+        Command::Move { degrees, .. } => {
+            chosen.push(Spot { at: u64::MAX / 360 * u64::from(degrees), node })
+        }
         _ if members.len() == 1 => return Err("the last member cannot leave"),
         Command::Remove(_) => dead.push(node),
         Command::Leave(_) | Command::Client { .. } => {}
     }
-    members.retain(|member| matches!(command, Command::Join { .. }) || member.node != node);
+    members.retain(|member| {
+        matches!(command, Command::Join { .. } | Command::Move { .. }) || member.node != node
+    });
     // The number of copies stays the same: otherwise copies would have to move on their own.
     let rules = Rules {
         replicas: view.now.rules().replicas,
         keys: view.now.rules().keys,
         ..params::rules(cx.params())
     };
-    let now = Placement::new(rules, members);
+    let now = Placement::with_chosen(rules, members, chosen);
     let next = View { now, dead, ..at_rest(view.version + 1, &view.now) };
     Ok(if is_moving { repair(membership, view, next, cx) } else { next })
 }

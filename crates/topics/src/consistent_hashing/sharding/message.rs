@@ -18,6 +18,8 @@ pub enum Command {
     Remove(NodeId),
     /// A read or a write.
     Client { key: u16, ask: Ask },
+    /// A member's first virtual node goes to this angle on the ring, clockwise from the top.
+    Move { node: NodeId, degrees: u16 },
 }
 
 /// What a client wants of a key.
@@ -67,6 +69,13 @@ impl Commands for Command {
             |given| Ok(Command::Client { key: given.number(0), ask: Ask::Read }),
         )
         .taking(&[KEY]),
+        Request::new(
+            "move",
+            "Move a node on the ring",
+            "The node's first virtual node goes to this angle, clockwise from the top, and keys follow it.",
+            |given| Ok(Command::Move { node: NodeId(given.number(0)), degrees: given.number(1) }),
+        )
+        .taking(&[NODE, ("degrees", ArgumentKind::Number { min: 0, max: 359, default: 90 })]),
     ];
 }
 

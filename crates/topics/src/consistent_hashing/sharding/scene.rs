@@ -6,14 +6,19 @@ use super::message::Message;
 use super::show::turn;
 use super::state::View;
 use super::{MEMBERSHIP, Store};
+use crate::common::scene::asking;
 use crate::common::text::several;
 use crate::consistent_hashing::node_tone;
 use crate::consistent_hashing::placement::Method;
-use engine::sim::scene::{Bin, Bins, Drawing, Fill, Piece, Press, Ring, Scene, Seat};
+use engine::sim::scene::{
+    Bin, Bins, Drawing, Fill, Grip, Knob, Piece, Press, Ring, Scene, Seat, Stop,
+};
 use engine::sim::{Cluster, NodeId};
 
 /// More than the copies that a key can have, before and after a change together.
 const COPIES: u64 = 8;
+/// How many degrees lie between the places to which a node can be dragged.
+const DEGREES_APART: usize = 10;
 
 /// One copy of a key, and the node at which it is drawn.
 struct Copy {
@@ -58,9 +63,26 @@ pub fn scene(cluster: &Cluster<'_, Store>, ghost: &Ghost) -> Scene {
     let places = circle.spots().iter().map(|spot| (turn(spot.at), spot.node, node_tone(spot.node)));
     let firsts = copies.iter().filter(|copy| copy.piece.id.is_multiple_of(COPIES));
     let keys = firsts.map(|copy| (turn(view.now.key_hash(copy.key)), copy.piece.clone()));
-    let ring = Ring::default().places(Vec::from_iter(places)).pieces(Vec::from_iter(keys));
+    let grips = Vec::from_iter(view.now.nodes().map(|node| grip(view, node)));
+    let ring =
+        Ring::default().grips(grips).places(Vec::from_iter(places)).pieces(Vec::from_iter(keys));
     scene.put(Seat::Board, Drawing::Row(vec![(4, ring.into()), (5, bins.into())]));
     scene
+}
+
+/// Drags a node's first virtual node along the ring.
+fn grip(view: &View, node: NodeId) -> Grip {
+    let stop =
+        |place: f64| Stop::default().place(place).says(format!("{:.0} degrees", place * 360.0));
+    let mut stops = Vec::from_iter((0..360_u16).step_by(DEGREES_APART).map(|degrees| {
+        let press = asking("", MEMBERSHIP, "move").numbers([node.0, degrees].map(i64::from));
+        stop(f64::from(degrees) / 360.0).knob(Knob::Press(press))
+    }));
+    let now = turn(view.now.first_spot(node).at);
+    stops.retain(|stop| (stop.place - now).abs() > 0.5 / 360.0);
+    let at = stops.partition_point(|stop| stop.place < now);
+    stops.insert(at, stop(now));
+    Grip::default().label(format!("The place of node {node} on the ring")).stops(stops).at(at)
 }
 
 /// Where each copy of a key is: on its new node once that has it, and until then on its old one.

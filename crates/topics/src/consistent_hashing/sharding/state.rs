@@ -47,6 +47,11 @@ impl View {
         self.was.nodes().find(|node| !self.now.has(*node))
     }
 
+    /// The member whose virtual node went elsewhere in this view, if one did.
+    pub fn moved(&self) -> Option<NodeId> {
+        let mut chosen = self.now.chosen().iter();
+        chosen.find(|spot| !self.was.chosen().contains(spot)).map(|spot| spot.node)
+    }
     pub fn is_repair(&self) -> bool {
         !self.repairers.is_empty()
     }

@@ -5,18 +5,20 @@ use super::show::all_money;
 use super::{Bank, Message};
 use crate::common::scene::asking;
 use engine::sim::scene::{Cargo, Knob, Pile, Scene, Seat, Sheet};
-use engine::sim::{Cluster, NodeId, Tone};
+use engine::sim::{Cluster, NodeId, Tone, list};
 
 /// What a coin is worth, and how many a pile has room for.
 const COIN: u32 = 10;
 const COINS: usize = 16;
+/// How many of the moments during a snapshot are listed.
+const MOMENTS_SHOWN: usize = 5;
 
 pub fn scene(cluster: &Cluster<'_, Bank>, cut: &Cut) -> Scene {
     let mut scene = Scene::default();
     let coins = |amount: u32| amount.div_ceil(COIN) as usize;
     for (node, disk) in cluster.ids().filter_map(|node| Some((node, cluster.disk(node)?))) {
         let pile = Pile::default().count(coins(disk.balance)).most(COINS).tone(Tone::Leader);
-        scene.put(Seat::Node(node), pile.label(format!("has {}", disk.balance)));
+        scene.put(Seat::Node(node), pile.label(format!("{} now", disk.balance)));
     }
     scene.cargo.extend(cluster.messages().filter_map(|(id, message)| match message {
         Message::Transfer(transfer) => Some((id, Cargo::Coins(coins(transfer.amount)))),
@@ -58,13 +60,21 @@ fn sheet(cluster: &Cluster<'_, Bank>, cut: &Cut) -> Sheet {
     let rows = Vec::from_iter(accounts.chain(channels));
     let (total, money) =
         (rows.iter().filter_map(|(_, amount)| *amount).sum::<u32>(), all_money(cluster));
-    let is_complete = sum(cluster, cut.number).is_some();
-    let name = if is_complete { format!("sum, of {money}") } else { "so far".to_owned() };
+    let whole = sum(cluster, cut.number);
+    let is_complete = whole.is_some();
+    let name = if is_complete { format!("should be {money}") } else { "so far".to_owned() };
+    let words = |amount: Option<u32>| amount.map_or_else(String::new, |amount| amount.to_string());
+    let mut rows = Vec::from_iter(rows.into_iter().map(|(name, amount)| (name, words(amount))));
+    // A right snapshot may show a moment that never was. Then the moments that were stand below it.
+    if whole.is_some_and(|whole| {
+        total == money && !cut.is_partial && !cut.passed.contains(&whole.accounts)
+    }) {
+        let passed = cut.passed.iter().rev().take(MOMENTS_SHOWN);
+        rows.extend(passed.map(|accounts| ("they really had".to_owned(), list(accounts, ""))));
+    }
     Sheet::default()
         .title("The snapshot")
-        .rows(Vec::from_iter(rows.into_iter().map(|(name, amount)| {
-            (name, amount.map_or_else(String::new, |amount| amount.to_string()))
-        })))
+        .rows(rows)
         .total((name, if cut.number == 0 { String::new() } else { total.to_string() }))
         .tone(if is_complete && total != money { Tone::Bad } else { Tone::Neutral })
 }

@@ -45,7 +45,7 @@ fn sheet(Checkpoint { number, offsets, state }: &Checkpoint) -> Sheet {
         offsets.iter().zip(state.counted.iter().zip(state.under_way)).enumerate()
     {
         rows.push((format!("source {source} had sent"), sent.to_string()));
-        rows.push(("of those, counted".to_owned(), counted.to_string()));
+        rows.push((format!("counted from {source}"), counted.to_string()));
         rows.extend((under_way > 0).then(|| ("and in flight".to_owned(), under_way.to_string())));
         excess += i64::from(counted + under_way) - i64::from(*sent);
     }

@@ -23,18 +23,18 @@ pub fn scene(cluster: &Cluster<'_, OneGateway>, record: &Record, now_us: u64) ->
     let now_us = clock_at(cluster, GATEWAY, now_us);
     let mut scene = Scene::default();
     scene.flows = true;
-    if let Some(gateway) = gateway(cluster) {
-        let limit = params::limit(cluster.params());
-        let pile = Pile::default().most(limit.burst as usize).has_bucket(true);
-        let pile = if params::limiter(cluster.params()) == Limiter::Queue {
-            let count = gateway.waiting.len();
-            pile.count(count).tone(Tone::Candidate).label(format!("{count} waiting"))
-        } else {
-            let count = left(cluster, gateway, CLIENT, now_us.max(gateway.now_us));
-            pile.count(count as usize).tone(Tone::Leader).label(format!("{count} left for A"))
-        };
-        scene.put(Seat::Node(GATEWAY), pile);
-    }
+    let (gateway, limit) = (gateway(cluster), params::limit(cluster.params()));
+    let pile = Pile::default().most(limit.burst as usize).has_bucket(true);
+    let pile = if params::limiter(cluster.params()) == Limiter::Queue {
+        let count = gateway.map_or(0, |gateway| gateway.waiting.len());
+        pile.count(count).tone(Tone::Candidate).label(format!("{count} waiting"))
+    } else if let Some(gateway) = gateway {
+        let count = left(cluster, gateway, CLIENT, now_us.max(gateway.now_us));
+        pile.count(count as usize).tone(Tone::Leader).label(format!("{count} left for A"))
+    } else {
+        pile
+    };
+    scene.put(Seat::Node(GATEWAY), pile);
     scene.put(Seat::Board, window(cluster, record, now_us));
     let send = |count: i64| {
         Press::default()

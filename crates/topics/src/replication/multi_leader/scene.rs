@@ -23,8 +23,7 @@ pub fn scene(cluster: &Cluster<'_, MultiLeader>, ghost: &Ghost) -> Scene {
             Piece::new(id, item, hue(id)).filled_if(!is_back(item), Fill::Harm)
         });
         scene.put(Seat::Node(node), places(items, shown.len().max(2)).label("its basket"));
-        let label =
-            if versions.len() > 1 { "merged from these versions" } else { "its only version" };
+        let label = if versions.len() > 1 { "the versions merged" } else { "its only version" };
         scene.put(
             Seat::Node(node),
             places(versions.iter().copied().map(version), versions.len().max(1)).label(label),

@@ -54,13 +54,12 @@ pub fn scene(cluster: &Cluster<'_, SingleLeader>, ghost: &Ghost) -> Scene {
             at(log, *position).is_some_and(|entry| entry.epoch == *epoch)
         });
         let own = own.count();
-        scene.harms.extend(
-            (own > 0).then(|| (node, format!("the new leader lacks {}", several(own, "write")))),
-        );
+        scene.harms.extend((own > 0).then(|| (node, format!("{} lost", several(own, "write")))));
     }
+    let color = tone(leader.map_or(0, |(_, epoch, _)| epoch));
     scene.legend = vec![
-        meaning(tone(1), Fill::Solid, "acknowledged to its client"),
-        meaning(tone(1), Fill::Outline, "not yet"),
+        meaning(color, Fill::Solid, "acknowledged to its client"),
+        meaning(color, Fill::Outline, "not yet"),
         meaning(Tone::Bad, Fill::Harm, "acknowledged, and lost"),
     ];
     if let Some((node, ..)) = leader {

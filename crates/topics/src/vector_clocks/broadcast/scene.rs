@@ -22,7 +22,10 @@ pub fn scene(cluster: &Cluster<'_, Broadcast>, causes: &Causes) -> Scene {
         let held = disk.held.iter().map(|post| piece(post).fill(Fill::Outline));
         scene.put(
             Seat::Node(node),
-            row([(5, places(read.chain(held), POSTS_SHOWN).into()), (1, Drawing::Blank)]),
+            row([
+                (5, places(read.chain(held), POSTS_SHOWN).is_stretched(true).into()),
+                (2, Drawing::Blank),
+            ]),
         );
         scene.harms.extend(early.map(|_| (node, "read before its cause".to_owned())));
     }

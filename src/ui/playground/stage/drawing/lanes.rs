@@ -16,6 +16,8 @@ const DOT: f32 = 10.0;
 const PILL: (f32, f32) = (20.0, 34.0);
 /// The room for grips at the end of the lanes.
 const GRIPS: f32 = 30.0;
+/// About half the width of a pin, as a share of its lane.
+const HALF_PIN: f64 = 0.07;
 
 /// Where the lanes are.
 struct Field {
@@ -92,8 +94,13 @@ fn shades(lanes: &Lanes, pin: &Pin) -> Vec<Band> {
     let shade = |is_past: bool| {
         let edges = cones::edges(lanes, pin, is_past).into_iter().enumerate();
         edges.filter_map(move |(lane, edge)| {
-            let (ends, tone) =
-                if is_past { ((0.0, edge?), Tone::Leader) } else { ((edge?, 1.0), Tone::Good) };
+            // On other lanes, the shade takes in the whole pin at its edge.
+            let over = if lane == pin.lane { 0.0 } else { HALF_PIN };
+            let (ends, tone) = if is_past {
+                ((0.0, edge? + over), Tone::Leader)
+            } else {
+                ((edge? - over, 1.0), Tone::Good)
+            };
             Some(Band::default().lane(lane).ends(ends).tone(tone))
         })
     };

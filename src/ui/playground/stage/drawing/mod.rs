@@ -169,7 +169,11 @@ fn with_footer(area: Area, words: &str) -> (Area, Html) {
 fn harm(node: NodeId, words: &str, pen: &Pen<'_>) -> Html {
     let arranged = &*pen.picture.key.arranged;
     let size = (text_width(words, TEXT) + 16.0, LINE + 3.0);
-    let at = arranged.stage.grown(-size.0 / 2.0, -size.1 / 2.0).nearest(arranged.tag(node, size.0));
+    let room = arranged.bubbles.get(node.index()).copied().flatten();
+    let has_caller =
+        pen.picture.calls.iter().any(|call| room.is_some_and(|room| room.meets(&call.bubble)));
+    let at = arranged.tag(node, size.0, has_caller);
+    let at = arranged.stage.grown(-size.0 / 2.0, -size.1 / 2.0).nearest(at);
     let ground = rounded("harm-ground", Area::around(at, size.0, size.1).sides(), 4.0);
     html! { <g key={node.0} class="harm">{ ground }{ label(at, size.0, words) }</g> }
 }

@@ -1,7 +1,7 @@
 //! A ring: arcs in the colors of their nodes, and keys inside it at their places.
 
 use super::piece::{self, Form};
-use super::{Pen, described, label};
+use super::{Pen, described, handle, label};
 use crate::sim::scene::Ring;
 use crate::ui::playground::stage::geometry::{Area, Point, arc, translate, turned};
 use crate::ui::svg::{circle, layer, path, px};
@@ -16,7 +16,7 @@ const MARKED_MAX: usize = 200;
 const DEPTH: usize = 5;
 
 pub fn draw(ring: &Ring, area: Area, pen: &Pen<'_>) -> Html {
-    let (middle, radius) = (area.middle(), area.width().min(area.height()) / 2.0 - 13.0);
+    let (middle, radius) = (area.middle(), area.width().min(area.height()) / 2.0 - 19.0);
     let starts = ring
         .places
         .last()
@@ -69,5 +69,16 @@ pub fn draw(ring: &Ring, area: Area, pen: &Pen<'_>) -> Html {
         path("lanes-line", clockwise),
         label(middle, radius, "clockwise"),
     ];
-    described("hash-ring", words, parts)
+    // The grip of a place with a name stands outside the ring.
+    let on = |turns: f64| turned(middle, radius + if is_named { 13.0 } else { 0.0 }, turns);
+    let grips = ring.grips.iter().filter_map(|grip| {
+        let place = grip.stops.get(grip.at)?.place;
+        Some(handle::grip(
+            grip,
+            (on(place), Area::around(turned(middle, radius, place), 36.0, 36.0)),
+            &on,
+            pen,
+        ))
+    });
+    html! { <>{ described("hash-ring", words, parts) }{ layer("grips", grips) }</> }
 }

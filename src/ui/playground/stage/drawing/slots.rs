@@ -1,7 +1,7 @@
 //! Slots: pieces in as few rows as keep them readable, with a threshold among them.
 
 use super::piece::{self, Form};
-use super::{described, with_footer};
+use super::{LINE, described, with_footer};
 use crate::sim::scene::Slots;
 use crate::ui::playground::stage::geometry::{Area, Point, polyline};
 use crate::ui::svg::path;
@@ -15,7 +15,7 @@ const THRESHOLD: f32 = 6.0;
 const HIGHEST: (f32, f32) = (34.0, 46.0);
 
 pub fn draw(slots: &Slots, area: Area) -> Html {
-    let (area, footer) = with_footer(area, &slots.label);
+    let (all, (area, _)) = (area, with_footer(area, &slots.label));
     let count = slots.pieces.len().max(1);
     let needs = Some(slots.needs).filter(|needs| (1..=count).contains(needs));
     let room = area.width() - needs.map_or(0.0, |_| THRESHOLD);
@@ -26,7 +26,11 @@ pub fn draw(slots: &Slots, area: Area) -> Html {
         let width = (room + GAP) / count.div_ceil(rows) as f32 - GAP;
         let height = ((area.height() + GAP) / rows as f32 - GAP).min(highest);
         let side = width.min(height);
-        if slots.is_round { (side, side) } else { (width.min(height.max(wanted + 12.0)), side) }
+        match (slots.is_round, slots.is_stretched) {
+            (true, _) => (side, side),
+            (false, true) => (width, side),
+            (false, false) => (width.min(height.max(wanted + 12.0)), side),
+        }
     };
     // Both sides count, each against what the text needs of it.
     let worth = |rows: &usize| {
@@ -40,6 +44,11 @@ pub fn draw(slots: &Slots, area: Area) -> Html {
         area.middle(),
         columns as f32 * (width + GAP) - GAP + needs.map_or(0.0, |_| THRESHOLD),
         count.div_ceil(columns) as f32 * (height + GAP) - GAP,
+    );
+    // The label stands right below the pieces, however much room there is.
+    let (_, footer) = with_footer(
+        Area { bottom: all.bottom.min(whole.bottom + LINE + 2.0), ..all },
+        &slots.label,
     );
     let placed = slots.pieces.iter().enumerate().map(|(at, piece)| {
         let beyond = if needs.is_some_and(|needs| at >= needs) { THRESHOLD } else { 0.0 };
