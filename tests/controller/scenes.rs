@@ -2,10 +2,10 @@
 
 use crate::page::{Page, slugs};
 use crate::parallel::all;
-use faultline::sim::scene::{Drawing, Fill, Knob, Press, Scene, Seat};
+use faultline::sim::scene::{Cargo, Drawing, Fill, Grip, Knob, Press, Scene, Seat};
 use faultline::sim::{Choice, Intervention, NodeId};
 use faultline::ui::action::{Action, Sight};
-use faultline::ui::playground::stage::knobs::command;
+use faultline::ui::playground::stage::knobs::{choice, command};
 
 fn scene(page: &Page) -> Scene {
     let timeline = page.run.timeline.borrow();
@@ -43,6 +43,13 @@ fn press(page: &mut Page, press: &Press, typed: Option<&str>) {
     page.intervene(Intervention::Do(asked.unwrap()));
 }
 
+/// Lets a grip go at the stop with these words.
+fn let_go(page: &mut Page, grip: &Grip, says: &str) {
+    let knob = grip.stops.iter().find(|stop| stop.says == says).unwrap().knob.as_ref().unwrap();
+    let chosen = choice(knob, None, page.run.timeline.borrow().clock().world());
+    page.intervene(Intervention::Do(chosen.unwrap()));
+}
+
 #[test]
 fn every_knob_does_what_the_algorithm_allows() {
     let counts = all(&slugs(), |slug| {
@@ -62,6 +69,7 @@ fn every_knob_does_what_the_algorithm_allows() {
                             (world.algorithm().params()[usize::from(slider.param)], slider.range);
                         min < max && spec.admits(min) && spec.admits(min + step) && spec.admits(max)
                     }
+                    Knob::Deed(_, choice) => world.enabled(choice).is_ok() || world.steps() == 0,
                     _ => false,
                 };
                 assert!(works, "{slug}, {}: {knob:?}", run.id);
@@ -172,4 +180,165 @@ fn the_network_stays_in_sight_until_another_run_opens() {
     assert_eq!(page.look.sight, Sight::Network);
     page.act(Action::OpenNamed("busy".to_owned()));
     assert_eq!(page.look.sight, Sight::Idea);
+}
+
+#[test]
+fn the_harm_of_an_experiment_is_marked_where_it_is() {
+    let cases = [
+        ("01", "proof", &[(1, "read 1, should be 7")][..]),
+        ("01", "lost", &[(0, "acknowledged 2 is lost")]),
+        ("01", "minority", &[(0, "its client gave up"), (1, "its client gave up")]),
+        ("04", "lose-a-write", &[(0, "12 writes lost")]),
+        ("04", "basket", &[(0, "removed milk is back"), (1, "removed milk is back")]),
+        ("04", "sloppy", &[(0, "read A, should be X")]),
+        ("06", "disagree", &[(1, "committed T1"), (2, "aborted T1")]),
+        ("06", "no-block", &[]),
+        ("06", "never-was", &[(2, "a client saw $110")]),
+        ("09", "frozen-holder", &[(1, "1 overwrote 10, unread")]),
+        ("09", "fence", &[]),
+        ("09", "clock-jump", &[(2, "clock 5 s ahead")]),
+        ("11", "answer-first", &[(2, "read before its cause")]),
+        ("12", "late-receipt", &[(0, "order 1 charged 2 times")]),
+        ("12", "dual-write", &[(0, "order 1 has no event")]),
+        ("12", "zombie", &[(0, "transfer 2 committed twice")]),
+        ("14", "away-too-long", &[(1, "deleted x is back")]),
+        ("15", "out-of-nowhere", &[(2, "40 from node 1 counts twice")]),
+        ("15", "caught", &[]),
+        ("15", "counted-twice", &[(2, "counted 13, should be 10")]),
+        ("16", "add-up", &[(2, "shows 17, should be 9")]),
+        ("16", "add-wins", &[]),
+        ("16", "too-early", &[(2, "should not have milk")]),
+        ("17", "one-lie", &[(1, "retreats, against its order")]),
+        ("23", "held-write", &[(0, "lost update")]),
+        ("23", "ssi", &[]),
+    ];
+    all(&cases, |(lesson, experiment, marked)| {
+        let harms = scene(&solved(lesson, experiment)).harms;
+        let found = Vec::from_iter(harms.iter().map(|(node, words)| (node.0, words.as_str())));
+        assert_eq!(found, *marked, "{lesson} {experiment}");
+    });
+}
+
+#[test]
+fn a_minority_gathers_too_few_answers() {
+    let scene = scene(&solved("01", "minority"));
+    let answers = |node| drawn!(scene, Seat::Node(NodeId(node)), Slots).remove(1).label;
+    assert_eq!(answers(0), "2 of 5 answer, needs 3");
+    assert_eq!(answers(2), "3 of 5 answer, needs 3");
+}
+
+#[test]
+fn the_votes_of_a_tie_stay_in_sight() {
+    let earlier = drawn!(scene(&solved("03", "minority-wins")), Seat::Node(NodeId(2)), Slots)
+        .remove(1)
+        .pieces;
+    let steps =
+        Vec::from_iter(earlier.iter().take(2).map(|step| format!("{}, {}", step.text, step.under)));
+    assert_eq!(steps, ["0 1, so ?", "? ?, so 0"]);
+}
+
+#[test]
+fn a_lock_grows_older_while_the_coordinator_is_down() {
+    let mut page = solved("06", "block");
+    let lock = |page: &Page| drawn!(scene(page), Seat::Node(NodeId(1)), Level).remove(0).share;
+    let before = lock(&page);
+    page.play(5_000.0);
+    assert!(0.0 < before && before < lock(&page), "{before}");
+}
+
+#[test]
+fn a_frozen_holder_believes_in_a_lease_that_the_service_has_ended() {
+    let mut page = Page::of("09");
+    page.act(Action::Solution("frozen-holder".to_owned()));
+    let lease = |page: &Page, node| drawn!(scene(page), Seat::Node(NodeId(node)), Level).remove(0);
+    page.watch(60_000.0, |page| lease(page, 0).label == "B has it");
+    assert_eq!(lease(&page, 0).label, "B has it");
+    assert!(lease(&page, 2).share > 0.5 && lease(&page, 3).label != lease(&page, 0).label);
+}
+
+#[test]
+fn a_message_drawn_between_lanes_carries_its_stamp() {
+    let mut page = Page::of("11");
+    page.act(Action::OpenNamed("blank".to_owned()));
+    page.play(1_000.0);
+    let lanes = |page: &Page| drawn!(scene(page), Seat::Board, Lanes).remove(0);
+    let grip = lanes(&page).grips.remove(0);
+    let_go(&mut page, &grip, "sends to node 2");
+    let stamps = |page: &Page| {
+        let mut stamps =
+            Vec::from_iter(lanes(page).pins.into_iter().map(|pin| (pin.lane, pin.piece.under)));
+        stamps.sort();
+        stamps
+    };
+    assert_eq!(stamps(&page), [(0, "[1,0,0]".to_owned()), (2, "[1,0,0]".to_owned())]);
+    page.play(60_000.0);
+    assert_eq!(stamps(&page)[1], (2, "[1,0,1]".to_owned()));
+    assert_eq!(lanes(&page).ties.len(), 1);
+}
+
+#[test]
+fn a_hand_that_is_let_go_sets_its_clock() {
+    let mut page = Page::of("10");
+    page.act(Action::OpenNamed("fast-clock".to_owned()));
+    page.play(1_000.0);
+    let grip =
+        |page: &Page| drawn!(scene(page), Seat::Node(NodeId(0)), Dial).remove(0).grip.unwrap();
+    let taken = grip(&page);
+    let_go(&mut page, &taken, "right");
+    let world = page.run.timeline.borrow().clock().world().clone();
+    assert_ne!(taken.stops[taken.at].says, "right");
+    assert_eq!(world.clock_us(NodeId(0)), world.now_us().cast_signed());
+}
+
+#[test]
+fn keys_follow_a_node_along_the_ring() {
+    let mut page = Page::of("05");
+    page.act(Action::OpenNamed("one-token".to_owned()));
+    page.play(2_000.0);
+    let grip = drawn!(scene(&page), Seat::Board, Ring).remove(0).grips.remove(0);
+    let_go(&mut page, &grip, "10 degrees");
+    page.play(60_000.0);
+    let ring = drawn!(scene(&page), Seat::Board, Ring).remove(0);
+    let owner =
+        |at: f64| ring.places.iter().find(|place| place.0 >= at).unwrap_or(&ring.places[0]).1;
+    assert_eq!(owner(9.9 / 360.0), NodeId(1));
+    for bin in drawn!(scene(&page), Seat::Board, Bins).remove(0).bins {
+        let owned = ring.pieces.iter().filter(|(at, _)| owner(*at) == bin.node);
+        assert_eq!(bin.pieces.len(), owned.count(), "node {}", bin.node);
+    }
+    assert!(ring.pieces.iter().any(|(_, key)| key.fill == Fill::Lit));
+    assert_eq!(page.run.timeline.borrow().violations(), []);
+}
+
+#[test]
+fn the_sheet_adds_up_the_money_in_flight() {
+    let mut page = Page::of("15");
+    page.act(Action::Solution("caught".to_owned()));
+    page.watch(60_000.0, |page| scene(page).cargo.len() > 1);
+    let cargo = Vec::from_iter(scene(&page).cargo.into_iter().map(|(_, cargo)| cargo));
+    assert!(cargo.contains(&Cargo::Coins(3)) && cargo.contains(&Cargo::Flag), "{cargo:?}");
+    let sheet = drawn!(scene(&solved("15", "caught")), Seat::Board, Sheet).remove(0);
+    let amounts = Vec::from_iter(sheet.rows.iter().map(|(_, amount)| amount.as_str()));
+    assert_eq!((amounts, sheet.total.1.as_str()), (vec!["100", "70", "100", "30"], "300"));
+}
+
+#[test]
+fn only_the_story_with_a_quorum_fills_its_certificate() {
+    let scene = scene(&solved("17", "two-stories"));
+    let prepares = |node| drawn!(scene, Seat::Node(NodeId(node)), Slots).remove(1).label;
+    assert_eq!([prepares(1), prepares(2)], ["3 prepares of 3", "2 prepares of 3"]);
+}
+
+#[test]
+fn a_breaker_opens_its_switch() {
+    let mut page = Page::of("19");
+    page.act(Action::Solution("trip".to_owned()));
+    let is_open = |page: &Page| {
+        drawn!(scene(page), Seat::Link(NodeId(1), NodeId(0)), Switch)
+            .iter()
+            .any(|it| it.opening == 1.0)
+    };
+    assert!(!is_open(&page));
+    page.watch(120_000.0, is_open);
+    assert!(is_open(&page));
 }

@@ -11,7 +11,7 @@ const KNOBS: f32 = 38.0;
 /// The margin around drawings.
 const MARGIN: f32 = 10.0;
 /// The least and the greatest distance of two rows.
-const ROW: (f32, f32) = (24.0, 92.0);
+const ROW: (f32, f32) = (24.0, 110.0);
 /// A stage of at least this width is wide.
 const WIDE: f32 = 560.0;
 

@@ -3,7 +3,7 @@
 use super::rules::tolerated;
 use super::show::{now, value_words};
 use super::{BenOr, Message, Phase};
-use crate::common::scene::{arrived, meaning, places, sent, tally};
+use crate::common::scene::{arrived, places, sent, tally};
 use crate::flp_impossibility::consensus::Bit;
 use engine::sim::scene::{Fill, Piece, Scene, Seat};
 use engine::sim::{Cluster, NodeId, Tone, Trace};
@@ -36,8 +36,6 @@ pub fn scene(cluster: &Cluster<'_, BenOr>, trace: &Trace) -> Scene {
             places(finished(cluster, node, trace), STEPS_SHOWN).label("earlier votes"),
         );
     }
-    scene.legend =
-        vec![meaning(tone(None), Fill::Solid, "?: no value had a majority of the reports")];
     scene
 }
 

@@ -168,7 +168,9 @@ fn with_footer(area: Area, words: &str) -> (Area, Html) {
 /// A tag at a node that says what has gone wrong there.
 fn harm(node: NodeId, words: &str, pen: &Pen<'_>) -> Html {
     let arranged = &*pen.picture.key.arranged;
-    let size = (text_width(words, TEXT) + 16.0, LINE + 3.0);
+    // In a card, it hides the whole line of state.
+    let least = if arranged.card.drawn > 0.0 { arranged.card.width - 6.0 } else { 0.0 };
+    let size = ((text_width(words, TEXT) + 16.0).max(least), LINE + 3.0);
     let room = arranged.bubbles.get(node.index()).copied().flatten();
     let has_caller =
         pen.picture.calls.iter().any(|call| room.is_some_and(|room| room.meets(&call.bubble)));
