@@ -271,7 +271,7 @@ fn a_message_drawn_between_lanes_carries_its_stamp() {
         stamps
     };
     assert_eq!(stamps(&page), [(0, "[1,0,0]".to_owned()), (2, "[1,0,0]".to_owned())]);
-    page.play(60_000.0);
+    page.play(10_000.0);
     assert_eq!(stamps(&page)[1], (2, "[1,0,1]".to_owned()));
     assert_eq!(lanes(&page).ties.len(), 1);
 }

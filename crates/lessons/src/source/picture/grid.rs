@@ -122,7 +122,7 @@ pub fn array(cells: &Cells) -> Result<(Drawing, Vec<Row>), String> {
         if cell % ACROSS == 0 {
             canvas.text_from("time", (1.0, y + side / 2.0), &cell.to_string());
         }
-        canvas.block(if value == 0 { "empty" } else { "t2" }, (x, y), (side, side));
+        canvas.block(if value == 0 { "empty" } else { "t0" }, (x, y), (side, side));
         if value > 0 {
             canvas.text("said", (x + side / 2.0, y + side / 2.0), &value.to_string());
             filled.push(format!("{cell}: {value}"));
@@ -134,8 +134,8 @@ pub fn array(cells: &Cells) -> Result<(Drawing, Vec<Row>), String> {
             .map(|probe| &*probe.label)
             .collect();
         if let Some(first) = probes.first() {
-            canvas.path("bold t0", &format!("M{x} {y}h{side}v{side}h-{side}z"));
-            canvas.text("name t0", (x + side / 2.0, y - LINE / 2.0), first);
+            canvas.path("bold probed", &format!("M{x} {y}h{side}v{side}h-{side}z"));
+            canvas.text("name probed", (x + side / 2.0, y - LINE / 2.0), first);
         }
         pins.push((f64::from(cell), (x + side / 2.0, y + side)));
     }

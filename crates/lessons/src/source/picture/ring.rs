@@ -2,7 +2,7 @@
 
 use super::canvas::{self, Canvas, Patch, Point, WIDTH};
 use super::{Drawing, Row};
-use engine::sim::Ring;
+use engine::sim::{Ring, Tone};
 use std::f64::consts::TAU;
 
 const OWNERS_MAX: usize = 6;
@@ -16,6 +16,14 @@ const MIDDLE: Point = (WIDTH / 2.0, 128.0);
 
 fn on(share: f64, radius: f64) -> Point {
     (MIDDLE.0 + radius * libm::sin(share * TAU), MIDDLE.1 - radius * libm::cos(share * TAU))
+}
+
+/// The class that gives an owner the color that it has on the stage.
+fn color(ring: &Ring, owner: usize) -> String {
+    match ring.owners.get(owner).map(|owner| owner.tone) {
+        Some(Tone::Series(number)) => format!("n{}", number % 10),
+        _ => "plain".to_owned(),
+    }
 }
 
 /// The circle, with a row for each owner, whose pins are its places.
@@ -45,23 +53,23 @@ pub fn draw(ring: &Ring) -> Result<(Drawing, Vec<Row>), String> {
             format!("{x:.1} {y:.1}")
         });
         let path = format!("M{from}A{RADIUS} {RADIUS} 0 0 1 {half} {RADIUS} {RADIUS} 0 0 1 {to}");
-        canvas.path(&format!("arc {}", canvas::nth_class(place.owner.into())), &path);
+        canvas.path(&format!("arc {}", color(ring, place.owner.into())), &path);
         before = place.at;
     }
     for key in &ring.keys {
-        let class = key.owners.first().map_or("plain", |owner| canvas::nth_class((*owner).into()));
-        let place = on(key.at, RADIUS - if key.moved { 22.0 } else { 13.0 });
-        canvas.dot(&format!("{} {class}", if key.moved { "pin" } else { "fill" }), place, 2.5);
-        canvas.take(Patch::at(place, (6.0, 6.0)));
+        let class = color(ring, key.owners.first().map_or(usize::MAX, |owner| (*owner).into()));
+        let place = on(key.at, RADIUS - if key.moved { 25.0 } else { 15.0 });
+        canvas.dot(&format!("{} {class}", if key.moved { "pin" } else { "block" }), place, 3.5);
+        canvas.take(Patch::at(place, (8.0, 8.0)));
     }
     for place in &ring.places {
         let Some(row) = rows.get_mut(usize::from(place.owner)) else { continue };
         row.pins.push((row.pins.len() as f64 + 1.0, on(place.at, RADIUS)));
         if places <= NAMED_MAX {
-            let class = canvas::nth_class(place.owner.into());
-            canvas.dot(&format!("pin {class}"), on(place.at, RADIUS), 5.0);
+            let class = color(ring, place.owner.into());
+            canvas.dot(&format!("block bold {class}"), on(place.at, RADIUS), 8.0);
             canvas
-                .beside(&format!("name {class}"), on(place.at, RADIUS + 10.0), &row.name)
+                .beside(&format!("name {class}"), on(place.at, RADIUS + 12.0), &row.name)
                 .map_err(super::crowded)?;
         }
     }
@@ -74,7 +82,7 @@ pub fn draw(ring: &Ring) -> Result<(Drawing, Vec<Row>), String> {
             30.0 + (index % 2) as f64 * 190.0,
             MIDDLE.1 + RADIUS + 34.0 + (index / 2) as f64 * 18.0,
         );
-        canvas.block(&format!("solid {}", canvas::nth_class(index)), (x, y - 5.0), (10.0, 10.0));
+        canvas.block(&color(ring, index), (x, y - 5.0), (10.0, 10.0));
         canvas.text_from("", (x + 16.0, y), &says);
         told.push(format!("{says}, {} of them new", owner.moved));
     }
