@@ -27,6 +27,10 @@ const STYLES: &str = include_str!("../../../../../assets/styles/pictures.css");
 const ALONE: &str = "svg{color-scheme:light;background:#faf7ed;--sheet:#faf7ed;--ink:#1c262d;--ink-2:#424e56;--ink-3:#59636a;--rule:#cfc8b4;\
     --edge:#857f6f;--fault:#b02e0a;--fault-wash:#f6dccd;--act:#0a5a60;--act-wash:#d2e3de;--leader-line:#644a00;--leader-fill:#f0c24b;\
     --candidate-line:#573a8c;--candidate-fill:#ddd0f0;--follower-line:#2b4d63;--follower-fill:#c9d8e0;--neutral-fill:#e3decf;\
+    --series-0-fill:#cfd9a8;--series-0-line:#4d5c1e;--series-1-fill:#b4d2ea;--series-1-line:#1f5078;--series-2-fill:#f3cf70;\
+    --series-2-line:#6b4e00;--series-3-fill:#d5c2f0;--series-3-line:#573a8c;--series-4-fill:#a3dbcf;--series-4-line:#0b5c52;\
+    --series-5-fill:#f2c0da;--series-5-line:#86295a;--series-6-fill:#dfc4a6;--series-6-line:#654120;--series-7-fill:#b3dfa0;\
+    --series-7-line:#2c5e19;--series-8-fill:#c0c5f4;--series-8-line:#343c96;--series-9-fill:#c8cdd0;--series-9-line:#3c464c;\
     --sans:'Arial Narrow',Arial,sans-serif}svg.drawing text{font-size:11.5px}";
 
 /// A picture of a lesson.
