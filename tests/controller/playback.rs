@@ -46,9 +46,14 @@ fn idle_time_is_skipped_and_says_so() {
 
 #[test]
 fn the_speed_never_changes_the_run() {
-    let mut auto = Page::of("07");
+    let opened = || {
+        let mut page = Page::of("07");
+        page.act(Action::OpenNamed("two-proposers".to_owned()));
+        page
+    };
+    let mut auto = opened();
     auto.play(20_000.0);
-    let mut fixed = Page::of("07");
+    let mut fixed = opened();
     fixed.act(Action::SeekTime(auto.run.now_us()));
     let fingerprint = |page: &Page| page.run.timeline.borrow().clock().fingerprint();
     assert!(auto.steps() > 20);

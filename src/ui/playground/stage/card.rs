@@ -85,7 +85,7 @@ impl Card {
     }
     /// The card of a node that has a row of this height.
     pub fn in_row(is_wide: bool, row: f32) -> Card {
-        let (width, height) = (if is_wide { 122.0 } else { 92.0 }, (row * 0.84).min(54.0));
+        let (width, height) = (if is_wide { 122.0 } else { 92.0 }, (row * 0.86).min(54.0));
         size(
             (width, height),
             [if is_wide { 15.0 } else { 0.0 }, 13.5, 12.0],

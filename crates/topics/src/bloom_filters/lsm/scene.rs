@@ -1,9 +1,8 @@
 //! The way of the last lookup through the files, and how many reads the lookups of absent keys cost.
 
 use super::seen::{Seen, last};
-use super::{Lsm, STORE, Visit};
-use crate::common::scene::asking;
-use engine::sim::scene::{Drawing, Fill, Knob, Level, Piece, Scene, Seat, Slots, Typing};
+use super::{Lsm, Visit};
+use engine::sim::scene::{Drawing, Fill, Level, Piece, Scene, Seat, Slots};
 use engine::sim::{Cluster, NodeId, Tone};
 
 /// How many settings are compared.
@@ -39,10 +38,5 @@ pub fn scene(cluster: &Cluster<'_, Lsm>, seen: &Seen) -> Scene {
         });
     let levels = levels.chain(std::iter::repeat(Drawing::Blank)).take(SAMPLES_SHOWN);
     scene.put(Seat::Board, Drawing::Row(levels.map(|level| (1, level)).collect()));
-    scene.knobs.push(Knob::Typing(Typing::default().label("A key").presses([asking(
-        "Look it up",
-        STORE,
-        "get",
-    )])));
     scene
 }

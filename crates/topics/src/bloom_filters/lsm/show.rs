@@ -168,7 +168,7 @@ impl Observe for Lsm {
             .countdown(Timer::Next)
     }
     fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().board(Board::Below(104)).has_knobs(true)
+        Staging::default().board(Board::Below(104))
     }
     fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, _: &Trace, _: u64) -> Scene {
         super::scene::scene(cluster, ghost)

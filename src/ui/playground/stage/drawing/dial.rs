@@ -7,6 +7,9 @@ use crate::ui::svg::{circle, moved, path, px};
 use crate::ui::tone::tone_name;
 use yew::prelude::*;
 
+/// On a smaller face than this, a grip would hide the hand.
+const GRIPPED_MIN: f32 = 16.0;
+
 pub fn draw(dial: &Dial, area: Area, pen: &Pen<'_>) -> Html {
     let (area, footer) = with_footer(area, &dial.label);
     let (radius, middle) = (area.width().min(area.height()) / 2.0 - 1.0, Point::default());
@@ -23,7 +26,7 @@ pub fn draw(dial: &Dial, area: Area, pen: &Pen<'_>) -> Html {
     ];
     let face = html! { <g data-tone={tone_name(dial.tone)}>{ moved(translate(area.middle()), parts) }</g> };
     let tip = |turns: f64| turned(area.middle(), radius * 0.82, turns);
-    let grip = dial.grip.as_ref().map(|grip| {
+    let grip = dial.grip.as_ref().filter(|_| radius >= GRIPPED_MIN).map(|grip| {
         handle::grip(grip, (tip(dial.hand), Area::around(tip(dial.hand), 30.0, 30.0)), &tip, pen)
     });
     html! { <>{ described("dial", format!("Clock: {}", dial.label), [face, footer]) }{ for grip }</> }

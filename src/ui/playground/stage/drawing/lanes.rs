@@ -9,6 +9,7 @@ use crate::ui::playground::stage::card::text_width;
 use crate::ui::playground::stage::geometry::{Area, Point, between, polyline};
 use crate::ui::svg::{layer, path, rounded};
 use crate::ui::tone::tone_name;
+use std::borrow::Cow;
 use yew::prelude::*;
 
 /// The diameter of a pin without text, and the height of one with one line and with two.
@@ -69,6 +70,7 @@ pub fn draw(lanes: &Lanes, area: Area, pen: &Pen<'_>) -> Html {
         ys: (0..).take(lanes.names.len()).map(y).collect(),
         pitch,
     };
+    let lanes = &*spread(lanes, field.area.width());
     let pointed = lanes.pins.iter().find(|pin| Some(pin.piece.id) == pen.pinned);
     let focus = pointed.or(lanes.pins.last()).filter(|_| lanes.is_causal);
     let cones = focus.into_iter().flat_map(|pin| shades(lanes, pin));
@@ -88,6 +90,21 @@ pub fn draw(lanes: &Lanes, area: Area, pen: &Pen<'_>) -> Html {
     let pins = piece::all(placed, if lanes.is_causal { Form::Box } else { Form::Round });
     let parts = [layer("bands", bands), lines.collect(), ties(lanes, &field), pins];
     html! { <>{ described("time-lanes", in_words(lanes), parts) }{ controls(lanes, &field, pen) }</> }
+}
+
+/// Stamps must not cover each other. On lanes that are too short for all, the earliest are left out.
+fn spread(lanes: &Lanes, width: f32) -> Cow<'_, Lanes> {
+    if !lanes.is_causal {
+        return Cow::Borrowed(lanes);
+    }
+    let places = || lanes.pins.iter().map(|pin| pin.at);
+    let gaps = places().flat_map(|a| places().map(move |b| b - a)).filter(|gap| *gap > 1e-6);
+    let widest = lanes.pins.iter().map(|pin| piece::width(&pin.piece) + 4.0).fold(0.0, f32::max);
+    let pitch = f64::from(widest / width.max(1.0));
+    let scale = (pitch / gaps.fold(1.0, f64::min)).max(1.0);
+    let shift = (places().fold(0.0, f64::max) * scale + pitch / 2.0 - 1.0).max(0.0);
+    let moved = lanes.pins.iter().map(|pin| pin.clone().at(pin.at * scale - shift));
+    Cow::Owned(lanes.clone().pins(Vec::from_iter(moved.filter(|pin| pin.at > pitch / 3.0))))
 }
 
 fn shades(lanes: &Lanes, pin: &Pin) -> Vec<Band> {

@@ -9,9 +9,7 @@ use crate::ui::svg::path;
 use yew::Html;
 
 /// The least and the greatest distance of two entries.
-const PITCH: (f32, f32) = (30.0, 50.0);
-/// The least distance of entries that are single letters.
-const NARROW: f32 = 15.0;
+const PITCH: (f32, f32) = (15.0, 50.0);
 /// The room for the dots that stand for earlier entries.
 const DOTS: f32 = 14.0;
 
@@ -21,9 +19,12 @@ pub fn draw(log: &Log, area: Area, scene: &Scene) -> Html {
     let longest = logs.iter().map(|log| log.length()).max().unwrap_or(0);
     let skipped = logs.iter().map(|log| log.skipped).min().unwrap_or(0);
     let room = area.width() - DOTS;
-    let mut pieces = logs.iter().flat_map(|log| &log.pieces);
-    let is_narrow = pieces.all(|piece| piece.under.is_empty() && piece.text.len() <= 1);
-    let least = if is_narrow { NARROW } else { PITCH.0 };
+    let pieces = logs
+        .iter()
+        .flat_map(|log| &log.pieces)
+        .filter(|piece| piece.text.chars().count() > 1 || !piece.under.is_empty());
+    let least =
+        pieces.map(|piece| piece::width(piece).max(30.0)).fold(PITCH.0, f32::max).min(PITCH.1);
     let pitch = (room / (longest - skipped).max(1) as f32).clamp(least, PITCH.1);
     let first = longest.saturating_sub((room / pitch + 0.01) as usize).max(skipped);
     let (left, y) = (area.left + if first > 0 { DOTS } else { 0.0 }, area.middle().y);
