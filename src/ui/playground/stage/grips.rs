@@ -2,8 +2,10 @@
 //! ordinary intervention.
 
 use super::geometry::Point;
-use super::{Stage, StageEvent, knobs};
+use super::{Stage, StageEvent, knobs, thing};
 use crate::sim::scene::{Grip, Knob};
+use gloo::events::{EventListener, EventListenerOptions};
+use web_sys::Element;
 use yew::prelude::*;
 
 /// A grip in the reader's hand, with the stops that it had when it was taken.
@@ -36,6 +38,16 @@ impl Held {
             _ => return None,
         })
     }
+}
+
+/// Keeps a finger on a grip from scrolling the page. Browsers ignore `touch-action` inside an SVG.
+pub(super) fn keep_fingers(stage: &Element) -> EventListener {
+    let options = EventListenerOptions::enable_prevent_default();
+    EventListener::new_with_options(stage, "touchstart", options, |event| {
+        if thing::is_in(event, ".grip") {
+            event.prevent_default();
+        }
+    })
 }
 
 impl Stage {

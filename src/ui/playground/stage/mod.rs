@@ -124,6 +124,7 @@ pub struct Stage {
     field: NodeRef,
     size: (f32, f32),
     watch: Option<SizeWatch>,
+    fingers: Option<EventListener>,
     moved: Moved,
     /// The algorithm's layout, and the actual arrangement.
     layout: Layout,
@@ -183,6 +184,7 @@ impl Component for Stage {
             pinned: None,
             size,
             watch: None,
+            fingers: None,
             moved: Moved::new(),
             layout,
             arranged,
@@ -328,6 +330,7 @@ impl Component for Stage {
 
     fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
         if let Some(element) = self.root.cast::<Element>().filter(|_| first) {
+            self.fingers = Some(grips::keep_fingers(&element));
             self.watch = SizeWatch::new(element, ctx.link().callback(StageEvent::Size));
         }
         self.show();

@@ -25,7 +25,7 @@ pub fn divide(stage: Area, staging: &Staging) -> (Area, Option<Area>) {
             let top = board.bottom - f32::from(height).min(board.height() * 0.36);
             (Area { bottom: top - 2.0, ..floor }, Some(Area { top, ..board }))
         }
-        Board::Beside(width) if stage.right >= 340.0 => {
+        Board::Right(width) if stage.right >= 340.0 => {
             let left = board.right - f32::from(width).min(stage.right * 0.34);
             (Area { right: left - 4.0, ..floor }, Some(Area { left, ..board }))
         }

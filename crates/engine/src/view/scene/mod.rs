@@ -95,7 +95,7 @@ pub enum Board {
     /// They take the whole picture, and the network is one click away.
     Whole,
     /// To the right of the nodes, about this wide.
-    Beside(u16),
+    Right(u16),
     /// Across all [`Seats::Rows`], so that a lane begins at its node.
     Across,
 }

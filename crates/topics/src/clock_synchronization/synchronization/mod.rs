@@ -15,6 +15,7 @@
 mod params;
 mod promises;
 mod rules;
+mod scene;
 mod show;
 mod truth;
 

@@ -7,12 +7,11 @@ use super::rules::KEPT_MAX;
 use super::truth::{Mistake, Truth, measured};
 use super::{Measured, Message, Synchronization, Timer, Volatile};
 use crate::clock_synchronization::discipline::Correction;
-use crate::clock_synchronization::face::face;
 use crate::clock_synchronization::readings::{
     Reading, Readings, ahead, signed, signed_ms, within_ms,
 };
 use crate::common::text::{clock_ms, ms};
-use engine::sim::scene::{Scene, Seat, Seats, Staging};
+use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Acted, Actor, Assumption, Bindings, Broken, Cast, Cell, Cluster, EventMark, Exhibit, Fact,
     Figure, Invariant, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe,
@@ -42,7 +41,7 @@ fn is_corrected(cluster: &Nodes<'_>, to_us: i64) -> bool {
     clients.peek().is_some() && clients.all(is_done)
 }
 
-fn readings(cluster: &Nodes<'_>) -> Readings {
+pub(super) fn readings(cluster: &Nodes<'_>) -> Readings {
     cluster.ids().map(|node| reading(cluster, node)).collect()
 }
 
@@ -193,17 +192,11 @@ impl Observe for Synchronization {
         )
         .countdown(Timer::Poll)
     }
-    fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().seats(Seats::Inside(110, 66))
+    fn staging(nodes: u16, _: &Params) -> Staging {
+        super::scene::staging(nodes)
     }
-    fn scene(cluster: &Nodes<'_>, _: &Truth, _: &Trace, _: u64) -> Scene {
-        let mut scene = Scene::default();
-        for (node, reading) in cluster.ids().zip(readings(cluster)) {
-            reading
-                .into_iter()
-                .for_each(|reading| scene.put(Seat::Node(node), face(node, reading)));
-        }
-        scene
+    fn scene(cluster: &Nodes<'_>, _: &Truth, trace: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster, trace)
     }
     fn exhibits(cluster: &Nodes<'_>, truth: &Truth, _: &Trace) -> Vec<Exhibit> {
         vec![

@@ -4,8 +4,9 @@ use super::show::{Past, reading};
 use super::{Timestamps, Write};
 use crate::clock_synchronization::face::face;
 use crate::common::scene::asking;
+use crate::common::text::whole_ms;
 use engine::sim::scene::{Drawing, Fill, Knob, Lanes, Piece, Pin, Scene, Seat, Slots};
-use engine::sim::{Cluster, NodeId, Tone};
+use engine::sim::{Argument, Cluster, NodeId, Tone};
 
 /// How many of the last writes the lanes show.
 const WRITES_SHOWN: usize = 4;
@@ -24,7 +25,7 @@ pub fn scene(cluster: &Cluster<'_, Timestamps>, past: &Past) -> Scene {
         ];
         scene.put(Seat::Node(node), Drawing::Row(parts));
     }
-    scene.put(Seat::Board, orders(past));
+    scene.put(Seat::Board, orders(cluster, past));
     let write = |node: u16| {
         asking(format!("Write {} at node {node}", node + 1), NodeId(node), "write")
             .numbers([i64::from(node) + 1])
@@ -37,15 +38,27 @@ fn tone(write: Write) -> Tone {
     Tone::Series(write.value.to_le_bytes()[0])
 }
 
+/// How long a write's client waited for its answer, if at all.
+fn waited_us(cluster: &Cluster<'_, Timestamps>, write: Write) -> Option<u64> {
+    let value = [Argument::Number(write.value.into())];
+    let asked = cluster
+        .operations()
+        .iter()
+        .rfind(|asked| asked.node == write.stamp.node && asked.call.arguments == value)?;
+    Some(asked.done.as_ref()?.0.saturating_sub(asked.invoked_us)).filter(|us| *us > 0)
+}
+
 /// Lines cross where a later write has the lower stamp.
-fn orders(past: &Past) -> Lanes {
+fn orders(cluster: &Cluster<'_, Timestamps>, past: &Past) -> Lanes {
     let shown = &past.writes[past.writes.len().saturating_sub(WRITES_SHOWN)..];
     let place = |rank: usize| (rank as f64 + 0.5) / shown.len().max(2) as f64;
     let mut lanes = Lanes::default().names(["really".to_owned(), "stamped".to_owned()]);
     for (rank, asked) in shown.iter().enumerate() {
         let (write, id, is_lost) = (asked.write, 2 * rank as u64, asked.loses_to().is_some());
         let stamped = shown.iter().filter(|other| other.write.stamp < write.stamp).count();
-        let real = Piece::new(id, format!("x = {}", write.value), tone(write));
+        let waited = waited_us(cluster, write)
+            .map_or_else(String::new, |us| format!(", waited {}", whole_ms(us)));
+        let real = Piece::new(id, format!("x = {}{waited}", write.value), tone(write));
         let stamp = Piece::new(id + 1, write.stamp, tone(write)).filled_if(!is_lost, Fill::Harm);
         lanes.pins.push(Pin::default().at(place(rank)).piece(real));
         lanes.pins.push(Pin::default().lane(1_usize).at(place(stamped)).piece(stamp));

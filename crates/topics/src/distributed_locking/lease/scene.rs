@@ -1,12 +1,14 @@
 //! The lease as the service sees it.
 
+use super::message::Message;
 use super::{Lease, SERVICE, Timer};
-use crate::common::scene::{places, time_left};
-use crate::distributed_locking::protocol::Locked;
+use crate::common::scene::{places, recent, sent, time_left};
+use crate::distributed_locking::protocol::{self, Locked};
 use crate::distributed_locking::scene;
 use crate::distributed_locking::show::held;
+use crate::distributed_locking::storage::Token;
 use engine::sim::scene::{Level, Piece, Scene, Seat};
-use engine::sim::{Cluster, Trace};
+use engine::sim::{Choice, Cluster, Timers, Tone, Trace};
 
 pub fn scene(cluster: &Cluster<'_, Locked<Lease>>, trace: &Trace, now_us: u64) -> Scene {
     let mut scene = scene::scene(cluster, trace, now_us);
@@ -20,6 +22,22 @@ pub fn scene(cluster: &Cluster<'_, Locked<Lease>>, trace: &Trace, now_us: u64) -
     let token = holding.map(|holding| {
         Piece::new(holding.token, holding.token, held(holding.client).tone).under("token")
     });
-    scene.put(Seat::Node(SERVICE), places(token, 1));
+    let expired =
+        expired(cluster, trace).map(|token| Piece::new(token, token, Tone::Bad).under("ran out"));
+    scene.put(Seat::Node(SERVICE), places(expired.into_iter().chain(token), 2));
     scene
+}
+
+/// The token of the last lease that has lately run out: the last one granted before that.
+fn expired(cluster: &Cluster<'_, Locked<Lease>>, trace: &Trace) -> Option<Token> {
+    let expiry = recent(trace).find(|event| {
+        matches!(event.choice(), Some(Choice::Fire(id)) if id.node == SERVICE && id.code == Timer::Expiry.code())
+    })?;
+    let granted = sent(cluster, trace).filter_map(|(flight, message)| match message {
+        protocol::Message::Lock(Message::Granted { token, .. }) if flight.cause < expiry.step => {
+            Some(*token)
+        }
+        _ => None,
+    });
+    granted.max()
 }

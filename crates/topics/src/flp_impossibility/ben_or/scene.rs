@@ -13,6 +13,8 @@ const STEPS_SHOWN: usize = 3;
 
 /// A round, and one of its two votes.
 type Step = (u32, Phase);
+/// A vote of a node, and the event at which it sent that.
+type Said = ((Step, Option<Bit>), u64);
 
 pub fn scene(cluster: &Cluster<'_, BenOr>, trace: &Trace) -> Scene {
     let (mut scene, nodes) = (Scene::default(), cluster.nodes());
@@ -59,19 +61,17 @@ fn finished(cluster: &Cluster<'_, BenOr>, node: NodeId, trace: &Trace) -> Vec<Pi
     own.sort();
     own.dedup_by_key(|((step, _), _)| *step);
     let pairs = own.iter().zip(own.iter().skip(1)).skip(own.len().saturating_sub(STEPS_SHOWN + 1));
-    let piece =
-        |(((step, value), _), ((_, next), left)): (&((Step, _), u64), &((Step, _), u64))| {
-            let heard = arrived::<BenOr>(trace).filter(|(event, flight, message)| {
-                flight.id.to == node && event.step <= *left && vote(message).0 == *step
-            });
-            let heard = heard.map(|(_, flight, message)| (flight.id.from, vote(message).1));
-            let mut votes = Vec::from_iter(heard.chain([(node, *value)]));
-            votes.sort();
-            votes.dedup();
-            let text =
-                Vec::from_iter(votes.into_iter().map(|(_, value)| value_words(value))).join(" ");
-            Piece::new(2 * u64::from(step.0) + step.1 as u64, text, tone(*next))
-                .under(format!("so {}", value_words(*next)))
-        };
+    let piece = |(((step, value), _), ((_, next), left)): (&Said, &Said)| {
+        let heard = arrived::<BenOr>(trace).filter(|(event, flight, message)| {
+            flight.id.to == node && event.step <= *left && vote(message).0 == *step
+        });
+        let heard = heard.map(|(_, flight, message)| (flight.id.from, vote(message).1));
+        let mut votes = Vec::from_iter(heard.chain([(node, *value)]));
+        votes.sort();
+        votes.dedup();
+        let text = Vec::from_iter(votes.into_iter().map(|(_, value)| value_words(value))).join(" ");
+        Piece::new(2 * u64::from(step.0) + step.1 as u64, text, tone(*next))
+            .under(format!("so {}", value_words(*next)))
+    };
     pairs.map(piece).collect()
 }
