@@ -28,11 +28,11 @@ async function watch(watchMs) {
 const wanted = process.argv.slice(2);
 const lessons = readdirSync(new URL('../lessons/', import.meta.url)).filter((name) => /^(?!00)\d\d-/.test(name));
 for (const lesson of lessons.filter((name) => wanted.length === 0 || wanted.map(Number).includes(parseInt(name)))) {
-  readerTest(lesson, { viewport: LAPTOP }, async (/** @type {import('playwright-core').Page} */ page) => {
+  readerTest(lesson, { viewport: LAPTOP }, async (/** @type {Parameters<typeof openLesson>[0]} */ page) => {
     await openLesson(page, '', `lessons/${lesson}/`);
     const devtools = await page.context().newCDPSession(page);
     await devtools.send('Performance.enable');
-    const scriptMs = async () => 1000 * ((await devtools.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'ScriptDuration')?.value ?? 0);
+    const scriptMs = async () => 1000 * ((await devtools.send('Performance.getMetrics')).metrics.find((/** @type {{ name: string }} */ { name }) => name === 'ScriptDuration')?.value ?? 0);
     for (const card of await page.locator('section.experiment:not(details *)', { hasText: 'Play the solution' }).all()) {
       await card.locator('button', { hasText: 'Play the solution' }).click();
       await page.locator('.task[data-state=reached]').waitFor({ state: 'detached' });
