@@ -14,7 +14,7 @@ const STEPS_SHOWN: usize = 3;
 /// A round, and one of its two votes.
 type Step = (u32, Phase);
 /// A vote of a node, and the event at which it sent that.
-type Said = ((Step, Option<Bit>), u64);
+type OwnVote = ((Step, Option<Bit>), u64);
 
 pub fn scene(cluster: &Cluster<'_, BenOr>, trace: &Trace) -> Scene {
     let (mut scene, nodes) = (Scene::default(), cluster.nodes());
@@ -61,7 +61,7 @@ fn finished(cluster: &Cluster<'_, BenOr>, node: NodeId, trace: &Trace) -> Vec<Pi
     own.sort();
     own.dedup_by_key(|((step, _), _)| *step);
     let pairs = own.iter().zip(own.iter().skip(1)).skip(own.len().saturating_sub(STEPS_SHOWN + 1));
-    let piece = |(((step, value), _), ((_, next), left)): (&Said, &Said)| {
+    let piece = |(((step, value), _), ((_, next), left)): (&OwnVote, &OwnVote)| {
         let heard = arrived::<BenOr>(trace).filter(|(event, flight, message)| {
             flight.id.to == node && event.step <= *left && vote(message).0 == *step
         });
