@@ -26,7 +26,7 @@ pub fn scene(cluster: &Cluster<'_, Pbft>, now_us: u64) -> Scene {
             .label(format!("{count} {noun} of {needs}"))
     };
     for (node, disk) in cluster.ids().filter_map(|node| Some((node, cluster.disk(node)?))) {
-        let latest = disk.log.iter().filter(|((_, view), _)| *view == disk.view).next_back();
+        let latest = disk.log.iter().rfind(|((_, view), _)| *view == disk.view);
         let drawing = match latest {
             Some((_, entry)) => {
                 let words = if entry.stage == Stage::Committed { "committed" } else { "told" };

@@ -31,7 +31,7 @@ pub fn scene(cluster: &Cluster<'_, Payment>, trace: &Trace) -> Scene {
         });
         scene.put(Seat::Node(node), places(each, SHOWN).label("charges"));
         scene.put(Seat::Node(node), keys(cluster, &disk.service, trace));
-        let again = charges().filter(|(_, charged)| charged.times > 1).next_back();
+        let again = charges().rfind(|(_, charged)| charged.times > 1);
         scene.harms.extend(again.map(|(order, charged)| {
             (node, format!("order {} charged {} times", order.number, charged.times))
         }));
