@@ -2,7 +2,6 @@
 
 use crate::page::Page;
 use faultline::scenario::Scenario;
-use faultline::sim::scene::Board;
 use faultline::sim::{
     Argument, Choice, CommandCall, Intervention, Layout, NodeId, Outcome, Timeline,
 };
@@ -104,10 +103,7 @@ fn callers_cover_no_node_and_on_a_laptop_every_node_has_room_for_one() {
         let Arrangement { stage, bubbles, .. } = &*played.arranged;
         let is_clear = |room: &Area| !played.bodies().iter().any(|body| body.meets(room));
         let without = bubbles.iter().filter(|room| room.is_none()).count();
-        // On lanes, an event is the answer to its request.
-        let has_lanes = played.arranged.staging.board == Board::Across;
-        bubbles.iter().flatten().all(is_clear)
-            && (stage.bottom < 350.0 || without == 0 || has_lanes)
+        bubbles.iter().flatten().all(is_clear) && (stage.bottom < 350.0 || without == 0)
     });
 }
 

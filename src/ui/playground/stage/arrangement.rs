@@ -8,7 +8,7 @@
 use super::card::Card;
 use super::geometry::{Area, Point, Track, between, borders, cos, cross, sin, within};
 use super::seating;
-use crate::sim::scene::{Board, Seats, Staging};
+use crate::sim::scene::{Seats, Staging};
 use crate::sim::{Layout, Names, NodeId, Shape, World};
 use std::f32::consts::{FRAC_PI_2, TAU};
 
@@ -344,10 +344,7 @@ impl Arrangement {
     fn place_bubbles(&mut self) {
         self.bubbles.clear();
         if self.has_rows() {
-            // Lanes across the rows show what was asked, and a caller would hide their ends.
-            let has_room = self.staging.board != Board::Across;
-            self.bubbles =
-                self.places.iter().map(|at| has_room.then(|| self.bubble_in_row(*at))).collect();
+            self.bubbles = self.places.iter().map(|at| Some(self.bubble_in_row(*at))).collect();
             return;
         }
         let (below_band, cracks) =

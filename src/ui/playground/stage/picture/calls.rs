@@ -2,6 +2,7 @@
 
 use super::Key;
 use crate::scenario::export::returns_value;
+use crate::sim::scene::Board;
 use crate::sim::{
     Access, Argument, CommandSpec, Figure, History, NodeId, Operation, Outcome, Timeline, Tone,
     World,
@@ -61,7 +62,10 @@ pub(super) fn paint_calls(key: &Key, timeline: &Timeline) -> Vec<CallPicture> {
             continue;
         }
         nodes.push(operation.node);
-        if !operation.done.as_ref().is_some_and(is_old) {
+        // Lanes show a request that was done as an event, and a caller would hide their ends.
+        let is_on_lane = key.arranged.staging.board == Board::Across
+            && matches!(operation.done, Some((_, Outcome::Done(_))));
+        if !is_on_lane && !operation.done.as_ref().is_some_and(is_old) {
             operated(key, world, number, operation).into_iter().for_each(&mut add);
         }
     }
