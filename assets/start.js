@@ -1,6 +1,6 @@
 // Starts the site's program, whose files are named on <body>. The text and the playground are prerendered, so the
 // program loads once the page is painted and idle, or at the first input if that comes sooner. With Save-Data, it waits
-// for a press or a key. This script also reports crashes, since release builds have no panic messages.
+// for a press or a key. This script also reports a program that stops or doesn't load.
 (() => {
   const { module, wasm, marks, editor } = document.body.dataset;
   const data = document.getElementById("page-data");

@@ -1,7 +1,8 @@
 // Checks the size budgets: what each page of dist/ transfers, gzipped as a static host does it. *First paint* is the page and all that its
 // markup, style sheet and scripts name, whether or not this browser would want it. *Play* is what the page loads after that, until its
-// controls work: the program, the algorithms of the page (*topic*), what draws their exhibits (*drawers*), and the page's *data*. The
-// *tools*, the *worker*, and in a lesson the *judge* load when a reader opens them. So does the *diagram*, unless it is the page's picture or open tab.
+// controls work: the program, the algorithms of the page (*topic*), and the page's *data*. The
+// *tools*, the *worker*, and in a lesson the *judge* load when a reader opens them. So do the *diagram* and what draws
+// exhibits (*drawers*), unless they are the page's picture or open tab.
 // scripts/crates.mjs says what the program is made of.
 
 import { readFileSync } from 'node:fs';
@@ -17,14 +18,14 @@ const BUDGET = { 'first paint': 130, play: 650, workbench: 550 };
 const FOR_PLAY = {
   program: ['data-module', 'data-wasm'],
   topic: ['data-topic'],
-  drawers: ['data-drawers'],
   data: ['data-file'],
 };
 /** What the workbench loads on top of the program. */
 const FOR_WORKBENCH = ['data-workbench', 'data-editor'];
-const ON_DEMAND = { diagram: ['data-diagram'], tools: ['data-tools'], worker: ['data-worker'], judge: ['data-judge'] };
+const ON_DEMAND = { drawers: ['data-drawers'], diagram: ['data-diagram'], tools: ['data-tools'], worker: ['data-worker'], judge: ['data-judge'] };
 /** The diagram as a page's picture, or as its open tab. */
 const OPENS_WITH_DIAGRAM = /class="(?:picture-body|panel panel-diagram)"[^>]*><div class="pg-diagram"/;
+const OPENS_WITH_EXHIBIT = /class="panel"/;
 
 // Already compressed: a host sends these as they are.
 const COMPRESSED = new Set(['.png', '.webp', '.woff2']);
@@ -96,7 +97,9 @@ function main() {
     if ([...loaded.keys()].some((path) => path.endsWith('.wasm'))) throw new Error(`${page} loads WebAssembly for its first paint.`);
     // Only a page that runs algorithms has a Play button.
     const needed = named(page, FOR_PLAY.topic).length > 0 ? Object.values(FOR_PLAY).flat() : [];
-    if (OPENS_WITH_DIAGRAM.test(readFileSync(join(DIST, page), 'utf8'))) needed.push(...ON_DEMAND.diagram);
+    const markup = readFileSync(join(DIST, page), 'utf8');
+    if (needed.length > 0 && OPENS_WITH_EXHIBIT.test(markup)) needed.push(...ON_DEMAND.drawers);
+    if (OPENS_WITH_DIAGRAM.test(markup)) needed.push(...ON_DEMAND.diagram);
     const sizes = { 'first paint': sizeOf([...loaded.keys()]), play: sizeOf([...new Set(named(page, needed))]), workbench: sizeOf(named(page, FOR_WORKBENCH)) };
     const parts = Object.values(groups).map((attributes) => sizeOf(named(page, attributes)));
     console.log(`${[...Object.values(sizes), ...parts].map((size) => cell(size.toFixed(1))).join('')}  ${page}`);

@@ -10,7 +10,7 @@
 mod program {
     use faultline::sim::ExhibitKind;
     use faultline::topics;
-    use faultline::ui::exhibits::Drawer;
+    use faultline::ui::exhibits::{Drawer, Drawers, KINDS};
     use faultline::ui::playground::diagram::{PAINTER, Painter};
     use faultline::ui::playground::panels::tools::{self, Tools};
     use faultline::ui::{Entrance, Loading, Parts, TopicPart, history, workbench, worker};
@@ -21,7 +21,7 @@ mod program {
     /// The loader for each separately loaded part.
     pub static PARTS: Parts = Parts {
         topic: |number| topic(number),
-        drawer,
+        drawers: || Box::pin(drawers()),
         diagram: || Box::pin(async { diagram().await.ok() }),
         tools: || Box::pin(async { tools().await.ok() }),
         worker: || Box::pin(async { worker().await.ok() }),
@@ -89,6 +89,14 @@ mod program {
                 }
             }
         };
+    }
+
+    async fn drawers() -> Option<&'static Drawers> {
+        let mut drawers = Vec::new();
+        for kind in KINDS.get() {
+            drawers.push(*drawer(*kind).await?);
+        }
+        Some(Drawers::keep(drawers))
     }
 
     drawers! {

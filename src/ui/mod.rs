@@ -33,7 +33,7 @@ use crate::lessons::LessonData;
 use crate::lessons::views::Views;
 use crate::sim::ExhibitKind;
 use crate::topics::Topic;
-use exhibits::Drawer;
+use exhibits::{DRAWERS, Drawer, Drawers, KINDS};
 use on_demand::OnDemand;
 use playground::PlaygroundProps;
 use playground::diagram::{DIAGRAM, PAINTER, Painter};
@@ -74,7 +74,9 @@ pub fn install_drawers(topic: &Topic) {
     TOOLS.set(OnDemand::Loaded(&tools::TABLE));
     DIAGRAM.set(OnDemand::Loaded(&PAINTER));
     crowd::Renderer::of(topic).install();
-    topic.exhibits.iter().for_each(|kind| Drawer::of(*kind).install());
+    KINDS.set(topic.exhibits);
+    let drawers = topic.exhibits.iter().copied().map(Drawer::of).collect();
+    DRAWERS.set(OnDemand::Loaded(Drawers::keep(drawers)));
 }
 
 /// Loaders for the separately loaded parts of the program. A part's contents are referenced only
@@ -82,8 +84,8 @@ pub fn install_drawers(topic: &Topic) {
 pub struct Parts {
     /// The algorithms of a lesson, by its number.
     pub topic: fn(u8) -> Loading<&'static TopicPart>,
-    /// What draws a kind of exhibit.
-    pub drawer: fn(ExhibitKind) -> Loading<&'static Drawer>,
+    /// What draws the page's kinds of exhibit.
+    pub drawers: Loader<&'static Drawers>,
     /// The space-time diagram.
     pub diagram: Loader<&'static Painter>,
     /// The panels that are not exhibits.
@@ -100,6 +102,7 @@ pub struct Parts {
 pub fn start(parts: &'static Parts) {
     TOOLS.set(OnDemand::Remote(parts.tools));
     DIAGRAM.set(OnDemand::Remote(parts.diagram));
+    DRAWERS.set(OnDemand::Remote(parts.drawers));
     history::JUDGE.set(OnDemand::Remote(parts.judge));
     if let Some(number) = worker::topic() {
         return spawn_local(async move {
@@ -142,10 +145,11 @@ async fn mount(parts: &Parts, number: u8, root: Option<web_sys::Element>) -> Res
         return demos::mount(&part.topic).await;
     };
     part.crowd.install();
-    for kind in part.topic.exhibits {
-        (parts.drawer)(*kind).await.ok_or(NOT_LOADED)?.install();
+    KINDS.set(part.topic.exhibits);
+    // A lesson that opens with an exhibit or with the diagram is not ready without it.
+    if !page::all("#playground .panel:not(.panel-diagram)").is_empty() {
+        on_demand::load(&DRAWERS).await.ok_or(NOT_LOADED)?;
     }
-    // A lesson that opens with the diagram is not ready without it.
     if !page::all("#playground :is(.picture-body, .panel) .diagram").is_empty() {
         on_demand::load(&DIAGRAM).await.ok_or(NOT_LOADED)?;
     }
@@ -163,7 +167,8 @@ async fn mount(parts: &Parts, number: u8, root: Option<web_sys::Element>) -> Res
 
 async fn mount_workbench(parts: &Parts) -> Result<(), String> {
     let table = (parts.workbench)().await.ok_or(NOT_LOADED)?;
-    (parts.drawer)(ExhibitKind::Ledger).await.ok_or(NOT_LOADED)?.install();
+    KINDS.set(&[ExhibitKind::Ledger]);
+    on_demand::load(&DRAWERS).await.ok_or(NOT_LOADED)?;
     (table.mount)()
 }
 

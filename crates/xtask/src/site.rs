@@ -6,16 +6,6 @@ use crate::process::{Run, not_started, with_progress};
 use crate::project::{Project, variable};
 use crate::{Result, files, tools};
 
-/// Makes Cargo recompile the standard library for size and without panic messages. These options
-/// are unstable, which is why `rust-toolchain.toml` pins the compiler. `docs/performance.md` says
-/// what they save.
-const FOR_SIZE: [(&str, &str); 4] = [
-    ("RUSTC_BOOTSTRAP", "1"),
-    ("CARGO_UNSTABLE_BUILD_STD", "std,panic_abort"),
-    ("CARGO_UNSTABLE_BUILD_STD_FEATURES", "optimize_for_size"),
-    ("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", "-Zunstable-options -Cpanic=immediate-abort"),
-];
-
 /// Leaves a complete site in `dist/` or nothing, never a stale one. A `draft` lists its lessons, or
 /// none for all of them.
 pub fn build(project: &Project, draft: Option<&[String]>) -> Result {
@@ -30,7 +20,6 @@ pub fn build(project: &Project, draft: Option<&[String]>) -> Result {
     tools::need_wasm_bindgen(project)?;
     tools::need_esbuild(project)?;
     if is_release {
-        tools::need_rust_source(project)?;
         tools::need_wasm_opt(project)?;
     }
 
@@ -38,7 +27,7 @@ pub fn build(project: &Project, draft: Option<&[String]>) -> Result {
     // Trunk rejects NO_COLOR=1. Several builds write at once, and their bars would overwrite each other.
     trunk.env_remove("NO_COLOR").env("CARGO_TERM_PROGRESS_WHEN", "never");
     if is_release {
-        trunk.arg("--release").envs(FOR_SIZE);
+        trunk.arg("--release");
     } else {
         trunk.args(["--release=false", "--cargo-profile", "draft"]).env("FAULTLINE_DRAFT", "true");
     }
@@ -66,8 +55,7 @@ pub fn compile_program(project: &Project) -> Result {
     if is_draft() {
         cargo.args(["--profile", "draft"]);
     } else {
-        tools::need_rust_source(project)?;
-        cargo.arg("--release").envs(FOR_SIZE);
+        cargo.arg("--release");
     }
     // The page writer splits the program along its relocations.
     cargo.args(["--", "-Clink-arg=--emit-relocs"]).run()

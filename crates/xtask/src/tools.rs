@@ -31,14 +31,6 @@ pub fn need_wasm_target(project: &Project) -> Result {
     add_to_rust(project, "target", "wasm32-unknown-unknown")
 }
 
-pub fn need_rust_source(project: &Project) -> Result {
-    let sysroot = project.line("rustc --print sysroot").read()?;
-    if Path::new(sysroot.trim()).join("lib/rustlib/src/rust/library/Cargo.lock").is_file() {
-        return Ok(());
-    }
-    add_to_rust(project, "component", "rust-src")
-}
-
 /// Adds the `component` that provides `cargo <subcommand>`.
 pub fn need_subcommand(project: &Project, subcommand: &str, component: &str) -> Result {
     if project.line(&format!("cargo {subcommand} --version")).read().is_ok() {

@@ -18,11 +18,12 @@ use crate::topics::for_judge;
 use crate::ui::action::{Action, Selected};
 use crate::ui::fast_forward::{self, FastForward};
 use crate::ui::history::HistoryPanel;
+use crate::ui::on_demand::{Loaded, OnDemand};
 use crate::ui::part::part;
 use crate::ui::playground::panels::PanelsProps;
 use crate::ui::run::Run;
 use crate::ui::svg::icon;
-use std::cell::RefCell;
+use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -43,10 +44,14 @@ pub struct Drawer {
     goal_check: Option<GoalCheck>,
 }
 
+/// The drawers of all [`KINDS`].
+pub struct Drawers(Vec<Drawer>);
+
 thread_local! {
-    /// The drawers that this page has loaded, by kind.
-    static DRAWERS: RefCell<[Option<Drawer>; ExhibitKind::COUNT]> =
-        const { RefCell::new([None; ExhibitKind::COUNT]) };
+    /// The kinds of exhibit that this page's algorithms show.
+    pub static KINDS: Cell<&'static [ExhibitKind]> = const { Cell::new(&[]) };
+    /// Where their drawers are.
+    pub static DRAWERS: Cell<OnDemand<Drawers>> = const { Cell::new(OnDemand::Unknown) };
 }
 
 impl Drawer {
@@ -70,36 +75,35 @@ impl Drawer {
         };
         Drawer { kind, draw, goal_check }
     }
+}
 
-    /// Lets this page draw with it.
-    pub fn install(self) {
-        DRAWERS.with_borrow_mut(|drawers| drawers[self.kind as usize] = Some(self));
+impl Drawers {
+    /// Keeps them for as long as the page lives.
+    pub fn keep(drawers: Vec<Drawer>) -> &'static Self {
+        Box::leak(Box::new(Drawers(drawers)))
     }
 
-    fn installed(kind: ExhibitKind) -> Option<Self> {
-        DRAWERS.with_borrow(|drawers| drawers[kind as usize])
+    fn of(&self, kind: ExhibitKind) -> Option<&Drawer> {
+        self.0.iter().find(|drawer| drawer.kind == kind)
     }
 }
 
 /// [`HistoryGoal::is_reached_by`], on a page that shows a history. Other pages load no checker.
 pub fn goal_check() -> Option<GoalCheck> {
-    Drawer::installed(ExhibitKind::History)?.goal_check
+    DRAWERS.get().loaded()?.of(ExhibitKind::History)?.goal_check
 }
 
 /// The history that a run's algorithm shows. Pages that draw no history build no exhibit to find out.
 pub fn history_of(timeline: &Timeline) -> Option<History> {
-    Drawer::installed(ExhibitKind::History)?;
+    if !KINDS.get().contains(&ExhibitKind::History) {
+        return None;
+    }
     let world = timeline.clock().world();
     let exhibits = world.algorithm().exhibits(world, &timeline.record().trace);
     exhibits.into_iter().find_map(|exhibit| match exhibit {
         Exhibit::History(view) => Some(view.history),
         _ => None,
     })
-}
-
-fn draw(exhibit: Exhibit, around: &Around<'_>) -> Html {
-    let drawer = Drawer::installed(exhibit.kind());
-    drawer.map_or_else(Html::default, |drawer| (drawer.draw)(exhibit, around))
 }
 
 fn ledger(exhibit: Exhibit, around: &Around<'_>) -> Html {
@@ -174,6 +178,12 @@ fn lock(run: &Run, deed: &str) -> Html {
 
 /// An exhibit of the run's algorithm: at the present moment, or as far as it has been played ahead.
 pub fn exhibit_at(panel: &PanelsProps, index: u8, fast_forward: &FastForward) -> Html {
+    let (panel, fast_forward) = (panel.clone(), fast_forward.clone());
+    let view = Callback::from(move |drawers| drawn(drawers, &panel, index, &fast_forward));
+    html! { <Loaded<Drawers> part={&DRAWERS} {view}/> }
+}
+
+fn drawn(drawers: &Drawers, panel: &PanelsProps, index: u8, fast_forward: &FastForward) -> Html {
     let PanelsProps { run, look, act, .. } = panel;
     let timeline = run.timeline();
     let flight = fast_forward.of(run);
@@ -186,7 +196,7 @@ pub fn exhibit_at(panel: &PanelsProps, index: u8, fast_forward: &FastForward) ->
     match exhibits.into_iter().nth(usize::from(index)) {
         Some(exhibit) => html! {
             <>
-                { draw(exhibit, &Around { selected, run, act }) }
+                { drawers.of(exhibit.kind()).map(|drawer| (drawer.draw)(exhibit, &Around { selected, run, act })) }
                 { fast_forward::view(fast_forward, run) }
             </>
         },
