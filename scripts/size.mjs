@@ -2,7 +2,7 @@
 // markup, style sheet and scripts name, whether or not this browser would want it. *Play* is what the page loads after that, until its
 // controls work: the program, the algorithms of the page (*topic*), and the page's *data*. The
 // *tools*, the *worker*, and in a lesson the *judge* load when a reader opens them. So do the *diagram* and what draws
-// exhibits (*drawers*), unless they are the page's picture or open tab.
+// exhibits (*drawers*), unless they are the lesson's picture or open tab. A page without a playground needs its *demos*.
 // scripts/crates.mjs says what the program is made of.
 
 import { readFileSync } from 'node:fs';
@@ -22,10 +22,11 @@ const FOR_PLAY = {
 };
 /** What the workbench loads on top of the program. */
 const FOR_WORKBENCH = ['data-workbench', 'data-editor'];
-const ON_DEMAND = { drawers: ['data-drawers'], diagram: ['data-diagram'], tools: ['data-tools'], worker: ['data-worker'], judge: ['data-judge'] };
+const ON_DEMAND = { demos: ['data-demos'], drawers: ['data-drawers'], diagram: ['data-diagram'], tools: ['data-tools'], worker: ['data-worker'], judge: ['data-judge'] };
 /** The diagram as a page's picture, or as its open tab. */
 const OPENS_WITH_DIAGRAM = /class="(?:picture-body|panel panel-diagram)"[^>]*><div class="pg-diagram"/;
 const OPENS_WITH_EXHIBIT = /class="panel"/;
+const IS_SANDBOX = /id="playground"[^>]* data-lab/;
 
 // Already compressed: a host sends these as they are.
 const COMPRESSED = new Set(['.png', '.webp', '.woff2']);
@@ -98,7 +99,8 @@ function main() {
     // Only a page that runs algorithms has a Play button.
     const needed = named(page, FOR_PLAY.topic).length > 0 ? Object.values(FOR_PLAY).flat() : [];
     const markup = readFileSync(join(DIST, page), 'utf8');
-    if (needed.length > 0 && OPENS_WITH_EXHIBIT.test(markup)) needed.push(...ON_DEMAND.drawers);
+    if (needed.length > 0 && !markup.includes('id="playground"')) needed.push(...ON_DEMAND.demos);
+    if (needed.length > 0 && OPENS_WITH_EXHIBIT.test(markup) && !IS_SANDBOX.test(markup)) needed.push(...ON_DEMAND.drawers);
     if (OPENS_WITH_DIAGRAM.test(markup)) needed.push(...ON_DEMAND.diagram);
     const sizes = { 'first paint': sizeOf([...loaded.keys()]), play: sizeOf([...new Set(named(page, needed))]), workbench: sizeOf(named(page, FOR_WORKBENCH)) };
     const parts = Object.values(groups).map((attributes) => sizeOf(named(page, attributes)));

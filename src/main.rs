@@ -3,7 +3,7 @@
 //!
 //! The program is compiled once. Code and data reachable only from a `#[wasm_split]` function move
 //! into a separate file (`crates/site/src/programs.rs`): each lesson's algorithms, each kind of
-//! exhibit, the diagram, the tools, the search worker, the judge, and the workbench. All split
+//! exhibit, demonstrations, the diagram, the tools, the search worker, the judge, and the workbench. All split
 //! points are declared here.
 
 #[cfg(target_arch = "wasm32")]
@@ -13,7 +13,7 @@ mod program {
     use faultline::ui::exhibits::{Drawer, Drawers, KINDS};
     use faultline::ui::playground::diagram::{PAINTER, Painter};
     use faultline::ui::playground::panels::tools::{self, Tools};
-    use faultline::ui::{Entrance, Loading, Parts, TopicPart, history, workbench, worker};
+    use faultline::ui::{Entrance, Loading, Parts, TopicPart, demos, history, workbench, worker};
     use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
     type Loaded<T> = Result<T, SplitLoaderError>;
@@ -22,12 +22,18 @@ mod program {
     pub static PARTS: Parts = Parts {
         topic: |number| topic(number),
         drawers: || Box::pin(drawers()),
+        demos: || Box::pin(async { demos().await.ok() }),
         diagram: || Box::pin(async { diagram().await.ok() }),
         tools: || Box::pin(async { tools().await.ok() }),
         worker: || Box::pin(async { worker().await.ok() }),
         judge: || Box::pin(async { judge().await.ok() }),
         workbench: || Box::pin(async { workbench().await.ok() }),
     };
+
+    #[wasm_split(demos, fallible)]
+    fn demos() -> Loaded<demos::Mount> {
+        Ok(|topic| Box::pin(demos::mount(topic)))
+    }
 
     #[wasm_split(diagram, fallible)]
     fn diagram() -> Loaded<&'static Painter> {

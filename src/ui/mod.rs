@@ -86,6 +86,8 @@ pub struct Parts {
     pub topic: fn(u8) -> Loading<&'static TopicPart>,
     /// What draws the page's kinds of exhibit.
     pub drawers: Loader<&'static Drawers>,
+    /// Starts the demonstrations in a page's text.
+    pub demos: Loader<demos::Mount>,
     /// The space-time diagram.
     pub diagram: Loader<&'static Painter>,
     /// The panels that are not exhibits.
@@ -142,12 +144,13 @@ pub fn start(parts: &'static Parts) {
 async fn mount(parts: &Parts, number: u8, root: Option<web_sys::Element>) -> Result<(), String> {
     let part = (parts.topic)(number).await.ok_or(NOT_LOADED)?;
     let Some(root) = root else {
-        return demos::mount(&part.topic).await;
+        return (parts.demos)().await.ok_or(NOT_LOADED)?(&part.topic).await;
     };
     part.crowd.install();
     KINDS.set(part.topic.exhibits);
-    // A lesson that opens with an exhibit or with the diagram is not ready without it.
-    if !page::all("#playground .panel:not(.panel-diagram)").is_empty() {
+    // A lesson that opens with an exhibit or with the diagram is not ready without it. In the sandbox,
+    // the address chooses what opens.
+    if !page::all("#playground:not([data-lab]) .panel:not(.panel-diagram)").is_empty() {
         on_demand::load(&DRAWERS).await.ok_or(NOT_LOADED)?;
     }
     if !page::all("#playground :is(.picture-body, .panel) .diagram").is_empty() {

@@ -2,7 +2,7 @@
 
 use crate::page::{Page, slugs};
 use crate::parallel::all;
-use faultline::sim::scene::{Cargo, Drawing, Fill, Grip, Knob, Press, Scene, Seat};
+use faultline::sim::scene::{Cargo, Drawing, Fill, Grip, Knob, Piece, Press, Scene, Seat};
 use faultline::sim::{Choice, Intervention, NodeId};
 use faultline::ui::action::{Action, Sight};
 use faultline::ui::playground::stage::knobs::{choice, command};
@@ -69,7 +69,9 @@ fn every_knob_does_what_the_algorithm_allows() {
                             (world.algorithm().params()[usize::from(slider.param)], slider.range);
                         min < max && spec.admits(min) && spec.admits(min + step) && spec.admits(max)
                     }
-                    Knob::Deed(_, choice) => world.enabled(choice).is_ok() || world.steps() == 0,
+                    Knob::Deed(_, choice) => {
+                        timeline.fork().intervene(Intervention::Do(choice.clone())).is_ok()
+                    }
                     _ => false,
                 };
                 assert!(works, "{slug}, {}: {knob:?}", run.id);
@@ -208,6 +210,7 @@ fn the_harm_of_an_experiment_is_marked_where_it_is() {
         ("16", "add-up", &[(2, "shows 17, should be 9")]),
         ("16", "add-wins", &[]),
         ("16", "too-early", &[(2, "should not have milk")]),
+        ("17", "money-back", &[(4, "longer, and without the payment")]),
         ("17", "one-lie", &[(1, "retreats, against its order")]),
         ("23", "held-write", &[(0, "lost update")]),
         ("23", "ssi", &[]),
@@ -234,7 +237,7 @@ fn the_votes_of_a_tie_stay_in_sight() {
         .pieces;
     let steps =
         Vec::from_iter(earlier.iter().take(2).map(|step| format!("{}, {}", step.text, step.under)));
-    assert_eq!(steps, ["0 1, so ?", "? ?, so 0"]);
+    assert_eq!(steps, ["0 1, tie: ?", "? ?, takes 0"]);
 }
 
 #[test]
@@ -341,4 +344,61 @@ fn a_breaker_opens_its_switch() {
     assert!(!is_open(&page));
     page.watch(120_000.0, is_open);
     assert!(is_open(&page));
+}
+
+/// All that a drawing writes.
+fn words(drawing: &Drawing) -> Vec<String> {
+    let of = |pieces: &mut dyn Iterator<Item = &Piece>| {
+        Vec::from_iter(
+            pieces.map(|piece| format!("{} {}", piece.text, piece.under).trim().to_owned()),
+        )
+    };
+    match drawing {
+        Drawing::Row(parts) => parts.iter().flat_map(|(_, part)| words(part)).collect(),
+        Drawing::Slots(slots) => [of(&mut slots.pieces.iter()), vec![slots.label.clone()]].concat(),
+        Drawing::Log(log) => of(&mut log.pieces.iter()),
+        Drawing::Level(level) => vec![format!("{} {}", level.label, level.says)],
+        Drawing::Lanes(lanes) => {
+            let bands = lanes.bands.iter().map(|band| band.label.clone()).collect();
+            [of(&mut lanes.pins.iter().map(|pin| &pin.piece)), bands].concat()
+        }
+        Drawing::Lines(lines) => lines.lines.iter().map(|line| line.note.clone()).collect(),
+        Drawing::Ring(ring) => vec![ring.note.clone()],
+        Drawing::Sheet(sheet) => {
+            sheet.rows.iter().map(|(name, value)| format!("{name} {value}")).collect()
+        }
+        _ => Vec::new(),
+    }
+}
+
+#[test]
+fn the_cause_is_still_in_sight_at_the_goal() {
+    let cases = [
+        ("03", "minority-wins", &["the tie went to node 0"][..]),
+        ("03", "patience", &["20 false positives, +50 ms each"]),
+        ("05", "any-two", &["failed neighbors: 4 places"]),
+        ("05", "hot-key", &["owns key 0; at most 5"]),
+        ("08", "crash", &["timed out after 381 ms"]),
+        ("10", "phone-call", &["x = 2, before 1’s stamp arrived"]),
+        ("13", "tune", &["room for 4 beats"]),
+        ("14", "accused", &["node 4 0 loses to 1", "node 4 incarnation 1"]),
+        ("15", "counted-twice", &["behind the barrier 3"]),
+        ("17", "silence", &["500 ms timed out"]),
+        ("17", "money-back", &["0 pays shop", "4 no pay"]),
+        ("18", "twice", &["old window: 10", "new window: 10"]),
+        ("21", "hockey-stick", &["spare capacity 5%"]),
+        ("21", "two-choices", &["picked", "p99 at random, in theory 4.5 s"]),
+        ("23", "two-phase-locking", &["T1 must wait", "T2 must wait"]),
+        ("23", "ssi", &["so T1 must come before T2", "so T2 must come before T1"]),
+    ];
+    all(&cases, |(lesson, experiment, causes)| {
+        let scene = scene(&solved(lesson, experiment));
+        let written = Vec::from_iter(scene.drawings.iter().flat_map(|(_, drawing)| words(drawing)));
+        for cause in *causes {
+            assert!(
+                written.iter().any(|one| one == cause),
+                "{lesson} {experiment}: {cause} in {written:?}"
+            );
+        }
+    });
 }

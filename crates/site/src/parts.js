@@ -28,7 +28,7 @@ const parts = new Proxy({}, {
   },
 });
 // Fetch what is needed at startup beside the main module, not after it. A failure is reported when the part is loaded.
-const first = given.workbench ? ["workbench", ...(self.given ? [] : ["drawers"])] : !given.lesson ? ["judge"] : self.given ? ["topic", "worker"] : ["topic"];
-if (!self.given && document.querySelector("#playground .panel:not(.panel-diagram)")) first.push("drawers");
+const first = given.workbench ? ["workbench", ...(self.given ? [] : ["drawers"])] : !given.lesson ? ["judge"] : self.given ? ["topic", "worker"] : document.getElementById("playground") ? ["topic"] : ["topic", "demos"];
+if (!self.given && document.querySelector("#playground:not([data-lab]) .panel:not(.panel-diagram)")) first.push("drawers");
 if (!self.given && document.querySelector("#playground :is(.picture-body, .panel) .diagram")) first.push("diagram");
 first.flatMap((part) => given[part]?.split(" ") ?? []).forEach(fetched);

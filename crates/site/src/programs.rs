@@ -62,6 +62,7 @@ const TINY_DRAFT_BYTES: usize = 50_000;
 /// The part that only pages with a history need.
 const JUDGE: &str = "judge";
 /// The parts that only the workbench needs. The editor is JavaScript.
+const DEMOS: &str = "demos";
 const WORKBENCH: &str = "workbench";
 pub const EDITOR: &str = "editor";
 /// The prefix of the parts that draw one kind of exhibit.
@@ -128,7 +129,7 @@ impl Program {
         for (part, files) in &self.parts {
             let name = match part.as_str() {
                 "drawer_ledger" => "drawers",
-                name if name == JUDGE || name.contains('_') => continue,
+                name if [JUDGE, DEMOS].contains(&name) || name.contains('_') => continue,
                 name => name,
             };
             data.push((name, files.join(" ")));

@@ -23,6 +23,7 @@ use crate::ui::run::Run;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use sight::SightWatch;
 use std::cell::RefCell;
+use std::pin::Pin;
 use std::rc::Rc;
 use std::slice;
 use web_sys::Element;
@@ -35,6 +36,9 @@ const FRAME_MS_MAX: f64 = 100.0;
 
 /// How many times slower a run goes while the reader points at a message.
 const CRAWL: f64 = 12.0;
+
+/// [`mount`], as a part of the program hands it out.
+pub type Mount = fn(&'static Topic) -> Pin<Box<dyn Future<Output = Result<(), String>>>>;
 
 /// Properties of [`Demo`].
 #[derive(Properties, PartialEq)]

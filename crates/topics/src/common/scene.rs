@@ -65,18 +65,42 @@ pub fn time_left<P: Protocol>(
     timer: P::Timer,
     now_us: u64,
 ) -> Option<(i64, f64)> {
+    let (set_us, due_us) = armed(cluster, node, timer)?;
+    let left_us = due_us.saturating_sub(now_us);
+    Some((left_us.cast_signed(), left_us as f64 / due_us.saturating_sub(set_us).max(1) as f64))
+}
+
+/// The whole time of a timer that runs.
+pub fn armed_for_us<P: Protocol>(
+    cluster: &Cluster<'_, P>,
+    node: NodeId,
+    timer: P::Timer,
+) -> Option<i64> {
+    armed(cluster, node, timer).map(|(set_us, due_us)| due_us.saturating_sub(set_us).cast_signed())
+}
+
+/// When a timer was set, and when it is due.
+fn armed<P: Protocol>(
+    cluster: &Cluster<'_, P>,
+    node: NodeId,
+    timer: P::Timer,
+) -> Option<(u64, u64)> {
     let mut timers = cluster.world().slot(node)?.timers();
     let slot = timers.find(|slot| slot.armed && slot.code == timer.code())?;
-    let left_us = slot.due_us.saturating_sub(now_us);
-    Some((
-        left_us.cast_signed(),
-        left_us as f64 / slot.due_us.saturating_sub(slot.set_us).max(1) as f64,
-    ))
+    Some((slot.set_us, slot.due_us))
 }
 
 /// The last events, the latest first.
 pub fn recent(trace: &Trace) -> impl Iterator<Item = &Event> {
     trace.events().rev().take(EVENTS_MAX).map(|event| &**event)
+}
+
+/// How long a timer had run when it last fired, if that was lately.
+pub fn ran_for_us(trace: &Trace, node: NodeId, timer: impl Timers) -> Option<i64> {
+    let fired = recent(trace).find(|event| {
+        matches!(event.choice(), Some(Choice::Fire(id)) if (id.node, id.code) == (node, timer.code()))
+    })?;
+    Some((fired.time_us - trace.event(fired.cause?)?.time_us).cast_signed())
 }
 
 /// The messages that have arrived lately, the latest first.

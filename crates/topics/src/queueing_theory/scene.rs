@@ -4,6 +4,8 @@ use super::Queueing;
 use super::facts::{desk, stations};
 use super::params::{self, ARRIVALS_PER_MIN, Dispatch, REFUSE, ROOM, SERVICE};
 use super::state::{CLIENTS, Customer, DISPATCHER, Desk, FIRST_SERVER};
+use super::theory::Model;
+use crate::common::scene::row;
 use crate::common::text::{ms_or_seconds, percent};
 use engine::sim::scene::{
     Board, Fill, Knob, Level, Line, Lines, Piece, Scene, Seat, Slider, Staging,
@@ -51,7 +53,8 @@ pub fn scene(cluster: &Cluster<'_, Queueing>) -> Scene {
         ]);
     let mut scene = Scene::default();
     scene.put(Seat::Board, lines);
-    scene.put(Seat::Board, measured_wait(desk(cluster), params));
+    let (measured, other) = (measured_wait(desk(cluster), params), comparison(cluster, servers));
+    scene.put(Seat::Board, row([(4, measured.into()), (3, other.into())]));
     scene.knobs.push(Knob::Slider(load(params, servers)));
     scene
 }
@@ -63,6 +66,7 @@ fn line(cluster: &Cluster<'_, Queueing>, node: NodeId) -> Line {
         Status::Down => "down".to_owned(),
         Status::Paused => "paused".to_owned(),
         Status::Up if disk.is_some_and(|disk| disk.is_failing) => "failing".to_owned(),
+        Status::Up if is_picked(cluster, node) => "picked".to_owned(),
         Status::Up => format!("{:.1} a second", f64::from(speed) * 1e4 / params.us(SERVICE) as f64),
     };
     let line = Line::default().node(node).note(note);
@@ -109,14 +113,42 @@ fn measured_wait(desk: Option<&Desk>, params: &Params) -> Level {
         desk.and_then(|desk| desk.meter.waits.settled().quantile(share)).map(|wait| wait.value);
     let of_target = wait_us.unwrap_or(0.0) / 1e6 / target_s;
     Level::default()
-        .label(format!(
-            "{name} of the waits so far; the target is {}",
-            ms_or_seconds(target_s * 1e6)
-        ))
+        .label(format!("{name} so far; target {}", ms_or_seconds(target_s * 1e6)))
         .says(wait_us.map(ms_or_seconds).unwrap_or_default())
         .share(of_target * TARGET_AT)
         .threshold(TARGET_AT)
         .tone(if of_target > 1.0 { Tone::Bad } else { Tone::Good })
+}
+
+/// Whether the dispatcher's last comparison went to this server.
+fn is_picked(cluster: &Cluster<'_, Queueing>, node: NodeId) -> bool {
+    let decision = desk(cluster).and_then(|desk| desk.decision.as_ref());
+    decision.is_some_and(|decision| decision.to + u32::from(FIRST_SERVER) == u32::from(node.0))
+}
+
+/// What the wait is to be read against: a choice at random where the dispatcher compares, and otherwise
+/// the capacity that is left to work off a line.
+fn comparison(cluster: &Cluster<'_, Queueing>, servers: u16) -> Level {
+    let params = cluster.params();
+    let (model, (share, name, target_s)) =
+        (params::model(params, servers.into(), 0.0), params::target(params));
+    let compares = servers > 1 && matches!(model.dispatch, Dispatch::BestOf | Dispatch::Shortest);
+    let at_random = Model { dispatch: Dispatch::Random, ..model }.theory().ok();
+    if let Some(wait_s) =
+        at_random.filter(|_| compares).and_then(|theory| theory.wait.quantile_s(share))
+    {
+        let level = Level::default().label(format!("{name} at random, in theory"));
+        return level
+            .says(ms_or_seconds(wait_s * 1e6))
+            .share(wait_s / target_s * TARGET_AT)
+            .threshold(TARGET_AT);
+    }
+    let speeds = (FIRST_SERVER..cluster.nodes())
+        .map(NodeId)
+        .filter(|node| cluster.status(*node) == Status::Up);
+    let percents: u32 = speeds.filter_map(|node| cluster.disk(node)).map(|disk| disk.percent).sum();
+    let spare = (1.0 - model.offered() * 100.0 / f64::from(percents.max(1))).max(0.0);
+    Level::default().label("spare capacity").says(percent(spare)).share(spare).tone(Tone::Follower)
 }
 
 /// The arrivals, as a share of what the servers can do at their usual speed.

@@ -3,13 +3,14 @@
 use super::audit::{self, Complaint, Nodes};
 use super::checkout::Step;
 use super::customers::Visit;
-use super::message::{Answer, Event, Message};
+use super::message::{Action, Answer, Event, Message};
+use super::params::{CAUSAL_DELIVERY, READ_YOUR_WRITES};
 use super::replica::Record;
 use super::service::render_us;
 use super::warehouse::Parcel;
 use super::{
     ACCOUNTS_KEPT, Account, CRAWLER, CUSTOMERS, GATEWAY, REPLICAS, SERVICES, Shop, Stable, Timer,
-    Volatile, WAREHOUSE, prices, zone,
+    Volatile, WAREHOUSE, coupons, prices, zone,
 };
 use crate::common::text::whole_ms;
 use engine::sim::{
@@ -41,8 +42,7 @@ impl Observe for Shop {
     const ASSUMPTIONS: &'static [Assumption] = audit::ASSUMPTIONS;
     const LIVENESS: &'static [Liveness] = audit::LIVENESS;
     const ITEMS: &'static [ItemKind] = &[REQUEST];
-    const MARKS: &'static str =
-        "A mark shows what a replica writes, or which event reaches the queue.";
+    const MARKS: &'static str = "A mark shows what a replica writes, which event reaches the queue, or what a safeguard does.";
 
     fn layout(_: u16, _: &Params) -> Layout {
         let tiers = Layout::columns([0..1, 1..2, 2..4, 4..6, 6..7]).with_talk_among(4..6);
@@ -81,6 +81,9 @@ impl Observe for Shop {
         }
     }
     fn mark(seen: &Observation<'_, Self>) -> Option<EventMark> {
+        if let Some(mark) = safeguard(seen) {
+            return Some(mark);
+        }
         match seen.delivered()?.1 {
             Message::Event(Event::Placed(account)) => {
                 Some(EventMark::new(format!("order {account}")))
@@ -88,7 +91,10 @@ impl Observe for Shop {
             Message::Event(Event::Canceled(account)) => {
                 Some(EventMark::new(format!("cancel {account}")))
             }
-            Message::Copy(_, record) => Some(EventMark::new(record.text())),
+            Message::Copy(..) => Some(EventMark::new("second copy")),
+            Message::Coupon(_, coupons::Step::Write(_, balance)) => {
+                Some(EventMark::new(balance.text()))
+            }
             Message::Checkout(_, Step::Decision(true)) => Some(EventMark::new("commit")),
             _ => seen.sent().find_map(|(_, message)| match message {
                 Message::Replicate(_, record) => Some(EventMark::new(record.text())),
@@ -167,6 +173,31 @@ impl Observe for Shop {
         .rows(SERVICES.map(|node| service_row(nodes, node)));
         vec![customers.into(), services.into(), prices::table(nodes).into()]
     }
+}
+
+/// What a safeguard does at this event. It shows only once the reader has turned that safeguard on.
+fn safeguard(seen: &Observation<'_, Shop>) -> Option<EventMark> {
+    let (params, sent) = (seen.params(), seen.sent().next().map(|(_, message)| message));
+    let words = match (seen.delivered(), sent) {
+        (None, Some(Message::Event(_))) => "outbox resends".to_owned(),
+        (_, Some(Message::Coupon(_, coupons::Step::Fenced(token)))) => {
+            format!("refuses lease {token}")
+        }
+        (Some((id, Message::Request(request))), None)
+            if params.on(READ_YOUR_WRITES)
+                && REPLICAS.contains(&id.to)
+                && request.action == Action::ShowAddress =>
+        {
+            "awaits the write".to_owned()
+        }
+        (Some((_, Message::Event(Event::Canceled(account)))), _)
+            if params.on(CAUSAL_DELIVERY) && !audit::parcel(seen, *account).is_placed =>
+        {
+            format!("holds cancel {account}")
+        }
+        _ => return None,
+    };
+    Some(EventMark::new(words))
 }
 
 fn customer_row(nodes: &Nodes<'_>, account: Account, visit: &Visit) -> LedgerRow {

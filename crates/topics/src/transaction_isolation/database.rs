@@ -148,7 +148,7 @@ impl Database {
     }
 
     /// Whether there is an anti-dependency between two concurrent transactions.
-    fn missed_write(&self, reader: Transaction, writer: Transaction) -> bool {
+    pub fn missed_write(&self, reader: Transaction, writer: Transaction) -> bool {
         let schedule = &self.schedule;
         let conflicts =
             |&row: &Row| schedule.has_read(reader, row) && schedule.has_written(writer, row);

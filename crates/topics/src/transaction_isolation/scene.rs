@@ -2,19 +2,20 @@
 
 use super::database::Database;
 use super::params::{HOLD_READ_LOCKS, Level, WRITE_LOCKS};
+use super::schedule::Step;
 use super::show::{anomalies, database, equation};
-use super::{DATABASE, Effect, Reason, Row, Statement, Transaction, TwoRows};
-use crate::common::scene::{hue, meaning, places, row};
+use super::{DATABASE, Effect, Message, Reason, Row, Statement, Transaction, TwoRows};
+use crate::common::scene::{arrived, hue, meaning, places, row};
 use engine::sim::scene::{Fill, Log, Piece, Scene, Seat, Slots};
-use engine::sim::{Cluster, Tone};
+use engine::sim::{Cluster, Tone, Trace};
 
 type Nodes<'a> = Cluster<'a, TwoRows>;
 
 /// How many versions and how many locks a row shows.
 const VERSIONS_SHOWN: usize = 4;
-const LOCKS_SHOWN: usize = 3;
+const LOCKS_SHOWN: usize = 4;
 
-pub fn scene(cluster: &Nodes<'_>) -> Scene {
+pub fn scene(cluster: &Nodes<'_>, trace: &Trace) -> Scene {
     let mut scene = Scene::default();
     let Some(database) = database(cluster) else { return scene };
     for transaction in cluster.ids().skip(1) {
@@ -30,7 +31,13 @@ pub fn scene(cluster: &Nodes<'_>) -> Scene {
             Seat::Board,
             row([
                 (1, versions(database, of).is_stretched(true).into()),
-                (1, locks(cluster, database, of).is_stretched(true).into()),
+                (
+                    1,
+                    missed(cluster, database, of)
+                        .unwrap_or_else(|| locks(cluster, database, of, trace))
+                        .is_stretched(true)
+                        .into(),
+                ),
             ]),
         );
     }
@@ -38,7 +45,7 @@ pub fn scene(cluster: &Nodes<'_>) -> Scene {
     scene.harms.extend(found.map(|anomaly| (DATABASE, anomaly.label().to_lowercase())));
     scene.legend = vec![
         meaning(hue(1_u8), Fill::Solid, "committed, or held"),
-        meaning(hue(1_u8), Fill::Outline, "not committed, or waited for"),
+        meaning(hue(1_u8), Fill::Outline, "not committed, or not held"),
         meaning(Tone::Neutral, Fill::Struck, "aborted"),
     ];
     scene
@@ -83,22 +90,60 @@ fn versions(database: &Database, of: Row) -> Slots {
         .label(format!("versions of {}", of.name()))
 }
 
-fn locks(cluster: &Nodes<'_>, database: &Database, of: Row) -> Slots {
+/// The locks on a row in the order in which they were asked for, those that are gone included.
+fn locks(cluster: &Nodes<'_>, database: &Database, of: Row, trace: &Trace) -> Slots {
     let (schedule, params) = (&database.schedule, cluster.params());
-    let lock = |id: u16, by: Transaction, kind: &str| {
-        Piece::new(id, format!("T{by}"), hue(by.0)).under(kind)
+    let locks_reads = database.level == Level::TwoPhaseLocking && params.on(HOLD_READ_LOCKS);
+    let lock = |(at, step): (usize, &Step)| {
+        let piece =
+            |kind: &str| Piece::new(at as u64, format!("T{}", step.by), hue(step.by.0)).under(kind);
+        let held = |kind: &str| piece(kind).filled_if(!schedule.has_ended(step.by), Fill::Outline);
+        let is_asked = || wanted_row(database, at, trace) == Some(of);
+        match step.effect {
+            Effect::Read(row, _) if row == of && locks_reads => Some(held("read lock")),
+            Effect::Wrote(row, _) if row == of && params.on(WRITE_LOCKS) => {
+                Some(held("write lock"))
+            }
+            Effect::Waits if is_asked() => Some(piece("must wait").fill(Fill::Outline)),
+            Effect::Aborted(Reason::Deadlock) if is_asked() => {
+                Some(piece("must wait").fill(Fill::Harm))
+            }
+            _ => None,
+        }
     };
-    let held = cluster.ids().skip(1).filter(|by| !schedule.has_ended(*by)).filter_map(|by| {
-        let reads = database.level == Level::TwoPhaseLocking
-            && params.on(HOLD_READ_LOCKS)
-            && schedule.has_read(by, of);
-        let writes = params.on(WRITE_LOCKS) && schedule.has_written(by, of);
-        (reads || writes).then(|| lock(by.0, by, if writes { "to write" } else { "to read" }))
-    });
-    let waiting = database.waiting.iter().filter(
-        |(_, next)| matches!(next, Statement::Read(row) | Statement::Write(row, _) if *row == of),
-    );
-    let waiting =
-        waiting.map(|(by, _)| lock(cluster.nodes() + by.0, *by, "waits").fill(Fill::Outline));
-    places(held.chain(waiting), LOCKS_SHOWN).label(format!("locks on {}", of.name()))
+    places(schedule.0.iter().enumerate().filter_map(lock), LOCKS_SHOWN)
+        .label(format!("locks on {}", of.name()))
+}
+
+/// The row that a step asked for. A step that got no lock doesn't say.
+fn wanted_row(database: &Database, at: usize, trace: &Trace) -> Option<Row> {
+    let (steps, by) = (&database.schedule.0, database.schedule.0.get(at)?.by);
+    let answered =
+        steps.iter().take(at).filter(|step| step.by == by && step.effect != Effect::Waits).count();
+    arrived::<TwoRows>(trace).find_map(|(_, flight, message)| match message {
+        Message::Execute(sequence, Statement::Read(row) | Statement::Write(row, _))
+            if (flight.id.from, sequence.round, usize::from(sequence.statement))
+                == (by, database.round, answered) =>
+        {
+            Some(*row)
+        }
+        _ => None,
+    })
+}
+
+/// Under SSI: a transaction that read the row, and another whose write to it the first can't see.
+fn missed(cluster: &Nodes<'_>, database: &Database, of: Row) -> Option<Slots> {
+    let (schedule, all) = (&database.schedule, || cluster.ids().skip(1));
+    let mut pairs = all().flat_map(|reader| all().map(move |writer| (reader, writer)));
+    let (reader, writer) = pairs.find(|(reader, writer)| {
+        database.level == Level::SerializableSnapshot
+            && database.missed_write(*reader, *writer)
+            && schedule.has_read(*reader, of)
+            && schedule.has_written(*writer, of)
+    })?;
+    let piece = |by: Transaction, did: &str| {
+        Piece::new(by.0, format!("T{by}"), hue(by.0)).under(format!("{did} {}", of.name()))
+    };
+    let slots = places([piece(reader, "read the old"), piece(writer, "replaced")], 2);
+    Some(slots.label(format!("so T{reader} must come before T{writer}")))
 }

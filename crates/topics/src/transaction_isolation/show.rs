@@ -271,8 +271,8 @@ impl Observe for TwoRows {
     fn staging(_: u16, _: &Params) -> Staging {
         Staging::default().seats(Seats::Rows).board(Board::Below(116)).has_knobs(true)
     }
-    fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, _: &Trace, _: u64) -> Scene {
-        super::scene::scene(cluster)
+    fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, trace: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster, trace)
     }
     fn exhibits(nodes: &Nodes<'_>, _: &Answers, _: &Trace) -> Vec<Exhibit> {
         vec![schedule(nodes).into(), verdict(nodes).into()]

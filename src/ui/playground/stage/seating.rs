@@ -12,6 +12,8 @@ const KNOBS: f32 = 38.0;
 const MARGIN: f32 = 10.0;
 /// The least and the greatest distance of two rows.
 const ROW: (f32, f32) = (24.0, 110.0);
+/// The widest gap between the rows of two sides of a partition.
+const SIDES_APART_MAX: f32 = 140.0;
 /// A stage of at least this width is wide.
 const WIDE: f32 = 560.0;
 
@@ -44,13 +46,22 @@ impl Arrangement {
         }
         self.card = Card::in_row(is_wide, pitch);
         let left = if is_wide { self.floor.right * 0.2 } else { 52.0 };
-        let top = BAND + 6.0 + (room - pitch * self.places.len() as f32) / 2.0;
         let first = |node: &usize| groups.iter().position(|group| Some(group) == groups.get(*node));
         let mut order: Vec<usize> = (0..self.places.len()).collect();
         order.sort_by_key(first);
-        for (row, node) in order.into_iter().enumerate() {
-            self.places[node] =
-                Point::new(left + self.card.width / 2.0, top + (row as f32 + 0.5) * pitch);
+        // The sides of a partition move apart, as far as there is room.
+        let sides = Vec::from_iter(order.chunk_by(|a, b| groups.get(*a) == groups.get(*b)));
+        let (spare, gaps) =
+            (room - pitch * order.len() as f32, sides.len().saturating_sub(1) as f32);
+        let gap = (spare / gaps.max(1.0)).min(SIDES_APART_MAX);
+        let top = BAND + 6.0 + (spare - gap * gaps) / 2.0;
+        let mut bottom = top - gap;
+        for side in sides {
+            bottom += gap;
+            for node in side {
+                self.places[*node] = Point::new(left + self.card.width / 2.0, bottom + pitch / 2.0);
+                bottom += pitch;
+            }
         }
         self.seat = Some(Area {
             left: self.card.width / 2.0 + 8.0,
@@ -58,8 +69,7 @@ impl Arrangement {
             ..Area::around(Point::default(), 0.0, self.card.height)
         });
         if self.staging.board == Board::Across {
-            let (left, bottom) =
-                (left + self.card.width + 4.0, top + pitch * self.places.len() as f32);
+            let left = left + self.card.width + 4.0;
             self.board = Some(Area { left, top, right: self.floor.right - MARGIN, bottom });
         }
         true

@@ -22,6 +22,14 @@ pub(super) fn has_cut(world: &World) -> bool {
 /// no clean line around it, as with a link that is cut in one direction.
 pub(super) fn largest_side(world: &World) -> Option<Vec<NodeId>> {
     let running: Vec<NodeId> = having(world, Status::Up).collect();
+    // The page asks in every frame, and a thousand nodes make a million pairs. Only cuts need them.
+    if world.links_handle().cuts.is_empty() {
+        let group = |node: &NodeId| world.groups().get(node.index()).copied().unwrap_or(0);
+        let mut sizes = [0_usize; 256];
+        running.iter().for_each(|node| sizes[usize::from(group(node))] += 1);
+        let largest = running.iter().map(group).max_by_key(|of| sizes[usize::from(*of)])?;
+        return Some(running.iter().copied().filter(|node| group(node) == largest).collect());
+    }
     let ways = |one, other| {
         let is_open = |from, to| from == to || !world.is_cut(from, to);
         u8::from(is_open(one, other)) + u8::from(is_open(other, one))
@@ -31,7 +39,9 @@ pub(super) fn largest_side(world: &World) -> Option<Vec<NodeId>> {
     };
     let side = running.iter().map(near).max_by_key(Vec::len)?;
     let is_clean = |one: &NodeId| {
-        running.iter().all(|other| ways(*one, *other) == 2 * u8::from(side.contains(other)))
+        running
+            .iter()
+            .all(|other| ways(*one, *other) == 2 * u8::from(side.binary_search(other).is_ok()))
     };
     side.iter().all(is_clean).then_some(side)
 }

@@ -11,6 +11,8 @@ described! {
         places: Vec<(f64, NodeId, Tone)>,
         /// What lies on the circle.
         pieces: Vec<(f64, Piece)>,
+        /// A few words in its middle.
+        note: String,
         /// What drags places along it.
         grips: Vec<Grip>,
     }

@@ -15,6 +15,7 @@ mod attack;
 mod params;
 mod promises;
 mod rules;
+mod scene;
 mod selfish;
 mod show;
 

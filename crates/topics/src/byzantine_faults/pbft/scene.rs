@@ -4,13 +4,14 @@ use super::log::{Stage, Votes};
 use super::params::quorum;
 use super::show::tone;
 use super::{Patience, Pbft, Stable, primary};
-use crate::common::scene::{asking, or_blank, places, row, time_left};
+use crate::common::scene::{asking, or_blank, places, ran_for_us, row, single, time_left};
 use crate::common::text::whole_ms;
 use engine::sim::scene::{Drawing, Fill, Knob, Level, Piece, Scene, Seat, Slots};
-use engine::sim::{Cluster, NodeId, Tone};
+use engine::sim::{Cluster, NodeId, Tone, Trace};
 
-pub fn scene(cluster: &Cluster<'_, Pbft>, now_us: u64) -> Scene {
+pub fn scene(cluster: &Cluster<'_, Pbft>, trace: &Trace, now_us: u64) -> Scene {
     let (mut scene, needs) = (Scene::default(), quorum(cluster.params(), cluster.nodes()));
+    let has_changed = cluster.ids().filter_map(|node| cluster.disk(node)).any(|disk| disk.view > 0);
     let certificate = |votes: &Votes, entry_request, noun: &str| {
         let mut votes = votes.clone();
         // Only votes for what the replica was told count toward its threshold.
@@ -43,7 +44,7 @@ pub fn scene(cluster: &Cluster<'_, Pbft>, now_us: u64) -> Scene {
                     (3, places(told, 1).into()),
                     (5, prepares.into()),
                     (5, commits.into()),
-                    (4, Drawing::Blank),
+                    (6, Drawing::Blank),
                 ])
             }
             None => {
@@ -56,7 +57,13 @@ pub fn scene(cluster: &Cluster<'_, Pbft>, now_us: u64) -> Scene {
                 row([(3, pending(disk).into()), (9, or_blank(patience)), (5, Drawing::Blank)])
             }
         };
-        scene.put(Seat::Node(node), drawing);
+        let ran_us = ran_for_us(trace, node, Patience).filter(|_| disk.view > 0);
+        let ran =
+            ran_us.map(|us| single(Piece::new(0_u8, whole_ms(us), Tone::Bad).under("timed out")));
+        scene.put(
+            Seat::Node(node),
+            if has_changed { row([(1, or_blank(ran)), (6, drawing)]) } else { drawing },
+        );
     }
     let appending = |node: u16| {
         Knob::Press(asking(format!("Append A at replica {node}"), NodeId(node), "append"))

@@ -149,8 +149,8 @@ impl Observe for Pbft {
     fn staging(_: u16, _: &Params) -> Staging {
         Staging::default().seats(Seats::Rows).has_knobs(true)
     }
-    fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, _: &Trace, now_us: u64) -> Scene {
-        super::scene::scene(cluster, now_us)
+    fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, trace: &Trace, now_us: u64) -> Scene {
+        super::scene::scene(cluster, trace, now_us)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Ghost, _: &Trace) -> Vec<Exhibit> {
         vec![certificates(cluster).into(), price(cluster).into()]

@@ -1,17 +1,18 @@
 //! Each node's clock and the value that it holds, above the writes in their real and their stamped order.
 
+use super::params::{Source, source};
 use super::show::{Past, reading};
-use super::{Timestamps, Write};
+use super::{Replicate, Timestamps, Write};
 use crate::clock_synchronization::face::face;
-use crate::common::scene::asking;
+use crate::common::scene::{arrived, asking};
 use crate::common::text::whole_ms;
 use engine::sim::scene::{Drawing, Fill, Knob, Lanes, Piece, Pin, Scene, Seat, Slots};
-use engine::sim::{Argument, Cluster, NodeId, Tone};
+use engine::sim::{Argument, Cluster, NodeId, Operation, Tone, Trace};
 
 /// How many of the last writes the lanes show.
 const WRITES_SHOWN: usize = 4;
 
-pub fn scene(cluster: &Cluster<'_, Timestamps>, past: &Past) -> Scene {
+pub fn scene(cluster: &Cluster<'_, Timestamps>, past: &Past, trace: &Trace) -> Scene {
     let mut scene = Scene::default();
     for node in cluster.ids() {
         let held = match cluster.disk(node).and_then(|disk| disk.latest) {
@@ -25,7 +26,7 @@ pub fn scene(cluster: &Cluster<'_, Timestamps>, past: &Past) -> Scene {
         ];
         scene.put(Seat::Node(node), Drawing::Row(parts));
     }
-    scene.put(Seat::Board, orders(cluster, past));
+    scene.put(Seat::Board, orders(cluster, past, trace));
     let write = |node: u16| {
         asking(format!("Write {} at node {node}", node + 1), NodeId(node), "write")
             .numbers([i64::from(node) + 1])
@@ -38,27 +39,51 @@ fn tone(write: Write) -> Tone {
     Tone::Series(write.value.to_le_bytes()[0])
 }
 
+fn operation<'a>(cluster: &Cluster<'a, Timestamps>, write: Write) -> Option<&'a Operation> {
+    let value = [Argument::Number(write.value.into())];
+    let mut all = cluster.operations().iter();
+    all.rfind(|asked| asked.node == write.stamp.node && asked.call.arguments == value)
+}
+
 /// How long a write's client waited for its answer, if at all.
 fn waited_us(cluster: &Cluster<'_, Timestamps>, write: Write) -> Option<u64> {
-    let value = [Argument::Number(write.value.into())];
-    let asked = cluster
-        .operations()
-        .iter()
-        .rfind(|asked| asked.node == write.stamp.node && asked.call.arguments == value)?;
+    let asked = operation(cluster, write)?;
     Some(asked.done.as_ref()?.0.saturating_sub(asked.invoked_us)).filter(|us| *us > 0)
 }
 
+/// Whether a hybrid clock stamped a write before it had heard of an earlier one.
+fn is_unaware(
+    cluster: &Cluster<'_, Timestamps>,
+    write: Write,
+    earlier: Write,
+    trace: &Trace,
+) -> bool {
+    let (node, asked) = (write.stamp.node, operation(cluster, write));
+    let is_late = |us: u64| asked.is_some_and(|asked| us >= asked.invoked_us);
+    let is_flying =
+        cluster.messages().any(|(id, Replicate(copy))| id.to == node && *copy == earlier);
+    let came_late = arrived::<Timestamps>(trace).any(|(event, flight, Replicate(copy))| {
+        flight.id.to == node && *copy == earlier && is_late(event.time_us)
+    });
+    source(cluster.params()) == Source::Hybrid && (is_flying || came_late)
+}
+
 /// Lines cross where a later write has the lower stamp.
-fn orders(cluster: &Cluster<'_, Timestamps>, past: &Past) -> Lanes {
+fn orders(cluster: &Cluster<'_, Timestamps>, past: &Past, trace: &Trace) -> Lanes {
     let shown = &past.writes[past.writes.len().saturating_sub(WRITES_SHOWN)..];
     let place = |rank: usize| (rank as f64 + 0.5) / shown.len().max(2) as f64;
     let mut lanes = Lanes::default().names(["really".to_owned(), "stamped".to_owned()]);
     for (rank, asked) in shown.iter().enumerate() {
         let (write, id, is_lost) = (asked.write, 2 * rank as u64, asked.loses_to().is_some());
         let stamped = shown.iter().filter(|other| other.write.stamp < write.stamp).count();
-        let waited = waited_us(cluster, write)
-            .map_or_else(String::new, |us| format!(", waited {}", whole_ms(us)));
-        let real = Piece::new(id, format!("x = {}{waited}", write.value), tone(write));
+        let how = match (waited_us(cluster, write), asked.loses_to()) {
+            (Some(us), _) => format!(", waited {}", whole_ms(us)),
+            (_, Some(earlier)) if is_unaware(cluster, write, earlier, trace) => {
+                format!(", before {}’s stamp arrived", earlier.value)
+            }
+            _ => String::new(),
+        };
+        let real = Piece::new(id, format!("x = {}{how}", write.value), tone(write));
         let stamp = Piece::new(id + 1, write.stamp, tone(write)).filled_if(!is_lost, Fill::Harm);
         lanes.pins.push(Pin::default().at(place(rank)).piece(real));
         lanes.pins.push(Pin::default().lane(1_usize).at(place(stamped)).piece(stamp));

@@ -209,8 +209,8 @@ impl Observe for Timestamps {
     fn staging(_: u16, _: &Params) -> Staging {
         Staging::default().seats(Seats::Inside(160, 60)).board(Board::Below(70)).has_knobs(true)
     }
-    fn scene(cluster: &Cluster<'_, Self>, past: &Past, _: &Trace, _: u64) -> Scene {
-        super::scene::scene(cluster, past)
+    fn scene(cluster: &Cluster<'_, Self>, past: &Past, trace: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster, past, trace)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, past: &Past, _: &Trace) -> Vec<Exhibit> {
         vec![writes(past).into(), clocks(cluster).into()]

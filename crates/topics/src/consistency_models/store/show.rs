@@ -8,7 +8,8 @@ use crate::common::text::vector;
 use engine::sim::{
     Actor, Assumption, Bindings, Cast, Cell, Cluster, Commands, Exhibit, Fact, Figure, HistoryView,
     Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow, Liveness, MessageKind, Messages,
-    NodeId, NodeView, Observation, Observe, Params, Role, Room, Tone, Trace, Transition, list,
+    NodeId, NodeView, Observation, Observe, Outcome, Params, Role, Room, Tone, Trace, Transition,
+    list,
 };
 use judge::Model;
 use std::ops::Range;
@@ -309,9 +310,11 @@ impl Observe for Store {
     fn clients(nodes: u16) -> Range<u16> {
         REPLICAS..nodes
     }
-    const ITEMS: &'static [ItemKind] = &[WRITTEN];
+    const ITEMS: &'static [ItemKind] = &[WRITTEN, SEEN];
     fn holds(cluster: &Cluster<'_, Self>, id: NodeId) -> Vec<Items> {
-        let Some(Stable::Replica(copies)) = cluster.disk(id) else { return Vec::new() };
+        let Some(Stable::Replica(copies)) = cluster.disk(id) else {
+            return vec![reads(cluster, id)];
+        };
         let applied = copies.applied.iter().map(|write| (write, true));
         let all = applied.chain(copies.waiting.iter().map(|write| (write, false)));
         if all.clone().next().is_some() {
@@ -372,6 +375,21 @@ const WRITTEN: ItemKind = ItemKind::new(
     "writes",
     "A write: its key and its value, in the color of the replica that took it. An outline waits for others.",
 );
+
+const SEEN: ItemKind =
+    ItemKind::new("read", "reads", "What a client has read, in that order: the key and its value.");
+
+fn reads(cluster: &Cluster<'_, Store>, client: NodeId) -> Items {
+    let own = cluster.operations().iter().filter(|operation| operation.node == client);
+    let values =
+        own.filter_map(|operation| match (Command::parse(&operation.call), &operation.done) {
+            (Ok(Command::Read { key }), Some((_, Outcome::Done(value)))) => Some((key, *value)),
+            _ => None,
+        });
+    Items::last(&SEEN, Vec::from_iter(values).into_iter(), |(key, value)| {
+        Item::new(format!("{}{value}", key_name(key)), Tone::Neutral)
+    })
+}
 
 fn item(write: &Write) -> Item {
     Item::new(format!("{}{}", key_name(write.key), write.value), replica_tone(write.origin.0))

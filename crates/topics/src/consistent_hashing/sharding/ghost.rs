@@ -32,7 +32,7 @@ pub struct Ghost {
     /// The first read of a value that had been replaced: who answered, the key, and the value.
     pub stale: Option<(NodeId, u16, i64)>,
     /// Members that were wiped or declared dead, and whose keys have not been copied again.
-    failed: SortedSet<NodeId>,
+    pub(super) failed: SortedSet<NodeId>,
     /// How many copies every key had before those failures.
     copies: usize,
 }

@@ -10,10 +10,11 @@ use crate::common::scene::asking;
 use crate::common::text::several;
 use crate::consistent_hashing::node_tone;
 use crate::consistent_hashing::placement::Method;
+use crate::consistent_hashing::placement::circle::Spot;
 use engine::sim::scene::{
     Bin, Bins, Drawing, Fill, Grip, Knob, Piece, Press, Ring, Scene, Seat, Stop,
 };
-use engine::sim::{Cluster, NodeId};
+use engine::sim::{Cluster, NodeId, Tone};
 
 /// More than the copies that a key can have, before and after a change together.
 const COPIES: u64 = 8;
@@ -60,14 +61,29 @@ pub fn scene(cluster: &Cluster<'_, Store>, ghost: &Ghost) -> Scene {
         scene.put(Seat::Board, bins);
         return scene;
     };
-    let places = circle.spots().iter().map(|spot| (turn(spot.at), spot.node, node_tone(spot.node)));
+    let tone = |node| if ghost.failed.contains(&node) { Tone::Bad } else { node_tone(node) };
+    let places = circle.spots().iter().map(|spot| (turn(spot.at), spot.node, tone(spot.node)));
     let firsts = copies.iter().filter(|copy| copy.piece.id.is_multiple_of(COPIES));
     let keys = firsts.map(|copy| (turn(view.now.key_hash(copy.key)), copy.piece.clone()));
     let grips = Vec::from_iter(view.now.nodes().map(|node| grip(view, node)));
-    let ring =
-        Ring::default().grips(grips).places(Vec::from_iter(places)).pieces(Vec::from_iter(keys));
+    let ring = Ring::default()
+        .note(meetings(circle.spots(), ghost))
+        .grips(grips)
+        .places(Vec::from_iter(places))
+        .pieces(Vec::from_iter(keys));
     scene.put(Seat::Board, Drawing::Row(vec![(4, ring.into()), (5, bins.into())]));
     scene
+}
+
+/// At how many places one failed node follows another, so that two copies of a key are gone together.
+fn meetings(spots: &[Spot], ghost: &Ghost) -> String {
+    if ghost.failed.len() < 2 {
+        return String::new();
+    }
+    let pairs = spots.iter().zip(spots.iter().cycle().skip(1)).map(|(a, b)| [a.node, b.node]);
+    let failed = pairs
+        .filter(|pair| pair[0] != pair[1] && pair.iter().all(|node| ghost.failed.contains(node)));
+    format!("failed neighbors: {}", several(failed.count(), "place"))
 }
 
 /// Drags a node's first virtual node along the ring.

@@ -44,9 +44,13 @@ fn sheet(Checkpoint { number, offsets, state }: &Checkpoint) -> Sheet {
     for (source, (sent, (counted, under_way))) in
         offsets.iter().zip(state.counted.iter().zip(state.under_way)).enumerate()
     {
-        rows.push((format!("source {source} had sent"), sent.to_string()));
+        rows.push((format!("source {source}: barrier after"), sent.to_string()));
         rows.push((format!("counted from {source}"), counted.to_string()));
         rows.extend((under_way > 0).then(|| ("and in flight".to_owned(), under_way.to_string())));
+        rows.extend(
+            (counted > sent)
+                .then(|| ("behind the barrier".to_owned(), (counted - sent).to_string())),
+        );
         excess += i64::from(counted + under_way) - i64::from(*sent);
     }
     Sheet::default()
@@ -57,7 +61,7 @@ fn sheet(Checkpoint { number, offsets, state }: &Checkpoint) -> Sheet {
         })
         .rows(rows)
         .total((
-            if excess < 0 { "too few" } else { "too many" }.to_owned(),
+            if excess < 0 { "lost in a replay" } else { "twice in a replay" }.to_owned(),
             excess.abs().to_string(),
         ))
         .tone(if excess == 0 { Tone::Neutral } else { Tone::Bad })

@@ -1,18 +1,21 @@
 //! For each node, how long the others have been silent: a level that rises toward its threshold.
 
 use super::Heartbeats;
-use super::params::{Detector, MARGIN, THRESHOLD, TIMEOUT, detector};
+use super::params::{Detector, INTERVAL, MARGIN, THRESHOLD, TIMEOUT, detector};
 use super::watch::Watch;
-use crate::common::scene::clock_at;
-use engine::sim::scene::{Knob, Level, Scene, Seat, Slider};
-use engine::sim::{Cluster, NodeId, Params, Status, Tone};
+use crate::common::scene::{clock_at, recent};
+use crate::common::text::several;
+use engine::sim::scene::{Band, Fill, Knob, Lanes, Level, Piece, Pin, Scene, Seat, Slider};
+use engine::sim::{Choice, Cluster, NodeId, Params, Status, Tone, Trace};
 
 /// How many others a node shows.
 pub const OTHERS_SHOWN: u16 = 2;
+/// How many heartbeats the lane reaches back.
+const BEATS_SHOWN: f64 = 16.0;
 /// Where the threshold stands on a level.
 const THRESHOLD_AT: f64 = 0.7;
 
-pub fn scene(cluster: &Cluster<'_, Heartbeats>, now_us: u64) -> Scene {
+pub fn scene(cluster: &Cluster<'_, Heartbeats>, trace: &Trace, now_us: u64) -> Scene {
     let (world, mut scene) = (cluster.world(), Scene::default());
     scene.flows = true;
     // A frozen node counts nothing.
@@ -33,6 +36,14 @@ pub fn scene(cluster: &Cluster<'_, Heartbeats>, now_us: u64) -> Scene {
         scene
             .harms
             .extend(wronged.map(|(other, _)| (node, format!("suspects {other}, which is alive"))));
+    }
+    // With two nodes, there is room for what one has heard of the other.
+    if let Some((node, _, memory)) = cluster.up().next().filter(|_| cluster.nodes() == 2)
+        && let Some((other, watch)) =
+            cluster.ids().zip(&memory.watches).find(|(other, _)| *other != node)
+    {
+        let silence_us = watch.silence_us(clock_at(cluster, node, now_us));
+        scene.put(Seat::Board, beats(cluster, (other, watch, silence_us), trace, now_us));
     }
     scene.knobs.push(Knob::Slider(threshold(cluster.params())));
     scene
@@ -62,4 +73,43 @@ fn silence(other: NodeId, watch: &Watch, now_us: i64) -> Level {
         .share(silence_us / allowed_us * THRESHOLD_AT)
         .threshold(THRESHOLD_AT)
         .tone(if watch.suspected_us.is_some() { Tone::Bad } else { Tone::Leader })
+}
+
+/// The last heartbeats of a node, arrived or lost, and behind the last arrival the silence that is allowed.
+fn beats(
+    cluster: &Cluster<'_, Heartbeats>,
+    (other, watch, silence_us): (NodeId, &Watch, u64),
+    trace: &Trace,
+    now_us: u64,
+) -> Lanes {
+    let (interval_us, allowed_us) = (cluster.params().us(INTERVAL).max(1), watch.allowed_us as f64);
+    let past_us = BEATS_SHOWN * interval_us as f64;
+    let place = |us: f64| (us - now_us as f64 + past_us) / (past_us + allowed_us);
+    let pins = recent(trace).filter_map(|event| {
+        event.message.as_ref().filter(|flight| flight.id.from == other)?;
+        let piece = match event.choice()? {
+            Choice::Deliver(_) => Piece::new(event.step, "", Tone::Good),
+            Choice::Drop(_) => Piece::new(event.step, "lost", Tone::Bad).fill(Fill::Outline),
+            _ => return None,
+        };
+        Some(Pin::default().at(place(event.time_us as f64)).piece(piece))
+    });
+    let last_us = now_us as f64 - silence_us as f64;
+    let (last, end) = (place(last_us), place(last_us + allowed_us));
+    let streak = format!("{} since a mistake", several(watch.in_a_row as usize, "heartbeat"));
+    let is_trusted = watch.suspected_us.is_none();
+    let bands = [
+        Band::default().ends((0.0, last)).label(if is_trusted { streak } else { String::new() }),
+        Band::default()
+            .ends((last, end))
+            .label(format!(
+                "room for {}",
+                several((watch.allowed_us / interval_us) as usize, "beat")
+            ))
+            .tone(if is_trusted { Tone::Leader } else { Tone::Bad }),
+    ];
+    Lanes::default()
+        .names([format!("from {other}")])
+        .pins(Vec::from_iter(pins.take_while(|pin| pin.at >= 0.0)))
+        .bands(bands)
 }

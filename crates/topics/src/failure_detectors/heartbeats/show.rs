@@ -8,7 +8,7 @@ use crate::common::text::{ms_or_seconds, percent};
 use crate::failure_detectors::accrual::phi;
 use crate::failure_detectors::classes::{self, is_alive};
 use engine::check::statistics::Histogram;
-use engine::sim::scene::{Scene, Seats, Staging};
+use engine::sim::scene::{Board, Scene, Seats, Staging};
 use engine::sim::series::number;
 use engine::sim::{
     Assumption, Bindings, Cell, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind, Invariant,
@@ -76,10 +76,11 @@ impl Observe for Heartbeats {
     }
     fn staging(nodes: u16, _: &Params) -> Staging {
         let others = nodes.saturating_sub(1).clamp(1, super::scene::OTHERS_SHOWN);
-        Staging::default().seats(Seats::Inside(160, 33 * others)).has_knobs(true)
+        let board = if nodes == 2 { Board::Below(50) } else { Board::None };
+        Staging::default().board(board).seats(Seats::Inside(160, 33 * others)).has_knobs(true)
     }
-    fn scene(cluster: &Cluster<'_, Self>, _: &Story, _: &Trace, now_us: u64) -> Scene {
-        super::scene::scene(cluster, now_us)
+    fn scene(cluster: &Cluster<'_, Self>, _: &Story, trace: &Trace, now_us: u64) -> Scene {
+        super::scene::scene(cluster, trace, now_us)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, story: &Story, trace: &Trace) -> Vec<Exhibit> {
         let observer = cluster.up().next().map(|(node, _, memory)| Observer {
@@ -280,7 +281,12 @@ fn suspicion(cluster: &Cluster<'_, Heartbeats>, observer: Option<&Observer<'_>>)
         most *= 2.0;
     }
     let says = observer.map_or_else(String::new, |observer| {
-        format!("What node {} thinks of the others.", observer.node)
+        let in_a_row = observer.watches().map(|(_, watch)| watch.in_a_row).min().unwrap_or(0);
+        format!(
+            "What node {} thinks of the others. False positives: {}. Heartbeats since the last suspicion: {in_a_row}.",
+            observer.node,
+            mistakes.unwrap_or(0)
+        )
     });
     Series {
         title: "Suspicion",

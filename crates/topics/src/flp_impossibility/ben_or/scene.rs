@@ -2,10 +2,10 @@
 
 use super::rules::tolerated;
 use super::show::{now, value_words};
-use super::{BenOr, Message, Phase};
+use super::{BenOr, FLIP_COIN, Message, Phase};
 use crate::common::scene::{arrived, places, sent, tally};
 use crate::flp_impossibility::consensus::Bit;
-use engine::sim::scene::{Fill, Piece, Scene, Seat};
+use engine::sim::scene::{Fill, Piece, Scene, Seat, Slots};
 use engine::sim::{Cluster, NodeId, Tone, Trace};
 
 /// How many finished steps a node shows.
@@ -33,10 +33,7 @@ pub fn scene(cluster: &Cluster<'_, BenOr>, trace: &Trace) -> Scene {
                 None => tally(votes, nodes, needs, noun),
             },
         );
-        scene.put(
-            Seat::Node(node),
-            places(finished(cluster, node, trace), STEPS_SHOWN).label("earlier votes"),
-        );
+        scene.put(Seat::Node(node), finished(cluster, node, trace));
     }
     scene
 }
@@ -55,23 +52,47 @@ fn vote(message: &Message) -> (Step, Option<Bit>) {
 }
 
 /// For each step that a node has left: the votes that it had by then, and what it said next.
-fn finished(cluster: &Cluster<'_, BenOr>, node: NodeId, trace: &Trace) -> Vec<Piece> {
+fn finished(cluster: &Cluster<'_, BenOr>, node: NodeId, trace: &Trace) -> Slots {
     let own = sent(cluster, trace).filter(|(flight, _)| flight.id.from == node);
     let mut own = Vec::from_iter(own.map(|(flight, message)| (vote(message), flight.cause)));
     own.sort();
     own.dedup_by_key(|((step, _), _)| *step);
-    let pairs = own.iter().zip(own.iter().skip(1)).skip(own.len().saturating_sub(STEPS_SHOWN + 1));
-    let piece = |(((step, value), _), ((_, next), left)): (&OwnVote, &OwnVote)| {
-        let heard = arrived::<BenOr>(trace).filter(|(event, flight, message)| {
-            flight.id.to == node && event.step <= *left && vote(message).0 == *step
-        });
-        let heard = heard.map(|(_, flight, message)| (flight.id.from, vote(message).1));
-        let mut votes = Vec::from_iter(heard.chain([(node, *value)]));
-        votes.sort();
-        votes.dedup();
+    let (mut pieces, mut label, mut lowest) = (Vec::new(), "earlier votes".to_owned(), node);
+    let first_shown = own.len().saturating_sub(STEPS_SHOWN + 1);
+    for (at, (one, ((_, next), left))) in own.iter().zip(own.iter().skip(1)).enumerate() {
+        let (((round, phase), _), _) = *one;
+        let votes = heard(node, one, *left, trace);
+        let is_undecided = votes.iter().all(|(_, value)| value.is_none());
+        let how = match phase {
+            Phase::Report => {
+                lowest = votes.first().map_or(node, |(from, _)| *from);
+                if next.is_none() { "tie:" } else { "so" }
+            }
+            Phase::Proposal if is_undecided && at >= first_shown => {
+                label = match cluster.params().on(FLIP_COIN) {
+                    true => "a coin broke the tie".to_owned(),
+                    false => format!("the tie went to node {lowest}"),
+                };
+                "takes"
+            }
+            Phase::Proposal => "so",
+        };
         let text = Vec::from_iter(votes.into_iter().map(|(_, value)| value_words(value))).join(" ");
-        Piece::new(2 * u64::from(step.0) + step.1 as u64, text, tone(*next))
-            .under(format!("so {}", value_words(*next)))
-    };
-    pairs.map(piece).collect()
+        let piece = Piece::new(2 * u64::from(round) + phase as u64, text, tone(*next));
+        pieces.push(piece.under(format!("{how} {}", value_words(*next))));
+    }
+    places(pieces, STEPS_SHOWN).label(label)
+}
+
+/// The votes of one step that a node had when it left that step, its own among them.
+fn heard(node: NodeId, own: &OwnVote, left: u64, trace: &Trace) -> Vec<(NodeId, Option<Bit>)> {
+    let ((step, value), _) = *own;
+    let heard = arrived::<BenOr>(trace).filter(|(event, flight, message)| {
+        flight.id.to == node && event.step <= left && vote(message).0 == step
+    });
+    let heard = heard.map(|(_, flight, message)| (flight.id.from, vote(message).1));
+    let mut votes = Vec::from_iter(heard.chain([(node, value)]));
+    votes.sort();
+    votes.dedup();
+    votes
 }

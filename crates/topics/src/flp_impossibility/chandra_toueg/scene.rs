@@ -2,10 +2,10 @@
 
 use super::detector::Detector;
 use super::rules::coordinator;
-use super::{Body, ChandraToueg, Phase, Stable, Timer};
+use super::{Body, ChandraToueg, PATIENCE_STEP, Phase, Stable, Timer};
 use crate::common::quorum::majority;
 use crate::common::scene::{crashing, meaning, or_blank, row, single, tally, time_left};
-use crate::common::text::whole_ms;
+use crate::common::text::{several, whole_ms};
 use engine::sim::scene::{Drawing, Fill, Level, Piece, Scene, Seat, Slots};
 use engine::sim::{Cluster, NodeId, Tone};
 
@@ -69,7 +69,15 @@ fn awaited(cluster: &Nodes<'_>, node: NodeId, disk: &Stable, now_us: u64) -> Dra
 
 fn opinions(cluster: &Nodes<'_>, node: NodeId, detector: &Detector) -> Slots {
     let others = cluster.ids().zip(&detector.opinions).filter(|(other, _)| *other != node);
-    Slots::default().pieces(Vec::from_iter(others.map(|(other, opinion)| {
+    let mistakes = detector.opinions.iter().map(|opinion| opinion.mistakes).sum::<u32>() as usize;
+    let label = match (mistakes, cluster.params().us(PATIENCE_STEP)) {
+        (0, _) => String::new(),
+        (_, 0) => several(mistakes, "false positive"),
+        (_, us) => {
+            format!("{}, +{} each", several(mistakes, "false positive"), whole_ms(us.cast_signed()))
+        }
+    };
+    Slots::default().label(label).pieces(Vec::from_iter(others.map(|(other, opinion)| {
         Piece::new(other.0, other, if opinion.suspected { Tone::Bad } else { Tone::Neutral })
             .under(whole_ms(opinion.patience_us(cluster.params())))
     })))

@@ -19,9 +19,13 @@ pub fn scene(cluster: &Cluster<'_, Swim>) -> Scene {
                 State::Suspected => (Tone::Bad, Fill::Solid),
                 State::Dead => (Tone::Bad, Fill::Struck),
             };
-            Piece::new(other.0, format!("node {other}"), tone)
-                .under(format!("incarnation {incarnation}"))
-                .fill(fill)
+            let piece = Piece::new(other.0, format!("node {other}"), tone);
+            match cluster.disk(other).map(|its| its.incarnation) {
+                Some(own) if state == State::Suspected && own > incarnation => {
+                    piece.under(format!("{incarnation} loses to {own}")).fill(Fill::Outline)
+                }
+                _ => piece.under(format!("incarnation {incarnation}")).fill(fill),
+            }
         };
         scene.put(
             Seat::Node(node),
@@ -31,7 +35,8 @@ pub fn scene(cluster: &Cluster<'_, Swim>) -> Scene {
     scene.legend = vec![
         meaning(Tone::Neutral, Fill::Solid, "thought alive"),
         meaning(Tone::Bad, Fill::Solid, "suspected"),
-        meaning(Tone::Good, Fill::Solid, "alive, after a suspicion"),
+        meaning(Tone::Bad, Fill::Outline, "outdated suspicion"),
+        meaning(Tone::Good, Fill::Solid, "alive again"),
         meaning(Tone::Bad, Fill::Struck, "declared dead"),
     ];
     scene.knobs.push(pausing(cluster, NodeId(cluster.nodes() - 1)));

@@ -1,21 +1,26 @@
 //! Raft as logs beside their nodes, colored by term, and the votes that a candidate gathers.
 
-use super::Raft;
 use super::invariants::Ghost;
 use super::log::Index;
+use super::params::election_timeout_us;
 use super::state::{Stable, Standing, Volatile, quorum};
 use super::view::{op, tone};
-use crate::common::scene::{asking, crashing, meaning};
-use engine::sim::scene::{Drawing, Fill, Knob, Log, Piece, Scene, Seat, Slots};
-use engine::sim::{Cluster, NodeId};
+use super::{Raft, Timer};
+use crate::common::scene::{
+    armed_for_us, asking, crashing, meaning, or_blank, ran_for_us, tally, time_left,
+};
+use crate::common::text::whole_ms;
+use engine::sim::scene::{Drawing, Fill, Knob, Level, Log, Piece, Scene, Seat, Slots};
+use engine::sim::{Cluster, NodeId, Tone, Trace};
 
 /// How many entries before the end of the longest log are described. No row has room for more.
 const ENTRIES_MAX: Index = 32;
 
-pub fn scene(cluster: &Cluster<'_, Raft>, ghost: &Ghost) -> Scene {
+pub fn scene(cluster: &Cluster<'_, Raft>, ghost: &Ghost, trace: &Trace, now_us: u64) -> Scene {
     let disks = || cluster.ids().filter_map(|node| Some((node, cluster.disk(node)?)));
     let longest = disks().map(|(_, disk)| disk.log.last_index()).max().unwrap_or(0);
     let mut scene = Scene::default();
+    scene.flows = longest == 0;
     for (node, disk) in disks() {
         let memory = cluster.memory(node);
         let log = log(disk, memory, ghost, longest.saturating_sub(ENTRIES_MAX));
@@ -27,8 +32,12 @@ pub fn scene(cluster: &Cluster<'_, Raft>, ghost: &Ghost) -> Scene {
         }
         let note = memory.filter(|_| !is_harmed).and_then(|memory| copies(node, disk, memory));
         let log = log.note(note.unwrap_or_default());
-        // Votes stand where the log will be, or else at the end of the row until the election is won.
+        // Until there is a log, the timeouts race in its place. Votes stand where the log will be, or else at the end of the row until the election is won.
         let row = match memory.and_then(|memory| votes(cluster, node, disk, memory)) {
+            votes if longest == 0 => {
+                let timeout = memory.and_then(|_| timeout(cluster, node, trace, now_us));
+                [(1, or_blank(timeout)), (1, or_blank(votes))]
+            }
             Some(votes) if log.length() == 0 => [(4, votes.into()), (5, Drawing::Blank)],
             Some(votes) if !is_leader => [(5, log.into()), (2, votes.into())],
             _ => [(5, log.into()), (2, Drawing::Blank)],
@@ -47,6 +56,28 @@ pub fn scene(cluster: &Cluster<'_, Raft>, ghost: &Ghost) -> Scene {
         scene.knobs.extend([Knob::Press(write), crashing(cluster, node)]);
     }
     scene
+}
+
+/// A node's election timeout, as a bar that rises toward it. A leader keeps the one that made it stand.
+fn timeout(cluster: &Cluster<'_, Raft>, node: NodeId, trace: &Trace, now_us: u64) -> Option<Level> {
+    let (label, tone, whole_us, passed) = match time_left(cluster, node, Timer::Election, now_us) {
+        Some((_, left)) => (
+            "next timeout, at random",
+            Tone::Follower,
+            armed_for_us(cluster, node, Timer::Election)?,
+            1.0 - left,
+        ),
+        None => ("timed out after", Tone::Leader, ran_for_us(trace, node, Timer::Election)?, 1.0),
+    };
+    let end = whole_us as f64 / election_timeout_us(cluster.params()).1.max(1) as f64;
+    Some(
+        Level::default()
+            .label(label)
+            .says(whole_ms(whole_us))
+            .tone(tone)
+            .threshold(end)
+            .share(end * passed),
+    )
 }
 
 fn log(disk: &Stable, memory: Option<&Volatile>, ghost: &Ghost, hidden: Index) -> Log {
@@ -109,16 +140,6 @@ fn votes(
             Some(cluster.ids().filter(voted).collect()).filter(|all: &Vec<_>| all.len() >= needs)?
         }
     };
-    let vote = |at: u16| match voters.get(usize::from(at)) {
-        Some(voter) => Piece::new(voter.0, voter, tone(disk.current_term)),
-        None => Piece::default().id(nodes + at).fill(Fill::Empty),
-    };
-    let label = format!("{} of {nodes} votes, needs {needs}", voters.len());
-    Some(
-        Slots::default()
-            .label(label)
-            .pieces(Vec::from_iter((0..nodes).map(vote)))
-            .needs(needs)
-            .is_round(true),
-    )
+    let votes = voters.iter().map(|voter| Piece::new(voter.0, voter, tone(disk.current_term)));
+    Some(tally(votes, nodes, needs, "votes"))
 }

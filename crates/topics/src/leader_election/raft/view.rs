@@ -119,8 +119,8 @@ impl Observe for Raft {
     fn staging(_: u16, _: &Params) -> Staging {
         Staging::default().seats(Seats::Rows).has_knobs(true)
     }
-    fn scene(cluster: &Cluster<'_, Self>, ghost: &Ghost, _: &Trace, _: u64) -> Scene {
-        scene::scene(cluster, ghost)
+    fn scene(cluster: &Cluster<'_, Self>, ghost: &Ghost, trace: &Trace, now_us: u64) -> Scene {
+        scene::scene(cluster, ghost, trace, now_us)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Ghost, trace: &Trace) -> Vec<Exhibit> {
         let caption = "Who stood for election and who led, as far back as the diagram reaches. Two leaders may overlap, but never in \

@@ -4,10 +4,10 @@ use super::params;
 use super::record::{Record, gateway};
 use super::show::left;
 use super::{GATEWAY, OneGateway};
-use crate::common::scene::clock_at;
+use crate::common::scene::{asking, clock_at};
 use crate::common::text::seconds;
 use crate::rate_limiting::limits::Limiter;
-use engine::sim::scene::{Band, Fill, Knob, Lanes, Piece, Pile, Pin, Press, Scene, Seat};
+use engine::sim::scene::{Band, Fill, Knob, Lanes, Piece, Pile, Pin, Scene, Seat};
 use engine::sim::{Cluster, NodeId, Tone};
 
 /// The client whose requests are drawn.
@@ -36,13 +36,7 @@ pub fn scene(cluster: &Cluster<'_, OneGateway>, record: &Record, now_us: u64) ->
     };
     scene.put(Seat::Node(GATEWAY), pile);
     scene.put(Seat::Board, window(cluster, record, now_us));
-    let send = |count: i64| {
-        Press::default()
-            .label(format!("Send {count}"))
-            .node(CLIENT)
-            .command("send")
-            .numbers([count])
-    };
+    let send = |count: i64| asking(format!("Send {count}"), CLIENT, "send").numbers([count]);
     scene.knobs.extend([1, 10].map(|count| Knob::Press(send(count))));
     scene
 }
@@ -56,6 +50,11 @@ fn window(cluster: &Cluster<'_, OneGateway>, record: &Record, now_us: i64) -> La
     let passed = Vec::from_iter(account.iter().flat_map(|account| account.passed.iter().copied()));
     let inside = passed.iter().filter(|us| now_us - **us < limit.window_us).count();
     let is_over = inside > limit.requests as usize;
+    let began_us = now_us - now_us.rem_euclid(limit.window_us);
+    let counts = [began_us - limit.window_us, began_us].map(|from_us| {
+        passed.iter().filter(|us| (from_us..from_us + limit.window_us).contains(us)).count()
+    });
+    let mut border = place(began_us);
     let mut lanes = Lanes::default().names(["A sent".to_owned(), "passed".to_owned()]);
     for (lane, (times, tone)) in
         [(arrived, Tone::Candidate), (passed, Tone::Good)].into_iter().enumerate()
@@ -63,6 +62,10 @@ fn window(cluster: &Cluster<'_, OneGateway>, record: &Record, now_us: i64) -> La
         let mut edge = 1.0 + APART;
         for (number, us) in times.iter().enumerate().rev().take(PINS_MAX) {
             edge = place(*us).min(edge - APART);
+            // A burst is spread out to the left, and takes the border of its window along.
+            if lane == 0 && *us >= began_us {
+                border = border.min(edge - APART / 2.0);
+            }
             let is_excess =
                 lane == 1 && is_over && number + inside >= times.len() + limit.requests as usize;
             let piece =
@@ -78,5 +81,17 @@ fn window(cluster: &Cluster<'_, OneGateway>, record: &Record, now_us: i64) -> La
         limit.requests
     );
     let band = Band::default().lane(1_usize).ends((1.0 - 1.0 / WINDOWS, 1.0)).label(label);
-    lanes.bands([band.tone(if is_over { Tone::Bad } else { Tone::Neutral })])
+    lanes.bands.push(band.tone(if is_over { Tone::Bad } else { Tone::Neutral }));
+    if params::limiter(cluster.params()) == Limiter::FixedWindow {
+        let fixed = |ends, label: String, tone| Band::default().ends(ends).label(label).tone(tone);
+        lanes.bands.extend([
+            fixed(
+                (border - 1.0 / WINDOWS, border),
+                format!("old window: {}", counts[0]),
+                Tone::Follower,
+            ),
+            fixed((border, 1.0), format!("new window: {}", counts[1]), Tone::Leader),
+        ]);
+    }
+    lanes
 }

@@ -93,7 +93,6 @@ pub fn on_board(pen: &Pen<'_>, board: Area) -> Html {
 /// Drawings below each other. A level has its own height, and the others share the rest.
 fn stack<'a>(drawings: impl Iterator<Item = &'a Drawing>, area: Area, pen: &Pen<'_>) -> Html {
     let drawings: Vec<&Drawing> = drawings.collect();
-    let is_level = |drawing: &Drawing| matches!(drawing, Drawing::Level(_));
     let levels = drawings.iter().filter(|drawing| is_level(drawing)).count() as f32;
     let others = drawings.len() as f32 - levels;
     let room = area.height() - GAP * (drawings.len() as f32 - 1.0);
@@ -107,6 +106,13 @@ fn stack<'a>(drawings: impl Iterator<Item = &'a Drawing>, area: Area, pen: &Pen<
         draw(drawing, own, pen)
     });
     drawn.collect()
+}
+
+fn is_level(drawing: &Drawing) -> bool {
+    match drawing {
+        Drawing::Row(parts) => parts.iter().all(|(_, part)| is_level(part)),
+        one => matches!(one, Drawing::Level(_)),
+    }
 }
 
 fn beside(drawings: &[(u8, Drawing)], area: Area, pen: &Pen<'_>) -> Html {

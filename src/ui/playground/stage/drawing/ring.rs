@@ -1,7 +1,7 @@
 //! A ring: arcs in the colors of their nodes, and keys inside it at their places.
 
 use super::piece::{self, Form};
-use super::{Pen, described, handle, label};
+use super::{LINE, Pen, described, handle, label};
 use crate::sim::scene::Ring;
 use crate::ui::playground::stage::geometry::{Area, Point, arc, translate, turned};
 use crate::ui::svg::{circle, layer, path, px};
@@ -61,13 +61,19 @@ pub fn draw(ring: &Ring, area: Area, pen: &Pen<'_>) -> Html {
     let tip = turned(middle, radius * 0.3, 0.12);
     let clockwise = arc(middle, radius * 0.3, (-0.12, 0.12))
         + &format!("M{} {}m-8-2l8 2l-2-8", px(tip.x.into()), px(tip.y.into()));
-    let words = format!("A ring with {} places and {} keys", ring.places.len(), ring.pieces.len());
+    let words = format!(
+        "A ring with {} places and {} keys. {}",
+        ring.places.len(),
+        ring.pieces.len(),
+        ring.note
+    );
     let parts = [
         layer("arcs", arcs),
         pieces,
         layer("places", places),
         path("lanes-line", clockwise),
         label(middle, radius, "clockwise"),
+        label(middle.plus(0.0, LINE + 4.0), 2.0 * radius, &ring.note),
     ];
     // The grip of a place with a name stands outside the ring.
     let on = |turns: f64| turned(middle, radius + if is_named { 13.0 } else { 0.0 }, turns);
