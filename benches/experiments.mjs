@@ -1,4 +1,4 @@
-// Frames per second, and the script's time in a frame, while the solution of each core experiment plays at 1366 × 768. The aims are 60 and
+// Frames per second, and the script's processor time in a frame, while the solution of each core experiment plays at 1366 × 768. The aims are 60 and
 // 6 ms. Run it on an idle machine, after `scripts/test site e2e` has built the site and installed Playwright:
 //
 //   node benches/experiments.mjs [lesson's number…]
@@ -21,7 +21,8 @@ async function watch(watchMs) {
   do {
     await new Promise(requestAnimationFrame);
     frames += 1;
-  } while (performance.now() - began < watchMs && !document.querySelector('.task[data-state=reached]'));
+    // A single frame says nothing of the rate.
+  } while (frames < 10 || (performance.now() - began < watchMs && !document.querySelector('.task[data-state=reached]')));
   return { frames, ms: performance.now() - began };
 }
 
@@ -31,7 +32,7 @@ for (const lesson of lessons.filter((name) => wanted.length === 0 || wanted.map(
   readerTest(lesson, { viewport: LAPTOP }, async (/** @type {Parameters<typeof openLesson>[0]} */ page) => {
     await openLesson(page, '', `lessons/${lesson}/`);
     const devtools = await page.context().newCDPSession(page);
-    await devtools.send('Performance.enable');
+    await devtools.send('Performance.enable', { timeDomain: 'threadTicks' });
     const scriptMs = async () => 1000 * ((await devtools.send('Performance.getMetrics')).metrics.find((/** @type {{ name: string }} */ { name }) => name === 'ScriptDuration')?.value ?? 0);
     for (const card of await page.locator('section.experiment:not(details *)', { hasText: 'Play the solution' }).all()) {
       await card.locator('button', { hasText: 'Play the solution' }).click();

@@ -384,7 +384,7 @@ fn the_cause_is_still_in_sight_at_the_goal() {
         ("14", "accused", &["node 4 0 loses to 1", "node 4 incarnation 1"]),
         ("15", "counted-twice", &["behind the barrier 3"]),
         ("17", "silence", &["500 ms timed out"]),
-        ("17", "money-back", &["0 pays shop", "4 no pay"]),
+        ("17", "money-back", &["0 pays", "4 no pay"]),
         ("18", "twice", &["old window: 10", "new window: 10"]),
         ("21", "hockey-stick", &["spare capacity 5%"]),
         ("21", "two-choices", &["picked", "p99 at random, in theory 4.5 s"]),

@@ -22,7 +22,7 @@ pub fn scene(cluster: &Cluster<'_, Chain>, trace: &Trace) -> Scene {
             disks().any(|(node, disk)| node != miner && disk.blocks.contains_key(&block.id));
         let under = match fork {
             Some(height) if height == block.height && miner == attacker => "no pay",
-            Some(height) if height == block.height => "pays shop",
+            Some(height) if height == block.height => "pays",
             _ => "",
         };
         Piece::new(id, miner, hue(miner.0)).under(under).filled_if(is_known, Fill::Outline)

@@ -10,6 +10,9 @@ use crate::ui::svg::{layer, moved, path, px, rounded, sized_text};
 use crate::ui::tone::tone_name;
 use yew::prelude::*;
 
+/// More dots than this are too small to follow, and too many to move one by one.
+const DOTS_MAX: usize = 200;
+
 /// A piece's shape.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Form {
@@ -22,9 +25,34 @@ pub enum Form {
 /// its neighbors jumps.
 pub fn all<'a>(placed: impl IntoIterator<Item = (&'a Piece, Area)>, form: Form) -> Html {
     let mut placed: Vec<_> = placed.into_iter().collect();
+    if form == Form::Round
+        && placed.len() > DOTS_MAX
+        && placed.iter().all(|(piece, _)| piece.text.is_empty())
+    {
+        return dots(&placed);
+    }
     placed.sort_by_key(|(piece, _)| piece.id);
     placed.dedup_by_key(|(piece, _)| piece.id);
     layer("pieces", placed.into_iter().map(|(piece, area)| one(piece, area, form)))
+}
+
+/// All dots that look alike, as one path.
+fn dots(placed: &[(&Piece, Area)]) -> Html {
+    let mut looks: Vec<(&Piece, String)> = Vec::new();
+    for (piece, area) in placed {
+        let (left, y, across) =
+            (px(area.left.into()), px(area.middle().y.into()), px(area.width().into()));
+        let dot = format!("M{left} {y}a1 1 0 0 0 {across} 0a1 1 0 0 0-{across} 0");
+        match looks.iter_mut().find(|(like, _)| (like.tone, like.fill) == (piece.tone, piece.fill))
+        {
+            Some((_, all)) => all.push_str(&dot),
+            None => looks.push((piece, dot)),
+        }
+    }
+    let paths = looks.into_iter().map(|(like, data)| {
+        html! { <g class="piece" data-tone={tone_name(like.tone)} data-fill={fill_name(like.fill)}>{ path("piece-shape", data) }</g> }
+    });
+    layer("dots", paths)
 }
 
 fn one(piece: &Piece, area: Area, form: Form) -> Html {
