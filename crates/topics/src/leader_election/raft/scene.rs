@@ -44,11 +44,12 @@ pub fn scene(cluster: &Cluster<'_, Raft>, ghost: &Ghost, trace: &Trace, now_us: 
         };
         scene.put(Seat::Node(node), Drawing::Row(row.into()));
     }
-    scene.legend = vec![
+    let legend = [
         meaning(tone(1), Fill::Solid, "known to be committed"),
         meaning(tone(1), Fill::Outline, "not yet"),
         meaning(tone(2), Fill::Solid, "a later term"),
     ];
+    scene.legend.extend(legend.into_iter().filter(|_| longest > 0));
     let leaders = cluster.up().filter(|(_, _, memory)| memory.is_leader());
     if let Some((node, disk, _)) = leaders.max_by_key(|(_, disk, _)| disk.current_term) {
         let write =
