@@ -124,12 +124,11 @@ async function answer(page, hand, each) {
   await each(true);
 }
 
-/** Opens Share from the tools, and copies the link. */
+/** Opens Share, and copies the link. */
 async function share(page, hand) {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await hand.toPlayground(await experiment(page, 'two-leaders'));
-  await hand.press(byRole(page, 'button', 'Tools'));
-  await hand.press(byRole(page, 'button', /^Share /));
+  await hand.press(byRole(page, 'button', 'Share'));
   await hand.press(byRole(page, 'button', 'Copy the link'));
   await page.locator('#panel').getByText('Copied.').waitFor();
   assert.equal(await page.evaluate(() => navigator.clipboard.readText()), await page.locator('#share-link').inputValue());

@@ -1,4 +1,4 @@
-//! The title bar: the algorithm, Reset, and the list of tools.
+//! The title bar: the algorithm, Reset, Share, and the list of tools.
 
 use super::panels::share::Link;
 use super::tabs;
@@ -48,6 +48,10 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Html {
             <a class="btn btn-quiet pg-out" href="./" target="_blank" rel="noopener" onclick={leave}>{ "Open in Faultline" }</a>
             if state.showing.is_lab && has_text {
                 <button class="btn btn-main" id="leave-lab" type="button" onclick={emits(act, Action::Lab(false))}>{ "Leave the lab" }</button>
+            }
+            // The lab has a tab for it, and a host makes its own links.
+            if !state.showing.is_lab && state.hosted.is_none() {
+                <button class="btn btn-quiet" id="share" type="button" onclick={emits(act, Action::Tab(Tab::Share))}>{ "Share" }</button>
             }
             <button class="btn btn-quiet" id="tools" type="button" aria-expanded={is_listing.to_string()} onclick={emits(act, Action::Tools(!is_listing))}>
                 { "Tools" }{ icon("#i-down") }
