@@ -78,7 +78,7 @@
   /** @type {{ card: Element, top: number } | undefined} */
   let pressed;
   document.addEventListener("click", ({ target }) => {
-    const card = target.closest(".experiment-acts")?.closest(".experiment");
+    const card = target.closest(".experiment-acts, .bet")?.closest(".experiment");
     pressed = card ? { card, top: card.getBoundingClientRect().top } : undefined;
   }, true);
   addEventListener("scroll", () => { pressed = undefined; });

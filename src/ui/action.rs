@@ -80,13 +80,19 @@ pub enum Action {
     SetUp(String),
     /// Go back to the last moment from which the experiment's goal could be reached.
     GoBack,
+    /// Point at the next move of an experiment that leaves it to the reader.
+    ShowMe,
+    /// Pick what a node should do, by the index of the option, or go on with the experiment.
+    Decide(Option<u8>),
+    /// Control the replay that explains an experiment's result.
+    Why(Touring),
     /// Do an experiment without its bet.
     SkipBet(String),
     /// Play an experiment's solution.
     Solution(String),
     /// Switch to an edited copy of the run's history, or back to the original.
     History(Option<Rc<History>>),
-    /// Place a bet: the experiment's id and the index of the predicted answer.
+    /// Place a bet, and set its experiment up: the experiment's id and the index of the predicted answer.
     Bet(String, u8),
     /// Answer a question of the lesson.
     Answer(String, u8),
@@ -106,7 +112,7 @@ pub enum Action {
     OnOther(Box<Action>),
 }
 
-/// What a reader asks of the tour.
+/// What a reader asks of the tour, or of a replay.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Touring {
     /// Begin it, or go on where the reader took over.
@@ -199,6 +205,28 @@ pub enum Cue {
     Heal,
     /// The button that selects all nodes of a crowd.
     SelectAll,
+}
+
+/// The nodes that stand out on the stage, while the rest is dimmed. With none, nothing is dimmed.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct Lit(u32);
+
+impl Lit {
+    /// These nodes. The stage draws at most 32.
+    pub fn of(nodes: impl Iterator<Item = u16>) -> Self {
+        Lit(nodes.fold(0, |bits, node| bits | 1u32.checked_shl(node.into()).unwrap_or(0)))
+    }
+
+    /// Whether this node is dimmed.
+    pub fn dims(self, node: NodeId) -> bool {
+        self.0 != 0 && self.0.checked_shr(node.0.into()).unwrap_or(0) & 1 == 0
+    }
+
+    /// Whether what lies between two nodes is dimmed. A node that stands out alone keeps its messages.
+    pub fn dims_between(self, a: NodeId, b: NodeId) -> bool {
+        let dimmed = u8::from(self.dims(a)) + u8::from(self.dims(b));
+        dimmed > u8::from(self.0.is_power_of_two())
+    }
 }
 
 /// An open menu on the stage.
@@ -355,4 +383,6 @@ pub struct Look {
     pub dock: Dock,
     /// What the stage marks as the next thing to click.
     pub cue: Option<Cue>,
+    /// The nodes that the page is talking about.
+    pub lit: Lit,
 }

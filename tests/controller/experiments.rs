@@ -14,8 +14,53 @@ const LATE: &str = "late-receipt";
 fn receipt_on_its_way() -> Page {
     let mut page = Page::of("12");
     page.act(Action::Bet(LATE.to_owned(), 1));
-    page.act(Action::SetUp(LATE.to_owned()));
     page
+}
+
+fn play_past_the_decision(page: &mut Page) {
+    page.play(30_000.0);
+    assert!(page.decision().is_some());
+    page.play(30_000.0);
+}
+
+#[test]
+fn a_bet_loads_its_experiment_and_only_the_first_counts() {
+    let mut page = receipt_on_its_way();
+    assert_eq!(page.experiment().unwrap().0.id, LATE);
+    page.act(Action::Bet(LATE.to_owned(), 0));
+    assert_eq!(page.progress.bets.get(LATE), Some(&1));
+}
+
+#[test]
+fn a_bet_is_taken_after_a_look_at_the_run_but_not_after_its_answer() {
+    let mut page = set_up("12", LATE);
+    page.act(Action::Step);
+    let steps = page.steps();
+    page.act(Action::Bet(LATE.to_owned(), 0));
+    assert_eq!((page.progress.bets.get(LATE), page.steps()), (Some(&0), steps));
+
+    let mut page = Page::of("12");
+    page.act(Action::Solution(LATE.to_owned()));
+    page.watch(30_000.0, |_| false);
+    page.act(Action::SetUp(LATE.to_owned()));
+    page.act(Action::Bet(LATE.to_owned(), 1));
+    assert!(page.progress.bets.is_empty());
+}
+
+#[test]
+fn the_picture_keeps_to_itself_what_is_not_promised_until_the_bet_is_decided() {
+    let is_told = |page: &Page| matches!(page.verdict(), Some(Verdict::NotPromised(_)));
+    let told = std::sync::atomic::AtomicUsize::new(0);
+    crate::every_lesson::in_each_experiment(|page, experiment| {
+        page.act(Action::OpenNamed(experiment.scenario.clone()));
+        if experiment.bet.is_none() || !is_told(page) {
+            return Ok(());
+        }
+        told.fetch_add(1, std::sync::atomic::Ordering::Relaxed);
+        page.act(Action::Bet(experiment.id.clone(), 0));
+        if is_told(page) { Err("the promise tells".to_owned()) } else { Ok(()) }
+    });
+    assert!(told.into_inner() > 0 || std::env::var("FAULTLINE_LESSONS").is_ok());
 }
 
 #[test]
@@ -43,7 +88,7 @@ fn playing_without_a_bet_shows_the_goal() {
 fn the_run_pauses_at_the_goal_and_settles_the_bet() {
     let mut page = receipt_on_its_way();
     page.intervene(Intervention::Hold(page.in_flight()[0]));
-    page.play(30_000.0);
+    play_past_the_decision(&mut page);
     let attempt = page.attempt.as_ref().unwrap();
     assert_eq!((attempt.reached.reached_us, attempt.settled), (Some(page.run.now_us()), Some(1)));
     assert!(!page.look.playing && page.progress.reached.contains_key(LATE));
@@ -59,7 +104,7 @@ fn a_missed_moment_is_said_and_can_be_had_again() {
     page.act(Action::GoBack);
     assert_eq!(page.due(), Some(Intervention::Hold(receipt)));
     page.intervene(Intervention::Hold(receipt));
-    page.play(30_000.0);
+    play_past_the_decision(&mut page);
     assert!(page.attempt.as_ref().unwrap().is_reached());
 }
 

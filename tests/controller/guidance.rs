@@ -54,6 +54,11 @@ fn ends_as_the_solution(
         return Ok(());
     }
     follow(page, make)?;
+    same_answer_as_the_solution(page, experiment)
+}
+
+/// Compares the end of the bet in the reader's run with that in the solution.
+pub fn same_answer_as_the_solution(page: &mut Page, experiment: &Experiment) -> Result<(), String> {
     let Some(bet) = &experiment.bet else { return Ok(()) };
     let answer = |page: &Page| {
         page.attempt.as_ref().unwrap().settled.map(|index| &bet.options[usize::from(index)].text)
@@ -81,7 +86,8 @@ fn a_reader_who_obeys_late_gets_what_the_explanation_says() {
             }
             page.play(DAWDLE_MS);
             page.act(Action::Pause);
-            if page.attempt.as_ref().unwrap().is_astray() {
+            let attempt = page.attempt.as_ref().unwrap();
+            if attempt.is_astray() || (attempt.next == Next::Lost && !attempt.is_reached()) {
                 page.act(Action::GoBack);
             }
         })

@@ -3,6 +3,7 @@
 #![cfg(test)]
 #![cfg(not(target_arch = "wasm32"))]
 
+mod coaching;
 mod comparing;
 mod every_lesson;
 mod experiments;
@@ -18,5 +19,6 @@ mod searching;
 mod stage;
 mod subjects;
 mod views;
+mod why;
 mod workbench;
 mod wrong_moves;

@@ -2,7 +2,7 @@
 
 use faultline::lessons::LessonData;
 use faultline::lessons::source::views::read_views;
-use faultline::lessons::source::{folders, read_lesson};
+use faultline::lessons::source::{folders, read_shaped};
 use faultline::lessons::views::Views;
 use faultline::scenario::search::task::Work;
 use faultline::sim::{Intervention, MessageId};
@@ -58,9 +58,10 @@ impl Page {
     pub fn of(start: &str) -> Page {
         let (slug, read) = LESSONS.iter().find(|(slug, _)| slug.starts_with(start)).unwrap();
         let (lesson, views) = read.get_or_init(|| {
-            let lesson = read_lesson(&root(), slug).unwrap_or_else(|mistakes| panic!("{mistakes}"));
-            let views =
-                read_views(&root(), &lesson).unwrap_or_else(|mistakes| panic!("{mistakes}"));
+            let (lesson, shape) =
+                read_shaped(&root(), slug).unwrap_or_else(|mistakes| panic!("{mistakes}"));
+            let views = read_views(&root(), &lesson, &shape)
+                .unwrap_or_else(|mistakes| panic!("{mistakes}"));
             (lesson.data, views)
         });
         Page::with(lesson.clone(), views.clone())

@@ -40,7 +40,14 @@ impl Played {
     fn picture(&self) -> Picture {
         let run = Run::new(&self.timeline, &self.scenario, 0, None, &Rc::default());
         let arranged = Rc::clone(&self.arranged);
-        let key = Key { run, arranged, selected: None, cued: None, pointed: None };
+        let key = Key {
+            run,
+            arranged,
+            selected: None,
+            cued: None,
+            lit: Default::default(),
+            pointed: None,
+        };
         paint(key, &self.timeline.borrow(), None)
     }
     fn step(&self) -> bool {
@@ -207,7 +214,14 @@ fn an_incident_shows_its_faulty_link_only_in_the_lab() {
     let lossy = |page: &Page| {
         let (run, arranged) =
             (page.run.handle(), Played::new((*page.run.scenario).clone(), SIZES[0]).arranged);
-        let key = Key { run, arranged, selected: None, cued: None, pointed: None };
+        let key = Key {
+            run,
+            arranged,
+            selected: None,
+            cued: None,
+            lit: Default::default(),
+            pointed: None,
+        };
         let links = paint(key, &page.run.timeline.borrow(), None).links;
         links.iter().find(|link| !link.note.is_empty()).map(|link| Selected::Link(link.a, link.b))
     };
@@ -237,7 +251,14 @@ fn a_paxos_client_is_told_the_chosen_value() {
     page.act(Action::Solution("finish".to_owned()));
     page.watch(60_000.0, |_| false);
     let arranged = Played::new((*page.run.scenario).clone(), SIZES[0]).arranged;
-    let key = Key { run: page.run.handle(), arranged, selected: None, cued: None, pointed: None };
+    let key = Key {
+        run: page.run.handle(),
+        arranged,
+        selected: None,
+        cued: None,
+        lit: Default::default(),
+        pointed: None,
+    };
     let calls = paint(key, &page.run.timeline.borrow(), None).calls;
     let lines: Vec<_> = calls.iter().map(|call| &call.lines).collect();
     assert!(lines.iter().any(|lines| **lines == ["propose C", "→ A"]), "{lines:?}");

@@ -18,7 +18,7 @@ lessonTest('a card has the switch that it needs, its checklist follows the run, 
   await choose(page, node(page, 3), 'Crash');
   await choose(page, node(page, 3), 'Restart');
   assert.match(await done.textContent(), / \(done\)$/);
-  assert.equal(await card.locator('[data-done] + [aria-current=step]').count(), 1);
+  assert.equal(await card.locator('.experiment-steps li').count(), 1, 'the next step is for the reader to find');
   const holds = await page.locator('.promise').textContent();
   assert.equal(await promise(page), 'holds');
 
@@ -32,7 +32,7 @@ lessonTest('a card has the switch that it needs, its checklist follows the run, 
 
   await key(page, 'Step back').click();
   assert.deepEqual([await promise(page), await caption(page).getAttribute('data-tone')], ['holds', null], 'before it, nothing is broken');
-  assert.match(await status(card).textContent(), /^Under way again: 1 of/);
+  assert.match(await status(card).textContent(), /^Under way again/);
   await card.getByText('reached before').waitFor();
   await control(page, 'First violation').click();
   assert.equal(await promise(page), 'broken');
@@ -55,5 +55,5 @@ readerTest('a card has the network setting that it needs', async (page) => {
   await latency.press('Enter');
   await stepUntil(page, 'the goal', () => isThere(page.locator('.task[data-state=reached]')));
   await setUp(page, 'uneven-links');
-  assert.equal(await task(page).getAttribute('data-state'), 'step');
+  assert.equal(await task(page).getAttribute('data-state'), 'open');
 });

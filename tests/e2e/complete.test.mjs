@@ -18,9 +18,8 @@ function deeds(page, hand, card) {
   const deeds = {
     async setUp() {
       await hand.beginAt(card);
-      const bets = card.getByRole('radio');
-      if (await isThere(bets)) await hand.check(bets.first());
-      await hand.press(card.getByRole('button', { name: /^Set it up/ }));
+      const bets = card.getByRole('group', { name: /^Your bet/ }).getByRole('button');
+      await hand.press((await isThere(bets)) ? bets.first() : card.getByRole('button', { name: /^Set it up/ }));
       await eventuallyIs('it is set up', () => status(card).textContent(), /^Under way/);
       await opened(page);
     },
@@ -64,7 +63,7 @@ const EXPERIMENTS = {
   },
   async 'split-vote'({ over, playUntil, playToGoal }, { hand, card }) {
     await over();
-    await playUntil(/^Step 2 /);
+    await playUntil(/Your move/);
     await hand.toText();
     await hand.raise(card.getByRole('slider', { name: 'Longest election timeout', exact: true }));
     await over();
@@ -82,7 +81,7 @@ const EXPERIMENTS = {
     await over();
     await write(0);
     await write(2);
-    await playUntil(/^Step 3 /);
+    await playUntil(/Your move/);
     await hand.press(byRole(page, 'button', 'Heal'));
     await playToGoal();
   },

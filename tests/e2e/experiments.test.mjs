@@ -2,9 +2,7 @@
 import assert from 'node:assert/strict';
 import { eventually, eventuallyIs, readerTest } from './harness.mjs';
 import { choose, control, leaders, live, openLesson, playUntil, setSpeed, task } from './lesson.mjs';
-import { experiment, playSolution, progress, question, scenario, setUpButton, status } from './text.mjs';
-
-const bets = (card) => card.locator('.bet input');
+import { bets, experiment, isPlaced, playSolution, progress, question, scenario, setUpButton, status } from './text.mjs';
 
 readerTest('an experiment asks for a bet, sees its goal reached, says who won, and is remembered', async (page) => {
   await openLesson(page);
@@ -13,9 +11,10 @@ readerTest('an experiment asks for a bet, sees its goal reached, says who won, a
   await setUpButton(card).click();
   await eventuallyIs('it is under way', () => progress(card), 'underway');
   assert.match(await status(card).textContent(), /^What do you expect\?/);
-  await bets(card).first().check();
+  await bets(card).first().click();
   assert.match(await status(card).textContent(), /^Under way/);
-  assert.ok(await bets(card).first().isDisabled(), 'a bet stands');
+  await bets(card).last().press('Enter');
+  assert.deepEqual([await isPlaced(bets(card).first()), await bets(card).last().isDisabled()], [true, true], 'a bet stands');
   const hint = card.locator('details.hint');
   assert.ok(!(await hint.locator('p').isVisible()));
   await hint.locator('summary').click();
@@ -26,12 +25,12 @@ readerTest('an experiment asks for a bet, sees its goal reached, says who won, a
   await playUntil(page, 'the goal', async () => (await progress(card)) === 'reached');
   assert.match(await status(card).textContent(), /^Reached at 1\.\d{3} s\.$/);
   assert.ok(await card.locator('.happened > p').first().isVisible(), 'what happened is told');
-  assert.equal(await card.locator('.bet-verdict').textContent(), 'You lost this bet. Rewind and see why.');
+  assert.equal(await card.locator('.bet-verdict').textContent(), 'You lost this bet.');
 
   await page.reload();
   await live(page);
   assert.equal(await progress(card), 'reached');
-  assert.ok(await bets(card).first().isChecked());
+  assert.ok(await isPlaced(bets(card).first()));
   assert.equal(await status(card).textContent(), 'You have reached this goal.');
 });
 
@@ -41,7 +40,8 @@ readerTest('a solution reaches the goal, but not for the reader, whose turn it i
   assert.match(await status(card).textContent(), /^The solution reached the goal at 1\.\d{3} s\. Your turn\.$/);
   assert.equal(await leaders(page).count(), 2);
   await control(page, 'Your turn').click();
-  await eventuallyIs('the task', () => task(page).getAttribute('data-state'), 'step');
+  await eventuallyIs('the task', () => task(page).getAttribute('data-state'), 'open');
+  await control(page, 'Show me').click();
   assert.equal(await control(page, 'Partition').locator('.cue').count(), 1);
   assert.deepEqual([await progress(card), await leaders(page).count()], ['underway', 1]);
 });
@@ -65,12 +65,13 @@ readerTest('a wrong answer offers the run that shows why, and a right one is exp
   assert.equal(await asked.locator('.choice[data-verdict=right]').count(), 1);
 });
 
-readerTest('two tabs of one lesson keep each other’s progress', async (page, { newPage }) => {
+readerTest('two tabs of one lesson keep each other’s progress, and the first bet', async (page, { newPage }) => {
   const other = await newPage();
   for (const each of [page, other]) await openLesson(each);
-  await bets(await experiment(other, 'crash')).first().check();
+  await bets(await experiment(other, 'crash')).first().click();
   await eventually('it is stored', () => page.evaluate(() => /"crash":0/.test(localStorage.getItem('faultline.progress.08-leader-election'))));
-  await bets(await experiment(page, 'lose-votes')).first().check();
+  await bets(await experiment(page, 'crash')).last().click();
+  await bets(await experiment(page, 'lose-votes')).first().click();
   const stored = await page.evaluate(() => JSON.parse(localStorage.getItem('faultline.progress.08-leader-election')));
   assert.deepEqual(stored.bets, { crash: 0, 'lose-votes': 0 });
 });

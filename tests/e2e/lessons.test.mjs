@@ -97,23 +97,20 @@ async function tryPanelsAndAlgorithms() {
 }
 
 /**
- * Runs in the page: places a bet and presses the first button in each card, and returns what went wrong. As with a mouse, what
+ * Runs in the page: places a bet in each card, or else presses its first button, and returns what went wrong. As with a mouse, what
  * lies at the middle of a control takes the click. It is one script so that the browser need not paint each run.
  */
 async function setUpEachExperiment() {
   const wrong = [];
   for (const card of document.querySelectorAll('.experiment')) {
     if (card.dataset.progress !== 'new') wrong.push(`${card.id} is not new`);
-    const bet = card.querySelector('input[type=radio]');
-    const button = [...card.querySelectorAll('button')].find((one) => /^(Set it up|Search)/.test(one.textContent));
-    for (const control of bet ? [bet, button] : [button]) {
-      control.scrollIntoView({ block: 'center', behavior: 'instant' });
-      const { x, y, width, height } = control.getBoundingClientRect();
-      const hit = document.elementFromPoint(x + width / 2, y + height / 2);
-      if (!control.contains(hit)) wrong.push(`${card.id}: ${control.outerHTML} is covered`);
-      control.click();
-      await window.rendered();
-    }
+    const control = card.querySelector('.bet .choice, .experiment-acts button');
+    control.scrollIntoView({ block: 'center', behavior: 'instant' });
+    const { x, y, width, height } = control.getBoundingClientRect();
+    const hit = document.elementFromPoint(x + width / 2, y + height / 2);
+    if (!control.contains(hit)) wrong.push(`${card.id}: ${control.outerHTML} is covered`);
+    control.click();
+    await window.rendered();
     // A long run opens over several frames.
     while (document.querySelector('.pg-wait')) await new Promise(requestAnimationFrame);
     await window.rendered();

@@ -1,7 +1,7 @@
 // What a page is before its program is there: whole, with the first picture of its playground; and what a reader does to that is not lost.
 import { PHONE, eventually, eventuallyIs, home, readerTest } from './harness.mjs';
 import { LESSON, key, node, nodes, now, scrubber, stage } from './lesson.mjs';
-import { experiment, question, setUpButton } from './text.mjs';
+import { bets, experiment, isPlaced, question, setUpButton } from './text.mjs';
 
 import assert from 'node:assert/strict';
 
@@ -46,16 +46,16 @@ for (const [where, address] of [['beside a lesson', LESSON], ['in the sandbox', 
 readerTest('what a reader does before the program is there is done when it comes', async (page) => {
   const held = await holdPrograms(page);
   await page.goto(LESSON);
+  const card = await experiment(page, 'crash');
+  await bets(card).nth(1).click();
   await key(page, 'Play').click();
   await waiting(page).waitFor();
-  const card = await experiment(page, 'crash');
-  await card.getByRole('radio').nth(1).check();
   await (await question(page, 'two-of-five')).getByRole('radio').nth(1).check();
   await page.locator('#speed').selectOption({ label: '1/5' });
   held.arrive();
-  await eventually('time passes', async () => (await now(page)) > 20_000);
+  await eventually('time passes', async () => (await now(page)) > 1_020_000);
   assert.equal(await waiting(page).count(), 0);
-  assert.ok(await card.getByRole('radio').nth(1).isChecked());
+  assert.ok(await isPlaced(bets(card).nth(1)));
   assert.ok(await setUpButton(card).isEnabled());
   assert.equal(await page.locator('#speed').evaluate((select) => select.selectedOptions[0].textContent), '1/5');
   await page.locator('#question-two-of-five .choice-verdict').waitFor();
@@ -134,25 +134,25 @@ readerTest('a drag of the divider goes on when the panels are replaced', async (
 readerTest('Escape leads back to an experiment whose controls were replaced meanwhile', async (page) => {
   const { arrive } = await holdPrograms(page);
   await page.goto(LESSON);
-  const bet = (await experiment(page, 'crash')).getByRole('radio').first();
+  const bet = bets(await experiment(page, 'crash')).first();
   await bet.focus();
   await page.locator('#reset').focus();
   arrive();
   await live(page).waitFor();
   await page.keyboard.press('Escape');
-  assert.ok(await bet.evaluate((radio) => radio === document.activeElement));
+  assert.ok(await bet.evaluate((option) => option === document.activeElement));
 });
 
 readerTest('the focus is not lost for a moment when an experiment’s controls are replaced', async (page) => {
   const { arrive } = await holdPrograms(page);
   await page.goto(LESSON);
-  await (await experiment(page, 'crash')).getByRole('radio').first().focus();
+  await bets(await experiment(page, 'crash')).first().focus();
   await page.locator('#playground').evaluate((playground) => {
-    new MutationObserver(() => (window.focusedWhenLive = document.activeElement.type)).observe(playground, { attributeFilter: ['data-live'] });
+    new MutationObserver(() => (window.focusedWhenLive = document.activeElement.className)).observe(playground, { attributeFilter: ['data-live'] });
   });
   arrive();
   await live(page).waitFor();
-  assert.equal(await page.evaluate(() => window.focusedWhenLive), 'radio');
+  assert.equal(await page.evaluate(() => window.focusedWhenLive), 'choice');
 });
 
 readerTest('Play shows that it is waiting, and a second press does not cancel the first', async (page) => {

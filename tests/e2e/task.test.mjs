@@ -4,7 +4,7 @@ import { playFramesUntil, withFramesHeld } from './frames.mjs';
 import { TOUCH, assertAccessible, eventually, eventuallyIs, readerTest } from './harness.mjs';
 import { assertFocused, control, dock, isThere, key, menu, node, openLesson, pick, point, promise, task, time } from './lesson.mjs';
 import { animations } from './motion.mjs';
-import { experiment, progress, setUp, setUpButton, status } from './text.mjs';
+import { bets, experiment, isPlaced, progress, setUp, setUpButton, status } from './text.mjs';
 
 const EXACTLY_ONCE = 'lessons/12-exactly-once/';
 
@@ -17,6 +17,23 @@ function playToPause(page) {
     await key(page, 'Play').click();
     await playFramesUntil(page, 'it pauses', () => isThere(key(page, 'Play')), 20);
   });
+}
+
+/** Plays to the goal, past the shop's decision. */
+async function playToGoal(page) {
+  await playToPause(page);
+  await withFramesHeld(page, async () => {
+    await control(page, 'Ask again').click();
+    await control(page, 'Go on').click();
+    await playFramesUntil(page, 'it pauses', () => isThere(key(page, 'Play')), 20);
+  });
+}
+
+/** Goes through the replay, and follows its link to the text. */
+async function readWhy(page, press) {
+  await control(page, 'Why?')[press]();
+  while (await isThere(control(page, 'Next'))) await control(page, 'Next')[press]();
+  await page.getByRole('link', { name: 'Read on' })[press]();
 }
 
 /** Whether nothing covers the top and the foot of what a locator finds. */
@@ -37,7 +54,7 @@ readerTest('the bet comes before the goal, the move is marked, a missed one can 
 
   await task(page).getByRole('button').nth(1).press('Enter');
   await assertFocused(page, 'after the bet');
-  assert.ok(await card.getByRole('radio').nth(1).isChecked());
+  assert.ok(await isPlaced(bets(card).nth(1)));
   assert.ok(await goal.isVisible());
   assert.match(await task(page).textContent(), /Click the marked message and choose “Hold/);
   const receipt = await marked(page).getAttribute('data-id');
@@ -55,12 +72,12 @@ readerTest('the bet comes before the goal, the move is marked, a missed one can 
   await point(page, marked(page));
   assert.match(await menu(page).locator('.menu-item').first().and(page.locator('[data-first]')).textContent(), /^Hold/);
   await pick(page, 'Hold');
-  await playToPause(page);
+  await playToGoal(page);
   assert.deepEqual([await state(page), await progress(card), await promise(page)], ['reached', 'reached', 'broken']);
   assert.equal(await status(card).textContent(), `Reached at ${await page.locator('.readout b').textContent()}.`);
   assert.match(await task(page).textContent(), /You called it/);
   assert.equal(await card.locator('.bet-verdict').textContent(), 'You called it.');
-  await task(page).getByRole('link', { name: 'Why?' }).click();
+  await readWhy(page, 'click');
   await eventually('the explanation is in sight', () => isInSight(card.locator('.happened > p').first()));
 });
 
@@ -80,9 +97,9 @@ readerTest('on a phone, the task and the stage are in sight together from the be
   assert.ok(await isInSight(menu(page)), 'the task covers no part of the menu');
   await pick(page, 'Hold');
   await together('step');
-  await playToPause(page);
+  await playToGoal(page);
   await together('reached');
-  await task(page).getByRole('link', { name: 'Why?' }).tap();
+  await readWhy(page, 'tap');
   assert.equal(await dock(page), 'bar');
   await eventually('the explanation is in sight', () => isInSight(card.locator('.happened > summary')));
 });
@@ -90,6 +107,7 @@ readerTest('on a phone, the task and the stage are in sight together from the be
 readerTest('a command’s form opens with the argument that the task names', async (page) => {
   await openLesson(page, '', 'lessons/05-consistent-hashing/');
   await setUp(page, 'neighbour');
+  await control(page, 'Show me').click();
   const [, entry, value] = /choose “(.+)” \(\w+: (\d+)\)/.exec(await task(page).textContent());
   await point(page, node(page, 0));
   await pick(page, entry);

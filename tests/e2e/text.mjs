@@ -21,12 +21,15 @@ export const paragraph = (page) => page.locator('.prose > p').first();
 /** The line of a card that says how far the reader is. */
 export const status = (card) => card.locator('.experiment-now');
 export const progress = (card) => card.getAttribute('data-progress');
+/** The options of a card's bet. */
+export const bets = (card) => card.locator('.bet .choice');
+export const isPlaced = async (option) => (await option.getAttribute('aria-pressed')) === 'true';
 export const setUpButton = (card) => card.locator('button', { hasText: /^Set it up/ });
 
 /** Sets an experiment up without a bet, and resolves to its card. */
 export async function setUp(page, id) {
   const card = await experiment(page, id);
-  const skip = card.locator('.bet[data-open] button');
+  const skip = card.locator('.bet[data-open] .link-btn');
   if (await isThere(skip)) await skip.dispatchEvent('click');
   await setUpButton(card).click();
   await task(page).waitFor();

@@ -33,6 +33,18 @@ fn every_core_has_two_pictures_and_those_of_the_path_take_seven_hours_at_most() 
     assert!(minutes <= 7 * 60, "{minutes} minutes");
 }
 
+#[test]
+fn a_lesson_guides_only_its_first_experiment_and_its_core_explains_each_on_the_readers_run() {
+    for (lesson, shape) in shaped() {
+        let count = Length::of(lesson, shape, shape.core(lesson)).experiments;
+        let all = lesson.data.experiments.iter().zip(&shape.coaching).enumerate();
+        for (index, (experiment, coaching)) in all.filter(|(_, (one, _))| !one.goal.is_empty()) {
+            assert_eq!(coaching.is_open(), index > 0, "`outcome` of {}", experiment.id);
+            assert!(!coaching.why.is_empty() || index >= count, "{} has no `why`", experiment.id);
+        }
+    }
+}
+
 const SLUG: &str = "12-exactly-once";
 const START: &str = r#"title = "Start"
 note = "A run."
@@ -179,6 +191,24 @@ fn every_mistake_in_a_core_or_a_picture_is_named_with_its_line() {
         ("[[label]]", "messages = [\"Recipt\"]\n[[label]]", "Did you mean “Receipt”?"),
         ("[[label]]", "lanes = [1]\n[[label]]", "node 0 has no lane"),
         ("Twice <b>", &"w".repeat(90), "too crowded"),
+        (
+            "hint =",
+            "outcome = \"charged-twce\"\nhint =",
+            ":30: there is no condition “charged-twce”",
+        ),
+        ("hint =", "why = [{ say = \"So.\" }]\nhint =", ":30: `why` needs 2 to 4 stops"),
+        ("hint =", "why = [{ say = \"So.\", look = [2] }]\nhint =", "a node below 2, found 2."),
+        (
+            "hint =",
+            &format!("why = [{{ say = \"{}\" }}]\nhint =", "so ".repeat(29)),
+            "at most 28 words",
+        ),
+        ("hint =", "rule = { name = \"every_ms\" }\nhint =", ":30: there is no rule “every_ms”"),
+        (
+            "hint =",
+            "decision = { question = \"?\", because = \".\", options = [] }\nhint =",
+            "two options or more",
+        ),
         (diagram, table, "expected a number from 1 to 1."),
     ] {
         let said = draft("mistaken", (old, new)).mistakes.to_string();

@@ -6,6 +6,7 @@
 //! the prose to HTML, and puts what the playground needs into the page as one [`LessonData`]. So no
 //! prose and no parser is in the wasm module.
 
+pub mod coaching;
 pub mod demo;
 pub mod draft;
 pub mod history;

@@ -30,6 +30,8 @@ struct Move {
 /// A solution, as moves that can be made at other times than its own.
 pub struct Route {
     goal: Goal,
+    /// What is enough, on a way that leaves the goal's steps. Empty if nothing else is.
+    outcome: Goal,
     /// When the experiment opens, in virtual microseconds, and the entries of its journal by then.
     opening: (u64, usize),
     moves: Vec<Move>,
@@ -227,7 +229,13 @@ impl Route {
             run.play_to(to_us)?;
         };
         let takes = (reached_us - since_us, EVENTS_MAX - run.events);
-        Some(Route { goal: goal.clone(), opening: (since_us, start.journal.len()), moves, takes })
+        let (opening, outcome) = ((since_us, start.journal.len()), Goal::default());
+        Some(Route { goal: goal.clone(), outcome, opening, moves, takes })
+    }
+
+    /// The same route, on which any way to `outcome` is good enough.
+    pub fn or_to(self, outcome: Goal) -> Route {
+        Route { outcome, ..self }
     }
 
     /// How much of the run the solution takes, in virtual microseconds.
@@ -247,6 +255,20 @@ impl Route {
 
     /// Rehearses the moves that the reader has not made, on a copy of the run.
     pub fn next(&self, timeline: &Timeline) -> Next {
+        let next = self.next_to(&self.goal, timeline);
+        let has_acted = timeline.journal().len() > self.opening.1;
+        match next {
+            _ if self.outcome.is_empty() => next,
+            Next::Lost => self.next_to(&self.outcome, timeline),
+            Next::Move(..) if has_acted => {
+                let played = self.rehearse(&self.outcome, timeline, &[], Timing::Never, 0);
+                played.filter(|played| *played == Next::Play).unwrap_or(next)
+            }
+            _ => next,
+        }
+    }
+
+    fn next_to(&self, goal: &Goal, timeline: &Timeline) -> Next {
         let done = timeline.journal().get(self.opening.1..).unwrap_or_default();
         let likenesses = [Likeness::AnyValue, Likeness::Usual, Likeness::SameNode, Likeness::Exact];
         let [fewer, left, more, most] = likenesses.map(|likeness| {
@@ -260,25 +282,25 @@ impl Route {
             left
         });
         // The reader's own value for a setting may do as well as the solution's.
-        let own = (fewer.len() < left.len()).then(|| self.next_of(&fewer, timeline, done));
+        let own = (fewer.len() < left.len()).then(|| self.next_of(goal, &fewer, timeline, done));
         if let Some(next @ (Next::Move(..) | Next::Play)) = own {
             return next;
         }
-        let mut next = self.next_of(&left, timeline, done);
+        let mut next = self.next_of(goal, &left, timeline, done);
         // Several requests may stand for one move, as when a word is typed letter by letter. And a
         // move with the wrong node or value can often be made again.
         for (looser, stricter) in [(&left, &more), (&more, &most)] {
             if next == Next::Lost && stricter.len() > looser.len() {
-                next = self.next_of(stricter, timeline, done);
+                next = self.next_of(goal, stricter, timeline, done);
             }
         }
         next
     }
 
     /// Rehearses the moves that are `left` after those that the reader has `done`.
-    fn next_of(&self, left: &[&Move], timeline: &Timeline, done: &[Entry]) -> Next {
-        let reached = self.goal.progress(timeline, self.opening.0).done as usize;
-        let needs_deed = self.goal.steps.iter().skip(reached).any(|step| step.starts_with("do:"));
+    fn next_of(&self, goal: &Goal, left: &[&Move], timeline: &Timeline, done: &[Entry]) -> Next {
+        let reached = goal.progress(timeline, self.opening.0).done as usize;
+        let needs_deed = goal.steps.iter().skip(reached).any(|step| step.starts_with("do:"));
         let mut timings = Vec::new();
         // The reader may have found a way of their own.
         if !needs_deed && (!done.is_empty() || left.is_empty()) {
@@ -292,7 +314,7 @@ impl Route {
         let mut verdict = Next::Lost;
         for timing in timings {
             let left = if timing == Timing::Never { &[] } else { left };
-            match self.rehearse(timeline, left, timing, last_us) {
+            match self.rehearse(goal, timeline, left, timing, last_us) {
                 Some(Next::Lost) => {}
                 Some(next) => return next,
                 None => verdict = Next::Unknown,
@@ -304,6 +326,7 @@ impl Route {
     /// Makes `moves`, the one before which was at `last_us`. `None` if it runs out of events.
     fn rehearse(
         &self,
+        goal: &Goal,
         timeline: &Timeline,
         moves: &[&Move],
         timing: Timing,
@@ -341,7 +364,7 @@ impl Route {
         for look in 0..=LOOKS {
             // Most goals come soon, so each look is twice as far as the one before.
             run.play_to(from_us + (patience_us >> (LOOKS - look)))?;
-            if self.goal.progress(&run.timeline, since_us).reached_us.is_some() {
+            if goal.progress(&run.timeline, since_us).reached_us.is_some() {
                 return Some(next);
             }
         }

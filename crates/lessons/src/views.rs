@@ -3,6 +3,7 @@
 
 mod verdict;
 
+use crate::coaching::Coaching;
 use serde::{Deserialize, Serialize};
 pub use verdict::{Verdict, verdict};
 
@@ -85,6 +86,8 @@ pub struct Views {
     pub scenarios: Vec<(String, View)>,
     /// In the order of the experiments.
     pub experiments: Vec<View>,
+    /// How the page accompanies each experiment, in the same order.
+    pub coaching: Vec<Coaching>,
     /// In the order of the tour's stations.
     pub stations: Vec<View>,
 }

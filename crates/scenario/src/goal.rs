@@ -8,7 +8,7 @@ mod wording;
 pub use condition::Condition;
 pub use wording::in_words;
 
-use super::deed::{DEEDS, Deed};
+use super::deed::{DEEDS, Deed, Target};
 use super::export;
 use engine::sim::sorted::sort_by_key;
 use engine::sim::timeline::Entry;
@@ -37,6 +37,27 @@ pub struct Progress {
     pub done: u32,
     /// When the last of them did, in virtual microseconds, if all have.
     pub reached_us: Option<u64>,
+}
+
+/// An event that makes a condition true.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Occurrence {
+    /// When, in virtual microseconds.
+    pub time_us: u64,
+    /// The number of its step.
+    pub step: u64,
+    /// The nodes that it is about, and a fact's values.
+    pub bindings: Bindings,
+}
+
+/// The events from `since_us` up to the present that make a condition true, in order.
+pub fn occurrences(condition: &str, timeline: &Timeline, since_us: u64) -> Vec<Occurrence> {
+    let condition = Condition::of(condition);
+    let all = happened(timeline, since_us).into_iter();
+    all.filter(|(time_us, _, one)| *time_us >= since_us && one.matches(condition, timeline))
+        .map(|(time_us, step, one)| Occurrence { time_us, step, bindings: one.bindings() })
+        .collect()
 }
 
 /// The name of an intervention, as goals and captions use it: `crash`.
@@ -79,6 +100,21 @@ impl Happened<'_> {
         }
     }
 
+    fn bindings(self) -> Bindings {
+        let nodes = match self {
+            Happened::Fact(_, bindings) => return bindings.clone(),
+            Happened::Broken(_, nodes) => nodes.to_vec(),
+            Happened::Deed(what) => match Target::of(what) {
+                Target::Node(node) => vec![node],
+                Target::Link(from, to) => vec![from, to],
+                Target::Message(id) => vec![id.from, id.to],
+                Target::Cluster => Vec::new(),
+            },
+            Happened::NotPromised(_) | Happened::Stuck(_) => Vec::new(),
+        };
+        Bindings { nodes, values: Vec::new() }
+    }
+
     /// The index of the param that it sets, and the value.
     fn setting(self) -> Option<(u16, i64)> {
         match self {
@@ -104,8 +140,8 @@ pub fn deeds(timeline: &Timeline) -> impl Iterator<Item = (u64, &Entry)> {
 }
 
 /// Everything up to the present of the run that a condition can match, in order, from `since_us`
-/// on. Earlier changes of params are included too.
-fn happened(timeline: &Timeline, since_us: u64) -> Vec<(u64, Happened<'_>)> {
+/// on, each with its time and its step. Earlier changes of params are included too.
+fn happened(timeline: &Timeline, since_us: u64) -> Vec<(u64, u64, Happened<'_>)> {
     let algorithm = timeline.setup().algorithm;
     let (facts, invariants) = (algorithm.facts(), algorithm.invariants());
     let deeds =
@@ -128,7 +164,7 @@ fn happened(timeline: &Timeline, since_us: u64) -> Vec<(u64, Happened<'_>)> {
         all.filter(|(time_us, _, one)| *time_us >= since_us || one.setting().is_some()).collect();
     // Stable: a deed comes before what follows from it, and facts of one step stay in order.
     sort_by_key(&mut all, |(time_us, step, _)| (*time_us, *step));
-    all.into_iter().map(|(time_us, _, happened)| (time_us, happened)).collect()
+    all
 }
 
 impl Goal {
@@ -146,7 +182,7 @@ impl Goal {
         let mut from_us = since_us;
         // The param whose change made the latest step true.
         let mut ticked_by = None;
-        for (time_us, happened) in happened(timeline, since_us) {
+        for (time_us, _, happened) in happened(timeline, since_us) {
             let setting = happened.setting();
             if let Some((index, value)) = setting {
                 params.set(index, value);

@@ -124,7 +124,11 @@ fn pages(
     ];
     pages.push(judge_page::page(repo)?);
     let root = &repo.join("lessons");
-    let views = |lesson| read_views(root, lesson).map_err(|mistakes| mistakes.to_string());
+    let no_core = Shape::default();
+    let views = |lesson: &Lesson| {
+        let shape = shapes.get(&lesson.data.slug).unwrap_or(&no_core);
+        read_views(root, lesson, shape).map_err(|mistakes| mistakes.to_string())
+    };
     if let Some(beside) = beside {
         pages.push(fallacies::page(root, beside, lessons)?);
         pages.push(sandbox::page(beside, &views(beside)?)?);

@@ -23,6 +23,7 @@ pub fn refuses(challenge: &Challenge, timeline: &Timeline, action: &Action) -> O
         | Action::OpenNamed(_)
         | Action::OpenText(..)
         | Action::SetUp(_)
+        | Action::Bet(..)
         | Action::Solution(_)
         | Action::Explore(_)
         | Action::Tour(_)

@@ -4,6 +4,7 @@ use super::bet;
 use super::open_run::OpenRun;
 use super::outline::{Hint, Outline};
 use crate::lessons::Experiment;
+use crate::lessons::coaching::Coaching;
 use crate::lessons::goal::{Condition, Goal, Progress as Reached, deed};
 use crate::lessons::route::{Next, Route};
 use crate::scenario::deed::Target;
@@ -18,6 +19,10 @@ use crate::ui::exhibits;
 const LIGHT_EVENTS_MAX: u32 = 2_000;
 /// Frames between two rehearsals while the reader lets the moment to act go by.
 const FRAMES_BETWEEN: u32 = 20;
+/// After this many misses, the page offers to show the move.
+const MISSES_BEFORE_OFFER: u32 = 2;
+/// Playing on without a move is no miss within this time, in virtual microseconds.
+const IDLE_US_MIN: u64 = 500_000;
 
 /// Where the moves that guide the reader come from.
 pub enum Guide {
@@ -27,12 +32,13 @@ pub enum Guide {
     Outline(Outline),
 }
 
-/// The reader has picked one of a card's settings, and it does not lead to the goal.
+/// The reader is trying something that does not lead to the goal: one of a card's settings, or any
+/// move where the moves are theirs to find.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Trial {
-    /// The page keeps that to itself for as long as the right setting would take.
+    /// The page keeps that to itself for as long as the solution would take.
     Running,
-    /// The run has shown it.
+    /// The run has shown that the setting is not enough.
     Failed,
 }
 
@@ -52,6 +58,18 @@ pub struct Attempt {
     pub is_other_way: bool,
     /// How the reader's pick of a setting fares, if it is a wrong one.
     pub trial: Option<Trial>,
+    /// How the page accompanies it.
+    pub coaching: Coaching,
+    /// Whether the run shows the experiment's rule at work, because the reader has left it on.
+    pub is_prevented: bool,
+    /// How often the reader has tried something that did not help.
+    pub misses: u32,
+    /// When the last of those was counted, in virtual microseconds.
+    missed_us: u64,
+    /// The length of the journal when the run last changed.
+    made: usize,
+    /// The length of the journal when the reader last asked to be shown the move.
+    asked_at: Option<usize>,
     /// The time from which events count toward the goal, in virtual microseconds.
     since_us: u64,
     /// The entries of the journal that are not the reader's.
@@ -90,10 +108,16 @@ pub fn reached(experiment: &Experiment, run: &OpenRun, since_us: u64) -> Reached
 
 impl Attempt {
     /// An experiment that begins where `run` opens.
-    pub fn new(index: usize, run: &OpenRun, guide: Option<Guide>, is_shown: bool) -> Self {
+    pub fn new(index: usize, run: &OpenRun, guide: Option<Guide>, coaching: Coaching) -> Self {
         Attempt {
             index,
-            is_shown,
+            is_shown: false,
+            coaching,
+            is_prevented: false,
+            misses: 0,
+            missed_us: 0,
+            made: run.scenario.journal.len(),
+            asked_at: None,
             reached: Reached::default(),
             settled: None,
             next: Next::Unknown,
@@ -113,6 +137,37 @@ impl Attempt {
             Some(Guide::Route(route)) => Some(route),
             _ => None,
         }
+    }
+
+    /// What it is judged by: its outcome if it has one, and otherwise its steps.
+    pub fn goal<'a>(&'a self, experiment: &'a Experiment) -> &'a Goal {
+        if self.coaching.is_open() { &self.coaching.outcome } else { &experiment.goal }
+    }
+
+    /// Whether the page names the next move: always, or because the reader has asked for this one.
+    pub fn is_guided(&self, timeline: &Timeline) -> bool {
+        !self.coaching.is_open() || self.asked_at.is_some_and(|at| timeline.journal().len() <= at)
+    }
+
+    /// Guides the reader until their next deed.
+    pub fn point(&mut self, timeline: &Timeline) {
+        (self.asked_at, self.paused_at, self.misses) = (Some(timeline.journal().len()), None, 0);
+        self.trial = None;
+    }
+
+    /// Whether the page should offer to show the move.
+    pub fn needs_help(&self) -> bool {
+        self.misses >= MISSES_BEFORE_OFFER
+    }
+
+    /// The right answer of the bet, once the run has shown it. A run that has left the experiment's way
+    /// says nothing about its bet, and neither does the mere passing of time before the goal.
+    pub fn answer(&self, experiment: &Experiment) -> Option<u8> {
+        let option = experiment.bet.as_ref()?.options.get(usize::from(self.settled?))?;
+        let is_on_course = self.next != Next::Lost && !self.is_other_way && self.trial.is_none();
+        let has_begun = self.reached.done > 0 || !self.coaching.is_open();
+        let is_shown = self.is_reached() || (is_on_course && has_begun && !option.when.is_empty());
+        self.settled.filter(|_| is_shown)
     }
 
     /// What the reader has done, up to the present moment.
@@ -165,9 +220,16 @@ impl Attempt {
     /// Follows a change of the run. Returns whether there is news to pause for.
     pub fn watch(&mut self, experiment: &Experiment, run: &OpenRun, cause: Cause) -> bool {
         let before = (self.is_reached(), self.is_astray(), self.settled.is_some());
+        let (had_missed, was_prevented) = (self.has_missed(), self.is_prevented);
         let (done, trial) = (self.reached.done, self.trial.take());
         self.reached = reached(experiment, run, self.since_us);
+        let is_idle = cause == Cause::Frame && run.timeline.borrow_mut().next_us().is_none();
         let timeline = run.timeline.borrow();
+        // The solution reaches its outcome with its last step.
+        if self.coaching.is_open() && !self.is_shown {
+            let outcome = self.coaching.outcome.progress(&timeline, self.since_us);
+            self.reached.reached_us = outcome.reached_us;
+        }
         self.params.get_or_insert_with(|| timeline.clock().world().params().clone());
         if let Some(bet) = &experiment.bet {
             let acted_us = self.acted_us(&timeline);
@@ -180,11 +242,31 @@ impl Attempt {
         }
         let mut is_readers_turn = false;
         if !self.is_shown && !self.is_reached() {
-            self.is_other_way = self.came_another_way(&experiment.goal, run);
+            self.is_other_way =
+                !self.coaching.is_open() && self.came_another_way(&experiment.goal, run);
+            let wanted = self.due(&timeline).map(|what| (deed(what), Target::of(what)));
             self.rehearse(&timeline, cause);
-            self.trial = self.trial_of(experiment, &timeline);
+            self.is_prevented = self.coaching.rule.as_ref().is_some_and(|rule| {
+                rule.at_work.wrong_param(&timeline).is_none()
+                    && rule.at_work.progress(&timeline, self.since_us).reached_us.is_some()
+            });
+            let made = std::mem::replace(&mut self.made, timeline.journal().len());
+            let is_in_vain = made < self.made
+                && cause == Cause::Deed
+                && wanted.is_some()
+                && wanted == self.due(&timeline).map(|what| (deed(what), Target::of(what)));
+            self.trial = self.trial_of(experiment, &timeline, is_idle);
+            let is_miss = match self.has_missed() {
+                true => !had_missed,
+                false if cause == Cause::Frame => self.is_idling(experiment, &timeline),
+                false => is_in_vain && self.trial.is_none(),
+            };
+            if is_miss {
+                (self.misses, self.missed_us) = (self.misses + 1, timeline.now_us());
+            }
             is_readers_turn = cause == Cause::Frame
                 && ((self.reached.done > done && self.hand_over(&experiment.goal, &timeline))
+                    || (self.is_prevented && !was_prevented)
                     || (trial, self.trial) == (Some(Trial::Running), Some(Trial::Failed)));
         }
         let is_settled_late = self.is_reached() && self.settled.is_some() && !before.2;
@@ -192,6 +274,23 @@ impl Attempt {
             || (self.is_astray() && !before.1)
             || is_settled_late
             || is_readers_turn
+    }
+
+    /// Whether the run has shown that the reader's last try does not work.
+    pub fn has_missed(&self) -> bool {
+        self.is_astray() || self.is_prevented || self.trial == Some(Trial::Failed)
+    }
+
+    /// When the reader last did something, or else the opening, in virtual microseconds.
+    fn last_deed_us(&self, timeline: &Timeline) -> u64 {
+        self.deeds(timeline).last().map_or(self.since_us, |entry| entry.at.time_us)
+    }
+
+    /// Whether the run has played without a move that it needs, for longer than the solution takes.
+    fn is_idling(&self, experiment: &Experiment, timeline: &Timeline) -> bool {
+        let takes_us = self.route().map(Route::takes_us).or(experiment.lasts_us).unwrap_or(0);
+        let from_us = self.last_deed_us(timeline).max(self.missed_us);
+        !self.is_on_the_way() && timeline.now_us() > from_us + takes_us.max(IDLE_US_MIN)
     }
 
     /// When the last move on the way to the goal was made, in virtual microseconds. While one is still to
@@ -218,14 +317,27 @@ impl Attempt {
         self.due(timeline).is_some_and(|what| deed(what) == asked)
     }
 
-    fn trial_of(&self, experiment: &Experiment, timeline: &Timeline) -> Option<Trial> {
-        let route = self.route().filter(|route| route.is_one_setting())?;
-        let (_, set_us) = self.last_setting(timeline)?;
-        let is_wrong = experiment.controls.len() > 1
+    /// `is_idle` says that the run plays although nothing is left to happen in it.
+    fn trial_of(
+        &self,
+        experiment: &Experiment,
+        timeline: &Timeline,
+        is_idle: bool,
+    ) -> Option<Trial> {
+        let is_alone = !self.is_guided(timeline);
+        let route = self.route().filter(|_| is_alone || !self.coaching.is_open())?;
+        let is_over = |from_us| is_idle || timeline.now_us() >= from_us + route.takes_us();
+        let is_wrong_pick = route.is_one_setting()
+            && (is_alone || experiment.controls.len() > 1)
             && matches!(self.next, Next::Lost | Next::Move(..))
             && self.params.as_ref() != Some(timeline.clock().world().params());
-        let is_over = timeline.now_us() >= set_us + route.takes_us();
-        is_wrong.then_some(if is_over { Trial::Failed } else { Trial::Running })
+        if let Some((_, set_us)) = self.last_setting(timeline).filter(|_| is_wrong_pick) {
+            return Some(if is_over(set_us) { Trial::Failed } else { Trial::Running });
+        }
+        let has_shown = self.is_prevented
+            || timeline.clock().is_manual()
+            || is_over(self.last_deed_us(timeline));
+        (is_alone && self.next == Next::Lost && !has_shown).then_some(Trial::Running)
     }
 
     /// The reader's first deed that the experiment does not ask for.
@@ -320,7 +432,7 @@ impl Attempt {
     /// did after it stays behind, on the old branch.
     pub fn go_back(&mut self, run: &mut OpenRun) -> Result<(), Error> {
         let detour = self.detour(run).filter(|_| self.is_other_way);
-        self.paused_at = None;
+        (self.paused_at, self.missed_us) = (None, 0);
         run.change(|timeline| {
             if let Some(detour) = detour {
                 timeline.seek_at(detour.at)?;

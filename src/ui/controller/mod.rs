@@ -5,9 +5,11 @@ mod bet;
 pub mod caption;
 mod challenge;
 pub mod comparison;
+pub mod decision;
 mod effect;
 pub mod experiment;
 mod flows;
+mod moment;
 pub mod open_run;
 pub mod outline;
 mod playback;
@@ -18,6 +20,7 @@ pub mod showing;
 pub mod story;
 pub mod teach;
 pub mod tour;
+pub mod why;
 
 pub use effect::{Effect, Input, Worker};
 pub use flows::hosting::Hosted;
@@ -28,8 +31,9 @@ use crate::lessons::{Experiment, LessonData};
 use crate::scenario::compare::Difference;
 use crate::sim::Error;
 use crate::topics::Topic;
-use crate::ui::action::{Action, Cue, Dock, Look, SPEED_AUTO, Selected, Sight, Tab};
+use crate::ui::action::{Action, Cue, Dock, Lit, Look, SPEED_AUTO, Selected, Sight, Tab};
 use comparison::{Comparison, in_both};
+use decision::{Deciding, Phase};
 use experiment::{Attempt, Cause};
 use open_run::OpenRun;
 use playback::Playback;
@@ -40,6 +44,7 @@ use std::rc::Rc;
 use story::Story;
 use teach::Teach;
 use tour::Tour;
+use why::Why;
 
 /// The longest that the automatic speed takes for an experiment, or for a run of a stated length, in
 /// real milliseconds.
@@ -66,6 +71,8 @@ pub struct Controller {
     pub progress: Progress,
     /// The experiments whose bet the reader has passed over during this visit.
     pub skipped_bets: Vec<String>,
+    /// The experiments whose bet a run has decided during this visit.
+    decided_bets: Vec<String>,
     /// Whether the reader wants as little motion as possible.
     pub is_still: bool,
     /// The open run.
@@ -76,6 +83,10 @@ pub struct Controller {
     pub showing: Showing,
     /// The experiment under way.
     pub attempt: Option<Attempt>,
+    /// The choice that the reader makes in a node's place, once it has come up in that experiment.
+    pub deciding: Option<Deciding>,
+    /// The replay that explains its result.
+    pub why: Option<Why>,
     /// The tour.
     pub tour: Tour,
     /// The search.
@@ -121,11 +132,14 @@ impl Controller {
             topic,
             progress: Progress::default(),
             skipped_bets: Vec::new(),
+            decided_bets: Vec::new(),
             is_still: false,
             run,
             look: Look { speed: SPEED_AUTO, ..Look::default() },
             showing: Showing::default(),
             attempt: None,
+            deciding: None,
+            why: None,
             tour: Tour::default(),
             explore: Rc::default(),
             comparison: Comparison::default(),
@@ -162,13 +176,28 @@ impl Controller {
             self.playback.rest();
         }
         self.conceal();
-        let guided = self.attempt.as_ref().filter(|_| !self.is_bet_open());
-        self.look.cue = guided.and_then(|attempt| attempt.cue(&self.run.timeline.borrow()));
+        self.point();
+        std::mem::take(&mut self.effects)
+    }
+
+    /// Marks the next move, or dims all but the nodes that the page is talking about.
+    fn point(&mut self) {
+        let timeline = self.run.timeline.borrow();
+        let attempt =
+            self.attempt.as_ref().filter(|_| !self.is_bet_open() && self.decision().is_none());
+        let cue = attempt.and_then(|attempt| attempt.cue(&timeline));
         // A drawing that takes the whole stage has its nodes, and nothing else of the network.
-        if self.look.cue.is_some_and(|cue| !matches!(cue, Cue::At(Selected::Node(_)))) {
+        if cue.is_some_and(|cue| !matches!(cue, Cue::At(Selected::Node(_)))) {
             self.look.sight = Sight::Network;
         }
-        std::mem::take(&mut self.effects)
+        self.look.cue = cue.filter(|_| attempt.is_some_and(|one| one.is_guided(&timeline)));
+        self.look.lit =
+            self.why.as_ref().and_then(Why::stop).map_or(Lit::default(), |stop| stop.lit);
+    }
+
+    /// The decision that the experiment waits at.
+    pub fn decision(&self) -> Option<&Deciding> {
+        self.deciding.as_ref().filter(|decision| decision.phase != Phase::Over)
     }
 
     /// Hides what the reader is to find out: the answer to an open bet, and a faulty network.
@@ -187,7 +216,10 @@ impl Controller {
         });
         let earlier = main.zip(repair).and_then(|(main, at)| promise::earlier(main, &timeline, at));
         // The promise is about the run, and not about the reader's copy of its history.
-        earlier.or_else(|| promise::verdict(main, &timeline)).filter(|_| self.run.edited.is_none())
+        let verdict = earlier.or_else(|| promise::verdict(main, &timeline));
+        // That something is not promised tells how a bet will end.
+        let tells = matches!(verdict, Some(Verdict::NotPromised(_))) && self.is_bet_undecided();
+        verdict.filter(|_| self.run.edited.is_none() && !tells)
     }
 
     /// Whether there is something to do in the next animation frame.
@@ -213,6 +245,20 @@ impl Controller {
             && !self.progress.bets.contains_key(id)
             && !self.progress.reached.contains_key(id)
             && !self.skipped_bets.contains(id)
+    }
+
+    /// Whether a bet can be placed on an experiment: it is the first, and its answer has not been shown.
+    pub fn takes_bet(&self, id: &String) -> bool {
+        !self.progress.bets.contains_key(id)
+            && !self.progress.reached.contains_key(id)
+            && !self.decided_bets.contains(id)
+    }
+
+    /// Whether the experiment under way has a bet that its run has yet to decide.
+    pub fn is_bet_undecided(&self) -> bool {
+        self.experiment().is_some_and(|(experiment, attempt)| {
+            experiment.bet.is_some() && attempt.answer(experiment).is_none()
+        })
     }
 
     fn is_bet_open(&self) -> bool {
@@ -241,6 +287,9 @@ impl Controller {
             if !std::mem::replace(&mut self.is_visited, true) {
                 self.effects.push(Effect::Visit);
             }
+        }
+        if matches!(action, Action::Explore(_) | Action::Compare(_)) {
+            self.end_why();
         }
         match action {
             Action::Pause | Action::TogglePlay if self.look.playing => {
@@ -300,10 +349,10 @@ impl Controller {
             Action::Solution(id) => self.play_solution(&id)?,
             Action::GoBack => self.go_back()?,
             Action::SkipBet(id) => self.skipped_bets.push(id),
-            Action::Bet(id, option) => {
-                self.progress.bets.insert(id, option);
-                self.effects.push(Effect::Save);
-            }
+            Action::Bet(id, option) => self.place_bet(id, option)?,
+            Action::ShowMe => self.show_me()?,
+            Action::Decide(option) => self.decide(option)?,
+            Action::Why(touring) => self.why(touring)?,
             Action::Answer(id, answer) => {
                 self.progress.answers.insert(id, answer);
                 self.effects.push(Effect::Save);

@@ -87,14 +87,15 @@ fn view_controls(
                 <button class="btn" type="button" onclick={emits(act, solution)}>{ icon(sign) }{ words }</button>
             </div>
             if let Some(attempt) = shown {
-                <div>
+                // What a rule's switch protects would tell how the bet ends.
+                <div data-undecided={state.is_bet_undecided().then_some("")}>
                     if experiment.has_settings() {
                         { part(ControlsProps {
                             run: state.run.handle().at_step(), params: experiment.controls.clone(), network: experiment.network.clone(), act: act.clone(),
                         }, controls) }
                     }
                     // A single step is the goal itself, which the card already states.
-                    if experiment.steps.len() > 1 { { checklist(&experiment.steps, attempt.reached.done) } }
+                    if experiment.steps.len() > 1 { { checklist(state, experiment, attempt) } }
                 </div>
             }
             <p class="experiment-now">{ status(state, experiment, attempt) }</p>
@@ -123,7 +124,14 @@ fn controls(ControlsProps { run, params, network, act }: &ControlsProps) -> Html
     }
 }
 
-fn checklist(steps: &[String], done: u32) -> Html {
+/// The steps, without those that would give away a move or the end of a bet.
+fn checklist(state: &Controller, experiment: &Experiment, attempt: &Attempt) -> Html {
+    let done = attempt.reached.done;
+    let count = match attempt.coaching.is_open() && !attempt.is_shown {
+        true => done,
+        false if state.is_bet_undecided() => done + 1,
+        false => u32::MAX,
+    };
     let item = |(index, label): (u32, &String)| {
         let is_done = index < done;
         html! {
@@ -132,7 +140,7 @@ fn checklist(steps: &[String], done: u32) -> Html {
             </li>
         }
     };
-    html! { <ol class="experiment-steps">{ for (0..).zip(steps).map(item) }</ol> }
+    html! { if count > 0 { <ol class="experiment-steps">{ for (0..count).zip(&experiment.steps).map(item) }</ol> } }
 }
 
 /// How far the reader is. The task in the playground reads the same out.
@@ -158,12 +166,16 @@ fn status(state: &Controller, experiment: &Experiment, attempt: Option<&Attempt>
         _ if attempt.is_other_way => {
             "You got there another way. Now try it with the steps above.".to_owned()
         }
+        _ if attempt.is_astray() && attempt.coaching.is_open() => {
+            "That didn't get there. Try on from here, or go back.".to_owned()
+        }
         _ if attempt.is_astray() => {
             "From here, the experiment's steps no longer lead to its goal.".to_owned()
         }
         _ if attempt.trial == Some(Trial::Failed) => {
             "That setting wasn't enough. Undo it, and try another.".to_owned()
         }
+        _ if attempt.coaching.is_open() => format!("Under way{again}."),
         (.., Some(spec)) if done + 1 == steps && done > 0 => {
             format!("Almost: the goal needs a different value for \u{201c}{}\u{201d}.", spec.label)
         }
@@ -180,28 +192,24 @@ fn view_bet(
     act: &Callback<Action>,
 ) -> Html {
     let placed = state.progress.bets.get(&experiment.id).copied();
-    // A run that has left the experiment's way says nothing about its bet.
-    let settled =
-        attempt.filter(|attempt| !attempt.is_astray()).and_then(|attempt| attempt.settled);
-    // A bet stands for as long as the run does, and none is taken once the run has decided.
-    let locked = attempt.is_some() && (placed.is_some() || settled.is_some());
+    let settled = attempt.and_then(|attempt| attempt.answer(experiment));
+    let is_locked = !state.takes_bet(&experiment.id);
     let is_open = state.waits_for_bet(experiment);
+    // Buttons, because an arrow key on the way through radio buttons would place the bet.
     let options = (0u8..).zip(&bet.options).map(|(index, option)| {
-        let id = experiment.id.clone();
-        let choose = act.reform(move |_: Event| Action::Bet(id.clone(), index));
         let verdict = match settled {
             Some(right) if right == index => Some("right"),
             Some(_) if placed == Some(index) => Some("wrong"),
             _ => None,
         };
         html! {
-            <label class="choice" data-verdict={verdict}>
-                <input type="radio" name={format!("bet-{}", experiment.id)} checked={placed == Some(index)} disabled={locked} onchange={choose}/>
+            <button class="choice" type="button" data-verdict={verdict} aria-pressed={(placed == Some(index)).to_string()}
+                aria-disabled={is_locked.then_some("true")} onclick={emits(act, Action::Bet(experiment.id.clone(), index))}>
                 { &option.text }
                 if let Some(verdict) = verdict {
                     <span class="choice-verdict">{ if verdict == "right" { "✓ this happened" } else { "✗ not this time" } }</span>
                 }
-            </label>
+            </button>
         }
     });
     html! {
@@ -210,7 +218,7 @@ fn view_bet(
             { for options }
             <p class="bet-verdict">
                 if let (Some(placed), Some(right)) = (placed, settled) {
-                    { if placed == right { "You called it." } else { "You lost this bet. Rewind and see why." } }
+                    { if placed == right { "You called it." } else { "You lost this bet." } }
                 } else if is_open {
                     <button class="link-btn" type="button" onclick={emits(act, Action::SkipBet(experiment.id.clone()))}>{ "Show the goal without a bet" }</button>
                 }

@@ -40,7 +40,7 @@ fn body(state: &Controller, wires: &Wires) -> Html {
     let (act, split) = (&wires.act, state.comparison.split(&state.run));
     html! {
         <div class="pg-body" id="pg-body" data-pair={split.is_some().then_some("")} data-tool={state.showing.tool().map(|_| "")}
-            data-tour={state.tour.leads.then_some("")}>
+            data-tour={state.why.as_ref().map(|_| "why").or(state.tour.leads.then_some(""))}>
             { title::view(state, act) }
             { notice(state, act) }
             { run(state, split, wires) }

@@ -200,8 +200,12 @@ impl Playground {
         match effect {
             Effect::Visit => memory::visit(slug),
             Effect::Save => {
-                // The lesson may be open in another tab too.
-                controller.progress.absorb(memory::load(slug));
+                // The lesson may be open in another tab too, where a bet may have come first.
+                let stored = memory::load(slug);
+                for (id, option) in stored.bets.iter() {
+                    controller.progress.bets.insert(id.clone(), *option);
+                }
+                controller.progress.absorb(stored);
                 if !memory::save(slug, &controller.progress) {
                     controller.notice = Some("This browser blocks storage for this site, so your progress will be lost when you close the page.".into());
                 }

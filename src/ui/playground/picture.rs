@@ -53,6 +53,7 @@ pub fn view(
 ) -> Html {
     let mut run = state.run.handle();
     if let (Some(attempt), Some(_)) = (&state.attempt, state.look.menu)
+        && attempt.is_guided(&state.run.timeline.borrow())
         && let Some(Intervention::Do(Choice::Command { call, .. })) =
             attempt.due(&state.run.timeline.borrow())
     {

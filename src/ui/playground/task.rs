@@ -1,12 +1,15 @@
-//! The experiment's task, above the picture: first the bet, then the current step, then how it ended.
+//! The experiment's task, above the picture: first the bet, then the goal or the current step, then
+//! how it ended.
 
 use crate::lessons::goal::Condition;
 use crate::lessons::route::Next;
 use crate::lessons::{Bet, Experiment};
 use crate::scenario::deed::{Deed, Target};
+use crate::scenario::export::value_in_words;
 use crate::sim::{Choice, Intervention, Names, NodeId, Timeline, capital};
-use crate::ui::action::{Action, Cue, Dock, Exploring};
+use crate::ui::action::{Action, Cue, Dock, Exploring, Touring};
 use crate::ui::controller::Controller;
+use crate::ui::controller::decision::{Deciding, Phase};
 use crate::ui::controller::experiment::{Attempt, Trial};
 use crate::ui::controller::outline::Hint;
 use crate::ui::markup::emits;
@@ -35,12 +38,16 @@ impl Task {
 
 /// The strip; `None` outside an experiment.
 pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
-    let (experiment, attempt) = state.experiment().filter(|_| state.story().is_none())?;
-    let task = match &experiment.bet {
-        Some(bet) if state.waits_for_bet(experiment) => ask(experiment, bet, act),
+    let (experiment, attempt) =
+        state.experiment().filter(|_| state.story().is_none() && state.why.is_none())?;
+    let is_guided = attempt.is_guided(&state.run.timeline.borrow());
+    let task = match (&experiment.bet, state.decision()) {
+        (Some(bet), _) if state.waits_for_bet(experiment) => ask(experiment, bet, act),
+        (_, Some(decision)) => decide(decision, act),
         _ if experiment.search.is_some() => search(state, experiment, act),
         _ if attempt.is_reached() => reached(state, experiment, attempt, act),
         _ if attempt.is_shown => Task::new("step", "The solution", step_label(experiment, attempt)),
+        _ if !is_guided => alone(state, attempt, act),
         _ if attempt.is_astray() => astray(state, experiment, attempt, act),
         _ if attempt.trial == Some(Trial::Failed) => Task {
             how: "Undo your change in the experiment's card, and try another.".to_owned(),
@@ -69,6 +76,59 @@ fn ask(experiment: &Experiment, bet: &Bet, act: &Callback<Action>) -> Task {
         .map(|(index, option)| button("btn", &option.text, Action::Bet(id.clone(), index), act));
     let buttons = html! { <>{ for options }{ button("btn btn-quiet", "No bet", Action::SkipBet(id.clone()), act) }</> };
     Task { buttons, ..Task::new("bet", "Your bet", capital(&bet.question)) }
+}
+
+fn decide(decision: &Deciding, act: &Callback<Action>) -> Task {
+    let Phase::Answered(picked) = decision.phase else {
+        let options = (0u8..).zip(&decision.options);
+        let buttons =
+            options.map(|(index, text)| button("btn", text, Action::Decide(Some(index)), act));
+        return Task {
+            buttons: buttons.collect(),
+            ..Task::new("bet", "You decide", &decision.question)
+        };
+    };
+    let label = if picked == decision.taken { "Right:" } else { "Not quite. The answer:" };
+    let taken = decision.options.get(usize::from(decision.taken));
+    Task {
+        how: decision.because.clone(),
+        buttons: html! { <button class="btn btn-main" id="go-on" type="button" onclick={emits(act, Action::Decide(None))}>{ "Go on" }</button> },
+        ..Task::new("decided", label, taken.map(|taken| sentence(taken)).unwrap_or_default())
+    }
+}
+
+/// The goal of an experiment whose moves the reader is to find, and what has come of their last try.
+fn alone(state: &Controller, attempt: &Attempt, act: &Callback<Action>) -> Task {
+    let timeline = state.run.timeline.borrow();
+    let rule = attempt.coaching.rule.as_ref().filter(|_| attempt.is_prevented);
+    let how = match attempt.trial {
+        _ if rule.is_some() => "",
+        _ if attempt.is_astray() => "That didn't get there. Try on from here, or go back.",
+        Some(Trial::Failed) => "That setting wasn't enough. Undo it, and try another.",
+        _ if state.look.playing => "",
+        _ if attempt.due(&timeline).is_some() => "Your move.",
+        _ if matches!(attempt.next, Next::Move(..)) && attempt.trial.is_none() => {
+            "Press Play. The run will wait for you."
+        }
+        _ if attempt.next == Next::Unknown && attempt.hint(&timeline).is_none() => "",
+        _ => "Press Play, and see what follows.",
+    };
+    let is_stuck = attempt.needs_help() && (attempt.has_missed() || !attempt.is_on_the_way());
+    let (class, offer) = match is_stuck {
+        true => ("btn btn-main", " Stuck? \u{201c}Show me\u{201d} points at the next move."),
+        false => ("btn btn-quiet", ""),
+    };
+    let buttons = html! {
+        <>
+            if attempt.is_astray() { { button("btn", "Go back", Action::GoBack, act) } }
+            { button(class, "Show me", Action::ShowMe, act) }
+        </>
+    };
+    let (label, words) = match rule {
+        Some(rule) => ("The rule held", &rule.say),
+        None => ("Your goal", &attempt.coaching.aim),
+    };
+    Task { how: format!("{how}{offer}"), buttons, ..Task::new("open", label, words) }
 }
 
 /// A link to the explanation. On a phone the playground collapses to reveal it.
@@ -122,11 +182,13 @@ fn reached(
             ..Task::new("reached", "The solution reached the goal", words)
         };
     }
-    Task {
-        how: how.to_owned(),
-        buttons: why(experiment, act),
-        ..Task::new("reached", "Goal reached", words)
-    }
+    let buttons = match attempt.coaching.why.is_empty() {
+        true => why(experiment, act),
+        false => {
+            html! { <button class="btn" id="why" type="button" onclick={emits(act, Action::Why(Touring::Begin))}>{ "Why?" }</button> }
+        }
+    };
+    Task { how: how.to_owned(), buttons, ..Task::new("reached", "Goal reached", words) }
 }
 
 fn step_label<'a>(experiment: &'a Experiment, attempt: &Attempt) -> &'a str {
@@ -157,7 +219,10 @@ fn astray(
 fn step(state: &Controller, experiment: &Experiment, attempt: &Attempt) -> Task {
     let timeline = state.run.timeline.borrow();
     let (done, all) = (attempt.reached.done as usize, experiment.steps.len());
-    let label = if all > 1 {
+    let is_asked_for = attempt.coaching.is_open();
+    let label = if is_asked_for {
+        "Next step".to_owned()
+    } else if all > 1 {
         format!("Step {} of {all}", (done + 1).min(all))
     } else {
         "Your task".to_owned()
@@ -176,6 +241,11 @@ fn step(state: &Controller, experiment: &Experiment, attempt: &Attempt) -> Task 
     let how = match (attempt.due(&timeline), experiment.goal.wrong_param(&timeline)) {
         _ if experiment.history.is_some() => {
             "Drag an operation in the history, or select one to edit it.".to_owned()
+        }
+        (Some(Intervention::Do(Choice::Param { index, value })), _) if is_asked_for => {
+            let spec = timeline.setup().algorithm.params().get(usize::from(*index));
+            let (label, value) = (param_label(*index, &timeline), value_in_words(spec, *value));
+            format!("In the experiment's card, set \u{201c}{label}\u{201d} to {value}.")
         }
         // Where the card offers a choice, finding the right setting is the task.
         (Some(Intervention::Do(Choice::Param { .. })), ..) if experiment.controls.len() > 1 => {
@@ -209,7 +279,12 @@ fn step(state: &Controller, experiment: &Experiment, attempt: &Attempt) -> Task 
         _ if waits => "Press Play. The run will wait for you.".to_owned(),
         _ => "Follow the experiment's card, and press Play.".to_owned(),
     };
-    Task { how, ..Task::new("step", label, sentence(step_label(experiment, attempt))) }
+    // On a way of the reader's own, a step may have been passed over.
+    let step = experiment.goal.steps.get(done).and_then(|step| Condition::of(step).deed());
+    let is_passed_over = is_asked_for && only_plays && step.is_some();
+    let words =
+        if is_passed_over { &attempt.coaching.aim } else { step_label(experiment, attempt) };
+    Task { how, ..Task::new("step", label, sentence(words)) }
 }
 
 fn sentence(words: &str) -> String {

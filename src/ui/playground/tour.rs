@@ -1,5 +1,5 @@
-//! What stands in place of the caption while the page leads: a station of the tour, or a step of a
-//! run that a search has found.
+//! What stands in place of the caption while the page leads: a station of the tour, a stop of
+//! "Why?", or a step of a run that a search has found.
 
 use crate::ui::action::{Action, Dock, Touring};
 use crate::ui::controller::Controller;
@@ -9,7 +9,8 @@ use yew::prelude::*;
 
 /// The sentence and its navigation; `None` if the reader has the run.
 pub fn strip(state: &Controller, act: &Callback<Action>) -> Option<Html> {
-    station(state, act).or_else(|| Some(step(state, state.story()?, act)))
+    let led = station(state, act).or_else(|| why(state, act));
+    led.or_else(|| Some(step(state, state.story()?, act)))
 }
 
 fn frame(label: &'static str, at: String, say: Html, buttons: Html) -> Html {
@@ -57,6 +58,31 @@ fn station(state: &Controller, act: &Callback<Action>) -> Option<Html> {
         html! { &station.say },
         buttons,
     ))
+}
+
+fn why(state: &Controller, act: &Callback<Action>) -> Option<Html> {
+    let (why, (experiment, _)) = (state.why.as_ref()?, state.experiment()?);
+    let ask = |touring| Some(Action::Why(touring));
+    let to = act.clone();
+    // The explanation is in the text, so on a phone the playground collapses to reveal it.
+    let read_on = move |_| {
+        to.emit(Action::Why(Touring::TakeOver));
+        to.emit(Action::Dock(Dock::Bar));
+    };
+    let buttons = html! {
+        <>
+            { button("tour-back", "btn", "Back", ask(Touring::Back).filter(|_| why.index > 0), act) }
+            if why.is_at_end() {
+                <a class="btn btn-main task-why" id="tour-next" href={format!("#experiment-{}-happened", experiment.id)} onclick={read_on}>{ "Read on" }</a>
+            } else {
+                { button("tour-next", "btn btn-main", "Next", ask(Touring::Next), act) }
+            }
+            { button("tour-leave", "btn btn-quiet", "Close", ask(Touring::TakeOver), act) }
+        </>
+    };
+    let at = format!("{} of {}", why.index + 1, why.stops.len());
+    let lead = if why.shows_rule() { "The same moment, with the rule on. " } else { "" };
+    Some(frame("Why it happened", at, html! { <><b>{ lead }</b>{ &why.stop()?.say }</> }, buttons))
 }
 
 fn step(state: &Controller, story: &Story, act: &Callback<Action>) -> Html {

@@ -3,18 +3,21 @@
 
 use super::Block;
 use super::card;
+use super::coaching::Reader;
 use super::demo;
 use super::document::{self, Item, Kind, Part, Piece};
 use super::fields::{Fields, Value};
 use super::history;
+use super::length;
 use super::markdown::{Names, Renderer, slug};
 use super::mistake::{Mistake, Mistakes, Source, unknown};
 use super::picture::Picture;
 use super::script::{self, Script, exhibit};
 use super::search;
 use super::shape::{Claim, DIVE, Shape};
+use crate::coaching::Coaching;
 use crate::demo::Demo;
-use crate::goal::{Condition, Goal, unknown_condition};
+use crate::goal::Goal;
 use crate::{Bet, BetOption, Experiment, Question};
 use std::collections::BTreeMap;
 
@@ -298,8 +301,18 @@ impl<'a> Writer<'a> {
             Some(bet) => Some(self.bet(bet, start)?),
             None => None,
         };
+        let aim = self.inline(&aim, aim_at);
+        let coaching = match goal.is_empty() {
+            true => Coaching::default(),
+            false => Reader { start, mistakes: &mut self.mistakes }.coaching(
+                &mut fields,
+                &goal,
+                length::plain(&aim),
+            )?,
+        };
         self.claims.push(Claim { is_core: fields.switch("core")? == Some(true), offset });
         fields.finish(&mut self.mistakes);
+        self.shape.coaching.push(coaching);
         let index = self.experiments.len();
         self.experiments.push(Experiment {
             id,
@@ -319,7 +332,7 @@ impl<'a> Writer<'a> {
         Ok(Block::Experiment {
             index,
             body: self.renderer.render(*body, &mut self.mistakes),
-            aim: self.inline(&aim, aim_at),
+            aim,
             hint: self.inline(&hint, hint_at),
             happened: self.renderer.render(*happened, &mut self.mistakes),
         })
@@ -364,19 +377,7 @@ impl<'a> Writer<'a> {
         start: &Script,
     ) -> Result<Goal, Mistake> {
         let entry = start.entry;
-        let nodes = start.play(start.seed())?.nodes;
-        let mut goal = Goal::default();
-        for (step, offset) in steps.texts("a list of conditions")? {
-            let condition = Condition::of(&step);
-            let checked = match unknown_condition(condition.name(), entry.algorithm) {
-                Some((name, known)) => {
-                    Err(unknown("condition", &name, &known.split(", ").collect::<Vec<_>>()))
-                }
-                None => condition.checked(entry.algorithm, nodes),
-            };
-            let checked = checked.map_err(|says| self.source.mistake(offset, says));
-            goal.steps.push(self.mistakes.keep(checked).unwrap_or(step));
-        }
+        let mut goal = Reader { start, mistakes: &mut self.mistakes }.conditions(steps)?;
         let wanted = params.map(|table| script::params(entry, table, &mut self.mistakes));
         let specs = entry.algorithm.params();
         goal.params = wanted

@@ -18,7 +18,7 @@ const INLINE: [&str; 10] = ["a", "cite", "code", "dfn", "em", "span", "sub", "su
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Length {
-    /// All words but those of hints.
+    /// All words but those of hints and of "Why?".
     pub words: usize,
     /// Experiments.
     pub experiments: usize,
@@ -52,7 +52,14 @@ impl Length {
                         });
                         bet.chain([&experiment.title]).map(|text| plain_words(text)).sum()
                     });
-                    card + words(body) + words(aim) + words(happened)
+                    let coaching = shape.coaching.get(*index);
+                    let decision = coaching.and_then(|coaching| coaching.decision.as_ref());
+                    let decision = decision.map_or(0, |decision| {
+                        let options = decision.options.iter().map(|option| &option.text);
+                        let all = options.chain([&decision.question, &decision.because]);
+                        all.map(|text| plain_words(text)).sum()
+                    });
+                    card + decision + words(body) + words(aim) + words(happened)
                 }
                 Block::Question { asks, options, why, .. } => {
                     length.questions += 1;
@@ -125,6 +132,12 @@ pub(super) fn text(html: &str) -> String {
         }
     }
     text
+}
+
+/// The same, with the signs that HTML escapes.
+pub(super) fn plain(html: &str) -> String {
+    let signs = [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&amp;", "&")];
+    signs.iter().fold(text(html), |text, (escaped, sign)| text.replace(escaped, sign))
 }
 
 fn words(html: &str) -> usize {

@@ -7,6 +7,7 @@
 
 mod blocks;
 mod card;
+mod coaching;
 mod demo;
 pub mod document;
 pub mod evidence;

@@ -6,6 +6,7 @@ use super::mistake::{Mistakes, Source};
 use super::picture::Picture;
 use super::vouch::Vouch;
 use super::{Block, Lesson};
+use crate::coaching::Coaching;
 use crate::progress::Outline;
 use std::collections::BTreeSet;
 use std::ops::{Range, RangeInclusive};
@@ -66,6 +67,8 @@ pub struct Shape {
     pub addresses: BTreeSet<String>,
     /// The rules that its searches vouch for.
     pub vouches: Vec<Vouch>,
+    /// How the page accompanies each experiment, in their order.
+    pub coaching: Vec<Coaching>,
 }
 
 /// An experiment's `core`, and where the experiment is in the file.

@@ -4,6 +4,7 @@
 use super::Lesson;
 use super::fields::{Fields, Value};
 use super::mistake::{self, Mistake, Mistakes, Source, unknown};
+use super::shape::Shape;
 use crate::goal::unknown_condition;
 use crate::views::{Panel, Promise, TABS_MAX, TOOLS, View, Views};
 use crate::{Experiment, Station};
@@ -22,9 +23,10 @@ const PROMISE_CHARS_MAX: usize = 44;
 type Section<'a> = BTreeMap<String, Fields<'a>>;
 
 /// Reads the views of a lesson in the folder `root`. Without a file, all are the defaults.
-pub fn read_views(root: &Path, lesson: &Lesson) -> Result<Views, Mistakes> {
+pub fn read_views(root: &Path, lesson: &Lesson, shape: &Shape) -> Result<Views, Mistakes> {
     let (file, text) = file_of(root, &lesson.data.slug).map_err(|one| Mistakes(vec![one]))?;
-    read(lesson, Source { file: &file, text: &text })
+    let views = read(lesson, Source { file: &file, text: &text })?;
+    Ok(Views { coaching: shape.coaching.clone(), ..views })
 }
 
 /// Reads only the main promise of the scenario `name`, so the lesson's text may have mistakes.

@@ -166,7 +166,7 @@ impl<'a> Condition<'a> {
     }
 
     /// How long after its event it comes true, in virtual microseconds.
-    pub(super) fn later_us(self) -> u64 {
+    pub fn later_us(self) -> u64 {
         let later = self.all_terms().find(|term| term.key == LATER);
         later.and_then(Term::later_ms).unwrap_or(0) * 1_000
     }

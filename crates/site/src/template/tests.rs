@@ -34,7 +34,7 @@ fn written(page: Page, site: Option<&str>) -> String {
 fn pages_saying(words: &str) -> Vec<Page> {
     let root = &Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons");
     let (mut lesson, mut shape) = source::read_shaped(root, LESSON).unwrap();
-    let views = read_views(root, &lesson).unwrap();
+    let views = read_views(root, &lesson, &shape).unwrap();
     let folded = shape.sections.iter_mut().filter(|section| section.place != Place::Core);
     let texts = [&mut lesson.data.title, &mut lesson.hook, &mut lesson.description]
         .into_iter()

@@ -1,9 +1,11 @@
-//! Setting up experiments, and giving credit for their goals.
+//! Setting up experiments, helping with them, and giving credit for their goals.
 
-use crate::lessons::route::Route;
+use crate::lessons::coaching::Coaching;
+use crate::lessons::route::{Next, Route};
 use crate::lessons::{Experiment, LessonData, SearchGoal};
 use crate::scenario::search::Search;
-use crate::ui::action::{Dock, SPEED_AUTO};
+use crate::ui::action::{Dock, SPEED_AUTO, Selected};
+use crate::ui::controller::decision::{Deciding, Phase};
 use crate::ui::controller::experiment::{Attempt, Cause, Guide};
 use crate::ui::controller::open_run::{OpenRun, lesson_scenario};
 use crate::ui::controller::outline::Outline;
@@ -22,10 +24,17 @@ impl Controller {
             .find(|(_, experiment)| experiment.id == id)
     }
 
-    fn guide(&self, experiment: &Experiment) -> Option<Guide> {
+    /// How the page accompanies the experiment with this id.
+    pub fn coaching(&self, id: &str) -> Coaching {
+        let index = self.lesson.experiments.iter().position(|experiment| experiment.id == id);
+        index.and_then(|index| self.views.coaching.get(index)).cloned().unwrap_or_default()
+    }
+
+    fn guide(&self, experiment: &Experiment, coaching: &Coaching) -> Option<Guide> {
         let scenario = |name| Some(lesson_scenario(&self.lesson, self.topic, name).ok()?.1);
         let (start, solution) = (scenario(&experiment.scenario)?, scenario(&experiment.solution)?);
-        let route = Route::of(&experiment.goal, &start, &solution).map(Guide::Route);
+        let route = Route::of(&experiment.goal, &start, &solution);
+        let route = route.map(|route| Guide::Route(route.or_to(coaching.outcome.clone())));
         route.or_else(|| Outline::of(&experiment.goal, &start, &solution).map(Guide::Outline))
     }
 
@@ -36,16 +45,21 @@ impl Controller {
         run: OpenRun,
         is_shown: bool,
     ) {
+        let before = self.attempt.as_ref().filter(|attempt| attempt.index == index);
+        let misses = before.map_or(0, |attempt| attempt.misses);
         self.put(run);
         let views = Rc::clone(&self.views);
         self.show(views.experiments.get(index));
-        let guide = self.guide(experiment);
+        let coaching = self.coaching(&experiment.id);
+        let guide = self.guide(experiment, &coaching);
         let takes_us = if let Some(Guide::Route(route)) = &guide { route.takes_us() } else { 0 };
         self.playback.cover(experiment.lasts_us.unwrap_or(takes_us), RUN_MS);
         if experiment.lasts_us.is_some() {
             self.look.speed = SPEED_AUTO;
         }
-        self.attempt = Some(Attempt::new(index, &self.run, guide, is_shown));
+        let mut attempt = Attempt::new(index, &self.run, guide, coaching);
+        (attempt.is_shown, attempt.misses) = (is_shown, misses);
+        self.attempt = Some(attempt);
         // On a phone, the whole playground would cover the card's settings.
         self.look.dock = Dock::Half;
         self.effects.push(Effect::ScrollToTop);
@@ -92,6 +106,64 @@ impl Controller {
         self.replay()
     }
 
+    /// Only the first bet counts. An experiment that is under way goes on where it is.
+    pub(in crate::ui::controller) fn place_bet(&mut self, id: String, option: u8) -> Done {
+        if !self.takes_bet(&id) {
+            return Ok(());
+        }
+        self.progress.bets.insert(id.clone(), option);
+        self.effects.push(Effect::Save);
+        match self.experiment() {
+            Some((experiment, attempt)) if experiment.id == id && !attempt.is_shown => Ok(()),
+            _ => self.set_up(&id, None),
+        }
+    }
+
+    /// Points at the next move, from the last moment at which there was one.
+    pub(in crate::ui::controller) fn show_me(&mut self) -> Done {
+        self.end_decision();
+        self.look.playing = false;
+        self.changed(Cause::Deed);
+        if self.attempt.as_ref().is_some_and(|attempt| attempt.next == Next::Lost) {
+            self.go_back()?;
+        }
+        self.attempt.iter_mut().for_each(|attempt| attempt.point(&self.run.timeline.borrow()));
+        Ok(())
+    }
+
+    /// Takes the run back to just before a node's choice, the first time that it has been made.
+    fn ask_for_decision(&mut self) {
+        let attempt = self.attempt.as_ref().filter(|attempt| !attempt.is_shown);
+        let decision = attempt.and_then(|attempt| attempt.coaching.decision.as_ref());
+        let Some(decision) = decision.filter(|_| self.deciding.is_none()) else { return };
+        self.deciding = Deciding::find(decision, &self.run.timeline.borrow(), self.run.opened_us());
+        if let Some(Deciding { before, node, .. }) = self.deciding {
+            (self.look.playing, self.look.selected) = (false, node.map(Selected::Node));
+            // Neither run can fail on a way that it has come.
+            let _ = self.run.change(|timeline| before.seek(timeline));
+            let _ = self.comparison.follow(&self.run);
+        }
+    }
+
+    /// Shows what the node does once the reader has picked an option. Without one, the run goes on.
+    pub(in crate::ui::controller) fn decide(&mut self, option: Option<u8>) -> Done {
+        let (Some(option), Some(&Deciding { after, .. })) = (option, self.decision()) else {
+            self.end_decision();
+            let waits = |attempt: &Attempt| {
+                attempt.is_reached() || attempt.due(&self.run.timeline.borrow()).is_some()
+            };
+            return if self.attempt.as_ref().is_none_or(waits) { Ok(()) } else { self.play() };
+        };
+        self.travel(|timeline| after.seek(timeline))?;
+        self.deciding.iter_mut().for_each(|decision| decision.phase = Phase::Answered(option));
+        self.effects.push(Effect::Focus("go-on".to_owned()));
+        Ok(())
+    }
+
+    pub(in crate::ui::controller) fn end_decision(&mut self) {
+        self.deciding.iter_mut().for_each(|decision| decision.phase = Phase::Over);
+    }
+
     /// A reader who goes ahead without a bet is shown the goal.
     pub(in crate::ui::controller) fn pass_over_bet(&mut self) {
         if let Some((experiment, _)) = self.experiment().filter(|_| self.is_bet_open()) {
@@ -112,6 +184,11 @@ impl Controller {
     /// Checks the goal of the experiment under way. A goal counts however the reader got there, so
     /// without one, all experiments of the open scenario are checked.
     pub(in crate::ui::controller) fn watch_goals(&mut self, cause: Cause) {
+        // A replay goes back in a run whose goal stays reached.
+        if self.why.is_some() {
+            return;
+        }
+        self.ask_for_decision();
         let lesson = Rc::clone(&self.lesson);
         let Some(attempt) = &mut self.attempt else {
             for experiment in self.open_experiments(&lesson) {
@@ -127,6 +204,9 @@ impl Controller {
         let Some(experiment) = lesson.experiments.get(attempt.index) else { return };
         let was_reached = attempt.is_reached();
         self.look.playing &= !attempt.watch(experiment, &self.run, cause);
+        if attempt.answer(experiment).is_some() && !self.decided_bets.contains(&experiment.id) {
+            self.decided_bets.push(experiment.id.clone());
+        }
         let Some(reached_us) = attempt.reached.reached_us else { return };
         let is_credited = !attempt.is_shown;
         // The frame may have gone past the goal. Neither run can fail on a way that it has come.

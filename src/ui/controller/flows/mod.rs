@@ -7,3 +7,4 @@ mod opening;
 mod search;
 mod time;
 mod tour;
+mod why;

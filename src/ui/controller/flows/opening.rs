@@ -95,6 +95,7 @@ impl Controller {
     }
 
     pub(in crate::ui::controller) fn reset(&mut self) -> Done {
+        self.end_why();
         match self
             .experiment()
             .map(|(experiment, attempt)| (experiment.id.clone(), attempt.is_shown))
@@ -119,6 +120,7 @@ impl Controller {
         self.look = Look { speed, tab, dock, ..Look::default() };
         (self.run, self.tour.leads) = (run, false);
         (self.notice, self.attempt, self.story, self.once_open) = Default::default();
+        (self.deciding, self.why) = (None, None);
     }
 
     pub(in crate::ui::controller) fn show_run(&mut self) {

@@ -6,6 +6,7 @@ use crate::sim::limits::TIME_US_MAX;
 use crate::sim::{Choice, Error, Intervention, Timeline};
 use crate::ui::action::Touring;
 use crate::ui::controller::experiment::Cause;
+use crate::ui::controller::why::Why;
 
 use crate::ui::controller::{Controller, Done, caption, told};
 
@@ -22,6 +23,13 @@ impl Controller {
             }
             self.tour(Touring::TakeOver)?;
         }
+        if self.why_us().is_some_and(|stop_us| stop_us <= self.run.now_us()) {
+            if !self.why.as_ref().is_some_and(Why::is_at_end) {
+                return self.why(Touring::Next);
+            }
+            self.why(Touring::TakeOver)?;
+        }
+        self.end_decision();
         self.pass_over_bet();
         self.attempt.iter_mut().for_each(|attempt| attempt.let_pass(&self.run.timeline.borrow()));
         match self.run.opening {
@@ -29,6 +37,11 @@ impl Controller {
             None => (self.look.playing, self.look.menu) = (true, None),
         }
         Ok(())
+    }
+
+    /// When the replay's stop is, in virtual microseconds.
+    fn why_us(&self) -> Option<u64> {
+        Some(self.why.as_ref()?.stop()?.moment.time_us)
     }
 
     pub(in crate::ui::controller) fn frame(&mut self, now_ms: f64) -> Done {
@@ -46,6 +59,9 @@ impl Controller {
         let before = self.run.timeline.borrow().step_count();
         let played = self.pass(now_ms);
         self.look.playing = played == Ok(true);
+        if !self.look.playing {
+            self.hold_at_stop()?;
+        }
         // Time alone may settle a bet, or reach a goal.
         let is_pending = self
             .attempt
@@ -67,6 +83,7 @@ impl Controller {
     /// Lets a frame's time pass. Returns whether the run plays on.
     fn pass(&mut self, now_ms: f64) -> Result<bool, Error> {
         let station_us = self.tour.station(&self.lesson).map(|station| station.at_us);
+        let station_us = station_us.or(self.why_us());
         let story_us =
             self.story().map(|story| story.end_us()).filter(|end_us| *end_us > self.run.now_us());
         if story_us.is_none() {

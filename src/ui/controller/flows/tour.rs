@@ -50,9 +50,11 @@ impl Controller {
         self.replay()
     }
 
-    /// Ends the tour, if it leads, and hands the run to the reader. What its scenario had yet to do is
+    /// Hands the run to the reader, if the page leads. What a tour's scenario had yet to do is
     /// dropped, so that from here on only the reader intervenes.
     pub(in crate::ui::controller) fn take_over(&mut self) -> Done {
+        self.end_why();
+        self.end_decision();
         if !std::mem::take(&mut self.tour.leads) {
             return Ok(());
         }

@@ -55,7 +55,7 @@ fn mark(link: &LinkPicture, note_at: Option<Point>, names: Names, tab_stop: bool
         if state.is_empty() { "" } else { ", " }
     );
     html! {
-        <g key={name.as_str()} class="link" data-id={name.clone()} data-state={link.state} data-selected={link.selected.then_some("")} data-tone={link.carries}
+        <g key={name.as_str()} class="link" data-id={name.clone()} data-state={link.state} data-selected={link.selected.then_some("")} data-tone={link.carries} data-dimmed={link.dimmed.then_some("")}
             tabindex={if tab_stop { "0" } else { "-1" }} role="button" aria-haspopup="dialog" aria-label={label}>
             { path("link-hit", line.clone()) }
             { path("link-line", line) }

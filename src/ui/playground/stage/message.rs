@@ -44,6 +44,8 @@ pub struct MessageMarkProps {
     pub selected: bool,
     /// Whether the reader should click it next.
     pub cued: bool,
+    /// Whether the page is talking about other nodes.
+    pub dimmed: bool,
     /// Whether the keyboard reaches it by Tab; the others by arrow keys.
     pub tab_stop: bool,
 }
@@ -90,7 +92,7 @@ pub fn message_mark(props: &MessageMarkProps) -> Html {
     html! {
         <g class="msg" transform={translate(props.place.0)} data-id={thing::name(Selected::Message(mark.id))} data-tone={mark.tone}
             data-reply={mark.reply.then_some("")} data-dot={props.is_dot.then_some("")} data-state={props.going.name()} data-selected={props.selected.then_some("")}
-            tabindex={if props.tab_stop { "0" } else { "-1" }} role="button" aria-haspopup="dialog" aria-label={mark.words.clone()}>
+            data-dimmed={props.dimmed.then_some("")} tabindex={if props.tab_stop { "0" } else { "-1" }} role="button" aria-haspopup="dialog" aria-label={mark.words.clone()}>
             { for parts }
         </g>
     }

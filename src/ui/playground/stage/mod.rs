@@ -387,6 +387,7 @@ fn look_at(
         arranged: Rc::clone(arranged),
         selected: props.look.selected,
         cued: if let Some(Cue::At(thing)) = props.look.cue { Some(thing) } else { None },
+        lit: props.look.lit,
         pointed: pointed.map(|pointed| Selected::Message(pointed.id)),
     };
     let picture = match before.filter(|picture| picture.key == key) {
@@ -465,6 +466,7 @@ impl Stage {
                     .map(|(_, cargo)| *cargo),
                 selected: key.selected == thing || key.pointed == thing,
                 cued: key.cued == thing,
+                dimmed: key.lit.dims_between(message.mark.id.from, message.mark.id.to),
                 tab_stop: arrivals.first() == Some(&at),
             };
             keyed(message::key(&message.mark), props, message::message_mark)

@@ -22,7 +22,7 @@ pub fn node_mark(props: &NodeMarkProps) -> Html {
     let node = &*props.node;
     html! {
         <g class="node" data-id={thing::name(Selected::Node(node.id))} data-role={node.role} data-state={node.state}
-            data-selected={node.selected.then_some("")} data-witness={node.witness.then_some("")} transform={translate(node.at)}
+            data-selected={node.selected.then_some("")} data-dimmed={node.dimmed.then_some("")} data-witness={node.witness.then_some("")} transform={translate(node.at)}
             tabindex={if node.tab_stop { "0" } else { "-1" }} role="button" aria-haspopup="dialog" aria-label={node.words.clone()}>
             { for parts(node) }
         </g>

@@ -22,7 +22,7 @@ pub fn node(id: NodeId, body: Area, tone: Option<&'static str>, face: Html, pen:
     let radius = (body.height() / 4.0).min(9.0);
     let corner = translate(Point::new(body.left + 1.0, body.top + 1.0)) + "scale(.7)";
     html! {
-        <g class="node" data-id={is_live.then(|| name.clone())} data-for={(!is_live).then(|| name.clone())} data-role={tone.unwrap_or(role)} data-state={*state} data-selected={selected.then_some("")}
+        <g class="node" data-id={is_live.then(|| name.clone())} data-for={(!is_live).then(|| name.clone())} data-role={tone.unwrap_or(role)} data-state={*state} data-selected={selected.then_some("")} data-dimmed={node.dimmed.then_some("")}
             tabindex={is_live.then_some("0")} role={is_live.then_some("button")} aria-haspopup={is_live.then_some("dialog")} aria-label={is_live.then(|| words.clone())}>
             { rounded("node-halo", body.grown(3.0, 3.0).sides(), radius + 3.0) }
             { rounded("node-disc", body.sides(), radius) }

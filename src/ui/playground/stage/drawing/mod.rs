@@ -69,7 +69,7 @@ pub fn at_nodes(pen: &Pen<'_>) -> Html {
     let seat = arranged.seat();
     let nodes = pen.picture.nodes.iter().filter_map(|node| {
         let drawings = stack(pen.scene.at(Seat::Node(node.id)), seat?, &Pen { origin: node.at, ..pen.clone() });
-        Some(html! { <g key={node.id.0} class="seat" data-state={node.state} transform={translate(node.at)}>{ drawings }</g> })
+        Some(html! { <g key={node.id.0} class="seat" data-state={node.state} data-dimmed={node.dimmed.then_some("")} transform={translate(node.at)}>{ drawings }</g> })
     });
     let links = pen.scene.drawings.iter().filter_map(|(seat, drawing)| {
         let Seat::Link(a, b) = *seat else { return None };

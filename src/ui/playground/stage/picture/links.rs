@@ -28,6 +28,8 @@ pub struct LinkPicture {
     pub selected: bool,
     /// Whether the reader should click it next.
     pub cued: bool,
+    /// Whether the page is talking about other nodes.
+    pub dimmed: bool,
     /// `data-tone` of a message that it carries.
     pub carries: Option<&'static str>,
 }
@@ -96,6 +98,7 @@ fn paint_link(
         cracked: (there || back) && !parted,
         note: note.into(),
         selected: key.selected == Some(Selected::Link(a, b)),
+        dimmed: key.lit.dims_between(a, b),
         cued: key.cued == Some(Selected::Link(a, b)),
         carries: carried.map(|mark| mark.tone),
     }

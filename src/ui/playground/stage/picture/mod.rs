@@ -20,7 +20,7 @@ pub use spots::{DOT, Spot};
 use super::arrangement::Arrangement;
 use crate::sim::scene::{Scene, Staging};
 use crate::sim::{MessageId, Timeline};
-use crate::ui::action::Selected;
+use crate::ui::action::{Lit, Selected};
 use crate::ui::run::Run;
 use std::rc::Rc;
 
@@ -70,6 +70,8 @@ pub struct Key {
     pub selected: Option<Selected>,
     /// What the reader should click next.
     pub cued: Option<Selected>,
+    /// The nodes that stand out.
+    pub lit: Lit,
     /// The message under the pointer.
     pub pointed: Option<Selected>,
 }

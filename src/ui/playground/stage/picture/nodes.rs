@@ -49,6 +49,8 @@ pub struct NodePicture {
     pub selected: bool,
     /// Whether the reader should click it next.
     pub cued: bool,
+    /// Whether the page is talking about other nodes.
+    pub dimmed: bool,
     /// Whether a violated invariant names it.
     pub witness: bool,
     /// Whether the keyboard reaches it by Tab; the others by arrow keys.
@@ -161,6 +163,7 @@ fn paint_node(key: &Key, world: &World, id: NodeId, scene: &Scene) -> (NodePictu
         }),
         selected: key.selected == Some(Selected::Node(id)),
         cued: key.cued == Some(Selected::Node(id)),
+        dimmed: key.lit.dims(id),
         witness: false,
         tab_stop: id.0 == 0 || world.nodes() <= TAB_STOPS_MAX,
         words: words.into(),

@@ -1,0 +1,67 @@
+//! How the page accompanies an experiment: whether it leaves the move to the reader, what it asks on
+//! the way, and how it explains the result on the reader's own run.
+
+use crate::goal::Goal;
+use crate::{BetOption, Caption};
+use serde::{Deserialize, Serialize};
+
+/// What the page says around one experiment. The default guides every step, and explains nothing.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Coaching {
+    /// What must happen, by whichever moves. If this is empty, the experiment's steps are its goal.
+    pub outcome: Goal,
+    /// The goal in plain words, if it has an outcome.
+    pub aim: String,
+    /// The rule whose absence the experiment shows.
+    pub rule: Option<Rule>,
+    /// A choice that the reader makes in a node's place.
+    pub decision: Option<Decision>,
+    /// The stops of "Why?", in order.
+    pub why: Vec<Stop>,
+}
+
+impl Coaching {
+    /// Whether the reader is to find the moves.
+    pub fn is_open(&self) -> bool {
+        !self.outcome.is_empty()
+    }
+}
+
+/// A rule that has to be off for an experiment's outcome.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Rule {
+    /// The index of its param.
+    pub param: u16,
+    /// What shows the rule at work, while it is on. Empty if the reader can't turn it on.
+    pub at_work: Goal,
+    /// What it prevents, in one sentence.
+    pub say: String,
+}
+
+/// A choice of a node. The run waits just before the node makes it.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Decision {
+    /// The node that decides; the first that its event is about, if `None`.
+    pub node: Option<u16>,
+    /// What must have happened before.
+    pub after: Goal,
+    /// What the reader is asked.
+    pub question: String,
+    /// The first option whose one condition comes true is what the node does.
+    pub options: Vec<BetOption>,
+    /// The node's reason.
+    pub because: String,
+}
+
+/// A stop of "Why?".
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Stop {
+    /// What happens there, and its sentence.
+    pub caption: Caption,
+    /// The nodes that stay lit, besides those that the event is about.
+    pub look: Vec<u16>,
+}

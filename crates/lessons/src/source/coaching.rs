@@ -1,0 +1,148 @@
+//! The fields of an experiment that say how the page accompanies it: `outcome`, `why`, `[rule]`, and
+//! `[decision]`.
+
+use super::fields::{Fields, Value};
+use super::mistake::{Mistake, Mistakes, unknown};
+use super::script::Script;
+use crate::coaching::{Coaching, Decision, Rule, Stop};
+use crate::goal::{Condition, Goal, unknown_condition};
+use crate::{BetOption, Caption};
+use std::ops::RangeInclusive;
+
+/// How many stops "Why?" has, with the one that a rule adds.
+const STOPS: RangeInclusive<usize> = 2..=4;
+/// The most words of a sentence that stands beside the picture.
+const WORDS_MAX: usize = 28;
+
+/// Reads conditions about runs that go on from one scenario.
+pub(super) struct Reader<'a> {
+    pub start: &'a Script,
+    pub mistakes: &'a mut Mistakes,
+}
+
+impl Reader<'_> {
+    /// One condition, or a list of them.
+    pub fn conditions(&mut self, value: Value<'_>) -> Result<Goal, Mistake> {
+        let values = match value.as_text() {
+            Some(_) => vec![value],
+            None => value.list("a list of conditions")?,
+        };
+        let steps = values.into_iter().map(|value| self.condition(value));
+        Ok(Goal { steps: steps.collect::<Result<_, _>>()?, params: Vec::new() })
+    }
+
+    fn condition(&mut self, value: Value<'_>) -> Result<String, Mistake> {
+        let (algorithm, place) = (self.start.entry.algorithm, value.mistake(""));
+        let step = value.text()?;
+        let condition = Condition::of(&step);
+        let checked = match unknown_condition(condition.name(), algorithm) {
+            Some((name, known)) => {
+                Err(unknown("condition", &name, &known.split(", ").collect::<Vec<_>>()))
+            }
+            None => condition.checked(algorithm, self.nodes()?),
+        };
+        Ok(self.mistakes.keep(checked.map_err(|says| Mistake { says, ..place })).unwrap_or(step))
+    }
+
+    fn nodes(&self) -> Result<u16, Mistake> {
+        Ok(self.start.play(self.start.seed())?.nodes)
+    }
+
+    fn node(&self, value: &Value<'_>) -> Result<u16, Mistake> {
+        let (node, nodes) = (value.number("a node")?, self.nodes()?);
+        let unknown = || value.mistake(format!("expected a node below {nodes}, found {node}."));
+        (node < nodes).then_some(node).ok_or_else(unknown)
+    }
+
+    /// The conditions under a key; none if it is left out.
+    fn optional(&mut self, fields: &mut Fields<'_>, key: &'static str) -> Result<Goal, Mistake> {
+        fields.take(key).map_or(Ok(Goal::default()), |value| self.conditions(value))
+    }
+
+    /// The coaching of an experiment with this goal, and this `aim` in plain words.
+    pub fn coaching(
+        &mut self,
+        fields: &mut Fields<'_>,
+        goal: &Goal,
+        aim: String,
+    ) -> Result<Coaching, Mistake> {
+        let mut coaching = Coaching::default();
+        if let Some(outcome) = fields.take("outcome") {
+            coaching.outcome = Goal { params: goal.params.clone(), ..self.conditions(outcome)? };
+            coaching.aim = aim;
+        }
+        coaching.rule = fields.table("rule", "[rule]")?.map(|rule| self.rule(rule)).transpose()?;
+        let decision = fields.table("decision", "[decision]")?;
+        coaching.decision = decision.map(|decision| self.decision(decision)).transpose()?;
+        let end = coaching.outcome.steps.last().or(goal.steps.last()).cloned().unwrap_or_default();
+        if let Some(why) = fields.take("why") {
+            let (least, most) = STOPS.into_inner();
+            let most = most - usize::from(coaching.rule.is_some());
+            let miscounted = why.mistake(format!("`why` needs {least} to {most} stops here."));
+            for stop in why.list("a list of stops")? {
+                coaching.why.push(self.stop(stop.table("a stop")?, &end)?);
+            }
+            if !(least..=most).contains(&coaching.why.len()) {
+                return Err(miscounted);
+            }
+        }
+        Ok(coaching)
+    }
+
+    /// `end` is the condition of a stop that names none.
+    fn stop(&mut self, mut fields: Fields<'_>, end: &str) -> Result<Stop, Mistake> {
+        let when = fields.take("at").map_or(Ok(end.to_owned()), |at| self.condition(at))?;
+        let say = sentence(&mut fields, "say")?;
+        let look = fields.take("look").map_or(Ok(Vec::new()), |all| all.list("a list of nodes"))?;
+        let look = look.iter().map(|node| self.node(node)).collect::<Result<_, _>>()?;
+        fields.finish(self.mistakes);
+        Ok(Stop { caption: Caption { when, say, slow: false }, look })
+    }
+
+    fn rule(&mut self, mut fields: Fields<'_>) -> Result<Rule, Mistake> {
+        let name = fields.need("name", "\"persist\"")?;
+        let specs = (0u16..).zip(self.start.entry.algorithm.params());
+        let rules: Vec<_> = specs.filter(|(_, spec)| spec.protects().is_some()).collect();
+        let Some((param, spec)) = rules.iter().find(|(_, spec)| name.as_text() == Some(spec.name))
+        else {
+            let known: Vec<&str> = rules.iter().map(|(_, spec)| spec.name).collect();
+            return Err(name.mistake(unknown("rule", name.as_text().unwrap_or_default(), &known)));
+        };
+        let when = self.optional(&mut fields, "when")?;
+        let at_work = Goal { params: vec![(spec.name.to_owned(), 1)], ..when };
+        let say = sentence(&mut fields, "say")?;
+        fields.finish(self.mistakes);
+        Ok(Rule { param: *param, at_work, say })
+    }
+
+    fn decision(&mut self, mut fields: Fields<'_>) -> Result<Decision, Mistake> {
+        let node = fields.take("node").map(|node| self.node(&node)).transpose()?;
+        let after = self.optional(&mut fields, "after")?;
+        let question = sentence(&mut fields, "question")?;
+        let because = sentence(&mut fields, "because")?;
+        let example = "[{ text = \"Grant it\" }, { text = \"Refuse\", when = \"vote-denied\" }]";
+        let list = fields.need("options", example)?;
+        let too_few = list.mistake("a decision has two options or more, and one of them a `when`.");
+        let mut options = Vec::new();
+        for option in list.list("a list of options")? {
+            let mut option = option.table("an option")?;
+            let text = option.need_text("text", "\"Refuse\"")?;
+            let when = option.take("when").map(|when| self.condition(when)).transpose()?;
+            option.finish(self.mistakes);
+            let when = Goal { steps: when.into_iter().collect(), params: Vec::new() };
+            options.push(BetOption { text, when });
+        }
+        if options.len() < 2 || options.iter().all(|option| option.when.is_empty()) {
+            return Err(too_few);
+        }
+        fields.finish(self.mistakes);
+        Ok(Decision { node, after, question, options, because })
+    }
+}
+
+fn sentence(fields: &mut Fields<'_>, key: &'static str) -> Result<String, Mistake> {
+    let fits = |text: &str| (text.split_whitespace().count() <= WORDS_MAX).then(|| text.to_owned());
+    fields
+        .need(key, "\"Node {node} refuses.\"")?
+        .parsed(&format!("at most {WORDS_MAX} words"), fits)
+}

@@ -1,0 +1,156 @@
+//! Experiments that leave the move to the reader: help on request, other ways, rules at work, and decisions.
+
+use crate::every_lesson::{PATIENCE_MS, in_each_experiment};
+use crate::guidance::{follow, same_answer_as_the_solution, set_up};
+use crate::page::Page;
+use faultline::sim::{Choice, Intervention, NodeId};
+use faultline::ui::action::{Action, Cue};
+use faultline::ui::controller::decision::Phase;
+use faultline::ui::controller::experiment::Attempt;
+
+/// How long a reader watches without a move before asking for help, in real milliseconds.
+const IDLE_MS: f64 = 3_000.0;
+
+pub fn begin(lesson: &str, id: &str) -> Page {
+    let mut page = Page::of(lesson);
+    page.act(Action::SkipBet(id.to_owned()));
+    page.act(Action::SetUp(id.to_owned()));
+    page
+}
+
+pub fn attempt(page: &Page) -> &Attempt {
+    page.attempt.as_ref().unwrap()
+}
+
+/// Plays on through all pauses, for a minute at most.
+pub fn play_until(page: &mut Page, is_done: impl Fn(&Page) -> bool) -> bool {
+    (0..12).any(|_| {
+        if !is_done(page) {
+            page.play(5_000.0);
+        }
+        is_done(page)
+    })
+}
+
+pub fn cut_off(page: &mut Page, node: u16) {
+    let others = (0..page.run.scenario.nodes).filter(|other| *other != node);
+    let both_ways = others.flat_map(|other| [(node, other), (other, node)]);
+    let cut = |(from, to)| Intervention::Do(Choice::Cut { from: NodeId(from), to: NodeId(to) });
+    page.act(Action::DoAll(both_ways.map(cut).collect()));
+}
+
+#[test]
+fn the_move_is_marked_only_on_request_and_only_until_it_is_made() {
+    let mut page = begin("08", "two-writes");
+    assert!(page.due().is_some() && page.look.cue.is_none());
+    page.act(Action::ShowMe);
+    assert!(matches!(page.look.cue, Some(Cue::At(_))));
+    page.intervene(page.due().unwrap());
+    assert!(page.due().is_some() && page.look.cue.is_none());
+}
+
+#[test]
+fn help_is_offered_after_the_second_miss_even_if_the_experiment_was_set_up_again() {
+    let mut page = begin("08", "two-leaders");
+    for (node, is_offered) in [(3, false), (4, true)] {
+        page.intervene(Intervention::Do(Choice::ClockJump { node: NodeId(node), by_us: 1_000 }));
+        page.act(Action::Reset);
+        assert_eq!(attempt(&page).needs_help(), is_offered);
+    }
+}
+
+#[test]
+fn a_try_that_cannot_work_is_played_before_it_is_told_and_show_me_leads_back() {
+    let mut page = begin("08", "two-leaders");
+    let crash = |node| Intervention::Do(Choice::Crash(NodeId(node)));
+    page.act(Action::DoAll([0, 2, 3].map(crash).to_vec()));
+    assert!(!attempt(&page).is_astray() && attempt(&page).misses == 0);
+    assert!(play_until(&mut page, |page| attempt(page).is_astray()));
+    assert_eq!(attempt(&page).misses, 1);
+    page.act(Action::ShowMe);
+    assert_eq!(page.look.cue, Some(Cue::Partition));
+}
+
+#[test]
+fn another_way_to_the_outcome_counts() {
+    let mut page = begin("08", "two-leaders");
+    cut_off(&mut page, 0);
+    assert!(play_until(&mut page, |page| attempt(page).is_reached()));
+    assert!(attempt(&page).reached.done == 0 && page.progress.reached.contains_key("two-leaders"));
+}
+
+#[test]
+fn a_reader_who_first_only_watches_is_shown_the_way_and_gets_the_same_answer() {
+    in_each_experiment(|page, experiment| {
+        if !page.coaching(&experiment.id).is_open() || !set_up(page, experiment) {
+            return Ok(());
+        }
+        page.play(IDLE_MS);
+        if attempt(page).is_reached() {
+            return Err("Play alone reaches the goal".to_owned());
+        }
+        page.act(Action::ShowMe);
+        follow(page, Page::intervene)?;
+        same_answer_as_the_solution(page, experiment)
+    });
+}
+
+#[test]
+fn with_the_rule_left_on_the_run_pauses_where_it_has_done_its_work() {
+    in_each_experiment(|page, experiment| {
+        let rule = page.coaching(&experiment.id).rule;
+        let Some(rule) = rule.filter(|rule| !rule.at_work.is_empty()) else { return Ok(()) };
+        set_up(page, experiment);
+        let given = page.run.scenario.journal.len();
+        page.act(Action::Solution(experiment.id.clone()));
+        let moves = page.run.scenario.journal[given..].to_vec();
+        page.act(Action::SetUp(experiment.id.clone()));
+        if attempt(page).is_prevented {
+            return Err("the rule is at work before anything has happened".to_owned());
+        }
+        for entry in moves {
+            if entry.what != Intervention::Do(Choice::Param { index: rule.param, value: 0 }) {
+                page.act(Action::SeekTime(entry.at.time_us));
+                page.intervene(entry.what);
+            }
+        }
+        match play_until(page, |page| attempt(page).is_prevented) && !page.look.playing {
+            true => Ok(()),
+            false => Err("the page does not say what the rule prevented".to_owned()),
+        }
+    });
+}
+
+#[test]
+fn every_decision_comes_up_before_the_node_acts_and_the_solution_plays_through_it() {
+    in_each_experiment(|page, experiment| {
+        if page.coaching(&experiment.id).decision.is_none() {
+            return Ok(());
+        }
+        set_up(page, experiment);
+        for _ in 0..20 {
+            match page.due() {
+                _ if page.decision().is_some() => break,
+                Some(what) => page.intervene(what),
+                None => _ = page.play(PATIENCE_MS),
+            }
+        }
+        let asked = page.decision().ok_or("the reader is never asked")?;
+        let (taken, step) = (asked.taken, asked.before.steps);
+        assert!(page.steps() == step && !page.look.playing && !attempt(page).is_reached());
+        assert!(page.look.selected.is_some(), "{}", experiment.id);
+        let wrong = u8::from(taken == 0);
+        page.act(Action::Decide(Some(wrong)));
+        assert_eq!(
+            (page.steps(), page.decision().unwrap().phase),
+            (step + 1, Phase::Answered(wrong))
+        );
+        page.act(Action::Decide(None));
+        assert!(page.decision().is_none());
+        follow(page, Page::intervene)?;
+        page.act(Action::Solution(experiment.id.clone()));
+        page.watch(PATIENCE_MS, |_| false);
+        assert!(page.deciding.is_none() && attempt(page).is_reached());
+        Ok(())
+    });
+}

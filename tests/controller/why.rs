@@ -1,0 +1,92 @@
+//! "Why?" replays the reader's own run.
+
+use crate::coaching::{attempt, begin, cut_off, play_until};
+use crate::every_lesson::in_each_experiment;
+use crate::guidance::{follow, set_up};
+use crate::page::Page;
+use faultline::sim::{Choice, Intervention, NodeId};
+use faultline::ui::action::{Action, Lit, Touring};
+
+/// Goes through the replay up to its last stop, and returns the sentences.
+fn replay(page: &mut Page) -> Result<Vec<String>, String> {
+    let mut said = Vec::new();
+    page.act(Action::Why(Touring::Begin));
+    loop {
+        page.watch(10_000.0, |_| false);
+        let why = page.why.as_ref().ok_or("there is no replay")?;
+        let stop = why.stop().unwrap();
+        if page.look.playing || page.run.now_us() != stop.moment.time_us {
+            return Err(format!("the run does not hold at \u{201c}{}\u{201d}", stop.say));
+        }
+        said.push(stop.say.clone());
+        if why.is_at_end() {
+            return Ok(said);
+        }
+        page.act(Action::Why(Touring::Next));
+    }
+}
+
+#[test]
+fn every_stop_is_found_in_the_guided_run_which_stays_as_it_was() {
+    in_each_experiment(|page, experiment| {
+        let coaching = page.coaching(&experiment.id);
+        if coaching.why.is_empty() {
+            return Ok(());
+        }
+        if set_up(page, experiment) {
+            follow(page, Page::intervene)?;
+        } else {
+            page.act(Action::Solution(experiment.id.clone()));
+            play_until(page, |page| attempt(page).is_reached());
+        }
+        let place = |page: &Page| {
+            let run = page.run.timeline.borrow();
+            (run.journal().to_vec(), run.now_us(), run.step_count(), run.branches().len())
+        };
+        let before = place(page);
+        let said = replay(page)?;
+        let is_whole = said.len() == coaching.why.len() + usize::from(coaching.rule.is_some());
+        // The reader's last deed would stand in for a missing first stop.
+        let words = coaching.why[0].caption.say.rsplit('}').next().unwrap();
+        if !is_whole || !said[0].ends_with(words.rsplit(' ').next().unwrap()) {
+            return Err(format!("a stop is missing from {said:?}"));
+        }
+        page.act(Action::Why(Touring::TakeOver));
+        let is_back = place(page) == before && attempt(page).is_reached();
+        if is_back && page.look.lit == Lit::default() {
+            Ok(())
+        } else {
+            Err("the run has changed".to_owned())
+        }
+    });
+}
+
+#[test]
+fn a_way_of_the_readers_own_is_replayed_with_its_own_nodes() {
+    let mut page = begin("08", "two-leaders");
+    page.intervene(Intervention::Do(Choice::Crash(NodeId(2))));
+    cut_off(&mut page, 0);
+    assert!(play_until(&mut page, |page| attempt(page).is_reached()));
+    let said = replay(&mut page).unwrap();
+    assert!(said.len() >= 2 && !said.concat().contains("ode 2"), "{said:?}");
+    assert!(page.look.lit.dims(NodeId(2)) && !page.look.lit.dims(NodeId(0)));
+}
+
+#[test]
+fn the_last_stop_is_the_same_moment_with_the_rule_on_and_any_deed_returns_to_the_readers_run() {
+    let mut page = begin("07", "amnesia");
+    follow(&mut page, Page::intervene).unwrap();
+    let (reached_us, persist) = (page.run.now_us(), page.param("persist"));
+    let look = |page: &Page| {
+        let run = page.run.timeline.borrow();
+        (run.now_us(), run.clock().world().params().value(persist), run.violations().is_empty())
+    };
+    replay(&mut page).unwrap();
+    assert_eq!(look(&page), (reached_us, 1, true));
+    page.act(Action::Why(Touring::Back));
+    assert_eq!(look(&page), (reached_us, 0, false));
+    page.act(Action::Why(Touring::Next));
+    page.intervene(Intervention::Do(Choice::Crash(NodeId(2))));
+    assert!(page.why.is_none());
+    assert_eq!(look(&page), (reached_us, 0, false));
+}
