@@ -23,6 +23,9 @@ fn make_move(page: &mut Page) {
         page.play(30_000.0);
     }
     page.intervene(page.due().expect("a move is due"));
+    if page.decision().is_some() {
+        page.act(Action::Decide(Some(0)));
+    }
 }
 
 fn has_happened(page: &Page, goal: &str) -> bool {

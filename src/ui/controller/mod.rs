@@ -104,7 +104,7 @@ pub struct Controller {
     story: Option<Rc<Story>>,
     once_open: OnceOpen,
     /// Whether this visit to the lesson has been recorded.
-    is_visited: bool,
+    pub is_visited: bool,
     /// Whether the run was playing when a menu opened.
     was_playing: bool,
     effects: Vec<Effect>,

@@ -1,4 +1,4 @@
-//! The title bar: the algorithm, Reset, Share, and the list of tools.
+//! The title bar: the algorithm, Share, Reset, and the list of tools.
 
 use super::panels::share::Link;
 use super::tabs;
@@ -42,16 +42,17 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Html {
             if !state.lesson.tour.is_empty() && !state.tour.leads {
                 <a class="btn btn-quiet pg-tour" href="#tour">{ icon("#i-play") }{ "Tour" }</a>
             }
+            // The lab has a tab for it, and a host makes its own links.
+            if !state.showing.is_lab && state.hosted.is_none() {
+                <button class="btn btn-quiet" id="share" type="button" data-idle={(!state.is_visited).then_some("")}
+                    onclick={emits(act, Action::Tab(Tab::Share))}>{ "Share" }</button>
+            }
             <button class="btn btn-quiet" id="reset" type="button" onclick={emits(act, Action::Reset)}>{ icon("#i-reset") }{ "Reset" }</button>
             <button class="btn btn-quiet pg-panels" type="button" data-switch="panels">{ "Panels" }</button>
             <button class="btn btn-quiet present-out" type="button" data-switch="present">{ "Stop presenting" }</button>
             <a class="btn btn-quiet pg-out" href="./" target="_blank" rel="noopener" onclick={leave}>{ "Open in Faultline" }</a>
             if state.showing.is_lab && has_text {
                 <button class="btn btn-main" id="leave-lab" type="button" onclick={emits(act, Action::Lab(false))}>{ "Leave the lab" }</button>
-            }
-            // The lab has a tab for it, and a host makes its own links.
-            if !state.showing.is_lab && state.hosted.is_none() {
-                <button class="btn btn-quiet" id="share" type="button" onclick={emits(act, Action::Tab(Tab::Share))}>{ "Share" }</button>
             }
             <button class="btn btn-quiet" id="tools" type="button" aria-expanded={is_listing.to_string()} onclick={emits(act, Action::Tools(!is_listing))}>
                 { "Tools" }{ icon("#i-down") }
