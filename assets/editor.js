@@ -127,7 +127,7 @@ class CodeEditor extends HTMLElement {
 
   set text(insert) {
     this.#view?.dispatch({ changes: { from: 0, to: this.#view.state.doc.length, insert }, annotations: byProgram.of(true) });
-    this.showMistake(0, 0, "");
+    this.showMistakes("[]");
   }
 
   /**
@@ -143,14 +143,12 @@ class CodeEditor extends HTMLElement {
     return { from: from + before.length, to: from + before.length + found.length };
   }
 
-  /**
-   * @param {number} line 0 for none
-   * @param {number} column
-   * @param {string} message
-   */
-  showMistake(line, column, message) {
+  /** @param {string} json a line, a column, and a sentence for each */
+  showMistakes(json) {
     const view = this.#view;
-    view?.dispatch(setDiagnostics(view.state, line > 0 ? [{ ...this.#find(view, line, column), severity: "error", message }] : []));
+    /** @type {[number, number, string][]} */
+    const all = JSON.parse(json);
+    view?.dispatch(setDiagnostics(view.state, all.map(([line, column, message]) => ({ ...this.#find(view, line, column), severity: "error", message }))));
   }
 
   /**

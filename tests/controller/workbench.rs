@@ -100,7 +100,7 @@ fn a_script_that_does_not_load_leaves_the_last_one_running_and_is_not_checked() 
     bench.handle(Input::Edited("def request_generate(node, request)".to_owned()));
     assert!(bench.is_typing && Rc::ptr_eq(&running, &bench.hosted));
     assert_eq!(bench.handle(Input::Check), []);
-    assert!(!bench.is_typing && bench.mistake.is_some());
+    assert!(!bench.is_typing && !bench.mistakes.is_empty());
 }
 
 #[test]

@@ -59,12 +59,16 @@ fn grade(
     path: &Path,
     task: &'static Task,
     output: &Output,
-) -> Result<(String, Verdict), Unreadable> {
-    let (source, named) = source(path)?;
+) -> Result<(String, Verdict), Vec<Unreadable>> {
+    let (source, named) = source(path).map_err(|why| vec![why])?;
     if let Some(other) = named.filter(|named| named.id != task.id) {
-        return Err(format!("This link is for the task {}, not {}.", other.id, task.id).into());
+        return Err(vec![
+            format!("This link is for the task {}, not {}.", other.id, task.id).into(),
+        ]);
     }
-    let mut check = Check::new(&Script::load(task, &source)?);
+    let script = Script::load_or_list(task, &source)
+        .map_err(|all| Vec::from_iter(all.into_iter().map(Unreadable::from)))?;
+    let mut check = Check::new(&script);
     let mut told = None;
     loop {
         if let Some(verdict) = check.go_on() {
@@ -87,12 +91,16 @@ fn report(arguments: &Grade, source: &str, verdict: &Verdict) -> (Status, Vec<St
             let (line, column) = failure.place.unzip();
             let data = json!({
                 "verdict": "failed", "promise": failure.promise, "says": failure.says,
-                "line": line, "column": column, "link": address,
+                "line": line, "column": column, "link": address, "hint": failure.hint(),
             });
             let lines = [format!("failed. {}", failure.headline()), failure.says.clone()];
             (
                 Status::Violated,
-                lines.into_iter().chain(arguments.link.then_some(address)).collect(),
+                lines
+                    .into_iter()
+                    .chain(failure.hint())
+                    .chain(arguments.link.then_some(address))
+                    .collect(),
                 data,
             )
         }
@@ -122,19 +130,19 @@ fn report(arguments: &Grade, source: &str, verdict: &Verdict) -> (Status, Vec<St
 fn tell(
     arguments: &Grade,
     path: &Path,
-    graded: Result<(String, Verdict), Unreadable>,
+    graded: Result<(String, Verdict), Vec<Unreadable>>,
     output: &Output,
 ) -> Status {
     let name = input::name(path);
     let (status, lines, mut data) = match graded {
         Ok((source, verdict)) => report(arguments, &source, &verdict),
-        Err(why) => {
-            why.report(path, output);
-            (
-                Status::Unreadable,
-                Vec::new(),
-                json!({ "verdict": "unreadable", "says": why.says, "line": why.line }),
-            )
+        Err(all) => {
+            all.iter().for_each(|why| why.report(path, output));
+            let each = |why: &Unreadable| json!({ "says": why.says, "line": why.line });
+            let mut data = all.first().map(each).unwrap_or_default();
+            (data["verdict"], data["mistakes"]) =
+                ("unreadable".into(), all.iter().map(each).collect());
+            (Status::Unreadable, Vec::new(), data)
         }
     };
     if arguments.json {
@@ -152,7 +160,7 @@ pub fn run(arguments: &Grade, output: &Output) -> Status {
     let mut worst = Status::Satisfied;
     for given in &arguments.files {
         let files = submissions(given).unwrap_or_else(|why| {
-            worst = tell(arguments, given, Err(why), output);
+            worst = tell(arguments, given, Err(vec![why]), output);
             Vec::new()
         });
         for file in files {

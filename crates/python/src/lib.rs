@@ -15,6 +15,8 @@
 //! # Ok::<(), python::Mistake>(())
 //! ```
 
+mod classes;
+mod float;
 pub mod limits;
 mod machine;
 mod mistake;
@@ -24,6 +26,8 @@ mod resolve;
 mod syntax;
 mod value;
 
+pub use classes::{Defaulting, Member, Object};
+pub use float::Float;
 pub use machine::builtin_names;
 pub use mistake::{At, Mistake, did_you_mean};
 pub use node::{Node, Store};
@@ -32,4 +36,4 @@ pub use value::Value;
 
 /// The version of the language. What loads in one version loads and does the same in all later
 /// ones, and never for more fuel.
-pub const VERSION: u8 = 1;
+pub const VERSION: u8 = 2;

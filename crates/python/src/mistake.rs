@@ -1,6 +1,7 @@
 //! What is wrong with a program, and where.
 
-use crate::limits::{NAME_CHARS_MAX, NAMES_MAX};
+use crate::limits::{MISTAKES_MAX, NAME_CHARS_MAX, NAMES_MAX};
+use std::collections::BTreeSet;
 use std::fmt;
 
 /// A place in the source. Both numbers count from 1, and columns count characters.
@@ -47,6 +48,33 @@ pub(crate) type Outcome<T> = Result<T, Box<Mistake>>;
 #[cold]
 pub(crate) fn fail<T>(at: At, says: impl Into<String>) -> Outcome<T> {
     Err(Box::new(Mistake::new(at, says)))
+}
+
+/// What is wrong with a program that is being loaded.
+#[derive(Default)]
+pub(crate) struct Mistakes {
+    all: Vec<Mistake>,
+    /// Names that a part with a mistake may define. Their uses are no further mistakes.
+    pub unsure: BTreeSet<String>,
+}
+
+impl Mistakes {
+    /// Keeps the first mistake of each line.
+    pub fn add(&mut self, mistake: Mistake) {
+        if !self.is_full() && self.all.iter().all(|known| known.at.line != mistake.at.line) {
+            self.all.push(mistake);
+        }
+    }
+
+    pub fn is_full(&self) -> bool {
+        self.all.len() >= MISTAKES_MAX
+    }
+
+    /// All of them, in the order of the source.
+    pub fn sorted(mut self) -> Vec<Mistake> {
+        self.all.sort_by_key(|mistake| mistake.at.line);
+        self.all
+    }
 }
 
 /// " Did you mean `votes`?" if one of the `known` names is close to `word`, and otherwise nothing.

@@ -1,8 +1,10 @@
 //! A loaded program, and how its functions are called.
 
+use crate::classes::{Class, Missing};
 use crate::machine::Machine;
-use crate::syntax::{self, Function};
-use crate::{At, Mistake, Node, Value, resolve};
+use crate::mistake::Mistakes;
+use crate::syntax::{self, Expr, Function};
+use crate::{At, Mistake, Node, Value, did_you_mean, resolve};
 use std::sync::Arc;
 
 /// An argument that is passed by name.
@@ -41,6 +43,8 @@ pub struct HostCall {
     pub literals: Vec<Option<Value>>,
     /// The names of the other arguments.
     pub names: Vec<Arc<str>>,
+    /// Whether it has `*` or `**`, so that its arguments are known only when it runs.
+    pub unpacks: bool,
 }
 
 /// The first line of a function.
@@ -89,21 +93,55 @@ pub struct Ran {
     pub lines: Vec<u32>,
     /// In a traced call, what it printed.
     pub printed: Vec<String>,
+    /// Where it first went through a dict whose order may show. CPython's order may be another.
+    pub dict_order: Option<At>,
 }
+
+/// A dataclass or an enum.
+pub(crate) struct Definition {
+    pub class: Arc<Class>,
+    /// How a dataclass is called.
+    pub signature: Signature,
+    /// For its last fields.
+    pub defaults: Vec<FieldDefault>,
+    /// Empty in a dataclass.
+    pub members: Vec<Value>,
+    pub methods: Vec<Function>,
+}
+
+pub(crate) enum FieldDefault {
+    Fixed(Value),
+    Made(Missing),
+}
+
+/// An expression that makes a default, and the number of its variables.
+pub(crate) type Factory = (Expr, usize);
 
 /// A program whose names are resolved and whose constants are evaluated.
 #[derive(Default)]
 pub struct Program {
     pub(crate) functions: Vec<Function>,
     pub(crate) constants: Vec<(String, At, Value)>,
+    pub(crate) classes: Vec<Definition>,
+    pub(crate) factories: Vec<Factory>,
     pub(crate) attributes: Vec<String>,
     pub(crate) host_calls: Vec<HostCall>,
 }
 
 impl Program {
-    /// Loads a program that may call the host's functions by these names.
+    /// Loads a program that may call the host's functions by these names. The error is its first
+    /// mistake.
     pub fn load(source: &str, host: &[&str]) -> Result<Self, Mistake> {
-        syntax::parse(source).and_then(|module| resolve::program(module, host)).map_err(|why| *why)
+        Program::load_or_list(source, host).map_err(|mut all| all.swap_remove(0))
+    }
+
+    /// The same, but the error has the first mistake of each line, in order. It is never empty.
+    pub fn load_or_list(source: &str, host: &[&str]) -> Result<Self, Vec<Mistake>> {
+        let mut mistakes = Mistakes::default();
+        let module = syntax::parse(source, &mut mistakes);
+        let program = resolve::program(module, host, &mut mistakes);
+        let all = mistakes.sorted();
+        if all.is_empty() { Ok(program) } else { Err(all) }
     }
 
     /// Its functions, in the order of the source.
@@ -131,13 +169,33 @@ impl Program {
     pub fn call(&self, call: Call<'_>, node: Option<&mut Node>, host: &mut dyn Host) -> Ran {
         let mut machine = Machine::new(self, node.as_deref(), host, call.is_traced);
         let result = machine.run(call);
-        let (fuel, lines, printed) = machine.finish();
+        let ran = machine.finish();
         let outcome = result.map_err(|why| *why).map(|(truth, after)| {
             if let Some((node, after)) = node.zip(after) {
                 *node = after;
             }
             truth
         });
-        Ran { outcome, fuel, lines, printed }
+        Ran { outcome, ..ran }
+    }
+}
+
+impl Signature {
+    /// Whether a call with this many positional arguments and these named ones fits. The error is a
+    /// sentence.
+    pub fn admits(&self, positional: usize, named: &[&str]) -> Result<(), String> {
+        let shown = || format!("`{}({})`", self.name, self.parameters.join(", "));
+        let Some(rest) = self.parameters.get(positional..) else {
+            return Err(format!("{} can't take {positional} arguments.", shown()));
+        };
+        if let Some(name) = named.iter().find(|name| rest.iter().all(|own| own != **name)) {
+            let hint = did_you_mean(name, rest.iter().map(String::as_str));
+            return Err(format!("{} has no place for `{name}=`.{hint}", shown()));
+        }
+        let mut required = rest.iter().take(self.required.saturating_sub(positional));
+        match required.find(|own| !named.contains(&own.as_str())) {
+            Some(name) => Err(format!("{} needs a value for `{name}`.", shown())),
+            None => Ok(()),
+        }
     }
 }

@@ -1,13 +1,16 @@
 //! Values at rest: what nodes keep between calls, and what they send.
 
-use std::cmp::Ordering;
+use crate::classes::{MAKERS, Missing};
+use crate::{Defaulting, Float, Member, Object};
+use std::cmp::{Ordering, Reverse};
 use std::fmt::{self, Write as _};
 use std::sync::Arc;
 
 /// Bytes of a string that count as one cell.
 pub(crate) const BYTES_PER_CELL: usize = 8;
 
-/// An immutable value. It prints as Python's `repr` does. Unlike in Python, `True` is not equal to 1.
+/// An immutable value. It prints as Python's `repr` does; with `{:#}`, enums and dicts with defaults
+/// are shorter. Unlike in Python, `True` is not equal to 1.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default)]
 #[non_exhaustive]
 pub enum Value {
@@ -30,6 +33,14 @@ pub enum Value {
     Dict(Arc<[(Value, Value)]>),
     /// A client's request. A program can keep, send, and compare it, but never sees the number.
     Request(u64),
+    /// A float.
+    Float(Float),
+    /// A member of an enum.
+    Member(Arc<Member>),
+    /// An instance of a dataclass.
+    Object(Arc<Object>),
+    /// A `defaultdict` or a `Counter`.
+    Defaulting(Arc<Defaulting>),
 }
 
 impl Value {
@@ -62,20 +73,49 @@ impl Value {
         }
     }
 
+    /// Whether it, or any value within it, passes the test.
+    pub fn holds(&self, test: &dyn Fn(&Value) -> bool) -> bool {
+        let entries = |entries: &[(Value, Value)]| {
+            entries.iter().any(|(key, value)| key.holds(test) || value.holds(test))
+        };
+        test(self)
+            || match self {
+                Value::Dict(own) => entries(own),
+                Value::Defaulting(dict) => entries(&dict.entries),
+                Value::Object(object) => object.fields.iter().any(|field| field.holds(test)),
+                _ => self.items().is_some_and(|items| items.iter().any(|item| item.holds(test))),
+            }
+    }
+
+    /// Whether a program could change it, or something within it.
+    pub(crate) fn can_change(&self) -> bool {
+        self.holds(&|part| match part {
+            Value::Object(object) => !object.class.is_frozen,
+            _ => matches!(
+                part,
+                Value::List(_) | Value::Set(_) | Value::Dict(_) | Value::Defaulting(_)
+            ),
+        })
+    }
+
     /// Its size: one for each value in it, and one for every eight bytes of a string.
     pub fn cells(&self) -> usize {
+        let entries = |entries: &[(Value, Value)]| {
+            entries.iter().map(|(key, value)| key.cells() + value.cells()).sum()
+        };
         1 + match self {
             Value::Text(text) => text.len() / BYTES_PER_CELL,
-            Value::Dict(entries) => {
-                entries.iter().map(|(key, value)| key.cells() + value.cells()).sum()
-            }
+            Value::Dict(own) => entries(own),
+            Value::Defaulting(dict) => entries(&dict.entries),
+            Value::Object(object) => object.fields.iter().map(Value::cells).sum(),
+            Value::Member(member) => member.value.cells(),
             _ => self.items().map_or(0, |items| items.iter().map(Value::cells).sum()),
         }
     }
 
-    /// Its `repr`, cut after this many characters.
+    /// Its shorter `repr`, cut after this many characters.
     pub fn brief(&self, chars_max: usize) -> String {
-        let whole = self.to_string();
+        let whole = format!("{self:#}");
         match whole.char_indices().nth(chars_max) {
             Some((end, _)) => format!("{}…", &whole[..end]),
             None => whole,
@@ -83,19 +123,24 @@ impl Value {
     }
 
     /// The order of keys: as Python's `<` where that is defined, and otherwise `None`, numbers,
-    /// strings, tuples, requests.
+    /// strings, tuples, requests, members of enums by name, and instances of dataclasses.
     pub(crate) fn key_order(&self, other: &Value) -> Ordering {
         match (self, other) {
             (Value::Int(a), Value::Int(b)) => a.cmp(b),
             (Value::Bool(a), Value::Int(b)) => i64::from(*a).cmp(b),
             (Value::Int(a), Value::Bool(b)) => a.cmp(&i64::from(*b)),
-            (Value::Tuple(a), Value::Tuple(b)) => {
-                let mut pairs = a.iter().zip(b.iter()).map(|(a, b)| a.key_order(b));
-                pairs.find(|order| order.is_ne()).unwrap_or(a.len().cmp(&b.len()))
+            (Value::Tuple(a), Value::Tuple(b)) => items_order(a, b),
+            (Value::Object(a), Value::Object(b)) if a.class == b.class => {
+                items_order(&a.fields, &b.fields)
             }
             _ => self.cmp(other),
         }
     }
+}
+
+fn items_order(a: &[Value], b: &[Value]) -> Ordering {
+    let mut pairs = a.iter().zip(b).map(|(a, b)| a.key_order(b));
+    pairs.find(|order| order.is_ne()).unwrap_or(a.len().cmp(&b.len()))
 }
 
 impl fmt::Display for Value {
@@ -103,7 +148,8 @@ impl fmt::Display for Value {
         let mut list = |open: &str, items: &[Value], close: &str| {
             f.write_str(open)?;
             for (index, item) in items.iter().enumerate() {
-                write!(f, "{}{item}", if index == 0 { "" } else { ", " })?;
+                f.write_str(if index == 0 { "" } else { ", " })?;
+                item.fmt(f)?;
             }
             f.write_str(close)
         };
@@ -115,17 +161,56 @@ impl fmt::Display for Value {
             Value::None => f.write_str("None"),
             Value::Bool(is) => f.write_str(if *is { "True" } else { "False" }),
             Value::Int(number) => write!(f, "{number}"),
+            Value::Float(number) => write!(f, "{number}"),
             Value::Text(text) => quote(text, f),
             Value::Request(_) => f.write_str("<request>"),
-            Value::Dict(entries) => {
-                f.write_char('{')?;
-                for (index, (key, value)) in entries.iter().enumerate() {
-                    write!(f, "{}{key}: {value}", if index == 0 { "" } else { ", " })?;
+            Value::Dict(entries) => dict(entries, f),
+            Value::Defaulting(own) => defaulting(own, f),
+            Value::Member(member) => match f.alternate() {
+                true => write!(f, "{}.{}", member.class.name, member.name),
+                false => write!(f, "<{}.{}: {}>", member.class.name, member.name, member.value),
+            },
+            Value::Object(object) => {
+                write!(f, "{}(", object.class.name)?;
+                for (index, (name, field)) in
+                    object.class.fields.iter().zip(&*object.fields).enumerate()
+                {
+                    write!(f, "{}{name}=", if index == 0 { "" } else { ", " })?;
+                    field.fmt(f)?;
                 }
-                f.write_char('}')
+                f.write_char(')')
             }
         }
     }
+}
+
+fn dict(entries: &[(Value, Value)], f: &mut fmt::Formatter<'_>) -> fmt::Result {
+    f.write_char('{')?;
+    for (index, (key, value)) in entries.iter().enumerate() {
+        f.write_str(if index == 0 { "" } else { ", " })?;
+        fmt::Display::fmt(key, f)?;
+        f.write_str(": ")?;
+        fmt::Display::fmt(value, f)?;
+    }
+    f.write_char('}')
+}
+
+fn defaulting(own: &Defaulting, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+    let mut entries = own.entries.to_vec();
+    match own.missing {
+        _ if f.alternate() => return dict(&entries, f),
+        Missing::IsZero if entries.is_empty() => return f.write_str("Counter()"),
+        Missing::IsZero => {
+            entries.sort_by_key(|(_, count)| Reverse(count.as_int()));
+            f.write_str("Counter(")
+        }
+        Missing::Calls(maker) => {
+            write!(f, "defaultdict(<class '{}'>, ", MAKERS[usize::from(maker)])
+        }
+        _ => f.write_str("defaultdict(<function>, "),
+    }?;
+    dict(&entries, f)?;
+    f.write_char(')')
 }
 
 fn quote(text: &str, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -14,10 +14,11 @@ use python::{Call, Host, Mistake, Named, Node, Program, Value};
 
 const MUTANTS: u64 = 15_000;
 const STRAYS: &str = "(|)|[|]|{|}|,|:|;|.|=|'|\"|'''|f'{|!r}|\\|\\x|\\u|\\\n|#|\n|\n    |\n\t|\r|\0|é|😀|\
-    \u{feff}|-|*|**|<<|+=|not | in | for v in | if | else |lambda v: |key=|del |while |return |def ";
+    \u{feff}|-|*|**|<<|+=|not | in | for v in | if | else |lambda v: |key=|del |while |return |def |\
+    :=|...|@|:>9|=}|%|try:|except |finally:|raise |match |case |class |import | as ";
 const VALUES: &str = "0|-1|True|None|63|64|9999|99999|4294967296|9223372036854775807|\
     (-9223372036854775807-1)|''|'é😀'|()|[]|{}|set()|[[]]|node|node.disk|zip(l,l)|range(-9,9999,7)|\
-    {1:2}.items()|main(node)|echo(l,a=d)|l|d|e|m|z";
+    {1:2}.items()|main(node)|echo(l,a=d)|l|d|e|m|z|1e308|-0.0|5e-324|c|y|o|Role.A|*l";
 
 /// SplitMix64.
 struct Random(u64);
@@ -102,7 +103,8 @@ fn check_mistake(source: &str, why: &Mistake) {
 
 /// Runs each function with and without a trace, and returns whether the source loads.
 fn check(source: &str) -> bool {
-    let loaded = Program::load(source, &["echo"]).inspect_err(|why| check_mistake(source, why));
+    let loaded = Program::load_or_list(source, &["echo"]);
+    let loaded = loaded.inspect_err(|all| all.iter().for_each(|why| check_mistake(source, why)));
     let Ok(program) = loaded else { return false };
     let mut node = Node::new(1, 3);
     for (function, signature) in program.functions().enumerate() {

@@ -8,6 +8,8 @@ A program runs in plain CPython, unless it depends on the order of a set or dict
 the classes of the Maelstrom export. tests/cpython/golden.rs describes the format.
 """
 
+import __future__
+
 import argparse
 import random
 import re
@@ -34,8 +36,11 @@ def choices(text: str) -> List[str]:
 
 # In a template, `$x` is an expression of kind x, and `@x` a variable of it. The kinds are
 # i: integer, n: small index, b: bool, s: string, l: list, t: tuple, e: set, d: dict,
-# m: list of lists, z: iterator, r: iterable of integers, k: key, f: value of `key=`, a: anything.
+# m: list of lists, z: iterator, r: iterable of integers, k: key, f: value of `key=`, a: anything,
+# x: float, c: Counter, u: defaultdict of lists, o: dataclass, y: frozen one, g: member of an enum,
+# q: format, p: pattern, j: types, h: exceptions.
 VARIABLES = {"i": "ij", "s": "s", "l": "lw", "t": "t", "e": "eg", "d": "dh", "m": "m", "z": "z"}
+VARIABLES.update(x="x", c="c", u="y", o="o")
 LEAVES = {
     "i": choices(
         "0 ¦ 1 ¦ 2 ¦ 3 ¦ 5 ¦ 7 ¦ -1 ¦ -2 ¦ -7 ¦ 10 ¦ 0x1f ¦ 0b101 ¦ 1_0 ¦ True ¦ False ¦ K"
@@ -52,6 +57,24 @@ LEAVES = {
     "d": choices("{} ¦ {1: 2} ¦ {2: 0, 1: 5, 0: 1} ¦ {1: 1, True: 3, 0: 0} ¦ {0: 7, 1: -1}"),
     "m": choices("[[1], [2, 3]] ¦ [[0]] * 3 ¦ [[2, 1], [], [2]] ¦ [[5, 4], [5, 3]]"),
     "z": choices("reversed([1, 2, 3]) ¦ reversed(range(4)) ¦ reversed((5, 0, 7, 1))"),
+    "x": choices("0.5 ¦ 2.0 ¦ -1.5 ¦ 0.1 ¦ 1e16 ¦ 2.5e-5 ¦ 0.0 ¦ -0.0 ¦ 1234.5678 ¦ .25 ¦ 7. ¦ 1_0.0"),
+    "c": choices("Counter() ¦ Counter([1, 2, 2]) ¦ Counter({0: 2, 1: -1, 3: 0}) ¦ Counter('aba')"),
+    "u": choices("defaultdict(list) ¦ defaultdict(list, {1: [2]}) ¦ defaultdict(lambda: [K])"),
+    "o": choices("Box(1) ¦ Box(2, [3]) ¦ Box(n=0, id=5) ¦ Box(1, items=[])"),
+    "y": choices("Pair(1, 2) ¦ Pair(0) ¦ Pair(1, b=0) ¦ Pair(True, 2)"),
+    "g": choices("Role.A ¦ Role.B ¦ Role.C"),
+    "q": choices(
+        """3 ¦ <4 ¦ >5 ¦ ^6 ¦ *^7 ¦ 05 ¦ +d ¦ 06d ¦ , ¦ _d ¦ x ¦ #06x ¦ #b ¦ o ¦ X ¦ .2f ¦ 8.1f ¦ +.0f ¦ f
+        07.2f ¦ ,.1f ¦ .0% ¦ =+6 ¦ <05 ¦ x<05 ¦ 0>3 ¦ s ¦ .1 ¦ 4.2s ¦ -3 ¦ é>3"""
+    ),
+    "j": choices(
+        """int ¦ bool ¦ str ¦ (list, tuple) ¦ dict ¦ set ¦ float ¦ int | None ¦ Box ¦ (Role, (Pair, str))
+        Counter ¦ defaultdict ¦ () ¦ list | Box | dict"""
+    ),
+    "h": choices(
+        """KeyError ¦ IndexError ¦ ValueError ¦ LookupError ¦ Exception ¦ Exception ¦ (KeyError, TypeError)
+        ZeroDivisionError ¦ (ArithmeticError, StopIteration, AssertionError) ¦ AttributeError"""
+    ),
     "f": choices(
         """abs ¦ str ¦ bool ¦ repr ¦ twice ¦ note ¦ lambda v: -v ¦ lambda v: v % 2 ¦ lambda i: (i > 1, -i)
         lambda v: 0 ¦ [1, 1, 2].count ¦ lambda v: [u for u in range(v % 3)]"""
@@ -73,7 +96,9 @@ TEMPLATES = {
         @d.pop($n, $i) ¦ @d.pop($n) ¦ @d.setdefault($k, $i) ¦ ($s).find($s) ¦ ($s).count($s)
         next(@z, $i) ¦ next(@z) ¦ next((v for v in $r if $b), $i) ¦ ($i if $a else $i) ¦ ($i or $i)
         ($i and $i) ¦ twice($i) ¦ note($i) ¦ mix($i) ¦ mix($i, c=$i) ¦ mix(b=$i, a=$i) ¦ fact($n)
-        grow(@l) ¦ node.id ¦ node.count ¦ divmod($i, $i)[$n]"""
+        grow(@l) ¦ node.id ¦ node.count ¦ divmod($i, $i)[$n] ¦ (j := $i) ¦ int($x) ¦ round($x) ¦ ($o).n
+        @o.size($i) ¦ ($y).b ¦ ($g).value ¦ @c[$n] ¦ ($c).total() ¦ len(@u[$n]) ¦ mix(*$t) ¦ L[$n]
+        mix(**{'a': $i}, c=$i) ¦ max(*$l, $i, $i) ¦ next(iter($r), $i) ¦ risky($n)"""
     ),
     "b": choices(
         """$i < $i ¦ $i <= $i < $i ¦ $i > $i ¦ $i >= $i != $i ¦ ($a) == ($a) ¦ ($k) != ($k) ¦ $l == $l
@@ -82,7 +107,9 @@ TEMPLATES = {
         ($a) is None ¦ ($a) is not None ¦ ($i) is True ¦ ($b) is not False ¦ $b and $b ¦ $b or $b and $b
         ($b) & ($b) ¦ ($b) | ($b) ¦ ($b) ^ ($b) ¦ bool($a) ¦ any($r) ¦ all($r) ¦ any(note(v) for v in $r)
         all($b for v in $r) ¦ ($e).issubset($r) ¦ ($e).issuperset($r) ¦ ($s).startswith($s)
-        ($s).endswith($s) ¦ ($s).isdigit()"""
+        ($s).endswith($s) ¦ ($s).isdigit() ¦ isinstance($a, $j) ¦ $x < $i ¦ $i <= $x ¦ $x == $x ¦ $i == $x
+        $g is Role.A ¦ $g != $g ¦ $o == $o ¦ $y < $y ¦ $c == $c ¦ $c == $d ¦ $u == $u ¦ $n in @u
+        any((j := v) > 1 for v in $r)"""
     ),
     "s": choices(
         """$s + $s ¦ $s * $n ¦ $n * $s ¦ ($s)[$n] ¦ ($s)[$i:$i] ¦ ($s)[::$i] ¦ ($s)[$i:$i:$n] ¦ str($a)
@@ -90,7 +117,10 @@ TEMPLATES = {
         '|'.join(($s).split($s)) ¦ ($s).replace($s, $s) ¦ ($s).strip() ¦ ($s).lower() ¦ ($s).upper()
         f"{@i}" ¦ f'<{@s!r}|{@s}>' ¦ f"{{{@l}}}{@i + 1}" ¦ f"{ $t }" 'x' ¦ F'{@d}{@e!r}' ¦ f"{@i != 1}"
         f\"\"\"{ $i }-{ $l }\"\"\" ¦ f"{f'{@i}'}" ¦ f"{@l[1:]}{@i, @s}" ¦ ''.join(reversed($s))
-        max($s, $s) ¦ ''.join(sorted($s))"""
+        max($s, $s) ¦ ''.join(sorted($s)) ¦ f"{@i:$q}" ¦ f"{@x:$q}" ¦ f"{@s:$q}" ¦ f"{@s!r:$q}"
+        f"{@i=} {@s = }" ¦ f"{@x=:$q}" ¦ f"{@i:>{abs(@i) % 9}}" ¦ format($i, '$q') ¦ f"{$g:$q}{$g!r}{$g}"
+        '{} {!r}'.format($a, $s) ¦ '{1:$q}{{{0}}}{k}'.format($a, $i, k=$s) ¦ '%s|%r' % ($a, $a) ¦ ($g).name
+        ('%d%% %-4s %03d' % ($i, $s, $i)) ¦ ('%+6.2f %x' % ($x, $i)) ¦ ('%5s' % $s) ¦ str($x)"""
     ),
     "l": choices(
         """[$i, $i] ¦ [$i] ¦ $l + $l ¦ $l * $n ¦ $n * $l ¦ ($l)[$i:] ¦ ($l)[:$i] ¦ ($l)[$i:$i:$i] ¦ @l[:]
@@ -98,21 +128,23 @@ TEMPLATES = {
         sorted($r, key=$f, reverse=$i) ¦ ($l).copy() ¦ [$i for i in $r] ¦ [v for v in $r if $b]
         [i * j for i in $r if i for j in $r if $b] ¦ [u + v for u, v in zip($r, $r)] ¦ @m[$n]
         [u * v for u, v in enumerate($r, $i)] ¦ [v for l in $m for v in l] ¦ [l for l in l] ¦ sum($m, [])
-        [u - v for (u, v) in ($d).items()] ¦ max($m, key=len) ¦ min($m) ¦ ($l or $l)"""
+        [u - v for (u, v) in ($d).items()] ¦ max($m, key=len) ¦ min($m) ¦ ($l or $l)
+        [*$r, $i] ¦ [*@l, grow(@l), *$r] ¦ @u[$n] ¦ @o.items ¦ L ¦ L + $l ¦ [j for v in $r if (j := v - 1)]"""
     ),
     "t": choices(
         """($i, $i) ¦ ($i,) ¦ $t + $t ¦ $t * $n ¦ ($t)[$i:$i] ¦ ($t)[::$n] ¦ tuple($r) ¦ divmod($i, $i)
-        tuple($i for j in $r) ¦ max($t, $t) ¦ next(zip($r, $r), ()) ¦ next(enumerate($r, start=$i), T)"""
+        tuple($i for j in $r) ¦ max($t, $t) ¦ next(zip($r, $r), ()) ¦ next(enumerate($r, start=$i), T)
+        (*$r, $i) ¦ (*$r,)"""
     ),
     "e": choices(
         """{$i, $i} ¦ {$k, $k, $k} ¦ set($r) ¦ {$i for i in $r} ¦ set(v % 3 for v in $r) ¦ ($e | $e)
         ($e & $e) ¦ ($e - $e) ¦ ($e ^ $e) ¦ ($e).union($r) ¦ ($e).intersection($r) ¦ ($e).difference($r)
-        ($e).copy()"""
+        ($e).copy() ¦ {*$r, $i}"""
     ),
     "d": choices(
         """{$i: $i} ¦ {$k: $i, $k: $i} ¦ {$i: $i for i in $r} ¦ {v: u for u, v in ($d).items()} ¦ dict($d)
         dict(zip($r, $r)) ¦ dict(enumerate($r)) ¦ dict(b=$i, a=$i) ¦ dict($d, key=$i) ¦ ($d | $d) ¦ dict()
-        dict((v, $i) for v in $r) ¦ ($d).copy()"""
+        dict((v, $i) for v in $r) ¦ ($d).copy() ¦ {**$d, $i: $i} ¦ {$i: $i, **$d, **$c} ¦ dict($c)"""
     ),
     "m": choices(
         """[$l, $l] ¦ [@l, @l] ¦ [$l] * 2 ¦ [$l for v in $r] ¦ sorted($m) ¦ sorted($m, key=sum) ¦ @m[:]
@@ -123,10 +155,28 @@ TEMPLATES = {
         """$l ¦ $l ¦ @l ¦ $t ¦ $e ¦ $d ¦ @z ¦ $z ¦ range($i) ¦ range($n, $i) ¦ range($i, $i, $i)
         ($d).keys() ¦ ($d).values()"""
     ),
-    "k": choices("$i ¦ $n ¦ $n ¦ $s ¦ $t ¦ None ¦ ($s, $n) ¦ (None, $t)"),
+    "x": choices(
+        """$i / $i ¦ $x + $i ¦ $i - $x ¦ $x * $x ¦ $x / $x ¦ $x // $x ¦ $x % $x ¦ $i % $x ¦ -$x ¦ abs($x) ¦ ($x)
+        float($i) ¦ round($x, abs($n)) ¦ max($x, $i) ¦ sum([$x, $i]) ¦ $x / 3"""
+    ),
+    "c": choices(
+        """Counter($r) ¦ Counter($d) ¦ ($c + $c) ¦ ($c - $c) ¦ ($c | $c) ¦ ($c & $c) ¦ ($c).copy()
+        Counter(v % 2 for v in $r) ¦ Counter(a=$i)"""
+    ),
+    "u": choices("($u).copy() ¦ ($u | {$n: $l}) ¦ ({$n: $l} | $u) ¦ defaultdict(list, $u)"),
+    "o": choices("Box($i) ¦ Box($i, $l) ¦ replace($o, n=$i) ¦ Box(*$t) ¦ Box(**{'n': $i})"),
+    "y": choices("Pair($i, $n) ¦ replace($y, b=$i) ¦ max($y, $y) ¦ Pair(b=$n, a=$n)"),
+    "g": choices("Role($n) ¦ list(Role)[$n] ¦ ($g).after() ¦ Role($g)"),
+    "p": choices(
+        """_ ¦ 1 ¦ -1 ¦ None ¦ True ¦ 'a' ¦ 0 | 2 ¦ i ¦ [] ¦ Role.A ¦ int() ¦ int(j) ¦ [$p] ¦ ($p, $p) ¦ [$p, *w]
+        [*_, $p] ¦ [i, *_, j] ¦ {1: $p} ¦ {0: $p, **h} ¦ {} ¦ Box($p) ¦ Box(items=$p) ¦ Pair($p, $p) ¦ ($p | $p)
+        ($p as t) ¦ list($p) ¦ str() ¦ tuple([$p, $p]) ¦ 2.0"""
+    ),
+    "k": choices("$i ¦ $n ¦ $n ¦ $s ¦ $t ¦ None ¦ ($s, $n) ¦ (None, $t) ¦ $g ¦ $y"),
     "a": choices(
         """$i ¦ $b ¦ $s ¦ $l ¦ $t ¦ $e ¦ $d ¦ $m ¦ None ¦ ($a, $a) ¦ [$a] ¦ {$k: $a} ¦ list(zip($r, $s, $r))
-        list(enumerate($s)) ¦ list(($d).items()) ¦ ($d).get($k) ¦ ($s).split() ¦ ($a or $a) ¦ ($a and $a)"""
+        list(enumerate($s)) ¦ list(($d).items()) ¦ ($d).get($k) ¦ ($s).split() ¦ ($a or $a) ¦ ($a and $a)
+        $x ¦ $x ¦ $c ¦ dict($u) ¦ $u ¦ $o ¦ $y ¦ $g ¦ ($c).most_common() ¦ ($c).most_common($n)"""
     ),
 }
 # `¶` begins a line, and `»` a block, whose statements follow.
@@ -146,16 +196,49 @@ STATEMENTS = choices(
     @e.clear() ¦ @d.update($d) ¦ @d.update(zip($r, $r), a=$i) ¦ @d.clear() ¦ assert $b or $a ¦ assert $a, $s
     node.x = $a¶print(node.x) ¦ node.disk.x = node.x = @l¶node.x += $l¶print(node.disk.x)
     u = zip(@z, $r)¶print(list(u), list(u), list(@z)) ¦ u = enumerate(@l)¶@l.append($i)¶print(list(u))
-    u = @d.values()¶@d[$k] = $i¶print(list(u), len(u)) ¦ print(list(zip(@z, @z)))"""
+    u = @d.values()¶@d[$k] = $i¶print(list(u), len(u)) ¦ print(list(zip(@z, @z)))
+    @x = $x ¦ @x += $i ¦ @x /= $x ¦ @c = $c ¦ @c[$n] += $i ¦ @c.update($r) ¦ @c.subtract($c) ¦ @c += $c
+    @c |= $c ¦ @c -= $c ¦ @c &= $c ¦ del @c[$n] ¦ @c.pop($n) ¦ @c.clear() ¦ @u[$n].append($i) ¦ @u[$k] += $l
+    @u = $u ¦ @u.clear()¶@u[0] ¦ @o = $o ¦ @o.n += $i ¦ @o.id = $i ¦ @o.items.append($i) ¦ @o.items = @l
+    i, *l = $r ¦ *w, j = $r ¦ i, *l, j = $r ¦ [*w] = $r ¦ @t = *$r, $i ¦ @i: int = $i ¦ @l: list[int] = $l
+    raise ValueError($s) ¦ raise KeyError ¦ print(*$r) ¦ node.x = $o¶node.x.n = $i¶print(node.x)"""
 )
 COMPOUNDS = choices(
     """if $b:» ¦ if $a:»¶else:» ¦ if $b:»¶elif $b:»¶elif $a:»¶else:» ¦ if $b: @i = $i; print(@i)
     for @i in $r:» ¦ for @i in $r:»¶else:» ¦ for @i in @l:» ¦ for i, j in enumerate($r):» ¦ for @s in $s:»
     for i, j in @d.items():» ¦ for @i in @e:» ¦ for @l in $m:» ¦ for @l[0] in $i, $i:» ¦ for @i in @z:»
     for @i in reversed(@l):» ¦ for i, (j, s) in enumerate(zip($r, $s)):»
-    n = 0¶while n < 3:¶    n += 1» ¦ n = 0¶while n < 4 and ($b):¶    n += 1»¶else:»"""
+    n = 0¶while n < 3:¶    n += 1» ¦ n = 0¶while n < 4 and ($b):¶    n += 1»¶else:»
+    try:»¶except $h:» ¦ try:»¶except $h:»¶except:»¶else:» ¦ try:»¶finally:» ¦ try:»¶except $h:»¶finally:»
+    try:»¶except Exception:¶    print('caught')» ¦ try:»¶except $h:»¶    raise ¦ for i, *w in $m:»
+    try:¶    print($a)¶except KeyError as error:¶    print(error)¶except $h:» ¦ if (j := $i) > 1:»
+    match $a:¶    case $p:¶        print(1)¶    case $p if $b:¶        print(2)¶    case _:¶        print(3)
+    match $i, $l:¶    case $p, $p:¶        print(1) ¦ match $o:¶    case $p | Box():¶        print(1)"""
 )
 DEFINITIONS = {
+    "Counter": "from collections import Counter",
+    "defaultdict": "from collections import defaultdict",
+    "replace": "from dataclasses import replace",
+    "Box": """from dataclasses import dataclass, field
+@dataclass
+class Box:
+    n: int
+    items: list[int] = field(default_factory=list)
+    id: int = -1
+    def size(self, more: int = 0) -> int: return len(self.items) + more""",
+    "Pair": """import dataclasses
+@dataclasses.dataclass(frozen=True, order=True)
+class Pair:
+    a: int
+    b: int = 7""",
+    "Role": """from enum import Enum, auto
+class Role(Enum):
+    B = 0
+    A = auto()
+    C = auto()
+    def after(self): return Role((self.value + 1) % 3)""",
+    "L": "L, M = [4, 1], 0",
+    "risky": "def risky(n):\n    try: return 6 // n\n    finally: print('over')",
     "K": "K = 2 + 2",
     "T": "T = (1, 2) * 2",
     "twice": "def twice(v): return 2 * v",
@@ -167,7 +250,7 @@ DEFINITIONS = {
 TOKEN = re.compile(r"\w+|\n *|\*\*|//|[<>=!+-]=| +|.")
 STRAY_TOKENS = ["\n", "\n    ", "\n\t", "\\\n", " ", "'", '"'] + (
     """( ) [ ] { } , : ; . = == != < + - * ** / // % ~ ! # \\ += := -> @ not in is and or if else elif for
-    while def return pass break continue del assert lambda None True 0 1 00 01 1_ 1.5 i l f r !r""".split()
+    while def return pass break continue del assert lambda try except finally raise as case match _ None True 0 1 00 01 1_ 1.5 i l f r !r""".split()
 )
 
 
@@ -188,7 +271,7 @@ class Writer:
     def expression(self, kind: str, depth: int) -> str:
         chance, choice = self.random.random, self.random.choice
         if chance() < 0.01:
-            kind = choice("ibsltedmzr")
+            kind = choice("ibsltedmzrxcog")
         if kind in "in" and chance() < 0.03:
             return choice(EDGES)
         if kind not in LEAVES:
@@ -208,14 +291,14 @@ class Writer:
         lines: List[str] = []
         for line in template.split("¶"):
             lines.append(self.fill(line.rstrip("»"), choice([0, 1, 1, 2])))
-            is_loop = not line.startswith(("if", "el"))
+            is_loop = line.startswith(("for", "    n +="))
             for _ in range(choice([1, 1, 2]) if line.endswith("»") else 0):
                 lines += indented(self.statement(blocks - 1, is_in_loop or is_loop))
         return lines
 
     def program(self) -> str:
         if self.random.random() < 0.4:
-            body = [self.fill(f"print(${self.random.choice('iibbslltedma')})", 2)]
+            body = [self.fill(f"print(${self.random.choice('iibbsslltedmaaxc')})", 2)]
         else:
             count = self.random.randint(1, 3)
             body = [line for _ in range(count) for line in self.statement(2, False)]
@@ -268,6 +351,12 @@ def snippets() -> Iterator[str]:
 class TooLarge(BaseException):
     """A program takes too long, and is left out."""
 
+    # A program can catch it, so this counts how often it was raised.
+    count = 0
+
+    def __init__(self) -> None:
+        TooLarge.count += 1
+
 
 def give_up(*_: Any) -> None:
     raise TooLarge
@@ -294,7 +383,8 @@ def run(source: str, is_sorted: bool, host: Dict[str, Any]) -> Tuple[str, str]:
         if is_sorted:
             names = semantics.load_script(source, names)
         else:
-            exec(compile(source, "<script>", "exec"), names)
+            flags = __future__.annotations.compiler_flag
+            exec(compile(source, "<script>", "exec", flags), names)
         node, requests = semantics.new_node(1, 3), [semantics.Request(0, n) for n in (1, 2)]
         for name, arguments in (("main", []), ("again", requests)):
             if name in names:
@@ -310,7 +400,7 @@ def run(source: str, is_sorted: bool, host: Dict[str, Any]) -> Tuple[str, str]:
     finally:
         signal.setitimer(signal.ITIMER_VIRTUAL, 0)
     output = "".join(line for call in calls[1:] for line in call[:PRINTS_MAX])
-    return ending, re.sub(r"<[^<>]* at 0x\w+>", "<object>", output)
+    return ending, re.sub(r"<(function \S+|[^<>]*) at 0x\w+>", "<object>", output)
 
 
 def case(origin: str, source: str) -> Optional[str]:
@@ -323,7 +413,7 @@ def case(origin: str, source: str) -> Optional[str]:
         is_sorted |= len(table) > 1
         return in_order(table, keys)
 
-    semantics.in_order = noting
+    semantics.in_order, too_large = noting, TooLarge.count
     try:
         ending, output = run(source, True, host)
         if not is_sorted:
@@ -331,22 +421,21 @@ def case(origin: str, source: str) -> Optional[str]:
             ending, output = run(source, False, host)
             # Views and classes print differently, but the subset prints neither.
             is_changed = (ending, output) != (ending_if_sorted, output_if_sorted)
-            if is_changed and not re.search(r"dict_\w+\(|<class|<object>", output):
+            if is_changed and not re.search(r"dict_\w+\(|<class|<object>|deque", source + output):
                 print(f"The sorted classes change this program:\n{source}", file=sys.stderr)
     except TooLarge:
         return None
     finally:
         semantics.in_order = in_order
-    if len(output) > OUTPUT_CHARS_MAX or re.search(
-        "[\0\r\ud800-\udfff]|====|>>>>", source + output
-    ):
+    is_unfit = re.search("[\0\r\ud800-\udfff]|====|>>>>", source + output)
+    if is_unfit or len(output) > OUTPUT_CHARS_MAX or TooLarge.count > too_large:
         return None
     return f"==== {origin} {'sorted' if is_sorted else 'plain'} {ending}\n{source}\n>>>>\n{output}"
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__.split("\n")[0])
-    parser.add_argument("--count", type=int, default=3000, help="programs beside the snippets")
+    parser.add_argument("--count", type=int, default=3600, help="programs beside the snippets")
     parser.add_argument("--seed", type=int, default=1)
     options = parser.parse_args()
     warnings.simplefilter("ignore")

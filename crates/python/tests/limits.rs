@@ -56,6 +56,11 @@ fn endless_work_runs_out_of_fuel() {
         ("node.x = list(reversed(range(2000000000)))", 2),
         ("node.x = [0 for i in range(2000000000) if False]", 2),
         ("a = [1]\nfor v in a: a.append(v)", 3),
+        ("a, *b = range(2000000000)", 2),
+        ("print(*range(2000000000))", 2),
+        ("a = [1]\nwhile True: a = [*a, *a]", 3),
+        ("match range(2000000000):\n    case [*a]: pass", 3),
+        ("while True:\n    try: [0] * 999999\n    except: pass\n    finally: continue", 3),
         ("a = [1]\na += enumerate(a)", 3),
         ("a = [1]\nwhile True: a += a", 3),
         ("a = (1,)\nwhile True: a = a + a", 3),
@@ -80,6 +85,10 @@ fn values_are_bounded() {
         ("s = 'x' * 9000\ns.replace('', s)", 3, LONG_TEXT),
         ("s = 'x' * 9000\ns.join(s)", 3, LONG_TEXT),
         ("x = 3\nfor i in range(40):\n    x = x * x", 4, LARGE_NUMBER),
+        ("f'{1:99999999999999999999}'", 2, LONG_TEXT),
+        ("'%20000d' % 1", 2, LONG_TEXT),
+        ("s = '{0}{0}'\nwhile True: s = s.format(s)", 3, LONG_TEXT),
+        ("int(1e300)", 2, LARGE_NUMBER),
         ("9 ** 9 ** 9", 2, LARGE_NUMBER),
         ("1 << 9223372036854775807", 2, LARGE_NUMBER),
         ("list(enumerate('ab', 9223372036854775807))", 2, LARGE_NUMBER),
@@ -95,13 +104,15 @@ fn values_are_bounded() {
     ] {
         assert_stops(&in_main(body), line, says);
     }
-    assert_stops(&format!("seen = []\n{}", in_main("seen.append(1)")), 1, "must never change");
+    assert_stops(&format!("seen = []\n{}", in_main("seen.append(1)")), 3, "must never change");
 }
 
 /// Every way for a function to reach itself. At each level, it also works on the deepest value.
 #[test]
 fn recursion_of_every_kind_fits_the_stack() {
     let deep = "k = ()\nfor i in range(19): k = (k,)\nv = {k}\nfor i in range(18): v = {0: v}";
+    let others = "from collections import Counter, defaultdict\nfrom dataclasses import dataclass\n\
+        @dataclass\nclass Box:\n    def again(self, v): f(v)";
     for again in [
         "f(v) + 1",
         "f(v=v)",
@@ -124,11 +135,23 @@ fn recursion_of_every_kind_fits_the_stack() {
         "for i in [1]: v[0] += f(v)",
         "del v[f(v)]",
         "assert False, f(v)",
+        "(w := f(v))",
+        "[*f(v)]",
+        "{**f(v)}",
+        "f(*[v], **{})",
+        "f'{1:{f(v)}}'",
+        "raise ValueError(f(v))",
+        "isinstance(f(v), int)",
+        "defaultdict(lambda: f(0))[0]",
+        "Counter(f(v) for i in [1])",
+        "Box().again(v)",
+        "try: f(v)\n    finally: pass",
+        "match v:\n        case w if f(w): pass",
     ] {
         let main = in_main(&format!("{deep}\nf(v)"));
-        let source = format!("def f(v):\n    repr(v), v == v\n    {again}\n{main}");
+        let source = format!("def f(v):\n    repr(v), v == v\n    {again}\n{main}{others}");
         let why = on_small_stack(&source).unwrap_err();
-        assert!(why.says.contains(DEEP_CALLS) && (2..=3).contains(&why.at.line), "{again}: {why}");
+        assert!(why.says.contains(DEEP_CALLS) && why.at.line > 1, "{again}: {why}");
     }
     assert_stops("def f(n):\n    return f(n + 1) + 1\ndef main(node):\n    f(0)", 2, DEEP_CALLS);
 }
@@ -159,6 +182,7 @@ fn source_is_bounded() {
     stops(nest("(", "1", ")", 20_000), 2, "at most 30000 bytes");
     stops(format!("f'{{{}}}'", nest("(", "1", ")", 1000)), 2, DEEP_SOURCE);
     stops(format!("for {} in []: pass", nest("(", "a", ",)", 1000)), 2, DEEP_SOURCE);
+    stops(format!("match 1:\n    case {}: pass", nest("[", "a", "]", 1000)), 3, DEEP_SOURCE);
     for link in ["+a", ".a", "[0]", ".copy()"] {
         stops(format!("a = 1\nnode.a = a{}", link.repeat(4000)), 3, "at most 120 operators");
     }

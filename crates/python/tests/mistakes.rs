@@ -4,7 +4,8 @@
 
 mod support;
 
-use python::{At, Mistake};
+use python::limits::MISTAKES_MAX;
+use python::{At, Call, Mistake, NoHost, Program};
 use support::{in_main, run};
 
 /// The body of `main`, which begins at line 2, column 5; the line, the column, and the sentence.
@@ -31,18 +32,22 @@ const IN_MAIN: &[(&str, u32, u32, &str)] = &[
     ("let x = 1", 2, 5, "No statement begins with `let` in this way. A variable needs no declaration."),
     ("retrun 1", 2, 5, "No statement begins with `retrun` in this way. Did you mean `return`?"),
     ("print 'hello'", 2, 5, "No statement begins with `print` in this way. Did you mean `print(…)`?"),
-    ("x: int = 1", 2, 6, "There are no type annotations here."),
-    ("x = 3 / 2", 2, 11, "There are only integers here. Did you mean `//`?"),
-    ("x = 0.5", 2, 9, "This is no integer, and there are no other numbers here."),
-    ("x = [] is []", 2, 15, "`is` compares only with `None`, `True`, or `False` here. Did you mean `==`?"),
-    ("import random", 2, 5, "There are no modules here. All that a script can call is built in."),
+    ("x = [1, 2][2 / 2]", 2, 15, "This needs an integer, not a float."),
+    ("x = 5s", 2, 9, "This is neither an integer nor a float, as they are written here."),
+    ("x = [] is []", 2, 15, "`is` compares only with `None`, `True`, `False`, or a member of an enum here. Did you mean `==`?"),
+    ("import random", 2, 5, "An import can stand only at the top level, on a line of its own."),
+    ("x = Counter()", 2, 9, "There is no function `Counter` here. Write `from collections import Counter` first."),
     ("global x", 2, 5, "There are no global variables here. Keep state in `node`."),
-    ("try:\n    pass", 2, 5, "There are no exceptions here. Test with `if` first."),
-    ("send(0, 'ping', from=1)", 2, 21, "There are no modules to import from. If you meant a name, `from` is a keyword: use `origin`."),
+    ("try:\n    pass", 2, 5, "This `try` needs an `except` or a `finally`."),
+    ("try: pass\nexcept KeyErorr: pass", 3, 12, "There is no exception `KeyErorr` here. Did you mean `KeyError`?"),
+    ("try: 2 ** 64\nexcept: pass", 2, 12, "This number is too large: integers have 64 bits here. `except` can't catch this here."),
+    ("raise ValueError('no quorum')", 2, 5, "This raises ValueError(\"no quorum\")."),
+    ("match 1:\n    case YES: pass\n    case NO: pass", 3, 9, "This case matches everything, so it must be the last. A plain name takes the value: to compare with a constant, write `case value if value == NAME`."),
+    ("send(0, 'ping', from=1)", 2, 21, "`from` can only begin an import at the top level. If you meant a name, use `origin`."),
     ("send(0, kind='ping', 1)", 2, 26, "This argument needs a name, like the one before it."),
     ("break", 2, 5, "This can stand only in a loop. Did you mean `return`?"),
     ("1 = x", 2, 5, "This can't be assigned to. Did you mean `==`?"),
-    ("x = f'{node.id:2}'", 2, 19, "Formats after `:` don't exist here."),
+    ("x = f'{[]:2}'", 2, 12, "This format doesn't work on a list here."),
     ("x = true", 2, 9, "There is nothing called `true` here. Did you mean `True`?"),
     ("x = null", 2, 9, "There is nothing called `null` here. Did you mean `None`?"),
     ("self.x = 1", 2, 5, "There is nothing called `self` here. Did you mean `node`?"),
@@ -60,7 +65,8 @@ const IN_MAIN: &[(&str, u32, u32, &str)] = &[
     ("node.send(0, 'ping')", 2, 10, "There is no method `send` here. Did you mean the function, `send(…)`?"),
     ("sned(0, 'ping')", 2, 5, "There is no function `sned` here. Did you mean `send`?"),
     ("x = len", 2, 9, "`len` is a function. It can only be called here: `len(…)`."),
-    ("x = isinstance(1, 2)", 2, 9, "Python's `isinstance` doesn't exist here."),
+    ("x = isinstance(1, 2)", 2, 23, "This needs the plain name of a type, such as `int`, `list`, or a class of this script."),
+    ("x = hash(1)", 2, 9, "Python's `hash` doesn't exist here."),
     ("max = 1\nx = max(1, 2)", 3, 9, "`max` is a variable here, so it can't be called."),
     ("x = (v for v in [])", 2, 9, "A generator can only go straight into `sum`, `any`, `sorted`, and the like. Did you mean a list, in `[…]`?"),
     ("set().append(1)", 2, 11, "This is a set, which has no method `append`. Did you mean `add`?"),
@@ -88,15 +94,18 @@ const IN_MAIN: &[(&str, u32, u32, &str)] = &[
 const WHOLE: &[(&str, u32, u32, &str)] = &[
     ("function main(node):\n    pass", 1, 1, "No statement begins with `function` in this way. Did you mean `def`?"),
     ("def main(node)\n    pass", 1, 15, "Expected `:`, but found the end of the line."),
-    ("def main(node: Node):\n    pass", 1, 14, "There are no type annotations here."),
+    ("import random", 1, 8, "The only modules here are `collections`, `dataclasses`, `enum`, and `typing`. `choose(n)` is a random number."),
+    ("from collections import deque", 1, 25, "`collections` has no `deque` here. Use a list."),
+    ("class Role(Enum):\n    A = 1", 1, 12, "A class is a plain dataclass or a plain enum here: `@dataclass` above it, or `(Enum)` after its name. Write `from enum import Enum` first."),
+    ("from enum import Enum\nclass Role(Enum):\n    LEADER = 1\nA = Role.LAEDER", 4, 10, "This enum has no member `LAEDER`. Did you mean `LEADER`?"),
     ("def helper():\n    return node.id", 2, 12, "There is nothing called `node` here. A function that needs the node takes it as a parameter."),
     ("def helper(node, term): pass\ndef main(node):\n    helper(1)", 3, 5, "`helper(node, term)` needs a value for `term`."),
     ("def helper(term): pass\ndef main(node):\n    helper(trem=1)", 3, 5, "`helper(term)` has no place for `trem=`. Did you mean `term`?"),
     ("def main(node): pass\ndef main(node): pass", 2, 5, "`main` is defined twice."),
     ("total = 0\ndef main(node):\n    total += 1", 3, 5, "`total` has no value yet. A function can't change what is set at the top level. Keep it in `node`."),
-    ("seen = set()", 1, 8, "A value at the top level must never change, so it can't hold a list, a set, or a dict. Use a tuple, or keep it in `node`."),
+    ("seen = set()\ndef main(node):\n    seen.add(1)", 3, 10, "This is a set from the top level, which must never change. Keep a copy in `node`."),
     ("def three(): return 3\nCOUNT = three()", 2, 9, "A value at the top level can call only built-in functions."),
-    ("print('hello')", 1, 1, "Only functions and constants can stand at the top level. Move this into a function."),
+    ("print('hello')", 1, 1, "Only imports, constants, classes, and functions can stand at the top level. Move this into a function."),
     ("def main(node):\n    x = 1\n\ty = 2", 3, 2, "This line mixes tabs and spaces with the lines above. Indent with spaces."),
 ];
 
@@ -106,6 +115,48 @@ fn a_mistake_has_its_place_and_its_sentence() {
     let scripts = WHOLE.iter().map(|row| (row.0.to_owned(), row));
     for (source, &(_, line, column, says)) in bodies.chain(scripts) {
         assert_eq!(run(&source), Err(Mistake::new(At { line, column }, says)), "{source}");
+    }
+}
+
+fn lines_with_mistakes(source: &str) -> Vec<u32> {
+    let all = Program::load_or_list(source, &[]).err().unwrap();
+    all.iter().map(|mistake| mistake.at.line).collect()
+}
+
+#[test]
+fn all_mistakes_are_told_at_once_but_not_what_follows_from_them() {
+    let source = "\
+import random
+LIMIT = 5s
+def broken(node, ):: pass
+def main(node):
+    node.votes = [1 2]
+    x = LIMIT + random.random() + broken(node) + node.votes
+    if x && x:
+        y = 1
+    else:
+        y = 2
+    print(y, nope)
+    node.x = node.nothing
+";
+    assert_eq!(lines_with_mistakes(source), [1, 2, 3, 5, 7, 11, 12]);
+    let cut_short =
+        "def f(node):\n    x = !1\n    try:\n        x = 'a\n    except:\n        x = 1";
+    assert_eq!(lines_with_mistakes(cut_short), [2, 4]);
+    assert_eq!(lines_with_mistakes(&in_main(&"nope\n".repeat(100))).len(), MISTAKES_MAX);
+}
+
+#[test]
+fn a_call_tells_where_the_order_of_a_dict_may_have_shown() {
+    for (statement, shows) in [
+        ("for key in d: pass", true),
+        ("x = list(d.values())", true),
+        ("x = list({1: 1})", false),
+        ("x = sorted(d), sum(d.values()), {**d}, d | d, 1 in d.values()", false),
+    ] {
+        let source = format!("def f():\n    d = {{2: 0, 1: 0}}\n    {statement}");
+        let ran = Program::load(&source, &[]).unwrap().call(Call::of(0), None, &mut NoHost);
+        assert_eq!(ran.dict_order.map(|at| at.line), shows.then_some(3), "{statement}");
     }
 }
 

@@ -255,7 +255,7 @@ fn language() -> Markup {
     let builtins: Vec<String> = builtin_names().map(|name| format!("`{name}`")).collect();
     markdown(&format!(
         "A subset: functions, the usual statements, comprehensions, f-strings, integers, strings, tuples, lists, dicts, and sets. \
-         It does what CPython does, or it tells you why not. There are no imports, classes, exceptions, or floats.\n\n\
+         It does what CPython does, or it tells you why not. Its classes are plain dataclasses and enums, and its modules are `typing`, `dataclasses`, `enum`, and `collections`.\n\n\
          Two things differ. Sets and dicts iterate in sorted order. And state is copied between handlers, so two attributes never share a list.\n\n\
          Built in: {}.\n\n\
          A handler may take {} steps, and a node may keep {} values. Progress may take 10 s of the run's time, once faults have ended.\n\n\

@@ -1,6 +1,8 @@
 # Runs the script as a node of Maelstrom: one JSON message a line, on stdin and stdout.
 # TASK, SOURCE, and the names of semantics.py stand above this in the exported file.
 
+import builtins
+import enum
 import json
 import queue
 import random
@@ -14,9 +16,13 @@ if TYPE_CHECKING:
     from semantics import (
         SCRIPT_FILE,
         Request,
+        SortedCounter,
+        SortedDefaults,
         SortedDict,
         SortedSet,
         Store,
+        fields_of,
+        is_object,
         load_script,
         new_node,
         settle,
@@ -41,12 +47,19 @@ REQUESTS: Dict[str, Dict[str, Tuple[List[str], Optional[str]]]] = {
 
 def pack(value: Any) -> Any:
     """A value as JSON that keeps its types, for another node."""
-    if value is None or isinstance(value, (int, str)):
+    if value is None or isinstance(value, (int, float, str)):
         return value
     if isinstance(value, Request):
         return {"request": [value.node, value.serial]}
+    if isinstance(value, enum.Enum):
+        return {"member": [type(value).__name__, value.name]}
+    if is_object(value):
+        return {"object": [type(value).__name__, *map(pack, fields_of(value))]}
     if isinstance(value, dict):
-        return {"dict": [[pack(key), pack(item)] for key, item in value.items()]}
+        pairs = [[pack(key), pack(item)] for key, item in value.items()]
+        if isinstance(value, SortedDefaults):
+            return {"defaults": [getattr(value.default_factory, "__name__"), pairs]}
+        return {"counter" if isinstance(value, SortedCounter) else "dict": pairs}
     if isinstance(value, list):
         return [pack(item) for item in value]
     if isinstance(value, (tuple, set)):
@@ -54,16 +67,26 @@ def pack(value: Any) -> Any:
     raise TypeError(f"a {type(value).__name__} can't be sent")
 
 
-def unpack(packed: Any) -> Any:
-    """The value that `pack` was given."""
+def unpack(packed: Any, script: Dict[str, Any]) -> Any:
+    """The value that `pack` was given. `script` has the top-level names of the script."""
     if isinstance(packed, list):
-        return [unpack(item) for item in packed]
+        return [unpack(item, script) for item in packed]
     if not isinstance(packed, dict):
         return packed
     ((tag, items),) = packed.items()
+    items = unpack(items, script)
     if tag == "request":
         return Request(*items)
-    return {"dict": SortedDict, "set": SortedSet, "tuple": tuple}[tag](unpack(items))
+    if tag == "member":
+        return script[items[0]][items[1]]
+    if tag == "object":
+        return script[items[0]](*items[1:])
+    if tag == "counter":
+        return SortedCounter(dict(items))
+    if tag == "defaults":
+        own = {one.__name__: one for one in (SortedCounter, SortedDict, SortedSet)}
+        return SortedDefaults({**vars(builtins), **own, **script}[items[0]], items[1])
+    return {"dict": SortedDict, "set": SortedSet, "tuple": tuple}[tag](items)
 
 
 def from_client(value: Any) -> Any:
@@ -211,7 +234,7 @@ class Runtime:
             # A node that started sooner may already be sending.
             (self.start if kind == "init" else self.before_init.append)(message)
         elif message["src"] in self.names:
-            fields = {name: unpack(value) for name, value in body["fields"].items()}
+            fields = {name: unpack(one, self.script) for name, one in body["fields"].items()}
             self.call(body["instance"], kind, self.names.index(message["src"]), **fields)
         elif "msg_id" not in body or "in_reply_to" in body:
             log("Ignored, since it is no request:", json.dumps(message))

@@ -1,16 +1,22 @@
 # Runs a script in CPython as Faultline's interpreter does. The two differ in two ways: sets and
 # dicts iterate in sorted order, and state keeps no aliases from one call to the next.
 
+import __future__
+
 import ast
+import builtins
+import collections
+import dataclasses
+import enum
 import sys
+import types
 from collections.abc import ItemsView, KeysView, ValuesView
-from dataclasses import dataclass
-from typing import Any, Callable, Collection, Dict, Iterator, Tuple
+from typing import Any, Callable, Collection, Dict, Iterator, List, Tuple
 
 SCRIPT_FILE = "<script>"
 
 
-@dataclass(frozen=True, order=True, repr=False)
+@dataclasses.dataclass(frozen=True, order=True, repr=False)
 class Request:
     """A client's request: the node that was asked, and its number there."""
 
@@ -21,16 +27,30 @@ class Request:
         return "<request>"
 
 
+def is_object(value: Any) -> bool:
+    """Whether it is an instance of one of the script's dataclasses."""
+    return dataclasses.is_dataclass(type(value)) and not isinstance(value, Request)
+
+
+def fields_of(value: Any) -> List[Any]:
+    return [getattr(value, field.name) for field in dataclasses.fields(value)]
+
+
 def key_order(key: Any) -> Tuple[Any, ...]:
-    """As `<` where that is defined, and otherwise None, numbers, strings, tuples, requests."""
+    """As `<` where that is defined, and otherwise None, numbers, strings, tuples, requests,
+    members of enums, and instances of dataclasses."""
     if key is None:
         return (0,)
-    if isinstance(key, int):
+    if isinstance(key, (int, float)):
         return (1, key)
     if isinstance(key, str):
         return (2, key)
     if isinstance(key, tuple):
         return (3, tuple(map(key_order, key)))
+    if isinstance(key, enum.Enum):
+        return (5, type(key).__name__, key.name)
+    if is_object(key):
+        return (6, type(key).__name__, tuple(map(key_order, fields_of(key))))
     return (4, key)
 
 
@@ -98,7 +118,11 @@ class SortedDict(dict):
         return "{" + ", ".join(f"{key!r}: {value!r}" for key, value in self.items()) + "}"
 
     def __or__(self, other: Any) -> Any:
-        return self.copy().__ior__(other) if isinstance(other, dict) else NotImplemented
+        if not isinstance(other, dict):
+            return NotImplemented
+        if type(self) is SortedDict and isinstance(other, SortedDefaults):
+            return SortedDefaults(other.default_factory, self).__ior__(other)
+        return self.copy().__ior__(other)
 
     def __ior__(self, other: Any) -> "SortedDict":
         self.update(other)
@@ -117,14 +141,87 @@ class SortedDict(dict):
         return ItemsView(self)
 
 
+class SortedDefaults(SortedDict, collections.defaultdict):
+    """A `defaultdict` in key order."""
+
+    def __repr__(self) -> str:
+        names: Dict[Any, str] = {SortedSet: "<class 'set'>", SortedDict: "<class 'dict'>"}
+        maker = names.get(self.default_factory, self.default_factory)
+        return f"defaultdict({maker}, {SortedDict.__repr__(self)})"
+
+    def copy(self) -> "SortedDefaults":
+        return SortedDefaults(self.default_factory, dict.items(self))
+
+
+def counting(method: Callable[..., Any]) -> Callable[..., Any]:
+    """An operator of `Counter` that returns a SortedCounter instead of a plain one."""
+
+    def wrapped(*arguments: Any) -> Any:
+        result = method(*arguments)
+        return result if result is NotImplemented else SortedCounter(result)
+
+    return wrapped
+
+
+class SortedCounter(SortedDict, collections.Counter):
+    """A `Counter` in key order, which is as in Python 3.10 also in earlier versions."""
+
+    def __repr__(self) -> str:
+        return f"Counter({dict(self.most_common())!r})" if self else "Counter()"
+
+    def __eq__(self, other: Any) -> Any:
+        if not isinstance(other, SortedCounter):
+            return dict.__eq__(self, other)
+        return all(self[key] == other[key] for one in (self, other) for key in dict.keys(one))
+
+    def __ne__(self, other: Any) -> bool:
+        return not self == other
+
+    def __ior__(self, other: Any) -> Any:
+        return collections.Counter.__ior__(self, other)
+
+    def copy(self) -> "SortedCounter":
+        return SortedCounter(self)
+
+    def total(self) -> int:
+        return sum(dict.values(self))
+
+    __add__ = counting(collections.Counter.__add__)
+    __and__ = counting(collections.Counter.__and__)
+    __or__ = counting(collections.Counter.__or__)
+    __sub__ = counting(collections.Counter.__sub__)
+
+
+def import_sorted(name: str, *arguments: Any) -> Any:
+    """`__import__`, with the sorted classes in `collections`."""
+    if name == "collections":
+        return types.SimpleNamespace(defaultdict=SortedDefaults, Counter=SortedCounter)
+    return __import__(name, *arguments)
+
+
+def compiled(tree: Any, mode: str) -> Any:
+    """Code in which type hints are not evaluated."""
+    flags = __future__.annotations.compiler_flag
+    return compile(ast.fix_missing_locations(tree), SCRIPT_FILE, mode, flags, optimize=0)
+
+
 class SortDisplays(ast.NodeTransformer):
-    """Wraps what braces make in the sorted classes, under names that no script can use."""
+    """Wraps what braces make in the sorted classes, under names that no script can use. Gives
+    such a name to each `lambda` that makes a default, so that a `defaultdict` can be sent."""
+
+    def __init__(self, names: Dict[str, Any]) -> None:
+        self.names = names
 
     def visit(self, node: ast.AST) -> ast.AST:
         self.generic_visit(node)
+        if isinstance(node, ast.Lambda) and not node.args.args:
+            name = f"__lambda{len(self.names)}__"
+            self.names[name] = eval(compiled(ast.Expression(node), "eval"), self.names)
+            self.names[name].__name__ = name
+            return ast.copy_location(ast.Name(name, ast.Load()), node)
         if not isinstance(node, (ast.Set, ast.SetComp, ast.Dict, ast.DictComp)):
             return node
-        name = "__set" if isinstance(node, (ast.Set, ast.SetComp)) else "__dict"
+        name = "__set__" if isinstance(node, (ast.Set, ast.SetComp)) else "__table__"
         return ast.copy_location(ast.Call(ast.Name(name, ast.Load()), [node], []), node)
 
 
@@ -134,16 +231,16 @@ def load_script(source: str, host: Dict[str, Any]) -> Dict[str, Any]:
     sys.setrecursionlimit(max(sys.getrecursionlimit(), 10_000))
     source = source.lstrip("\ufeff").replace("\r\n", "\n").replace("\r", "\n")
     tree = ast.parse(source, SCRIPT_FILE)
-    SortDisplays().visit(tree)
-    ast.fix_missing_locations(tree)
-    names = {"set": SortedSet, "__set": SortedSet, "dict": SortedDict, "__dict": SortedDict, **host}
-    exec(compile(tree, SCRIPT_FILE, "exec", optimize=0), names)
+    names = {"set": SortedSet, "dict": SortedDict, **host}
+    names.update(__set__=SortedSet, __table__=SortedDict)
+    names.update(__builtins__={**vars(builtins), "__import__": import_sorted})
+    exec(compiled(SortDisplays(names).visit(tree), "exec"), names)
     return names
 
 
 def unaliased(value: Any) -> Any:
-    """A copy in which no list, set, or dict is reachable in two ways."""
-    if value is None or isinstance(value, (int, str, Request)):
+    """A copy in which nothing that can change is reachable in two ways."""
+    if value is None or isinstance(value, (int, float, str, enum.Enum, Request)):
         return value
     if isinstance(value, tuple):
         return tuple([unaliased(item) for item in value])
@@ -152,7 +249,11 @@ def unaliased(value: Any) -> Any:
     if isinstance(value, set):
         return SortedSet(value)
     if isinstance(value, dict):
-        return SortedDict((key, unaliased(item)) for key, item in dict.items(value))
+        copy = SortedDict(value) if type(value) is dict else value.copy()
+        dict.update(copy, [(key, unaliased(item)) for key, item in dict.items(value)])
+        return copy
+    if is_object(value):
+        return type(value)(*map(unaliased, fields_of(value)))
     raise TypeError(f"a {type(value).__name__} can't be stored or sent")
 
 

@@ -95,7 +95,7 @@ pub struct Bench {
     /// The latest source that has loaded.
     pub staged: Staged,
     /// Why the source does not load.
-    pub mistake: Option<Mistake>,
+    pub mistakes: Vec<Mistake>,
     /// Whether the learner is in the middle of typing, and should not hear of a mistake yet.
     pub is_typing: bool,
     /// The check.
@@ -117,9 +117,9 @@ impl Bench {
     /// The workbench with a draft, or else with the task's starter.
     pub fn new(task: &'static Task, draft: Draft) -> Result<Self, Mistake> {
         let source = draft.source.clone().unwrap_or_else(|| task.starter.to_owned());
-        let (script, mistake) = match Script::load(task, &source) {
-            Ok(script) => (script, None),
-            Err(mistake) => (Script::load(task, task.starter)?, Some(mistake)),
+        let (script, mistakes) = match Script::load_or_list(task, &source) {
+            Ok(script) => (script, Vec::new()),
+            Err(mistakes) => (Script::load(task, task.starter)?, mistakes),
         };
         let staged = Staged::new(script);
         Ok(Bench {
@@ -129,7 +129,7 @@ impl Bench {
             draft,
             is_visiting: false,
             staged,
-            mistake,
+            mistakes,
             is_typing: false,
             checking: Checking::Idle,
             run: None,
@@ -169,7 +169,11 @@ impl Bench {
 
     /// The fragment of a link to the source, and to the run if that is of this source.
     pub fn link(&self) -> String {
-        link::encode(self.task, &self.source, self.present_run().filter(|_| self.mistake.is_none()))
+        link::encode(
+            self.task,
+            &self.source,
+            self.present_run().filter(|_| self.mistakes.is_empty()),
+        )
     }
 
     /// Whether the verdict is about another source than the present one.
@@ -192,10 +196,10 @@ impl Bench {
     /// Loads the source. Returns whether the playground has a new script.
     fn load(&mut self, source: String) -> bool {
         self.cancel();
-        let loaded =
-            Script::load(self.task, &source).map(|script| self.staged = Staged::new(script));
-        (self.source, self.mistake) = (source, loaded.err());
-        self.mistake.is_none()
+        let loaded = Script::load_or_list(self.task, &source)
+            .map(|script| self.staged = Staged::new(script));
+        (self.source, self.mistakes) = (source, loaded.err().unwrap_or_default());
+        self.mistakes.is_empty()
     }
 
     fn edit(&mut self, source: String) {
@@ -255,7 +259,7 @@ impl Bench {
         };
         self.open(link.source.replace("\r\n", "\n").replace('\r', "\n"));
         (self.is_visiting, self.visited) = (true, None);
-        match link.run.filter(|_| self.mistake.is_none()).map(|run| self.staged.shared(&run)) {
+        match link.run.filter(|_| self.mistakes.is_empty()).map(|run| self.staged.shared(&run)) {
             Some(Ok(hosted)) => self.host(hosted),
             Some(Err(why)) => {
                 self.notice = Some(format!("The run of this link can't be played. {why}"))
@@ -266,7 +270,7 @@ impl Bench {
 
     fn check(&mut self) {
         (self.is_typing, self.notice) = (false, None);
-        if self.mistake.is_none() {
+        if self.mistakes.is_empty() {
             self.checking = Checking::Running(Progress::START);
             self.effects.push(Effect::Start(link::encode(self.task, &self.source, None)));
         }

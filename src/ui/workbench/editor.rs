@@ -3,7 +3,7 @@
 use crate::ui::{memory, page};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
-use workbench::{API, Task, builtin_names};
+use workbench::{API, Mistake, Task, builtin_names};
 
 #[wasm_bindgen]
 extern "C" {
@@ -17,9 +17,8 @@ extern "C" {
     pub fn text(this: &Editor) -> String;
     #[wasm_bindgen(method, setter)]
     pub fn set_text(this: &Editor, text: &str);
-    /// Line 0 shows none.
-    #[wasm_bindgen(method, js_name = showMistake)]
-    pub fn show_mistake(this: &Editor, line: u32, column: u32, says: &str);
+    #[wasm_bindgen(method, js_name = showMistakes)]
+    fn show_mistakes_in(this: &Editor, json: &str);
     #[wasm_bindgen(method, js_name = showLines)]
     pub fn show_lines(this: &Editor, lines: &[u32], follows: bool);
     #[wasm_bindgen(method, js_name = showVerdict)]
@@ -37,6 +36,13 @@ struct Word {
 }
 
 impl Editor {
+    /// Marks these, and no others.
+    pub fn show_mistakes(&self, mistakes: &[Mistake]) {
+        let all: Vec<_> =
+            mistakes.iter().map(|one| (one.at.line, one.at.column, &one.says)).collect();
+        self.show_mistakes_in(memory::to_json(&all).as_deref().unwrap_or("[]"));
+    }
+
     /// The page's editor, with this text in it.
     pub fn start(task: &Task, text: &str) -> Option<Self> {
         let editor: Editor = page::all("code-editor").pop()?.unchecked_into();

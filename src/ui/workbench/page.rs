@@ -48,7 +48,7 @@ struct Wired {
     /// The draft as this page last read or wrote it.
     stored: Draft,
     /// What the editor shows of mistakes and of the last step.
-    shown: (Option<Mistake>, Vec<u32>),
+    shown: (Vec<Mistake>, Vec<u32>),
     /// Whether the last render had a verdict.
     was_done: bool,
     _listeners: Vec<EventListener>,
@@ -134,8 +134,11 @@ impl Wired {
 
     /// Tells the playground's own workers which script it runs.
     fn name_script(&self) {
-        let source =
-            if self.bench.mistake.is_some() { self.bench.task.starter } else { &self.bench.source };
+        let source = if self.bench.mistakes.is_empty() {
+            &self.bench.source
+        } else {
+            self.bench.task.starter
+        };
         if let Some(body) = page::all("body").pop() {
             // The attribute name is a valid one.
             let _ = body.set_attribute(
@@ -192,24 +195,22 @@ impl Wired {
         }
     }
 
-    /// Marks the mistake and the lines that ran, and brings a new verdict into sight.
+    /// Marks the mistakes and the lines that ran, and brings a new verdict into sight.
     fn mark_editor(&mut self) {
         let step = view::last_step(&self.bench)
-            .filter(|_| self.bench.mistake.is_none())
+            .filter(|_| self.bench.mistakes.is_empty())
             .map(|(_, handled)| handled);
         let in_run = step.as_ref().and_then(|handled| handled.mistake.clone());
-        let mistake = self.bench.mistake.clone().filter(|_| !self.bench.is_typing).or(in_run);
+        let in_source = self.bench.mistakes.iter().filter(|_| !self.bench.is_typing);
+        let mistakes: Vec<Mistake> = in_source.cloned().chain(in_run).collect();
         let lines = step.map(|handled| handled.lines.clone()).unwrap_or_default();
-        if mistake != self.shown.0 {
-            match &mistake {
-                Some(Mistake { at, says }) => self.editor.show_mistake(at.line, at.column, says),
-                None => self.editor.show_mistake(0, 0, ""),
-            }
+        if mistakes != self.shown.0 {
+            self.editor.show_mistakes(&mistakes);
         }
         if lines != self.shown.1 {
             self.editor.show_lines(&lines, self.bench.hosted.fails_us.is_some());
         }
-        self.shown = (mistake, lines);
+        self.shown = (mistakes, lines);
         let is_done = matches!(self.bench.checking, Checking::Done(..));
         if !std::mem::replace(&mut self.was_done, is_done) && is_done {
             self.editor.show_verdict();

@@ -99,10 +99,12 @@ fn line_button(editor: &Editor, (line, column): (u32, u32)) -> Html {
 }
 
 fn verdict(bench: &Bench, editor: &Editor, tell: &Callback<Input>) -> Html {
-    if let Some(mistake) = bench.mistake.as_ref().filter(|_| !bench.is_typing) {
+    if !bench.mistakes.is_empty() && !bench.is_typing {
         return html! {
             <div data-state="mistake">
-                <p>{ line_button(editor, (mistake.at.line, mistake.at.column)) }{ ": " }{ with_code(&mistake.says) }</p>
+                { for bench.mistakes.iter().map(|mistake| html! {
+                    <p>{ line_button(editor, (mistake.at.line, mistake.at.column)) }{ ": " }{ with_code(&mistake.says) }</p>
+                }) }
                 <p><small>{ "Until this is fixed, the playground runs the last version that loaded." }</small></p>
             </div>
         };
@@ -131,6 +133,7 @@ fn failed(failure: &Failure, editor: &Editor, tell: &Callback<Input>) -> Html {
     html! {
         <div data-state="failed">
             <p><b>{ icon("#i-warn") }{ failure.headline() }</b>{ " " }{ with_code(&failure.says) }</p>
+            if let Some(hint) = failure.hint() { <p><small>{ hint }</small></p> }
             <p>
                 { button("link-btn", "Play this run again", tell, || Input::ShowFailure) }
                 if let Some(place) = failure.place { { " · " }{ line_button(editor, place) } }

@@ -4,15 +4,20 @@ use super::Machine;
 use super::calls::{ANY_NAME, Arguments, Builtin};
 use super::cursors::Cursor;
 use super::heap::{Live, Span, add};
+use super::{defaults, floats, formats, objects};
 use crate::limits::PRINTS_MAX;
 use crate::mistake::Outcome;
-use crate::syntax::{Binary, Shape};
+use crate::syntax::{Binary, Exception, Shape};
 use std::cmp::Ordering;
 
 const MANY: usize = usize::MAX;
 
+/// A program can't give these names to anything at its top level.
 static FUNCTIONS: &[Builtin] = &[
-    Builtin::new("abs", 1..=1, |m, a| m.narrow(i128::from(m.integer(a.get(0))?).abs())),
+    Builtin::new("abs", 1..=1, |m, a| match a.get(0) {
+        Live::Float(number) => m.float(number.get().abs()),
+        other => m.narrow(i128::from(m.integer(other)?).abs()),
+    }),
     Builtin::new("all", 1..=1, |m, a| {
         Ok(Live::Bool(!m.any(a.get(0), &|m, item| Ok(!m.truth(item)))?))
     }),
@@ -23,7 +28,7 @@ static FUNCTIONS: &[Builtin] = &[
     Builtin::new("dict", 0..=1, dict).with(&[ANY_NAME]),
     Builtin::new("divmod", 2..=2, divmod),
     Builtin::new("enumerate", 1..=2, enumerate).with(&["start"]),
-    Builtin::new("int", 1..=1, int),
+    Builtin::new("int", 0..=1, int),
     Builtin::new("len", 1..=1, len),
     Builtin::new("list", 0..=1, |m, a| container(m, Shape::List, &a)),
     Builtin::new("max", 1..=MANY, |m, a| m.extreme(&a, Ordering::Greater))
@@ -36,19 +41,48 @@ static FUNCTIONS: &[Builtin] = &[
     Builtin::new("reversed", 1..=1, reversed),
     Builtin::new("set", 0..=1, |m, a| container(m, Shape::Set, &a)),
     Builtin::new("sorted", 1..=1, sorted).with(&["key", "reverse"]),
-    Builtin::new("str", 1..=1, |m, a| m.show(a.get(0), false).map(Live::Text)),
+    Builtin::new("str", 0..=1, |m, a| match a.positional.first() {
+        Some(value) => m.show(value, false).map(Live::Text),
+        None => m.text(""),
+    }),
     Builtin::new("sum", 1..=2, sum),
     Builtin::new("tuple", 0..=1, |m, a| container(m, Shape::Tuple, &a)),
     Builtin::new("zip", 1..=MANY, zip),
 ];
 
+/// These came after the first version of the language, so a program's own names win over them.
+static NEWER: &[Builtin] = &[
+    Builtin::new("float", 0..=1, floats::float),
+    Builtin::new("format", 1..=2, formats::format),
+    // `resolve` replaces every call of this that is right.
+    Builtin::new("isinstance", 2..=2, |m, _| {
+        m.fail("`isinstance` takes a value and a type, without `*`.")
+    }),
+    Builtin::new("iter", 1..=1, |m, a| m.cursor(a.get(0)).map(Live::Cursor)),
+    Builtin::new("round", 1..=2, floats::round),
+];
+
+static IMPORTED: &[Builtin] = &[
+    Builtin::new("Counter", 0..=1, defaults::counter).with(&[ANY_NAME]),
+    Builtin::new("defaultdict", 1..=2, defaults::defaultdict).with(&[ANY_NAME]),
+    Builtin::new("replace", 1..=1, objects::replace).with(&[ANY_NAME]),
+];
+
 pub fn builtin(name: &str) -> Option<&'static Builtin> {
-    FUNCTIONS.iter().find(|builtin| builtin.name == name)
+    FUNCTIONS.iter().chain(NEWER).find(|builtin| builtin.name == name)
+}
+
+pub fn imported_builtin(name: &str) -> Option<&'static Builtin> {
+    IMPORTED.iter().find(|builtin| builtin.name == name)
+}
+
+pub fn is_reserved(name: &str) -> bool {
+    FUNCTIONS.iter().any(|builtin| builtin.name == name)
 }
 
 /// The names of Python's functions that a program can call.
 pub fn builtin_names() -> impl Iterator<Item = &'static str> {
-    FUNCTIONS.iter().map(|builtin| builtin.name)
+    FUNCTIONS.iter().chain(NEWER).map(|builtin| builtin.name)
 }
 
 fn container(m: &mut Machine<'_>, shape: Shape, a: &Arguments<'_>) -> Outcome<Live> {
@@ -81,13 +115,20 @@ fn enumerate(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
 }
 
 fn int(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
-    if let Some(number) = a.get(0).number() {
-        return Ok(Live::Int(number));
-    }
-    let text = m.string(a.get(0))?;
+    let text = match a.positional.first().unwrap_or(&Live::Int(0)) {
+        Live::Float(number) => return m.narrow(number.get() as i128),
+        other if let Some(number) = other.number() => return Ok(Live::Int(number)),
+        Live::None => return m.raise(Exception::TYPE, "`int` doesn't work on `None`."),
+        other => m.string(other)?,
+    };
+    // CPython reads more: underscores, other scripts' digits, and numbers of any size.
+    let is_no_number = text.trim_ascii().is_empty()
+        || text
+            .contains(|c: char| c.is_ascii_graphic() && !matches!(c, '0'..='9' | '_' | '+' | '-'));
     match text.trim_ascii().parse().ok().filter(|_| text.len() <= 100) {
         Some(number) => Ok(Live::Int(number)),
-        None => m.fail("This string is not an integer."),
+        None if is_no_number => m.raise(Exception::VALUE, "This string is not an integer."),
+        None => m.fail("This string is not an integer here."),
     }
 }
 
@@ -97,7 +138,12 @@ fn len(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
         Live::Tuple(at) | Live::List(at) => m.heap.sequences[at].len(),
         Live::Set(at) | Live::Dict(at) | Live::View(_, at) => m.heap.tables[at].keys.len(),
         Live::Range(at) => return m.narrow(m.heap.ranges[at].length),
-        _ => return m.fail(format!("This is {}, which has no length.", a.get(0).noun())),
+        _ => {
+            return m.mistyped(
+                a.get(0).is_scalar(),
+                format!("This is {}, which has no length.", a.get(0).noun()),
+            );
+        }
     }))
 }
 
@@ -107,10 +153,13 @@ fn next(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
     };
     match m.next(*cursor)?.or(a.positional.get(1).cloned()) {
         Some(item) => Ok(item),
-        None => crate::mistake::fail(
-            at,
-            "There is no next item. Give a default as the second argument.",
-        ),
+        None => {
+            m.at = at;
+            m.raise(
+                Exception::STOP,
+                "There is no next item. Give a default as the second argument.",
+            )
+        }
     }
 }
 
@@ -160,6 +209,7 @@ fn sum(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
         return m.fail("`sum` doesn't add strings. Did you mean `\"\".join(…)`?");
     }
     m.each(a.get(0), &mut |m, item| {
+        m.check_exact_sum(&total, &item)?;
         total = m.binary(Binary::Add, &total, &item)?;
         Ok(())
     })?;

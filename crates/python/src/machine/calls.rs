@@ -1,9 +1,11 @@
 //! Calls functions of the program, of the host, and built-in ones.
 
 use super::Machine;
-use super::heap::Live;
+use super::heap::{Live, View};
 use super::statements::Flow;
+use crate::limits::NAME_CHARS_MAX;
 use crate::mistake::{At, Outcome, did_you_mean};
+use crate::program::Definition;
 use crate::syntax::{CallSite, Callee, Expr, ExprKind, Function, Key};
 use std::ops::RangeInclusive;
 use std::sync::Arc;
@@ -11,12 +13,17 @@ use std::sync::Arc;
 /// Among a built-in's keywords, this admits every name.
 pub const ANY_NAME: &str = "*";
 
+/// Built-ins whose result does not show in which order they read a dict.
+const ORDERLESS: [&str; 9] = ["all", "any", "dict", "max", "min", "set", "sorted", "sum", "update"];
+
 /// A built-in function or method.
 pub struct Builtin {
     pub name: &'static str,
     /// How many positional arguments it takes, not counting a method's receiver.
     arity: RangeInclusive<usize>,
     keywords: &'static [&'static str],
+    /// Whether it leaves its receiver as it is.
+    is_reading: bool,
     run: Run,
 }
 
@@ -24,7 +31,11 @@ type Run = for<'p> fn(&mut Machine<'p>, Arguments<'p>) -> Outcome<Live>;
 
 impl Builtin {
     pub(super) const fn new(name: &'static str, arity: RangeInclusive<usize>, run: Run) -> Self {
-        Builtin { name, arity, keywords: &[], run }
+        Builtin { name, arity, keywords: &[], is_reading: false, run }
+    }
+
+    pub(super) const fn reading(self) -> Self {
+        Builtin { is_reading: true, ..self }
     }
 
     pub(super) const fn with(self, keywords: &'static [&'static str]) -> Self {
@@ -70,6 +81,9 @@ pub enum Target<'p> {
     Function(&'p Function),
     Builtin(&'static Builtin, Option<Live>),
     Host(usize),
+    Class(&'p Definition),
+    /// With its receiver.
+    Method(&'p Function, Live),
     /// The parameter, and the body.
     Lambda(&'p Expr, &'p Expr),
 }
@@ -77,9 +91,11 @@ pub enum Target<'p> {
 impl<'p> Machine<'p> {
     pub(super) fn call_site(&mut self, site: &'p CallSite, at: At) -> Outcome<Live> {
         let target = self.target(&site.callee, at)?;
-        let mut arguments = Arguments::default();
-        for argument in &site.positional {
-            arguments.positional.push(self.eval(argument)?);
+        let (mut arguments, mut late) = (Arguments::default(), None);
+        match site.positional.as_slice() {
+            // CPython unpacks a sole `*items` only after the named arguments.
+            [Expr { kind: ExprKind::Starred(items), .. }] => late = Some(self.eval(items)?),
+            all => self.eval_items(all, &mut arguments.positional)?,
         }
         for (name, argument) in &site.named {
             match &argument.kind {
@@ -89,11 +105,58 @@ impl<'p> Machine<'p> {
                         Key::Callee(callee) => self.target(callee, argument.at)?,
                     });
                 }
+                _ if name.is_empty() => self.unpack_named(site, argument, &mut arguments)?,
                 _ => arguments.named.push((name.clone(), self.eval(argument)?)),
             }
         }
         self.at = at;
+        if let Some(items) = late {
+            arguments.positional = self.collect(&items)?;
+        }
         self.invoke(target, arguments)
+    }
+
+    /// Adds the entries of `**entries`.
+    #[inline(never)]
+    fn unpack_named(
+        &mut self,
+        site: &CallSite,
+        entries: &'p Expr,
+        arguments: &mut Arguments<'p>,
+    ) -> Outcome<()> {
+        for [key, value] in self.entries(entries)?.as_chunks().0 {
+            let name = self.string(key)?;
+            self.pay((site.named.len() + arguments.named.len()) / 4)?;
+            let mut others = site
+                .named
+                .iter()
+                .map(|(own, _)| own)
+                .chain(arguments.named.iter().map(|(own, _)| own));
+            if name.is_empty() || name.len() > NAME_CHARS_MAX {
+                return self.fail(format!(
+                    "The name of an argument has from 1 to {NAME_CHARS_MAX} characters."
+                ));
+            } else if others.any(|own| *own == name) {
+                return self.fail(format!("`{name}` is given twice."));
+            }
+            arguments.named.push((name, value.clone()));
+        }
+        Ok(())
+    }
+
+    /// The keys and values, in turn, of what follows `**`.
+    pub(super) fn entries(&mut self, expr: &'p Expr) -> Outcome<Vec<Live>> {
+        let (value, mut all) = (self.eval(expr)?, Vec::new());
+        self.at = expr.at;
+        let Live::Dict(table) = value else {
+            return self.fail(format!("`**` needs a dict, not {}.", value.noun()));
+        };
+        let dict_order = self.dict_order;
+        self.each(&Live::View(View::Items, table), &mut |m, pair| {
+            m.unpack(&pair, 2).map(|pair| all.extend(pair))
+        })?;
+        self.dict_order = dict_order;
+        Ok(all)
     }
 
     fn target(&mut self, callee: &'p Callee, at: At) -> Outcome<Target<'p>> {
@@ -104,8 +167,12 @@ impl<'p> Machine<'p> {
             Callee::Method(receiver, name) => {
                 let receiver = self.eval(receiver)?;
                 self.at = at;
-                Target::Builtin(self.method(&receiver, name)?, Some(receiver))
+                match self.own_method(&receiver, name)? {
+                    Some(method) => Target::Method(method, receiver),
+                    None => Target::Builtin(self.method(&receiver, name)?, Some(receiver)),
+                }
             }
+            Callee::Class(index) => Target::Class(&self.program.classes[*index]),
             Callee::Unresolved(name) => {
                 return self.fail(format!("There is no function `{name}`."));
             }
@@ -121,16 +188,31 @@ impl<'p> Machine<'p> {
         )
     }
 
-    fn invoke(&mut self, target: Target<'p>, arguments: Arguments<'p>) -> Outcome<Live> {
+    pub(super) fn invoke(
+        &mut self,
+        target: Target<'p>,
+        mut arguments: Arguments<'p>,
+    ) -> Outcome<Live> {
         let at = self.at;
         self.descend()?;
         let result = match target {
             Target::Function(function) => self.call_function(function, arguments),
             Target::Builtin(builtin, receiver) => {
+                arguments.receiver = receiver;
                 self.check_arguments(builtin, &arguments)?;
-                receiver.iter().try_for_each(|receiver| self.check_not_sorting(receiver))?;
-                (builtin.run)(self, Arguments { receiver, ..arguments })
+                let had_order = self.dict_order.is_some();
+                let result = (builtin.run)(self, arguments);
+                self.dict_order.take_if(|_| !had_order && ORDERLESS.contains(&builtin.name));
+                result
             }
+            Target::Method(..) | Target::Class(_) if arguments.key.is_some() => {
+                self.fail("A function can only be called here.")
+            }
+            Target::Method(method, receiver) => {
+                arguments.positional.insert(0, receiver);
+                self.call_function(method, arguments)
+            }
+            Target::Class(definition) => self.construct(definition, arguments),
             Target::Host(function) => self.call_host(function, &arguments),
             Target::Lambda(parameter, body) => {
                 self.assign(parameter, arguments.get(0).clone())?;
@@ -144,12 +226,19 @@ impl<'p> Machine<'p> {
 
     fn check_arguments(&self, builtin: &Builtin, arguments: &Arguments<'_>) -> Outcome<()> {
         let Builtin { name, arity, keywords, .. } = builtin;
+        match builtin.is_reading {
+            true => self.check_not_sorting(arguments.receiver())?,
+            false => self.check_changeable(arguments.receiver())?,
+        }
         let given = arguments.positional.len();
         if !arity.contains(&given) {
             let amount = if given < *arity.start() { "few" } else { "many" };
             return self.fail(format!("`{name}` is given too {amount} arguments."));
         }
-        let is_known = |given: &str| keywords.contains(&given) || keywords.contains(&ANY_NAME);
+        // A `key` that comes with `**` is no function.
+        let is_known = |given: &str| {
+            (keywords.contains(&given) && given != "key") || keywords.contains(&ANY_NAME)
+        };
         match arguments.named.iter().find(|(given, _)| !is_known(given)) {
             Some((given, _)) => {
                 let hint = did_you_mean(given, keywords.iter().copied());
@@ -185,7 +274,10 @@ impl<'p> Machine<'p> {
         for (index, parameter) in signature.parameters.iter().enumerate().skip(given) {
             let value = match named.iter().find(|(name, _)| **name == **parameter) {
                 Some((_, value)) => value.clone(),
-                None => self.thaw(&defaults[index - signature.required])?,
+                None => match &defaults[index - signature.required].kind {
+                    ExprKind::Literal(value) => self.thaw(value)?,
+                    _ => return self.fail(format!("`{parameter}` has no default.")),
+                },
             };
             self.slots.push(Some(value));
         }

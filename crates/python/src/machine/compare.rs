@@ -4,7 +4,7 @@ use super::Machine;
 use super::calls::{Arguments, Target};
 use super::heap::{Live, View};
 use crate::mistake::Outcome;
-use crate::syntax::Comparison;
+use crate::syntax::{Comparison, Exception};
 use std::cmp::Ordering;
 
 impl<'p> Machine<'p> {
@@ -17,6 +17,7 @@ impl<'p> Machine<'p> {
         let is_same = match (left, right) {
             (Live::None, Live::None) => true,
             (Live::Bool(a), Live::Bool(b)) => a == b,
+            (Live::Member(a), Live::Member(b)) => a.class == b.class && a.name == b.name,
             _ => false,
         };
         let admits: fn(Ordering) -> bool = match comparison {
@@ -59,6 +60,19 @@ impl<'p> Machine<'p> {
             (Live::Tuple(a), Live::Tuple(b)) | (Live::List(a), Live::List(b)) => {
                 self.heap.sequences[*a].len() == self.heap.sequences[*b].len()
                     && self.first_difference(*a, *b, depth)?.is_none()
+            }
+            (Live::Float(_), _) | (_, Live::Float(_)) => {
+                left.float_order(right) == Some(Ordering::Equal)
+            }
+            (Live::Member(_), _) | (_, Live::Member(_)) => {
+                self.compare(Comparison::Is, left, right)?
+            }
+            (Live::Object(class, a), Live::Object(other, b)) => {
+                class == other && self.first_difference(*a, *b, depth)?.is_none()
+            }
+            (Live::Exception(a), Live::Exception(b)) => std::rc::Rc::ptr_eq(a, b),
+            (Live::Dict(a), Live::Dict(b)) if self.is_counter(*a) && self.is_counter(*b) => {
+                self.counters_equal(*a, *b)?
             }
             (Live::Set(a), Live::Set(b)) | (Live::Dict(a), Live::Dict(b)) => {
                 let length = self.heap.tables[*a].keys.len();
@@ -107,12 +121,27 @@ impl<'p> Machine<'p> {
                     None => Ok(self.heap.sequences[*a].len().cmp(&self.heap.sequences[*b].len())),
                 }
             }
-            _ => self.fail(format!(
-                "There is no order between {} and {}.",
-                left.noun(),
-                right.noun()
-            )),
+            (Live::Object(class, a), Live::Object(other, b))
+                if class == other && class.is_ordered =>
+            {
+                self.first_difference(*a, *b, depth)?
+                    .map_or(Ok(Ordering::Equal), |[a, b]| self.order(&a, &b, depth + 1))
+            }
+            _ => left.float_order(right).map_or_else(|| self.unordered(left, right), Ok),
         }
+    }
+
+    #[cold]
+    fn unordered(&self, left: &Live, right: &Live) -> Outcome<Ordering> {
+        let hint = match (left, right) {
+            (Live::Object(class, _), Live::Object(other, _)) if class == other => {
+                " Write `@dataclass(order=True)`."
+            }
+            (Live::Member(_), Live::Member(_)) => " Compare their `.value`.",
+            _ => "",
+        };
+        let says = format!("There is no order between {} and {}.{hint}", left.noun(), right.noun());
+        self.mistyped(left.is_scalar() || right.is_scalar(), says)
     }
 
     fn contains(&mut self, container: &Live, item: &Live) -> Outcome<bool> {
@@ -127,7 +156,12 @@ impl<'p> Machine<'p> {
                 let offset = i128::from(*number) - span.start;
                 Ok(offset % span.step == 0 && (0..span.length).contains(&(offset / span.step)))
             }
-            _ => self.any(container, &|machine, own| machine.equal(own, item, 0)),
+            _ => {
+                let dict_order = self.dict_order;
+                let is_in = self.any(container, &|machine, own| machine.equal(own, item, 0));
+                self.dict_order = dict_order;
+                is_in
+            }
         }
     }
 
@@ -157,8 +191,10 @@ impl<'p> Machine<'p> {
         self.at = at;
         match best.map(|(_, item)| item).or(default.cloned()) {
             Some(item) => Ok(item),
-            None => self
-                .fail("There is nothing to choose from. Test for that first, or give `default=`."),
+            None => self.raise(
+                Exception::VALUE,
+                "There is nothing to choose from. Test for that first, or give `default=`.",
+            ),
         }
     }
 
@@ -179,12 +215,17 @@ impl<'p> Machine<'p> {
         let overtakes = if reverse != 0 { Ordering::Greater } else { Ordering::Less };
         let mut places: Vec<usize> = (0..items.len()).collect();
         let mut width = 1;
+        // CPython compares other pairs, so a comparison that fails here might not fail there.
         while width < places.len() {
             let mut merged = Vec::with_capacity(places.len());
             for run in places.chunks(2 * width) {
                 let (mut left, mut right) = run.split_at(width.min(run.len()));
                 while let ([a, ..], [b, ..]) = (left, right) {
-                    let side = match self.order(&keys[*b], &keys[*a], 0)? == overtakes {
+                    let side = match self
+                        .order(&keys[*b], &keys[*a], 0)
+                        .inspect_err(|_| self.seal(Exception::ANY))?
+                        == overtakes
+                    {
                         true => &mut right,
                         false => &mut left,
                     };

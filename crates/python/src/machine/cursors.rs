@@ -3,7 +3,7 @@
 use super::Machine;
 use super::heap::{Live, Span, Table, View, add};
 use crate::mistake::Outcome;
-use crate::syntax::{Comprehension, Expr, Shape};
+use crate::syntax::{Comprehension, Exception, Expr, Shape};
 use std::sync::Arc;
 
 /// A position in something that is being iterated. The numbers are indices into the heap.
@@ -45,6 +45,11 @@ impl<'p> Machine<'p> {
 
     /// `iter(value)`.
     pub(super) fn cursor(&mut self, value: &Live) -> Outcome<usize> {
+        if let Live::Dict(table) | Live::View(_, table) = *value
+            && self.heap.tables[table].keys.len() > 1
+        {
+            self.dict_order.get_or_insert(self.at);
+        }
         let over = |table: usize, view| Cursor::Table {
             table,
             view,
@@ -58,8 +63,16 @@ impl<'p> Machine<'p> {
             Live::View(view, table) => over(table, view),
             Live::Range(at) => Cursor::Range(self.heap.ranges[at]),
             Live::Text(ref text) => Cursor::Text(text.clone(), 0),
-            Live::Int(_) => return self.fail("An integer has no items. Did you mean `range(…)`?"),
-            _ => return self.fail(format!("This is {}, which has no items.", value.noun())),
+            Live::Int(_) => {
+                return self
+                    .raise(Exception::TYPE, "An integer has no items. Did you mean `range(…)`?");
+            }
+            _ => {
+                return self.mistyped(
+                    value.is_scalar(),
+                    format!("This is {}, which has no items.", value.noun()),
+                );
+            }
         };
         self.new_cursor(cursor)
     }
@@ -132,7 +145,10 @@ impl<'p> Machine<'p> {
                 let items = items.collect::<Outcome<Option<Vec<Live>>>>()?;
                 items.map(|items| self.tuple(items)).transpose()
             }
-            Cursor::Generator(comprehension, entered) => self.generate(comprehension, entered),
+            // In a generator, CPython makes another exception of a `StopIteration`.
+            Cursor::Generator(comprehension, entered) => {
+                self.generate(comprehension, entered).inspect_err(|_| self.seal(Exception::STOP))
+            }
         }
     }
 
@@ -229,8 +245,11 @@ impl<'p> Machine<'p> {
 
     /// Exactly this many items.
     pub(super) fn unpack(&mut self, iterable: &Live, count: usize) -> Outcome<Vec<Live>> {
-        if matches!(iterable, Live::None | Live::Bool(_) | Live::Int(_)) {
-            return self.fail(format!("This needs {count} values, but gets {}.", iterable.noun()));
+        if iterable.is_scalar() {
+            return self.raise(
+                Exception::TYPE,
+                format!("This needs {count} values, but gets {}.", iterable.noun()),
+            );
         }
         let (cursor, mut items) = (self.cursor(iterable)?, Vec::new());
         while items.len() <= count
@@ -240,10 +259,27 @@ impl<'p> Machine<'p> {
         }
         match items.len() {
             found if found == count => Ok(items),
-            found if found < count => {
-                self.fail(format!("This needs {count} values, but gets {found}."))
-            }
-            _ => self.fail(format!("This needs {count} values, but gets more.")),
+            found if found < count => self
+                .raise(Exception::VALUE, format!("This needs {count} values, but gets {found}.")),
+            _ => self.raise(Exception::VALUE, format!("This needs {count} values, but gets more.")),
         }
+    }
+
+    /// Puts items from the place `star` on into one list, so that `count` are left.
+    pub(super) fn gather(
+        &mut self,
+        items: &mut Vec<Live>,
+        star: usize,
+        count: usize,
+    ) -> Outcome<()> {
+        let Some(gathered) = (items.len() + 1).checked_sub(count) else {
+            return self.raise(
+                Exception::VALUE,
+                format!("This needs at least {} values, but gets {}.", count - 1, items.len()),
+            );
+        };
+        let list = self.list(items.drain(star..star + gathered).collect())?;
+        items.insert(star, list);
+        Ok(())
     }
 }

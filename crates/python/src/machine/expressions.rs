@@ -3,7 +3,7 @@
 use super::Machine;
 use super::heap::{Live, Table};
 use crate::mistake::{At, Outcome};
-use crate::syntax::{Comparison, Expr, ExprKind, Name, Place, Shape};
+use crate::syntax::{Comparison, Expr, ExprKind, Name, Part, Place, Shape};
 
 impl<'p> Machine<'p> {
     pub(super) fn eval(&mut self, expr: &'p Expr) -> Outcome<Live> {
@@ -75,14 +75,44 @@ impl<'p> Machine<'p> {
                 self.eval_each(parts, at).and_then(|parts| self.slice(&parts))
             }
             ExprKind::Call(site) => self.call_site(site, at),
-            ExprKind::Key(_) => self.fail("A function can only be called here."),
+            ExprKind::Walrus(parts) => self.walrus(parts),
+            ExprKind::IsInstance(parts) => self
+                .eval(&parts[0])
+                .and_then(|value| self.is_instance(&value, &parts[1]))
+                .map(Live::Bool),
+            ExprKind::Key(_)
+            | ExprKind::Lambda(_)
+            | ExprKind::Starred(_)
+            | ExprKind::Ellipsis
+            | ExprKind::Types(_) => self.fail("This is no value here."),
         }
+    }
+
+    #[inline(never)]
+    fn walrus(&mut self, [name, value]: &'p [Expr; 2]) -> Outcome<Live> {
+        let value = self.eval(value)?;
+        self.assign(name, value.clone()).map(|()| value)
+    }
+
+    /// Adds the values of these, with the items of each that has a `*`.
+    pub(super) fn eval_items(&mut self, exprs: &'p [Expr], values: &mut Vec<Live>) -> Outcome<()> {
+        values.reserve(exprs.len());
+        for expr in exprs {
+            match &expr.kind {
+                ExprKind::Starred(items) => {
+                    let items = Live::Cursor(self.cursor_of(items)?);
+                    values.extend(self.collect(&items)?);
+                }
+                _ => values.push(self.eval(expr)?),
+            }
+        }
+        Ok(())
     }
 
     fn variable(&mut self, name: &Name) -> Outcome<Live> {
         let program = self.program;
         match name.place {
-            Place::Constant(index) => self.thaw(&program.constants[index].2),
+            Place::Constant(index) => self.thaw_constant(&program.constants[index].2),
             Place::Slot(slot) if let Some(value) = &self.slots[self.frame + slot] => {
                 Ok(value.clone())
             }
@@ -102,17 +132,31 @@ impl<'p> Machine<'p> {
         self.fail(format!("`{name}` has no value yet.{hint}"))
     }
 
-    fn format(&mut self, parts: &'p [(Expr, bool)]) -> Outcome<Live> {
+    #[inline(never)]
+    fn format(&mut self, parts: &'p [Part]) -> Outcome<Live> {
         let mut text = String::new();
-        for (part, is_repr) in parts {
-            let value = self.eval(part)?;
-            text.push_str(&self.show(&value, *is_repr)?);
+        for Part { value, is_repr, spec } in parts {
+            let (at, value) = (value.at, self.eval(value)?);
+            let spec = spec
+                .as_ref()
+                .map(|spec| self.eval(spec).and_then(|spec| self.string(&spec)))
+                .transpose()?;
+            self.at = at;
+            text.push_str(&self.formatted(&value, *is_repr, spec.as_deref().unwrap_or(""))?);
         }
         self.text(&text)
     }
 
-    fn display(&mut self, shape: Shape, items: &'p [Expr]) -> Outcome<Live> {
-        let items: Vec<Live> = items.iter().map(|item| self.eval(item)).collect::<Outcome<_>>()?;
+    fn display(&mut self, shape: Shape, exprs: &'p [Expr]) -> Outcome<Live> {
+        let mut items = Vec::new();
+        for part in exprs.chunks(if shape == Shape::Dict { 2 } else { usize::MAX }) {
+            match &part[0].kind {
+                ExprKind::Starred(other) if shape == Shape::Dict => {
+                    items.extend(self.entries(other)?)
+                }
+                _ => self.eval_items(part, &mut items)?,
+            }
+        }
         match shape {
             Shape::Tuple => self.tuple(items),
             Shape::List => self.list(items),

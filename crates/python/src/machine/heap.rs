@@ -3,10 +3,14 @@
 
 use super::Machine;
 use super::cursors::Cursor;
-use crate::Value;
+use super::exceptions::Raised;
+use crate::classes::{Class, Missing};
 use crate::limits::{TEXT_BYTES_MAX, VALUE_DEPTH_MAX};
 use crate::mistake::Outcome;
 use crate::value::BYTES_PER_CELL;
+use crate::{Defaulting, Float, Member, Object, Value};
+use std::ops::Range;
+use std::rc::Rc;
 use std::sync::Arc;
 
 /// Items that an insertion or a removal shifts for one unit of fuel.
@@ -28,6 +32,11 @@ pub enum Live {
     Cursor(usize),
     Node,
     Disk,
+    Float(Float),
+    Member(Arc<Member>),
+    /// Its fields are a sequence.
+    Object(Arc<Class>, usize),
+    Exception(Rc<Raised>),
 }
 
 /// What a loop over a dict yields.
@@ -47,6 +56,7 @@ pub struct Table {
     pub values: Vec<Live>,
     /// Counts changes of the keys, which a loop over them must notice.
     pub version: u32,
+    pub missing: Missing,
 }
 
 /// A range, or what is left of one.
@@ -71,6 +81,8 @@ pub struct Heap<'p> {
     pub cursors: Vec<Cursor<'p>>,
     /// The lists whose `sort` is running.
     pub sorting: Vec<usize>,
+    /// The sequences, and the tables, that are copies of constants, in rising order.
+    pub constant: [Vec<Range<usize>>; 2],
 }
 
 /// Adds an item, and returns its index.
@@ -97,6 +109,10 @@ impl Live {
             Live::Cursor(_) => "an iterator",
             Live::Node => "the node",
             Live::Disk => "the disk",
+            Live::Float(_) => "a float",
+            Live::Member(_) => "a member of an enum",
+            Live::Object(..) => "an instance of a dataclass",
+            Live::Exception(_) => "an exception",
         }
     }
 
@@ -106,6 +122,11 @@ impl Live {
             Live::Int(number) => Some(*number),
             _ => None,
         }
+    }
+
+    /// Whether it is `None` or a number, which have no items and no length.
+    pub fn is_scalar(&self) -> bool {
+        matches!(self, Live::None | Live::Bool(_) | Live::Int(_) | Live::Float(_))
     }
 
     /// A length or a position. Fuel keeps them small.
@@ -123,7 +144,7 @@ impl Machine<'_> {
         self.sequence(items).map(Live::Tuple)
     }
 
-    fn sequence(&mut self, items: Vec<Live>) -> Outcome<usize> {
+    pub(super) fn sequence(&mut self, items: Vec<Live>) -> Outcome<usize> {
         self.pay(1 + items.len())?;
         Ok(add(&mut self.heap.sequences, items))
     }
@@ -175,7 +196,8 @@ impl Machine<'_> {
                 !self.heap.tables[*at].keys.is_empty()
             }
             Live::Range(at) => self.heap.ranges[*at].length > 0,
-            Live::Request(_) | Live::Cursor(_) | Live::Node | Live::Disk => true,
+            Live::Float(number) => number.get() != 0.0,
+            _ => true,
         }
     }
 
@@ -194,15 +216,52 @@ impl Machine<'_> {
             Value::List(items) => all(self, items).and_then(|items| self.list(items))?,
             Value::Set(keys) => {
                 let values = vec![Live::None; keys.len()];
-                Live::Set(self.table(Table { keys: keys.to_vec(), values, version: 0 })?)
+                Live::Set(self.table(Table { keys: keys.to_vec(), values, ..Table::default() })?)
             }
-            Value::Dict(entries) => {
-                let keys = entries.iter().map(|(key, _)| key.clone()).collect();
-                let values =
-                    entries.iter().map(|(_, value)| self.thaw(value)).collect::<Outcome<_>>()?;
-                Live::Dict(self.table(Table { keys, values, version: 0 })?)
+            Value::Dict(entries) => self.thaw_dict(entries, Missing::Raises)?,
+            Value::Defaulting(dict) => self.thaw_dict(&dict.entries, dict.missing)?,
+            Value::Float(number) => Live::Float(*number),
+            Value::Member(member) => Live::Member(member.clone()),
+            Value::Object(object) => {
+                let fields = all(self, &object.fields).and_then(|fields| self.sequence(fields))?;
+                Live::Object(object.class.clone(), fields)
             }
         })
+    }
+
+    fn thaw_dict(&mut self, entries: &[(Value, Value)], missing: Missing) -> Outcome<Live> {
+        let keys = entries.iter().map(|(key, _)| key.clone()).collect();
+        let values = entries.iter().map(|(_, value)| self.thaw(value)).collect::<Outcome<_>>()?;
+        self.table(Table { keys, values, version: 0, missing }).map(Live::Dict)
+    }
+
+    /// A copy of a constant, which the call may not change.
+    pub(super) fn thaw_constant(&mut self, value: &Value) -> Outcome<Live> {
+        let ends = |heap: &Heap<'_>| [heap.sequences.len(), heap.tables.len()];
+        let (before, value) = (ends(&self.heap), self.thaw(value)?);
+        for (kind, end) in ends(&self.heap).into_iter().enumerate() {
+            self.heap.constant[kind].extend((before[kind] < end).then_some(before[kind]..end));
+        }
+        Ok(value)
+    }
+
+    /// Refuses to change a constant, or a list that is being sorted.
+    pub(super) fn check_changeable(&self, subject: &Live) -> Outcome<()> {
+        let (ranges, at) = match subject {
+            Live::List(at) | Live::Object(_, at) => (&self.heap.constant[0], at),
+            Live::Set(at) | Live::Dict(at) => (&self.heap.constant[1], at),
+            _ => return Ok(()),
+        };
+        if ranges
+            .get(ranges.partition_point(|range| range.end <= *at))
+            .is_some_and(|range| range.contains(at))
+        {
+            return self.fail(format!(
+                "This is {} from the top level, which must never change. Keep a copy in `node`.",
+                subject.noun()
+            ));
+        }
+        self.check_not_sorting(subject)
     }
 
     /// A copy that can be stored or sent.
@@ -233,6 +292,25 @@ impl Machine<'_> {
             Live::Text(_) => Value::Text(self.string(value)?),
             Live::Request(number) => Value::Request(number),
             Live::Tuple(at) => Value::Tuple(self.frozen_items(at, is_key, depth)?),
+            Live::Member(ref member) => {
+                self.pay(member.value.cells())?;
+                Value::Member(member.clone())
+            }
+            Live::Object(ref class, at) if class.is_frozen || !is_key => {
+                let fields = self.frozen_items(at, is_key, depth)?;
+                Value::Object(Arc::new(Object { class: class.clone(), fields }))
+            }
+            Live::Float(_) if is_key => {
+                return self.fail("A float can't be in a set, or be a key of a dict, here.");
+            }
+            Live::Float(number) => Value::Float(number),
+            Live::Object(..) => {
+                return self.fail("Sets and the keys of dicts hold only what can't change. Write `@dataclass(frozen=True)`.");
+            }
+            Live::Exception(_) => {
+                return self
+                    .fail("An exception can only be shown, with `str`, `print`, or an f-string.");
+            }
             _ if is_key => {
                 return self.fail(format!(
                     "Sets and the keys of dicts hold only what can't change, not {}. Use a tuple.",
@@ -246,9 +324,13 @@ impl Machine<'_> {
             }
             Live::Dict(at) => {
                 self.pay_for_keys(at)?;
-                let Table { keys, values, .. } = self.heap.tables[at].clone();
+                let Table { keys, values, missing, .. } = self.heap.tables[at].clone();
                 let entry = |(key, value)| Ok((key, self.frozen(value, false, depth + 1)?));
-                Value::Dict(keys.into_iter().zip(&values).map(entry).collect::<Outcome<_>>()?)
+                let entries = keys.into_iter().zip(&values).map(entry).collect::<Outcome<_>>()?;
+                match missing {
+                    Missing::Raises => Value::Dict(entries),
+                    _ => Value::Defaulting(Arc::new(Defaulting { missing, entries })),
+                }
             }
             Live::Node | Live::Disk => {
                 return self.fail("The node and its disk can't be stored, sent, or printed whole.");
@@ -309,10 +391,25 @@ impl Machine<'_> {
 
     /// `str(value)`, or `repr(value)`.
     pub(super) fn show(&mut self, value: &Live, is_repr: bool) -> Outcome<Arc<str>> {
-        if matches!(value, Live::Text(_)) && !is_repr {
-            return self.string(value);
+        let frozen = match value {
+            Live::Text(_) if !is_repr => return self.string(value),
+            Live::Exception(raised) if !is_repr => return self.show_exception(raised),
+            _ => self.freeze(value)?,
+        };
+        let is_unlike_python = |part: &Value| match part {
+            Value::Defaulting(dict) => match dict.missing {
+                Missing::IsZero => dict.entries.iter().any(|(_, count)| count.as_int().is_none()),
+                missing => matches!(missing, Missing::Evaluates(_)),
+            },
+            _ => false,
+        };
+        if frozen.holds(&is_unlike_python) {
+            return self.fail("To show this `defaultdict` or `Counter`, wrap it in `dict(…)`.");
         }
-        let shown = self.freeze(value)?.to_string();
+        let shown = match frozen {
+            Value::Member(_) if !is_repr => format!("{frozen:#}"),
+            _ => frozen.to_string(),
+        };
         self.afford_text(shown.len())?;
         // Which other characters `repr` escapes depends on CPython's version of Unicode.
         let is_known =

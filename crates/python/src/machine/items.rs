@@ -2,7 +2,9 @@
 
 use super::Machine;
 use super::heap::{Live, SHIFTS_PER_FUEL, Span};
+use crate::classes::Missing;
 use crate::mistake::Outcome;
+use crate::syntax::Exception;
 use crate::{Value, did_you_mean};
 
 /// Characters of a key that a mistake shows.
@@ -17,23 +19,33 @@ impl Machine<'_> {
         let from_start = if index < 0 { index + length as i64 } else { index };
         match usize::try_from(from_start).ok().filter(|position| *position < length) {
             Some(position) => Ok(position),
-            None => self.fail(format!("There is no item {index} here: the length is {length}.")),
+            None => self.raise(
+                Exception::INDEX,
+                format!("There is no item {index} here: the length is {length}."),
+            ),
         }
     }
 
     /// The place of a key that must be in a table.
     pub(super) fn place_of(&mut self, table: usize, key: &Live) -> Outcome<usize> {
-        let key = self.key(key)?;
+        let (given, key) = (key, self.key(key)?);
         self.find(table, &key).or_else(|_| {
-            let is_short = |text: &&str| text.len() <= KEY_CHARS_MAX;
+            // Within `try`, this may happen again and again.
+            let is_short = |text: &&str| text.len() <= KEY_CHARS_MAX && self.exceptions.trying == 0;
             let names =
                 self.heap.tables[table].keys.iter().take(HINT_KEYS_MAX).filter_map(Value::as_text);
             let hint = key.as_text().filter(is_short).map(|text| did_you_mean(text, names));
-            self.fail(format!(
-                "The key `{}` is missing.{}",
-                key.brief(KEY_CHARS_MAX),
-                hint.filter(|hint| !hint.is_empty()).as_deref().unwrap_or(" Test with `in` first.")
-            ))
+            self.raise_with(
+                Exception::KEY,
+                Some(given.clone()),
+                format!(
+                    "The key `{}` is missing.{}",
+                    key.brief(KEY_CHARS_MAX),
+                    hint.filter(|hint| !hint.is_empty())
+                        .as_deref()
+                        .unwrap_or(" Test with `in` first.")
+                ),
+            )
         })
     }
 
@@ -43,6 +55,9 @@ impl Machine<'_> {
                 let items = &self.heap.sequences[at];
                 Ok(items[self.position(index, items.len())?].clone())
             }
+            Live::Dict(at) if self.heap.tables[at].missing != Missing::Raises => {
+                self.item_or_default(at, index)
+            }
             Live::Dict(at) => {
                 self.place_of(at, index).map(|place| self.heap.tables[at].values[place].clone())
             }
@@ -50,7 +65,10 @@ impl Machine<'_> {
                 let letters: Vec<char> = self.string(subject)?.chars().collect();
                 self.text(letters[self.position(index, letters.len())?].encode_utf8(&mut [0; 4]))
             }
-            _ => self.fail(format!("This is {}, which `[…]` doesn't work on.", subject.noun())),
+            _ => self.mistyped(
+                subject.is_scalar(),
+                format!("This is {}, which `[…]` doesn't work on.", subject.noun()),
+            ),
         }
     }
 
@@ -59,6 +77,7 @@ impl Machine<'_> {
     }
 
     pub(super) fn set_item(&mut self, subject: &Live, index: &Live, value: Live) -> Outcome<()> {
+        self.check_changeable(subject)?;
         match *subject {
             Live::List(at) => {
                 let position = self.position(index, self.heap.sequences[at].len())?;
@@ -72,6 +91,7 @@ impl Machine<'_> {
 
     /// Removes an item, and returns it.
     pub(super) fn take_item(&mut self, subject: &Live, index: &Live) -> Outcome<Live> {
+        self.check_changeable(subject)?;
         match *subject {
             Live::List(at) => {
                 let length = self.heap.sequences[at].len();
@@ -130,7 +150,7 @@ impl Machine<'_> {
     /// Replaces a slice of a list with the items of `value`, or deletes it.
     pub(super) fn set_slice(&mut self, parts: &[Live; 4], value: Option<&Live>) -> Outcome<()> {
         let Live::List(at) = parts[0] else { return self.unchangeable(&parts[0]) };
-        self.check_not_sorting(&parts[0])?;
+        self.check_changeable(&parts[0])?;
         let new = value.map_or(Ok(Vec::new()), |value| self.collect(value))?;
         let length = self.heap.sequences[at].len();
         let span = self.span(parts, length)?;

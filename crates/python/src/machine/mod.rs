@@ -5,21 +5,28 @@ mod builtins;
 mod calls;
 mod compare;
 mod cursors;
+mod defaults;
+mod exceptions;
 mod expressions;
+mod floats;
+mod formats;
 mod heap;
 mod items;
 mod methods;
+mod objects;
 mod operators;
+mod patterns;
 mod state;
 mod statements;
 
 use crate::limits::{DEPTH_MAX, FUEL_MAX};
 use crate::mistake::{At, Outcome, fail};
 use crate::syntax::Expr;
-use crate::{Call, Host, Node, Program, Value};
-pub use builtins::{builtin, builtin_names};
+use crate::{Call, Host, Node, Program, Ran, Value};
+pub use builtins::{builtin, builtin_names, imported_builtin, is_reserved};
 use calls::Arguments;
 pub use calls::Builtin;
+use exceptions::Exceptions;
 use heap::{Heap, Live};
 pub use methods::method_names;
 use state::Touched;
@@ -37,6 +44,10 @@ pub struct Machine<'p> {
     depth: u32,
     /// Where a mistake would be reported.
     at: At,
+    exceptions: Exceptions,
+    dict_order: Option<At>,
+    /// Whether this is the value of a constant.
+    is_loading: bool,
     is_traced: bool,
     lines: Vec<u32>,
     printed: Vec<String>,
@@ -60,6 +71,9 @@ impl<'p> Machine<'p> {
             fuel: FUEL_MAX,
             depth: 0,
             at: At::START,
+            exceptions: Exceptions::default(),
+            dict_order: None,
+            is_loading: false,
             is_traced,
             lines: Vec::new(),
             printed: Vec::new(),
@@ -87,19 +101,19 @@ impl<'p> Machine<'p> {
 
     /// Evaluates a top-level constant. All constants of a program share the `fuel`.
     pub fn constant(mut self, expr: &'p Expr, slots: usize, fuel: &mut u32) -> Outcome<Value> {
-        (self.slots, self.fuel) = (vec![None; slots], *fuel);
-        let value = self.eval(expr)?;
-        self.at = expr.at;
-        let says = "A value at the top level must never change, so it can't hold a list, a set, or a dict. Use a tuple, or keep it in `node`.";
-        let value =
-            self.key(&value).or_else(|why| if self.fuel == 0 { Err(why) } else { self.fail(says) });
+        (self.slots, self.fuel, self.is_loading) = (vec![None; slots], *fuel, true);
+        let value = self.eval(expr).and_then(|value| {
+            self.at = expr.at;
+            self.freeze(&value)
+        });
         *fuel = self.fuel;
         value
     }
 
-    /// The fuel that was used, the lines that ran, and what was printed.
-    pub fn finish(self) -> (u32, Vec<u32>, Vec<String>) {
-        (FUEL_MAX - self.fuel, self.lines, self.printed)
+    /// All that is known of the call but its outcome.
+    pub fn finish(self) -> Ran {
+        let Machine { fuel, lines, printed, dict_order, .. } = self;
+        Ran { outcome: Ok(None), fuel: FUEL_MAX - fuel, lines, printed, dict_order }
     }
 
     fn fail<T>(&self, says: impl Into<String>) -> Outcome<T> {

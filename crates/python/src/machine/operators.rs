@@ -2,8 +2,9 @@
 
 use super::Machine;
 use super::heap::{Live, Table};
+use crate::classes::Missing;
 use crate::mistake::Outcome;
-use crate::syntax::{Binary, Unary};
+use crate::syntax::{Binary, Exception, Unary};
 
 impl Machine<'_> {
     pub(super) fn narrow(&self, number: i128) -> Outcome<Live> {
@@ -16,6 +17,8 @@ impl Machine<'_> {
     pub(super) fn unary(&self, operator: Unary, operand: &Live) -> Outcome<Live> {
         match operator {
             Unary::Not => Ok(Live::Bool(!self.truth(operand))),
+            Unary::Minus if let Live::Float(number) = operand => self.float(-number.get()),
+            Unary::Plus if let Live::Float(_) = operand => Ok(operand.clone()),
             Unary::Minus => self.narrow(-i128::from(self.integer(operand)?)),
             Unary::Plus => self.integer(operand).map(Live::Int),
             Unary::Invert => self.integer(operand).map(|number| Live::Int(!number)),
@@ -27,9 +30,10 @@ impl Machine<'_> {
         // Any result beyond 64 bits will do where the true one is.
         let too_large = i128::MAX;
         self.narrow(match operator {
-            Binary::Divide | Binary::Remainder if b == 0 => {
-                return self.fail("This divides by zero.");
+            Binary::Divide | Binary::Remainder | Binary::Ratio if b == 0 => {
+                return self.raise(Exception::ZERO, "This divides by zero.");
             }
+            Binary::Ratio => return self.ratio(a as i64, b as i64),
             Binary::Power | Binary::ShiftLeft | Binary::ShiftRight if b < 0 => {
                 return self
                     .fail(format!("The number after `{}` can't be negative.", operator.sign()));
@@ -60,6 +64,15 @@ impl Machine<'_> {
             _ if let Some((a, b)) = left.number().zip(right.number()) => {
                 self.arithmetic(operator, a, b)
             }
+            _ if let Some((a, b)) = left.real().zip(right.real()) => {
+                self.float_arithmetic(operator, a, b)
+            }
+            (Binary::Remainder, Live::Text(_), _) => self.percent(left, right),
+            (Add | And | Or | Subtract, Live::Dict(a), Live::Dict(b))
+                if self.is_counter(*a) && self.is_counter(*b) =>
+            {
+                self.combined_counters(operator, *a, *b)
+            }
             (Add, Live::Text(a), Live::Text(b)) => self.text(&format!("{a}{b}")),
             (Add, Live::Tuple(a), Live::Tuple(b)) => self.tuple(self.joined(*a, *b)),
             (Add, Live::List(a), Live::List(b)) => self.list(self.joined(*a, *b)),
@@ -73,8 +86,11 @@ impl Machine<'_> {
                 let combined = self.combined(operator, *a, *b)?;
                 self.table(combined).map(Live::Set)
             }
-            (Or, Live::Dict(a), Live::Dict(_)) => {
+            (Or, Live::Dict(a), Live::Dict(b)) if !self.is_counter(*a) && !self.is_counter(*b) => {
                 let dict = self.table(self.heap.tables[*a].clone())?;
+                if self.heap.tables[dict].missing == Missing::Raises {
+                    self.heap.tables[dict].missing = self.heap.tables[*b].missing;
+                }
                 self.put_all(dict, right).map(|()| Live::Dict(dict))
             }
             _ => {
@@ -85,16 +101,36 @@ impl Machine<'_> {
                     (Live::View(..), _) | (_, Live::View(..)) => " Wrap the view in `set(…)`.",
                     _ => "",
                 };
+                let has_none = matches!((left, right), (Live::None, _) | (_, Live::None));
                 let (sign, left, right) = (operator.sign(), left.noun(), right.noun());
-                self.fail(format!("`{sign}` doesn't work on {left} and {right}.{hint}"))
+                self.mistyped(
+                    has_none,
+                    format!("`{sign}` doesn't work on {left} and {right}.{hint}"),
+                )
             }
         }
     }
 
     /// `old += value` and the like, which change a list, a set, or a dict itself.
     pub(super) fn in_place(&mut self, operator: Binary, old: Live, value: &Live) -> Outcome<Live> {
-        self.check_not_sorting(&old)?;
+        self.check_changeable(&old)?;
         match (operator, &old) {
+            (_, Live::Dict(dict)) if self.is_counter(*dict) => {
+                let new = match value {
+                    Live::Dict(other) if self.is_counter(*other) => {
+                        self.binary(operator, &old, value)?
+                    }
+                    _ => {
+                        return self.fail(format!(
+                            "`{}=` needs a `Counter` on both sides here.",
+                            operator.sign()
+                        ));
+                    }
+                };
+                if let Live::Dict(new) = new {
+                    self.replace_set(*dict, new);
+                }
+            }
             (Binary::Add, Live::List(list)) => self.extend(*list, value)?,
             (Binary::Or, Live::Dict(dict)) => self.put_all(*dict, value)?,
             _ => match (&old, self.binary(operator, &old, value)?) {
@@ -106,7 +142,7 @@ impl Machine<'_> {
         Ok(old)
     }
 
-    /// Gives a set the items of another, which is not used again.
+    /// Gives a set or a `Counter` the items of another, which is not used again.
     pub(super) fn replace_set(&mut self, set: usize, new: usize) {
         self.heap.tables[new].version = self.heap.tables[set].version + 1;
         self.heap.tables.swap(set, new);
@@ -153,6 +189,6 @@ impl Machine<'_> {
             );
             keys.sort_by(crate::Value::key_order);
         }
-        Ok(Table { values: vec![Live::None; keys.len()], keys, version: 0 })
+        Ok(Table { values: vec![Live::None; keys.len()], keys, ..Table::default() })
     }
 }

@@ -5,7 +5,7 @@ use super::heap::Live;
 use crate::Node;
 use crate::limits::STATE_CELLS_MAX;
 use crate::mistake::{At, Outcome};
-use crate::syntax::{Attribute, Field};
+use crate::syntax::{Attribute, Exception, Field};
 
 /// An attribute that the call has read or set.
 pub struct Touched {
@@ -17,30 +17,15 @@ pub struct Touched {
 }
 
 impl Machine<'_> {
-    /// Whether `subject` is the disk rather than the node.
-    fn is_disk(&self, subject: &Live, attribute: &Attribute) -> Outcome<bool> {
-        match subject {
-            Live::Node => Ok(false),
-            Live::Disk => Ok(true),
-            Live::Dict(_) => self.fail(format!(
-                "A dict has no attributes. Did you mean `[\"{}\"]`?",
-                attribute.name
-            )),
-            _ => self.fail(format!(
-                "This is {}, which has no attribute `{}`.",
-                subject.noun(),
-                attribute.name
-            )),
-        }
-    }
-
     fn touched(&mut self, is_disk: bool, attribute: usize) -> Option<&mut Touched> {
         self.touched.iter_mut().find(|one| one.attribute == attribute && one.is_disk == is_disk)
     }
 
     pub(super) fn attribute(&mut self, subject: &Live, attribute: &Attribute) -> Outcome<Live> {
-        let is_disk = self.is_disk(subject, attribute)?;
-        let name = &attribute.name;
+        let (is_disk, name) = (matches!(subject, Live::Disk), &attribute.name);
+        if !matches!(subject, Live::Node | Live::Disk) {
+            return self.field(subject, name);
+        }
         let (node, index) = match (self.node.filter(|_| !is_disk), self.node, attribute.field) {
             (Some(node), _, Field::Id) => return Ok(Live::Int(node.id.into())),
             (Some(node), _, Field::Count) => return Ok(Live::Int(node.count.into())),
@@ -66,7 +51,7 @@ impl Machine<'_> {
         let [own, other] = if is_disk { ["node.disk", "node"] } else { ["node", "node.disk"] };
         let is_elsewhere =
             node.store(!is_disk).get(index).is_some() || self.touched(!is_disk, index).is_some();
-        self.fail(match (is_elsewhere, is_disk) {
+        self.raise(Exception::ATTRIBUTE, match (is_elsewhere, is_disk) {
             (true, _) => format!("`{own}.{name}` is not set. Did you mean `{other}.{name}`?"),
             (false, true) => format!("`{own}.{name}` is not set yet. Set it in `on_first_start`."),
             (false, false) => format!(
@@ -81,7 +66,10 @@ impl Machine<'_> {
         attribute: &Attribute,
         value: Live,
     ) -> Outcome<()> {
-        let (is_disk, at) = (self.is_disk(subject, attribute)?, self.at);
+        let (is_disk, at) = (matches!(subject, Live::Disk), self.at);
+        if !matches!(subject, Live::Node | Live::Disk) {
+            return self.set_field(subject, &attribute.name, value);
+        }
         let Field::Stored(attribute) = attribute.field else {
             return self.fail(format!("`node.{}` can't be changed.", attribute.name));
         };

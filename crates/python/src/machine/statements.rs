@@ -3,7 +3,9 @@
 use super::Machine;
 use super::heap::Live;
 use crate::mistake::Outcome;
-use crate::syntax::{Binary, Expr, ExprKind, Loop, Name, Place, Stmt, StmtKind};
+use crate::syntax::{
+    Binary, Comparison, Exception, Expr, ExprKind, Loop, Name, Place, Stmt, StmtKind,
+};
 
 /// How a block ends.
 pub enum Flow {
@@ -52,6 +54,9 @@ impl<'p> Machine<'p> {
             StmtKind::Return(None) => return Ok(Flow::Return(Live::None)),
             StmtKind::Return(Some(value)) => return self.eval(value).map(Flow::Return),
             StmtKind::Assert(condition, message) => self.assert(condition, message.as_ref())?,
+            StmtKind::Try(attempt) => return self.attempt(attempt),
+            StmtKind::Raise(kind, message) => self.raise_statement(*kind, message.as_ref())?,
+            StmtKind::Match(subject, cases) => return self.choose_case(subject, cases),
             StmtKind::Break => return Ok(Flow::Break),
             StmtKind::Continue => return Ok(Flow::Continue),
             StmtKind::Pass => {}
@@ -87,15 +92,13 @@ impl<'p> Machine<'p> {
         if self.test(condition)? {
             return Ok(());
         }
-        let says = match message {
-            Some(message) => {
-                let message = self.eval(message)?;
-                format!("This assertion failed: {}", self.show(&message, false)?)
-            }
+        let message = message.map(|message| self.eval(message)).transpose()?;
+        let says = match &message {
+            Some(message) => format!("This assertion failed: {}", self.show(message, false)?),
             None => "This assertion failed.".to_owned(),
         };
         self.at = condition.at;
-        self.fail(says)
+        self.raise_with(Exception::ASSERTION, message, says)
     }
 
     pub(super) fn assign(&mut self, target: &'p Expr, value: Live) -> Outcome<()> {
@@ -120,7 +123,13 @@ impl<'p> Machine<'p> {
                 self.set_slice(&parts, Some(&value))
             }
             ExprKind::Display(_, targets) => {
-                let items = self.unpack(&value, targets.len())?;
+                let items = match targets.iter().position(Expr::is_starred) {
+                    Some(star) => {
+                        let mut items = self.collect(&value)?;
+                        self.gather(&mut items, star, targets.len()).map(|()| items)?
+                    }
+                    None => self.unpack(&value, targets.len())?,
+                };
                 self.descend()?;
                 targets
                     .iter()
@@ -129,6 +138,7 @@ impl<'p> Machine<'p> {
                 self.depth -= 1;
                 Ok(())
             }
+            ExprKind::Starred(inner) => self.assign(inner, value),
             _ => self.fail("This can't be assigned to."),
         }
     }
@@ -162,7 +172,16 @@ impl<'p> Machine<'p> {
         match &target.kind {
             ExprKind::Index(parts) => {
                 let [subject, index] = self.eval_each(parts, target.at)?;
-                self.take_item(&subject, &index).map(drop)
+                match subject {
+                    // A `Counter` doesn't mind a missing key.
+                    Live::Dict(at)
+                        if self.is_counter(at)
+                            && !self.compare(Comparison::In, &index, &subject)? =>
+                    {
+                        Ok(())
+                    }
+                    _ => self.take_item(&subject, &index).map(drop),
+                }
             }
             ExprKind::Slice(parts) => {
                 let parts = self.eval_each(parts, target.at)?;

@@ -6,11 +6,11 @@ use super::statements::check_target;
 use super::strings::Piece;
 use super::{
     Attribute, Binary, CallSite, Callee, Clause, Comparison, Comprehension, Expr, ExprKind, Field,
-    Key, Name, Place, Shape, Unary,
+    Key, Part, Shape, Unary,
 };
 use crate::Value;
 use crate::limits::TEXT_BYTES_MAX;
-use crate::mistake::{At, Outcome, fail};
+use crate::mistake::{At, Mistakes, Outcome, fail};
 use std::sync::Arc;
 
 const COMPARISONS: [(&str, Comparison); 7] = [
@@ -25,12 +25,14 @@ const COMPARISONS: [(&str, Comparison); 7] = [
 const PREFIXES: [(&str, Unary); 3] =
     [("-", Unary::Minus), ("+", Unary::Plus), ("~", Unary::Invert)];
 
-fn literal(at: At, value: Value) -> Expr {
-    Expr { at, kind: ExprKind::Literal(value) }
-}
-
-fn variable(at: At, text: String) -> Expr {
-    Expr { at, kind: ExprKind::Name(Name { text, place: Place::Unresolved }) }
+fn unstarred(expr: Expr) -> Outcome<Expr> {
+    match expr.is_starred() {
+        true => fail(
+            expr.at,
+            "`*` can unpack only among the items of a call, a list, a tuple, or a set.",
+        ),
+        false => Ok(expr),
+    }
 }
 
 fn callee(expr: Expr) -> Outcome<Callee> {
@@ -41,21 +43,24 @@ fn callee(expr: Expr) -> Outcome<Callee> {
     }
 }
 
-impl Parser {
+impl Parser<'_> {
     pub fn starts_expression(&self) -> bool {
         match self.peek() {
             Token::Word(word) => {
-                ["(", "[", "{", "-", "+", "~", "not", "None", "True", "False"].contains(word)
+                ["(", "[", "{", "-", "+", "~", "*", "...", "not", "None", "True", "False"]
+                    .contains(word)
             }
-            token => matches!(token, Token::Name(_) | Token::Int(_) | Token::Text(_)),
+            token => {
+                matches!(token, Token::Name(_) | Token::Int(_) | Token::Float(_) | Token::Text(_))
+            }
         }
     }
 
     /// One item, or a tuple of several without parentheses.
-    fn listed(&mut self, item: fn(&mut Self) -> Outcome<Expr>) -> Outcome<Expr> {
+    pub fn listed(&mut self, item: fn(&mut Self) -> Outcome<Expr>) -> Outcome<Expr> {
         let (at, first) = (self.at(), item(self)?);
         if !self.is(",") {
-            return Ok(first);
+            return unstarred(first);
         }
         let mut items = vec![first];
         while self.eat(",") && self.starts_expression() {
@@ -65,15 +70,56 @@ impl Parser {
     }
 
     pub fn expressions(&mut self) -> Outcome<Expr> {
-        self.listed(Self::expression)
+        self.listed(|parser| parser.starred_or(Self::expression))
+    }
+
+    fn starred_or(&mut self, item: fn(&mut Self) -> Outcome<Expr>) -> Outcome<Expr> {
+        if self.is("*") { self.starred() } else { item(self) }
+    }
+
+    /// `*items` or `**entries`.
+    fn starred(&mut self) -> Outcome<Expr> {
+        let at = self.at();
+        self.advance();
+        Ok(Expr { at, kind: ExprKind::Starred(Box::new(self.nested(|parser| parser.binary(0))?)) })
+    }
+
+    /// An item of a list, a tuple, or a set.
+    pub fn element(&mut self) -> Outcome<Expr> {
+        self.starred_or(Self::named)
+    }
+
+    /// An expression where `:=` needs no parentheses.
+    pub fn named(&mut self) -> Outcome<Expr> {
+        if *self.ahead(1) == Token::Word(":=") { self.walrus() } else { self.expression() }
+    }
+
+    fn walrus(&mut self) -> Outcome<Expr> {
+        let name = self.binding()?;
+        self.advance();
+        Ok(Expr { at: name.at, kind: ExprKind::Walrus(Box::new([name, self.expression()?])) })
+    }
+
+    /// The value of an argument, which may be `lambda: value`.
+    fn argument(&mut self, item: fn(&mut Self) -> Outcome<Expr>) -> Outcome<Expr> {
+        let at = self.at();
+        if *self.ahead(1) == Token::Word(":") && self.eat("lambda") && self.eat(":") {
+            return Ok(Expr { at, kind: ExprKind::Lambda(Box::new(self.expression()?)) });
+        }
+        item(self)
     }
 
     /// What stands between `for` and `in`, and the `in`.
     pub fn loop_target(&mut self) -> Outcome<Expr> {
-        let target = self.listed(|parser| parser.nested(Self::postfix))?;
+        let target = self.listed(|parser| parser.starred_target())?;
         check_target(&target)?;
         self.expect("in")?;
         Ok(target)
+    }
+
+    fn starred_target(&mut self) -> Outcome<Expr> {
+        let (at, is_starred, target) = (self.at(), self.eat("*"), self.nested(Self::postfix)?);
+        Ok(if is_starred { Expr { at, kind: ExprKind::Starred(Box::new(target)) } } else { target })
     }
 
     pub fn expression(&mut self) -> Outcome<Expr> {
@@ -113,15 +159,7 @@ impl Parser {
         }
         let (first, mut rest) = (self.binary(0)?, Vec::new());
         while let Some(comparison) = self.comparison() {
-            let right = self.binary(0)?;
-            let is_singleton =
-                matches!(right.kind, ExprKind::Literal(Value::None | Value::Bool(_)));
-            if matches!(comparison, Comparison::Is | Comparison::IsNot) && !is_singleton {
-                let says =
-                    "`is` compares only with `None`, `True`, or `False` here. Did you mean `==`?";
-                return fail(right.at, says);
-            }
-            rest.push((comparison, right));
+            rest.push((comparison, self.binary(0)?));
         }
         Ok(if rest.is_empty() {
             first
@@ -206,9 +244,9 @@ impl Parser {
         let bound =
             |parser: &mut Self, is_allowed: bool| match is_allowed && parser.starts_expression() {
                 true => parser.expression(),
-                false => Ok(literal(at, Value::None)),
+                false => Ok(Expr::literal(at, Value::None)),
             };
-        let start = if self.is(":") { bound(self, false)? } else { self.expressions()? };
+        let start = if self.is(":") { bound(self, false)? } else { self.listed(Self::expression)? };
         let kind = if self.eat(":") {
             let stop = bound(self, true)?;
             let has_step = self.eat(":");
@@ -231,14 +269,19 @@ impl Parser {
                     return fail(at, format!("`{name}` is given twice."));
                 }
                 let is_key = &*name == "key" && takes_key(&site.callee);
-                site.named.push((name, if is_key { self.key()? } else { self.expression()? }));
+                site.named.push((
+                    name,
+                    if is_key { self.key()? } else { self.argument(Self::expression)? },
+                ));
+            } else if self.eat("**") {
+                site.named.push(("".into(), self.expression()?));
             } else if !site.named.is_empty() {
-                self.expression()?;
+                self.element()?;
                 return fail(at, "This argument needs a name, like the one before it.");
             } else {
-                let mut argument = self.expression()?;
+                let mut argument = self.argument(Self::element)?;
                 if self.is("for") {
-                    argument = self.comprehension(at, None, argument)?;
+                    argument = self.comprehension(at, None, unstarred(argument)?)?;
                     if !site.positional.is_empty() || !self.is(")") {
                         return fail(at, "Beside other arguments, a generator needs parentheses.");
                     }
@@ -253,14 +296,14 @@ impl Parser {
         Ok(site)
     }
 
-    fn close(&mut self, bracket: &str) -> Outcome<()> {
+    pub fn close(&mut self, bracket: &str) -> Outcome<()> {
         if self.eat(bracket) { Ok(()) } else { self.expected(&format!("a comma or `{bracket}`")) }
     }
 
     fn key(&mut self) -> Outcome<Expr> {
         let at = self.at();
         let key = if self.eat("lambda") {
-            let parameter = variable(self.at(), self.name()?);
+            let parameter = Expr::variable(self.at(), self.name()?);
             self.expect(":")?;
             Key::Lambda(parameter, self.expression()?)
         } else {
@@ -269,17 +312,21 @@ impl Parser {
         Ok(Expr { at, kind: ExprKind::Key(Box::new(key)) })
     }
 
-    fn atom(&mut self) -> Outcome<Expr> {
+    pub fn atom(&mut self) -> Outcome<Expr> {
         let at = self.at();
-        if !self.starts_expression() || self.is("not") {
+        if !self.starts_expression() || self.is("not") || self.is("*") {
             return self.expected("a value");
         }
         match self.advance() {
-            Token::Name(name) => Ok(variable(at, name)),
-            Token::Int(number) => Ok(literal(at, Value::Int(number))),
+            Token::Name(name) => Ok(Expr::variable(at, name)),
+            Token::Int(number) => Ok(Expr::literal(at, Value::Int(number))),
+            Token::Float(number) => Ok(Expr::literal(at, Value::Float(number))),
+            Token::Word("...") => Ok(Expr { at, kind: ExprKind::Ellipsis }),
             Token::Text(pieces) => self.text(at, pieces),
-            Token::Word("None") => Ok(literal(at, Value::None)),
-            Token::Word(word @ ("True" | "False")) => Ok(literal(at, Value::Bool(word == "True"))),
+            Token::Word("None") => Ok(Expr::literal(at, Value::None)),
+            Token::Word(word @ ("True" | "False")) => {
+                Ok(Expr::literal(at, Value::Bool(word == "True")))
+            }
             Token::Word("(") => self.display(at, Shape::Tuple, ")"),
             Token::Word("[") => self.display(at, Shape::List, "]"),
             Token::Word("{") => self.display(at, Shape::Dict, "}"),
@@ -291,15 +338,29 @@ impl Parser {
     fn display(&mut self, at: At, mut shape: Shape, close: &str) -> Outcome<Expr> {
         let mut items = Vec::new();
         while !self.is(close) {
-            let (is_first, item) = (items.is_empty(), self.expression()?);
+            if shape == Shape::Dict && self.is("**") {
+                items.extend([self.starred()?, Expr::literal(at, Value::None)]);
+                if self.eat(",") {
+                    continue;
+                }
+                break;
+            }
+            let is_plain = !self.is("*") && *self.ahead(1) != Token::Word(":=");
+            let (is_first, item) = (items.is_empty(), self.element()?);
             if is_first && shape == Shape::Dict && !self.is(":") {
                 shape = Shape::Set;
             }
             if is_first && shape == Shape::Tuple && self.eat(")") {
-                return Ok(item);
+                return unstarred(item);
             }
-            items.push(item);
+            items.push(if self.is("for") { unstarred(item)? } else { item });
             if shape == Shape::Dict {
+                if !is_plain {
+                    return fail(
+                        at,
+                        "A key of a dict can't have a `*`, or a `:=` without parentheses.",
+                    );
+                }
                 self.expect(":")?;
                 items.push(self.expression()?);
             }
@@ -340,28 +401,47 @@ impl Parser {
             pieces.extend_from_slice(more);
             self.advance();
         }
+        self.pieces(at, pieces)
+    }
+
+    fn pieces(&mut self, at: At, pieces: Vec<Piece>) -> Outcome<Expr> {
         let (mut parts, mut plain) = (Vec::new(), String::new());
+        let part = |value| Part { value, is_repr: None, spec: None };
         for piece in pieces {
             match piece {
                 Piece::Plain(text) => plain.push_str(&text),
-                Piece::Field { source, at: field_at, is_repr } => {
-                    parts.push((literal(at, Value::text(&std::mem::take(&mut plain))), false));
-                    let mut inner = Parser::new(lexer::tokens(&format!("({source})"), field_at)?);
-                    (inner.nesting, inner.operators) = (self.nesting, self.operators);
-                    parts.push((inner.expression()?, is_repr));
-                    self.operators = inner.operators;
+                Piece::Field { source, at: field_at, is_repr, spec } => {
+                    parts.push(part(Expr::literal(at, Value::text(&std::mem::take(&mut plain)))));
+                    let value = self.field(&source, field_at)?;
+                    let spec = spec.map(|spec| self.pieces(field_at, spec)).transpose()?;
+                    parts.push(Part { value, is_repr, spec });
                 }
             }
         }
         if plain.len() > TEXT_BYTES_MAX {
             return fail(at, format!("A string has at most {TEXT_BYTES_MAX} bytes."));
         }
-        let last = literal(at, Value::text(&plain));
+        let last = Expr::literal(at, Value::text(&plain));
         if parts.is_empty() {
             return Ok(last);
         }
-        parts.push((last, false));
+        parts.push(part(last));
         Ok(Expr { at, kind: ExprKind::Format(parts) })
+    }
+
+    /// The expression between the braces of an f-string.
+    fn field(&mut self, source: &str, at: At) -> Outcome<Expr> {
+        let mut mistakes = Mistakes::default();
+        let (tokens, _) = lexer::tokens(&format!("({source})"), at, &mut mistakes);
+        if let Some(first) = mistakes.sorted().into_iter().next() {
+            return Err(Box::new(first));
+        }
+        let mut inner = Parser::new(tokens, self.mistakes);
+        (inner.nesting, inner.operators) = (self.nesting, self.operators);
+        let value = inner.expression()?;
+        self.operators = inner.operators;
+        self.bound.append(&mut inner.bound);
+        Ok(value)
     }
 }
 

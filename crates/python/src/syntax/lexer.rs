@@ -1,15 +1,19 @@
 //! Splits source into tokens, and turns indentation into blocks.
 
 use super::strings::Piece;
+use crate::Float;
 use crate::limits::{NAME_CHARS_MAX, NAMES_MAX};
-use crate::mistake::{At, Outcome, fail};
+use crate::mistake::{At, Mistakes, Outcome, fail};
 use std::collections::BTreeSet;
 
 #[derive(Clone, PartialEq)]
 pub enum Token {
     Name(String),
     Int(i64),
+    Float(Float),
     Text(Vec<Piece>),
+    /// Something that is no token. Its mistake is known.
+    Broken,
     /// A keyword or an operator.
     Word(&'static str),
     Newline,
@@ -18,11 +22,20 @@ pub enum Token {
     End,
 }
 
+impl Token {
+    /// Whether it is this name, or a string that has it.
+    pub fn mentions(&self, name: &str) -> bool {
+        let has = |piece: &Piece| matches!(piece, Piece::Plain(text) if text.contains(name));
+        matches!(self, Token::Name(own) if own == name)
+            || matches!(self, Token::Text(pieces) if pieces.iter().any(has))
+    }
+}
+
 const KEYWORDS: &str = "False None True and as assert async await break class continue def del \
     elif else except finally for from global if import in is lambda nonlocal not or pass raise \
-    return try while with yield";
+    return try while with yield __future__";
 /// The longest come first.
-const SIGNS: &str = "**= //= <<= >>= ** // << >> <= >= == != += -= *= /= %= &= |= ^= -> := \
+const SIGNS: &str = "... **= //= <<= >>= ** // << >> <= >= == != += -= *= /= %= &= |= ^= -> := \
     + - * / % & | ^ ~ < > = ( ) [ ] { } , : ; . @";
 /// Signs of other languages, and what Python has instead.
 const FOREIGN: [(&str, &str); 7] = [
@@ -43,10 +56,12 @@ pub struct Lexer<'a> {
     /// The indentation of each open block.
     indents: Vec<&'a str>,
     names: BTreeSet<&'a str>,
+    mistakes: &'a mut Mistakes,
 }
 
-/// The tokens of `source`, whose lines end in `\n` and which begins at `at`.
-pub fn tokens(source: &str, at: At) -> Outcome<Vec<(Token, At)>> {
+/// The tokens of `source`, whose lines end in `\n` and which begins at `at`, and whether they are
+/// all. They end before a line whose strings, brackets, or indentation leave the rest unclear.
+pub fn tokens(source: &str, at: At, mistakes: &mut Mistakes) -> (Vec<(Token, At)>, bool) {
     let mut lexer = Lexer {
         rest: source,
         at,
@@ -54,14 +69,20 @@ pub fn tokens(source: &str, at: At) -> Outcome<Vec<(Token, At)>> {
         brackets: Vec::new(),
         indents: vec![""],
         names: BTreeSet::new(),
+        mistakes,
     };
-    while !lexer.rest.is_empty() {
-        lexer.line()?;
+    let mut is_whole = true;
+    while is_whole && !lexer.rest.is_empty() {
+        if let Err(why) = lexer.line() {
+            lexer.tokens.extend([(Token::Broken, why.at), (Token::Newline, why.at)]);
+            lexer.mistakes.add(*why);
+            is_whole = false;
+        }
     }
     let ends = (1..lexer.indents.len()).map(|_| Token::Dedent).chain([Token::End]);
     let last = lexer.tokens.last().map_or(at, |(_, at)| *at);
     lexer.tokens.extend(ends.map(|token| (token, last)));
-    Ok(lexer.tokens)
+    (lexer.tokens, is_whole)
 }
 
 impl<'a> Lexer<'a> {
@@ -147,8 +168,21 @@ impl<'a> Lexer<'a> {
         Ok(())
     }
 
+    /// Notes a mistake after which the next token is clear.
+    fn broken(&mut self, at: At, says: impl Into<String>) -> Outcome<Token> {
+        self.mistakes.add(crate::Mistake::new(at, says));
+        Ok(Token::Broken)
+    }
+
     fn token(&mut self) -> Outcome<Token> {
         let at = self.at;
+        if let Some(bytes) = float_bytes(self.rest) {
+            let number = self.take(bytes).replace('_', "").parse().ok().and_then(Float::new);
+            return match number {
+                Some(number) => Ok(Token::Float(number)),
+                None => self.broken(at, "This number is too large for a float."),
+            };
+        }
         let word = self.take_while(|letter| letter.is_ascii_alphanumeric() || letter == '_');
         let is_prefix = word.is_empty() || word.bytes().all(|letter| b"fFrRbBuU".contains(&letter));
         if is_prefix && self.rest.starts_with(['"', '\'']) {
@@ -161,13 +195,13 @@ impl<'a> Lexer<'a> {
             return self.sign(at);
         }
         if word.len() > NAME_CHARS_MAX {
-            return fail(at, format!("A name has at most {NAME_CHARS_MAX} characters."));
-        }
-        if word.starts_with("__") {
-            return fail(at, "Names that begin with two underscores are Python's own.");
+            return self.broken(at, format!("A name has at most {NAME_CHARS_MAX} characters."));
         }
         if let Some(keyword) = KEYWORDS.split(' ').find(|keyword| *keyword == word) {
             return Ok(Token::Word(keyword));
+        }
+        if word.starts_with("__") {
+            return self.broken(at, "Names that begin with two underscores are Python's own.");
         }
         if self.names.insert(word) && self.names.len() > NAMES_MAX {
             return fail(at, format!("A script has at most {NAMES_MAX} different names."));
@@ -175,7 +209,7 @@ impl<'a> Lexer<'a> {
         Ok(Token::Name(word.to_owned()))
     }
 
-    fn number(&self, word: &str, at: At) -> Outcome<Token> {
+    fn number(&mut self, word: &str, at: At) -> Outcome<Token> {
         let (radix, digits) = match word.split_at_checked(2) {
             Some(("0x", digits)) => (16, digits),
             Some(("0b", digits)) => (2, digits),
@@ -183,23 +217,27 @@ impl<'a> Lexer<'a> {
         };
         let is_group = |group: &str| !group.is_empty() && group.chars().all(|c| c.is_digit(radix));
         if self.rest.starts_with('.') || !digits.split('_').all(is_group) {
-            return fail(at, "This is no integer, and there are no other numbers here.");
+            return self
+                .broken(at, "This is neither an integer nor a float, as they are written here.");
         }
         match i64::from_str_radix(&digits.replace('_', ""), radix) {
             Ok(1..) if radix == 10 && word.starts_with('0') => {
-                fail(at, "A number can't begin with 0.")
+                self.broken(at, "A number can't begin with 0.")
             }
             Ok(number) => Ok(Token::Int(number)),
-            Err(_) => fail(at, "This number is too large: integers have 64 bits here."),
+            Err(_) => self.broken(at, "This number is too large: integers have 64 bits here."),
         }
     }
 
     fn sign(&mut self, at: At) -> Outcome<Token> {
         if let Some((foreign, own)) = FOREIGN.iter().find(|(sign, _)| self.rest.starts_with(sign)) {
-            return fail(at, format!("Python has no `{foreign}`. Did you mean `{own}`?"));
+            self.take(foreign.len());
+            return self.broken(at, format!("Python has no `{foreign}`. Did you mean `{own}`?"));
         }
         let Some(sign) = SIGNS.split(' ').find(|sign| self.rest.starts_with(sign)) else {
-            return fail(at, stranger(self.rest.chars().next().unwrap_or(' ')));
+            let letter = self.rest.chars().next().unwrap_or(' ');
+            self.take(letter.len_utf8().min(self.rest.len()));
+            return self.broken(at, stranger(letter));
         };
         self.take(sign.len());
         match sign {
@@ -219,6 +257,31 @@ impl<'a> Lexer<'a> {
         }
         Ok(Token::Word(sign))
     }
+}
+
+/// The length of the float that `rest` begins with, if it does.
+fn float_bytes(rest: &str) -> Option<usize> {
+    /// What follows the digits, between which single underscores may stand.
+    fn after_digits(mut rest: &[u8]) -> Option<&[u8]> {
+        rest.first().filter(|first| first.is_ascii_digit())?;
+        while let [b'0'..=b'9', more @ ..] | [b'_', b'0'..=b'9', more @ ..] = rest {
+            rest = more;
+        }
+        Some(rest)
+    }
+    let whole = after_digits(rest.as_bytes());
+    let mantissa = match whole.unwrap_or(rest.as_bytes()) {
+        [b'.', fraction @ ..] => after_digits(fraction).or(whole.map(|_| fraction)),
+        _ => whole,
+    }?;
+    let end = match mantissa {
+        [b'e' | b'E', b'+' | b'-', digits @ ..] | [b'e' | b'E', digits @ ..] => {
+            after_digits(digits)?
+        }
+        _ => mantissa,
+    };
+    let goes_on = end.first().is_some_and(|next| next.is_ascii_alphanumeric() || *next == b'_');
+    (whole.map(<[u8]>::len) != Some(end.len()) && !goes_on).then_some(rest.len() - end.len())
 }
 
 /// Why a character can't stand in code.

@@ -1,27 +1,68 @@
 //! The tree of a program. The parser leaves names as text, and `resolve` replaces them.
 
+mod exceptions;
 mod expressions;
 mod lexer;
+mod module;
 mod parser;
+mod patterns;
 mod statements;
 mod strings;
 
 use crate::machine::Builtin;
 use crate::{At, Signature, Value};
-pub use statements::parse;
+pub use exceptions::Exception;
+pub use module::parse;
 use std::sync::Arc;
 
 /// A source file.
 #[derive(Default)]
 pub struct Module {
-    pub functions: Vec<Function>,
-    pub constants: Vec<(String, At, Expr)>,
+    pub items: Vec<Item>,
+}
+
+/// What stands at the top level.
+pub enum Item {
+    Function(Function),
+    Class(ClassSource),
+    /// Names that all get this value.
+    Constant(Vec<(String, At)>, Expr),
+    /// Names, and a tuple with a value for each.
+    Constants(Vec<(String, At)>, Expr),
+    Import(Import),
+}
+
+/// `from module import name as alias`, or without a name `import module as alias`.
+pub struct Import {
+    pub at: At,
+    pub module: String,
+    pub name: Option<String>,
+    pub alias: String,
+}
+
+pub struct ClassSource {
+    pub name: String,
+    pub at: At,
+    pub decorator: Option<Expr>,
+    pub bases: Vec<Expr>,
+    pub fields: Vec<FieldSource>,
+    pub methods: Vec<Function>,
+}
+
+/// `name: hint = value`, with at least one of the two.
+pub struct FieldSource {
+    pub name: String,
+    pub at: At,
+    pub has_hint: bool,
+    pub value: Option<Expr>,
 }
 
 pub struct Function {
     pub signature: Signature,
-    /// Literals, for the last parameters.
-    pub defaults: Vec<Value>,
+    /// For the last parameters. `resolve` makes literals of them.
+    pub defaults: Vec<Expr>,
+    /// The names that `:=`, a pattern, `except`, or a hint makes variables of.
+    pub bound: Vec<String>,
     pub body: Vec<Stmt>,
     /// The number of its variables. Parameters come first.
     pub slots: usize,
@@ -42,6 +83,10 @@ pub enum StmtKind {
     Loop(Box<Loop>),
     Return(Option<Expr>),
     Assert(Expr, Option<Expr>),
+    Try(Box<Try>),
+    /// Without an exception, it raises again the one that is being handled.
+    Raise(Option<Exception>, Option<Expr>),
+    Match(Expr, Vec<Case>),
     Break,
     Continue,
     Pass,
@@ -55,6 +100,60 @@ pub struct Loop {
     pub otherwise: Vec<Stmt>,
 }
 
+pub struct Try {
+    pub body: Vec<Stmt>,
+    pub handlers: Vec<Handler>,
+    pub otherwise: Vec<Stmt>,
+    pub finally: Vec<Stmt>,
+}
+
+/// `except catches as name`.
+pub struct Handler {
+    pub at: At,
+    pub catches: Vec<Exception>,
+    pub name: Option<Expr>,
+    pub body: Vec<Stmt>,
+}
+
+pub struct Case {
+    pub at: At,
+    pub pattern: Pattern,
+    pub guard: Option<Expr>,
+    pub body: Vec<Stmt>,
+}
+
+pub enum Pattern {
+    /// `_`.
+    Any,
+    /// `pattern as name`. A bare name is `_ as name`.
+    As(Box<Pattern>, Expr),
+    Value(Expr),
+    Or(Vec<Pattern>),
+    /// With the place of the item that has a star.
+    Sequence(Vec<Pattern>, Option<usize>),
+    /// With the name after `**`.
+    Mapping(Vec<(Expr, Pattern)>, Option<Expr>),
+    /// A type, and patterns for its fields. `resolve` names the fields that go by position, and
+    /// leaves without a name what stands for the value itself, as in `int(n)`.
+    Class(Expr, Vec<(Option<String>, Pattern)>),
+}
+
+/// What `isinstance` and a pattern can ask for.
+#[derive(Clone, Copy)]
+pub enum Type {
+    Builtin(&'static str),
+    Class(usize),
+}
+
+/// A piece of an f-string.
+pub struct Part {
+    pub value: Expr,
+    /// `true` for `!r`, and `false` for `!s`.
+    pub is_repr: Option<bool>,
+    /// What follows the colon.
+    pub spec: Option<Expr>,
+}
+
 pub struct Expr {
     pub at: At,
     pub kind: ExprKind,
@@ -63,9 +162,8 @@ pub struct Expr {
 pub enum ExprKind {
     Literal(Value),
     Name(Name),
-    /// The pieces of an f-string, each with whether it asks for `repr`.
-    Format(Vec<(Expr, bool)>),
-    /// The items of a dict are its keys and values in turn.
+    Format(Vec<Part>),
+    /// The items of a dict are its keys and values in turn. `**other` is a starred key.
     Display(Shape, Vec<Expr>),
     /// Without a shape, a generator.
     Comprehension(Option<Shape>, Box<Comprehension>),
@@ -84,8 +182,44 @@ pub enum ExprKind {
     /// The sequence, then start, stop, and step. A bound that is left out is the literal `None`.
     Slice(Box<[Expr; 4]>),
     Call(Box<CallSite>),
-    /// The value of `key=`, the only place where a function is a value.
+    /// The value of `key=`.
     Key(Box<Key>),
+    /// `*items`.
+    Starred(Box<Expr>),
+    /// `name := value`.
+    Walrus(Box<[Expr; 2]>),
+    /// `lambda: value`, which can only make a default.
+    Lambda(Box<Expr>),
+    /// `...`, which can stand only in a hint or for `pass`.
+    Ellipsis,
+    /// What `resolve` makes of the types of a pattern or of `isinstance`.
+    Types(Vec<Type>),
+    /// What `resolve` makes of a call of `isinstance`.
+    IsInstance(Box<[Expr; 2]>),
+}
+
+impl Expr {
+    pub fn literal(at: At, value: Value) -> Self {
+        Expr { at, kind: ExprKind::Literal(value) }
+    }
+
+    pub fn variable(at: At, text: String) -> Self {
+        Expr { at, kind: ExprKind::Name(Name { text, place: Place::Unresolved }) }
+    }
+
+    /// The name, if it is nothing else.
+    pub fn name(&self) -> Option<&str> {
+        if let ExprKind::Name(name) = &self.kind { Some(&name.text) } else { None }
+    }
+
+    pub fn is_starred(&self) -> bool {
+        matches!(self.kind, ExprKind::Starred(_))
+    }
+
+    /// Moves it out, and leaves `None`.
+    pub fn take(&mut self) -> Expr {
+        std::mem::replace(self, Expr::literal(self.at, Value::None))
+    }
 }
 
 pub struct Name {
@@ -138,6 +272,7 @@ pub struct Clause {
 pub struct CallSite {
     pub callee: Callee,
     pub positional: Vec<Expr>,
+    /// The name of `**other` is empty.
     pub named: Vec<(Arc<str>, Expr)>,
 }
 
@@ -146,6 +281,7 @@ pub enum Callee {
     Function(usize),
     Builtin(&'static Builtin),
     Host(usize),
+    Class(usize),
     Method(Expr, String),
 }
 
@@ -176,11 +312,12 @@ pub enum Binary {
     Divide,
     Remainder,
     Power,
+    Ratio,
 }
 
 impl Binary {
     /// Each operator, its sign, and how tightly it binds.
-    pub const ALL: [(Binary, &str, u8); 11] = [
+    pub const ALL: [(Binary, &str, u8); 12] = [
         (Binary::Or, "|", 1),
         (Binary::Xor, "^", 2),
         (Binary::And, "&", 3),
@@ -192,6 +329,7 @@ impl Binary {
         (Binary::Divide, "//", 6),
         (Binary::Remainder, "%", 6),
         (Binary::Power, "**", 8),
+        (Binary::Ratio, "/", 6),
     ];
 
     pub fn sign(self) -> &'static str {

@@ -1,55 +1,103 @@
 //! The parser's place among the tokens, its limits, and its complaints.
 
+use super::Expr;
 use super::lexer::Token;
 use crate::limits::{NESTING_MAX, OPERATORS_MAX};
-use crate::mistake::{At, Outcome, fail};
+use crate::mistake::{At, Mistakes, Outcome, fail};
 
 /// Parts of Python that the subset leaves out, by the word that begins them, and what to do instead.
 const LEFT_OUT: &[(&str, &str)] = &[
-    ("import", "There are no modules here. All that a script can call is built in."),
-    ("class", "There are no classes here. Use a dict or a tuple."),
-    ("try", "There are no exceptions here. Test with `if` first."),
-    ("raise", "There are no exceptions here. `assert False, \"why\"` stops with an error."),
+    ("import", "An import can stand only at the top level, on a line of its own."),
+    ("class", "A class can be defined only at the top level."),
     ("global", "There are no global variables here. Keep state in `node`."),
     ("nonlocal", "There are no nested functions here. Keep state in `node`."),
     ("def", "A function can be defined only at the top level."),
-    ("lambda", "A `lambda` can stand only after `key=`. Elsewhere, use `def`."),
+    ("lambda", "A `lambda` can stand only after `key=`, or make a default. Elsewhere, use `def`."),
     ("with", "There is no `with` here."),
     ("yield", "There is no `yield` here. Return a list."),
     ("async", "Handlers never wait: send a message, and handle the answer in another function."),
     ("await", "Handlers never wait: send a message, and handle the answer in another function."),
     (
         "from",
-        "There are no modules to import from. If you meant a name, `from` is a keyword: use `origin`.",
+        "`from` can only begin an import at the top level. If you meant a name, use `origin`.",
     ),
-    ("/", "There are only integers here. Did you mean `//`?"),
-    ("/=", "There are only integers here. Did you mean `//=`?"),
-    ("*", "`*` can't unpack here. Name each item."),
-    ("**", "`**` can't unpack here. Name each item."),
-    (":=", "There is no `:=` here. Assign on a line of its own."),
-    ("->", "There are no type annotations here."),
-    ("@", "There are no decorators here."),
+    ("*", "`*` can unpack only among the items of a call, a list, a tuple, or a set."),
+    ("**", "`**` can unpack only in a call or a dict."),
+    (":=", "`:=` needs a plain name before it, and here also parentheses around the whole."),
+    ("@", "The only decorator here is `@dataclass`, before a class."),
 ];
 
-pub struct Parser {
-    /// The tokens that are left, the next one last. The first is `End`, and stays.
+pub struct Parser<'a> {
     tokens: Vec<(Token, At)>,
+    /// The place of the next token. It never passes `End`.
+    next: usize,
+    /// The place from which the lexer could not read on. What is missing there is no further mistake.
+    pub cut: usize,
     pub nesting: u32,
     /// Operators of the present statement. Chains of them deepen the tree without any nesting.
     pub operators: u32,
     pub blocks: u32,
     pub is_in_loop: bool,
+    /// See [`Function::bound`](super::Function::bound).
+    pub bound: Vec<String>,
+    pub mistakes: &'a mut Mistakes,
 }
 
-impl Parser {
-    pub fn new(mut tokens: Vec<(Token, At)>) -> Self {
-        tokens.reverse();
-        Parser { tokens, nesting: 0, operators: 0, blocks: 0, is_in_loop: false }
+impl<'a> Parser<'a> {
+    pub fn new(tokens: Vec<(Token, At)>, mistakes: &'a mut Mistakes) -> Self {
+        let bound = Vec::new();
+        Parser {
+            tokens,
+            next: 0,
+            cut: usize::MAX,
+            nesting: 0,
+            operators: 0,
+            blocks: 0,
+            is_in_loop: false,
+            bound,
+            mistakes,
+        }
+    }
+
+    /// The tokens from here to the end of the line.
+    pub fn line(&self) -> impl Iterator<Item = &Token> {
+        let rest = self.tokens[self.next..].iter().map(|(token, _)| token);
+        rest.take_while(|token| !matches!(token, Token::Newline | Token::End))
+    }
+
+    /// Parses a statement. After a mistake, it notes that and skips the rest of the statement.
+    pub fn recovering(&mut self, parse: &mut dyn FnMut(&mut Self) -> Outcome<()>) {
+        let (first, blocks, is_in_loop) = (self.next, self.blocks, self.is_in_loop);
+        self.operators = 0;
+        // The lexer has told what is wrong with a line that has a broken token.
+        if self.line().all(|token| *token != Token::Broken) {
+            let Err(why) = parse(self) else { return };
+            if self.next < self.cut {
+                self.mistakes.add(*why);
+            }
+        }
+        (self.next, self.blocks, self.is_in_loop) = (first, blocks, is_in_loop);
+        let mut depth = 0u32;
+        loop {
+            let token = self.advance();
+            match &token {
+                Token::Name(name) => drop(self.mistakes.unsure.insert(name.clone())),
+                Token::Indent => depth += 1,
+                Token::Dedent => depth = depth.saturating_sub(1),
+                Token::End => return,
+                _ => {}
+            }
+            let goes_on = *self.peek() == Token::Indent
+                || ["elif", "else", "except", "finally"].iter().any(|word| self.is(word));
+            if depth == 0 && matches!(token, Token::Newline | Token::Dedent) && !goes_on {
+                return;
+            }
+        }
     }
 
     /// The token this many places ahead.
     pub fn ahead(&self, places: usize) -> &Token {
-        self.tokens.iter().rev().nth(places).map_or(&Token::End, |(token, _)| token)
+        self.tokens.get(self.next + places).map_or(&Token::End, |(token, _)| token)
     }
 
     pub fn peek(&self) -> &Token {
@@ -57,11 +105,13 @@ impl Parser {
     }
 
     pub fn at(&self) -> At {
-        self.tokens.last().map_or(At::START, |(_, at)| *at)
+        self.tokens.get(self.next).map_or(At::START, |(_, at)| *at)
     }
 
     pub fn advance(&mut self) -> Token {
-        self.tokens.pop_if(|(token, _)| *token != Token::End).map_or(Token::End, |(token, _)| token)
+        let token = self.peek().clone();
+        self.next += usize::from(token != Token::End);
+        token
     }
 
     pub fn is(&self, word: &str) -> bool {
@@ -78,6 +128,18 @@ impl Parser {
 
     pub fn expect(&mut self, word: &str) -> Outcome<()> {
         if self.eat(word) { Ok(()) } else { self.expected(&format!("`{word}`")) }
+    }
+
+    /// Whether a name that is a keyword only in some places is next.
+    pub fn is_soft(&self, word: &str) -> bool {
+        matches!(self.peek(), Token::Name(next) if next == word)
+    }
+
+    /// A name that becomes a variable of the present function.
+    pub fn binding(&mut self) -> Outcome<Expr> {
+        let (at, name) = (self.at(), self.name()?);
+        self.bound.push(name.clone());
+        Ok(Expr::variable(at, name))
     }
 
     pub fn name(&mut self) -> Outcome<String> {
@@ -105,9 +167,9 @@ impl Parser {
             Token::Word("=") if wanted == "`:`" => "`=`. Did you mean `==`?".to_owned(),
             Token::Name(name) => format!("`{name}`."),
             Token::Word(word) => format!("`{word}`."),
-            Token::Int(_) => "a number.".to_owned(),
+            Token::Int(_) | Token::Float(_) => "a number.".to_owned(),
             Token::Text(_) => "a string.".to_owned(),
-            Token::Newline | Token::Dedent | Token::End => "the end of the line.".to_owned(),
+            _ => "the end of the line.".to_owned(),
         };
         fail(self.at(), format!("Expected {wanted}, but found {found}"))
     }

@@ -1,53 +1,10 @@
-//! Parses a module, its functions, and their statements.
+//! Parses blocks and their statements.
 
-use super::lexer::{self, Token};
+use super::lexer::Token;
 use super::parser::Parser;
-use super::{Binary, Expr, ExprKind, Function, Loop, Module, Shape, Stmt, StmtKind, Unary};
-use crate::limits::{BLOCKS_MAX, SOURCE_BYTES_MAX};
-use crate::mistake::{At, Outcome, did_you_mean, fail};
-use crate::{Signature, Value};
-
-/// Parses source as editors save it: with or without a byte order mark, and with any line ends.
-pub fn parse(source: &str) -> Outcome<Module> {
-    let source = source.strip_prefix('\u{feff}').unwrap_or(source);
-    let source = source.replace("\r\n", "\n").replace('\r', "\n");
-    if source.len() > SOURCE_BYTES_MAX {
-        let lines = source.bytes().take(SOURCE_BYTES_MAX).filter(|byte| *byte == b'\n');
-        let at = At { line: lines.fold(1, |line, _| line + 1), column: 1 };
-        return fail(
-            at,
-            format!("A script has at most {SOURCE_BYTES_MAX} bytes, and they end here."),
-        );
-    }
-    let mut parser = Parser::new(lexer::tokens(&source, At::START)?);
-    let mut module = Module::default();
-    while *parser.peek() != Token::End {
-        if parser.eat("def") {
-            module.functions.push(parser.function()?);
-            continue;
-        }
-        let mut statements = Vec::new();
-        parser.statement(&mut statements)?;
-        for statement in statements {
-            module.constants.extend(constant(statement)?);
-        }
-    }
-    Ok(module)
-}
-
-/// A top-level statement as a constant; `None` for a docstring.
-fn constant(Stmt { at, kind }: Stmt) -> Outcome<Option<(String, At, Expr)>> {
-    match kind {
-        StmtKind::Expr(Expr { kind: ExprKind::Literal(Value::Text(_)), .. }) => return Ok(None),
-        StmtKind::Assign(targets, value) => {
-            if let [Expr { kind: ExprKind::Name(name), .. }] = targets.as_slice() {
-                return Ok(Some((name.text.clone(), at, value)));
-            }
-        }
-        _ => {}
-    }
-    fail(at, "Only functions and constants can stand at the top level. Move this into a function.")
-}
+use super::{Binary, Expr, ExprKind, Loop, Shape, Stmt, StmtKind};
+use crate::limits::BLOCKS_MAX;
+use crate::mistake::{Outcome, did_you_mean, fail};
 
 /// Refuses what can't be assigned to.
 pub fn check_target(target: &Expr) -> Outcome<()> {
@@ -56,101 +13,76 @@ pub fn check_target(target: &Expr) -> Outcome<()> {
             Ok(())
         }
         ExprKind::Display(Shape::Tuple | Shape::List, items) => {
-            items.iter().try_for_each(check_target)
+            if let Some(second) = items.iter().filter(|item| item.is_starred()).nth(1) {
+                return fail(second.at, "Only one of these targets can have a `*`.");
+            }
+            items.iter().try_for_each(|item| match &item.kind {
+                ExprKind::Starred(inner) => check_target(inner),
+                _ => check_target(item),
+            })
         }
         _ => fail(target.at, "This can't be assigned to. Did you mean `==`?"),
     }
 }
 
-fn default_value(expr: Expr) -> Outcome<Value> {
-    match expr.kind {
-        ExprKind::Literal(value) => return Ok(value),
-        ExprKind::Unary(Unary::Minus, operand) => {
-            if let ExprKind::Literal(Value::Int(number)) = operand.kind {
-                return Ok(Value::Int(-number));
-            }
-        }
-        _ => {}
-    }
-    fail(expr.at, "A default must be a number, a string, `True`, `False`, or `None`.")
-}
-
-impl Parser {
-    fn function(&mut self) -> Outcome<Function> {
-        self.operators = 0;
-        let (at, name) = (self.at(), self.name()?);
-        self.expect("(")?;
-        let (mut parameters, mut defaults) = (Vec::new(), Vec::new());
-        while !self.is(")") {
-            let (at, parameter) = (self.at(), self.name()?);
-            if parameters.contains(&parameter) {
-                return fail(at, format!("There are two parameters called `{parameter}`."));
-            }
-            if self.is(":") {
-                return fail(self.at(), "There are no type annotations here.");
-            }
-            if self.eat("=") {
-                defaults.push(default_value(self.expression()?)?);
-            } else if !defaults.is_empty() {
-                return fail(at, format!("`{parameter}` needs a default, like the one before it."));
-            }
-            parameters.push(parameter);
-            if !self.eat(",") {
-                break;
-            }
-        }
-        self.expect(")")?;
-        let required = parameters.len() - defaults.len();
-        let signature = Signature { name, at, parameters, required };
-        Ok(Function { signature, defaults, body: self.block()?, slots: 0 })
-    }
-
-    /// A colon and what follows it.
-    fn block(&mut self) -> Outcome<Vec<Stmt>> {
+impl Parser<'_> {
+    /// A colon and what follows it: the rest of the line, or each statement of an indented block.
+    pub fn suite(&mut self, line: &mut dyn FnMut(&mut Self) -> Outcome<()>) -> Outcome<()> {
         let at = self.at();
         self.expect(":")?;
-        let mut body = Vec::new();
         if !self.eat_token(&Token::Newline) {
-            self.simple_statements(&mut body)?;
-            return Ok(body);
+            return line(self);
         }
-        if !self.eat_token(&Token::Indent) {
+        if *self.peek() != Token::Broken && !self.eat_token(&Token::Indent) {
             return fail(at, "An indented line must follow this. `pass` is one that does nothing.");
         }
         if self.blocks >= BLOCKS_MAX {
             return fail(at, format!("Blocks nest at most {BLOCKS_MAX} deep."));
         }
         self.blocks += 1;
-        while !self.eat_token(&Token::Dedent) {
-            self.statement(&mut body)?;
+        while !self.eat_token(&Token::Dedent) && *self.peek() != Token::End {
+            self.recovering(line);
         }
         self.blocks -= 1;
+        Ok(())
+    }
+
+    pub fn block(&mut self) -> Outcome<Vec<Stmt>> {
+        let (mut body, is_indented) = (Vec::new(), *self.ahead(1) == Token::Newline);
+        self.suite(&mut |parser| match is_indented {
+            true => parser.statement(&mut body),
+            false => parser.simple_statements(&mut body),
+        })?;
         Ok(body)
     }
 
-    fn otherwise(&mut self) -> Outcome<Vec<Stmt>> {
+    pub fn otherwise(&mut self) -> Outcome<Vec<Stmt>> {
         if self.is("else") && *self.ahead(1) == Token::Word("if") {
             return fail(self.at(), "Python has no `else if`. Did you mean `elif`?");
         }
         if self.eat("else") { self.block() } else { Ok(Vec::new()) }
     }
 
-    fn statement(&mut self, body: &mut Vec<Stmt>) -> Outcome<()> {
+    pub fn statement(&mut self, body: &mut Vec<Stmt>) -> Outcome<()> {
         let at = self.at();
         self.operators = 0;
         let kind = if self.eat("if") {
-            let mut branches = vec![(self.expression()?, self.block()?)];
+            let mut branches = vec![(self.named()?, self.block()?)];
             while self.eat("elif") {
                 self.operators = 0;
-                branches.push((self.expression()?, self.block()?));
+                branches.push((self.named()?, self.block()?));
             }
             StmtKind::If(branches, self.otherwise()?)
         } else if self.eat("while") {
-            let condition = self.expression()?;
+            let condition = self.named()?;
             self.repeated(None, condition)?
         } else if self.eat("for") {
             let (target, iterable) = (self.loop_target()?, self.expressions()?);
             self.repeated(Some(target), iterable)?
+        } else if self.eat("try") {
+            self.attempt(at)?
+        } else if self.is_soft("match") && self.line().last() == Some(&Token::Word(":")) {
+            self.matching()?
         } else {
             return self.simple_statements(body);
         };
@@ -166,7 +98,7 @@ impl Parser {
     }
 
     /// The rest of a line.
-    fn simple_statements(&mut self, body: &mut Vec<Stmt>) -> Outcome<()> {
+    pub fn simple_statements(&mut self, body: &mut Vec<Stmt>) -> Outcome<()> {
         loop {
             self.operators = 0;
             body.push(Stmt { at: self.at(), kind: self.simple_statement()? });
@@ -195,6 +127,8 @@ impl Parser {
         } else if self.eat("assert") {
             let condition = self.expression()?;
             StmtKind::Assert(condition, self.eat(",").then(|| self.expression()).transpose()?)
+        } else if self.eat("raise") {
+            self.raise()?
         } else if self.eat("del") {
             self.deletion()?
         } else {
@@ -224,7 +158,9 @@ impl Parser {
         let hint = match word.as_str() {
             "let" | "var" | "const" | "int" => " A variable needs no declaration.".to_owned(),
             "function" | "func" | "fn" => " Did you mean `def`?".to_owned(),
-            "match" | "switch" => " Use `if` and `elif`.".to_owned(),
+            "switch" => " Did you mean `match`?".to_owned(),
+            "match" => " Its line ends with a colon.".to_owned(),
+            "case" => " It belongs in the block of a `match`.".to_owned(),
             "print" => " Did you mean `print(…)`?".to_owned(),
             _ => did_you_mean(word, ["def", "return", "elif", "while", "for", "assert", "del"]),
         };
@@ -238,8 +174,10 @@ impl Parser {
     fn assignment(&mut self) -> Outcome<StmtKind> {
         self.check_habits()?;
         let mut value = self.expressions()?;
-        if self.is(":") && matches!(value.kind, ExprKind::Name(_) | ExprKind::Attribute(..)) {
-            return fail(self.at(), "There are no type annotations here.");
+        if matches!(value.kind, ExprKind::Name(_) | ExprKind::Attribute(..) | ExprKind::Index(_))
+            && self.eat(":")
+        {
+            return self.hinted(value);
         }
         let sign = if let Token::Word(word) = self.peek() { word.strip_suffix('=') } else { None };
         if let Some((operator, ..)) = Binary::ALL.into_iter().find(|(_, own, _)| Some(*own) == sign)
@@ -258,10 +196,30 @@ impl Parser {
             check_target(&value)?;
             targets.push(std::mem::replace(&mut value, self.expressions()?));
         }
-        Ok(if targets.is_empty() {
-            StmtKind::Expr(value)
-        } else {
-            StmtKind::Assign(targets, value)
+        Ok(match value.kind {
+            _ if !targets.is_empty() => StmtKind::Assign(targets, value),
+            ExprKind::Ellipsis => StmtKind::Pass,
+            _ => StmtKind::Expr(value),
+        })
+    }
+
+    /// What follows `target:`.
+    fn hinted(&mut self, target: Expr) -> Outcome<StmtKind> {
+        self.hint()?;
+        if self.eat("=") {
+            return Ok(StmtKind::Assign(vec![target], self.expressions()?));
+        }
+        // Without a value, Python still evaluates what leads to the target.
+        Ok(match target.kind {
+            ExprKind::Attribute(subject, _) => StmtKind::Expr(*subject),
+            ExprKind::Index(parts) => {
+                let kind = ExprKind::Display(Shape::Tuple, Vec::from(*parts));
+                StmtKind::Expr(Expr { at: target.at, kind })
+            }
+            _ => {
+                self.bound.extend(target.name().map(str::to_owned));
+                StmtKind::Pass
+            }
         })
     }
 }

@@ -13,7 +13,8 @@ pub enum Piece {
     Field {
         source: String,
         at: At,
-        is_repr: bool,
+        is_repr: Option<bool>,
+        spec: Option<Vec<Piece>>,
     },
 }
 
@@ -34,7 +35,7 @@ impl Lexer<'_> {
                 Some('\\') => plain.extend(self.escape(here)?),
                 Some('{') if has_fields && !self.eat("{") => {
                     pieces.push(Piece::Plain(std::mem::take(&mut plain)));
-                    pieces.push(self.field(quote, here)?);
+                    pieces.extend(self.field(quote, here, true)?);
                 }
                 Some('}') if has_fields && !self.eat("}") => {
                     return fail(here, "In an f-string, write `}}` for one brace.");
@@ -75,20 +76,59 @@ impl Lexer<'_> {
         }
     }
 
-    /// The rest of a field, after its opening brace.
-    fn field(&mut self, quote: &str, at: At) -> Outcome<Piece> {
+    /// What follows the expression of a field: `=`, a conversion, a format, and the closing brace.
+    fn field_end(
+        &mut self,
+        source: String,
+        quote: &str,
+        at: At,
+        may_nest: bool,
+    ) -> Outcome<[Piece; 2]> {
+        if source.trim().is_empty() {
+            return fail(at, "These braces need an expression between them.");
+        }
+        let mut echo = String::new();
+        if self.eat("=") {
+            let spaces = self.rest.len() - self.rest.trim_start_matches(' ').len();
+            echo = format!("{source}={}", self.take(spaces));
+        }
+        let asked = [("!r", true), ("!s", false)].into_iter().find(|(sign, _)| self.eat(sign));
+        let mut spec = self.eat(":").then(Vec::new);
+        while !self.eat("}") {
+            let (here, is_over) = (self.at, self.rest.starts_with(quote));
+            match (&mut spec, self.letter().filter(|_| !is_over)) {
+                (Some(spec), Some('{')) if may_nest && !self.rest.starts_with('{') => {
+                    spec.extend(self.field(quote, here, false)?);
+                }
+                (Some(spec), Some(letter)) if !"{\\\n\0".contains(letter) => {
+                    spec.push(Piece::Plain(letter.into()))
+                }
+                _ => {
+                    return fail(
+                        here,
+                        "Expected `}` here. Before it can stand `=`, `!r` or `!s`, and a format after `:`.",
+                    );
+                }
+            }
+        }
+        let is_repr = asked
+            .map(|(_, is_repr)| is_repr)
+            .or((!echo.is_empty() && spec.is_none()).then_some(true));
+        Ok([Piece::Plain(echo), Piece::Field { source, at, is_repr, spec }])
+    }
+
+    /// The rest of a field, after its opening brace, and the text that `=` puts before it.
+    fn field(&mut self, quote: &str, at: At, may_nest: bool) -> Outcome<[Piece; 2]> {
         let (mut source, mut depth, mut inner_quote) = (String::new(), 0u32, None);
         loop {
             if inner_quote.is_none() && depth == 0 {
-                let is_repr = self.eat("!r}");
-                if is_repr || self.eat("}") {
-                    return match source.trim().is_empty() {
-                        true => fail(at, "These braces need an expression between them."),
-                        false => Ok(Piece::Field { source, at, is_repr }),
-                    };
+                if let Some(sign) = ["==", "!=", "<=", ">="].into_iter().find(|sign| self.eat(sign))
+                {
+                    source.push_str(sign);
+                    continue;
                 }
-                if self.rest.starts_with(':') {
-                    return fail(self.at, "Formats after `:` don't exist here.");
+                if self.rest.starts_with(['}', ':', '!', '=']) {
+                    return self.field_end(source, quote, at, may_nest);
                 }
             }
             if self.rest.starts_with(quote) {

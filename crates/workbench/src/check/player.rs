@@ -123,7 +123,14 @@ impl Player {
         let is_invariant = world.algorithm().invariants().iter().any(|one| one.name == promise);
         let run = Run { fails_us: Some(world.now_us()), ..self.run };
         Flawed {
-            failure: Failure { promise: promise.to_owned(), says, place, run, is_shortest: false },
+            failure: Failure {
+                promise: promise.to_owned(),
+                says,
+                place,
+                run,
+                is_shortest: false,
+                dict_line: script::dict_order(world),
+            },
             is_invariant,
         }
     }

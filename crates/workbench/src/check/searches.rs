@@ -68,6 +68,7 @@ pub fn failure(script: &Script, steps: &[Recorded], is_shortest: bool) -> Option
         place: script::mistake(&world).map(|(_, mistake)| (mistake.at.line, mistake.at.column)),
         run: Run { fails_us, ..Run::new(world.nodes(), SEED, script.task().network(), journal) },
         is_shortest,
+        dict_line: script::dict_order(&world),
     })
 }
 

@@ -28,6 +28,8 @@ pub struct Failure {
     pub run: Run,
     /// Whether a search has shown that no run with its clients and faults is shorter.
     pub is_shortest: bool,
+    /// A line in which the run goes through a dict, whose order is another than in CPython.
+    pub dict_line: Option<u32>,
 }
 
 /// What was tried in vain.
@@ -79,7 +81,24 @@ pub(super) fn count(number: u64, noun: &str) -> String {
 impl Failure {
     pub(super) fn without_run(script: &Script, why: &str) -> Self {
         let (promise, says) = ("can-be-checked".to_owned(), why.to_owned());
-        Failure { promise, says, place: None, run: script.example(), is_shortest: false }
+        Failure {
+            promise,
+            says,
+            place: None,
+            run: script.example(),
+            is_shortest: false,
+            dict_line: None,
+        }
+    }
+
+    /// What else may explain it.
+    pub fn hint(&self) -> Option<String> {
+        let says = |line| {
+            format!(
+                "Line {line} goes through a dict. Here that is in the order of its keys, not the order in which they were added."
+            )
+        };
+        self.dict_line.map(says)
     }
 
     /// "“No id twice” is broken."

@@ -86,10 +86,10 @@ pub const API: [Function; 7] = [
 ];
 
 /// What a call with these arguments does. The error is a sentence.
-pub fn verb(function: usize, positional: usize, names: &[&str]) -> Result<Verb, String> {
+pub fn verb(function: usize, positional: usize, has_names: bool) -> Result<Verb, String> {
     let Function { usage, verb, arity, .. } = &API[function];
     let takes_names = matches!(verb, Verb::Send | Verb::SendAll);
-    match arity.contains(&positional) && (takes_names || names.is_empty()) {
+    match arity.contains(&positional) && (takes_names || !has_names) {
         true => Ok(*verb),
         false => Err(format!("Call this as `{usage}`.")),
     }
@@ -137,8 +137,10 @@ pub struct Api<'a> {
 fn within(value: &Value, what: &str, range: RangeInclusive<i64>) -> Result<u64, String> {
     let number = value.as_int().filter(|number| range.contains(number));
     number.map(i64::unsigned_abs).ok_or_else(|| {
+        let hint =
+            if let Value::Float(_) = value { " It must be whole: use `int(…)`." } else { "" };
         format!(
-            "{what} is a number from {} to {}, not {}.",
+            "{what} is a number from {} to {}, not {}.{hint}",
             range.start(),
             range.end(),
             shown(value)
@@ -153,16 +155,6 @@ fn name(value: &Value) -> Result<&str, String> {
 fn check_size(cells: usize) -> Result<(), String> {
     let says = || format!("A message or an answer holds at most {MESSAGE_CELLS_MAX} values.");
     if cells > MESSAGE_CELLS_MAX { Err(says()) } else { Ok(()) }
-}
-
-fn holds_request(value: &Value) -> bool {
-    match value {
-        Value::Request(_) => true,
-        Value::Dict(entries) => {
-            entries.iter().any(|(key, value)| holds_request(key) || holds_request(value))
-        }
-        _ => value.items().is_some_and(|items| items.iter().any(holds_request)),
-    }
 }
 
 impl Api<'_> {
@@ -195,7 +187,7 @@ impl Api<'_> {
             ));
         }
         check_size(answer.map_or(0, Value::cells))?;
-        if answer.is_some_and(holds_request) {
+        if answer.is_some_and(|answer| answer.holds(&|part| matches!(part, Value::Request(_)))) {
             return Err("A request can't be part of an answer.".to_owned());
         }
         if answer.is_none() && !self.loaded.task.requests.iter().any(|kind| (kind.may_refuse)(node))
@@ -235,7 +227,7 @@ impl Host for Api<'_> {
         named: Vec<Named>,
     ) -> Result<Value, String> {
         let get = |index: usize| given.get(index).unwrap_or(&Value::None);
-        match API[function].verb {
+        match verb(function, given.len(), !named.is_empty())? {
             Verb::Send => {
                 let to =
                     within(get(0), "The node to send to", 0..=i64::from(self.nodes) - 1)? as u16;

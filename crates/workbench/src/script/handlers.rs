@@ -3,7 +3,8 @@
 use super::api::{self, Verb};
 use super::intern;
 use crate::Task;
-use crate::limits::KINDS_MAX;
+use crate::limits::{KINDS_MAX, MISTAKES_MAX};
+use crate::task::Request;
 use python::{At, HostCall, Mistake, Program, Signature, Value, did_you_mean};
 
 const STARTS: [&str; 2] = ["on_first_start", "on_start"];
@@ -43,44 +44,48 @@ fn expect(signature: &Signature, fits: bool, wanted: &str) -> Result<(), Mistake
 }
 
 impl Handlers {
-    pub fn find(program: &Program, task: &Task) -> Result<Self, Mistake> {
-        let mut handlers = Handlers::default();
+    /// The error has all that does not fit, in the order of the source.
+    pub fn find(program: &Program, task: &Task) -> Result<Self, Vec<Mistake>> {
+        let (mut handlers, mut mistakes) = (Handlers::default(), Vec::new());
         for (function, signature) in program.functions().enumerate() {
-            handlers.add(function, signature, task)?;
+            mistakes.extend(handlers.add(function, signature, task).err());
         }
         for request in task.requests {
-            let name = format!("request_{}", request.spec.name);
-            let wanted = request.signature();
-            let found = program.functions().enumerate().find(|(_, one)| one.name == name);
-            let missing = || Mistake::new(At::START, format!("This task needs `def {wanted}:`."));
-            let (function, signature) = found.ok_or_else(missing)?;
-            let count = 2 + request.spec.arguments.len() + usize::from(request.is_labeled);
-            expect(signature, signature.admits(count, &[]).is_ok(), &wanted)?;
-            handlers.requests.push(function);
+            mistakes.extend(handlers.add_request(program, request).err());
         }
-        for call in program.host_calls() {
-            handlers.check(call).map_err(|why| Mistake::new(call.at, why))?;
-        }
-        Ok(handlers)
+        let calls = program.host_calls().iter().filter(|call| !call.unpacks);
+        mistakes.extend(
+            calls.filter_map(|call| Some(Mistake::new(call.at, handlers.check(call).err()?))),
+        );
+        // That a function is missing has no line, and often follows from a misspelled one.
+        mistakes.sort_by_key(|mistake| (mistake.at == At::START, mistake.at.line));
+        mistakes.truncate(MISTAKES_MAX);
+        if mistakes.is_empty() { Ok(handlers) } else { Err(mistakes) }
+    }
+
+    fn add_request(&mut self, program: &Program, request: &Request) -> Result<(), Mistake> {
+        let (name, wanted) = (format!("request_{}", request.spec.name), request.signature());
+        let found = program.functions().enumerate().find(|(_, one)| one.name == name);
+        let missing = || Mistake::new(At::START, format!("This task needs `def {wanted}:`."));
+        let (function, signature) = found.ok_or_else(missing)?;
+        let count = 2 + request.spec.arguments.len() + usize::from(request.is_labeled);
+        self.requests.push(function);
+        expect(signature, signature.admits(count, &[]).is_ok(), &wanted)
     }
 
     fn add(&mut self, function: usize, signature: &Signature, task: &Task) -> Result<(), Mistake> {
         let name = signature.name.as_str();
         let takes_node_alone =
             || expect(signature, signature.admits(1, &[]).is_ok(), &format!("{name}(node)"));
-        let (all, kind) = if let Some(start) = STARTS.iter().position(|start| *start == name) {
+        let (all, kind, fits) = if let Some(start) = STARTS.iter().position(|start| *start == name)
+        {
             self.starts[start] = Some(function);
             return takes_node_alone();
         } else if let Some(kind) = name.strip_prefix("on_") {
-            expect(
-                signature,
-                signature.parameters.len() >= 2,
-                &format!("{name}(node, sender, …)"),
-            )?;
-            (&mut self.messages, kind)
+            let wanted = format!("{name}(node, sender, …)");
+            (&mut self.messages, kind, expect(signature, signature.parameters.len() >= 2, &wanted))
         } else if let Some(kind) = name.strip_prefix("timer_") {
-            takes_node_alone()?;
-            (&mut self.timers, kind)
+            (&mut self.timers, kind, takes_node_alone())
         } else {
             let known = || task.requests.iter().map(|request| request.spec.name);
             let Some(kind) =
@@ -99,14 +104,14 @@ impl Handlers {
             return Err(Mistake::new(signature.at, says));
         }
         all.push(Handler { name: intern(kind), function, signature: signature.clone() });
-        Ok(())
+        fits
     }
 
     /// Checks a call of the API as far as its literals allow.
     fn check(&self, call: &HostCall) -> Result<(), String> {
         let names: Vec<&str> = call.names.iter().map(|name| &**name).collect();
         let text = |index: usize| call.literals.get(index)?.as_ref().and_then(Value::as_text);
-        match api::verb(call.function, call.literals.len(), &names)? {
+        match api::verb(call.function, call.literals.len(), !names.is_empty())? {
             Verb::Send if let Some(kind) = text(1) => self.message(kind, &names).map(drop),
             Verb::SendAll if let Some(kind) = text(0) => self.message(kind, &names).map(drop),
             Verb::SetTimer | Verb::CancelTimer if let Some(name) = text(0) => {

@@ -17,7 +17,7 @@ use engine::sim::{Algorithm, Liveness, MessageKind};
 use handlers::Handlers;
 pub use node::{Change, Handled, handled};
 pub use observer::owed;
-pub(crate) use observer::{mistake, reads};
+pub(crate) use observer::{dict_order, mistake, reads};
 use python::{Program, Value};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -52,10 +52,19 @@ struct Handle {
 }
 
 impl Script {
-    /// Loads `source`, and checks that its handlers fit the task and each other.
+    /// Loads `source`, and checks that its handlers fit the task and each other. The error is its
+    /// first mistake.
     pub fn load(task: &'static Task, source: &str) -> Result<Self, Mistake> {
-        let program = Program::load(source, &API.map(|function| function.name))?;
-        let task = if task.requests.is_empty() { blank::declared(task, &program)? } else { task };
+        Script::load_or_list(task, source).map_err(|mut all| all.swap_remove(0))
+    }
+
+    /// The same, but the error has all mistakes that were found. It is never empty.
+    pub fn load_or_list(task: &'static Task, source: &str) -> Result<Self, Vec<Mistake>> {
+        let program = Program::load_or_list(source, &API.map(|function| function.name))?;
+        let task = match task.requests.is_empty() {
+            true => blank::declared(task, &program).map_err(|mistake| vec![mistake])?,
+            false => task,
+        };
         let handlers = Handlers::find(&program, task)?;
         let kinds = show::kinds(&handlers).leak();
         let attributes = program.attributes().iter().map(|name| intern(name)).collect();

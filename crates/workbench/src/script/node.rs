@@ -28,6 +28,8 @@ pub struct Notes {
     pub handle: Handle,
     /// The fuel that it has used in this run.
     fuel: u64,
+    /// Where it first went through a dict in an order that may have shown.
+    pub dict_order: Option<At>,
     /// Its last step, in a recorded run.
     handled: Option<Rc<Handled>>,
     /// The attribute that it changed last, in a recorded run.
@@ -94,6 +96,7 @@ impl State {
         let notes = Notes {
             handle: handle.clone(),
             fuel: 0,
+            dict_order: None,
             handled: None,
             latest: None,
             read: OnceCell::new(),
@@ -159,6 +162,7 @@ impl State {
         let call = Call { is_traced: effects.is_listening(), ..call };
         let (ran, wishes) = loaded.call(&mut self.node, call, &mut |among| effects.choose(among));
         self.notes.fuel += cost(&ran, &wishes);
+        self.notes.dict_order = self.notes.dict_order.or(ran.dict_order);
         let signature = || loaded.program.functions().nth(call.function);
         if call.is_traced {
             handled.handlers.extend(signature().map(|signature| signature.name.clone()));

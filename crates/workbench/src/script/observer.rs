@@ -41,6 +41,11 @@ pub fn mistake(world: &World) -> Option<(u16, &Mistake)> {
     states(world).find_map(|state| Some((state.node.id, state.mistake.as_deref()?)))
 }
 
+/// The first line in which a node has gone through a dict in an order that may have shown.
+pub fn dict_order(world: &World) -> Option<u32> {
+    states(world).filter_map(|state| state.notes.dict_order).map(|at| at.line).min()
+}
+
 impl Ghost {
     pub fn observe(&mut self, handle: &Handle, world: &World, step: &Step<'_>) {
         let operations = world.operations();

@@ -49,7 +49,11 @@ pub fn role(loaded: &Loaded, state: &State) -> Role {
     let attribute = loaded.attributes.iter().position(|name| *name == "role");
     let role =
         attribute.and_then(|index| state.node.memory.get(index).or(state.node.disk.get(index)));
-    match role.and_then(Value::as_text) {
+    let name = match role {
+        Some(Value::Member(member)) => Some(member.name().to_ascii_lowercase()),
+        _ => role.and_then(Value::as_text).map(str::to_owned),
+    };
+    match name.as_deref() {
         Some("leader") => Role::leader("leader", "L"),
         Some("candidate") => Role::candidate("candidate", "C"),
         Some(other) => {

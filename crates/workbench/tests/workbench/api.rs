@@ -39,6 +39,20 @@ fn a_script_that_does_not_fit_is_refused_when_it_loads() {
 }
 
 #[test]
+fn all_calls_that_do_not_fit_are_told_at_once() {
+    let source = doing("send_all('pign')\n    set_timer('tock', 5)") + "def timer_x(): pass";
+    let all = Script::load_or_list(task("unique-ids"), &source).err().unwrap();
+    assert_eq!(Vec::from_iter(all.iter().map(|mistake| mistake.at.line)), [2, 3, 9]);
+}
+
+#[test]
+fn a_failure_mentions_the_order_of_dicts_only_if_the_run_goes_through_one() {
+    let hint = |body| failure(task("unique-ids"), &doing(body)).hint();
+    assert!(hint("print(list({2: 0, 1: 0}))").unwrap().starts_with("Line 2 goes through a dict."));
+    assert_eq!(hint("print(sorted({2: 0, 1: 0}))"), None);
+}
+
+#[test]
 fn a_limit_or_a_wrong_call_is_a_counterexample_at_its_line() {
     for (body, says) in [
         ("send(3, 'ping', number=1)", "a number from 0 to 2, not 3"),
@@ -46,6 +60,9 @@ fn a_limit_or_a_wrong_call_is_a_counterexample_at_its_line() {
         ("send(0, 'ping', number=[0] * 5000)", "at most 2000 values"),
         ("for i in range(100): send_all('ping', number=i)", "at most 200 messages"),
         ("set_timer('tick', 0)", "from 1 to 60000, not 0"),
+        ("set_timer('tick', 300 / 2)", "not 150.0. It must be whole"),
+        ("set_timer(*[])", "Call this as `set_timer"),
+        ("send(0, 'ping', **{'numbr': 1})", "no place for `numbr=`"),
         ("set_timer('tick', 9, 8)", "from 9 to 60000, not 8"),
         ("choose(100) + choose(100)", "at most 1000 ways"),
         ("reply(request, [request])", "A request can't be part of an answer."),

@@ -6,15 +6,17 @@ use crate::machine::heap::{Live, View};
 use crate::mistake::Outcome;
 
 pub static METHODS: &[Builtin] = &[
-    Builtin::new("get", 1..=2, |m, a| Ok(look_up(m, &a)?.unwrap_or_else(|| a.get(1).clone()))),
-    Builtin::new("items", 0..=0, |_, a| Ok(Live::View(View::Items, a.own()))),
-    Builtin::new("keys", 0..=0, |_, a| Ok(Live::View(View::Keys, a.own()))),
-    Builtin::new("values", 0..=0, |_, a| Ok(Live::View(View::Values, a.own()))),
+    Builtin::new("get", 1..=2, |m, a| Ok(look_up(m, &a)?.unwrap_or_else(|| a.get(1).clone())))
+        .reading(),
+    Builtin::new("items", 0..=0, |_, a| Ok(Live::View(View::Items, a.own()))).reading(),
+    Builtin::new("keys", 0..=0, |_, a| Ok(Live::View(View::Keys, a.own()))).reading(),
+    Builtin::new("values", 0..=0, |_, a| Ok(Live::View(View::Values, a.own()))).reading(),
     Builtin::new("pop", 1..=2, pop),
     Builtin::new("setdefault", 1..=2, setdefault),
     Builtin::new("update", 0..=1, update).with(&[ANY_NAME]),
     Builtin::new("clear", 0..=0, super::set::clear),
-    Builtin::new("copy", 0..=0, |m, a| m.table(m.heap.tables[a.own()].clone()).map(Live::Dict)),
+    Builtin::new("copy", 0..=0, |m, a| m.table(m.heap.tables[a.own()].clone()).map(Live::Dict))
+        .reading(),
 ];
 
 impl Machine<'_> {
@@ -22,10 +24,13 @@ impl Machine<'_> {
     pub(in crate::machine) fn put_all(&mut self, dict: usize, source: &Live) -> Outcome<()> {
         let pairs =
             if let Live::Dict(at) = source { &Live::View(View::Items, *at) } else { source };
+        let dict_order = self.dict_order;
         self.each(pairs, &mut |m, pair| {
             let pair = m.unpack(&pair, 2)?;
             m.set_item(&Live::Dict(dict), &pair[0], pair[1].clone())
-        })
+        })?;
+        self.dict_order = dict_order;
+        Ok(())
     }
 
     pub(in crate::machine) fn put_named(

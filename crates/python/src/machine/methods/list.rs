@@ -4,16 +4,17 @@ use crate::machine::Machine;
 use crate::machine::calls::{Arguments, Builtin};
 use crate::machine::heap::{Live, SHIFTS_PER_FUEL};
 use crate::mistake::Outcome;
+use crate::syntax::Exception;
 
 /// Tuples have this many of the first methods too.
 pub const OF_TUPLES: usize = 2;
 
 pub static METHODS: &[Builtin] = &[
-    Builtin::new("count", 1..=1, count),
-    Builtin::new("index", 1..=1, |m, a| index(m, &a).map(Live::count)),
+    Builtin::new("count", 1..=1, count).reading(),
+    Builtin::new("index", 1..=1, |m, a| index(m, &a).map(Live::count)).reading(),
     Builtin::new("append", 1..=1, |m, a| change(m, &a, 1, &|items| items.push(a.get(0).clone()))),
     Builtin::new("clear", 0..=0, |m, a| change(m, &a, 1, &Vec::clear)),
-    Builtin::new("copy", 0..=0, |m, a| m.list(m.heap.sequences[a.own()].clone())),
+    Builtin::new("copy", 0..=0, |m, a| m.list(m.heap.sequences[a.own()].clone())).reading(),
     Builtin::new("extend", 1..=1, |m, a| m.extend(a.own(), a.get(0)).map(|()| Live::None)),
     Builtin::new("insert", 2..=2, insert),
     Builtin::new("pop", 0..=1, |m, a| {
@@ -78,7 +79,7 @@ fn index(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<usize> {
             return Ok(position);
         }
     }
-    m.fail("This item is not in there. Test with `in` first.")
+    m.raise(Exception::VALUE, "This item is not in there. Test with `in` first.")
 }
 
 fn insert(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
@@ -98,7 +99,8 @@ fn sort<'p>(m: &mut Machine<'p>, a: Arguments<'p>) -> Outcome<Live> {
     // As in CPython, the list looks empty to `key=`.
     let items = std::mem::take(&mut m.heap.sequences[a.own()]);
     m.heap.sorting.push(a.own());
-    m.heap.sequences[a.own()] = m.sort(items, &a)?;
+    // After an exception, CPython leaves the list partly sorted.
+    m.heap.sequences[a.own()] = m.sort(items, &a).inspect_err(|_| m.seal(Exception::ANY))?;
     m.heap.sorting.pop();
     Ok(Live::None)
 }

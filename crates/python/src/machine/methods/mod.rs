@@ -7,9 +7,11 @@ mod text;
 
 use super::Machine;
 use super::calls::Builtin;
+use super::defaults::COUNTER_METHODS;
 use super::heap::Live;
 use crate::did_you_mean;
 use crate::mistake::Outcome;
+use crate::syntax::Exception;
 
 /// What one type calls a method that another has under the first name.
 const COUNTERPARTS: [(&str, &str); 5] = [
@@ -21,7 +23,7 @@ const COUNTERPARTS: [(&str, &str); 5] = [
 ];
 
 pub fn method_names() -> impl Iterator<Item = &'static str> {
-    let all = [list::METHODS, dict::METHODS, set::METHODS, text::METHODS];
+    let all = [list::METHODS, dict::METHODS, set::METHODS, text::METHODS, COUNTER_METHODS];
     all.into_iter().flatten().map(|method| method.name)
 }
 
@@ -30,6 +32,11 @@ impl Machine<'_> {
         let methods = match receiver {
             Live::Tuple(_) => &list::METHODS[..list::OF_TUPLES],
             Live::List(_) => list::METHODS,
+            Live::Dict(at)
+                if self.is_counter(*at) && COUNTER_METHODS.iter().any(|own| own.name == name) =>
+            {
+                COUNTER_METHODS
+            }
             Live::Dict(_) => dict::METHODS,
             Live::Set(_) => set::METHODS,
             Live::Text(_) => text::METHODS,
@@ -46,6 +53,11 @@ impl Machine<'_> {
             (Live::Dict(_), _) if name == "add" => " An empty set is `set()`, not `{}`.".to_owned(),
             _ => did_you_mean(name, methods.iter().map(|method| method.name)),
         };
-        self.fail(format!("This is {}, which has no method `{name}`.{hint}", receiver.noun()))
+        let says = format!("This is {}, which has no method `{name}`.{hint}", receiver.noun());
+        if matches!(receiver, Live::None) {
+            self.raise(Exception::ATTRIBUTE, says)
+        } else {
+            self.fail(says)
+        }
     }
 }

@@ -4,7 +4,7 @@ use crate::machine::Machine;
 use crate::machine::calls::{Arguments, Builtin};
 use crate::machine::heap::{Live, Table};
 use crate::mistake::Outcome;
-use crate::syntax::Binary;
+use crate::syntax::{Binary, Exception};
 
 pub static METHODS: &[Builtin] = &[
     Builtin::new("add", 1..=1, |m, a| m.add(a.own(), a.get(0)).map(|()| Live::None)),
@@ -13,17 +13,22 @@ pub static METHODS: &[Builtin] = &[
     Builtin::new("pop", 0..=0, pop),
     Builtin::new("update", 1..=1, |m, a| m.add_all(a.own(), a.get(0)).map(|()| Live::None)),
     Builtin::new("clear", 0..=0, clear),
-    Builtin::new("copy", 0..=0, |m, a| m.table(m.heap.tables[a.own()].clone()).map(Live::Set)),
-    Builtin::new("union", 1..=1, |m, a| combine(m, Binary::Or, &a).map(Live::Set)),
-    Builtin::new("intersection", 1..=1, |m, a| combine(m, Binary::And, &a).map(Live::Set)),
-    Builtin::new("difference", 1..=1, |m, a| combine(m, Binary::Subtract, &a).map(Live::Set)),
+    Builtin::new("copy", 0..=0, |m, a| m.table(m.heap.tables[a.own()].clone()).map(Live::Set))
+        .reading(),
+    Builtin::new("union", 1..=1, |m, a| combine(m, Binary::Or, &a).map(Live::Set)).reading(),
+    Builtin::new("intersection", 1..=1, |m, a| combine(m, Binary::And, &a).map(Live::Set))
+        .reading(),
+    Builtin::new("difference", 1..=1, |m, a| combine(m, Binary::Subtract, &a).map(Live::Set))
+        .reading(),
     Builtin::new("difference_update", 1..=1, difference_update),
     Builtin::new("issubset", 1..=1, |m, a| {
         other(m, &a).and_then(|b| m.is_subset(a.own(), b)).map(Live::Bool)
-    }),
+    })
+    .reading(),
     Builtin::new("issuperset", 1..=1, |m, a| {
         other(m, &a).and_then(|b| m.is_subset(b, a.own())).map(Live::Bool)
-    }),
+    })
+    .reading(),
 ];
 
 impl Machine<'_> {
@@ -73,13 +78,13 @@ fn remove(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
 /// Removes the first item in sorted order.
 fn pop(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
     if !m.truth(a.receiver()) {
-        return m.fail("This set is empty.");
+        return m.raise(Exception::KEY, "This set is empty.");
     }
     m.remove_at(a.own(), 0).and_then(|(key, _)| m.thaw(&key))
 }
 
 pub fn clear(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
     let table = &mut m.heap.tables[a.own()];
-    *table = Table { version: table.version + 1, ..Table::default() };
+    *table = Table { version: table.version + 1, missing: table.missing, ..Table::default() };
     Ok(Live::None)
 }

@@ -1,7 +1,8 @@
 //! The methods of strings.
 
 use crate::machine::Machine;
-use crate::machine::calls::{Arguments, Builtin};
+use crate::machine::calls::{ANY_NAME, Arguments, Builtin};
+use crate::machine::formats::fill_in;
 use crate::machine::heap::Live;
 use crate::mistake::Outcome;
 use std::sync::Arc;
@@ -29,6 +30,7 @@ pub static METHODS: &[Builtin] = &[
     Builtin::new("upper", 0..=0, |m, a| {
         ascii(m, &a).and_then(|text| m.text(&text.to_ascii_uppercase()))
     }),
+    Builtin::new("format", 0..=usize::MAX, fill_in).with(&[ANY_NAME]),
     Builtin::new("isdigit", 0..=0, isdigit),
 ];
 
