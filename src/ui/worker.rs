@@ -57,6 +57,12 @@ impl Job {
             .map_err(|_| "This needs a web worker, and your browser blocked it.".to_owned())
     }
 
+    /// Sends the worker a further message, for [`listen`].
+    pub fn send(&self, message: &JsValue) {
+        // A worker that has ended has said so already.
+        let _ = self.worker.post_message(message);
+    }
+
     fn start(given: &[(&str, JsValue)], tell: Callback<Option<JsValue>>) -> Result<Self, JsValue> {
         let worker = new_worker()?;
         let failed = tell.clone();
@@ -127,6 +133,15 @@ fn scope() -> Option<DedicatedWorkerGlobalScope> {
 pub fn given(name: &str) -> Option<JsValue> {
     let message = Reflect::get(scope()?.as_ref(), &"given".into()).ok()?;
     Reflect::get(&message, &name.into()).ok().filter(|value| !value.is_undefined())
+}
+
+/// In a worker: handles the page's further messages, for as long as the worker lives.
+pub fn listen(handle: impl Fn(JsValue) + 'static) {
+    let Some(scope) = scope() else { return };
+    let hear = move |event: &web_sys::Event| {
+        event.dyn_ref().map(MessageEvent::data).into_iter().for_each(&handle)
+    };
+    EventListener::new(&scope, "message", hear).forget();
 }
 
 /// In a worker: the number of the lesson that its page is about.

@@ -16,13 +16,13 @@ fn bench(task: &str) -> Bench {
     Bench::new(Task::by_id(task).unwrap(), Draft::default()).unwrap()
 }
 
-/// Does what the worker of a check does.
+/// Does what the workers of a check do, in brief.
 fn check(bench: &mut Bench) {
     let [Effect::Start(order)] = &bench.handle(Input::Check)[..] else {
         panic!("no worker starts")
     };
     let link = link::decode(order).unwrap();
-    let verdict = Check::new(&Script::load(link.task, &link.source).unwrap()).finish();
+    let verdict = Check::of_laps(&Script::load(link.task, &link.source).unwrap(), 1).finish();
     bench.handle(Input::Heard(News::Verdict(Box::new(verdict))));
 }
 
@@ -119,6 +119,27 @@ fn an_edit_cancels_the_check_and_a_pass_is_remembered() {
 }
 
 #[test]
+fn a_pass_of_an_earlier_check_is_told_until_the_new_one_is_passed() {
+    let old: Draft = serde_json::from_str(r#"{"version":1,"passed":true}"#).unwrap();
+    let mut bench = Bench::new(Task::by_id("unique-ids").unwrap(), old).unwrap();
+    check(&mut bench);
+    assert!(bench.has_old_pass());
+    bench.handle(Input::Edited(bench.task.solution.to_owned()));
+    check(&mut bench);
+    assert!(bench.draft.passed && !bench.has_old_pass());
+}
+
+#[test]
+fn a_failure_on_the_cluster_of_the_medals_can_be_played() {
+    let mut bench = bench("broadcast");
+    let source = bench.task.solution.replace("range(node.count)", "range(min(node.count, 9))");
+    bench.handle(Input::Edited(source));
+    check(&mut bench);
+    assert_eq!((bench.hosted.scenario.nodes, &bench.notice), (25, &None));
+    assert!(matches!(ending(&mut playground(&mut bench)).1, Some(Verdict::Stuck(_))));
+}
+
+#[test]
 fn drafts_of_a_golden_progress_file_are_added_to_those_that_are_there() {
     let backup: Backup =
         serde_json::from_str(include_str!("../golden/progress-file-v1-drafts.json")).unwrap();
@@ -150,7 +171,7 @@ fn explored(task: &str, source: &str) -> Report {
 fn the_explorer_searches_what_the_check_does() {
     let task = Task::by_id("charge-once").unwrap();
     assert!(explored(task.id, task.starter).witness.is_some());
-    let verdict = Check::new(&Script::load(task, task.solution).unwrap()).finish();
+    let verdict = Check::of_laps(&Script::load(task, task.solution).unwrap(), 1).finish();
     let faultline::workbench::Verdict::Passed(pass) = verdict else { panic!("it fails") };
     assert_eq!(explored(task.id, task.solution).progress.distinct, pass.search.states);
 }

@@ -89,13 +89,13 @@ readerTest('the list of steps follows a long run', { viewport: LAPTOP, reducedMo
   await eventually('the last step is in sight', isInPanel);
 });
 
-readerTest('a check can be canceled, and its worker ends', async (page) => {
+readerTest('a check can be canceled, and its workers end', async (page) => {
   await openTask(page, 'register');
   await write(page, await shipped('register/solution.py'));
   await page.locator('#check').click();
-  await eventually('a worker runs', () => page.workers().length === 1);
+  await eventually('workers run', () => page.workers().length > 0);
   await page.getByRole('button', { name: 'Cancel' }).click();
-  await eventually('it has ended', () => page.workers().length === 0);
+  await eventually('they have ended', () => page.workers().length === 0);
   assert.equal(await verdict(page).textContent(), '');
 });
 

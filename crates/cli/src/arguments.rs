@@ -24,7 +24,8 @@ Exit status:
   0  passed
   1  failed
   2  bad usage, or a file that cannot be read or is no script for the task
-Across files, the highest counts.";
+  3  too slow to check
+Across files, 2 outranks 1, and 1 outranks 3.";
 
 /// Checks what a distributed system told its clients against what it promised.
 #[derive(Parser)]
@@ -60,6 +61,9 @@ pub struct Grade {
     /// Print one JSON object per file, each on one line
     #[arg(long)]
     pub json: bool,
+    /// Use this many cores. The verdict is the same for any number [default: all]
+    #[arg(short, long, value_name = "N")]
+    pub jobs: Option<std::num::NonZero<usize>>,
     /// Print an address that plays the run in which a script fails
     #[arg(long)]
     pub link: bool,

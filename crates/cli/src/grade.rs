@@ -5,8 +5,10 @@ use crate::arguments::{Export, Grade};
 use crate::input::{self, Unreadable};
 use crate::output::Output;
 use serde_json::{Value, json};
+use std::num::NonZero;
 use std::path::{Path, PathBuf};
-use workbench::check::MEDALS;
+use std::thread::available_parallelism;
+use workbench::check::{MEDALS, Progress};
 use workbench::{Check, Mistake, Script, Task, Verdict, link, maelstrom};
 
 /// The endings of the files of a folder that are submissions.
@@ -57,9 +59,10 @@ fn source(path: &Path) -> Result<(String, Option<&'static Task>), Unreadable> {
 
 fn grade(
     path: &Path,
-    task: &'static Task,
+    arguments: &Grade,
     output: &Output,
 ) -> Result<(String, Verdict), Vec<Unreadable>> {
+    let task = arguments.task;
     let (source, named) = source(path).map_err(|why| vec![why])?;
     if let Some(other) = named.filter(|named| named.id != task.id) {
         return Err(vec![
@@ -68,22 +71,20 @@ fn grade(
     }
     let script = Script::load_or_list(task, &source)
         .map_err(|all| Vec::from_iter(all.into_iter().map(Unreadable::from)))?;
-    let mut check = Check::new(&script);
-    let mut told = None;
-    loop {
-        if let Some(verdict) = check.go_on() {
-            return Ok((source, verdict));
-        }
-        let progress = check.progress();
-        if told.replace(progress) != Some(progress) {
-            output.progress(&format!("{}: {}%", progress.words(), progress.percent));
-        }
-    }
+    let threads = arguments.jobs.or_else(|| available_parallelism().ok()).map_or(1, NonZero::get);
+    let mut tell = |progress: Progress| {
+        output.progress(&format!("{}: {}%", progress.words(), progress.percent))
+    };
+    Ok((source, Check::new(&script).finish_on(threads, &mut tell)))
 }
 
 /// What the first line and the rest of a report say, and the same as JSON.
 fn report(arguments: &Grade, source: &str, verdict: &Verdict) -> (Status, Vec<String>, Value) {
     match verdict {
+        Verdict::Failed(failure) if failure.is_too_slow() => {
+            let lines = vec!["too slow to check.".to_owned(), failure.says.clone()];
+            (Status::Undecided, lines, json!({ "verdict": "too slow", "says": failure.says }))
+        }
         Verdict::Failed(failure) => {
             let site = arguments.site.trim_end_matches('/');
             let fragment = link::encode(arguments.task, source, Some(failure.run.clone()));
@@ -117,7 +118,7 @@ fn report(arguments: &Grade, source: &str, verdict: &Verdict) -> (Status, Vec<St
             lines.extend(medals.iter().map(|name| format!("Medal: {name}.")));
             let data = json!({
                 "verdict": "passed", "says": pass.sentences().join(" "),
-                "runs": pass.runs, "walks": pass.walks, "attacks": pass.attacks,
+                "runs": pass.runs, "walks": pass.walks, "attacks": pass.attacks, "rounds": pass.rounds,
                 "states": pass.search.states, "exhausted": pass.search.is_exhausted,
                 "messages_per_request": pass.cost.tenths_per_request as f64 / 10.0,
                 "latency_ms": pass.cost.latency_ms, "medals": medals,
@@ -164,7 +165,7 @@ pub fn run(arguments: &Grade, output: &Output) -> Status {
             Vec::new()
         });
         for file in files {
-            worst = worst.max(tell(arguments, &file, grade(&file, arguments.task, output), output));
+            worst = worst.max(tell(arguments, &file, grade(&file, arguments, output), output));
         }
     }
     worst

@@ -54,6 +54,16 @@ fn the_status_says_passed_failed_or_unreadable() {
 }
 
 #[test]
+fn a_script_that_works_too_much_is_too_slow_to_check() {
+    let folder = tempfile::tempdir().unwrap();
+    let source = ids().solution.replace("    reply(", "    sum(range(40000))\n    reply(");
+    fs::write(folder.path().join("ids.py"), source).unwrap();
+    let (status, says, _) =
+        faultline(folder.path(), &["grade", "unique-ids", "ids.py", "--jobs", "1"]);
+    assert!(status == 3 && says.starts_with("ids.py: too slow to check."), "{says}");
+}
+
+#[test]
 fn a_folder_of_submissions_is_graded_however_they_were_saved() {
     let folder = tempfile::tempdir().unwrap();
     let starter = ids().starter;
@@ -115,6 +125,8 @@ fn an_export_plays_its_workload_as_real_processes() {
         let (is_right, says) = passes(task, "solution.py");
         assert!(is_right, "{task}: {says}");
     }
+    let (is_right, says) = passes("counter", "../../tests/scripts/counter-sends-classes.py");
+    assert!(is_right, "{says}");
     assert!(!passes("unique-ids", "starter.py").0);
 }
 

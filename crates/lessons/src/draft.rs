@@ -19,11 +19,14 @@ pub struct Draft {
     /// Whether one of the learner's drafts has passed the check.
     #[serde(default)]
     pub passed: bool,
+    /// The latest version of the check that one has passed; 0 before checks had versions.
+    #[serde(default)]
+    pub check: u8,
 }
 
 impl Default for Draft {
     fn default() -> Self {
-        Draft { version: VERSION, source: None, earlier: Vec::new(), passed: false }
+        Draft { version: VERSION, source: None, earlier: Vec::new(), passed: false, check: 0 }
     }
 }
 
@@ -57,6 +60,7 @@ impl Draft {
     pub fn absorb(&mut self, mut other: Draft) -> usize {
         let mut count = usize::from(other.passed && !self.passed);
         self.passed |= other.passed;
+        self.check = self.check.max(other.check);
         if self.source.is_none() {
             self.source = other.source.take();
             count += usize::from(self.source.is_some());

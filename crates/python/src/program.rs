@@ -95,6 +95,8 @@ pub struct Ran {
     pub printed: Vec<String>,
     /// Where it first went through a dict whose order may show. CPython's order may be another.
     pub dict_order: Option<At>,
+    /// Whether it stopped for the amount of its work or of its state, which may be right on a smaller input.
+    pub is_too_large: bool,
 }
 
 /// A dataclass or an enum.

@@ -242,7 +242,10 @@ fn api() -> Markup {
             "node.anything, node.disk.anything",
             "The node's state. A crash erases all but the disk. A handler is never interrupted.",
         ),
-        ("node.role", "A string that the stage shows, such as \"leader\"."),
+        (
+            "node.role",
+            "A string, or a member of an enum, that the stage shows, such as \"leader\".",
+        ),
         ("print(…)", "Shows under the editor when that step is played."),
     ];
     let all = handlers.into_iter().chain(API.iter().map(|one| (one.usage, one.help)));
@@ -254,11 +257,11 @@ fn api() -> Markup {
 fn language() -> Markup {
     let builtins: Vec<String> = builtin_names().map(|name| format!("`{name}`")).collect();
     markdown(&format!(
-        "A subset: functions, the usual statements, comprehensions, f-strings, integers, strings, tuples, lists, dicts, and sets. \
+        "A subset: functions, the usual statements, comprehensions, f-strings, numbers, strings, tuples, lists, dicts, and sets. \
          It does what CPython does, or it tells you why not. Its classes are plain dataclasses and enums, and its modules are `typing`, `dataclasses`, `enum`, and `collections`.\n\n\
          Two things differ. Sets and dicts iterate in sorted order. And state is copied between handlers, so two attributes never share a list.\n\n\
          Built in: {}.\n\n\
-         A handler may take {} steps, and a node may keep {} values. Progress may take 10 s of the run's time, once faults have ended.\n\n\
+         A handler may take {} steps, and a node may keep {} values. Once faults have ended, progress may take as long as they lasted, plus 10 s of the run's time, plus 2 s for each node beyond three.\n\n\
          In the editor, Ctrl+Enter checks, Ctrl+Space completes, and Tab indents. To leave it by keyboard, press Escape and then Tab.",
         builtins.join(", "),
         faultline::scenario::words::thousands(limits::FUEL_MAX.into()),

@@ -11,13 +11,17 @@ pub const MESSAGE_CELLS_MAX: usize = 2_000;
 pub const KINDS_MAX: usize = 32;
 /// The ways in which the `choose` calls of one handler can go. A search tries each.
 pub const WAYS_MAX: u64 = 1_000;
-/// The longest timer, in milliseconds.
-pub const TIMER_MS_MAX: i64 = 60_000;
-/// The fuel of one node over a whole run. This keeps a run from freezing the page.
+/// The longest timer, in milliseconds, which is as long as any run. A longer one counts as this.
+pub const TIMER_MS_MAX: i64 = 3_600_000;
+/// The fuel of one node at the start of a run. This keeps a run from freezing the page.
 pub const RUN_FUEL_MAX: u64 = 10_000_000;
+/// The fuel that it gains with each millisecond of the run.
+pub const FUEL_PER_MS: u64 = 500;
+/// The most fuel that it gains in this way.
+pub const FUEL_GAIN_MAX: u64 = 90_000_000;
 /// The fuel that a call of a handler costs beside its own work.
 pub const CALL_FUEL: u64 = 200;
 /// The fuel that each message costs.
 pub const SEND_FUEL: u64 = 50;
-/// The most nodes of a cluster on the page.
+/// The most nodes of a cluster on the page, except for broadcast.
 pub const NODES_MAX: u16 = 7;

@@ -45,6 +45,10 @@ pub struct Task {
     pub(crate) assumptions: &'static [Assumption],
     /// Whether requests are answered while a minority stays down.
     pub(crate) needs_only_majority: bool,
+    /// The requests of its longest runs.
+    pub(crate) requests_max: u64,
+    /// Whether it awards medals, on a large cluster.
+    pub(crate) has_medals: bool,
     /// The run that the page opens with, by milliseconds.
     pub(crate) example: &'static [(u64, Ask)],
     /// What each client asks in the hunt and the search, one request after the answer to another.
@@ -180,6 +184,20 @@ impl Task {
     /// Whether answers are promised only under the assumption of this name.
     pub(crate) fn assumes(&self, name: &str) -> bool {
         self.assumptions.iter().any(|one| one.name == name && one.is_for(ANSWERED))
+    }
+
+    /// The most nodes of a run that the page can play.
+    pub fn nodes_max(&self) -> u16 {
+        if self.has_medals { crate::check::LARGE } else { self.nodes.2 }
+    }
+
+    /// The sizes that the check tries. On the blank page, that is the one that the script names.
+    pub(crate) fn sizes(&self) -> std::ops::RangeInclusive<u16> {
+        if self.solution.is_empty() {
+            self.nodes.1..=self.nodes.1
+        } else {
+            self.nodes.0..=self.nodes.2
+        }
     }
 
     /// The network in which it runs at first.

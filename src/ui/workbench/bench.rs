@@ -5,13 +5,11 @@ use super::staging::{Staged, run_of};
 use crate::lessons::draft::Draft;
 use crate::ui::controller::Hosted;
 use crate::ui::run::Run;
-use serde::{Deserialize, Serialize};
 use std::rc::Rc;
-use workbench::check::Progress;
+use workbench::check::{self, Progress};
 use workbench::{Mistake, Script, Task, Verdict, link};
 
-/// What the worker of a check tells the page.
-#[derive(Serialize, Deserialize)]
+/// What the workers of a check have to tell.
 pub enum News {
     /// It is this far.
     Progress(Progress),
@@ -39,7 +37,7 @@ pub enum Input {
     Check,
     /// Stop it.
     Cancel,
-    /// News from its worker.
+    /// News from its workers.
     Heard(News),
     /// Play the run that it found.
     ShowFailure,
@@ -60,9 +58,9 @@ pub enum Effect {
     ShowSource,
     /// Store the draft.
     Save,
-    /// Check the script of this link in a new worker.
+    /// Check the script of this link in new workers.
     Start(String),
-    /// End that worker.
+    /// End those workers.
     Stop,
     /// Take the link out of the address.
     ClearAddress,
@@ -181,6 +179,11 @@ impl Bench {
         matches!(&self.checking, Checking::Done(_, checked) if *checked != self.source)
     }
 
+    /// Whether the learner has passed only an earlier check, which was easier.
+    pub fn has_old_pass(&self) -> bool {
+        self.draft.passed && self.draft.check < check::VERSION && !self.is_visiting
+    }
+
     fn present_run(&self) -> Option<workbench::Run> {
         let run = self.run.as_ref()?;
         let mut present = run_of(run.scenario.share(&run.timeline()));
@@ -296,7 +299,7 @@ impl Bench {
             News::Verdict(verdict) => {
                 self.cancel();
                 if matches!(*verdict, Verdict::Passed(_)) && !self.is_visiting {
-                    self.draft.passed = true;
+                    (self.draft.passed, self.draft.check) = (true, check::VERSION);
                     self.effects.push(Effect::Save);
                 }
                 self.checking = Checking::Done(verdict, self.source.clone());
@@ -308,6 +311,9 @@ impl Bench {
     fn show_failure(&mut self) {
         let Checking::Done(verdict, _) = &self.checking else { return };
         let Verdict::Failed(failure) = &**verdict else { return };
+        if failure.is_too_slow() {
+            return;
+        }
         match self.staged.shared(&failure.run) {
             Ok(hosted) => self.host(hosted),
             Err(why) => self.notice = Some(format!("This run can't be played. {why}")),

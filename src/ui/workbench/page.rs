@@ -8,9 +8,9 @@ use crate::lessons::draft::Draft;
 use crate::lessons::views::Views;
 use crate::topics::Topic;
 use crate::ui::playground::{Host, Playground, dropped};
-use crate::ui::worker::Job;
 use crate::ui::{files, memory, page};
 use gloo::events::EventListener;
+use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use web_sys::{Element, File};
@@ -44,7 +44,7 @@ struct Wired {
     first: (Element, Rc<LessonData>, Rc<Views>, &'static Topic),
     tell: Callback<Input>,
     on_step: Callback<crate::ui::run::Run>,
-    job: Option<Job>,
+    pool: Option<Rc<RefCell<worker::Pool>>>,
     /// The draft as this page last read or wrote it.
     stored: Draft,
     /// What the editor shows of mistakes and of the last step.
@@ -109,7 +109,7 @@ impl Wired {
             bench,
             editor,
             tell,
-            job: None,
+            pool: None,
             stored,
             shown: Default::default(),
             was_done: false,
@@ -157,11 +157,11 @@ impl Wired {
             Effect::Save => self.save(),
             Effect::Start(link) => {
                 let tell = self.tell.reform(Input::Heard);
-                self.job = worker::start(&link, tell.clone())
+                self.pool = worker::Pool::start(self.bench.task, &link, &tell)
                     .map_err(|why| tell.emit(News::Trouble(why)))
                     .ok();
             }
-            Effect::Stop => self.job = None,
+            Effect::Stop => self.pool = None,
             // If the browser refuses either of these, the page stays as it is.
             Effect::ClearAddress => {
                 let history = page::window().and_then(|window| window.history().ok());

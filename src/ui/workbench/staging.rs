@@ -39,7 +39,7 @@ impl Staged {
             summary: EXAMPLE.1,
             algorithm: script.algorithm(),
             workload: None,
-            nodes: task.nodes,
+            nodes: (task.nodes.0, task.nodes.1, task.nodes_max()),
             network: task.network(),
         };
         let topic = Topic {

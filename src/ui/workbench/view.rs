@@ -110,9 +110,15 @@ fn verdict(bench: &Bench, editor: &Editor, tell: &Callback<Input>) -> Html {
         };
     }
     match &bench.checking {
+        Checking::Idle if bench.has_old_pass() => html! {
+            <div data-state="outdated"><p>
+                { "You passed an earlier check. Today's also tries long faults, every cluster size, and schedules in rounds. " }
+                { button("link-btn", "Run the new check", tell, || Input::Check) }
+            </p></div>
+        },
         Checking::Idle => Html::default(),
-        Checking::Running(progress) => html! {
-            <div data-state="running"><p>{ format!("Stage {} of 3: {}…", progress.stage, progress.words()) }</p></div>
+        Checking::Running(_) => html! {
+            <div data-state="running"><p>{ "Looking for a run that breaks a promise…" }</p></div>
         },
         Checking::Done(verdict, _) if bench.is_outdated() => match &**verdict {
             Verdict::Failed(failure) => {
@@ -123,6 +129,9 @@ fn verdict(bench: &Bench, editor: &Editor, tell: &Callback<Input>) -> Html {
             }
         },
         Checking::Done(verdict, _) => match &**verdict {
+            Verdict::Failed(failure) if failure.is_too_slow() => html! {
+                <div data-state="slow"><p><b>{ failure.headline() }</b>{ " " }{ &failure.says }</p></div>
+            },
             Verdict::Failed(failure) => failed(failure, editor, tell),
             Verdict::Passed(pass) => passed(bench, pass),
         },

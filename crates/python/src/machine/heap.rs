@@ -157,6 +157,7 @@ impl Machine<'_> {
     /// Refuses a string of this many bytes if it is too long, and otherwise pays for it.
     pub(super) fn afford_text(&mut self, bytes: usize) -> Outcome<()> {
         if bytes > TEXT_BYTES_MAX {
+            self.is_too_large = true;
             return self.fail(format!("A string has at most {TEXT_BYTES_MAX} bytes."));
         }
         self.read_text(bytes)

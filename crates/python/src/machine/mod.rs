@@ -46,6 +46,7 @@ pub struct Machine<'p> {
     at: At,
     exceptions: Exceptions,
     dict_order: Option<At>,
+    is_too_large: bool,
     /// Whether this is the value of a constant.
     is_loading: bool,
     is_traced: bool,
@@ -73,6 +74,7 @@ impl<'p> Machine<'p> {
             at: At::START,
             exceptions: Exceptions::default(),
             dict_order: None,
+            is_too_large: false,
             is_loading: false,
             is_traced,
             lines: Vec::new(),
@@ -112,8 +114,8 @@ impl<'p> Machine<'p> {
 
     /// All that is known of the call but its outcome.
     pub fn finish(self) -> Ran {
-        let Machine { fuel, lines, printed, dict_order, .. } = self;
-        Ran { outcome: Ok(None), fuel: FUEL_MAX - fuel, lines, printed, dict_order }
+        let Machine { fuel, lines, printed, dict_order, is_too_large, .. } = self;
+        Ran { outcome: Ok(None), fuel: FUEL_MAX - fuel, lines, printed, dict_order, is_too_large }
     }
 
     fn fail<T>(&self, says: impl Into<String>) -> Outcome<T> {
@@ -133,7 +135,7 @@ impl<'p> Machine<'p> {
 
     #[cold]
     fn run_out(&mut self) -> Outcome<()> {
-        self.fuel = 0;
+        (self.fuel, self.is_too_large) = (0, true);
         self.fail(format!(
             "This takes more than the {FUEL_MAX} steps that one call may take. Look for an endless loop or a very large value."
         ))

@@ -97,7 +97,7 @@ impl Machine<'_> {
             if is_disk { &mut node.disk } else { &mut node.memory }.put(attribute, value);
         }
         if node.cells() > STATE_CELLS_MAX {
-            self.at = largest.1;
+            (self.at, self.is_too_large) = (largest.1, true);
             return self.fail(format!(
                 "A node can keep at most {STATE_CELLS_MAX} values, and this makes more."
             ));

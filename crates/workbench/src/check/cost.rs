@@ -14,7 +14,7 @@ const AFTER_US: u64 = 1_000_000;
 
 /// The load of Gossip Glomers' challenges 3d and 3e, for a quarter of their time: 25 nodes, 100 ms
 /// for each message, and a request every 10 ms, of which every other one is a broadcast.
-const NODES: u16 = 25;
+const NODES: u16 = super::LARGE;
 const DELAY_US: u64 = 100_000;
 const TICK_US: u64 = 10_000;
 const REQUESTS: u64 = 500;

@@ -18,8 +18,8 @@ use engine::sim::{Error, NodeId, Params, Position, World};
 const PROOF_STATES_MAX: u64 = 30_000;
 const STEPS_MAX: u32 = 120;
 
-fn start(script: &Script) -> Result<World, Error> {
-    explorer::started(script.algorithm(), script.task().nodes.1, Params::defaults(&[]), SEED)
+pub fn start(script: &Script, nodes: u16) -> Result<World, Error> {
+    explorer::started(script.algorithm(), nodes, Params::defaults(&[]), SEED)
 }
 
 /// One goal stands for all invariants, so that one hunt looks for them all.
@@ -40,9 +40,14 @@ fn query(script: &Script, budget: Budget, states_max: u64) -> Query {
     query
 }
 
-pub fn hunt(script: &Script, walks_max: u32) -> Result<Hunt, Error> {
+pub fn hunt(script: &Script, seed: u64, walks_max: u32) -> Result<Hunt, Error> {
     let query = query(script, script.task().hunt, PROOF_STATES_MAX);
-    Hunt::new(&start(script)?, &query, SEED, Patience { walks_max, steps_max: STEPS_MAX })
+    Hunt::new(
+        &start(script, script.task().nodes.1)?,
+        &query,
+        seed,
+        Patience { walks_max, steps_max: STEPS_MAX },
+    )
 }
 
 /// The requests, faults, and bounds of a script's exhaustive search.
@@ -51,12 +56,17 @@ pub fn exhaustive_query(script: &Script) -> Query {
 }
 
 pub fn search(script: &Script) -> Result<Explorer, Error> {
-    Explorer::new(&start(script)?, &exhaustive_query(script))
+    Explorer::new(&start(script, script.task().nodes.1)?, &exhaustive_query(script))
 }
 
 /// What these steps break, if they do when they are played again.
-pub fn failure(script: &Script, steps: &[Recorded], is_shortest: bool) -> Option<Failure> {
-    let mut world = start(script).ok()?;
+pub fn failure(
+    script: &Script,
+    nodes: u16,
+    steps: &[Recorded],
+    is_shortest: bool,
+) -> Option<Failure> {
+    let mut world = start(script, nodes).ok()?;
     let (_, invariant, mut broken) = play(&mut world, steps, true).broken?;
     world.names().put(&mut broken.says);
     let from = Position { time_us: 0, after: world.nodes().into() };

@@ -5,12 +5,14 @@ use crate::{Run, Script};
 use engine::sim::capital;
 use serde::{Deserialize, Serialize};
 
+const TOO_SLOW: &str = "quick-enough-to-check";
+
 /// The result of a check.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Verdict {
     /// No run was found that breaks a promise.
     Passed(Pass),
-    /// This run breaks one.
+    /// This run breaks one, or the script is [too slow to check](Failure::is_too_slow).
     Failed(Failure),
 }
 
@@ -33,11 +35,19 @@ pub struct Failure {
 }
 
 /// What was tried in vain.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Pass {
     /// Timed runs that made progress once their faults had ended.
     pub runs: u64,
+    /// Those of them with a long fault.
+    pub long_runs: u64,
+    /// Those of them with many requests.
+    pub busy_runs: u64,
+    /// Rounds in which one node reached one group.
+    pub rounds: u64,
+    /// Whether a limit or an error ended a run with faults on the medals' cluster.
+    pub(super) is_large_unjudged: bool,
     /// Random walks of the hunt.
     pub walks: u64,
     /// Runs of the adversary.
@@ -53,7 +63,7 @@ pub struct Pass {
 }
 
 /// An exhaustive search that found nothing.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Search {
     /// The distinct states that it visited.
@@ -91,6 +101,20 @@ impl Failure {
         }
     }
 
+    pub(super) fn too_slow(script: &Script, work: u64, work_max: u64) -> Self {
+        let says = format!(
+            "Its handlers take {} on average, and the check can afford {}. No promise broke so far, but this is no pass. Look for loops and copies that need not run each time.",
+            count(work, "step"),
+            count(work_max, "step")
+        );
+        Failure { promise: TOO_SLOW.to_owned(), ..Failure::without_run(script, &says) }
+    }
+
+    /// Whether the check has ended for the work in the script's handlers. Its run then shows nothing.
+    pub fn is_too_slow(&self) -> bool {
+        self.promise == TOO_SLOW && self.run.fails_us.is_none()
+    }
+
     /// What else may explain it.
     pub fn hint(&self) -> Option<String> {
         let says = |line| {
@@ -103,6 +127,9 @@ impl Failure {
 
     /// "“No id twice” is broken."
     pub fn headline(&self) -> String {
+        if self.is_too_slow() {
+            return "Too slow to check.".to_owned();
+        }
         format!("\u{201c}{}\u{201d} is broken.", capital(&self.promise.replace('-', " ")))
     }
 }
@@ -120,13 +147,16 @@ impl Pass {
         let states = count(*states, "state");
         [
             format!(
-                "In {} with faults, all that is promised got done once the faults ended.",
-                count(self.runs, "run")
+                "In {} with faults, all that is promised got done once the faults ended. {} had long faults, and {} had many requests.",
+                count(self.runs, "run"),
+                self.long_runs,
+                self.busy_runs
             ),
             format!(
-                "None found in {} and {} of the adversary.",
+                "None found in {}, {} of the adversary, and {} in which one node reaches one group.",
                 count(self.walks, "random walk"),
-                count(self.attacks, "run")
+                count(self.attacks, "run"),
+                count(self.rounds, "round")
             ),
             match is_exhausted {
                 true => format!(

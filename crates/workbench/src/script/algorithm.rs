@@ -39,13 +39,13 @@ impl Algorithm for Handle {
         &self,
         part: &mut dyn Part,
         input: Input<'_>,
-        _: Env<'_>,
+        env: Env<'_>,
         effects: &mut Effects,
     ) -> Result<(), String> {
         if let Some((state, loaded)) =
             <dyn Any>::downcast_mut::<State>(part).zip(self.loaded.upgrade())
         {
-            state.handle(&loaded, input, effects);
+            state.handle(&loaded, input, env.clock_us, effects);
         }
         Ok(())
     }

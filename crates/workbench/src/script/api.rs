@@ -116,6 +116,8 @@ pub struct Wishes {
     pub timers: Vec<(u32, Option<(u64, u64)>)>,
     /// `None` refuses.
     pub answers: Vec<(CommandId, Option<Value>)>,
+    /// Whether it has asked for more than the limits allow.
+    pub is_too_large: bool,
 }
 
 /// A request as a script sees it.
@@ -152,12 +154,13 @@ fn name(value: &Value) -> Result<&str, String> {
     value.as_text().ok_or_else(|| format!("This needs a name in quotes, not {}.", shown(value)))
 }
 
-fn check_size(cells: usize) -> Result<(), String> {
-    let says = || format!("A message or an answer holds at most {MESSAGE_CELLS_MAX} values.");
-    if cells > MESSAGE_CELLS_MAX { Err(says()) } else { Ok(()) }
-}
-
 impl Api<'_> {
+    fn check_size(&mut self, cells: usize) -> Result<(), String> {
+        self.wishes.is_too_large = cells > MESSAGE_CELLS_MAX;
+        let says = || format!("A message or an answer holds at most {MESSAGE_CELLS_MAX} values.");
+        if self.wishes.is_too_large { Err(says()) } else { Ok(()) }
+    }
+
     fn send(
         &mut self,
         to: RangeInclusive<u16>,
@@ -167,9 +170,10 @@ impl Api<'_> {
         let names: Vec<&str> = fields.iter().map(|(name, _)| &**name).collect();
         let kind = self.loaded.handlers.message(name(kind)?, &names)?;
         let message = Rc::new(Message { kind, fields });
-        check_size(message.cells())?;
+        self.check_size(message.cells())?;
         self.wishes.sends.extend(to.map(|to| (to, Rc::clone(&message))));
-        match self.wishes.sends.len() > SENDS_MAX {
+        self.wishes.is_too_large = self.wishes.sends.len() > SENDS_MAX;
+        match self.wishes.is_too_large {
             true => Err(format!("One handler sends at most {SENDS_MAX} messages.")),
             false => Ok(()),
         }
@@ -186,7 +190,7 @@ impl Api<'_> {
                 "Only node {node} can answer this request, since it was asked. Send the answer there."
             ));
         }
-        check_size(answer.map_or(0, Value::cells))?;
+        self.check_size(answer.map_or(0, Value::cells))?;
         if answer.is_some_and(|answer| answer.holds(&|part| matches!(part, Value::Request(_)))) {
             return Err("A request can't be part of an answer.".to_owned());
         }
@@ -200,8 +204,13 @@ impl Api<'_> {
 
     fn set_timer(&mut self, timer: &Value, least: &Value, most: &Value) -> Result<(), String> {
         let code = self.loaded.handlers.timer(name(timer)?)?;
-        let least_ms = within(least, "The time in milliseconds", 1..=TIMER_MS_MAX)?;
-        let most_ms = within(most, "The longest time", least_ms.cast_signed()..=TIMER_MS_MAX)?;
+        // A backoff without a cap is no mistake.
+        let capped = |time: &Value| {
+            time.as_int().map_or_else(|| time.clone(), |ms| Value::Int(ms.min(TIMER_MS_MAX)))
+        };
+        let least_ms = within(&capped(least), "The time in milliseconds", 1..=TIMER_MS_MAX)?;
+        let most_ms =
+            within(&capped(most), "The longest time", least_ms.cast_signed()..=TIMER_MS_MAX)?;
         self.wishes.timers.push((code, Some((least_ms * 1_000, most_ms * 1_000))));
         Ok(())
     }

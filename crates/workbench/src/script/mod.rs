@@ -17,7 +17,7 @@ use engine::sim::{Algorithm, Liveness, MessageKind};
 use handlers::Handlers;
 pub use node::{Change, Handled, handled};
 pub use observer::owed;
-pub(crate) use observer::{dict_order, mistake, reads};
+pub(crate) use observer::{dict_order, is_too_large, judge_history, mistake, nodes, reads};
 use python::{Program, Value};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -30,7 +30,19 @@ pub struct Script {
     handle: &'static Handle,
 }
 
+/// How much of the judging a run leaves to its driver, which can do it less often.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Judging {
+    /// None.
+    AfterEachStep,
+    /// Whether progress is made.
+    WithoutProgress,
+    /// That, and the task's invariants.
+    OnlyErrors,
+}
+
 struct Loaded {
+    source: String,
     program: Program,
     task: &'static Task,
     handlers: Handlers,
@@ -40,6 +52,9 @@ struct Loaded {
     answers: Mutex<BTreeMap<i64, Value>>,
     /// The fuel that all its runs have used.
     fuel: AtomicU64,
+    /// The calls of handlers in all its runs, and the fuel of their own work.
+    calls: AtomicU64,
+    work: AtomicU64,
 }
 
 /// A script as an algorithm.
@@ -49,6 +64,7 @@ struct Handle {
     task: &'static Task,
     kinds: &'static [MessageKind],
     liveness: &'static [Liveness],
+    judging: Judging,
 }
 
 impl Script {
@@ -68,10 +84,26 @@ impl Script {
         let handlers = Handlers::find(&program, task)?;
         let kinds = show::kinds(&handlers).leak();
         let attributes = program.attributes().iter().map(|name| intern(name)).collect();
-        let (answers, fuel) = Default::default();
-        let loaded = Arc::new(Loaded { program, task, handlers, attributes, answers, fuel });
-        let liveness = observer::liveness(task).leak();
-        let handle = Handle { loaded: Arc::downgrade(&loaded), task, kinds, liveness };
+        let (answers, fuel, calls, work) = Default::default();
+        let loaded = Arc::new(Loaded {
+            source: source.to_owned(),
+            program,
+            task,
+            handlers,
+            attributes,
+            answers,
+            fuel,
+            calls,
+            work,
+        });
+        let liveness = observer::liveness(task, Judging::AfterEachStep).leak();
+        let handle = Handle {
+            loaded: Arc::downgrade(&loaded),
+            task,
+            kinds,
+            liveness,
+            judging: Judging::AfterEachStep,
+        };
         Ok(Script { loaded, handle: Box::leak(Box::new(handle)) })
     }
 
@@ -90,9 +122,30 @@ impl Script {
         Run::example(self.task())
     }
 
-    /// The same algorithm without its promises of progress, which are slow to judge.
+    /// The same script with counts of its own, for another thread.
+    pub(crate) fn twin(&self) -> Self {
+        Script::load(self.task(), &self.loaded.source).unwrap_or_else(|_| self.clone())
+    }
+
+    /// The algorithm with less judging. Its runs are the same.
+    pub(crate) fn judged(&self, judging: Judging) -> &'static dyn Algorithm {
+        let liveness = observer::liveness(self.task(), judging).leak();
+        Box::leak(Box::new(Handle { liveness, judging, ..self.handle.clone() }))
+    }
+
+    /// The same algorithm without its promises of progress.
     pub(crate) fn without_progress(&self) -> &'static dyn Algorithm {
         Box::leak(Box::new(Handle { liveness: &[], ..self.handle.clone() }))
+    }
+
+    /// Frees the answers of its runs, all of which must have ended.
+    pub(crate) fn forget_answers(&self) {
+        locked(&self.loaded.answers).clear();
+    }
+
+    /// The calls of handlers in all its runs so far, and the fuel of their own work.
+    pub(crate) fn calls_and_work(&self) -> (u64, u64) {
+        (self.loaded.calls.load(Ordering::Relaxed), self.loaded.work.load(Ordering::Relaxed))
     }
 
     /// The fuel that all its runs have used so far.
@@ -113,6 +166,11 @@ impl Loaded {
 
     fn answer(&self, number: i64) -> Value {
         locked(&self.answers).get(&number).cloned().unwrap_or(Value::Int(number))
+    }
+
+    fn count_calls(&self, calls: u64, fuel: u32) {
+        self.calls.fetch_add(calls, Ordering::Relaxed);
+        self.work.fetch_add(fuel.into(), Ordering::Relaxed);
     }
 
     fn spend(&self, fuel: u64) {

@@ -3,7 +3,7 @@
 use super::api::{self, Api, Message, Wishes};
 use super::{Handle, Loaded};
 use crate::history::{label, shown};
-use crate::limits::{CALL_FUEL, RUN_FUEL_MAX, SEND_FUEL};
+use crate::limits::{CALL_FUEL, FUEL_GAIN_MAX, FUEL_PER_MS, RUN_FUEL_MAX, SEND_FUEL};
 use crate::task::Due;
 use engine::sim::erased::{Effects, Input};
 use engine::sim::{Argument, CommandId, NodeId, Outcome, World};
@@ -28,6 +28,8 @@ pub struct Notes {
     pub handle: Handle,
     /// The fuel that it has used in this run.
     fuel: u64,
+    /// Whether its error is that of a limit on amounts.
+    pub is_too_large: bool,
     /// Where it first went through a dict in an order that may have shown.
     pub dict_order: Option<At>,
     /// Its last step, in a recorded run.
@@ -96,6 +98,7 @@ impl State {
         let notes = Notes {
             handle: handle.clone(),
             fuel: 0,
+            is_too_large: false,
             dict_order: None,
             handled: None,
             latest: None,
@@ -109,9 +112,17 @@ impl State {
     }
 
     /// Runs the handlers for an input.
-    pub fn handle(&mut self, loaded: &Loaded, input: Input<'_>, effects: &mut Effects) {
+    pub fn handle(
+        &mut self,
+        loaded: &Loaded,
+        input: Input<'_>,
+        clock_us: i64,
+        effects: &mut Effects,
+    ) {
         let before = effects.is_listening().then(|| self.node.clone());
-        let mut step = Step { loaded, effects, handled: Handled::default() };
+        let gain = (clock_us.max(0).cast_unsigned() / 1_000 * FUEL_PER_MS).min(FUEL_GAIN_MAX);
+        let mut step =
+            Step { loaded, effects, handled: Handled::default(), fuel_max: RUN_FUEL_MAX + gain };
         let handlers = &loaded.handlers;
         match input {
             Input::Start | Input::Restart => {
@@ -158,11 +169,13 @@ impl State {
         if self.mistake.is_some() {
             return;
         }
-        let Step { loaded, effects, handled } = step;
+        let Step { loaded, effects, handled, fuel_max } = step;
         let call = Call { is_traced: effects.is_listening(), ..call };
         let (ran, wishes) = loaded.call(&mut self.node, call, &mut |among| effects.choose(among));
         self.notes.fuel += cost(&ran, &wishes);
         self.notes.dict_order = self.notes.dict_order.or(ran.dict_order);
+        self.notes.is_too_large =
+            ran.is_too_large || wishes.is_too_large || self.notes.fuel > *fuel_max;
         let signature = || loaded.program.functions().nth(call.function);
         if call.is_traced {
             handled.handlers.extend(signature().map(|signature| signature.name.clone()));
@@ -173,8 +186,8 @@ impl State {
             |says: String| Some(Mistake::new(signature().map_or(At::START, |one| one.at), says));
         let mistake = match ran.outcome {
             Err(mistake) => Some(mistake),
-            _ if self.notes.fuel > RUN_FUEL_MAX => at_its_head(format!(
-                "This node has taken the {RUN_FUEL_MAX} steps that it may take in one run. Look for messages or timers that never end."
+            _ if self.notes.fuel > *fuel_max => at_its_head(format!(
+                "This node has taken the {fuel_max} steps that it may take in one run of this length. Look for messages or timers that never end."
             )),
             _ if due.is_some_and(|id| wishes.answers.iter().all(|(answered, _)| *answered != id)) => {
                 at_its_head("This request must be answered at once: call `reply` before this function returns.".to_owned())
@@ -188,7 +201,7 @@ impl State {
     }
 
     /// Keeps what the page shows of a step.
-    fn note(&mut self, Step { loaded, effects, mut handled }: Step<'_>, before: &Node) {
+    fn note(&mut self, Step { loaded, effects, mut handled, .. }: Step<'_>, before: &Node) {
         for (prefix, old, new) in [
             ("node.", &before.memory, &self.node.memory),
             ("node.disk.", &before.disk, &self.node.disk),
@@ -227,6 +240,8 @@ struct Step<'a> {
     loaded: &'a Loaded,
     effects: &'a mut Effects,
     handled: Handled,
+    /// The fuel that the node may have used by now.
+    fuel_max: u64,
 }
 
 fn cost(ran: &Ran, wishes: &Wishes) -> u64 {
@@ -250,10 +265,11 @@ impl Loaded {
         };
         let ran = self.program.call(call, Some(node), &mut api);
         self.spend(cost(&ran, &api.wishes));
+        self.count_calls(1, ran.fuel);
         (ran, api.wishes)
     }
 
-    fn grant(&self, Wishes { sends, timers, answers }: Wishes, effects: &mut Effects) {
+    fn grant(&self, Wishes { sends, timers, answers, .. }: Wishes, effects: &mut Effects) {
         for (to, message) in sends {
             effects.send(NodeId(to), message);
         }

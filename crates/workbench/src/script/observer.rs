@@ -1,7 +1,7 @@
 //! Judges a script's promises from what its clients asked and were told.
 
 use super::node::{State, state};
-use super::{Handle, Loaded};
+use super::{Handle, Judging, Loaded};
 use crate::history::Exchange;
 use crate::limits::CALL_FUEL;
 use crate::task::{ANSWERED, Due, Judge, Task, WITHIN_US};
@@ -36,6 +36,11 @@ fn states(world: &World) -> impl Iterator<Item = &State> {
     (0..world.nodes()).filter_map(|node| state(world, NodeId(node)))
 }
 
+/// What each node holds.
+pub fn nodes(world: &World) -> impl Iterator<Item = &python::Node> {
+    states(world).map(|state| &state.node)
+}
+
 /// A node that an error has stopped, and the error.
 pub fn mistake(world: &World) -> Option<(u16, &Mistake)> {
     states(world).find_map(|state| Some((state.node.id, state.mistake.as_deref()?)))
@@ -44,6 +49,18 @@ pub fn mistake(world: &World) -> Option<(u16, &Mistake)> {
 /// The first line in which a node has gone through a dict in an order that may have shown.
 pub fn dict_order(world: &World) -> Option<u32> {
     states(world).filter_map(|state| state.notes.dict_order).map(|at| at.line).min()
+}
+
+/// Whether a limit on amounts has stopped a node.
+pub fn is_too_large(world: &World) -> bool {
+    states(world).any(|state| state.mistake.is_some() && state.notes.is_too_large)
+}
+
+/// The first invariant that the history breaks as it stands, and how.
+pub fn judge_history(world: &World) -> Option<(usize, Arc<str>)> {
+    let mut ghost = ghost(world)?.clone();
+    ghost.judge(&*loaded(world)?, world);
+    ghost.broken.into_iter().next()
 }
 
 impl Ghost {
@@ -66,11 +83,20 @@ impl Ghost {
                 self.ended.insert(index, (place, operations.len()));
             }
         }
-        let Some(loaded) = handle.loaded.upgrade() else { return };
-        let history = self.history(&loaded, world);
+        if let Some(loaded) =
+            handle.loaded.upgrade().filter(|_| handle.judging != Judging::OnlyErrors)
+        {
+            self.judge(&loaded, world);
+        }
+    }
+
+    fn judge(&mut self, loaded: &Loaded, world: &World) {
+        let history = self.history(loaded, world);
         // Judges compare requests in pairs, and long histories must not make a check slow.
-        loaded.spend(PAIR_FUEL * (history.len() as u64).pow(2));
-        for (index, invariant) in handle.task.invariants.iter().enumerate() {
+        let fuel = PAIR_FUEL * (history.len() as u64).pow(2);
+        loaded.spend(fuel);
+        loaded.count_calls(fuel / CALL_FUEL, 0);
+        for (index, invariant) in loaded.task.invariants.iter().enumerate() {
             if self.broken.iter().any(|(known, _)| *known == index) {
                 continue;
             }
@@ -139,6 +165,7 @@ impl Loaded {
         let ran =
             self.program.call(Call { positional: &given, ..Call::of(function) }, None, &mut NoHost);
         self.spend(CALL_FUEL + u64::from(ran.fuel));
+        self.count_calls(1, ran.fuel);
         let name = &self.program.functions().nth(function)?.name;
         match ran.outcome {
             Ok(None | Some(true)) => None,
@@ -151,21 +178,27 @@ impl Loaded {
 }
 
 /// The task's promises of progress: answers first, then its own if it has one.
-pub fn liveness(task: &Task) -> Vec<Liveness> {
+pub fn liveness(task: &Task, judging: Judging) -> Vec<Liveness> {
+    // Even a promise that is not judged must be there, so that the engine tells when it lapses.
+    let is_done: [fn(&World) -> bool; 2] = match judging {
+        Judging::AfterEachStep => {
+            [|world| owed(world, 0).is_none(), |world| owed(world, 1).is_none()]
+        }
+        _ => [|_| true; 2],
+    };
     let sentence = match task.requests.iter().any(|request| request.due == Due::IfLatest) {
         true => "A node answers the latest request that it got, unless it crashes.",
         false => "A node answers every request that it gets, unless it crashes.",
     };
-    let answers =
-        Liveness::new(ANSWERED, sentence, |_, _| WITHIN_US, |world| owed(world, 0).is_none());
+    let answers = Liveness::new(ANSWERED, sentence, |_, _| WITHIN_US, is_done[0]);
     let answers = if task.needs_only_majority {
         answers.despite_down(|_, nodes| (nodes - 1) / 2)
     } else {
         answers
     };
-    let own = task.progress.map(|own| {
-        Liveness::new(own.name, own.sentence, |_, _| WITHIN_US, |world| owed(world, 1).is_none())
-    });
+    let own = task
+        .progress
+        .map(|own| Liveness::new(own.name, own.sentence, |_, _| WITHIN_US, is_done[1]));
     [answers].into_iter().chain(own).collect()
 }
 

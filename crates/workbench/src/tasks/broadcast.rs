@@ -42,6 +42,8 @@ pub const TASK: Task = Task {
         (340, Ask(3, 1, &[])),
     ],
     clients: &[&[Ask(0, 0, &[7]), Ask(1, 1, &[])], &[Ask(1, 0, &[8]), Ask(2, 1, &[])]],
+    requests_max: 200,
+    has_medals: true,
     hunt: budget(0, 1, 2),
     ..task!("broadcast", "Broadcast", &[14])
 };

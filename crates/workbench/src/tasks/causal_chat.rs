@@ -44,6 +44,7 @@ pub const TASK: Task = Task {
         &[Ask(1, 0, &[])],
         &[Ask(2, 1, &[]), Ask(2, 1, &[])],
     ],
+    requests_max: 120,
     hunt: budget(0, 0, 2),
     search: budget(0, 0, 1),
     ..task!("causal-chat", "Causal chat", &[2, 11])

@@ -49,6 +49,8 @@ const BLANK: Task = Task {
     progress: None,
     assumptions: &[DURABLE_DISKS],
     needs_only_majority: false,
+    requests_max: 24,
+    has_medals: false,
     example: &[],
     clients: &[],
     hunt: budget(0, 0, 0),
@@ -64,6 +66,7 @@ macro_rules! task {
             lessons: $lessons,
             starter: include_str!(concat!("../../tasks/", $id, "/starter.py")),
             solution: include_str!(concat!("../../tasks/", $id, "/solution.py")),
+            requests_max: 400,
             ..super::BLANK
         }
     };
@@ -100,5 +103,9 @@ fn reads_only_what_was_given(history: &[Exchange<'_>], adds: &'static str) -> Op
 }
 
 fn has(collection: &Value, item: &Value) -> bool {
-    collection.items().is_some_and(|items| items.contains(item))
+    // What is asked for is an integer or a string, and among those a set is in their own order.
+    match collection {
+        Value::Set(items) if items.binary_search(item).is_ok() => true,
+        _ => collection.items().is_some_and(|items| items.contains(item)),
+    }
 }

@@ -47,6 +47,7 @@ pub const TASK: Task = Task {
         (750, Ask(0, 1, &[])),
     ],
     clients: &[&[Ask(0, 0, &[7])], &[Ask(1, 1, &[]), Ask(2, 1, &[])]],
+    requests_max: 200,
     hunt: budget(1, 3, 1),
     ..task!("register", "Quorum register", &[1, 2])
 };

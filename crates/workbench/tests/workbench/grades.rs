@@ -1,14 +1,14 @@
 //! The check tells right scripts from wrong ones, and its runs show what it says.
 
 use crate::parallel::all;
-use crate::{failure, grade, here, task, tasks};
+use crate::{failure, here, pass, task, tasks};
 use engine::sim::{Standing, Timeline};
 use std::fs;
 use workbench::check::{Failure, MEDALS};
-use workbench::{Script, TASKS, Task, Verdict};
+use workbench::{Script, TASKS, Task};
 
 /// Plays a failure's run as the page does.
-fn assert_shows(task: &'static Task, source: &str, failure: &Failure) {
+pub fn assert_plays(task: &'static Task, source: &str, failure: &Failure) {
     let script = Script::load(task, source).unwrap();
     let mut timeline =
         Timeline::new(failure.run.setup(script.algorithm()), failure.run.journal.clone()).unwrap();
@@ -19,7 +19,11 @@ fn assert_shows(task: &'static Task, source: &str, failure: &Failure) {
         standing => assert_eq!(standing, Standing::Stuck { why: None }, "{source}"),
     }
     assert_eq!(timeline.skipped(), 0);
-    assert!(failure.run.journal.len() <= 32, "{} steps:\n{source}", failure.run.journal.len());
+}
+
+fn assert_shows(task: &'static Task, source: &str, failure: &Failure) {
+    assert_plays(task, source, failure);
+    assert!(failure.run.journal.len() <= 48, "{} steps:\n{source}", failure.run.journal.len());
 }
 
 fn example(name: &str) -> String {
@@ -29,7 +33,8 @@ fn example(name: &str) -> String {
 #[test]
 fn every_solution_passes_and_the_verdict_claims_only_what_was_searched() {
     all(&tasks(), |task| {
-        let Verdict::Passed(pass) = grade(task, task.solution) else { panic!("{} fails", task.id) };
+        let pass = pass(task, task.solution);
+        assert!(pass.long_runs > 0 && pass.busy_runs > 0 && pass.rounds > 0, "{pass:?}");
         assert_eq!(pass.solution, Some(pass.cost));
         assert_eq!(pass.search.is_exhausted, task.id != "register", "{}", task.id);
         let [.., search] = pass.sentences();
@@ -37,6 +42,13 @@ fn every_solution_passes_and_the_verdict_claims_only_what_was_searched() {
         assert_eq!(search.ends_with("this is no proof."), !pass.search.is_exhausted);
         let medals = pass.spread.map(|spread| MEDALS.map(|medal| spread.wins(&medal)));
         assert_eq!(medals, (task.id == "broadcast").then_some([true, false]));
+    });
+}
+
+#[test]
+fn every_second_solution_passes() {
+    all(&tasks(), |task| {
+        pass(task, &fs::read_to_string(here(&format!("tasks/{}/other.py", task.id))).unwrap())
     });
 }
 
@@ -93,19 +105,15 @@ fn scripts_in_other_styles_get_their_verdicts() {
         ("register", "abd", None),
         ("register", "abd-no-write-back", Some("linearizable")),
     ];
-    all(&cases, |(id, name, breaks)| match grade(task(id), &example(name)) {
-        Verdict::Passed(_) => assert_eq!(*breaks, None, "{name}"),
-        Verdict::Failed(failure) => {
-            assert_eq!(*breaks, Some(&*failure.promise), "{name}: {}", failure.says)
-        }
+    all(&cases, |(id, name, breaks)| match breaks {
+        None => drop(pass(task(id), &example(name))),
+        Some(promise) => assert_eq!(failure(task(id), &example(name)).promise, *promise, "{name}"),
     });
 }
 
 #[test]
 fn both_medals_can_be_won_at_once() {
-    let Verdict::Passed(pass) = grade(task("broadcast"), &example("broadcast-batched")) else {
-        panic!()
-    };
+    let pass = pass(task("broadcast"), &example("broadcast-batched"));
     assert_eq!(
         MEDALS.map(|medal| pass.spread.unwrap().wins(&medal)),
         [true, true],
@@ -122,5 +130,5 @@ fn the_blank_page_judges_by_the_invariants_and_faults_that_a_script_declares() {
     assert!(found.says.ends_with("a ticket was skipped"), "{}", found.says);
     let with = |faults: &str| blank.starter.replace("(\"reordering\", \"copies\")", faults);
     assert_eq!(failure(blank, &with("(\"loss\",)")).promise, "requests-answered");
-    assert!(matches!(grade(blank, &with("()")), Verdict::Passed(pass) if pass.solution.is_none()));
+    assert_eq!(pass(blank, &with("()")).solution, None);
 }

@@ -6,12 +6,15 @@ mod api;
 mod grades;
 mod guards;
 mod links;
+mod mutants;
+mod mutation;
 mod opened;
 #[path = "../../../../tests/kit/parallel.rs"]
 mod parallel;
+mod subtle;
 
 use std::path::{Path, PathBuf};
-use workbench::check::Failure;
+use workbench::check::{Failure, LAPS, Pass};
 use workbench::{Check, Script, Task, Verdict};
 
 fn here(path: &str) -> PathBuf {
@@ -26,10 +29,24 @@ fn tasks() -> Vec<&'static Task> {
     workbench::TASKS.iter().filter(|task| task.id != "blank").collect()
 }
 
+fn has_fewer_seeds() -> bool {
+    std::env::var_os("FAULTLINE_FEWER_SEEDS").is_some()
+}
+
+fn script(task: &'static Task, source: &str) -> Script {
+    Script::load(task, source).unwrap_or_else(|why| panic!("{}: {why}\n{source}", task.id))
+}
+
 fn grade(task: &'static Task, source: &str) -> Verdict {
-    let script =
-        Script::load(task, source).unwrap_or_else(|why| panic!("{}: {why}\n{source}", task.id));
-    Check::new(&script).finish()
+    Check::new(&script(task, source)).finish()
+}
+
+/// What a right script is told. With fewer seeds, that is by the first lap of the check.
+fn pass(task: &'static Task, source: &str) -> Pass {
+    match Check::of_laps(&script(task, source), if has_fewer_seeds() { 1 } else { LAPS }).finish() {
+        Verdict::Passed(pass) => pass,
+        Verdict::Failed(failure) => panic!("{}: {}\n{source}", task.id, failure.says),
+    }
 }
 
 fn failure(task: &'static Task, source: &str) -> Failure {

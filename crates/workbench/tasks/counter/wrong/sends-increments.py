@@ -1,5 +1,5 @@
 # Wrong: an increment that is sent again counts again.
-# Breaks: nothing-counted-twice
+# Breaks: all-converge
 
 def on_start(node):
     node.total = 0

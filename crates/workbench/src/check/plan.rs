@@ -1,0 +1,275 @@
+//! The parts of a check. Each has its own seeds and bounds, and its finding depends on no other, so
+//! any number of cores can share them.
+
+use super::Pass;
+use super::cost::{Cost, Spread};
+use super::faults::{self, Course, Ending};
+use super::meter::{Meter, WORK_PER_CALL};
+use super::player::{Flawed, Subject};
+use super::verdict::{Failure, Search};
+use super::{rounds, searches};
+use crate::run::SEED;
+use crate::{Script, Task};
+use engine::check::adversary::{self, Adversary};
+use engine::check::explorer::hunt::Phase;
+use serde::{Deserialize, Serialize};
+
+/// How often a full check goes through the kinds of work.
+pub const LAPS: u8 = 8;
+/// What each lap tries.
+const WALKS: u32 = 1_000;
+const ATTACKS: u64 = 190;
+const ROUNDS: u64 = 20_000;
+/// Walks that look for a shorter way to what another run has shown.
+const WALKS_FOR_SHORTER: u32 = 1_500;
+/// The fuel after which a hunt or the search ends early. They call a handler once for each state of a node.
+const HUNT_FUEL: u64 = 6_000_000;
+const SEARCH_FUEL: u64 = 30_000_000;
+/// Steps of a hunt or a search between two looks at its fuel.
+const SLICE: u32 = 200;
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Kind {
+    Timed(Course),
+    Hunt,
+    Adversary,
+    /// With this many nodes.
+    Rounds(u16),
+    Search,
+    Measure,
+}
+
+impl Kind {
+    /// See [`Progress::stage`](super::Progress::stage).
+    pub fn stage(self) -> u8 {
+        match self {
+            Kind::Timed(_) => 1,
+            Kind::Hunt | Kind::Adversary | Kind::Rounds(_) => 2,
+            Kind::Search | Kind::Measure => 3,
+        }
+    }
+}
+
+/// The parts in the order in which their findings count, each with its lap. The first lap has every kind.
+pub fn parts(task: &Task, laps: u8) -> Vec<(Kind, u8)> {
+    let (sizes, mut all) = (task.sizes(), Vec::new());
+    for lap in 0..laps {
+        let kinds = [
+            Kind::Timed(Course::Short),
+            Kind::Hunt,
+            Kind::Timed(Course::Long),
+            Kind::Timed(Course::Many),
+            Kind::Adversary,
+            Kind::Rounds(task.nodes.1),
+        ];
+        all.extend(kinds.map(|kind| (kind, lap)));
+        // Bugs of a few exact steps are easiest to hit among few nodes, but some need one or two more.
+        let more = task.nodes.1 + 1 + u16::from(lap / 4);
+        all.extend(
+            (lap.is_multiple_of(2) && sizes.contains(&more)).then_some((Kind::Rounds(more), lap)),
+        );
+        all.extend((task.has_medals && lap % 4 == 0).then_some((Kind::Timed(Course::Large), lap)));
+        if lap == 0 {
+            all.extend([(Kind::Search, lap), (Kind::Measure, lap)]);
+        }
+    }
+    all
+}
+
+/// What one part of a check has found.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Finding {
+    pub(super) part: usize,
+    pub(super) found: Found,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(super) enum Found {
+    Failure(Box<Failure>),
+    /// How many runs, walks, or rounds were fine, and whether that is all that were begun.
+    Nothing(u64, bool),
+    Searched(Search),
+    Measured(Cost, Option<Cost>, Option<Spread>),
+}
+
+impl Pass {
+    /// Takes in what a part has shown.
+    pub(super) fn add(&mut self, kind: Kind, found: &Found) {
+        match (found, kind) {
+            (Found::Nothing(count, is_whole), Kind::Timed(course)) => {
+                self.runs += count;
+                self.long_runs += if course == Course::Long { *count } else { 0 };
+                self.busy_runs += if course == Course::Many { *count } else { 0 };
+                if course == Course::Large && !is_whole {
+                    self.is_large_unjudged = true;
+                }
+            }
+            (Found::Nothing(count, _), Kind::Hunt) => self.walks += count,
+            (Found::Nothing(count, _), Kind::Adversary) => self.attacks += count,
+            (Found::Nothing(count, _), _) => self.rounds += count,
+            (Found::Searched(search), _) => self.search = search.clone(),
+            (Found::Measured(cost, solution, spread), _) => {
+                (self.cost, self.solution, self.spread) = (*cost, *solution, *spread)
+            }
+            (Found::Failure(_), _) => {}
+        }
+        if let Some(spread) = self.spread.as_mut().filter(|_| self.is_large_unjudged) {
+            spread.latency_ms = None;
+        }
+    }
+}
+
+/// Does parts of the check of one script, on one core.
+pub struct Checker {
+    subject: Subject,
+    parts: Vec<(Kind, u8)>,
+}
+
+impl Checker {
+    /// It shares nothing with the script, or with other checkers.
+    pub fn new(script: &Script) -> Self {
+        Checker { subject: Subject::new(script.twin()), parts: parts(script.task(), LAPS) }
+    }
+
+    /// Does the part with this number, which a [`Tally`](super::Tally) has given out.
+    pub fn work(&self, part: usize) -> Finding {
+        let script = &self.subject.script;
+        script.forget_answers();
+        let found = match self.parts.get(part).map(|(kind, lap)| (*kind, u64::from(*lap))) {
+            Some((Kind::Timed(course), lap)) => self.timed(course, lap),
+            Some((Kind::Hunt, lap)) => self.hunt(SEED + lap, WALKS),
+            Some((Kind::Adversary, lap)) => self.attack(SEED + lap),
+            Some((Kind::Rounds(nodes), lap)) => {
+                // Rounds are made for quorums with disks.
+                let task = script.task();
+                let is_suited =
+                    task.solution.is_empty() || (task.needs_only_majority && task.hunt.crashes > 0);
+                let rounds = if is_suited && nodes == task.nodes.1 { ROUNDS } else { ROUNDS / 8 };
+                let meter = Meter::new(script, 5 * rounds);
+                rounds::hunt(script, &meter, nodes, lap, rounds)
+                    .and_then(|rounds| self.floor(&meter, rounds))
+            }
+            Some((Kind::Search, _)) => self.search(),
+            Some((Kind::Measure, _)) => Ok(self.measure()),
+            None => Err(self.refused("The check has no such part.")),
+        };
+        Finding { part, found: found.unwrap_or_else(Found::Failure) }
+    }
+
+    /// The engine refuses a query only if there is a mistake in a task's declaration.
+    fn refused(&self, why: impl ToString) -> Box<Failure> {
+        Box::new(Failure::without_run(&self.subject.script, &why.to_string()))
+    }
+
+    /// Nothing was found, unless the script's work has cut the part short.
+    fn floor(&self, meter: &Meter<'_>, count: u64) -> Result<Found, Box<Failure>> {
+        if !meter.is_overworked() {
+            return Ok(Found::Nothing(count, true));
+        }
+        let (calls, work) = meter.used();
+        Err(Box::new(Failure::too_slow(&self.subject.script, work / calls.max(1), WORK_PER_CALL)))
+    }
+
+    fn timed(&self, course: Course, lap: u64) -> Result<Found, Box<Failure>> {
+        let (runs, calls_max) = match course {
+            Course::Short => (80, 30_000),
+            Course::Large => (6, 40_000),
+            Course::Long => (50, 25_000),
+            Course::Many => (2, 10_000),
+        };
+        let (meter, mut kept, mut is_whole) =
+            (Meter::new(&self.subject.script, calls_max), 0, true);
+        for number in (lap * runs..(lap + 1) * runs).take_while(|_| meter.has_room()) {
+            match faults::run(&self.subject, &meter, course, number) {
+                Ending::Kept => kept += 1,
+                // Only the medals ask for a script that runs on so many nodes.
+                Ending::Flawed(flawed)
+                    if course != Course::Large || flawed.failure.place.is_none() =>
+                {
+                    return Err(self.shortest(*flawed));
+                }
+                _ => is_whole = false,
+            }
+        }
+        match course {
+            // With many nodes or requests, any script has much to do in each call.
+            Course::Large | Course::Many => Ok(Found::Nothing(kept, is_whole)),
+            Course::Short | Course::Long => self.floor(&meter, kept),
+        }
+    }
+
+    /// A run that a hunt finds is shorter than a timed one, and easier to follow.
+    fn shortest(&self, flawed: Flawed) -> Box<Failure> {
+        let hunted = flawed.may_be_searched().then(|| self.hunt(SEED, WALKS_FOR_SHORTER).err());
+        hunted.flatten().unwrap_or_else(|| Box::new(flawed.shrunk(&self.subject)))
+    }
+
+    fn hunt(&self, seed: u64, walks: u32) -> Result<Found, Box<Failure>> {
+        let script = &self.subject.script;
+        let (mut hunt, began) =
+            (searches::hunt(script, seed, walks).map_err(|why| self.refused(why))?, script.fuel());
+        let fuel_max = |phase| if phase == Phase::Walk { HUNT_FUEL } else { SEARCH_FUEL };
+        while hunt.run(SLICE).phase != Phase::Over
+            && script.fuel() - began < fuel_max(hunt.chase().phase)
+        {}
+        let (chase, nodes) = (hunt.chase(), script.task().nodes.1);
+        match hunt
+            .script()
+            .and_then(|steps| searches::failure(script, nodes, &steps.ok()?, chase.is_shortest))
+        {
+            Some(failure) => Err(Box::new(failure)),
+            None => Ok(Found::Nothing(chase.walks.into(), true)),
+        }
+    }
+
+    fn attack(&self, seed: u64) -> Result<Found, Box<Failure>> {
+        let script = &self.subject.script;
+        let (algorithm, example, sizes) =
+            (script.without_progress(), script.example(), script.task().sizes());
+        let steps: Vec<_> =
+            example.journal.iter().map(|entry| (entry.at.time_us, entry.what.clone())).collect();
+        let until_us = steps.last().map_or(0, |(time_us, _)| *time_us);
+        let openings = vec![adversary::Run { setup: example.setup(algorithm), steps, until_us }];
+        let nodes = (*sizes.start(), example.nodes, *sizes.end());
+        let mut adversary = Adversary::new(
+            adversary::Subject { algorithm, nodes, network: example.network, openings },
+            seed,
+        );
+        let meter = Meter::new(script, 20_000);
+        while adversary.runs() < ATTACKS && meter.has_room() {
+            adversary.play();
+            if let Some(found) = adversary.scores().iter().find_map(|score| score.examples.first())
+            {
+                return Err(Box::new(
+                    Flawed::of_adversary(&self.subject, found).shrunk(&self.subject),
+                ));
+            }
+        }
+        self.floor(&meter, adversary.runs())
+    }
+
+    fn search(&self) -> Result<Found, Box<Failure>> {
+        let script = &self.subject.script;
+        let (mut explorer, began) =
+            (searches::search(script).map_err(|why| self.refused(why))?, script.fuel());
+        while !explorer.run(SLICE.into()).is_over && script.fuel() - began <= SEARCH_FUEL {}
+        match explorer
+            .witness(0)
+            .and_then(|steps| searches::failure(script, script.task().nodes.1, &steps.ok()?, true))
+        {
+            Some(failure) => Err(Box::new(failure)),
+            None => Ok(Found::Searched(searches::result(script, &explorer))),
+        }
+    }
+
+    fn measure(&self) -> Found {
+        let script = &self.subject.script;
+        let task = script.task();
+        let solution = Script::load(task, task.solution).ok().filter(|_| !task.solution.is_empty());
+        Found::Measured(
+            Cost::of(script),
+            solution.as_ref().map(Cost::of),
+            task.has_medals.then(|| Spread::of(script)),
+        )
+    }
+}

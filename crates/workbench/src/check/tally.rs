@@ -1,0 +1,57 @@
+//! Gives out the parts of a check, and makes one verdict of their findings.
+
+use super::plan::{self, Finding, Found, Kind, LAPS};
+use super::{Pass, Progress, Verdict};
+use crate::Task;
+
+/// The account of a check. Its verdict is that of the first part, in a fixed order, that finds a
+/// failure, so it doesn't depend on who does which part, or when.
+pub struct Tally {
+    parts: Vec<(Kind, u8)>,
+    found: Vec<Option<Found>>,
+    /// How many parts have been given out.
+    given: usize,
+}
+
+impl Tally {
+    /// For a full check.
+    pub fn new(task: &Task) -> Self {
+        Tally::of_laps(task, LAPS)
+    }
+
+    pub(super) fn of_laps(task: &Task, laps: u8) -> Self {
+        let parts = plan::parts(task, laps.clamp(1, LAPS));
+        Tally { found: vec![None; parts.len()], parts, given: 0 }
+    }
+
+    /// The number of a part for a [`Checker`](super::Checker), unless no further one can matter.
+    pub fn next_part(&mut self) -> Option<usize> {
+        let has_failure = self.found.iter().any(|found| matches!(found, Some(Found::Failure(_))));
+        let part = Some(self.given).filter(|part| *part < self.parts.len() && !has_failure)?;
+        self.given += 1;
+        Some(part)
+    }
+
+    /// Takes in a finding, and returns the verdict once there is one.
+    pub fn record(&mut self, Finding { part, found }: Finding) -> Option<Verdict> {
+        *self.found.get_mut(part)? = Some(found);
+        let mut pass = Pass::default();
+        for ((kind, _), found) in self.parts.iter().zip(&self.found) {
+            match found.as_ref()? {
+                Found::Failure(failure) => return Some(Verdict::Failed((**failure).clone())),
+                found => pass.add(*kind, found),
+            }
+        }
+        Some(Verdict::Passed(pass))
+    }
+
+    /// How far the check is.
+    pub fn progress(&self) -> Progress {
+        let open = self.parts.iter().zip(&self.found).find(|(_, found)| found.is_none());
+        let done = self.found.iter().flatten().count();
+        Progress {
+            stage: open.map_or(3, |((kind, _), _)| kind.stage()),
+            percent: (100 * done / self.parts.len()) as u8,
+        }
+    }
+}

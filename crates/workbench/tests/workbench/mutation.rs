@@ -1,0 +1,144 @@
+//! Every solution with one small change, and the record of what the check says to each. The command
+//! `mutate` and the tests both use this.
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+use workbench::{Check, Script, TASKS, Task, Verdict};
+
+/// What the record says of a mutant that passes.
+pub const PASSES: &str = "passes";
+const SOLUTIONS: [&str; 2] = ["solution.py", "other.py"];
+/// Each comparison, and what it is turned into. The longest come first.
+const FLIPS: [(&str, &[&str]); 10] = [
+    (" is not ", &[" is "]),
+    (" not in ", &[" in "]),
+    (" is ", &[" is not "]),
+    (" in ", &[" not in "]),
+    (" == ", &[" != "]),
+    (" != ", &[" == "]),
+    (" <= ", &[" > ", " < "]),
+    (" >= ", &[" < ", " > "]),
+    (" < ", &[" >= ", " <= "]),
+    (" > ", &[" <= ", " >= "]),
+];
+
+pub struct Mutant {
+    pub task: &'static Task,
+    /// "paxos/solution.py:12: delete `node.votes = set()`".
+    pub name: String,
+    pub source: String,
+}
+
+pub fn path(name: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tasks").join(name)
+}
+
+fn indent(line: &str) -> usize {
+    line.len() - line.trim_start().len()
+}
+
+fn code(line: &str) -> &str {
+    line.split('#').next().unwrap_or_default().trim_end()
+}
+
+/// The line, what is changed in it, and the lines after that.
+type Change = (usize, String, Vec<String>);
+
+/// The statement that begins in this line is replaced by `pass`, with its blocks.
+fn deleted(lines: &[String], at: usize) -> Option<Change> {
+    let (line, depth) = (code(&lines[at]).trim(), indent(&lines[at]));
+    let is_branch =
+        |line: &str| ["else:", "elif ", "except"].iter().any(|word| line.trim().starts_with(word));
+    if ["", "pass"].contains(&line) || is_branch(line) || line.starts_with("case ") {
+        return None;
+    }
+    let within = lines[at + 1..]
+        .iter()
+        .take_while(|inner| indent(inner) > depth || (indent(inner) == depth && is_branch(inner)));
+    let mut changed = lines.to_vec();
+    changed.splice(at..=at + within.count(), [" ".repeat(depth) + "pass"]);
+    Some((at, format!("delete `{line}`"), changed))
+}
+
+fn flipped(lines: &[String], at: usize) -> Vec<Change> {
+    let (line, mut all, mut from) = (code(&lines[at]), Vec::new(), 0);
+    while from < line.len() {
+        let Some((old, others)) = FLIPS.iter().find(|(old, _)| line[from..].starts_with(old))
+        else {
+            from += 1;
+            continue;
+        };
+        let is_of_loop =
+            line[..from].rsplit_once("for ").is_some_and(|(_, target)| !target.contains(" in "));
+        for new in others.iter().filter(|_| !is_of_loop) {
+            let mut changed = lines.to_vec();
+            changed[at] = [&line[..from], new, &line[from + old.len()..]].concat();
+            all.push((at, format!("flip to `{}`", changed[at].trim()), changed));
+        }
+        from += old.len() - 1;
+    }
+    all
+}
+
+/// The attribute that this line of `on_first_start` sets is kept in memory, and set at each start.
+fn forgotten(lines: &[String], at: usize) -> Option<Change> {
+    let name =
+        lines[at].trim().split([' ', ':']).next().filter(|name| name.starts_with("node.disk."))?;
+    let mut changed: Vec<String> =
+        lines.iter().map(|line| line.replace(name, &name.replace("disk.", "lost_"))).collect();
+    let first = std::mem::replace(&mut changed[at], "    pass".to_owned());
+    match changed.iter().position(|line| line.starts_with("def on_start(")) {
+        Some(start) => changed.insert(start + 1, first),
+        None => changed.extend(["def on_start(node):".to_owned(), first]),
+    }
+    Some((at, format!("keep `{name}` in memory"), changed))
+}
+
+fn changes(source: &str) -> Vec<Change> {
+    let (lines, mut all, mut head) =
+        (Vec::from_iter(source.lines().map(str::to_owned)), Vec::new(), "");
+    for (at, line) in lines.iter().enumerate() {
+        if indent(line) == 0 {
+            head = if line.is_empty() { head } else { line };
+        } else if head.starts_with("def ") {
+            all.extend(deleted(&lines, at).into_iter().chain(flipped(&lines, at)));
+            all.extend(forgotten(&lines, at).filter(|_| head.starts_with("def on_first_start(")));
+        }
+    }
+    all
+}
+
+/// The mutants of both solutions of each task.
+pub fn mutants() -> std::io::Result<Vec<Mutant>> {
+    let mut all = Vec::new();
+    for task in TASKS.iter().filter(|task| !task.solution.is_empty()) {
+        for file in SOLUTIONS.map(|file| format!("{}/{file}", task.id)) {
+            for (at, what, lines) in changes(&std::fs::read_to_string(path(&file))?) {
+                all.push(Mutant {
+                    task,
+                    name: format!("{file}:{}: {what}", at + 1),
+                    source: lines.join("\n"),
+                });
+            }
+        }
+    }
+    Ok(all)
+}
+
+impl Mutant {
+    /// "does not load", "breaks one-value", or [`PASSES`].
+    pub fn result(&self) -> String {
+        match Script::load(self.task, &self.source).map(|script| Check::new(&script).finish()) {
+            Err(_) => "does not load".to_owned(),
+            Ok(Verdict::Failed(failure)) => format!("breaks {}", failure.promise),
+            Ok(Verdict::Passed(_)) => PASSES.to_owned(),
+        }
+    }
+}
+
+/// What a file says of each mutant, in lines of the form `name => words`.
+pub fn read(file: &str) -> BTreeMap<String, String> {
+    let text = std::fs::read_to_string(path(file)).unwrap_or_default();
+    let pairs = text.lines().filter_map(|line| line.split_once(" => "));
+    pairs.map(|(name, words)| (name.to_owned(), words.to_owned())).collect()
+}
