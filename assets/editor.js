@@ -13,6 +13,8 @@ import { tags } from "@lezer/highlight";
 
 /** How long after the last key the learner counts as resting. */
 const REST_MS = 700;
+/** The lines that stay in sight above a verdict, and the room around them. */
+const [LINES_MIN, PADDING_PX] = [18, 12];
 /** Marks a change that the program made. */
 const byProgram = Annotation.define();
 
@@ -162,9 +164,13 @@ class CodeEditor extends HTMLElement {
     view.dispatch({ effects: EditorView.scrollIntoView(this.#find(view, Math.max(...lines), 1).from, { yMargin: 24 }) });
   }
 
-  /** Moves the verdict clear of the playground, which rises over the lower half of a narrow window. */
+  /** Moves the editor clear of the bar, or in a narrow window the verdict clear of the playground, which rises over its lower half. */
   showVerdict() {
-    if (!fixedBar()) document.getElementById("verdict")?.scrollIntoView();
+    const [bar, lines] = [fixedBar(), document.getElementById("lines")];
+    if (!bar) return (lines?.offsetParent ? lines : document.getElementById("verdict"))?.scrollIntoView();
+    const inSight = innerHeight - bar.clientHeight - this.getBoundingClientRect().top;
+    const missing = LINES_MIN * (this.#view?.defaultLineHeight ?? 0) + PADDING_PX - inSight;
+    if (missing > 0) scrollBy({ top: missing, behavior: "instant" });
   }
 
   /**

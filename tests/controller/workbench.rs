@@ -62,6 +62,42 @@ fn a_failure_is_told_step_by_step_and_its_link_tells_it_again() {
 }
 
 #[test]
+fn a_long_failure_lists_the_delivery_that_did_harm_and_the_picture_names_its_promise() {
+    let mut bench = bench("broadcast");
+    let source = include_str!("../../crates/workbench/tasks/broadcast/wrong/any-ack-will-do.py");
+    // Its ticks make the run too long to tell whole.
+    let ticks = "def timer_tick(node):\n    set_timer('tick', 100)\ndef on_first_start(node):\n    timer_tick(node)\n";
+    bench.handle(Input::Edited(format!("{source}{ticks}")));
+    check(&mut bench);
+    let mut stage = playground(&mut bench);
+    let Some(Verdict::Holds(words)) = stage.verdict() else { panic!("{:?}", stage.verdict()) };
+    assert_eq!(words, "“Everyone hears” is not overdue");
+    let story = Rc::clone(stage.story().unwrap());
+    let told = |step: &u64| story.lines.iter().find(|line| line.steps == step + 1).unwrap();
+    let causes: Vec<_> = bench.hosted.causes.iter().map(told).collect();
+    assert!(causes.iter().any(|line| line.says.contains("ack(")), "{causes:?}");
+    assert!(story.lines.iter().all(|line| !line.says.contains("tick")));
+    ending(&mut stage);
+    assert_eq!(stage.verdict(), Some(Verdict::Stuck("“Everyone hears” is overdue".to_owned())));
+}
+
+#[test]
+fn a_wrong_answer_late_in_a_run_comes_with_the_deliveries_before_it() {
+    let mut bench = bench("charge-once");
+    let expires = "def timer_expire(node):\n    node.disk.receipts = {}\ndef on_receipt(";
+    let source = bench.task.solution.replace("def on_receipt(", expires);
+    let source =
+        source.replace("    receipts = node", "    set_timer('expire', 5000)\n    receipts = node");
+    bench.handle(Input::Edited(source));
+    check(&mut bench);
+    let stage = playground(&mut bench);
+    let steps: Vec<u64> = stage.story().unwrap().lines.iter().map(|line| line.steps - 1).collect();
+    let causes = &bench.hosted.causes;
+    assert!(causes.len() >= 4 && causes.iter().all(|step| steps.contains(step)), "{causes:?}");
+    assert_eq!(causes.last(), steps.last());
+}
+
+#[test]
 fn a_link_opens_where_its_sender_stood() {
     let mut sender = bench("paxos");
     let mut stage = playground(&mut sender);

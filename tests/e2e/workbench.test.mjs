@@ -89,6 +89,19 @@ readerTest('the list of steps follows a long run', { viewport: LAPTOP, reducedMo
   await eventually('the last step is in sight', isInPanel);
 });
 
+readerTest('a verdict leaves 18 lines of the editor in sight on a laptop', { viewport: LAPTOP }, async (page) => {
+  await openTask(page, 'paxos');
+  await write(page, await shipped('paxos/wrong/own-value.py'));
+  await page.evaluate(() => scrollTo(0, 0));
+  await page.keyboard.press('Control+Enter');
+  await verdict(page).locator('[data-state=failed]').waitFor();
+  const lines = () => page.locator('code-editor').evaluate((editor) => {
+    const [top, bottom] = [document.querySelector('.site-head').getBoundingClientRect().bottom, document.getElementById('bench').getBoundingClientRect().top];
+    return (bottom - Math.max(top, editor.getBoundingClientRect().top)) / parseFloat(getComputedStyle(editor).lineHeight);
+  });
+  await eventually('18 lines are in sight', async () => (await lines()) >= 18);
+});
+
 readerTest('a check can be canceled, and its workers end', async (page) => {
   await openTask(page, 'register');
   await write(page, await shipped('register/solution.py'));
@@ -160,10 +173,16 @@ readerTest('a lesson leads to its task, and loads nothing of the workbench', asy
   assert.ok(asked.length >= 3, `${asked}`);
 });
 
-readerTest('on a phone the check is within reach, and nothing is wider than the screen', TOUCH, async (page) => {
+readerTest('on a phone the check is within reach, the lines that ran stay in sight, and nothing is wider than the screen', TOUCH, async (page) => {
   await openTask(page, 'paxos');
   await page.locator('#check').tap();
   await verdict(page).locator('[data-state=failed]').waitFor();
+  await page.locator('#lines code').first().waitFor();
+  const isClear = () => page.locator('#lines').evaluate((one) => {
+    const { top, bottom } = one.getBoundingClientRect();
+    return top >= document.querySelector('.site-head').getBoundingClientRect().bottom && bottom <= document.querySelector('.pg').getBoundingClientRect().top;
+  });
+  await eventually('the lines that ran are above the playground', isClear);
   assert.ok((await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)) <= 0);
   await assertAccessible(page);
 });

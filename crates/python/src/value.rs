@@ -31,7 +31,8 @@ pub enum Value {
     Set(Arc<[Value]>),
     /// A dict, sorted by key.
     Dict(Arc<[(Value, Value)]>),
-    /// A client's request. A program can keep, send, and compare it, but never sees the number.
+    /// A client's request. A program can keep, send, and compare it, but never sees the number. It
+    /// prints as `B2`: a letter for the fifth byte, which is the client, and a count from the lower four.
     Request(u64),
     /// A float.
     Float(Float),
@@ -138,6 +139,9 @@ impl Value {
     }
 }
 
+/// The names of a client's requests repeat after this many, so that a program gets no unique ids from them.
+const REQUEST_NAMES: u32 = 99;
+
 fn items_order(a: &[Value], b: &[Value]) -> Ordering {
     let mut pairs = a.iter().zip(b).map(|(a, b)| a.key_order(b));
     pairs.find(|order| order.is_ne()).unwrap_or(a.len().cmp(&b.len()))
@@ -163,7 +167,10 @@ impl fmt::Display for Value {
             Value::Int(number) => write!(f, "{number}"),
             Value::Float(number) => write!(f, "{number}"),
             Value::Text(text) => quote(text, f),
-            Value::Request(_) => f.write_str("<request>"),
+            Value::Request(number) => {
+                let letter = char::from(b'A' + (*number >> 32) as u8 % 26);
+                write!(f, "{letter}{}", *number as u32 % REQUEST_NAMES + 1)
+            }
             Value::Dict(entries) => dict(entries, f),
             Value::Defaulting(own) => defaulting(own, f),
             Value::Member(member) => match f.alternate() {

@@ -230,7 +230,7 @@ fn api() -> Markup {
         ("def on_start(node):", "Runs at the start, and again after each crash."),
         (
             "def request_name(node, request, …):",
-            "Runs when a client asks. You may keep the request, use it as a key, and send it along.",
+            "Runs when a client asks. You may keep the request, use it as a key, and send it along. It prints as B2: the second of client B.",
         ),
         (
             "def on_kind(node, sender, …):",

@@ -252,8 +252,8 @@ class Runtime:
             key = json.dumps(body.get("key"), sort_keys=True)
             # To the script, 0 is the register before its first write.
             arguments = [one - 1 if type(one) is int and one <= 0 else one for one in arguments]
-        self.requests_seen += 1
         request = Request(self.index, self.requests_seen)
+        self.requests_seen += 1
         self.unanswered[request] = message
         self.call(key, f"request_{body['type']}", request, *arguments)
 

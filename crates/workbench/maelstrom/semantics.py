@@ -18,13 +18,13 @@ SCRIPT_FILE = "<script>"
 
 @dataclasses.dataclass(frozen=True, order=True, repr=False)
 class Request:
-    """A client's request: the node that was asked, and its number there."""
+    """A client's request: the node that was asked, and its number there, from 0."""
 
     node: int
     serial: int
 
     def __repr__(self) -> str:
-        return "<request>"
+        return f"{chr(ord('A') + self.node % 26)}{self.serial % 99 + 1}"
 
 
 def is_object(value: Any) -> bool:

@@ -181,7 +181,9 @@ impl Controller {
 
     /// What the picture says of the algorithm's promises.
     pub fn verdict(&self) -> Option<Verdict> {
-        let (main, timeline) = (self.showing.promise.as_ref(), self.run.timeline.borrow());
+        let failing = self.hosted.as_ref().and_then(|hosted| hosted.promise.as_ref());
+        let (main, timeline) =
+            (failing.or(self.showing.promise.as_ref()), self.run.timeline.borrow());
         let repair = self.attempt.as_ref().and_then(|attempt| {
             Some((attempt.last_setting(&timeline)?.1, attempt.reached.reached_us?))
         });

@@ -12,8 +12,8 @@ use std::rc::Rc;
 /// Events that are played at most after the last intervention, to get to a violation.
 const EVENTS_AFTER_MAX: u32 = 20_000;
 /// Events that are played at most of a failing run, which may come from a stranger's link.
-const EVENTS_MAX: u64 = 60_000;
-/// Of a failing run with more events than this, only requests and faults are told.
+pub const EVENTS_MAX: u64 = 60_000;
+/// Of a failing run with more events than this, only requests, faults, and causes are told.
 const EVERY_EVENT_MAX: usize = 30;
 
 /// One step of a story.
@@ -109,6 +109,7 @@ impl Story {
     pub fn of_failure(
         timeline: &Timeline,
         fails_us: u64,
+        causes: &[u64],
         overdue: fn(&World) -> Option<String>,
     ) -> Result<Self, Error> {
         let mut ahead = Timeline::new(timeline.setup().clone(), timeline.branch().journal.clone())?;
@@ -123,6 +124,7 @@ impl Story {
                 break;
             };
             let is_key = ahead.broke_now()
+                || causes.binary_search(&event.step).is_ok()
                 || (ahead.journal().len() > done && event.what != Intervention::Manual(true));
             if is_key || (event.time_us > 0 && all.len() <= EVERY_EVENT_MAX) {
                 all.push(line(&ahead, event, &[]));

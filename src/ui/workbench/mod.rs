@@ -8,6 +8,7 @@ mod editor;
 mod page;
 pub mod staging;
 mod view;
+mod why;
 mod worker;
 
 use crate::topics::Topic;

@@ -1,5 +1,6 @@
 //! A script as the playground needs it: a topic, a lesson, views, and scenarios.
 
+use super::why;
 use crate::check::explorer::{Limits, Query};
 use crate::lessons::views::{Panel, View, Views};
 use crate::lessons::{LessonData, ScenarioData};
@@ -69,7 +70,17 @@ impl Staged {
         let overdue = |world: &World| (0..2).find_map(|promise| workbench::owed(world, promise));
         let owner = Box::new(self.script.clone());
         let (scenario, search) = (self.scenario(run), self.search());
-        Hosted { scenario, title, note, fails_us: run.fails_us, overdue, search, owner }
+        Hosted {
+            scenario,
+            title,
+            note,
+            fails_us: run.fails_us,
+            causes: Vec::new(),
+            promise: None,
+            overdue,
+            search,
+            owner,
+        }
     }
 
     /// The check's exhaustive search, as a question that the reader can change.
@@ -87,7 +98,10 @@ impl Staged {
     /// A run from a link or from the check. The error says why it does not fit the script.
     pub fn shared(&self, run: &Run) -> Result<Hosted, String> {
         let hosted = self.hosting(run, if run.fails_us.is_some() { FAILING } else { SHARED });
-        hosted.scenario.validate().map(|()| hosted).map_err(|why| why.to_string())
+        hosted.scenario.validate().map_err(|why| why.to_string())?;
+        let explained = run.fails_us.and_then(|fails_us| why::explain(&hosted.scenario, fails_us));
+        let (causes, promise) = explained.unwrap_or_default();
+        Ok(Hosted { causes, promise, ..hosted })
     }
 
     /// The reader's run with this script, or the example if that does not fit it.

@@ -28,6 +28,7 @@ pub fn last_step(bench: &Bench) -> Option<(String, Rc<Handled>)> {
 pub fn bar(bench: &Bench, editor: &Editor, tell: &Callback<Input>) -> Html {
     html! {
         <>
+            if bench.hosted.fails_us.is_some() { { lines(bench) } }
             { step(bench) }
             if bench.is_visiting {
                 <div class="bench-note" id="visiting">
@@ -65,6 +66,20 @@ fn with_code(says: &str) -> Html {
         }
     };
     says.split('`').enumerate().map(piece).collect()
+}
+
+/// The lines that have just run, for a window in which the playground leaves no room for the editor.
+fn lines(bench: &Bench) -> Html {
+    let ran = last_step(bench).filter(|_| bench.mistakes.is_empty());
+    let numbers = ran.map(|(_, handled)| handled.lines.clone()).unwrap_or_default();
+    let line = |number: &u32| {
+        let text = bench.source.lines().nth((*number as usize).checked_sub(1)?)?.trim_end();
+        // Half of the indentation leaves more room for the code.
+        let text = text.get((text.len() - text.trim_start().len()) / 2..)?;
+        Some(html! { <p><small>{ number }</small><code>{ text }</code></p> })
+    };
+    // The last step reads out their numbers.
+    html! { <div class="bench-lines" id="lines" aria-hidden="true">{ for numbers.iter().filter_map(line) }</div> }
 }
 
 fn step(bench: &Bench) -> Html {
@@ -157,7 +172,7 @@ fn passed(bench: &Bench, pass: &Pass) -> Html {
     let address =
         |id: &str| page::all(&format!("a[data-task=\"{id}\"]")).pop()?.get_attribute("href");
     html! {
-        <div data-state="passed">
+        <div data-state="passed" tabindex="0">
             <p>
                 <b>{ icon("#i-check") }{ "Passed." }</b>
                 if let Some(next) = next { { " " }<a href={address(next.id)}>{ "Next: " }{ next.title }</a> }

@@ -1,6 +1,6 @@
 //! What the playground shows of a script.
 
-use super::api::Message;
+use super::api::{Message, request};
 use super::handlers::Handlers;
 use super::node::{State, state};
 use super::{Loaded, intern, observer};
@@ -97,7 +97,8 @@ fn answers(loaded: &Loaded, world: &World) -> Ledger {
             (None, Some(_)) => Cell::new("refused").tone(Tone::Bad),
             (None, None) => Cell::new("waiting").tone(Tone::Pending).tentative(),
         };
-        LedgerRow::node(NodeId(one.node)).cell(Cell::new(one.question())).cell(answer)
+        let asked = format!("{}: {}", request(one.node, one.id), one.question());
+        LedgerRow::node(NodeId(one.node)).cell(Cell::new(asked)).cell(answer)
     });
     Ledger::new(
         "Answers",

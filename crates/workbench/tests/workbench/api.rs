@@ -129,3 +129,18 @@ fn a_step_tells_its_lines_its_prints_and_its_changes() {
     };
     assert_eq!(script.algorithm().answer(number).as_deref(), Some("'id 1'"));
 }
+
+#[test]
+fn a_request_prints_as_its_client_and_count_and_that_is_no_unique_id() {
+    let source = "def request_generate(node, request):\n    reply(request, f'{request}')\n";
+    let script = Script::load(task("unique-ids"), source).unwrap();
+    let example = script.example();
+    let mut timeline = Timeline::new(example.setup(script.algorithm()), example.journal).unwrap();
+    timeline.seek_time(5_000_000).unwrap();
+    for one in timeline.clock().world().operations() {
+        let Some((_, engine::sim::Outcome::Done(number))) = one.done else { panic!() };
+        let name = format!("'{}{}'", ["A", "B", "C"][usize::from(one.id.client)], one.id.k + 1);
+        assert_eq!(script.algorithm().answer(number), Some(name));
+    }
+    assert_eq!(failure(task("unique-ids"), source).promise, "no-id-twice");
+}

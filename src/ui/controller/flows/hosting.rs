@@ -1,5 +1,6 @@
 //! Running an algorithm that the page around the playground supplies, and may replace at any time.
 
+use crate::lessons::views::Promise;
 use crate::scenario::Scenario;
 use crate::scenario::search::Search;
 use crate::sim::World;
@@ -26,6 +27,10 @@ pub struct Hosted {
     pub note: &'static str,
     /// If it shows a promise failing: when, in virtual microseconds.
     pub fails_us: Option<u64>,
+    /// The steps that lead to that, in order. They are told beside requests and faults.
+    pub causes: Vec<u64>,
+    /// The promise that fails, which the picture then names throughout.
+    pub promise: Option<Promise>,
     /// What is overdue in a world, if anything is.
     pub overdue: fn(&World) -> Option<String>,
     /// What the Explorer is asked at first.
@@ -50,8 +55,13 @@ impl Controller {
             self.once_open.plays = was_playing;
             return self.replay();
         };
-        let story = Story::of_failure(&self.run.timeline.borrow(), fails_us, hosted.overdue)
-            .map_err(told)?;
+        let story = Story::of_failure(
+            &self.run.timeline.borrow(),
+            fails_us,
+            &hosted.causes,
+            hosted.overdue,
+        )
+        .map_err(told)?;
         match story.is_timed {
             true => self.playback.cover(fails_us, TIMED_MS),
             false => self.playback.cover_evenly(fails_us, LINE_MS * story.lines.len() as f64),
