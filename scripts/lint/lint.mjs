@@ -69,7 +69,7 @@ const isForWorkbench = (file) => /^crates\/workbench\/(tasks|tests\/scripts)\//.
  * @returns {string} the complaints
  */
 function lintPython(files) {
-  const api = ['send', 'send_all', 'reply', 'refuse', 'set_timer', 'cancel_timer', 'choose'];
+  const api = ['send', 'send_all', 'reply', 'refuse', 'set_timer', 'cancel_timer', 'choose', 'committed', 'linearizable'];
   const program = new Workspace({ lint: { select: ['E4', 'E7', 'E9', 'F'] } }, PositionEncoding.Utf16);
   // A script that is wrong on purpose may ignore a variable.
   const script = new Workspace({ builtins: api, lint: { select: ['E9', 'F'], ignore: ['F841'] } }, PositionEncoding.Utf16);

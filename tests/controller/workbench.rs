@@ -110,6 +110,25 @@ fn a_link_opens_where_its_sender_stood() {
 }
 
 #[test]
+fn a_task_s_file_takes_the_page_s_place_and_its_links_carry_it() {
+    let file = include_str!("../../crates/workbench/tests/golden/task-v1.py");
+    let mut page = bench("paxos");
+    page.handle(Input::Open(file.replace("(2, 3, 4)", "0")));
+    assert!(page.notice.take().unwrap().starts_with("This task has a mistake. Line 9: `NODES`"));
+    let [Effect::Reopen(fragment)] = &page.handle(Input::Open(file.to_owned()))[..] else {
+        panic!("it does not open")
+    };
+    assert_eq!(page.draft, Draft::default());
+    let mut bench = Bench::new(link::decode(fragment).unwrap().task, Draft::default()).unwrap();
+    assert_eq!(bench.handle(Input::Address(fragment.clone())), []);
+    assert!(!bench.is_visiting && bench.source.contains("issued("));
+    check(&mut bench);
+    assert!(matches!(ending(&mut playground(&mut bench)).1, Some(Verdict::Broken(_))));
+    assert_eq!(page.handle(Input::Address(bench.link())), [Effect::Reopen(bench.link())]);
+    assert_eq!(bench.handle(Input::Address(String::new())), [Effect::Reopen("#".to_owned())]);
+}
+
+#[test]
 fn nothing_overwrites_a_draft() {
     let mut bench = bench("unique-ids");
     let [mine, theirs, changed] =

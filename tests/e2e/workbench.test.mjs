@@ -160,6 +160,37 @@ readerTest('a draft is saved and opened as a file, survives starting over, and t
   await other.close();
 });
 
+readerTest('a task opens from its file, keeps its words as text, and stays when the page is loaded again', async (page) => {
+  const file = (await shipped('../tests/golden/task-v1.py')).replace('Hand out', '<img src=x> Hand out');
+  await openTask(page, 'paxos');
+  await page.locator('#script-file').setInputFiles({ name: 'task.py', mimeType: 'text/x-python', buffer: Buffer.from(file) });
+  await page.getByRole('heading', { level: 1, name: 'Tickets' }).waitFor();
+  await live(page);
+  assert.match(await page.locator('.prose').innerText(), /<img src=x> Hand out[^]*issued\(ticket\)[^]*No two clients get the same ticket/);
+  assert.doesNotMatch(await page.locator('.prose').innerText(), /propose|A solution|Taught in/i);
+  assert.equal(await check(page), 'failed');
+  assert.match(await verdict(page).textContent(), /“No ticket twice” is broken/);
+  await assertAccessible(page);
+  await write(page, '# mine');
+  await page.reload();
+  await live(page);
+  assert.equal(await script(page), '# mine');
+});
+
+readerTest('the list leads to the tasks that ship as files, with their hints and solutions, and back', async (page) => {
+  await openTask(page, 'blank');
+  await page.getByRole('button', { name: 'All tasks' }).click();
+  await page.getByRole('link', { name: 'Replicated log' }).click();
+  await page.getByRole('heading', { level: 1, name: 'Replicated log' }).waitFor();
+  await live(page);
+  await page.getByRole('heading', { name: 'A solution' }).click();
+  await page.getByRole('button', { name: 'Put it in the editor' }).click();
+  assert.match(await script(page), /def timer_election/);
+  assert.ok((await page.locator('.hint').count()) >= 3);
+  await page.goBack();
+  await page.getByRole('heading', { level: 1, name: 'A blank page' }).waitFor();
+});
+
 readerTest('a lesson leads to its task, and loads nothing of the workbench', async (page) => {
   const asked = [];
   page.on('request', (request) => /\/(editor|workbench)-/.test(request.url()) && asked.push(request.url()));

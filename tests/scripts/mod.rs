@@ -10,7 +10,10 @@ use faultline::ui::page::next_task;
 use wasm_bindgen_test::wasm_bindgen_test;
 use workbench::Task;
 
-const LINKS: &str = include_str!("../../crates/workbench/tests/golden/links-v1.txt");
+const LINKS: &str = concat!(
+    include_str!("../../crates/workbench/tests/golden/links-v1.txt"),
+    include_str!("../../crates/workbench/tests/golden/links-v2.txt"),
+);
 
 #[wasm_bindgen_test]
 async fn programs_compare_with_cpython_as_they_do_natively() {

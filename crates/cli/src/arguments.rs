@@ -1,13 +1,14 @@
 //! The command line, and its help.
 
 use crate::promise::{self, Name};
+use crate::task::TaskParser;
 use clap::builder::{PossibleValuesParser, TypedValueParser as _};
 use clap::{Args, Parser, Subcommand};
 use judge::format::{Format, NilReads, Options, Order, Ties};
 use judge::{DataType, Value};
 use std::path::PathBuf;
 use std::time::Duration;
-use workbench::{TASKS, Task};
+use workbench::Task;
 
 const SITE: &str = "http://127.0.0.1:8080/";
 
@@ -23,8 +24,8 @@ const GRADES: &str = "\
 Exit status:
   0  passed
   1  failed
-  2  bad usage, or a file that cannot be read or is no script for the task
-  3  too slow to check
+  2  bad usage, or a file that cannot be read or is no script for the task, or a mistake in the task
+  3  too slow to check, or nothing to check
 Across files, 2 outranks 1, and 1 outranks 3.";
 
 /// Checks what a distributed system told its clients against what it promised.
@@ -47,13 +48,14 @@ pub enum Command {
     Grade(Grade),
     /// Write a script of the workbench as a program of its own
     Export(Export),
+    /// Check a task's file, and print the address at which learners open it
+    Task(Share),
 }
 
 #[derive(Args)]
 pub struct Grade {
-    /// The task
-    #[arg(value_parser = PossibleValuesParser::new(TASKS.iter().map(|task| task.id))
-        .try_map(|id| Task::by_id(&id).ok_or(id)))]
+    /// The name of a task, a task's file, or a link to one
+    #[arg(value_parser = TaskParser)]
     pub task: &'static Task,
     /// Scripts, links, files that hold a link, folders of such files, or - for standard input
     #[arg(value_name = "FILE", required = true)]
@@ -74,12 +76,25 @@ pub struct Grade {
 
 #[derive(Args)]
 pub struct Export {
-    /// A script or a link for unique-ids, broadcast, counter, or register, to make a node for Maelstrom of
+    /// A script or a link for unique-ids, broadcast, counter, register, or kv-store, to make a node for Maelstrom of
     #[arg(long, value_name = "FILE")]
     pub maelstrom: PathBuf,
+    /// The script's task [default: that of its link, or the one that has its requests]
+    #[arg(long, value_parser = TaskParser)]
+    pub task: Option<&'static Task>,
     /// Write to this file, and make it executable, instead of standard output
     #[arg(short, long, value_name = "FILE")]
     pub output: Option<PathBuf>,
+}
+
+#[derive(Args)]
+pub struct Share {
+    /// A task's file, or the name of a task
+    #[arg(value_parser = TaskParser)]
+    pub task: &'static Task,
+    /// Where the site is served
+    #[arg(long, value_name = "URL", env = "FAULTLINE_SITE", default_value = SITE)]
+    pub site: String,
 }
 
 #[derive(Args)]

@@ -14,7 +14,7 @@ use workbench::{Check, Mistake, Script, Task, Verdict, link, maelstrom};
 /// The endings of the files of a folder that are submissions.
 const ENDINGS: [&str; 4] = [".py", ".py.gz", ".txt", ".url"];
 /// No script or link is nearly as long.
-const BYTES_MAX: usize = 1_000_000;
+pub const BYTES_MAX: usize = 1_000_000;
 
 impl From<Mistake> for Unreadable {
     fn from(Mistake { at, says }: Mistake) -> Self {
@@ -57,6 +57,16 @@ fn source(path: &Path) -> Result<(String, Option<&'static Task>), Unreadable> {
     }
 }
 
+/// Refuses a link for another task. A script is graded by the task that is given, never by its link's.
+fn check_task(named: Option<&Task>, task: &Task) -> Result<(), Unreadable> {
+    match named.filter(|named| named.id != task.id) {
+        Some(other) => {
+            Err(format!("This link is for the task {}, not {}.", other.id, task.id).into())
+        }
+        None => Ok(()),
+    }
+}
+
 fn grade(
     path: &Path,
     arguments: &Grade,
@@ -64,10 +74,9 @@ fn grade(
 ) -> Result<(String, Verdict), Vec<Unreadable>> {
     let task = arguments.task;
     let (source, named) = source(path).map_err(|why| vec![why])?;
-    if let Some(other) = named.filter(|named| named.id != task.id) {
-        return Err(vec![
-            format!("This link is for the task {}, not {}.", other.id, task.id).into(),
-        ]);
+    check_task(named, task).map_err(|why| vec![why])?;
+    if Task::is_file(&source) {
+        return Err(vec!["This is a task, not a script for one.".to_owned().into()]);
     }
     let script = Script::load_or_list(task, &source)
         .map_err(|all| Vec::from_iter(all.into_iter().map(Unreadable::from)))?;
@@ -84,6 +93,22 @@ fn report(arguments: &Grade, source: &str, verdict: &Verdict) -> (Status, Vec<St
         Verdict::Failed(failure) if failure.is_too_slow() => {
             let lines = vec!["too slow to check.".to_owned(), failure.says.clone()];
             (Status::Undecided, lines, json!({ "verdict": "too slow", "says": failure.says }))
+        }
+        Verdict::Failed(failure) if failure.is_undecided() => {
+            let lines = vec!["nothing to check.".to_owned(), failure.says.clone()];
+            (
+                Status::Undecided,
+                lines,
+                json!({ "verdict": "nothing to check", "says": failure.says }),
+            )
+        }
+        Verdict::Failed(failure) if failure.is_of_task() => {
+            let lines = vec![format!("not graded. {}", failure.headline()), failure.says.clone()];
+            (
+                Status::Unreadable,
+                lines,
+                json!({ "verdict": "mistake in the task", "says": failure.says }),
+            )
         }
         Verdict::Failed(failure) => {
             let site = arguments.site.trim_end_matches('/');
@@ -172,27 +197,39 @@ pub fn run(arguments: &Grade, output: &Output) -> Status {
 }
 
 pub fn export(arguments: &Export, output: &Output) -> Status {
+    let exported = write_export(arguments, output);
+    exported
+        .inspect_err(|why| why.report(&arguments.maelstrom, output))
+        .map_or(Status::Unreadable, |()| Status::Satisfied)
+}
+
+fn write_export(arguments: &Export, output: &Output) -> Result<(), Unreadable> {
     let path = &arguments.maelstrom;
-    let written =
-        source(path).and_then(|(source, _)| Ok(maelstrom::export(&source)?)).and_then(|text| {
-            let Some(file) = &arguments.output else {
-                output.write(&text);
-                return Ok(());
-            };
+    let (source, named) = source(path)?;
+    arguments.task.map(|task| check_task(named, task)).transpose()?;
+    let export = maelstrom::Export::new(arguments.task.or(named), &source)?;
+    match &arguments.output {
+        None => output.write(&export.text),
+        Some(file)
             if file
                 .canonicalize()
-                .is_ok_and(|file| path.canonicalize().is_ok_and(|path| path == file))
-            {
-                return Err("The export would overwrite this script. Choose another name."
-                    .to_owned()
-                    .into());
-            }
-            write_program(file, &text)
-                .map_err(|error| format!("{} cannot be written: {error}.", file.display()).into())
-        });
-    written
-        .inspect_err(|why| why.report(path, output))
-        .map_or(Status::Unreadable, |()| Status::Satisfied)
+                .is_ok_and(|file| path.canonicalize().is_ok_and(|path| path == file)) =>
+        {
+            return Err("The export would overwrite this script. Choose another name."
+                .to_owned()
+                .into());
+        }
+        Some(file) => write_program(file, &export.text)
+            .map_err(|error| format!("{} cannot be written: {error}.", file.display()))?,
+    }
+    // Standard output may be the program itself.
+    let file = arguments.output.as_deref().unwrap_or(Path::new("node.py"));
+    output.warn(&format!(
+        "To test it: {}",
+        export.command(&Path::new(".").join(file).to_string_lossy())
+    ));
+    export.caveat.iter().for_each(|caveat| output.warn(caveat));
+    Ok(())
 }
 
 /// Maelstrom starts the file itself, so it must be executable.

@@ -11,6 +11,7 @@ mod link;
 mod output;
 mod promise;
 mod run_log;
+mod task;
 mod text;
 
 use arguments::{Arguments, Command};
@@ -63,6 +64,7 @@ fn main() -> ExitCode {
         Command::Judge(arguments) => check::run(&arguments, &output),
         Command::Convert(arguments) => convert::run(&arguments, &output),
         Command::Grade(arguments) => grade::run(&arguments, &output),
+        Command::Task(arguments) => task::share(&arguments, &output),
         Command::Export(arguments) => grade::export(&arguments, &output),
     };
     if output.has_failed() { Status::Unreadable } else { status }.code().into()

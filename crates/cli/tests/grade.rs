@@ -103,7 +103,7 @@ fn a_folder_of_submissions_is_graded_however_they_were_saved() {
 fn an_export_plays_its_workload_as_real_processes() {
     let folder = tempfile::tempdir().unwrap();
     let passes = |task: &str, script: &str| {
-        let script = workbench(&format!("tasks/{task}/{script}"));
+        let script = workbench(&format!("tasks/{task}")).join(script);
         let (status, _, errors) = faultline(
             folder.path(),
             &["export", "--maelstrom", script.to_str().unwrap(), "-o", "node.py"],
@@ -125,6 +125,10 @@ fn an_export_plays_its_workload_as_real_processes() {
         let (is_right, says) = passes(task, "solution.py");
         assert!(is_right, "{task}: {says}");
     }
+    let store = folder.path().join("store.py");
+    fs::write(&store, Task::from_file(workbench::FILES[1].1).unwrap().solution).unwrap();
+    let (is_right, says) = passes("kv-store", store.to_str().unwrap());
+    assert!(is_right, "{says}");
     let (is_right, says) = passes("counter", "../../tests/scripts/counter-sends-classes.py");
     assert!(is_right, "{says}");
     assert!(!passes("unique-ids", "starter.py").0);
@@ -140,4 +144,54 @@ fn an_export_refuses_other_tasks_and_never_overwrites_its_script() {
     let (status, _, errors) =
         faultline(&workbench("tasks/paxos"), &["export", "--maelstrom", "solution.py"]);
     assert!(status == 2 && errors.contains("workloads only for"), "{errors}");
+}
+
+#[test]
+fn an_export_takes_its_task_refuses_a_wrong_guess_and_tells_how_to_test_it() {
+    let export = |arguments: &[&str]| {
+        let (status, _, errors) =
+            faultline(&workbench("tasks"), &[&["export", "--maelstrom"], arguments].concat());
+        (status, errors)
+    };
+    let (status, says) = export(&["register/solution.py", "--task", "register"]);
+    assert!(status == 0 && says.contains("maelstrom test -w lin-kv --bin ./node.py"), "{says}");
+    assert!(says.contains("--concurrency 2n") && says.contains("never succeeds"), "{says}");
+    for (arguments, why) in [
+        (&["primary-backup/solution.py"][..], "doesn't read numbers"),
+        (&["primary-backup/solution.py", "--task", "primary-backup"], "workloads only for"),
+        (&["counter/solution.py", "--task", "kv-store"], "this task has no `add`"),
+    ] {
+        let (status, says) = export(arguments);
+        assert!(status == 2 && says.contains(why), "{says}");
+    }
+}
+
+#[test]
+fn a_task_is_given_as_its_file_or_its_link_and_its_mistakes_are_its_own() {
+    let folder = tempfile::tempdir().unwrap();
+    let file = fs::read_to_string(workbench("tests/golden/task-v1.py")).unwrap();
+    for (name, text) in [
+        ("task.py", file.clone()),
+        ("unread.py", file.replace("(2, 3, 4)", "0")),
+        ("stops.py", file.replace("one[\"ticket\"]", "one[\"tiket\"]")),
+        ("mine.py", Task::from_file(&file).unwrap().starter.to_owned()),
+        ("empty.py", "def request_ping(node, request):\n    refuse(request)\n".to_owned()),
+    ] {
+        fs::write(folder.path().join(name), text).unwrap();
+    }
+    let (_, address, _) =
+        faultline(folder.path(), &["task", "task.py", "--site", "https://example.org"]);
+    assert!(address.starts_with("https://example.org/workbench/blank/#w="), "{address}");
+    for (task, script, wanted, words) in [
+        ("task.py", "mine.py", 1, "“No ticket twice” is broken."),
+        (address.trim(), "mine.py", 1, "“No ticket twice” is broken."),
+        ("unread.py", "mine.py", 2, "unread.py:9: column"),
+        ("stops.py", "mine.py", 2, "The task stops at its line 25."),
+        ("task.py", "task.py", 2, "This is a task, not a script"),
+        ("mine.py", "task.py", 2, "The task has a mistake."),
+        ("blank", "empty.py", 3, "empty.py: nothing to check."),
+    ] {
+        let (status, says, errors) = faultline(folder.path(), &["grade", task, script]);
+        assert!(status == wanted && (says.clone() + &errors).contains(words), "{says}{errors}");
+    }
 }

@@ -82,6 +82,11 @@ impl<'a> Budget<'a> {
         }
     }
 
+    /// The steps that the current model has taken.
+    pub fn steps(&self) -> u64 {
+        self.progress.steps
+    }
+
     /// Calls `listener` when work on a model starts, and then every 65,536 steps. If it returns
     /// false, work on that model stops.
     #[must_use]

@@ -59,6 +59,8 @@ pub struct Signature {
     pub parameters: Vec<String>,
     /// How many of them have no default.
     pub required: usize,
+    /// Its docstring.
+    pub doc: Option<Arc<str>>,
 }
 
 /// What to call, and with what.
@@ -97,6 +99,8 @@ pub struct Ran {
     pub dict_order: Option<At>,
     /// Whether it stopped for the amount of its work or of its state, which may be right on a smaller input.
     pub is_too_large: bool,
+    /// Whether it stopped at an `assert`.
+    pub is_assertion: bool,
 }
 
 /// A dataclass or an enum.
@@ -139,9 +143,19 @@ impl Program {
 
     /// The same, but the error has the first mistake of each line, in order. It is never empty.
     pub fn load_or_list(source: &str, host: &[&str]) -> Result<Self, Vec<Mistake>> {
+        Program::load_yielding(source, host, host.len())
+    }
+
+    /// The same, but only the first `reserved` of the host's names are barred at the top level. The
+    /// program's own names win over the others.
+    pub fn load_yielding(
+        source: &str,
+        host: &[&str],
+        reserved: usize,
+    ) -> Result<Self, Vec<Mistake>> {
         let mut mistakes = Mistakes::default();
         let module = syntax::parse(source, &mut mistakes);
-        let program = resolve::program(module, host, &mut mistakes);
+        let program = resolve::program(module, host, reserved, &mut mistakes);
         let all = mistakes.sorted();
         if all.is_empty() { Ok(program) } else { Err(all) }
     }
@@ -154,6 +168,11 @@ impl Program {
     /// The value of a top-level name, and where it is set.
     pub fn constant(&self, name: &str) -> Option<(&Value, At)> {
         self.constants.iter().find(|(own, ..)| own == name).map(|(_, at, value)| (value, *at))
+    }
+
+    /// The names of its constants, in the order of the source.
+    pub fn constant_names(&self) -> impl Iterator<Item = &str> {
+        self.constants.iter().map(|(name, ..)| name.as_str())
     }
 
     /// The names that it stores in a node.

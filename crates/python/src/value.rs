@@ -51,9 +51,10 @@ impl Value {
     }
 
     /// A dict with strings as keys.
-    pub fn record<const N: usize>(mut entries: [(&str, Value); N]) -> Self {
+    pub fn record<'a>(entries: impl IntoIterator<Item = (&'a str, Value)>) -> Self {
+        let mut entries = Vec::from_iter(entries);
         entries.sort_by_key(|(key, _)| *key);
-        Value::Dict(entries.map(|(key, value)| (Value::text(key), value)).into())
+        Value::Dict(entries.into_iter().map(|(key, value)| (Value::text(key), value)).collect())
     }
 
     /// The integer, if it is one.
@@ -64,6 +65,11 @@ impl Value {
     /// The string, if it is one.
     pub fn as_text(&self) -> Option<&str> {
         if let Value::Text(text) = self { Some(text) } else { None }
+    }
+
+    /// The keys and values of a plain dict.
+    pub fn entries(&self) -> Option<&[(Value, Value)]> {
+        if let Value::Dict(entries) = self { Some(entries) } else { None }
     }
 
     /// The items of a tuple, a list, or a set.

@@ -9,7 +9,7 @@ use faultline::lessons::path;
 use faultline::lessons::source::Lesson;
 use faultline::ui::prerender;
 use faultline::ui::workbench::staging::Staged;
-use faultline::workbench::{API, Script, TASKS, Task, builtin_names, limits, link};
+use faultline::workbench::{API, FILES, Script, TASKS, Task, builtin_names, limits, link};
 use maud::{Markup, html};
 use pulldown_cmark::html::push_html;
 use pulldown_cmark::{Options, Parser};
@@ -91,12 +91,13 @@ fn page(
         link rel="stylesheet" href=(assets.styles);
         main class="lesson workbench" id="main" {
             article class="prose" {
-                (head(task))
-                (markdown(brief))
-                (terms(task, &staged.script))
+                (head(task, &ladder()?))
+                div class="bench-brief" data-of-task { (markdown(brief)) (terms(task, &staged.script)) }
+                div class="bench-brief" id="file-brief" {}
                 (desk(task))
+                div id="file-help" {}
                 (help(task, hints))
-                (taught_in(task, lessons))
+                div data-of-task { (taught_in(task, lessons)) }
             }
             (playground(&still, Opening::Plain))
         }
@@ -110,25 +111,33 @@ fn page(
     Ok(Page { runs: Some(Runs::Workbench), ..page })
 }
 
-fn head(task: &Task) -> Markup {
+/// All tasks in the order of the list: those that are built in, the files that ship, and the blank page.
+fn ladder() -> Result<Vec<&'static Task>, String> {
+    let mut all: Vec<&Task> = TASKS.iter().collect();
+    for (name, source) in FILES {
+        let task = Task::from_file(source)
+            .map_err(|all| format!("The task {name} has a mistake. {}", all[0]))?;
+        all.insert(all.len() - 1, task);
+    }
+    Ok(all)
+}
+
+fn head(task: &Task, ladder: &[&Task]) -> Markup {
     let number = |one: &Task| {
-        TASKS
-            .iter()
-            .position(|other| other.id == one.id)
-            .filter(|_| !one.solution.is_empty())
-            .map(|place| place + 1)
+        let place = ladder.iter().position(|other| other.id == one.id);
+        place.filter(|_| !one.solution.is_empty()).map(|place| place + 1)
     };
     html! {
         header class="bench-head" {
             h1 {
                 @if let Some(number) = number(task) {
-                    small { "Task " (number) " of " (TASKS.len() - 1) } " "
+                    small { "Task " (number) " of " (ladder.len() - 1) } " "
                 }
                 (task.title)
             }
             button class="btn" type="button" popovertarget="tasks" { "All tasks" }
             nav class="bench-tasks" id="tasks" popover aria-label="Tasks" {
-                ol { @for one in TASKS.iter() { (item(one, number(one), one.id == task.id)) } }
+                ol { @for one in ladder { (item(one, number(one), one.id == task.id)) } }
             }
         }
     }
@@ -138,7 +147,7 @@ fn head(task: &Task) -> Markup {
 fn item(task: &Task, number: Option<usize>, is_current: bool) -> Markup {
     html! {
         li {
-            a href={ "./" (link::page(task)) } data-task=(task.id)
+            a href={ "./" (link::address(task)) } data-task=(task.id) data-title=(task.title)
                 aria-current=[is_current.then_some("page")]
             {
                 span class="num" { @if let Some(number) = number { (number) } }
@@ -173,20 +182,12 @@ fn terms(task: &Task, script: &Script) -> Markup {
     let requests = html! {
         @for (signature, help) in task.requests() { p { code { (signature) } " " (help) } }
     };
-    let algorithm = script.algorithm();
-    let mut invariants = algorithm.invariants();
-    // That a script has no error goes without saying.
-    invariants.pop();
-    let progress = algorithm
-        .liveness()
-        .iter()
-        .skip(usize::from(task.answers_at_once()))
-        .map(|one| one.sentence);
+    let (always, eventually) = script.promises();
     let sentences = |all: Vec<&str>| html! { (all.join(" ")) };
     let rows = [
         ("Requests", requests),
-        ("Always", sentences(invariants.iter().map(|one| one.sentence).collect())),
-        ("Eventually", sentences(progress.collect())),
+        ("Always", sentences(always)),
+        ("Eventually", sentences(eventually)),
     ];
     html! {
         dl class="bench-terms" {
@@ -217,10 +218,10 @@ fn help(task: &Task, hints: &str) -> Markup {
     };
     let has_solution = !task.solution.is_empty();
     html! {
-        @if has_solution { (fold("Hints", hints)) }
+        @if has_solution { div data-of-task { (fold("Hints", hints)) } }
         (fold("What a script can do", api()))
         (fold("Which Python is this?", language()))
-        @if has_solution { (fold("A solution", solution)) }
+        @if has_solution { div data-of-task { (fold("A solution", solution)) } }
     }
 }
 

@@ -1,5 +1,5 @@
 # Runs the script as a node of Maelstrom: one JSON message a line, on stdin and stdout.
-# TASK, SOURCE, and the names of semantics.py stand above this in the exported file.
+# TASK, ANNOUNCEMENTS, SOURCE, and the names of semantics.py stand above this in the exported file.
 
 import builtins
 import enum
@@ -30,11 +30,12 @@ if TYPE_CHECKING:
     )
 
     TASK: str = ""
+    ANNOUNCEMENTS: List[str] = []
     SOURCE: str = ""
 
 Json = Dict[str, Any]
 
-NOT_SUPPORTED, UNAVAILABLE, NO_SUCH_KEY = 10, 11, 20
+NOT_SUPPORTED, UNAVAILABLE, NO_SUCH_KEY, PRECONDITION_FAILED = 10, 11, 20, 22
 
 # For each task and type of request: the fields that are its arguments, and the field of its answer.
 REQUESTS: Dict[str, Dict[str, Tuple[List[str], Optional[str]]]] = {
@@ -42,7 +43,14 @@ REQUESTS: Dict[str, Dict[str, Tuple[List[str], Optional[str]]]] = {
     "broadcast": {"broadcast": (["message"], None), "read": ([], "messages")},
     "counter": {"add": (["delta"], None), "read": ([], "value")},
     "register": {"write": (["value"], None), "read": ([], "value")},
+    "kv-store": {
+        "write": (["key", "value"], None),
+        "cas": (["key", "from", "to"], None),
+        "read": (["key"], "value"),
+    },
 }
+# The tasks in which 0 is the value of a key that was never written.
+STORES = ("register", "kv-store")
 
 
 def pack(value: Any) -> Any:
@@ -132,9 +140,9 @@ class Runtime:
         self.unanswered: Dict[Request, Json] = {}
         self.requests_seen = 0
         api = "send send_all reply refuse set_timer cancel_timer choose".split()
-        self.script = load_script(
-            SOURCE, {"print": log, **{one: getattr(self, one) for one in api}}
-        )
+        host = {"print": log, **{one: getattr(self, one) for one in api}}
+        host.update({name: lambda *_, **__: None for name in ANNOUNCEMENTS})
+        self.script = load_script(SOURCE, host)
 
     # What a script calls.
 
@@ -159,7 +167,9 @@ class Runtime:
         field, value = REQUESTS[TASK][kind][1], unaliased(value)
         if field == "messages":
             value = list(value)
-        elif TASK == "register" and field and type(value) is int and value <= 0:
+        elif kind == "cas" and value is not True:
+            return self.answer(asked, error(PRECONDITION_FAILED, "The key has another value."))
+        elif TASK in STORES and field and type(value) is int and value <= 0:
             if value == 0:
                 return self.answer(asked, error(NO_SUCH_KEY, "This key was never written."))
             value += 1
@@ -247,11 +257,14 @@ class Runtime:
 
     def ask(self, message: Json) -> None:
         body, key = message["body"], ""
-        arguments = [from_client(body.get(field)) for field in REQUESTS[TASK][body["type"]][0]]
+        fields = {name: from_client(body.get(name)) for name in REQUESTS[TASK][body["type"]][0]}
         if TASK == "register":
             key = json.dumps(body.get("key"), sort_keys=True)
-            # To the script, 0 is the register before its first write.
-            arguments = [one - 1 if type(one) is int and one <= 0 else one for one in arguments]
+        # To the script, 0 is the value before the first write.
+        arguments = [
+            one - 1 if TASK in STORES and name != "key" and type(one) is int and one <= 0 else one
+            for name, one in fields.items()
+        ]
         request = Request(self.index, self.requests_seen)
         self.requests_seen += 1
         self.unanswered[request] = message

@@ -18,7 +18,7 @@ from typing import Any, Callable, Dict, Iterator, List, Optional, Tuple
 Json = Dict[str, Any]
 
 NODES = ["n1", "n2", "n3"]
-NOT_SUPPORTED, UNAVAILABLE, NO_SUCH_KEY = 10, 11, 20
+NOT_SUPPORTED, UNAVAILABLE, NO_SUCH_KEY, PRECONDITION_FAILED = 10, 11, 20, 22
 LOSS = 0.3
 # Patience is counted in rounds. A round lasts until every node has answered a probe, so a busy
 # machine stretches it. Only a process that hangs meets the limit in seconds.
@@ -203,7 +203,7 @@ def counter(cluster: Cluster) -> None:
             return
 
 
-def register(cluster: Cluster) -> None:
+def register(cluster: Cluster, has_cas: bool = False) -> None:
     def require_reads(key: Any, allowed: List[int]) -> None:
         reads = [cluster.ask(node, "read", key=key).get("value") for node in NODES]
         is_right = reads[0] in allowed and reads == reads[:1] * len(NODES)
@@ -220,15 +220,18 @@ def register(cluster: Cluster) -> None:
     ]:
         cluster.answer(number)
     require_reads(0, at_once)
-    cluster.answer(cluster.send("n1", "cas", key="0", to=2, **{"from": 1}), NOT_SUPPORTED)
-    require_reads("0", [1])
+    for code in (None, PRECONDITION_FAILED):
+        number = cluster.send("n1", "cas", key="0", to=0, **{"from": 1})
+        cluster.answer(number, code if has_cas else NOT_SUPPORTED)
+        require_reads("0", [0 if has_cas else 1])
 
 
-WORKLOADS = {
+WORKLOADS: Dict[str, Callable[[Cluster], None]] = {
     "unique-ids": unique_ids,
     "broadcast": broadcast,
     "counter": counter,
     "register": register,
+    "kv-store": lambda cluster: register(cluster, has_cas=True),
 }
 
 

@@ -10,11 +10,13 @@
 //! ```
 //!
 //! - [`Task`]: what clients ask, and what is promised to them. `tasks/` has the briefs and scripts.
+//!   A [`TaskFile`] declares one in Python.
 //! - [`Script`]: a loaded script, and the [`Algorithm`](engine::sim::Algorithm) that runs it.
 //! - [`check`]: the three stages of a grade.
 //! - [`link`]: a script and a run in an address. [`maelstrom`]: a script as a program of its own.
 
 pub mod check;
+mod file;
 mod history;
 pub mod limits;
 pub mod link;
@@ -25,6 +27,7 @@ mod task;
 mod tasks;
 
 pub use check::{Check, Verdict};
+pub use file::{FILES, TaskFile};
 pub use python::{At, Mistake, builtin_names, did_you_mean};
 pub use run::Run;
 pub use script::{API, Change, Function, Handled, Script, handled, owed};

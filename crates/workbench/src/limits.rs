@@ -25,3 +25,7 @@ pub const CALL_FUEL: u64 = 200;
 pub const SEND_FUEL: u64 = 50;
 /// The most nodes of a cluster on the page, except for broadcast.
 pub const NODES_MAX: u16 = 7;
+/// [Cells](python::Value::cells) of all that one node announces in a run.
+pub const ANNOUNCED_CELLS_MAX: usize = 1_000;
+/// The fuel of the functions of a task's file in one run.
+pub const TASK_FUEL_MAX: u64 = 100_000_000;

@@ -2,6 +2,7 @@
 //!
 //! ```text
 //!   format 1   #w= base64url( 1: u8 · checksum: u32 · deflate(postcard(Body)) )
+//!   format 2   the same with 2, for a task that is a file: `task` has its source, not its name
 //! ```
 //!
 //! A link comes from a stranger: its length is checked before it is read, and again while it is
@@ -19,8 +20,9 @@ use serde::{Deserialize, Serialize};
 /// What a fragment with a script starts with.
 pub const PREFIX: &str = "#w=";
 const FORMAT: u8 = 1;
+const FORMAT_WITH_FILE: u8 = 2;
 const CHARS_MAX: usize = 131_072;
-const INFLATED_BYTES_MAX: usize = SOURCE_BYTES_MAX + 170_000;
+const INFLATED_BYTES_MAX: usize = 2 * SOURCE_BYTES_MAX + 170_000;
 const DAMAGED: &str =
     "This link is damaged or was cut short. Ask for it again, and copy all of it.";
 const NEWER: &str =
@@ -32,7 +34,7 @@ const NEWER: &str =
 pub struct Link {
     /// The task.
     pub task: &'static Task,
-    /// The script, which need not load.
+    /// The script, which need not load. In a link to a task's file alone, it is empty.
     pub source: String,
     /// A run of it.
     pub run: Option<Run>,
@@ -53,12 +55,18 @@ fn checksum(bytes: &[u8]) -> [u8; 4] {
 
 /// The fragment, with its [`PREFIX`], that opens this script and this run.
 pub fn encode(task: &Task, source: &str, run: Option<Run>) -> String {
-    let body = Body { task: task.id, language: python::VERSION, source, run };
+    let body = Body {
+        task: task.file.map_or(task.id, |file| &file.source),
+        language: python::VERSION,
+        source,
+        run,
+    };
+    let format = if task.file.is_some() { FORMAT_WITH_FILE } else { FORMAT };
     // Writing to memory does not fail.
     let packed = compress_to_vec(&postcard::to_allocvec(&body).unwrap_or_default(), 9);
     format!(
         "{PREFIX}{}",
-        URL_SAFE_NO_PAD.encode([&[FORMAT], &checksum(&packed)[..], &packed].concat())
+        URL_SAFE_NO_PAD.encode([&[format], &checksum(&packed)[..], &packed].concat())
     )
 }
 
@@ -73,13 +81,18 @@ pub fn decode(text: &str) -> Result<Link, String> {
     let (_, encoded) = text.split_once(PREFIX).ok_or("This is not a link to a script.")?;
     let bytes = URL_SAFE_NO_PAD.decode(encoded).map_err(|_| DAMAGED)?;
     let (&[format, ref sum @ ..], packed) = bytes.split_first_chunk::<5>().ok_or(DAMAGED)?;
-    if format != FORMAT || *sum != checksum(packed) {
-        return Err(if format > FORMAT { NEWER } else { DAMAGED }.to_owned());
+    if ![FORMAT, FORMAT_WITH_FILE].contains(&format) || *sum != checksum(packed) {
+        return Err(if format > FORMAT_WITH_FILE { NEWER } else { DAMAGED }.to_owned());
     }
     let plain = decompress_to_vec_with_limit(packed, INFLATED_BYTES_MAX)
         .map_err(|_| "This link holds more than a script and a run can be.")?;
     let Body { task, language, source, run } = postcard::from_bytes(&plain).map_err(|_| DAMAGED)?;
-    let task = Task::by_id(task).filter(|_| language <= python::VERSION).ok_or(NEWER)?;
+    let task = match format {
+        _ if language > python::VERSION => return Err(NEWER.to_owned()),
+        FORMAT => Task::by_id(task).ok_or(NEWER)?,
+        _ => Task::from_file(task)
+            .map_err(|all| format!("The task of this link has a mistake. {}", all[0]))?,
+    };
     Ok(Link { task, source: source.to_owned(), run })
 }
 
@@ -91,7 +104,12 @@ pub fn find(text: &str) -> Option<&str> {
     is_address.then(|| &text[before.len()..])
 }
 
-/// The address of a task's page, relative to the site's root.
+/// The address of a task's page, relative to the site's root. The blank page opens tasks that are files.
 pub fn page(task: &Task) -> String {
-    format!("workbench/{}/", task.id)
+    format!("workbench/{}/", if task.file.is_some() { crate::tasks::BLANK.id } else { task.id })
+}
+
+/// The address that opens a task, relative to the site's root. That of a file holds the file.
+pub fn address(task: &Task) -> String {
+    page(task) + &task.file.map(|_| encode(task, "", None)).unwrap_or_default()
 }

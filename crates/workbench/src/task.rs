@@ -1,5 +1,6 @@
 //! What a task consists of.
 
+use crate::TaskFile;
 use crate::history::Exchange;
 use engine::check::explorer::Budget;
 use engine::sim::{
@@ -11,6 +12,8 @@ use python::Value;
 pub const NO_ERROR: &str = "runs-without-error";
 /// The promise of every task that requests get answers.
 pub const ANSWERED: &str = "requests-answered";
+/// The promise of a task's file that its own functions have no error.
+pub const NO_TASK_ERROR: &str = "task-runs-without-error";
 /// How long progress may take once faults have ended, in microseconds.
 pub const WITHIN_US: u64 = 10_000_000;
 
@@ -32,10 +35,12 @@ pub struct Task {
     pub lessons: &'static [u8],
     /// The script that a learner begins with.
     pub starter: &'static str,
-    /// A script that passes; empty on the blank page.
+    /// A script that passes; empty on the blank page, and in a file that has none.
     pub solution: &'static str,
     /// The fewest, the usual, and the most nodes.
     pub nodes: (u16, u16, u16),
+    /// The file that declares it, unless it is built in.
+    pub file: Option<&'static TaskFile>,
     pub(crate) cast: &'static [Actor],
     pub(crate) requests: &'static [Request],
     pub(crate) invariants: &'static [Invariant],
@@ -98,6 +103,10 @@ pub enum Judge {
     Task(fn(&[Exchange<'_>]) -> Option<String>),
     /// The script's function with this index.
     Script(usize),
+    /// The function of the task's file with this index.
+    File(usize),
+    /// That the file's functions have no error.
+    FileItself,
 }
 
 /// What each running node would answer to `read` now.
@@ -108,7 +117,14 @@ pub struct Progress {
     pub name: &'static str,
     pub sentence: &'static str,
     /// Says what is still to be done, if anything is.
-    pub owed: fn(&[Exchange<'_>], &Reads) -> Option<String>,
+    pub owed: Owed,
+}
+
+#[derive(Clone, Copy)]
+pub enum Owed {
+    Task(fn(&[Exchange<'_>], &Reads) -> Option<String>),
+    /// The function of the task's file with this index.
+    File(usize),
 }
 
 impl Request {
@@ -186,6 +202,16 @@ impl Task {
         self.assumptions.iter().any(|one| one.name == name && one.is_for(ANSWERED))
     }
 
+    /// See [`TaskFile::announcements`].
+    pub fn announcements(&self) -> &'static [(&'static str, Vec<&'static str>)] {
+        self.file.map_or(&[], |file| &file.announcements)
+    }
+
+    /// Whether scripts declare their own requests and promises.
+    pub(crate) fn is_blank(&self) -> bool {
+        self.file.is_none() && self.solution.is_empty()
+    }
+
     /// The most nodes of a run that the page can play.
     pub fn nodes_max(&self) -> u16 {
         if self.has_medals { crate::check::LARGE } else { self.nodes.2 }
@@ -193,11 +219,7 @@ impl Task {
 
     /// The sizes that the check tries. On the blank page, that is the one that the script names.
     pub(crate) fn sizes(&self) -> std::ops::RangeInclusive<u16> {
-        if self.solution.is_empty() {
-            self.nodes.1..=self.nodes.1
-        } else {
-            self.nodes.0..=self.nodes.2
-        }
+        if self.is_blank() { self.nodes.1..=self.nodes.1 } else { self.nodes.0..=self.nodes.2 }
     }
 
     /// The network in which it runs at first.

@@ -29,6 +29,8 @@ pub enum Input {
     Replace(String),
     /// The page's address has this fragment now, with its `#`.
     Address(String),
+    /// Open a file: a script, a task, or a link.
+    Open(String),
     /// Make the script of a link the draft.
     Keep,
     /// Leave the script of a link.
@@ -62,10 +64,12 @@ pub enum Effect {
     Start(String),
     /// End those workers.
     Stop,
-    /// Take the link out of the address.
+    /// Leave only [the fragment of the task](Bench::address) in the address.
     ClearAddress,
     /// The link is for the task with this id: go to its page.
     GoTo(&'static str),
+    /// Load the page again with this fragment, since its task is another.
+    Reopen(String),
 }
 
 /// Where the check stands.
@@ -144,8 +148,13 @@ impl Bench {
             Input::Edited(source) => self.edit(source),
             Input::Rested => self.is_typing = false,
             Input::Replace(source) => self.replace(source),
+            Input::Open(text) => self.open_file(&text),
             Input::Keep => self.replace(self.source.clone()),
             Input::Address(fragment) if fragment.starts_with(link::PREFIX) => self.visit(&fragment),
+            // The browser has gone back to the page's own task.
+            Input::Address(fragment) if fragment.is_empty() && self.task.file.is_some() => {
+                self.effects.push(Effect::Reopen("#".to_owned()));
+            }
             Input::Address(_) => {}
             Input::BackToDraft => {
                 self.leave();
@@ -172,6 +181,11 @@ impl Bench {
             &self.source,
             self.present_run().filter(|_| self.mistakes.is_empty()),
         )
+    }
+
+    /// The fragment that opens the task alone.
+    pub fn address(&self) -> String {
+        self.task.file.map_or_else(|| "#".to_owned(), |_| link::encode(self.task, "", None))
     }
 
     /// Whether the verdict is about another source than the present one.
@@ -254,8 +268,33 @@ impl Bench {
             is_kept.then(|| "Your previous draft is kept under \u{201c}Files\u{201d}.".to_owned());
     }
 
+    fn open_file(&mut self, text: &str) {
+        if let Some(fragment) = link::find(text) {
+            return self.visit(fragment);
+        }
+        if !Task::is_file(text) {
+            return self.replace(text.replace("\r\n", "\n").replace('\r', "\n"));
+        }
+        match Task::from_file(text) {
+            Ok(task) => self.effects.push(Effect::Reopen(link::encode(task, "", None))),
+            Err(all) => {
+                let each = all.iter().map(|one| format!(" Line {}: {}", one.at.line, one.says));
+                self.notice =
+                    Some("This task has a mistake.".to_owned() + &each.collect::<String>());
+            }
+        }
+    }
+
     fn visit(&mut self, fragment: &str) {
+        let is_file = |task: &Task| task.file.is_some();
         let link = match link::decode(fragment) {
+            Ok(link)
+                if (is_file(link.task) || is_file(self.task))
+                    && !std::ptr::eq(link.task, self.task) =>
+            {
+                return self.effects.push(Effect::Reopen(fragment.split_whitespace().collect()));
+            }
+            Ok(link) if is_file(link.task) && link.source.is_empty() => return,
             Ok(link) if link.task.id == self.task.id => link,
             Ok(link) => return self.effects.push(Effect::GoTo(link.task.id)),
             Err(why) => return self.notice = Some(why),
@@ -311,7 +350,7 @@ impl Bench {
     fn show_failure(&mut self) {
         let Checking::Done(verdict, _) = &self.checking else { return };
         let Verdict::Failed(failure) = &**verdict else { return };
-        if failure.is_too_slow() {
+        if failure.is_undecided() {
             return;
         }
         match self.staged.shared(&failure.run) {

@@ -64,6 +64,11 @@ impl Editor {
         words.extend(
             API.iter().map(|one| word("", one.name, &format!("{}\n{}", one.usage, one.help))),
         );
+        words.extend(
+            task.announcements()
+                .iter()
+                .map(|(name, all)| word("", name, &format!("{name}({})", all.join(", ")))),
+        );
         words.extend(builtin_names().map(|name| word("", name, "")));
         editor.start_with(text, &memory::to_json(&words)?);
         Some(editor)

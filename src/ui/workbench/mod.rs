@@ -4,6 +4,7 @@
 //! [`bench`] has the logic, without a DOM. `page` draws it and performs its effects.
 
 pub mod bench;
+mod brief;
 mod editor;
 mod page;
 pub mod staging;

@@ -2,7 +2,7 @@
 
 use super::bench::{Bench, Checking, Effect, Input, News};
 use super::editor::Editor;
-use super::{view, worker};
+use super::{brief, view, worker};
 use crate::lessons::LessonData;
 use crate::lessons::draft::Draft;
 use crate::lessons::views::Views;
@@ -21,17 +21,26 @@ const NO_STORAGE: &str = "This browser stores nothing for this site, so your scr
 
 pub fn mount() -> Result<(), String> {
     let root = page::all("#bench").pop().ok_or(page::OTHER_VERSION)?;
-    let task = root
-        .get_attribute("data-task")
-        .and_then(|id| Task::by_id(&id))
-        .ok_or(page::OTHER_VERSION)?;
-    yew::Renderer::<Workbench>::with_root_and_props(root, Props { task: task.id }).render();
+    let own = root.get_attribute("data-task").and_then(|id| Task::by_id(&id));
+    // A task that is a file takes the place of the page's own.
+    let of_link = link::decode(&page::fragment())
+        .ok()
+        .map(|link| link.task)
+        .filter(|task| task.file.is_some());
+    let task = of_link.or(own).ok_or(page::OTHER_VERSION)?;
+    yew::Renderer::<Workbench>::with_root_and_props(root, Props { task }).render();
     Ok(())
 }
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties)]
 struct Props {
-    task: &'static str,
+    task: &'static Task,
+}
+
+impl PartialEq for Props {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self.task, other.task)
+    }
 }
 
 /// `None` if the page is not the one that this program was built with.
@@ -54,14 +63,11 @@ struct Wired {
     _listeners: Vec<EventListener>,
 }
 
-/// Opens a file as the draft, or as a link if it holds one.
+/// Opens a file as the draft, or as the task or the link that it holds.
 pub fn open_file(file: File, tell: Callback<Input>) {
     wasm_bindgen_futures::spawn_local(async move {
         tell.emit(match files::read(&file).await {
-            Ok(text) => match link::find(&text) {
-                Some(fragment) => Input::Address(fragment.to_owned()),
-                None => Input::Replace(text.replace("\r\n", "\n").replace('\r', "\n")),
-            },
+            Ok(text) => Input::Open(text),
             Err(why) => Input::Notice(Some(why.to_owned())),
         });
     });
@@ -115,6 +121,7 @@ impl Wired {
             was_done: false,
         };
         wired.name_script();
+        brief::make_room(task);
         // The playground begins with the first script, so that must live as long as the page.
         std::mem::forget(wired.bench.staged.clone());
         wired.handle(Input::Address(page::fragment()));
@@ -165,8 +172,19 @@ impl Wired {
             // If the browser refuses either of these, the page stays as it is.
             Effect::ClearAddress => {
                 let history = page::window().and_then(|window| window.history().ok());
-                let _ = history
-                    .map(|history| history.replace_state_with_url(&JsValue::NULL, "", Some("#")));
+                let _ = history.map(|history| {
+                    history.replace_state_with_url(&JsValue::NULL, "", Some(&self.bench.address()))
+                });
+            }
+            Effect::Reopen(fragment) => {
+                let Some(window) = page::window() else { return };
+                // The page stays as it is here too. Unlike setting the fragment, this causes no event.
+                let _ = window
+                    .history()
+                    .and_then(|history| {
+                        history.replace_state_with_url(&JsValue::NULL, "", Some(&fragment))
+                    })
+                    .and_then(|()| window.location().reload());
             }
             Effect::GoTo(task) => {
                 let address = page::all(&format!("a[data-task=\"{task}\"]"))
@@ -220,14 +238,14 @@ impl Wired {
 
 /// Ticks the tasks that the learner has passed, in the list of tasks.
 fn mark_passed() {
-    for (task, _) in memory::load_drafts()
-        .iter()
-        .filter(|(task, draft)| draft.passed && Task::by_id(task).is_some())
-    {
-        for mark in page::all(&format!("a[data-task=\"{task}\"] .task-passed")) {
-            // The attribute name is a valid one.
-            let _ = mark.remove_attribute("hidden");
-        }
+    let drafts = memory::load_drafts();
+    let has_passed = |id: String| drafts.get(&id).is_some_and(|draft| draft.passed);
+    let passed = page::all(".bench-tasks a")
+        .into_iter()
+        .filter(|link| link.get_attribute("data-task").is_some_and(has_passed));
+    for mark in passed.filter_map(|link| link.last_element_child()) {
+        // The attribute name is a valid one.
+        let _ = mark.remove_attribute("hidden");
     }
 }
 
@@ -237,7 +255,7 @@ impl Component for Workbench {
 
     fn create(ctx: &Context<Self>) -> Self {
         let tell = ctx.link().callback(|input| input);
-        let wired = Task::by_id(ctx.props().task).and_then(|task| Wired::new(task, tell));
+        let wired = Wired::new(ctx.props().task, tell);
         if wired.is_none() {
             page::show_panic(page::OTHER_VERSION);
         }
@@ -257,7 +275,7 @@ impl Component for Workbench {
         };
         let host = Host { run: Rc::clone(&bench.hosted), on_step: on_step.clone() };
         let playground = html! { <Playground lesson={Rc::clone(lesson)} views={Rc::clone(views)} topic={*topic} host={Some(host)}/> };
-        html! { <>{ view::bar(bench, editor, tell) }{ create_portal(playground, root.clone()) }</> }
+        html! { <>{ brief::of_file(&bench.staged.script, tell) }{ view::bar(bench, editor, tell) }{ create_portal(playground, root.clone()) }</> }
     }
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {

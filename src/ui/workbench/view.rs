@@ -8,9 +8,9 @@ use crate::ui::playground::panels::copy::CopyRow;
 use crate::ui::svg::icon;
 use crate::ui::{files, page};
 use std::rc::Rc;
-use web_sys::HtmlInputElement;
+use web_sys::{Element, HtmlInputElement};
 use workbench::check::{Failure, MEDALS, Pass};
-use workbench::{Handled, TASKS, Verdict};
+use workbench::{Handled, Verdict};
 use yew::prelude::*;
 
 /// The node that has just acted, and what its script did.
@@ -38,7 +38,7 @@ pub fn bar(bench: &Bench, editor: &Editor, tell: &Callback<Input>) -> Html {
                 </div>
             }
             if let Some(notice) = &bench.notice {
-                <div class="bench-note" role="alert"><p>{ notice }</p>{ button("btn btn-quiet", "Close", tell, || Input::Notice(None)) }</div>
+                <div class="bench-note" role="alert"><p>{ with_code(notice) }</p>{ button("btn btn-quiet", "Close", tell, || Input::Notice(None)) }</div>
             }
             <div class="bench-verdict" id="verdict" role="status">{ verdict(bench, editor, tell) }</div>
             if bench.is_sharing { { share(bench) } }
@@ -47,7 +47,7 @@ pub fn bar(bench: &Bench, editor: &Editor, tell: &Callback<Input>) -> Html {
     }
 }
 
-fn button(
+pub fn button(
     class: &'static str,
     words: &str,
     tell: &Callback<Input>,
@@ -57,7 +57,7 @@ fn button(
 }
 
 /// A sentence whose names stand in backticks, with those as code.
-fn with_code(says: &str) -> Html {
+pub fn with_code(says: &str) -> Html {
     let piece = |(index, piece): (usize, &str)| {
         if index % 2 == 1 {
             html! { <code>{ piece }</code> }
@@ -144,8 +144,8 @@ fn verdict(bench: &Bench, editor: &Editor, tell: &Callback<Input>) -> Html {
             }
         },
         Checking::Done(verdict, _) => match &**verdict {
-            Verdict::Failed(failure) if failure.is_too_slow() => html! {
-                <div data-state="slow"><p><b>{ failure.headline() }</b>{ " " }{ &failure.says }</p></div>
+            Verdict::Failed(failure) if failure.is_undecided() => html! {
+                <div data-state="undecided"><p><b>{ failure.headline() }</b>{ " " }{ with_code(&failure.says) }</p></div>
             },
             Verdict::Failed(failure) => failed(failure, editor, tell),
             Verdict::Passed(pass) => passed(bench, pass),
@@ -168,14 +168,13 @@ fn failed(failure: &Failure, editor: &Editor, tell: &Callback<Input>) -> Html {
 }
 
 fn passed(bench: &Bench, pass: &Pass) -> Html {
-    let next = TASKS.iter().skip_while(|task| task.id != bench.task.id).nth(1);
-    let address =
-        |id: &str| page::all(&format!("a[data-task=\"{id}\"]")).pop()?.get_attribute("href");
+    let is_own = |link: &Element| link.get_attribute("data-task").as_deref() == Some(bench.task.id);
+    let next = page::all(".bench-tasks a").into_iter().skip_while(|link| !is_own(link)).nth(1);
     html! {
         <div data-state="passed" tabindex="0">
             <p>
                 <b>{ icon("#i-check") }{ "Passed." }</b>
-                if let Some(next) = next { { " " }<a href={address(next.id)}>{ "Next: " }{ next.title }</a> }
+                if let Some(next) = next { { " " }<a href={next.get_attribute("href")}>{ "Next: " }{ next.get_attribute("data-title").unwrap_or_default() }</a> }
             </p>
             <ul>
                 { for pass.sentences().map(|sentence| html! { <li>{ sentence }</li> }) }
@@ -259,11 +258,11 @@ fn file_menu(bench: &Bench, tell: &Callback<Input>) -> Html {
         <>
             <div class="bench-files" id="bench-files" popover="auto" role="group" aria-label="Files">
                 { entry("Save".to_owned(), about_saving, save) }
-                { entry("Open a file".to_owned(), "your draft is kept".to_owned(), choose) }
+                { entry("Open a file".to_owned(), "a script or a task; your draft is kept".to_owned(), choose) }
                 { entry("Start over".to_owned(), "your draft is kept".to_owned(), replace(bench.task.starter)) }
                 { for earlier }
             </div>
-            <input type="file" id="script-file" hidden=true accept=".py,.txt,.gz,text/x-python,text/plain" aria-label="A script" {onchange}/>
+            <input type="file" id="script-file" hidden=true accept=".py,.txt,.gz,text/x-python,text/plain" aria-label="A script or a task" {onchange}/>
         </>
     }
 }

@@ -31,6 +31,12 @@ pub struct Exceptions {
     pub trying: u32,
 }
 
+impl Exceptions {
+    pub fn is_assertion(&self) -> bool {
+        self.flying.take().is_some_and(|raised| raised.kind == Exception::ASSERTION)
+    }
+}
+
 impl<'p> Machine<'p> {
     /// Fails with a mistake that `except` can catch.
     #[cold]

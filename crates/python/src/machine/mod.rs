@@ -114,8 +114,17 @@ impl<'p> Machine<'p> {
 
     /// All that is known of the call but its outcome.
     pub fn finish(self) -> Ran {
+        let is_assertion = self.exceptions.is_assertion();
         let Machine { fuel, lines, printed, dict_order, is_too_large, .. } = self;
-        Ran { outcome: Ok(None), fuel: FUEL_MAX - fuel, lines, printed, dict_order, is_too_large }
+        Ran {
+            outcome: Ok(None),
+            fuel: FUEL_MAX - fuel,
+            lines,
+            printed,
+            dict_order,
+            is_too_large,
+            is_assertion,
+        }
     }
 
     fn fail<T>(&self, says: impl Into<String>) -> Outcome<T> {

@@ -67,7 +67,8 @@ impl Resolver<'_> {
             names.push(name.clone());
         }
         class.fields = if is_enum { Vec::new() } else { names[..fields.len()].to_vec() };
-        let signature = Signature { name, at, parameters: class.fields.clone(), required: 0 };
+        let signature =
+            Signature { name, at, parameters: class.fields.clone(), required: 0, doc: None };
         let (defaults, members) = (Vec::new(), Vec::new());
         let mut definition = Definition {
             class: Arc::new(class),

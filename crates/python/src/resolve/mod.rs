@@ -42,7 +42,7 @@ struct Resolver<'a> {
     failures: usize,
 }
 
-pub fn program(module: Module, host: &[&str], mistakes: &mut Mistakes) -> Program {
+pub fn program(module: Module, host: &[&str], reserved: usize, mistakes: &mut Mistakes) -> Program {
     let mut resolver = Resolver {
         host,
         functions: Vec::new(),
@@ -61,7 +61,7 @@ pub fn program(module: Module, host: &[&str], mistakes: &mut Mistakes) -> Progra
         mistakes,
         failures: 0,
     };
-    resolver.survey(&module.items);
+    resolver.survey(&module.items, host.get(..reserved).unwrap_or(host));
     let mut functions = Vec::new();
     for item in module.items {
         let (names, failures) = (item.names(), resolver.failures);
@@ -114,11 +114,11 @@ impl Resolver<'_> {
     }
 
     /// Notes what any part of the program may refer to, wherever it stands.
-    fn survey(&mut self, items: &[Item]) {
+    fn survey(&mut self, items: &[Item], reserved: &[&str]) {
         let mut defined: Vec<String> = Vec::new();
         for item in items {
             for (name, at) in item.names() {
-                if self.host.contains(&name.as_str()) || is_reserved(&name) {
+                if reserved.contains(&name.as_str()) || is_reserved(&name) {
                     self.note(fail(at, format!("`{name}` is built in. Choose another name.")));
                 } else if defined.contains(&name) {
                     self.note(fail(at, format!("`{name}` is defined twice.")));

@@ -178,9 +178,15 @@ impl Parser<'_> {
             self.hint()?;
         }
         let required = parameters.len() - defaults.len();
-        let signature = Signature { name, at, parameters, required };
         self.bound.clear();
         let body = self.block()?;
+        let doc = match body.first().map(|first| &first.kind) {
+            Some(StmtKind::Expr(Expr { kind: ExprKind::Literal(Value::Text(doc)), .. })) => {
+                Some(doc.clone())
+            }
+            _ => None,
+        };
+        let signature = Signature { name, at, parameters, required, doc };
         Ok(Function { signature, defaults, body, bound: std::mem::take(&mut self.bound), slots: 0 })
     }
 

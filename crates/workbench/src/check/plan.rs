@@ -37,6 +37,8 @@ pub enum Kind {
     Rounds(u16),
     Search,
     Measure,
+    /// Whether there was anything to check. It ends the first lap, since errors are worth finding anyway.
+    Promises,
 }
 
 impl Kind {
@@ -45,7 +47,7 @@ impl Kind {
         match self {
             Kind::Timed(_) => 1,
             Kind::Hunt | Kind::Adversary | Kind::Rounds(_) => 2,
-            Kind::Search | Kind::Measure => 3,
+            Kind::Search | Kind::Measure | Kind::Promises => 3,
         }
     }
 }
@@ -71,6 +73,7 @@ pub fn parts(task: &Task, laps: u8) -> Vec<(Kind, u8)> {
         all.extend((task.has_medals && lap % 4 == 0).then_some((Kind::Timed(Course::Large), lap)));
         if lap == 0 {
             all.extend([(Kind::Search, lap), (Kind::Measure, lap)]);
+            all.extend(task.is_blank().then_some((Kind::Promises, lap)));
         }
     }
     all
@@ -143,7 +146,7 @@ impl Checker {
                 // Rounds are made for quorums with disks.
                 let task = script.task();
                 let is_suited =
-                    task.solution.is_empty() || (task.needs_only_majority && task.hunt.crashes > 0);
+                    task.is_blank() || (task.needs_only_majority && task.hunt.crashes > 0);
                 let rounds = if is_suited && nodes == task.nodes.1 { ROUNDS } else { ROUNDS / 8 };
                 let meter = Meter::new(script, 5 * rounds);
                 rounds::hunt(script, &meter, nodes, lap, rounds)
@@ -151,6 +154,10 @@ impl Checker {
             }
             Some((Kind::Search, _)) => self.search(),
             Some((Kind::Measure, _)) => Ok(self.measure()),
+            Some((Kind::Promises, _)) if script.task().invariants.is_empty() => {
+                Err(Box::new(Failure::without_promise(script)))
+            }
+            Some((Kind::Promises, _)) => Ok(Found::Nothing(0, true)),
             None => Err(self.refused("The check has no such part.")),
         };
         Finding { part, found: found.unwrap_or_else(Found::Failure) }

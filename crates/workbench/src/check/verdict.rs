@@ -1,10 +1,12 @@
 //! What a check has shown, and the words for it.
 
 use super::{Cost, Spread};
+use crate::task::NO_TASK_ERROR;
 use crate::{Run, Script};
 use engine::sim::capital;
 use serde::{Deserialize, Serialize};
 
+const NO_PROMISE: &str = "has-a-promise";
 const TOO_SLOW: &str = "quick-enough-to-check";
 
 /// The result of a check.
@@ -12,7 +14,7 @@ const TOO_SLOW: &str = "quick-enough-to-check";
 pub enum Verdict {
     /// No run was found that breaks a promise.
     Passed(Pass),
-    /// This run breaks one, or the script is [too slow to check](Failure::is_too_slow).
+    /// This run breaks one, or the check is [undecided](Failure::is_undecided).
     Failed(Failure),
 }
 
@@ -115,6 +117,21 @@ impl Failure {
         self.promise == TOO_SLOW && self.run.fails_us.is_none()
     }
 
+    pub(super) fn without_promise(script: &Script) -> Self {
+        let says = "The script has no function `invariant_…`, so any answer would do. It ran without an error, and answered or refused every request.";
+        Failure { promise: NO_PROMISE.to_owned(), ..Failure::without_run(script, says) }
+    }
+
+    /// Whether nothing broke, but this is no pass: the script is too slow, or has no promise.
+    pub fn is_undecided(&self) -> bool {
+        self.is_too_slow() || (self.promise == NO_PROMISE && self.run.fails_us.is_none())
+    }
+
+    /// Whether the run stops at a mistake of the task's file, which says nothing about the script.
+    pub fn is_of_task(&self) -> bool {
+        self.promise == NO_TASK_ERROR
+    }
+
     /// What else may explain it.
     pub fn hint(&self) -> Option<String> {
         let says = |line| {
@@ -122,13 +139,17 @@ impl Failure {
                 "Line {line} goes through a dict. Here that is in the order of its keys, not the order in which they were added."
             )
         };
-        self.dict_line.map(says)
+        self.dict_line.filter(|_| !self.is_of_task()).map(says)
     }
 
     /// "“No id twice” is broken."
     pub fn headline(&self) -> String {
         if self.is_too_slow() {
             return "Too slow to check.".to_owned();
+        } else if self.is_undecided() {
+            return "There was nothing to check.".to_owned();
+        } else if self.is_of_task() {
+            return "The task has a mistake.".to_owned();
         }
         format!("\u{201c}{}\u{201d} is broken.", capital(&self.promise.replace('-', " ")))
     }

@@ -1,6 +1,7 @@
 //! The functions through which a handler acts on the cluster.
 
 use super::Loaded;
+use super::announced::{self, Announcement};
 use crate::history::shown;
 use crate::limits::{MESSAGE_CELLS_MAX, SENDS_MAX, TIMER_MS_MAX, WAYS_MAX};
 use engine::sim::CommandId;
@@ -116,6 +117,7 @@ pub struct Wishes {
     pub timers: Vec<(u32, Option<(u64, u64)>)>,
     /// `None` refuses.
     pub answers: Vec<(CommandId, Option<Value>)>,
+    pub announcements: Vec<Announcement>,
     /// Whether it has asked for more than the limits allow.
     pub is_too_large: bool,
 }
@@ -235,6 +237,15 @@ impl Host for Api<'_> {
         given: Vec<Value>,
         named: Vec<Named>,
     ) -> Result<Value, String> {
+        if let Some(kind) = function.checked_sub(API.len()) {
+            self.wishes.announcements.push(announced::of_call(
+                self.loaded.task,
+                kind,
+                given,
+                &named,
+            )?);
+            return Ok(Value::None);
+        }
         let get = |index: usize| given.get(index).unwrap_or(&Value::None);
         match verb(function, given.len(), !named.is_empty())? {
             Verb::Send => {

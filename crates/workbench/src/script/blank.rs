@@ -6,6 +6,7 @@ use crate::task::{
     Ask, DURABLE_DISKS, Due, IN_ORDER, Invariant, Judge, NO_COPIES, NO_CRASHES, NO_LOSS, Request,
     Task, budget, number,
 };
+use engine::check::explorer::Budget;
 use engine::sim::Assumption;
 use python::{At, Mistake, Program, Signature, Value};
 
@@ -42,7 +43,7 @@ pub fn declared(blank: &Task, program: &Program) -> Result<&'static Task, Mistak
     let invariants = prefixed("invariant_").map(|(index, one, name)| invariant(index, one, name));
     let (invariants, nodes) = (invariants.collect::<Result<Vec<_>, _>>()?, nodes(program)?);
     let assumptions = assumptions(program)?;
-    let may = |fault: Assumption| u8::from(assumptions.iter().all(|one| one.name != fault.name));
+    let (hunt, search) = budgets(&assumptions);
     let asks = |client: u16| {
         let ask = |(index, request): (u16, &Request)| {
             let arguments: &'static [i64] = &ARGUMENTS[usize::from(client)];
@@ -59,8 +60,8 @@ pub fn declared(blank: &Task, program: &Program) -> Result<&'static Task, Mistak
     });
     Ok(Box::leak(Box::new(Task {
         nodes: (1, nodes, NODES_MAX),
-        hunt: budget(may(NO_CRASHES), may(NO_COPIES), 3),
-        search: budget(may(NO_CRASHES), 0, 1),
+        hunt,
+        search,
         example: example.leak(),
         clients: clients.to_vec().leak(),
         requests: requests.leak(),
@@ -106,7 +107,14 @@ fn nodes(program: &Program) -> Result<u16, Mistake> {
     nodes.filter(|nodes| (1..=NODES_MAX).contains(nodes)).ok_or_else(says)
 }
 
-fn assumptions(program: &Program) -> Result<Vec<Assumption>, Mistake> {
+/// The faults of a hunt, and of the exhaustive search.
+pub fn budgets(assumptions: &[Assumption]) -> (Budget, Budget) {
+    let may = |fault: Assumption| u8::from(assumptions.iter().all(|one| one.name != fault.name));
+    (budget(may(NO_CRASHES), may(NO_COPIES), 3), budget(may(NO_CRASHES), 0, 1))
+}
+
+/// What `FAULTS` rules out.
+pub fn assumptions(program: &Program) -> Result<Vec<Assumption>, Mistake> {
     let Some((value, at)) = program.constant("FAULTS") else { return Ok(vec![DURABLE_DISKS]) };
     let named = value.items().unwrap_or(std::slice::from_ref(value));
     let is_known = |one: &Value| FAULTS.iter().any(|(name, _)| one.as_text() == Some(name));

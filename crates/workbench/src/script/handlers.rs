@@ -1,10 +1,10 @@
 //! Finds a script's handlers by their names, and checks them against the task and against its calls.
 
 use super::api::{self, Verb};
-use super::intern;
-use crate::Task;
+use super::{announced, intern};
 use crate::limits::{KINDS_MAX, MISTAKES_MAX};
 use crate::task::Request;
+use crate::{API, Task};
 use python::{At, HostCall, Mistake, Program, Signature, Value, did_you_mean};
 
 const STARTS: [&str; 2] = ["on_first_start", "on_start"];
@@ -55,7 +55,7 @@ impl Handlers {
         }
         let calls = program.host_calls().iter().filter(|call| !call.unpacks);
         mistakes.extend(
-            calls.filter_map(|call| Some(Mistake::new(call.at, handlers.check(call).err()?))),
+            calls.filter_map(|call| Some(Mistake::new(call.at, handlers.check(call, task).err()?))),
         );
         // That a function is missing has no line, and often follows from a misspelled one.
         mistakes.sort_by_key(|mistake| (mistake.at == At::START, mistake.at.line));
@@ -108,8 +108,11 @@ impl Handlers {
     }
 
     /// Checks a call of the API as far as its literals allow.
-    fn check(&self, call: &HostCall) -> Result<(), String> {
+    fn check(&self, call: &HostCall, task: &Task) -> Result<(), String> {
         let names: Vec<&str> = call.names.iter().map(|name| &**name).collect();
+        if let Some(kind) = call.function.checked_sub(API.len()) {
+            return announced::check(task, kind, call.literals.len(), &names);
+        }
         let text = |index: usize| call.literals.get(index)?.as_ref().and_then(Value::as_text);
         match api::verb(call.function, call.literals.len(), !names.is_empty())? {
             Verb::Send if let Some(kind) = text(1) => self.message(kind, &names).map(drop),

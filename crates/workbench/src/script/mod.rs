@@ -4,15 +4,19 @@
 //! to the program weakly: dropping the [`Script`] frees all but a few hundred bytes.
 
 mod algorithm;
+mod announced;
 mod api;
 mod blank;
 mod handlers;
 mod node;
 mod observer;
+mod of_file;
 mod show;
 
+use crate::task::Judge;
 use crate::{Mistake, Run, Task};
 pub use api::{API, Function};
+pub(crate) use blank::{assumptions, budgets};
 use engine::sim::{Algorithm, Liveness, MessageKind};
 use handlers::Handlers;
 pub use node::{Change, Handled, handled};
@@ -76,7 +80,10 @@ impl Script {
 
     /// The same, but the error has all mistakes that were found. It is never empty.
     pub fn load_or_list(task: &'static Task, source: &str) -> Result<Self, Vec<Mistake>> {
-        let program = Program::load_or_list(source, &API.map(|function| function.name))?;
+        let announcements = task.announcements().iter().map(|(name, _)| *name);
+        let host: Vec<&str> =
+            API.iter().map(|function| function.name).chain(announcements).collect();
+        let program = Program::load_yielding(source, &host, API.len())?;
         let task = match task.requests.is_empty() {
             true => blank::declared(task, &program).map_err(|mistake| vec![mistake])?,
             false => task,
@@ -115,6 +122,15 @@ impl Script {
     /// The script as the engine runs it.
     pub fn algorithm(&self) -> &'static dyn Algorithm {
         self.handle
+    }
+
+    /// The sentences of its task's invariants, and of its promises of progress. What goes without saying
+    /// is left out: that there is no error, and that requests which are due at once get answers.
+    pub fn promises(&self) -> (Vec<&'static str>, Vec<&'static str>) {
+        let task = self.task();
+        let always = task.invariants.iter().filter(|one| !matches!(one.judge, Judge::FileItself));
+        let eventually = self.handle.liveness.iter().skip(task.answers_at_once().into());
+        (always.map(|one| one.sentence).collect(), eventually.map(|one| one.sentence).collect())
     }
 
     /// The run that the page opens with.
@@ -178,12 +194,12 @@ impl Loaded {
     }
 }
 
-fn locked<T>(shared: &Mutex<T>) -> MutexGuard<'_, T> {
+pub(crate) fn locked<T>(shared: &Mutex<T>) -> MutexGuard<'_, T> {
     shared.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 /// A name that lives forever. Each is kept once, however often a script is loaded.
-fn intern(name: &str) -> &'static str {
+pub(crate) fn intern(name: &str) -> &'static str {
     static NAMES: Mutex<BTreeSet<&'static str>> = Mutex::new(BTreeSet::new());
     let mut names = locked(&NAMES);
     let known = names.get(name).copied().unwrap_or_else(|| name.to_owned().leak());

@@ -1,9 +1,12 @@
 //! One node of a script: its state, and how an input runs its handlers.
 
+use super::announced::{self, Announced};
 use super::api::{self, Api, Message, Wishes};
 use super::{Handle, Loaded};
 use crate::history::{label, shown};
-use crate::limits::{CALL_FUEL, FUEL_GAIN_MAX, FUEL_PER_MS, RUN_FUEL_MAX, SEND_FUEL};
+use crate::limits::{
+    ANNOUNCED_CELLS_MAX, CALL_FUEL, FUEL_GAIN_MAX, FUEL_PER_MS, RUN_FUEL_MAX, SEND_FUEL,
+};
 use crate::task::Due;
 use engine::sim::erased::{Effects, Input};
 use engine::sim::{Argument, CommandId, NodeId, Outcome, World};
@@ -19,6 +22,7 @@ pub struct State {
     pub node: Node,
     /// The error that has stopped it, until it restarts.
     pub mistake: Option<Rc<Mistake>>,
+    pub announced: Announced,
     pub notes: Notes,
 }
 
@@ -104,7 +108,7 @@ impl State {
             latest: None,
             read: OnceCell::new(),
         };
-        State { node: Node::new(id, count), mistake: None, notes }
+        State { node: Node::new(id, count), mistake: None, announced: Announced::default(), notes }
     }
 
     pub fn crash(&mut self) {
@@ -171,7 +175,8 @@ impl State {
         }
         let Step { loaded, effects, handled, fuel_max } = step;
         let call = Call { is_traced: effects.is_listening(), ..call };
-        let (ran, wishes) = loaded.call(&mut self.node, call, &mut |among| effects.choose(among));
+        let (ran, mut wishes) =
+            loaded.call(&mut self.node, call, &mut |among| effects.choose(among));
         self.notes.fuel += cost(&ran, &wishes);
         self.notes.dict_order = self.notes.dict_order.or(ran.dict_order);
         self.notes.is_too_large =
@@ -186,6 +191,10 @@ impl State {
             |says: String| Some(Mistake::new(signature().map_or(At::START, |one| one.at), says));
         let mistake = match ran.outcome {
             Err(mistake) => Some(mistake),
+            _ if !self.announce(loaded, &mut wishes, effects) => {
+                self.notes.is_too_large = true;
+                at_its_head(format!("A node announces at most {ANNOUNCED_CELLS_MAX} values in one run."))
+            }
             _ if self.notes.fuel > *fuel_max => at_its_head(format!(
                 "This node has taken the {fuel_max} steps that it may take in one run of this length. Look for messages or timers that never end."
             )),
@@ -198,6 +207,23 @@ impl State {
             Some(mistake) => self.mistake = Some(Rc::new(mistake)),
             None => loaded.grant(wishes, effects),
         }
+    }
+
+    /// Takes in a handler's announcements, and returns whether they are within the limit.
+    fn announce(&mut self, loaded: &Loaded, wishes: &mut Wishes, effects: &mut Effects) -> bool {
+        std::mem::take(&mut wishes.announcements).into_iter().all(|new| {
+            let (known, words) = (
+                self.announced.count(),
+                effects.is_listening().then(|| announced::describe(loaded.task, &new)),
+            );
+            self.announced.add(new);
+            let is_new = self.announced.count() > known;
+            words
+                .into_iter()
+                .filter(|_| is_new)
+                .for_each(|words| effects.say(|| format!("It announces {words}.")));
+            !is_new || self.announced.cells() <= ANNOUNCED_CELLS_MAX
+        })
     }
 
     /// Keeps what the page shows of a step.

@@ -1,13 +1,12 @@
 //! Judges a script's promises from what its clients asked and were told.
 
 use super::node::{State, state};
+use super::of_file::OfFile;
 use super::{Handle, Judging, Loaded};
 use crate::history::Exchange;
 use crate::limits::CALL_FUEL;
-use crate::task::{ANSWERED, Due, Judge, Task, WITHIN_US};
-use engine::sim::{
-    Argument, Broken, Choice, Liveness, NodeId, Outcome, Status, Step, World, capital,
-};
+use crate::task::{ANSWERED, Due, Judge, Owed, Task, WITHIN_US};
+use engine::sim::{Broken, Choice, Liveness, NodeId, Outcome, Status, Step, World, capital};
 use python::{Call, Mistake, NoHost, Value};
 use std::sync::Arc;
 
@@ -22,6 +21,7 @@ pub struct Ghost {
     excused: Vec<usize>,
     /// The invariants that are broken, and how.
     broken: Vec<(usize, Arc<str>)>,
+    of_file: OfFile,
 }
 
 pub fn ghost(world: &World) -> Option<&Ghost> {
@@ -32,7 +32,7 @@ fn loaded(world: &World) -> Option<Arc<Loaded>> {
     state(world, NodeId(0))?.notes.handle.loaded.upgrade()
 }
 
-fn states(world: &World) -> impl Iterator<Item = &State> {
+pub fn states(world: &World) -> impl Iterator<Item = &State> {
     (0..world.nodes()).filter_map(|node| state(world, NodeId(node)))
 }
 
@@ -75,7 +75,8 @@ impl Ghost {
             self.excused.extend(open.map(|(place, _)| place));
         }
         let ended = || operations.iter().enumerate().filter(|(_, one)| one.done.is_some());
-        if ended().count() == self.ended.len() {
+        let has_news = handle.task.file.is_some() && self.of_file.is_behind(world);
+        if ended().count() == self.ended.len() && !has_news {
             return;
         }
         for (place, _) in ended() {
@@ -92,6 +93,9 @@ impl Ghost {
 
     fn judge(&mut self, loaded: &Loaded, world: &World) {
         let history = self.history(loaded, world);
+        if let Some(file) = loaded.task.file {
+            return self.of_file.judge(loaded, file, world, &history, &mut self.broken);
+        }
         // Judges compare requests in pairs, and long histories must not make a check slow.
         let fuel = PAIR_FUEL * (history.len() as u64).pow(2);
         loaded.spend(fuel);
@@ -103,6 +107,7 @@ impl Ghost {
             let says = match invariant.judge {
                 Judge::Task(judge) => judge(&history).map(|says| capital(&says) + "."),
                 Judge::Script(function) => loaded.judge(function, &history),
+                Judge::File(_) | Judge::FileItself => None,
             };
             self.broken.extend(says.map(|says| (index, says.into())));
         }
@@ -143,25 +148,29 @@ pub fn check(task: &Task, world: &World, asks: &dyn Fn(usize) -> bool) -> Option
     })
 }
 
+/// The history as a promise in Python sees it. Only a task's file gets the `place` of each request.
+pub fn records(history: &[Exchange<'_>], has_places: bool) -> Value {
+    let count = |count: usize| Value::Int(count as i64);
+    let record = |one: &Exchange<'_>| {
+        let numbers = (0..one.call.arguments.len()).map(|index| Value::Int(one.argument(index)));
+        let entries = [
+            ("answer", one.answer.clone().unwrap_or_default()),
+            ("answered", Value::Bool(one.answer.is_some())),
+            ("arguments", Value::Tuple(numbers.collect())),
+            ("ended", one.ended.map_or(Value::None, count)),
+            ("node", Value::Int(one.node.into())),
+            ("place", count(one.place)),
+            ("request", Value::text(one.name)),
+        ];
+        Value::record(entries.into_iter().filter(|(key, _)| has_places || *key != "place"))
+    };
+    Value::List(history.iter().map(record).collect())
+}
+
 impl Loaded {
     /// Runs an invariant of the blank page.
     fn judge(&self, function: usize, history: &[Exchange<'_>]) -> Option<String> {
-        let count = |count: usize| Value::Int(count as i64);
-        let record = |one: &Exchange<'_>| {
-            let numbers = one.call.arguments.iter().filter_map(|argument| match argument {
-                Argument::Number(number) => Some(Value::Int(*number)),
-                Argument::Text(_) => None,
-            });
-            Value::record([
-                ("request", Value::text(one.name)),
-                ("node", Value::Int(one.node.into())),
-                ("arguments", Value::Tuple(numbers.collect())),
-                ("answered", Value::Bool(one.answer.is_some())),
-                ("answer", one.answer.clone().unwrap_or_default()),
-                ("ended", one.ended.map_or(Value::None, count)),
-            ])
-        };
-        let given = [Value::List(history.iter().map(record).collect())];
+        let given = [records(history, false)];
         let ran =
             self.program.call(Call { positional: &given, ..Call::of(function) }, None, &mut NoHost);
         self.spend(CALL_FUEL + u64::from(ran.fuel));
@@ -220,7 +229,10 @@ pub fn owed(world: &World, promise: usize) -> Option<String> {
             let open = history.iter().find(is_due)?;
             format!("node {} has not answered {}", open.node, open.question())
         }
-        _ => (loaded.task.progress?.owed)(&history, &reads(world))?,
+        _ => match loaded.task.progress?.owed {
+            Owed::Task(owed) => owed(&history, &reads(world))?,
+            Owed::File(_) => ghost.of_file.owed()?.to_owned(),
+        },
     };
     Some(capital(&says) + ".")
 }

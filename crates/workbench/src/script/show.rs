@@ -102,7 +102,10 @@ fn answers(loaded: &Loaded, world: &World) -> Ledger {
     });
     Ledger::new(
         "Answers",
-        "What clients asked and were told, the latest first. Promises are judged by this alone.",
+        match loaded.task.announcements() {
+            [] => "What clients asked and were told, the latest first. Promises are judged by this alone.",
+            _ => "What clients asked and were told, the latest first. Promises also see what nodes announce.",
+        },
     )
     .columns(["asked", "told"])
     .rows(rows)

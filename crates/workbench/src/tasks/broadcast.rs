@@ -3,7 +3,7 @@
 use super::{has, reads_only_what_was_given, task};
 use crate::history::{Exchange, named, shown};
 use crate::task::{
-    Ask, Due, Invariant, NO_CRASHES, Progress, Reads, Request, Task, budget, number,
+    Ask, Due, Invariant, NO_CRASHES, Owed, Progress, Reads, Request, Task, budget, number,
 };
 use python::Value;
 
@@ -32,7 +32,7 @@ pub const TASK: Task = Task {
     progress: Some(Progress {
         name: "everyone-hears",
         sentence: "Every node gets every message.",
-        owed,
+        owed: Owed::Task(owed),
     }),
     assumptions: &[NO_CRASHES],
     example: &[

@@ -3,7 +3,8 @@
 use super::{has, task};
 use crate::history::{Exchange, answered, label, named, shown};
 use crate::task::{
-    Ask, Due, Invariant, NO_COPIES, NO_CRASHES, NO_LOSS, Progress, Reads, Request, Task, budget,
+    Ask, Due, Invariant, NO_COPIES, NO_CRASHES, NO_LOSS, Owed, Progress, Reads, Request, Task,
+    budget,
 };
 use python::Value;
 
@@ -35,7 +36,7 @@ pub const TASK: Task = Task {
     progress: Some(Progress {
         name: "everyone-reads",
         sentence: "Every post appears on every wall.",
-        owed,
+        owed: Owed::Task(owed),
     }),
     assumptions: &[NO_CRASHES, NO_LOSS, NO_COPIES],
     example: &[(20, Ask(0, 0, &[])), (100, Ask(1, 0, &[])), (200, Ask(2, 1, &[]))],

@@ -3,7 +3,7 @@
 use super::task;
 use crate::history::{Exchange, named, shown};
 use crate::task::{
-    Ask, Due, Invariant, NO_CRASHES, Progress, Reads, Request, Task, budget, number,
+    Ask, Due, Invariant, NO_CRASHES, Owed, Progress, Reads, Request, Task, budget, number,
 };
 
 pub const TASK: Task = Task {
@@ -37,7 +37,7 @@ pub const TASK: Task = Task {
     progress: Some(Progress {
         name: "all-converge",
         sentence: "Every node reads the sum of all adds.",
-        owed,
+        owed: Owed::Task(owed),
     }),
     assumptions: &[NO_CRASHES],
     example: &[

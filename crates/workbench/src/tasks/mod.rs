@@ -36,13 +36,14 @@ pub static TASKS: [Task; 13] = [
 ];
 
 /// The blank page. The other tasks say how they differ from it.
-const BLANK: Task = Task {
+pub const BLANK: Task = Task {
     id: "blank",
     title: "A blank page",
     lessons: &[],
     starter: include_str!("../../tasks/blank/starter.py"),
     solution: "",
     nodes: (3, 3, NODES_MAX),
+    file: None,
     cast: &[],
     requests: &[],
     invariants: &[],

@@ -3,7 +3,7 @@
 use super::{all_agree, task};
 use crate::history::{Exchange, answered};
 use crate::task::{
-    Ask, DURABLE_DISKS, Due, Invariant, NO_CRASHES, NO_LOSS, Progress, Reads, Request, Task,
+    Ask, DURABLE_DISKS, Due, Invariant, NO_CRASHES, NO_LOSS, Owed, Progress, Reads, Request, Task,
     budget, number,
 };
 use engine::sim::{Actor, Assumption, Figure};
@@ -25,7 +25,7 @@ pub const TASK: Task = Task {
     progress: Some(Progress {
         name: COMMITS[0],
         sentence: "If all vote yes within 100 ms of each other and nothing fails, they commit.",
-        owed,
+        owed: Owed::Task(owed),
     }),
     assumptions: &[
         DURABLE_DISKS,

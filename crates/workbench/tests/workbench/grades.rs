@@ -1,7 +1,7 @@
 //! The check tells right scripts from wrong ones, and its runs show what it says.
 
 use crate::parallel::all;
-use crate::{failure, here, pass, task, tasks};
+use crate::{failure, has_fewer_seeds, here, pass, task, tasks};
 use engine::sim::{Standing, Timeline};
 use std::fs;
 use workbench::check::{Failure, MEDALS};
@@ -47,7 +47,8 @@ fn every_solution_passes_and_the_verdict_claims_only_what_was_searched() {
 
 #[test]
 fn every_second_solution_passes() {
-    all(&tasks(), |task| {
+    let sample = tasks().into_iter().step_by(if has_fewer_seeds() { 3 } else { 1 });
+    all(&Vec::from_iter(sample), |task| {
         pass(task, &fs::read_to_string(here(&format!("tasks/{}/other.py", task.id))).unwrap())
     });
 }

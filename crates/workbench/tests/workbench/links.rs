@@ -1,28 +1,32 @@
 //! Links to scripts: golden ones, and bad ones. `FAULTLINE_GOLDEN=write` adds golden links.
 
 use crate::opened::{of_starter, opened};
-use crate::{here, task};
+use crate::{files, here, task};
 use std::fs;
-use workbench::{TASKS, link};
+use workbench::{TASKS, Task, link};
 
-const GOLDEN: &str = "tests/golden/links-v1.txt";
-
-#[test]
-fn golden_links_open_to_the_same_script_and_the_same_run() {
-    let mut golden = fs::read_to_string(here(GOLDEN)).unwrap();
+fn assert_golden(file: &str, tasks: &[&'static Task]) {
+    let path = here(&format!("tests/golden/{file}"));
+    let mut golden = fs::read_to_string(&path).unwrap();
+    let lines: Vec<String> = tasks.iter().map(|task| of_starter(task) + "\n").collect();
     if std::env::var("FAULTLINE_GOLDEN").is_ok_and(|value| value == "write") {
-        for task in &TASKS {
-            let line = of_starter(task) + "\n";
-            if !golden.contains(&line) {
-                golden.push_str(&line);
-            }
-        }
-        fs::write(here(GOLDEN), &golden).unwrap();
+        golden += &lines.iter().filter(|line| !golden.contains(*line)).cloned().collect::<String>();
+        fs::write(&path, &golden).unwrap();
     }
-    assert!(TASKS.iter().all(|task| golden.contains(&of_starter(task))));
+    assert!(lines.iter().all(|line| golden.contains(line)));
     for line in golden.lines() {
         assert_eq!(opened(line.rsplit(' ').next().unwrap()), line);
     }
+}
+
+#[test]
+fn golden_links_open_to_the_same_script_and_the_same_run() {
+    assert_golden("links-v1.txt", &Vec::from_iter(&TASKS));
+}
+
+#[test]
+fn golden_links_with_a_task_s_file_do_too() {
+    assert_golden("links-v2.txt", &[Task::from_file(files::TICKETS).unwrap()]);
 }
 
 #[test]
@@ -44,7 +48,7 @@ fn a_link_survives_wrapping_and_every_change_of_it_is_noticed() {
                 .is_err()
         );
     }
-    assert!(link::decode("#w=AgAAAAAA").err().unwrap().contains("newer version"));
+    assert!(link::decode("#w=AwAAAAAA").err().unwrap().contains("newer version"));
 }
 
 #[test]

@@ -3,9 +3,11 @@
 #![cfg(test)]
 
 mod api;
+mod files;
 mod grades;
 mod guards;
 mod links;
+mod logs;
 mod mutants;
 mod mutation;
 mod opened;

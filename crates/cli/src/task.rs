@@ -1,0 +1,69 @@
+//! A task on the command line: by its name, its file, or a link. And `faultline task`.
+
+use crate::Status;
+use crate::arguments::Share;
+use crate::grade::BYTES_MAX;
+use crate::input;
+use crate::output::Output;
+use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
+use clap::error::{Error, ErrorKind};
+use clap::{Arg, Command};
+use std::ffi::OsStr;
+use std::path::Path;
+use workbench::{FILES, Mistake, TASKS, Task, link};
+
+fn names() -> impl Iterator<Item = &'static str> {
+    TASKS.iter().map(|task| task.id).chain(FILES.map(|(name, _)| name))
+}
+
+/// The error has a line for each mistake.
+fn read(given: &str, path: &Path) -> Result<&'static Task, String> {
+    if let Some(task) = Task::by_id(given) {
+        return Ok(task);
+    }
+    let text = match FILES.iter().find(|(name, _)| *name == given) {
+        Some((_, source)) => (*source).to_owned(),
+        None if link::find(given).is_some() => given.to_owned(),
+        None => input::text(path, BYTES_MAX).map_err(|why| format!("{given}: {}", why.says))?,
+    };
+    if let Some(fragment) = link::find(&text) {
+        return link::decode(fragment).map(|link| link.task);
+    }
+    let line = |Mistake { at, says }: &Mistake| {
+        format!("\n{given}:{}: column {}: {says}", at.line, at.column)
+    };
+    Task::from_file(&text).map_err(|all| {
+        "The task has a mistake.".to_owned() + &all.iter().map(line).collect::<String>()
+    })
+}
+
+#[derive(Clone)]
+pub struct TaskParser;
+
+impl TypedValueParser for TaskParser {
+    type Value = &'static Task;
+
+    fn parse_ref(
+        &self,
+        command: &Command,
+        argument: Option<&Arg>,
+        value: &OsStr,
+    ) -> Result<Self::Value, Error> {
+        let (given, path) = (value.to_string_lossy(), Path::new(value));
+        // A plain word that is no file is meant as a name, and Clap suggests the nearest.
+        if !path.is_file() && !given.contains(['.', '/', '\\', '#']) {
+            PossibleValuesParser::new(names()).parse_ref(command, argument, value)?;
+        }
+        read(&given, path)
+            .map_err(|says| Error::raw(ErrorKind::InvalidValue, says + "\n").with_cmd(command))
+    }
+
+    fn possible_values(&self) -> Option<Box<dyn Iterator<Item = PossibleValue> + '_>> {
+        Some(Box::new(names().map(PossibleValue::new)))
+    }
+}
+
+pub fn share(Share { task, site }: &Share, output: &Output) -> Status {
+    output.write(&format!("{}/{}\n", site.trim_end_matches('/'), link::address(task)));
+    Status::Satisfied
+}

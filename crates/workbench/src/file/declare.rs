@@ -1,0 +1,439 @@
+//! Reads the constants and the functions of a task's file.
+
+use super::TaskFile;
+use super::judge::Given;
+use crate::limits::{KINDS_MAX, NODES_MAX};
+use crate::script::{assumptions, budgets, intern};
+use crate::task::{
+    Ask, Due, Invariant, Judge, NO_TASK_ERROR, Owed, Progress, Request, Task, number,
+};
+use crate::tasks::BLANK;
+use crate::{API, Script};
+use engine::sim::{ArgumentKind, capital};
+use python::limits::NAME_CHARS_MAX;
+use python::{At, Mistake, Program, Signature, Value, builtin_names, did_you_mean};
+
+/// The newest format. A file without `FORMAT` has the first.
+const FORMAT: i64 = 1;
+const CONSTANTS: [&str; 12] = [
+    "FORMAT",
+    "TITLE",
+    "BRIEF",
+    "HINTS",
+    "NODES",
+    "FAULTS",
+    "MAJORITY",
+    "REQUESTS",
+    "ANNOUNCEMENTS",
+    "CLIENTS",
+    "STARTER",
+    "SOLUTION",
+];
+const ARGUMENTS_MAX: usize = 3;
+/// Clients of a search, and the requests of each.
+const CLIENTS_MAX: usize = 4;
+const ASKS_MAX: usize = 4;
+const TITLE_CHARS_MAX: usize = 60;
+const NUMBER_MAX: i64 = 1_000_000_000;
+
+struct Reader<'a>(&'a Program);
+
+/// A name that Python and the workbench allow for a function or a parameter.
+fn name(value: &Value) -> Option<&'static str> {
+    let is_name = |text: &&str| {
+        text.len() <= NAME_CHARS_MAX - "request_".len()
+            && text.starts_with(|first: char| first.is_ascii_alphabetic())
+            && text.bytes().all(|letter| letter.is_ascii_alphanumeric() || letter == b'_')
+    };
+    value.as_text().filter(is_name).map(intern)
+}
+
+fn paragraphs(text: &str) -> Vec<String> {
+    let lines: Vec<&str> = text.lines().map(str::trim).collect();
+    lines
+        .split(|line| line.is_empty())
+        .filter(|lines| !lines.is_empty())
+        .map(|lines| lines.join(" "))
+        .collect()
+}
+
+fn all_differ<T: PartialEq>(all: &[T]) -> bool {
+    (0..all.len()).all(|place| !all[..place].contains(&all[place]))
+}
+
+impl Reader<'_> {
+    /// Reads a constant, which must be there unless it has a `default`. `wanted` says what it is.
+    fn read<T>(
+        &self,
+        constant: &str,
+        default: Option<T>,
+        wanted: &str,
+        read: impl FnOnce(&Value) -> Result<T, String>,
+    ) -> Result<T, Mistake> {
+        let Some((value, at)) = self.0.constant(constant) else {
+            return default.ok_or_else(|| {
+                Mistake::new(At::START, format!("A task needs `{constant}`: {wanted}."))
+            });
+        };
+        read(value).map_err(|why| Mistake::new(at, format!("`{constant}` is {wanted}.{why}")))
+    }
+
+    fn text(
+        &self,
+        constant: &str,
+        default: Option<&'static str>,
+        wanted: &str,
+    ) -> Result<&'static str, Mistake> {
+        self.read(constant, default, wanted, |value| {
+            value.as_text().map(intern).ok_or_else(String::new)
+        })
+    }
+
+    fn format(&self) -> Result<(), Mistake> {
+        self.read(
+            "FORMAT",
+            Some(()),
+            &format!("the version of the file's format, {FORMAT}"),
+            |value| match value.as_int() {
+                Some(FORMAT) => Ok(()),
+                Some(FORMAT..) => {
+                    Err(" This task was made for a newer version of Faultline.".to_owned())
+                }
+                _ => Err(String::new()),
+            },
+        )
+    }
+
+    /// A constant that is close to one of the format's names is taken for a slip.
+    fn check_names(&self) -> Result<(), Mistake> {
+        for own in self.0.constant_names().filter(|own| !CONSTANTS.contains(own)) {
+            let hint = did_you_mean(
+                own,
+                CONSTANTS.into_iter().filter(|known| {
+                    self.0.constant(known).is_none() && known.len().abs_diff(own.len()) <= 1
+                }),
+            );
+            if let Some((_, at)) = self.0.constant(own).filter(|_| !hint.is_empty()) {
+                return Err(Mistake::new(
+                    at,
+                    format!(
+                        "`{own}` means nothing to the workbench.{hint} If not, choose another name."
+                    ),
+                ));
+            }
+        }
+        Ok(())
+    }
+
+    fn nodes(&self) -> Result<(u16, u16, u16), Mistake> {
+        let wanted = format!(
+            "a number from 1 to {NODES_MAX}, or three: the fewest, the usual, and the most"
+        );
+        self.read("NODES", Some((3, 3, 3)), &wanted, |value| {
+            let size = |one: &Value| {
+                u16::try_from(one.as_int()?).ok().filter(|size| (1..=NODES_MAX).contains(size))
+            };
+            let all: Option<Vec<u16>> =
+                value.items().unwrap_or(std::slice::from_ref(value)).iter().map(size).collect();
+            match all.filter(|all| all.is_sorted()).as_deref() {
+                Some(&[one]) => Ok((one, one, one)),
+                Some(&[fewest, usual, most]) => Ok((fewest, usual, most)),
+                _ => Err(String::new()),
+            }
+        })
+    }
+
+    fn requests(&self) -> Result<Vec<Request>, Mistake> {
+        let wanted = format!("a list of 1 to {KINDS_MAX} dicts, each with a `name` of its own");
+        self.read("REQUESTS", None, &wanted, |value| {
+            let Value::List(all) = value else { return Err(String::new()) };
+            let all = all.iter().map(request).collect::<Result<Vec<_>, _>>()?;
+            let fits = (1..=KINDS_MAX).contains(&all.len())
+                && all_differ(&Vec::from_iter(all.iter().map(|one| one.spec.name)));
+            if fits { Ok(all) } else { Err(String::new()) }
+        })
+    }
+
+    fn announcements(&self) -> Result<Vec<(&'static str, Vec<&'static str>)>, Mistake> {
+        let wanted = "a dict of functions and their parameters, such as `{\"committed\": [\"index\", \"entry\"]}`";
+        self.read("ANNOUNCEMENTS", Some(Vec::new()), wanted, |value| {
+            let read = |(function, parameters): &(Value, Value)| {
+                let parameters: Option<Vec<_>> =
+                    parameters.items().and_then(|all| all.iter().map(name).collect());
+                let (function, parameters) = name(function)
+                    .zip(parameters.filter(|all| all.len() <= KINDS_MAX))
+                    .ok_or_else(String::new)?;
+                if API
+                    .iter()
+                    .map(|one| one.name)
+                    .chain(builtin_names())
+                    .any(|taken| taken == function)
+                {
+                    return Err(format!(" `{function}` is built in."));
+                }
+                match all_differ(&[&["name", "node"], &*parameters].concat()) {
+                    true => Ok((function, parameters)),
+                    false => Err(
+                        " The parameters must differ from each other, and from `name` and `node`."
+                            .to_owned(),
+                    ),
+                }
+            };
+            value
+                .entries()
+                .filter(|all| all.len() <= KINDS_MAX)
+                .ok_or_else(String::new)?
+                .iter()
+                .map(read)
+                .collect()
+        })
+    }
+
+    fn clients(&self, requests: &[Request], nodes: u16) -> Result<Vec<&'static [Ask]>, Mistake> {
+        let wanted = format!(
+            "a list of 1 to {CLIENTS_MAX} clients, each a list of up to {ASKS_MAX} requests such as `(0, \"write\", 7)`: the node, the name, and the arguments"
+        );
+        let ask = |value: &Value| {
+            let Some([node, name, arguments @ ..]) = value.items() else {
+                return Err(String::new());
+            };
+            let node = node
+                .as_int()
+                .and_then(|node| u16::try_from(node).ok())
+                .filter(|node| *node < nodes);
+            let node = node.ok_or_else(|| format!(" The nodes are 0 to {}.", nodes - 1))?;
+            let found = (0..).zip(requests).find(|(_, one)| name.as_text() == Some(one.spec.name));
+            let (index, request) = found
+                .ok_or_else(|| format!(" There is no request {}.", name.brief(NAME_CHARS_MAX)))?;
+            let arguments: Option<Vec<i64>> = arguments.iter().map(Value::as_int).collect();
+            let ask = Ask(node, index, arguments.ok_or_else(String::new)?.leak());
+            request.spec.check(&ask.call().arguments).map(|()| ask).map_err(|why| format!(" {why}"))
+        };
+        self.read("CLIENTS", None, &wanted, |value| {
+            let client = |asks: &Value| {
+                let asks = asks
+                    .items()
+                    .filter(|asks| (1..=ASKS_MAX).contains(&asks.len()))
+                    .ok_or_else(String::new)?;
+                asks.iter().map(ask).collect::<Result<Vec<_>, _>>().map(|asks| &*asks.leak())
+            };
+            value
+                .items()
+                .filter(|all| (1..=CLIENTS_MAX).contains(&all.len()))
+                .ok_or_else(String::new)?
+                .iter()
+                .map(client)
+                .collect()
+        })
+    }
+
+    /// The index, the name, and the sentence of each function with this prefix.
+    fn promises(
+        &self,
+        prefix: &str,
+        most: usize,
+    ) -> Result<Vec<(usize, &'static str, &'static str)>, Mistake> {
+        let all = self.0.functions().enumerate().filter(|(_, one)| one.name.starts_with(prefix));
+        let read = |(count, (index, one)): (usize, (usize, &Signature))| {
+            let says = if count >= most {
+                format!("A task has at most {most} of the functions that begin with `{prefix}`.")
+            } else if !one.parameters.iter().all(|own| Given::named(own).is_some()) {
+                "A promise takes some of `history`, `announced`, and `nodes`, by these names."
+                    .to_owned()
+            } else if let Some(doc) = &one.doc {
+                return Ok((
+                    index,
+                    intern(&one.name[prefix.len()..].replace('_', "-")),
+                    intern(&paragraphs(doc).join(" ")),
+                ));
+            } else {
+                "A promise begins with a docstring: the sentence that learners read.".to_owned()
+            };
+            Err(Mistake::new(one.at, says))
+        };
+        all.enumerate().map(read).collect()
+    }
+}
+
+fn request(value: &Value) -> Result<Request, String> {
+    const KEYS: [&str; 5] = ["name", "help", "arguments", "due", "may_refuse"];
+    let entries = value.entries().ok_or_else(String::new)?;
+    if let Some((key, _)) =
+        entries.iter().find(|(key, _)| !key.as_text().is_some_and(|key| KEYS.contains(&key)))
+    {
+        return Err(format!(
+            " A request has no {}.{}",
+            key.brief(NAME_CHARS_MAX),
+            did_you_mean(key.as_text().unwrap_or_default(), KEYS)
+        ));
+    }
+    let get =
+        |key| entries.iter().find(|(own, _)| own.as_text() == Some(key)).map(|(_, value)| value);
+    let own = get("name").and_then(name).ok_or_else(String::new)?;
+    let help = get("help")
+        .and_then(Value::as_text)
+        .ok_or(format!(" `{own}` needs `help`: a sentence on what to do and to answer."))?;
+    let due = match get("due").map(Value::as_text) {
+        None | Some(Some("eventually")) => Due::Eventually,
+        Some(Some("at once")) => Due::AtOnce,
+        Some(Some("if latest")) => Due::IfLatest,
+        _ => return Err(" `due` is \"eventually\", \"at once\", or \"if latest\".".to_owned()),
+    };
+    let may_refuse: fn(u16) -> bool = match get("may_refuse") {
+        None | Some(Value::Bool(false)) => |_| false,
+        Some(Value::Bool(true)) => |_| true,
+        _ => return Err(" `may_refuse` is `True` or `False`.".to_owned()),
+    };
+    let argument = |one: &Value| -> Option<(&'static str, ArgumentKind)> {
+        let [own, Value::Int(min), Value::Int(max)] = one.items()? else { return None };
+        [-NUMBER_MAX, *min, *max, NUMBER_MAX]
+            .is_sorted()
+            .then_some((name(own)?, number(*min, *max, *min)))
+    };
+    let listed = get("arguments")
+        .map_or(Some(&[][..]), Value::items)
+        .filter(|all| all.len() <= ARGUMENTS_MAX);
+    let arguments: Option<Vec<_>> = listed.and_then(|all| all.iter().map(argument).collect());
+    let arguments = arguments.ok_or(format!(" `arguments` lists up to {ARGUMENTS_MAX} such as `(\"value\", 1, 99)`: a name, the least, and the most."))?;
+    let request = Request::new(own, intern(&capital(&own.replace('_', " "))), due, intern(help));
+    Ok(Request { may_refuse, ..request.taking(arguments.leak()) })
+}
+
+/// "Replicated log" is `file-replicated-log`, which no built-in task is.
+fn id(title: &str) -> &'static str {
+    let words =
+        title.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
+    intern(&["file"].into_iter().chain(words).collect::<Vec<_>>().join("-").to_ascii_lowercase())
+}
+
+/// The value, unless there is a mistake to add to the others.
+fn kept<T>(mistakes: &mut Vec<Mistake>, read: Result<T, Mistake>) -> Option<T> {
+    read.map_err(|mistake| mistakes.push(mistake)).ok()
+}
+
+pub fn task(source: String, program: Program) -> Result<&'static Task, Vec<Mistake>> {
+    let (file, mut mistakes) = (Reader(&program), Vec::new());
+    // What else is wrong with a file of another format can't be known.
+    file.format().map_err(|mistake| vec![mistake])?;
+    let all = &mut mistakes;
+    kept(all, file.check_names());
+    let title = kept(
+        all,
+        file.read(
+            "TITLE",
+            None,
+            &format!("a string of 1 to {TITLE_CHARS_MAX} characters"),
+            |value| {
+                value
+                    .as_text()
+                    .filter(|title| (1..=TITLE_CHARS_MAX).contains(&title.chars().count()))
+                    .map(intern)
+                    .ok_or_else(String::new)
+            },
+        ),
+    );
+    let brief = kept(all, file.text("BRIEF", None, "a string that says what to build"));
+    let hints = kept(
+        all,
+        file.read("HINTS", Some(Vec::new()), "a list of strings", |value| {
+            let hint = |one: &Value| Some(paragraphs(one.as_text()?).join(" "));
+            value.items().and_then(|hints| hints.iter().map(hint).collect()).ok_or_else(String::new)
+        }),
+    );
+    let starter = kept(
+        all,
+        file.text("STARTER", None, "a string with the script that a learner begins with"),
+    );
+    let solution = kept(all, file.text("SOLUTION", Some(""), "a string with a script that passes"));
+    let majority = kept(
+        all,
+        file.read("MAJORITY", Some(false), "`True` or `False`", |value| match value {
+            Value::Bool(is) => Ok(*is),
+            _ => Err(String::new()),
+        }),
+    );
+    let (nodes, requests) = (kept(all, file.nodes()), kept(all, file.requests()));
+    let clients = nodes
+        .zip(requests.as_ref())
+        .and_then(|(nodes, requests)| kept(all, file.clients(requests, nodes.1)));
+    let (announcements, assumptions) =
+        (kept(all, file.announcements()), kept(all, assumptions(&program)));
+    let (invariants, progress) = (
+        kept(all, file.promises("invariant_", KINDS_MAX)),
+        kept(all, file.promises("eventually_", 1)),
+    );
+    if invariants
+        .as_ref()
+        .zip(progress.as_ref())
+        .is_some_and(|(always, eventually)| always.is_empty() && eventually.is_empty())
+    {
+        all.push(Mistake::new(
+            At::START,
+            "A task needs a promise: a function that begins with `invariant_` or `eventually_`.",
+        ));
+    }
+    let place = |constant| program.constant(constant).map_or(At::START, |(_, at)| at);
+    let places = [place("STARTER"), place("SOLUTION")];
+    let declare = || {
+        let (clients, assumptions) = (clients?, assumptions?);
+        let in_turn = (0..ASKS_MAX)
+            .flat_map(|turn| clients.iter().filter_map(move |asks| asks.get(turn).copied()));
+        let invariant =
+            |(index, name, sentence)| Invariant { name, sentence, judge: Judge::File(index) };
+        let itself = Invariant {
+            name: NO_TASK_ERROR,
+            sentence: "No function of the task stops with an error.",
+            judge: Judge::FileItself,
+        };
+        let (hunt, search) = budgets(&assumptions);
+        let file = TaskFile {
+            source,
+            brief: paragraphs(brief?),
+            hints: hints?,
+            announcements: announcements?,
+            program,
+        };
+        Some(Task {
+            id: id(title?),
+            title: title?,
+            starter: starter?.trim_start_matches('\n'),
+            solution: solution?.trim_start_matches('\n'),
+            nodes: nodes?,
+            requests: requests?.leak(),
+            invariants: Vec::from_iter(invariants?.into_iter().map(invariant).chain([itself]))
+                .leak(),
+            progress: progress?.pop().map(|(index, name, sentence)| Progress {
+                name,
+                sentence,
+                owed: Owed::File(index),
+            }),
+            needs_only_majority: majority?,
+            example: Vec::from_iter((0..).map(|place| 20 + 200 * place).zip(in_turn)).leak(),
+            assumptions: assumptions.leak(),
+            clients: clients.leak(),
+            file: Some(Box::leak(Box::new(file))),
+            hunt,
+            search,
+            ..BLANK
+        })
+    };
+    if let Some(task) = mistakes.is_empty().then(declare).flatten() {
+        let task: &'static Task = Box::leak(Box::new(task));
+        let scripts =
+            [("STARTER", task.starter), ("SOLUTION", task.solution)].into_iter().zip(places);
+        for ((constant, script), at) in
+            scripts.filter(|((constant, script), _)| *constant == "STARTER" || !script.is_empty())
+        {
+            let says = |why: Mistake| {
+                format!("`{constant}` does not load. In its line {}: {}", why.at.line, why.says)
+            };
+            mistakes
+                .extend(Script::load(task, script).err().map(|why| Mistake::new(at, says(why))));
+        }
+        if mistakes.is_empty() {
+            return Ok(task);
+        }
+    }
+    mistakes.sort_by_key(|mistake| mistake.at.line);
+    Err(mistakes)
+}

@@ -1,0 +1,69 @@
+//! Runs the promises of a task's file.
+
+use super::TaskFile;
+use super::linearizable::Judge;
+use python::{Call, Value};
+
+/// What a promise can take.
+#[derive(Clone, Copy)]
+pub enum Given {
+    History,
+    Announced,
+    Nodes,
+}
+
+impl Given {
+    /// What a parameter of this name gets.
+    pub fn named(name: &str) -> Option<Self> {
+        match name {
+            "history" => Some(Given::History),
+            "announced" => Some(Given::Announced),
+            "nodes" => Some(Given::Nodes),
+            _ => None,
+        }
+    }
+}
+
+const ASSERTION: &str = "This assertion failed: ";
+
+/// What a promise makes of a run so far.
+pub enum Finding {
+    Kept,
+    /// It is not kept, as the sentence says.
+    Broken(String),
+    /// The task has a mistake, as the sentence says.
+    Mistake(String),
+}
+
+impl TaskFile {
+    /// What the promise with this index takes, in order.
+    pub(crate) fn takes(&self, function: usize) -> impl Iterator<Item = Given> {
+        let parameters =
+            self.program.functions().nth(function).map_or(&[][..], |one| &one.parameters);
+        parameters.iter().filter_map(|name| Given::named(name))
+    }
+
+    /// Runs the promise with this index. Also returns the fuel that it took.
+    pub(crate) fn judge(&self, function: usize, value: &dyn Fn(Given) -> Value) -> (Finding, u64) {
+        let (given, mut judge) =
+            (Vec::from_iter(self.takes(function).map(value)), Judge::default());
+        let ran =
+            self.program.call(Call { positional: &given, ..Call::of(function) }, None, &mut judge);
+        let finding = match &ran.outcome {
+            Ok(None | Some(true)) => Finding::Kept,
+            Err(mistake) if !ran.is_assertion => Finding::Mistake(format!(
+                "The task stops at its line {}. {}",
+                mistake.at.line, mistake.says
+            )),
+            Err(mistake) if let Some(says) = mistake.says.strip_prefix(ASSERTION) => {
+                Finding::Broken(says.trim_end_matches('.').to_owned())
+            }
+            _ => {
+                let doc = self.program.functions().nth(function).and_then(|one| one.doc.as_deref());
+                let words = Vec::from_iter(doc.unwrap_or_default().split_whitespace()).join(" ");
+                Finding::Broken(format!("this does not hold: {}", words.trim_end_matches('.')))
+            }
+        };
+        (finding, u64::from(ran.fuel) + judge.fuel)
+    }
+}

@@ -1,0 +1,63 @@
+//! A task that is declared in one Python file. `docs/task-files.md` describes the format.
+
+mod declare;
+mod judge;
+mod linearizable;
+
+pub(crate) use self::judge::{Finding, Given};
+use crate::script::locked;
+use crate::{Mistake, Task};
+use python::Program;
+use std::sync::Mutex;
+
+/// The task files that ship, by the names under which commands know them.
+pub const FILES: [(&str, &str); 2] = [
+    ("raft-log", include_str!("../../tasks/raft-log/task.py")),
+    ("kv-store", include_str!("../../tasks/kv-store/task.py")),
+];
+
+/// What a task's file has beside the [`Task`] itself.
+#[non_exhaustive]
+pub struct TaskFile {
+    /// The file.
+    pub source: String,
+    /// Paragraphs of plain text, with code between backticks.
+    pub brief: Vec<String>,
+    /// In the same form.
+    pub hints: Vec<String>,
+    /// What a script can announce: the name of each function, and those of its parameters.
+    pub announcements: Vec<(&'static str, Vec<&'static str>)>,
+    program: Program,
+}
+
+impl Task {
+    /// The task that this file declares. The error has its mistakes, and is never empty.
+    ///
+    /// A task lives forever. Each is kept once, however often its file is read.
+    pub fn from_file(source: &str) -> Result<&'static Task, Vec<Mistake>> {
+        static READ: Mutex<Vec<&'static Task>> = Mutex::new(Vec::new());
+        let source =
+            source.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
+        let mut read = locked(&READ);
+        if let Some(known) =
+            read.iter().find(|task| task.file.is_some_and(|file| file.source == source))
+        {
+            return Ok(known);
+        }
+        let program = Program::load_yielding(&source, &[linearizable::NAME], 0)?;
+        let task = declare::task(source, program)?;
+        read.push(task);
+        Ok(task)
+    }
+
+    /// Whether this text is meant as a task, and not as a script.
+    pub fn is_file(text: &str) -> bool {
+        let sets = |name| {
+            text.lines().any(|line| {
+                line.strip_prefix(name)
+                    .is_some_and(|rest| rest.trim_start().starts_with(['=', ':']))
+            })
+        };
+        sets("STARTER") && sets("REQUESTS")
+    }
+}

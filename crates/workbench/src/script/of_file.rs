@@ -1,0 +1,121 @@
+//! Judges a run by the promises of a task's file. Each runs only when what it takes has changed.
+
+use super::Loaded;
+use super::observer::{records, states};
+use crate::TaskFile;
+use crate::file::{Finding, Given};
+use crate::history::Exchange;
+use crate::limits::{CALL_FUEL, TASK_FUEL_MAX};
+use crate::task::{Judge, Owed};
+use engine::sim::{World, capital};
+use python::Value;
+use std::cell::LazyCell;
+use std::hash::{Hash, Hasher};
+use std::sync::Arc;
+
+/// The fuel of a task's functions that takes about as long as a call of a handler.
+const FUEL_PER_CALL: u64 = 600;
+
+/// What is kept from one judging to the next.
+#[derive(Clone, Debug, Default)]
+pub struct OfFile {
+    /// The requests and their endings, and the announcements, that have been judged.
+    seen: (usize, usize),
+    /// What was still to be done then.
+    owed: Option<Arc<str>>,
+    /// The fuel that the file's functions have used in this run.
+    fuel: u64,
+}
+
+/// All of it follows from the rest of the world, or like fuel does not tell one state from another.
+impl PartialEq for OfFile {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
+impl Hash for OfFile {
+    fn hash<H: Hasher>(&self, _: &mut H) {}
+}
+
+fn counts(world: &World) -> (usize, usize) {
+    let events = world.operations().iter().map(|one| 1 + usize::from(one.done.is_some()));
+    (events.sum(), states(world).map(|state| state.announced.count()).sum())
+}
+
+impl OfFile {
+    pub fn is_behind(&self, world: &World) -> bool {
+        self.seen != counts(world)
+    }
+
+    pub fn owed(&self) -> Option<&str> {
+        self.owed.as_deref()
+    }
+
+    /// Adds the invariants that have broken since the last time, each with a sentence.
+    pub fn judge(
+        &mut self,
+        loaded: &Loaded,
+        file: &TaskFile,
+        world: &World,
+        history: &[Exchange<'_>],
+        broken: &mut Vec<(usize, Arc<str>)>,
+    ) {
+        let (task, before) = (loaded.task, std::mem::replace(&mut self.seen, counts(world)));
+        let is_broken = |broken: &[(usize, _)], index| broken.iter().any(|(own, _)| *own == index);
+        let itself = task.invariants.len() - 1;
+        if is_broken(broken, itself) {
+            return;
+        }
+        let history = LazyCell::new(|| records(history, true));
+        let announced = LazyCell::new(|| {
+            Value::List(
+                states(world).flat_map(|one| one.announced.records(task, one.node.id)).collect(),
+            )
+        });
+        let value = |given| match given {
+            Given::History => history.clone(),
+            Given::Announced => announced.clone(),
+            Given::Nodes => Value::Int(world.nodes().into()),
+        };
+        let is_new = |given| match given {
+            Given::History => before.0 != self.seen.0,
+            Given::Announced => before.1 != self.seen.1,
+            Given::Nodes => false,
+        };
+        let invariants =
+            task.invariants.iter().enumerate().filter_map(|(index, one)| match one.judge {
+                Judge::File(function) if !is_broken(broken, index) => Some((Some(index), function)),
+                _ => None,
+            });
+        let progress = task.progress.and_then(|progress| match progress.owed {
+            Owed::File(function) => Some((None, function)),
+            Owed::Task(_) => None,
+        });
+        let due = invariants
+            .chain(progress)
+            .filter(|(_, function)| before == (0, 0) || file.takes(*function).any(is_new));
+        for (invariant, function) in due.collect::<Vec<_>>() {
+            let (finding, fuel) = file.judge(function, &value);
+            // The task's work is not the script's: it takes runs away, and never makes that too slow.
+            loaded.spend(CALL_FUEL + fuel);
+            loaded.count_calls(1 + fuel / FUEL_PER_CALL, 0);
+            self.fuel += CALL_FUEL + fuel;
+            match (finding, invariant) {
+                (Finding::Mistake(says), _) => return broken.push((itself, says.into())),
+                _ if self.fuel > TASK_FUEL_MAX => {
+                    let says = format!(
+                        "The task's functions have taken the {TASK_FUEL_MAX} steps that they may take in one run."
+                    );
+                    return broken.push((itself, says.into()));
+                }
+                (Finding::Broken(says), Some(index)) => {
+                    broken.push((index, (capital(&says) + ".").into()))
+                }
+                (Finding::Broken(says), None) => self.owed = Some(says.into()),
+                (Finding::Kept, Some(_)) => {}
+                (Finding::Kept, None) => self.owed = None,
+            }
+        }
+    }
+}

@@ -1,0 +1,43 @@
+//! The tasks that ship as files: a replicated log, and a store on top of it.
+
+use crate::grades::assert_plays;
+use crate::parallel::all;
+use crate::{failure, has_fewer_seeds, here, pass};
+use std::fs;
+use workbench::{FILES, Task};
+
+/// The wrong solutions that only a later lap catches. With fewer seeds they are left out.
+const LATE: [&str; 2] = ["figure-8.py", "vote-in-memory.py"];
+
+fn tasks() -> [(&'static str, &'static Task); 2] {
+    FILES.map(|(name, source)| (name, Task::from_file(source).unwrap()))
+}
+
+#[test]
+fn the_solutions_pass_and_the_starters_fail() {
+    all(&tasks(), |(name, task)| {
+        assert!(task.file.unwrap().hints.len() >= 3);
+        let (passed, found) = (pass(task, task.solution), failure(task, task.starter));
+        assert!(passed.long_runs > 0 && passed.busy_runs > 0 && passed.rounds > 0, "{passed:?}");
+        assert!(found.place.is_none() && !found.is_of_task(), "{name}: {found:?}");
+        assert_plays(task, task.starter, &found);
+    });
+}
+
+#[test]
+fn every_wrong_solution_breaks_the_promise_that_it_names() {
+    let mut wrong = Vec::new();
+    for (name, task) in tasks() {
+        let files = Vec::from_iter(fs::read_dir(here(&format!("tasks/{name}/wrong"))).unwrap());
+        assert!(files.len() >= 5, "{name}");
+        wrong.extend(files.into_iter().map(|file| (task, file.unwrap().path())));
+    }
+    wrong.retain(|(_, path)| !(has_fewer_seeds() && LATE.iter().any(|late| path.ends_with(late))));
+    all(&wrong, |(task, path)| {
+        let source = fs::read_to_string(path).unwrap();
+        let found = failure(task, &source);
+        let named = source.lines().nth(1).unwrap().strip_prefix("# Breaks: ");
+        assert_eq!(named, Some(&*found.promise), "{path:?}: {}", found.says);
+        assert_plays(task, &source, &found);
+    });
+}
