@@ -12,6 +12,8 @@ use topics::Entry;
 
 /// What a finding is called in which a handler or an observer panicked.
 pub const PANIC: &str = "panic";
+/// One in this many runs is a schedule in rounds.
+const ROUNDS_EVERY: u64 = 5;
 
 /// How long the adversary goes on: until either count is reached.
 #[derive(Clone, Copy, Debug)]
@@ -73,7 +75,10 @@ pub fn stress(
         Adversary::new(Subject { algorithm, nodes, network, openings }, effort.seed);
     let played = catch_unwind(AssertUnwindSafe(|| {
         while adversary.runs() < effort.runs && adversary.events() < effort.events {
-            adversary.play();
+            match (adversary.runs() + 1).is_multiple_of(ROUNDS_EVERY) {
+                true => adversary.play_rounds(),
+                false => adversary.play(),
+            }
         }
     }));
     let rules = read_rules(root, slug, entry).map_err(|mistakes| mistakes.to_string())?;

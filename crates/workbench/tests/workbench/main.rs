@@ -2,6 +2,7 @@
 
 #![cfg(test)]
 
+mod adversary;
 mod api;
 mod files;
 mod grades;

@@ -1,7 +1,8 @@
 //! The course of one hostile run: how time passes, how traps spring, and how everything is repaired.
-//! The faults themselves are in `moves`.
+//! The faults themselves are in `moves` and `rounds`.
 
 mod moves;
+mod rounds;
 
 use super::aim::{Aim, Fault, Faults, Way};
 use super::draw::Dice;
@@ -86,6 +87,7 @@ impl<'a> Attack<'a> {
         dice: &'a mut Dice,
         aim: &'a mut Aim,
         run: &'a mut Run,
+        wants_rounds: bool,
     ) -> Option<Ending> {
         let algorithm = subject.algorithm;
         let invariants = algorithm.invariants().len();
@@ -114,7 +116,10 @@ impl<'a> Attack<'a> {
             Latency::Exponential(least_us, mean_us) => least_us + mean_us,
         };
         let is_patient = dice.percent(if way.is_some() { 50 } else { 15 });
-        let wanted: &[Fault] = if is_patient {
+        let has_rounds = wants_rounds && run.setup.nodes <= rounds::NODES_MAX;
+        let wanted: &[Fault] = if has_rounds {
+            &rounds::FAULTS
+        } else if is_patient {
             &[Fault::Hold, Fault::Late, Fault::Timeout, Fault::Partition]
         } else {
             &[]
@@ -138,7 +143,10 @@ impl<'a> Attack<'a> {
             guarded,
         };
         let mut judged: Vec<bool> = (0..promises).map(|promise| promise < invariants).collect();
-        let mut stop = attack.strike(opening, way).err();
+        let mut stop = attack
+            .open(opening, way)
+            .and_then(|()| if has_rounds { attack.play_rounds() } else { attack.strike() })
+            .err();
         if !matches!(stop, Some(Stop::Failed(..))) {
             stop = attack.calm(&mut judged[invariants..]).err();
         }
@@ -166,8 +174,8 @@ impl<'a> Attack<'a> {
         Some(Ending { events: attack.stage.world().steps(), judged, stuck, failure })
     }
 
-    /// The opening, then a few moves, with traps in between.
-    fn strike(&mut self, opening: Vec<Timed>, way: Option<(usize, Way)>) -> Result<(), Stop> {
+    /// Plays the opening, or the way to a cue.
+    fn open(&mut self, opening: Vec<Timed>, way: Option<(usize, Way)>) -> Result<(), Stop> {
         if let Some((cue, way)) = &way {
             // Ways come from fresh runs only, or one run's settings would stay for good.
             self.seen.extend(0..self.aim.cues());
@@ -181,6 +189,11 @@ impl<'a> Attack<'a> {
             self.pass(way.run.until_us, false)?;
             (self.later, self.used) = (way.later, way.used);
         }
+        Ok(())
+    }
+
+    /// A few moves, with traps in between.
+    fn strike(&mut self) -> Result<(), Stop> {
         let most = [3, 6, 10, 16][self.dice.index(4)];
         let moves = self.dice.between(1, most);
         for _ in 0..self.dice.between(1, 3) {

@@ -54,8 +54,8 @@ pub struct Score {
 /// Plays hostile runs of one algorithm, one at a time.
 pub struct Adversary {
     subject: Subject,
-    dice: Dice,
-    aim: Aim,
+    /// For runs with random faults, and for those in rounds. Neither kind changes the other's runs.
+    minds: [(Dice, Aim); 2],
     scores: Vec<Score>,
     last: Run,
     runs: u64,
@@ -76,8 +76,9 @@ impl Adversary {
             examples: Vec::new(),
         };
         Adversary {
-            dice: Dice::new(seed),
-            aim: Aim::new(subject.algorithm.kinds().len(), names.len()),
+            minds: [seed, !seed].map(|seed| {
+                (Dice::new(seed), Aim::new(subject.algorithm.kinds().len(), names.len()))
+            }),
             scores: names.iter().map(score).collect(),
             last: Run { setup: subject.usual(), steps: Vec::new(), until_us: 0 },
             subject,
@@ -88,9 +89,22 @@ impl Adversary {
 
     /// Plays one run, of a bounded number of events.
     pub fn play(&mut self) {
+        self.play_one(false);
+    }
+
+    /// Plays one run whose faults are a schedule in rounds: in each, one node reaches one group while
+    /// all other messages wait. A run on more than seven nodes gets the usual faults.
+    pub fn play_rounds(&mut self) {
+        self.play_one(true);
+    }
+
+    fn play_one(&mut self, wants_rounds: bool) {
         self.runs += 1;
-        let Adversary { subject, dice, aim, last, .. } = self;
-        let Some(ending) = Attack::play(subject, dice, aim, last) else { return };
+        let (dice, aim) = &mut self.minds[usize::from(wants_rounds)];
+        let Some(ending) = Attack::play(&self.subject, dice, aim, &mut self.last, wants_rounds)
+        else {
+            return;
+        };
         self.events += ending.events;
         for (index, score) in self.scores.iter_mut().enumerate() {
             let failure = ending.failure.as_ref().filter(|failure| failure.0 == score.promise);
@@ -120,7 +134,7 @@ impl Adversary {
     }
     /// Whether any run has applied the rule with this name.
     pub fn has_fired(&self, rule: &str) -> bool {
-        self.aim.has_fired(rule)
+        self.minds.iter().any(|(_, aim)| aim.has_fired(rule))
     }
     /// The latest run, as far as it got: after a panic in a handler, the run that caused it.
     pub fn last(&self) -> &Run {

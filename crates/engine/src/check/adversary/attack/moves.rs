@@ -84,7 +84,7 @@ impl Attack<'_> {
         Ok(is_made)
     }
 
-    fn ask(&mut self, node: Option<NodeId>) -> Made {
+    pub(super) fn ask(&mut self, node: Option<NodeId>) -> Made {
         let Some((call, usual)) = self.dice.call(self.subject) else { return Ok(false) };
         let node = node.or(usual).unwrap_or_else(|| self.any_node());
         let id = CommandId { client: self.dice.node(CLIENTS).0, k: 0 };
@@ -205,7 +205,7 @@ impl Attack<'_> {
         groups
     }
 
-    fn time_out(&mut self, node: NodeId) -> Made {
+    pub(super) fn time_out(&mut self, node: NodeId) -> Made {
         let timers: Vec<_> = self.stage.timers(node).collect();
         match self.dice.one_of(&timers) {
             Some(id) => self.fault(Fault::Timeout, Do(Choice::Fire(*id))),
