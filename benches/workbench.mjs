@@ -1,13 +1,15 @@
 // The workbench in Chromium: the time from an edit to the next frame with the new script, and from Check to the verdict for every script
-// that ships. Run it on an idle machine, after `scripts/test site e2e` has built the site and installed the browser:
+// that ships. Checks get two cores, and each solution also one.
+// Run it on an idle machine, after `scripts/test site e2e` has built the site and installed the browser:
 //
 //   node benches/workbench.mjs [task…]
 
 import { execFileSync } from 'node:child_process';
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { serve } from '../scripts/serve.mjs';
 import { FLAGS, LIGHTEST_CHROMIUM } from '../tests/e2e/browser.mjs';
+import { live } from '../tests/e2e/lesson.mjs';
 import { TASKS, check, openTask, shipped, write } from '../tests/e2e/workbench.mjs';
 
 /** @type {typeof import('../tests/e2e/node_modules/playwright-core')} */
@@ -30,12 +32,14 @@ async function timeEdit(page) {
 
 /**
  * @param {Page} page
- * @param {string} path of a script that ships
+ * @param {string} source of a script
  * @param {string} expected verdict
+ * @param {number} cores that the page may use
  * @returns {Promise<{ seconds: number, megabytes: number }>} the megabytes are the peak of the whole page's process
  */
-async function timeCheck(page, path, expected) {
-  await write(page, await shipped(path));
+async function timeCheck(page, source, expected, cores) {
+  await page.evaluate((value) => void Object.defineProperty(navigator, 'hardwareConcurrency', { value, configurable: true }), cores);
+  await write(page, source);
   let megabytes = 0;
   const { processInfo } = await (await browser.newBrowserCDPSession()).send('SystemInfo.getProcessInfo');
   const renderers = processInfo.filter(({ type }) => type === 'renderer').map(({ id }) => id);
@@ -45,22 +49,40 @@ async function timeCheck(page, path, expected) {
   }, 200);
   const began = performance.now();
   const found = await check(page).finally(() => clearInterval(look));
-  if (found !== expected) throw new Error(`${path} has ${found}.`);
+  if (found !== expected) throw new Error(`This script has ${found}:\n${source}`);
   return { seconds: (performance.now() - began) / 1000, megabytes };
+}
+
+/**
+ * @param {Page} page
+ * @param {string} task
+ * @returns {Promise<string>} its solution
+ */
+async function open(page, task) {
+  const isFile = existsSync(new URL(`${task}/task.py`, TASKS));
+  await openTask(page, isFile ? 'blank' : task);
+  if (!isFile) return shipped(`${task}/solution.py`);
+  const file = await shipped(`${task}/task.py`);
+  await Promise.all([page.waitForEvent('load'), page.locator('#script-file').setInputFiles({ name: 'task.py', mimeType: 'text/x-python', buffer: Buffer.from(file) })]);
+  await live(page);
+  return file.split('SOLUTION = """\n')[1].split('"""')[0];
 }
 
 const site = await serve();
 const browser = await chromium.launch({ executablePath: LIGHTEST_CHROMIUM, args: FLAGS });
 const page = await browser.newPage({ baseURL: site.url, serviceWorkers: 'block', viewport: { width: 1366, height: 768 } });
 page.setDefaultTimeout(300_000);
-console.log('| task | wrong solutions | slowest caught | solution passes | memory | edit |');
-for (const task of process.argv.length > 2 ? process.argv.slice(2) : readdirSync(TASKS).filter((name) => name !== 'blank')) {
-  await openTask(page, task);
+console.log('| task | wrong solutions | slowest caught | solution passes | on one core | speedup | memory | edit |');
+const all = readdirSync(TASKS).filter((name) => existsSync(new URL(`${name}/wrong`, TASKS)));
+for (const task of process.argv.length > 2 ? process.argv.slice(2) : all) {
+  const solution = await open(page, task);
   const wrong = [];
-  for (const name of readdirSync(new URL(`${task}/wrong`, TASKS))) wrong.push((await timeCheck(page, `${task}/wrong/${name}`, 'failed')).seconds);
-  const { seconds, megabytes } = await timeCheck(page, `${task}/solution.py`, 'passed');
+  for (const name of readdirSync(new URL(`${task}/wrong`, TASKS))) wrong.push((await timeCheck(page, await shipped(`${task}/wrong/${name}`), 'failed', 2)).seconds);
+  const { seconds, megabytes } = await timeCheck(page, solution, 'passed', 2);
+  const alone = (await timeCheck(page, `${solution}\n`, 'passed', 1)).seconds;
   await page.locator('.cm-content').focus();
-  const cells = [task, wrong.length, `${Math.max(...wrong).toFixed(1)} s`, `${seconds.toFixed(1)} s`, `${megabytes.toFixed(0)} MB`, `${(await timeEdit(page)).toFixed(0)} ms`];
+  const times = [Math.max(...wrong), seconds, alone].map((one) => `${one.toFixed(1)} s`);
+  const cells = [task, wrong.length, ...times, (alone / seconds).toFixed(2), `${megabytes.toFixed(0)} MB`, `${(await timeEdit(page)).toFixed(0)} ms`];
   console.log(`| ${cells.join(' | ')} |`);
 }
 await browser.close();
