@@ -6,6 +6,7 @@ use super::cost::{Cost, Spread};
 use super::faults::{self, Course, Ending};
 use super::meter::{Meter, WORK_PER_CALL};
 use super::player::{Flawed, Subject};
+use super::rounds::{COPYING, STYLES, Style};
 use super::verdict::{Failure, Search};
 use super::{rounds, searches};
 use crate::run::SEED;
@@ -35,6 +36,8 @@ pub enum Kind {
     Adversary,
     /// With this many nodes.
     Rounds(u16),
+    /// Rounds in which answers often arrive twice.
+    Copies,
     Search,
     Measure,
     /// Whether there was anything to check. It ends the first lap, since errors are worth finding anyway.
@@ -46,7 +49,7 @@ impl Kind {
     pub fn stage(self) -> u8 {
         match self {
             Kind::Timed(_) => 1,
-            Kind::Hunt | Kind::Adversary | Kind::Rounds(_) => 2,
+            Kind::Hunt | Kind::Adversary | Kind::Rounds(_) | Kind::Copies => 2,
             Kind::Search | Kind::Measure | Kind::Promises => 3,
         }
     }
@@ -73,6 +76,10 @@ pub fn parts(task: &Task, laps: u8) -> Vec<(Kind, u8)> {
         all.extend((task.has_medals && lap % 4 == 0).then_some((Kind::Timed(Course::Large), lap)));
         if lap == 0 {
             all.extend([(Kind::Search, lap), (Kind::Measure, lap)]);
+            all.extend(
+                (task.needs_only_majority && task.hunt.duplicates > 0)
+                    .then_some((Kind::Copies, lap)),
+            );
             all.extend(task.is_blank().then_some((Kind::Promises, lap)));
         }
     }
@@ -148,9 +155,10 @@ impl Checker {
                 let is_suited =
                     task.is_blank() || (task.needs_only_majority && task.hunt.crashes > 0);
                 let rounds = if is_suited && nodes == task.nodes.1 { ROUNDS } else { ROUNDS / 8 };
-                let meter = Meter::new(script, 5 * rounds);
-                rounds::hunt(script, &meter, nodes, lap, rounds)
-                    .and_then(|rounds| self.floor(&meter, rounds))
+                self.rounds(nodes, STYLES[lap as usize % STYLES.len()], lap, rounds)
+            }
+            Some((Kind::Copies, lap)) => {
+                self.rounds(script.task().nodes.1, COPYING, lap, ROUNDS / 8)
             }
             Some((Kind::Search, _)) => self.search(),
             Some((Kind::Measure, _)) => Ok(self.measure()),
@@ -227,6 +235,18 @@ impl Checker {
             Some(failure) => Err(Box::new(failure)),
             None => Ok(Found::Nothing(chase.walks.into(), true)),
         }
+    }
+
+    fn rounds(
+        &self,
+        nodes: u16,
+        style: Style,
+        seed: u64,
+        rounds: u64,
+    ) -> Result<Found, Box<Failure>> {
+        let script = &self.subject.script;
+        let meter = Meter::new(script, 5 * rounds);
+        self.floor(&meter, rounds::hunt(script, &meter, nodes, style, seed, rounds)?)
     }
 
     fn attack(&self, seed: u64) -> Result<Found, Box<Failure>> {

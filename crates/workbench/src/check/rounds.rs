@@ -29,7 +29,7 @@ const SHRINK_CALLS: u64 = 100_000;
 
 /// How a hunt plays. No one style finds every kind of bug, so the hunts of a check take turns.
 #[derive(Clone, Copy)]
-struct Style {
+pub struct Style {
     /// Whether it tells runs apart only by the nodes' disks, and goes on from long runs as readily as
     /// from short ones.
     is_deep: bool,
@@ -38,12 +38,17 @@ struct Style {
     /// How often a group is sure to have the node itself, and a round begins with a timeout or a request.
     own_percent: u64,
     wake_percent: u64,
+    /// How often an answer arrives twice, and a group has one node less.
+    copy_percent: u64,
 }
 
-const SHALLOW: Style = Style { is_deep: false, crashes: (0, 0), own_percent: 65, wake_percent: 20 };
-const STYLES: [Style; 4] = [
+const SHALLOW: Style =
+    Style { is_deep: false, crashes: (0, 0), own_percent: 65, wake_percent: 20, copy_percent: 0 };
+/// For scripts that count answers, and not the nodes that gave them.
+pub const COPYING: Style = Style { copy_percent: 40, ..SHALLOW };
+pub const STYLES: [Style; 4] = [
     Style { crashes: (3, 3), ..SHALLOW },
-    Style { is_deep: true, crashes: (3, 3), own_percent: 75, wake_percent: 40 },
+    Style { is_deep: true, crashes: (3, 3), own_percent: 75, wake_percent: 40, ..SHALLOW },
     Style { crashes: (0, 40), own_percent: 75, ..SHALLOW },
     Style { crashes: (30, 0), own_percent: 45, ..SHALLOW },
 ];
@@ -53,6 +58,8 @@ const STYLES: [Style; 4] = [
 enum Pick {
     /// Those of the sender's last step that sent any.
     Newest,
+    /// The same, while a copy of each stays on its way.
+    NewestCopied,
     All,
     /// One, by its place among them.
     One(u8),
@@ -145,7 +152,9 @@ impl Table<'_> {
         let Some(&(newest, _)) = waiting.last() else { return };
         let chosen = match pick {
             Pick::All => 0..waiting.len(),
-            Pick::Newest => waiting.partition_point(|(cause, _)| *cause < newest)..waiting.len(),
+            Pick::Newest | Pick::NewestCopied => {
+                waiting.partition_point(|(cause, _)| *cause < newest)..waiting.len()
+            }
             Pick::One(place) | Pick::Copy(place) => {
                 let place = usize::from(place) % waiting.len();
                 place..place + 1
@@ -153,7 +162,7 @@ impl Table<'_> {
         };
         let first = if self.task.assumes(IN_ORDER.name) { 0 } else { chosen.start };
         for &(_, id) in &waiting[first..chosen.end] {
-            if let Pick::Copy(_) = pick {
+            if let Pick::Copy(_) | Pick::NewestCopied = pick {
                 self.apply(game, Choice::Duplicate(id));
             }
             self.apply(game, Choice::Deliver(id));
@@ -237,6 +246,10 @@ impl Hunt<'_> {
         all
     }
 
+    fn copies(&mut self) -> bool {
+        self.style.copy_percent > 0 && self.dice.percent(self.style.copy_percent)
+    }
+
     fn pick(&mut self) -> Pick {
         match self.dice.below(100) {
             0..85 => Pick::Newest,
@@ -288,6 +301,9 @@ impl Hunt<'_> {
             // Its own answer goes first, or what the others' answers make it send would hide that.
             answering.sort_by_key(|peer| *peer != node);
             for peer in answering {
+                if self.copies() {
+                    self.table.make(game, Move::Pass(peer, node, Pick::NewestCopied));
+                }
                 self.table.make(game, Move::Pass(peer, node, Pick::Newest));
             }
         }
@@ -312,9 +328,10 @@ impl Hunt<'_> {
             if answers(&game.world) > before {
                 break;
             }
-            if !self.exchange(game, node, &group) {
+            let group = &group[..group.len() - usize::from(group.len() > 1 && self.copies())];
+            if !self.exchange(game, node, group) {
                 self.wake(game, node);
-                self.exchange(game, node, &group);
+                self.exchange(game, node, group);
             }
         }
         // What a node has just learned is what it must not forget.
@@ -344,6 +361,7 @@ pub fn hunt(
     script: &Script,
     meter: &Meter<'_>,
     nodes: u16,
+    style: Style,
     seed: u64,
     rounds_max: u64,
 ) -> Result<u64, Box<Failure>> {
@@ -353,7 +371,6 @@ pub fn hunt(
         effects: Effects::answering(Answers::Drawn { seed }),
         steps,
     };
-    let style = STYLES[(seed % STYLES.len() as u64) as usize];
     // How many runs are drawn to go on from the best, and how many rounds follow.
     let (drawn, length) = if style.is_deep { (2, 5) } else { (8, 3) };
     let start = Game { world, moves: Vec::new(), leading: NodeId(0), phases: Default::default() };

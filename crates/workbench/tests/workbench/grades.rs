@@ -23,7 +23,7 @@ pub fn assert_plays(task: &'static Task, source: &str, failure: &Failure) {
 
 fn assert_shows(task: &'static Task, source: &str, failure: &Failure) {
     assert_plays(task, source, failure);
-    assert!(failure.run.journal.len() <= 48, "{} steps:\n{source}", failure.run.journal.len());
+    assert!(failure.run.journal.len() <= 32, "{} steps:\n{source}", failure.run.journal.len());
 }
 
 fn example(name: &str) -> String {
