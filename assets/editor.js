@@ -13,6 +13,8 @@ import { tags } from "@lezer/highlight";
 
 /** How long after the last key the learner counts as resting. */
 const REST_MS = 700;
+/** The lines that stay in sight above a verdict, and the room around them. */
+const [LINES_MIN, PADDING_PX] = [18, 12];
 /** Marks a change that the program made. */
 const byProgram = Annotation.define();
 
@@ -127,7 +129,7 @@ class CodeEditor extends HTMLElement {
 
   set text(insert) {
     this.#view?.dispatch({ changes: { from: 0, to: this.#view.state.doc.length, insert }, annotations: byProgram.of(true) });
-    this.showMistake(0, 0, "");
+    this.showMistakes("[]");
   }
 
   /**
@@ -143,14 +145,12 @@ class CodeEditor extends HTMLElement {
     return { from: from + before.length, to: from + before.length + found.length };
   }
 
-  /**
-   * @param {number} line 0 for none
-   * @param {number} column
-   * @param {string} message
-   */
-  showMistake(line, column, message) {
+  /** @param {string} json a line, a column, and a sentence for each */
+  showMistakes(json) {
     const view = this.#view;
-    view?.dispatch(setDiagnostics(view.state, line > 0 ? [{ ...this.#find(view, line, column), severity: "error", message }] : []));
+    /** @type {[number, number, string][]} */
+    const all = JSON.parse(json);
+    view?.dispatch(setDiagnostics(view.state, all.map(([line, column, message]) => ({ ...this.#find(view, line, column), severity: "error", message }))));
   }
 
   /**
@@ -164,9 +164,13 @@ class CodeEditor extends HTMLElement {
     view.dispatch({ effects: EditorView.scrollIntoView(this.#find(view, Math.max(...lines), 1).from, { yMargin: 24 }) });
   }
 
-  /** Moves the verdict clear of the playground, which rises over the lower half of a narrow window. */
+  /** Moves the editor clear of the bar, or in a narrow window the verdict clear of the playground, which rises over its lower half. */
   showVerdict() {
-    if (!fixedBar()) document.getElementById("verdict")?.scrollIntoView();
+    const [bar, lines] = [fixedBar(), document.getElementById("lines")];
+    if (!bar) return (lines?.offsetParent ? lines : document.getElementById("verdict"))?.scrollIntoView();
+    const inSight = innerHeight - bar.clientHeight - this.getBoundingClientRect().top;
+    const missing = LINES_MIN * (this.#view?.defaultLineHeight ?? 0) + PADDING_PX - inSight;
+    if (missing > 0) scrollBy({ top: missing, behavior: "instant" });
   }
 
   /**

@@ -16,13 +16,13 @@ fn bench(task: &str) -> Bench {
     Bench::new(Task::by_id(task).unwrap(), Draft::default()).unwrap()
 }
 
-/// Does what the worker of a check does.
+/// Does what the workers of a check do, in brief.
 fn check(bench: &mut Bench) {
     let [Effect::Start(order)] = &bench.handle(Input::Check)[..] else {
         panic!("no worker starts")
     };
     let link = link::decode(order).unwrap();
-    let verdict = Check::new(&Script::load(link.task, &link.source).unwrap()).finish();
+    let verdict = Check::of_laps(&Script::load(link.task, &link.source).unwrap(), 1).finish();
     bench.handle(Input::Heard(News::Verdict(Box::new(verdict))));
 }
 
@@ -62,6 +62,42 @@ fn a_failure_is_told_step_by_step_and_its_link_tells_it_again() {
 }
 
 #[test]
+fn a_long_failure_lists_the_delivery_that_did_harm_and_the_picture_names_its_promise() {
+    let mut bench = bench("broadcast");
+    let source = include_str!("../../crates/workbench/tasks/broadcast/wrong/any-ack-will-do.py");
+    // Its ticks make the run too long to tell whole.
+    let ticks = "def timer_tick(node):\n    set_timer('tick', 100)\ndef on_first_start(node):\n    timer_tick(node)\n";
+    bench.handle(Input::Edited(format!("{source}{ticks}")));
+    check(&mut bench);
+    let mut stage = playground(&mut bench);
+    let Some(Verdict::Holds(words)) = stage.verdict() else { panic!("{:?}", stage.verdict()) };
+    assert_eq!(words, "“Everyone hears” is not overdue");
+    let story = Rc::clone(stage.story().unwrap());
+    let told = |step: &u64| story.lines.iter().find(|line| line.steps == step + 1).unwrap();
+    let causes: Vec<_> = bench.hosted.causes.iter().map(told).collect();
+    assert!(causes.iter().any(|line| line.says.contains("ack(")), "{causes:?}");
+    assert!(story.lines.iter().all(|line| !line.says.contains("tick")));
+    ending(&mut stage);
+    assert_eq!(stage.verdict(), Some(Verdict::Stuck("“Everyone hears” is overdue".to_owned())));
+}
+
+#[test]
+fn a_wrong_answer_late_in_a_run_comes_with_the_deliveries_before_it() {
+    let mut bench = bench("charge-once");
+    let expires = "def timer_expire(node):\n    node.disk.receipts = {}\ndef on_receipt(";
+    let source = bench.task.solution.replace("def on_receipt(", expires);
+    let source =
+        source.replace("    receipts = node", "    set_timer('expire', 5000)\n    receipts = node");
+    bench.handle(Input::Edited(source));
+    check(&mut bench);
+    let stage = playground(&mut bench);
+    let steps: Vec<u64> = stage.story().unwrap().lines.iter().map(|line| line.steps - 1).collect();
+    let causes = &bench.hosted.causes;
+    assert!(causes.len() >= 4 && causes.iter().all(|step| steps.contains(step)), "{causes:?}");
+    assert_eq!(causes.last(), steps.last());
+}
+
+#[test]
 fn a_link_opens_where_its_sender_stood() {
     let mut sender = bench("paxos");
     let mut stage = playground(&mut sender);
@@ -71,6 +107,25 @@ fn a_link_opens_where_its_sender_stood() {
     let opened = playground(&mut reader);
     assert_eq!((opened.run.timeline.borrow().step_count(), &opened.notice), (9, &None));
     assert_eq!(bench("lock").handle(Input::Address(sender.link())), [Effect::GoTo("paxos")]);
+}
+
+#[test]
+fn a_task_s_file_takes_the_page_s_place_and_its_links_carry_it() {
+    let file = include_str!("../../crates/workbench/tests/golden/task-v1.py");
+    let mut page = bench("paxos");
+    page.handle(Input::Open(file.replace("(2, 3, 4)", "0")));
+    assert!(page.notice.take().unwrap().starts_with("This task has a mistake. Line 9: `NODES`"));
+    let [Effect::Reopen(fragment)] = &page.handle(Input::Open(file.to_owned()))[..] else {
+        panic!("it does not open")
+    };
+    assert_eq!(page.draft, Draft::default());
+    let mut bench = Bench::new(link::decode(fragment).unwrap().task, Draft::default()).unwrap();
+    assert_eq!(bench.handle(Input::Address(fragment.clone())), []);
+    assert!(!bench.is_visiting && bench.source.contains("issued("));
+    check(&mut bench);
+    assert!(matches!(ending(&mut playground(&mut bench)).1, Some(Verdict::Broken(_))));
+    assert_eq!(page.handle(Input::Address(bench.link())), [Effect::Reopen(bench.link())]);
+    assert_eq!(bench.handle(Input::Address(String::new())), [Effect::Reopen("#".to_owned())]);
 }
 
 #[test]
@@ -100,7 +155,7 @@ fn a_script_that_does_not_load_leaves_the_last_one_running_and_is_not_checked() 
     bench.handle(Input::Edited("def request_generate(node, request)".to_owned()));
     assert!(bench.is_typing && Rc::ptr_eq(&running, &bench.hosted));
     assert_eq!(bench.handle(Input::Check), []);
-    assert!(!bench.is_typing && bench.mistake.is_some());
+    assert!(!bench.is_typing && !bench.mistakes.is_empty());
 }
 
 #[test]
@@ -116,6 +171,27 @@ fn an_edit_cancels_the_check_and_a_pass_is_remembered() {
     assert!(bench.draft.passed && !bench.is_outdated());
     bench.handle(Input::Edited(String::new()));
     assert!(bench.is_outdated());
+}
+
+#[test]
+fn a_pass_of_an_earlier_check_is_told_until_the_new_one_is_passed() {
+    let old: Draft = serde_json::from_str(r#"{"version":1,"passed":true}"#).unwrap();
+    let mut bench = Bench::new(Task::by_id("unique-ids").unwrap(), old).unwrap();
+    check(&mut bench);
+    assert!(bench.has_old_pass());
+    bench.handle(Input::Edited(bench.task.solution.to_owned()));
+    check(&mut bench);
+    assert!(bench.draft.passed && !bench.has_old_pass());
+}
+
+#[test]
+fn a_failure_on_the_cluster_of_the_medals_can_be_played() {
+    let mut bench = bench("broadcast");
+    let source = bench.task.solution.replace("range(node.count)", "range(min(node.count, 9))");
+    bench.handle(Input::Edited(source));
+    check(&mut bench);
+    assert_eq!((bench.hosted.scenario.nodes, &bench.notice), (25, &None));
+    assert!(matches!(ending(&mut playground(&mut bench)).1, Some(Verdict::Stuck(_))));
 }
 
 #[test]
@@ -150,7 +226,7 @@ fn explored(task: &str, source: &str) -> Report {
 fn the_explorer_searches_what_the_check_does() {
     let task = Task::by_id("charge-once").unwrap();
     assert!(explored(task.id, task.starter).witness.is_some());
-    let verdict = Check::new(&Script::load(task, task.solution).unwrap()).finish();
+    let verdict = Check::of_laps(&Script::load(task, task.solution).unwrap(), 1).finish();
     let faultline::workbench::Verdict::Passed(pass) = verdict else { panic!("it fails") };
     assert_eq!(explored(task.id, task.solution).progress.distinct, pass.search.states);
 }

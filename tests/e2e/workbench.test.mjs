@@ -89,13 +89,26 @@ readerTest('the list of steps follows a long run', { viewport: LAPTOP, reducedMo
   await eventually('the last step is in sight', isInPanel);
 });
 
-readerTest('a check can be canceled, and its worker ends', async (page) => {
+readerTest('a verdict leaves 18 lines of the editor in sight on a laptop', { viewport: LAPTOP }, async (page) => {
+  await openTask(page, 'paxos');
+  await write(page, await shipped('paxos/wrong/own-value.py'));
+  await page.evaluate(() => scrollTo(0, 0));
+  await page.keyboard.press('Control+Enter');
+  await verdict(page).locator('[data-state=failed]').waitFor();
+  const lines = () => page.locator('code-editor').evaluate((editor) => {
+    const [top, bottom] = [document.querySelector('.site-head').getBoundingClientRect().bottom, document.getElementById('bench').getBoundingClientRect().top];
+    return (bottom - Math.max(top, editor.getBoundingClientRect().top)) / parseFloat(getComputedStyle(editor).lineHeight);
+  });
+  await eventually('18 lines are in sight', async () => (await lines()) >= 18);
+});
+
+readerTest('a check can be canceled, and its workers end', async (page) => {
   await openTask(page, 'register');
   await write(page, await shipped('register/solution.py'));
   await page.locator('#check').click();
-  await eventually('a worker runs', () => page.workers().length === 1);
+  await eventually('workers run', () => page.workers().length > 0);
   await page.getByRole('button', { name: 'Cancel' }).click();
-  await eventually('it has ended', () => page.workers().length === 0);
+  await eventually('they have ended', () => page.workers().length === 0);
   assert.equal(await verdict(page).textContent(), '');
 });
 
@@ -147,6 +160,37 @@ readerTest('a draft is saved and opened as a file, survives starting over, and t
   await other.close();
 });
 
+readerTest('a task opens from its file, keeps its words as text, and stays when the page is loaded again', async (page) => {
+  const file = (await shipped('../tests/golden/task-v1.py')).replace('Hand out', '<img src=x> Hand out');
+  await openTask(page, 'paxos');
+  await page.locator('#script-file').setInputFiles({ name: 'task.py', mimeType: 'text/x-python', buffer: Buffer.from(file) });
+  await page.getByRole('heading', { level: 1, name: 'Tickets' }).waitFor();
+  await live(page);
+  assert.match(await page.locator('.prose').innerText(), /<img src=x> Hand out[^]*issued\(ticket\)[^]*No two clients get the same ticket/);
+  assert.doesNotMatch(await page.locator('.prose').innerText(), /propose|A solution|Taught in/i);
+  assert.equal(await check(page), 'failed');
+  assert.match(await verdict(page).textContent(), /“No ticket twice” is broken/);
+  await assertAccessible(page);
+  await write(page, '# mine');
+  await page.reload();
+  await live(page);
+  assert.equal(await script(page), '# mine');
+});
+
+readerTest('the list leads to the tasks that ship as files, with their hints and solutions, and back', async (page) => {
+  await openTask(page, 'blank');
+  await page.getByRole('button', { name: 'All tasks' }).click();
+  await page.getByRole('link', { name: 'Replicated log' }).click();
+  await page.getByRole('heading', { level: 1, name: 'Replicated log' }).waitFor();
+  await live(page);
+  await page.getByRole('heading', { name: 'A solution' }).click();
+  await page.getByRole('button', { name: 'Put it in the editor' }).click();
+  assert.match(await script(page), /def timer_election/);
+  assert.ok((await page.locator('.hint').count()) >= 3);
+  await page.goBack();
+  await page.getByRole('heading', { level: 1, name: 'A blank page' }).waitFor();
+});
+
 readerTest('a lesson leads to its task, and loads nothing of the workbench', async (page) => {
   const asked = [];
   page.on('request', (request) => /\/(editor|workbench)-/.test(request.url()) && asked.push(request.url()));
@@ -160,10 +204,16 @@ readerTest('a lesson leads to its task, and loads nothing of the workbench', asy
   assert.ok(asked.length >= 3, `${asked}`);
 });
 
-readerTest('on a phone the check is within reach, and nothing is wider than the screen', TOUCH, async (page) => {
+readerTest('on a phone the check is within reach, the lines that ran stay in sight, and nothing is wider than the screen', TOUCH, async (page) => {
   await openTask(page, 'paxos');
   await page.locator('#check').tap();
   await verdict(page).locator('[data-state=failed]').waitFor();
+  await page.locator('#lines code').first().waitFor();
+  const isClear = () => page.locator('#lines').evaluate((one) => {
+    const { top, bottom } = one.getBoundingClientRect();
+    return top >= document.querySelector('.site-head').getBoundingClientRect().bottom && bottom <= document.querySelector('.pg').getBoundingClientRect().top;
+  });
+  await eventually('the lines that ran are above the playground', isClear);
   assert.ok((await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)) <= 0);
   await assertAccessible(page);
 });

@@ -5,14 +5,16 @@ use crate::arguments::{Export, Grade};
 use crate::input::{self, Unreadable};
 use crate::output::Output;
 use serde_json::{Value, json};
+use std::num::NonZero;
 use std::path::{Path, PathBuf};
-use workbench::check::MEDALS;
+use std::thread::available_parallelism;
+use workbench::check::{MEDALS, Progress};
 use workbench::{Check, Mistake, Script, Task, Verdict, link, maelstrom};
 
 /// The endings of the files of a folder that are submissions.
 const ENDINGS: [&str; 4] = [".py", ".py.gz", ".txt", ".url"];
 /// No script or link is nearly as long.
-const BYTES_MAX: usize = 1_000_000;
+pub const BYTES_MAX: usize = 1_000_000;
 
 impl From<Mistake> for Unreadable {
     fn from(Mistake { at, says }: Mistake) -> Self {
@@ -55,31 +57,59 @@ fn source(path: &Path) -> Result<(String, Option<&'static Task>), Unreadable> {
     }
 }
 
+/// Refuses a link for another task. A script is graded by the task that is given, never by its link's.
+fn check_task(named: Option<&Task>, task: &Task) -> Result<(), Unreadable> {
+    match named.filter(|named| named.id != task.id) {
+        Some(other) => {
+            Err(format!("This link is for the task {}, not {}.", other.id, task.id).into())
+        }
+        None => Ok(()),
+    }
+}
+
 fn grade(
     path: &Path,
-    task: &'static Task,
+    arguments: &Grade,
     output: &Output,
-) -> Result<(String, Verdict), Unreadable> {
-    let (source, named) = source(path)?;
-    if let Some(other) = named.filter(|named| named.id != task.id) {
-        return Err(format!("This link is for the task {}, not {}.", other.id, task.id).into());
+) -> Result<(String, Verdict), Vec<Unreadable>> {
+    let task = arguments.task;
+    let (source, named) = source(path).map_err(|why| vec![why])?;
+    check_task(named, task).map_err(|why| vec![why])?;
+    if Task::is_file(&source) {
+        return Err(vec!["This is a task, not a script for one.".to_owned().into()]);
     }
-    let mut check = Check::new(&Script::load(task, &source)?);
-    let mut told = None;
-    loop {
-        if let Some(verdict) = check.go_on() {
-            return Ok((source, verdict));
-        }
-        let progress = check.progress();
-        if told.replace(progress) != Some(progress) {
-            output.progress(&format!("{}: {}%", progress.words(), progress.percent));
-        }
-    }
+    let script = Script::load_or_list(task, &source)
+        .map_err(|all| Vec::from_iter(all.into_iter().map(Unreadable::from)))?;
+    let threads = arguments.jobs.or_else(|| available_parallelism().ok()).map_or(1, NonZero::get);
+    let mut tell = |progress: Progress| {
+        output.progress(&format!("{}: {}%", progress.words(), progress.percent))
+    };
+    Ok((source, Check::new(&script).finish_on(threads, &mut tell)))
 }
 
 /// What the first line and the rest of a report say, and the same as JSON.
 fn report(arguments: &Grade, source: &str, verdict: &Verdict) -> (Status, Vec<String>, Value) {
     match verdict {
+        Verdict::Failed(failure) if failure.is_too_slow() => {
+            let lines = vec!["too slow to check.".to_owned(), failure.says.clone()];
+            (Status::Undecided, lines, json!({ "verdict": "too slow", "says": failure.says }))
+        }
+        Verdict::Failed(failure) if failure.is_undecided() => {
+            let lines = vec!["nothing to check.".to_owned(), failure.says.clone()];
+            (
+                Status::Undecided,
+                lines,
+                json!({ "verdict": "nothing to check", "says": failure.says }),
+            )
+        }
+        Verdict::Failed(failure) if failure.is_of_task() => {
+            let lines = vec![format!("not graded. {}", failure.headline()), failure.says.clone()];
+            (
+                Status::Unreadable,
+                lines,
+                json!({ "verdict": "mistake in the task", "says": failure.says }),
+            )
+        }
         Verdict::Failed(failure) => {
             let site = arguments.site.trim_end_matches('/');
             let fragment = link::encode(arguments.task, source, Some(failure.run.clone()));
@@ -87,12 +117,16 @@ fn report(arguments: &Grade, source: &str, verdict: &Verdict) -> (Status, Vec<St
             let (line, column) = failure.place.unzip();
             let data = json!({
                 "verdict": "failed", "promise": failure.promise, "says": failure.says,
-                "line": line, "column": column, "link": address,
+                "line": line, "column": column, "link": address, "hint": failure.hint(),
             });
             let lines = [format!("failed. {}", failure.headline()), failure.says.clone()];
             (
                 Status::Violated,
-                lines.into_iter().chain(arguments.link.then_some(address)).collect(),
+                lines
+                    .into_iter()
+                    .chain(failure.hint())
+                    .chain(arguments.link.then_some(address))
+                    .collect(),
                 data,
             )
         }
@@ -109,7 +143,7 @@ fn report(arguments: &Grade, source: &str, verdict: &Verdict) -> (Status, Vec<St
             lines.extend(medals.iter().map(|name| format!("Medal: {name}.")));
             let data = json!({
                 "verdict": "passed", "says": pass.sentences().join(" "),
-                "runs": pass.runs, "walks": pass.walks, "attacks": pass.attacks,
+                "runs": pass.runs, "walks": pass.walks, "attacks": pass.attacks, "rounds": pass.rounds,
                 "states": pass.search.states, "exhausted": pass.search.is_exhausted,
                 "messages_per_request": pass.cost.tenths_per_request as f64 / 10.0,
                 "latency_ms": pass.cost.latency_ms, "medals": medals,
@@ -122,19 +156,19 @@ fn report(arguments: &Grade, source: &str, verdict: &Verdict) -> (Status, Vec<St
 fn tell(
     arguments: &Grade,
     path: &Path,
-    graded: Result<(String, Verdict), Unreadable>,
+    graded: Result<(String, Verdict), Vec<Unreadable>>,
     output: &Output,
 ) -> Status {
     let name = input::name(path);
     let (status, lines, mut data) = match graded {
         Ok((source, verdict)) => report(arguments, &source, &verdict),
-        Err(why) => {
-            why.report(path, output);
-            (
-                Status::Unreadable,
-                Vec::new(),
-                json!({ "verdict": "unreadable", "says": why.says, "line": why.line }),
-            )
+        Err(all) => {
+            all.iter().for_each(|why| why.report(path, output));
+            let each = |why: &Unreadable| json!({ "says": why.says, "line": why.line });
+            let mut data = all.first().map(each).unwrap_or_default();
+            (data["verdict"], data["mistakes"]) =
+                ("unreadable".into(), all.iter().map(each).collect());
+            (Status::Unreadable, Vec::new(), data)
         }
     };
     if arguments.json {
@@ -152,38 +186,50 @@ pub fn run(arguments: &Grade, output: &Output) -> Status {
     let mut worst = Status::Satisfied;
     for given in &arguments.files {
         let files = submissions(given).unwrap_or_else(|why| {
-            worst = tell(arguments, given, Err(why), output);
+            worst = tell(arguments, given, Err(vec![why]), output);
             Vec::new()
         });
         for file in files {
-            worst = worst.max(tell(arguments, &file, grade(&file, arguments.task, output), output));
+            worst = worst.max(tell(arguments, &file, grade(&file, arguments, output), output));
         }
     }
     worst
 }
 
 pub fn export(arguments: &Export, output: &Output) -> Status {
+    let exported = write_export(arguments, output);
+    exported
+        .inspect_err(|why| why.report(&arguments.maelstrom, output))
+        .map_or(Status::Unreadable, |()| Status::Satisfied)
+}
+
+fn write_export(arguments: &Export, output: &Output) -> Result<(), Unreadable> {
     let path = &arguments.maelstrom;
-    let written =
-        source(path).and_then(|(source, _)| Ok(maelstrom::export(&source)?)).and_then(|text| {
-            let Some(file) = &arguments.output else {
-                output.write(&text);
-                return Ok(());
-            };
+    let (source, named) = source(path)?;
+    arguments.task.map(|task| check_task(named, task)).transpose()?;
+    let export = maelstrom::Export::new(arguments.task.or(named), &source)?;
+    match &arguments.output {
+        None => output.write(&export.text),
+        Some(file)
             if file
                 .canonicalize()
-                .is_ok_and(|file| path.canonicalize().is_ok_and(|path| path == file))
-            {
-                return Err("The export would overwrite this script. Choose another name."
-                    .to_owned()
-                    .into());
-            }
-            write_program(file, &text)
-                .map_err(|error| format!("{} cannot be written: {error}.", file.display()).into())
-        });
-    written
-        .inspect_err(|why| why.report(path, output))
-        .map_or(Status::Unreadable, |()| Status::Satisfied)
+                .is_ok_and(|file| path.canonicalize().is_ok_and(|path| path == file)) =>
+        {
+            return Err("The export would overwrite this script. Choose another name."
+                .to_owned()
+                .into());
+        }
+        Some(file) => write_program(file, &export.text)
+            .map_err(|error| format!("{} cannot be written: {error}.", file.display()))?,
+    }
+    // Standard output may be the program itself.
+    let file = arguments.output.as_deref().unwrap_or(Path::new("node.py"));
+    output.warn(&format!(
+        "To test it: {}",
+        export.command(&Path::new(".").join(file).to_string_lossy())
+    ));
+    export.caveat.iter().for_each(|caveat| output.warn(caveat));
+    Ok(())
 }
 
 /// Maelstrom starts the file itself, so it must be executable.

@@ -1,6 +1,8 @@
 # Runs the script as a node of Maelstrom: one JSON message a line, on stdin and stdout.
-# TASK, SOURCE, and the names of semantics.py stand above this in the exported file.
+# TASK, ANNOUNCEMENTS, SOURCE, and the names of semantics.py stand above this in the exported file.
 
+import builtins
+import enum
 import json
 import queue
 import random
@@ -14,9 +16,13 @@ if TYPE_CHECKING:
     from semantics import (
         SCRIPT_FILE,
         Request,
+        SortedCounter,
+        SortedDefaults,
         SortedDict,
         SortedSet,
         Store,
+        fields_of,
+        is_object,
         load_script,
         new_node,
         settle,
@@ -24,11 +30,12 @@ if TYPE_CHECKING:
     )
 
     TASK: str = ""
+    ANNOUNCEMENTS: List[str] = []
     SOURCE: str = ""
 
 Json = Dict[str, Any]
 
-NOT_SUPPORTED, UNAVAILABLE, NO_SUCH_KEY = 10, 11, 20
+NOT_SUPPORTED, UNAVAILABLE, NO_SUCH_KEY, PRECONDITION_FAILED = 10, 11, 20, 22
 
 # For each task and type of request: the fields that are its arguments, and the field of its answer.
 REQUESTS: Dict[str, Dict[str, Tuple[List[str], Optional[str]]]] = {
@@ -36,17 +43,31 @@ REQUESTS: Dict[str, Dict[str, Tuple[List[str], Optional[str]]]] = {
     "broadcast": {"broadcast": (["message"], None), "read": ([], "messages")},
     "counter": {"add": (["delta"], None), "read": ([], "value")},
     "register": {"write": (["value"], None), "read": ([], "value")},
+    "kv-store": {
+        "write": (["key", "value"], None),
+        "cas": (["key", "from", "to"], None),
+        "read": (["key"], "value"),
+    },
 }
+# The tasks in which 0 is the value of a key that was never written.
+STORES = ("register", "kv-store")
 
 
 def pack(value: Any) -> Any:
     """A value as JSON that keeps its types, for another node."""
-    if value is None or isinstance(value, (int, str)):
+    if value is None or isinstance(value, (int, float, str)):
         return value
     if isinstance(value, Request):
         return {"request": [value.node, value.serial]}
+    if isinstance(value, enum.Enum):
+        return {"member": [type(value).__name__, value.name]}
+    if is_object(value):
+        return {"object": [type(value).__name__, *map(pack, fields_of(value))]}
     if isinstance(value, dict):
-        return {"dict": [[pack(key), pack(item)] for key, item in value.items()]}
+        pairs = [[pack(key), pack(item)] for key, item in value.items()]
+        if isinstance(value, SortedDefaults):
+            return {"defaults": [getattr(value.default_factory, "__name__"), pairs]}
+        return {"counter" if isinstance(value, SortedCounter) else "dict": pairs}
     if isinstance(value, list):
         return [pack(item) for item in value]
     if isinstance(value, (tuple, set)):
@@ -54,16 +75,26 @@ def pack(value: Any) -> Any:
     raise TypeError(f"a {type(value).__name__} can't be sent")
 
 
-def unpack(packed: Any) -> Any:
-    """The value that `pack` was given."""
+def unpack(packed: Any, script: Dict[str, Any]) -> Any:
+    """The value that `pack` was given. `script` has the top-level names of the script."""
     if isinstance(packed, list):
-        return [unpack(item) for item in packed]
+        return [unpack(item, script) for item in packed]
     if not isinstance(packed, dict):
         return packed
     ((tag, items),) = packed.items()
+    items = unpack(items, script)
     if tag == "request":
         return Request(*items)
-    return {"dict": SortedDict, "set": SortedSet, "tuple": tuple}[tag](unpack(items))
+    if tag == "member":
+        return script[items[0]][items[1]]
+    if tag == "object":
+        return script[items[0]](*items[1:])
+    if tag == "counter":
+        return SortedCounter(dict(items))
+    if tag == "defaults":
+        own = {one.__name__: one for one in (SortedCounter, SortedDict, SortedSet)}
+        return SortedDefaults({**vars(builtins), **own, **script}[items[0]], items[1])
+    return {"dict": SortedDict, "set": SortedSet, "tuple": tuple}[tag](items)
 
 
 def from_client(value: Any) -> Any:
@@ -109,9 +140,9 @@ class Runtime:
         self.unanswered: Dict[Request, Json] = {}
         self.requests_seen = 0
         api = "send send_all reply refuse set_timer cancel_timer choose".split()
-        self.script = load_script(
-            SOURCE, {"print": log, **{one: getattr(self, one) for one in api}}
-        )
+        host = {"print": log, **{one: getattr(self, one) for one in api}}
+        host.update({name: lambda *_, **__: None for name in ANNOUNCEMENTS})
+        self.script = load_script(SOURCE, host)
 
     # What a script calls.
 
@@ -136,7 +167,9 @@ class Runtime:
         field, value = REQUESTS[TASK][kind][1], unaliased(value)
         if field == "messages":
             value = list(value)
-        elif TASK == "register" and field and type(value) is int and value <= 0:
+        elif kind == "cas" and value is not True:
+            return self.answer(asked, error(PRECONDITION_FAILED, "The key has another value."))
+        elif TASK in STORES and field and type(value) is int and value <= 0:
             if value == 0:
                 return self.answer(asked, error(NO_SUCH_KEY, "This key was never written."))
             value += 1
@@ -211,7 +244,7 @@ class Runtime:
             # A node that started sooner may already be sending.
             (self.start if kind == "init" else self.before_init.append)(message)
         elif message["src"] in self.names:
-            fields = {name: unpack(value) for name, value in body["fields"].items()}
+            fields = {name: unpack(one, self.script) for name, one in body["fields"].items()}
             self.call(body["instance"], kind, self.names.index(message["src"]), **fields)
         elif "msg_id" not in body or "in_reply_to" in body:
             log("Ignored, since it is no request:", json.dumps(message))
@@ -224,13 +257,16 @@ class Runtime:
 
     def ask(self, message: Json) -> None:
         body, key = message["body"], ""
-        arguments = [from_client(body.get(field)) for field in REQUESTS[TASK][body["type"]][0]]
+        fields = {name: from_client(body.get(name)) for name in REQUESTS[TASK][body["type"]][0]}
         if TASK == "register":
             key = json.dumps(body.get("key"), sort_keys=True)
-            # To the script, 0 is the register before its first write.
-            arguments = [one - 1 if type(one) is int and one <= 0 else one for one in arguments]
-        self.requests_seen += 1
+        # To the script, 0 is the value before the first write.
+        arguments = [
+            one - 1 if TASK in STORES and name != "key" and type(one) is int and one <= 0 else one
+            for name, one in fields.items()
+        ]
         request = Request(self.index, self.requests_seen)
+        self.requests_seen += 1
         self.unanswered[request] = message
         self.call(key, f"request_{body['type']}", request, *arguments)
 

@@ -1,5 +1,6 @@
 //! What a task consists of.
 
+use crate::TaskFile;
 use crate::history::Exchange;
 use engine::check::explorer::Budget;
 use engine::sim::{
@@ -11,6 +12,8 @@ use python::Value;
 pub const NO_ERROR: &str = "runs-without-error";
 /// The promise of every task that requests get answers.
 pub const ANSWERED: &str = "requests-answered";
+/// The promise of a task's file that its own functions have no error.
+pub const NO_TASK_ERROR: &str = "task-runs-without-error";
 /// How long progress may take once faults have ended, in microseconds.
 pub const WITHIN_US: u64 = 10_000_000;
 
@@ -32,10 +35,12 @@ pub struct Task {
     pub lessons: &'static [u8],
     /// The script that a learner begins with.
     pub starter: &'static str,
-    /// A script that passes; empty on the blank page.
+    /// A script that passes; empty on the blank page, and in a file that has none.
     pub solution: &'static str,
     /// The fewest, the usual, and the most nodes.
     pub nodes: (u16, u16, u16),
+    /// The file that declares it, unless it is built in.
+    pub file: Option<&'static TaskFile>,
     pub(crate) cast: &'static [Actor],
     pub(crate) requests: &'static [Request],
     pub(crate) invariants: &'static [Invariant],
@@ -45,6 +50,10 @@ pub struct Task {
     pub(crate) assumptions: &'static [Assumption],
     /// Whether requests are answered while a minority stays down.
     pub(crate) needs_only_majority: bool,
+    /// The requests of its longest runs.
+    pub(crate) requests_max: u64,
+    /// Whether it awards medals, on a large cluster.
+    pub(crate) has_medals: bool,
     /// The run that the page opens with, by milliseconds.
     pub(crate) example: &'static [(u64, Ask)],
     /// What each client asks in the hunt and the search, one request after the answer to another.
@@ -94,6 +103,10 @@ pub enum Judge {
     Task(fn(&[Exchange<'_>]) -> Option<String>),
     /// The script's function with this index.
     Script(usize),
+    /// The function of the task's file with this index.
+    File(usize),
+    /// That the file's functions have no error.
+    FileItself,
 }
 
 /// What each running node would answer to `read` now.
@@ -104,7 +117,14 @@ pub struct Progress {
     pub name: &'static str,
     pub sentence: &'static str,
     /// Says what is still to be done, if anything is.
-    pub owed: fn(&[Exchange<'_>], &Reads) -> Option<String>,
+    pub owed: Owed,
+}
+
+#[derive(Clone, Copy)]
+pub enum Owed {
+    Task(fn(&[Exchange<'_>], &Reads) -> Option<String>),
+    /// The function of the task's file with this index.
+    File(usize),
 }
 
 impl Request {
@@ -180,6 +200,26 @@ impl Task {
     /// Whether answers are promised only under the assumption of this name.
     pub(crate) fn assumes(&self, name: &str) -> bool {
         self.assumptions.iter().any(|one| one.name == name && one.is_for(ANSWERED))
+    }
+
+    /// See [`TaskFile::announcements`].
+    pub fn announcements(&self) -> &'static [(&'static str, Vec<&'static str>)] {
+        self.file.map_or(&[], |file| &file.announcements)
+    }
+
+    /// Whether scripts declare their own requests and promises.
+    pub(crate) fn is_blank(&self) -> bool {
+        self.file.is_none() && self.solution.is_empty()
+    }
+
+    /// The most nodes of a run that the page can play.
+    pub fn nodes_max(&self) -> u16 {
+        if self.has_medals { crate::check::LARGE } else { self.nodes.2 }
+    }
+
+    /// The sizes that the check tries. On the blank page, that is the one that the script names.
+    pub(crate) fn sizes(&self) -> std::ops::RangeInclusive<u16> {
+        if self.is_blank() { self.nodes.1..=self.nodes.1 } else { self.nodes.0..=self.nodes.2 }
     }
 
     /// The network in which it runs at first.

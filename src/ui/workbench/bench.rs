@@ -5,13 +5,11 @@ use super::staging::{Staged, run_of};
 use crate::lessons::draft::Draft;
 use crate::ui::controller::Hosted;
 use crate::ui::run::Run;
-use serde::{Deserialize, Serialize};
 use std::rc::Rc;
-use workbench::check::Progress;
+use workbench::check::{self, Progress};
 use workbench::{Mistake, Script, Task, Verdict, link};
 
-/// What the worker of a check tells the page.
-#[derive(Serialize, Deserialize)]
+/// What the workers of a check have to tell.
 pub enum News {
     /// It is this far.
     Progress(Progress),
@@ -31,6 +29,8 @@ pub enum Input {
     Replace(String),
     /// The page's address has this fragment now, with its `#`.
     Address(String),
+    /// Open a file: a script, a task, or a link.
+    Open(String),
     /// Make the script of a link the draft.
     Keep,
     /// Leave the script of a link.
@@ -39,7 +39,7 @@ pub enum Input {
     Check,
     /// Stop it.
     Cancel,
-    /// News from its worker.
+    /// News from its workers.
     Heard(News),
     /// Play the run that it found.
     ShowFailure,
@@ -60,14 +60,16 @@ pub enum Effect {
     ShowSource,
     /// Store the draft.
     Save,
-    /// Check the script of this link in a new worker.
+    /// Check the script of this link in new workers.
     Start(String),
-    /// End that worker.
+    /// End those workers.
     Stop,
-    /// Take the link out of the address.
+    /// Leave only [the fragment of the task](Bench::address) in the address.
     ClearAddress,
     /// The link is for the task with this id: go to its page.
     GoTo(&'static str),
+    /// Load the page again with this fragment, since its task is another.
+    Reopen(String),
 }
 
 /// Where the check stands.
@@ -95,7 +97,7 @@ pub struct Bench {
     /// The latest source that has loaded.
     pub staged: Staged,
     /// Why the source does not load.
-    pub mistake: Option<Mistake>,
+    pub mistakes: Vec<Mistake>,
     /// Whether the learner is in the middle of typing, and should not hear of a mistake yet.
     pub is_typing: bool,
     /// The check.
@@ -117,9 +119,9 @@ impl Bench {
     /// The workbench with a draft, or else with the task's starter.
     pub fn new(task: &'static Task, draft: Draft) -> Result<Self, Mistake> {
         let source = draft.source.clone().unwrap_or_else(|| task.starter.to_owned());
-        let (script, mistake) = match Script::load(task, &source) {
-            Ok(script) => (script, None),
-            Err(mistake) => (Script::load(task, task.starter)?, Some(mistake)),
+        let (script, mistakes) = match Script::load_or_list(task, &source) {
+            Ok(script) => (script, Vec::new()),
+            Err(mistakes) => (Script::load(task, task.starter)?, mistakes),
         };
         let staged = Staged::new(script);
         Ok(Bench {
@@ -129,7 +131,7 @@ impl Bench {
             draft,
             is_visiting: false,
             staged,
-            mistake,
+            mistakes,
             is_typing: false,
             checking: Checking::Idle,
             run: None,
@@ -146,8 +148,13 @@ impl Bench {
             Input::Edited(source) => self.edit(source),
             Input::Rested => self.is_typing = false,
             Input::Replace(source) => self.replace(source),
+            Input::Open(text) => self.open_file(&text),
             Input::Keep => self.replace(self.source.clone()),
             Input::Address(fragment) if fragment.starts_with(link::PREFIX) => self.visit(&fragment),
+            // The browser has gone back to the page's own task.
+            Input::Address(fragment) if fragment.is_empty() && self.task.file.is_some() => {
+                self.effects.push(Effect::Reopen("#".to_owned()));
+            }
             Input::Address(_) => {}
             Input::BackToDraft => {
                 self.leave();
@@ -169,12 +176,26 @@ impl Bench {
 
     /// The fragment of a link to the source, and to the run if that is of this source.
     pub fn link(&self) -> String {
-        link::encode(self.task, &self.source, self.present_run().filter(|_| self.mistake.is_none()))
+        link::encode(
+            self.task,
+            &self.source,
+            self.present_run().filter(|_| self.mistakes.is_empty()),
+        )
+    }
+
+    /// The fragment that opens the task alone.
+    pub fn address(&self) -> String {
+        self.task.file.map_or_else(|| "#".to_owned(), |_| link::encode(self.task, "", None))
     }
 
     /// Whether the verdict is about another source than the present one.
     pub fn is_outdated(&self) -> bool {
         matches!(&self.checking, Checking::Done(_, checked) if *checked != self.source)
+    }
+
+    /// Whether the learner has passed only an earlier check, which was easier.
+    pub fn has_old_pass(&self) -> bool {
+        self.draft.passed && self.draft.check < check::VERSION && !self.is_visiting
     }
 
     fn present_run(&self) -> Option<workbench::Run> {
@@ -192,10 +213,10 @@ impl Bench {
     /// Loads the source. Returns whether the playground has a new script.
     fn load(&mut self, source: String) -> bool {
         self.cancel();
-        let loaded =
-            Script::load(self.task, &source).map(|script| self.staged = Staged::new(script));
-        (self.source, self.mistake) = (source, loaded.err());
-        self.mistake.is_none()
+        let loaded = Script::load_or_list(self.task, &source)
+            .map(|script| self.staged = Staged::new(script));
+        (self.source, self.mistakes) = (source, loaded.err().unwrap_or_default());
+        self.mistakes.is_empty()
     }
 
     fn edit(&mut self, source: String) {
@@ -247,15 +268,40 @@ impl Bench {
             is_kept.then(|| "Your previous draft is kept under \u{201c}Files\u{201d}.".to_owned());
     }
 
+    fn open_file(&mut self, text: &str) {
+        if let Some(fragment) = link::find(text) {
+            return self.visit(fragment);
+        }
+        if !Task::is_file(text) {
+            return self.replace(text.replace("\r\n", "\n").replace('\r', "\n"));
+        }
+        match Task::from_file(text) {
+            Ok(task) => self.effects.push(Effect::Reopen(link::encode(task, "", None))),
+            Err(all) => {
+                let each = all.iter().map(|one| format!(" Line {}: {}", one.at.line, one.says));
+                self.notice =
+                    Some("This task has a mistake.".to_owned() + &each.collect::<String>());
+            }
+        }
+    }
+
     fn visit(&mut self, fragment: &str) {
+        let is_file = |task: &Task| task.file.is_some();
         let link = match link::decode(fragment) {
+            Ok(link)
+                if (is_file(link.task) || is_file(self.task))
+                    && !std::ptr::eq(link.task, self.task) =>
+            {
+                return self.effects.push(Effect::Reopen(fragment.split_whitespace().collect()));
+            }
+            Ok(link) if is_file(link.task) && link.source.is_empty() => return,
             Ok(link) if link.task.id == self.task.id => link,
             Ok(link) => return self.effects.push(Effect::GoTo(link.task.id)),
             Err(why) => return self.notice = Some(why),
         };
         self.open(link.source.replace("\r\n", "\n").replace('\r', "\n"));
         (self.is_visiting, self.visited) = (true, None);
-        match link.run.filter(|_| self.mistake.is_none()).map(|run| self.staged.shared(&run)) {
+        match link.run.filter(|_| self.mistakes.is_empty()).map(|run| self.staged.shared(&run)) {
             Some(Ok(hosted)) => self.host(hosted),
             Some(Err(why)) => {
                 self.notice = Some(format!("The run of this link can't be played. {why}"))
@@ -266,7 +312,7 @@ impl Bench {
 
     fn check(&mut self) {
         (self.is_typing, self.notice) = (false, None);
-        if self.mistake.is_none() {
+        if self.mistakes.is_empty() {
             self.checking = Checking::Running(Progress::START);
             self.effects.push(Effect::Start(link::encode(self.task, &self.source, None)));
         }
@@ -292,7 +338,7 @@ impl Bench {
             News::Verdict(verdict) => {
                 self.cancel();
                 if matches!(*verdict, Verdict::Passed(_)) && !self.is_visiting {
-                    self.draft.passed = true;
+                    (self.draft.passed, self.draft.check) = (true, check::VERSION);
                     self.effects.push(Effect::Save);
                 }
                 self.checking = Checking::Done(verdict, self.source.clone());
@@ -304,6 +350,9 @@ impl Bench {
     fn show_failure(&mut self) {
         let Checking::Done(verdict, _) = &self.checking else { return };
         let Verdict::Failed(failure) = &**verdict else { return };
+        if failure.is_undecided() {
+            return;
+        }
         match self.staged.shared(&failure.run) {
             Ok(hosted) => self.host(hosted),
             Err(why) => self.notice = Some(format!("This run can't be played. {why}")),

@@ -4,10 +4,12 @@
 //! [`bench`] has the logic, without a DOM. `page` draws it and performs its effects.
 
 pub mod bench;
+mod brief;
 mod editor;
 mod page;
 pub mod staging;
 mod view;
+mod why;
 mod worker;
 
 use crate::topics::Topic;

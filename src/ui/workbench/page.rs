@@ -2,15 +2,15 @@
 
 use super::bench::{Bench, Checking, Effect, Input, News};
 use super::editor::Editor;
-use super::{view, worker};
+use super::{brief, view, worker};
 use crate::lessons::LessonData;
 use crate::lessons::draft::Draft;
 use crate::lessons::views::Views;
 use crate::topics::Topic;
 use crate::ui::playground::{Host, Playground, dropped};
-use crate::ui::worker::Job;
 use crate::ui::{files, memory, page};
 use gloo::events::EventListener;
+use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
 use web_sys::{Element, File};
@@ -21,17 +21,26 @@ const NO_STORAGE: &str = "This browser stores nothing for this site, so your scr
 
 pub fn mount() -> Result<(), String> {
     let root = page::all("#bench").pop().ok_or(page::OTHER_VERSION)?;
-    let task = root
-        .get_attribute("data-task")
-        .and_then(|id| Task::by_id(&id))
-        .ok_or(page::OTHER_VERSION)?;
-    yew::Renderer::<Workbench>::with_root_and_props(root, Props { task: task.id }).render();
+    let own = root.get_attribute("data-task").and_then(|id| Task::by_id(&id));
+    // A task that is a file takes the place of the page's own.
+    let of_link = link::decode(&page::fragment())
+        .ok()
+        .map(|link| link.task)
+        .filter(|task| task.file.is_some());
+    let task = of_link.or(own).ok_or(page::OTHER_VERSION)?;
+    yew::Renderer::<Workbench>::with_root_and_props(root, Props { task }).render();
     Ok(())
 }
 
-#[derive(Properties, PartialEq)]
+#[derive(Properties)]
 struct Props {
-    task: &'static str,
+    task: &'static Task,
+}
+
+impl PartialEq for Props {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self.task, other.task)
+    }
 }
 
 /// `None` if the page is not the one that this program was built with.
@@ -44,24 +53,21 @@ struct Wired {
     first: (Element, Rc<LessonData>, Rc<Views>, &'static Topic),
     tell: Callback<Input>,
     on_step: Callback<crate::ui::run::Run>,
-    job: Option<Job>,
+    pool: Option<Rc<RefCell<worker::Pool>>>,
     /// The draft as this page last read or wrote it.
     stored: Draft,
     /// What the editor shows of mistakes and of the last step.
-    shown: (Option<Mistake>, Vec<u32>),
+    shown: (Vec<Mistake>, Vec<u32>),
     /// Whether the last render had a verdict.
     was_done: bool,
     _listeners: Vec<EventListener>,
 }
 
-/// Opens a file as the draft, or as a link if it holds one.
+/// Opens a file as the draft, or as the task or the link that it holds.
 pub fn open_file(file: File, tell: Callback<Input>) {
     wasm_bindgen_futures::spawn_local(async move {
         tell.emit(match files::read(&file).await {
-            Ok(text) => match link::find(&text) {
-                Some(fragment) => Input::Address(fragment.to_owned()),
-                None => Input::Replace(text.replace("\r\n", "\n").replace('\r', "\n")),
-            },
+            Ok(text) => Input::Open(text),
             Err(why) => Input::Notice(Some(why.to_owned())),
         });
     });
@@ -109,12 +115,13 @@ impl Wired {
             bench,
             editor,
             tell,
-            job: None,
+            pool: None,
             stored,
             shown: Default::default(),
             was_done: false,
         };
         wired.name_script();
+        brief::make_room(task);
         // The playground begins with the first script, so that must live as long as the page.
         std::mem::forget(wired.bench.staged.clone());
         wired.handle(Input::Address(page::fragment()));
@@ -134,8 +141,11 @@ impl Wired {
 
     /// Tells the playground's own workers which script it runs.
     fn name_script(&self) {
-        let source =
-            if self.bench.mistake.is_some() { self.bench.task.starter } else { &self.bench.source };
+        let source = if self.bench.mistakes.is_empty() {
+            &self.bench.source
+        } else {
+            self.bench.task.starter
+        };
         if let Some(body) = page::all("body").pop() {
             // The attribute name is a valid one.
             let _ = body.set_attribute(
@@ -154,16 +164,27 @@ impl Wired {
             Effect::Save => self.save(),
             Effect::Start(link) => {
                 let tell = self.tell.reform(Input::Heard);
-                self.job = worker::start(&link, tell.clone())
+                self.pool = worker::Pool::start(self.bench.task, &link, &tell)
                     .map_err(|why| tell.emit(News::Trouble(why)))
                     .ok();
             }
-            Effect::Stop => self.job = None,
+            Effect::Stop => self.pool = None,
             // If the browser refuses either of these, the page stays as it is.
             Effect::ClearAddress => {
                 let history = page::window().and_then(|window| window.history().ok());
-                let _ = history
-                    .map(|history| history.replace_state_with_url(&JsValue::NULL, "", Some("#")));
+                let _ = history.map(|history| {
+                    history.replace_state_with_url(&JsValue::NULL, "", Some(&self.bench.address()))
+                });
+            }
+            Effect::Reopen(fragment) => {
+                let Some(window) = page::window() else { return };
+                // The page stays as it is here too. Unlike setting the fragment, this causes no event.
+                let _ = window
+                    .history()
+                    .and_then(|history| {
+                        history.replace_state_with_url(&JsValue::NULL, "", Some(&fragment))
+                    })
+                    .and_then(|()| window.location().reload());
             }
             Effect::GoTo(task) => {
                 let address = page::all(&format!("a[data-task=\"{task}\"]"))
@@ -192,24 +213,22 @@ impl Wired {
         }
     }
 
-    /// Marks the mistake and the lines that ran, and brings a new verdict into sight.
+    /// Marks the mistakes and the lines that ran, and brings a new verdict into sight.
     fn mark_editor(&mut self) {
         let step = view::last_step(&self.bench)
-            .filter(|_| self.bench.mistake.is_none())
+            .filter(|_| self.bench.mistakes.is_empty())
             .map(|(_, handled)| handled);
         let in_run = step.as_ref().and_then(|handled| handled.mistake.clone());
-        let mistake = self.bench.mistake.clone().filter(|_| !self.bench.is_typing).or(in_run);
+        let in_source = self.bench.mistakes.iter().filter(|_| !self.bench.is_typing);
+        let mistakes: Vec<Mistake> = in_source.cloned().chain(in_run).collect();
         let lines = step.map(|handled| handled.lines.clone()).unwrap_or_default();
-        if mistake != self.shown.0 {
-            match &mistake {
-                Some(Mistake { at, says }) => self.editor.show_mistake(at.line, at.column, says),
-                None => self.editor.show_mistake(0, 0, ""),
-            }
+        if mistakes != self.shown.0 {
+            self.editor.show_mistakes(&mistakes);
         }
         if lines != self.shown.1 {
             self.editor.show_lines(&lines, self.bench.hosted.fails_us.is_some());
         }
-        self.shown = (mistake, lines);
+        self.shown = (mistakes, lines);
         let is_done = matches!(self.bench.checking, Checking::Done(..));
         if !std::mem::replace(&mut self.was_done, is_done) && is_done {
             self.editor.show_verdict();
@@ -219,14 +238,14 @@ impl Wired {
 
 /// Ticks the tasks that the learner has passed, in the list of tasks.
 fn mark_passed() {
-    for (task, _) in memory::load_drafts()
-        .iter()
-        .filter(|(task, draft)| draft.passed && Task::by_id(task).is_some())
-    {
-        for mark in page::all(&format!("a[data-task=\"{task}\"] .task-passed")) {
-            // The attribute name is a valid one.
-            let _ = mark.remove_attribute("hidden");
-        }
+    let drafts = memory::load_drafts();
+    let has_passed = |id: String| drafts.get(&id).is_some_and(|draft| draft.passed);
+    let passed = page::all(".bench-tasks a")
+        .into_iter()
+        .filter(|link| link.get_attribute("data-task").is_some_and(has_passed));
+    for mark in passed.filter_map(|link| link.last_element_child()) {
+        // The attribute name is a valid one.
+        let _ = mark.remove_attribute("hidden");
     }
 }
 
@@ -236,7 +255,7 @@ impl Component for Workbench {
 
     fn create(ctx: &Context<Self>) -> Self {
         let tell = ctx.link().callback(|input| input);
-        let wired = Task::by_id(ctx.props().task).and_then(|task| Wired::new(task, tell));
+        let wired = Wired::new(ctx.props().task, tell);
         if wired.is_none() {
             page::show_panic(page::OTHER_VERSION);
         }
@@ -256,7 +275,7 @@ impl Component for Workbench {
         };
         let host = Host { run: Rc::clone(&bench.hosted), on_step: on_step.clone() };
         let playground = html! { <Playground lesson={Rc::clone(lesson)} views={Rc::clone(views)} topic={*topic} host={Some(host)}/> };
-        html! { <>{ view::bar(bench, editor, tell) }{ create_portal(playground, root.clone()) }</> }
+        html! { <>{ brief::of_file(&bench.staged.script, tell) }{ view::bar(bench, editor, tell) }{ create_portal(playground, root.clone()) }</> }
     }
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {

@@ -8,9 +8,9 @@ use crate::ui::playground::panels::copy::CopyRow;
 use crate::ui::svg::icon;
 use crate::ui::{files, page};
 use std::rc::Rc;
-use web_sys::HtmlInputElement;
+use web_sys::{Element, HtmlInputElement};
 use workbench::check::{Failure, MEDALS, Pass};
-use workbench::{Handled, TASKS, Verdict};
+use workbench::{Handled, Verdict};
 use yew::prelude::*;
 
 /// The node that has just acted, and what its script did.
@@ -28,6 +28,7 @@ pub fn last_step(bench: &Bench) -> Option<(String, Rc<Handled>)> {
 pub fn bar(bench: &Bench, editor: &Editor, tell: &Callback<Input>) -> Html {
     html! {
         <>
+            if bench.hosted.fails_us.is_some() { { lines(bench) } }
             { step(bench) }
             if bench.is_visiting {
                 <div class="bench-note" id="visiting">
@@ -37,7 +38,7 @@ pub fn bar(bench: &Bench, editor: &Editor, tell: &Callback<Input>) -> Html {
                 </div>
             }
             if let Some(notice) = &bench.notice {
-                <div class="bench-note" role="alert"><p>{ notice }</p>{ button("btn btn-quiet", "Close", tell, || Input::Notice(None)) }</div>
+                <div class="bench-note" role="alert"><p>{ with_code(notice) }</p>{ button("btn btn-quiet", "Close", tell, || Input::Notice(None)) }</div>
             }
             <div class="bench-verdict" id="verdict" role="status">{ verdict(bench, editor, tell) }</div>
             if bench.is_sharing { { share(bench) } }
@@ -46,7 +47,7 @@ pub fn bar(bench: &Bench, editor: &Editor, tell: &Callback<Input>) -> Html {
     }
 }
 
-fn button(
+pub fn button(
     class: &'static str,
     words: &str,
     tell: &Callback<Input>,
@@ -56,7 +57,7 @@ fn button(
 }
 
 /// A sentence whose names stand in backticks, with those as code.
-fn with_code(says: &str) -> Html {
+pub fn with_code(says: &str) -> Html {
     let piece = |(index, piece): (usize, &str)| {
         if index % 2 == 1 {
             html! { <code>{ piece }</code> }
@@ -65,6 +66,20 @@ fn with_code(says: &str) -> Html {
         }
     };
     says.split('`').enumerate().map(piece).collect()
+}
+
+/// The lines that have just run, for a window in which the playground leaves no room for the editor.
+fn lines(bench: &Bench) -> Html {
+    let ran = last_step(bench).filter(|_| bench.mistakes.is_empty());
+    let numbers = ran.map(|(_, handled)| handled.lines.clone()).unwrap_or_default();
+    let line = |number: &u32| {
+        let text = bench.source.lines().nth((*number as usize).checked_sub(1)?)?.trim_end();
+        // Half of the indentation leaves more room for the code.
+        let text = text.get((text.len() - text.trim_start().len()) / 2..)?;
+        Some(html! { <p><small>{ number }</small><code>{ text }</code></p> })
+    };
+    // The last step reads out their numbers.
+    html! { <div class="bench-lines" id="lines" aria-hidden="true">{ for numbers.iter().filter_map(line) }</div> }
 }
 
 fn step(bench: &Bench) -> Html {
@@ -99,18 +114,26 @@ fn line_button(editor: &Editor, (line, column): (u32, u32)) -> Html {
 }
 
 fn verdict(bench: &Bench, editor: &Editor, tell: &Callback<Input>) -> Html {
-    if let Some(mistake) = bench.mistake.as_ref().filter(|_| !bench.is_typing) {
+    if !bench.mistakes.is_empty() && !bench.is_typing {
         return html! {
             <div data-state="mistake">
-                <p>{ line_button(editor, (mistake.at.line, mistake.at.column)) }{ ": " }{ with_code(&mistake.says) }</p>
+                { for bench.mistakes.iter().map(|mistake| html! {
+                    <p>{ line_button(editor, (mistake.at.line, mistake.at.column)) }{ ": " }{ with_code(&mistake.says) }</p>
+                }) }
                 <p><small>{ "Until this is fixed, the playground runs the last version that loaded." }</small></p>
             </div>
         };
     }
     match &bench.checking {
+        Checking::Idle if bench.has_old_pass() => html! {
+            <div data-state="outdated"><p>
+                { "You passed an earlier check. Today's also tries long faults, every cluster size, and schedules in rounds. " }
+                { button("link-btn", "Run the new check", tell, || Input::Check) }
+            </p></div>
+        },
         Checking::Idle => Html::default(),
-        Checking::Running(progress) => html! {
-            <div data-state="running"><p>{ format!("Stage {} of 3: {}…", progress.stage, progress.words()) }</p></div>
+        Checking::Running(_) => html! {
+            <div data-state="running"><p>{ "Looking for a run that breaks a promise…" }</p></div>
         },
         Checking::Done(verdict, _) if bench.is_outdated() => match &**verdict {
             Verdict::Failed(failure) => {
@@ -121,6 +144,9 @@ fn verdict(bench: &Bench, editor: &Editor, tell: &Callback<Input>) -> Html {
             }
         },
         Checking::Done(verdict, _) => match &**verdict {
+            Verdict::Failed(failure) if failure.is_undecided() => html! {
+                <div data-state="undecided"><p><b>{ failure.headline() }</b>{ " " }{ with_code(&failure.says) }</p></div>
+            },
             Verdict::Failed(failure) => failed(failure, editor, tell),
             Verdict::Passed(pass) => passed(bench, pass),
         },
@@ -131,6 +157,7 @@ fn failed(failure: &Failure, editor: &Editor, tell: &Callback<Input>) -> Html {
     html! {
         <div data-state="failed">
             <p><b>{ icon("#i-warn") }{ failure.headline() }</b>{ " " }{ with_code(&failure.says) }</p>
+            if let Some(hint) = failure.hint() { <p><small>{ hint }</small></p> }
             <p>
                 { button("link-btn", "Play this run again", tell, || Input::ShowFailure) }
                 if let Some(place) = failure.place { { " · " }{ line_button(editor, place) } }
@@ -141,14 +168,13 @@ fn failed(failure: &Failure, editor: &Editor, tell: &Callback<Input>) -> Html {
 }
 
 fn passed(bench: &Bench, pass: &Pass) -> Html {
-    let next = TASKS.iter().skip_while(|task| task.id != bench.task.id).nth(1);
-    let address =
-        |id: &str| page::all(&format!("a[data-task=\"{id}\"]")).pop()?.get_attribute("href");
+    let is_own = |link: &Element| link.get_attribute("data-task").as_deref() == Some(bench.task.id);
+    let next = page::all(".bench-tasks a").into_iter().skip_while(|link| !is_own(link)).nth(1);
     html! {
-        <div data-state="passed">
+        <div data-state="passed" tabindex="0">
             <p>
                 <b>{ icon("#i-check") }{ "Passed." }</b>
-                if let Some(next) = next { { " " }<a href={address(next.id)}>{ "Next: " }{ next.title }</a> }
+                if let Some(next) = next { { " " }<a href={next.get_attribute("href")}>{ "Next: " }{ next.get_attribute("data-title").unwrap_or_default() }</a> }
             </p>
             <ul>
                 { for pass.sentences().map(|sentence| html! { <li>{ sentence }</li> }) }
@@ -232,11 +258,11 @@ fn file_menu(bench: &Bench, tell: &Callback<Input>) -> Html {
         <>
             <div class="bench-files" id="bench-files" popover="auto" role="group" aria-label="Files">
                 { entry("Save".to_owned(), about_saving, save) }
-                { entry("Open a file".to_owned(), "your draft is kept".to_owned(), choose) }
+                { entry("Open a file".to_owned(), "a script or a task; your draft is kept".to_owned(), choose) }
                 { entry("Start over".to_owned(), "your draft is kept".to_owned(), replace(bench.task.starter)) }
                 { for earlier }
             </div>
-            <input type="file" id="script-file" hidden=true accept=".py,.txt,.gz,text/x-python,text/plain" aria-label="A script" {onchange}/>
+            <input type="file" id="script-file" hidden=true accept=".py,.txt,.gz,text/x-python,text/plain" aria-label="A script or a task" {onchange}/>
         </>
     }
 }

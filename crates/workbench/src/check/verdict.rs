@@ -1,16 +1,20 @@
 //! What a check has shown, and the words for it.
 
 use super::{Cost, Spread};
+use crate::task::NO_TASK_ERROR;
 use crate::{Run, Script};
 use engine::sim::capital;
 use serde::{Deserialize, Serialize};
+
+const NO_PROMISE: &str = "has-a-promise";
+const TOO_SLOW: &str = "quick-enough-to-check";
 
 /// The result of a check.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub enum Verdict {
     /// No run was found that breaks a promise.
     Passed(Pass),
-    /// This run breaks one.
+    /// This run breaks one, or the check is [undecided](Failure::is_undecided).
     Failed(Failure),
 }
 
@@ -28,14 +32,24 @@ pub struct Failure {
     pub run: Run,
     /// Whether a search has shown that no run with its clients and faults is shorter.
     pub is_shortest: bool,
+    /// A line in which the run goes through a dict, whose order is another than in CPython.
+    pub dict_line: Option<u32>,
 }
 
 /// What was tried in vain.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Pass {
     /// Timed runs that made progress once their faults had ended.
     pub runs: u64,
+    /// Those of them with a long fault.
+    pub long_runs: u64,
+    /// Those of them with many requests.
+    pub busy_runs: u64,
+    /// Rounds in which one node reached one group.
+    pub rounds: u64,
+    /// Whether a limit or an error ended a run with faults on the medals' cluster.
+    pub(super) is_large_unjudged: bool,
     /// Random walks of the hunt.
     pub walks: u64,
     /// Runs of the adversary.
@@ -51,7 +65,7 @@ pub struct Pass {
 }
 
 /// An exhaustive search that found nothing.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Search {
     /// The distinct states that it visited.
@@ -79,11 +93,64 @@ pub(super) fn count(number: u64, noun: &str) -> String {
 impl Failure {
     pub(super) fn without_run(script: &Script, why: &str) -> Self {
         let (promise, says) = ("can-be-checked".to_owned(), why.to_owned());
-        Failure { promise, says, place: None, run: script.example(), is_shortest: false }
+        Failure {
+            promise,
+            says,
+            place: None,
+            run: script.example(),
+            is_shortest: false,
+            dict_line: None,
+        }
+    }
+
+    pub(super) fn too_slow(script: &Script, work: u64, work_max: u64) -> Self {
+        let says = format!(
+            "Its handlers take {} on average, and the check can afford {}. No promise broke so far, but this is no pass. Look for loops and copies that need not run each time.",
+            count(work, "step"),
+            count(work_max, "step")
+        );
+        Failure { promise: TOO_SLOW.to_owned(), ..Failure::without_run(script, &says) }
+    }
+
+    /// Whether the check has ended for the work in the script's handlers. Its run then shows nothing.
+    pub fn is_too_slow(&self) -> bool {
+        self.promise == TOO_SLOW && self.run.fails_us.is_none()
+    }
+
+    pub(super) fn without_promise(script: &Script) -> Self {
+        let says = "The script has no function `invariant_…`, so any answer would do. It ran without an error, and answered or refused every request.";
+        Failure { promise: NO_PROMISE.to_owned(), ..Failure::without_run(script, says) }
+    }
+
+    /// Whether nothing broke, but this is no pass: the script is too slow, or has no promise.
+    pub fn is_undecided(&self) -> bool {
+        self.is_too_slow() || (self.promise == NO_PROMISE && self.run.fails_us.is_none())
+    }
+
+    /// Whether the run stops at a mistake of the task's file, which says nothing about the script.
+    pub fn is_of_task(&self) -> bool {
+        self.promise == NO_TASK_ERROR
+    }
+
+    /// What else may explain it.
+    pub fn hint(&self) -> Option<String> {
+        let says = |line| {
+            format!(
+                "Line {line} goes through a dict. Here that is in the order of its keys, not the order in which they were added."
+            )
+        };
+        self.dict_line.filter(|_| !self.is_of_task()).map(says)
     }
 
     /// "“No id twice” is broken."
     pub fn headline(&self) -> String {
+        if self.is_too_slow() {
+            return "Too slow to check.".to_owned();
+        } else if self.is_undecided() {
+            return "There was nothing to check.".to_owned();
+        } else if self.is_of_task() {
+            return "The task has a mistake.".to_owned();
+        }
         format!("\u{201c}{}\u{201d} is broken.", capital(&self.promise.replace('-', " ")))
     }
 }
@@ -101,13 +168,16 @@ impl Pass {
         let states = count(*states, "state");
         [
             format!(
-                "In {} with faults, all that is promised got done once the faults ended.",
-                count(self.runs, "run")
+                "In {} with faults, all that is promised got done once the faults ended. {} had long faults, and {} had many requests.",
+                count(self.runs, "run"),
+                self.long_runs,
+                self.busy_runs
             ),
             format!(
-                "None found in {} and {} of the adversary.",
+                "None found in {}, {} of the adversary, and {} in which one node reaches one group.",
                 count(self.walks, "random walk"),
-                count(self.attacks, "run")
+                count(self.attacks, "run"),
+                count(self.rounds, "round")
             ),
             match is_exhausted {
                 true => format!(

@@ -1,6 +1,7 @@
 //! The functions through which a handler acts on the cluster.
 
 use super::Loaded;
+use super::announced::{self, Announcement};
 use crate::history::shown;
 use crate::limits::{MESSAGE_CELLS_MAX, SENDS_MAX, TIMER_MS_MAX, WAYS_MAX};
 use engine::sim::CommandId;
@@ -86,10 +87,10 @@ pub const API: [Function; 7] = [
 ];
 
 /// What a call with these arguments does. The error is a sentence.
-pub fn verb(function: usize, positional: usize, names: &[&str]) -> Result<Verb, String> {
+pub fn verb(function: usize, positional: usize, has_names: bool) -> Result<Verb, String> {
     let Function { usage, verb, arity, .. } = &API[function];
     let takes_names = matches!(verb, Verb::Send | Verb::SendAll);
-    match arity.contains(&positional) && (takes_names || names.is_empty()) {
+    match arity.contains(&positional) && (takes_names || !has_names) {
         true => Ok(*verb),
         false => Err(format!("Call this as `{usage}`.")),
     }
@@ -116,6 +117,9 @@ pub struct Wishes {
     pub timers: Vec<(u32, Option<(u64, u64)>)>,
     /// `None` refuses.
     pub answers: Vec<(CommandId, Option<Value>)>,
+    pub announcements: Vec<Announcement>,
+    /// Whether it has asked for more than the limits allow.
+    pub is_too_large: bool,
 }
 
 /// A request as a script sees it.
@@ -137,8 +141,10 @@ pub struct Api<'a> {
 fn within(value: &Value, what: &str, range: RangeInclusive<i64>) -> Result<u64, String> {
     let number = value.as_int().filter(|number| range.contains(number));
     number.map(i64::unsigned_abs).ok_or_else(|| {
+        let hint =
+            if let Value::Float(_) = value { " It must be whole: use `int(…)`." } else { "" };
         format!(
-            "{what} is a number from {} to {}, not {}.",
+            "{what} is a number from {} to {}, not {}.{hint}",
             range.start(),
             range.end(),
             shown(value)
@@ -150,22 +156,13 @@ fn name(value: &Value) -> Result<&str, String> {
     value.as_text().ok_or_else(|| format!("This needs a name in quotes, not {}.", shown(value)))
 }
 
-fn check_size(cells: usize) -> Result<(), String> {
-    let says = || format!("A message or an answer holds at most {MESSAGE_CELLS_MAX} values.");
-    if cells > MESSAGE_CELLS_MAX { Err(says()) } else { Ok(()) }
-}
-
-fn holds_request(value: &Value) -> bool {
-    match value {
-        Value::Request(_) => true,
-        Value::Dict(entries) => {
-            entries.iter().any(|(key, value)| holds_request(key) || holds_request(value))
-        }
-        _ => value.items().is_some_and(|items| items.iter().any(holds_request)),
-    }
-}
-
 impl Api<'_> {
+    fn check_size(&mut self, cells: usize) -> Result<(), String> {
+        self.wishes.is_too_large = cells > MESSAGE_CELLS_MAX;
+        let says = || format!("A message or an answer holds at most {MESSAGE_CELLS_MAX} values.");
+        if self.wishes.is_too_large { Err(says()) } else { Ok(()) }
+    }
+
     fn send(
         &mut self,
         to: RangeInclusive<u16>,
@@ -175,9 +172,10 @@ impl Api<'_> {
         let names: Vec<&str> = fields.iter().map(|(name, _)| &**name).collect();
         let kind = self.loaded.handlers.message(name(kind)?, &names)?;
         let message = Rc::new(Message { kind, fields });
-        check_size(message.cells())?;
+        self.check_size(message.cells())?;
         self.wishes.sends.extend(to.map(|to| (to, Rc::clone(&message))));
-        match self.wishes.sends.len() > SENDS_MAX {
+        self.wishes.is_too_large = self.wishes.sends.len() > SENDS_MAX;
+        match self.wishes.is_too_large {
             true => Err(format!("One handler sends at most {SENDS_MAX} messages.")),
             false => Ok(()),
         }
@@ -194,8 +192,8 @@ impl Api<'_> {
                 "Only node {node} can answer this request, since it was asked. Send the answer there."
             ));
         }
-        check_size(answer.map_or(0, Value::cells))?;
-        if answer.is_some_and(holds_request) {
+        self.check_size(answer.map_or(0, Value::cells))?;
+        if answer.is_some_and(|answer| answer.holds(&|part| matches!(part, Value::Request(_)))) {
             return Err("A request can't be part of an answer.".to_owned());
         }
         if answer.is_none() && !self.loaded.task.requests.iter().any(|kind| (kind.may_refuse)(node))
@@ -208,8 +206,13 @@ impl Api<'_> {
 
     fn set_timer(&mut self, timer: &Value, least: &Value, most: &Value) -> Result<(), String> {
         let code = self.loaded.handlers.timer(name(timer)?)?;
-        let least_ms = within(least, "The time in milliseconds", 1..=TIMER_MS_MAX)?;
-        let most_ms = within(most, "The longest time", least_ms.cast_signed()..=TIMER_MS_MAX)?;
+        // A backoff without a cap is no mistake.
+        let capped = |time: &Value| {
+            time.as_int().map_or_else(|| time.clone(), |ms| Value::Int(ms.min(TIMER_MS_MAX)))
+        };
+        let least_ms = within(&capped(least), "The time in milliseconds", 1..=TIMER_MS_MAX)?;
+        let most_ms =
+            within(&capped(most), "The longest time", least_ms.cast_signed()..=TIMER_MS_MAX)?;
         self.wishes.timers.push((code, Some((least_ms * 1_000, most_ms * 1_000))));
         Ok(())
     }
@@ -234,8 +237,17 @@ impl Host for Api<'_> {
         given: Vec<Value>,
         named: Vec<Named>,
     ) -> Result<Value, String> {
+        if let Some(kind) = function.checked_sub(API.len()) {
+            self.wishes.announcements.push(announced::of_call(
+                self.loaded.task,
+                kind,
+                given,
+                &named,
+            )?);
+            return Ok(Value::None);
+        }
         let get = |index: usize| given.get(index).unwrap_or(&Value::None);
-        match API[function].verb {
+        match verb(function, given.len(), !named.is_empty())? {
             Verb::Send => {
                 let to =
                     within(get(0), "The node to send to", 0..=i64::from(self.nodes) - 1)? as u16;

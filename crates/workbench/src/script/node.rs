@@ -1,9 +1,12 @@
 //! One node of a script: its state, and how an input runs its handlers.
 
+use super::announced::{self, Announced};
 use super::api::{self, Api, Message, Wishes};
 use super::{Handle, Loaded};
 use crate::history::{label, shown};
-use crate::limits::{CALL_FUEL, RUN_FUEL_MAX, SEND_FUEL};
+use crate::limits::{
+    ANNOUNCED_CELLS_MAX, CALL_FUEL, FUEL_GAIN_MAX, FUEL_PER_MS, RUN_FUEL_MAX, SEND_FUEL,
+};
 use crate::task::Due;
 use engine::sim::erased::{Effects, Input};
 use engine::sim::{Argument, CommandId, NodeId, Outcome, World};
@@ -19,6 +22,7 @@ pub struct State {
     pub node: Node,
     /// The error that has stopped it, until it restarts.
     pub mistake: Option<Rc<Mistake>>,
+    pub announced: Announced,
     pub notes: Notes,
 }
 
@@ -28,6 +32,10 @@ pub struct Notes {
     pub handle: Handle,
     /// The fuel that it has used in this run.
     fuel: u64,
+    /// Whether its error is that of a limit on amounts.
+    pub is_too_large: bool,
+    /// Where it first went through a dict in an order that may have shown.
+    pub dict_order: Option<At>,
     /// Its last step, in a recorded run.
     handled: Option<Rc<Handled>>,
     /// The attribute that it changed last, in a recorded run.
@@ -94,11 +102,13 @@ impl State {
         let notes = Notes {
             handle: handle.clone(),
             fuel: 0,
+            is_too_large: false,
+            dict_order: None,
             handled: None,
             latest: None,
             read: OnceCell::new(),
         };
-        State { node: Node::new(id, count), mistake: None, notes }
+        State { node: Node::new(id, count), mistake: None, announced: Announced::default(), notes }
     }
 
     pub fn crash(&mut self) {
@@ -106,9 +116,17 @@ impl State {
     }
 
     /// Runs the handlers for an input.
-    pub fn handle(&mut self, loaded: &Loaded, input: Input<'_>, effects: &mut Effects) {
+    pub fn handle(
+        &mut self,
+        loaded: &Loaded,
+        input: Input<'_>,
+        clock_us: i64,
+        effects: &mut Effects,
+    ) {
         let before = effects.is_listening().then(|| self.node.clone());
-        let mut step = Step { loaded, effects, handled: Handled::default() };
+        let gain = (clock_us.max(0).cast_unsigned() / 1_000 * FUEL_PER_MS).min(FUEL_GAIN_MAX);
+        let mut step =
+            Step { loaded, effects, handled: Handled::default(), fuel_max: RUN_FUEL_MAX + gain };
         let handlers = &loaded.handlers;
         match input {
             Input::Start | Input::Restart => {
@@ -155,10 +173,14 @@ impl State {
         if self.mistake.is_some() {
             return;
         }
-        let Step { loaded, effects, handled } = step;
+        let Step { loaded, effects, handled, fuel_max } = step;
         let call = Call { is_traced: effects.is_listening(), ..call };
-        let (ran, wishes) = loaded.call(&mut self.node, call, &mut |among| effects.choose(among));
+        let (ran, mut wishes) =
+            loaded.call(&mut self.node, call, &mut |among| effects.choose(among));
         self.notes.fuel += cost(&ran, &wishes);
+        self.notes.dict_order = self.notes.dict_order.or(ran.dict_order);
+        self.notes.is_too_large =
+            ran.is_too_large || wishes.is_too_large || self.notes.fuel > *fuel_max;
         let signature = || loaded.program.functions().nth(call.function);
         if call.is_traced {
             handled.handlers.extend(signature().map(|signature| signature.name.clone()));
@@ -169,8 +191,12 @@ impl State {
             |says: String| Some(Mistake::new(signature().map_or(At::START, |one| one.at), says));
         let mistake = match ran.outcome {
             Err(mistake) => Some(mistake),
-            _ if self.notes.fuel > RUN_FUEL_MAX => at_its_head(format!(
-                "This node has taken the {RUN_FUEL_MAX} steps that it may take in one run. Look for messages or timers that never end."
+            _ if !self.announce(loaded, &mut wishes, effects) => {
+                self.notes.is_too_large = true;
+                at_its_head(format!("A node announces at most {ANNOUNCED_CELLS_MAX} values in one run."))
+            }
+            _ if self.notes.fuel > *fuel_max => at_its_head(format!(
+                "This node has taken the {fuel_max} steps that it may take in one run of this length. Look for messages or timers that never end."
             )),
             _ if due.is_some_and(|id| wishes.answers.iter().all(|(answered, _)| *answered != id)) => {
                 at_its_head("This request must be answered at once: call `reply` before this function returns.".to_owned())
@@ -183,8 +209,25 @@ impl State {
         }
     }
 
+    /// Takes in a handler's announcements, and returns whether they are within the limit.
+    fn announce(&mut self, loaded: &Loaded, wishes: &mut Wishes, effects: &mut Effects) -> bool {
+        std::mem::take(&mut wishes.announcements).into_iter().all(|new| {
+            let (known, words) = (
+                self.announced.count(),
+                effects.is_listening().then(|| announced::describe(loaded.task, &new)),
+            );
+            self.announced.add(new);
+            let is_new = self.announced.count() > known;
+            words
+                .into_iter()
+                .filter(|_| is_new)
+                .for_each(|words| effects.say(|| format!("It announces {words}.")));
+            !is_new || self.announced.cells() <= ANNOUNCED_CELLS_MAX
+        })
+    }
+
     /// Keeps what the page shows of a step.
-    fn note(&mut self, Step { loaded, effects, mut handled }: Step<'_>, before: &Node) {
+    fn note(&mut self, Step { loaded, effects, mut handled, .. }: Step<'_>, before: &Node) {
         for (prefix, old, new) in [
             ("node.", &before.memory, &self.node.memory),
             ("node.disk.", &before.disk, &self.node.disk),
@@ -223,6 +266,8 @@ struct Step<'a> {
     loaded: &'a Loaded,
     effects: &'a mut Effects,
     handled: Handled,
+    /// The fuel that the node may have used by now.
+    fuel_max: u64,
 }
 
 fn cost(ran: &Ran, wishes: &Wishes) -> u64 {
@@ -246,10 +291,11 @@ impl Loaded {
         };
         let ran = self.program.call(call, Some(node), &mut api);
         self.spend(cost(&ran, &api.wishes));
+        self.count_calls(1, ran.fuel);
         (ran, api.wishes)
     }
 
-    fn grant(&self, Wishes { sends, timers, answers }: Wishes, effects: &mut Effects) {
+    fn grant(&self, Wishes { sends, timers, answers, .. }: Wishes, effects: &mut Effects) {
         for (to, message) in sends {
             effects.send(NodeId(to), message);
         }

@@ -1,13 +1,12 @@
 //! Judges a script's promises from what its clients asked and were told.
 
 use super::node::{State, state};
-use super::{Handle, Loaded};
+use super::of_file::OfFile;
+use super::{Handle, Judging, Loaded};
 use crate::history::Exchange;
 use crate::limits::CALL_FUEL;
-use crate::task::{ANSWERED, Due, Judge, Task, WITHIN_US};
-use engine::sim::{
-    Argument, Broken, Choice, Liveness, NodeId, Outcome, Status, Step, World, capital,
-};
+use crate::task::{ANSWERED, Due, Judge, Owed, Task, WITHIN_US};
+use engine::sim::{Broken, Choice, Liveness, NodeId, Outcome, Status, Step, World, capital};
 use python::{Call, Mistake, NoHost, Value};
 use std::sync::Arc;
 
@@ -22,6 +21,7 @@ pub struct Ghost {
     excused: Vec<usize>,
     /// The invariants that are broken, and how.
     broken: Vec<(usize, Arc<str>)>,
+    of_file: OfFile,
 }
 
 pub fn ghost(world: &World) -> Option<&Ghost> {
@@ -32,13 +32,35 @@ fn loaded(world: &World) -> Option<Arc<Loaded>> {
     state(world, NodeId(0))?.notes.handle.loaded.upgrade()
 }
 
-fn states(world: &World) -> impl Iterator<Item = &State> {
+pub fn states(world: &World) -> impl Iterator<Item = &State> {
     (0..world.nodes()).filter_map(|node| state(world, NodeId(node)))
+}
+
+/// What each node holds.
+pub fn nodes(world: &World) -> impl Iterator<Item = &python::Node> {
+    states(world).map(|state| &state.node)
 }
 
 /// A node that an error has stopped, and the error.
 pub fn mistake(world: &World) -> Option<(u16, &Mistake)> {
     states(world).find_map(|state| Some((state.node.id, state.mistake.as_deref()?)))
+}
+
+/// The first line in which a node has gone through a dict in an order that may have shown.
+pub fn dict_order(world: &World) -> Option<u32> {
+    states(world).filter_map(|state| state.notes.dict_order).map(|at| at.line).min()
+}
+
+/// Whether a limit on amounts has stopped a node.
+pub fn is_too_large(world: &World) -> bool {
+    states(world).any(|state| state.mistake.is_some() && state.notes.is_too_large)
+}
+
+/// The first invariant that the history breaks as it stands, and how.
+pub fn judge_history(world: &World) -> Option<(usize, Arc<str>)> {
+    let mut ghost = ghost(world)?.clone();
+    ghost.judge(&*loaded(world)?, world);
+    ghost.broken.into_iter().next()
 }
 
 impl Ghost {
@@ -53,7 +75,8 @@ impl Ghost {
             self.excused.extend(open.map(|(place, _)| place));
         }
         let ended = || operations.iter().enumerate().filter(|(_, one)| one.done.is_some());
-        if ended().count() == self.ended.len() {
+        let has_news = handle.task.file.is_some() && self.of_file.is_behind(world);
+        if ended().count() == self.ended.len() && !has_news {
             return;
         }
         for (place, _) in ended() {
@@ -61,17 +84,30 @@ impl Ghost {
                 self.ended.insert(index, (place, operations.len()));
             }
         }
-        let Some(loaded) = handle.loaded.upgrade() else { return };
-        let history = self.history(&loaded, world);
+        if let Some(loaded) =
+            handle.loaded.upgrade().filter(|_| handle.judging != Judging::OnlyErrors)
+        {
+            self.judge(&loaded, world);
+        }
+    }
+
+    fn judge(&mut self, loaded: &Loaded, world: &World) {
+        let history = self.history(loaded, world);
+        if let Some(file) = loaded.task.file {
+            return self.of_file.judge(loaded, file, world, &history, &mut self.broken);
+        }
         // Judges compare requests in pairs, and long histories must not make a check slow.
-        loaded.spend(PAIR_FUEL * (history.len() as u64).pow(2));
-        for (index, invariant) in handle.task.invariants.iter().enumerate() {
+        let fuel = PAIR_FUEL * (history.len() as u64).pow(2);
+        loaded.spend(fuel);
+        loaded.count_calls(fuel / CALL_FUEL, 0);
+        for (index, invariant) in loaded.task.invariants.iter().enumerate() {
             if self.broken.iter().any(|(known, _)| *known == index) {
                 continue;
             }
             let says = match invariant.judge {
                 Judge::Task(judge) => judge(&history).map(|says| capital(&says) + "."),
                 Judge::Script(function) => loaded.judge(function, &history),
+                Judge::File(_) | Judge::FileItself => None,
             };
             self.broken.extend(says.map(|says| (index, says.into())));
         }
@@ -112,28 +148,33 @@ pub fn check(task: &Task, world: &World, asks: &dyn Fn(usize) -> bool) -> Option
     })
 }
 
+/// The history as a promise in Python sees it. Only a task's file gets the `place` of each request.
+pub fn records(history: &[Exchange<'_>], has_places: bool) -> Value {
+    let count = |count: usize| Value::Int(count as i64);
+    let record = |one: &Exchange<'_>| {
+        let numbers = (0..one.call.arguments.len()).map(|index| Value::Int(one.argument(index)));
+        let entries = [
+            ("answer", one.answer.clone().unwrap_or_default()),
+            ("answered", Value::Bool(one.answer.is_some())),
+            ("arguments", Value::Tuple(numbers.collect())),
+            ("ended", one.ended.map_or(Value::None, count)),
+            ("node", Value::Int(one.node.into())),
+            ("place", count(one.place)),
+            ("request", Value::text(one.name)),
+        ];
+        Value::record(entries.into_iter().filter(|(key, _)| has_places || *key != "place"))
+    };
+    Value::List(history.iter().map(record).collect())
+}
+
 impl Loaded {
     /// Runs an invariant of the blank page.
     fn judge(&self, function: usize, history: &[Exchange<'_>]) -> Option<String> {
-        let count = |count: usize| Value::Int(count as i64);
-        let record = |one: &Exchange<'_>| {
-            let numbers = one.call.arguments.iter().filter_map(|argument| match argument {
-                Argument::Number(number) => Some(Value::Int(*number)),
-                Argument::Text(_) => None,
-            });
-            Value::record([
-                ("request", Value::text(one.name)),
-                ("node", Value::Int(one.node.into())),
-                ("arguments", Value::Tuple(numbers.collect())),
-                ("answered", Value::Bool(one.answer.is_some())),
-                ("answer", one.answer.clone().unwrap_or_default()),
-                ("ended", one.ended.map_or(Value::None, count)),
-            ])
-        };
-        let given = [Value::List(history.iter().map(record).collect())];
+        let given = [records(history, false)];
         let ran =
             self.program.call(Call { positional: &given, ..Call::of(function) }, None, &mut NoHost);
         self.spend(CALL_FUEL + u64::from(ran.fuel));
+        self.count_calls(1, ran.fuel);
         let name = &self.program.functions().nth(function)?.name;
         match ran.outcome {
             Ok(None | Some(true)) => None,
@@ -146,21 +187,27 @@ impl Loaded {
 }
 
 /// The task's promises of progress: answers first, then its own if it has one.
-pub fn liveness(task: &Task) -> Vec<Liveness> {
+pub fn liveness(task: &Task, judging: Judging) -> Vec<Liveness> {
+    // Even a promise that is not judged must be there, so that the engine tells when it lapses.
+    let is_done: [fn(&World) -> bool; 2] = match judging {
+        Judging::AfterEachStep => {
+            [|world| owed(world, 0).is_none(), |world| owed(world, 1).is_none()]
+        }
+        _ => [|_| true; 2],
+    };
     let sentence = match task.requests.iter().any(|request| request.due == Due::IfLatest) {
         true => "A node answers the latest request that it got, unless it crashes.",
         false => "A node answers every request that it gets, unless it crashes.",
     };
-    let answers =
-        Liveness::new(ANSWERED, sentence, |_, _| WITHIN_US, |world| owed(world, 0).is_none());
+    let answers = Liveness::new(ANSWERED, sentence, |_, _| WITHIN_US, is_done[0]);
     let answers = if task.needs_only_majority {
         answers.despite_down(|_, nodes| (nodes - 1) / 2)
     } else {
         answers
     };
-    let own = task.progress.map(|own| {
-        Liveness::new(own.name, own.sentence, |_, _| WITHIN_US, |world| owed(world, 1).is_none())
-    });
+    let own = task
+        .progress
+        .map(|own| Liveness::new(own.name, own.sentence, |_, _| WITHIN_US, is_done[1]));
     [answers].into_iter().chain(own).collect()
 }
 
@@ -182,7 +229,10 @@ pub fn owed(world: &World, promise: usize) -> Option<String> {
             let open = history.iter().find(is_due)?;
             format!("node {} has not answered {}", open.node, open.question())
         }
-        _ => (loaded.task.progress?.owed)(&history, &reads(world))?,
+        _ => match loaded.task.progress?.owed {
+            Owed::Task(owed) => owed(&history, &reads(world))?,
+            Owed::File(_) => ghost.of_file.owed()?.to_owned(),
+        },
     };
     Some(capital(&says) + ".")
 }

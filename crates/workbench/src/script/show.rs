@@ -1,6 +1,6 @@
 //! What the playground shows of a script.
 
-use super::api::Message;
+use super::api::{Message, request};
 use super::handlers::Handlers;
 use super::node::{State, state};
 use super::{Loaded, intern, observer};
@@ -49,7 +49,11 @@ pub fn role(loaded: &Loaded, state: &State) -> Role {
     let attribute = loaded.attributes.iter().position(|name| *name == "role");
     let role =
         attribute.and_then(|index| state.node.memory.get(index).or(state.node.disk.get(index)));
-    match role.and_then(Value::as_text) {
+    let name = match role {
+        Some(Value::Member(member)) => Some(member.name().to_ascii_lowercase()),
+        _ => role.and_then(Value::as_text).map(str::to_owned),
+    };
+    match name.as_deref() {
         Some("leader") => Role::leader("leader", "L"),
         Some("candidate") => Role::candidate("candidate", "C"),
         Some(other) => {
@@ -93,11 +97,15 @@ fn answers(loaded: &Loaded, world: &World) -> Ledger {
             (None, Some(_)) => Cell::new("refused").tone(Tone::Bad),
             (None, None) => Cell::new("waiting").tone(Tone::Pending).tentative(),
         };
-        LedgerRow::node(NodeId(one.node)).cell(Cell::new(one.question())).cell(answer)
+        let asked = format!("{}: {}", request(one.node, one.id), one.question());
+        LedgerRow::node(NodeId(one.node)).cell(Cell::new(asked)).cell(answer)
     });
     Ledger::new(
         "Answers",
-        "What clients asked and were told, the latest first. Promises are judged by this alone.",
+        match loaded.task.announcements() {
+            [] => "What clients asked and were told, the latest first. Promises are judged by this alone.",
+            _ => "What clients asked and were told, the latest first. Promises also see what nodes announce.",
+        },
     )
     .columns(["asked", "told"])
     .rows(rows)

@@ -3,7 +3,7 @@
 use super::{has, reads_only_what_was_given, task};
 use crate::history::{Exchange, named, shown};
 use crate::task::{
-    Ask, Due, Invariant, NO_CRASHES, Progress, Reads, Request, Task, budget, number,
+    Ask, Due, Invariant, NO_CRASHES, Owed, Progress, Reads, Request, Task, budget, number,
 };
 use python::Value;
 
@@ -32,7 +32,7 @@ pub const TASK: Task = Task {
     progress: Some(Progress {
         name: "everyone-hears",
         sentence: "Every node gets every message.",
-        owed,
+        owed: Owed::Task(owed),
     }),
     assumptions: &[NO_CRASHES],
     example: &[
@@ -42,6 +42,8 @@ pub const TASK: Task = Task {
         (340, Ask(3, 1, &[])),
     ],
     clients: &[&[Ask(0, 0, &[7]), Ask(1, 1, &[])], &[Ask(1, 0, &[8]), Ask(2, 1, &[])]],
+    requests_max: 200,
+    has_medals: true,
     hunt: budget(0, 1, 2),
     ..task!("broadcast", "Broadcast", &[14])
 };
