@@ -38,7 +38,8 @@ readerTest('the reader decides as a voter, hears what the rule prevented, is sho
   await control(page, 'Why?').click();
   assert.deepEqual([await page.locator('.tour-at').textContent(), await page.locator('.node[data-dimmed]').getAttribute('data-id')], ['1 of 4', 'n4']);
   await assertAccessible(page, '.tour');
-  for (const _ of [2, 3]) await control(page, 'Next').click();
+  await control(page, 'Next').click();
+  await control(page, 'Next').click();
   assert.equal(await promise(page), 'broken');
   await control(page, 'Next').click();
   assert.match(await says(page), /^The same moment, with the rule on\./);
