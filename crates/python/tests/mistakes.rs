@@ -209,3 +209,9 @@ fn source_from_any_editor_has_the_same_lines() {
 fn a_second_byte_order_mark_is_refused_as_in_cpython() {
     assert!(run("\u{feff}\u{feff}A = 1").unwrap_err().says.contains("U+FEFF"));
 }
+
+#[test]
+fn an_attribute_that_nothing_sets_is_not_suggested() {
+    let all = Program::load_or_list(&in_main("x = node.peers\ny = peers"), &[]).err().unwrap();
+    assert!(all.iter().any(|mistake| mistake.says == "There is nothing called `peers` here."));
+}

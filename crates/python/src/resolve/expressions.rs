@@ -208,7 +208,8 @@ impl Resolver<'_> {
         let variables = self.variables.iter().map(|(own, _)| own.as_str());
         let constants = self.program.constants.iter().map(|(own, ..)| own.as_str());
         let classes = self.program.classes.iter().map(|own| own.class.name.as_str());
-        if self.program.attributes.iter().any(|own| own == text) {
+        let mut attributes = self.program.attributes.iter().zip(&self.never_set);
+        if attributes.any(|(own, unset)| own == text && unset.is_none()) {
             format!(" Did you mean `node.{text}` or `node.disk.{text}`?")
         } else if text == "node" {
             " A function that needs the node takes it as a parameter.".to_owned()
