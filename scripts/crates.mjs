@@ -127,7 +127,7 @@ function main([part = 'core', wanted]) {
   const built = readdirSync(PROGRAM).filter((name) => name.startsWith('split_')).map((name) => name.slice(6, -5));
   if (part !== 'core' && !built.includes(part)) throw new Error(`The program has no part '${part}': choose of ${built.join(', ')}.`);
   const { data, functions } = read(readFileSync(join(PROGRAM, part === 'core' ? 'main.wasm' : `split_${part}.wasm`)));
-  if (functions.some((one) => one.name.startsWith('_ZN'))) throw new Error('This is a draft: its code is not what is published. scripts/build makes that.');
+  if (readFileSync(join(PROGRAM, '../made-of'), 'utf8').endsWith('draft: true')) throw new Error('This is a draft: its code is not what is published. scripts/build makes that.');
   const code = functions.reduce((sum, { body }) => sum + body.length, 0);
   console.log(`${part}: ${(code / 1000).toFixed(1)} KB of code in ${functions.length} functions, ${(data / 1000).toFixed(1)} KB of data`);
   if (wanted === undefined) {
