@@ -9,8 +9,8 @@ use crate::Task;
 pub struct Tally {
     parts: Vec<(Kind, u8)>,
     found: Vec<Option<Found>>,
-    /// How many parts have been given out.
-    given: usize,
+    /// The parts that are still to be given out, in that order.
+    waiting: std::vec::IntoIter<usize>,
 }
 
 impl Tally {
@@ -21,15 +21,19 @@ impl Tally {
 
     pub(super) fn of_laps(task: &Task, laps: u8) -> Self {
         let parts = plan::parts(task, laps.clamp(1, LAPS));
-        Tally { found: vec![None; parts.len()], parts, given: 0 }
+        let mut waiting: Vec<usize> = (0..parts.len()).collect();
+        // Rounds take longest. At the very end, they would leave all other cores idle.
+        waiting.sort_by_key(|part| match parts[*part] {
+            (Kind::Rounds(_), lap) if lap == LAPS - 1 => (lap, 0),
+            (_, lap) => (lap, 1),
+        });
+        Tally { found: vec![None; parts.len()], parts, waiting: waiting.into_iter() }
     }
 
     /// The number of a part for a [`Checker`](super::Checker), unless no further one can matter.
     pub fn next_part(&mut self) -> Option<usize> {
-        let has_failure = self.found.iter().any(|found| matches!(found, Some(Found::Failure(_))));
-        let part = Some(self.given).filter(|part| *part < self.parts.len() && !has_failure)?;
-        self.given += 1;
-        Some(part)
+        let failed = self.found.iter().position(|found| matches!(found, Some(Found::Failure(_))));
+        self.waiting.find(|part| failed.is_none_or(|failed| *part < failed))
     }
 
     /// Takes in a finding, and returns the verdict once there is one.
