@@ -29,8 +29,8 @@
   reload.addEventListener("click", () => "renew" in reload.dataset || location.reload());
   document.getElementById("panic-forget").addEventListener("click", () => {
     try {
-      // Drafts are the learner's own work.
-      for (const key of Object.keys(localStorage)) if (/^faultline\.(?!draft\.)/.test(key)) localStorage.removeItem(key);
+      // Drafts and assignments are the learner's or the teacher's own work.
+      for (const key of Object.keys(localStorage)) if (/^faultline\.(?!draft\.|assign|teach\.)/.test(key)) localStorage.removeItem(key);
     } catch { /* this browser stores nothing, so there is nothing to forget */ }
     // A run in the address may be what broke it.
     location.hash = "";
@@ -73,6 +73,8 @@
   for (const type of savesData ? INPUT : [...INPUT, ...READING]) addEventListener(type, start, { once: true, passive: true });
   // The reader came for the playground if it is embedded, in presentation mode, or linked to by the URL.
   if ((playground ?? judge) && ["embed", "present", "linked"].some((name) => name in root.dataset)) start();
+  // These two pages are nothing without their program.
+  if (["teach", "assignment"].some((name) => name in document.body.dataset)) start();
   // Safari has no idle callback. A timer set in a frame fires after that frame's paint.
   const startWhenIdle = () => (window.requestIdleCallback ? requestIdleCallback(start, { timeout: 2000 }) : setTimeout(start));
   if (!savesData) addEventListener("load", () => requestAnimationFrame(startWhenIdle));

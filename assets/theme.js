@@ -15,6 +15,7 @@
     else delete root.dataset[name];
   };
   for (const key of ["faultline.theme", "faultline.text"]) apply(key, remembered(key));
+  if (remembered("faultline.assigned")) root.dataset.assignment = "loading";
   // How much of the lab the panel gets, in percent (assets/divider.js writes it).
   const percent = Number(remembered(`faultline.panel-width.${location.pathname}`));
   if (percent >= 20 && percent <= 80) root.style.setProperty("--panel-width", `${percent}%`);

@@ -23,7 +23,7 @@ const FOR_PLAY = {
 };
 /** What the workbench loads on top of the program. */
 const FOR_WORKBENCH = ['data-workbench', 'data-editor'];
-const ON_DEMAND = { demos: ['data-demos'], drawers: ['data-drawers'], diagram: ['data-diagram'], tools: ['data-tools'], worker: ['data-worker'], judge: ['data-judge'] };
+const ON_DEMAND = { demos: ['data-demos'], drawers: ['data-drawers'], diagram: ['data-diagram'], tools: ['data-tools'], worker: ['data-worker'], judge: ['data-judge'], checklist: ['data-checklist', 'data-catalog'], teach: ['data-teach'] };
 /** The diagram as a page's picture, or as its open tab. */
 const OPENS_WITH_DIAGRAM = /class="(?:picture-body|panel panel-diagram)"[^>]*><div class="pg-diagram"/;
 const OPENS_WITH_EXHIBIT = /class="panel"/;

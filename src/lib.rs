@@ -8,8 +8,9 @@
 //! - [`scenario`]: a run as data, and as a link.
 //! - [`lessons`]: the data for a lesson's page, and the reader of authors' files.
 //! - [`workbench`]: learners' own scripts as algorithms, and their check.
+//! - [`class`]: assignments, hand-ins, and grades.
 
 pub mod ui;
 
-pub use ::{lessons, scenario, topics, workbench};
+pub use ::{class, lessons, scenario, topics, workbench};
 pub use engine::{check, sim};

@@ -3,7 +3,8 @@
 //!
 //! The program is compiled once. Code and data reachable only from a `#[wasm_split]` function move
 //! into a separate file (`crates/site/src/programs.rs`): each lesson's algorithms, each kind of
-//! exhibit, demonstrations, the diagram, the tools, the search worker, the judge, the workbench, and puzzles.
+//! exhibit, demonstrations, the diagram, the tools, the search worker, the judge, the workbench, puzzles,
+//! a student's checklist, and the teacher's page.
 //! All split points are declared here.
 
 #[cfg(target_arch = "wasm32")]
@@ -14,7 +15,8 @@ mod program {
     use faultline::ui::playground::diagram::{PAINTER, Painter};
     use faultline::ui::playground::panels::tools::{self, Tools};
     use faultline::ui::{
-        Entrance, Loading, Parts, TopicPart, demos, history, puzzle, workbench, worker,
+        Entrance, Loader, Loading, Parts, TopicPart, checklist, demos, history, puzzle, teach,
+        workbench, worker,
     };
     use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
@@ -31,6 +33,8 @@ mod program {
         judge: || Box::pin(async { judge().await.ok() }),
         workbench: || Box::pin(async { workbench().await.ok() }),
         puzzle: || Box::pin(async { puzzle().await.ok() }),
+        checklist: || Box::pin(async { checklist().await.ok() }),
+        teach: || Box::pin(async { teach().await.ok() }),
     };
 
     #[wasm_split(demos, fallible)]
@@ -67,6 +71,16 @@ mod program {
     #[wasm_split(puzzle, fallible)]
     fn puzzle() -> Loaded<&'static puzzle::Table> {
         Ok(&puzzle::TABLE)
+    }
+
+    #[wasm_split(checklist, fallible)]
+    fn checklist() -> Loaded<Loader<()>> {
+        Ok(|| Box::pin(checklist::mount()))
+    }
+
+    #[wasm_split(teach, fallible)]
+    fn teach() -> Loaded<&'static teach::Table> {
+        Ok(&teach::TABLE)
     }
 
     macro_rules! files {

@@ -3,6 +3,7 @@
 
 use crate::lessons::demo::DemoPage;
 use crate::lessons::progress::{Backup, NOT_A_BACKUP, Outline, Progress, next};
+use crate::lessons::work::Work;
 use crate::sim::sorted::SortedMap;
 use crate::ui::{files, memory, outages, page};
 use gloo::events::EventListener;
@@ -97,6 +98,7 @@ impl Home {
     fn save(&self) {
         let mut backup = Backup::of(memory::load_all());
         backup.drafts = memory::load_drafts();
+        backup.assignments = memory::load_works();
         let text = memory::to_json(&backup).unwrap_or_default();
         match files::download(FILE, "application/json", &text) {
             Ok(()) => tell("Saved as a download."),
@@ -107,7 +109,12 @@ impl Home {
     fn load(&self, text: &str) {
         let backup = memory::from_json::<Backup>(text).ok_or(NOT_A_BACKUP);
         let checked = backup.and_then(|backup| backup.refusal().map_or(Ok(backup), Err));
-        match checked.map(|backup| Some(take_over_drafts(&backup)? + take_over(backup.lessons)?)) {
+        let taken = checked.map(|backup| {
+            Some(
+                take_over_drafts(&backup)? + take_over_works(&backup)? + take_over(backup.lessons)?,
+            )
+        });
+        match taken {
             Ok(Some(0)) => tell("It held nothing new."),
             Ok(Some(count)) => {
                 self.show();
@@ -141,7 +148,8 @@ impl Home {
                 reached.0, reached.1, right.0, right.1
             )));
         }
-        let has_nothing = is_empty && memory::load_drafts().is_empty();
+        let has_nothing =
+            is_empty && memory::load_drafts().is_empty() && memory::load_works().is_empty();
         for (name, hidden) in [
             ("save", has_nothing),
             ("forget", is_empty),
@@ -234,6 +242,23 @@ fn take_over_drafts(backup: &Backup) -> Option<usize> {
         let new = here.absorb(draft.clone());
         if new > 0 && !memory::save_draft(task, &here) {
             return None;
+        }
+        count += new;
+    }
+    Some(count)
+}
+
+/// The same for the work on assignments. One with new work is opened, unless another is open.
+fn take_over_works(backup: &Backup) -> Option<usize> {
+    let mut count = 0;
+    for (id, work) in backup.assignments.iter() {
+        let mut here = memory::load_work(id).unwrap_or_else(|| Work::new(work.assignment.clone()));
+        let new = here.absorb(work);
+        if new > 0 && !memory::save_work(id, &here) {
+            return None;
+        }
+        if new > 0 && memory::assigned().is_none() {
+            memory::assign(Some(id));
         }
         count += new;
     }

@@ -3,8 +3,9 @@
 
 use crate::lessons::draft::Draft;
 use crate::lessons::progress::Progress;
+use crate::lessons::work::Work;
 use crate::sim::sorted::SortedMap;
-use crate::ui::page;
+use crate::ui::{assigned, page};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use wasm_bindgen::JsValue;
@@ -19,6 +20,12 @@ const PROGRESS: &str = "faultline.progress.";
 const DRAFT: &str = "faultline.draft.";
 /// Where a draft that this version cannot read is set aside.
 const UNREAD_DRAFT: &str = "faultline.draft.unread.";
+const WORK: &str = "faultline.assignment.";
+const UNREAD_WORK: &str = "faultline.assignment.unread.";
+/// The id of the open assignment. `assets/theme.js` reads it too.
+const ASSIGNED: &str = "faultline.assigned";
+const TEACH: &str = "faultline.teach.";
+const UNREAD_TEACH: &str = "faultline.teach.unread.";
 /// The key prefix for backups of unreadable values.
 const UNREAD: &str = "faultline.unread.";
 
@@ -62,7 +69,9 @@ pub fn load_all() -> SortedMap<String, Progress> {
 
 /// Stores the progress in a lesson; says whether it could.
 pub fn save(slug: &str, progress: &Progress) -> bool {
-    write([PROGRESS, UNREAD], slug, to_json(progress), |old| read(old).is_some()).is_some()
+    let saved = write([PROGRESS, UNREAD], slug, to_json(progress), |old| read(old).is_some());
+    assigned::observer().inspect(|observer| observer.stored());
+    saved.is_some()
 }
 
 /// Stores a text under the first prefix. What stands there and cannot be read moves to the second.
@@ -102,7 +111,62 @@ pub fn load_drafts() -> SortedMap<String, Draft> {
 
 /// Stores the scripts for a task; says whether it could.
 pub fn save_draft(task: &str, draft: &Draft) -> bool {
-    write([DRAFT, UNREAD_DRAFT], task, to_json(draft), |old| read_draft(old).is_some()).is_some()
+    let saved = write([DRAFT, UNREAD_DRAFT], task, to_json(draft), |old| read_draft(old).is_some());
+    assigned::observer().inspect(|observer| observer.stored());
+    saved.is_some()
+}
+
+fn read_work(text: &str) -> Option<Work> {
+    from_json(text).filter(Work::is_understood)
+}
+
+/// The student's work on the assignment with this id, if any that is readable is stored.
+pub fn load_work(id: &str) -> Option<Work> {
+    read_work(&storage()?.get_item(&format!("{WORK}{id}")).ok()??)
+}
+
+/// The work on all assignments, by their ids.
+pub fn load_works() -> SortedMap<String, Work> {
+    let mut works = SortedMap::new();
+    for name in storage().iter().flat_map(names).filter(|name| !name.starts_with(UNREAD_WORK)) {
+        if let Some((id, work)) = name.strip_prefix(WORK).and_then(|id| Some((id, load_work(id)?)))
+        {
+            works.insert(id.to_owned(), work);
+        }
+    }
+    works
+}
+
+/// Stores the work on an assignment; says whether it could.
+pub fn save_work(id: &str, work: &Work) -> bool {
+    write([WORK, UNREAD_WORK], id, to_json(work), |old| read_work(old).is_some()).is_some()
+}
+
+/// The id of the assignment whose checklist follows the student.
+pub fn assigned() -> Option<String> {
+    storage()?.get_item(ASSIGNED).ok()?
+}
+
+/// Opens an assignment, or puts it away.
+pub fn assign(id: Option<&str>) {
+    // Without storage the work can't be saved either, and the student is told so.
+    let _ = storage().map(|storage| match id {
+        Some(id) => storage.set_item(ASSIGNED, id),
+        None => storage.remove_item(ASSIGNED),
+    });
+    page::mark_assigned(id.is_some());
+}
+
+/// One of the teacher's values; the default if nothing readable is stored.
+pub fn load_teaching<T: DeserializeOwned + Default>(name: &str) -> T {
+    let stored = || from_json(&storage()?.get_item(&format!("{TEACH}{name}")).ok()??);
+    stored().unwrap_or_default()
+}
+
+/// Stores one of the teacher's values; says whether it could.
+pub fn save_teaching<T: Serialize + DeserializeOwned>(name: &str, value: &T) -> bool {
+    write([TEACH, UNREAD_TEACH], name, to_json(value), |old| from_json::<T>(old).is_some())
+        .is_some()
 }
 
 /// The folder of the lesson in which the reader did something last.

@@ -5,11 +5,15 @@
 //! root, and renders the experiments' controls into the prose through portals.
 
 pub mod action;
+pub mod assigned;
+pub mod checklist;
 pub mod controller;
 pub mod demos;
+pub mod embed;
 pub mod exhibits;
 pub mod fast_forward;
 pub mod files;
+pub mod folders;
 pub mod history;
 pub mod home;
 pub mod markup;
@@ -26,6 +30,7 @@ pub mod puzzle;
 pub mod questions;
 pub mod run;
 pub mod svg;
+pub mod teach;
 pub mod time;
 pub mod tone;
 pub mod workbench;
@@ -102,6 +107,10 @@ pub struct Parts {
     pub workbench: Loader<&'static workbench::Table>,
     /// The card of a puzzle.
     pub puzzle: Loader<&'static puzzle::Table>,
+    /// Starts a student's checklist.
+    pub checklist: Loader<Loader<()>>,
+    /// The teacher's page, and its workers.
+    pub teach: Loader<&'static teach::Table>,
 }
 
 /// Starts the program: runs the task in a worker, or mounts the UI on a page.
@@ -120,27 +129,39 @@ pub fn start(parts: &'static Parts) {
     }
     if worker::given("workbench").is_some() {
         return spawn_local(async move {
-            if work_on_script(parts).await.is_none() {
+            if work_for_page(parts).await.is_none() {
                 worker::fail(WORKER_NOT_LOADED);
             }
         });
     }
     yew::set_custom_panic_hook(Box::new(|info| page::show_panic(&info.to_string())));
-    if !page::all("body[data-workbench]").is_empty() {
-        return spawn_local(async move {
-            if let Err(cause) = mount_workbench(parts).await {
-                page::show_panic(&cause);
-            }
-        });
+    spawn_local(async move {
+        if let Err(cause) = mount_page(parts).await {
+            page::show_panic(&cause);
+        }
+    });
+}
+
+async fn mount_page(parts: &'static Parts) -> Result<(), String> {
+    if page::named("teach").is_some() {
+        return ((parts.teach)().await.ok_or(NOT_LOADED)?.mount)(parts)
+            .await
+            .ok_or(NOT_LOADED.into());
+    }
+    // The checklist comes first, so that it misses nothing that the student does.
+    let is_its_page = page::named("assignment").is_some();
+    if is_its_page || (page::named("checklist").is_some() && memory::assigned().is_some()) {
+        (parts.checklist)().await.ok_or(NOT_LOADED)?().await.ok_or(NOT_LOADED)?;
     }
     match (page::playground(), page::topic()) {
-        (root, Some(number)) => spawn_local(async move {
-            if let Err(cause) = mount(parts, number, root).await {
-                page::show_panic(&cause);
-            }
-        }),
-        (None, None) => spawn_local(history::start()),
-        (Some(_), None) => page::show_panic(page::OTHER_VERSION),
+        _ if is_its_page => Ok(()),
+        _ if page::named("workbench").is_some() => mount_workbench(parts).await,
+        (root, Some(number)) => mount(parts, number, root).await,
+        (None, None) => {
+            history::start().await;
+            Ok(())
+        }
+        (Some(_), None) => Err(page::OTHER_VERSION.to_owned()),
     }
 }
 
@@ -183,9 +204,12 @@ async fn mount_workbench(parts: &Parts) -> Result<(), String> {
     (table.mount)()
 }
 
-/// In a worker of the workbench: checks its script, or does a task of the playground with it.
-async fn work_on_script(parts: &Parts) -> Option<()> {
-    if let Some(topic) = ((parts.workbench)().await?.work)() {
+/// In a worker of the workbench or of the teacher's page: replays runs, checks a script, or does a
+/// task of the playground with it.
+async fn work_for_page(parts: &'static Parts) -> Option<()> {
+    if worker::given(teach::REPLAYS).is_some() {
+        ((parts.teach)().await?.work)(parts);
+    } else if let Some(topic) = ((parts.workbench)().await?.work)() {
         (parts.worker)().await?(topic);
     }
     Some(())

@@ -58,12 +58,12 @@ pub async fn fetch<T: DeserializeOwned>(address: &str) -> Option<T> {
 
 /// The number of the lesson whose algorithms this page runs.
 pub fn topic() -> Option<u8> {
-    document()?.body()?.get_attribute("data-lesson")?.parse().ok()
+    named("lesson")?.parse().ok()
 }
 
 /// The address of the rules of that algorithm, if the page names it.
 pub fn rules_of(id: &str) -> Option<String> {
-    document()?.body()?.get_attribute(&format!("data-rules-{id}"))
+    named(&format!("rules-{id}"))
 }
 
 /// The program's file names, from the `data-*` attributes of `<body>`, and their base URL.
@@ -108,6 +108,29 @@ pub fn address() -> String {
     let location = window().map(|window| window.location());
     let address = location.and_then(|at| Some(at.origin().ok()? + &at.pathname().ok()?));
     address.unwrap_or_default()
+}
+
+/// The address of the site's root, with its last slash.
+pub fn root() -> String {
+    let home =
+        all("a.brand").pop().and_then(|link| link.dyn_into::<web_sys::HtmlAnchorElement>().ok());
+    home.map(|link| link.href()).unwrap_or_default()
+}
+
+/// What `<body>` names in its attribute `data-<name>`.
+pub fn named(name: &str) -> Option<String> {
+    document()?.body()?.get_attribute(&format!("data-{name}"))
+}
+
+/// Tells the style sheets whether an assignment is open (`assets/theme.js`).
+pub fn mark_assigned(is_assigned: bool) {
+    let Some(root) = document().and_then(|document| document.document_element()) else { return };
+    // The attribute name is a valid one.
+    let _ = if is_assigned {
+        root.set_attribute("data-assignment", "open")
+    } else {
+        root.remove_attribute("data-assignment")
+    };
 }
 
 /// The part of the address from `#` on.

@@ -18,6 +18,8 @@ use yew::Callback;
 
 /// The key of the task in a worker's first message.
 const ORDER: &str = "order";
+/// Each worker has a copy of the program's memory.
+const LANES_MAX: usize = 8;
 /// The interval between progress reports, in real milliseconds.
 pub const NEWS_MS: f64 = 100.0;
 
@@ -82,6 +84,18 @@ impl Job {
         worker.post_message(&message)?;
         Ok(Job { worker, _heard: heard })
     }
+}
+
+/// How many workers share one job: one for each core.
+pub fn lanes() -> usize {
+    let cores =
+        page::window().map_or(1, |window| window.navigator().hardware_concurrency() as usize);
+    cores.clamp(1, LANES_MAX)
+}
+
+/// Tells one of those workers its index, for `assets/worker.js`.
+pub fn lane(index: usize) -> (&'static str, JsValue) {
+    ("lane", (index as f64).into())
 }
 
 /// Starts the worker's entry script. A worker must have its page's origin, and in a sandboxed frame

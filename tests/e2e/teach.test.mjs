@@ -1,6 +1,6 @@
 // What a teacher makes of a run, and what becomes of it in somebody else's browser: a note, a challenge, a page shown to a room, a
 // playground in another page, a lesson on paper.
-import { PHONE, assertAccessible, eventually, eventuallyIs, openReader, readerTest } from './harness.mjs';
+import { PHONE, assertAccessible, eventually, eventuallyIs, home, openReader, readerTest } from './harness.mjs';
 import {
   LESSON, caption, control, follow, key, leaders, linkOf, live, menu, node, notice, now, openLesson, openTool, picture, raiseDock, stage, stepCount, stepUntil, steps,
 } from './lesson.mjs';
@@ -26,13 +26,13 @@ async function press(page, target, key) {
   await page.keyboard.press(key);
 }
 
-/** Types a goal's words into the list, and adds it. */
-async function addGoal(page, words) {
+/** Goes down the list to the condition with this name, and adds it. */
+async function addGoal(page, name) {
   const list = page.locator('#teach-goal');
   await list.focus();
-  const chosen = () => list.evaluate((one) => one.selectedOptions[0].label);
-  await page.keyboard.type(words);
-  assert.equal(await chosen(), words);
+  const place = await list.evaluate((one, value) => [...one.options].findIndex((option) => option.value === value), name);
+  for (let done = 0; done < place; done += 1) await page.keyboard.press('ArrowDown');
+  assert.equal(await list.inputValue(), name);
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
 }
@@ -49,7 +49,7 @@ async function makeChallenge(page) {
     await page.keyboard.insertText(text);
   };
   await type('#teach-title', 'Topple <b>the</b> leader');
-  for (const words of ['Leader crashed', 'Leader elected']) await addGoal(page, words);
+  for (const name of ['leader-crashed', 'leader-elected']) await addGoal(page, name);
   for (const words of ['Drop messages', 'Clocks', 'Cut, partition, heal']) await press(page, tick(page, words), 'Space');
   await type('#teach-most', '2');
   await page.locator('#teach-most').blur();
@@ -360,4 +360,30 @@ readerTest('on paper a lesson is whole: what is folded is open, the answers are 
   await page.emulateMedia({ media: null });
   assert.equal(await page.locator('.prose details:not([open])').count(), folded);
   assert.equal(await page.locator('.print-run, .print-answers, .print-from').count(), 0);
+});
+
+readerTest('an embedded challenge tells its host when its goal is reached, and can be put into an assignment', async (page) => {
+  const link = await challengeLink(page);
+  const host = new URL('host.html', home()).href;
+  const listens = '<script>heard = []; addEventListener("message", ({ data }) => heard.push(data))</script>';
+  const embed = async (address) => {
+    await page.route(host, (route) => route.fulfill({ contentType: 'text/html', body: `<!doctype html><title>Host</title>${listens}<iframe src="${address.replace('#s=', '?embed#s=')}" width="1300" height="800"></iframe>` }));
+    await page.goto(host);
+    await live(page.frameLocator('iframe'));
+    return page.frameLocator('iframe');
+  };
+  const heard = () => page.evaluate(() => window.heard);
+  const frame = await embed(link);
+  await leaders(frame).press('Enter');
+  await menu(frame).getByRole('button', { name: 'Crash' }).click();
+  assert.deepEqual(await heard(), []);
+  await key(frame, 'Play').click();
+  await eventually('the message', async () => (await heard()).length > 0);
+  const [{ link: answer, ...message }, ...more] = await heard();
+  assert.deepEqual([message, more], [{ type: 'faultline:goal', kind: 'challenge', title: 'Topple <b>the</b> leader' }, []]);
+  await brief(await embed(answer)).getByText(/^Reached at/).waitFor();
+  assert.deepEqual(await heard(), [], 'a link that arrives solved is no news');
+
+  await page.goto(`teach/${new URL(link).hash}`);
+  assert.equal(await page.locator('.draft-items a').textContent(), 'Topple <b>the</b> leader');
 });

@@ -57,12 +57,15 @@ pub struct Grade {
     /// The name of a task, a task's file, or a link to one
     #[arg(value_parser = TaskParser)]
     pub task: &'static Task,
-    /// Scripts, links, files that hold a link, folders of such files, or - for standard input
+    /// Scripts, notebooks, links, files that hold a link, folders or zips of these, or - for standard input
     #[arg(value_name = "FILE", required = true)]
     pub files: Vec<PathBuf>,
     /// Print one JSON object per file, each on one line
     #[arg(long)]
     pub json: bool,
+    /// Also write a table with a row for every file
+    #[arg(long, value_name = "FILE")]
+    pub csv: Option<PathBuf>,
     /// Use this many cores. The verdict is the same for any number [default: all]
     #[arg(short, long, value_name = "N")]
     pub jobs: Option<std::num::NonZero<usize>>,

@@ -1,20 +1,18 @@
-//! `faultline grade` and `faultline export`: the workbench outside its page.
+//! `faultline grade`: checks every script, and says what became of every file.
 
 use crate::Status;
-use crate::arguments::{Export, Grade};
-use crate::input::{self, Unreadable};
+use crate::arguments::Grade;
+use crate::input::Unreadable;
 use crate::output::Output;
+use crate::submission::{self, check_task};
 use serde_json::{Value, json};
 use std::num::NonZero;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::thread::available_parallelism;
+use submissions::sheet::{self, Row};
+use submissions::{Content, File, same};
 use workbench::check::{MEDALS, Progress};
-use workbench::{Check, Mistake, Script, Task, Verdict, link, maelstrom};
-
-/// The endings of the files of a folder that are submissions.
-const ENDINGS: [&str; 4] = [".py", ".py.gz", ".txt", ".url"];
-/// No script or link is nearly as long.
-pub const BYTES_MAX: usize = 1_000_000;
+use workbench::{Check, Mistake, Script, Task, Verdict, link};
 
 impl From<Mistake> for Unreadable {
     fn from(Mistake { at, says }: Mistake) -> Self {
@@ -22,69 +20,55 @@ impl From<Mistake> for Unreadable {
     }
 }
 
-/// The submissions that an argument names: itself, or the scripts and links in a folder.
-fn submissions(path: &Path) -> Result<Vec<PathBuf>, Unreadable> {
-    if !path.is_dir() {
-        return Ok(vec![path.to_owned()]);
+/// Why a file gets no verdict.
+enum Ungraded {
+    /// It has at least one mistake.
+    Unreadable(Vec<Unreadable>),
+    /// It is a student's work, but not for this command.
+    Misplaced(String),
+    Other(String),
+}
+
+impl From<Unreadable> for Ungraded {
+    fn from(why: Unreadable) -> Self {
+        Ungraded::Unreadable(vec![why])
     }
-    let is_submission = |file: &PathBuf| {
-        let name = file.file_name().unwrap_or_default().to_string_lossy().to_lowercase();
-        !name.starts_with('.') && ENDINGS.iter().any(|ending| name.ends_with(ending))
-    };
-    let found: Vec<PathBuf> = input::files_in(path)?.into_iter().filter(is_submission).collect();
-    match found.is_empty() {
-        true => {
-            Err("This folder holds no script (.py) and no link (.txt, .url).".to_owned().into())
+}
+
+/// The script that a file holds for this task.
+fn source(file: &File, arguments: &Grade) -> Result<String, Ungraded> {
+    let site = arguments.site.trim_end_matches('/');
+    let (source, named) = match &file.content {
+        Content::Script(source) => (source.clone(), None),
+        Content::ScriptLink(link) => submission::decode(link)?,
+        Content::Unreadable(says) => return Err(Unreadable::from(says.clone()).into()),
+        Content::Other(says) => return Err(Ungraded::Other(says.clone())),
+        Content::HandIn(_) => {
+            return Err(Ungraded::Misplaced(format!(
+                "This is a hand-in for an assignment. Grade it at {site}/teach/#grade"
+            )));
         }
-        false => Ok(found),
-    }
-}
-
-/// The script that a path or a link holds, and the task that a link names.
-fn source(path: &Path) -> Result<(String, Option<&'static Task>), Unreadable> {
-    let given = path.to_string_lossy();
-    let text = match link::find(&given) {
-        Some(_) => given.into_owned(),
-        None => input::text(path, BYTES_MAX)?,
-    };
-    // A shortcut that a browser has saved has the address on a line of its own.
-    let shortcut = text
-        .strip_prefix("[InternetShortcut]")
-        .and_then(|rest| rest.lines().find_map(|line| line.strip_prefix("URL=")));
-    match link::find(shortcut.unwrap_or(&text)) {
-        Some(fragment) => Ok(link::decode(fragment).map(|link| (link.source, Some(link.task)))?),
-        None => Ok((text, None)),
-    }
-}
-
-/// Refuses a link for another task. A script is graded by the task that is given, never by its link's.
-fn check_task(named: Option<&Task>, task: &Task) -> Result<(), Unreadable> {
-    match named.filter(|named| named.id != task.id) {
-        Some(other) => {
-            Err(format!("This link is for the task {}, not {}.", other.id, task.id).into())
+        _ => {
+            return Err(Ungraded::Misplaced(format!(
+                "This is a run, not a script. Open its link in a browser, or drop the file on its lesson. To collect runs, set an assignment at {site}/teach/"
+            )));
         }
-        None => Ok(()),
-    }
-}
-
-fn grade(
-    path: &Path,
-    arguments: &Grade,
-    output: &Output,
-) -> Result<(String, Verdict), Vec<Unreadable>> {
-    let task = arguments.task;
-    let (source, named) = source(path).map_err(|why| vec![why])?;
-    check_task(named, task).map_err(|why| vec![why])?;
+    };
+    check_task(named, arguments.task)?;
     if Task::is_file(&source) {
-        return Err(vec!["This is a task, not a script for one.".to_owned().into()]);
+        return Err(Unreadable::from("This is a task, not a script for one.".to_owned()).into());
     }
-    let script = Script::load_or_list(task, &source)
-        .map_err(|all| Vec::from_iter(all.into_iter().map(Unreadable::from)))?;
+    Ok(source)
+}
+
+fn check(source: &str, arguments: &Grade, output: &Output) -> Result<Verdict, Ungraded> {
+    let script = Script::load_or_list(arguments.task, source)
+        .map_err(|all| Ungraded::Unreadable(all.into_iter().map(Unreadable::from).collect()))?;
     let threads = arguments.jobs.or_else(|| available_parallelism().ok()).map_or(1, NonZero::get);
     let mut tell = |progress: Progress| {
         output.progress(&format!("{}: {}%", progress.words(), progress.percent))
     };
-    Ok((source, Check::new(&script).finish_on(threads, &mut tell)))
+    Ok(Check::new(&script).finish_on(threads, &mut tell))
 }
 
 /// What the first line and the rest of a report say, and the same as JSON.
@@ -153,91 +137,126 @@ fn report(arguments: &Grade, source: &str, verdict: &Verdict) -> (Status, Vec<St
     }
 }
 
-fn tell(
-    arguments: &Grade,
-    path: &Path,
-    graded: Result<(String, Verdict), Vec<Unreadable>>,
-    output: &Output,
-) -> Status {
-    let name = input::name(path);
-    let (status, lines, mut data) = match graded {
-        Ok((source, verdict)) => report(arguments, &source, &verdict),
-        Err(all) => {
-            all.iter().for_each(|why| why.report(path, output));
+/// Grades a file and reports on it. `twins` names the files with the same script.
+fn grade(file: &File, twins: Option<&String>, arguments: &Grade, output: &Output) -> (Status, Row) {
+    let name = &file.path;
+    let graded = source(file, arguments)
+        .and_then(|source| Ok(report(arguments, &source, &check(&source, arguments, output)?)));
+    let mut row = Row::new(name, sheet::Status::Graded);
+    let is_misplaced = matches!(graded, Err(Ungraded::Misplaced(_)));
+    let (status, mut lines, mut data) = match graded {
+        Ok((status, lines, data)) => {
+            row.points.push(
+                [Status::Satisfied, Status::Violated]
+                    .contains(&status)
+                    .then_some(status == Status::Satisfied),
+            );
+            row.notes.extend(
+                lines.iter().take(if status == Status::Satisfied { 1 } else { 2 }).cloned(),
+            );
+            (status, lines, data)
+        }
+        Err(Ungraded::Unreadable(all)) => {
+            all.iter().for_each(|why| why.report(Path::new(name), output));
+            row.status = sheet::Status::Unreadable;
+            row.notes.extend(all.iter().map(|why| {
+                why.line.map(|line| format!("Line {line}, ")).unwrap_or_default() + &why.says
+            }));
             let each = |why: &Unreadable| json!({ "says": why.says, "line": why.line });
             let mut data = all.first().map(each).unwrap_or_default();
             (data["verdict"], data["mistakes"]) =
                 ("unreadable".into(), all.iter().map(each).collect());
-            (Status::Unreadable, Vec::new(), data)
+            (Status::Unreadable, vec![format!("unreadable. {}", row.notes[0])], data)
+        }
+        Err(Ungraded::Misplaced(says) | Ungraded::Other(says)) => {
+            row.status = sheet::Status::NotSubmission;
+            row.notes.push(says.clone());
+            // What merely lies in a folder or a zip fails nobody.
+            let is_meant =
+                is_misplaced || arguments.files.iter().any(|given| given == Path::new(name));
+            let status = if is_meant { Status::Unreadable } else { Status::Satisfied };
+            (
+                status,
+                vec![format!("not a submission. {says}")],
+                json!({ "verdict": "not a submission", "says": says }),
+            )
         }
     };
+    if let Some(twins) = twins {
+        let says = format!("The same script as {twins}.");
+        data["same"] = says.clone().into();
+        row.notes.push(says.clone());
+        lines.push(says);
+    }
     if arguments.json {
-        (data["file"], data["task"]) = (name.into(), arguments.task.id.into());
+        (data["file"], data["task"]) = (name.clone().into(), arguments.task.id.into());
         output.write(&format!("{data}\n"));
-        return status;
+        return (status, row);
     }
     for (index, line) in lines.iter().enumerate() {
         output.line(&if index == 0 { format!("{name}: {line}") } else { format!("  {line}") });
     }
-    status
+    (status, row)
+}
+
+/// For each file, the others that hold the same script.
+fn twins(files: &[File], arguments: &Grade) -> Vec<Option<String>> {
+    let mut twins = vec![None; files.len()];
+    let forms = files.iter().map(|file| same::script(&source(file, arguments).unwrap_or_default()));
+    for group in same::groups(forms) {
+        for index in &group {
+            let others =
+                group.iter().filter(|other| *other != index).map(|other| &*files[*other].path);
+            twins[*index] = Some(same::list(others, group.len() - 1));
+        }
+    }
+    twins
+}
+
+/// Fails before any script is checked, and leaves an existing table as it is until there is a new one.
+fn claim(path: &Path) -> Result<(), String> {
+    if path.metadata().is_ok_and(|file| file.is_file() && file.len() > 0) && !is_csv(path) {
+        return Err(format!(
+            "The table would overwrite {}. Choose a name that ends in .csv.",
+            path.display()
+        ));
+    }
+    std::fs::File::options()
+        .append(true)
+        .create(true)
+        .open(path)
+        .map(drop)
+        .map_err(|error| not_written(path, &error))
+}
+
+fn is_csv(path: &Path) -> bool {
+    path.extension().is_some_and(|ending| ending.eq_ignore_ascii_case("csv"))
+}
+
+fn not_written(path: &Path, error: &std::io::Error) -> String {
+    format!("{} cannot be written: {error}.", path.display())
+}
+
+fn grade_all(arguments: &Grade, output: &Output) -> Result<Status, String> {
+    let files = submission::collect(&arguments.files)?.files;
+    arguments.csv.as_deref().map(claim).transpose()?;
+    let graded = files.iter().zip(twins(&files, arguments));
+    let (statuses, rows): (Vec<Status>, Vec<Row>) =
+        graded.map(|(file, twins)| grade(file, twins.as_ref(), arguments, output)).unzip();
+    let total = sheet::total(rows.iter().map(|row| row.status));
+    match arguments.json {
+        // Each line of the output stays one file's object.
+        true => output.warn(&total),
+        false => output.line(&total),
+    }
+    if let Some(path) = &arguments.csv {
+        let table = sheet::csv(&[arguments.task.title.to_owned()], &[], &rows);
+        std::fs::write(path, table).map_err(|error| not_written(path, &error))?;
+    }
+    let has_submission = rows.iter().any(|row| row.status != sheet::Status::NotSubmission);
+    Ok(statuses.into_iter().max().filter(|_| has_submission).unwrap_or(Status::Unreadable))
 }
 
 pub fn run(arguments: &Grade, output: &Output) -> Status {
-    let mut worst = Status::Satisfied;
-    for given in &arguments.files {
-        let files = submissions(given).unwrap_or_else(|why| {
-            worst = tell(arguments, given, Err(vec![why]), output);
-            Vec::new()
-        });
-        for file in files {
-            worst = worst.max(tell(arguments, &file, grade(&file, arguments, output), output));
-        }
-    }
-    worst
-}
-
-pub fn export(arguments: &Export, output: &Output) -> Status {
-    let exported = write_export(arguments, output);
-    exported
-        .inspect_err(|why| why.report(&arguments.maelstrom, output))
-        .map_or(Status::Unreadable, |()| Status::Satisfied)
-}
-
-fn write_export(arguments: &Export, output: &Output) -> Result<(), Unreadable> {
-    let path = &arguments.maelstrom;
-    let (source, named) = source(path)?;
-    arguments.task.map(|task| check_task(named, task)).transpose()?;
-    let export = maelstrom::Export::new(arguments.task.or(named), &source)?;
-    match &arguments.output {
-        None => output.write(&export.text),
-        Some(file)
-            if file
-                .canonicalize()
-                .is_ok_and(|file| path.canonicalize().is_ok_and(|path| path == file)) =>
-        {
-            return Err("The export would overwrite this script. Choose another name."
-                .to_owned()
-                .into());
-        }
-        Some(file) => write_program(file, &export.text)
-            .map_err(|error| format!("{} cannot be written: {error}.", file.display()))?,
-    }
-    // Standard output may be the program itself.
-    let file = arguments.output.as_deref().unwrap_or(Path::new("node.py"));
-    output.warn(&format!(
-        "To test it: {}",
-        export.command(&Path::new(".").join(file).to_string_lossy())
-    ));
-    export.caveat.iter().for_each(|caveat| output.warn(caveat));
-    Ok(())
-}
-
-/// Maelstrom starts the file itself, so it must be executable.
-fn write_program(file: &Path, text: &str) -> std::io::Result<()> {
-    std::fs::write(file, text)?;
-    #[cfg(unix)]
-    if file.is_file() {
-        std::fs::set_permissions(file, std::os::unix::fs::PermissionsExt::from_mode(0o755))?;
-    }
-    Ok(())
+    grade_all(arguments, output).inspect_err(|why| output.warn(why)).unwrap_or(Status::Unreadable)
 }

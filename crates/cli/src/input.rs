@@ -108,12 +108,15 @@ pub fn parse(bytes: &[u8], options: &Options, output: &Output) -> Result<Reading
     }
 }
 
+/// A file, or standard input.
+pub fn open(path: &Path) -> io::Result<Box<dyn Read>> {
+    Ok(if is_stdin(path) { Box::new(io::stdin()) } else { Box::new(File::open(path)?) })
+}
+
 /// The text of a small file, in any usual encoding and compressed with gzip or not.
 pub fn text(path: &Path, bytes_max: usize) -> Result<String, Unreadable> {
-    let source: Box<dyn Read> =
-        if is_stdin(path) { Box::new(io::stdin()) } else { Box::new(File::open(path)?) };
     let mut bytes = Vec::new();
-    source.take(bytes_max as u64 + 1).read_to_end(&mut bytes)?;
+    open(path)?.take(bytes_max as u64 + 1).read_to_end(&mut bytes)?;
     let too_large =
         || format!("This file holds more than {bytes_max} bytes, which no script does.");
     if bytes.len() > bytes_max {

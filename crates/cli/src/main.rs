@@ -1,9 +1,10 @@
-//! The `faultline` command. It adds files, flags, a clock, and exit statuses to the libraries `judge`
-//! and `workbench`.
+//! The `faultline` command. It adds files, flags, a clock, and exit statuses to the libraries `judge`,
+//! `workbench`, and `submissions`.
 
 mod arguments;
 mod check;
 mod convert;
+mod export;
 mod grade;
 mod input;
 mod json;
@@ -11,6 +12,7 @@ mod link;
 mod output;
 mod promise;
 mod run_log;
+mod submission;
 mod task;
 mod text;
 
@@ -65,7 +67,7 @@ fn main() -> ExitCode {
         Command::Convert(arguments) => convert::run(&arguments, &output),
         Command::Grade(arguments) => grade::run(&arguments, &output),
         Command::Task(arguments) => task::share(&arguments, &output),
-        Command::Export(arguments) => grade::export(&arguments, &output),
+        Command::Export(arguments) => export::run(&arguments, &output),
     };
     if output.has_failed() { Status::Unreadable } else { status }.code().into()
 }

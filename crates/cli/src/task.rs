@@ -2,7 +2,6 @@
 
 use crate::Status;
 use crate::arguments::Share;
-use crate::grade::BYTES_MAX;
 use crate::input;
 use crate::output::Output;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
@@ -11,6 +10,9 @@ use clap::{Arg, Command};
 use std::ffi::OsStr;
 use std::path::Path;
 use workbench::{FILES, Mistake, TASKS, Task, link};
+
+/// No task or link is nearly as long.
+const BYTES_MAX: usize = 1_000_000;
 
 fn names() -> impl Iterator<Item = &'static str> {
     TASKS.iter().map(|task| task.id).chain(FILES.map(|(name, _)| name))

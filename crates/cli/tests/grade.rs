@@ -4,6 +4,7 @@
 
 use serde_json::Value;
 use std::fs;
+use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use workbench::{Task, link};
@@ -44,12 +45,12 @@ fn the_status_says_passed_failed_or_unreadable() {
     assert!(status == 1 && says.contains("“No id twice” is broken."), "{says}");
     for (task, file, why) in [
         ("unique-ids", "missing.py", "cannot be read"),
-        ("unique-ids", "brief.md", "brief.md:1: column"),
+        ("unique-ids", "brief.md", "brief.md: not a submission"),
         ("paxos", "starter.py", "this task has no `generate`"),
         ("unique-id", "starter.py", "similar value exists: 'unique-ids'"),
     ] {
-        let (status, _, errors) = grade(task, file);
-        assert!(status == 2 && errors.contains(why), "{errors}");
+        let (status, says, errors) = grade(task, file);
+        assert!(status == 2 && (says + &errors).contains(why), "{errors}");
     }
 }
 
@@ -85,9 +86,13 @@ fn a_folder_of_submissions_is_graded_however_they_were_saved() {
     for (name, bytes) in files {
         fs::write(folder.path().join(name), bytes).unwrap();
     }
-    let (status, says, _) =
+    let (status, says, errors) =
         faultline(folder.path(), &["grade", "unique-ids", ".", &address, "--json"]);
-    let all: Vec<Value> = says.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
+    assert!(errors.ends_with("8 files: 5 graded, 1 unreadable, 2 not a submission.\n"), "{errors}");
+    let mut all: Vec<Value> =
+        says.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
+    assert_eq!(all.len(), 8);
+    all.retain(|one| one["verdict"] != "not a submission");
     let verdicts: Vec<&str> = all.iter().map(|one| one["verdict"].as_str().unwrap()).collect();
     assert_eq!(
         (status, &*verdicts),
@@ -97,6 +102,84 @@ fn a_folder_of_submissions_is_graded_however_they_were_saved() {
     assert_eq!(all[4]["says"], "This link is for the task paxos, not unique-ids.");
     let shown = link::decode(all[0]["link"].as_str().unwrap()).unwrap();
     assert!(shown.source == starter && shown.run.unwrap().fails_us.is_some());
+}
+
+#[test]
+fn every_file_of_a_course_systems_zip_has_a_line_and_a_row() {
+    let folder = tempfile::tempdir().unwrap();
+    let (starter, solution) = (ids().starter, ids().solution);
+    let address =
+        format!("https://example.org/workbench/unique-ids/{}", link::encode(ids(), starter, None));
+    let wrapped: Vec<_> = address.as_bytes().chunks(72).map(String::from_utf8_lossy).collect();
+    let notebook = serde_json::json!({ "cells": [{ "cell_type": "code", "source": solution }] });
+    let mut zip = zip::ZipWriter::new(fs::File::create(folder.path().join("all.zip")).unwrap());
+    for (name, text) in [
+        ("Ann Lee_1_assignsubmission_file_/ids.ipynb", notebook.to_string()),
+        (
+            "Ben Ode_2_assignsubmission_onlinetext_/onlinetext.html",
+            format!("<p>Hi! <a href=\"{address}\">Mine</a></p>"),
+        ),
+        ("Cy Roe_3_assignsubmission_file_/mail", format!("Hello,\n{}\nCy\n", wrapped.join("\n"))),
+        (
+            "Di Fox_4_assignsubmission_file_/ids.py",
+            "def request_generate(node, request)\n".to_owned(),
+        ),
+        ("Ed Kim_5_assignsubmission_file_/Ed.json", "{\"kind\": \"faultline hand-in\"}".to_owned()),
+        (
+            "Flo Ng_6_assignsubmission_file_/run.txt",
+            "https://example.org/lessons/07-paxos/#s=BQIDBAUGBwgJCgsM".to_owned(),
+        ),
+        ("README.txt", "Due on Friday.".to_owned()),
+    ] {
+        zip.start_file(name, zip::write::SimpleFileOptions::default()).unwrap();
+        zip.write_all(text.as_bytes()).unwrap();
+    }
+    zip.finish().unwrap();
+    let (status, says, _) = faultline(
+        folder.path(),
+        &["grade", "unique-ids", "all.zip", "--csv", "out.csv", "--site", "https://example.org"],
+    );
+    let lines: Vec<&str> = says.lines().filter(|line| !line.starts_with(' ')).collect();
+    let expected = [
+        ": passed.",
+        ": failed.",
+        ": failed.",
+        ": unreadable. Line 1",
+        "https://example.org/teach/#grade",
+        "Open its link in a browser",
+        ": not a submission.",
+        "7 files: 3 graded, 1 unreadable, 3 not a submission.",
+    ];
+    assert!(
+        status == 2
+            && lines.len() == 8
+            && lines.iter().zip(expected).all(|(line, words)| line.contains(words)),
+        "{says}"
+    );
+    let csv = fs::read_to_string(folder.path().join("out.csv")).unwrap();
+    let rows: Vec<&str> = csv.lines().collect();
+    assert!(
+        rows.len() == 8 && rows[1].starts_with("\"Ann Lee\",\"Ann Lee\",1,\"graded\",1,1,"),
+        "{csv}"
+    );
+    assert!(
+        rows[2].contains("\"graded\",0,0,")
+            && rows[2].contains("The same script as all.zip/Cy Roe"),
+        "{csv}"
+    );
+
+    let (status, _, errors) =
+        faultline(folder.path(), &["grade", "unique-ids", "all.zip", "--csv", "all.zip"]);
+    assert!(status == 2 && errors.contains("would overwrite all.zip"), "{errors}");
+}
+
+#[test]
+fn a_stray_file_in_a_folder_fails_nobody_but_a_folder_needs_a_submission() {
+    let folder = tempfile::tempdir().unwrap();
+    fs::write(folder.path().join("README.txt"), "Due on Friday.").unwrap();
+    assert_eq!(faultline(folder.path(), &["grade", "unique-ids", "."]).0, 2);
+    fs::write(folder.path().join("a.py"), ids().starter).unwrap();
+    assert_eq!(faultline(folder.path(), &["grade", "unique-ids", "."]).0, 1);
 }
 
 #[test]

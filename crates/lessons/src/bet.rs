@@ -1,8 +1,8 @@
 //! When a bet is decided, and how.
 
-use crate::lessons::Bet;
-use crate::scenario::Scenario;
-use crate::sim::Timeline;
+use crate::Bet;
+use engine::sim::Timeline;
+use scenario::Scenario;
 
 /// Events that are played ahead at most, to see whether an option can still come true.
 const EVENTS_AHEAD_MAX: u32 = 50_000;

@@ -6,6 +6,7 @@
 //! the prose to HTML, and puts what the playground needs into the page as one [`LessonData`]. So no
 //! prose and no parser is in the wasm module.
 
+pub mod bet;
 pub mod coaching;
 pub mod demo;
 pub mod draft;
@@ -21,6 +22,7 @@ pub mod rules;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod source;
 pub mod views;
+pub mod work;
 
 use engine::check::explorer::Verdict;
 use engine::sim::Scope;

@@ -161,6 +161,20 @@ pub fn stop_in(slug: &str) -> Option<&'static Stop> {
     lessons().chain([&FALLACIES]).chain(DIVES).chain(outages).find(|stop| stop.slug == slug)
 }
 
+/// The address of the page in that folder of `lessons/`, relative to the site's root.
+pub fn address(slug: &str) -> String {
+    match slug {
+        _ if slug == FALLACIES.slug => "fallacies/".to_owned(),
+        _ if crate::outage::find(slug).is_some() => format!("{slug}/"),
+        _ => format!("lessons/{slug}/"),
+    }
+}
+
+/// The folder of the sandbox that runs the algorithms of the page in that folder.
+pub fn sandbox(slug: &str) -> String {
+    format!("sandbox/{}", slug.rsplit('/').next().unwrap_or(slug))
+}
+
 /// For each topic, the page whose folder has its rules.
 pub fn owners() -> impl Iterator<Item = &'static Stop> {
     let outages = OUTAGES.iter().filter(|outage| outage.has_own_topic());

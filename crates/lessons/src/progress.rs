@@ -8,6 +8,7 @@
 use super::LessonData;
 use super::draft::Draft;
 use super::puzzle::Record;
+use super::work::Work;
 use engine::sim::sorted::SortedMap;
 use serde::{Deserialize, Serialize};
 
@@ -87,12 +88,16 @@ pub struct Backup {
     /// The workbench's scripts, by task.
     #[serde(default, skip_serializing_if = "SortedMap::is_empty")]
     pub drafts: SortedMap<String, Draft>,
+    /// The work on assignments, by their ids.
+    #[serde(default, skip_serializing_if = "SortedMap::is_empty")]
+    pub assignments: SortedMap<String, Work>,
 }
 
 impl Backup {
     /// A file of this.
     pub fn of(lessons: SortedMap<String, Progress>) -> Self {
-        Backup { kind: KIND.to_owned(), version: VERSION, lessons, drafts: SortedMap::new() }
+        let (drafts, assignments) = Default::default();
+        Backup { kind: KIND.to_owned(), version: VERSION, lessons, drafts, assignments }
     }
 
     /// Why it cannot be taken over, as a sentence for the reader who chose the file; `None` if it can.
@@ -102,7 +107,8 @@ impl Backup {
         }
         let is_newer = self.version > VERSION
             || self.lessons.values().any(|progress| progress.version > VERSION)
-            || self.drafts.values().any(Draft::is_newer);
+            || self.drafts.values().any(Draft::is_newer)
+            || self.assignments.values().any(Work::is_newer);
         if is_newer {
             return Some(
                 "This file was saved by a newer version of the site. Reload the page to get that version, and load the file again.",
@@ -110,7 +116,8 @@ impl Backup {
         }
         let is_whole = self.version > 0
             && self.lessons.values().all(Progress::is_understood)
-            && self.drafts.values().all(Draft::is_understood);
+            && self.drafts.values().all(Draft::is_understood)
+            && self.assignments.values().all(Work::is_understood);
         if is_whole { None } else { Some(NOT_A_BACKUP) }
     }
 }

@@ -6,7 +6,7 @@ mod subject;
 mod wording;
 
 pub use condition::Condition;
-pub use wording::in_words;
+pub use wording::{in_words, sentence};
 
 use super::deed::{DEEDS, Deed, Target};
 use super::export;

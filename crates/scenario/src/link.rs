@@ -18,7 +18,7 @@
 mod repeats;
 
 use super::challenge::{
-    Challenge, Extras, NAME_BYTES_MAX, NOTE_CHARS_MAX, STEPS_MAX, TITLE_CHARS_MAX,
+    Challenge, Extras, NAME_BYTES_MAX, NOTE_CHARS_MAX, STEPS_MAX, TITLE_CHARS_MAX, plain,
 };
 use super::goal::Goal;
 use super::{Bookmark, Invalid, Scenario, base64};
@@ -259,6 +259,30 @@ pub fn decode_plain(text: &str, topics: &'static [Topic]) -> Result<Scenario, Li
     unseal(&Sealed::of(text)?, None, topics).map(|(scenario, _)| scenario)
 }
 
+/// What a link says of itself. Reading it needs no algorithm, so nothing here is checked against one.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Summary {
+    /// The number of its topic.
+    pub topic: u8,
+    /// The title of its challenge, which may be empty; `None` if it has no challenge.
+    pub challenge: Option<String>,
+    /// Whether somebody has played that challenge, or acted in it.
+    pub is_played: bool,
+}
+
+/// Reads the [`Summary`] of a link of any topic.
+pub fn summary(text: &str) -> Result<Summary, LinkError> {
+    let sealed = Sealed::of(text)?;
+    let (raw, said) = parse(&sealed, Some(|bytes| postcard::take_from_bytes(bytes)))?;
+    let last_us = raw.journal.iter().map(|entry| entry.later_us).reduce(u64::saturating_add);
+    let is_played = said.challenge.as_ref().is_some_and(|challenge| {
+        raw.at.time_us > challenge.begins_us || last_us >= Some(challenge.begins_us)
+    });
+    let challenge = said.challenge.map(|challenge| plain(challenge.title, TITLE_CHARS_MAX));
+    Ok(Summary { topic: raw.topic, challenge, is_played })
+}
+
 /// A link that is base64-decoded but not yet parsed.
 struct Sealed {
     /// Without [`PACKED`].
@@ -325,6 +349,11 @@ fn unseal<'a>(
     reads: Option<Reads>,
     topics: &'static [Topic],
 ) -> Result<(Scenario, RawExtras<'a>), LinkError> {
+    let (raw, said) = parse(sealed, reads)?;
+    Ok((from_raw(raw, topics).map_err(LinkError::Invalid)?, said))
+}
+
+fn parse(sealed: &Sealed, reads: Option<Reads>) -> Result<(RawScenario, RawExtras<'_>), LinkError> {
     let (sum, body) = sealed.bytes.split_at_checked(4).ok_or(LinkError::Cut)?;
     let has_trailing = sealed.has_trailing;
     let refuse = |error| match error {
@@ -357,7 +386,7 @@ fn unseal<'a>(
         return Err(LinkError::Damaged);
     }
     repeats::unpack(&mut raw.journal, &repeats).ok_or(LinkError::Damaged)?;
-    Ok((from_raw(raw, topics).map_err(LinkError::Invalid)?, said))
+    Ok((raw, said))
 }
 
 fn elevate_extras(said: &RawExtras<'_>, scenario: &Scenario) -> Result<Extras, Invalid> {

@@ -139,7 +139,8 @@ fn ways_in(written: &Written<'_>, outlines: &[Outline], puzzles: &Puzzles) -> Ma
 
 fn whole_path(written: &Written<'_>) -> Markup {
     let stops = || PATH.iter().flat_map(|part| part.stops);
-    let hours = routes::duration(stops().filter_map(|stop| minutes(written, stop.slug)).sum());
+    let hours =
+        faultline::class::duration(stops().filter_map(|stop| minutes(written, stop.slug)).sum());
     html! {
         section class="path" id="path" {
             h2 { "The path" }

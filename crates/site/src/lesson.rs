@@ -6,12 +6,12 @@ use crate::icons::{core, icon};
 use crate::page::{self, Page, Runs};
 use crate::widgets::{Opening, lesson_links, playground, print_button, turn_to, turn_to_path};
 use crate::{evidence, folds, html};
+use faultline::lessons::LessonData;
 use faultline::lessons::path::{self, EPILOGUE, Stop};
 use faultline::lessons::puzzle::Puzzle;
 use faultline::lessons::source::Lesson;
 use faultline::lessons::source::shape::{Place, Shape};
 use faultline::lessons::views::Views;
-use faultline::lessons::{LessonData, outage};
 use faultline::topics::topic;
 use faultline::ui::prerender::{self, Still};
 use maud::{Markup, html};
@@ -62,11 +62,7 @@ pub fn page(
 
 /// The address of a lesson's page, relative to the site's root.
 pub fn address(lesson: &Lesson) -> String {
-    match lesson.data.slug.as_str() {
-        slug if slug == path::FALLACIES.slug => "fallacies/".to_owned(),
-        slug if outage::find(slug).is_some() => format!("{slug}/"),
-        slug => format!("lessons/{slug}/"),
-    }
+    path::address(&lesson.data.slug)
 }
 
 fn head(lesson: &Lesson, shape: &Shape) -> Markup {

@@ -39,6 +39,7 @@ mod run;
 mod sandbox;
 mod search;
 mod stress;
+mod teach;
 mod template;
 mod widgets;
 mod workbench;
@@ -101,7 +102,9 @@ fn write_site() -> Result<(), String> {
         || programs::build(&staging),
         || pages(&lessons, &shapes, beside.as_ref(), &dives, &outages, &glossary, &repo),
     );
-    let (mut program, mut pages) = (program?, pages?);
+    let (mut program, (mut pages, puzzles)) = (program?, pages?);
+    let catalog = teach::catalog::of(&lessons, &shapes, &puzzles, &dives, &outages)?;
+    pages.extend(teach::write(&catalog, &repo, &staging, &mut program)?);
     pages.extend(workbench::pages(&repo, &assets, &lessons)?);
     program.parts.insert(programs::EDITOR.to_owned(), vec![assets.editor]);
     for stop in path::owners().filter(|stop| all.iter().any(|one| one.data.number == stop.number)) {
@@ -118,7 +121,7 @@ fn write_site() -> Result<(), String> {
     offline::write(&staging)
 }
 
-/// Every page of the site. `beside` is the text of the fallacies.
+/// The pages that are made of the lessons, and their puzzles. `beside` is the text of the fallacies.
 fn pages(
     lessons: &BTreeMap<String, Lesson>,
     shapes: &BTreeMap<String, Shape>,
@@ -127,7 +130,7 @@ fn pages(
     outages: &[outages::Read],
     glossary: &Glossary,
     repo: &Path,
-) -> Result<Vec<Page>, String> {
+) -> Result<(Vec<Page>, puzzles::Puzzles), String> {
     let with_topic = || outages.iter().filter(|one| one.outage.has_own_topic());
     let in_sandbox = lessons
         .values()
@@ -174,7 +177,7 @@ fn pages(
         pages.push(sandbox::page(&outage.lesson, &outage.views)?);
     }
     pages.extend([outages::list(outages), glossary.page(), review::page(lessons, shapes)]);
-    Ok(pages)
+    Ok((pages, posed))
 }
 
 /// Lessons and their shapes, by folder.

@@ -37,6 +37,10 @@ pub enum Runs {
     Judge,
     /// A learner's script.
     Workbench,
+    /// A student's checklist alone.
+    Assignment,
+    /// The teacher's tools.
+    Teach,
 }
 
 impl Page {

@@ -18,17 +18,18 @@ const fetched = (file) => once(coming, file, async () => {
   if (!answer.ok) throw new Error(answer.status);
   return answer.arrayBuffer();
 });
-const instantiated = (file) => once(modules, file, async () => WebAssembly.instantiate(await fetched(file), { __wasm_split: wasm }));
+const instantiated = (file) => once(modules, file, async () => WebAssembly.instantiate(await fetched(file).then(given.ownCopy), { __wasm_split: wasm }));
 const parts = new Proxy({}, {
   get: (_, name) => async (done, told) => {
-    // A page has one topic, whatever its number, and lists all its drawers together.
-    const part = name.replace("__wasm_split_load_", "").replace(/_\d+$/, "").replace(/^drawer_.*/, "drawers");
-    const isHere = await Promise.all(given[part].split(" ").map(instantiated)).then(() => true, () => false);
+    // A page has one topic, whatever its number, and lists all its drawers together. Only a worker that grades has many topics.
+    const part = name.replace("__wasm_split_load_", "");
+    const files = given[part] ?? given[part.replace(/_\d+$/, "").replace(/^drawer_.*/, "drawers")];
+    const isHere = await Promise.all(files.split(" ").map(instantiated)).then(() => true, () => false);
     wasm.__indirect_function_table.get(done)(told, isHere);
   },
 });
 // Fetch what is needed at startup beside the main module, not after it. A failure is reported when the part is loaded.
-const first = given.workbench ? ["workbench", ...(self.given ? [] : ["drawers"])] : !given.lesson ? ["judge"] : self.given ? ["topic", "worker"] : document.getElementById("playground") ? ["topic"] : ["topic", "demos"];
+const first = given.teach && !given.check ? ["teach"] : "assignment" in given ? ["checklist"] : given.workbench ? ["workbench", ...(self.given ? [] : ["drawers"])] : !given.lesson ? ["judge"] : self.given ? ["topic", "worker"] : document.getElementById("playground") ? ["topic"] : ["topic", "demos"];
 if (!self.given && document.querySelector("#playground:not([data-lab]) .panel:not(.panel-diagram)")) first.push("drawers");
 if (!self.given && document.querySelector("#playground :is(.picture-body, .panel) .diagram")) first.push("diagram");
 first.flatMap((part) => given[part]?.split(" ") ?? []).forEach(fetched);

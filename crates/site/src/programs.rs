@@ -69,6 +69,13 @@ const WORKBENCH: &str = "workbench";
 pub const EDITOR: &str = "editor";
 /// The part that only the page of a puzzle needs.
 const PUZZLE: &str = "puzzle";
+/// What a student's checklist needs: its part, all that can be assigned, and its style sheet.
+const CHECKLIST: [&str; 3] = ["checklist", CATALOG, SHEET];
+pub const CATALOG: &str = "catalog";
+pub const SHEET: &str = "sheet";
+/// The teacher's part, and the list of the topics' files that its workers load.
+const TEACH: &str = "teach";
+pub const TOPICS: &str = "topics";
 /// The prefix of the parts that draw one kind of exhibit.
 const DRAWER: &str = "drawer_";
 
@@ -100,8 +107,16 @@ impl Program {
             }
             Runs::Judge => self.for_lesson(None),
             Runs::Workbench => self.for_workbench(),
+            Runs::Assignment => {
+                [self.named(&CHECKLIST), vec![("assignment", String::new())]].concat()
+            }
+            Runs::Teach => self.named(&[TEACH, CATALOG, TOPICS, WORKBENCH]),
         });
         data
+    }
+
+    fn named(&self, parts: &[&'static str]) -> Vec<(&str, String)> {
+        parts.iter().filter_map(|part| Some((*part, self.parts.get(*part)?.join(" ")))).collect()
     }
 
     /// The parts for a lesson's page. A part whose name ends in a number belongs to that lesson.
@@ -115,7 +130,8 @@ impl Program {
             let name = match part.rsplit_once('_') {
                 Some((name, number)) if lesson.is_some() && number.parse().ok() == lesson => name,
                 None if part == JUDGE && has_history => part,
-                None if ![JUDGE, WORKBENCH, EDITOR, PUZZLE].contains(&part.as_str())
+                None if ![JUDGE, WORKBENCH, EDITOR, PUZZLE, TEACH, TOPICS]
+                    .contains(&part.as_str())
                     && lesson.is_some() =>
                 {
                     part
@@ -137,7 +153,11 @@ impl Program {
         for (part, files) in &self.parts {
             let name = match part.as_str() {
                 "drawer_ledger" => "drawers",
-                name if [JUDGE, DEMOS, PUZZLE].contains(&name) || name.contains('_') => continue,
+                name if [JUDGE, DEMOS, PUZZLE, TEACH, TOPICS].contains(&name)
+                    || name.contains('_') =>
+                {
+                    continue;
+                }
                 name => name,
             };
             data.push((name, files.join(" ")));

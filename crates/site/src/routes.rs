@@ -1,5 +1,6 @@
 //! The home page's short routes: a few lessons for one purpose, in an order that can be read.
 
+use faultline::class::duration;
 use faultline::lessons::path;
 use maud::{Markup, html};
 
@@ -67,15 +68,6 @@ fn route(
                 p class="route-total" { (duration(total)) }
             }
         }
-    }
-}
-
-/// "1 h 50 min".
-pub fn duration(minutes: u32) -> String {
-    match (minutes / 60, minutes % 60) {
-        (0, minutes) => format!("{minutes} min"),
-        (hours, 0) => format!("{hours} h"),
-        (hours, minutes) => format!("{hours} h {minutes} min"),
     }
 }
 

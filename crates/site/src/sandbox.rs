@@ -69,11 +69,6 @@ fn text(lesson: &Lesson) -> (String, &'static str, String) {
     (label, "the lesson", address)
 }
 
-/// Where the algorithms of the page in this folder run by themselves.
-fn folder(slug: &str) -> String {
-    format!("sandbox/{}", slug.rsplit('/').next().unwrap_or(slug))
-}
-
 fn algorithms(lesson: &Lesson) -> &'static [Entry] {
     topic(lesson.data.number).map_or(&[], |topic| topic.algorithms)
 }
@@ -83,7 +78,7 @@ fn item(slug: &str, entry: &Entry) -> Markup {
     html! {
         li class="algorithm" {
             p {
-                a class="topic-name" href={ "./" (folder(slug)) "/#a=" (entry.id) } { (entry.name) }
+                a class="topic-name" href={ "./" (path::sandbox(slug)) "/#a=" (entry.id) } { (entry.name) }
                 " "
                 span class="algorithm-nodes" { (min) @if min != max { " to " (max) } " nodes" }
             }
@@ -99,7 +94,7 @@ pub fn page(lesson: &Lesson, views: &Views) -> Result<Page, String> {
     let LessonData { number, slug, title, captions, .. } = &lesson.data;
     let data = LessonData {
         number: *number,
-        slug: folder(slug),
+        slug: path::sandbox(slug),
         title: title.clone(),
         captions: captions.clone(),
         ..LessonData::default()
@@ -126,6 +121,6 @@ pub fn page(lesson: &Lesson, views: &Views) -> Result<Page, String> {
     Ok(Page {
         data: Some(data),
         runs: Some(Runs::Lesson(*number)),
-        ..Page::new(&(folder(slug) + "/"), &format!("Sandbox: {title}"), &description, body)
+        ..Page::new(&(path::sandbox(slug) + "/"), &format!("Sandbox: {title}"), &description, body)
     })
 }

@@ -67,6 +67,13 @@ pub fn write<'a>(
         spoiler: String::new(),
         ..review
     };
+    let teach = Record {
+        title: "For teachers".to_owned(),
+        address: crate::teach::FOLDER.to_owned(),
+        text: crate::teach::DESCRIPTION.to_owned(),
+        spoiler: String::new(),
+        ..review
+    };
     let tasks = TASKS.iter().map(|task| Record {
         kind: "Task",
         lesson: "Workbench",
@@ -78,7 +85,7 @@ pub fn write<'a>(
     let all: Vec<Record<'_>> = lessons
         .flat_map(records)
         .chain(terms)
-        .chain([review, puzzles, outages])
+        .chain([review, puzzles, outages, teach])
         .chain(tasks)
         .collect();
     let json = serde_json::to_vec(&all)

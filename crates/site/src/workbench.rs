@@ -120,7 +120,7 @@ fn page(
 }
 
 /// All tasks in the order of the list: those that are built in, the files that ship, and the blank page.
-fn ladder() -> Result<Vec<&'static Task>, String> {
+pub fn ladder() -> Result<Vec<&'static Task>, String> {
     let mut all: Vec<&Task> = TASKS.iter().collect();
     for (name, source) in FILES {
         let task = Task::from_file(source)
@@ -229,7 +229,7 @@ fn help(task: &Task, hints: &str) -> Markup {
         @if has_solution { div data-of-task { (fold("Hints", hints)) } }
         (fold("What a script can do", api()))
         (fold("Which Python is this?", language()))
-        @if has_solution { div data-of-task { (fold("A solution", solution)) } }
+        @if has_solution { div data-of-task data-solution { (fold("A solution", solution)) } }
     }
 }
 

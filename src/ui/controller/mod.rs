@@ -1,7 +1,6 @@
 //! The playground's logic, without a page: an [`Input`] goes in, the state changes, and [`Effect`]s
 //! come out. Each part keeps its own state and knows nothing of the controller; `flows` ties them together.
 
-pub mod bet;
 pub mod caption;
 mod challenge;
 pub mod comparison;
@@ -22,6 +21,7 @@ pub mod teach;
 pub mod tour;
 pub mod why;
 
+pub use crate::lessons::bet;
 pub use effect::{Effect, Input, Worker};
 pub use flows::hosting::Hosted;
 pub use flows::terms::Terms;

@@ -30,6 +30,8 @@ pub struct Explore {
 pub struct Asked {
     /// The task.
     pub task: Task,
+    /// The run that it began with, if it is the reader's own search.
+    pub began: Option<Scenario>,
     /// The params at the moment when it was asked.
     pub params: Params,
     /// The worker's latest update.
@@ -74,7 +76,7 @@ impl Explore {
     /// refused.
     pub fn give(&mut self, task: Task, began: &Scenario, params: Params) -> Option<String> {
         let order = task.to_text(began);
-        self.asked = Some(Asked::new(task, params));
+        self.asked = Some(Asked { began: Some(began.clone()), ..Asked::new(task, params) });
         order.inspect_err(|why| self.hear(TaskUpdate::Refused(why.clone()), 0.0)).ok()
     }
 
@@ -104,7 +106,7 @@ impl Explore {
 impl Asked {
     /// Something that a worker is asked now.
     pub fn new(task: Task, params: Params) -> Self {
-        Asked { task, params, news: None, elapsed_ms: 0.0, is_running: true }
+        Asked { task, began: None, params, news: None, elapsed_ms: 0.0, is_running: true }
     }
 
     /// The journal of the resulting run, and the position to open it at.

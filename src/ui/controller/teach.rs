@@ -2,10 +2,52 @@
 
 use crate::lessons::LessonData;
 use crate::scenario::challenge::{ALL_TOOLS, Challenge, NOTE_CHARS_MAX, plain};
-use crate::scenario::goal::Goal;
+use crate::scenario::deed::DEEDS;
+use crate::scenario::goal::{Condition, Goal, sentence};
+use crate::sim::Algorithm;
 
 /// The prefix for a goal that replaces the current one.
-pub const WHOLE: char = '=';
+const WHOLE: char = '=';
+
+/// Groups of what a goal can be made of, the lesson's own first. Each entry has its text for
+/// [`Teaching::Add`], and its sentence.
+pub fn goal_menu(
+    lesson: &LessonData,
+    algorithm: &dyn Algorithm,
+) -> [(&'static str, Vec<(String, String)>); 5] {
+    let goals = lesson
+        .experiments
+        .iter()
+        .filter(|one| !one.goal.is_empty() && one.goal.unknown_name(algorithm).is_none());
+    let whole = goals.clone().map(|one| {
+        let last = one.goal.steps.last().map(|step| sentence(step, algorithm)).unwrap_or_default();
+        (format!("{WHOLE}{}", one.goal.to_text()), format!("\u{201c}{}\u{201d}: {last}", one.title))
+    });
+    let is_own = |(name, _): &(String, String)| {
+        goals
+            .clone()
+            .any(|one| one.goal.steps.iter().any(|step| Condition::of(step).name() == name))
+    };
+    let entry = |condition: String| {
+        let words = sentence(&condition, algorithm);
+        (condition, words)
+    };
+    let facts = algorithm.facts().into_iter().map(|info| entry(info.name.to_owned()));
+    let broken =
+        algorithm.invariants().into_iter().map(|info| entry(format!("broken:{}", info.name)));
+    let (own_facts, facts): (Vec<_>, _) = facts.partition(is_own);
+    let (own_broken, broken): (Vec<_>, _) = broken.partition(is_own);
+    [
+        ("A whole experiment of this lesson", whole.collect()),
+        ("What this lesson is about", [own_broken, own_facts].concat()),
+        ("Other promises", broken),
+        (
+            "What the student does",
+            DEEDS.iter().map(|deed| entry(format!("do:{}", deed.name))).collect(),
+        ),
+        ("Other events", facts),
+    ]
+}
 
 /// An edit to the form.
 #[derive(Clone, PartialEq, Debug)]

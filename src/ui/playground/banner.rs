@@ -5,7 +5,7 @@ use super::panels::copy::CopyRow;
 use super::panels::share::Link;
 use crate::scenario::challenge::Challenge;
 use crate::scenario::deed::TOOLS;
-use crate::scenario::goal::{self, in_words, param_in_words};
+use crate::scenario::goal::{self, param_in_words, sentence};
 use crate::scenario::words;
 use crate::sim::{Algorithm, Timeline};
 use crate::ui::action::Action;
@@ -95,12 +95,11 @@ fn state(challenge: &Challenge, timeline: &Timeline, progress: goal::Progress) -
 fn rules(challenge: &Challenge, timeline: &Timeline, done: u32) -> Html {
     let algorithm = timeline.setup().algorithm;
     let step = |(index, step): (u32, &String)| {
-        let (words, meaning) = in_words(step, algorithm);
-        let meaning = timeline.clock().world().names().within(&meaning);
+        let words = timeline.clock().world().names().within(&sentence(step, algorithm));
         let is_done = index < done;
         html! {
             <li data-done={is_done.then_some("")}>
-                <span>{ words }if is_done { <span class="brief-done">{ " \u{2713} happened" }</span> }<small>{ meaning }</small></span>
+                <span>{ words }if is_done { <span class="brief-done">{ " \u{2713} happened" }</span> }</span>
             </li>
         }
     };

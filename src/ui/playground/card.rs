@@ -84,7 +84,7 @@ fn view_controls(
                 <button class="btn btn-main" type="button" onclick={emits(act, Action::SetUp(id))}>
                     { if attempt.is_some() { "Set it up again" } else { "Set it up" } }
                 </button>
-                <button class="btn" type="button" onclick={emits(act, solution)}>{ icon(sign) }{ words }</button>
+                <button class="btn" type="button" data-solution={experiment.search.is_none().then_some("")} onclick={emits(act, solution)}>{ icon(sign) }{ words }</button>
             </div>
             if let Some(attempt) = shown {
                 // What a rule's switch protects would tell how the bet ends.

@@ -30,7 +30,7 @@ use crate::ui::controller::{Controller, Effect, Hosted, Input, Worker};
 use crate::ui::markup::alert;
 use crate::ui::run::Run;
 use crate::ui::worker::Job;
-use crate::ui::{history, memory, page, questions};
+use crate::ui::{assigned, embed, history, memory, page, questions};
 use frame::Wires;
 use gloo::events::EventListener;
 use gloo::render::{AnimationFrame, request_animation_frame};
@@ -98,6 +98,7 @@ pub struct Playground {
     frame: Option<AnimationFrame>,
     /// The step that the host has heard of last.
     told: Option<Run>,
+    embed: embed::Watch,
     /// Kept for as long as the playground lives.
     _listeners: Vec<EventListener>,
 }
@@ -136,6 +137,7 @@ impl Component for Playground {
             once_drawn: Vec::new(),
             frame: None,
             told: None,
+            embed: embed::Watch::default(),
             _listeners: listeners,
         };
         let first = host.as_ref().map(|host| Input::Host(Rc::clone(&host.run)));
@@ -171,7 +173,10 @@ impl Component for Playground {
             Input::Frame(_) => self.frame = None,
             _ => controller.is_still = page::reduced_motion(),
         }
-        for effect in controller.handle(input) {
+        let effects = controller.handle(input);
+        self.embed.follow(controller);
+        assigned::observer().inspect(|observer| observer.playground(controller));
+        for effect in effects {
             self.perform(ctx, effect);
         }
         true

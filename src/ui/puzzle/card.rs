@@ -20,6 +20,9 @@ pub fn view(desk: &Desk, lesson: &str, tell: &Callback<Input>) -> Html {
     html! {
         <>
             { variants(desk) }
+            if let Some(own) = desk.assigned.filter(|own| *own != desk.index) {
+                <p class="notice"><span>{ "Your assignment asks for " }<a href={Address::of(own).to_string()}>{ format!("variant {}", own + 1) }</a>{ "." }</span></p>
+            }
             { for desk.notice.clone().map(alert) }
             if let Some(claim) = claim { <p class="notice puzzle-claim">{ claim }</p> }
             <div class="puzzle-text">{ authored(&variant.texts.situation) }</div>
@@ -35,7 +38,7 @@ pub fn view(desk: &Desk, lesson: &str, tell: &Callback<Input>) -> Html {
                             <div class="hint"><p class="label">{ format!("Hint {number}") }</p>{ authored(hint) }</div>
                         }) }
                     </div>
-                    if desk.is_known() { { explanation(desk, lesson) } }
+                    if desk.is_known() && !desk.hides_solution() { { explanation(desk, lesson) } }
                     { help(desk, tell) }
                     { links(desk) }
                 </div>
@@ -142,8 +145,13 @@ fn explanation(desk: &Desk, lesson: &str) -> Html {
 fn help(desk: &Desk, tell: &Callback<Input>) -> Html {
     let (record, hints) = (desk.record(), desk.variant().texts.hints.len());
     let has_hint = record.hints < hints && !desk.is_known();
+    let is_hidden = !has_hint && desk.hides_solution();
     let (words, remark) = match (has_hint, record.saw_solution) {
         (true, _) => (format!("Hint {} of {hints}", record.hints + 1), ""),
+        _ if is_hidden => (
+            "No more hints".to_owned(),
+            "The solution is hidden until you have solved your variant.",
+        ),
         (false, true) => ("Play the solution again".to_owned(), ""),
         (false, false) => {
             ("Show the solution".to_owned(), "After that, this variant earns no new score.")
@@ -151,7 +159,7 @@ fn help(desk: &Desk, tell: &Callback<Input>) -> Html {
     };
     let onclick = tell.reform(move |_| if has_hint { Input::Hint } else { Input::Solution });
     html! {
-        <p class="puzzle-help"><button class="btn" id="help" type="button" {onclick}>{ words }</button>{ " " }<small>{ remark }</small></p>
+        <p class="puzzle-help"><button class="btn" id="help" type="button" aria-disabled={is_hidden.then_some("true")} {onclick}>{ words }</button>{ " " }<small>{ remark }</small></p>
     }
 }
 

@@ -70,6 +70,8 @@ pub struct Desk {
     pub claim: Option<u64>,
     /// What was wrong with the link.
     pub notice: Option<String>,
+    /// The index of the variant that an open assignment asks for.
+    pub assigned: Option<usize>,
     /// The run that has reached the goal, while it is at or past that moment.
     proof: Option<String>,
 }
@@ -116,6 +118,7 @@ impl Desk {
             standing: Standing::default(),
             claim: None,
             notice: None,
+            assigned: None,
             proof: None,
         })
     }
@@ -125,9 +128,25 @@ impl Desk {
         &self.puzzle.variants[self.index]
     }
 
-    /// What the reader has done in a variant.
+    /// What the reader has done in a variant. An assigned one can be solved even if its solution was
+    /// seen earlier.
     pub fn record_of(&self, index: usize) -> Record {
-        self.progress.puzzles.get(&Record::key(&self.puzzle.id, index)).cloned().unwrap_or_default()
+        let key = Record::key(&self.puzzle.id, index);
+        let mut record = self.progress.puzzles.get(&key).cloned().unwrap_or_default();
+        record.saw_solution &= self.assigned != Some(index) || record.score.is_some();
+        record
+    }
+
+    /// Whether an assigned variant is still to be solved. The others would give it away.
+    pub fn hides_solution(&self) -> bool {
+        self.assigned.is_some_and(|index| self.record_of(index).score.is_none())
+    }
+
+    /// The link that plays the reader's run, while that has reached the goal.
+    pub fn proof(&self) -> Option<Address> {
+        let mut address = Address::of(self.index);
+        address.run = Some(self.proof.clone()?);
+        Some(address)
     }
 
     /// What the reader has done in the open variant.
@@ -193,6 +212,7 @@ impl Desk {
                 self.record_mut().hints = most.min(self.record().hints + 1);
                 Ok(())
             }
+            Input::Solution if self.hides_solution() => Ok(()),
             Input::Solution => {
                 self.record_mut().saw_solution = true;
                 self.run_of(&self.variant().solution).map(|run| self.host(run, Player::Par))
@@ -223,7 +243,8 @@ impl Desk {
     }
 
     fn open(&mut self, fragment: &str) -> Result<(), String> {
-        let fragment = if fragment.is_empty() { "#v=1" } else { fragment };
+        let first = Address::of(self.assigned.unwrap_or(0)).to_string();
+        let fragment = if fragment.is_empty() { &first } else { fragment };
         let Some(address) = Address::read(fragment, self.puzzle.variants.len()) else {
             return Ok(());
         };

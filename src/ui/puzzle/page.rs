@@ -9,7 +9,7 @@ use crate::lessons::views::Views;
 use crate::topics::Topic;
 use crate::ui::markup::alert;
 use crate::ui::playground::{Host, Playground, PlaygroundProps};
-use crate::ui::{memory, page};
+use crate::ui::{assigned, embed, memory, page};
 use gloo::events::EventListener;
 use std::rc::Rc;
 use web_sys::Element;
@@ -82,7 +82,11 @@ impl Component for PuzzlePage {
         let Props { lesson, puzzle, topic, stage } = ctx.props();
         let stored = memory::load(&lesson.slug);
         let mut desk = Desk::new(Rc::clone(puzzle), topic, stored.clone());
-        desk.iter_mut().for_each(|desk| _ = desk.handle(Input::Address(page::fragment())));
+        if let Ok(desk) = &mut desk {
+            desk.assigned =
+                assigned::observer().and_then(|observer| observer.variant(&lesson.slug));
+            desk.handle(Input::Address(page::fragment()));
+        }
         // The first picture makes way for the playground.
         stage.set_text_content(None);
         let link = ctx.link().clone();
@@ -96,7 +100,11 @@ impl Component for PuzzlePage {
 
     fn update(&mut self, ctx: &Context<Self>, input: Input) -> bool {
         let (Ok(desk), slug) = (&mut self.desk, &ctx.props().lesson.slug) else { return false };
+        let was_open = desk.proof().is_none();
         let has_changed = desk.handle(input);
+        if let Some(proof) = desk.proof().filter(|_| was_open) {
+            embed::tell("puzzle", &desk.puzzle.title, &format!("{}{proof}", page::address()));
+        }
         if has_changed && desk.progress != self.stored {
             // The lesson may be open in another tab, where a later answer may have been given.
             let mut merged = memory::load(slug);

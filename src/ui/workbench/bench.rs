@@ -64,6 +64,8 @@ pub enum Effect {
     Start(String),
     /// End those workers.
     Stop,
+    /// Tell an open assignment that the learner's own source has passed.
+    Passed,
     /// Leave only [the fragment of the task](Bench::address) in the address.
     ClearAddress,
     /// The link is for the task with this id: go to its page.
@@ -339,7 +341,7 @@ impl Bench {
                 self.cancel();
                 if matches!(*verdict, Verdict::Passed(_)) && !self.is_visiting {
                     (self.draft.passed, self.draft.check) = (true, check::VERSION);
-                    self.effects.push(Effect::Save);
+                    self.effects.extend([Effect::Save, Effect::Passed]);
                 }
                 self.checking = Checking::Done(verdict, self.source.clone());
                 self.show_failure();

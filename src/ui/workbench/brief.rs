@@ -74,7 +74,7 @@ pub fn of_file(script: &Script, tell: &Callback<Input>) -> Html {
     let help = html! {
         <>
             if !file.hints.is_empty() { { fold("Hints", (1..).zip(&file.hints).map(hint).collect()) } }
-            if !task.solution.is_empty() { { fold("A solution", html! { <><pre>{ task.solution }</pre><p>{ take }</p></> }) } }
+            if !task.solution.is_empty() { <div data-solution="">{ fold("A solution", html! { <><pre>{ task.solution }</pre><p>{ take }</p></> }) }</div> }
         </>
     };
     html! { <>{ create_portal(brief, above) }{ create_portal(help, below) }</> }

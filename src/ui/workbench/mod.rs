@@ -6,13 +6,20 @@
 pub mod bench;
 mod brief;
 mod editor;
+pub mod grading;
 mod page;
 pub mod staging;
 mod view;
 mod why;
 mod worker;
 
+use crate::class::assignment::What;
+use crate::class::gradebook::Script;
 use crate::topics::Topic;
+use grading::Grading;
+use std::any::Any;
+use std::rc::Rc;
+use yew::Callback;
 
 /// The part's entry points.
 pub struct Table {
@@ -20,7 +27,16 @@ pub struct Table {
     pub mount: fn() -> Result<(), String>,
     /// In a worker: runs the check, if that is its task. Otherwise returns the script as a topic.
     pub work: fn() -> Option<&'static Topic>,
+    /// For the teacher's page: see [`grading::own_task`].
+    pub own_task: fn(&str) -> Result<What, String>,
+    /// For the teacher's page: see [`grading::start`].
+    pub grade: fn(&Script, Callback<Grading>) -> Option<Rc<dyn Any>>,
 }
 
 /// Reach it only through its split point in `src/main.rs`.
-pub static TABLE: Table = Table { mount: page::mount, work: worker::work };
+pub static TABLE: Table = Table {
+    mount: page::mount,
+    work: worker::work,
+    own_task: grading::own_task,
+    grade: grading::start,
+};

@@ -8,7 +8,7 @@ use crate::lessons::draft::Draft;
 use crate::lessons::views::Views;
 use crate::topics::Topic;
 use crate::ui::playground::{Host, Playground, dropped};
-use crate::ui::{files, memory, page};
+use crate::ui::{assigned, files, memory, page};
 use gloo::events::EventListener;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -121,6 +121,7 @@ impl Wired {
             was_done: false,
         };
         wired.name_script();
+        assigned::observer().inspect(|observer| observer.task(task.id));
         brief::make_room(task);
         // The playground begins with the first script, so that must live as long as the page.
         std::mem::forget(wired.bench.staged.clone());
@@ -169,6 +170,10 @@ impl Wired {
                     .ok();
             }
             Effect::Stop => self.pool = None,
+            Effect::Passed => {
+                assigned::observer()
+                    .inspect(|observer| observer.passed(self.bench.task.id, &self.bench.source));
+            }
             // If the browser refuses either of these, the page stays as it is.
             Effect::ClearAddress => {
                 let history = page::window().and_then(|window| window.history().ok());

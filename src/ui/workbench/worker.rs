@@ -4,7 +4,6 @@
 use super::bench::News;
 use super::staging::Staged;
 use crate::topics::Topic;
-use crate::ui::page;
 use crate::ui::worker::{self, Job};
 use js_sys::Uint8Array;
 use std::cell::RefCell;
@@ -14,8 +13,6 @@ use workbench::check::{Checker, Finding, Tally};
 use workbench::{Script, Task, link};
 use yew::Callback;
 
-/// Each worker has a copy of the program's memory.
-const WORKERS_MAX: usize = 8;
 /// The key of the link whose script a worker checks.
 const CHECK: &str = "check";
 /// The attribute of `<body>` from which the playground's own workers learn the script.
@@ -35,15 +32,14 @@ impl Pool {
         tell: &Callback<News>,
     ) -> Result<Rc<RefCell<Self>>, String> {
         let pool = Rc::new(RefCell::new(Pool { tally: Tally::new(task), jobs: Vec::new() }));
-        let cores =
-            page::window().map_or(1, |window| window.navigator().hardware_concurrency() as usize);
-        for index in 0..cores.clamp(1, WORKERS_MAX) {
+        for index in 0..worker::lanes() {
             let (weak, tell) = (Rc::downgrade(&pool), tell.clone());
             let hear = move |data| {
                 let news = Weak::upgrade(&weak).map(|pool| pool.borrow_mut().hear(index, data));
                 news.into_iter().for_each(|news| tell.emit(news));
             };
-            let job = Job::spawn(&[(CHECK, link.into())], Callback::from(hear))?;
+            let job =
+                Job::spawn(&[(CHECK, link.into()), worker::lane(index)], Callback::from(hear))?;
             pool.borrow_mut().jobs.push(job);
         }
         Ok(pool)

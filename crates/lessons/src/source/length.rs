@@ -134,8 +134,8 @@ pub(super) fn text(html: &str) -> String {
     text
 }
 
-/// The same, with the signs that HTML escapes.
-pub(super) fn plain(html: &str) -> String {
+/// HTML that the build wrote, without its tags and with the signs that HTML escapes.
+pub fn plain(html: &str) -> String {
     let signs = [("&lt;", "<"), ("&gt;", ">"), ("&quot;", "\""), ("&amp;", "&")];
     signs.iter().fold(text(html), |text, (escaped, sign)| text.replace(escaped, sign))
 }

@@ -31,6 +31,18 @@ pub fn in_words(condition: &str, algorithm: &dyn Algorithm) -> (String, String) 
     (label, meaning.trim_start().to_owned())
 }
 
+/// A condition as one or more whole sentences, which need no label.
+pub fn sentence(condition: &str, algorithm: &dyn Algorithm) -> String {
+    let (label, meaning) = in_words(condition, algorithm);
+    let text = match Condition::of(condition).name().split_once(':') {
+        Some(("broken", _)) => format!("This promise is broken: {meaning}"),
+        Some(("stuck", _)) => format!("This fails to happen in time: {meaning}"),
+        None if !meaning.is_empty() => meaning,
+        _ => format!("{label}. {meaning}"),
+    };
+    capital(text.trim_end())
+}
+
 fn label_and_sentence(name: &str, algorithm: &dyn Algorithm) -> (String, String) {
     if let Some(name) = name.strip_prefix("do:") {
         let words = Deed::named(name).map_or(name, |deed| deed.words);

@@ -62,7 +62,12 @@ impl Link {
     pub fn address(&self) -> String {
         format!("{}#s={}", self.page, self.text)
     }
-    fn embed(&self) -> String {
+    /// The address of the teacher's page that adds it to an assignment.
+    pub fn to_assign(&self) -> String {
+        format!("{}teach/#s={}", page::root(), self.text)
+    }
+    /// The HTML that embeds it.
+    pub fn embed(&self) -> String {
         format!(
             "<iframe src=\"{}?embed#s={}\" title=\"A run in Faultline\" width=\"100%\" height=\"{EMBED_HEIGHT_PX}\" loading=\"lazy\"></iframe>",
             self.page, self.text

@@ -7,12 +7,12 @@ use crate::scenario::challenge::{
     ALL_TOOLS, Challenge, Extras, NOTE_CHARS_MAX, STEPS_MAX, TITLE_CHARS_MAX, plain,
     shared_beginning,
 };
-use crate::scenario::deed::{DEEDS, TOOLS};
-use crate::scenario::goal::{Goal, in_words, param_in_words};
+use crate::scenario::deed::TOOLS;
+use crate::scenario::goal::{Goal, param_in_words, sentence};
 use crate::scenario::link::Source;
 use crate::sim::Algorithm;
 use crate::ui::action::Action;
-use crate::ui::controller::teach::{Teach, Teaching, WHOLE};
+use crate::ui::controller::teach::{Teach, Teaching, goal_menu};
 use crate::ui::page;
 use crate::ui::run::Run;
 use crate::ui::svg::icon;
@@ -116,16 +116,16 @@ fn tick(label: &'static str, checked: bool, act: &Callback<Action>, what: Teachi
 fn steps(props: &PanelsProps, algorithm: &dyn Algorithm) -> Html {
     let PanelsProps { teach, act, .. } = props;
     let Goal { steps, params } = &teach.challenge.goal;
-    let mut all: Vec<_> = steps.iter().map(|step| in_words(step, algorithm)).collect();
+    let mut all: Vec<_> = steps.iter().map(|step| sentence(step, algorithm)).collect();
     all.extend(params.iter().map(|param| {
-        (param_in_words(param, algorithm), "when the last of them happens".to_owned())
+        format!("When the last of them happens, this is set: {}.", param_in_words(param, algorithm))
     }));
-    let line = |(index, (words, meaning)): (usize, (String, String))| {
+    let line = |(index, words): (usize, String)| {
         let label = format!("Remove: {words}");
         let onclick = act.reform(move |_: MouseEvent| Action::Teach(Teaching::TakeOut(index)));
         html! {
             <li>
-                <span>{ words }<small>{ meaning }</small></span>
+                <span>{ words }</span>
                 <button class="btn btn-quiet btn-icon" type="button" aria-label={label} {onclick}>{ icon("#i-close") }</button>
             </li>
         }
@@ -147,32 +147,7 @@ fn goals(props: &PanelsProps, algorithm: &dyn Algorithm) -> Html {
         }
         Action::Teach(Teaching::Add(value.unwrap_or_default()))
     });
-    let condition = |prefix: &str, name: &str| {
-        let condition = format!("{prefix}{name}");
-        let words = in_words(&condition, algorithm).0;
-        (condition, words)
-    };
-    let experiments = lesson
-        .experiments
-        .iter()
-        .filter(|one| !one.goal.is_empty() && one.goal.unknown_name(algorithm).is_none());
-    let groups: [(&str, Vec<(String, String)>); 4] = [
-        (
-            "The goal of an experiment",
-            experiments
-                .map(|one| (format!("{WHOLE}{}", one.goal.to_text()), one.title.clone()))
-                .collect(),
-        ),
-        (
-            "What comes true",
-            algorithm.facts().iter().map(|info| condition("", info.name)).collect(),
-        ),
-        ("What is done", DEEDS.iter().map(|deed| condition("do:", deed.name)).collect()),
-        (
-            "What is broken",
-            algorithm.invariants().iter().map(|info| condition("broken:", info.name)).collect(),
-        ),
-    ];
+    let groups = goal_menu(lesson, algorithm);
     let option = |(value, words): (String, String)| html! { <option {value}>{ words }</option> };
     html! {
         <div class="share-row">
@@ -197,9 +172,11 @@ fn made(teach: &Teach, run: &Run, act: &Callback<Action>) -> Html {
             html! {
                 <>
                     <CopyRow id="teach-link" label="A link to this challenge" button="Copy the link" text={address}/>
+                    <CopyRow id="teach-embed" label="Embed this challenge" button="Copy the code" text={link.embed()}/>
                     <button class="btn" type="button" onclick={act.reform(move |_: MouseEvent| Action::OpenText(text.clone(), Source::Link))}>
                         { icon("#i-play") }{ "Try it as a visitor" }
                     </button>
+                    <a class="btn" href={link.to_assign()} target="_blank">{ "Add it to an assignment" }</a>
                 </>
             }
         }

@@ -1,0 +1,184 @@
+//! A student's checklist: what is assigned, and what of it is done.
+
+use crate::catalog::{Catalog, Kind, Offer};
+use crate::{Assignment, Criterion};
+use lessons::draft::Draft;
+use lessons::outage;
+use lessons::progress::Progress;
+use lessons::puzzle::Record;
+use lessons::work::{Attempt, Work};
+use scenario::challenge::plain;
+use submissions::same;
+
+/// The longest name, in characters.
+pub const NAME_CHARS_MAX: usize = 80;
+/// The longest explanation that can be typed, in characters.
+pub const SENTENCE_CHARS_MAX: usize = 1_000;
+
+/// A name on one line, without invisible characters.
+pub fn tidy_name(name: &str) -> String {
+    plain(&name.split_whitespace().collect::<Vec<_>>().join(" "), NAME_CHARS_MAX)
+}
+
+/// An assignment, and one student's work on it.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Checklist {
+    /// What is assigned.
+    pub assignment: Assignment,
+    /// What each of its items is.
+    pub offers: Vec<Offer>,
+    /// What is done.
+    pub work: Work,
+}
+
+/// One item, as the student sees it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Line<'a> {
+    /// What it is.
+    pub offer: &'a Offer,
+    /// The question to answer in a sentence.
+    pub asks: Option<&'a str>,
+    /// The answer so far.
+    pub sentence: &'a str,
+    /// Whether its run, script, or answer is there.
+    pub is_solved: bool,
+}
+
+impl Line<'_> {
+    /// Whether its sentence is there too.
+    pub fn is_done(&self) -> bool {
+        self.is_solved && (self.asks.is_none() || !self.sentence.trim().is_empty())
+    }
+}
+
+impl Checklist {
+    /// That of stored work, or of new work. The error is a sentence about its link.
+    pub fn new(catalog: &Catalog, work: Work) -> Result<Self, String> {
+        let assignment = Assignment::decode(&work.assignment)?;
+        Ok(Checklist { offers: catalog.resolve(&assignment), assignment, work })
+    }
+
+    /// Sets the student's name. The error is a sentence.
+    pub fn rename(&mut self, name: &str) -> Result<(), &'static str> {
+        let name = tidy_name(name);
+        if same::name(&name).is_empty() {
+            return Err("Type your name as your teacher knows it.");
+        }
+        self.work.name = name;
+        Ok(())
+    }
+
+    /// Takes over what the same student has done for the same items in another assignment, such as
+    /// the one that this corrects.
+    pub fn carry_over(&mut self, other: &Work) {
+        if same::name(&other.name) != same::name(&self.work.name) {
+            return;
+        }
+        for offer in &self.offers {
+            if let Some(attempt) = other.items.get(&offer.key) {
+                self.work.item(&offer.key).absorb(attempt);
+            }
+        }
+    }
+
+    /// Takes bets, answers, puzzles, and drafts from what the browser keeps of them.
+    pub fn gather(&mut self, progress: impl Fn(&str) -> Progress, draft: impl Fn(&str) -> Draft) {
+        for offer in &self.offers {
+            let variant = offer.variant(&self.work.name);
+            let (attempt, id) = (self.work.item(&offer.key), offer.id.as_str());
+            let progress = progress(&offer.slug);
+            match offer.kind {
+                Kind::Experiment => {
+                    attempt.first = attempt.first.or(progress.bets.get(id).copied())
+                }
+                Kind::Question => {
+                    let (missed, last) =
+                        (progress.answers.get(&format!("{id}:missed")), progress.answers.get(id));
+                    attempt.first = attempt.first.or(missed.or(last).copied());
+                    if !is_solved(offer, attempt) {
+                        attempt.answer = last.copied().or(attempt.answer);
+                    }
+                }
+                Kind::Puzzle => {
+                    let record =
+                        variant.and_then(|index| progress.puzzles.get(&Record::key(id, index)));
+                    match record.filter(|record| record.score.is_some()) {
+                        Some(record) => {
+                            (attempt.run, attempt.variant) = (record.run.clone(), variant)
+                        }
+                        // It was solved under another name.
+                        None if attempt.variant != variant => {
+                            (attempt.run, attempt.variant) = Default::default()
+                        }
+                        None => {}
+                    }
+                }
+                Kind::Outage => {
+                    attempt.first = attempt.first.or(progress.bets.get(outage::BET).copied());
+                    let is_seen = |step: &&String| {
+                        progress.reached.contains_key(*step) || attempt.steps.contains(step)
+                    };
+                    attempt.steps = offer.steps.iter().filter(is_seen).cloned().collect();
+                }
+                Kind::Task if !attempt.passed => {
+                    draft(id).source.into_iter().for_each(|source| attempt.script = source);
+                }
+                Kind::Task | Kind::Challenge | Kind::Gone => {}
+            }
+        }
+        self.work.items.retain(|_, attempt| *attempt != Attempt::default());
+    }
+
+    /// Notes that a script has passed the check of the task with this id.
+    pub fn pass(&mut self, task: &str, source: &str) {
+        for offer in self.offers.iter().filter(|offer| offer.kind == Kind::Task && offer.id == task)
+        {
+            let attempt = self.work.item(&offer.key);
+            (attempt.script, attempt.passed) = (source.to_owned(), true);
+        }
+    }
+
+    /// The items that still need a run from a playground, each with what that must do.
+    pub fn awaited(&self) -> impl Iterator<Item = (&Offer, &Criterion)> {
+        let has_run =
+            |offer: &Offer| self.work.items.get(&offer.key).is_some_and(|one| !one.run.is_empty());
+        let open =
+            self.offers.iter().filter(move |offer| offer.kind != Kind::Puzzle && !has_run(offer));
+        open.filter_map(|offer| Some((offer, offer.criteria.first()?)))
+    }
+
+    /// Its items, in order.
+    pub fn lines(&self) -> impl Iterator<Item = Line<'_>> {
+        self.offers.iter().zip(&self.assignment.items).map(|(offer, item)| {
+            let attempt = self.work.items.get(&offer.key);
+            Line {
+                offer,
+                asks: item.asks.as_deref(),
+                sentence: attempt.map_or("", |attempt| &attempt.sentence),
+                is_solved: attempt.is_some_and(|attempt| is_solved(offer, attempt)),
+            }
+        })
+    }
+
+    /// How many items are done.
+    pub fn done(&self) -> usize {
+        self.lines().filter(Line::is_done).count()
+    }
+}
+
+/// Whether all is there that the item needs, by the student's own account.
+pub(crate) fn is_solved(offer: &Offer, attempt: &Attempt) -> bool {
+    match offer.kind {
+        Kind::Question => {
+            offer.poll.as_ref().is_some_and(|poll| attempt.answer == Some(poll.right))
+        }
+        Kind::Task => attempt.passed,
+        Kind::Gone => false,
+        Kind::Experiment | Kind::Puzzle | Kind::Outage | Kind::Challenge => {
+            (offer.criteria.is_empty() || !attempt.run.is_empty())
+                && offer.steps.iter().all(|step| attempt.steps.contains(step))
+        }
+    }
+}

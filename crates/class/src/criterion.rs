@@ -1,0 +1,196 @@
+//! What a run must do to earn a point, and the replay that decides it.
+//!
+//! A student's page records only runs that reach their goal. So a run that fails here has either been
+//! forged or met a changed site, and it gets no credit only where a change cannot explain it.
+
+use crate::{Mark, Outcome};
+use engine::check::explorer::Limits;
+use engine::sim::{Choice, Intervention, Timeline};
+use judge::format::lines;
+use lessons::SearchGoal;
+use lessons::goal::Goal;
+use lessons::history::HistoryGoal;
+use lessons::puzzle::Rules;
+use scenario::challenge::Extras;
+use scenario::search::{Inquiry, Search};
+use scenario::words::count;
+use scenario::{Scenario, link};
+use serde::{Deserialize, Serialize};
+use std::slice;
+use topics::{Topic, exhibited_history};
+
+/// A search is given up after this many slices of this many steps: about a minute.
+const SLICES_MAX: u32 = 5_000;
+const SLICE_STEPS: u32 = 4_000;
+
+/// What a run must start from, and what it must do.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub struct Criterion {
+    pub(crate) topic: u8,
+    /// As the text of a link.
+    pub(crate) start: String,
+    pub(crate) aim: Aim,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(crate) enum Aim {
+    /// Any of these.
+    Goals(Vec<Goal>),
+    Search(SearchGoal),
+    History(HistoryGoal),
+    /// With the worst result that still solves it.
+    Puzzle(Box<Rules>, u64),
+    /// That of the start's link.
+    Challenge,
+}
+
+fn look(says: impl Into<String>) -> Mark {
+    Outcome::NeedsLook.because(says)
+}
+
+fn unplayable(why: impl ToString) -> Mark {
+    look(format!("The run can't be replayed by this version of the site. {}", why.to_string()))
+}
+
+fn has_same_setup(start: &Scenario, run: &Scenario) -> bool {
+    *start == Scenario { journal: start.journal.clone(), moment: start.moment, ..run.clone() }
+}
+
+impl Criterion {
+    /// The number of the topic that [`judge`](Self::judge) needs.
+    pub fn topic(&self) -> u8 {
+        self.topic
+    }
+
+    fn start(&self, topic: &'static Topic) -> Result<(Scenario, Extras), Mark> {
+        link::decode_with(&self.start, slice::from_ref(topic)).map_err(unplayable)
+    }
+
+    /// Whether a run with these extras has reached a goal or a challenge by its present moment. It is
+    /// false for every other kind of criterion.
+    pub fn is_met(&self, run: &Scenario, sent: &Extras, timeline: &Timeline) -> bool {
+        let Ok((start, own)) = self.start(run.topic) else { return false };
+        let reaches =
+            |goal: &Goal, since_us| goal.progress(timeline, since_us).reached_us.is_some();
+        self.begins_right((&start, &own), (run, sent))
+            && match (&self.aim, &own.challenge) {
+                (Aim::Goals(goals), _) => {
+                    goals.iter().any(|goal| reaches(goal, start.moment.at.time_us))
+                }
+                (Aim::Challenge, Some(challenge)) => reaches(&challenge.goal, challenge.begins_us),
+                _ => false,
+            }
+    }
+
+    /// The decoder has held a run to the rules of the challenge that came with it.
+    fn begins_right(
+        &self,
+        (start, own): (&Scenario, &Extras),
+        (run, sent): (&Scenario, &Extras),
+    ) -> bool {
+        has_same_setup(start, run)
+            && own.challenge.as_ref().is_none_or(|challenge| {
+                sent.challenge.as_ref() == Some(challenge)
+                    && challenge.start(run).journal == start.journal
+            })
+    }
+
+    /// Replays a run, and then the search or the history in `input`.
+    pub fn judge(&self, topic: &'static Topic, run: &str, input: &str) -> Mark {
+        self.replay(topic, run, input).unwrap_or_else(|mark| mark)
+    }
+
+    fn replay(&self, topic: &'static Topic, run: &str, input: &str) -> Result<Mark, Mark> {
+        let (start, own) = self.start(topic)?;
+        let (run, sent) = link::decode_with(run, slice::from_ref(topic)).map_err(unplayable)?;
+        if let Aim::Puzzle(rules, limit) = &self.aim {
+            return puzzle(rules, *limit, &start, &run);
+        }
+        if !self.begins_right((&start, &own), (&run, &sent)) {
+            return Err(match self.aim {
+                Aim::Challenge => {
+                    Outcome::Failed.because("This is not a run of your challenge, with its rules.")
+                }
+                _ => look("The run does not start where this experiment starts today."),
+            });
+        }
+        if let Aim::Search(goal) = &self.aim {
+            return search(goal, &run, input);
+        }
+        let mut timeline = run.timeline().map_err(unplayable)?;
+        timeline.seek_at(run.moment.at).map_err(unplayable)?;
+        let is_met = match &self.aim {
+            Aim::History(goal) => {
+                let copy = lines::parse(input).ok().zip(exhibited_history(&timeline));
+                copy.is_some_and(|(copy, run)| goal.is_reached_by(&copy, &run))
+            }
+            _ => self.is_met(&run, &sent, &timeline),
+        };
+        Ok(match (run.goes_differently(timeline.clock()), is_met, &self.aim) {
+            (true, ..) => look(format!(
+                "The run no longer replays as it was recorded, as after a correction of its algorithm. Today it {} the goal.",
+                if is_met { "still reaches" } else { "misses" }
+            )),
+            (_, true, Aim::History(_)) => {
+                Outcome::Credit.because("The edited history was judged, and reaches the goal.")
+            }
+            (_, true, _) => Outcome::Credit.because("The run was replayed, and reaches the goal."),
+            (_, false, _) => {
+                Outcome::Failed.because("The run was replayed, and does not reach the goal.")
+            }
+        })
+    }
+}
+
+fn puzzle(rules: &Rules, limit: u64, start: &Scenario, run: &Scenario) -> Result<Mark, Mark> {
+    if !rules.admits(start, run) {
+        return Err(Outcome::Failed
+            .because("This is not a run of the student's own variant, with its rules."));
+    }
+    let mut timeline = run.timeline().map_err(unplayable)?;
+    timeline.seek_time(rules.until_us).map_err(unplayable)?;
+    // A puzzle's run has no fingerprint that could tell a forgery from a correction.
+    let missed = || {
+        look(
+            "The run does not solve the puzzle today. Its algorithm may have been corrected since.",
+        )
+    };
+    let spent = rules
+        .ending(&timeline)
+        .and_then(|ending| ending.spent())
+        .filter(|spent| *spent <= limit)
+        .ok_or_else(missed)?;
+    Ok(Outcome::Credit.because(match rules.is_secret() {
+        true => {
+            format!("The run was replayed, and shows the flaw with {}.", count(spent, "action"))
+        }
+        false => {
+            format!("The run was replayed, and solves it with {}.", rules.score_in_words(spent))
+        }
+    }))
+}
+
+fn search(goal: &SearchGoal, began: &Scenario, input: &str) -> Result<Mark, Mark> {
+    let mut search = Search::from_text(input)
+        .ok_or_else(|| look("The search can't be read by this version of the site."))?;
+    search.limits.memory_bytes_max =
+        search.limits.memory_bytes_max.min(Limits::default().memory_bytes_max);
+    let mut params = began.params.clone();
+    for entry in began.journal.iter().filter(|entry| entry.at <= began.moment.at) {
+        if let Intervention::Do(Choice::Param { index, value }) = entry.what {
+            params.set(index, value);
+        }
+    }
+    let mut inquiry = Inquiry::new(began, &search).map_err(unplayable)?;
+    for _ in 0..SLICES_MAX {
+        let report = inquiry.go_on(SLICE_STEPS).map_err(unplayable)?;
+        if goal.is_reached_by(&params, &search, &report) {
+            return Ok(Outcome::Credit.because("The search was repeated, and reaches the goal."));
+        } else if report.is_over() {
+            return Err(look(
+                "The search does not reach the goal today. Its algorithm may have been corrected since.",
+            ));
+        }
+    }
+    Err(look("The search takes too long to repeat."))
+}

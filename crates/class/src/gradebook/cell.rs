@@ -1,0 +1,106 @@
+//! One student's grade in one item.
+
+use super::{Gradebook, Student, check_id};
+use crate::catalog::{Kind, Offer};
+use crate::checklist::{SENTENCE_CHARS_MAX, is_solved};
+use crate::{Mark, Outcome};
+use engine::sim::hash::stable_hash;
+use lessons::work::Attempt;
+use scenario::challenge::plain;
+
+/// A grade, and all that the teacher should know about it.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Cell {
+    /// Names the student, the item, and the work, so that a decision lapses with a new hand-in.
+    pub id: String,
+    /// What the check has found.
+    pub mark: Mark,
+    /// Whether the teacher gives credit, if they have decided.
+    pub decision: Option<bool>,
+    /// The explanation, if the item asks for one. It may be empty.
+    pub sentence: Option<String>,
+    /// What is worth a second look, such as a script that another student has too.
+    pub flags: Vec<String>,
+}
+
+impl Cell {
+    /// What counts.
+    pub fn outcome(&self) -> Outcome {
+        match self.decision {
+            Some(true) => Outcome::Credit,
+            Some(false) => Outcome::Failed,
+            None => self.mark.outcome,
+        }
+    }
+}
+
+impl Gradebook {
+    pub(super) fn cell(&self, student: &Student, index: usize) -> Cell {
+        let (offer, nothing) = (&self.offers[index], Attempt::default());
+        let attempt = student.work.items.get(&offer.key).unwrap_or(&nothing);
+        let check = check_id(offer, &student.name, attempt);
+        let waiting = || Outcome::Waiting.because("This has not been checked yet.");
+        let checked = check.as_ref().map(|id| self.marks.get(id).cloned().unwrap_or_else(waiting));
+        let mut mark = mark(offer, attempt, checked);
+        if offer.kind != Kind::Task && check.is_some() {
+            mark.address = offer.address_of_run(&student.name, &attempt.run);
+        }
+        let id = format!(
+            "{:016x}",
+            stable_hash(&(
+                &student.work.assignment,
+                &student.name,
+                &offer.key,
+                &check,
+                &attempt.sentence
+            ))
+        );
+        let asks = self.assignment.items[index].asks.as_ref();
+        // Sentences from two browsers are joined.
+        let sentence = asks.map(|_| plain(&attempt.sentence, 4 * SENTENCE_CHARS_MAX));
+        let lacks_sentence = sentence.as_deref() == Some("") && mark.outcome != Outcome::Missing;
+        let flags =
+            lacks_sentence.then(|| "The sentence is missing.".to_owned()).into_iter().collect();
+        Cell { decision: self.decisions.get(&id).copied(), id, mark, sentence, flags }
+    }
+}
+
+/// `checked` is the mark of the item's run or script, if it has one.
+fn mark(offer: &Offer, attempt: &Attempt, checked: Option<Mark>) -> Mark {
+    let missing = || Outcome::Missing.because("Nothing was handed in.");
+    let is_solved = is_solved(offer, attempt);
+    match offer.kind {
+        Kind::Gone => {
+            Outcome::NeedsLook.because("This version of the site does not have this item.")
+        }
+        Kind::Question if attempt.answer.is_none() => missing(),
+        Kind::Question if !is_solved => {
+            Outcome::Failed.because("The answer is wrong (self-reported).")
+        }
+        Kind::Question if attempt.first == attempt.answer => {
+            Outcome::Credit.because("Right at the first try (self-reported).")
+        }
+        Kind::Question => Outcome::Credit.because("Right after a wrong answer (self-reported)."),
+        Kind::Outage => {
+            let seen = offer.steps.iter().filter(|step| attempt.steps.contains(step)).count();
+            let says = format!(
+                "Saw {seen} of {} parts: the story, and each fix (self-reported).",
+                offer.steps.len()
+            );
+            match checked {
+                None if seen == 0 => missing(),
+                None if is_solved => Outcome::Credit.because(says),
+                None if offer.criteria.is_empty() => Outcome::Failed.because(says),
+                None => Outcome::Failed.because(format!("No run restores the service. {says}")),
+                Some(run) => {
+                    let outcome = if is_solved { run.outcome } else { Outcome::Failed };
+                    outcome.because(format!("{} {says}", run.says))
+                }
+            }
+        }
+        Kind::Experiment | Kind::Puzzle | Kind::Task | Kind::Challenge => {
+            checked.unwrap_or_else(missing)
+        }
+    }
+}

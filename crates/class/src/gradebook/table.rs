@@ -1,0 +1,157 @@
+//! The grades as they stand, for the page and for a spreadsheet.
+
+use super::{Cell, Gradebook, Stray, Student, Tally};
+use crate::{Assignment, Offer, Outcome};
+use lessons::work::Attempt;
+use std::collections::BTreeSet;
+use submissions::same;
+use submissions::sheet::{self, Status};
+
+/// One hand-in.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Row {
+    /// The name in it.
+    pub name: String,
+    /// Its path.
+    pub file: String,
+    /// One for each item.
+    pub cells: Vec<Cell>,
+    /// Whether another hand-in has the same name.
+    pub is_name_shared: bool,
+}
+
+impl Row {
+    /// The items that earn their point.
+    pub fn points(&self) -> usize {
+        self.cells.iter().filter(|cell| cell.outcome() == Outcome::Credit).count()
+    }
+
+    /// The items that are undecided.
+    pub fn open(&self) -> usize {
+        self.cells.iter().filter(|cell| cell.outcome().earns().is_none()).count()
+    }
+}
+
+/// All that grading has found.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Table {
+    /// The teacher's assignment.
+    pub assignment: Assignment,
+    /// What each of its items is.
+    pub offers: Vec<Offer>,
+    /// By name.
+    pub rows: Vec<Row>,
+    /// The files that are not graded, the unreadable ones first.
+    pub strays: Vec<Stray>,
+    /// The bets and questions that were lost, the most often first.
+    pub tallies: Vec<Tally>,
+}
+
+impl Gradebook {
+    /// The grades as they stand.
+    pub fn table(&self) -> Table {
+        let row = |student: &Student| Row {
+            name: student.name.clone(),
+            file: student.file.clone(),
+            cells: (0..self.offers.len()).map(|index| self.cell(student, index)).collect(),
+            is_name_shared: false,
+        };
+        let mut rows: Vec<Row> = self.students.iter().map(row).collect();
+        let names: Vec<String> = rows.iter().map(|row| same::name(&row.name)).collect();
+        for index in same::groups(names.clone()).concat() {
+            rows[index].is_name_shared = true;
+        }
+        // Runs are never compared: short ones coincide honestly.
+        for item in 0..self.offers.len() {
+            self.flag_same(&mut rows, &names, item, "script", |attempt| {
+                same::script(&attempt.script)
+            });
+            self.flag_same(&mut rows, &names, item, "sentence", |attempt| {
+                same::sentence(&attempt.sentence)
+            });
+        }
+        let (assignment, offers) = (self.assignment.clone(), self.offers.clone());
+        Table { assignment, offers, rows, strays: self.strays.clone(), tallies: self.tallies() }
+    }
+
+    /// A student who has handed in twice is not flagged for agreeing with themselves.
+    fn flag_same(
+        &self,
+        rows: &mut [Row],
+        names: &[String],
+        item: usize,
+        what: &str,
+        form: fn(&Attempt) -> String,
+    ) {
+        let key = &self.offers[item].key;
+        let forms = self
+            .students
+            .iter()
+            .map(|student| student.work.items.get(key).map(form).unwrap_or_default());
+        for group in same::groups(forms) {
+            let mut seen = BTreeSet::new();
+            let people: Vec<usize> =
+                group.iter().copied().filter(|one| seen.insert(&names[*one])).collect();
+            for index in group.into_iter().filter(|_| people.len() > 1) {
+                let others = people.iter().filter(|other| names[**other] != names[index]);
+                let others =
+                    same::list(others.map(|other| &*self.students[*other].name), people.len() - 1);
+                rows[index].cells[item].flags.push(format!("The same {what} as {others}."));
+            }
+        }
+    }
+}
+
+impl Table {
+    /// What became of all files, in a sentence.
+    pub fn total(&self) -> String {
+        sheet::total(
+            self.rows
+                .iter()
+                .map(|_| Status::Graded)
+                .chain(self.strays.iter().map(|stray| stray.status)),
+        )
+    }
+
+    /// With a row for every file.
+    pub fn csv(&self) -> String {
+        let heads: Vec<String> = (1..)
+            .zip(&self.offers)
+            .map(|(number, offer): (u32, _)| format!("{number}. {}", offer.title))
+            .collect();
+        let asking =
+            heads.iter().zip(&self.assignment.items).filter(|(_, item)| item.asks.is_some());
+        let asked: Vec<String> = asking.map(|(head, _)| head.clone()).collect();
+        let strays = self.strays.iter().map(|stray| {
+            let mut row = sheet::Row::new(&stray.file, stray.status);
+            row.notes.push(stray.says.clone());
+            row
+        });
+        sheet::csv(
+            &heads,
+            &asked,
+            &self.rows.iter().map(in_sheet).chain(strays).collect::<Vec<_>>(),
+        )
+    }
+}
+
+fn in_sheet(row: &Row) -> sheet::Row {
+    let mut line = sheet::Row::new(&row.file, Status::Graded);
+    line.student.clone_from(&row.name);
+    line.notes.extend(row.is_name_shared.then(|| "Another hand-in has this name.".to_owned()));
+    for (number, cell) in (1u32..).zip(&row.cells) {
+        line.points.push(cell.outcome().earns());
+        line.sentences.extend(cell.sentence.clone());
+        let remark = match (cell.decision, cell.mark.outcome) {
+            (Some(_), _) => Some("Decided by the teacher.".to_owned()),
+            (None, Outcome::NeedsLook) => Some(format!("Needs a look. {}", cell.mark.says)),
+            (None, Outcome::Failed | Outcome::Waiting) => Some(cell.mark.says.clone()),
+            (None, Outcome::Credit | Outcome::Missing) => None,
+        };
+        line.notes
+            .extend(remark.iter().chain(&cell.flags).map(|says| format!("Item {number}: {says}")));
+    }
+    line
+}

@@ -1,0 +1,144 @@
+//! A student's work on one assignment, as browsers, progress files, and hand-ins keep it.
+//!
+//! Field names, their order, and the version are the format. A new field must be left out while it is
+//! empty, because a hand-in's checksum covers the JSON.
+
+use engine::sim::sorted::SortedMap;
+use serde::{Deserialize, Serialize};
+
+/// The version that is written.
+const VERSION: u32 = 1;
+
+/// All that a student has done for an assignment.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Work {
+    version: u32,
+    /// The student's name, as they typed it. Empty until they have.
+    pub name: String,
+    /// The text of the assignment's link. Grading only compares it with the teacher's own.
+    pub assignment: String,
+    /// By the key of the item.
+    pub items: SortedMap<String, Attempt>,
+}
+
+/// What a student has done for one item. Its kind decides which fields are used.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
+#[non_exhaustive]
+pub struct Attempt {
+    /// The run that reached the goal, as the text of a link.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub run: String,
+    /// What reached the goal from that run: a search, or an edited history.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub input: String,
+    /// The latest script that has passed the check, or else the draft.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub script: String,
+    /// Whether that script has passed in the student's browser.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub passed: bool,
+    /// The bet, or the first answer.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub first: Option<u8>,
+    /// The last answer, or the right one once it has been given.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub answer: Option<u8>,
+    /// For a puzzle, the index of the variant that the run solves.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub variant: Option<usize>,
+    /// The parts of an outage that were seen.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub steps: Vec<String>,
+    /// The explanation.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub sentence: String,
+}
+
+impl Work {
+    /// Nothing yet, for the assignment with this link.
+    pub fn new(assignment: String) -> Self {
+        Work { version: VERSION, name: String::new(), assignment, items: SortedMap::new() }
+    }
+
+    /// Whether this version of the site understands what it has read.
+    pub fn is_understood(&self) -> bool {
+        (1..=VERSION).contains(&self.version)
+    }
+
+    /// Whether a later version of the site wrote it.
+    pub fn is_newer(&self) -> bool {
+        self.version > VERSION
+    }
+
+    /// What was done for an item, to add to it.
+    pub fn item(&mut self, key: &str) -> &mut Attempt {
+        self.items.get_or_insert_with(key.to_owned(), Attempt::default)
+    }
+
+    /// Takes over what is new in other work on the same assignment. Returns how much that was.
+    pub fn absorb(&mut self, other: &Work) -> usize {
+        let is_named = self.name.is_empty() && !other.name.is_empty();
+        if is_named {
+            self.name.clone_from(&other.name);
+        }
+        let new = other.items.iter().filter(|(key, attempt)| self.item(key).absorb(attempt));
+        new.count() + usize::from(is_named)
+    }
+}
+
+impl Attempt {
+    /// Fills its gaps from another. Of two different sentences, both are kept. Returns whether
+    /// anything was new.
+    pub fn absorb(&mut self, other: &Attempt) -> bool {
+        let (before, other) = (self.clone(), other.clone());
+        if self.run.is_empty() {
+            (self.run, self.input, self.variant) = (other.run, other.input, other.variant);
+        }
+        if self.script.is_empty() || (other.passed && !self.passed) {
+            (self.script, self.passed) = (other.script, other.passed);
+        }
+        (self.first, self.answer) = (self.first.or(other.first), self.answer.or(other.answer));
+        self.steps.extend(other.steps.into_iter().filter(|step| !before.steps.contains(step)));
+        if other.sentence.contains(&self.sentence) {
+            self.sentence = other.sentence;
+        } else if !self.sentence.contains(&other.sentence) {
+            self.sentence = format!("{}\n{}", self.sentence, other.sentence);
+        }
+        *self != before
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn work_from_two_browsers_adds_up_and_no_sentence_is_lost() {
+        let (mut here, mut there) = (Work::new("link".to_owned()), Work::new("link".to_owned()));
+        there.name = "Ada".to_owned();
+        *here.item("a") = Attempt {
+            run: "mine".into(),
+            script: "draft".into(),
+            first: Some(1),
+            sentence: "One.".into(),
+            ..Attempt::default()
+        };
+        *there.item("a") = Attempt {
+            run: "other".into(),
+            script: "good".into(),
+            passed: true,
+            first: Some(2),
+            sentence: "Two.".into(),
+            ..Attempt::default()
+        };
+        there.item("b").steps.push("end".to_owned());
+        assert_eq!(here.absorb(&there), 3);
+        let a = here.item("a").clone();
+        assert_eq!((&*a.run, &*a.script, a.passed, a.first), ("mine", "good", true, Some(1)));
+        assert_eq!((&*here.name.clone(), &*a.sentence), ("Ada", "One.\nTwo."));
+        assert_eq!(here.item("b").steps, ["end"]);
+        assert_eq!(here.absorb(&there), 0);
+    }
+}

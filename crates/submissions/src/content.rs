@@ -1,0 +1,129 @@
+//! Tells what a file holds, from its bytes more than from its name.
+
+use crate::link::{self, Link};
+use crate::{markup, notebook};
+use judge::format::encoding;
+
+/// What a hand-in calls itself, in its field `kind`.
+pub const HAND_IN: &str = "faultline hand-in";
+const PROGRESS: &str = "faultline progress";
+/// A notebook with many pictures stays below this.
+const TEXT_BYTES_MAX: usize = 20_000_000;
+/// A shortcut that Safari has saved. Its address is in it as plain bytes.
+const BINARY_PLIST: &[u8] = b"bplist";
+/// Files that may well hold a submission, in a form that is not read here.
+const PACKED: [&str; 6] = ["7z", "rar", "tar", "tgz", "bz2", "xz"];
+const WRITTEN: [&str; 5] = ["pdf", "doc", "docx", "odt", "pages"];
+
+/// What a file holds.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Content {
+    /// The text of a hand-in, which may yet be damaged.
+    HandIn(String),
+    /// Python, which need not load.
+    Script(String),
+    /// A link to a script.
+    ScriptLink(Link),
+    /// A link to a run, or a saved run.
+    Run,
+    /// Not a submission. The sentence says what it is.
+    Other(String),
+    /// It can't be told what it is, for this reason.
+    Unreadable(String),
+}
+
+impl Content {
+    /// That of a file that is not compressed.
+    pub fn of(path: &str, bytes: &[u8]) -> Content {
+        let other = |words: &str| Content::Other(words.to_owned());
+        let ending = ending(path);
+        if PACKED.contains(&&*ending) {
+            return Content::Unreadable(
+                "Only zips are opened. Unpack this archive first.".to_owned(),
+            );
+        }
+        if WRITTEN.contains(&&*ending) {
+            return other("This is a document. If the work is in it, save that as a text file.");
+        }
+        if bytes.len() > TEXT_BYTES_MAX {
+            return other("This file holds more than 20 MB, which no submission does.");
+        }
+        if bytes.starts_with(BINARY_PLIST) {
+            return Content::of_links(&String::from_utf8_lossy(bytes));
+        }
+        let is_expected = ["py", "json", "ipynb"].contains(&&*ending);
+        match encoding::decode(bytes).map(|decoded| encoding::normalize(&decoded.text).into_owned())
+        {
+            Some(text) if !text.trim().is_empty() => Content::of_text(&ending, text),
+            Some(_) => Content::Unreadable("This file is empty.".to_owned()),
+            None if is_expected => Content::Unreadable("This file is not text.".to_owned()),
+            None => other("This file is not text."),
+        }
+    }
+
+    fn of_text(ending: &str, text: String) -> Content {
+        let (raw, text) = match ending != "py" && markup::is_markup(&text) {
+            true => (markup::unescaped(&text), markup::text(&text)),
+            false => (text.clone(), text),
+        };
+        let names = |kind: &str| text.contains(&format!("\"{kind}\""));
+        if has_function(&text) {
+            Content::Script(text)
+        } else if names(HAND_IN) {
+            Content::HandIn(text)
+        } else if names(PROGRESS) {
+            let words =
+                "This is a file of progress. Ask for the file that \u{201c}Hand in\u{201d} saves.";
+            Content::Other(words.to_owned())
+        } else if let Some(script) = notebook::script(&text) {
+            Content::Script(script)
+        } else {
+            match Content::of_links(&raw) {
+                Content::Other(_) if ending == "py" => Content::Script(text),
+                Content::Other(_) if ["json", "ipynb"].contains(&ending) && !is_json(&text) => {
+                    Content::Unreadable(
+                        "This file is damaged or was cut short. Ask for it again.".to_owned(),
+                    )
+                }
+                content => content,
+            }
+        }
+    }
+
+    fn of_links(text: &str) -> Content {
+        let mut scripts = link::all(text, "#w=");
+        let has = |start| !link::all(text, start).is_empty();
+        match (scripts.pop(), scripts.len()) {
+            (Some(link), 0) => Content::ScriptLink(link),
+            (Some(_), others) => Content::Unreadable(format!(
+                "This file holds {} different links to scripts. Ask which one is meant.",
+                others + 1
+            )),
+            _ if ["#s=", "&s=", "faultline:"].into_iter().any(has) => Content::Run,
+            _ if has("#t=") => {
+                Content::Other("This is the link of an assignment, without any work.".to_owned())
+            }
+            _ => Content::Other("This file holds no script, no link, and no hand-in.".to_owned()),
+        }
+    }
+}
+
+pub fn has_function(text: &str) -> bool {
+    text.lines().any(|line| line.starts_with("def ") && line.contains('('))
+}
+
+fn is_json(text: &str) -> bool {
+    serde_json::from_str::<serde_json::Value>(text).is_ok()
+}
+
+/// In lower case, and without `.gz`.
+pub fn ending(path: &str) -> String {
+    let name = path.rsplit(['/', '\\']).next().unwrap_or(path).to_ascii_lowercase();
+    name.trim_end_matches(".gz").rsplit_once('.').map_or("", |(_, ending)| ending).to_owned()
+}
+
+pub fn is_system_file(path: &str) -> bool {
+    let name = path.rsplit(['/', '\\']).next().unwrap_or(path);
+    name.starts_with("._") || [".DS_Store", "Thumbs.db", "desktop.ini"].contains(&name)
+}

@@ -1,0 +1,138 @@
+//! The table of a class, with a row for every file, and its CSV.
+
+use csv::{QuoteStyle, Terminator, WriterBuilder};
+
+/// What became of a file.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
+#[non_exhaustive]
+pub enum Status {
+    /// It was judged, whatever the result.
+    #[default]
+    Graded,
+    /// It may be a submission, and could not be judged.
+    Unreadable,
+    /// It is something else.
+    NotSubmission,
+}
+
+impl Status {
+    /// What tables call it.
+    pub fn words(self) -> &'static str {
+        match self {
+            Status::Graded => "graded",
+            Status::Unreadable => "unreadable",
+            Status::NotSubmission => "not a submission",
+        }
+    }
+}
+
+/// "20 files: 17 graded, 1 unreadable, 2 not a submission."
+pub fn total(files: impl Iterator<Item = Status> + Clone) -> String {
+    let count = |status: Status| {
+        format!("{} {}", files.clone().filter(|one| *one == status).count(), status.words())
+    };
+    let counts = [Status::Graded, Status::Unreadable, Status::NotSubmission].map(count).join(", ");
+    match files.count() {
+        1 => format!("1 file: {counts}."),
+        all => format!("{all} files: {counts}."),
+    }
+}
+
+/// One file's line.
+#[derive(Clone, PartialEq, Eq, Debug, Default)]
+#[non_exhaustive]
+pub struct Row {
+    /// The name in the file; empty if it has none.
+    pub student: String,
+    /// Its path.
+    pub file: String,
+    /// What became of it.
+    pub status: Status,
+    /// For each item, whether it earns its point; `None` while that is undecided.
+    pub points: Vec<Option<bool>>,
+    /// For each item that asks for one, the sentence.
+    pub sentences: Vec<String>,
+    /// What the teacher should know, in sentences.
+    pub notes: Vec<String>,
+}
+
+impl Row {
+    /// Without points.
+    pub fn new(file: &str, status: Status) -> Self {
+        Row { file: file.to_owned(), status, ..Row::default() }
+    }
+}
+
+/// The name and the number that a course system has put into a path.
+///
+/// Moodle writes `Ann Lee_123_assignsubmission_file`, and Canvas `leeann_123_456_work.json`, with
+/// `LATE` after the name if it was.
+pub fn account(path: &str) -> Option<(&str, &str)> {
+    let is_number = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
+    let parts = || path.split(['/', '\\']);
+    let of_moodle =
+        parts().find_map(|part| part.split_once("_assignsubmission_")?.0.rsplit_once('_'));
+    let of_canvas = || {
+        parts().find_map(|part| {
+            let mut fields = part.split('_').filter(|field| !field.eq_ignore_ascii_case("late"));
+            let (name, id, next) = (fields.next()?, fields.next()?, fields.next()?);
+            let is_file = is_number(next) && fields.next().is_some();
+            let is_name = name.chars().all(|sign| sign.is_lowercase() || sign == '-');
+            (is_name && is_number(id) && (is_file || ["text.html", "link.html"].contains(&next)))
+                .then_some((name, id))
+        })
+    };
+    of_moodle.filter(|(_, id)| is_number(id)).or_else(of_canvas)
+}
+
+/// A spreadsheet runs a cell that begins like a formula, unless an apostrophe comes first.
+fn as_text(cell: &str) -> String {
+    let is_formula = cell.trim_start().starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']);
+    if is_formula { format!("'{cell}") } else { cell.to_owned() }
+}
+
+/// The table for a spreadsheet or a gradebook. `items` head the columns of points, and `asked` those
+/// of sentences. A total stays empty while one of its points is undecided.
+pub fn csv(items: &[String], asked: &[String], rows: &[Row]) -> String {
+    // The byte order mark makes Excel read it as UTF-8.
+    let mut writer = WriterBuilder::new()
+        .quote_style(QuoteStyle::NonNumeric)
+        .terminator(Terminator::CRLF)
+        .from_writer("\u{feff}".as_bytes().to_vec());
+    // Writing into memory cannot fail, and all records have one length.
+    let mut write =
+        |cells: Vec<String>| _ = writer.write_record(cells.iter().map(|cell| as_text(cell)));
+    let texts = |texts: &[&str]| texts.iter().map(|text| (*text).to_owned()).collect::<Vec<_>>();
+    let asked_heads = asked.iter().map(|item| format!("Sentence: {item}")).collect();
+    write(
+        [
+            texts(&["Student", "Account", "Account ID", "Status", "Total"]),
+            items.to_vec(),
+            asked_heads,
+            texts(&["Notes", "File"]),
+        ]
+        .concat(),
+    );
+    for row in rows {
+        let (account, id) = account(&row.file).unwrap_or_default();
+        let student = if row.student.is_empty() { account } else { &row.student };
+        let point = |index: usize| row.points.get(index).copied().flatten().map(u32::from);
+        let number =
+            |number: Option<u32>| number.map(|number| number.to_string()).unwrap_or_default();
+        let total = number((0..items.len()).map(point).sum());
+        let points = (0..items.len()).map(|index| number(point(index))).collect();
+        let sentences = (0..asked.len())
+            .map(|index| row.sentences.get(index).cloned().unwrap_or_default())
+            .collect();
+        write(
+            [
+                texts(&[student, account, id, row.status.words(), &total]),
+                points,
+                sentences,
+                texts(&[&row.notes.join(" "), &row.file]),
+            ]
+            .concat(),
+        );
+    }
+    String::from_utf8_lossy(&writer.into_inner().unwrap_or_default()).into_owned()
+}

@@ -1,0 +1,153 @@
+//! An open assignment: keeps its checklist in step with storage and with what happens on the page.
+
+use super::evidence;
+use crate::class::catalog::Kind;
+use crate::class::{Catalog, Checklist};
+use crate::lessons::work::Work;
+use crate::ui::assigned::Observer;
+use crate::ui::controller::Controller;
+use crate::ui::{memory, page};
+use gloo::events::EventListener;
+use std::cell::{Cell, OnceCell, Ref, RefCell};
+use std::rc::Rc;
+use yew::Callback;
+
+pub struct Session {
+    pub id: String,
+    list: RefCell<Checklist>,
+    /// Whether storage has refused the latest change.
+    pub is_unsaved: Cell<bool>,
+    /// The id of the task that the page's workbench has open.
+    task: OnceCell<String>,
+    on_change: RefCell<Callback<()>>,
+}
+
+/// A page has one session at a time.
+impl PartialEq for Session {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self, other)
+    }
+}
+
+impl Session {
+    /// Stored work on the same assignment takes the place of `work`. The error is a sentence.
+    pub fn open(catalog: &Catalog, work: Work) -> Result<Rc<Self>, String> {
+        let list = Checklist::new(catalog, work)?;
+        let session = Session {
+            id: list.assignment.id(),
+            list: RefCell::new(list),
+            is_unsaved: Cell::new(false),
+            task: OnceCell::new(),
+            on_change: RefCell::default(),
+        };
+        session.stored();
+        session.hide_solutions();
+        Ok(Rc::new(session))
+    }
+
+    pub fn list(&self) -> Ref<'_, Checklist> {
+        self.list.borrow()
+    }
+
+    /// Tells `on_change` of every change for as long as the listeners live, also of those in other tabs.
+    pub fn subscribe(self: &Rc<Self>, on_change: Callback<()>) -> Vec<EventListener> {
+        self.on_change.replace(on_change);
+        let listen = |kind: &'static str| {
+            let session = Rc::clone(self);
+            Some(EventListener::new(&page::window()?.into(), kind, move |_| session.stored()))
+        };
+        // A page that comes back from the browser's history has heard nothing.
+        ["storage", "pageshow"].into_iter().filter_map(listen).collect()
+    }
+
+    /// Applies a change to the work as it is stored now, and stores it if it has a name.
+    pub fn change<T>(&self, change: impl FnOnce(&mut Checklist) -> T) -> T {
+        let mut list = self.list.borrow_mut();
+        let (before, stored) = (list.work.clone(), memory::load_work(&self.id));
+        if let Some(stored) = stored.clone().filter(|_| !self.is_unsaved.get()) {
+            list.work = stored;
+        }
+        let result = change(&mut list);
+        if !list.work.name.is_empty() {
+            list.gather(memory::load, memory::load_draft);
+            self.is_unsaved.set(
+                stored.as_ref() != Some(&list.work) && !memory::save_work(&self.id, &list.work),
+            );
+        }
+        let has_changed = list.work != before;
+        drop(list);
+        if has_changed {
+            self.hide_solutions();
+            let tell = self.on_change.borrow().clone();
+            tell.emit(());
+        }
+        result
+    }
+
+    /// Marks the assigned items of this page. The style sheet hides the solutions of the open ones.
+    fn hide_solutions(&self) {
+        let here = page::address();
+        let here = here.trim_end_matches("index.html");
+        for line in self.list().lines() {
+            let (offer, document) = (line.offer, page::document());
+            let id = match offer.kind {
+                Kind::Task if self.task.get() == Some(&offer.id) => "main".to_owned(),
+                Kind::Experiment | Kind::Outage if here.ends_with(&offer.page) => {
+                    format!("experiment-{}", offer.id)
+                }
+                Kind::Question if here.ends_with(&offer.page) => format!("question-{}", offer.id),
+                _ => continue,
+            };
+            // An outage explains its recovery before the fixes are tried.
+            let has_run = offer.kind == Kind::Outage
+                && self.list().awaited().all(|(open, _)| open.key != offer.key);
+            if let Some(element) = document.and_then(|document| document.get_element_by_id(&id)) {
+                // The attribute name is a valid one.
+                let _ = element.set_attribute(
+                    "data-assigned",
+                    if line.is_solved || has_run { "solved" } else { "open" },
+                );
+            }
+        }
+    }
+}
+
+impl Observer for Session {
+    fn playground(&self, state: &Controller) {
+        let found = |(offer, criterion)| Some((offer, evidence::of(state, offer, criterion)?));
+        let list = self.list();
+        let new: Vec<_> = list
+            .awaited()
+            .filter_map(found)
+            .map(|(offer, evidence)| (offer.key.clone(), evidence))
+            .collect();
+        drop(list);
+        for (key, evidence) in new {
+            self.change(|list| {
+                let attempt = list.work.item(&key);
+                (attempt.run, attempt.input) = evidence;
+            });
+        }
+    }
+
+    fn stored(&self) {
+        self.change(|_| ());
+    }
+
+    fn task(&self, task: &str) {
+        self.task.get_or_init(|| task.to_owned());
+        self.hide_solutions();
+    }
+
+    fn passed(&self, task: &str, source: &str) {
+        self.change(|list| list.pass(task, source));
+    }
+
+    fn variant(&self, slug: &str) -> Option<usize> {
+        let list = self.list();
+        list.offers
+            .iter()
+            .filter(|offer| offer.slug == slug)
+            .find_map(|offer| offer.variant(&list.work.name))
+    }
+}
