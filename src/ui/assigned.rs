@@ -11,10 +11,12 @@ pub trait Observer {
     fn playground(&self, state: &Controller);
     /// Progress or a draft has been stored.
     fn stored(&self);
-    /// The workbench has opened the task with this id.
-    fn task(&self, task: &str);
-    /// The student's script has passed the check of the task with this id.
-    fn passed(&self, task: &str, source: &str);
+    /// The workbench has opened the task with this id and digest.
+    fn task(&self, id: &str, digest: u64);
+    /// The student's script has passed that task's check.
+    fn passed(&self, source: &str);
+    /// This run solves the assigned variant of the puzzle of the lesson in this folder once more.
+    fn solved_again(&self, slug: &str, run: &str);
     /// The index of the student's variant, if the puzzle of the lesson in this folder is assigned.
     fn variant(&self, slug: &str) -> Option<usize>;
 }

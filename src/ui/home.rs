@@ -2,9 +2,9 @@
 //! and clearing progress. The page also works without them.
 
 use crate::lessons::demo::DemoPage;
-use crate::lessons::progress::{Backup, NOT_A_BACKUP, Outline, Progress, next};
-use crate::lessons::work::Work;
+use crate::lessons::progress::{Outline, Progress, next};
 use crate::sim::sorted::SortedMap;
+use crate::ui::backup::{self, NO_STORAGE, take_over};
 use crate::ui::{files, memory, outages, page};
 use gloo::events::EventListener;
 use std::cell::RefCell;
@@ -13,8 +13,6 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlElement, HtmlInputElement};
 
-/// The file that progress is saved as.
-const FILE: &str = "faultline-progress.json";
 /// Width of a topic's box on the map, in its own units.
 const MAP_BOX: usize = 136;
 
@@ -71,7 +69,7 @@ impl Home {
 
     fn carry_out(&self, what: &str) {
         match what {
-            "save" => self.save(),
+            "save" => tell(backup::save().unwrap_or_else(|why| why)),
             "load" => {
                 if let Some(chooser) = chooser() {
                     chooser.click();
@@ -95,34 +93,10 @@ impl Home {
         }
     }
 
-    fn save(&self) {
-        let mut backup = Backup::of(memory::load_all());
-        backup.drafts = memory::load_drafts();
-        backup.assignments = memory::load_works();
-        let text = memory::to_json(&backup).unwrap_or_default();
-        match files::download(FILE, "application/json", &text) {
-            Ok(()) => tell("Saved as a download."),
-            Err(why) => tell(why),
-        }
-    }
-
     fn load(&self, text: &str) {
-        let backup = memory::from_json::<Backup>(text).ok_or(NOT_A_BACKUP);
-        let checked = backup.and_then(|backup| backup.refusal().map_or(Ok(backup), Err));
-        let taken = checked.map(|backup| {
-            Some(
-                take_over_drafts(&backup)? + take_over_works(&backup)? + take_over(backup.lessons)?,
-            )
-        });
-        match taken {
-            Ok(Some(0)) => tell("It held nothing new."),
-            Ok(Some(count)) => {
-                self.show();
-                tell(&format!("Loaded: {count} things were new. What was here is unchanged."));
-            }
-            Ok(None) => tell(NO_STORAGE),
-            Err(why) => tell(why),
-        }
+        let loaded = backup::load(text);
+        self.show();
+        tell(&loaded.unwrap_or_else(|why| why));
     }
 
     /// Shows on the whole page what was reached.
@@ -216,53 +190,6 @@ impl Home {
             line.set_text_content(Some(&format!("Next: \u{201c}{title}\u{201d}")));
         }
     }
-}
-
-const NO_STORAGE: &str = "This browser stores nothing for this site, so there is nowhere to load it to. Allow storage and try again.";
-
-/// Merges progress into storage. Returns how much was new, or `None` if it cannot be stored.
-fn take_over(lessons: SortedMap<String, Progress>) -> Option<usize> {
-    let mut count = 0;
-    for (slug, progress) in lessons.iter() {
-        let mut here = memory::load(slug);
-        let new = here.absorb(progress.clone());
-        if new > 0 && !memory::save(slug, &here) {
-            return None;
-        }
-        count += new;
-    }
-    Some(count)
-}
-
-/// The same for the workbench's scripts.
-fn take_over_drafts(backup: &Backup) -> Option<usize> {
-    let mut count = 0;
-    for (task, draft) in backup.drafts.iter() {
-        let mut here = memory::load_draft(task);
-        let new = here.absorb(draft.clone());
-        if new > 0 && !memory::save_draft(task, &here) {
-            return None;
-        }
-        count += new;
-    }
-    Some(count)
-}
-
-/// The same for the work on assignments. One with new work is opened, unless another is open.
-fn take_over_works(backup: &Backup) -> Option<usize> {
-    let mut count = 0;
-    for (id, work) in backup.assignments.iter() {
-        let mut here = memory::load_work(id).unwrap_or_else(|| Work::new(work.assignment.clone()));
-        let new = here.absorb(work);
-        if new > 0 && !memory::save_work(id, &here) {
-            return None;
-        }
-        if new > 0 && memory::assigned().is_none() {
-            memory::assign(Some(id));
-        }
-        count += new;
-    }
-    Some(count)
 }
 
 /// How many lessons are done, and what was reached beyond their cores.

@@ -6,7 +6,9 @@
 
 pub mod action;
 pub mod assigned;
+pub mod backup;
 pub mod checklist;
+pub mod chooser;
 pub mod controller;
 pub mod demos;
 pub mod embed;

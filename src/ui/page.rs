@@ -138,6 +138,15 @@ pub fn fragment() -> String {
     window().and_then(|window| window.location().hash().ok()).unwrap_or_default()
 }
 
+/// Takes the fragment out of the address, without an event.
+pub fn forget_fragment() {
+    let history = window().and_then(|window| window.history().ok());
+    // If the browser refuses, a reload follows the fragment again.
+    let _ = history.map(|history| {
+        history.replace_state_with_url(&wasm_bindgen::JsValue::NULL, "", Some(&address()))
+    });
+}
+
 /// Whether the page opens with the lab (`assets/theme.js`).
 pub fn has_lab() -> bool {
     document()

@@ -6,10 +6,12 @@
 #[allow(dead_code)]
 #[path = "../kit/acts.rs"]
 mod acts;
+mod assignments;
 mod coaching;
 mod comparing;
 mod every_lesson;
 mod experiments;
+mod grading;
 mod guidance;
 mod menus;
 mod other_ways;

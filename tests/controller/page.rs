@@ -1,6 +1,8 @@
 //! A stand-in for the page around a controller.
 
+use faultline::class::{Offer, offers};
 use faultline::lessons::LessonData;
+use faultline::lessons::source::puzzle::{self, pars};
 use faultline::lessons::source::views::read_views;
 use faultline::lessons::source::{folders, inner_folders, read_shaped};
 use faultline::lessons::views::Views;
@@ -23,7 +25,9 @@ pub fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("lessons")
 }
 
-static LESSONS: LazyLock<BTreeMap<String, OnceLock<(LessonData, Views)>>> = LazyLock::new(|| {
+type Read = (LessonData, Views, Vec<Offer>);
+
+static LESSONS: LazyLock<BTreeMap<String, OnceLock<Read>>> = LazyLock::new(|| {
     let slugs = [folders(&root()).unwrap(), inner_folders(&root())].concat();
     slugs.into_iter().map(|slug| (slug, OnceLock::new())).collect()
 });
@@ -39,12 +43,30 @@ pub fn slugs() -> Vec<&'static str> {
     slugs
 }
 
-fn read_lesson(slug: &str) -> (LessonData, Views) {
+fn read_lesson(slug: &str) -> Read {
     let (lesson, shape) =
         read_shaped(&root(), slug).unwrap_or_else(|mistakes| panic!("{mistakes}"));
     let views =
         read_views(&root(), &lesson, &shape).unwrap_or_else(|mistakes| panic!("{mistakes}"));
-    (lesson.data, views)
+    let offers = match &shape.outage {
+        Some(written) => vec![offers::of_outage(&lesson, &shape, written)],
+        None => offers::of_lesson(&lesson, &shape),
+    };
+    let puzzle = puzzle::read(&root(), slug, &[]).unwrap().map(|written| {
+        let puzzle = pars::puzzle(&written, &pars::read(&root(), slug, &written).unwrap()).unwrap();
+        offers::of_puzzle(&lesson, &puzzle, format!("puzzles/{slug}/"))
+    });
+    (lesson.data, views, offers.into_iter().chain(puzzle).collect())
+}
+
+fn read(start: &str) -> &'static Read {
+    let (slug, read) = LESSONS.iter().find(|(slug, _)| slug.starts_with(start)).unwrap();
+    read.get_or_init(|| apart(|| read_lesson(slug)))
+}
+
+/// What can be assigned of the lesson whose folder begins so.
+pub fn offers(start: &str) -> &'static [Offer] {
+    &read(start).2
 }
 
 /// Does parallel work in a pool of its own. A thread of the common pool takes on other tests' work
@@ -73,8 +95,7 @@ impl Deref for Page {
 impl Page {
     /// The page of the lesson whose folder begins so.
     pub fn of(start: &str) -> Page {
-        let (slug, read) = LESSONS.iter().find(|(slug, _)| slug.starts_with(start)).unwrap();
-        let (lesson, views) = read.get_or_init(|| apart(|| read_lesson(slug)));
+        let (lesson, views, _) = read(start);
         Page::with(lesson.clone(), views.clone())
     }
 

@@ -1,7 +1,8 @@
 //! A puzzle's desk and its playground, wired as the page wires them.
 
-use crate::page::{Page, root, slugs};
+use crate::page::{Page, offers, root, slugs};
 use crate::parallel::all;
+use faultline::class::Outcome;
 use faultline::lessons::LessonData;
 use faultline::lessons::progress::Progress;
 use faultline::lessons::puzzle::{Ending, Kind};
@@ -115,6 +116,17 @@ fn a_reader_who_makes_the_moves_of_the_solution_scores_par_and_their_link_plays_
             let (ending, at) = (table.desk.standing.ending, format!("{slug}, variant {number}"));
             assert_eq!(table.desk.record().score, Some(table.desk.variant().par), "{at}");
             assert!(!table.page.look.playing, "{at}");
+
+            let offer = offers(slug).last().unwrap();
+            let judged = |index: usize| {
+                offer.criteria[index].judge(table.page.topic, &table.desk.record().run, "").outcome
+            };
+            assert_eq!(judged(number - 1), Outcome::Credit, "{at}");
+            assert_ne!(
+                judged(number % 12),
+                Outcome::Credit,
+                "{at}: it solves the next variant too"
+            );
 
             let (_, link) = table.desk.links().unwrap();
             table.desk.progress = Progress::default();
@@ -253,4 +265,19 @@ fn a_link_that_does_not_fit_says_so_and_leaves_the_puzzle_to_play() {
     }
     table.open("#v=3&says=4");
     assert_eq!((table.desk.index, table.desk.claim, &table.desk.notice), (2, Some(4), &None));
+}
+
+#[test]
+fn an_assigned_variant_opens_first_hides_its_solution_and_counts_even_if_that_was_seen() {
+    let mut table = Table::of(SAVE).unwrap();
+    table.open("#v=5");
+    table.tell(Input::Solution);
+    table.desk.assigned = Some(4);
+    table.open("#v=2");
+    table.tell(Input::Solution);
+    assert_eq!(table.desk.player, Player::Reader);
+    table.open("");
+    assert!(table.desk.index == 4 && table.desk.hides_solution());
+    table.solve();
+    assert!(table.desk.record().score.is_some() && !table.desk.hides_solution());
 }

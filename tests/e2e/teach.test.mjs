@@ -33,6 +33,7 @@ async function addGoal(page, name) {
   const place = await list.evaluate((one, value) => [...one.options].findIndex((option) => option.value === value), name);
   for (let done = 0; done < place; done += 1) await page.keyboard.press('ArrowDown');
   assert.equal(await list.inputValue(), name);
+  assert.ok(await page.locator('.teach').evaluate((form) => form.scrollWidth <= form.clientWidth), 'long sentences do not widen the form');
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
 }
@@ -189,7 +190,7 @@ readerTest('a teacher tries a challenge, and the form is still filled in afterwa
   await fold(page).click();
   assert.equal(await page.locator('#teach-title').inputValue(), 'Topple <b>the</b> leader');
   assert.equal(await page.locator('.teach-steps li').count(), 2);
-  await page.getByRole('button', { name: 'Remove: Leader crashed' }).click();
+  await page.getByRole('button', { name: /^Remove: .* crashed/ }).click();
   assert.equal(await page.locator('.teach-steps li').count(), 1);
 });
 

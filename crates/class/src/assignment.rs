@@ -21,6 +21,8 @@ pub const PAGE: &str = "assignment/";
 pub const PREFIX: &str = "#t=";
 /// The most items that an assignment has.
 pub const ITEMS_MAX: usize = 100;
+/// What an item asks, unless the teacher writes another question.
+pub const ASKS: &str = "Why does it turn out this way? Explain in one sentence.";
 /// The longest question that asks for a sentence, in characters.
 pub const ASKS_CHARS_MAX: usize = 200;
 /// The longest link. Browsers open longer ones, and storage has room for a course of them.
@@ -68,6 +70,8 @@ pub enum What {
         id: String,
         /// Its title.
         title: String,
+        /// A hash of its file.
+        digest: u64,
         /// The text of its link, after `#w=`.
         link: String,
     },
@@ -129,7 +133,7 @@ impl Assignment {
         self.note = plain(&self.note, NOTE_CHARS_MAX);
         for item in &mut self.items {
             let asks = item.asks.as_ref().map(|asks| plain(asks, ASKS_CHARS_MAX));
-            item.asks = asks.map(|asks| or(asks, "Explain in one sentence why it works."));
+            item.asks = asks.map(|asks| or(asks, ASKS));
             if let What::Task { title, .. } = &mut item.what {
                 *title = plain(title, TITLE_CHARS_MAX);
             }

@@ -4,7 +4,7 @@
 use crate::assignment::{Assignment, What};
 use crate::criterion::{Aim, Criterion};
 use engine::sim::hash::stable_hash;
-use lessons::path;
+use lessons::path::{self, Stop};
 use scenario::link;
 use serde::{Deserialize, Serialize};
 use submissions::same;
@@ -44,6 +44,8 @@ pub struct Offer {
     pub slug: String,
     /// Its name there. For an outage that of its experiment, and for a task that of its drafts.
     pub id: String,
+    /// For a task that is a file, a hash of that. Two files may have the same id.
+    pub digest: u64,
     /// How long it takes, with the reading that leads up to it.
     pub minutes: u32,
     /// Whether it belongs to a lesson's core.
@@ -112,18 +114,27 @@ impl Catalog {
         let offer = |what: &What| match what {
             What::Listed(key) => self.offers.iter().find(|offer| offer.key == *key).cloned(),
             What::Challenge(link) => Offer::of_challenge(link),
-            What::Task { id, title, link } => Some(Offer::of_task(
-                id,
-                title,
-                &format!("workbench/blank/#w={link}"),
-                OWN_TASK_MINUTES,
-            )),
+            What::Task { id, title, digest, link } => {
+                let address = format!("workbench/blank/#w={link}");
+                Some(Offer {
+                    digest: *digest,
+                    ..Offer::of_task(id, title, &address, OWN_TASK_MINUTES)
+                })
+            }
         };
         let whole = |what: &What| {
             let gone = || Offer { title: what.key(), ..Offer::default() };
             Offer { key: what.key(), ..offer(what).unwrap_or_else(gone) }
         };
         assignment.items.iter().map(|item| whole(&item.what)).collect()
+    }
+}
+
+/// "Lesson 8: Leader election".
+pub(crate) fn place(stop: &Stop) -> String {
+    match path::find(stop.slug) {
+        Some(_) => format!("Lesson {}: {}", stop.number, stop.title),
+        None => stop.title.to_owned(),
     }
 }
 
@@ -150,6 +161,11 @@ impl Offer {
         }
     }
 
+    /// Whether it is the task with this id and digest.
+    pub fn is_task(&self, task: (&str, u64)) -> bool {
+        self.kind == Kind::Task && (self.id.as_str(), self.digest) == task
+    }
+
     fn of_challenge(text: &str) -> Option<Offer> {
         let summary = link::summary(text).ok()?;
         let stop = path::owners().find(|stop| stop.number == summary.topic)?;
@@ -162,7 +178,7 @@ impl Offer {
         };
         Some(Offer {
             title: title.unwrap_or_else(|| "Your teacher's challenge".to_owned()),
-            place: stop.heading(),
+            place: place(stop),
             page,
             fragment: format!("#s={text}"),
             minutes: CHALLENGE_MINUTES,

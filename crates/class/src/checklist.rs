@@ -1,7 +1,7 @@
 //! A student's checklist: what is assigned, and what of it is done.
 
+use crate::Assignment;
 use crate::catalog::{Catalog, Kind, Offer};
-use crate::{Assignment, Criterion};
 use lessons::draft::Draft;
 use lessons::outage;
 use lessons::progress::Progress;
@@ -78,7 +78,12 @@ impl Checklist {
         }
         for offer in &self.offers {
             if let Some(attempt) = other.items.get(&offer.key) {
-                self.work.item(&offer.key).absorb(attempt);
+                let (own, mut attempt) = (self.work.item(&offer.key), attempt.clone());
+                // One that the student has rewritten since must not come back.
+                if !own.sentence.is_empty() {
+                    attempt.sentence.clear();
+                }
+                own.absorb(&attempt);
             }
         }
     }
@@ -100,19 +105,16 @@ impl Checklist {
                     if !is_solved(offer, attempt) {
                         attempt.answer = last.copied().or(attempt.answer);
                     }
+                    attempt.passed = is_solved(offer, attempt);
                 }
                 Kind::Puzzle => {
                     let record =
                         variant.and_then(|index| progress.puzzles.get(&Record::key(id, index)));
-                    match record.filter(|record| record.score.is_some()) {
-                        Some(record) => {
-                            (attempt.run, attempt.variant) = (record.run.clone(), variant)
-                        }
-                        // It was solved under another name.
-                        None if attempt.variant != variant => {
-                            (attempt.run, attempt.variant) = Default::default()
-                        }
-                        None => {}
+                    // Without a variant there is no run, and with another it was solved under another name.
+                    if attempt.variant != variant {
+                        let solved = record.filter(|record| record.score.is_some());
+                        attempt.run = solved.map(|record| record.run.clone()).unwrap_or_default();
+                        attempt.variant = solved.and(variant);
                     }
                 }
                 Kind::Outage => {
@@ -131,22 +133,12 @@ impl Checklist {
         self.work.items.retain(|_, attempt| *attempt != Attempt::default());
     }
 
-    /// Notes that a script has passed the check of the task with this id.
-    pub fn pass(&mut self, task: &str, source: &str) {
-        for offer in self.offers.iter().filter(|offer| offer.kind == Kind::Task && offer.id == task)
-        {
+    /// Notes that a script has passed the check of the task with this id and [`Offer::digest`].
+    pub fn pass(&mut self, task: (&str, u64), source: &str) {
+        for offer in self.offers.iter().filter(|offer| offer.is_task(task)) {
             let attempt = self.work.item(&offer.key);
             (attempt.script, attempt.passed) = (source.to_owned(), true);
         }
-    }
-
-    /// The items that still need a run from a playground, each with what that must do.
-    pub fn awaited(&self) -> impl Iterator<Item = (&Offer, &Criterion)> {
-        let has_run =
-            |offer: &Offer| self.work.items.get(&offer.key).is_some_and(|one| !one.run.is_empty());
-        let open =
-            self.offers.iter().filter(move |offer| offer.kind != Kind::Puzzle && !has_run(offer));
-        open.filter_map(|offer| Some((offer, offer.criteria.first()?)))
     }
 
     /// Its items, in order.

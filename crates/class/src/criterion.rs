@@ -1,7 +1,7 @@
 //! What a run must do to earn a point, and the replay that decides it.
 //!
-//! A student's page records only runs that reach their goal. So a run that fails here has either been
-//! forged or met a changed site, and it gets no credit only where a change cannot explain it.
+//! A student's page records only runs that reach their goal. So a run that misses it here was either
+//! forged or has met a changed site. If its events may have changed, the teacher decides.
 
 use crate::{Mark, Outcome};
 use engine::check::explorer::Limits;
@@ -144,8 +144,7 @@ impl Criterion {
 
 fn puzzle(rules: &Rules, limit: u64, start: &Scenario, run: &Scenario) -> Result<Mark, Mark> {
     if !rules.admits(start, run) {
-        return Err(Outcome::Failed
-            .because("This is not a run of the student's own variant, with its rules."));
+        return Err(look("The run is not one of the student's variant as that is today."));
     }
     let mut timeline = run.timeline().map_err(unplayable)?;
     timeline.seek_time(rules.until_us).map_err(unplayable)?;

@@ -70,8 +70,9 @@ pub fn read(text: &str) -> Result<Work, String> {
 
 /// A text as part of a file's name on any system.
 pub fn in_file_name(text: &str) -> String {
-    let words =
-        text.split(|sign: char| sign.is_whitespace() || sign.is_ascii_punctuation() && sign != '-');
+    let words = text.split(|sign: char| {
+        sign.is_whitespace() || sign.is_ascii_punctuation() && !matches!(sign, '-' | '\'')
+    });
     let words = words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ");
     words.chars().take(NAME_CHARS_MAX).collect::<String>().trim_end().to_owned()
 }

@@ -1,6 +1,6 @@
 //! Makes the catalog's offers from what authors have written. Native only.
 
-use crate::catalog::{Kind, Offer, Poll, VARIANTS};
+use crate::catalog::{Kind, Offer, Poll, VARIANTS, place};
 use crate::criterion::{Aim, Criterion};
 use lessons::puzzle::Puzzle;
 use lessons::source::length::{Length, plain};
@@ -18,7 +18,7 @@ fn in_lesson(lesson: &Lesson, kind: Kind, id: &str) -> Offer {
     let word = kind.label().to_lowercase();
     Offer {
         key: format!("{slug}/{word}/{id}"),
-        place: path::stop_in(slug).map_or_else(|| lesson.data.title.clone(), |stop| stop.heading()),
+        place: path::stop_in(slug).map_or_else(|| lesson.data.title.clone(), place),
         page: path::address(slug),
         fragment: format!("#{word}-{id}"),
         slug: slug.clone(),

@@ -15,14 +15,21 @@ pub fn collect(arguments: &[PathBuf]) -> Result<Inbox, String> {
     let mut paths = Vec::new();
     for given in arguments {
         match given.is_dir().then(|| input::files_in(given)) {
-            Some(Ok(files)) if !files.is_empty() => paths.extend(files),
-            _ => paths.push(given.clone()),
+            Some(Ok(files)) if !files.is_empty() => {
+                paths.extend(files.iter().map(|file| listed(given, file)))
+            }
+            _ => paths.push((given.clone(), None)),
         }
     }
-    let size = |path: &PathBuf| path.metadata().map_or(0, |file| file.len());
+    paths.dedup_by(|one, other| one.1.is_some() && one == other);
+    let size = |(path, _): &(PathBuf, _)| path.metadata().map_or(0, |file| file.len());
     inbox.has_room(paths.len(), paths.iter().map(size).fold(0, u64::saturating_add))?;
-    for path in &paths {
+    for (path, hidden) in &paths {
         let (name, given) = (input::name(path), path.to_string_lossy());
+        if let Some(hidden) = hidden {
+            inbox.note(&name, hidden.clone())?;
+            continue;
+        }
         match link::find(&given).map_or_else(|| bytes(path), |link| Ok(link.into())) {
             Ok(bytes) if name != given => {
                 inbox.note(&name, Content::of(NAMELESS, &unzipped(&bytes)))?
@@ -32,6 +39,18 @@ pub fn collect(arguments: &[PathBuf]) -> Result<Inbox, String> {
         }
     }
     Ok(inbox)
+}
+
+/// A file of a folder, with its content if it is hidden. A hidden folder such as `.git` stands for all
+/// of its files.
+fn listed(folder: &Path, file: &Path) -> (PathBuf, Option<Content>) {
+    let hidden = |part: &Path| {
+        Some((
+            part.to_owned(),
+            Some(Content::of_hidden(&part.strip_prefix(folder).ok()?.to_string_lossy())?),
+        ))
+    };
+    file.ancestors().filter_map(hidden).last().unwrap_or_else(|| (file.to_owned(), None))
 }
 
 fn unzipped(bytes: &[u8]) -> Vec<u8> {

@@ -179,7 +179,17 @@ fn a_stray_file_in_a_folder_fails_nobody_but_a_folder_needs_a_submission() {
     fs::write(folder.path().join("README.txt"), "Due on Friday.").unwrap();
     assert_eq!(faultline(folder.path(), &["grade", "unique-ids", "."]).0, 2);
     fs::write(folder.path().join("a.py"), ids().starter).unwrap();
-    assert_eq!(faultline(folder.path(), &["grade", "unique-ids", "."]).0, 1);
+    fs::create_dir(folder.path().join(".git")).unwrap();
+    for name in [".gitkeep", ".git/a.py", ".git/b.py", "a.py~", "notes"] {
+        fs::write(folder.path().join(name), "").unwrap();
+    }
+    let (status, says, _) = faultline(folder.path(), &["grade", "unique-ids", "."]);
+    assert!(
+        status == 1 && says.ends_with("6 files: 1 graded, 0 unreadable, 5 not a submission.\n"),
+        "{says}"
+    );
+    fs::write(folder.path().join(".named"), ids().starter).unwrap();
+    assert_eq!(faultline(folder.path(), &["grade", "unique-ids", ".named"]).0, 1);
 }
 
 #[test]

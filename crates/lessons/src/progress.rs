@@ -123,7 +123,7 @@ impl Backup {
 }
 
 /// The sentence for a file that is something else.
-pub const NOT_A_BACKUP: &str = "This file holds no progress. Choose one that “Save it to a file” made; its name ends in .json.";
+pub const NOT_A_BACKUP: &str = "This file holds no progress. Choose one that “Save it to a file” made; its name ends in .json. To load a hand-in, open its assignment.";
 
 /// What the home page knows of a lesson.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]

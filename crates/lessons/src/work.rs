@@ -16,6 +16,9 @@ pub struct Work {
     version: u32,
     /// The student's name, as they typed it. Empty until they have.
     pub name: String,
+    /// In a hand-in, when it was saved by the student's clock: `2027-03-01T09:30:00.000Z`.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub handed_in: String,
     /// The text of the assignment's link. Grading only compares it with the teacher's own.
     pub assignment: String,
     /// By the key of the item.
@@ -36,7 +39,7 @@ pub struct Attempt {
     /// The latest script that has passed the check, or else the draft.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub script: String,
-    /// Whether that script has passed in the student's browser.
+    /// Whether that script, or the answer, was right in the student's browser.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub passed: bool,
     /// The bet, or the first answer.
@@ -59,7 +62,8 @@ pub struct Attempt {
 impl Work {
     /// Nothing yet, for the assignment with this link.
     pub fn new(assignment: String) -> Self {
-        Work { version: VERSION, name: String::new(), assignment, items: SortedMap::new() }
+        let (name, handed_in, items) = Default::default();
+        Work { version: VERSION, name, handed_in, assignment, items }
     }
 
     /// Whether this version of the site understands what it has read.
@@ -96,8 +100,10 @@ impl Attempt {
         if self.run.is_empty() {
             (self.run, self.input, self.variant) = (other.run, other.input, other.variant);
         }
-        if self.script.is_empty() || (other.passed && !self.passed) {
-            (self.script, self.passed) = (other.script, other.passed);
+        if other.passed && !self.passed {
+            (self.script, self.answer, self.passed) = (other.script, other.answer, true);
+        } else if self.script.is_empty() {
+            self.script = other.script;
         }
         (self.first, self.answer) = (self.first.or(other.first), self.answer.or(other.answer));
         self.steps.extend(other.steps.into_iter().filter(|step| !before.steps.contains(step)));

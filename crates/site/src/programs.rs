@@ -281,7 +281,12 @@ fn assemble(folder: &Path, parts: &Parts) -> Result<(), String> {
     let mut mergeable = BTreeMap::new();
     for name in parts.values().flatten().collect::<BTreeSet<_>>() {
         let module = read(&folder.join(NAMED).join(format!("{name}.wasm")))?;
-        if name.starts_with("split_") || may_be_copied(&module, tiny_bytes).map_err(malformed)? {
+        let is_in = |prefix: &str| {
+            parts.iter().any(|(part, names)| part.starts_with(prefix) && names.contains(name))
+        };
+        // A page loads its topic and its drawers together, and would get a copy with each.
+        let bytes_max = if is_in("topic_") && is_in(DRAWER) { tiny_bytes / 3 } else { tiny_bytes };
+        if name.starts_with("split_") || may_be_copied(&module, bytes_max).map_err(malformed)? {
             mergeable.insert(name, module);
         } else {
             put(name, &[&module])?;

@@ -34,6 +34,19 @@ pub enum Content {
 }
 
 impl Content {
+    /// That of a file or a folder that a system or an editor has left, by its path below what was
+    /// handed in. `None` for any other, which has to be read.
+    pub fn of_hidden(path: &str) -> Option<Content> {
+        let is_hidden = |name: &str| {
+            (name.starts_with('.') && !name.trim_matches('.').is_empty())
+                || name.ends_with('~')
+                || ["__MACOSX", "Thumbs.db", "desktop.ini"].contains(&name)
+        };
+        let words = "This is hidden, or a copy that an editor has left.";
+        (path.split(['/', '\\']).any(is_hidden) || ending(path) == "bak")
+            .then(|| Content::Other(words.to_owned()))
+    }
+
     /// That of a file that is not compressed.
     pub fn of(path: &str, bytes: &[u8]) -> Content {
         let other = |words: &str| Content::Other(words.to_owned());
@@ -53,10 +66,12 @@ impl Content {
             return Content::of_links(&String::from_utf8_lossy(bytes));
         }
         let is_expected = ["py", "json", "ipynb"].contains(&&*ending);
-        match encoding::decode(bytes).map(|decoded| encoding::normalize(&decoded.text).into_owned())
+        match encoding::decode(bytes)
+            .map(|decoded| encoding::normalize(&decoded.text).replace("\r\n", "\n"))
         {
             Some(text) if !text.trim().is_empty() => Content::of_text(&ending, text),
-            Some(_) => Content::Unreadable("This file is empty.".to_owned()),
+            Some(_) if is_expected => Content::Unreadable("This file is empty.".to_owned()),
+            Some(_) => other("This file is empty."),
             None if is_expected => Content::Unreadable("This file is not text.".to_owned()),
             None => other("This file is not text."),
         }
@@ -68,7 +83,7 @@ impl Content {
             false => (text.clone(), text),
         };
         let names = |kind: &str| text.contains(&format!("\"{kind}\""));
-        if has_function(&text) {
+        if has_function(&text) && ending != "md" {
             Content::Script(text)
         } else if names(HAND_IN) {
             Content::HandIn(text)
@@ -121,9 +136,4 @@ fn is_json(text: &str) -> bool {
 pub fn ending(path: &str) -> String {
     let name = path.rsplit(['/', '\\']).next().unwrap_or(path).to_ascii_lowercase();
     name.trim_end_matches(".gz").rsplit_once('.').map_or("", |(_, ending)| ending).to_owned()
-}
-
-pub fn is_system_file(path: &str) -> bool {
-    let name = path.rsplit(['/', '\\']).next().unwrap_or(path);
-    name.starts_with("._") || [".DS_Store", "Thumbs.db", "desktop.ini"].contains(&name)
 }

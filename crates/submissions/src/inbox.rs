@@ -1,7 +1,7 @@
 //! Collects files, opens zips, and keeps to the limits.
 
 use crate::Content;
-use crate::content::{ending, is_system_file};
+use crate::content::ending;
 use judge::format::file::gunzip;
 use std::io::{Cursor, Read as _};
 use zip::ZipArchive;
@@ -81,10 +81,6 @@ impl Inbox {
     }
 
     fn add_at(&mut self, depth: u8, path: &str, stored: &[u8]) -> Result<(), String> {
-        let other = |words: &str| Content::Other(words.to_owned());
-        if is_system_file(path) {
-            return self.note(path, other("This is a hidden file of the operating system."));
-        }
         let bytes = match gunzip(stored, (BYTES_MAX - self.bytes) as usize) {
             Ok(bytes) => bytes,
             Err(why) => return self.note(path, Content::Unreadable(why.to_owned())),
@@ -127,6 +123,10 @@ impl Inbox {
         }
         for (name, index, size) in entries {
             let inner = format!("{path}/{name}");
+            if let Some(hidden) = Content::of_hidden(&name) {
+                self.note(&inner, hidden)?;
+                continue;
+            }
             match unpack(&mut zip, index, size) {
                 Ok(bytes) => self.add_at(depth + 1, &inner, &bytes)?,
                 Err(why) => self.note(&inner, unreadable(why))?,

@@ -187,6 +187,11 @@ impl Task {
         crate::TASKS.iter().find(|task| task.id == id)
     }
 
+    /// A hash of its file, which tells two tasks of one title apart; 0 if it is built in.
+    pub fn digest(&self) -> u64 {
+        self.file.map_or(0, |file| engine::sim::hash::stable_hash(file.source.as_bytes()))
+    }
+
     /// The first line of the handler of each request, and what the request asks for.
     pub fn requests(&self) -> impl Iterator<Item = (String, &'static str)> {
         self.requests.iter().map(|request| (request.signature(), request.spec.help))

@@ -4,7 +4,6 @@ use super::session::Session;
 use crate::class::catalog::Kind;
 use crate::class::checklist::{Line, SENTENCE_CHARS_MAX};
 use crate::class::{duration, hand_in};
-use crate::scenario::words::count;
 use crate::ui::markup::alert;
 use crate::ui::svg::icon;
 use crate::ui::{files, memory, page};
@@ -87,37 +86,48 @@ fn item(session: &Rc<Session>, index: usize, line: &Line<'_>) -> Html {
     }
 }
 
+/// What is left of an item that has a page to itself.
+pub fn left(session: &Session, line: &Line<'_>) -> Option<String> {
+    let (offer, list) = (line.offer, session.list());
+    match offer.kind {
+        _ if line.is_solved => None,
+        Kind::Puzzle => Some(format!("solve variant {}", offer.variant(&list.work.name)? + 1)),
+        Kind::Task => Some("write a script that passes the check".to_owned()),
+        Kind::Outage => {
+            let attempt = list.work.items.get(&offer.key).cloned().unwrap_or_default();
+            let is_seen = |step: &&String| attempt.steps.contains(step);
+            let (end, fixes) = offer.steps.split_first()?;
+            let untried = fixes.iter().filter(|step| !is_seen(step)).count();
+            let left = [
+                (!is_seen(&end)).then(|| "watch the story to its end".to_owned()),
+                (attempt.run.is_empty() && !offer.criteria.is_empty())
+                    .then(|| "restore the service".to_owned()),
+                (untried > 0).then(|| format!("try every fix ({untried} left)")),
+            ];
+            Some(left.into_iter().flatten().collect::<Vec<_>>().join(", "))
+        }
+        _ => None,
+    }
+}
+
 /// What an item that is begun still lacks.
 fn remark(session: &Session, line: &Line<'_>) -> Option<String> {
     let (offer, list) = (line.offer, session.list());
     let attempt = list.work.items.get(&offer.key).cloned().unwrap_or_default();
     let words = match offer.kind {
-        _ if line.is_done() => return None,
-        _ if line.is_solved => "Solved. Only your sentence is missing.",
+        _ if line.is_solved && line.asks.is_some() => {
+            "Solved. It counts as done with your sentence."
+        }
+        _ if line.is_solved => return None,
         Kind::Experiment if memory::load(&offer.slug).reached.contains_key(&offer.id) => {
             "You reached this goal outside the assignment. Do it once more, so that your run is recorded."
         }
         Kind::Question if attempt.answer.is_some() => "Not right yet. Try again.",
         Kind::Task if !attempt.script.is_empty() => {
-            "Your draft will be handed in. Press Check until it passes."
+            "Your script has not passed the check yet. It is handed in as it is."
         }
         Kind::Outage if !attempt.steps.is_empty() || !attempt.run.is_empty() => {
-            let is_seen = |step: &&String| attempt.steps.contains(step);
-            let fixes = offer.steps.iter().skip(1).filter(|step| !is_seen(step)).count();
-            let left = [
-                offer
-                    .steps
-                    .first()
-                    .filter(|end| !is_seen(end))
-                    .map(|_| "watch the story to its end".to_owned()),
-                (attempt.run.is_empty() && !offer.criteria.is_empty())
-                    .then(|| "restore the service".to_owned()),
-                (fixes > 0).then(|| format!("try {fixes} more of the fixes")),
-            ];
-            return Some(format!(
-                "Still to do: {}.",
-                left.into_iter().flatten().collect::<Vec<_>>().join(", ")
-            ));
+            return Some(format!("Still to do: {}.", left(session, line)?));
         }
         _ => return None,
     };
@@ -134,14 +144,19 @@ pub fn HandIn(Props { session }: &Props) -> Html {
             session.change(|_| ());
             let list = session.list();
             let name = hand_in::file_name(&list.work, &list.assignment);
-            let open = (list.offers.len() - list.done()) as u64;
-            let rest = match open {
-                0 => String::new(),
-                _ => {
-                    format!(" It lacks {}. You can go on, and hand in again.", count(open, "item"))
-                }
+            let open: Vec<String> = (1..)
+                .zip(list.lines())
+                .filter(|(_, line)| !line.is_done())
+                .map(|(number, _): (u32, _)| number.to_string())
+                .collect();
+            let rest = if open.is_empty() {
+                String::new()
+            } else {
+                format!(" Not done yet: {}. You can go on, and hand in again.", open.join(", "))
             };
-            said.set(match files::download(&name, "application/json", &hand_in::write(&list.work)) {
+            let mut work = list.work.clone();
+            work.handed_in = String::from(js_sys::Date::new_0().to_iso_string());
+            said.set(match files::download(&name, "application/json", &hand_in::write(&work)) {
                 Ok(()) => html! {
                     <p class="notice"><span>{ "Saved as " }<b><bdi>{ name }</bdi></b>{ " in your downloads. Nothing was sent: give this file to your teacher." }{ rest }</span></p>
                 },
@@ -152,6 +167,7 @@ pub fn HandIn(Props { session }: &Props) -> Html {
     html! {
         <div class="hand-in">
             <button class="btn btn-main" id="hand-in" type="button" {onclick}>{ icon("#i-download") }{ "Hand in" }</button>
+            <small>{ "Saves a file to give to your teacher." }</small>
             <div role="status">{ (*said).clone() }</div>
         </div>
     }

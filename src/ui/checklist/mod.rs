@@ -6,6 +6,7 @@
 pub mod evidence;
 mod follower;
 mod list;
+mod moving;
 mod own_page;
 mod session;
 

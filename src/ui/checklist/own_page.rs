@@ -1,6 +1,7 @@
 //! The page that an assignment's link opens: the student's name, and then the checklist.
 
 use super::list::{self, HandIn, use_changes};
+use super::moving::Moving;
 use super::session::Session;
 use crate::class::assignment::PREFIX;
 use crate::class::checklist::NAME_CHARS_MAX;
@@ -26,9 +27,7 @@ fn open(catalog: &Catalog, fragment: &str) -> Result<Option<Rc<Session>>, String
         false => memory::assigned().and_then(|id| memory::load_work(&id)),
     };
     let session = work.map(|work| Session::open(catalog, work)).transpose()?;
-    if let Some(session) = session.as_ref().filter(|session| !session.list().work.name.is_empty()) {
-        memory::assign(Some(&session.id));
-    }
+    session.iter().for_each(|session| session.resume());
     Ok(session)
 }
 
@@ -48,16 +47,10 @@ pub fn OwnPage(Props { catalog }: &Props) -> Html {
         let session = session.setter();
         Callback::from(move |_| {
             memory::assign(None);
-            // So that its link can be followed again. If the browser refuses, a reload opens it again.
-            let history = page::window().and_then(|window| window.history().ok());
-            let _ = history.map(|history| {
-                history.replace_state_with_url(
-                    &wasm_bindgen::JsValue::NULL,
-                    "",
-                    Some(&page::address()),
-                )
-            });
+            // So that its link can be followed again.
+            page::forget_fragment();
             session.set(Ok(None));
+            page::all("#main").iter().for_each(web_sys::Element::scroll_into_view);
         })
     };
     let open_id = session.as_ref().ok().and_then(Option::as_ref).map(|session| session.id.as_str());
@@ -125,11 +118,17 @@ fn Opened(OpenedProps { session, put_away }: &OpenedProps) -> Html {
                 { list::items(session) }
                 <HandIn session={session}/>
                 <p class="assignment-help">
-                    { "The checklist follows you: look for its flag at the top of each page. Your work stays in this browser, so you can stop and come back. To go on in another browser, " }
-                    <a href={page::root() + "#progress"}>{ "save your progress to a file" }</a>
-                    { " and load it there. The hand-in holds your name, runs, scripts, first bets, answers, and sentences. A lost bet costs nothing." }
+                    { "Read the text that leads up to each item. The checklist follows you: look for its flag at the top of each page. Your work stays in this browser, so you can stop and come back. " }
+                    { "The hand-in holds your name, runs, scripts, first bets, answers, and sentences. A lost bet or a wrong first answer costs nothing." }
                 </p>
-                <p><button class="btn" type="button" onclick={put_away}>{ "Put this assignment away" }</button></p>
+            }
+            <Moving session={session}/>
+            if !name.is_empty() {
+                <section class="assignment-more">
+                    <h2>{ "Finished?" }</h2>
+                    <p>{ "Then the checklist need not follow you any longer. Your work is kept." }</p>
+                    <button class="btn" type="button" onclick={put_away}>{ "Put this assignment away" }</button>
+                </section>
             }
         </>
     }
@@ -170,17 +169,9 @@ fn NameForm(NameProps { session, on_done }: &NameProps) -> Html {
             event.prevent_default();
             let typed =
                 field.cast::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default();
-            let named = session.change(|list| {
-                let is_new = list.work.name.is_empty();
-                list.rename(&typed)?;
-                memory::load_works()
-                    .values()
-                    .filter(|_| is_new)
-                    .for_each(|work| list.carry_over(work));
-                Ok(())
-            });
+            let named = session.change(|list| list.rename(&typed));
             if named.is_ok() {
-                memory::assign(Some(&session.id));
+                session.resume();
                 on_done.emit(());
             }
             mistake.set(named.err());
@@ -195,7 +186,7 @@ fn NameForm(NameProps { session, on_done }: &NameProps) -> Html {
             </div>
             { for mistake.map(|why: &'static str| alert(why)) }
             <p class="assignment-help" id="student-name-help">
-                { "As your teacher knows it. It goes only into the file that you hand in. It also chooses your variant of each puzzle, so type it the same way on every device." }
+                { "As your teacher knows it. It goes only into the file that you hand in. It also chooses your variant of each puzzle, so keep to one spelling." }
             </p>
         </form>
     }

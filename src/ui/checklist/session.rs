@@ -2,7 +2,7 @@
 
 use super::evidence;
 use crate::class::catalog::Kind;
-use crate::class::{Catalog, Checklist};
+use crate::class::{Catalog, Checklist, Offer};
 use crate::lessons::work::Work;
 use crate::ui::assigned::Observer;
 use crate::ui::controller::Controller;
@@ -17,8 +17,11 @@ pub struct Session {
     list: RefCell<Checklist>,
     /// Whether storage has refused the latest change.
     pub is_unsaved: Cell<bool>,
-    /// The id of the task that the page's workbench has open.
-    task: OnceCell<String>,
+    /// The id and the digest of the task that the page's workbench has open.
+    task: OnceCell<(String, u64)>,
+    /// The keys of the items whose runs this visit has recorded. A later visit's run replaces one, so
+    /// that a student can make up for a run that no longer replays.
+    recorded: RefCell<Vec<String>>,
     on_change: RefCell<Callback<()>>,
 }
 
@@ -38,6 +41,7 @@ impl Session {
             list: RefCell::new(list),
             is_unsaved: Cell::new(false),
             task: OnceCell::new(),
+            recorded: RefCell::default(),
             on_change: RefCell::default(),
         };
         session.stored();
@@ -77,30 +81,52 @@ impl Session {
         let has_changed = list.work != before;
         drop(list);
         if has_changed {
-            self.hide_solutions();
-            let tell = self.on_change.borrow().clone();
-            tell.emit(());
+            self.show();
         }
         result
     }
 
+    fn show(&self) {
+        self.hide_solutions();
+        let tell = self.on_change.borrow().clone();
+        tell.emit(());
+    }
+
+    /// Takes in all of the student's stored work, and makes this the open assignment once it has a name.
+    pub fn resume(&self) {
+        self.change(|list| memory::load_works().values().for_each(|work| list.carry_over(work)));
+        if !self.list().work.name.is_empty() {
+            memory::assign(Some(&self.id));
+        }
+    }
+
+    /// Whether this page is that of an item.
+    pub fn is_here(&self, offer: &Offer) -> bool {
+        match offer.kind {
+            Kind::Task => self.task.get().is_some_and(|(id, digest)| offer.is_task((id, *digest))),
+            Kind::Gone => false,
+            _ => page::address().trim_end_matches("index.html").ends_with(&offer.page),
+        }
+    }
+
     /// Marks the assigned items of this page. The style sheet hides the solutions of the open ones.
     fn hide_solutions(&self) {
-        let here = page::address();
-        let here = here.trim_end_matches("index.html");
-        for line in self.list().lines() {
+        for line in self.list().lines().filter(|line| self.is_here(line.offer)) {
             let (offer, document) = (line.offer, page::document());
             let id = match offer.kind {
-                Kind::Task if self.task.get() == Some(&offer.id) => "main".to_owned(),
-                Kind::Experiment | Kind::Outage if here.ends_with(&offer.page) => {
-                    format!("experiment-{}", offer.id)
+                Kind::Task => "main".to_owned(),
+                Kind::Experiment | Kind::Outage => format!("experiment-{}", offer.id),
+                Kind::Question => format!("question-{}", offer.id),
+                Kind::Challenge => {
+                    // The attribute name is a valid one.
+                    page::playground().inspect(|root| _ = root.set_attribute("data-challenge", ""));
+                    continue;
                 }
-                Kind::Question if here.ends_with(&offer.page) => format!("question-{}", offer.id),
                 _ => continue,
             };
             // An outage explains its recovery before the fixes are tried.
-            let has_run = offer.kind == Kind::Outage
-                && self.list().awaited().all(|(open, _)| open.key != offer.key);
+            let has_run =
+                self.list().work.items.get(&offer.key).is_some_and(|one| !one.run.is_empty());
             if let Some(element) = document.and_then(|document| document.get_element_by_id(&id)) {
                 // The attribute name is a valid one.
                 let _ = element.set_attribute(
@@ -114,15 +140,15 @@ impl Session {
 
 impl Observer for Session {
     fn playground(&self, state: &Controller) {
-        let found = |(offer, criterion)| Some((offer, evidence::of(state, offer, criterion)?));
-        let list = self.list();
-        let new: Vec<_> = list
-            .awaited()
-            .filter_map(found)
-            .map(|(offer, evidence)| (offer.key.clone(), evidence))
-            .collect();
-        drop(list);
+        let found = |offer: &Offer| {
+            let is_open =
+                offer.kind != Kind::Puzzle && !self.recorded.borrow().contains(&offer.key);
+            let evidence = evidence::of(state, offer, offer.criteria.first().filter(|_| is_open)?)?;
+            Some((offer.key.clone(), evidence))
+        };
+        let new: Vec<_> = self.list().offers.iter().filter_map(found).collect();
         for (key, evidence) in new {
+            self.recorded.borrow_mut().push(key.clone());
             self.change(|list| {
                 let attempt = list.work.item(&key);
                 (attempt.run, attempt.input) = evidence;
@@ -134,13 +160,25 @@ impl Observer for Session {
         self.change(|_| ());
     }
 
-    fn task(&self, task: &str) {
-        self.task.get_or_init(|| task.to_owned());
-        self.hide_solutions();
+    fn task(&self, id: &str, digest: u64) {
+        self.task.get_or_init(|| (id.to_owned(), digest));
+        self.show();
     }
 
-    fn passed(&self, task: &str, source: &str) {
-        self.change(|list| list.pass(task, source));
+    fn passed(&self, source: &str) {
+        if let Some((id, digest)) = self.task.get() {
+            self.change(|list| list.pass((id, *digest), source));
+        }
+    }
+
+    fn solved_again(&self, slug: &str, run: &str) {
+        self.change(|list| {
+            for offer in
+                list.offers.iter().filter(|offer| offer.kind == Kind::Puzzle && offer.slug == slug)
+            {
+                run.clone_into(&mut list.work.item(&offer.key).run);
+            }
+        });
     }
 
     fn variant(&self, slug: &str) -> Option<usize> {

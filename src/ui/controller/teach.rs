@@ -20,8 +20,10 @@ pub fn goal_menu(
         .iter()
         .filter(|one| !one.goal.is_empty() && one.goal.unknown_name(algorithm).is_none());
     let whole = goals.clone().map(|one| {
-        let last = one.goal.steps.last().map(|step| sentence(step, algorithm)).unwrap_or_default();
-        (format!("{WHOLE}{}", one.goal.to_text()), format!("\u{201c}{}\u{201d}: {last}", one.title))
+        (
+            format!("{WHOLE}{}", one.goal.to_text()),
+            format!("The goal of \u{201c}{}\u{201d} is reached.", one.title),
+        )
     });
     let is_own = |(name, _): &(String, String)| {
         goals

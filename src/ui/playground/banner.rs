@@ -111,7 +111,7 @@ fn rules(challenge: &Challenge, timeline: &Timeline, done: u32) -> Html {
                 { for challenge.goal.params.iter().map(|param| line("At the end", param_in_words(param, algorithm))) }
                 { line("You may", admitted(challenge)) }
                 { line("Settings locked", fixed(challenge, algorithm)) }
-                <p class="exhibit-note">{ "Rewinding undoes your actions." }</p>
+                <p class="exhibit-note">{ "A letter stands for any value. Rewinding undoes your actions." }</p>
             </div>
         </div>
     }

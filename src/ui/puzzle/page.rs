@@ -103,6 +103,12 @@ impl Component for PuzzlePage {
         let was_open = desk.proof().is_none();
         let has_changed = desk.handle(input);
         if let Some(proof) = desk.proof().filter(|_| was_open) {
+            let is_own = desk.assigned == Some(desk.index) && !desk.hides_solution();
+            if let Some((observer, run)) =
+                assigned::observer().zip(proof.run.as_ref()).filter(|_| is_own)
+            {
+                observer.solved_again(slug, run);
+            }
             embed::tell("puzzle", &desk.puzzle.title, &format!("{}{proof}", page::address()));
         }
         if has_changed && desk.progress != self.stored {

@@ -5,9 +5,8 @@ use super::Site;
 use super::replays::{self, Heard};
 use crate::class::gradebook::{Check, Replay, Script};
 use crate::class::{Gradebook, Mark, Outcome};
-use crate::ui::workbench::grading::Grading;
+use crate::ui::workbench::grading::{Grading, Running};
 use crate::ui::worker::{self, Job};
-use std::any::Any;
 use std::collections::VecDeque;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -45,7 +44,7 @@ pub struct Checks {
     lanes: Vec<Lane>,
     workbench: Option<&'static crate::ui::workbench::Table>,
     /// The workers of the first of the scripts, and its percent.
-    script: (Option<Rc<dyn Any>>, u8),
+    script: (Option<Running>, u8),
     /// How many runs and scripts there were.
     all: (usize, usize),
     runs_done: usize,

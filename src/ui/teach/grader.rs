@@ -1,13 +1,13 @@
 //! Grading: the teacher's assignment, the files, and how far their checks are.
 
 use super::checks::{Checks, Found, News};
-use super::intake::{self, choose, take_files, take_value};
 use super::results::{self, Results};
-use super::{Site, shelf};
+use super::{Site, intake, shelf};
 use crate::class::gradebook::Table;
 use crate::class::hand_in::in_file_name;
 use crate::class::{Assignment, Gradebook};
 use crate::scenario::words::count;
+use crate::ui::chooser::{choose, take_files, take_value};
 use crate::ui::folders::{self, Dropped};
 use crate::ui::markup::alert;
 use crate::ui::svg::icon;

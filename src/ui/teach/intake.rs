@@ -1,37 +1,9 @@
-//! Takes what the teacher pastes, chooses, or drops.
+//! Reads the files that the teacher has chosen or dropped.
 
+use crate::ui::files;
 use crate::ui::folders::{self, Dropped};
-use crate::ui::{files, page};
 use submissions::{Content, Inbox};
-use wasm_bindgen::JsCast;
-use web_sys::{Event, File, HtmlInputElement};
-
-fn input(id: &str) -> Option<HtmlInputElement> {
-    page::document()?.get_element_by_id(id)?.dyn_into().ok()
-}
-
-/// Opens the chooser with this id.
-pub fn choose(id: &str) {
-    input(id).inspect(|input| input.click());
-}
-
-/// Empties the field with this id, and returns what it held.
-pub fn take_value(id: &str) -> String {
-    let value = input(id).map(|input| input.value()).unwrap_or_default();
-    input(id).inspect(|input| input.set_value(""));
-    value
-}
-
-/// The files of a chooser that has changed. The same ones can then be chosen again.
-pub fn take_files(event: &Event) -> Vec<File> {
-    let Some(input) = event.target().and_then(|target| target.dyn_into::<HtmlInputElement>().ok())
-    else {
-        return Vec::new();
-    };
-    let files = input.files().as_ref().map(folders::chosen).unwrap_or_default();
-    input.set_value("");
-    files
-}
+use web_sys::File;
 
 /// The inbox with these files too. The error names a limit, and comes before any file is read if their
 /// number or their sizes show it.
@@ -57,9 +29,10 @@ pub async fn read(mut inbox: Inbox, dropped: Vec<Dropped>) -> Result<Inbox, Stri
     )?;
     for (path, file) in all {
         let bytes = if let Some(file) = file { files::bytes(&file).await } else { None };
-        match bytes {
-            Some(bytes) => inbox.add(&path, &bytes)?,
-            None => inbox.note(&path, Content::Unreadable(files::UNREADABLE.to_owned()))?,
+        match (Content::of_hidden(&path), bytes) {
+            (Some(hidden), _) => inbox.note(&path, hidden)?,
+            (None, Some(bytes)) => inbox.add(&path, &bytes)?,
+            (None, None) => inbox.note(&path, Content::Unreadable(files::UNREADABLE.to_owned()))?,
         }
     }
     inbox.forget_repeats();

@@ -55,7 +55,7 @@ pub fn Results(Props { table, open, act }: &Props) -> Html {
     let looks =
         cells(table).filter(|(.., cell)| cell.mark.outcome == Outcome::NeedsLook).map(about);
     let twice = table.rows.iter().filter(|row| row.is_name_shared).map(|row| html! {
-        <li><p><b><bdi>{ &row.name }</bdi></b>{ ": another hand-in has this name. " }<small><bdi>{ &row.file }</bdi></small></p></li>
+        <li><p><b><bdi>{ &row.name }</bdi></b>{ format!(": another hand-in has this name. {} ", row.saved) }<small><bdi>{ &row.file }</bdi></small></p></li>
     });
     let flagged = cells(table).filter(|(.., cell)| !cell.flags.is_empty()).map(about);
     html! {
@@ -75,12 +75,12 @@ pub fn Results(Props { table, open, act }: &Props) -> Html {
     }
 }
 
-fn section(title: &str, about: &'static str, lines: Vec<Html>, open: bool) -> Html {
+fn section(title: &str, about: &str, lines: Vec<Html>, open: bool) -> Html {
     html! {
         if !lines.is_empty() {
             <details class="findings" {open}>
                 <summary>{ format!("{title} ({})", lines.len()) }</summary>
-                if !about.is_empty() { <p>{ about }</p> }
+                if !about.is_empty() { <p dir="auto">{ about }</p> }
                 <ul>{ for lines }</ul>
             </details>
         }
@@ -163,7 +163,7 @@ fn details(table: &Table, row: &Row, root: &str, act: &Callback<Act>) -> Html {
     html! {
         <tr class="grades-details"><td colspan={(row.cells.len() + 2).to_string()}>
             <div class="findings">
-                <small><bdi>{ &row.file }</bdi></small>
+                <small><bdi>{ &row.file }</bdi>{ " " }{ &row.saved }</small>
                 <ul>{ for row.cells.iter().zip(&table.offers).enumerate().map(item) }</ul>
             </div>
         </td></tr>
@@ -180,7 +180,7 @@ fn detail(head: Html, cell: &Cell, root: &str, act: &Callback<Act>) -> Html {
     html! {
         <li>
             <p>
-                <b>{ head }</b>{ format!(": {}. {} ", cell.outcome().label().1, cell.mark.says) }
+                <b>{ head }</b>{ format!(" \u{b7} {}. {} ", cell.outcome().label().1, cell.mark.says) }
                 if cell.decision.is_some() { { "Your decision counts. " } }
                 { for cell.flags.iter().map(|flag| html! { <><mark>{ flag }</mark>{ " " }</> }) }
                 if !cell.mark.address.is_empty() { <a href={format!("{root}{}", cell.mark.address)} target="_blank">{ "Open it" }</a> }
@@ -206,8 +206,8 @@ fn sentences(table: &Table, index: usize) -> Html {
         )
     };
     section(
-        &format!("Sentences for item {}: {asks}", index + 1),
-        "",
+        &format!("Sentences for item {}", index + 1),
+        asks,
         table.rows.iter().filter_map(line).collect(),
         false,
     )

@@ -11,6 +11,9 @@ use submissions::same;
 use workbench::{Script, Task, Verdict, link};
 use yew::Callback;
 
+/// A check under way. Its type is hidden, so that the teacher's part needs none of its code.
+pub type Running = Rc<dyn Any>;
+
 /// What the check of a student's script has to tell.
 pub enum Grading {
     /// This many percent are done.
@@ -40,11 +43,16 @@ pub fn own_task(text: &str) -> Result<What, String> {
         );
     }
     let link = link::encode(task, "", None).trim_start_matches(link::PREFIX).to_owned();
-    Ok(What::Task { id: task.id.to_owned(), title: task.title.to_owned(), link })
+    Ok(What::Task {
+        id: task.id.to_owned(),
+        title: task.title.to_owned(),
+        digest: task.digest(),
+        link,
+    })
 }
 
 /// Starts the check, which ends when the result is dropped. `None` if `tell` has heard all there is.
-pub(super) fn start(script: &gradebook::Script, tell: Callback<Grading>) -> Option<Rc<dyn Any>> {
+pub(super) fn start(script: &gradebook::Script, tell: Callback<Grading>) -> Option<Running> {
     let source = script.source.clone();
     let task = load(script).map_err(|mark| tell.emit(Grading::Mark(mark))).ok()?;
     let hear = tell.reform(move |news| match news {

@@ -16,9 +16,7 @@ mod worker;
 use crate::class::assignment::What;
 use crate::class::gradebook::Script;
 use crate::topics::Topic;
-use grading::Grading;
-use std::any::Any;
-use std::rc::Rc;
+use grading::{Grading, Running};
 use yew::Callback;
 
 /// The part's entry points.
@@ -30,7 +28,7 @@ pub struct Table {
     /// For the teacher's page: see [`grading::own_task`].
     pub own_task: fn(&str) -> Result<What, String>,
     /// For the teacher's page: see [`grading::start`].
-    pub grade: fn(&Script, Callback<Grading>) -> Option<Rc<dyn Any>>,
+    pub grade: fn(&Script, Callback<Grading>) -> Option<Running>,
 }
 
 /// Reach it only through its split point in `src/main.rs`.

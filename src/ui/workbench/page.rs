@@ -121,7 +121,7 @@ impl Wired {
             was_done: false,
         };
         wired.name_script();
-        assigned::observer().inspect(|observer| observer.task(task.id));
+        assigned::observer().inspect(|observer| observer.task(task.id, task.digest()));
         brief::make_room(task);
         // The playground begins with the first script, so that must live as long as the page.
         std::mem::forget(wired.bench.staged.clone());
@@ -171,8 +171,7 @@ impl Wired {
             }
             Effect::Stop => self.pool = None,
             Effect::Passed => {
-                assigned::observer()
-                    .inspect(|observer| observer.passed(self.bench.task.id, &self.bench.source));
+                assigned::observer().inspect(|observer| observer.passed(&self.bench.source));
             }
             // If the browser refuses either of these, the page stays as it is.
             Effect::ClearAddress => {

@@ -49,10 +49,12 @@ impl Gradebook {
         let id = format!(
             "{:016x}",
             stable_hash(&(
-                &student.work.assignment,
+                &self.id,
                 &student.name,
                 &offer.key,
                 &check,
+                &attempt.steps,
+                attempt.answer,
                 &attempt.sentence
             ))
         );

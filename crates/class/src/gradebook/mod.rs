@@ -71,6 +71,8 @@ pub struct Stray {
 /// The grades of a class.
 pub struct Gradebook {
     assignment: Assignment,
+    /// The assignment's.
+    id: String,
     offers: Vec<Offer>,
     students: Vec<Student>,
     strays: Vec<Stray>,
@@ -92,10 +94,13 @@ impl Gradebook {
                 Err((status, says)) => strays.push(Stray { file: path.clone(), status, says }),
             }
         }
-        students.sort_by_cached_key(|student| student.name.to_lowercase());
+        students.sort_by_cached_key(|student| {
+            (student.name.to_lowercase(), student.work.handed_in.clone())
+        });
         strays.sort_by_key(|stray| stray.status);
         let (marks, decisions) = Default::default();
         Gradebook {
+            id: assignment.id(),
             offers: catalog.resolve(&assignment),
             assignment,
             students,

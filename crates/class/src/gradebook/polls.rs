@@ -21,11 +21,11 @@ pub struct Tally {
 }
 
 impl Gradebook {
-    /// Those that somebody got wrong, the most often lost first. A name counts once.
+    /// Those that somebody got wrong, the most often lost first. A name counts once, with its latest hand-in.
     pub(super) fn tallies(&self) -> Vec<Tally> {
         let mut names = BTreeSet::new();
         let students: Vec<_> =
-            self.students.iter().filter(|one| names.insert(same::name(&one.name))).collect();
+            self.students.iter().rev().filter(|one| names.insert(same::name(&one.name))).collect();
         let tally = |item: usize| {
             let offer = &self.offers[item];
             let poll = offer.poll.clone()?;

@@ -15,6 +15,8 @@ pub struct Row {
     pub name: String,
     /// Its path.
     pub file: String,
+    /// When it was saved by the student's clock, in words; empty if it does not say.
+    pub saved: String,
     /// One for each item.
     pub cells: Vec<Cell>,
     /// Whether another hand-in has the same name.
@@ -55,6 +57,12 @@ impl Gradebook {
         let row = |student: &Student| Row {
             name: student.name.clone(),
             file: student.file.clone(),
+            saved: student
+                .work
+                .handed_in
+                .get(..16)
+                .map(|time| format!("Saved on {} UTC.", time.replace('T', " at ")))
+                .unwrap_or_default(),
             cells: (0..self.offers.len()).map(|index| self.cell(student, index)).collect(),
             is_name_shared: false,
         };
@@ -140,7 +148,9 @@ impl Table {
 fn in_sheet(row: &Row) -> sheet::Row {
     let mut line = sheet::Row::new(&row.file, Status::Graded);
     line.student.clone_from(&row.name);
-    line.notes.extend(row.is_name_shared.then(|| "Another hand-in has this name.".to_owned()));
+    line.notes.extend(
+        row.is_name_shared.then(|| format!("Another hand-in has this name. {}", row.saved)),
+    );
     for (number, cell) in (1u32..).zip(&row.cells) {
         line.points.push(cell.outcome().earns());
         line.sentences.extend(cell.sentence.clone());

@@ -9,8 +9,11 @@ use engine::sim::{Algorithm, capital};
 /// What stands for the values that a condition leaves open, in order.
 const LETTERS: [&str; 8] = ["N", "M", "K", "P", "Q", "R", "U", "V"];
 
+/// Nouns that need no letter after them: "term {term}" becomes "a term".
+const NOUNS: [&str; 4] = ["node", "replica", "term", "round"];
+
 /// A condition's short label and optional explanation. In the explanation, what the subject leaves
-/// open is "a node" or a letter: "A node leads term N."
+/// open is "a node" or a letter: "A node has N votes."
 pub fn in_words(condition: &str, algorithm: &dyn Algorithm) -> (String, String) {
     let condition = Condition::of(condition);
     let (label, sentence) = label_and_sentence(condition.name(), algorithm);
@@ -81,17 +84,21 @@ fn filled(sentence: &str, condition: Condition<'_>) -> String {
     let mut parts = sentence.split('{');
     let mut text = parts.next().unwrap_or_default().to_owned();
     let mut open: Vec<&str> = Vec::new();
-    let mut has_node = false;
+    let mut named = [false; NOUNS.len()];
     for (name, after) in parts.filter_map(|part| part.split_once('}')) {
         let given = condition.terms().filter(|term| term.key == name).find_map(only_value);
-        let is_node = ["Node ", "node "].iter().any(|noun| text.ends_with(noun));
+        let noun = match text.rsplitn(4, ' ').collect::<Vec<_>>()[..] {
+            ["", _, "its", ..] => None,
+            ["", last, ..] => NOUNS.iter().position(|noun| noun.eq_ignore_ascii_case(last)),
+            _ => None,
+        };
         let is_once = sentence.matches(&format!("{{{name}}}")).count() == 1;
         if let Some(value) = given {
             text.push_str(value);
-        } else if is_node && is_once {
-            let noun = text.split_off(text.len() - "node ".len());
-            let words = if has_node { "another node" } else { "a node" };
-            text.push_str(&if noun.starts_with('N') { capital(words) } else { words.to_owned() });
+        } else if let Some(index) = noun.filter(|_| is_once) {
+            let written = text.split_off(text.len() - NOUNS[index].len() - 1);
+            let words = format!("{} {}", if named[index] { "another" } else { "a" }, NOUNS[index]);
+            text.push_str(&if written.starts_with(NOUNS[index]) { words } else { capital(&words) });
         } else {
             if !open.contains(&name) {
                 open.push(name);
@@ -99,7 +106,7 @@ fn filled(sentence: &str, condition: Condition<'_>) -> String {
             let letter = open.iter().zip(LETTERS).find(|(open, _)| **open == name);
             text.push_str(letter.map_or("W", |(_, letter)| letter));
         }
-        has_node |= is_node;
+        noun.into_iter().for_each(|index| named[index] = true);
         text.push_str(after);
     }
     text

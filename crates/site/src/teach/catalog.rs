@@ -54,5 +54,6 @@ fn of_task(task: &Task) -> Offer {
     let file =
         FILES.iter().find(|(_, source)| Task::from_file(source).is_ok_and(|its| its.id == task.id));
     offer.key = format!("workbench/{}", file.map_or(task.id, |(name, _)| name));
+    offer.digest = task.digest();
     offer
 }

@@ -61,13 +61,13 @@ fn ways() -> Markup {
         div class="ways" {
             section {
                 h2 { "Present" }
-                p { "In any lesson, choose " i { "Tools" } " and then " i { "Present" } ". The playground fills the projector, and Escape takes you back." }
+                p { "In any lesson, choose Tools and then Present. The playground fills the projector, and Escape takes you back." }
                 p { "Each lesson has a two-minute tour to open a lecture with. Before you press Play in an experiment, let the room bet." }
                 a class="btn" href="./lessons/08-leader-election/?present#tour" { "Present a tour" }
             }
             section {
                 h2 { "Embed" }
-                p { "Bring a run to the moment that you want, choose " i { "Tools" } " and then " i { "Share" } ", and paste the code into your course’s page." }
+                p { "Bring a run to the moment that you want, choose Tools and then Share, and paste the code into your course’s page." }
                 p {
                     "An embedded challenge or puzzle tells your page when its goal is reached. It posts a message with the "
                     code { "type" } " " code { "faultline:goal" } " and a " code { "link" } " that replays the run."

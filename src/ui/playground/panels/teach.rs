@@ -83,6 +83,7 @@ pub fn form(props: &PanelsProps) -> Html {
                 <label class="label" for={GOALS}>{ "What must happen, in order" }</label>
                 { steps(props, algorithm) }
                 { goals(props, algorithm) }
+                <p class="exhibit-note">{ "Choose one, and press Add. A letter stands for any value." }</p>
             </div>
             <fieldset>
                 <legend class="label">{ "Allowed actions" }</legend>
@@ -171,12 +172,14 @@ fn made(teach: &Teach, run: &Run, act: &Callback<Action>) -> Html {
             let text = address.clone();
             html! {
                 <>
+                    <div class="share-row">
+                        <button class="btn" type="button" onclick={act.reform(move |_: MouseEvent| Action::OpenText(text.clone(), Source::Link))}>
+                            { icon("#i-play") }{ "Try it as a visitor" }
+                        </button>
+                        <a class="btn" href={link.to_assign()} target="_blank">{ "Add it to an assignment" }</a>
+                    </div>
                     <CopyRow id="teach-link" label="A link to this challenge" button="Copy the link" text={address}/>
                     <CopyRow id="teach-embed" label="Embed this challenge" button="Copy the code" text={link.embed()}/>
-                    <button class="btn" type="button" onclick={act.reform(move |_: MouseEvent| Action::OpenText(text.clone(), Source::Link))}>
-                        { icon("#i-play") }{ "Try it as a visitor" }
-                    </button>
-                    <a class="btn" href={link.to_assign()} target="_blank">{ "Add it to an assignment" }</a>
                 </>
             }
         }

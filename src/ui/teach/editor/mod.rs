@@ -53,8 +53,10 @@ pub struct Editor {
     replaced: Option<Assignment>,
     /// The text of the draft's link, once it has been asked for.
     link: Option<String>,
-    /// What became of the last challenge or task of the teacher's own.
-    said: Option<Result<&'static str, String>>,
+    /// The index of the teacher's own challenge or task that was just added.
+    added: Option<usize>,
+    /// Why the last one was not added.
+    refusal: Option<String>,
     /// Why the last change was refused or not stored.
     trouble: Option<String>,
     /// The id of what takes the focus after the next render.
@@ -66,6 +68,7 @@ impl Editor {
     /// The error is a sentence, and leaves the draft as it was.
     fn apply(&mut self, ctx: &Context<Self>, edit: Edit) -> Result<(), String> {
         let mut draft = self.draft.clone();
+        self.added.take_if(|_| !matches!(edit, Edit::Address | Edit::Reload));
         match edit {
             Edit::Title(title) => draft.title = title,
             Edit::Note(note) => draft.note = note,
@@ -101,14 +104,21 @@ impl Editor {
                     .map_or_else(|why| Edit::Add(Err(why.to_owned())), Edit::Own)
             }),
             Edit::Add(what) => {
-                let added = what.and_then(|what| draft.add(what)).and_then(|()| fits(&draft));
-                self.said = Some(added.clone().map(|()| "Added at the end of your assignment."));
-                if added.is_err() {
+                let added = what.and_then(|what| {
+                    draft.add(what.clone())?;
+                    fits(&draft).map(|()| draft.position(&what.key()))
+                });
+                (self.added, self.refusal) = (added.clone().unwrap_or_default(), added.err());
+                self.focus =
+                    Some(self.added.map_or("own-link".to_owned(), |index| format!("item-{index}")));
+                if self.refusal.is_some() {
+                    // The link may have come in the address, with the form closed. The name is a valid one.
+                    page::all("#own").iter().for_each(|fold| _ = fold.set_attribute("open", ""));
                     return Ok(());
                 }
             }
             Edit::MakeLink => return self.make_link(ctx),
-            Edit::Address => self.follow_address(ctx),
+            Edit::Address => Self::follow_address(ctx),
             Edit::Reload if shelf::draft() == draft.clone().tidied() => {}
             Edit::Reload => {
                 (self.draft, self.link) = (shelf::draft(), None);
@@ -135,13 +145,13 @@ impl Editor {
     }
 
     /// The challenge editor sends its challenge in the address.
-    fn follow_address(&mut self, ctx: &Context<Self>) {
+    fn follow_address(ctx: &Context<Self>) {
         let fragment = page::fragment();
         if ["#s=", "#w=", PREFIX].iter().any(|start| fragment.starts_with(start)) {
+            // So that a reload does not add it again.
+            page::forget_fragment();
+            page::all("#draft-head").iter().for_each(web_sys::Element::scroll_into_view);
             own(ctx, fragment);
-            self.focus = Some("assignment-title".to_owned());
-            // So that a reload does not add it again. If the browser refuses, it is there already.
-            let _ = page::window().map(|window| window.location().replace("#assign"));
         }
     }
 }
@@ -189,12 +199,13 @@ impl Component for Editor {
         let events: [(_, fn() -> Edit); 2] =
             [("hashchange", || Edit::Address), ("storage", || Edit::Reload)];
         ctx.link().send_message(Edit::Address);
-        let (replaced, link, said, trouble, focus) = Default::default();
+        let (replaced, link, added, refusal, trouble, focus) = Default::default();
         Editor {
             draft: shelf::draft(),
             replaced,
             link,
-            said,
+            added,
+            refusal,
             trouble,
             focus,
             _listeners: events.into_iter().filter_map(listen).collect(),

@@ -1,16 +1,16 @@
 //! The editor's two columns: what there is to choose, and the assignment so far.
 
 use super::{Edit, Editor};
-use crate::class::assignment::{ASKS_CHARS_MAX, Item, PAGE, PREFIX};
+use crate::class::assignment::{ASKS, ASKS_CHARS_MAX, Item, PAGE, PREFIX};
 use crate::class::{Assignment, Catalog, Offer, catalog, duration};
 use crate::scenario::challenge::{NOTE_CHARS_MAX, TITLE_CHARS_MAX};
 use crate::scenario::link::LINK_CHARS_COMFORTABLE;
 use crate::scenario::words::{count, thousands};
+use crate::ui::chooser::{choose, take_files, take_value};
 use crate::ui::markup::alert;
 use crate::ui::page;
 use crate::ui::playground::panels::copy::CopyRow;
 use crate::ui::svg::icon;
-use crate::ui::teach::intake::{choose, take_files, take_value};
 use crate::ui::teach::{offers, shelf};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
@@ -21,10 +21,9 @@ pub fn editor(state: &Editor, catalog: &Catalog, edit: &Callback<Edit>) -> Html 
             <div>
                 <h3>{ "Start from a plan" }</h3>
                 { plans(catalog, edit) }
+                <details class="own" id="own"><summary>{ "Add a challenge or a task of your own" }</summary>{ own(state, edit) }</details>
                 <h3>{ "Tick what to do" }</h3>
                 { offers::view(catalog, &state.draft, edit) }
-                <h3>{ "Add your own" }</h3>
-                { own(state, edit) }
             </div>
             { draft(state, catalog, edit) }
         </div>
@@ -73,9 +72,10 @@ fn own(state: &Editor, edit: &Callback<Edit>) -> Html {
         }
     };
     html! {
-        <form class="own" {onsubmit}>
+        <form {onsubmit}>
             <p>
-                { "For a challenge, bring a run in any lesson to where it should start. Then choose Share, \u{201c}Turn it into a challenge\u{201d}, and \u{201c}Add it to an assignment\u{201d}. A task is one Python file: the " }
+                { "For a challenge, bring a run in " }<a href={page::root() + "#path"}>{ "any lesson" }</a>
+                { " to where it should start. Then choose Tools, Share, \u{201c}Turn it into a challenge\u{201d}, and \u{201c}Add it to an assignment\u{201d}. Your draft stays here meanwhile. A task is one Python file: the " }
                 <a href={page::root() + "workbench/blank/"}>{ "workbench" }</a>{ " opens it, so that you can try it first." }
             </p>
             <label class="label" for="own-link">{ "The link of a challenge, a task, or an assignment to change" }</label>
@@ -85,13 +85,7 @@ fn own(state: &Editor, edit: &Callback<Edit>) -> Html {
                 <button class="btn" type="button" onclick={|_| choose("own-file")}>{ icon("#i-open") }{ "Add a task's file" }</button>
                 <input type="file" id="own-file" aria-label="A task's file" hidden=true {onchange}/>
             </div>
-            <div role="status">
-                { match &state.said {
-                    Some(Ok(words)) => html! { <p class="share-ok">{ words }</p> },
-                    Some(Err(why)) => html! { <p class="notice" data-tone="fault">{ why }</p> },
-                    None => Html::default(),
-                } }
-            </div>
+            { for state.refusal.clone().map(alert) }
         </form>
     }
 }
@@ -114,6 +108,7 @@ fn draft(state: &Editor, catalog: &Catalog, edit: &Callback<Edit>) -> Html {
             <label class="label" for="assignment-note">{ "A note for the students" }</label>
             <textarea class="field" id="assignment-note" dir="auto" rows="2" maxlength={NOTE_CHARS_MAX.to_string()} placeholder="Optional: when it is due, and where to hand it in" value={draft.note.clone()} oninput={typed(edit, Edit::Note)}/>
             <ol class="draft-items">{ for draft.items.iter().zip(&offers).enumerate().map(|(index, (one, offer))| item(index, one, offer, edit)) }</ol>
+            <div role="status">{ for state.added.map(|index| html! { <p class="share-ok">{ format!("Added as item {}.", index + 1) }</p> }) }</div>
             <div class="draft-end">
                 <p class="draft-sum" role="status">{ sum }</p>
                 if state.replaced.is_some() { <button class="btn" id="plan-undo" type="button" onclick={edit.reform(|_| Edit::Undo)}>{ "Undo" }</button> }
@@ -128,18 +123,18 @@ fn draft(state: &Editor, catalog: &Catalog, edit: &Callback<Edit>) -> Html {
 
 fn item(index: usize, item: &Item, offer: &Offer, edit: &Callback<Edit>) -> Html {
     let (number, is_asking) = (index + 1, item.asks.is_some());
-    let toggle = edit.reform(move |_| Edit::Ask(index, (!is_asking).then(String::new)));
+    let toggle = edit.reform(move |_| Edit::Ask(index, (!is_asking).then(|| ASKS.to_owned())));
     html! {
         <li>
             <div>
-                <a href={page::root() + &offer.page + &offer.fragment} target="_blank"><bdi>{ &offer.title }</bdi></a>
+                <a id={format!("item-{index}")} href={page::root() + &offer.page + &offer.fragment} target="_blank"><bdi>{ &offer.title }</bdi></a>
                 <small>{ format!("{} \u{b7} {} \u{b7} {}", offer.kind.label(), offer.place, duration(offer.minutes)) }</small>
             </div>
-            <button class="btn btn-quiet" type="button" aria-pressed={is_asking.to_string()} aria-label={format!("Sentence for item {number}")} title="Ask for a sentence of explanation" onclick={toggle}>{ "Sentence" }</button>
+            <button class="btn" type="button" aria-pressed={is_asking.to_string()} aria-label={format!("Ask why in item {number}")} onclick={toggle}>{ "Ask why" }</button>
             <button class="btn btn-quiet btn-icon" id={format!("raise-{index}")} type="button" aria-disabled={(index == 0).then_some("true")} aria-label={format!("Move item {number} up")} onclick={edit.reform(move |_| Edit::Raise(index))}>{ icon("#i-up") }</button>
             <button class="btn btn-quiet btn-icon" type="button" aria-label={format!("Remove item {number}")} onclick={edit.reform(move |_| Edit::Remove(index))}>{ icon("#i-close") }</button>
             if let Some(asks) = &item.asks {
-                <input class="field" dir="auto" aria-label={format!("The question for item {number}")} maxlength={ASKS_CHARS_MAX.to_string()} placeholder="Explain in one sentence why it works." value={asks.clone()} oninput={typed(edit, move |text| Edit::Ask(index, Some(text)))}/>
+                <input class="field" dir="auto" aria-label={format!("The question for item {number}")} maxlength={ASKS_CHARS_MAX.to_string()} value={asks.clone()} oninput={typed(edit, move |text| Edit::Ask(index, Some(text)))}/>
             }
         </li>
     }
