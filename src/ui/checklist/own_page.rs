@@ -43,7 +43,7 @@ pub fn OwnPage(Props { catalog }: &Props) -> Html {
             move || drop(listener)
         }
     });
-    let put_away = {
+    let dismiss = {
         let session = session.setter();
         Callback::from(move |_| {
             memory::assign(None);
@@ -57,7 +57,7 @@ pub fn OwnPage(Props { catalog }: &Props) -> Html {
     html! {
         <>
             { match &*session {
-                Ok(Some(session)) => html! { <Opened key={session.id.clone()} session={session} {put_away}/> },
+                Ok(Some(session)) => html! { <Opened key={session.id.clone()} session={session} {dismiss}/> },
                 Ok(None) => html! { <><h1>{ "No assignment is open" }</h1><p>{ "Open the link that your teacher gave you." }</p></> },
                 Err(why) => html! { <><h1>{ "This assignment can't be opened" }</h1>{ alert(why.clone()) }</> },
             } }
@@ -87,11 +87,11 @@ fn others(open_id: Option<&str>) -> Html {
 #[derive(Properties, PartialEq)]
 struct OpenedProps {
     session: Rc<Session>,
-    put_away: Callback<MouseEvent>,
+    dismiss: Callback<MouseEvent>,
 }
 
 #[component]
-fn Opened(OpenedProps { session, put_away }: &OpenedProps) -> Html {
+fn Opened(OpenedProps { session, dismiss }: &OpenedProps) -> Html {
     use_changes(session);
     let is_renaming = use_state(|| false);
     let list = session.list();
@@ -127,7 +127,7 @@ fn Opened(OpenedProps { session, put_away }: &OpenedProps) -> Html {
                 <section class="assignment-more">
                     <h2>{ "Finished?" }</h2>
                     <p>{ "Then the checklist need not follow you any longer. Your work is kept." }</p>
-                    <button class="btn" type="button" onclick={put_away}>{ "Put this assignment away" }</button>
+                    <button class="btn" type="button" onclick={dismiss}>{ "Put this assignment away" }</button>
                 </section>
             }
         </>
