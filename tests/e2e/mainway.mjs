@@ -105,7 +105,7 @@ async function breakAndSend(site, newPage) {
 async function workOffline(site, newPage) {
   const page = await newPage();
   await visit(page, site.url + LESSON);
-  await eventuallyIs('it is kept', () => text(page, '#kept'), / 3 of \d+ playgrounds/);
+  await eventuallyIs('it is kept', () => text(page, '#kept'), / 4 of \d+ playgrounds/);
   await site.close();
   // Not WebDriver's own reload, which passes the worker by.
   await page.goto('about:blank');
