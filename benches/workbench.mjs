@@ -1,9 +1,10 @@
 // The workbench in Chromium: the time from an edit to the next frame with the new script, and from Check to the verdict for every script
-// that ships. Checks get two cores, and each solution also one.
-// Run it on an idle Linux machine, after `scripts/test site e2e` has built the site and installed the browser:
+// that ships. The browser is confined to two cores, and for each solution also to one.
+// Run it on an idle Linux machine with `taskset`, after `scripts/test site e2e` has built the site and installed the browser:
 //
 //   node benches/workbench.mjs [task…]
 
+import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { serve } from '../scripts/serve.mjs';
@@ -63,6 +64,8 @@ async function timeCheck(page, source, expected, cores) {
   await write(page, source);
   let megabytes = 0;
   const { processInfo } = await (await browser.newBrowserCDPSession()).send('SystemInfo.getProcessInfo');
+  // With one worker alone, the browser would still compile and draw on another core.
+  for (const { id } of processInfo) spawnSync('taskset', ['--all-tasks', '--pid', '--cpu-list', `0-${cores - 1}`, String(id)]);
   const renderers = processInfo.filter(({ type }) => type === 'renderer').map(({ id }) => id);
   const look = setInterval(() => (megabytes = Math.max(megabytes, ...renderers.map(resident))), 200);
   await page.evaluate(timeVerdict);
