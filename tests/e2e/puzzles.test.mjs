@@ -1,6 +1,6 @@
 // Puzzles in the browser: one of each kind by mouse, their links, the list of all, and the way there. tests/controller has their logic.
-import { LAPTOP, TOUCH, assertAccessible, eventually, eventuallyIs, openReader, readerTest, shoot } from './harness.mjs';
-import { choose, control, live, node, opened, playUntil, raiseDock, task } from './lesson.mjs';
+import { LAPTOP, TOUCH, assertAccessible, eventually, eventuallyIs, home, openReader, readerTest, shoot } from './harness.mjs';
+import { choose, control, key, live, node, opened, playUntil, raiseDock, task } from './lesson.mjs';
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -90,6 +90,26 @@ readerTest('a flaw is named once the reader’s run shows it, and a wrong name c
   await eventuallyIs('the task', () => task(page).textContent(), /^Not that one/);
   await suspect(/memory/).click();
   await eventuallyIs('the score', () => page.locator('.puzzle-terms dd').last().textContent(), '2 tries');
+});
+
+readerTest('an embedded puzzle tells its host when the reader’s run reaches the goal', { reducedMotion: 'reduce' }, async (page) => {
+  const listens = '<script>heard = []; addEventListener("message", ({ data }) => heard.push(data))</script>';
+  const body = `<!doctype html><title>Host</title>${listens}<iframe src="${FIND}?embed#v=1" width="1300" height="800"></iframe>`;
+  await page.route(new URL('host.html', home()).href, (route) => route.fulfill({ contentType: 'text/html', body }));
+  await page.goto('host.html');
+  const [frame, heard] = [page.frameLocator('iframe'), () => page.evaluate(() => window.heard)];
+  await live(frame);
+  await opened(frame);
+  for (const [id, deed] of [[0, 'Crash'], [1, 'Crash'], [1, 'Restart']]) {
+    await node(frame, id).press('Enter');
+    await frame.locator('.menu-item', { hasText: deed }).first().click();
+  }
+  await control(frame, 'Read at node 2').click();
+  assert.deepEqual(await heard(), []);
+  if (await key(frame, 'Play').count()) await key(frame, 'Play').click();
+  await eventually('the message', async () => (await heard()).length > 0);
+  const [{ type, kind, link }] = await heard();
+  assert.deepEqual([type, kind, link.includes(`${FIND}#v=1&s=`)], ['faultline:goal', 'puzzle', true]);
 });
 
 readerTest('the day’s puzzle follows the date', async (page) => {
