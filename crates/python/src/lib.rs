@@ -23,6 +23,7 @@ mod mistake;
 mod node;
 mod program;
 mod resolve;
+mod sort;
 mod syntax;
 mod value;
 

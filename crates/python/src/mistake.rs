@@ -1,6 +1,7 @@
 //! What is wrong with a program, and where.
 
 use crate::limits::{MISTAKES_MAX, NAME_CHARS_MAX, NAMES_MAX};
+use crate::sort::sorted;
 use std::collections::BTreeSet;
 use std::fmt;
 
@@ -71,9 +72,8 @@ impl Mistakes {
     }
 
     /// All of them, in the order of the source.
-    pub fn sorted(mut self) -> Vec<Mistake> {
-        self.all.sort_by_key(|mistake| mistake.at.line);
-        self.all
+    pub fn sorted(self) -> Vec<Mistake> {
+        sorted(&self.all, &|a, b| a.at.line.cmp(&b.at.line))
     }
 }
 

@@ -188,9 +188,10 @@ impl Program {
     /// Runs a function, with the node as its first argument if there is one. A call that fails leaves
     /// the node as it was.
     pub fn call(&self, call: Call<'_>, node: Option<&mut Node>, host: &mut dyn Host) -> Ran {
-        let mut machine = Machine::new(self, node.as_deref(), host, call.is_traced);
-        let result = machine.run(call);
-        let ran = machine.finish();
+        let (result, ran) = {
+            let mut machine = Machine::new(self, node.as_deref(), host, call.is_traced);
+            (machine.run(call), machine.finish())
+        };
         let outcome = result.map_err(|why| *why).map(|(truth, after)| {
             if let Some((node, after)) = node.zip(after) {
                 *node = after;

@@ -1,8 +1,9 @@
 //! Values at rest: what nodes keep between calls, and what they send.
 
 use crate::classes::{MAKERS, Missing};
+use crate::sort::sorted;
 use crate::{Defaulting, Float, Member, Object};
-use std::cmp::{Ordering, Reverse};
+use std::cmp::Ordering;
 use std::fmt::{self, Write as _};
 use std::sync::Arc;
 
@@ -52,8 +53,7 @@ impl Value {
 
     /// A dict with strings as keys.
     pub fn record<'a>(entries: impl IntoIterator<Item = (&'a str, Value)>) -> Self {
-        let mut entries = Vec::from_iter(entries);
-        entries.sort_by_key(|(key, _)| *key);
+        let entries = sorted(&Vec::from_iter(entries), &|(a, _), (b, _)| a.cmp(b));
         Value::Dict(entries.into_iter().map(|(key, value)| (Value::text(key), value)).collect())
     }
 
@@ -134,6 +134,7 @@ impl Value {
     pub(crate) fn key_order(&self, other: &Value) -> Ordering {
         match (self, other) {
             (Value::Int(a), Value::Int(b)) => a.cmp(b),
+            (Value::Text(a), Value::Text(b)) => bytes_order(a.as_bytes(), b.as_bytes()),
             (Value::Bool(a), Value::Int(b)) => i64::from(*a).cmp(b),
             (Value::Int(a), Value::Bool(b)) => a.cmp(&i64::from(*b)),
             (Value::Tuple(a), Value::Tuple(b)) => items_order(a, b),
@@ -147,6 +148,16 @@ impl Value {
 
 /// The names of a client's requests repeat after this many, so that a program gets no unique ids from them.
 const REQUEST_NAMES: u32 = 99;
+
+/// Keys are short, so this is quicker than a call of `memcmp`.
+fn bytes_order(a: &[u8], b: &[u8]) -> Ordering {
+    for place in 0..a.len().min(b.len()) {
+        if a[place] != b[place] {
+            return a[place].cmp(&b[place]);
+        }
+    }
+    a.len().cmp(&b.len())
+}
 
 fn items_order(a: &[Value], b: &[Value]) -> Ordering {
     let mut pairs = a.iter().zip(b).map(|(a, b)| a.key_order(b));
@@ -214,7 +225,7 @@ fn defaulting(own: &Defaulting, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         _ if f.alternate() => return dict(&entries, f),
         Missing::IsZero if entries.is_empty() => return f.write_str("Counter()"),
         Missing::IsZero => {
-            entries.sort_by_key(|(_, count)| Reverse(count.as_int()));
+            entries = sorted(&entries, &|(_, a), (_, b)| b.as_int().cmp(&a.as_int()));
             f.write_str("Counter(")
         }
         Missing::Calls(maker) => {

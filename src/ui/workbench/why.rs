@@ -3,6 +3,7 @@
 use crate::lessons::views::Promise;
 use crate::scenario::Scenario;
 use crate::scenario::words::title;
+use crate::sim::sorted::sort_by_key;
 use crate::sim::{Choice, Event, PromiseState, Standing, Timeline};
 use crate::ui::controller::story::EVENTS_MAX;
 
@@ -40,7 +41,7 @@ fn leading(timeline: &Timeline, mut changing: Vec<u64>) -> Vec<u64> {
     changing.reverse();
     if let Some(violation) = timeline.violations().first() {
         let past = trace.past(violation.step);
-        changing.sort_by_key(|step| !past.contains(step));
+        sort_by_key(&mut changing, |step| !past.contains(step));
         let causes = std::iter::successors(Some(violation.step), |step| trace.event(*step)?.cause);
         let is_start = |step: &u64| trace.event(*step).is_none_or(|event| event.time_us == 0);
         steps.extend(causes.take(CHAIN_MAX).filter(|step| !is_start(step)));
@@ -48,7 +49,7 @@ fn leading(timeline: &Timeline, mut changing: Vec<u64>) -> Vec<u64> {
     changing.retain(|step| !steps.contains(step));
     steps.extend(changing);
     steps.truncate(TOLD_MAX);
-    steps.sort_unstable();
+    sort_by_key(&mut steps, |one| *one);
     steps
 }
 

@@ -30,23 +30,22 @@ static FUNCTIONS: &[Builtin] = &[
     Builtin::new("enumerate", 1..=2, enumerate).with(&["start"]),
     Builtin::new("int", 0..=1, int),
     Builtin::new("len", 1..=1, len),
-    Builtin::new("list", 0..=1, |m, a| container(m, Shape::List, &a)),
-    Builtin::new("max", 1..=MANY, |m, a| m.extreme(&a, Ordering::Greater))
-        .with(&["key", "default"]),
-    Builtin::new("min", 1..=MANY, |m, a| m.extreme(&a, Ordering::Less)).with(&["key", "default"]),
+    Builtin::new("list", 0..=1, |m, a| container(m, Shape::List, a)),
+    Builtin::new("max", 1..=MANY, |m, a| m.extreme(a, Ordering::Greater)).with(&["key", "default"]),
+    Builtin::new("min", 1..=MANY, |m, a| m.extreme(a, Ordering::Less)).with(&["key", "default"]),
     Builtin::new("next", 1..=2, next),
     Builtin::new("print", 0..=MANY, print),
     Builtin::new("range", 1..=3, range),
-    Builtin::new("repr", 1..=1, |m, a| m.show(a.get(0), true).map(Live::Text)),
+    Builtin::new("repr", 1..=1, |m, a| m.show(a.get(0), true).map(|text| m.kept(text))),
     Builtin::new("reversed", 1..=1, reversed),
-    Builtin::new("set", 0..=1, |m, a| container(m, Shape::Set, &a)),
+    Builtin::new("set", 0..=1, |m, a| container(m, Shape::Set, a)),
     Builtin::new("sorted", 1..=1, sorted).with(&["key", "reverse"]),
     Builtin::new("str", 0..=1, |m, a| match a.positional.first() {
-        Some(value) => m.show(value, false).map(Live::Text),
+        Some(value) => m.show(value, false).map(|text| m.kept(text)),
         None => m.text(""),
     }),
     Builtin::new("sum", 1..=2, sum),
-    Builtin::new("tuple", 0..=1, |m, a| container(m, Shape::Tuple, &a)),
+    Builtin::new("tuple", 0..=1, |m, a| container(m, Shape::Tuple, a)),
     Builtin::new("zip", 1..=MANY, zip),
 ];
 
@@ -92,29 +91,29 @@ fn container(m: &mut Machine<'_>, shape: Shape, a: &Arguments<'_>) -> Outcome<Li
     }
 }
 
-fn dict(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
-    let dict = container(m, Shape::Dict, &a)?;
+fn dict(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
+    let dict = container(m, Shape::Dict, a)?;
     m.put_named(&dict, a).map(|()| dict)
 }
 
-fn divmod(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
+fn divmod(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     let (dividend, divisor) = (m.integer(a.get(0))?, m.integer(a.get(1))?);
     let part = |operator| m.arithmetic(operator, dividend, divisor);
     let pair = vec![part(Binary::Divide)?, part(Binary::Remainder)?];
     m.tuple(pair)
 }
 
-fn enumerate(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
-    let next = match (a.positional.get(1), a.named("start")) {
+fn enumerate(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
+    let start = match (a.positional.get(1), a.named("start")) {
         (Some(_), Some(_)) => return m.fail("`start` is given twice."),
-        (Some(start), _) | (_, Some(start)) => m.integer(start)?.into(),
+        (Some(start), _) | (_, Some(start)) => m.integer(start)?,
         (None, None) => 0,
     };
     let inner = m.cursor(a.get(0))?;
-    m.new_cursor(Cursor::Enumerate { inner, next }).map(Live::Cursor)
+    m.new_cursor(Cursor::Enumerate { inner, start, count: 0 }).map(Live::Cursor)
 }
 
-fn int(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
+fn int(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     let text = match a.positional.first().unwrap_or(&Live::Int(0)) {
         Live::Float(number) => return m.narrow(number.get() as i128),
         other if let Some(number) = other.number() => return Ok(Live::Int(number)),
@@ -132,11 +131,11 @@ fn int(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
     }
 }
 
-fn len(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
+fn len(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     Ok(Live::count(match *a.get(0) {
         Live::Text(_) => m.string(a.get(0))?.chars().count(),
         Live::Tuple(at) | Live::List(at) => m.heap.sequences[at].len(),
-        Live::Set(at) | Live::Dict(at) | Live::View(_, at) => m.heap.tables[at].keys.len(),
+        Live::Set(at) | Live::Dict(at) | Live::View(_, at) => m.heap.tables[at].entries.len(),
         Live::Range(at) => return m.narrow(m.heap.ranges[at].length),
         _ => {
             return m.mistyped(
@@ -147,7 +146,7 @@ fn len(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
     }))
 }
 
-fn next(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
+fn next(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     let (at, Live::Cursor(cursor)) = (m.at, a.get(0)) else {
         return m.fail(format!("`next` needs a generator, not {}.", a.get(0).noun()));
     };
@@ -163,7 +162,7 @@ fn next(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
     }
 }
 
-fn print(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
+fn print(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     // It costs the same whether or not anybody reads it.
     let words: Vec<_> =
         a.positional.iter().map(|value| m.show(value, false)).collect::<Outcome<_>>()?;
@@ -173,7 +172,7 @@ fn print(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
     Ok(Live::None)
 }
 
-fn range(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
+fn range(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     let numbers = a.positional.iter().map(|bound| m.integer(bound).map(i128::from));
     let span = match *numbers.collect::<Outcome<Vec<i128>>>()? {
         [stop] => Span::new(0, stop, 1),
@@ -184,10 +183,10 @@ fn range(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
     Ok(Live::Range(add(&mut m.heap.ranges, span)))
 }
 
-fn reversed(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
+fn reversed(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     let subject = match a.get(0) {
         fixed @ (Live::Text(_) | Live::Range(_)) => m.collect_as(Shape::Tuple, fixed)?,
-        other => other.clone(),
+        other => *other,
     };
     let (Live::Tuple(sequence) | Live::List(sequence)) = subject else {
         return m
@@ -197,13 +196,13 @@ fn reversed(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
     m.new_cursor(Cursor::Backward { sequence, left }).map(Live::Cursor)
 }
 
-fn sorted<'p>(m: &mut Machine<'p>, a: Arguments<'p>) -> Outcome<Live> {
+fn sorted<'p>(m: &mut Machine<'p>, a: &Arguments<'p>) -> Outcome<Live> {
     let (at, items) = (m.at, m.collect(a.get(0))?);
     m.at = at;
-    m.sort(items, &a).and_then(|items| m.list(items))
+    m.sort(items, a).and_then(|items| m.list(items))
 }
 
-fn sum(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
+fn sum(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     let mut total = a.positional.get(1).cloned().unwrap_or(Live::Int(0));
     if matches!(total, Live::Text(_)) {
         return m.fail("`sum` doesn't add strings. Did you mean `\"\".join(…)`?");
@@ -216,7 +215,7 @@ fn sum(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
     Ok(total)
 }
 
-fn zip(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
+fn zip(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     let inner = a.positional.iter().map(|iterable| m.cursor(iterable)).collect::<Outcome<_>>()?;
     m.new_cursor(Cursor::Zip(inner)).map(Live::Cursor)
 }

@@ -27,7 +27,7 @@ pub struct Builtin {
     run: Run,
 }
 
-type Run = for<'p> fn(&mut Machine<'p>, Arguments<'p>) -> Outcome<Live>;
+type Run = for<'p> fn(&mut Machine<'p>, &Arguments<'p>) -> Outcome<Live>;
 
 impl Builtin {
     pub(super) const fn new(name: &'static str, arity: RangeInclusive<usize>, run: Run) -> Self {
@@ -91,7 +91,8 @@ pub enum Target<'p> {
 impl<'p> Machine<'p> {
     pub(super) fn call_site(&mut self, site: &'p CallSite, at: At) -> Outcome<Live> {
         let target = self.target(&site.callee, at)?;
-        let (mut arguments, mut late) = (Arguments::default(), None);
+        let positional = self.heap.spare_items.take();
+        let (mut arguments, mut late) = (Arguments { positional, ..Arguments::default() }, None);
         match site.positional.as_slice() {
             // CPython unpacks a sole `*items` only after the named arguments.
             [Expr { kind: ExprKind::Starred(items), .. }] => late = Some(self.eval(items)?),
@@ -113,7 +114,9 @@ impl<'p> Machine<'p> {
         if let Some(items) = late {
             arguments.positional = self.collect(&items)?;
         }
-        self.invoke(target, arguments)
+        let result = self.invoke(target, &mut arguments);
+        self.heap.spare_items.give(arguments.positional);
+        result
     }
 
     /// Adds the entries of `**entries`.
@@ -139,7 +142,7 @@ impl<'p> Machine<'p> {
             } else if others.any(|own| *own == name) {
                 return self.fail(format!("`{name}` is given twice."));
             }
-            arguments.named.push((name, value.clone()));
+            arguments.named.push((name, *value));
         }
         Ok(())
     }
@@ -181,17 +184,14 @@ impl<'p> Machine<'p> {
 
     /// What `key=` makes of an item.
     pub(super) fn keyed(&mut self, key: Option<&Target<'p>>, item: &Live) -> Outcome<Live> {
-        let Some(key) = key else { return Ok(item.clone()) };
-        self.invoke(
-            key.clone(),
-            Arguments { positional: vec![item.clone()], ..Arguments::default() },
-        )
+        let Some(key) = key else { return Ok(*item) };
+        self.invoke(key.clone(), &mut Arguments { positional: vec![*item], ..Arguments::default() })
     }
 
     pub(super) fn invoke(
         &mut self,
         target: Target<'p>,
-        mut arguments: Arguments<'p>,
+        arguments: &mut Arguments<'p>,
     ) -> Outcome<Live> {
         let at = self.at;
         self.descend()?;
@@ -199,7 +199,7 @@ impl<'p> Machine<'p> {
             Target::Function(function) => self.call_function(function, arguments),
             Target::Builtin(builtin, receiver) => {
                 arguments.receiver = receiver;
-                self.check_arguments(builtin, &arguments)?;
+                self.check_arguments(builtin, arguments)?;
                 let had_order = self.dict_order.is_some();
                 let result = (builtin.run)(self, arguments);
                 self.dict_order.take_if(|_| !had_order && ORDERLESS.contains(&builtin.name));
@@ -213,9 +213,9 @@ impl<'p> Machine<'p> {
                 self.call_function(method, arguments)
             }
             Target::Class(definition) => self.construct(definition, arguments),
-            Target::Host(function) => self.call_host(function, &arguments),
+            Target::Host(function) => self.call_host(function, arguments),
             Target::Lambda(parameter, body) => {
-                self.assign(parameter, arguments.get(0).clone())?;
+                self.assign(parameter, *arguments.get(0))?;
                 self.eval(body)
             }
         };
@@ -251,7 +251,7 @@ impl<'p> Machine<'p> {
     pub(super) fn call_function(
         &mut self,
         function: &'p Function,
-        arguments: Arguments<'p>,
+        arguments: &Arguments<'p>,
     ) -> Outcome<Live> {
         let frame = self.bind(function, arguments)?;
         self.note_line(function.signature.at);
@@ -263,17 +263,17 @@ impl<'p> Machine<'p> {
     }
 
     /// Makes a frame that holds the arguments, and returns where it begins.
-    fn bind(&mut self, function: &Function, arguments: Arguments<'p>) -> Outcome<usize> {
+    fn bind(&mut self, function: &Function, arguments: &Arguments<'p>) -> Outcome<usize> {
         let Function { signature, defaults, slots, .. } = function;
         let Arguments { positional, named, .. } = arguments;
         self.pay(1 + slots + named.len() * signature.parameters.len() / 8)?;
         let names: Vec<&str> = named.iter().map(|(name, _)| &**name).collect();
         signature.admits(positional.len(), &names).or_else(|why| self.fail(why))?;
         let (frame, given) = (self.slots.len(), positional.len());
-        self.slots.extend(positional.into_iter().map(Some));
+        self.slots.extend(positional.iter().cloned().map(Some));
         for (index, parameter) in signature.parameters.iter().enumerate().skip(given) {
             let value = match named.iter().find(|(name, _)| **name == **parameter) {
-                Some((_, value)) => value.clone(),
+                Some((_, value)) => *value,
                 None => match &defaults[index - signature.required].kind {
                     ExprKind::Literal(value) => self.thaw(value)?,
                     _ => return self.fail(format!("`{parameter}` has no default.")),

@@ -17,7 +17,10 @@ impl<'p> Machine<'p> {
         let is_same = match (left, right) {
             (Live::None, Live::None) => true,
             (Live::Bool(a), Live::Bool(b)) => a == b,
-            (Live::Member(a), Live::Member(b)) => a.class == b.class && a.name == b.name,
+            (Live::Member(a), Live::Member(b)) => {
+                let (a, b) = (&self.heap.members[*a], &self.heap.members[*b]);
+                a.class == b.class && a.name == b.name
+            }
             _ => false,
         };
         let admits: fn(Ordering) -> bool = match comparison {
@@ -45,7 +48,7 @@ impl<'p> Machine<'p> {
 
     pub(super) fn is_subset(&mut self, part: usize, whole: usize) -> Outcome<bool> {
         self.pay_for_keys(part)?;
-        Ok(self.heap.tables[part].keys.iter().all(|key| self.find(whole, key).is_ok()))
+        Ok(self.heap.tables[part].keys().all(|key| self.find(whole, key).is_ok()))
     }
 
     pub(super) fn equal(&mut self, left: &Live, right: &Live, depth: u32) -> Outcome<bool> {
@@ -56,7 +59,7 @@ impl<'p> Machine<'p> {
         Ok(match (left, right) {
             (Live::None, Live::None) | (Live::Node, Live::Node) | (Live::Disk, Live::Disk) => true,
             (Live::Request(a), Live::Request(b)) => a == b,
-            (Live::Text(_), Live::Text(b)) => self.string(left)? == *b,
+            (Live::Text(_), Live::Text(b)) => self.string(left)? == self.heap.texts[*b],
             (Live::Tuple(a), Live::Tuple(b)) | (Live::List(a), Live::List(b)) => {
                 self.heap.sequences[*a].len() == self.heap.sequences[*b].len()
                     && self.first_difference(*a, *b, depth)?.is_none()
@@ -68,19 +71,22 @@ impl<'p> Machine<'p> {
                 self.compare(Comparison::Is, left, right)?
             }
             (Live::Object(class, a), Live::Object(other, b)) => {
-                class == other && self.first_difference(*a, *b, depth)?.is_none()
+                self.heap.classes[*class] == self.heap.classes[*other]
+                    && self.first_difference(*a, *b, depth)?.is_none()
             }
-            (Live::Exception(a), Live::Exception(b)) => std::rc::Rc::ptr_eq(a, b),
+            (Live::Exception(a), Live::Exception(b)) => {
+                std::rc::Rc::ptr_eq(&self.heap.exceptions[*a], &self.heap.exceptions[*b])
+            }
             (Live::Dict(a), Live::Dict(b)) if self.is_counter(*a) && self.is_counter(*b) => {
                 self.counters_equal(*a, *b)?
             }
             (Live::Set(a), Live::Set(b)) | (Live::Dict(a), Live::Dict(b)) => {
-                let length = self.heap.tables[*a].keys.len();
-                if length != self.heap.tables[*b].keys.len() || !self.is_subset(*a, *b)? {
+                let length = self.heap.tables[*a].entries.len();
+                if length != self.heap.tables[*b].entries.len() || !self.is_subset(*a, *b)? {
                     return Ok(false);
                 }
                 for place in 0..length {
-                    let [a, b] = [a, b].map(|table| self.heap.tables[*table].values[place].clone());
+                    let [a, b] = [a, b].map(|table| self.heap.tables[*table].value(place));
                     if !self.equal(&a, &b, depth + 1)? {
                         return Ok(false);
                     }
@@ -99,7 +105,7 @@ impl<'p> Machine<'p> {
     /// The first pair of items of two sequences that differ.
     fn first_difference(&mut self, a: usize, b: usize, depth: u32) -> Outcome<Option<[Live; 2]>> {
         for place in 0..self.heap.sequences[a].len().min(self.heap.sequences[b].len()) {
-            let pair = [a, b].map(|sequence| self.heap.sequences[sequence][place].clone());
+            let pair = [a, b].map(|sequence| self.heap.sequences[sequence][place]);
             if !self.equal(&pair[0], &pair[1], depth + 1)? {
                 return Ok(Some(pair));
             }
@@ -114,7 +120,7 @@ impl<'p> Machine<'p> {
         }
         match (left, right) {
             (Live::Request(a), Live::Request(b)) => Ok(a.cmp(b)),
-            (Live::Text(_), Live::Text(b)) => Ok(self.string(left)?.cmp(b)),
+            (Live::Text(_), Live::Text(b)) => Ok(self.string(left)?.cmp(&self.heap.texts[*b])),
             (Live::Tuple(a), Live::Tuple(b)) | (Live::List(a), Live::List(b)) => {
                 match self.first_difference(*a, *b, depth)? {
                     Some([a, b]) => self.order(&a, &b, depth + 1),
@@ -122,7 +128,8 @@ impl<'p> Machine<'p> {
                 }
             }
             (Live::Object(class, a), Live::Object(other, b))
-                if class == other && class.is_ordered =>
+                if self.heap.classes[*class] == self.heap.classes[*other]
+                    && self.heap.classes[*class].is_ordered =>
             {
                 self.first_difference(*a, *b, depth)?
                     .map_or(Ok(Ordering::Equal), |[a, b]| self.order(&a, &b, depth + 1))
@@ -134,7 +141,9 @@ impl<'p> Machine<'p> {
     #[cold]
     fn unordered(&self, left: &Live, right: &Live) -> Outcome<Ordering> {
         let hint = match (left, right) {
-            (Live::Object(class, _), Live::Object(other, _)) if class == other => {
+            (Live::Object(class, _), Live::Object(other, _))
+                if self.heap.classes[*class] == self.heap.classes[*other] =>
+            {
                 " Write `@dataclass(order=True)`."
             }
             (Live::Member(_), Live::Member(_)) => " Compare their `.value`.",
@@ -169,7 +178,7 @@ impl<'p> Machine<'p> {
     pub(super) fn extreme(&mut self, arguments: &Arguments<'p>, wanted: Ordering) -> Outcome<Live> {
         let default = arguments.named("default");
         let iterable = match arguments.positional.as_slice() {
-            [iterable] => iterable.clone(),
+            [iterable] => *iterable,
             _ if default.is_some() => {
                 return self.fail("`default=` goes with a single list or set.");
             }
@@ -235,6 +244,6 @@ impl<'p> Machine<'p> {
             }
             (places, width) = (merged, 2 * width);
         }
-        Ok(places.into_iter().map(|place| items[place].clone()).collect())
+        Ok(places.into_iter().map(|place| items[place]).collect())
     }
 }

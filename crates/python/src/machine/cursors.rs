@@ -1,10 +1,9 @@
 //! Iteration. As in Python, it is lazy, and a loop over a list sees what is appended meanwhile.
 
 use super::Machine;
-use super::heap::{Live, Span, Table, View, add};
+use super::heap::{Live, Table, View, add};
 use crate::mistake::Outcome;
 use crate::syntax::{Comprehension, Exception, Expr, Shape};
-use std::sync::Arc;
 
 /// A position in something that is being iterated. The numbers are indices into the heap.
 #[derive(Default)]
@@ -25,12 +24,14 @@ pub enum Cursor<'p> {
         next: usize,
         version: u32,
     },
-    Range(Span),
+    /// What is left of the range.
+    Range(usize),
     /// A string, and the bytes that were read of it.
-    Text(Arc<str>, usize),
+    Text(usize, usize),
     Enumerate {
         inner: usize,
-        next: i128,
+        start: i64,
+        count: u32,
     },
     Zip(Vec<usize>),
     /// With a cursor for each clause that has been entered.
@@ -40,13 +41,13 @@ pub enum Cursor<'p> {
 impl<'p> Machine<'p> {
     pub(super) fn new_cursor(&mut self, cursor: Cursor<'p>) -> Outcome<usize> {
         self.pay(1)?;
-        Ok(add(&mut self.heap.cursors, cursor))
+        Ok(add(&mut self.cursors, cursor))
     }
 
     /// `iter(value)`.
     pub(super) fn cursor(&mut self, value: &Live) -> Outcome<usize> {
         if let Live::Dict(table) | Live::View(_, table) = *value
-            && self.heap.tables[table].keys.len() > 1
+            && self.heap.tables[table].entries.len() > 1
         {
             self.dict_order.get_or_insert(self.at);
         }
@@ -61,8 +62,11 @@ impl<'p> Machine<'p> {
             Live::Tuple(sequence) | Live::List(sequence) => Cursor::Forward { sequence, next: 0 },
             Live::Set(table) | Live::Dict(table) => over(table, View::Keys),
             Live::View(view, table) => over(table, view),
-            Live::Range(at) => Cursor::Range(self.heap.ranges[at]),
-            Live::Text(ref text) => Cursor::Text(text.clone(), 0),
+            Live::Range(at) => {
+                let span = self.heap.ranges[at];
+                Cursor::Range(add(&mut self.heap.ranges, span))
+            }
+            Live::Text(text) => Cursor::Text(text, 0),
             Live::Int(_) => {
                 return self
                     .raise(Exception::TYPE, "An integer has no items. Did you mean `range(…)`?");
@@ -94,11 +98,19 @@ impl<'p> Machine<'p> {
 
     pub(super) fn next(&mut self, at: usize) -> Outcome<Option<Live>> {
         self.descend()?;
-        let mut cursor = std::mem::take(&mut self.heap.cursors[at]);
+        // The commonest kind runs no code of the program, so it can stay in its place.
+        if let Cursor::Forward { sequence, next } = &mut self.cursors[at]
+            && let Some(item) = self.heap.sequences[*sequence].get(*next)
+        {
+            *next += 1;
+            self.depth -= 1;
+            return Ok(Some(*item));
+        }
+        let mut cursor = std::mem::take(&mut self.cursors[at]);
         let item = self.advance(&mut cursor)?;
         // As in CPython, a `zip` that has ended reads its first iterators again when it is asked.
         if item.is_some() || matches!(cursor, Cursor::Zip(_) | Cursor::Enumerate { .. }) {
-            self.heap.cursors[at] = cursor;
+            self.cursors[at] = cursor;
         }
         self.depth -= 1;
         Ok(item)
@@ -106,12 +118,8 @@ impl<'p> Machine<'p> {
 
     fn advance(&mut self, cursor: &mut Cursor<'p>) -> Outcome<Option<Live>> {
         match cursor {
-            Cursor::Done => Ok(None),
-            Cursor::Forward { sequence, next } => {
-                *next += 1;
-                Ok(self.heap.sequences[*sequence].get(*next - 1).cloned())
-            }
-            Cursor::Backward { left: 0, .. } | Cursor::Range(Span { length: 0, .. }) => Ok(None),
+            Cursor::Done | Cursor::Forward { .. } => Ok(None),
+            Cursor::Backward { left: 0, .. } => Ok(None),
             Cursor::Backward { sequence, left } => {
                 *left -= 1;
                 Ok(self.heap.sequences[*sequence].get(*left).cloned())
@@ -125,20 +133,25 @@ impl<'p> Machine<'p> {
                 *next += 1;
                 self.entry(*table, *view, *next - 1)
             }
-            Cursor::Range(span) => {
-                let number = self.narrow(span.start)?;
+            Cursor::Range(left) if self.heap.ranges[*left].length == 0 => Ok(None),
+            Cursor::Range(left) => {
+                let number = self.narrow(self.heap.ranges[*left].start)?;
+                let span = &mut self.heap.ranges[*left];
                 (span.start, span.length) = (span.start + span.step, span.length - 1);
                 Ok(Some(number))
             }
             Cursor::Text(text, read) => {
-                let Some(letter) = text[*read..].chars().next() else { return Ok(None) };
+                let Some(letter) = self.heap.texts[*text][*read..].chars().next() else {
+                    return Ok(None);
+                };
                 *read += letter.len_utf8();
                 self.text(letter.encode_utf8(&mut [0; 4])).map(Some)
             }
-            Cursor::Enumerate { inner, next } => {
+            Cursor::Enumerate { inner, start, count } => {
                 let Some(item) = self.next(*inner)? else { return Ok(None) };
-                *next += 1;
-                self.tuple(vec![self.narrow(*next - 1)?, item]).map(Some)
+                let number = i128::from(*start) + i128::from(*count);
+                *count += 1;
+                self.tuple(vec![self.narrow(number)?, item]).map(Some)
             }
             Cursor::Zip(inner) => {
                 let items = inner.iter().map(|cursor| self.next(*cursor));
@@ -153,9 +166,9 @@ impl<'p> Machine<'p> {
     }
 
     fn entry(&mut self, table: usize, view: View, place: usize) -> Outcome<Option<Live>> {
-        let Table { keys, values, .. } = &self.heap.tables[table];
-        let Some(key) = keys.get(place).cloned() else { return Ok(None) };
-        let value = values[place].clone();
+        let Some((key, value)) = self.heap.tables[table].entries.get(place).cloned() else {
+            return Ok(None);
+        };
         match view {
             View::Keys => self.thaw(&key),
             View::Values => Ok(value),
@@ -219,7 +232,7 @@ impl<'p> Machine<'p> {
     }
 
     pub(super) fn collect(&mut self, iterable: &Live) -> Outcome<Vec<Live>> {
-        let mut items = Vec::new();
+        let mut items = self.heap.spare_items.take();
         self.each(iterable, &mut |_, item| {
             items.push(item);
             Ok(())
@@ -251,7 +264,7 @@ impl<'p> Machine<'p> {
                 format!("This needs {count} values, but gets {}.", iterable.noun()),
             );
         }
-        let (cursor, mut items) = (self.cursor(iterable)?, Vec::new());
+        let (cursor, mut items) = (self.cursor(iterable)?, self.heap.spare_items.take());
         while items.len() <= count
             && let Some(item) = self.next(cursor)?
         {

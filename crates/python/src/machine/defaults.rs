@@ -6,8 +6,8 @@ use super::calls::{ANY_NAME, Arguments, Builtin, Target};
 use super::heap::{Live, Table, View};
 use crate::classes::{MAKERS, Missing};
 use crate::mistake::Outcome;
+use crate::sort::sorted;
 use crate::syntax::Binary;
-use std::cmp::Reverse;
 
 /// What a `Counter` has beside, or in place of, the methods of a dict.
 pub static COUNTER_METHODS: &[Builtin] = &[
@@ -23,25 +23,25 @@ pub static COUNTER_METHODS: &[Builtin] = &[
 ];
 
 /// The first argument is an empty dict, which `resolve` has made of what makes its defaults.
-pub fn defaultdict(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
-    let dict @ Live::Dict(at) = a.get(0).clone() else {
+pub fn defaultdict(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
+    let dict @ Live::Dict(at) = *a.get(0) else {
         return m.fail("`defaultdict` needs a type, such as `list`.");
     };
     a.positional[1..].iter().try_for_each(|source| m.put_all(at, source))?;
     m.put_named(&dict, a).map(|()| dict)
 }
 
-pub fn counter(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
+pub fn counter(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     let table = m.table(Table { missing: Missing::IsZero, ..Table::default() })?;
     m.count_all(table, Binary::Add, a).map(|_| Live::Dict(table))
 }
 
-fn most_common(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
+fn most_common(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     let wanted = if matches!(a.get(0), Live::None) { i64::MAX } else { m.integer(a.get(0))? };
     let counts = m.counts(a.own())?;
-    let mut pairs: Vec<_> =
+    let pairs: Vec<_> =
         counts.into_iter().zip(m.collect(&Live::View(View::Items, a.own()))?).collect();
-    pairs.sort_by_key(|(count, _)| Reverse(*count));
+    let pairs = sorted(&pairs, &|(a, _), (b, _)| b.cmp(a));
     m.list((0..wanted).zip(pairs).map(|(_, (_, pair))| pair).collect())
 }
 
@@ -55,7 +55,7 @@ impl<'p> Machine<'p> {
         let program = self.program;
         match missing {
             Missing::Calls(maker) if let Some(maker) = builtin(MAKERS[usize::from(maker)]) => {
-                self.invoke(Target::Builtin(maker, None), Arguments::default())
+                self.invoke(Target::Builtin(maker, None), &mut Arguments::default())
             }
             Missing::Evaluates(index)
                 if let Some((body, slots)) = program.factories.get(index as usize) =>
@@ -79,19 +79,19 @@ impl<'p> Machine<'p> {
     pub(super) fn item_or_default(&mut self, table: usize, key: &Live) -> Outcome<Live> {
         let key = self.key(key)?;
         if let Ok(place) = self.find(table, &key) {
-            return Ok(self.heap.tables[table].values[place].clone());
+            return Ok(self.heap.tables[table].value(place));
         }
         let value = self.make_default(self.heap.tables[table].missing)?;
         if !self.is_counter(table) {
             self.check_changeable(&Live::Dict(table))?;
-            self.insert(table, key, value.clone())?;
+            self.insert(table, key, value)?;
         }
         Ok(value)
     }
 
     fn counts(&mut self, table: usize) -> Outcome<Vec<i64>> {
-        self.pay(self.heap.tables[table].values.len())?;
-        self.heap.tables[table].values.iter().map(|count| self.count(count)).collect()
+        self.pay(self.heap.tables[table].entries.len())?;
+        self.heap.tables[table].entries.iter().map(|(_, count)| self.count(count)).collect()
     }
 
     fn count(&self, value: &Live) -> Outcome<i64> {
@@ -103,7 +103,7 @@ impl<'p> Machine<'p> {
     }
 
     /// Adds or subtracts the counts of a dict, or one for each item of anything else.
-    fn count_all(&mut self, table: usize, operator: Binary, a: Arguments<'_>) -> Outcome<Live> {
+    fn count_all(&mut self, table: usize, operator: Binary, a: &Arguments<'_>) -> Outcome<Live> {
         let change = |m: &mut Self, key: &Live, by: &Live| {
             let old = m.item_or_default(table, key)?;
             let new = m.arithmetic(operator, m.count(&old)?, m.count(by)?)?;
@@ -118,18 +118,21 @@ impl<'p> Machine<'p> {
             items => self.each(items, &mut |m, item| change(m, &item, &Live::Int(1)))?,
         }
         self.dict_order = dict_order;
-        a.named.iter().try_for_each(|(name, by)| change(self, &Live::Text(name.clone()), by))?;
+        a.named.iter().try_for_each(|(name, by)| {
+            let name = self.kept(name.clone());
+            change(self, &name, by)
+        })?;
         Ok(Live::None)
     }
 
     /// Each key of either counter, with its two counts.
     fn paired(&mut self, a: usize, b: usize) -> Outcome<Vec<(crate::Value, i64, i64)>> {
         let (keys, counts) =
-            (self.combined(Binary::Or, a, b)?.keys, [self.counts(a)?, self.counts(b)?]);
+            (self.combined(Binary::Or, a, b)?.entries, [self.counts(a)?, self.counts(b)?]);
         let count = |side: usize, key: &_| {
             self.find([a, b][side], key).map_or(0, |place| counts[side][place])
         };
-        Ok(keys.into_iter().map(|key| (key.clone(), count(0, &key), count(1, &key))).collect())
+        Ok(keys.into_iter().map(|(key, _)| (key.clone(), count(0, &key), count(1, &key))).collect())
     }
 
     #[inline(never)]
@@ -153,8 +156,7 @@ impl<'p> Machine<'p> {
                 _ => self.arithmetic(operator, a, b)?,
             };
             if count.number() > Some(0) {
-                table.keys.push(key);
-                table.values.push(count);
+                table.entries.push((key, count));
             }
         }
         self.table(table).map(Live::Dict)

@@ -2,7 +2,7 @@
 //! other mistake, and every limit, stops the call.
 
 use super::Machine;
-use super::heap::Live;
+use super::heap::{Live, add};
 use super::statements::Flow;
 use crate::Mistake;
 use crate::mistake::Outcome;
@@ -164,7 +164,8 @@ impl<'p> Machine<'p> {
             Some(ExprKind::Name(Name { place: Place::Slot(slot), .. })) => Some(self.frame + slot),
             _ => None,
         };
-        slot.iter().for_each(|slot| self.slots[*slot] = Some(Live::Exception(raised.clone())));
+        let exception = Live::Exception(add(&mut self.heap.exceptions, raised.clone()));
+        slot.iter().for_each(|slot| self.slots[*slot] = Some(exception));
         self.exceptions.handled.push((raised, why));
         let flow = self.block(&handler.body);
         self.exceptions.handled.pop();

@@ -2,6 +2,7 @@
 
 use super::Machine;
 use super::heap::{Live, Table};
+use crate::Value;
 use crate::mistake::{At, Outcome};
 use crate::syntax::{Comparison, Expr, ExprKind, Name, Part, Place, Shape};
 
@@ -9,7 +10,14 @@ impl<'p> Machine<'p> {
     pub(super) fn eval(&mut self, expr: &'p Expr) -> Outcome<Live> {
         self.at = expr.at;
         self.descend()?;
-        let value = self.value_of(expr);
+        let value = match &expr.kind {
+            ExprKind::Name(Name { place: Place::Slot(slot), .. })
+                if let Some(value) = self.slots[self.frame + slot] =>
+            {
+                Ok(value)
+            }
+            _ => self.value_of(expr),
+        };
         self.depth -= 1;
         value
     }
@@ -32,11 +40,16 @@ impl<'p> Machine<'p> {
         Ok(values)
     }
 
+    /// Of anything but a variable that is set.
+    #[inline(never)]
     fn value_of(&mut self, expr: &'p Expr) -> Outcome<Live> {
         let at = expr.at;
         match &expr.kind {
             ExprKind::Literal(value) => self.thaw(value),
-            ExprKind::Name(name) => self.variable(name),
+            ExprKind::Name(Name { place: Place::Constant(index), .. }) => {
+                self.thaw_constant(&self.program.constants[*index].2)
+            }
+            ExprKind::Name(name) => self.unbound(&name.text),
             ExprKind::Format(parts) => self.format(parts),
             ExprKind::Display(shape, items) => self.display(*shape, items),
             ExprKind::Comprehension(shape, comprehension) => {
@@ -67,10 +80,7 @@ impl<'p> Machine<'p> {
                 self.at = at;
                 self.attribute(&subject, attribute)
             }
-            ExprKind::Index(parts) => {
-                let [subject, index] = self.eval_each(parts, at)?;
-                self.item(&subject, &index)
-            }
+            ExprKind::Index(parts) => self.subscript(parts, at),
             ExprKind::Slice(parts) => {
                 self.eval_each(parts, at).and_then(|parts| self.slice(&parts))
             }
@@ -88,10 +98,25 @@ impl<'p> Machine<'p> {
         }
     }
 
+    fn subscript(&mut self, [subject, index]: &'p [Expr; 2], at: At) -> Outcome<Live> {
+        let subject = self.eval(subject)?;
+        // A promise mostly reads `one["name"]`. That costs the usual fuel, but needs no copy of the name.
+        if let (Live::Dict(table), ExprKind::Literal(name @ Value::Text(_))) =
+            (subject, &index.kind)
+            && let Ok(place) = self.find(table, name)
+        {
+            self.at = at;
+            return self.pay(2 + name.cells()).map(|()| self.heap.tables[table].value(place));
+        }
+        let index = self.eval(index)?;
+        self.at = at;
+        self.item(&subject, &index)
+    }
+
     #[inline(never)]
     fn walrus(&mut self, [name, value]: &'p [Expr; 2]) -> Outcome<Live> {
         let value = self.eval(value)?;
-        self.assign(name, value.clone()).map(|()| value)
+        self.assign(name, value).map(|()| value)
     }
 
     /// Adds the values of these, with the items of each that has a `*`.
@@ -107,17 +132,6 @@ impl<'p> Machine<'p> {
             }
         }
         Ok(())
-    }
-
-    fn variable(&mut self, name: &Name) -> Outcome<Live> {
-        let program = self.program;
-        match name.place {
-            Place::Constant(index) => self.thaw_constant(&program.constants[index].2),
-            Place::Slot(slot) if let Some(value) = &self.slots[self.frame + slot] => {
-                Ok(value.clone())
-            }
-            _ => self.unbound(&name.text),
-        }
     }
 
     #[cold]
@@ -148,7 +162,7 @@ impl<'p> Machine<'p> {
     }
 
     fn display(&mut self, shape: Shape, exprs: &'p [Expr]) -> Outcome<Live> {
-        let mut items = Vec::new();
+        let mut items = self.heap.spare_items.take();
         for part in exprs.chunks(if shape == Shape::Dict { 2 } else { usize::MAX }) {
             match &part[0].kind {
                 ExprKind::Starred(other) if shape == Shape::Dict => {
@@ -165,7 +179,7 @@ impl<'p> Machine<'p> {
                 let table = self.table(Table::default())?;
                 for [key, value] in items.as_chunks().0 {
                     let key = self.key(key)?;
-                    self.insert(table, key, value.clone())?;
+                    self.insert(table, key, *value)?;
                 }
                 Ok(Live::Dict(table))
             }

@@ -93,14 +93,14 @@ impl Machine<'_> {
     }
 }
 
-pub fn float(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
+pub fn float(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     match a.positional.first().map_or(Some(0.0), Live::real) {
         Some(number) => m.float(number),
         None => m.fail(format!("`float` takes a number here, not {}.", a.get(0).noun())),
     }
 }
 
-pub fn round(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
+pub fn round(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     let places = match a.get(1) {
         Live::None => None,
         places => match usize::try_from(m.integer(places)?) {

@@ -150,7 +150,8 @@ impl Machine<'_> {
         };
         match is_repr {
             Some(is_repr) => {
-                self.show(value, is_repr).and_then(|text| self.apply(&spec, &Live::Text(text)))
+                let shown = self.show(value, is_repr).map(|text| self.kept(text))?;
+                self.apply(&spec, &shown)
             }
             None => self.apply(&spec, value),
         }
@@ -174,7 +175,7 @@ impl Machine<'_> {
     #[inline(never)]
     pub(super) fn percent(&mut self, template: &Live, values: &Live) -> Outcome<Live> {
         let values =
-            if let Live::Tuple(_) = values { self.collect(values)? } else { vec![values.clone()] };
+            if let Live::Tuple(_) = values { self.collect(values)? } else { vec![*values] };
         let (template, mut values, mut text) =
             (self.string(template)?, values.into_iter(), String::new());
         let mut rest = &*template;
@@ -193,7 +194,7 @@ impl Machine<'_> {
             };
             text.push_str(&match spec.kind {
                 Some(kind @ ('s' | 'r')) => {
-                    let shown = Live::Text(self.show(&value, kind == 'r')?);
+                    let shown = self.show(&value, kind == 'r').map(|text| self.kept(text))?;
                     self.apply(&Spec { kind: None, ..spec }, &shown)?
                 }
                 _ => self.apply(&spec, &value)?,
@@ -207,13 +208,13 @@ impl Machine<'_> {
 }
 
 /// `format(value, spec)`.
-pub fn format(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
+pub fn format(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     let spec = a.positional.get(1).map(|spec| m.string(spec)).transpose()?;
-    m.formatted(a.get(0), None, spec.as_deref().unwrap_or("")).map(Live::Text)
+    m.formatted(a.get(0), None, spec.as_deref().unwrap_or("")).map(|text| m.kept(text))
 }
 
 /// `template.format(…)`.
-pub fn fill_in(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
+pub fn fill_in(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     let (template, mut text) = (m.string(a.receiver())?, String::new());
     let (mut rest, mut unnumbered, mut has_numbered) = (&*template, 0, false);
     while let Some(place) = rest.find(['{', '}']) {

@@ -1,14 +1,15 @@
-//! Values while a call runs. Containers are indices into a heap that is dropped whole, so cycles
+//! Values while a call runs. Containers are indices into a heap that is emptied whole, so cycles
 //! and deep nesting cost nothing to free.
 
 use super::Machine;
-use super::cursors::Cursor;
 use super::exceptions::Raised;
+use super::spare::Spare;
 use crate::classes::{Class, Missing};
-use crate::limits::{TEXT_BYTES_MAX, VALUE_DEPTH_MAX};
+use crate::limits::TEXT_BYTES_MAX;
 use crate::mistake::Outcome;
 use crate::value::BYTES_PER_CELL;
-use crate::{Defaulting, Float, Member, Object, Value};
+use crate::{Float, Member, Value};
+use std::cell::Cell;
 use std::ops::Range;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -16,12 +17,13 @@ use std::sync::Arc;
 /// Items that an insertion or a removal shifts for one unit of fuel.
 pub const SHIFTS_PER_FUEL: usize = 32;
 
-#[derive(Clone)]
+/// Each `usize` is an index into the [`Heap`], or into the machine's cursors.
+#[derive(Clone, Copy)]
 pub enum Live {
     None,
     Bool(bool),
     Int(i64),
-    Text(Arc<str>),
+    Text(usize),
     Request(u64),
     Tuple(usize),
     List(usize),
@@ -33,10 +35,10 @@ pub enum Live {
     Node,
     Disk,
     Float(Float),
-    Member(Arc<Member>),
-    /// Its fields are a sequence.
-    Object(Arc<Class>, usize),
-    Exception(Rc<Raised>),
+    Member(usize),
+    /// Its class, and the sequence of its fields.
+    Object(usize, usize),
+    Exception(usize),
 }
 
 /// What a loop over a dict yields.
@@ -50,13 +52,28 @@ pub enum View {
 /// A set or a dict.
 #[derive(Clone, Default)]
 pub struct Table {
-    /// Sorted by [`Value::key_order`].
-    pub keys: Vec<Value>,
-    /// All `None` in a set.
-    pub values: Vec<Live>,
+    /// Sorted by [`Value::key_order`]. In a set, each value is `None`.
+    pub entries: Vec<(Value, Live)>,
     /// Counts changes of the keys, which a loop over them must notice.
     pub version: u32,
     pub missing: Missing,
+}
+
+impl Table {
+    pub fn set_of(keys: &[Value]) -> Self {
+        Table {
+            entries: keys.iter().map(|key| (key.clone(), Live::None)).collect(),
+            ..Table::default()
+        }
+    }
+
+    pub fn keys(&self) -> impl Iterator<Item = &Value> {
+        self.entries.iter().map(|(key, _)| key)
+    }
+
+    pub fn value(&self, place: usize) -> Live {
+        self.entries[place].1
+    }
 }
 
 /// A range, or what is left of one.
@@ -74,15 +91,63 @@ impl Span {
 }
 
 #[derive(Default)]
-pub struct Heap<'p> {
+pub struct Heap {
     pub sequences: Vec<Vec<Live>>,
     pub tables: Vec<Table>,
+    pub texts: Vec<Arc<str>>,
+    pub members: Vec<Arc<Member>>,
+    pub classes: Vec<Arc<Class>>,
+    pub exceptions: Vec<Rc<Raised>>,
     pub ranges: Vec<Span>,
-    pub cursors: Vec<Cursor<'p>>,
     /// The lists whose `sort` is running.
     pub sorting: Vec<usize>,
     /// The sequences, and the tables, that are copies of constants, in rising order.
     pub constant: [Vec<Range<usize>>; 2],
+    pub spare_items: Spare<Live>,
+    pub spare_entries: Spare<(Value, Live)>,
+}
+
+thread_local! {
+    /// The heap of the last call, emptied.
+    static LEFT: Cell<Heap> = Cell::default();
+}
+
+impl Heap {
+    /// An empty heap, with the room that the last call has needed.
+    pub fn reused() -> Self {
+        LEFT.take()
+    }
+
+    /// Empties it, and leaves its room to the next call.
+    pub fn leave(&mut self) {
+        let Heap {
+            sequences,
+            tables,
+            texts,
+            members,
+            classes,
+            exceptions,
+            ranges,
+            sorting,
+            constant,
+            spare_items,
+            spare_entries,
+        } = self;
+        while let Some(items) = sequences.pop() {
+            spare_items.give(items);
+        }
+        while let Some(table) = tables.pop() {
+            spare_entries.give(table.entries);
+        }
+        texts.clear();
+        members.clear();
+        classes.clear();
+        exceptions.clear();
+        ranges.clear();
+        sorting.clear();
+        constant.iter_mut().for_each(Vec::clear);
+        LEFT.set(std::mem::take(self));
+    }
 }
 
 /// Adds an item, and returns its index.
@@ -150,7 +215,7 @@ impl Machine<'_> {
     }
 
     pub(super) fn table(&mut self, table: Table) -> Outcome<usize> {
-        self.pay(1 + table.keys.len())?;
+        self.pay(1 + table.entries.len())?;
         Ok(add(&mut self.heap.tables, table))
     }
 
@@ -169,7 +234,16 @@ impl Machine<'_> {
 
     pub(super) fn text(&mut self, text: &str) -> Outcome<Live> {
         self.afford_text(text.len())?;
-        Ok(Live::Text(text.into()))
+        Ok(self.kept(text.into()))
+    }
+
+    /// A string that is paid for.
+    pub(super) fn kept(&mut self, text: Arc<str>) -> Live {
+        Live::Text(add(&mut self.heap.texts, text))
+    }
+
+    pub(super) fn object(&mut self, class: &Arc<Class>, fields: usize) -> Live {
+        Live::Object(add(&mut self.heap.classes, class.clone()), fields)
     }
 
     pub(super) fn integer(&self, value: &Live) -> Outcome<i64> {
@@ -181,7 +255,10 @@ impl Machine<'_> {
 
     pub(super) fn string(&mut self, value: &Live) -> Outcome<Arc<str>> {
         match value {
-            Live::Text(text) => self.read_text(text.len()).map(|()| text.clone()),
+            Live::Text(at) => {
+                self.read_text(self.heap.texts[*at].len())?;
+                Ok(self.heap.texts[*at].clone())
+            }
             _ => self.fail(format!("This needs a string, not {}.", value.noun())),
         }
     }
@@ -191,59 +268,15 @@ impl Machine<'_> {
             Live::None => false,
             Live::Bool(is) => *is,
             Live::Int(number) => *number != 0,
-            Live::Text(text) => !text.is_empty(),
+            Live::Text(at) => !self.heap.texts[*at].is_empty(),
             Live::Tuple(at) | Live::List(at) => !self.heap.sequences[*at].is_empty(),
             Live::Set(at) | Live::Dict(at) | Live::View(_, at) => {
-                !self.heap.tables[*at].keys.is_empty()
+                !self.heap.tables[*at].entries.is_empty()
             }
             Live::Range(at) => self.heap.ranges[*at].length > 0,
             Live::Float(number) => number.get() != 0.0,
             _ => true,
         }
-    }
-
-    /// A copy that the call may change.
-    pub(super) fn thaw(&mut self, value: &Value) -> Outcome<Live> {
-        let all = |machine: &mut Self, items: &[Value]| -> Outcome<Vec<Live>> {
-            items.iter().map(|item| machine.thaw(item)).collect()
-        };
-        Ok(match value {
-            Value::None => Live::None,
-            Value::Bool(is) => Live::Bool(*is),
-            Value::Int(number) => Live::Int(*number),
-            Value::Text(text) => Live::Text(text.clone()),
-            Value::Request(number) => Live::Request(*number),
-            Value::Tuple(items) => all(self, items).and_then(|items| self.tuple(items))?,
-            Value::List(items) => all(self, items).and_then(|items| self.list(items))?,
-            Value::Set(keys) => {
-                let values = vec![Live::None; keys.len()];
-                Live::Set(self.table(Table { keys: keys.to_vec(), values, ..Table::default() })?)
-            }
-            Value::Dict(entries) => self.thaw_dict(entries, Missing::Raises)?,
-            Value::Defaulting(dict) => self.thaw_dict(&dict.entries, dict.missing)?,
-            Value::Float(number) => Live::Float(*number),
-            Value::Member(member) => Live::Member(member.clone()),
-            Value::Object(object) => {
-                let fields = all(self, &object.fields).and_then(|fields| self.sequence(fields))?;
-                Live::Object(object.class.clone(), fields)
-            }
-        })
-    }
-
-    fn thaw_dict(&mut self, entries: &[(Value, Value)], missing: Missing) -> Outcome<Live> {
-        let keys = entries.iter().map(|(key, _)| key.clone()).collect();
-        let values = entries.iter().map(|(_, value)| self.thaw(value)).collect::<Outcome<_>>()?;
-        self.table(Table { keys, values, version: 0, missing }).map(Live::Dict)
-    }
-
-    /// A copy of a constant, which the call may not change.
-    pub(super) fn thaw_constant(&mut self, value: &Value) -> Outcome<Live> {
-        let ends = |heap: &Heap<'_>| [heap.sequences.len(), heap.tables.len()];
-        let (before, value) = (ends(&self.heap), self.thaw(value)?);
-        for (kind, end) in ends(&self.heap).into_iter().enumerate() {
-            self.heap.constant[kind].extend((before[kind] < end).then_some(before[kind]..end));
-        }
-        Ok(value)
     }
 
     /// Refuses to change a constant, or a list that is being sorted.
@@ -265,103 +298,15 @@ impl Machine<'_> {
         self.check_not_sorting(subject)
     }
 
-    /// A copy that can be stored or sent.
-    pub(super) fn freeze(&mut self, value: &Live) -> Outcome<Value> {
-        self.frozen(value, false, 0)
-    }
-
-    /// A copy that can be a key of a dict, or an item of a set.
-    pub(super) fn key(&mut self, value: &Live) -> Outcome<Value> {
-        self.frozen(value, true, 0)
-    }
-
-    pub(super) fn check_depth(&mut self, depth: u32) -> Outcome<()> {
-        if depth > VALUE_DEPTH_MAX {
-            return self.fail(format!(
-                "This value contains itself, or nests more than {VALUE_DEPTH_MAX} deep."
-            ));
-        }
-        self.pay(1)
-    }
-
-    fn frozen(&mut self, value: &Live, is_key: bool, depth: u32) -> Outcome<Value> {
-        self.check_depth(depth)?;
-        Ok(match *value {
-            Live::None => Value::None,
-            Live::Bool(is) => Value::Bool(is),
-            Live::Int(number) => Value::Int(number),
-            Live::Text(_) => Value::Text(self.string(value)?),
-            Live::Request(number) => Value::Request(number),
-            Live::Tuple(at) => Value::Tuple(self.frozen_items(at, is_key, depth)?),
-            Live::Member(ref member) => {
-                self.pay(member.value.cells())?;
-                Value::Member(member.clone())
-            }
-            Live::Object(ref class, at) if class.is_frozen || !is_key => {
-                let fields = self.frozen_items(at, is_key, depth)?;
-                Value::Object(Arc::new(Object { class: class.clone(), fields }))
-            }
-            Live::Float(_) if is_key => {
-                return self.fail("A float can't be in a set, or be a key of a dict, here.");
-            }
-            Live::Float(number) => Value::Float(number),
-            Live::Object(..) => {
-                return self.fail("Sets and the keys of dicts hold only what can't change. Write `@dataclass(frozen=True)`.");
-            }
-            Live::Exception(_) => {
-                return self
-                    .fail("An exception can only be shown, with `str`, `print`, or an f-string.");
-            }
-            _ if is_key => {
-                return self.fail(format!(
-                    "Sets and the keys of dicts hold only what can't change, not {}. Use a tuple.",
-                    value.noun()
-                ));
-            }
-            Live::List(at) => Value::List(self.frozen_items(at, false, depth)?),
-            Live::Set(at) => {
-                self.pay_for_keys(at)?;
-                Value::Set(self.heap.tables[at].keys.as_slice().into())
-            }
-            Live::Dict(at) => {
-                self.pay_for_keys(at)?;
-                let Table { keys, values, missing, .. } = self.heap.tables[at].clone();
-                let entry = |(key, value)| Ok((key, self.frozen(value, false, depth + 1)?));
-                let entries = keys.into_iter().zip(&values).map(entry).collect::<Outcome<_>>()?;
-                match missing {
-                    Missing::Raises => Value::Dict(entries),
-                    _ => Value::Defaulting(Arc::new(Defaulting { missing, entries })),
-                }
-            }
-            Live::Node | Live::Disk => {
-                return self.fail("The node and its disk can't be stored, sent, or printed whole.");
-            }
-            Live::View(..) | Live::Range(_) | Live::Cursor(_) => {
-                return self.fail(format!(
-                    "This is {}, which can't be stored, sent, or printed. Wrap it in `list(…)`.",
-                    value.noun()
-                ));
-            }
-        })
-    }
-
-    fn frozen_items(&mut self, at: usize, is_key: bool, depth: u32) -> Outcome<Arc<[Value]>> {
-        let mut items = Vec::with_capacity(self.heap.sequences[at].len());
-        while let Some(item) = self.heap.sequences[at].get(items.len()).cloned() {
-            items.push(self.frozen(&item, is_key, depth + 1)?);
-        }
-        Ok(items.into())
-    }
-
     /// Pays for looking at every key of a table.
     pub(super) fn pay_for_keys(&mut self, table: usize) -> Outcome<()> {
-        (0..self.heap.tables[table].keys.len())
-            .try_for_each(|index| self.pay(self.heap.tables[table].keys[index].cells()))
+        (0..self.heap.tables[table].entries.len())
+            .try_for_each(|index| self.pay(self.heap.tables[table].entries[index].0.cells()))
     }
 
     /// Where a key is in a table, or else where it belongs.
     pub(super) fn find(&self, table: usize, key: &Value) -> Result<usize, usize> {
-        self.heap.tables[table].keys.binary_search_by(|own| own.key_order(key))
+        self.heap.tables[table].entries.binary_search_by(|(own, _)| own.key_order(key))
     }
 
     /// Sets the value of a key. As in Python, an equal key that is there already stays.
@@ -370,13 +315,12 @@ impl Machine<'_> {
         let table = &mut self.heap.tables[table];
         match found {
             Ok(place) => {
-                table.values[place] = value;
+                table.entries[place].1 = value;
                 Ok(())
             }
             Err(place) => {
-                let shifted = table.keys.len() - place;
-                table.keys.insert(place, key);
-                table.values.insert(place, value);
+                let shifted = table.entries.len() - place;
+                table.entries.insert(place, (key, value));
                 table.version += 1;
                 self.pay(1 + shifted / SHIFTS_PER_FUEL)
             }
@@ -384,17 +328,19 @@ impl Machine<'_> {
     }
 
     pub(super) fn remove_at(&mut self, table: usize, place: usize) -> Outcome<(Value, Live)> {
-        self.pay(1 + (self.heap.tables[table].keys.len() - place) / SHIFTS_PER_FUEL)?;
+        self.pay(1 + (self.heap.tables[table].entries.len() - place) / SHIFTS_PER_FUEL)?;
         let table = &mut self.heap.tables[table];
         table.version += 1;
-        Ok((table.keys.remove(place), table.values.remove(place)))
+        Ok(table.entries.remove(place))
     }
 
     /// `str(value)`, or `repr(value)`.
     pub(super) fn show(&mut self, value: &Live, is_repr: bool) -> Outcome<Arc<str>> {
         let frozen = match value {
             Live::Text(_) if !is_repr => return self.string(value),
-            Live::Exception(raised) if !is_repr => return self.show_exception(raised),
+            Live::Exception(raised) if !is_repr => {
+                return self.show_exception(&self.heap.exceptions[*raised].clone());
+            }
             _ => self.freeze(value)?,
         };
         let is_unlike_python = |part: &Value| match part {

@@ -33,11 +33,11 @@ impl Machine<'_> {
             // Within `try`, this may happen again and again.
             let is_short = |text: &&str| text.len() <= KEY_CHARS_MAX && self.exceptions.trying == 0;
             let names =
-                self.heap.tables[table].keys.iter().take(HINT_KEYS_MAX).filter_map(Value::as_text);
+                self.heap.tables[table].keys().take(HINT_KEYS_MAX).filter_map(Value::as_text);
             let hint = key.as_text().filter(is_short).map(|text| did_you_mean(text, names));
             self.raise_with(
                 Exception::KEY,
-                Some(given.clone()),
+                Some(*given),
                 format!(
                     "The key `{}` is missing.{}",
                     key.brief(KEY_CHARS_MAX),
@@ -53,13 +53,13 @@ impl Machine<'_> {
         match *subject {
             Live::Tuple(at) | Live::List(at) => {
                 let items = &self.heap.sequences[at];
-                Ok(items[self.position(index, items.len())?].clone())
+                Ok(items[self.position(index, items.len())?])
             }
             Live::Dict(at) if self.heap.tables[at].missing != Missing::Raises => {
                 self.item_or_default(at, index)
             }
             Live::Dict(at) => {
-                self.place_of(at, index).map(|place| self.heap.tables[at].values[place].clone())
+                self.place_of(at, index).map(|place| self.heap.tables[at].value(place))
             }
             Live::Text(_) => {
                 let letters: Vec<char> = self.string(subject)?.chars().collect();

@@ -1,9 +1,10 @@
 //! The evaluator. A machine lives for one call: it copies the attributes that the call touches into
-//! its heap, walks the tree, and copies them back.
+//! its heap, walks the tree, and copies back those that have changed.
 
 mod builtins;
 mod calls;
 mod compare;
+mod copies;
 mod cursors;
 mod defaults;
 mod exceptions;
@@ -16,6 +17,7 @@ mod methods;
 mod objects;
 mod operators;
 mod patterns;
+mod spare;
 mod state;
 mod statements;
 
@@ -26,16 +28,21 @@ use crate::{Call, Host, Node, Program, Ran, Value};
 pub use builtins::{builtin, builtin_names, imported_builtin, is_reserved};
 use calls::Arguments;
 pub use calls::Builtin;
+use cursors::Cursor;
 use exceptions::Exceptions;
 use heap::{Heap, Live};
 pub use methods::method_names;
 use state::Touched;
 
+/// Few calls have more variables at a time.
+const USUAL_SLOTS: usize = 32;
+
 pub struct Machine<'p> {
     program: &'p Program,
     node: Option<&'p Node>,
     host: &'p mut dyn Host,
-    heap: Heap<'p>,
+    heap: Heap,
+    cursors: Vec<Cursor<'p>>,
     touched: Vec<Touched>,
     /// The variables of all functions that are running. Those of the innermost begin at `frame`.
     slots: Vec<Option<Live>>,
@@ -54,6 +61,12 @@ pub struct Machine<'p> {
     printed: Vec<String>,
 }
 
+impl Drop for Machine<'_> {
+    fn drop(&mut self) {
+        self.heap.leave();
+    }
+}
+
 impl<'p> Machine<'p> {
     pub fn new(
         program: &'p Program,
@@ -65,9 +78,10 @@ impl<'p> Machine<'p> {
             program,
             node,
             host,
-            heap: Heap::default(),
+            heap: Heap::reused(),
+            cursors: Vec::new(),
             touched: Vec::new(),
-            slots: Vec::new(),
+            slots: Vec::with_capacity(USUAL_SLOTS),
             frame: 0,
             fuel: FUEL_MAX,
             depth: 0,
@@ -96,7 +110,7 @@ impl<'p> Machine<'p> {
         for (name, value) in call.named {
             arguments.named.push((name.clone(), self.thaw(value)?));
         }
-        let result = self.call_function(function, arguments)?;
+        let result = self.call_function(function, &arguments)?;
         let truth = (!matches!(result, Live::None)).then(|| self.truth(&result));
         Ok((truth, self.node_after()?))
     }
@@ -113,17 +127,15 @@ impl<'p> Machine<'p> {
     }
 
     /// All that is known of the call but its outcome.
-    pub fn finish(self) -> Ran {
-        let is_assertion = self.exceptions.is_assertion();
-        let Machine { fuel, lines, printed, dict_order, is_too_large, .. } = self;
+    pub fn finish(&mut self) -> Ran {
         Ran {
             outcome: Ok(None),
-            fuel: FUEL_MAX - fuel,
-            lines,
-            printed,
-            dict_order,
-            is_too_large,
-            is_assertion,
+            fuel: FUEL_MAX - self.fuel,
+            lines: std::mem::take(&mut self.lines),
+            printed: std::mem::take(&mut self.printed),
+            dict_order: self.dict_order,
+            is_too_large: self.is_too_large,
+            is_assertion: self.exceptions.is_assertion(),
         }
     }
 
@@ -131,7 +143,7 @@ impl<'p> Machine<'p> {
         fail(self.at, says)
     }
 
-    #[inline]
+    #[inline(always)]
     fn pay(&mut self, cost: usize) -> Outcome<()> {
         match u32::try_from(cost).ok().and_then(|cost| self.fuel.checked_sub(cost)) {
             Some(left) => {
@@ -151,13 +163,18 @@ impl<'p> Machine<'p> {
     }
 
     /// Pays for one step of work that may lead to more work within it.
-    #[inline]
+    #[inline(always)]
     fn descend(&mut self) -> Outcome<()> {
         self.depth += 1;
         if self.depth > DEPTH_MAX {
-            return self.fail("Calls go too deep here. Look for endless recursion, or use a loop.");
+            return self.go_too_deep();
         }
         self.pay(1)
+    }
+
+    #[cold]
+    fn go_too_deep(&self) -> Outcome<()> {
+        self.fail("Calls go too deep here. Look for endless recursion, or use a loop.")
     }
 
     fn note_line(&mut self, at: At) {

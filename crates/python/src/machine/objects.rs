@@ -3,7 +3,6 @@
 use super::Machine;
 use super::calls::Arguments;
 use super::heap::Live;
-use crate::classes::Class;
 use crate::mistake::Outcome;
 use crate::program::{Definition, FieldDefault};
 use crate::syntax::{Exception, Function};
@@ -18,10 +17,10 @@ impl<'p> Machine<'p> {
     pub(super) fn construct(
         &mut self,
         definition: &'p Definition,
-        arguments: Arguments<'p>,
+        arguments: &Arguments<'p>,
     ) -> Outcome<Live> {
         let Definition { class, signature, defaults, members, .. } = definition;
-        let Arguments { positional: mut fields, named, .. } = arguments;
+        let (mut fields, named) = (arguments.positional.clone(), &arguments.named);
         if !members.is_empty() {
             return match (fields.as_slice(), named.len()) {
                 ([value], 0) => self.member_for(definition, value),
@@ -36,7 +35,7 @@ impl<'p> Machine<'p> {
         signature.admits(fields.len(), &names).or_else(|why| self.fail(why))?;
         for (index, field) in class.fields.iter().enumerate().skip(fields.len()) {
             fields.push(match named.iter().find(|(name, _)| **name == **field) {
-                Some((_, value)) => value.clone(),
+                Some((_, value)) => *value,
                 None => match defaults.get(index - signature.required) {
                     Some(FieldDefault::Fixed(value)) => self.thaw(value)?,
                     Some(FieldDefault::Made(maker)) => self.make_default(*maker)?,
@@ -44,7 +43,7 @@ impl<'p> Machine<'p> {
                 },
             });
         }
-        self.sequence(fields).map(|fields| Live::Object(class.clone(), fields))
+        self.sequence(fields).map(|fields| self.object(class, fields))
     }
 
     fn member_for(&mut self, definition: &Definition, value: &Live) -> Outcome<Live> {
@@ -61,8 +60,9 @@ impl<'p> Machine<'p> {
         )
     }
 
-    fn field_place(&mut self, class: &Class, name: &str) -> Outcome<usize> {
-        self.pay(class.fields.len() / NAMES_PER_FUEL)?;
+    fn field_place(&mut self, class: usize, name: &str) -> Outcome<usize> {
+        self.pay(self.heap.classes[class].fields.len() / NAMES_PER_FUEL)?;
+        let class = &self.heap.classes[class];
         class.fields.iter().position(|own| own == name).map_or_else(
             || {
                 let hint = did_you_mean(name, class.fields.iter().map(String::as_str));
@@ -76,23 +76,27 @@ impl<'p> Machine<'p> {
     pub(super) fn field(&mut self, subject: &Live, name: &str) -> Outcome<Live> {
         match subject {
             Live::Object(class, at) => {
-                self.field_place(class, name).map(|place| self.heap.sequences[*at][place].clone())
+                self.field_place(*class, name).map(|place| self.heap.sequences[*at][place])
             }
-            Live::Member(member) if name == "name" => Ok(Live::Text(member.name.clone())),
-            Live::Member(member) if name == "value" => self.thaw(&member.value),
+            Live::Member(member) if name == "name" => {
+                Ok(self.kept(self.heap.members[*member].name.clone()))
+            }
+            Live::Member(member) if name == "value" => {
+                self.thaw(&self.heap.members[*member].clone().value)
+            }
             _ => self.no_attribute(subject, name),
         }
     }
 
     pub(super) fn set_field(&mut self, subject: &Live, name: &str, value: Live) -> Outcome<()> {
         match subject {
-            Live::Object(class, _) if class.is_frozen => self.fail(format!(
+            Live::Object(class, _) if self.heap.classes[*class].is_frozen => self.fail(format!(
                 "`{}` is frozen. `replace(…, {name}=…)` makes a changed copy.",
-                class.name
+                self.heap.classes[*class].name
             )),
             Live::Object(class, at) => {
                 self.check_changeable(subject)?;
-                self.field_place(class, name).map(|place| self.heap.sequences[*at][place] = value)
+                self.field_place(*class, name).map(|place| self.heap.sequences[*at][place] = value)
             }
             Live::Member(_) => self.fail("A member of an enum can't be changed."),
             _ => self.no_attribute(subject, name),
@@ -118,8 +122,8 @@ impl<'p> Machine<'p> {
         name: &str,
     ) -> Outcome<Option<&'p Function>> {
         let class = match receiver {
-            Live::Object(class, _) => class.index,
-            Live::Member(member) => member.class.index,
+            Live::Object(class, _) => self.heap.classes[*class].index,
+            Live::Member(member) => self.heap.members[*member].class.index,
             _ => return Ok(None),
         };
         // Methods are resolved after the constants.
@@ -133,14 +137,14 @@ impl<'p> Machine<'p> {
 }
 
 /// `dataclasses.replace`.
-pub fn replace(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
+pub fn replace(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     let Live::Object(class, at) = a.get(0) else {
         return m
             .fail(format!("`replace` needs an instance of a dataclass, not {}.", a.get(0).noun()));
     };
     let mut fields = m.heap.sequences[*at].clone();
     for (name, value) in &a.named {
-        fields[m.field_place(class, name)?] = value.clone();
+        fields[m.field_place(*class, name)?] = *value;
     }
-    m.sequence(fields).map(|fields| Live::Object(class.clone(), fields))
+    m.sequence(fields).map(|fields| Live::Object(*class, fields))
 }

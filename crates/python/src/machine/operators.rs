@@ -4,6 +4,7 @@ use super::Machine;
 use super::heap::{Live, Table};
 use crate::classes::Missing;
 use crate::mistake::Outcome;
+use crate::sort::sorted;
 use crate::syntax::{Binary, Exception, Unary};
 
 impl Machine<'_> {
@@ -18,7 +19,7 @@ impl Machine<'_> {
         match operator {
             Unary::Not => Ok(Live::Bool(!self.truth(operand))),
             Unary::Minus if let Live::Float(number) = operand => self.float(-number.get()),
-            Unary::Plus if let Live::Float(_) = operand => Ok(operand.clone()),
+            Unary::Plus if let Live::Float(_) = operand => Ok(*operand),
             Unary::Minus => self.narrow(-i128::from(self.integer(operand)?)),
             Unary::Plus => self.integer(operand).map(Live::Int),
             Unary::Invert => self.integer(operand).map(|number| Live::Int(!number)),
@@ -73,7 +74,9 @@ impl Machine<'_> {
             {
                 self.combined_counters(operator, *a, *b)
             }
-            (Add, Live::Text(a), Live::Text(b)) => self.text(&format!("{a}{b}")),
+            (Add, Live::Text(a), Live::Text(b)) => {
+                self.text(&format!("{}{}", self.heap.texts[*a], self.heap.texts[*b]))
+            }
             (Add, Live::Tuple(a), Live::Tuple(b)) => self.tuple(self.joined(*a, *b)),
             (Add, Live::List(a), Live::List(b)) => self.list(self.joined(*a, *b)),
             (Multiply, Live::Text(_) | Live::Tuple(_) | Live::List(_), _) => {
@@ -158,7 +161,7 @@ impl Machine<'_> {
         let (Live::Tuple(at) | Live::List(at)) = *subject else {
             let text = self.string(subject)?;
             self.afford_text(text.len().saturating_mul(times))?;
-            return Ok(Live::Text(text.repeat(times).into()));
+            return Ok(self.kept(text.repeat(times).into()));
         };
         let length = self.heap.sequences[at].len().saturating_mul(times);
         self.pay(length)?;
@@ -171,8 +174,8 @@ impl Machine<'_> {
         self.pay_for_keys(a)?;
         self.pay_for_keys(b)?;
         let mut keys = Vec::new();
-        for key in &self.heap.tables[a].keys {
-            let twin = self.find(b, key).ok().map(|place| &self.heap.tables[b].keys[place]);
+        for key in self.heap.tables[a].keys() {
+            let twin = self.find(b, key).ok().map(|place| &self.heap.tables[b].entries[place].0);
             match (operator, twin) {
                 // Which of the two CPython keeps depends on its hash tables.
                 (Binary::And, Some(twin)) if twin != key => {
@@ -185,10 +188,10 @@ impl Machine<'_> {
         }
         if matches!(operator, Binary::Or | Binary::Xor) {
             keys.extend(
-                self.heap.tables[b].keys.iter().filter(|key| self.find(a, key).is_err()).cloned(),
+                self.heap.tables[b].keys().filter(|key| self.find(a, key).is_err()).cloned(),
             );
-            keys.sort_by(crate::Value::key_order);
+            keys = sorted(&keys, &crate::Value::key_order);
         }
-        Ok(Table { values: vec![Live::None; keys.len()], keys, ..Table::default() })
+        Ok(Table::set_of(&keys))
     }
 }

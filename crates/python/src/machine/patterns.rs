@@ -6,6 +6,7 @@ use super::statements::Flow;
 use crate::Value;
 use crate::classes::Missing;
 use crate::mistake::Outcome;
+use crate::sort::sorted;
 use crate::syntax::{Case, Comparison, Expr, ExprKind, Pattern, Type};
 
 /// The names of a pattern, which get their values only once all of it has matched.
@@ -16,8 +17,12 @@ impl<'p> Machine<'p> {
         let ExprKind::Types(types) = &types.kind else { return self.fail("This is no type.") };
         self.pay(types.len())?;
         Ok(types.iter().any(|wanted| match (*wanted, value) {
-            (Type::Class(index), Live::Object(class, _)) => class.index == index,
-            (Type::Class(index), Live::Member(member)) => member.class.index == index,
+            (Type::Class(index), Live::Object(class, _)) => {
+                self.heap.classes[*class].index == index
+            }
+            (Type::Class(index), Live::Member(member)) => {
+                self.heap.members[*member].class.index == index
+            }
             (Type::Builtin(name), Live::Dict(at)) => match self.heap.tables[*at].missing {
                 _ if name == "dict" => true,
                 Missing::Raises => false,
@@ -68,7 +73,7 @@ impl<'p> Machine<'p> {
         let is_match = match pattern {
             Pattern::Any => true,
             Pattern::As(inner, name) => {
-                captures.push((name, value.clone()));
+                captures.push((name, *value));
                 self.matches(inner, value, captures)?
             }
             Pattern::Value(expr) => {
@@ -149,7 +154,7 @@ impl<'p> Machine<'p> {
         for (key, pattern) in entries {
             let key = self.eval(key).and_then(|key| self.key(&key))?;
             let Ok(place) = self.find(table, &key) else { return Ok(false) };
-            if !self.matches(pattern, &self.heap.tables[table].values[place].clone(), captures)? {
+            if !self.matches(pattern, &self.heap.tables[table].value(place), captures)? {
                 return Ok(false);
             }
             places.push(place);
@@ -157,10 +162,8 @@ impl<'p> Machine<'p> {
         if let Some(name) = rest {
             let others = self.table(self.heap.tables[table].clone())?;
             self.heap.tables[others].missing = Missing::Raises;
-            places.sort_unstable();
-            places
+            sorted(&places, &|a, b| b.cmp(a))
                 .into_iter()
-                .rev()
                 .try_for_each(|place| self.remove_at(others, place).map(drop))?;
             captures.push((name, Live::Dict(others)));
         }
@@ -174,7 +177,7 @@ impl<'p> Machine<'p> {
         captures: &mut Captures<'p>,
     ) -> Outcome<bool> {
         for (name, pattern) in fields {
-            let field = name.as_ref().map_or(Ok(value.clone()), |name| self.field(value, name))?;
+            let field = name.as_ref().map_or(Ok(*value), |name| self.field(value, name))?;
             if !self.matches(pattern, &field, captures)? {
                 return Ok(false);
             }

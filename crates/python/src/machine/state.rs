@@ -36,16 +36,11 @@ impl Machine<'_> {
             }
         };
         if let Some(touched) = self.touched(is_disk, index) {
-            return Ok(touched.value.clone());
+            return Ok(touched.value);
         }
         if let Some(stored) = node.store(is_disk).get(index) {
             let value = self.thaw(stored)?;
-            self.touched.push(Touched {
-                is_disk,
-                attribute: index,
-                value: value.clone(),
-                at: self.at,
-            });
+            self.touched.push(Touched { is_disk, attribute: index, value: value, at: self.at });
             return Ok(value);
         }
         let [own, other] = if is_disk { ["node.disk", "node"] } else { ["node", "node.disk"] };
@@ -81,27 +76,31 @@ impl Machine<'_> {
         Ok(())
     }
 
-    /// The node with all that the call has changed; `None` if it has touched nothing.
+    /// The node with all that the call has changed; `None` if that is nothing.
     pub(super) fn node_after(&mut self) -> Outcome<Option<Node>> {
-        let Some(mut node) = self.node.filter(|_| !self.touched.is_empty()).cloned() else {
-            return Ok(None);
-        };
-        let mut largest = (0, self.at);
+        let Some(before) = self.node else { return Ok(None) };
+        let (mut after, mut largest) = (None, (0, self.at));
         for Touched { is_disk, attribute, value, at } in std::mem::take(&mut self.touched) {
             let fuel = self.fuel;
             self.at = at;
-            let value = self.freeze(&value)?;
+            match before.store(is_disk).get(attribute) {
+                Some(stored) if self.is_unchanged(&value, stored) => self.pay(stored.cells())?,
+                _ => {
+                    let node = after.get_or_insert_with(|| before.clone());
+                    let store = if is_disk { &mut node.disk } else { &mut node.memory };
+                    store.put(attribute, self.freeze(&value)?);
+                }
+            }
             if fuel - self.fuel > largest.0 {
                 largest = (fuel - self.fuel, at);
             }
-            if is_disk { &mut node.disk } else { &mut node.memory }.put(attribute, value);
         }
-        if node.cells() > STATE_CELLS_MAX {
+        if after.as_ref().is_some_and(|node| node.cells() > STATE_CELLS_MAX) {
             (self.at, self.is_too_large) = (largest.1, true);
             return self.fail(format!(
                 "A node can keep at most {STATE_CELLS_MAX} values, and this makes more."
             ));
         }
-        Ok(Some(node))
+        Ok(after)
     }
 }

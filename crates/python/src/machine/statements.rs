@@ -35,7 +35,7 @@ impl<'p> Machine<'p> {
             StmtKind::Expr(expr) => drop(self.eval(expr)?),
             StmtKind::Assign(targets, value) => {
                 let value = self.eval(value)?;
-                targets.iter().try_for_each(|target| self.assign(target, value.clone()))?;
+                targets.iter().try_for_each(|target| self.assign(target, value))?;
             }
             StmtKind::Update(target, operator, value) => self.update(target, *operator, value)?,
             StmtKind::Delete(targets) => {
@@ -133,8 +133,9 @@ impl<'p> Machine<'p> {
                 self.descend()?;
                 targets
                     .iter()
-                    .zip(items)
-                    .try_for_each(|(target, item)| self.assign(target, item))?;
+                    .zip(&items)
+                    .try_for_each(|(target, item)| self.assign(target, *item))?;
+                self.heap.spare_items.give(items);
                 self.depth -= 1;
                 Ok(())
             }

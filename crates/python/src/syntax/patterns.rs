@@ -5,6 +5,7 @@ use super::parser::Parser;
 use super::{Attribute, Case, Expr, ExprKind, Field, Pattern, StmtKind};
 use crate::Value;
 use crate::mistake::{Outcome, fail};
+use crate::sort::sorted;
 
 impl Pattern {
     fn always_matches(&self) -> bool {
@@ -41,8 +42,7 @@ impl Parser<'_> {
         }
         self.advance();
         let pattern = self.sequence(None)?;
-        let mut names = self.bound[first..].to_vec();
-        names.sort();
+        let names = sorted(&self.bound[first..], &Ord::cmp);
         if let Some([name, _]) = names.array_windows().find(|[one, other]| one == other) {
             return fail(at, format!("This pattern sets `{name}` twice."));
         }
@@ -99,7 +99,7 @@ impl Parser<'_> {
         let mut pattern = self.closed()?;
         if self.is("|") {
             let (mut all, end) = (vec![pattern], self.bound.len());
-            self.bound[first..].sort();
+            let names = sorted(&self.bound[first..], &Ord::cmp);
             while self.eat("|") {
                 if all.last().is_some_and(Pattern::always_matches) {
                     return fail(
@@ -108,9 +108,7 @@ impl Parser<'_> {
                     );
                 }
                 all.push(self.closed()?);
-                let mut names = self.bound.split_off(end);
-                names.sort();
-                if names != self.bound[first..] {
+                if sorted(&self.bound.split_off(end), &Ord::cmp) != names {
                     return fail(at, "All sides of `|` must set the same names.");
                 }
             }

@@ -2,6 +2,7 @@
 
 use crate::run::SEED;
 use crate::{Run, Script, script};
+use engine::sim::sorted::sort_by_key;
 use engine::sim::{
     Argument, Choice, Clock, CommandCall, CommandId, Conditions, Intervention, Latency, NodeId,
     Setup, World, rng, timeline,
@@ -174,7 +175,7 @@ fn spread(script: &Script, clock: &mut Clock) -> Option<(u64, u64)> {
             *known < reads.len()
         });
         if tick >= REQUESTS && under_way.is_empty() && script::mistake(clock.world()).is_none() {
-            latencies_ms.sort_unstable();
+            sort_by_key(&mut latencies_ms, |one| *one);
             return Some((*latencies_ms.get(latencies_ms.len() / 2)?, *latencies_ms.last()?));
         }
     }

@@ -16,6 +16,7 @@ use engine::check::shrink::Shrink;
 use engine::sim::erased::{Answers, Effects};
 use engine::sim::hash::stable_hash;
 use engine::sim::script::{Recorded, play};
+use engine::sim::sorted::sort_by_key;
 use engine::sim::{Choice, CommandCall, MessageId, NodeId, TimerId, World};
 use python::Value;
 use std::collections::BTreeMap;
@@ -159,7 +160,7 @@ impl Table<'_> {
         let link =
             game.world.in_flight_unordered().filter(|one| (one.id.from, one.id.to) == (from, to));
         let mut waiting: Vec<(u64, MessageId)> = link.map(|one| (one.cause, one.id)).collect();
-        waiting.sort_unstable();
+        sort_by_key(&mut waiting, |one| *one);
         let Some(&(newest, _)) = waiting.last() else { return };
         let chosen = match pick {
             Pick::All => 0..waiting.len(),
@@ -242,7 +243,7 @@ impl Hunt<'_> {
             all.swap(place, self.dice.below(place as u64 + 1) as usize);
         }
         if self.dice.percent(self.style.own_percent) {
-            all.sort_by_key(|one| *one != node);
+            sort_by_key(&mut all, |one| *one != node);
         }
         // Among an even number, half is the likeliest thing to be taken for a majority.
         let (majority, percent) = (nodes / 2 + 1, if nodes.is_multiple_of(2) { 40 } else { 80 });
@@ -319,7 +320,7 @@ impl Hunt<'_> {
         }
         if self.dice.percent(88) {
             // Its own answer goes first, or what the others' answers make it send would hide that.
-            answering.sort_by_key(|peer| *peer != node);
+            sort_by_key(&mut answering, |peer| *peer != node);
             for peer in answering {
                 if self.copies() {
                     self.table.make(game, Move::Pass(peer, node, Pick::NewestCopied));

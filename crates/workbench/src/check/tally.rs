@@ -1,8 +1,10 @@
 //! Gives out the parts of a check, and makes one verdict of their findings.
 
+use super::faults::Course;
 use super::plan::{self, Finding, Found, Kind, LAPS};
 use super::{Pass, Progress, Verdict};
 use crate::Task;
+use engine::sim::sorted::sort_by_key;
 
 /// The account of a check. Its verdict is that of the first part, in a fixed order, that finds a
 /// failure, so it doesn't depend on who does which part, or when.
@@ -22,9 +24,10 @@ impl Tally {
     pub(super) fn of_laps(task: &Task, laps: u8) -> Self {
         let parts = plan::parts(task, laps.clamp(1, LAPS));
         let mut waiting: Vec<usize> = (0..parts.len()).collect();
-        // Rounds take longest. At the very end, they would leave all other cores idle.
-        waiting.sort_by_key(|part| match parts[*part] {
+        // The last lap ends with its short parts. A long one would leave all other cores idle.
+        sort_by_key(&mut waiting, |part| match parts[*part] {
             (Kind::Rounds(_), lap) if lap == LAPS - 1 => (lap, 0),
+            (Kind::Hunt | Kind::Timed(Course::Many), lap) if lap == LAPS - 1 => (lap, 2),
             (_, lap) => (lap, 1),
         });
         Tally { found: vec![None; parts.len()], parts, waiting: waiting.into_iter() }

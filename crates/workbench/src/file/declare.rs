@@ -9,6 +9,7 @@ use crate::task::{
 };
 use crate::tasks::BLANK;
 use crate::{API, Script};
+use engine::sim::sorted::sort_by_key;
 use engine::sim::{ArgumentKind, capital};
 use python::limits::NAME_CHARS_MAX;
 use python::{At, Mistake, Program, Signature, Value, builtin_names, did_you_mean};
@@ -437,6 +438,6 @@ pub fn task(source: String, program: Program) -> Result<&'static Task, Vec<Mista
             return Ok(task);
         }
     }
-    mistakes.sort_by_key(|mistake| mistake.at.line);
+    sort_by_key(&mut mistakes, |mistake| mistake.at.line);
     Err(mistakes)
 }

@@ -1,8 +1,8 @@
 //! `linearizable(history)`, with which a task's promise asks the judge about registers.
 
+use engine::sim::sorted::SortedSet;
 use judge::{Action, Budget, DataType, History, Model, Operation, Outcome};
 use python::{Host, Named, Value};
-use std::collections::BTreeSet;
 
 pub const NAME: &str = "linearizable";
 /// How often one promise may ask, about how many requests, and how many steps the judge takes
@@ -98,7 +98,7 @@ impl Judge {
             }
             _ => None,
         });
-        let others: BTreeSet<i64> =
+        let others: SortedSet<i64> =
             written.chain([0]).filter(|value| judge::Value::Int(*value) != *old).collect();
         others.len() > ASKS_MAX as usize
             || others.into_iter().any(|value| {
@@ -131,7 +131,7 @@ impl Host for Judge {
         };
         let answered: Vec<usize> =
             (0..requests.len()).filter(|place| is_answered(&requests[*place])).collect();
-        let keys: BTreeSet<i64> = all.iter().map(|(_, key)| *key).collect();
+        let keys: SortedSet<i64> = all.iter().map(|(_, key)| *key).collect();
         Ok(Value::Bool(keys.into_iter().all(|key| {
             let own: Vec<Operation> =
                 all.iter().filter(|(_, own)| *own == key).map(|(one, _)| one.clone()).collect();

@@ -11,12 +11,19 @@ pub type Announcement = (u8, Vec<Value>);
 
 /// All that one node has announced, each once, in the order of the first time.
 #[derive(Clone, PartialEq, Debug, Default)]
-pub struct Announced(Rc<Vec<Announcement>>);
+pub struct Announced(Rc<Vec<Rc<Entry>>>);
+
+#[derive(PartialEq, Debug)]
+struct Entry {
+    announcement: Announcement,
+    /// As a promise sees it: a dict of its name, its node, and its arguments.
+    record: Value,
+}
 
 /// Without announcements, a node has the fingerprint that links to its runs have stored.
 impl Hash for Announced {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        self.0.iter().for_each(|one| one.hash(state));
+        self.0.iter().for_each(|one| one.announcement.hash(state));
     }
 }
 
@@ -26,23 +33,25 @@ impl Announced {
     }
 
     pub fn cells(&self) -> usize {
-        self.0.iter().map(|(_, values)| 1 + values.iter().map(Value::cells).sum::<usize>()).sum()
+        self.0
+            .iter()
+            .map(|one| 1 + one.announcement.1.iter().map(Value::cells).sum::<usize>())
+            .sum()
     }
 
-    pub fn add(&mut self, new: Announcement) {
-        if !self.0.contains(&new) {
-            Rc::make_mut(&mut self.0).push(new);
+    pub fn add(&mut self, task: &Task, node: u16, announcement: Announcement) {
+        if self.0.iter().all(|known| known.announcement != announcement) {
+            let (name, parameters) = &task.announcements()[usize::from(announcement.0)];
+            let own = [("name", Value::text(name)), ("node", Value::Int(node.into()))];
+            let arguments = parameters.iter().copied().zip(announcement.1.iter().cloned());
+            let record = Value::record(arguments.chain(own));
+            Rc::make_mut(&mut self.0).push(Rc::new(Entry { announcement, record }));
         }
     }
 
-    /// Each as a promise sees it: a dict of its name, its node, and its arguments.
-    pub fn records(&self, task: &Task, node: u16) -> impl Iterator<Item = Value> {
-        let all = task.announcements();
-        self.0.iter().map(move |(kind, values)| {
-            let (name, parameters) = &all[usize::from(*kind)];
-            let own = [("name", Value::text(name)), ("node", Value::Int(node.into()))];
-            Value::record(parameters.iter().copied().zip(values.iter().cloned()).chain(own))
-        })
+    /// Each as a promise sees it.
+    pub fn records(&self) -> impl Iterator<Item = Value> {
+        self.0.iter().map(|one| one.record.clone())
     }
 }
 

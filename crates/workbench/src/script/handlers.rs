@@ -5,6 +5,7 @@ use super::{announced, intern};
 use crate::limits::{KINDS_MAX, MISTAKES_MAX};
 use crate::task::Request;
 use crate::{API, Task};
+use engine::sim::sorted::sort_by_key;
 use python::{At, HostCall, Mistake, Program, Signature, Value, did_you_mean};
 
 const STARTS: [&str; 2] = ["on_first_start", "on_start"];
@@ -58,7 +59,7 @@ impl Handlers {
             calls.filter_map(|call| Some(Mistake::new(call.at, handlers.check(call, task).err()?))),
         );
         // That a function is missing has no line, and often follows from a misspelled one.
-        mistakes.sort_by_key(|mistake| (mistake.at == At::START, mistake.at.line));
+        sort_by_key(&mut mistakes, |mistake| (mistake.at == At::START, mistake.at.line));
         mistakes.truncate(MISTAKES_MAX);
         if mistakes.is_empty() { Ok(handlers) } else { Err(mistakes) }
     }

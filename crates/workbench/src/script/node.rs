@@ -216,7 +216,7 @@ impl State {
                 self.announced.count(),
                 effects.is_listening().then(|| announced::describe(loaded.task, &new)),
             );
-            self.announced.add(new);
+            self.announced.add(loaded.task, self.node.id, new);
             let is_new = self.announced.count() > known;
             words
                 .into_iter()

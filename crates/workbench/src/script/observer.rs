@@ -151,18 +151,25 @@ pub fn check(task: &Task, world: &World, asks: &dyn Fn(usize) -> bool) -> Option
 /// The history as a promise in Python sees it. Only a task's file gets the `place` of each request.
 pub fn records(history: &[Exchange<'_>], has_places: bool) -> Value {
     let count = |count: usize| Value::Int(count as i64);
+    // In sorted order.
+    let keys =
+        ["answer", "answered", "arguments", "ended", "node", "place", "request"].map(Value::text);
     let record = |one: &Exchange<'_>| {
         let numbers = (0..one.call.arguments.len()).map(|index| Value::Int(one.argument(index)));
-        let entries = [
-            ("answer", one.answer.clone().unwrap_or_default()),
-            ("answered", Value::Bool(one.answer.is_some())),
-            ("arguments", Value::Tuple(numbers.collect())),
-            ("ended", one.ended.map_or(Value::None, count)),
-            ("node", Value::Int(one.node.into())),
-            ("place", count(one.place)),
-            ("request", Value::text(one.name)),
+        let values = [
+            one.answer.clone().unwrap_or_default(),
+            Value::Bool(one.answer.is_some()),
+            Value::Tuple(numbers.collect()),
+            one.ended.map_or(Value::None, count),
+            Value::Int(one.node.into()),
+            count(one.place),
+            Value::text(one.name),
         ];
-        Value::record(entries.into_iter().filter(|(key, _)| has_places || *key != "place"))
+        let mut entries = Vec::from_iter(keys.iter().cloned().zip(values));
+        if !has_places {
+            entries.retain(|(key, _)| key.as_text() != Some("place"));
+        }
+        Value::Dict(entries.into())
     };
     Value::List(history.iter().map(record).collect())
 }

@@ -69,9 +69,7 @@ impl OfFile {
         }
         let history = LazyCell::new(|| records(history, true));
         let announced = LazyCell::new(|| {
-            Value::List(
-                states(world).flat_map(|one| one.announced.records(task, one.node.id)).collect(),
-            )
+            Value::List(states(world).flat_map(|one| one.announced.records()).collect())
         });
         let value = |given| match given {
             Given::History => history.clone(),

@@ -3,8 +3,8 @@
 use super::{outside, task};
 use crate::history::{Exchange, both_told, conflict};
 use crate::task::{Ask, Due, Invariant, Request, Task, budget, number};
+use engine::sim::sorted::SortedSet;
 use engine::sim::{Actor, Figure};
-use std::collections::BTreeSet;
 
 pub const TASK: Task = Task {
     cast: &[Actor::numbered("bank", Figure::Money), Actor::numbered("shop", Figure::Shop)],
@@ -28,7 +28,7 @@ pub const TASK: Task = Task {
 };
 
 fn one_charge(history: &[Exchange<'_>]) -> Option<String> {
-    let orders = history.iter().map(|one| one.argument(0)).collect::<BTreeSet<_>>().len();
+    let orders = history.iter().map(|one| one.argument(0)).collect::<SortedSet<_>>().len();
     let mismatch =
         conflict(history, |a, b| (a.argument(0) == b.argument(0)) != (a.answer == b.answer));
     mismatch.map(both_told).or_else(|| {

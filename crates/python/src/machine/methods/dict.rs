@@ -6,8 +6,7 @@ use crate::machine::heap::{Live, View};
 use crate::mistake::Outcome;
 
 pub static METHODS: &[Builtin] = &[
-    Builtin::new("get", 1..=2, |m, a| Ok(look_up(m, &a)?.unwrap_or_else(|| a.get(1).clone())))
-        .reading(),
+    Builtin::new("get", 1..=2, |m, a| Ok(look_up(m, a)?.unwrap_or_else(|| *a.get(1)))).reading(),
     Builtin::new("items", 0..=0, |_, a| Ok(Live::View(View::Items, a.own()))).reading(),
     Builtin::new("keys", 0..=0, |_, a| Ok(Live::View(View::Keys, a.own()))).reading(),
     Builtin::new("values", 0..=0, |_, a| Ok(Live::View(View::Values, a.own()))).reading(),
@@ -27,7 +26,7 @@ impl Machine<'_> {
         let dict_order = self.dict_order;
         self.each(pairs, &mut |m, pair| {
             let pair = m.unpack(&pair, 2)?;
-            m.set_item(&Live::Dict(dict), &pair[0], pair[1].clone())
+            m.set_item(&Live::Dict(dict), &pair[0], pair[1])
         })?;
         self.dict_order = dict_order;
         Ok(())
@@ -36,33 +35,35 @@ impl Machine<'_> {
     pub(in crate::machine) fn put_named(
         &mut self,
         dict: &Live,
-        arguments: Arguments<'_>,
+        arguments: &Arguments<'_>,
     ) -> Outcome<()> {
-        let mut named = arguments.named.into_iter();
-        named.try_for_each(|(name, value)| self.set_item(dict, &Live::Text(name), value))
+        arguments.named.iter().try_for_each(|(name, value)| {
+            let name = self.kept(name.clone());
+            self.set_item(dict, &name, *value)
+        })
     }
 }
 
 fn look_up(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Option<Live>> {
     let key = m.key(a.get(0))?;
-    Ok(m.find(a.own(), &key).ok().map(|place| m.heap.tables[a.own()].values[place].clone()))
+    Ok(m.find(a.own(), &key).ok().map(|place| m.heap.tables[a.own()].value(place)))
 }
 
-fn pop(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
-    match (look_up(m, &a)?, a.positional.get(1)) {
-        (None, Some(default)) => Ok(default.clone()),
+fn pop(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
+    match (look_up(m, a)?, a.positional.get(1)) {
+        (None, Some(default)) => Ok(*default),
         _ => m.take_item(a.receiver(), a.get(0)),
     }
 }
 
-fn setdefault(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
-    match look_up(m, &a)? {
+fn setdefault(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
+    match look_up(m, a)? {
         Some(value) => Ok(value),
-        None => m.set_item(a.receiver(), a.get(0), a.get(1).clone()).map(|()| a.get(1).clone()),
+        None => m.set_item(a.receiver(), a.get(0), *a.get(1)).map(|()| *a.get(1)),
     }
 }
 
-fn update(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
+fn update(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     a.positional.iter().try_for_each(|source| m.put_all(a.own(), source))?;
-    m.put_named(&a.receiver().clone(), a).map(|()| Live::None)
+    m.put_named(a.receiver(), a).map(|()| Live::None)
 }

@@ -11,9 +11,9 @@ pub const OF_TUPLES: usize = 2;
 
 pub static METHODS: &[Builtin] = &[
     Builtin::new("count", 1..=1, count).reading(),
-    Builtin::new("index", 1..=1, |m, a| index(m, &a).map(Live::count)).reading(),
-    Builtin::new("append", 1..=1, |m, a| change(m, &a, 1, &|items| items.push(a.get(0).clone()))),
-    Builtin::new("clear", 0..=0, |m, a| change(m, &a, 1, &Vec::clear)),
+    Builtin::new("index", 1..=1, |m, a| index(m, a).map(Live::count)).reading(),
+    Builtin::new("append", 1..=1, |m, a| change(m, a, 1, &|items| items.push(*a.get(0)))),
+    Builtin::new("clear", 0..=0, |m, a| change(m, a, 1, &Vec::clear)),
     Builtin::new("copy", 0..=0, |m, a| m.list(m.heap.sequences[a.own()].clone())).reading(),
     Builtin::new("extend", 1..=1, |m, a| m.extend(a.own(), a.get(0)).map(|()| Live::None)),
     Builtin::new("insert", 2..=2, insert),
@@ -22,7 +22,7 @@ pub static METHODS: &[Builtin] = &[
     }),
     Builtin::new("remove", 1..=1, remove),
     Builtin::new("reverse", 0..=0, |m, a| {
-        change(m, &a, m.heap.sequences[a.own()].len(), &|items| items.reverse())
+        change(m, a, m.heap.sequences[a.own()].len(), &|items| items.reverse())
     }),
     Builtin::new("sort", 0..=0, sort).with(&["key", "reverse"]),
 ];
@@ -64,7 +64,7 @@ fn change(
     Ok(Live::None)
 }
 
-fn count(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
+fn count(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     let mut count = 0;
     m.each(a.receiver(), &mut |m, item| {
         count += usize::from(m.equal(&item, a.get(0), 0)?);
@@ -82,25 +82,23 @@ fn index(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<usize> {
     m.raise(Exception::VALUE, "This item is not in there. Test with `in` first.")
 }
 
-fn insert(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
+fn insert(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     let (index, length) = (m.integer(a.get(0))?, m.heap.sequences[a.own()].len());
     let position = if index < 0 { index + length as i64 } else { index }.clamp(0, length as i64);
-    change(m, &a, 1 + length / SHIFTS_PER_FUEL, &|items| {
-        items.insert(position as usize, a.get(1).clone())
-    })
+    change(m, a, 1 + length / SHIFTS_PER_FUEL, &|items| items.insert(position as usize, *a.get(1)))
 }
 
-fn remove(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
-    let position = Live::count(index(m, &a)?);
+fn remove(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
+    let position = Live::count(index(m, a)?);
     m.take_item(a.receiver(), &position).map(|_| Live::None)
 }
 
-fn sort<'p>(m: &mut Machine<'p>, a: Arguments<'p>) -> Outcome<Live> {
+fn sort<'p>(m: &mut Machine<'p>, a: &Arguments<'p>) -> Outcome<Live> {
     // As in CPython, the list looks empty to `key=`.
     let items = std::mem::take(&mut m.heap.sequences[a.own()]);
     m.heap.sorting.push(a.own());
     // After an exception, CPython leaves the list partly sorted.
-    m.heap.sequences[a.own()] = m.sort(items, &a).inspect_err(|_| m.seal(Exception::ANY))?;
+    m.heap.sequences[a.own()] = m.sort(items, a).inspect_err(|_| m.seal(Exception::ANY))?;
     m.heap.sorting.pop();
     Ok(Live::None)
 }

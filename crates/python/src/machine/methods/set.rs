@@ -15,18 +15,17 @@ pub static METHODS: &[Builtin] = &[
     Builtin::new("clear", 0..=0, clear),
     Builtin::new("copy", 0..=0, |m, a| m.table(m.heap.tables[a.own()].clone()).map(Live::Set))
         .reading(),
-    Builtin::new("union", 1..=1, |m, a| combine(m, Binary::Or, &a).map(Live::Set)).reading(),
-    Builtin::new("intersection", 1..=1, |m, a| combine(m, Binary::And, &a).map(Live::Set))
-        .reading(),
-    Builtin::new("difference", 1..=1, |m, a| combine(m, Binary::Subtract, &a).map(Live::Set))
+    Builtin::new("union", 1..=1, |m, a| combine(m, Binary::Or, a).map(Live::Set)).reading(),
+    Builtin::new("intersection", 1..=1, |m, a| combine(m, Binary::And, a).map(Live::Set)).reading(),
+    Builtin::new("difference", 1..=1, |m, a| combine(m, Binary::Subtract, a).map(Live::Set))
         .reading(),
     Builtin::new("difference_update", 1..=1, difference_update),
     Builtin::new("issubset", 1..=1, |m, a| {
-        other(m, &a).and_then(|b| m.is_subset(a.own(), b)).map(Live::Bool)
+        other(m, a).and_then(|b| m.is_subset(a.own(), b)).map(Live::Bool)
     })
     .reading(),
     Builtin::new("issuperset", 1..=1, |m, a| {
-        other(m, &a).and_then(|b| m.is_subset(b, a.own())).map(Live::Bool)
+        other(m, a).and_then(|b| m.is_subset(b, a.own())).map(Live::Bool)
     })
     .reading(),
 ];
@@ -56,13 +55,13 @@ fn combine(m: &mut Machine<'_>, operator: Binary, a: &Arguments<'_>) -> Outcome<
     m.combined(operator, a.own(), other).and_then(|table| m.table(table))
 }
 
-fn difference_update(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
-    let rest = combine(m, Binary::Subtract, &a)?;
+fn difference_update(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
+    let rest = combine(m, Binary::Subtract, a)?;
     m.replace_set(a.own(), rest);
     Ok(Live::None)
 }
 
-fn discard(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
+fn discard(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     let key = m.key(a.get(0))?;
     if let Ok(place) = m.find(a.own(), &key) {
         m.remove_at(a.own(), place)?;
@@ -70,20 +69,20 @@ fn discard(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
     Ok(Live::None)
 }
 
-fn remove(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
+fn remove(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     let place = m.place_of(a.own(), a.get(0))?;
     m.remove_at(a.own(), place).map(|_| Live::None)
 }
 
 /// Removes the first item in sorted order.
-fn pop(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
+fn pop(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     if !m.truth(a.receiver()) {
         return m.raise(Exception::KEY, "This set is empty.");
     }
     m.remove_at(a.own(), 0).and_then(|(key, _)| m.thaw(&key))
 }
 
-pub fn clear(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
+pub fn clear(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     let table = &mut m.heap.tables[a.own()];
     *table = Table { version: table.version + 1, missing: table.missing, ..Table::default() };
     Ok(Live::None)

@@ -11,13 +11,13 @@ pub static METHODS: &[Builtin] = &[
     Builtin::new("join", 1..=1, join),
     Builtin::new("split", 0..=1, split),
     Builtin::new("startswith", 1..=1, |m, a| {
-        both(m, &a).map(|[text, part]| Live::Bool(text.starts_with(&*part)))
+        both(m, a).map(|[text, part]| Live::Bool(text.starts_with(&*part)))
     }),
     Builtin::new("endswith", 1..=1, |m, a| {
-        both(m, &a).map(|[text, part]| Live::Bool(text.ends_with(&*part)))
+        both(m, a).map(|[text, part]| Live::Bool(text.ends_with(&*part)))
     }),
     Builtin::new("count", 1..=1, |m, a| {
-        both(m, &a).and_then(|[text, part]| occurrences(m, &text, &part)).map(Live::count)
+        both(m, a).and_then(|[text, part]| occurrences(m, &text, &part)).map(Live::count)
     }),
     Builtin::new("find", 1..=1, find),
     Builtin::new("replace", 2..=2, replace),
@@ -25,10 +25,10 @@ pub static METHODS: &[Builtin] = &[
         m.string(a.receiver()).and_then(|text| m.text(text.trim_matches(is_space)))
     }),
     Builtin::new("lower", 0..=0, |m, a| {
-        ascii(m, &a).and_then(|text| m.text(&text.to_ascii_lowercase()))
+        ascii(m, a).and_then(|text| m.text(&text.to_ascii_lowercase()))
     }),
     Builtin::new("upper", 0..=0, |m, a| {
-        ascii(m, &a).and_then(|text| m.text(&text.to_ascii_uppercase()))
+        ascii(m, a).and_then(|text| m.text(&text.to_ascii_uppercase()))
     }),
     Builtin::new("format", 0..=usize::MAX, fill_in).with(&[ANY_NAME]),
     Builtin::new("isdigit", 0..=0, isdigit),
@@ -55,14 +55,14 @@ fn occurrences(m: &mut Machine<'_>, text: &str, part: &str) -> Outcome<usize> {
     m.pay(count).map(|()| count)
 }
 
-fn join(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
+fn join(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     let (separator, items) = (m.string(a.receiver())?, m.collect(a.get(0))?);
     let parts: Vec<Arc<str>> = items.iter().map(|item| m.string(item)).collect::<Outcome<_>>()?;
     m.afford_text(separator.len().saturating_mul(parts.len().saturating_sub(1)))?;
     m.text(&parts.join(&separator))
 }
 
-fn split(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
+fn split(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     let text = m.string(a.receiver())?;
     let parts: Vec<&str> = match a.get(0) {
         Live::None => text.split(is_space).filter(|part| !part.is_empty()).collect(),
@@ -73,19 +73,19 @@ fn split(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
     m.list(parts)
 }
 
-fn find(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
-    let [text, part] = both(m, &a)?;
+fn find(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
+    let [text, part] = both(m, a)?;
     Ok(text.find(&*part).map_or(Live::Int(-1), |at| Live::count(text[..at].chars().count())))
 }
 
-fn replace(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
-    let ([text, old], new) = (both(m, &a)?, m.string(a.get(1))?);
+fn replace(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
+    let ([text, old], new) = (both(m, a)?, m.string(a.get(1))?);
     let count = occurrences(m, &text, &old)?;
     m.afford_text(count.saturating_mul(new.len()))?;
     m.text(&text.replace(&*old, &new))
 }
 
-fn isdigit(m: &mut Machine<'_>, a: Arguments<'_>) -> Outcome<Live> {
-    let text = ascii(m, &a)?;
+fn isdigit(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
+    let text = ascii(m, a)?;
     Ok(Live::Bool(!text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())))
 }
