@@ -1,5 +1,6 @@
 // The workbench in Chromium: the time from an edit to the next frame with the new script, and from Check to the verdict for every script
-// that ships. The browser is confined to two cores, and for each solution also to one.
+// that ships. The browser is confined to two cores, and for each solution also to one. A solution runs twice on each, in turn, since a
+// shared host's load changes. The speedup compares the sums.
 // Run it on an idle Linux machine with `taskset`, after `scripts/test site e2e` has built the site and installed the browser:
 //
 //   node benches/workbench.mjs [task…]
@@ -99,11 +100,13 @@ for (const task of process.argv.length > 2 ? process.argv.slice(2) : all) {
   const solution = await open(page, task);
   const wrong = [];
   for (const name of readdirSync(new URL(`${task}/wrong`, TASKS))) wrong.push((await timeCheck(page, await shipped(`${task}/wrong/${name}`), 'failed', 2)).seconds);
-  const { seconds, megabytes } = await timeCheck(page, solution, 'passed', 2);
-  const alone = (await timeCheck(page, `${solution}\n`, 'passed', 1)).seconds;
+  const runs = [];
+  for (const [turn, cores] of [2, 1, 2, 1].entries()) runs.push({ cores, ...(await timeCheck(page, solution + '\n'.repeat(turn), 'passed', cores)) });
+  const [both, alone] = [2, 1].map((cores) => runs.filter((run) => run.cores === cores).map((run) => run.seconds));
+  const megabytes = Math.max(...runs.map((run) => run.megabytes));
   await page.locator('.cm-content').focus();
-  const times = [Math.max(...wrong), seconds, alone].map((one) => `${one.toFixed(1)} s`);
-  const cells = [task, wrong.length, ...times, (alone / seconds).toFixed(2), `${megabytes.toFixed(0)} MB`, `${(await timeEdit(page)).toFixed(0)} ms`];
+  const times = [[Math.max(...wrong)], both, alone].map((some) => `${some.map((one) => one.toFixed(1)).join(' and ')} s`);
+  const cells = [task, wrong.length, ...times, ((alone[0] + alone[1]) / (both[0] + both[1])).toFixed(2), `${megabytes.toFixed(0)} MB`, `${(await timeEdit(page)).toFixed(0)} ms`];
   console.log(`| ${cells.join(' | ')} |`);
 }
 await browser.close();

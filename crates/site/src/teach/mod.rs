@@ -71,6 +71,7 @@ fn ways() -> Markup {
                 p {
                     "An embedded challenge or puzzle tells your page when its goal is reached. It posts a message with the "
                     code { "type" } " " code { "faultline:goal" } " and a " code { "link" } " that replays the run."
+                    " An embed shows only the playground, so link to a puzzle that needs its settings or its suspects."
                 }
                 a class="btn" href="./sandbox/" { "Find a run" }
             }

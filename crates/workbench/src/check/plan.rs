@@ -64,23 +64,28 @@ fn has_durable_quorums(task: &Task) -> bool {
 /// The parts in the order in which their findings count, each with its lap. The first lap has every kind.
 pub fn parts(task: &Task, laps: u8) -> Vec<(Kind, u8)> {
     let (sizes, mut all) = (task.sizes(), Vec::new());
+    let (rounds, other_styles) = (Kind::Rounds(task.nodes.1), 1..STYLES.len() as u8);
     for lap in 0..laps {
+        // Rounds find most of what the first lap misses, so each other style has its turn right after it.
+        if lap == 1 {
+            all.extend(other_styles.clone().map(|lap| (rounds, lap)));
+        }
         let kinds = [
             Kind::Timed(Course::Short),
             Kind::Hunt,
             Kind::Timed(Course::Long),
             Kind::Timed(Course::Many),
             Kind::Adversary,
-            Kind::Rounds(task.nodes.1),
         ];
         all.extend(kinds.map(|kind| (kind, lap)));
+        all.extend((!other_styles.contains(&lap)).then_some((rounds, lap)));
         // Bugs of a few exact steps are easiest to hit among few nodes, but some need one or two more.
         let more = task.nodes.1 + 1 + u16::from(lap / 4);
         all.extend(
             (lap.is_multiple_of(2) && sizes.contains(&more)).then_some((Kind::Rounds(more), lap)),
         );
         all.extend((task.has_medals && lap % 4 == 0).then_some((Kind::Timed(Course::Large), lap)));
-        // Rounds find the commoner bugs, so each style has had a turn before series go on.
+        // Series find only rare bugs, so they rest for two laps.
         let has_series =
             task.needs_only_majority && (lap == 0 || usize::from(lap) + 1 >= STYLES.len());
         all.extend(has_series.then_some((Kind::Timed(Course::Series), lap)));

@@ -26,9 +26,10 @@ impl Tally {
         let mut waiting: Vec<usize> = (0..parts.len()).collect();
         // The last lap ends with its short parts. A long one would leave all other cores idle.
         sort_by_key(&mut waiting, |part| match parts[*part] {
-            (Kind::Rounds(_), lap) if lap == LAPS - 1 => (lap, 0),
-            (Kind::Hunt | Kind::Timed(Course::Many), lap) if lap == LAPS - 1 => (lap, 2),
-            (_, lap) => (lap, 1),
+            (_, lap) if lap < LAPS - 1 => 0,
+            (Kind::Rounds(_), _) => 1,
+            (Kind::Hunt | Kind::Timed(Course::Many), _) => 3,
+            _ => 2,
         });
         Tally { found: vec![None; parts.len()], parts, waiting: waiting.into_iter() }
     }
