@@ -40,7 +40,7 @@ impl Machine<'_> {
         }
         if let Some(stored) = node.store(is_disk).get(index) {
             let value = self.thaw(stored)?;
-            self.touched.push(Touched { is_disk, attribute: index, value: value, at: self.at });
+            self.touched.push(Touched { is_disk, attribute: index, value, at: self.at });
             return Ok(value);
         }
         let [own, other] = if is_disk { ["node.disk", "node"] } else { ["node", "node.disk"] };
