@@ -11,13 +11,14 @@
 mod program {
     use faultline::sim::ExhibitKind;
     use faultline::topics;
-    use faultline::ui::exhibits::{Drawer, Drawers, KINDS};
-    use faultline::ui::playground::diagram::{PAINTER, Painter};
+    use faultline::ui::browser::worker;
+    use faultline::ui::pages::start::{Entrance, Parts, TopicPart};
+    use faultline::ui::pages::{checklist, demos, puzzle, teach, workbench};
+    use faultline::ui::pictures::diagram::{PAINTER, Painter};
+    use faultline::ui::pictures::exhibits::{Drawer, Drawers, KINDS};
+    use faultline::ui::pictures::history;
     use faultline::ui::playground::panels::tools::{self, Tools};
-    use faultline::ui::{
-        Entrance, Loader, Loading, Parts, TopicPart, checklist, demos, history, puzzle, teach,
-        workbench, worker,
-    };
+    use faultline::ui::widgets::on_demand::{Loader, Loading};
     use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
     type Loaded<T> = Result<T, SplitLoaderError>;
@@ -49,7 +50,6 @@ mod program {
 
     #[wasm_split(tools, fallible)]
     fn tools() -> Loaded<&'static Tools> {
-        topics::vector_clocks::shiviz::enable_patterns();
         Ok(&tools::TABLE)
     }
 
@@ -108,6 +108,10 @@ mod program {
             $(
                 #[wasm_split($file, fallible)]
                 fn $file() -> Loaded<&'static Drawer> {
+                    // Only the form that imports a log needs regular expressions.
+                    if const { matches!(ExhibitKind::$kind, ExhibitKind::Import) } {
+                        topics::vector_clocks::shiviz::enable_patterns();
+                    }
                     Ok(&const { Drawer::of(ExhibitKind::$kind) })
                 }
             )*
@@ -143,7 +147,7 @@ mod program {
 
 #[cfg(target_arch = "wasm32")]
 fn main() {
-    faultline::ui::start(&program::PARTS);
+    faultline::ui::pages::start::start(&program::PARTS);
 }
 
 #[cfg(not(target_arch = "wasm32"))]

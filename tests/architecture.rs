@@ -15,6 +15,9 @@ const ALSO_SOMETHING_ELSE: [&str; 4] = ["chain", "common", "ring", "store"];
 /// Names of algorithms that are also what the history panel is about.
 const JUDGED: [&str; 3] = ["consistency", "isolation", "transactions"];
 
+/// The folders of `src/ui`. Each uses only those before it.
+const LAYERS: [&str; 5] = ["browser", "widgets", "pictures", "playground", "pages"];
+
 /// A source file, its path relative to the repository.
 struct Source {
     path: PathBuf,
@@ -74,6 +77,13 @@ fn web_crates_stay_in_the_page(manifest: &Source) -> Vec<String> {
     named.map(|name| manifest.complaint(format!("depends on the web crate {name}"))).collect()
 }
 
+fn imports_run_one_way(source: &Source) -> Vec<String> {
+    let is_own = |layer: &str| source.path.starts_with(format!("src/ui/{layer}"));
+    let above = LAYERS.into_iter().skip_while(|layer| !is_own(layer)).skip(1);
+    let used = above.filter(|layer| source.text.contains(&format!("ui::{layer}")));
+    used.map(|layer| source.complaint(format!("uses {layer}, which is above it"))).collect()
+}
+
 /// Identifiers of all algorithms, and the folders in which they are.
 fn algorithm_names() -> Vec<String> {
     let entries = TOPICS.iter().flat_map(|topic| topic.algorithms);
@@ -95,10 +105,10 @@ fn the_page_names_no_algorithm(source: &Source) -> Vec<String> {
     let words: Vec<&str> =
         text.split(|sign: char| !sign.is_alphanumeric() && sign != '_').collect();
     let names = NAMES.iter().filter(|name| words.contains(&name.as_str()));
-    let is_history_panel = source.path.starts_with("src/ui/history");
+    let is_history_panel = source.path.starts_with("src/ui/pictures/history");
     let names = names.filter(|name| !(is_history_panel && JUDGED.contains(&name.as_str())));
     // The browser's own name for reading a file piece by piece.
-    let reads_files = source.path.ends_with("src/ui/files.rs");
+    let reads_files = source.path.ends_with("src/ui/browser/files.rs");
     let names = names.filter(|name| !(reads_files && *name == "stream"));
     names.map(|name| source.complaint(format!("names the algorithm {name}"))).collect()
 }
@@ -176,13 +186,22 @@ fn web_crates_are_used_by_the_page_only() {
 }
 
 #[test]
+fn no_folder_of_the_page_uses_one_above_it() {
+    hold(imports_run_one_way, &["src/ui"], ".rs");
+}
+
+#[test]
 fn the_user_interface_knows_no_algorithm_by_name() {
-    hold(the_page_names_no_algorithm, &["src/ui"], ".rs");
+    hold(the_page_names_no_algorithm, &["src/ui", "crates/presenter"], ".rs");
 }
 
 #[test]
 fn a_page_carries_the_algorithms_of_one_lesson() {
-    hold(pages_carry_one_topic, &["src/ui", "crates/scenario", "crates/lessons"], ".rs");
+    hold(
+        pages_carry_one_topic,
+        &["src/ui", "crates/presenter", "crates/scenario", "crates/lessons"],
+        ".rs",
+    );
 }
 
 #[test]
@@ -218,7 +237,8 @@ fn no_style_is_inline() {
 
 #[test]
 fn each_rule_notices_what_it_is_there_for() {
-    let broken: [(Rule, &str, &str); 12] = [
+    let broken: [(Rule, &str, &str); 13] = [
+        (imports_run_one_way, "src/ui/pictures/mod.rs", "use crate::ui::playground::tabs;"),
         (web_crates_stay_in_the_page, "crates/scenario/Cargo.toml", "web-sys = \"0.3\""),
         (the_page_names_no_algorithm, "src/ui/run.rs", "// As in Raft."),
         (the_page_names_no_algorithm, "src/ui/run.rs", "use topics::leader_election;"),

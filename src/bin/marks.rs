@@ -3,7 +3,8 @@
 
 #[cfg(target_arch = "wasm32")]
 fn main() {
-    use faultline::ui::{home, outages, page, puzzle};
+    use faultline::ui::browser::page;
+    use faultline::ui::pages::{home, outages, puzzle};
     let has = |selector| !page::all(selector).is_empty();
     if has(".puzzle-list") {
         puzzle::list::start();

@@ -15,11 +15,11 @@ use faultline::scenario::goal::Goal;
 use faultline::scenario::{Bookmark, Scenario, link};
 use faultline::sim::{Choice, Intervention, NodeId};
 use faultline::topics::TOPICS;
-use faultline::ui::action::{Action, Exploring};
-use faultline::ui::checklist::evidence;
-use faultline::ui::controller::Input;
-use faultline::ui::controller::teach::goal_menu;
+use faultline::ui::pages::checklist::evidence;
 use faultline::workbench::{self, TASKS};
+use presenter::action::{Action, Exploring};
+use presenter::controller::Input;
+use presenter::controller::teach::goal_menu;
 
 pub const CRASH: &str = "08-leader-election/experiment/crash";
 pub const QUESTION: &str = "08-leader-election/question/two-of-five";

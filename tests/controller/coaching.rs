@@ -4,9 +4,9 @@ use crate::every_lesson::{PATIENCE_MS, in_each_experiment};
 use crate::guidance::{follow, same_answer_as_the_solution, set_up};
 use crate::page::Page;
 use faultline::sim::{Choice, Intervention, NodeId};
-use faultline::ui::action::{Action, Cue};
-use faultline::ui::controller::decision::Phase;
-use faultline::ui::controller::experiment::Attempt;
+use presenter::action::{Action, Cue};
+use presenter::controller::decision::Phase;
+use presenter::controller::experiment::Attempt;
 
 /// How long a reader watches without a move before asking for help, in real milliseconds.
 const IDLE_MS: f64 = 3_000.0;

@@ -3,7 +3,7 @@
 use crate::page::Page;
 use faultline::scenario::compare::Difference;
 use faultline::sim::{Choice, Intervention, NodeId, Status, Timeline};
-use faultline::ui::action::{Action, Comparing};
+use presenter::action::{Action, Comparing};
 
 /// A node forgets its vote, beside the same run with votes on disk. Also returns that param.
 fn forgetful_beside_careful() -> (Page, u16) {

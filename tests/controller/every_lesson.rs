@@ -4,8 +4,8 @@ use crate::page::{Page, slugs};
 use crate::parallel::all;
 use faultline::lessons::Experiment;
 use faultline::lessons::outage::PLAY;
-use faultline::ui::action::{Action, Touring};
-use faultline::ui::controller::{Input, bet};
+use presenter::action::{Action, Touring};
+use presenter::controller::{Input, bet};
 
 /// The longest that a reader watches an experiment, in real milliseconds.
 pub const PATIENCE_MS: f64 = 60_000.0;

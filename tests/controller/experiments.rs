@@ -3,10 +3,10 @@
 use crate::page::Page;
 use faultline::lessons::route::Next;
 use faultline::sim::{Argument, Choice, Intervention, NodeId};
-use faultline::ui::action::{Action, Cue, Exploring, Selected, Tab};
-use faultline::ui::controller::Effect;
-use faultline::ui::controller::experiment::Trial;
-use faultline::ui::controller::promise::Verdict;
+use presenter::action::{Action, Cue, Exploring, Selected, Tab};
+use presenter::controller::Effect;
+use presenter::controller::experiment::Trial;
+use presenter::controller::promise::Verdict;
 
 const LATE: &str = "late-receipt";
 

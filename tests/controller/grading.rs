@@ -8,7 +8,7 @@ use faultline::lessons::progress::Backup;
 use faultline::lessons::work::Work;
 use faultline::scenario::{Bookmark, link};
 use faultline::topics::topic;
-use faultline::ui::workbench::grading;
+use faultline::ui::pages::workbench::grading;
 use faultline::workbench::{self, Check, Task};
 use submissions::Inbox;
 use submissions::sheet::Status;

@@ -6,7 +6,7 @@ use crate::page::Page;
 use faultline::lessons::Experiment;
 use faultline::lessons::route::Next;
 use faultline::sim::Intervention;
-use faultline::ui::action::{Action, Cue};
+use presenter::action::{Action, Cue};
 use std::collections::BTreeSet;
 
 /// How long a slow reader lets the run play while a move is due, in real milliseconds.

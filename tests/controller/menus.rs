@@ -7,8 +7,8 @@ use faultline::scenario::deed::Target;
 use faultline::sim::scene::Knob;
 use faultline::sim::{Choice, Intervention, NodeId, Timeline};
 use faultline::topics::{Topic, leader_election};
-use faultline::ui::action::Selected;
-use faultline::ui::playground::stage::menu::{Does, arrange, content};
+use presenter::action::Selected;
+use presenter::stage::menu::{Does, arrange, content};
 
 fn labels(first: &[&str], is_unfolded: bool) -> Vec<String> {
     static RAFT: Topic = leader_election::TOPIC;

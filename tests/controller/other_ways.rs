@@ -5,7 +5,7 @@ use crate::coaching::{attempt, begin, play_until};
 use crate::page::Page;
 use crate::parallel::all;
 use crate::why::replay;
-use faultline::ui::action::Action;
+use presenter::action::Action;
 
 /// Deeds, each with the milliseconds of the run that pass before it.
 type Way = Vec<(u64, Act)>;

@@ -3,8 +3,8 @@
 use crate::page::Page;
 use faultline::lessons::outage::{BET, Beat, OUTAGES, PLAY};
 use faultline::lessons::views::Verdict;
-use faultline::ui::action::{Action, Touring};
-use faultline::ui::controller::{Effect, Input};
+use presenter::action::{Action, Touring};
+use presenter::controller::{Effect, Input};
 
 const OUTAGE: &str = "outages/aws-2025";
 

@@ -2,7 +2,7 @@
 
 use crate::page::Page;
 use faultline::sim::{Argument, Choice, CommandCall, Intervention, NodeId};
-use faultline::ui::action::{Action, Menu, Selected};
+use presenter::action::{Action, Menu, Selected};
 
 /// Lesson 12, playing, with the retry just sent.
 fn with_a_message() -> Page {

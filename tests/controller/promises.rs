@@ -2,8 +2,8 @@
 
 use crate::page::Page;
 use faultline::sim::{Choice, Intervention, NodeId};
-use faultline::ui::action::Action;
-use faultline::ui::controller::promise::{Verdict, verdict};
+use presenter::action::Action;
+use presenter::controller::promise::{Verdict, verdict};
 
 fn said(page: &Page) -> Verdict {
     verdict(page.showing.promise.as_ref(), &page.run.timeline.borrow()).unwrap()

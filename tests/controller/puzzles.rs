@@ -11,10 +11,10 @@ use faultline::lessons::views::Views;
 use faultline::scenario::{Scenario, link};
 use faultline::sim::{Choice, Intervention, NodeId};
 use faultline::topics::TOPICS;
-use faultline::ui::action::{Action, Exploring, Selected, Tab};
-use faultline::ui::controller::{self, Effect};
-use faultline::ui::playground::stage::menu;
-use faultline::ui::puzzle::desk::{Desk, Input, Player};
+use faultline::ui::pages::puzzle::desk::{Desk, Input, Player};
+use presenter::action::{Action, Exploring, Selected, Tab};
+use presenter::controller::{self, Effect};
+use presenter::stage::menu;
 use std::rc::Rc;
 
 const BREAK: &str = "15-distributed-snapshots";

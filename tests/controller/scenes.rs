@@ -5,8 +5,8 @@ use crate::page::{Page, slugs};
 use crate::parallel::all;
 use faultline::sim::scene::{Cargo, Drawing, Fill, Grip, Knob, Piece, Press, Scene, Seat};
 use faultline::sim::{Choice, Intervention, NodeId};
-use faultline::ui::action::{Action, Sight};
-use faultline::ui::playground::stage::knobs::{choice, command};
+use faultline::ui::pictures::stage::knobs::{choice, command};
+use presenter::action::{Action, Sight};
 
 fn scene(page: &Page) -> Scene {
     let timeline = page.run.timeline.borrow();

@@ -2,7 +2,7 @@
 
 use crate::page::Page;
 use faultline::sim::{Choice, Intervention};
-use faultline::ui::action::{Action, Exploring};
+use presenter::action::{Action, Exploring};
 
 const DOUBLE_VOTE: &str = "search-double-vote";
 

@@ -6,12 +6,12 @@ use faultline::sim::{
     Argument, Choice, CommandCall, Intervention, Layout, NodeId, Outcome, Timeline,
 };
 use faultline::topics::{TOPICS, Topic, cap_theorem, leader_election};
-use faultline::ui::action::{Action, Selected};
-use faultline::ui::playground::stage::arrangement::Arrangement;
-use faultline::ui::playground::stage::geometry::Area;
-use faultline::ui::playground::stage::menu::{conceal, content};
-use faultline::ui::playground::stage::picture::{DOT, Key, Picture, paint};
-use faultline::ui::run::Run;
+use presenter::action::{Action, Selected};
+use presenter::run::Run;
+use presenter::stage::arrangement::Arrangement;
+use presenter::stage::geometry::Area;
+use presenter::stage::menu::{conceal, content};
+use presenter::stage::picture::{DOT, Key, Picture, paint};
 use std::cell::RefCell;
 use std::rc::Rc;
 

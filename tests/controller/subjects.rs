@@ -5,7 +5,7 @@ use faultline::lessons::goal::{Condition, Goal, in_words};
 use faultline::scenario::export::value_in_words;
 use faultline::sim::{Choice, Intervention, NodeId};
 use faultline::topics::TOPICS;
-use faultline::ui::action::Action;
+use presenter::action::Action;
 
 fn set_up(lesson: &str, id: &str) -> Page {
     let mut page = Page::of(lesson);

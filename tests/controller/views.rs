@@ -3,8 +3,8 @@
 use crate::page::{Page, root};
 use faultline::lessons::source::mistake::Source;
 use faultline::lessons::source::{Lesson, read_lesson, views};
-use faultline::ui::action::{Action, Tab};
-use faultline::ui::controller::Effect;
+use presenter::action::{Action, Tab};
+use presenter::controller::Effect;
 use std::sync::LazyLock;
 
 static LESSON: LazyLock<Lesson> =

@@ -5,7 +5,7 @@ use crate::every_lesson::in_each_experiment;
 use crate::guidance::{follow, set_up};
 use crate::page::Page;
 use faultline::sim::{Choice, Intervention, NodeId};
-use faultline::ui::action::{Action, Exploring, Lit, Touring};
+use presenter::action::{Action, Exploring, Lit, Touring};
 
 /// Goes through the replay up to its last stop, and returns the sentences.
 pub fn replay(page: &mut Page) -> Result<Vec<String>, String> {

@@ -5,11 +5,11 @@ use faultline::lessons::draft::Draft;
 use faultline::lessons::progress::Backup;
 use faultline::scenario::search::Report;
 use faultline::scenario::search::task::TaskUpdate;
-use faultline::ui::action::{Action, Exploring, Tab};
-use faultline::ui::controller::promise::{Verdict, verdict};
-use faultline::ui::controller::{self, Controller};
-use faultline::ui::workbench::bench::{Bench, Checking, Effect, Input, News};
+use faultline::ui::pages::workbench::bench::{Bench, Checking, Effect, Input, News};
 use faultline::workbench::{Check, Script, Task, link};
+use presenter::action::{Action, Exploring, Tab};
+use presenter::controller::promise::{Verdict, verdict};
+use presenter::controller::{self, Controller};
 use std::rc::Rc;
 
 fn bench(task: &str) -> Bench {

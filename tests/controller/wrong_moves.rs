@@ -8,7 +8,7 @@ use faultline::lessons::goal::{Condition, Goal};
 use faultline::scenario::deed::{Deed, Form, Target};
 use faultline::scenario::export::value_in_words;
 use faultline::sim::{Argument, Choice, Intervention, NodeId, ParamKind, Timeline};
-use faultline::ui::action::Action;
+use presenter::action::Action;
 
 /// How long a move may take to tick its step, in virtual microseconds.
 const EFFECT_US: u64 = 3_000_000;

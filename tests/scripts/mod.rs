@@ -6,7 +6,7 @@ mod cpython;
 #[path = "../../crates/workbench/tests/workbench/opened.rs"]
 mod opened;
 
-use faultline::ui::page::next_task;
+use faultline::ui::browser::page::next_task;
 use wasm_bindgen_test::wasm_bindgen_test;
 use workbench::Task;
 

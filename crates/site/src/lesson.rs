@@ -13,7 +13,7 @@ use faultline::lessons::source::Lesson;
 use faultline::lessons::source::shape::{Place, Shape};
 use faultline::lessons::views::Views;
 use faultline::topics::topic;
-use faultline::ui::prerender::{self, Still};
+use faultline::ui::pages::prerender::{self, Still};
 use maud::{Markup, html};
 use std::collections::BTreeMap;
 use std::path::Path;

@@ -10,7 +10,7 @@ use faultline::lessons::source::Lesson;
 use faultline::lessons::source::puzzle::{self, pars};
 use faultline::lessons::views::Views;
 use faultline::topics::topic;
-use faultline::ui::prerender;
+use faultline::ui::pages::prerender;
 use maud::{Markup, html};
 use std::collections::BTreeMap;
 use std::path::Path;

@@ -3,7 +3,7 @@
 use crate::html::rendered;
 use faultline::lessons::path;
 use faultline::lessons::source::Lesson;
-use faultline::ui::prerender::Still;
+use faultline::ui::pages::prerender::Still;
 use maud::{Markup, html};
 use std::collections::BTreeMap;
 

@@ -1,17 +1,17 @@
 //! What came with a run: a note, or a challenge with its goal, what it admits and how far it is
 //! reached. Knows no algorithm.
 
-use super::panels::copy::CopyRow;
 use super::panels::share::Link;
 use crate::scenario::challenge::Challenge;
 use crate::scenario::deed::TOOLS;
 use crate::scenario::goal::{self, param_in_words, sentence};
 use crate::scenario::words;
 use crate::sim::{Algorithm, Timeline};
-use crate::ui::action::Action;
-use crate::ui::run::Run;
-use crate::ui::svg::icon;
-use crate::ui::time::format_time;
+use crate::ui::widgets::copy::CopyRow;
+use crate::ui::widgets::svg::icon;
+use presenter::action::Action;
+use presenter::run::Run;
+use presenter::time::format_time;
 use yew::prelude::*;
 
 /// What [`banner`] shows.

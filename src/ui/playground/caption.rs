@@ -1,8 +1,8 @@
 //! The caption under the picture.
 
-use crate::ui::controller::caption::Utterance;
-use crate::ui::svg;
-use crate::ui::time::format_time;
+use crate::ui::widgets::svg;
+use presenter::controller::caption::Utterance;
+use presenter::time::format_time;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -4,15 +4,15 @@
 use super::panels::settings;
 use crate::lessons::{Bet, Experiment, NetworkSetting};
 use crate::sim::Scope;
-use crate::ui::action::{Action, Exploring};
-use crate::ui::controller::Controller;
-use crate::ui::controller::experiment::{Attempt, Trial};
-use crate::ui::markup::{emits, to_playground};
-use crate::ui::page;
-use crate::ui::part::part;
-use crate::ui::run::Run;
-use crate::ui::svg::icon;
-use crate::ui::time::format_time;
+use crate::ui::browser::page;
+use crate::ui::widgets::markup::{emits, to_playground};
+use crate::ui::widgets::part::part;
+use crate::ui::widgets::svg::icon;
+use presenter::action::{Action, Exploring};
+use presenter::controller::Controller;
+use presenter::controller::experiment::{Attempt, Trial};
+use presenter::run::Run;
+use presenter::time::format_time;
 use web_sys::Element;
 use yew::prelude::*;
 

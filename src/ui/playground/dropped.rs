@@ -1,10 +1,9 @@
 //! Files that are dropped on the page.
 
 use crate::scenario::link::Source;
-use crate::ui::action::Action;
-use crate::ui::files;
-use crate::ui::page;
+use crate::ui::browser::{files, page};
 use gloo::events::{EventListener, EventListenerOptions};
+use presenter::action::Action;
 use web_sys::File;
 use yew::Callback;
 

@@ -1,8 +1,8 @@
 //! Keys that work anywhere in the playground.
 
-use crate::ui::action::{Action, Dock, Tab};
-use crate::ui::page;
+use crate::ui::browser::page;
 use gloo::events::EventListener;
+use presenter::action::{Action, Dock, Tab};
 use yew::Callback;
 
 /// Listens for them. Page Down and Page Up are what presenter remotes send.

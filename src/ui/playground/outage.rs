@@ -3,10 +3,10 @@
 
 use super::tour::{button, frame};
 use crate::lessons::outage::{BET, Beat};
-use crate::ui::action::{Action, Dock, Touring};
-use crate::ui::controller::Controller;
-use crate::ui::markup::emits;
-use crate::ui::page;
+use crate::ui::browser::page;
+use crate::ui::widgets::markup::emits;
+use presenter::action::{Action, Dock, Touring};
+use presenter::controller::Controller;
 use yew::prelude::*;
 
 /// The strip's name, for screen readers.

@@ -1,18 +1,18 @@
 //! The large picture: the stage, the diagram, or an exhibit, with the promise on it.
 
-use super::diagram::{DIAGRAM, DiagramProps, Painter};
 use super::panels::PanelsProps;
 use super::promise;
-use super::stage::{Stage, StageProps, crowd};
 use crate::sim::{Choice, Intervention};
-use crate::ui::action::{Action, Look, Side, Tab};
-use crate::ui::controller::Controller;
-use crate::ui::exhibits;
-use crate::ui::fast_forward::use_fast_forward;
-use crate::ui::markup::emits;
-use crate::ui::on_demand::Loaded;
-use crate::ui::part::part;
-use crate::ui::run::Run;
+use crate::ui::pictures::diagram::{DIAGRAM, DiagramProps, Painter};
+use crate::ui::pictures::exhibits;
+use crate::ui::pictures::fast_forward::use_fast_forward;
+use crate::ui::pictures::stage::{Stage, StageProps, crowd};
+use crate::ui::widgets::markup::emits;
+use crate::ui::widgets::on_demand::Loaded;
+use crate::ui::widgets::part::part;
+use presenter::action::{Action, Look, Side, Tab};
+use presenter::controller::Controller;
+use presenter::run::Run;
 use yew::prelude::*;
 
 /// The stage of a run.
@@ -40,7 +40,7 @@ fn LargeExhibit(props: &PanelsProps) -> Html {
     let fast_forward = use_fast_forward();
     let Tab::Exhibit(index) = props.look.tab else { return Html::default() };
     html! {
-        <div class="panel" role="group" aria-label="The picture" tabindex="0">{ exhibits::exhibit_at(props, index, &fast_forward) }</div>
+        <div class="panel" role="group" aria-label="The picture" tabindex="0">{ exhibits::exhibit_at(index, &props.run, props.look, &props.act, &fast_forward) }</div>
     }
 }
 

@@ -1,7 +1,7 @@
 //! The lesson's main promise, as it stands on the picture.
 
-use crate::ui::controller::promise::Verdict;
-use crate::ui::svg::icon;
+use crate::ui::widgets::svg::icon;
+use presenter::controller::promise::Verdict;
 use yew::prelude::*;
 
 /// The promise; nothing if the algorithm makes none.

@@ -2,18 +2,18 @@
 //! where they diverge.
 
 use super::caption::{self, CaptionStripProps};
-use super::panels::words;
 use super::picture;
 use crate::scenario::compare::Difference;
 use crate::scenario::compare::pair::Parting;
 use crate::scenario::export::value_in_words;
 use crate::sim::Timeline;
-use crate::ui::action::{Action, Comparing, Look, Side};
-use crate::ui::controller::comparison::SplitView;
-use crate::ui::markup::emits;
-use crate::ui::part::part;
-use crate::ui::run::Run;
-use crate::ui::time::format_time;
+use crate::ui::widgets::markup::emits;
+use crate::ui::widgets::part::part;
+use presenter::action::{Action, Comparing, Look, Side};
+use presenter::controller::comparison::SplitView;
+use presenter::run::Run;
+use presenter::time::format_time;
+use presenter::words;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -2,10 +2,10 @@
 //! drawn in the next. Behind a closed dock, only the dock's bar is drawn.
 
 use super::{Playground, PlaygroundProps};
-use crate::ui::action::Action;
-use crate::ui::controller::Controller;
-use crate::ui::measure::SizeWatch;
-use crate::ui::page;
+use crate::ui::browser::measure::SizeWatch;
+use crate::ui::browser::page;
+use presenter::action::Action;
+use presenter::controller::Controller;
 use std::cell::Cell;
 use std::rc::Rc;
 use web_sys::Element;

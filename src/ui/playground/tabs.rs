@@ -1,12 +1,13 @@
 //! The tabs under the picture: the lesson's own, or in the lab all of them.
 
-use super::panels::{PanelsProps, words};
-use crate::ui::action::{Action, Side, Tab};
-use crate::ui::controller::Controller;
-use crate::ui::markup::emits;
-use crate::ui::page;
-use crate::ui::part::part;
-use crate::ui::svg::icon;
+use super::panels::PanelsProps;
+use crate::ui::browser::page;
+use crate::ui::widgets::markup::emits;
+use crate::ui::widgets::part::part;
+use crate::ui::widgets::svg::icon;
+use presenter::action::{Action, Side, Tab};
+use presenter::controller::Controller;
+use presenter::words;
 use yew::prelude::*;
 
 /// A tab: what it opens, its words, and a short state behind them.

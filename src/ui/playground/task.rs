@@ -8,12 +8,12 @@ use crate::scenario::deed::{Deed, Target};
 use crate::scenario::export::value_in_words;
 use crate::sim::scene::Knob;
 use crate::sim::{Choice, Intervention, Names, NodeId, Timeline, capital};
-use crate::ui::action::{Action, Cue, Dock, Exploring, Touring};
-use crate::ui::controller::Controller;
-use crate::ui::controller::decision::{Deciding, Phase};
-use crate::ui::controller::experiment::{Attempt, Trial};
-use crate::ui::controller::outline::Hint;
-use crate::ui::markup::emits;
+use crate::ui::widgets::markup::emits;
+use presenter::action::{Action, Cue, Dock, Exploring, Touring};
+use presenter::controller::Controller;
+use presenter::controller::decision::{Deciding, Phase};
+use presenter::controller::experiment::{Attempt, Trial};
+use presenter::controller::outline::Hint;
 use yew::prelude::*;
 
 /// What the strip says.

@@ -3,12 +3,12 @@
 use super::panels::share::Link;
 use super::tabs;
 use crate::sim::Intervention;
-use crate::ui::action::{Action, Tab};
-use crate::ui::controller::Controller;
-use crate::ui::markup::emits;
-use crate::ui::page;
-use crate::ui::run::Run;
-use crate::ui::svg::icon;
+use crate::ui::browser::page;
+use crate::ui::widgets::markup::emits;
+use crate::ui::widgets::svg::icon;
+use presenter::action::{Action, Tab};
+use presenter::controller::Controller;
+use presenter::run::Run;
 use std::rc::Rc;
 use yew::prelude::*;
 

@@ -2,10 +2,10 @@
 //! "Why?", or a step of a run that a search has found.
 
 use super::{outage, task};
-use crate::ui::action::{Action, Dock, Touring};
-use crate::ui::controller::Controller;
-use crate::ui::controller::story::Story;
-use crate::ui::markup::emits;
+use crate::ui::widgets::markup::emits;
+use presenter::action::{Action, Dock, Touring};
+use presenter::controller::Controller;
+use presenter::controller::story::Story;
 use yew::prelude::*;
 
 /// The sentence and its navigation; `None` if the reader has the run.

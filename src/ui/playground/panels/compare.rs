@@ -1,16 +1,17 @@
 //! The Compare panel: two runs side by side, or this run against a thousand others.
 
-use super::controls::{Slider, pick};
-use super::{PanelsProps, thousand, words};
+use super::{PanelsProps, thousand};
 use crate::scenario::compare::Difference;
 use crate::scenario::export::{choice_in_words, value_in_words};
 use crate::sim::{Intervention, ParamKind, Timeline};
-use crate::ui::action::{Action, Comparing};
-use crate::ui::controller::comparison::{SplitView, first_difference, last_value};
-use crate::ui::markup::{button, emits, note};
 use crate::ui::playground::split_view;
-use crate::ui::run::Run;
-use crate::ui::time::format_time;
+use crate::ui::widgets::controls::{Slider, pick};
+use crate::ui::widgets::markup::{button, emits, note};
+use presenter::action::{Action, Comparing};
+use presenter::controller::comparison::{SplitView, first_difference, last_value};
+use presenter::run::Run;
+use presenter::time::format_time;
+use presenter::words;
 use yew::prelude::*;
 
 /// Seeds that the slider offers.

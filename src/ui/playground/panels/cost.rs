@@ -1,9 +1,10 @@
 //! What a run has cost so far: messages and bytes by kind, for each operation and each second.
 //! Knows no algorithm.
 
-use super::{PanelsProps, words};
+use super::PanelsProps;
 use crate::sim::{MessageKind, Outcome, Tally, Timeline};
-use crate::ui::tone::tone_name;
+use presenter::tone::tone_name;
+use presenter::words;
 use yew::prelude::*;
 
 /// The table of costs, and what they come to.

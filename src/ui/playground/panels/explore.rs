@@ -1,7 +1,6 @@
 //! The Explore panel: the search's aim, faults, progress, and result.
 
-use super::controls::pick;
-use super::{PanelsProps, words};
+use super::PanelsProps;
 use crate::check::explorer::{Client, Network, Request, Timers};
 use crate::scenario::Scenario;
 use crate::scenario::search::map::{Map, Place};
@@ -11,11 +10,13 @@ use crate::sim::{
     Algorithm, Argument, ArgumentKind, CommandCall, CommandSpec, Tone, Tree, TreeEdge, TreeNode,
     World,
 };
-use crate::ui::action::{Action, Exploring};
-use crate::ui::controller::search::{Asked, Explore};
-use crate::ui::exhibits::tree::TreeChart;
-use crate::ui::svg::icon;
-use crate::ui::time::format_time;
+use crate::ui::pictures::exhibits::tree::TreeChart;
+use crate::ui::widgets::controls::pick;
+use crate::ui::widgets::svg::icon;
+use presenter::action::{Action, Exploring};
+use presenter::controller::search::{Asked, Explore};
+use presenter::time::format_time;
+use presenter::words;
 use yew::prelude::*;
 
 /// Reads as "any": no bound.

@@ -1,17 +1,18 @@
 //! What is selected, from the inside: a node's two stores, a message, a link, an event and what led
 //! to it. Knows no algorithm.
 
-use super::{PanelsProps, rules, words};
+use super::{PanelsProps, rules};
 use crate::scenario::export::sentence;
 use crate::sim::{
     Event, Field, Flight, MessageId, NodeId, NodeView, Status, Timeline, TimerSlot, World, capital,
 };
-use crate::ui::action::{Action, Look, Selected};
-use crate::ui::part::part;
-use crate::ui::run::Run;
-use crate::ui::svg::icon;
-use crate::ui::time::format_time;
-use crate::ui::tone::sign_name;
+use crate::ui::widgets::part::part;
+use crate::ui::widgets::svg::icon;
+use presenter::action::{Action, Look, Selected};
+use presenter::run::Run;
+use presenter::time::format_time;
+use presenter::tone::sign_name;
+use presenter::words;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -368,7 +369,7 @@ fn view_link(run: &Run, a: NodeId, b: NodeId, act: &Callback<Action>) -> Html {
             }
             <p class="exhibit-note">
                 { "Its menu on the stage cuts and heals it. Its latency and losses are set under " }
-                <button class="link-btn" type="button" onclick={act.reform(|_: MouseEvent| Action::Tab(crate::ui::action::Tab::Settings))}>{ "Settings" }</button>
+                <button class="link-btn" type="button" onclick={act.reform(|_: MouseEvent| Action::Tab(presenter::action::Tab::Settings))}>{ "Settings" }</button>
                 { ", where it can be chosen now." }
             </p>
         </>

@@ -1,13 +1,14 @@
 //! The algorithm's promises, what they assume, and where each stands. Knows no algorithm.
 
-use super::{PanelsProps, words};
+use super::PanelsProps;
 use crate::sim::Violation;
 use crate::sim::promise::{PromiseState, Standing};
 use crate::sim::sorted::sort_by_key;
-use crate::ui::action::{Action, Exploring};
-use crate::ui::markup::note;
-use crate::ui::svg::icon;
-use crate::ui::time::format_time;
+use crate::ui::widgets::markup::note;
+use crate::ui::widgets::svg::icon;
+use presenter::action::{Action, Exploring};
+use presenter::time::format_time;
+use presenter::words;
 use yew::prelude::*;
 
 /// How a promise has failed, whether or not it was in force.

@@ -3,11 +3,11 @@
 
 use super::PanelsProps;
 use crate::sim::{Figure, ItemKind, Layout, MessageKind, NodeId, Role, World};
-use crate::ui::playground::stage::figure::{self, Sign};
-use crate::ui::playground::stage::geometry::Point;
-use crate::ui::playground::stage::{item, message};
-use crate::ui::svg::{circle, path, rounded};
-use crate::ui::tone::tone_name;
+use crate::ui::pictures::stage::{figure, item, message};
+use crate::ui::widgets::svg::{circle, path, rounded};
+use presenter::stage::geometry::Point;
+use presenter::stage::picture::Sign;
+use presenter::tone::tone_name;
 use yew::prelude::*;
 
 /// Keys, and what they do.

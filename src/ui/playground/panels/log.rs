@@ -1,14 +1,15 @@
 //! The event log: what happened, at whom, and why. Knows no algorithm.
 
-use super::{PanelsProps, rules, words};
+use super::{PanelsProps, rules};
 use crate::scenario::export::sentence;
 use crate::sim::sorted::SortedSet;
 use crate::sim::{Choice, Event, Intervention, MarkKind, NodeId, Timeline, World};
-use crate::ui::action::Action;
-use crate::ui::part::keyed;
-use crate::ui::run::Run;
-use crate::ui::time::format_time;
-use crate::ui::tone::deed_name;
+use crate::ui::widgets::part::keyed;
+use presenter::action::Action;
+use presenter::run::Run;
+use presenter::time::format_time;
+use presenter::tone::deed_name;
+use presenter::words;
 use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;

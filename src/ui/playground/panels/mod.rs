@@ -1,8 +1,6 @@
 //! The panels behind the tabs. Knows which panels there are, not what they show.
 
 mod compare;
-pub mod controls;
-pub mod copy;
 mod cost;
 mod explore;
 mod inspector;
@@ -17,17 +15,16 @@ mod steps;
 mod teach;
 mod thousand;
 pub mod tools;
-pub mod words;
 
 use crate::lessons::LessonData;
-use crate::ui::action::{Action, Look, Tab};
-use crate::ui::controller::comparison::{Compare, SplitView};
-use crate::ui::controller::search::Explore;
-use crate::ui::controller::story::Story;
-use crate::ui::controller::teach::Teach;
-use crate::ui::exhibits;
-use crate::ui::fast_forward::use_fast_forward;
-use crate::ui::run::Run;
+use crate::ui::pictures::exhibits;
+use crate::ui::pictures::fast_forward::use_fast_forward;
+use presenter::action::{Action, Look, Tab};
+use presenter::controller::comparison::{Compare, SplitView};
+use presenter::controller::search::Explore;
+use presenter::controller::story::Story;
+use presenter::controller::teach::Teach;
+use presenter::run::Run;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -78,7 +75,7 @@ pub fn Panels(props: &PanelsProps) -> Html {
         // Keyed, so that each panel starts at its own top.
         <div class="panel" role="tabpanel" id="panel" tabindex="0" key={id.clone()} aria-labelledby={id}>
             { match props.look.tab {
-                Tab::Exhibit(index) => exhibits::exhibit_at(props, index, &fast_forward),
+                Tab::Exhibit(index) => exhibits::exhibit_at(index, &props.run, props.look, &props.act, &fast_forward),
                 _ => tools::view(props),
             } }
         </div>

@@ -2,7 +2,7 @@
 //! included.
 
 use crate::sim::sorted::SortedSet;
-use crate::ui::page;
+use crate::ui::browser::page;
 use wasm_bindgen::JsCast;
 use web_sys::{CssStyleDeclaration, Document, Element, XmlSerializer};
 

@@ -4,16 +4,17 @@
 //! The texts are a file of their own, which is fetched when a reader opens this panel.
 
 use super::inspector::{fields, step_button};
-use super::{PanelsProps, settings, words};
+use super::{PanelsProps, settings};
 use crate::lessons::rules::{Function, Line, Rule, Rules};
 use crate::scenario::export::sentence;
 use crate::sim::{Event, Field, Flight, NodeId, Trace, capital, list};
-use crate::ui::action::{Action, Selected, Tab};
-use crate::ui::markup::{emits, note};
-use crate::ui::page;
-use crate::ui::part::part;
-use crate::ui::run::Run;
-use crate::ui::time::format_time;
+use crate::ui::browser::page;
+use crate::ui::widgets::markup::{emits, note};
+use crate::ui::widgets::part::part;
+use presenter::action::{Action, Selected, Tab};
+use presenter::run::Run;
+use presenter::time::format_time;
+use presenter::words;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;

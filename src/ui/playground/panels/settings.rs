@@ -1,17 +1,18 @@
 //! What a reader may set: the algorithm's params and rules, the network, the cluster. Knows no
 //! algorithm by name.
 
-use super::controls::{Reads, Slider, pick, switch};
-use super::{PanelsProps, words};
+use super::PanelsProps;
 use crate::lessons::{NetworkSetting, goal};
 use crate::sim::{
     Choice, Conditions, Intervention, Latency, Layout, NodeId, ParamKind, ParamSpec, Protects,
     Scope, World,
 };
 use crate::topics::Entry;
-use crate::ui::action::{Action, Selected};
-use crate::ui::run::Run;
-use crate::ui::svg::icon;
+use crate::ui::widgets::controls::{Reads, Slider, pick, switch};
+use crate::ui::widgets::svg::icon;
+use presenter::action::{Action, Selected};
+use presenter::run::Run;
+use presenter::words;
 use yew::prelude::*;
 
 /// Latencies that the sliders offer, in milliseconds; a run that has longer ones stretches them.

@@ -1,18 +1,20 @@
 //! The Share panel: exports a run as a link, embed code, or files, and opens links and files.
 
-use super::copy::CopyRow;
-use super::{PanelsProps, picture, teach, words};
+use super::{PanelsProps, picture, teach};
 use crate::scenario::challenge::Extras;
-use crate::scenario::link::Source;
-use crate::scenario::{Invalid, Scenario, export, link};
+use crate::scenario::link::{self, Source};
+use crate::scenario::{Invalid, Scenario, export};
 use crate::topics::Topic;
-use crate::ui::action::{Action, Side};
-use crate::ui::markup::note;
-use crate::ui::page;
-use crate::ui::run::Run;
-use crate::ui::svg::icon;
-use crate::ui::{files, history, on_demand};
+use crate::ui::browser::{files, page};
+use crate::ui::pictures::history;
+use crate::ui::widgets::copy::CopyRow;
+use crate::ui::widgets::markup::note;
+use crate::ui::widgets::on_demand;
+use crate::ui::widgets::svg::icon;
 use judge::format::Format;
+use presenter::action::{Action, Side};
+use presenter::run::Run;
+use presenter::words;
 use std::slice;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;

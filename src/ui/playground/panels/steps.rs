@@ -1,8 +1,8 @@
 //! The steps of a run that a search has found, as a list.
 
 use super::PanelsProps;
-use crate::ui::controller::story::Line;
-use crate::ui::markup::emits;
+use crate::ui::widgets::markup::emits;
+use presenter::controller::story::Line;
 use web_sys::Element;
 use yew::prelude::*;
 

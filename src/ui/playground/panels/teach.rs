@@ -1,7 +1,6 @@
 //! The form in which a teacher adds a note or a challenge to a run's link.
 
 use super::PanelsProps;
-use super::copy::CopyRow;
 use super::share::Link;
 use crate::scenario::challenge::{
     ALL_TOOLS, Challenge, Extras, NOTE_CHARS_MAX, STEPS_MAX, TITLE_CHARS_MAX, plain,
@@ -11,11 +10,12 @@ use crate::scenario::deed::TOOLS;
 use crate::scenario::goal::{Goal, param_in_words, sentence};
 use crate::scenario::link::Source;
 use crate::sim::Algorithm;
-use crate::ui::action::Action;
-use crate::ui::controller::teach::{Teach, Teaching, goal_menu};
-use crate::ui::page;
-use crate::ui::run::Run;
-use crate::ui::svg::icon;
+use crate::ui::browser::page;
+use crate::ui::widgets::copy::CopyRow;
+use crate::ui::widgets::svg::icon;
+use presenter::action::Action;
+use presenter::controller::teach::{Teach, Teaching, goal_menu};
+use presenter::run::Run;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
@@ -23,29 +23,27 @@ use yew::prelude::*;
 /// Id of the list of all that a goal can be made of.
 const GOALS: &str = "teach-goal";
 
-impl Teach {
-    /// The link of a challenge that begins at the present moment of a run; the error is a sentence.
-    fn link(&self, run: &Run) -> Result<Link, String> {
-        let timeline = run.timeline();
-        let scenario = shared_beginning(&run.scenario, &timeline);
-        let (all, params) = ((1 << TOOLS.len()) - 1, timeline.setup().algorithm.params().len());
-        let draft = &self.challenge;
-        let challenge = Challenge {
-            title: plain(&draft.title, TITLE_CHARS_MAX),
-            goal: draft.goal.clone(),
-            // If any tool is locked, tools added in later versions are locked too.
-            tools: if draft.tools & all == all { ALL_TOOLS } else { draft.tools & all },
-            fixed: draft.fixed
-                & 1u64
-                    .checked_shl(u32::try_from(params).unwrap_or(u32::MAX))
-                    .unwrap_or(0)
-                    .wrapping_sub(1),
-            deeds_max: draft.deeds_max,
-            begins_us: scenario.moment.at.time_us,
-        };
-        Link::of(&scenario, &Extras { note: self.plain_note(), challenge: Some(challenge) })
-            .map_err(|error| error.to_string())
-    }
+/// The link of a challenge that begins at the present moment of a run; the error is a sentence.
+fn challenge_link(teach: &Teach, run: &Run) -> Result<Link, String> {
+    let timeline = run.timeline();
+    let scenario = shared_beginning(&run.scenario, &timeline);
+    let (all, params) = ((1 << TOOLS.len()) - 1, timeline.setup().algorithm.params().len());
+    let draft = &teach.challenge;
+    let challenge = Challenge {
+        title: plain(&draft.title, TITLE_CHARS_MAX),
+        goal: draft.goal.clone(),
+        // If any tool is locked, tools added in later versions are locked too.
+        tools: if draft.tools & all == all { ALL_TOOLS } else { draft.tools & all },
+        fixed: draft.fixed
+            & 1u64
+                .checked_shl(u32::try_from(params).unwrap_or(u32::MAX))
+                .unwrap_or(0)
+                .wrapping_sub(1),
+        deeds_max: draft.deeds_max,
+        begins_us: scenario.moment.at.time_us,
+    };
+    Link::of(&scenario, &Extras { note: teach.plain_note(), challenge: Some(challenge) })
+        .map_err(|error| error.to_string())
 }
 
 /// Creates an input handler that sends the field's value to the form.
@@ -166,7 +164,7 @@ fn made(teach: &Teach, run: &Run, act: &Callback<Action>) -> Html {
     if teach.challenge.goal.is_empty() {
         return html! { <p class="notice">{ "Choose what must happen to get a link." }</p> };
     }
-    match teach.link(run) {
+    match challenge_link(teach, run) {
         Ok(link) => {
             let address = link.address();
             let text = address.clone();

@@ -1,16 +1,17 @@
 //! The thousand-run section: the choice of metric, the progress, and a histogram with this run
 //! marked.
 
-use super::{PanelsProps, words};
+use super::PanelsProps;
 use crate::scenario::measure::{MICRO, Measure, Quantity};
 use crate::scenario::thousand::{Bar, Distribution, events_max};
 use crate::sim::Algorithm;
-use crate::ui::action::{Action, Comparing};
-use crate::ui::controller::comparison::Asked;
-use crate::ui::markup::{alert, emits, note};
-use crate::ui::page::focus_on;
-use crate::ui::svg::{self, Path, px};
-use crate::ui::time::format_time;
+use crate::ui::browser::page::focus_on;
+use crate::ui::widgets::markup::{alert, emits, note};
+use crate::ui::widgets::svg::{self, Path, px};
+use presenter::action::{Action, Comparing};
+use presenter::controller::comparison::Asked;
+use presenter::time::format_time;
+use presenter::words;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

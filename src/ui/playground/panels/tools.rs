@@ -1,9 +1,11 @@
 //! The panels that are tools and not the lesson's own exhibits. Their code loads on demand.
 
-use super::{PanelsProps, compare, cost, explore, inspector, invariants, legend, log, rules};
-use super::{settings, share, steps};
-use crate::ui::action::Tab;
-use crate::ui::on_demand::{Loaded, OnDemand};
+use super::{
+    PanelsProps, compare, cost, explore, inspector, invariants, legend, log, rules, settings,
+    share, steps,
+};
+use crate::ui::widgets::on_demand::{Loaded, OnDemand};
+use presenter::action::Tab;
 use std::cell::Cell;
 use yew::prelude::*;
 

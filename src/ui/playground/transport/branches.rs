@@ -5,8 +5,8 @@ use crate::scenario::export::groups_in_words;
 use crate::scenario::goal;
 use crate::sim::timeline::{Branch, Entry};
 use crate::sim::{Choice, Intervention, MessageId, Timeline, World};
-use crate::ui::action::Action;
-use crate::ui::time::format_time;
+use presenter::action::Action;
+use presenter::time::format_time;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

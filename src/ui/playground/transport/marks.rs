@@ -4,9 +4,9 @@
 use super::branches;
 use crate::sim::sorted::SortedSet;
 use crate::sim::{Layout, Mark, MarkKind, Timeline};
-use crate::ui::run::Run;
-use crate::ui::svg::{Path, px};
-use crate::ui::tone::deed_name;
+use crate::ui::widgets::svg::{Path, px};
+use presenter::run::Run;
+use presenter::tone::deed_name;
 use yew::prelude::*;
 
 /// Width of the marks' picture in its own units, whatever its width on the page.

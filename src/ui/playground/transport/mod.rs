@@ -5,12 +5,12 @@ mod marks;
 
 use crate::scenario::words::thousands;
 use crate::sim::Timeline;
-use crate::ui::action::{Action, Look, SPEED_AUTO, SPEEDS};
-use crate::ui::part::part;
-use crate::ui::run::Run;
-use crate::ui::svg::{self, icon};
-use crate::ui::time::format_time;
+use crate::ui::widgets::part::part;
+use crate::ui::widgets::svg::{self, icon};
 use marks::{MarksProps, span_us, stops};
+use presenter::action::{Action, Look, SPEED_AUTO, SPEEDS};
+use presenter::run::Run;
+use presenter::time::format_time;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

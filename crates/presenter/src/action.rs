@@ -1,0 +1,398 @@
+//! Everything that a reader can ask of the playground. Components send actions up; the controller
+//! alone carries them out.
+
+use crate::controller::teach::Teaching;
+use engine::sim::{Intervention, MessageId, NodeId};
+use judge::{History, Model};
+use scenario::Scenario;
+use scenario::compare::Difference;
+use scenario::link::Source;
+use scenario::measure::Measure;
+use scenario::search::Search;
+use std::rc::Rc;
+
+/// A request from the reader.
+#[derive(Clone, PartialEq, Debug)]
+pub enum Action {
+    /// Start playback.
+    Play,
+    /// Pause playback.
+    Pause,
+    /// Toggle between playing and paused.
+    TogglePlay,
+    /// Advance by one event.
+    Step,
+    /// Go back by one event.
+    StepBack,
+    /// Go to the state after this many steps.
+    SeekStep(u64),
+    /// Go to a moment, in virtual microseconds.
+    SeekTime(u64),
+    /// Choose a speed: an index into [`SPEEDS`], or [`SPEED_AUTO`].
+    Speed(u8),
+    /// Apply an intervention now.
+    Do(Intervention),
+    /// Apply several interventions now, in order.
+    DoAll(Vec<Intervention>),
+    /// Switch to the end of another branch.
+    Branch(u32),
+    /// Restart the scenario, discarding the reader's interventions.
+    Reset,
+    /// Restart with another of the lesson's algorithms.
+    Algorithm(u8),
+    /// Restart with another number of nodes.
+    Nodes(u16),
+    /// Restart with another seed.
+    Seed(u64),
+    /// Open a scenario; the text is its title.
+    Open(Box<Scenario>, String),
+    /// Open one of the lesson's scenarios by its name.
+    OpenNamed(String),
+    /// Open the run encoded in a link or a file.
+    OpenText(String, Source),
+    /// Set or clear the selection.
+    Select(Option<Selected>),
+    /// The pointer has come to rest on a message, or has left it. The run slows while it rests.
+    Point(bool),
+    /// Open or close a context menu.
+    Menu(Option<Menu>),
+    /// Select a tool.
+    Tool(Tool),
+    /// Show a panel.
+    Tab(Tab),
+    /// Close the tool that was opened beside the lesson's own tabs.
+    CloseTab,
+    /// Show the stage in place of the lesson's picture, or the picture again.
+    SwapPicture,
+    /// Show the network in place of a drawing that takes the whole stage, or the drawing again.
+    Sight(Sight),
+    /// Open or close the list of tools.
+    Tools(bool),
+    /// Open or leave the lab, which shows everything at once.
+    Lab(bool),
+    /// Highlight a step's causal past and future, or clear the highlight.
+    Cone(Option<u64>),
+    /// How much of the playground a phone shows.
+    Dock(Dock),
+    /// Show or clear a notice that is not part of the run.
+    Notice(Option<String>),
+    /// Set up an experiment of the lesson.
+    SetUp(String),
+    /// Go back to the last moment from which the experiment's goal could be reached.
+    GoBack,
+    /// Point at the next move of an experiment that leaves it to the reader.
+    ShowMe,
+    /// Pick what a node should do, by the index of the option, or go on with the experiment.
+    Decide(Option<u8>),
+    /// Control the replay that explains an experiment's result.
+    Why(Touring),
+    /// Do an experiment without its bet.
+    SkipBet(String),
+    /// Play an experiment's solution.
+    Solution(String),
+    /// Switch to an edited copy of the run's history, or back to the original.
+    History(Option<Rc<History>>),
+    /// Place a bet, and set its experiment up: the experiment's id and the index of the predicted answer.
+    Bet(String, u8),
+    /// Answer a question of the lesson.
+    Answer(String, u8),
+    /// Search among all runs, or shrink this one.
+    Explore(Exploring),
+    /// Change the extras that are shared with the run.
+    Teach(Teaching),
+    /// Dismiss the note that came with the run.
+    CloseNote,
+    /// Leave the challenge: the run stays, and nothing is locked any more.
+    LeaveChallenge,
+    /// Control the lesson's tour.
+    Tour(Touring),
+    /// Compare this run with others.
+    Compare(Comparing),
+    /// An action that comes from the other run's side of a comparison.
+    OnOther(Box<Action>),
+}
+
+/// What a reader asks of the tour, or of a replay.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Touring {
+    /// Begin it, or go on where the reader took over.
+    Begin,
+    /// To the next station.
+    Next,
+    /// To the one before.
+    Back,
+    /// Leave the tour and hand the run to the reader.
+    TakeOver,
+}
+
+/// One of two runs that are compared.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Side {
+    /// The reader's run.
+    #[default]
+    Mine,
+    /// The run it is compared with.
+    Other,
+}
+
+/// An action in the Compare panel.
+#[derive(Clone, PartialEq, Debug)]
+pub enum Comparing {
+    /// Choose how the other run will differ.
+    Differ(Difference),
+    /// Start a side-by-side run with this difference.
+    Begin(Difference),
+    /// Close the other run.
+    End,
+    /// Show this side in the panels.
+    Panels(Side),
+    /// Replace the reader's run with the other run.
+    OpenOther,
+    /// Seek to the point where the runs diverge.
+    GoToParting,
+    /// Select a metric by index.
+    Figure(usize),
+    /// Measure a metric over a thousand runs. The string is its label.
+    Measure(Measure, String),
+    /// Stop measuring.
+    Stop,
+    /// Open a run from this bar of the histogram.
+    OpenBar(usize),
+}
+
+/// What a reader asks of the Explorer.
+#[derive(Clone, PartialEq, Debug)]
+pub enum Exploring {
+    /// Change the query.
+    Ask(Box<Search>),
+    /// Search from the current moment (`true`) or from the start of the run.
+    FromHere(bool),
+    /// Start the search.
+    Start,
+    /// Stop the search.
+    Stop,
+    /// Open the run that was found.
+    Open,
+    /// Open the run to a state of the map, by index.
+    OpenPlace(usize),
+    /// Shrink this run to what it took to break the invariant of that index.
+    Shrink(u16),
+    /// Set up an experiment whose goal is a search, and start that search.
+    Goal(String),
+}
+
+/// Something on the stage or in the diagram that a reader points at.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Selected {
+    /// A node.
+    Node(NodeId),
+    /// A message in flight.
+    Message(MessageId),
+    /// A link, both directions; the smaller node first.
+    Link(NodeId, NodeId),
+    /// An event of the trace.
+    Step(u64),
+}
+
+/// What an experiment asks the reader to click next.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Cue {
+    /// A node, a message, or a link.
+    At(Selected),
+    /// The button that draws a partition.
+    Partition,
+    /// The button that ends all partitions.
+    Heal,
+    /// The button that selects all nodes of a crowd.
+    SelectAll,
+}
+
+/// The nodes that stand out on the stage, while the rest is dimmed. With none, nothing is dimmed.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct Lit {
+    /// A bit for each node. The stage draws at most 32.
+    bits: u32,
+    /// In a crowd, all nodes that look like this one stand out.
+    pub first: Option<NodeId>,
+}
+
+impl Lit {
+    /// These nodes.
+    pub fn of(nodes: impl Iterator<Item = u16>) -> Self {
+        nodes.fold(Lit::default(), |lit, node| Lit {
+            bits: lit.bits | 1u32.checked_shl(node.into()).unwrap_or(0),
+            first: lit.first.or(Some(NodeId(node))),
+        })
+    }
+
+    /// Whether this node is dimmed.
+    pub fn dims(self, node: NodeId) -> bool {
+        self.bits != 0 && self.bits.checked_shr(node.0.into()).unwrap_or(0) & 1 == 0
+    }
+
+    /// Whether what lies between two nodes is dimmed. A node that stands out alone keeps its messages.
+    pub fn dims_between(self, a: NodeId, b: NodeId) -> bool {
+        let dimmed = u8::from(self.dims(a)) + u8::from(self.dims(b));
+        dimmed > u8::from(self.bits.is_power_of_two())
+    }
+}
+
+/// An open menu on the stage.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Menu {
+    /// The menu's target.
+    pub about: Selected,
+    /// Horizontal position on the stage, in CSS pixels.
+    pub x: i32,
+    /// Vertical position on the stage, in CSS pixels.
+    pub y: i32,
+}
+
+/// What the pointer does on the stage.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Tool {
+    /// Points, and drags nodes.
+    #[default]
+    Point,
+    /// Draws a line that partitions the nodes on its two sides.
+    Cut,
+}
+
+/// How the stage shows an algorithm.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Sight {
+    /// With the drawings of its idea.
+    #[default]
+    Idea,
+    /// With its network, even if its drawings would take the whole stage.
+    Network,
+    /// As plain nodes, without any drawing.
+    Bare,
+}
+
+/// A panel.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Tab {
+    /// A node's state.
+    #[default]
+    Inspector,
+    /// The events.
+    Log,
+    /// The rules of the algorithm's paper.
+    Rules,
+    /// The safety properties.
+    Invariants,
+    /// An exhibit of the algorithm, by its position.
+    Exhibit(u8),
+    /// Messages and bytes.
+    Cost,
+    /// The Explorer, which searches all possible runs.
+    Explore,
+    /// This run beside others.
+    Compare,
+    /// Params, rules, network, cluster.
+    Settings,
+    /// Links and files.
+    Share,
+    /// Symbols and keyboard shortcuts.
+    Legend,
+    /// The space-time diagram.
+    Timeline,
+    /// The steps of a run that a search has found.
+    Steps,
+}
+
+impl Tab {
+    /// Every panel that is no exhibit, with its id in the page and its title.
+    pub const TOOLS: [(Tab, &str, &str); 12] = [
+        (Tab::Timeline, "timeline", "Timeline"),
+        (Tab::Steps, "steps", "Steps"),
+        (Tab::Rules, "rules", "Rules"),
+        (Tab::Invariants, "invariants", "Invariants"),
+        (Tab::Log, "log", "Events"),
+        (Tab::Inspector, "inspector", "Inspector"),
+        (Tab::Explore, "explore", "Explore"),
+        (Tab::Compare, "compare", "Compare"),
+        (Tab::Cost, "cost", "Cost"),
+        (Tab::Settings, "settings", "Settings"),
+        (Tab::Legend, "legend", "Legend"),
+        (Tab::Share, "share", "Share"),
+    ];
+
+    /// The id of its tab in the page.
+    pub fn id(self) -> String {
+        match (self, Tab::TOOLS.iter().find(|(tab, ..)| *tab == self)) {
+            (Tab::Exhibit(index), _) => format!("tab-exhibit-{index}"),
+            (_, row) => format!("tab-{}", row.map_or("", |(_, id, _)| id)),
+        }
+    }
+
+    /// Its title, given those of the algorithm's exhibits; `None` if there is no such exhibit.
+    pub fn title(self, exhibits: &[&'static str]) -> Option<&'static str> {
+        match self {
+            Tab::Exhibit(index) => exhibits.get(usize::from(index)).copied(),
+            _ => Tab::TOOLS.iter().find(|(tab, ..)| *tab == self).map(|(.., title)| *title),
+        }
+    }
+}
+
+/// How much of the playground a phone shows.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Dock {
+    /// One line.
+    #[default]
+    Bar,
+    /// Stage and transport.
+    Half,
+    /// All of it.
+    Full,
+}
+
+/// Playback speeds (virtual time per real time), as numerator, denominator, and label.
+pub const SPEEDS: &[(u32, u32, &str)] = &[
+    (1, 200, "1/200"),
+    (1, 100, "1/100"),
+    (1, 50, "1/50"),
+    (1, 20, "1/20"),
+    (1, 10, "1/10"),
+    (1, 5, "1/5"),
+    (1, 2, "1/2"),
+    (1, 1, "real time"),
+    (5, 1, "5×"),
+    (20, 1, "20×"),
+];
+
+/// The speed that follows the run: a message takes about a second, and idle time passes quickly.
+pub const SPEED_AUTO: u8 = SPEEDS.len() as u8;
+
+/// Index of a fixed speed that is slow enough to click a message in flight.
+pub const SPEED_USUAL: u8 = 3;
+
+/// View state that is not part of the run, passed down to child components.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub struct Look {
+    /// Whether the run is playing.
+    pub playing: bool,
+    /// Index into [`SPEEDS`], or [`SPEED_AUTO`].
+    pub speed: u8,
+    /// The current selection.
+    pub selected: Option<Selected>,
+    /// The open menu.
+    pub menu: Option<Menu>,
+    /// The active tool.
+    pub tool: Tool,
+    /// How the stage shows the algorithm.
+    pub sight: Sight,
+    /// The panel shown.
+    pub tab: Tab,
+    /// The step whose past and future are lit up.
+    pub cone: Option<u64>,
+    /// How much of the playground a phone shows.
+    pub dock: Dock,
+    /// What the stage marks as the next thing to click.
+    pub cue: Option<Cue>,
+    /// The nodes that the page is talking about.
+    pub lit: Lit,
+    /// The model that the page is talking about, whose verdict a history explains.
+    pub model: Option<Model>,
+}

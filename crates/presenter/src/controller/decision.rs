@@ -1,0 +1,79 @@
+//! A choice that the reader makes in a node's place, before the run shows what the node does.
+
+use super::moment::{Moment, filled};
+use engine::sim::{Choice, MessageId, NodeId, Timeline};
+use lessons::coaching::Decision;
+use lessons::goal::{Occurrence, occurrences};
+
+/// How far a decision is.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Phase {
+    /// The run waits just before the node acts.
+    Asked,
+    /// The reader has picked this option, and the node has acted.
+    Answered(u8),
+    /// The experiment has gone on.
+    Over,
+}
+
+/// A decision that has come up in the reader's run.
+pub struct Deciding {
+    /// How far it is.
+    pub phase: Phase,
+    /// What the reader is asked.
+    pub question: String,
+    /// The words of the options.
+    pub options: Vec<String>,
+    /// The option that the node takes.
+    pub taken: u8,
+    /// Its reason.
+    pub because: String,
+    /// The node.
+    pub node: Option<NodeId>,
+    /// The message whose arrival makes it act.
+    pub message: Option<MessageId>,
+    /// Whether it acts on something that the reader has just done.
+    pub is_on_deed: bool,
+    /// Just before it acts.
+    pub before: Moment,
+    /// Right after.
+    pub after: Moment,
+}
+
+impl Deciding {
+    /// The decision, if a node has made it in the run since `since_us`.
+    pub fn find(decision: &Decision, timeline: &Timeline, since_us: u64) -> Option<Self> {
+        let since_us = match decision.after.is_empty() {
+            true => since_us,
+            false => decision.after.progress(timeline, since_us).reached_us?,
+        };
+        let mut first: Option<(u8, Occurrence)> = None;
+        for (index, option) in (0u8..).zip(&decision.options) {
+            let Some(when) = option.when.steps.first() else { continue };
+            let event = occurrences(when, timeline, since_us).into_iter().next();
+            if let Some(event) = event
+                && first.as_ref().is_none_or(|(_, first)| event.step < first.step)
+            {
+                first = Some((index, event));
+            }
+        }
+        let (taken, event) = first?;
+        let options = decision.options.iter().map(|option| filled(&option.text, &event, timeline));
+        let step = timeline.record().trace.event(event.step);
+        Some(Deciding {
+            phase: Phase::Asked,
+            question: filled(&decision.question, &event, timeline)?,
+            options: options.collect::<Option<_>>()?,
+            taken,
+            because: filled(&decision.because, &event, timeline)?,
+            node: decision.node.map(NodeId).or(event.bindings.nodes.first().copied()),
+            message: step.and_then(|step| match step.choice() {
+                Some(Choice::Deliver(id)) if id.from != id.to => Some(*id),
+                _ => None,
+            }),
+            is_on_deed: step.is_some_and(|step| step.by_hand),
+            before: Moment { time_us: event.time_us.saturating_sub(1), steps: event.step },
+            after: Moment::after(&event),
+        })
+    }
+}

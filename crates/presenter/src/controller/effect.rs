@@ -1,0 +1,52 @@
+//! What the controller hears, and what it asks the page to do.
+
+use super::Hosted;
+use crate::action::Action;
+use scenario::search::task::TaskUpdate;
+use std::rc::Rc;
+
+/// What a worker is for. Each kind has at most one.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Worker {
+    /// Searching and shrinking.
+    Search,
+    /// A thousand runs.
+    Count,
+}
+
+/// Something that happens to the playground.
+pub enum Input {
+    /// A reader asks for something.
+    Act(Action),
+    /// An animation frame, with its time in milliseconds.
+    Frame(f64),
+    /// The page's address has this fragment now, with its `#`.
+    Address(String),
+    /// The page supplies this run, and its algorithm.
+    Host(Rc<Hosted>),
+    /// An update from a worker, with the elapsed real time in milliseconds.
+    Heard(Worker, TaskUpdate, f64),
+}
+
+/// Something that only the page can do.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub enum Effect {
+    /// Note that the reader works on this lesson.
+    Visit,
+    /// Store the reader's progress.
+    Save,
+    /// Store whether the reader has the lab open.
+    RememberLab(bool),
+    /// Give this order to a new worker, in place of the one of its kind.
+    Start(Worker, String),
+    /// End a worker.
+    Stop(Worker),
+    /// Read this text as the reader's copy of the run's history.
+    ReadHistory(String),
+    /// Tell the host that the reader sets the param of this index to this value.
+    Choose(u16, i64),
+    /// Once drawn, focus the element with this id.
+    Focus(String),
+    /// Once drawn, scroll the playground to its top.
+    ScrollToTop,
+}

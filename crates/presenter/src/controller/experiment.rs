@@ -1,0 +1,452 @@
+//! An experiment under way: its goal, its bet, and what the reader should do next.
+
+use super::bet;
+use super::open_run::OpenRun;
+use super::outline::{Hint, Outline};
+use crate::action::{Cue, Selected};
+use engine::sim::timeline::Entry;
+use engine::sim::{Choice, Error, Intervention, Params, Timeline};
+use lessons::Experiment;
+use lessons::coaching::Coaching;
+use lessons::goal::{Condition, Goal, Progress as Reached, deed};
+use lessons::route::{Next, Route};
+use scenario::deed::Target;
+use topics::exhibited_history;
+
+/// A route of at most this many events is rehearsed whenever the run changes. A longer one is
+/// rehearsed when the reader acts or pauses.
+const LIGHT_EVENTS_MAX: u32 = 2_000;
+/// Frames between two rehearsals while the reader lets the moment to act go by.
+const FRAMES_BETWEEN: u32 = 20;
+/// After this many misses, the page offers to show the move.
+const MISSES_BEFORE_OFFER: u32 = 2;
+/// Playing on without a move is no miss within this time, in virtual microseconds.
+const IDLE_US_MIN: u64 = 500_000;
+
+/// Where the moves that guide the reader come from.
+pub enum Guide {
+    /// They are rehearsed.
+    Route(Route),
+    /// They are too long for that.
+    Outline(Outline),
+}
+
+/// The reader is trying something that does not lead to the goal: one of a card's settings, or any
+/// move where the moves are theirs to find.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Trial {
+    /// The page keeps that to itself for as long as the solution would take.
+    Running,
+    /// The run has shown that the setting is not enough.
+    Failed,
+}
+
+/// An experiment under way.
+pub struct Attempt {
+    /// Its place among the lesson's experiments.
+    pub index: usize,
+    /// Whether the solution is playing, in which case the reader gets no credit.
+    pub is_shown: bool,
+    /// How much of the goal the run has reached.
+    pub reached: Reached,
+    /// The right answer of the bet, once the run has decided.
+    pub settled: Option<u8>,
+    /// What leads to the goal from here.
+    pub next: Next,
+    /// Whether the goal's last step came true without the steps before it.
+    pub is_other_way: bool,
+    /// How the reader's pick of a setting fares, if it is a wrong one.
+    pub trial: Option<Trial>,
+    /// How the page accompanies it.
+    pub coaching: Coaching,
+    /// Whether the run shows the experiment's rule at work, because the reader has left it on.
+    pub is_prevented: bool,
+    /// How often the reader has tried something that did not help.
+    pub misses: u32,
+    /// When the last of those was counted, in virtual microseconds.
+    missed_us: u64,
+    /// The length of the journal when the run last changed.
+    made: usize,
+    /// The length of the journal when the reader last asked to be shown the move.
+    asked_at: Option<usize>,
+    /// The time from which events count toward the goal, in virtual microseconds.
+    since_us: u64,
+    /// The entries of the journal that are not the reader's.
+    given: usize,
+    /// The settings at the opening moment.
+    params: Option<Params>,
+    guide: Option<Guide>,
+    frames: u32,
+    /// The length of the journal when the run last paused for a move. It pauses once for each.
+    paused_at: Option<usize>,
+}
+
+/// Why the run changed.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Cause {
+    /// Time has passed.
+    Frame,
+    /// The reader went to another moment.
+    Seek,
+    /// The reader did something, or paused.
+    Deed,
+}
+
+/// How far the goal is reached: by the run, or by the reader's copy of its history.
+pub fn reached(experiment: &Experiment, run: &OpenRun, since_us: u64) -> Reached {
+    let timeline = run.timeline.borrow();
+    let Some(goal) = &experiment.history else {
+        return experiment.goal.progress(&timeline, since_us);
+    };
+    let is_reached = run.edited.as_deref().is_some_and(|copy| {
+        exhibited_history(&timeline).is_some_and(|run| goal.is_reached_by(copy, &run))
+    });
+    Reached { done: u32::from(is_reached), reached_us: is_reached.then(|| timeline.now_us()) }
+}
+
+impl Attempt {
+    /// An experiment that begins where `run` opens.
+    pub fn new(index: usize, run: &OpenRun, guide: Option<Guide>, coaching: Coaching) -> Self {
+        Attempt {
+            index,
+            is_shown: false,
+            coaching,
+            is_prevented: false,
+            misses: 0,
+            missed_us: 0,
+            made: run.scenario.journal.len(),
+            asked_at: None,
+            reached: Reached::default(),
+            settled: None,
+            next: Next::Unknown,
+            is_other_way: false,
+            trial: None,
+            since_us: run.opened_us(),
+            given: run.scenario.journal.len(),
+            params: None,
+            guide,
+            frames: 0,
+            paused_at: None,
+        }
+    }
+
+    fn route(&self) -> Option<&Route> {
+        match &self.guide {
+            Some(Guide::Route(route)) => Some(route),
+            _ => None,
+        }
+    }
+
+    /// What it is judged by: its outcome if it has one, and otherwise its steps.
+    pub fn goal<'a>(&'a self, experiment: &'a Experiment) -> &'a Goal {
+        if self.coaching.is_open() { &self.coaching.outcome } else { &experiment.goal }
+    }
+
+    /// Whether the page names the next move: always, or because the reader has asked for this one.
+    pub fn is_guided(&self, timeline: &Timeline) -> bool {
+        !self.coaching.is_open() || self.asked_at.is_some_and(|at| timeline.journal().len() <= at)
+    }
+
+    /// Guides the reader until their next deed.
+    pub fn point(&mut self, timeline: &Timeline) {
+        (self.asked_at, self.paused_at, self.misses) = (Some(timeline.journal().len()), None, 0);
+        self.trial = None;
+    }
+
+    /// Whether the page should offer to show the move.
+    pub fn needs_help(&self) -> bool {
+        self.misses >= MISSES_BEFORE_OFFER
+    }
+
+    /// The right answer of the bet, once the run has shown it. A run that has left the experiment's way
+    /// says nothing about its bet, and neither does the mere passing of time before the goal.
+    pub fn answer(&self, experiment: &Experiment) -> Option<u8> {
+        let option = experiment.bet.as_ref()?.options.get(usize::from(self.settled?))?;
+        let is_on_course = self.next != Next::Lost && !self.is_other_way && self.trial.is_none();
+        let has_begun = self.reached.done > 0 || !self.coaching.is_open();
+        let is_shown = self.is_reached() || (is_on_course && has_begun && !option.when.is_empty());
+        self.settled.filter(|_| is_shown)
+    }
+
+    /// What the reader has done, up to the present moment.
+    pub fn deeds<'a>(&self, timeline: &'a Timeline) -> &'a [Entry] {
+        timeline.journal().get(self.given..).unwrap_or_default()
+    }
+
+    /// The index of the setting that the reader changed last, and when, in virtual microseconds.
+    pub fn last_setting(&self, timeline: &Timeline) -> Option<(u16, u64)> {
+        self.deeds(timeline).iter().rev().find_map(|entry| match entry.what {
+            Intervention::Do(Choice::Param { index, .. }) => Some((index, entry.at.time_us)),
+            _ => None,
+        })
+    }
+
+    /// What to do in an experiment that is not rehearsed.
+    pub fn hint(&self, timeline: &Timeline) -> Option<Hint<'_>> {
+        let Some(Guide::Outline(outline)) = &self.guide else { return None };
+        let is_wanted = !self.is_shown && !self.is_reached() && !self.is_other_way;
+        outline
+            .hint(self.reached.done as usize, self.deeds(timeline), timeline.now_us())
+            .filter(|_| is_wanted)
+    }
+
+    /// Whether the run has reached the goal.
+    pub fn is_reached(&self) -> bool {
+        self.reached.reached_us.is_some()
+    }
+
+    /// Whether playing on is all that the goal still needs, for all the reader knows.
+    pub fn is_on_the_way(&self) -> bool {
+        !self.is_reached() && (self.next == Next::Play || self.trial == Some(Trial::Running))
+    }
+
+    /// Whether the run has left the way to the goal.
+    pub fn is_astray(&self) -> bool {
+        !self.is_reached()
+            && (self.is_other_way || (self.next == Next::Lost && self.trial.is_none()))
+    }
+
+    /// The later step of the goal that the reader's last deed was meant for, if it came too early.
+    pub fn early_step(&self, goal: &Goal, timeline: &Timeline) -> Option<usize> {
+        let last = self.deeds(timeline).last()?;
+        let setup = timeline.setup();
+        let is_met =
+            |step: &String| Condition::of(step).is_met_by(&last.what, setup.algorithm, setup.nodes);
+        goal.steps.iter().position(is_met).filter(|step| *step > self.reached.done as usize)
+    }
+
+    /// Follows a change of the run. Returns whether there is news to pause for.
+    pub fn watch(&mut self, experiment: &Experiment, run: &OpenRun, cause: Cause) -> bool {
+        let before = (self.is_reached(), self.is_astray(), self.settled.is_some());
+        let (had_missed, was_prevented) = (self.has_missed(), self.is_prevented);
+        let (done, trial) = (self.reached.done, self.trial.take());
+        self.reached = reached(experiment, run, self.since_us);
+        let is_idle = cause == Cause::Frame && run.timeline.borrow_mut().next_us().is_none();
+        let timeline = run.timeline.borrow();
+        // The solution reaches its outcome with its last step.
+        if self.coaching.is_open() && !self.is_shown {
+            let outcome = self.coaching.outcome.progress(&timeline, self.since_us);
+            self.reached.reached_us = outcome.reached_us;
+        }
+        self.params.get_or_insert_with(|| timeline.clock().world().params().clone());
+        if let Some(bet) = &experiment.bet {
+            let acted_us = self.acted_us(&timeline);
+            let early = match (before.0, self.is_reached()) {
+                (_, false) => None,
+                (true, true) => self.settled,
+                (false, true) => bet::settle_early(bet, &timeline, self.since_us, acted_us),
+            };
+            self.settled = bet::settle(bet, &timeline, self.since_us, acted_us).or(early);
+        }
+        let mut is_readers_turn = false;
+        if !self.is_shown && !self.is_reached() {
+            self.is_other_way =
+                !self.coaching.is_open() && self.came_another_way(&experiment.goal, run);
+            let wanted = self.due(&timeline).map(|what| (deed(what), Target::of(what)));
+            self.rehearse(&timeline, cause);
+            self.is_prevented = self.coaching.rule.as_ref().is_some_and(|rule| {
+                rule.at_work.wrong_param(&timeline).is_none()
+                    && rule.at_work.progress(&timeline, self.since_us).reached_us.is_some()
+            });
+            let made = std::mem::replace(&mut self.made, timeline.journal().len());
+            let has_moved = made < self.made && cause == Cause::Deed && wanted.is_some();
+            let is_in_vain = has_moved
+                && wanted == self.due(&timeline).map(|what| (deed(what), Target::of(what)));
+            self.trial = self.trial_of(experiment, &timeline, is_idle);
+            let is_miss = match self.has_missed() {
+                true => !had_missed,
+                false if cause == Cause::Frame => self.is_idling(experiment, &timeline),
+                false => is_in_vain && self.trial.is_none(),
+            };
+            if is_miss {
+                (self.misses, self.missed_us) = (self.misses + 1, timeline.now_us());
+            } else if has_moved && self.trial.is_none() && !self.has_missed() {
+                // A reader who is back on the way is not stuck, until the next miss.
+                self.misses = self.misses.min(MISSES_BEFORE_OFFER - 1);
+            }
+            is_readers_turn = cause == Cause::Frame
+                && ((self.reached.done > done && self.hand_over(&experiment.goal, &timeline))
+                    || (self.is_prevented && !was_prevented)
+                    || (trial, self.trial) == (Some(Trial::Running), Some(Trial::Failed)));
+        }
+        let is_settled_late = self.is_reached() && self.settled.is_some() && !before.2;
+        (self.is_reached() && !before.0)
+            || (self.is_astray() && !before.1)
+            || is_settled_late
+            || is_readers_turn
+    }
+
+    /// Whether the run has shown that the reader's last try does not work.
+    pub fn has_missed(&self) -> bool {
+        self.is_astray() || self.is_prevented || self.trial == Some(Trial::Failed)
+    }
+
+    /// When the reader last did something, or else the opening, in virtual microseconds.
+    fn last_deed_us(&self, timeline: &Timeline) -> u64 {
+        self.deeds(timeline).last().map_or(self.since_us, |entry| entry.at.time_us)
+    }
+
+    /// Whether the run has played without a move that it needs, for longer than the solution takes.
+    fn is_idling(&self, experiment: &Experiment, timeline: &Timeline) -> bool {
+        let takes_us = self.route().map(Route::takes_us).or(experiment.lasts_us).unwrap_or(0);
+        let from_us = self.last_deed_us(timeline).max(self.missed_us);
+        !self.is_on_the_way() && timeline.now_us() > from_us + takes_us.max(IDLE_US_MIN)
+    }
+
+    /// When the last move on the way to the goal was made, in virtual microseconds. While one is still to
+    /// come, that is the present.
+    fn acted_us(&self, timeline: &Timeline) -> u64 {
+        let end_us = self.reached.reached_us.unwrap_or(timeline.now_us());
+        if !self.is_reached() && matches!(self.next, Next::Move(..)) {
+            return end_us;
+        }
+        let last = timeline.journal().iter().rfind(|entry| entry.at.time_us <= end_us);
+        last.map_or(0, |entry| entry.at.time_us).max(self.since_us)
+    }
+
+    /// A step has just come true. If the next one is a deed that works already, that deed is due now,
+    /// and not only when the solution does it. Returns whether it is.
+    fn hand_over(&mut self, goal: &Goal, timeline: &Timeline) -> bool {
+        let step = goal.steps.get(self.reached.done as usize);
+        let Some(asked) = step.and_then(|step| Condition::of(step).deed()) else { return false };
+        if let Some(Next::Move(what, due_us)) = self.route().map(|route| route.next(timeline))
+            && deed(&what) == asked
+        {
+            self.next = Next::Move(what, due_us);
+        }
+        self.due(timeline).is_some_and(|what| deed(what) == asked)
+    }
+
+    /// `is_idle` says that the run plays although nothing is left to happen in it.
+    fn trial_of(
+        &self,
+        experiment: &Experiment,
+        timeline: &Timeline,
+        is_idle: bool,
+    ) -> Option<Trial> {
+        let is_alone = !self.is_guided(timeline);
+        let route = self.route().filter(|_| is_alone || !self.coaching.is_open())?;
+        let is_over = |from_us| is_idle || timeline.now_us() >= from_us + route.takes_us();
+        let is_wrong_pick = route.is_one_setting()
+            && (is_alone || experiment.controls.len() > 1)
+            && matches!(self.next, Next::Lost | Next::Move(..))
+            && self.params.as_ref() != Some(timeline.clock().world().params());
+        if let Some((_, set_us)) = self.last_setting(timeline).filter(|_| is_wrong_pick) {
+            return Some(if is_over(set_us) { Trial::Failed } else { Trial::Running });
+        }
+        let has_shown = self.is_prevented
+            || timeline.clock().is_manual()
+            || is_over(self.last_deed_us(timeline));
+        (is_alone && self.next == Next::Lost && !has_shown).then_some(Trial::Running)
+    }
+
+    /// The reader's first deed that the experiment does not ask for.
+    fn detour(&self, run: &OpenRun) -> Option<Entry> {
+        let is_asked = |name: &str| {
+            let twin = match name {
+                "cut" => "partition",
+                "partition" => "cut",
+                "mend" => "heal",
+                "heal" => "mend",
+                name => name,
+            };
+            matches!(name, "command" | "param" | "network")
+                || run.first.iter().any(|first| first == name || first == twin)
+        };
+        self.deeds(&run.timeline.borrow())
+            .iter()
+            .find(|entry| !is_asked(deed(&entry.what)))
+            .cloned()
+    }
+
+    fn came_another_way(&self, goal: &Goal, run: &OpenRun) -> bool {
+        let left = goal.steps.get(self.reached.done as usize..).unwrap_or_default();
+        let ([_, .., last], Some(detour)) = (left, self.detour(run)) else { return false };
+        let end = Goal { steps: vec![last.clone()], params: Vec::new() };
+        end.progress(&run.timeline.borrow(), detour.at.time_us).reached_us.is_some()
+    }
+
+    fn rehearse(&mut self, timeline: &Timeline, cause: Cause) {
+        let Some(Guide::Route(route)) = &self.guide else { return };
+        let is_light = route.takes_events() <= LIGHT_EVENTS_MAX;
+        self.frames += 1;
+        // Playing changes nothing but whether a move that is due still works.
+        let is_due = matches!(self.next, Next::Move(_, due_us) if due_us < timeline.now_us());
+        let is_stale = self.frames >= FRAMES_BETWEEN || self.due(timeline).is_none();
+        self.next = match cause {
+            Cause::Frame if !(is_light && is_due && is_stale) => return,
+            Cause::Seek if !is_light => Next::Unknown,
+            _ => route.next(timeline),
+        };
+        self.frames = 0;
+    }
+
+    /// The move to make now.
+    pub fn due(&self, timeline: &Timeline) -> Option<&Intervention> {
+        if let Some(Hint::Move(next)) = self.hint(timeline) {
+            return Some(&next.what);
+        }
+        let Next::Move(what, due_us) = &self.next else { return None };
+        let is_there = match Target::of(what) {
+            Target::Message(id) => timeline.clock().world().flight(id).is_some(),
+            _ => true,
+        };
+        let is_wanted = !self.is_reached() && !self.is_other_way && self.trial.is_none();
+        (is_wanted && is_there && *due_us <= timeline.now_us()).then_some(what)
+    }
+
+    /// What to click now.
+    pub fn cue(&self, timeline: &Timeline) -> Option<Cue> {
+        if matches!(self.hint(timeline), Some(Hint::Move(next)) if next.is_to_many) {
+            return Some(Cue::SelectAll);
+        }
+        let what = self.due(timeline)?;
+        Some(match (what, Target::of(what)) {
+            (_, Target::Node(node)) => Cue::At(Selected::Node(node)),
+            (_, Target::Message(id)) => Cue::At(Selected::Message(id)),
+            (_, Target::Link(a, b)) => Cue::At(Selected::Link(a.min(b), a.max(b))),
+            (Intervention::Do(Choice::Partition(_)), _) => Cue::Partition,
+            (Intervention::Do(Choice::Heal), _) => Cue::Heal,
+            _ => return None,
+        })
+    }
+
+    /// The moment at which the run should wait for the reader's next move.
+    pub fn stop_us(&self, timeline: &Timeline) -> Option<u64> {
+        if let Some(Hint::Later(due_us)) = self.hint(timeline) {
+            return due_us;
+        }
+        let Next::Move(_, due_us) = self.next else { return None };
+        let is_new = self.paused_at != Some(timeline.journal().len());
+        (is_new && !self.is_reached() && self.trial.is_none() && due_us > timeline.now_us())
+            .then_some(due_us)
+    }
+
+    /// Notes that the run has waited for this move, or that the reader plays on without making it.
+    /// If no move is due, the run will wait for the next chance.
+    pub fn let_pass(&mut self, timeline: &Timeline) {
+        self.paused_at = self.due(timeline).map(|_| timeline.journal().len());
+    }
+
+    /// Takes the run back to the last moment from which the goal could be reached. What the reader
+    /// did after it stays behind, on the old branch.
+    pub fn go_back(&mut self, run: &mut OpenRun) -> Result<(), Error> {
+        let detour = self.detour(run).filter(|_| self.is_other_way);
+        (self.paused_at, self.missed_us) = (None, 0);
+        run.change(|timeline| {
+            if let Some(detour) = detour {
+                timeline.seek_at(detour.at)?;
+            }
+            if let Some(route) = self.route().filter(|route| route.next(timeline) == Next::Lost) {
+                let steps = route.last_chance(timeline)?;
+                timeline.seek_step(steps)?;
+            }
+            let mut at = timeline.at();
+            if at.time_us < self.since_us {
+                (at.time_us, at.after) = (self.since_us, 0);
+            }
+            let journal = timeline.journal().to_vec();
+            timeline.graft(journal, at)
+        })
+    }
+}

@@ -1,0 +1,251 @@
+//! Setting up experiments, helping with them, and giving credit for their goals.
+
+use crate::action::{Dock, SPEED_AUTO, Selected};
+use crate::controller::decision::{Deciding, Phase};
+use crate::controller::experiment::{Attempt, Cause, Guide};
+use crate::controller::moment::Moment;
+use crate::controller::open_run::{OpenRun, lesson_scenario};
+use crate::controller::outline::Outline;
+use crate::controller::search::Explore;
+use engine::sim::Timeline;
+use lessons::coaching::Coaching;
+use lessons::route::{Next, Route};
+use lessons::{Experiment, LessonData, SearchGoal};
+use scenario::search::Search;
+use std::rc::Rc;
+
+use crate::controller::{Controller, Done, Effect, RUN_MS, experiment};
+
+impl Controller {
+    fn find_experiment(&self, id: &str) -> Option<(usize, Experiment)> {
+        self.lesson
+            .experiments
+            .iter()
+            .cloned()
+            .enumerate()
+            .find(|(_, experiment)| experiment.id == id)
+    }
+
+    /// How the page accompanies the experiment with this id.
+    pub fn coaching(&self, id: &str) -> Coaching {
+        let index = self.lesson.experiments.iter().position(|experiment| experiment.id == id);
+        index.and_then(|index| self.views.coaching.get(index)).cloned().unwrap_or_default()
+    }
+
+    fn guide(&self, experiment: &Experiment, coaching: &Coaching) -> Option<Guide> {
+        let scenario = |name| Some(lesson_scenario(&self.lesson, self.topic, name).ok()?.1);
+        let (start, solution) = (scenario(&experiment.scenario)?, scenario(&experiment.solution)?);
+        let route = Route::of(&experiment.goal, &start, &solution);
+        let route = route.map(|route| Guide::Route(route.or_to(coaching.outcome.clone())));
+        route.or_else(|| Outline::of(&experiment.goal, &start, &solution).map(Guide::Outline))
+    }
+
+    fn begin_experiment(
+        &mut self,
+        index: usize,
+        experiment: &Experiment,
+        run: OpenRun,
+        is_shown: bool,
+    ) {
+        let before = self.attempt.as_ref().filter(|attempt| attempt.index == index);
+        let misses = before.map_or(0, |attempt| attempt.misses);
+        self.put(run);
+        let views = Rc::clone(&self.views);
+        self.show(views.experiments.get(index));
+        let coaching = self.coaching(&experiment.id);
+        let guide = self.guide(experiment, &coaching);
+        let takes_us = if let Some(Guide::Route(route)) = &guide { route.takes_us() } else { 0 };
+        self.playback.cover(experiment.lasts_us.unwrap_or(takes_us), RUN_MS);
+        if experiment.lasts_us.is_some() {
+            self.look.speed = SPEED_AUTO;
+        }
+        let mut attempt = Attempt::new(index, &self.run, guide, coaching);
+        (attempt.is_shown, attempt.misses) = (is_shown, misses);
+        self.attempt = Some(attempt);
+        // On a phone, the whole playground would cover the card's settings.
+        self.look.dock = Dock::Half;
+        self.effects.push(Effect::ScrollToTop);
+    }
+
+    /// Opens an experiment's scenario, with its search ready to start if it has one. `changed`
+    /// replaces that search.
+    pub(crate) fn set_up(&mut self, id: &str, changed: Option<&SearchGoal>) -> Done {
+        let Some((index, experiment)) = self.find_experiment(id) else { return Ok(()) };
+        let goal = changed.or(experiment.search.as_ref());
+        let run = self.named(&experiment.scenario, &|scenario| match goal {
+            Some(goal) => goal.start(&scenario),
+            None => scenario,
+        })?;
+        self.begin_experiment(index, &experiment, run, false);
+        if let Some(search) = goal.and_then(|goal| Search::from_text(&goal.search)) {
+            self.explore = Rc::new(Explore {
+                from_here: self.run.opened_us() > 0,
+                ..Explore::given("as the experiment says", search)
+            });
+            self.show_search();
+        }
+        self.replay()
+    }
+
+    pub(crate) fn play_solution(&mut self, id: &str) -> Done {
+        let Some((index, experiment)) = self.find_experiment(id) else { return Ok(()) };
+        let name = if experiment.solution.is_empty() {
+            &experiment.scenario
+        } else {
+            &experiment.solution
+        };
+        let run = self.named(name, &|scenario| scenario)?;
+        self.begin_experiment(index, &experiment, run, true);
+        self.pass_over_bet();
+        match experiment.history {
+            Some(goal) => self.effects.push(Effect::ReadHistory(goal.solution)),
+            None => self.once_open.plays = true,
+        }
+        self.replay()
+    }
+
+    /// Only the first bet counts. An experiment that is under way goes on where it is.
+    pub(crate) fn place_bet(&mut self, id: String, option: u8) -> Done {
+        if !self.takes_bet(&id) {
+            return Ok(());
+        }
+        self.progress.bets.insert(id.clone(), option);
+        self.effects.push(Effect::Save);
+        match self.experiment() {
+            Some((experiment, attempt)) if experiment.id == id && !attempt.is_shown => Ok(()),
+            _ => self.set_up(&id, None),
+        }
+    }
+
+    /// Points at the next move, from the last moment at which there was one.
+    pub(crate) fn show_me(&mut self) -> Done {
+        self.end_decision();
+        self.look.playing = false;
+        self.changed(Cause::Deed);
+        if self.attempt.as_ref().is_some_and(|attempt| attempt.next == Next::Lost) {
+            self.go_back()?;
+        }
+        self.attempt.iter_mut().for_each(|attempt| attempt.point(&self.run.timeline.borrow()));
+        Ok(())
+    }
+
+    /// Takes the run back to just before a node's choice, the first time that it has been made.
+    fn ask_for_decision(&mut self) {
+        let attempt = self.attempt.as_ref().filter(|attempt| !attempt.is_shown);
+        let decision = attempt.and_then(|attempt| attempt.coaching.decision.as_ref());
+        let Some(decision) = decision.filter(|_| self.deciding.is_none()) else { return };
+        self.deciding = Deciding::find(decision, &self.run.timeline.borrow(), self.run.opened_us());
+        if let Some(Deciding { before, node, message, .. }) = self.deciding {
+            self.look.playing = false;
+            self.look.selected = message.map(Selected::Message).or(node.map(Selected::Node));
+            // Neither run can fail on a way that it has come.
+            let _ = self.run.change(|timeline| before.seek(timeline));
+            // The reader has not seen the rest of the frame, and it would tell the answer.
+            self.run.change(Timeline::forget_future);
+            let _ = self.comparison.follow(&self.run);
+        }
+    }
+
+    /// Shows what the node does once the reader has picked an option. Without one, the run goes on.
+    pub(crate) fn decide(&mut self, option: Option<u8>) -> Done {
+        let (Some(option), Some(&Deciding { after, node, .. })) = (option, self.decision()) else {
+            self.end_decision();
+            let waits = |attempt: &Attempt| {
+                attempt.is_reached() || attempt.due(&self.run.timeline.borrow()).is_some()
+            };
+            return if self.attempt.as_ref().is_none_or(waits) { Ok(()) } else { self.play() };
+        };
+        self.travel(|timeline| after.seek(timeline))?;
+        (self.look.selected, self.notice) = (node.map(Selected::Node), None);
+        self.deciding.iter_mut().for_each(|decision| decision.phase = Phase::Answered(option));
+        self.effects.push(Effect::Focus("go-on".to_owned()));
+        Ok(())
+    }
+
+    /// The moment after the reader's last deed, while a decision holds that deed back.
+    pub(crate) fn held_deed(&self) -> Option<Moment> {
+        let decision = self.decision()?;
+        (decision.phase == Phase::Asked && decision.is_on_deed).then_some(decision.after)
+    }
+
+    pub(crate) fn end_decision(&mut self) {
+        self.deciding.iter_mut().for_each(|decision| decision.phase = Phase::Over);
+    }
+
+    /// A reader who goes ahead without a bet is shown the goal.
+    pub(crate) fn pass_over_bet(&mut self) {
+        if let Some((experiment, _)) = self.experiment().filter(|_| self.is_bet_open()) {
+            self.skipped_bets.push(experiment.id.clone());
+        }
+    }
+
+    pub(crate) fn go_back(&mut self) -> Done {
+        let Some(attempt) = &mut self.attempt else { return Ok(()) };
+        let went = attempt.go_back(&mut self.run);
+        let followed = self.comparison.follow(&self.run);
+        self.arrive(went)?;
+        self.changed(Cause::Deed);
+        self.effects.push(Effect::Focus("play".to_owned()));
+        followed
+    }
+
+    /// Checks the goal of the experiment under way. A goal counts however the reader got there, so
+    /// without one, all experiments of the open scenario are checked.
+    pub(crate) fn watch_goals(&mut self, cause: Cause) {
+        // A replay goes back in a run whose goal stays reached.
+        if self.why.is_some() {
+            return;
+        }
+        self.ask_for_decision();
+        let lesson = Rc::clone(&self.lesson);
+        let Some(attempt) = &mut self.attempt else {
+            for experiment in self.open_experiments(&lesson) {
+                if experiment::reached(experiment, &self.run, self.run.opened_us())
+                    .reached_us
+                    .is_some()
+                {
+                    self.credit(experiment);
+                }
+            }
+            return;
+        };
+        let Some(experiment) = lesson.experiments.get(attempt.index) else { return };
+        let was_reached = attempt.is_reached();
+        self.look.playing &= !attempt.watch(experiment, &self.run, cause);
+        if attempt.answer(experiment).is_some() && !self.decided_bets.contains(&experiment.id) {
+            self.decided_bets.push(experiment.id.clone());
+        }
+        let Some(reached_us) = attempt.reached.reached_us else { return };
+        let is_credited = !attempt.is_shown;
+        // The frame may have gone past the goal. Neither run can fail on a way that it has come.
+        if cause == Cause::Frame && !was_reached && reached_us < self.run.now_us() {
+            let _ = self.run.change(|timeline| timeline.seek_time(reached_us));
+            let _ = self.comparison.follow(&self.run);
+        }
+        if is_credited {
+            self.credit(experiment);
+        }
+    }
+
+    /// The experiments that the open run may reach for the first time.
+    pub(crate) fn open_experiments<'a>(&self, lesson: &'a LessonData) -> Vec<&'a Experiment> {
+        let is_open = |(index, experiment): &(usize, &Experiment)| match &self.attempt {
+            _ if self.tour.leads || self.progress.reached.contains_key(&experiment.id) => false,
+            Some(attempt) => attempt.index == *index,
+            None => self.run.name.as_ref() == Some(&experiment.scenario),
+        };
+        lesson
+            .experiments
+            .iter()
+            .enumerate()
+            .filter(is_open)
+            .map(|(_, experiment)| experiment)
+            .collect()
+    }
+
+    pub(crate) fn credit(&mut self, experiment: &Experiment) {
+        if self.progress.reached.insert(experiment.id.clone(), true).is_none() {
+            self.effects.push(Effect::Save);
+        }
+    }
+}

@@ -1,0 +1,101 @@
+//! Running an algorithm that the page around the playground supplies, and may replace at any time.
+
+use crate::action::Tab;
+use crate::controller::experiment::Cause;
+use crate::controller::flows::search::LINE_MS;
+use crate::controller::open_run::OpenRun;
+use crate::controller::search::Explore;
+use crate::controller::story::Story;
+use crate::controller::{Controller, Done, Terms, told};
+use engine::sim::World;
+use lessons::views::Promise;
+use scenario::Scenario;
+use scenario::challenge::Extras;
+use scenario::search::Search;
+use std::any::Any;
+use std::rc::Rc;
+
+/// The longest that a failing run with a clock takes to play, in real milliseconds.
+const TIMED_MS: f64 = 40_000.0;
+
+/// A run that the page supplies.
+pub struct Hosted {
+    /// The run. Its topic replaces the playground's.
+    pub scenario: Scenario,
+    /// What the title bar calls it.
+    pub title: &'static str,
+    /// What the caption says at first.
+    pub note: &'static str,
+    /// If it shows a promise failing: when, in virtual microseconds.
+    pub fails_us: Option<u64>,
+    /// The steps that lead to that, in order. They are told beside requests and faults.
+    pub causes: Vec<u64>,
+    /// The promise that fails, which the picture then names throughout.
+    pub promise: Option<Promise>,
+    /// What is overdue in a world, if anything is.
+    pub overdue: fn(&World) -> Option<String>,
+    /// What the Explorer is asked at first.
+    pub search: Search,
+    /// What its algorithm needs to stay alive.
+    pub owner: Box<dyn Any>,
+    /// What makes it a puzzle.
+    pub terms: Option<Terms>,
+}
+
+impl Controller {
+    pub(crate) fn host(&mut self, hosted: Rc<Hosted>) -> Done {
+        let (was_playing, tab) = (self.look.playing && self.story.is_none(), self.look.tab);
+        self.topic = hosted.scenario.topic;
+        let earlier = self.hosted.replace(Rc::clone(&hosted));
+        self.put(OpenRun::new(hosted.scenario.clone(), hosted.title, hosted.note)?);
+        self.explore = Rc::new(Explore::given("as in the check", hosted.search.clone()));
+        self.comparison = Default::default();
+        if let Some(terms) = &hosted.terms {
+            return self.pose(terms, earlier.map(|_| tab), was_playing);
+        }
+        self.show_run();
+        let Some(fails_us) = hosted.fails_us else {
+            if tab != Tab::Steps {
+                self.look.tab = self.showing.open(tab);
+            }
+            self.once_open.plays = was_playing;
+            return self.replay();
+        };
+        let story = Story::of_failure(
+            &self.run.timeline.borrow(),
+            fails_us,
+            &hosted.causes,
+            hosted.overdue,
+        )
+        .map_err(told)?;
+        match story.is_timed {
+            true => self.playback.cover(fails_us, TIMED_MS),
+            false => self.playback.cover_evenly(fails_us, LINE_MS * story.lines.len() as f64),
+        }
+        self.story = Some(Rc::new(story));
+        self.showing.add(Tab::Steps);
+        (self.look.tab, self.look.playing) = (Tab::Steps, !self.is_still);
+        self.raise_dock();
+        self.changed(Cause::Seek);
+        Ok(())
+    }
+
+    /// Makes a puzzle of the run that was just put there. The `tab` of an earlier attempt stays open.
+    fn pose(&mut self, terms: &Terms, tab: Option<Tab>, was_playing: bool) -> Done {
+        let challenge = Some(terms.rules.challenge());
+        self.run.sent = Rc::new(Extras { challenge, ..Extras::default() });
+        self.run.rules = Some(Rc::clone(&terms.rules));
+        let tool = self.showing.tool();
+        self.show(Some(&terms.view));
+        if let Some(tab) = tab.filter(|tab| tool == Some(*tab) || self.showing.tabs().contains(tab))
+        {
+            self.look.tab = self.showing.open(tab);
+        }
+        if terms.plays {
+            self.raise_dock();
+        }
+        let is_setting = !terms.rules.settings.is_empty();
+        self.once_open.plays = (terms.plays && !self.is_still) || (was_playing && is_setting);
+        self.replay()
+    }
+}

@@ -1,0 +1,181 @@
+//! Opening a run, in the view that the lesson has for it.
+
+use crate::action::{Action, Comparing, Exploring, Look, Sight, Tab, Touring};
+use crate::controller::experiment::Cause;
+use crate::controller::open_run::OpenRun;
+use crate::controller::playback::Playback;
+use engine::sim::scene::Board;
+use lessons::outage::PLAY;
+use lessons::views::View;
+use scenario::link::{self, Source};
+use scenario::{Bookmark, Scenario};
+use std::rc::Rc;
+
+use crate::controller::{Controller, Done, Effect, OnceOpen, RUN_MS, Worker};
+
+impl Controller {
+    /// Opens what an address asks for. Following a link does not count as working on the lesson.
+    pub(crate) fn open_address(&mut self, fragment: &str) -> Done {
+        if let Some(link) = fragment.strip_prefix("#s=") {
+            self.admit(&Action::OpenText(String::new(), Source::Link))?;
+            // A link of the lesson's text leads to one of its own runs, which has a title and a note.
+            match self.lesson.scenarios.iter().find(|data| data.link == link) {
+                Some(own) => {
+                    self.open_named(&own.id.clone())?;
+                    // On an outage's page, every link plays.
+                    if self.beats().is_empty() || self.is_still { Ok(()) } else { self.play() }
+                }
+                None => match self.pictured(link) {
+                    Some((name, moment)) => {
+                        self.raise_dock();
+                        self.open(self.named(&name, &|own| Scenario { moment, ..own })?)
+                    }
+                    None => self.open_text(fragment, Source::Link),
+                },
+            }
+        } else if let Some((index, _)) =
+            fragment.strip_prefix("#a=").and_then(|id| self.topic.by_id(id))
+        {
+            self.admit(&Action::Algorithm(index))?;
+            self.open(OpenRun::of_algorithm(self.topic, index)?)
+        } else if let Some(id) = fragment.strip_prefix(PLAY) {
+            self.play_beat(id)
+        } else if fragment == "#tour" {
+            self.admit(&Action::Tour(Touring::Begin))?;
+            self.tour(Touring::Begin)
+        } else {
+            Ok(())
+        }
+    }
+
+    /// The lesson's run and its moment, if the link is that of a picture in the text.
+    fn pictured(&self, text: &str) -> Option<(String, Bookmark)> {
+        let topics = std::slice::from_ref(self.topic);
+        let (run, sent) = link::decode_with(text, topics).ok()?;
+        let moment = run.moment;
+        if moment.fingerprint.is_some() || sent != Default::default() {
+            return None;
+        }
+        let is_it = |own: Scenario| Scenario { moment, ..own } == run;
+        let mut all = self.lesson.scenarios.iter();
+        let own = all.find(|data| link::decode(&data.link, topics).is_ok_and(is_it))?;
+        Some((own.id.clone(), moment))
+    }
+
+    pub(crate) fn named(
+        &self,
+        name: &str,
+        change: &dyn Fn(Scenario) -> Scenario,
+    ) -> Result<OpenRun, String> {
+        OpenRun::named(&self.lesson, self.topic, name, change)
+    }
+
+    pub(crate) fn open_named(&mut self, name: &str) -> Done {
+        self.raise_dock();
+        self.open(self.named(name, &|scenario| scenario)?)
+    }
+
+    pub(crate) fn open_text(&mut self, text: &str, source: Source) -> Done {
+        let run = OpenRun::shared(self.topic, text, source)?;
+        self.raise_dock();
+        self.open(run)
+    }
+
+    /// Opens a run in the view that the lesson has for it.
+    pub(crate) fn open(&mut self, run: OpenRun) -> Done {
+        self.put(run);
+        self.show_run();
+        self.replay()
+    }
+
+    /// Opens a variant of the run, and keeps the open tab and the comparison.
+    pub(crate) fn open_variant(&mut self, mut run: OpenRun) -> Done {
+        if run.scenario.algorithm != self.run.scenario.algorithm {
+            return self.open(run);
+        }
+        let compares = self.comparison.difference();
+        run.first = Rc::clone(&self.run.first);
+        self.put(run);
+        self.once_open.compares = compares;
+        self.replay()
+    }
+
+    pub(crate) fn reset(&mut self) -> Done {
+        if let Some(hosted) = self.hosted.clone().filter(|hosted| hosted.terms.is_some()) {
+            return self.host(hosted);
+        }
+        self.end_why();
+        match self
+            .experiment()
+            .map(|(experiment, attempt)| (experiment.id.clone(), attempt.is_shown))
+        {
+            Some((id, false)) if self.comparison.difference().is_none() => self.set_up(&id, None),
+            Some((id, true)) => self.play_solution(&id),
+            _ => self.open_variant(self.run.reset()?),
+        }
+    }
+
+    /// Replaces the run, and drops what belonged to the old one.
+    pub(crate) fn put(&mut self, run: OpenRun) {
+        self.effects.push(Effect::Stop(Worker::Search));
+        self.explore = Rc::new(self.explore.unanswered());
+        self.comparison.end();
+        if run.scenario.algorithm != self.run.scenario.algorithm {
+            // Another algorithm has other properties.
+            self.effects.push(Effect::Stop(Worker::Count));
+            (self.explore, self.comparison) = Default::default();
+        }
+        let Look { speed, tab, dock, .. } = self.look;
+        self.look = Look { speed, tab, dock, ..Look::default() };
+        (self.run, self.tour.leads) = (run, false);
+        (self.notice, self.attempt, self.story, self.once_open) = Default::default();
+        (self.deciding, self.why) = (None, None);
+    }
+
+    pub(crate) fn show_run(&mut self) {
+        let views = Rc::clone(&self.views);
+        self.show(views.of_run(self.run.scenario.algorithm, self.run.name.as_deref()));
+    }
+
+    pub(crate) fn show(&mut self, view: Option<&View>) {
+        let usual = View::default();
+        let view = view.unwrap_or(&usual);
+        self.showing.adopt(view, &self.run.exhibits);
+        self.look.sight = Sight::Idea;
+        // In the lab, a tool stays open from run to run.
+        if !self.showing.is_lab || matches!(self.look.tab, Tab::Exhibit(_) | Tab::Steps) {
+            self.look.tab = self.showing.close();
+        }
+        self.run.first = view.actions.as_slice().into();
+        self.playback = Playback::default();
+        self.playback.cover(view.lasts_us.unwrap_or(0), RUN_MS);
+        let draws_messages = match self.showing.picture() {
+            None => {
+                let timeline = self.run.timeline.borrow();
+                let world = timeline.clock().world();
+                world.algorithm().staging(world.nodes(), world.params()).board != Board::Whole
+            }
+            Some(tab) => !matches!(tab, Tab::Exhibit(_)),
+        };
+        self.playback.begin_slowly(draws_messages);
+    }
+
+    /// Replays one frame's worth of the run being opened.
+    pub(crate) fn replay(&mut self) -> Done {
+        self.notice = self.run.replay().or(self.notice.take());
+        if self.run.opening.is_some() {
+            return Ok(());
+        }
+        let OnceOpen { plays, searches, compares } = std::mem::take(&mut self.once_open);
+        self.changed(Cause::Deed);
+        self.look.playing = plays
+            && !self
+                .attempt
+                .as_ref()
+                .is_some_and(|attempt| attempt.is_shown && attempt.is_reached());
+        if searches {
+            self.explore(Exploring::Start)?;
+        }
+        compares.map_or(Ok(()), |difference| self.compare(Comparing::Begin(difference)))
+    }
+}

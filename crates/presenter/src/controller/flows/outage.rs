@@ -1,0 +1,67 @@
+//! An outage's story and fixes, which are stations of its tour.
+
+use crate::action::{Action, Exploring, Touring};
+use lessons::outage::{BET, Beat};
+
+use crate::controller::{Controller, Done, Effect};
+
+impl Controller {
+    /// What the page adds to each station of its tour; nothing unless it is an outage.
+    pub fn beats(&self) -> &[Beat] {
+        &self.views.beats
+    }
+
+    /// What the outage adds to the station that the tour is at or approaching.
+    pub fn beat(&self) -> Option<&Beat> {
+        self.views.beats.get(self.tour.index).filter(|_| self.tour.leads)
+    }
+
+    /// The same, once the run has arrived there.
+    pub fn beat_reached(&self) -> Option<&Beat> {
+        let is_there = self.tour.has_arrived(&self.lesson, self.run.now_us());
+        self.beat().filter(|_| is_there && self.run.opening.is_none())
+    }
+
+    /// Whether the station follows from the one before it.
+    pub fn can_go_back(&self) -> bool {
+        let before = self.tour.index.checked_sub(1);
+        before.is_some_and(|at| self.views.beats.get(at).is_none_or(|beat| beat.onward.is_none()))
+    }
+
+    /// The question and the options of the story's bet, where it is asked. A reader who has seen
+    /// more knows the answer.
+    pub fn story_bet(&self) -> Option<&(String, Vec<String>)> {
+        let bet = self.beat_reached()?.bet.as_ref()?;
+        let mut later = self.views.beats.iter().skip(self.tour.index + 1);
+        let is_known = later.any(|beat| self.progress.reached.contains_key(&beat.id));
+        (!is_known && !self.progress.bets.contains_key(BET)).then_some(bet)
+    }
+
+    pub(crate) fn bet_on_story(&mut self, option: u8) -> Done {
+        if self.story_bet().is_none() {
+            return Ok(());
+        }
+        self.progress.bets.insert(BET.to_owned(), option);
+        self.effects.push(Effect::Save);
+        self.begin_tour_at(self.tour.index + 1)
+    }
+
+    /// Plays the station of this name, or starts the search of this attack.
+    pub(crate) fn play_beat(&mut self, id: &str) -> Done {
+        self.admit(&Action::Tour(Touring::Begin))?;
+        if let Some(index) = self.views.beats.iter().position(|beat| beat.id == id) {
+            return self.begin_tour_at(index);
+        }
+        match self.lesson.experiment(id).filter(|experiment| experiment.search.is_some()) {
+            Some(_) => self.explore(Exploring::Goal(id.to_owned())),
+            None => Ok(()),
+        }
+    }
+
+    pub(crate) fn credit_beat(&mut self) {
+        let Some(id) = self.beat_reached().map(|beat| beat.id.clone()) else { return };
+        if self.progress.reached.insert(id, true).is_none() {
+            self.effects.push(Effect::Save);
+        }
+    }
+}

@@ -1,0 +1,131 @@
+//! Giving searches to a worker, and opening what it finds.
+
+use crate::action::{Dock, Exploring, Look, SPEED_AUTO, Tab};
+use crate::controller::experiment::Cause;
+use crate::controller::search::Asked;
+use crate::controller::story::Story;
+use engine::sim::Layout;
+use lessons::SearchGoal;
+use scenario::search::task::{Task, TaskUpdate};
+use std::rc::Rc;
+
+use crate::controller::{Controller, Done, Effect, Worker, search, told};
+
+/// Real milliseconds for each step of a run that a search has found.
+pub(super) const LINE_MS: f64 = 1_800.0;
+
+impl Controller {
+    pub(crate) fn explore(&mut self, exploring: Exploring) -> Done {
+        match exploring {
+            Exploring::Ask(search) => Rc::make_mut(&mut self.explore).search = *search,
+            Exploring::FromHere(from_here) => Rc::make_mut(&mut self.explore).from_here = from_here,
+            Exploring::Start if Layout::is_crowd(self.run.scenario.nodes) => {
+                return Err("This cluster is too large to search. Set Nodes to 3 or 4 in the settings, and search again.".into());
+            }
+            Exploring::Start => {
+                self.give(Task::Search(self.explore.search.clone()), self.explore.from_here)
+            }
+            Exploring::Stop => {
+                self.effects.push(Effect::Stop(Worker::Search));
+                Rc::make_mut(&mut self.explore).stop();
+            }
+            Exploring::Open => self.tell_found()?,
+            Exploring::OpenPlace(place) => {
+                if let Some(run) =
+                    self.explore.asked.as_ref().and_then(|asked| asked.map()?.run_to(place))
+                {
+                    let (journal, at) = run.map_err(told)?;
+                    self.travel(|timeline| timeline.graft(journal, at))?;
+                }
+            }
+            Exploring::Shrink(invariant) => {
+                self.show_search();
+                self.give(Task::Shrink { invariant, until_us: self.run.now_us() }, true);
+            }
+            Exploring::Goal(id) => {
+                self.set_up(&id, self.current_search(&id).as_ref())?;
+                self.once_open.searches = true;
+                self.replay()?;
+            }
+        }
+        Ok(())
+    }
+
+    pub(crate) fn show_search(&mut self) {
+        (self.look.tab, self.look.playing) = (self.showing.open(Tab::Explore), false);
+        if self.look.dock != Dock::Bar {
+            self.look.dock = Dock::Full;
+        }
+    }
+
+    /// Whether the experiment under way has a search for its goal, and that has reached it.
+    pub fn is_search_reached(&self) -> bool {
+        let goal = self.experiment().and_then(|(experiment, _)| experiment.search.as_ref());
+        goal.is_some_and(|goal| self.explore.reaches(goal))
+    }
+
+    /// The search of the experiment `id` with the reader's changes, if that is set up.
+    fn current_search(&self, id: &str) -> Option<SearchGoal> {
+        let (experiment, _) = self
+            .experiment()
+            .filter(|(experiment, _)| experiment.id == id && self.run.opening.is_none())?;
+        let timeline = self.run.timeline.borrow();
+        let values = (0u16..).zip(timeline.clock().world().params().values().iter().copied());
+        let is_set = |(index, value): &(u16, i64)| {
+            experiment.controls.contains(index) || self.run.scenario.params.value(*index) != *value
+        };
+        let (search, finds) = (self.explore.search.to_text(), experiment.search.as_ref()?.finds);
+        Some(SearchGoal { search, finds, params: values.filter(is_set).collect() })
+    }
+
+    /// Starts a worker task on the run, canceling the previous one.
+    fn give(&mut self, task: Task, from_here: bool) {
+        if self.run.opening.is_some() {
+            return;
+        }
+        let timeline = self.run.timeline.borrow();
+        let began = search::start(&self.run.scenario, &timeline, from_here);
+        let params = timeline.clock().world().params().clone();
+        self.effects.push(match Rc::make_mut(&mut self.explore).give(task, &began, params) {
+            Some(order) => Effect::Start(Worker::Search, order),
+            None => Effect::Stop(Worker::Search),
+        });
+    }
+
+    pub(crate) fn hear_search(&mut self, news: TaskUpdate, elapsed_ms: f64) -> Done {
+        Rc::make_mut(&mut self.explore).hear(news, elapsed_ms);
+        if !self.explore.is_running() {
+            self.effects.push(Effect::Stop(Worker::Search));
+            let lesson = Rc::clone(&self.lesson);
+            for experiment in self.open_experiments(&lesson) {
+                if experiment.search.as_ref().is_some_and(|goal| self.explore.reaches(goal)) {
+                    self.credit(experiment);
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Plays what the worker found, as another branch of the run and in the lesson's own view.
+    pub(super) fn tell_found(&mut self) -> Done {
+        let Some((journal, at)) = self.explore.asked.as_ref().and_then(Asked::found) else {
+            return Ok(());
+        };
+        let (journal, captions) = (journal.to_vec(), &self.lesson.captions);
+        let story = self
+            .run
+            .change(|timeline| Story::graft(timeline, journal, at, captions))
+            .map_err(told)?;
+        let way_us = story.end_us().saturating_sub(at.time_us);
+        self.playback.cover_evenly(way_us, LINE_MS * story.lines.len().max(1) as f64);
+        self.story = Some(Rc::new(story));
+        self.showing.add(Tab::Steps);
+        let (tab, dock) = (self.showing.close(), self.look.dock);
+        self.look =
+            Look { speed: SPEED_AUTO, playing: !self.is_still, tab, dock, ..Look::default() };
+        self.effects.extend([Effect::ScrollToTop, Effect::Focus("tour-next".to_owned())]);
+        let followed = self.comparison.follow(&self.run);
+        self.changed(Cause::Seek);
+        followed
+    }
+}

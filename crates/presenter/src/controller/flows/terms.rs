@@ -1,0 +1,104 @@
+//! A run that is a puzzle: what it forbids, and where it stops.
+
+use crate::action::{Action, Tab};
+use crate::controller::{Controller, Done, Effect, told};
+use crate::run::LOCKED;
+use engine::sim::{Choice, Intervention};
+use lessons::puzzle::{Ending, Rules};
+use lessons::views::{Panel, View};
+use std::rc::Rc;
+
+const TIME_IS_UP: &str = "Time is up. Rewind, or press Reset.";
+/// The tools that would solve a puzzle, or take its run elsewhere.
+const NEVER: [Tab; 4] = [Tab::Explore, Tab::Compare, Tab::Settings, Tab::Share];
+/// The tools that would show a hidden flaw.
+const TELLING: [Tab; 2] = [Tab::Rules, Tab::Invariants];
+
+/// What makes a hosted run a puzzle.
+pub struct Terms {
+    /// What it allows and asks for.
+    pub rules: Rc<Rules>,
+    /// What the playground shows.
+    pub view: View,
+    /// Whether the run plays as soon as it is open.
+    pub plays: bool,
+}
+
+impl Terms {
+    /// Whether the reader may open a panel.
+    pub fn offers(&self, tab: Tab) -> bool {
+        let tells = match tab {
+            // The author has checked only those of the view.
+            Tab::Exhibit(index) => !self
+                .view
+                .tabs
+                .iter()
+                .chain(&self.view.picture)
+                .any(|own| *own == Panel::Exhibit(index)),
+            tab => TELLING.contains(&tab),
+        };
+        !(NEVER.contains(&tab) || (self.rules.is_secret() && tells))
+    }
+}
+
+impl Controller {
+    /// The terms of the run, if it is a puzzle.
+    pub fn terms(&self) -> Option<&Terms> {
+        self.hosted.as_ref()?.terms.as_ref()
+    }
+
+    /// Whether the run has a flaw that the reader is to find.
+    pub(crate) fn is_secret(&self) -> bool {
+        self.terms().is_some_and(|terms| terms.rules.is_secret())
+    }
+
+    pub(crate) fn ending(&self) -> Option<Ending> {
+        self.terms()?.rules.ending(&self.run.timeline.borrow())
+    }
+
+    /// Hands a setting of the puzzle to the host, which starts the run again. Returns whether the
+    /// action was one.
+    pub(crate) fn chooses(&mut self, action: &Action) -> bool {
+        let (Action::Do(Intervention::Do(Choice::Param { index, value })), Some(terms)) =
+            (action, self.terms())
+        else {
+            return false;
+        };
+        let is_offered = terms.rules.setting(*index).is_some();
+        self.effects.extend(is_offered.then_some(Effect::Choose(*index, *value)));
+        self.run.edits += u64::from(is_offered);
+        is_offered
+    }
+
+    /// Why the puzzle forbids an action, besides what its challenge does.
+    pub(crate) fn forbids(&self, action: &Action) -> Option<String> {
+        let (terms, run) = (self.terms()?, self.run.handle());
+        let is_over = self.run.now_us() >= terms.rules.until_us;
+        let locks = |all: &[Intervention]| all.iter().find_map(|what| run.locks(what));
+        match action {
+            Action::Do(_) | Action::DoAll(_) | Action::Play | Action::TogglePlay if is_over => {
+                Some(TIME_IS_UP.to_owned())
+            }
+            Action::Do(what) => locks(std::slice::from_ref(what)),
+            Action::DoAll(all) => locks(all),
+            Action::Tab(tab) if !terms.offers(*tab) => Some(LOCKED.to_owned()),
+            Action::Lab(true) | Action::Compare(_) | Action::LeaveChallenge => {
+                Some(LOCKED.to_owned())
+            }
+            _ => None,
+        }
+    }
+
+    /// Pauses at the end of an attempt that `was_open` before the run went on, and never lets time
+    /// pass its limit.
+    pub(crate) fn hold_at_ending(&mut self, was_open: bool) -> Done {
+        let Some((terms, ending)) = self.terms().zip(self.ending()) else { return Ok(()) };
+        let stop_us = if was_open { ending.time_us() } else { terms.rules.until_us };
+        let now_us = self.run.now_us();
+        if now_us < stop_us {
+            return Ok(());
+        }
+        self.look.playing = false;
+        self.run.change(|timeline| timeline.seek_time(stop_us)).map_err(told)
+    }
+}

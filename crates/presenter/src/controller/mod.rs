@@ -1,0 +1,422 @@
+//! The playground's logic, without a page: an [`Input`] goes in, the state changes, and [`Effect`]s
+//! come out. Each part keeps its own state and knows nothing of the controller; `flows` ties them together.
+
+pub mod caption;
+mod challenge;
+pub mod comparison;
+pub mod decision;
+mod effect;
+pub mod experiment;
+mod flows;
+mod moment;
+pub mod open_run;
+pub mod outline;
+mod playback;
+pub mod promise;
+mod replay;
+pub mod search;
+pub mod showing;
+pub mod story;
+pub mod teach;
+pub mod tour;
+pub mod why;
+
+pub use effect::{Effect, Input, Worker};
+pub use flows::hosting::Hosted;
+pub use flows::terms::Terms;
+pub use lessons::bet;
+
+use crate::action::{Action, Cue, Dock, Lit, Look, SPEED_AUTO, Selected, Sight, Tab};
+use comparison::{Comparison, in_both};
+use decision::{Deciding, Phase};
+use engine::sim::Error;
+use experiment::{Attempt, Cause};
+use lessons::progress::Progress;
+use lessons::views::Views;
+use lessons::{Experiment, LessonData};
+use open_run::OpenRun;
+use playback::Playback;
+use promise::Verdict;
+use scenario::compare::Difference;
+use search::Explore;
+use showing::Showing;
+use std::rc::Rc;
+use story::Story;
+use teach::Teach;
+use topics::Topic;
+use tour::Tour;
+use why::Why;
+
+/// The longest that the automatic speed takes for an experiment, or for a run of a stated length, in
+/// real milliseconds.
+const RUN_MS: f64 = 15_000.0;
+
+/// A failure is a sentence for the reader.
+type Done = Result<(), String>;
+
+/// What is done as soon as the run has been replayed to its opening moment.
+#[derive(Default)]
+struct OnceOpen {
+    plays: bool,
+    searches: bool,
+    compares: Option<Difference>,
+}
+
+/// The state of a playground.
+pub struct Controller {
+    /// The lesson around it.
+    pub lesson: Rc<LessonData>,
+    /// The algorithms that it runs.
+    pub topic: &'static Topic,
+    /// The reader's progress in the lesson.
+    pub progress: Progress,
+    /// The experiments whose bet the reader has passed over during this visit.
+    pub skipped_bets: Vec<String>,
+    /// The experiments whose bet a run has decided during this visit.
+    decided_bets: Vec<String>,
+    /// Whether the reader wants as little motion as possible.
+    pub is_still: bool,
+    /// The open run.
+    pub run: OpenRun,
+    /// What the reader points at, and whether time passes.
+    pub look: Look,
+    /// The picture and the tabs.
+    pub showing: Showing,
+    /// The experiment under way.
+    pub attempt: Option<Attempt>,
+    /// The choice that the reader makes in a node's place, once it has come up in that experiment.
+    pub deciding: Option<Deciding>,
+    /// The replay that explains its result.
+    pub why: Option<Why>,
+    /// The tour.
+    pub tour: Tour,
+    /// The search.
+    pub explore: Rc<Explore>,
+    /// The runs beside the reader's.
+    pub comparison: Comparison,
+    /// The extras to include when the run is shared.
+    pub teach: Rc<Teach>,
+    /// Something to tell the reader that is not part of the run.
+    pub notice: Option<String>,
+    /// What the page has supplied in place of a lesson's runs.
+    pub hosted: Option<Rc<Hosted>>,
+    views: Rc<Views>,
+    playback: Playback,
+    story: Option<Rc<Story>>,
+    once_open: OnceOpen,
+    /// Whether this visit to the lesson has been recorded.
+    pub is_visited: bool,
+    /// Whether the run was playing when a menu opened.
+    was_playing: bool,
+    effects: Vec<Effect>,
+}
+
+fn told(error: Error) -> String {
+    error.to_string()
+}
+
+impl Controller {
+    /// A playground with the lesson's first run, or else its first algorithm.
+    pub fn new(
+        lesson: Rc<LessonData>,
+        views: Rc<Views>,
+        topic: &'static Topic,
+    ) -> Result<Self, String> {
+        let run = match lesson.scenarios.first() {
+            Some(first) => OpenRun::named(&lesson, topic, &first.id, &|scenario| scenario),
+            None => OpenRun::of_algorithm(topic, 0),
+        }?;
+        let mut controller = Controller {
+            // A lesson without experiments has nothing to resume, and an outage is not on the path.
+            is_visited: lesson.experiments.is_empty() || !views.beats.is_empty(),
+            lesson,
+            topic,
+            progress: Progress::default(),
+            skipped_bets: Vec::new(),
+            decided_bets: Vec::new(),
+            is_still: false,
+            run,
+            look: Look { speed: SPEED_AUTO, ..Look::default() },
+            showing: Showing::default(),
+            attempt: None,
+            deciding: None,
+            why: None,
+            tour: Tour::default(),
+            explore: Rc::default(),
+            comparison: Comparison::default(),
+            teach: Rc::default(),
+            notice: None,
+            hosted: None,
+            views,
+            playback: Playback::default(),
+            story: None,
+            once_open: OnceOpen::default(),
+            was_playing: false,
+            effects: Vec::new(),
+        };
+        controller.show_run();
+        controller.conceal();
+        controller.replay()?;
+        Ok(controller)
+    }
+
+    /// Takes in what has happened, and returns what the page has to do besides drawing the state.
+    pub fn handle(&mut self, input: Input) -> Vec<Effect> {
+        let done = match input {
+            Input::Act(action) if self.chooses(&action) => Ok(()),
+            Input::Act(action) => self.admit(&action).and_then(|()| self.act(action)),
+            Input::Frame(now_ms) => self.frame(now_ms),
+            Input::Address(fragment) => self.open_address(&fragment),
+            Input::Host(hosted) => self.host(hosted),
+            Input::Heard(Worker::Search, news, elapsed_ms) => self.hear_search(news, elapsed_ms),
+            Input::Heard(Worker::Count, news, _) => self.hear_count(news),
+        };
+        if let Err(sentence) = done {
+            self.notice = Some(sentence);
+        }
+        if !self.wants_frames() {
+            self.playback.rest();
+        }
+        self.credit_beat();
+        self.conceal();
+        self.point();
+        std::mem::take(&mut self.effects)
+    }
+
+    /// Marks the next move, or dims all but the nodes that the page is talking about.
+    fn point(&mut self) {
+        let timeline = self.run.timeline.borrow();
+        let attempt =
+            self.attempt.as_ref().filter(|_| !self.is_bet_open() && self.decision().is_none());
+        let cue = attempt.and_then(|attempt| attempt.cue(&timeline));
+        // A drawing that takes the whole stage has its nodes, and nothing else of the network.
+        if cue.is_some_and(|cue| !matches!(cue, Cue::At(Selected::Node(_)))) {
+            self.look.sight = Sight::Network;
+        }
+        self.look.cue = cue.filter(|_| attempt.is_some_and(|one| one.is_guided(&timeline)));
+        let stop = self.why.as_ref().and_then(Why::stop);
+        self.look.lit = stop.map_or(Lit::default(), |stop| stop.lit_in(timeline.clock().world()));
+        self.look.model = stop.and_then(|stop| stop.model);
+    }
+
+    /// The decision that the experiment waits at.
+    pub fn decision(&self) -> Option<&Deciding> {
+        self.deciding.as_ref().filter(|decision| decision.phase != Phase::Over)
+    }
+
+    /// Hides what the reader is to find out: the answer to an open bet, and a faulty network.
+    fn conceal(&mut self) {
+        self.showing.wait_for_bet(self.is_bet_open());
+        let hides = self.showing.hides_network && !self.showing.is_lab;
+        self.run.hides_network = hides;
+        self.comparison.other_side().into_iter().for_each(|(run, _)| run.hides_network = hides);
+    }
+
+    /// What the picture says of the algorithm's promises.
+    pub fn verdict(&self) -> Option<Verdict> {
+        let failing = self.hosted.as_ref().and_then(|hosted| hosted.promise.as_ref());
+        let (main, timeline) =
+            (failing.or(self.showing.promise.as_ref()), self.run.timeline.borrow());
+        let repair = self.attempt.as_ref().and_then(|attempt| {
+            Some((attempt.last_setting(&timeline)?.1, attempt.reached.reached_us?))
+        });
+        let earlier = main.zip(repair).and_then(|(main, at)| promise::earlier(main, &timeline, at));
+        let on_call = self.attempt.as_ref().filter(|_| !self.beats().is_empty());
+        let restored = || promise::restored(main?, &timeline, on_call?.reached.reached_us?);
+        // The promise is about the run, and not about the reader's copy of its history.
+        let verdict = earlier.or_else(restored).or_else(|| promise::verdict(main, &timeline));
+        // That something is not promised tells how a bet will end.
+        let tells = matches!(verdict, Some(Verdict::NotPromised(_))) && self.is_bet_undecided();
+        verdict.filter(|_| self.run.edited.is_none() && !tells && !self.is_secret())
+    }
+
+    /// Whether there is something to do in the next animation frame.
+    pub fn wants_frames(&self) -> bool {
+        self.look.playing || self.run.opening.is_some() || self.comparison.is_catching_up()
+    }
+
+    /// Whether time in which nothing moves is being skipped.
+    pub fn is_skipping(&self) -> bool {
+        self.playback.is_skipping()
+    }
+
+    /// The experiment under way.
+    pub fn experiment(&self) -> Option<(&Experiment, &Attempt)> {
+        let attempt = self.attempt.as_ref()?;
+        Some((self.lesson.experiments.get(attempt.index)?, attempt))
+    }
+
+    /// Whether an experiment keeps its goal to itself until the reader has placed a bet.
+    pub fn waits_for_bet(&self, experiment: &Experiment) -> bool {
+        let id = &experiment.id;
+        experiment.bet.is_some()
+            && !self.progress.bets.contains_key(id)
+            && !self.progress.reached.contains_key(id)
+            && !self.skipped_bets.contains(id)
+    }
+
+    /// Whether a bet can be placed on an experiment: it is the first, and its answer has not been shown.
+    pub fn takes_bet(&self, id: &String) -> bool {
+        !self.progress.bets.contains_key(id)
+            && !self.progress.reached.contains_key(id)
+            && !self.decided_bets.contains(id)
+    }
+
+    /// Whether the experiment under way has a bet that its run has yet to decide.
+    pub fn is_bet_undecided(&self) -> bool {
+        self.experiment().is_some_and(|(experiment, attempt)| {
+            experiment.bet.is_some() && attempt.answer(experiment).is_none()
+        })
+    }
+
+    fn is_bet_open(&self) -> bool {
+        self.experiment().is_some_and(|(experiment, _)| self.waits_for_bet(experiment))
+    }
+
+    /// The steps of the run that a search has found, while the reader is on its branch.
+    pub fn story(&self) -> Option<&Rc<Story>> {
+        self.story.as_ref().filter(|story| story.branch == self.run.timeline.borrow().branch().id)
+    }
+
+    /// Refuses what the run's puzzle or challenge forbids.
+    fn admit(&mut self, action: &Action) -> Done {
+        let challenge = self.run.sent.challenge.as_ref();
+        let why = self
+            .forbids(action)
+            .or_else(|| challenge::refuses(challenge?, &self.run.timeline.borrow(), action));
+        // A new revision makes edited controls revert to their actual values.
+        self.run.edits += u64::from(why.is_some());
+        why.map_or(Ok(()), Err)
+    }
+
+    fn act(&mut self, action: Action) -> Done {
+        if !matches!(action, Action::Point(_)) {
+            self.showing.is_listing = false;
+            if !std::mem::replace(&mut self.is_visited, true) {
+                self.effects.push(Effect::Visit);
+            }
+        }
+        if matches!(action, Action::Explore(_) | Action::Compare(_) | Action::History(_)) {
+            self.end_why();
+        }
+        match action {
+            Action::Pause | Action::TogglePlay if self.look.playing => {
+                self.look.playing = false;
+                self.changed(Cause::Deed);
+            }
+            Action::Pause => {}
+            Action::Play | Action::TogglePlay => self.play()?,
+            Action::Step => self.step(false)?,
+            Action::StepBack => self.step(true)?,
+            Action::SeekStep(steps) => self.travel(|timeline| timeline.seek_step(steps))?,
+            Action::SeekTime(time_us) => self.travel(|timeline| timeline.seek_time(time_us))?,
+            Action::Branch(id) => self.travel(|timeline| timeline.switch(id))?,
+            Action::Speed(speed) => self.look.speed = speed.min(SPEED_AUTO),
+            Action::Point(is_pointing) => self.playback.is_pointing = is_pointing,
+            Action::Do(intervention) => self.intervene(vec![intervention])?,
+            Action::DoAll(interventions) => self.intervene(interventions)?,
+            Action::Reset => self.reset()?,
+            Action::Algorithm(index) => self.open(OpenRun::of_algorithm(self.topic, index)?)?,
+            Action::Nodes(nodes) => {
+                self.open_variant(self.run.with_setup(|setup| setup.nodes = nodes)?)?
+            }
+            Action::Seed(seed) => {
+                self.open_variant(self.run.with_setup(|setup| setup.seed = seed)?)?
+            }
+            Action::Open(scenario, title) => {
+                self.open_variant(OpenRun::new(*scenario, &title, "")?)?
+            }
+            Action::OpenNamed(name) => self.open_named(&name)?,
+            Action::OpenText(text, source) => self.open_text(&text, source)?,
+            Action::Select(selected) => {
+                self.look.selected = selected;
+                self.comparison
+                    .other_side()
+                    .into_iter()
+                    .for_each(|(_, look)| look.selected = in_both(selected));
+            }
+            Action::Menu(menu) => {
+                (self.look.menu, self.was_playing) = (menu, self.look.playing);
+                self.comparison.other_side().into_iter().for_each(|(_, look)| look.menu = None);
+            }
+            Action::Tool(tool) => self.look.tool = tool,
+            Action::Cone(step) => self.look.cone = step,
+            Action::Tab(tab) => self.open_tab(tab),
+            Action::CloseTab => self.look.tab = self.showing.close(),
+            Action::SwapPicture => self.look.tab = self.showing.swap(),
+            Action::Sight(sight) => self.look.sight = sight,
+            Action::Tools(is_open) => self.showing.is_listing = is_open,
+            Action::Lab(is_lab) => {
+                self.set_lab(is_lab);
+                self.effects
+                    .extend([Effect::RememberLab(is_lab), Effect::Focus("tools".to_owned())]);
+            }
+            Action::Dock(dock) => self.look.dock = dock,
+            Action::Notice(notice) => self.notice = notice,
+            Action::SetUp(id) => self.set_up(&id, None)?,
+            Action::Solution(id) => self.play_solution(&id)?,
+            Action::GoBack => self.go_back()?,
+            Action::SkipBet(id) => self.skipped_bets.push(id),
+            Action::Bet(_, option) if self.beat().is_some() => self.bet_on_story(option)?,
+            Action::Bet(id, option) => self.place_bet(id, option)?,
+            Action::ShowMe => self.show_me()?,
+            Action::Decide(option) => self.decide(option)?,
+            Action::Why(touring) => self.why(touring)?,
+            Action::Answer(id, answer) => {
+                self.progress.answers.insert(id, answer);
+                self.effects.push(Effect::Save);
+            }
+            Action::History(history) => {
+                (self.run.edited, self.run.edits) = (history, self.run.edits + 1);
+                self.changed(Cause::Deed);
+            }
+            Action::Explore(exploring) => self.explore(exploring)?,
+            Action::Tour(touring) => self.tour(touring)?,
+            Action::Compare(comparing) => self.compare(comparing)?,
+            Action::OnOther(action) => self.act_on_other(*action)?,
+            Action::Teach(teaching) => Rc::make_mut(&mut self.teach).hear(teaching, &self.lesson),
+            Action::CloseNote => {
+                self.run.dismiss(|sent| sent.note.clear());
+                self.focus_frame();
+            }
+            Action::LeaveChallenge => {
+                self.run.dismiss(|sent| sent.challenge = None);
+                self.focus_frame();
+                self.notice = Some("You have left the challenge: everything is unlocked. Open its link again to return.".into());
+            }
+        }
+        Ok(())
+    }
+
+    /// Shows everything at once, or the lesson's view again.
+    pub fn set_lab(&mut self, is_lab: bool) {
+        let tool = self.showing.tool();
+        self.showing.is_lab = is_lab;
+        let own = self.showing.close();
+        self.look.tab = tool.filter(|_| is_lab).unwrap_or(own);
+        self.conceal();
+    }
+
+    fn open_tab(&mut self, tab: Tab) {
+        let is_new = !self.showing.is_lab && !self.showing.tabs().contains(&tab);
+        self.look.tab = self.showing.open(tab);
+        if is_new {
+            self.effects.push(Effect::Focus(tab.id()));
+        }
+        if self.look.dock == Dock::Half {
+            self.look.dock = Dock::Full;
+        }
+    }
+
+    /// Moves the focus from a button that is about to go: to Reset, or on a phone to the dock.
+    fn focus_frame(&mut self) {
+        self.effects.extend(["dock-open", "reset"].map(|id| Effect::Focus(id.to_owned())));
+    }
+
+    /// On a phone: shows picture and transport, so that what the reader asked for is in sight.
+    fn raise_dock(&mut self) {
+        if self.look.dock == Dock::Bar {
+            self.look.dock = Dock::Half;
+        }
+    }
+}

@@ -1,0 +1,268 @@
+//! The run that the playground has open.
+
+use super::caption::{self, Utterance};
+use super::replay::{Opening, notice};
+use crate::run::Run;
+use engine::check::explorer::replay::PACE_US;
+use engine::sim::{Error, Exhibit, Intervention, Timeline};
+use judge::History;
+use lessons::puzzle::Rules;
+use lessons::{Caption, LessonData, ScenarioData};
+use scenario::challenge::Extras;
+use scenario::link::{self, Source};
+use scenario::{Bookmark, Scenario};
+use std::cell::RefCell;
+use std::rc::Rc;
+use std::slice;
+use topics::Topic;
+
+/// Seed of the runs that no scenario names.
+const SEED_USUAL: u64 = 1;
+
+/// An open run. Errors of the functions that make one are sentences for the reader.
+pub struct OpenRun {
+    /// What it started from.
+    pub scenario: Rc<Scenario>,
+    /// Its name in the lesson, if it is one of the lesson's scenarios.
+    pub name: Option<String>,
+    /// What the title bar calls it.
+    pub title: Rc<str>,
+    /// What the caption says before anything has happened.
+    pub note: Rc<str>,
+    /// The run itself. Views read it between changes.
+    pub timeline: Rc<RefCell<Timeline>>,
+    /// A revision counter, so that handles to the run can detect changes.
+    pub edits: u64,
+    /// The reader's copy of its history.
+    pub edited: Option<Rc<History>>,
+    /// The extras that came with a shared run.
+    pub sent: Rc<Extras>,
+    /// The caption of the present moment.
+    pub said: Option<Utterance>,
+    /// The titles of the algorithm's exhibits.
+    pub exhibits: Rc<[&'static str]>,
+    /// The deeds and commands that menus offer first.
+    pub first: Rc<[String]>,
+    /// Whether the reader is to find out what the scenario did to the network.
+    pub hides_network: bool,
+    /// The rules of the puzzle that it is.
+    pub rules: Option<Rc<Rules>>,
+    /// The replay up to the moment at which the run opens, while it is under way.
+    pub opening: Option<Opening>,
+}
+
+/// One of a lesson's scenarios, by its name.
+pub fn lesson_scenario<'a>(
+    lesson: &'a LessonData,
+    topic: &'static Topic,
+    name: &str,
+) -> Result<(&'a ScenarioData, Scenario), String> {
+    let data = lesson.scenarios.iter().find(|data| data.id == name);
+    let data = data.ok_or_else(|| format!("This lesson has no run called {name}."))?;
+    let scenario = link::decode(&data.link, slice::from_ref(topic));
+    Ok((data, scenario.map_err(|error| error.to_string())?))
+}
+
+impl OpenRun {
+    /// A run that stays at its beginning, wherever its scenario opens.
+    pub fn at_beginning(scenario: Scenario) -> Result<Self, String> {
+        let timeline = scenario.timeline().map_err(|error| error.to_string())?;
+        // Some exhibits appear only once the nodes have started.
+        let mut started = timeline.fork();
+        started.seek_step(scenario.nodes.into()).map_err(|error| error.to_string())?;
+        let world = started.clock().world();
+        let exhibits = world.algorithm().exhibits(world, &started.record().trace);
+        Ok(OpenRun {
+            scenario: Rc::new(scenario),
+            name: None,
+            title: "".into(),
+            note: "".into(),
+            timeline: Rc::new(RefCell::new(timeline)),
+            edits: 0,
+            edited: None,
+            sent: Rc::default(),
+            said: None,
+            exhibits: exhibits.iter().map(Exhibit::title).collect(),
+            first: Rc::default(),
+            hides_network: false,
+            rules: None,
+            opening: None,
+        })
+    }
+
+    /// A run that is about to be replayed up to its scenario's moment.
+    pub fn new(scenario: Scenario, title: &str, note: &str) -> Result<Self, String> {
+        let opening = Opening::new(&scenario);
+        Ok(OpenRun {
+            title: title.into(),
+            note: note.into(),
+            opening,
+            ..Self::at_beginning(scenario)?
+        })
+    }
+
+    /// One of the lesson's scenarios, with a change.
+    pub fn named(
+        lesson: &LessonData,
+        topic: &'static Topic,
+        name: &str,
+        change: &dyn Fn(Scenario) -> Scenario,
+    ) -> Result<Self, String> {
+        let (data, scenario) = lesson_scenario(lesson, topic, name)?;
+        Ok(OpenRun {
+            name: Some(name.to_owned()),
+            ..Self::new(change(scenario), &data.title, &data.note)?
+        })
+    }
+
+    /// The run in a link or a file.
+    pub fn shared(topic: &'static Topic, text: &str, source: Source) -> Result<Self, String> {
+        let (scenario, sent) = link::decode_with(text, slice::from_ref(topic))
+            .map_err(|error| error.sentence(source))?;
+        let note = "Press play to continue, or rewind to see what led up to this.";
+        Ok(OpenRun {
+            sent: Rc::new(sent),
+            ..Self::new(scenario, "A run that was sent to you", note)?
+        })
+    }
+
+    /// An algorithm with everything at its default. It has no title: its name is shown already.
+    pub fn of_algorithm(topic: &'static Topic, algorithm: u8) -> Result<Self, String> {
+        let scenario =
+            Scenario::new(topic, algorithm, SEED_USUAL).map_err(|error| error.to_string())?;
+        let note = scenario.entry().map_or("", |entry| entry.summary);
+        Self::new(scenario, "", note)
+    }
+
+    /// The same run with another journal or moment.
+    fn again(&self, scenario: Scenario) -> Result<Self, String> {
+        let run = Self::new(scenario, &self.title, &self.note)?;
+        Ok(OpenRun { name: self.name.clone(), sent: Rc::clone(&self.sent), ..run })
+    }
+
+    /// The scenario again, with its own interventions and without the reader's.
+    pub fn reset(&self) -> Result<Self, String> {
+        self.again(match &self.sent.challenge {
+            Some(challenge) => challenge.start(&self.scenario),
+            None => (*self.scenario).clone(),
+        })
+    }
+
+    /// A new run of the same algorithm and settings, with a changed setup and an empty journal.
+    pub fn with_setup(&self, change: impl FnOnce(&mut Scenario)) -> Result<Self, String> {
+        let params = self.timeline.borrow().clock().world().params().clone();
+        let (journal, moment) = (Vec::new(), Bookmark::default());
+        let mut scenario = Scenario { params, journal, moment, ..(*self.scenario).clone() };
+        change(&mut scenario);
+        Self::new(scenario, "", "A new run. Press play.")
+    }
+
+    /// The run as it stands, without what its journal has yet to do; `None` if that is nothing.
+    pub fn without_future(&self) -> Option<Result<Self, String>> {
+        let timeline = self.timeline.borrow();
+        let done = timeline.journal().len();
+        (done < timeline.branch().journal.len()).then(|| {
+            let mut scenario = self.scenario.share(&timeline);
+            scenario.journal.truncate(done);
+            self.again(scenario)
+        })
+    }
+
+    /// A handle for views.
+    pub fn handle(&self) -> Run {
+        let mut run =
+            Run::new(&self.timeline, &self.scenario, self.edits, self.edited.clone(), &self.sent);
+        (run.first, run.hides_network) = (Rc::clone(&self.first), self.hides_network);
+        run.rules.clone_from(&self.rules);
+        run
+    }
+
+    /// The present moment, in virtual microseconds.
+    pub fn now_us(&self) -> u64 {
+        self.timeline.borrow().now_us()
+    }
+
+    /// The moment at which it was opened: what a scenario did before is not the reader's doing.
+    pub fn opened_us(&self) -> u64 {
+        self.scenario.moment.at.time_us
+    }
+
+    /// Changes the run in a way that handles notice.
+    pub fn change<T>(&mut self, change: impl FnOnce(&mut Timeline) -> T) -> T {
+        self.edits += 1;
+        change(&mut self.timeline.borrow_mut())
+    }
+
+    /// Replays one frame's worth of the way to its opening moment. Returns a warning if the replay
+    /// has ended and went wrong.
+    pub fn replay(&mut self) -> Option<String> {
+        let mut opening = self.opening.take()?;
+        match self.change(|timeline| opening.go_on(timeline)) {
+            Ok(true) => notice(&self.scenario, &self.timeline.borrow()),
+            Ok(false) => {
+                self.opening = Some(opening);
+                None
+            }
+            Err(error) => Some(error.to_string()),
+        }
+    }
+
+    /// Applies interventions up to the first that is refused. Returns those that were applied.
+    pub fn intervene(
+        &mut self,
+        mut interventions: Vec<Intervention>,
+    ) -> (Vec<Intervention>, Result<(), Error>) {
+        self.space_out();
+        let mut done = 0;
+        let result = self.change(|timeline| {
+            interventions
+                .iter()
+                .try_for_each(|what| timeline.intervene(what.clone()).inspect(|()| done += 1))
+        });
+        interventions.truncate(done);
+        (interventions, result)
+    }
+
+    /// Advances time in manual mode, where the reader's steps would otherwise share one instant.
+    pub fn space_out(&self) {
+        let mut timeline = self.timeline.borrow_mut();
+        let is_at_end = timeline.step_count() >= timeline.end().0
+            && timeline.journal().len() == timeline.branch().journal.len();
+        if timeline.clock().is_manual() && is_at_end {
+            let next_us = timeline.now_us().saturating_add(PACE_US);
+            // No event is due, so this cannot fail.
+            let _ = timeline.play_to(next_us, 1);
+        }
+    }
+
+    /// Updates the caption, given when an experiment's goal was reached. Returns it if it is new.
+    pub fn say(&mut self, captions: &[Caption], reached_us: Option<u64>) -> Option<&Utterance> {
+        let said = match reached_us {
+            Some(reached_us) => caption::at_goal(&self.timeline.borrow(), captions, reached_us),
+            None => caption::latest(&self.timeline.borrow(), captions),
+        };
+        let is_new = said != self.said;
+        self.said = said;
+        self.said.as_ref().filter(|_| is_new)
+    }
+
+    /// How many of its first deeds don't end a caption, or its note if it has no caption. A
+    /// lesson's set-up doesn't, nor does a fault that the reader is to find. A link's deeds do, as they
+    /// did for its sender.
+    pub fn given_deeds(&self, has_caption: bool, hides_faults: bool) -> usize {
+        let journal = &self.scenario.journal;
+        if hides_faults {
+            journal.len()
+        } else if self.name.is_none() && has_caption {
+            0
+        } else {
+            journal.partition_point(|entry| entry.at.time_us <= self.opened_us())
+        }
+    }
+
+    /// Removes one of the extras that came with the run.
+    pub fn dismiss(&mut self, what: impl FnOnce(&mut Extras)) {
+        self.edits += 1;
+        what(Rc::make_mut(&mut self.sent));
+    }
+}

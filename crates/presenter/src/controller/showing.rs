@@ -1,0 +1,114 @@
+//! Which picture and which tabs are on screen.
+
+use crate::action::Tab;
+use lessons::views::{Panel, Promise, TABS_MAX, View};
+
+/// The lesson's view of the run, and what the reader has opened beside it.
+#[derive(Clone, PartialEq, Default)]
+pub struct Showing {
+    /// The lesson's picture; the stage if `None`.
+    subject: Option<Tab>,
+    /// The lesson's tabs.
+    own: Vec<Tab>,
+    /// A panel that the reader has opened, and that is not among them.
+    tool: Option<Tab>,
+    /// Whether the reader has asked for the stage in place of the lesson's picture.
+    is_swapped: bool,
+    /// Whether the picture or a tab would answer the experiment's bet.
+    answers_bet: bool,
+    /// Whether they wait for that bet, with the stage in their place.
+    is_waiting: bool,
+    /// The main promise.
+    pub promise: Option<Promise>,
+    /// Whether a history is judged by all consistency models.
+    pub has_models: bool,
+    /// Whether slow and lossy links look like any other.
+    pub hides_network: bool,
+    /// Whether everything is shown at once.
+    pub is_lab: bool,
+    /// Whether the list of tools is open.
+    pub is_listing: bool,
+}
+
+fn tab(panel: &Panel, exhibits: &[&'static str]) -> Option<Tab> {
+    match panel {
+        Panel::Exhibit(index) => {
+            Some(Tab::Exhibit(*index)).filter(|tab| tab.title(exhibits).is_some())
+        }
+        Panel::Tool(name) => {
+            Tab::TOOLS.iter().find(|(.., title)| title == name).map(|(tab, ..)| *tab)
+        }
+    }
+}
+
+impl Showing {
+    /// Takes on a view of an algorithm with these exhibits.
+    pub fn adopt(&mut self, view: &View, exhibits: &[&'static str]) {
+        self.subject = view.picture.as_ref().and_then(|panel| tab(panel, exhibits));
+        self.own = view.tabs.iter().filter_map(|panel| tab(panel, exhibits)).collect();
+        (self.is_swapped, self.has_models) = (false, view.models);
+        self.hides_network = view.hides_network;
+        (self.answers_bet, self.is_waiting) = (view.answers_bet, false);
+        self.promise.clone_from(&view.promise);
+    }
+
+    /// Holds back a view that answers the bet for as long as that `is_open`.
+    pub fn wait_for_bet(&mut self, is_open: bool) {
+        let is_waiting = self.answers_bet && is_open;
+        if std::mem::replace(&mut self.is_waiting, is_waiting) != is_waiting {
+            self.tool = None;
+        }
+    }
+
+    /// The large picture; the stage if `None`.
+    pub fn picture(&self) -> Option<Tab> {
+        self.subject().filter(|_| !self.is_swapped)
+    }
+
+    /// The picture that the stage can be swapped with.
+    pub fn subject(&self) -> Option<Tab> {
+        self.subject.filter(|_| !self.is_lab && !self.is_waiting)
+    }
+
+    /// The panel that the reader has opened beside the lesson's own.
+    pub fn tool(&self) -> Option<Tab> {
+        self.tool.filter(|_| !self.is_lab)
+    }
+
+    /// The tabs outside the lab.
+    pub fn tabs(&self) -> Vec<Tab> {
+        let displaced = self.subject.filter(|_| self.is_swapped);
+        let room = if self.is_waiting { 0 } else { TABS_MAX - usize::from(self.tool.is_some()) };
+        displaced.into_iter().chain(self.own.iter().copied()).take(room).chain(self.tool).collect()
+    }
+
+    /// Adds a tab to the lesson's, as the last.
+    pub fn add(&mut self, tab: Tab) {
+        self.own.retain(|own| *own != tab);
+        self.own.truncate(TABS_MAX - 1);
+        self.own.push(tab);
+    }
+
+    /// Makes room for a panel, and returns the tab that is then open.
+    pub fn open(&mut self, tab: Tab) -> Tab {
+        if self.picture() == Some(tab) {
+            return self.close();
+        }
+        self.tool = None;
+        self.tool = Some(tab).filter(|tab| !self.tabs().contains(tab));
+        tab
+    }
+
+    /// Closes what the reader has opened, and returns the tab that is then open.
+    pub fn close(&mut self) -> Tab {
+        self.tool = None;
+        let beside_stage = self.subject.filter(|_| self.is_lab);
+        beside_stage.or(self.tabs().first().copied()).unwrap_or(Tab::Exhibit(0))
+    }
+
+    /// Swaps the stage and the lesson's picture, and returns the tab that is then open.
+    pub fn swap(&mut self) -> Tab {
+        self.is_swapped = !self.is_swapped;
+        self.close()
+    }
+}

@@ -1,0 +1,167 @@
+//! A run that a search has found, told step by step.
+
+use super::caption;
+use crate::action::Action;
+use crate::time::format_time;
+use engine::sim::timeline::Entry;
+use engine::sim::{Error, Event, Intervention, Position, Timeline, World, capital};
+use lessons::Caption;
+use scenario::export::sentence;
+use std::rc::Rc;
+
+/// Events that are played at most after the last intervention, to get to a violation.
+const EVENTS_AFTER_MAX: u32 = 20_000;
+/// Events that are played at most of a failing run, which may come from a stranger's link.
+pub const EVENTS_MAX: u64 = 60_000;
+/// Of a failing run with more events than this, only requests, faults, and causes are told.
+const EVERY_EVENT_MAX: usize = 30;
+
+/// One step of a story.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Line {
+    /// The number of the run's steps once it has happened.
+    pub steps: u64,
+    /// When, in virtual microseconds.
+    pub time_us: u64,
+    /// What happens.
+    pub says: String,
+    /// What that means, if the lesson has a caption for it or a promise breaks.
+    pub means: Option<Rc<str>>,
+    /// Whether only time passes in it.
+    pub is_wait: bool,
+}
+
+impl Line {
+    /// What goes to the moment right after it.
+    pub fn seek(&self) -> Action {
+        if self.is_wait { Action::SeekTime(self.time_us) } else { Action::SeekStep(self.steps) }
+    }
+}
+
+/// The steps of one branch of the run.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Story {
+    /// The branch that it tells.
+    pub branch: u32,
+    /// The number of the run's steps before its first line.
+    pub from: u64,
+    /// Its steps in order.
+    pub lines: Vec<Line>,
+    /// What is said before the first.
+    pub opening: &'static str,
+    /// Whether the clock delivers messages between its lines.
+    pub is_timed: bool,
+}
+
+fn line(timeline: &Timeline, event: &Event, captions: &[Caption]) -> Line {
+    let said = caption::latest(timeline, captions).filter(|said| said.time_us == event.time_us);
+    let says = capital(&sentence(timeline, event));
+    let says = format!("{}.", says.trim_end_matches('.'));
+    Line {
+        steps: event.step + 1,
+        time_us: event.time_us,
+        says,
+        means: said.map(|said| said.text),
+        is_wait: false,
+    }
+}
+
+impl Story {
+    /// Opens `journal` as a new branch of the run, at the position `at`, and tells it from there.
+    pub fn graft(
+        timeline: &mut Timeline,
+        journal: Vec<Entry>,
+        at: Position,
+        captions: &[Caption],
+    ) -> Result<Self, Error> {
+        let mut ahead = Timeline::new(timeline.setup().clone(), journal.clone())?;
+        timeline.graft(journal, at)?;
+        ahead.seek_at(at)?;
+        let mut lines = Vec::new();
+        let mut after = 0;
+        loop {
+            let (done, all) = (ahead.journal().len(), ahead.branch().journal.len());
+            after += u32::from(done == all);
+            let is_over =
+                done == all && (!ahead.violations().is_empty() || after > EVENTS_AFTER_MAX);
+            if is_over || !ahead.step()? {
+                break;
+            }
+            let Some(event) = ahead.record().trace.last() else { continue };
+            let is_told = ahead.journal().len() > done && event.what != Intervention::Manual(true);
+            if is_told || ahead.broke_now() {
+                lines.push(line(&ahead, event, captions));
+            }
+        }
+        let opening = "This is the run that the search found. Yours is still in the branch menu, next to the speed.";
+        let is_timed = !ahead.clock().is_manual();
+        Ok(Story {
+            branch: timeline.branch().id,
+            from: timeline.step_count(),
+            lines,
+            opening,
+            is_timed,
+        })
+    }
+
+    /// Tells a run from its beginning until a promise fails at `fails_us`. If no invariant breaks,
+    /// the last line says what is `overdue`.
+    pub fn of_failure(
+        timeline: &Timeline,
+        fails_us: u64,
+        causes: &[u64],
+        overdue: fn(&World) -> Option<String>,
+    ) -> Result<Self, Error> {
+        let mut ahead = Timeline::new(timeline.setup().clone(), timeline.branch().journal.clone())?;
+        let (mut all, mut lines) = (Vec::new(), Vec::new());
+        while ahead.step_count() < EVENTS_MAX
+            && ahead.next_us().is_some_and(|next_us| next_us <= fails_us)
+        {
+            let done = ahead.journal().len();
+            ahead.step()?;
+            let Some(event) = ahead.record().trace.last().filter(|event| event.time_us <= fails_us)
+            else {
+                break;
+            };
+            let is_key = ahead.broke_now()
+                || causes.binary_search(&event.step).is_ok()
+                || (ahead.journal().len() > done && event.what != Intervention::Manual(true));
+            if is_key || (event.time_us > 0 && all.len() <= EVERY_EVENT_MAX) {
+                all.push(line(&ahead, event, &[]));
+                lines.extend(all.last().filter(|_| is_key).cloned());
+            }
+        }
+        let mut lines = if all.len() <= EVERY_EVENT_MAX { all } else { lines };
+        let is_timed = !ahead.clock().is_manual();
+        if let Some(owed) =
+            overdue(ahead.clock().world()).filter(|_| is_timed && ahead.violations().is_empty())
+        {
+            let says = format!("No more faults, until {}.", format_time(fails_us));
+            lines.push(Line {
+                steps: ahead.step_count(),
+                time_us: fails_us,
+                says,
+                means: Some(owed.into()),
+                is_wait: true,
+            });
+        }
+        let opening = "This run breaks a promise. Watch it, or go through it with Next.";
+        Ok(Story { branch: timeline.branch().id, from: 0, lines, opening, is_timed })
+    }
+
+    /// How many of its lines have happened in the run.
+    pub fn told(&self, timeline: &Timeline) -> usize {
+        let (steps, now_us) = (timeline.step_count(), timeline.now_us());
+        self.lines.partition_point(|line| line.steps <= steps && line.time_us <= now_us)
+    }
+
+    /// What goes to the moment at which this many lines have happened.
+    pub fn seek(&self, told: usize) -> Action {
+        self.lines.iter().take(told).next_back().map_or(Action::SeekStep(self.from), Line::seek)
+    }
+
+    /// When its last line happens, in virtual microseconds.
+    pub fn end_us(&self) -> u64 {
+        self.lines.last().map_or(0, |line| line.time_us)
+    }
+}

@@ -1,0 +1,13 @@
+//! The playground's logic, without a browser: what a reader can ask for ([`action`]), what follows
+//! from it ([`controller`]), and where things stand in the picture ([`stage`]).
+//!
+//! This package is internal to the page, like `faultline::ui`, and may change in any release.
+
+pub mod action;
+pub mod controller;
+pub mod pixels;
+pub mod run;
+pub mod stage;
+pub mod time;
+pub mod tone;
+pub mod words;

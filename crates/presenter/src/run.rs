@@ -1,0 +1,123 @@
+//! A run as components see it: shared, read-only, and equal only to itself at the same moment.
+
+use crate::action::Selected;
+use engine::sim::{CommandCall, Event, Intervention, NodeId, Scope, Timeline};
+use judge::History;
+use lessons::puzzle::Rules;
+use scenario::Scenario;
+use scenario::challenge::{Challenge, Extras};
+use std::cell::{Ref, RefCell};
+use std::rc::Rc;
+
+/// Why something can't be done in a puzzle.
+pub const LOCKED: &str = "That is not among this puzzle's tools.";
+
+/// A handle on the playground's run. The playground alone changes the run, between renders.
+///
+/// Handles are equal if they refer to the same moment. A handle from [`at_step`](Run::at_step)
+/// stays equal between events, so panels without animation render once per event rather than once
+/// per frame.
+#[derive(Clone)]
+pub struct Run {
+    timeline: Rc<RefCell<Timeline>>,
+    /// What the run started from, for titles, reset and sharing.
+    pub scenario: Rc<Scenario>,
+    /// The reader's copy of its history, if there is one.
+    pub edited: Option<Rc<History>>,
+    /// The extras that came with a shared run.
+    pub sent: Rc<Extras>,
+    /// The deeds and commands that menus offer first, by name.
+    pub first: Rc<[String]>,
+    /// The command that an experiment asks for now. Its form opens with these arguments.
+    pub due: Option<CommandCall>,
+    /// Whether the reader is to find out what the scenario did to the network.
+    pub hides_network: bool,
+    /// The rules of the puzzle that it is.
+    pub rules: Option<Rc<Rules>>,
+    revision: (u64, u64),
+}
+
+impl PartialEq for Run {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.timeline, &other.timeline)
+            && self.revision == other.revision
+            && self.hides_network == other.hides_network
+    }
+}
+
+impl Run {
+    /// What stands in place of a link's hidden conditions.
+    pub const HIDDEN_LINK: &str = "Latency and losses are hidden in this run.";
+
+    /// Creates a handle. `edits` is the revision counter for the run and its extras.
+    pub fn new(
+        timeline: &Rc<RefCell<Timeline>>,
+        scenario: &Rc<Scenario>,
+        edits: u64,
+        edited: Option<Rc<History>>,
+        sent: &Rc<Extras>,
+    ) -> Self {
+        let now_us = timeline.borrow().now_us();
+        let (timeline, scenario, sent) =
+            (Rc::clone(timeline), Rc::clone(scenario), Rc::clone(sent));
+        Run {
+            timeline,
+            scenario,
+            edited,
+            sent,
+            first: Rc::default(),
+            due: None,
+            hides_network: false,
+            rules: None,
+            revision: (edits, now_us),
+        }
+    }
+
+    /// The challenge that it is in.
+    pub fn challenge(&self) -> Option<&Challenge> {
+        self.sent.challenge.as_ref()
+    }
+
+    /// Why the run's puzzle or challenge locks this intervention; `None` if it is allowed.
+    pub fn locks(&self, what: &Intervention) -> Option<String> {
+        let algorithm = self.timeline().setup().algorithm;
+        match &self.rules {
+            Some(rules) => (!rules.allows(what, algorithm)).then(|| LOCKED.to_owned()),
+            None => self.challenge()?.locks(what, algorithm),
+        }
+    }
+
+    /// Whether an event is a step of the scenario, and not the reader's doing.
+    pub fn is_scripted(&self, event: &Event) -> bool {
+        let mut script = self.scenario.journal.iter();
+        event.by_hand
+            && script.any(|step| step.at.time_us == event.time_us && step.what == event.what)
+    }
+
+    /// Whether the conditions of a link are hidden. Those that the reader has set never are.
+    pub fn hides_link(&self, a: NodeId, b: NodeId) -> bool {
+        let is_set = |what: &Intervention| matches!(what, Intervention::Network { scope: Scope::Link(from, to), .. } if [(a, b), (b, a)].contains(&(*from, *to)));
+        let given = self.scenario.journal.len();
+        self.hides_network
+            && !self.timeline().journal().iter().skip(given).any(|entry| is_set(&entry.what))
+    }
+
+    /// A handle that compares equal until the next event.
+    pub fn at_step(&self) -> Self {
+        let steps = self.timeline.borrow().step_count();
+        Run { revision: (self.revision.0, steps), ..self.clone() }
+    }
+
+    /// The run.
+    pub fn timeline(&self) -> Ref<'_, Timeline> {
+        self.timeline.borrow()
+    }
+}
+
+/// Whether a thing that was selected is still there.
+pub fn still_there(timeline: &Timeline, selected: Selected) -> bool {
+    match selected {
+        Selected::Message(id) => timeline.clock().world().flight(id).is_some(),
+        Selected::Node(_) | Selected::Link(..) | Selected::Step(_) => true,
+    }
+}

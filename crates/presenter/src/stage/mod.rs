@@ -1,0 +1,10 @@
+//! The stage as plain data: where nodes and messages stand, and what their menus offer.
+
+pub mod arrangement;
+pub mod card;
+pub mod geometry;
+pub mod groups;
+pub mod menu;
+pub mod picture;
+pub mod row;
+mod seating;

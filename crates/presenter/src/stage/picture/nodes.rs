@@ -1,0 +1,200 @@
+//! The nodes of a picture: what each shows, and its description.
+
+use super::Key;
+use super::messages::is_waiting;
+use crate::action::Selected;
+use crate::stage::card::{Card, shortened, text_width};
+use crate::stage::geometry::{Point, degrees};
+use crate::tone::{status_name, tone_name};
+use engine::sim::scene::{Scene, Seat};
+use engine::sim::view::NodeView;
+use engine::sim::{Figure, Items, NodeId, Role, RoleKind, Status, Timeline, Tone, World, capital};
+use std::fmt::Write as _;
+use std::rc::Rc;
+
+/// What stands at the corner of a node's card, so that color is never the only sign.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Sign {
+    /// A crown.
+    Leader,
+    /// An exclamation mark.
+    Trouble,
+    /// Two bars.
+    Paused,
+    /// A cross.
+    Down,
+}
+
+/// Up to this many nodes the keyboard reaches each by Tab.
+const TAB_STOPS_MAX: u16 = 14;
+
+/// A node.
+#[derive(Clone, PartialEq, Debug)]
+pub struct NodePicture {
+    /// The node's id.
+    pub id: NodeId,
+    /// Its middle.
+    pub at: Point,
+    /// Its size.
+    pub card: Card,
+    /// Its name, as far as it fits.
+    pub name: String,
+    /// The picture of its kind, if it fits beside the name.
+    pub figure: Option<Figure>,
+    /// `data-role`.
+    pub role: &'static str,
+    /// `data-state`.
+    pub state: &'static str,
+    /// The sign at its corner.
+    pub sign: Option<Sign>,
+    /// Its state, line by line.
+    pub lines: Vec<String>,
+    /// The small things that it holds.
+    pub items: Vec<Items>,
+    /// Whether a timer is drawn at its corner.
+    pub has_ring: bool,
+    /// Where its link to the node that it points at leaves it, seen from its middle, and the direction
+    /// in degrees.
+    pub points: Option<(Point, i16)>,
+    /// Whether the reader has selected it.
+    pub selected: bool,
+    /// Whether the reader should click it next.
+    pub cued: bool,
+    /// Whether the page is talking about other nodes.
+    pub dimmed: bool,
+    /// Whether a violated invariant names it.
+    pub witness: bool,
+    /// Whether the keyboard reaches it by Tab; the others by arrow keys.
+    pub tab_stop: bool,
+    /// A one-sentence description.
+    pub words: Rc<str>,
+}
+
+/// When a node's ring was set and when it runs out.
+#[derive(Clone, Copy, PartialEq, Debug)]
+pub struct Ring {
+    /// When it was armed, in virtual microseconds.
+    pub set_us: u64,
+    /// When it fires.
+    pub due_us: u64,
+}
+
+impl Ring {
+    /// What is left of it, in thousandths.
+    pub fn left(&self, now_us: u64) -> u32 {
+        let whole = self.due_us.saturating_sub(self.set_us).max(1);
+        let left = self.due_us.saturating_sub(now_us).min(whole);
+        // An unscheduled timer is due at `u64::MAX`, so multiplying by 1,000 would overflow 64
+        // bits.
+        u32::try_from(u128::from(left) * 1_000 / u128::from(whole)).unwrap_or(0)
+    }
+}
+
+pub(super) fn paint_nodes(
+    key: &Key,
+    timeline: &Timeline,
+    scene: &Scene,
+) -> (Vec<Rc<NodePicture>>, Vec<Option<Ring>>) {
+    let world = timeline.clock().world();
+    (0..world.nodes())
+        .map(NodeId)
+        .map(|id| {
+            let (node, ring) = paint_node(key, world, id, scene);
+            let violations = timeline.violations().iter();
+            let mut violations = violations.filter(|one| !timeline.was_never_promised(one));
+            let witness = violations.any(|violation| violation.broken.nodes.contains(&id));
+            (Rc::new(NodePicture { witness, ..node }), ring)
+        })
+        .unzip()
+}
+
+fn paint_node(key: &Key, world: &World, id: NodeId, scene: &Scene) -> (NodePicture, Option<Ring>) {
+    let (arranged, status, algorithm) = (&*key.arranged, world.status(id), world.algorithm());
+    let is_drawn = scene.at(Seat::Node(id)).next().is_some();
+    let card = if is_drawn { arranged.card } else { arranged.card.without_drawings() };
+    let (names, at) = (arranged.names, arranged.place(id));
+    let role = algorithm.role(world, id).unwrap_or_default();
+    let view = if card.has_name() { algorithm.view(world, id) } else { NodeView::default() };
+    let armed = view
+        .countdown
+        .filter(|_| status != Status::Down)
+        .and_then(|code| world.slot(id)?.timers().find(|timer| timer.code == code));
+    let ring = armed.map(|timer| Ring { set_us: timer.set_us, due_us: timer.due_us });
+    let idle = is_yet_to_start(world, id);
+    let mut note = note(world, id, &role);
+    if status == Status::Paused {
+        let waits =
+            world.in_flight().filter(|flight| flight.id.to == id && is_waiting(world, flight));
+        if let unread @ 1.. = waits.count() {
+            let _ = write!(note, ", {unread} unread");
+        }
+    }
+    let items = if card.overhang > 0.0 { algorithm.holds(world, id) } else { Vec::new() };
+    let mut words = format!("{}, {note}", capital(&names.full(id)));
+    if !view.badge.is_empty() {
+        let _ = write!(words, ", {}", view.badge);
+    }
+    for items in &items {
+        let _ = write!(words, ", {items}");
+    }
+    let name = if card.has_name() { names.title(id) } else { names.short(id) };
+    let repeats_name = name.split(' ').any(|word| word.eq_ignore_ascii_case(&note));
+    // "busy" adds nothing to "6 busy".
+    let repeats_badge =
+        view.badge.trim_start_matches(|sign: char| sign.is_ascii_digit()).trim() == note;
+    let is_plain = matches!(role.tone, Tone::Neutral | Tone::Follower | Tone::Series(_));
+    let role_first = status != Status::Up || !is_plain;
+    let beside = if card.is_upright() { 0.0 } else { card.figure + 5.0 };
+    let has_figure =
+        card.figure > 0.0 && text_width(&name, card.title) + beside <= card.width - 6.0;
+    let node = NodePicture {
+        id,
+        at,
+        card,
+        name: shortened(&name, card.title, card.width - 2.0),
+        figure: has_figure.then(|| names.figure(id)),
+        role: tone_name(role.tone),
+        state: if idle { "idle" } else { status_name(status) },
+        sign: match status {
+            Status::Down => (!idle).then_some(Sign::Down),
+            Status::Paused => Some(Sign::Paused),
+            Status::Up if role.tone == Tone::Bad => Some(Sign::Trouble),
+            Status::Up => (role.kind == RoleKind::Leader).then_some(Sign::Leader),
+        },
+        lines: card.state(
+            if repeats_name || repeats_badge { "" } else { &note },
+            &view.badge,
+            role_first,
+        ),
+        items,
+        has_ring: ring.is_some(),
+        points: view.points_at.filter(|to| *to != id && !arranged.has_rows()).map(|to| {
+            let (edge, _) = arranged.line(id, to);
+            (edge.plus(-at.x, -at.y), degrees(at.direction(arranged.place(to))))
+        }),
+        selected: key.selected == Some(Selected::Node(id)),
+        cued: key.cued == Some(Selected::Node(id)),
+        dimmed: key.lit.dims(id),
+        witness: false,
+        tab_stop: id.0 == 0 || world.nodes() <= TAB_STOPS_MAX,
+        words: words.into(),
+    };
+    (node, ring)
+}
+
+/// What a node is, in a word or two.
+pub fn note(world: &World, id: NodeId, role: &Role) -> String {
+    match world.status(id) {
+        Status::Up => role.label.to_string(),
+        Status::Paused => "paused".to_owned(),
+        Status::Down if is_yet_to_start(world, id) => "about to start".to_owned(),
+        Status::Down => "crashed".to_owned(),
+    }
+}
+
+/// Whether a node is down only because the run begins: all of them start in the first instant.
+pub fn is_yet_to_start(world: &World, id: NodeId) -> bool {
+    world.status(id) == Status::Down
+        && world.now_us() == 0
+        && world.steps() < u64::from(world.nodes())
+}

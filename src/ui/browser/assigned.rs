@@ -1,0 +1,36 @@
+//! How the parts of a page tell a student's checklist what happens. Without an open assignment
+//! nothing listens, and the checklist's part is never loaded.
+
+use presenter::controller::Controller;
+use std::cell::OnceCell;
+use std::rc::Rc;
+
+/// What follows a student's work.
+pub trait Observer {
+    /// A playground has handled an input.
+    fn playground(&self, state: &Controller);
+    /// Progress or a draft has been stored.
+    fn stored(&self);
+    /// The workbench has opened the task with this id and digest.
+    fn task(&self, id: &str, digest: u64);
+    /// The student's script has passed that task's check.
+    fn passed(&self, source: &str);
+    /// This run solves the assigned variant of the puzzle of the lesson in this folder once more.
+    fn solved_again(&self, slug: &str, run: &str);
+    /// The index of the student's variant, if the puzzle of the lesson in this folder is assigned.
+    fn variant(&self, slug: &str) -> Option<usize>;
+}
+
+thread_local! {
+    static OBSERVER: OnceCell<Rc<dyn Observer>> = const { OnceCell::new() };
+}
+
+/// A page has one for as long as it is open.
+pub fn install(observer: Rc<dyn Observer>) {
+    OBSERVER.with(|place| _ = place.set(observer));
+}
+
+/// The page's observer, if an assignment is open.
+pub fn observer() -> Option<Rc<dyn Observer>> {
+    OBSERVER.with(|place| place.get().cloned())
+}

@@ -1,0 +1,11 @@
+//! What the browser provides: the document, storage, files, and workers. Draws nothing.
+
+pub mod assigned;
+pub mod backup;
+pub mod chooser;
+pub mod files;
+pub mod folders;
+pub mod measure;
+pub mod memory;
+pub mod page;
+pub mod worker;

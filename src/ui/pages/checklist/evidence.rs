@@ -1,0 +1,52 @@
+//! Takes from a playground what proves that an assigned goal was reached.
+
+use crate::class::catalog::Kind;
+use crate::class::{Criterion, Offer};
+use crate::scenario::challenge::Extras;
+use crate::scenario::link;
+use crate::scenario::search::task::Task;
+use judge::format::lines;
+use presenter::controller::{Controller, experiment};
+
+/// The run and its input, as [`Criterion::judge`] takes them, if the student's own run is at the goal.
+pub fn of(state: &Controller, offer: &Offer, criterion: &Criterion) -> Option<(String, String)> {
+    let run = &state.run;
+    if run.opening.is_some() || criterion.topic() != state.topic.number {
+        return None;
+    }
+    let timeline = run.timeline.borrow();
+    let is_met = || criterion.is_met(&run.scenario, &run.sent, &timeline);
+    let shared = |input: String| {
+        let extras = Extras { note: String::new(), challenge: run.sent.challenge.clone() };
+        Some((link::encode_with(&run.scenario.share(&timeline), &extras).ok()?, input))
+    };
+    if offer.kind == Kind::Challenge {
+        run.sent.challenge.as_ref()?.progress(&timeline).reached_us?;
+        return is_met().then(String::new).and_then(shared);
+    }
+    let wanted = state.lesson.experiment(&offer.id).filter(|_| state.lesson.slug == offer.slug)?;
+    let is_own = match state.experiment() {
+        Some((set_up, attempt)) => {
+            set_up.id == wanted.id
+                && !attempt.is_shown
+                && (attempt.is_reached() || wanted.search.is_some())
+        }
+        // The page gives credit in the experiment's run even if it was not set up.
+        None => {
+            run.name.as_ref() == Some(&wanted.scenario)
+                && state.progress.reached.contains_key(&wanted.id)
+        }
+    };
+    if !is_own || state.tour.leads || state.why.is_some() {
+        None
+    } else if let Some(goal) = &wanted.search {
+        let asked = state.explore.asked.as_ref().filter(|_| state.explore.reaches(goal))?;
+        let Task::Search(search) = &asked.task else { return None };
+        Some((link::encode(asked.began.as_ref()?).ok()?, search.to_text()))
+    } else if wanted.history.is_some() {
+        experiment::reached(wanted, run, run.opened_us()).reached_us?;
+        shared(lines::print(run.edited.as_ref()?))
+    } else {
+        is_met().then(String::new).and_then(shared)
+    }
+}

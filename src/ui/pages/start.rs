@@ -1,0 +1,177 @@
+//! Starts the program: loads the parts that a page or a worker needs, and mounts them.
+
+use crate::lessons::LessonData;
+use crate::lessons::views::Views;
+use crate::sim::ExhibitKind;
+use crate::topics::Topic;
+use crate::ui::browser::{memory, page, worker};
+use crate::ui::pages::{demos, puzzle, teach, workbench};
+use crate::ui::pictures::diagram::{DIAGRAM, PAINTER, Painter};
+use crate::ui::pictures::exhibits::{DRAWERS, Drawer, Drawers, KINDS};
+use crate::ui::pictures::history;
+use crate::ui::pictures::stage::crowd;
+use crate::ui::playground::panels::tools::{self, TOOLS, Tools};
+use crate::ui::playground::{self, PlaygroundProps};
+use crate::ui::widgets::on_demand::{self, Loader, Loading, OnDemand};
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+
+const NOT_LOADED: &str =
+    "The playground could not be loaded. Check the connection, then reload the page.";
+const WORKER_NOT_LOADED: &str = "its program could not be loaded. Check the connection";
+
+/// A part's entry point, called with the page's topic.
+pub type Entrance = fn(&'static Topic);
+
+/// The contents of a topic's separately loaded file.
+pub struct TopicPart {
+    /// Its algorithms.
+    pub topic: Topic,
+    crowd: crowd::Renderer,
+}
+
+impl TopicPart {
+    /// Call this in a constant to link the crowd's stage only if the topic needs it.
+    pub const fn of(topic: Topic) -> Self {
+        TopicPart { crowd: crowd::Renderer::of(&topic), topic }
+    }
+}
+
+/// Installs everything that draws a topic, in a program that is not split into parts.
+pub fn install_drawers(topic: &Topic) {
+    TOOLS.set(OnDemand::Loaded(&tools::TABLE));
+    DIAGRAM.set(OnDemand::Loaded(&PAINTER));
+    crowd::Renderer::of(topic).install();
+    KINDS.set(topic.exhibits);
+    let drawers = topic.exhibits.iter().copied().map(Drawer::of).collect();
+    DRAWERS.set(OnDemand::Loaded(Drawers::keep(drawers)));
+}
+
+/// Loaders for the separately loaded parts of the program. A part's contents are referenced only
+/// from its split point in `src/main.rs`, which lets the page writer move them to another file.
+pub struct Parts {
+    /// The algorithms of a lesson, by its number.
+    pub topic: fn(u8) -> Loading<&'static TopicPart>,
+    /// What draws the page's kinds of exhibit.
+    pub drawers: Loader<&'static Drawers>,
+    /// Starts the demonstrations in a page's text.
+    pub demos: Loader<demos::Mount>,
+    /// The space-time diagram.
+    pub diagram: Loader<&'static Painter>,
+    /// The panels that are not exhibits.
+    pub tools: Loader<&'static Tools>,
+    /// The worker's entry point.
+    pub worker: Loader<Entrance>,
+    /// Opens, checks, and saves history files.
+    pub judge: Loader<&'static history::Table>,
+    /// The editor's surroundings, the interpreter, and the check.
+    pub workbench: Loader<&'static workbench::Table>,
+    /// The card of a puzzle.
+    pub puzzle: Loader<&'static puzzle::Table>,
+    /// Starts a student's checklist.
+    pub checklist: Loader<Loader<()>>,
+    /// The teacher's page, and its workers.
+    pub teach: Loader<&'static teach::Table>,
+}
+
+/// Starts the program: runs the task in a worker, or mounts the UI on a page.
+pub fn start(parts: &'static Parts) {
+    TOOLS.set(OnDemand::Remote(parts.tools));
+    DIAGRAM.set(OnDemand::Remote(parts.diagram));
+    DRAWERS.set(OnDemand::Remote(parts.drawers));
+    history::JUDGE.set(OnDemand::Remote(parts.judge));
+    if let Some(number) = worker::topic() {
+        return spawn_local(async move {
+            match ((parts.topic)(number).await, (parts.worker)().await) {
+                (Some(part), Some(serve)) => serve(&part.topic),
+                _ => worker::fail(WORKER_NOT_LOADED),
+            }
+        });
+    }
+    if worker::given("workbench").is_some() {
+        return spawn_local(async move {
+            if work_for_page(parts).await.is_none() {
+                worker::fail(WORKER_NOT_LOADED);
+            }
+        });
+    }
+    yew::set_custom_panic_hook(Box::new(|info| page::show_panic(&info.to_string())));
+    spawn_local(async move {
+        if let Err(cause) = mount_page(parts).await {
+            page::show_panic(&cause);
+        }
+    });
+}
+
+async fn mount_page(parts: &'static Parts) -> Result<(), String> {
+    if page::named("teach").is_some() {
+        return ((parts.teach)().await.ok_or(NOT_LOADED)?.mount)(parts)
+            .await
+            .ok_or(NOT_LOADED.into());
+    }
+    // The checklist comes first, so that it misses nothing that the student does.
+    let is_its_page = page::named("assignment").is_some();
+    if is_its_page || (page::named("checklist").is_some() && memory::assigned().is_some()) {
+        (parts.checklist)().await.ok_or(NOT_LOADED)?().await.ok_or(NOT_LOADED)?;
+    }
+    match (page::playground(), page::topic()) {
+        _ if is_its_page => Ok(()),
+        _ if page::named("workbench").is_some() => mount_workbench(parts).await,
+        (root, Some(number)) => mount(parts, number, root).await,
+        (None, None) => {
+            history::start().await;
+            Ok(())
+        }
+        (Some(_), None) => Err(page::OTHER_VERSION.to_owned()),
+    }
+}
+
+/// Loads a topic, and mounts the playground at `root`, or else the page's demonstrations.
+async fn mount(parts: &Parts, number: u8, root: Option<web_sys::Element>) -> Result<(), String> {
+    let part = (parts.topic)(number).await.ok_or(NOT_LOADED)?;
+    let Some(root) = root else {
+        return (parts.demos)().await.ok_or(NOT_LOADED)?(&part.topic).await;
+    };
+    part.crowd.install();
+    KINDS.set(part.topic.exhibits);
+    // A puzzle draws its playground again, and its panels follow when they have loaded.
+    if !page::all("#puzzle").is_empty() {
+        return ((parts.puzzle)().await.ok_or(NOT_LOADED)?.mount)(&part.topic);
+    }
+    // A lesson that opens with an exhibit or with the diagram is not ready without it. In the sandbox,
+    // the address chooses what opens.
+    if !page::all("#playground:not([data-lab]) .panel:not(.panel-diagram)").is_empty() {
+        on_demand::load(&DRAWERS).await.ok_or(NOT_LOADED)?;
+    }
+    if !page::all("#playground :is(.picture-body, .panel) .diagram").is_empty() {
+        on_demand::load(&DIAGRAM).await.ok_or(NOT_LOADED)?;
+    }
+    page::next_task().await;
+    let (lesson, views) = page::data::<(LessonData, Views)>()?.ok_or(page::OTHER_VERSION)?;
+    let props = PlaygroundProps {
+        lesson: Rc::new(lesson),
+        views: Rc::new(views),
+        topic: &part.topic,
+        host: None,
+    };
+    playground::start::mount(root, props).await;
+    Ok(())
+}
+
+async fn mount_workbench(parts: &Parts) -> Result<(), String> {
+    let table = (parts.workbench)().await.ok_or(NOT_LOADED)?;
+    KINDS.set(&[ExhibitKind::Ledger]);
+    on_demand::load(&DRAWERS).await.ok_or(NOT_LOADED)?;
+    (table.mount)()
+}
+
+/// In a worker of the workbench or of the teacher's page: replays runs, checks a script, or does a
+/// task of the playground with it.
+async fn work_for_page(parts: &'static Parts) -> Option<()> {
+    if worker::given(teach::REPLAYS).is_some() {
+        ((parts.teach)().await?.work)(parts);
+    } else if let Some(topic) = ((parts.workbench)().await?.work)() {
+        (parts.worker)().await?(topic);
+    }
+    Some(())
+}

@@ -1,0 +1,356 @@
+//! Grading: the teacher's assignment, the files, and how far their checks are.
+
+use super::checks::{Checks, Found, News};
+use super::results::{self, Results};
+use super::{Site, intake, shelf};
+use crate::class::gradebook::Table;
+use crate::class::hand_in::in_file_name;
+use crate::class::{Assignment, Gradebook};
+use crate::scenario::words::count;
+use crate::ui::browser::chooser::{choose, take_files, take_value};
+use crate::ui::browser::folders::{self, Dropped};
+use crate::ui::browser::{files, page};
+use crate::ui::widgets::markup::alert;
+use crate::ui::widgets::svg::icon;
+use gloo::events::{EventListener, EventListenerOptions};
+use std::rc::Rc;
+use submissions::{BYTES_MAX, FILES_MAX, Inbox};
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+pub enum Input {
+    /// Grade against the assignment of this index among the known ones.
+    Choose(usize),
+    /// The same for the link of one.
+    Paste(String),
+    Files(Vec<Dropped>),
+    Read(Result<Inbox, String>),
+    /// News of the checks with this number.
+    Heard(u32, News),
+    Stop,
+    Resume,
+    Result(results::Act),
+    Csv,
+    /// Forget the files.
+    Clear,
+}
+
+#[derive(Properties, PartialEq)]
+pub struct Props {
+    pub site: Rc<Site>,
+    /// The text of the link that the editor has made last.
+    pub made: Option<String>,
+}
+
+#[derive(Default)]
+pub struct Grader {
+    /// The teacher's assignments. None comes from a hand-in.
+    known: Vec<Assignment>,
+    chosen: usize,
+    inbox: Inbox,
+    /// What is dropped while other files are being read; `None` if none are.
+    reading: Option<Vec<Dropped>>,
+    book: Option<Gradebook>,
+    checks: Option<Checks>,
+    /// Numbers the checks, so that late news of earlier ones is ignored.
+    round: u32,
+    table: Option<Rc<Table>>,
+    /// The row whose details are open.
+    open: Option<usize>,
+    trouble: Option<String>,
+    _listeners: Vec<EventListener>,
+}
+
+impl Grader {
+    /// Puts an assignment first among the known ones, and chooses it.
+    fn know(&mut self, assignment: Assignment) {
+        self.known.retain(|other| *other != assignment);
+        self.known.insert(0, assignment);
+        self.chosen = 0;
+    }
+
+    /// Begins again with the chosen assignment and all files. What was checked for it stays checked.
+    fn grade(&mut self, ctx: &Context<Self>, keeps_marks: bool) {
+        let old = self.book.take().filter(|_| keeps_marks);
+        (self.checks, self.table, self.open) = (None, None, None);
+        let Some(assignment) = self.known.get(self.chosen).filter(|_| !self.inbox.files.is_empty())
+        else {
+            return;
+        };
+        let mut book =
+            Gradebook::new(&ctx.props().site.catalog, assignment.clone(), &self.inbox.files);
+        (book.marks, book.decisions) = old.map_or_else(
+            || (shelf::scripts(assignment), shelf::decisions()),
+            |old| (old.marks, old.decisions),
+        );
+        self.book = Some(book);
+        self.resume(ctx);
+    }
+
+    fn resume(&mut self, ctx: &Context<Self>) {
+        let Some(book) = &self.book else { return };
+        self.round += 1;
+        let round = self.round;
+        let started = Checks::start(
+            &ctx.props().site,
+            book,
+            ctx.link().callback(move |news| Input::Heard(round, news)),
+        );
+        self.checks = started.map_err(|why| self.trouble = Some(why)).ok();
+        self.show();
+    }
+
+    /// Runs come too fast for a table to follow, so it waits until they are done.
+    fn show(&mut self) {
+        self.checks.take_if(|checks| checks.is_done());
+        if !self.checks.as_ref().is_some_and(Checks::is_replaying) {
+            self.table = self.book.as_ref().map(|book| Rc::new(book.table()));
+        }
+    }
+
+    /// Returns whether there is something new to draw.
+    fn hear(&mut self, news: News) -> bool {
+        let (Some(checks), Some(book)) = (&mut self.checks, &mut self.book) else { return false };
+        let before = checks.progress();
+        match checks.hear(news) {
+            Ok(Found::Nothing) => return checks.progress() != before,
+            Ok(Found::Run(id, mark)) => {
+                book.marks.insert(id, mark);
+                if checks.is_replaying() {
+                    return checks.progress() != before;
+                }
+            }
+            Ok(Found::Script(id, mark)) => {
+                shelf::keep_script(&self.known[self.chosen], &id, &mark);
+                book.marks.insert(id, mark);
+            }
+            Err(why) => (self.checks, self.trouble) = (None, Some(why)),
+        }
+        self.show();
+        true
+    }
+
+    fn read(&mut self, ctx: &Context<Self>, dropped: Vec<Dropped>) {
+        match &mut self.reading {
+            Some(later) => later.extend(dropped),
+            None if dropped.is_empty() => {}
+            None => {
+                self.reading = Some(Vec::new());
+                let inbox = self.inbox.clone();
+                ctx.link()
+                    .send_future(async move { Input::Read(intake::read(inbox, dropped).await) });
+            }
+        }
+    }
+
+    fn act(&mut self, act: results::Act) {
+        match (act, &mut self.book) {
+            (results::Act::Toggle(row), _) => {
+                self.open = Some(row).filter(|_| self.open != Some(row))
+            }
+            (results::Act::Decide(cell, credit), Some(book)) => {
+                if !shelf::decide(&mut book.decisions, &cell, credit) {
+                    self.trouble = Some(shelf::UNSAVED.to_owned());
+                }
+                self.show();
+            }
+            (results::Act::Decide(..), None) => {}
+        }
+    }
+
+    fn assignments(&self, tell: &Callback<Input>) -> Html {
+        let onchange = tell.reform(|event: Event| {
+            Input::Choose(
+                event.target_unchecked_into::<HtmlSelectElement>().selected_index().max(0) as usize,
+            )
+        });
+        let onsubmit = tell.reform(|event: SubmitEvent| {
+            event.prevent_default();
+            Input::Paste(take_value("grade-link"))
+        });
+        let option = |(index, one): (usize, &Assignment)| {
+            let newer = self.known[..index].iter().filter(|other| other.title == one.title).count();
+            let version =
+                if newer > 0 { format!(", earlier version {newer}") } else { String::new() };
+            html! { <option key={one.id()} selected={index == self.chosen}>{ format!("{} ({}{version})", one.title, count(one.items.len() as u64, "item")) }</option> }
+        };
+        html! {
+            <form class="grade-which" {onsubmit}>
+                if !self.known.is_empty() {
+                    <div>
+                        <label class="label" for="grade-assignment">{ "Grade against" }</label>
+                        <select class="select" id="grade-assignment" {onchange}>{ for self.known.iter().enumerate().map(option) }</select>
+                    </div>
+                }
+                <div>
+                    <label class="label" for="grade-link">{ if self.known.is_empty() { "Paste your assignment's link" } else { "Or paste another assignment's link" } }</label>
+                    <div class="share-row"><input class="field" id="grade-link" autocomplete="off" spellcheck="false"/><button class="btn">{ "Use it" }</button></div>
+                </div>
+            </form>
+        }
+    }
+
+    fn state(&self, tell: &Callback<Input>) -> Html {
+        let button = |id: &'static str, words: &'static str, input: fn() -> Input| html! { <button class="btn" {id} type="button" onclick={tell.reform(move |_| input())}>{ words }</button> };
+        let waiting = self.table.as_ref().map_or(0, |table| results::waiting(table));
+        let progress = self.checks.as_ref().map(Checks::progress);
+        let says = match (&progress, &self.table) {
+            _ if self.reading.is_some() => "Reading the files\u{2026}".to_owned(),
+            (Some((words, _)), _) => format!("{words}\u{2026}"),
+            (None, Some(_)) if waiting > 0 => {
+                format!("Stopped, with {} still to check.", count(waiting as u64, "cell"))
+            }
+            (None, Some(table)) => table.total(),
+            (None, None) if self.inbox.files.is_empty() => {
+                return html! { <div class="grade-state"><p role="status"></p></div> };
+            }
+            (None, None) => format!(
+                "Read {}. To grade them, paste your assignment's link above.",
+                count(self.inbox.files.len() as u64, "file")
+            ),
+        };
+        html! {
+            <div class="grade-state">
+                <p role="status">{ says }</p>
+                if let Some((_, percent)) = progress { <progress aria-label="How far grading is" max="100" value={percent.to_string()}></progress> }
+                if self.checks.is_some() { { button("grade-pause", "Stop", || Input::Stop) } } else if waiting > 0 { { button("grade-pause", "Go on", || Input::Resume) } }
+                if self.table.is_some() {
+                    <button class="btn btn-main" id="grade-csv" type="button" onclick={tell.reform(|_| Input::Csv)}>{ icon("#i-download") }{ "Save the CSV" }</button>
+                }
+                if self.reading.is_none() { { button("grade-clear", "Clear the files", || Input::Clear) } }
+            </div>
+        }
+    }
+}
+
+fn drop_zone(tell: &Callback<Input>) -> Html {
+    let onchange = tell.reform(|event: Event| {
+        Input::Files(take_files(&event).into_iter().map(Dropped::File).collect())
+    });
+    html! {
+        <div class="grade-drop">
+            <p><b>{ "Drop the hand-ins here:" }</b>{ " files, a folder, or the zip from Moodle or Canvas." }</p>
+            <div class="share-row">
+                <button class="btn" type="button" onclick={|_| choose("grade-files")}>{ icon("#i-open") }{ "Choose files or a zip" }</button>
+                <button class="btn" type="button" onclick={|_| choose("grade-folder")}>{ "Choose a folder" }</button>
+            </div>
+            <input type="file" id="grade-files" aria-label="Hand-ins" multiple=true hidden=true onchange={&onchange}/>
+            <input type="file" id="grade-folder" aria-label="A folder of hand-ins" webkitdirectory=true hidden=true {onchange}/>
+            <small>{ format!("Up to {} and {} MB unpacked. Late ones can be added at any time.", count(FILES_MAX as u64, "file"), BYTES_MAX / 1_000_000) }</small>
+        </div>
+    }
+}
+
+/// Files may be dropped anywhere on the page.
+fn listen(tell: Callback<Input>) -> Option<Vec<EventListener>> {
+    let (document, options) = (page::document()?, EventListenerOptions::enable_prevent_default());
+    let listen = |kind: &'static str| {
+        let tell = tell.clone();
+        EventListener::new_with_options(&document, kind, options, move |event| {
+            if files::dropped(event).is_none() {
+                return;
+            }
+            event.prevent_default();
+            if kind == "drop" {
+                tell.emit(Input::Files(folders::dropped(event)));
+                page::all("#grade").iter().for_each(web_sys::Element::scroll_into_view);
+            }
+        })
+    };
+    Some(["dragover", "drop"].map(listen).into())
+}
+
+impl Component for Grader {
+    type Message = Input;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let listeners = listen(ctx.link().callback(|input| input)).unwrap_or_default();
+        Grader { known: shelf::made(), _listeners: listeners, ..Grader::default() }
+    }
+
+    /// A new assignment is chosen, unless another is being graded.
+    fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
+        let made = ctx.props().made.as_deref().and_then(|link| Assignment::decode(link).ok());
+        let graded = self.known.get(self.chosen).cloned().filter(|_| self.book.is_some());
+        made.into_iter().for_each(|made| self.know(made));
+        match graded {
+            Some(graded) => {
+                self.chosen = self.known.iter().position(|one| *one == graded).unwrap_or(0)
+            }
+            None => self.grade(ctx, false),
+        }
+        true
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, input: Input) -> bool {
+        if !matches!(input, Input::Heard(..)) {
+            self.trouble = None;
+        }
+        match input {
+            Input::Choose(index) => {
+                self.chosen = index;
+                self.grade(ctx, false);
+            }
+            Input::Paste(text) => match Assignment::decode(&text) {
+                Ok(assignment) => {
+                    shelf::keep(&assignment);
+                    self.know(assignment);
+                    self.grade(ctx, false);
+                }
+                Err(why) => self.trouble = Some(why),
+            },
+            Input::Files(dropped) => self.read(ctx, dropped),
+            Input::Read(read) => {
+                let later = self.reading.take().unwrap_or_default();
+                match read {
+                    Ok(inbox) => {
+                        self.inbox = inbox;
+                        self.grade(ctx, true);
+                    }
+                    Err(why) => self.trouble = Some(why),
+                }
+                self.read(ctx, later);
+            }
+            Input::Heard(round, news) => return round == self.round && self.hear(news),
+            Input::Stop => {
+                self.checks = None;
+                self.show();
+            }
+            Input::Resume => self.resume(ctx),
+            Input::Result(act) => self.act(act),
+            Input::Csv => {
+                let save = |table: &Rc<Table>| {
+                    files::download(
+                        &format!("{} - grades.csv", in_file_name(&table.assignment.title)),
+                        "text/csv",
+                        &table.csv(),
+                    )
+                    .err()
+                };
+                self.trouble = self.table.as_ref().and_then(save).map(str::to_owned);
+            }
+            Input::Clear => {
+                self.inbox = Inbox::default();
+                self.grade(ctx, false);
+                page::focus_on("grade-link");
+            }
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let tell = ctx.link().callback(|input| input);
+        html! {
+            <>
+                { self.assignments(&tell) }
+                { drop_zone(&tell) }
+                { for self.trouble.clone().map(alert) }
+                { self.state(&tell) }
+                if let Some(table) = &self.table {
+                    <Results table={table} open={self.open} act={tell.reform(Input::Result)}/>
+                }
+            </>
+        }
+    }
+}

@@ -1,0 +1,201 @@
+//! What an algorithm shows beside the cluster: one component a kind of exhibit. Knows no algorithm.
+
+mod cells;
+mod documents;
+mod handle;
+mod import;
+mod intervals;
+mod ledger;
+mod machine;
+mod ring;
+mod scale;
+mod series;
+pub mod tree;
+
+use crate::sim::{Exhibit, ExhibitKind, NodeId};
+use crate::topics::for_judge;
+use crate::ui::pictures::fast_forward::{self, FastForward};
+use crate::ui::pictures::history::HistoryPanel;
+use crate::ui::widgets::on_demand::{Loaded, OnDemand};
+use crate::ui::widgets::part::part;
+use crate::ui::widgets::svg::icon;
+use presenter::action::{Action, Look, Selected};
+use presenter::run::Run;
+use std::cell::Cell;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The context in which an exhibit is rendered.
+pub struct Around<'a> {
+    selected: Option<NodeId>,
+    look: &'a Look,
+    run: &'a Run,
+    act: &'a Callback<Action>,
+}
+
+/// Draws one kind of exhibit. Each is a separate file, which all lessons share.
+#[derive(Clone, Copy)]
+pub struct Drawer {
+    kind: ExhibitKind,
+    draw: fn(Exhibit, &Around<'_>) -> Html,
+}
+
+/// The drawers of all [`KINDS`].
+pub struct Drawers(Vec<Drawer>);
+
+thread_local! {
+    /// The kinds of exhibit that this page's algorithms show.
+    pub static KINDS: Cell<&'static [ExhibitKind]> = const { Cell::new(&[]) };
+    /// Where their drawers are.
+    pub static DRAWERS: Cell<OnDemand<Drawers>> = const { Cell::new(OnDemand::Unknown) };
+}
+
+impl Drawer {
+    /// Call this in a constant to link only the drawer of that kind.
+    pub const fn of(kind: ExhibitKind) -> Self {
+        let draw = match kind {
+            ExhibitKind::Ledger => ledger,
+            ExhibitKind::Intervals => intervals,
+            ExhibitKind::Tree => tree,
+            ExhibitKind::Series => series,
+            ExhibitKind::Cells => cells,
+            ExhibitKind::History => history,
+            ExhibitKind::Ring => ring,
+            ExhibitKind::Documents => documents,
+            ExhibitKind::Machine => machine,
+            ExhibitKind::Import => import,
+        };
+        Drawer { kind, draw }
+    }
+}
+
+impl Drawers {
+    /// Keeps them for as long as the page lives.
+    pub fn keep(drawers: Vec<Drawer>) -> &'static Self {
+        Box::leak(Box::new(Drawers(drawers)))
+    }
+
+    fn of(&self, kind: ExhibitKind) -> Option<&Drawer> {
+        self.0.iter().find(|drawer| drawer.kind == kind)
+    }
+}
+
+fn ledger(exhibit: Exhibit, around: &Around<'_>) -> Html {
+    let Exhibit::Ledger(ledger) = exhibit else { return Html::default() };
+    html! { <ledger::LedgerTable {ledger} selected={around.selected} lit={around.look.lit}/> }
+}
+
+fn intervals(exhibit: Exhibit, around: &Around<'_>) -> Html {
+    let Exhibit::Intervals(intervals) = exhibit else { return Html::default() };
+    let now_us = around.run.timeline().now_us();
+    part(
+        intervals::IntervalsChartProps {
+            intervals,
+            selected: around.selected,
+            lit: around.look.lit,
+            now_us,
+        },
+        intervals::chart,
+    )
+}
+
+fn tree(exhibit: Exhibit, around: &Around<'_>) -> Html {
+    let Exhibit::Tree(tree) = exhibit else { return Html::default() };
+    html! { <>{ lock(around.run, "deliver") }<tree::TreeChart {tree} act={around.act.clone()}/></> }
+}
+
+fn series(exhibit: Exhibit, around: &Around<'_>) -> Html {
+    let Exhibit::Series(series) = exhibit else { return Html::default() };
+    let handle = handle::Handle::of(&series, around.run.timeline().clock().world(), around.act);
+    html! { <series::SeriesChart {series} {handle}/> }
+}
+
+fn cells(exhibit: Exhibit, _: &Around<'_>) -> Html {
+    let Exhibit::Cells(cells) = exhibit else { return Html::default() };
+    html! { <cells::CellsChart {cells}/> }
+}
+
+fn history(exhibit: Exhibit, around: &Around<'_>) -> Html {
+    let Exhibit::History(view) = exhibit else { return Html::default() };
+    let copy = &around.run.edited;
+    let history = copy.clone().unwrap_or_else(|| Rc::new(for_judge(&view.history)));
+    html! { <HistoryPanel {history} is_copy={copy.is_some()} caption={view.caption} explains={around.look.model} act={Some(around.act.clone())}/> }
+}
+
+fn ring(exhibit: Exhibit, around: &Around<'_>) -> Html {
+    let Exhibit::Ring(ring) = exhibit else { return Html::default() };
+    html! { <ring::RingChart {ring} selected={around.selected}/> }
+}
+
+fn documents(exhibit: Exhibit, around: &Around<'_>) -> Html {
+    let Exhibit::Documents(documents) = exhibit else { return Html::default() };
+    html! { <>{ lock(around.run, "command") }<documents::DocumentsChart {documents} lit={around.look.lit} run={around.run.clone()} act={around.act.clone()}/></> }
+}
+
+fn machine(exhibit: Exhibit, around: &Around<'_>) -> Html {
+    let Exhibit::Machine(machine) = exhibit else { return Html::default() };
+    let timeline = around.run.timeline();
+    let (names, latest) = (timeline.clock().world().names(), machine::latest(&machine, &timeline));
+    part(
+        machine::MachineChartProps { machine, latest, selected: around.selected, names },
+        machine::chart,
+    )
+}
+
+fn import(exhibit: Exhibit, around: &Around<'_>) -> Html {
+    let Exhibit::Import(import) = exhibit else { return Html::default() };
+    html! { <import::ImportForm {import} run={around.run.clone()} act={around.act.clone()}/> }
+}
+
+/// Explains why the challenge locks an exhibit's action; empty if it is allowed.
+fn lock(run: &Run, deed: &str) -> Html {
+    let why = run.challenge().and_then(|challenge| challenge.locks_deed(deed));
+    why.map_or_else(Html::default, |why| {
+        html! { <p class="locked-why">{ icon("#i-lock") }{ why }</p> }
+    })
+}
+
+/// An exhibit of the run's algorithm: at the present moment, or as far as it has been played ahead.
+pub fn exhibit_at(
+    index: u8,
+    run: &Run,
+    look: Look,
+    act: &Callback<Action>,
+    fast_forward: &FastForward,
+) -> Html {
+    let run = run.clone();
+    let act = act.clone();
+    let fast_forward = fast_forward.clone();
+    let view =
+        Callback::from(move |drawers| drawn(drawers, index, &run, &look, &act, &fast_forward));
+    html! { <Loaded<Drawers> part={&DRAWERS} {view}/> }
+}
+
+fn drawn(
+    drawers: &Drawers,
+    index: u8,
+    run: &Run,
+    look: &Look,
+    act: &Callback<Action>,
+    fast_forward: &FastForward,
+) -> Html {
+    let timeline = run.timeline();
+    let flight = fast_forward.of(run);
+    let world = flight.as_ref().map_or(timeline.clock(), |flight| &flight.clock).world();
+    let selected = match look.selected {
+        Some(Selected::Node(node)) => Some(node),
+        _ => None,
+    };
+    let exhibits = world.algorithm().exhibits(world, &timeline.record().trace);
+    match exhibits.into_iter().nth(usize::from(index)) {
+        Some(exhibit) => html! {
+            <>
+                { drawers.of(exhibit.kind()).map(|drawer| (drawer.draw)(exhibit, &Around { selected, look, run, act })) }
+                { fast_forward::view(fast_forward, run) }
+            </>
+        },
+        None => {
+            html! { <p class="exhibit-note">{ "There is nothing to show yet. Press play." }</p> }
+        }
+    }
+}

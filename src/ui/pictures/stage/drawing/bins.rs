@@ -1,0 +1,83 @@
+//! Bins: a column of pieces on each node, with the node and its button at the foot.
+
+use super::piece::{self, Form};
+use super::{LINE, Pen, TEXT, described, handle, label};
+use crate::sim::scene::{Bins, Fill};
+use crate::ui::widgets::svg::{layer, rounded, sized_text};
+use presenter::stage::card::{shortened, text_width};
+use presenter::stage::geometry::{Area, Point};
+use presenter::tone::tone_name;
+use yew::prelude::*;
+
+/// The heights of the heading, of a node, and of its button.
+const HEAD: f32 = 26.0;
+const NODE: f32 = 26.0;
+const BUTTON: f32 = 24.0;
+
+pub fn draw(bins: &Bins, area: Area, pen: &Pen<'_>) -> Html {
+    let names = pen.picture.key.arranged.names;
+    let pitch = (area.width() / bins.bins.len().max(1) as f32).min(124.0);
+    let left = area.middle().x - pitch * bins.bins.len() as f32 / 2.0;
+    let (width, floor) = (pitch - (pitch * 0.12).max(2.0), area.bottom - BUTTON - NODE - 8.0);
+    let is_narrow = area.width() < 260.0;
+    let top = area.top + if is_narrow { HEAD + LINE + 2.0 } else { HEAD + 4.0 };
+    let height = floor - top - LINE;
+    let most = bins.bins.iter().map(|bin| bin.pieces.len()).fold(bins.most.max(1), usize::max);
+    let side = |across: usize| {
+        ((width - 4.0) / across as f32).min(height / most.div_ceil(across) as f32).min(24.0)
+    };
+    let across = (1..=most).rev().max_by(|a, b| side(*a).total_cmp(&side(*b))).unwrap_or(1);
+    let side = side(across);
+    let x = |column: usize| left + (column as f32 + 0.5) * pitch;
+    let placed = bins.bins.iter().enumerate().flat_map(|(column, bin)| {
+        bin.pieces.iter().enumerate().map(move |(at, piece)| {
+            let off = (at % across) as f32 - (across - 1) as f32 / 2.0;
+            let place = Point::new(
+                x(column) + off * side,
+                floor - 2.0 - ((at / across) as f32 + 0.5) * side,
+            );
+            (piece, Area::around(place, side * 0.88, side * 0.88))
+        })
+    });
+    let columns = bins.bins.iter().enumerate().map(|(column, bin)| {
+        let body = Area::around(Point::new(x(column), floor + 3.0 + NODE / 2.0), width, NODE);
+        let title = names.title(bin.node);
+        let name = if text_width(&title, TEXT) + 6.0 <= width { title } else { names.short(bin.node) };
+        let held = bin.pieces.iter().filter(|piece| matches!(piece.fill, Fill::Solid | Fill::Outline | Fill::Lit)).count();
+        let heap = bin.pieces.len().div_ceil(across) as f32 * side;
+        let button = Area::around(Point::new(x(column), area.bottom - BUTTON / 2.0), width.min(44.0), BUTTON);
+        html! {
+            <g class="bin" data-spare={bin.is_spare.then_some("")}>
+                { rounded("bin-ground", Area { top, bottom: floor, ..body }.sides(), 5.0) }
+                { label(Point::new(x(column), floor - heap - LINE / 2.0 - 2.0), pitch, &held.to_string()) }
+                { handle::node(bin.node, body, Some(tone_name(bin.tone)), label(body.middle(), pitch, &name), pen) }
+                if let Some(press) = &bin.press { { handle::button(press, button, bin.is_spare, pen) } }
+            </g>
+        }
+    });
+    let manager = bins.manager.map(|node| (node, names.title(node)));
+    let taken = manager.as_ref().map_or(0.0, |(_, name)| text_width(name, TEXT) + 18.0);
+    let manager = manager.map(|(node, name)| {
+        let body = Area {
+            left: area.right - taken,
+            top: area.top,
+            right: area.right,
+            bottom: area.top + HEAD - 2.0,
+        };
+        handle::node(node, body, None, label(body.middle(), taken, &name), pen)
+    });
+    let (y, room) = if is_narrow {
+        (top - 5.0, area.width())
+    } else {
+        (area.top + 17.0, area.width() - taken - 6.0)
+    };
+    let size = if is_narrow { 14.0 } else { 17.0 };
+    let heading = sized_text(
+        "note note-start heading",
+        [left.max(area.left), y, size],
+        shortened(&bins.label, size, room),
+    );
+    let pieces =
+        described("binned", bins.label.clone(), [heading, piece::all(placed, Form::Round)]);
+    layer("bins", [columns.collect(), pieces, manager.unwrap_or_default()])
+}

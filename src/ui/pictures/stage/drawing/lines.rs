@@ -1,0 +1,202 @@
+//! People in lines: they come from the left, wait in rows that wind upward, and are served at the right.
+
+use super::piece::{self, Form};
+use super::{LINE, Pen, TEXT, described, handle, label, label_from};
+use crate::sim::scene::{Fill, Line, Lines, Piece};
+use crate::ui::widgets::svg::{layer, path, sized_text};
+use presenter::stage::card::text_width;
+use presenter::stage::geometry::{Area, Point, polyline};
+use yew::prelude::*;
+
+/// The ids of free places and of the legend's samples lie above those of people.
+const FREE: u64 = 1 << 40;
+
+/// The floor on which one line stands.
+struct Floor {
+    area: Area,
+    /// The width of a person.
+    side: f32,
+    across: usize,
+    rows: usize,
+}
+
+impl Floor {
+    /// A person's size depends on the floor alone, so that a longer line looks longer.
+    fn new(area: Area) -> Self {
+        let side = if area.height() > 80.0 {
+            (area.width() / 20.0).clamp(15.0, 24.0)
+        } else {
+            (area.height() * 0.72).clamp(7.0, 18.0)
+        };
+        let rows = ((area.height() - LINE - 8.0) / (side * 1.35)).max(1.0) as usize;
+        Floor { area, side, across: (area.width() / side).max(1.0) as usize, rows }
+    }
+    /// Where the person at this position stands. The head is at the lower right.
+    fn place(&self, at: usize) -> Area {
+        let (row, along) = (at / self.across, at % self.across);
+        let along = if row % 2 == 0 { along } else { self.across - 1 - along };
+        let y = if self.rows == 1 {
+            self.area.middle().y
+        } else {
+            self.area.bottom - (row as f32 * 1.35 + 0.6) * self.side
+        };
+        Area::around(
+            Point::new(self.area.right - (along as f32 + 0.5) * self.side, y),
+            self.side - 3.0,
+            self.side - 3.0,
+        )
+    }
+    /// How many people it shows. A floor of one row keeps its end for the count.
+    fn room(&self) -> usize {
+        if self.rows == 1 {
+            self.across.saturating_sub((30.0 / self.side) as usize + 1)
+        } else {
+            self.across * self.rows
+        }
+    }
+    /// The ground under the head of the line, and how many wait.
+    fn signs(&self, waiting: usize) -> Html {
+        let y = self.place(0).bottom + 2.0;
+        let ground =
+            path("rail", polyline([self.area.left, self.area.right].map(|x| Point::new(x, y))));
+        let last = self.place(waiting.clamp(1, self.room().max(1)) - 1);
+        let count = match (self.rows, waiting) {
+            (1, 0) => Html::default(),
+            (1, _) => sized_text(
+                "note note-end",
+                [last.left - 5.0, last.middle().y + 4.0, TEXT],
+                waiting.to_string(),
+            ),
+            _ => sized_text(
+                "note note-end heading",
+                [self.area.right, last.top - 10.0, 18.0],
+                format!("{waiting} waiting"),
+            ),
+        };
+        html! { <>{ ground }{ count }</> }
+    }
+}
+
+pub fn draw(lines: &Lines, area: Area, pen: &Pen<'_>) -> Html {
+    let (is_narrow, count) = (area.width() < 460.0, lines.lines.len().max(1));
+    let (source, desk) =
+        if is_narrow { (70.0, 76.0) } else { (92.0, if count > 2 { 138.0 } else { 104.0 }) };
+    let hall = Area {
+        left: area.left + source + 10.0,
+        right: area.right - desk - 8.0,
+        bottom: area.bottom - LINE - 6.0,
+        ..area
+    };
+    let pitch = hall.height() / count as f32;
+    let row = |at: usize| Area {
+        top: hall.top + at as f32 * pitch,
+        bottom: hall.top + (at + 1) as f32 * pitch,
+        ..hall
+    };
+    let (mut people, mut free, mut parts) = (Vec::new(), Vec::new(), Vec::new());
+    let mut queues: Vec<(&[Piece], Option<usize>, Floor)> = Vec::new();
+    queues.extend(lines.shared.as_deref().map(|shared| (shared, None, Floor::new(hall))));
+    for (at, line) in lines.lines.iter().enumerate() {
+        let height = (pitch - (pitch * 0.14).min(6.0)).min(104.0);
+        let bottom = if count == 1 { hall.bottom } else { row(at).middle().y + height / 2.0 };
+        let body =
+            Area { left: area.right - desk, right: area.right, top: bottom - height, bottom };
+        let (face, seat) = desk_face(line, body, pen);
+        parts.push(handle::node(line.node, body, None, face, pen));
+        people.extend(line.served.iter().map(|served| (served, seat)));
+        if lines.shared.is_none() {
+            queues.push((&line.waiting, line.room, Floor::new(row(at))));
+        }
+    }
+    for (waiting, room, floor) in &queues {
+        parts.push(floor.signs(waiting.len()));
+        people.extend(
+            waiting.iter().take(floor.room()).enumerate().map(|(at, one)| (one, floor.place(at))),
+        );
+        let room = room.filter(|room| *room <= floor.room()).unwrap_or(0);
+        free.extend((waiting.len()..room).map(|at| floor.place(at)));
+    }
+    let column = Area { right: area.left + source, ..hall };
+    parts.push(sources(lines, Area { left: area.left, ..column }, pen));
+    let places: Vec<Piece> =
+        (FREE..).zip(&free).map(|(id, _)| Piece::default().id(id).fill(Fill::Empty)).collect();
+    let waiting: usize = queues.iter().map(|(waiting, ..)| waiting.len()).sum();
+    let crowd =
+        [piece::all(places.iter().zip(free), Form::Person), piece::all(people, Form::Person)];
+    parts.push(described("people", format!("{waiting} waiting. {}", lines.turned_away.1), crowd));
+    parts.push(legend(
+        lines,
+        Point::new(if is_narrow { area.left } else { hall.left }, area.bottom - LINE / 2.0),
+    ));
+    layer("waiting-lines", parts)
+}
+
+/// A desk's name and note, and the place of whom it serves.
+fn desk_face(line: &Line, body: Area, pen: &Pen<'_>) -> (Html, Area) {
+    let (names, middle) = (pen.picture.key.arranged.names, body.middle());
+    let name = names.title(line.node);
+    if body.height() >= 64.0 {
+        let name = html! { <g class="heading">{ label(Point::new(middle.x, body.top + 14.0), body.width(), &name) }</g> };
+        let note = label(Point::new(middle.x, body.bottom - 12.0), body.width() - 4.0, &line.note);
+        let side = (body.height() - 50.0).min(34.0);
+        return (html! { <>{ name }{ note }</> }, Area::around(middle, side, side));
+    }
+    let side = (body.height() - 6.0).min(18.0);
+    let (left, both) = (body.left + side + 12.0, format!("{name}: {}", line.note));
+    let room = body.right - left - 2.0;
+    let words = [if line.note.is_empty() { name.clone() } else { both }, name]
+        .into_iter()
+        .find(|words| text_width(words, TEXT) <= room)
+        .unwrap_or_else(|| names.short(line.node));
+    (
+        label_from(Point::new(left, middle.y), room, &words),
+        Area::around(Point::new(body.left + 7.0 + side / 2.0, middle.y), side, side),
+    )
+}
+
+/// The nodes that people come from, from the bottom up, and above them those who were sent away.
+fn sources(lines: &Lines, column: Area, pen: &Pen<'_>) -> Html {
+    let (names, x, width) = (pen.picture.key.arranged.names, column.middle().x, column.width());
+    let height = (column.height() / 4.2).clamp(LINE + 4.0, 44.0);
+    let body = |at: usize| {
+        Area::around(
+            Point::new(x, column.bottom - (at as f32 + 0.5) * height - at as f32 * 10.0),
+            width,
+            height,
+        )
+    };
+    let nodes = lines.sources.iter().rev().enumerate().map(|(at, (node, note))| {
+        let (middle, has_note) = (body(at).middle(), !note.is_empty() && height >= 32.0);
+        let name = label(middle.plus(0.0, if has_note { -7.0 } else { 0.0 }), width, &names.title(*node));
+        let note = label(middle.plus(0.0, 8.0), width - 2.0, if has_note { note } else { "" });
+        let onward = if at == 0 { format!("M{} {}h8m-4-4l4 4l-4 4", body(at).right, middle.y) } else { format!("M{x} {}v9m-4-4l4 4l4-4", body(at).bottom) };
+        html! { <>{ path("lanes-line", onward) }{ handle::node(*node, body(at), None, html! { <><g class="heading">{ name }</g>{ note }</> }, pen) }</> }
+    });
+    let (away, words) = &lines.turned_away;
+    let across = (width / 16.0) as usize;
+    let placed = away.iter().take(across).enumerate().map(|(at, one)| {
+        (
+            one,
+            Area::around(
+                Point::new(column.left + 8.0 + at as f32 * 16.0, column.top + LINE + 14.0),
+                14.0,
+                14.0,
+            ),
+        )
+    });
+    let words = sized_text(
+        "note note-start note-wrong",
+        [column.left, column.top + LINE - 2.0, TEXT],
+        words.clone(),
+    );
+    html! { <>{ for nodes }{ words }{ piece::all(placed, Form::Person) }</> }
+}
+
+fn legend(lines: &Lines, mut at: Point) -> Html {
+    let entries = (FREE..).zip(&lines.legend).map(|(id, (tone, words))| {
+        let (sample, own) = (Piece::new(id, "", *tone), at);
+        at.x += text_width(words, TEXT) + 32.0;
+        html! { <>{ piece::all([(&sample, Area::around(own.plus(7.0, 0.0), 12.0, 12.0))], Form::Person) }{ label_from(own.plus(17.0, 0.0), f32::MAX, words) }</> }
+    });
+    entries.collect()
+}

@@ -1,0 +1,193 @@
+//! The general drawings of a scene. Each is a function of its data and an area, and knows no algorithm.
+//!
+//! Nothing here animates. A piece keeps its element for as long as it keeps its id, and the style
+//! sheet lets that element glide.
+
+mod bins;
+mod bits;
+pub mod cargo;
+mod cones;
+mod dial;
+mod handle;
+mod lanes;
+pub mod legend;
+mod level;
+mod lines;
+mod log;
+mod piece;
+mod pile;
+pub mod region;
+mod ring;
+mod sheet;
+mod slots;
+mod switch;
+
+use super::StageEvent;
+use super::grips::Held;
+use crate::sim::NodeId;
+use crate::sim::scene::{Drawing, Scene, Seat};
+use crate::ui::widgets::svg::{layer, rounded, sized_text};
+use presenter::stage::card::{shortened, text_width};
+use presenter::stage::geometry::{Area, Point, translate};
+use presenter::stage::picture::Picture;
+use yew::prelude::*;
+
+/// The size of a drawing's text. Nothing is written smaller.
+const TEXT: f32 = 12.5;
+/// The height of a line of that text.
+const LINE: f32 = 16.0;
+/// The gap between two drawings.
+const GAP: f32 = 4.0;
+
+/// What drawings need beside their own data.
+#[derive(Clone)]
+pub struct Pen<'a> {
+    /// The stage's picture, for the names and states of nodes.
+    pub picture: &'a Picture,
+    /// The scene that they belong to.
+    pub scene: &'a Scene,
+    /// Where the use of a control goes; `None` in a picture that has no controls.
+    pub tell: Option<Callback<StageEvent>>,
+    /// The place on the stage from which the drawing's own places are counted.
+    pub origin: Point,
+    /// The pin that the reader points at.
+    pub pinned: Option<u64>,
+    /// The grip that the reader holds.
+    pub held: Option<&'a Held>,
+}
+
+impl<'a> Pen<'a> {
+    /// A pen for a picture that has no controls.
+    pub fn still(picture: &'a Picture, scene: &'a Scene) -> Self {
+        Pen { picture, scene, tell: None, origin: Point::default(), pinned: None, held: None }
+    }
+}
+
+/// The drawings at nodes and on links, and the harms.
+pub fn at_nodes(pen: &Pen<'_>) -> Html {
+    let arranged = &*pen.picture.key.arranged;
+    let seat = arranged.seat();
+    let nodes = pen.picture.nodes.iter().filter_map(|node| {
+        let drawings = stack(pen.scene.at(Seat::Node(node.id)), seat?, &Pen { origin: node.at, ..pen.clone() });
+        Some(html! { <g key={node.id.0} class="seat" data-state={node.state} data-dimmed={node.dimmed.then_some("")} transform={translate(node.at)}>{ drawings }</g> })
+    });
+    let links = pen.scene.drawings.iter().filter_map(|(seat, drawing)| {
+        let Seat::Link(a, b) = *seat else { return None };
+        let (start, end) = arranged.line(a, b);
+        let (length, way) = ((start.distance(end) - 8.0).min(96.0), start.direction(end));
+        let area = Area::around(start.toward(end, 0.5), length, 64.0);
+        (length >= 32.0).then(|| match drawing {
+            Drawing::Switch(switch) => switch::draw(switch, area, way),
+            other => draw(other, area, pen),
+        })
+    });
+    let harms = pen.scene.harms.iter().map(|(node, words)| harm(*node, words, pen));
+    layer("drawings", [layer("seats", nodes), layer("on-links", links), layer("harms", harms)])
+}
+
+/// The drawings of the whole cluster.
+pub fn on_board(pen: &Pen<'_>, board: Area) -> Html {
+    layer("drawings", [stack(pen.scene.at(Seat::Board), board, pen)])
+}
+
+/// Drawings below each other. A level has its own height, and the others share the rest.
+fn stack<'a>(drawings: impl Iterator<Item = &'a Drawing>, area: Area, pen: &Pen<'_>) -> Html {
+    let drawings: Vec<&Drawing> = drawings.collect();
+    let levels = drawings.iter().filter(|drawing| is_level(drawing)).count() as f32;
+    let others = drawings.len() as f32 - levels;
+    let room = area.height() - GAP * (drawings.len() as f32 - 1.0);
+    let even = room / drawings.len() as f32;
+    let level = if others > 0.0 { even.min(level::HEIGHT) } else { even };
+    let mut top = area.top;
+    let drawn = drawings.into_iter().map(|drawing| {
+        let height = if is_level(drawing) { level } else { (room - levels * level) / others };
+        let own = Area { top, bottom: top + height, ..area };
+        top = own.bottom + GAP;
+        draw(drawing, own, pen)
+    });
+    drawn.collect()
+}
+
+fn is_level(drawing: &Drawing) -> bool {
+    match drawing {
+        Drawing::Row(parts) => parts.iter().all(|(_, part)| is_level(part)),
+        one => matches!(one, Drawing::Level(_)),
+    }
+}
+
+fn beside(drawings: &[(u8, Drawing)], area: Area, pen: &Pen<'_>) -> Html {
+    let shares: f32 = drawings.iter().map(|(share, _)| f32::from(*share)).sum();
+    let room = area.width() - 2.0 * GAP * (drawings.len() as f32 - 1.0);
+    let mut left = area.left;
+    let drawn = drawings.iter().map(|(share, drawing)| {
+        let own = Area { left, right: left + room * f32::from(*share) / shares, ..area };
+        left = own.right + 2.0 * GAP;
+        draw(drawing, own, pen)
+    });
+    drawn.collect()
+}
+
+fn draw(drawing: &Drawing, area: Area, pen: &Pen<'_>) -> Html {
+    match drawing {
+        Drawing::Bins(bins) => bins::draw(bins, area, pen),
+        Drawing::Bits(bits) => bits::draw(bits, area),
+        Drawing::Dial(dial) => dial::draw(dial, area, pen),
+        Drawing::Lanes(lanes) => lanes::draw(lanes, area, pen),
+        Drawing::Level(level) => level::draw(level, area),
+        Drawing::Lines(lines) => lines::draw(lines, area, pen),
+        Drawing::Log(log) => log::draw(log, area, pen.scene),
+        Drawing::Pile(pile) => pile::draw(pile, area),
+        Drawing::Ring(ring) => ring::draw(ring, area, pen),
+        Drawing::Slots(slots) => slots::draw(slots, area),
+        Drawing::Sheet(sheet) => sheet::draw(sheet, area),
+        Drawing::Switch(switch) => switch::draw(switch, area, Point::new(1.0, 0.0)),
+        Drawing::Row(drawings) => beside(drawings, area, pen),
+        _ => Html::default(),
+    }
+}
+
+/// A drawing, with what a screen reader says of it.
+fn described(class: &'static str, words: String, parts: impl IntoIterator<Item = Html>) -> Html {
+    let role = (!words.is_empty()).then_some("img");
+    html! { <g {class} {role} aria-label={role.map(|_| words)}>{ for parts }</g> }
+}
+
+/// A line of text that is centered on a place, and cut to a width.
+fn label(at: Point, room: f32, words: &str) -> Html {
+    sized_text("note", [at.x, at.y + TEXT * 0.34, TEXT], fitted(words, room))
+}
+
+/// The same, from a place to the right.
+fn label_from(at: Point, room: f32, words: &str) -> Html {
+    sized_text("note note-start", [at.x, at.y + TEXT * 0.34, TEXT], fitted(words, room))
+}
+
+/// A label that is too wide loses its remark in parentheses before it is cut.
+fn fitted(words: &str, room: f32) -> String {
+    let brief = words.split_once(" (").filter(|_| text_width(words, TEXT) > room);
+    shortened(brief.map_or(words, |(brief, _)| brief), TEXT, room)
+}
+
+/// Takes a line off the bottom of an area for a label, if there is one and the area can spare it.
+fn with_footer(area: Area, words: &str) -> (Area, Html) {
+    if words.is_empty() || area.height() < 2.0 * LINE - 4.0 {
+        return (area, Html::default());
+    }
+    let at = Point::new(area.middle().x, area.bottom - LINE / 2.0 + 1.0);
+    (Area { bottom: area.bottom - LINE, ..area }, label(at, area.width() + 8.0, words))
+}
+
+/// A tag at a node that says what has gone wrong there.
+fn harm(node: NodeId, words: &str, pen: &Pen<'_>) -> Html {
+    let arranged = &*pen.picture.key.arranged;
+    // In a card, it hides the whole line of state.
+    let least = if arranged.card.drawn > 0.0 { arranged.card.width - 6.0 } else { 0.0 };
+    let size = ((text_width(words, TEXT) + 16.0).max(least), LINE + 3.0);
+    let room = arranged.bubbles.get(node.index()).copied().flatten();
+    let has_caller =
+        pen.picture.calls.iter().any(|call| room.is_some_and(|room| room.meets(&call.bubble)));
+    let at = arranged.tag(node, size.0, has_caller);
+    let at = arranged.stage.grown(-size.0 / 2.0, -size.1 / 2.0).nearest(at);
+    let ground = rounded("harm-ground", Area::around(at, size.0, size.1).sides(), 4.0);
+    html! { <g key={node.0} class="harm">{ ground }{ label(at, size.0, words) }</g> }
+}

@@ -1,0 +1,160 @@
+//! Pieces: the entries, votes, keys, and people of the other drawings.
+
+use super::TEXT;
+use crate::sim::scene::{Fill, Piece};
+use crate::sim::sorted::sort_by_key;
+use crate::sim::{Figure, Tone};
+use crate::ui::pictures::stage::figure::outline;
+use crate::ui::widgets::part::{keyed, part};
+use crate::ui::widgets::svg::{layer, moved, path, px, rounded, sized_text};
+use presenter::stage::card::{shortened, text_width};
+use presenter::stage::geometry::{Area, Point, polyline, translate};
+use presenter::tone::tone_name;
+use yew::prelude::*;
+
+/// More dots than this are too small to follow, and too many to move one by one.
+const DOTS_MAX: usize = 200;
+/// So many people stand still: moving each of them costs frames, and shows nothing more.
+const THRONG: usize = 40;
+
+/// A piece's shape.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Form {
+    Box,
+    Round,
+    Person,
+}
+
+/// Pieces, each in its area. They are ordered by id, because an element that changes its place among
+/// its neighbors jumps.
+pub fn all<'a>(placed: impl IntoIterator<Item = (&'a Piece, Area)>, form: Form) -> Html {
+    let placed =
+        Vec::from_iter(placed.into_iter().map(|(piece, area)| (piece.clone(), area, form)));
+    // Most pieces rest in most frames, so neither they nor their layers are drawn again.
+    part(placed, |placed: &Vec<Placed>| layered(placed))
+}
+
+type Placed = (Piece, Area, Form);
+
+fn layered(placed: &[Placed]) -> Html {
+    let is_dot = |(piece, _, form): &Placed| *form == Form::Round && piece.text.is_empty();
+    let is_throng = placed.len() >= THRONG && placed[0].2 == Form::Person;
+    if is_throng || (placed.len() > DOTS_MAX && placed.iter().all(is_dot)) {
+        return merged(placed);
+    }
+    let mut placed: Vec<_> = placed.iter().collect();
+    sort_by_key(&mut placed, |(piece, ..)| piece.id);
+    placed.dedup_by_key(|(piece, ..)| piece.id);
+    layer("pieces", placed.into_iter().map(|placed| keyed(placed.0.id, placed.clone(), one)))
+}
+
+/// All dots or people that look alike, as one path.
+fn merged(placed: &[Placed]) -> Html {
+    let mut looks: Vec<((Tone, Fill, f32), String)> = Vec::new();
+    for (piece, area, form) in placed {
+        let (scale, shape) = match form {
+            Form::Person => {
+                let scale = person_scale(*area);
+                let [x, y] = [area.middle().x, area.middle().y].map(|at| px((at / scale).into()));
+                (scale, format!("M{x} {y}{}", outline(Figure::Person)))
+            }
+            _ => {
+                let [left, y, across] =
+                    [area.left, area.middle().y, area.width()].map(|at| px(at.into()));
+                (1.0, format!("M{left} {y}a1 1 0 0 0 {across} 0a1 1 0 0 0-{across} 0"))
+            }
+        };
+        let look = (piece.tone, piece.fill, scale);
+        match looks.iter_mut().find(|(like, _)| *like == look) {
+            Some((_, all)) => all.push_str(&shape),
+            None => looks.push((look, shape)),
+        }
+    }
+    let paths = looks.into_iter().map(|((tone, fill, scale), data)| {
+        html! { <g class="piece" data-tone={tone_name(tone)} data-fill={fill_name(fill)} transform={format!("scale({})", px(scale.into()))}>{ path("piece-shape", data) }</g> }
+    });
+    layer("dots", paths)
+}
+
+/// By how much a person's outline grows to fill an area, in whole tenths.
+fn person_scale(area: Area) -> f32 {
+    (area.width().min(area.height()) / 1.9).round().max(1.0) / 10.0
+}
+
+fn one(&(ref piece, area, form): &Placed) -> Html {
+    let body = Area::around(Point::default(), area.width(), area.height());
+    let short = body.width().min(body.height());
+    let shape = match form {
+        Form::Box => rounded("piece-shape", body.sides(), (short / 5.0).min(5.0)),
+        Form::Round => rounded("piece-shape", body.sides(), short / 2.0),
+        Form::Person => {
+            let scale = format!("scale({})", px(person_scale(area).into()));
+            moved(scale, [path("piece-shape", outline(Figure::Person))])
+        }
+    };
+    let ends = [Point::new(body.left, body.bottom), Point::new(body.right, body.top)];
+    html! {
+        <g class="piece" data-tone={tone_name(piece.tone)} data-fill={fill_name(piece.fill)} transform={translate(area.middle())}>
+            { shape }
+            if form != Form::Person { { inscription(piece, body) } }
+            if piece.fill == Fill::Struck { { path("piece-strike", polyline(ends)) } }
+        </g>
+    }
+}
+
+/// Its text, as large as fits, and its second line if there is room for both.
+fn inscription(piece: &Piece, body: Area) -> Html {
+    let room = body.width() - 2.0;
+    if piece.text.is_empty() || body.height() < TEXT || room < text_width("0", TEXT) + 2.0 {
+        return Html::default();
+    }
+    let has_under = !piece.under.is_empty()
+        && body.height() >= 2.0 * TEXT + 1.0
+        && text_width(&piece.under, 12.0) <= room + 5.0;
+    let high = if has_under { body.height() - TEXT } else { body.height() };
+    let size = (high * 0.6).min((room - 4.0) / text_width(&piece.text, 1.0)).clamp(12.0, 22.0);
+    let text = shortened(&piece.text, size, room);
+    if text == "…" {
+        return Html::default();
+    }
+    let y = if has_under { -TEXT / 2.0 } else { 0.0 };
+    html! {
+        <>
+            { sized_text("piece-text", [0.0, y + size * 0.35, size], text) }
+            if has_under {
+                { sized_text("piece-under", [0.0, y + size / 2.0 + 10.0, 12.0], piece.under.clone()) }
+            }
+        </>
+    }
+}
+
+/// The width that a piece needs for its text.
+pub fn width(piece: &Piece) -> f32 {
+    text_width(&piece.text, TEXT + 1.0).max(text_width(&piece.under, 12.0)) + 10.0
+}
+
+fn fill_name(fill: Fill) -> &'static str {
+    match fill {
+        Fill::Outline => "outline",
+        Fill::Empty => "empty",
+        Fill::Struck => "struck",
+        Fill::Lit => "lit",
+        Fill::Harm => "harm",
+        _ => "solid",
+    }
+}
+
+/// Pieces as a screen reader says them: "x←1, x←2 (not settled)".
+pub fn in_words(pieces: &[Piece]) -> String {
+    let there = pieces.iter().filter(|piece| piece.fill != Fill::Empty && !piece.text.is_empty());
+    let words = there.map(|piece| {
+        let how = match piece.fill {
+            Fill::Outline => " (not settled)",
+            Fill::Struck => " (struck out)",
+            Fill::Harm => " (wrong)",
+            _ => "",
+        };
+        format!("{}{how}", format!("{} {}", piece.text, piece.under).trim_end())
+    });
+    words.collect::<Vec<_>>().join(", ")
+}

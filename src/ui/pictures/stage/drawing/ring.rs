@@ -1,0 +1,90 @@
+//! A ring: arcs in the colors of their nodes, and keys inside it at their places.
+
+use super::piece::{self, Form};
+use super::{LINE, Pen, described, handle, label};
+use crate::sim::scene::Ring;
+use crate::ui::widgets::svg::{circle, layer, path, px};
+use presenter::stage::geometry::{Area, Point, arc, translate, turned};
+use presenter::tone::tone_name;
+use yew::prelude::*;
+
+/// Up to this many places, each shows the name of its node.
+const NAMED_MAX: usize = 12;
+/// With more places than this, their arcs are too short for a mark at the end.
+const MARKED_MAX: usize = 200;
+/// How many keys may lie above each other.
+const DEPTH: usize = 5;
+
+pub fn draw(ring: &Ring, area: Area, pen: &Pen<'_>) -> Html {
+    let (middle, radius) = (area.middle(), area.width().min(area.height()) / 2.0 - 19.0);
+    let starts = ring
+        .places
+        .last()
+        .map(|(at, ..)| at - 1.0)
+        .into_iter()
+        .chain(ring.places.iter().map(|(at, ..)| *at));
+    // All arcs of a color are one path, because there may be thousands.
+    let mut arcs: Vec<(&'static str, String)> = Vec::new();
+    for (from, (to, _, tone)) in starts.zip(&ring.places) {
+        let (tone, own) = (tone_name(*tone), arc(middle, radius, (from, to.min(from + 0.9999))));
+        match arcs.iter_mut().find(|(other, _)| *other == tone) {
+            Some((_, all)) => all.push_str(&own),
+            None => arcs.push((tone, own)),
+        }
+    }
+    let arcs = arcs
+        .into_iter()
+        .map(|(tone, data)| html! { <g data-tone={tone}>{ path("ring-band", data) }</g> });
+    let is_named = ring.places.len() <= NAMED_MAX;
+    let names = pen.picture.key.arranged.names;
+    let places = ring.places.iter().filter(|_| ring.places.len() <= MARKED_MAX).map(|(at, node, tone)| {
+        html! {
+            <g key={at.to_bits()} class="ring-place" data-tone={tone_name(*tone)} transform={translate(turned(middle, radius, *at))}>
+                { circle(if is_named { "ring-token" } else { "ring-pin" }, px(if is_named { 12.0 } else { 2.5 })) }
+                if is_named { { label(Point::default(), 24.0, &names.short(*node)) } }
+            </g>
+        }
+    });
+    let dot = (radius * 5.5 / ring.pieces.len().max(1) as f32).clamp(5.0, 11.0);
+    let mut taken: Vec<Point> = Vec::new();
+    let placed = ring.pieces.iter().map(|(at, piece)| {
+        let mut spots =
+            (0..DEPTH).map(|depth| turned(middle, radius - 19.0 - depth as f32 * dot, *at));
+        let first = turned(middle, radius - 19.0, *at);
+        let spot = spots
+            .find(|spot| taken.iter().all(|other| other.distance(*spot) >= dot))
+            .unwrap_or(first);
+        taken.push(spot);
+        (piece, Area::around(spot, dot, dot))
+    });
+    let pieces = piece::all(placed.collect::<Vec<_>>(), Form::Round);
+    let tip = turned(middle, radius * 0.3, 0.12);
+    let clockwise = arc(middle, radius * 0.3, (-0.12, 0.12))
+        + &format!("M{} {}m-8-2l8 2l-2-8", px(tip.x.into()), px(tip.y.into()));
+    let words = format!(
+        "A ring with {} places and {} keys. {}",
+        ring.places.len(),
+        ring.pieces.len(),
+        ring.note
+    );
+    let parts = [
+        layer("arcs", arcs),
+        pieces,
+        layer("places", places),
+        path("lanes-line", clockwise),
+        label(middle, radius, "clockwise"),
+        label(middle.plus(0.0, LINE + 4.0), 2.0 * radius, &ring.note),
+    ];
+    // The grip of a place with a name stands outside the ring.
+    let on = |turns: f64| turned(middle, radius + if is_named { 13.0 } else { 0.0 }, turns);
+    let grips = ring.grips.iter().filter_map(|grip| {
+        let place = grip.stops.get(grip.at)?.place;
+        Some(handle::grip(
+            grip,
+            (on(place), Area::around(turned(middle, radius, place), 36.0, 36.0)),
+            &on,
+            pen,
+        ))
+    });
+    html! { <>{ described("hash-ring", words, parts) }{ layer("grips", grips) }</> }
+}

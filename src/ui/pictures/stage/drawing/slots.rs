@@ -1,0 +1,66 @@
+//! Slots: pieces in as few rows as keep them readable, with a threshold among them.
+
+use super::piece::{self, Form};
+use super::{LINE, described, with_footer};
+use crate::sim::scene::Slots;
+use crate::ui::widgets::svg::path;
+use presenter::stage::geometry::{Area, Point, polyline};
+use yew::Html;
+
+/// The room between two slots.
+const GAP: f32 = 3.0;
+/// The further room at the threshold.
+const THRESHOLD: f32 = 6.0;
+/// The greatest height of a slot with one line of text, and with two.
+const HIGHEST: (f32, f32) = (34.0, 46.0);
+
+pub fn draw(slots: &Slots, area: Area) -> Html {
+    let (all, (area, _)) = (area, with_footer(area, &slots.label));
+    let count = slots.pieces.len().max(1);
+    let needs = Some(slots.needs).filter(|needs| (1..=count).contains(needs));
+    let room = area.width() - needs.map_or(0.0, |_| THRESHOLD);
+    let wanted = slots.pieces.iter().map(piece::width).fold(0.0, f32::max);
+    let has_under = slots.pieces.iter().any(|piece| !piece.under.is_empty());
+    let highest = if has_under { HIGHEST.1 } else { HIGHEST.0 };
+    let cell = |rows: usize| {
+        let width = (room + GAP) / count.div_ceil(rows) as f32 - GAP;
+        let height = ((area.height() + GAP) / rows as f32 - GAP).min(highest);
+        let side = width.min(height);
+        match (slots.is_round, slots.is_stretched) {
+            (true, _) => (side, side),
+            (false, true) => (width, side),
+            (false, false) => (width.min(height.max(wanted + 12.0)), side),
+        }
+    };
+    // Both sides count, each against what the text needs of it.
+    let worth = |rows: &usize| {
+        let (width, height) = cell(*rows);
+        (width / wanted.max(16.0)).min(height / if has_under { 28.0 } else { 16.0 })
+    };
+    let rows = (1..=count.min(8)).rev().max_by(|a, b| worth(a).total_cmp(&worth(b))).unwrap_or(1);
+    let (columns, (width, height)) = (count.div_ceil(rows), cell(rows));
+    let needs = needs.filter(|_| rows == 1);
+    let whole = Area::around(
+        area.middle(),
+        columns as f32 * (width + GAP) - GAP + needs.map_or(0.0, |_| THRESHOLD),
+        count.div_ceil(columns) as f32 * (height + GAP) - GAP,
+    );
+    // The label stands right below the pieces, however much room there is.
+    let (_, footer) = with_footer(
+        Area { bottom: all.bottom.min(whole.bottom + LINE + 2.0), ..all },
+        &slots.label,
+    );
+    let placed = slots.pieces.iter().enumerate().map(|(at, piece)| {
+        let beyond = if needs.is_some_and(|needs| at >= needs) { THRESHOLD } else { 0.0 };
+        let left = whole.left + (at % columns) as f32 * (width + GAP) + beyond;
+        let top = whole.top + (at / columns) as f32 * (height + GAP);
+        (piece, Area { left, top, right: left + width, bottom: top + height })
+    });
+    let threshold = needs.map(|needs| {
+        let x = whole.left + needs as f32 * (width + GAP) + (THRESHOLD - GAP) / 2.0;
+        path("threshold", polyline([whole.top - 3.0, whole.bottom + 3.0].map(|y| Point::new(x, y))))
+    });
+    let pieces = piece::all(placed, if slots.is_round { Form::Round } else { Form::Box });
+    let words = format!("{} {}", slots.label, piece::in_words(&slots.pieces));
+    described("slots", words.trim().to_owned(), [pieces, footer, threshold.unwrap_or_default()])
+}

@@ -1,0 +1,398 @@
+//! What a reader does on the stage with pointer and keyboard, and what actions come of it.
+
+use super::grips::Held;
+use super::message::REACH;
+use super::pointing::{DROP, dropping};
+use super::{Stage, StageEvent, thing};
+use crate::sim::NodeId;
+use crate::ui::browser::measure::place_in;
+use presenter::action::{Action, Menu, Selected, Tool};
+use presenter::run::still_there;
+use presenter::stage::geometry::{Area, Point, polyline};
+use presenter::stage::groups::divide;
+use std::rc::Rc;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// How far the pointer goes before a press becomes a drag, in CSS pixels.
+pub const DRAG_MIN: f32 = 6.0;
+/// How far apart the points of a drawn line are at least.
+pub const DRAW_STEP: f32 = 5.0;
+/// Points of a drawn line at most.
+pub const DRAW_POINTS_MAX: usize = 2_000;
+/// How far a key moves a node.
+const NUDGE: f32 = 16.0;
+
+/// What the pointer is doing.
+#[derive(Clone, PartialEq, Debug, Default)]
+pub enum Gesture {
+    /// No gesture is in progress.
+    #[default]
+    None,
+    /// It went down on a node and has not moved yet.
+    Press(NodeId, Point),
+    /// It carries a node.
+    Drag(NodeId),
+    /// It draws a line.
+    Draw(Vec<Point>),
+}
+
+/// Where nodes were put by hand, in fractions of the stage; the others rest where the layout has
+/// them.
+pub type Moved = Vec<Option<Point>>;
+
+/// Keys that do something to a thing on the stage, and that must not scroll the page meanwhile.
+pub fn is_ours(event: &KeyboardEvent) -> bool {
+    matches!(event.key().as_str(), "Enter" | "ArrowRight" | "ArrowDown" | "ArrowLeft" | "ArrowUp")
+        && thing::under(event).is_some()
+}
+
+impl Stage {
+    /// Handles input. Returns whether to rerender.
+    pub(super) fn interact(&mut self, ctx: &Context<Self>, event: StageEvent) -> bool {
+        let renders = matches!(event, StageEvent::List | StageEvent::Dialog(_) | StageEvent::Tidy);
+        match event {
+            StageEvent::Dialog(false) | StageEvent::Tidy | StageEvent::Ask(_) => {
+                self.stand_in = Some(".stage-tools [aria-pressed]")
+            }
+            StageEvent::List => self.stand_in = Some(".stage-held [aria-expanded]"),
+            _ => {}
+        }
+        match event {
+            StageEvent::Size(_) => {}
+            StageEvent::Down(event) => self.down(ctx, &event),
+            StageEvent::Move(event) => return self.moves(ctx, &event),
+            StageEvent::Up => return self.up(ctx),
+            StageEvent::Cancel => return self.cancel(ctx),
+            StageEvent::Leave if self.is_touched => {}
+            StageEvent::Leave => return self.point(ctx, None, None),
+            StageEvent::Click(event) => return self.click(ctx, &event),
+            StageEvent::Key(event) => return self.key(ctx, &event),
+            StageEvent::FocusIn(event) => self.focus_in(&event),
+            StageEvent::FocusOut(event) => self.focus_out(&event),
+            StageEvent::Nudge(id, right, down) => {
+                return self.nudge(ctx, id, f32::from(right), f32::from(down));
+            }
+            StageEvent::Choose(thing) => self.open(ctx, thing, None),
+            StageEvent::List if self.listing.is_some() => self.listing = None,
+            StageEvent::List => {
+                let close = ctx.link().callback(|()| StageEvent::List);
+                self.listing = thing::on_press_outside(".stage-held, .menu", close);
+            }
+            StageEvent::Dialog(open) => self.dialog = open,
+            StageEvent::Tidy => {
+                self.moved.clear();
+                self.lay_out(ctx);
+            }
+            StageEvent::Press(knob, is_typed) => self.press(ctx, &knob, is_typed),
+            StageEvent::Grasp(held, event) if event.button() == 0 && event.is_primary() => {
+                self.capture(&event);
+                return self.hold(ctx, Some(Held { is_dragged: true, ..held }));
+            }
+            StageEvent::Grasp(..) => {}
+            // A press on one grip takes the focus from another.
+            StageEvent::Hold(None) if self.held.as_ref().is_some_and(|held| held.is_dragged) => {}
+            StageEvent::Hold(held) => return self.hold(ctx, held),
+            StageEvent::Pin(pinned) => {
+                return std::mem::replace(&mut self.pinned, pinned) != pinned;
+            }
+            StageEvent::Preview(preview) => {
+                self.preview = preview;
+                self.look(ctx);
+                return true;
+            }
+            StageEvent::Ask(action) => ctx.props().act.emit(action),
+        }
+        renders
+    }
+
+    /// Where the focus goes once the stage is drawn.
+    pub(super) fn restore_focus(&mut self, ctx: &Context<Self>) {
+        self.follow_focus();
+        self.keep_focus();
+        let about = ctx.props().look.menu.map(|menu| menu.about);
+        match (self.closed_menu.take(), about) {
+            (Some(closed), None) => self.return_focus(closed),
+            // Close the menu if its message is no longer in flight.
+            (_, Some(about)) if !still_there(&ctx.props().run.timeline(), about) => {
+                ctx.props().act.emit(Action::Menu(None))
+            }
+            _ => {}
+        }
+    }
+
+    fn place_of(&self, event: &MouseEvent) -> Option<Point> {
+        place_in(&self.svg, event).map(|(x, y)| Point::new(x as f32, y as f32))
+    }
+
+    fn capture(&self, event: &PointerEvent) {
+        if let Some(svg) = self.svg.cast::<Element>() {
+            // If capture fails, the gesture just ends at the stage's edge.
+            let _ = svg.set_pointer_capture(event.pointer_id());
+        }
+    }
+
+    /// Opens the menu of a thing, and stops time for it. `near`: where the reader pointed.
+    pub(super) fn open(&mut self, ctx: &Context<Self>, thing: Selected, near: Option<Point>) {
+        let act = &ctx.props().act;
+        self.opener = thing::focused();
+        act.emit(Action::Select(Some(thing)));
+        let middle = || match thing {
+            Selected::Link(a, b) => self.arranged.track(a, b, (0.0, 0.0)).at(0.5),
+            _ => self.arranged.floor.middle(),
+        };
+        let Point { x, y } = near.unwrap_or_else(middle);
+        act.emit(Action::Menu(Some(Menu { about: thing, x: x as i32, y: y as i32 })));
+        // Last, so that the playground can tell that the menu interrupted playback.
+        if ctx.props().look.playing {
+            act.emit(Action::Pause);
+        }
+    }
+
+    /// What a menu must not cover.
+    pub(super) fn menu_target(&self, menu: Menu) -> Area {
+        let clicked = Area::around(Point::new(menu.x as f32, menu.y as f32), 16.0, 16.0);
+        match menu.about {
+            Selected::Node(_) if self.arranged.has_whole_board() => clicked,
+            Selected::Node(id) => self.arranged.body(id),
+            Selected::Message(id) => self.area_of(id).unwrap_or(clicked),
+            Selected::Link(..) | Selected::Step(_) => clicked,
+        }
+    }
+
+    /// The pointer goes down.
+    pub(super) fn down(&mut self, ctx: &Context<Self>, event: &PointerEvent) {
+        self.is_touched = event.pointer_type() == "touch";
+        let Some(at) = self.place_of(event).filter(|_| event.button() == 0 && event.is_primary())
+        else {
+            return;
+        };
+        self.gesture = match (ctx.props().look.tool, thing::under(event)) {
+            (Tool::Cut, _) => {
+                self.capture(event);
+                Gesture::Draw(vec![at])
+            }
+            _ if self.arranged.has_whole_board() => Gesture::None,
+            (Tool::Point, Some(Selected::Node(id))) => Gesture::Press(id, at),
+            _ => Gesture::None,
+        };
+    }
+
+    /// The pointer moves.
+    pub(super) fn moves(&mut self, ctx: &Context<Self>, event: &PointerEvent) -> bool {
+        let Some(at) = self.place_of(event) else { return false };
+        if let Some(held) = self.held.clone().filter(|held| held.is_dragged) {
+            return self.drag_grip(ctx, &held, at);
+        }
+        match &mut self.gesture {
+            Gesture::Draw(points) => {
+                let farther = points.len() < DRAW_POINTS_MAX
+                    && points.last().is_none_or(|last| last.distance(at) >= DRAW_STEP);
+                if farther {
+                    points.push(at);
+                    self.draft = polyline(points.iter().copied()).into();
+                }
+                farther
+            }
+            Gesture::Press(id, start) if start.distance(at) >= DRAG_MIN => {
+                let id = *id;
+                self.capture(event);
+                self.gesture = Gesture::Drag(id);
+                self.put(ctx, id, at)
+            }
+            Gesture::Drag(id) => {
+                let id = *id;
+                self.put(ctx, id, at)
+            }
+            Gesture::None
+                if ctx.props().look.tool == Tool::Point && event.pointer_type() != "touch" =>
+            {
+                self.is_touched = false;
+                // An open menu offers the same.
+                if ctx.props().look.menu.is_some() {
+                    return self.point(ctx, None, None);
+                }
+                self.hover(ctx, at, matches!(thing::under(event), Some(Selected::Node(_))))
+            }
+            Gesture::Press(..) | Gesture::None => false,
+        }
+    }
+
+    /// The pointer goes up.
+    pub(super) fn up(&mut self, ctx: &Context<Self>) -> bool {
+        if let Some(held) = self.held.clone() {
+            return self.release(ctx, &held);
+        }
+        let Gesture::Draw(points) = std::mem::take(&mut self.gesture) else { return false };
+        self.draft = AttrValue::default();
+        let act = &ctx.props().act;
+        match divide(&points, &self.picture.key.arranged.places, &self.picture.groups) {
+            _ if points.len() < 2 => {}
+            Some(partition) => {
+                act.emit(Action::Do(partition));
+                act.emit(Action::Tool(Tool::Point));
+            }
+            None => act.emit(Action::Notice(Some(
+                "All nodes are on one side of that line. Draw it between them.".to_owned(),
+            ))),
+        }
+        true
+    }
+
+    /// The gesture is broken off.
+    pub(super) fn cancel(&mut self, ctx: &Context<Self>) -> bool {
+        self.gesture = Gesture::None;
+        self.draft = AttrValue::default();
+        self.hold(ctx, None)
+    }
+
+    /// The target of a click. A message nearby wins over a link, but not over a node.
+    fn meant(&self, event: &MouseEvent) -> Option<Selected> {
+        let thing = thing::under(event);
+        let reach = if self.is_touched { 1.5 * REACH } else { REACH };
+        let at = self.place_of(event).filter(|_| !matches!(thing, Some(Selected::Node(_))));
+        at.and_then(|at| self.message_near(at, reach)).map(Selected::Message).or(thing)
+    }
+
+    /// A click, or a tap.
+    pub(super) fn click(&mut self, ctx: &Context<Self>, event: &MouseEvent) -> bool {
+        let (look, act) = (ctx.props().look, &ctx.props().act);
+        let mut offered = None;
+        match (self.pointed.filter(|_| thing::is_in(event, DROP)), self.meant(event)) {
+            _ if look.tool == Tool::Cut => {}
+            (Some(pointed), _) => act.emit(Action::DoAll(vec![dropping(pointed.id)])),
+            (_, Some(thing)) => {
+                self.open(ctx, thing, self.place_of(event));
+                if let (Selected::Message(id), true) = (thing, self.is_touched) {
+                    offered = Some(id);
+                }
+            }
+            (_, None) if look.selected.is_some() => act.emit(Action::Select(None)),
+            (_, None) => {}
+        }
+        self.point(ctx, offered, None)
+    }
+
+    /// A key.
+    pub(super) fn key(&mut self, ctx: &Context<Self>, event: &KeyboardEvent) -> bool {
+        let Some(thing) = thing::under(event) else { return false };
+        let (dx, dy) = match event.key().as_str() {
+            "Enter" => {
+                self.open(ctx, thing, None);
+                return false;
+            }
+            "ArrowRight" => (1.0, 0.0),
+            "ArrowDown" => (0.0, 1.0),
+            "ArrowLeft" => (-1.0, 0.0),
+            "ArrowUp" => (0.0, -1.0),
+            _ => return false,
+        };
+        match thing {
+            Selected::Node(id) if event.shift_key() && !self.arranged.has_whole_board() => {
+                self.nudge(ctx, id, dx, dy)
+            }
+            _ => {
+                self.walk(thing, dx + dy > 0.0);
+                false
+            }
+        }
+    }
+
+    /// Moves a node by this many steps to the right and down.
+    pub(super) fn nudge(&mut self, ctx: &Context<Self>, id: NodeId, right: f32, down: f32) -> bool {
+        let at = self.picture.nodes.get(id.index()).map_or(Point::default(), |node| node.at);
+        self.put(ctx, id, at.plus(right * NUDGE, down * NUDGE))
+    }
+
+    /// Moves the focus to the next thing of the same kind: nodes and links by number, messages as
+    /// they arrive.
+    fn walk(&self, from: Selected, forward: bool) {
+        let picture = &self.picture;
+        let things: Vec<Selected> = match from {
+            Selected::Node(_) => picture.nodes.iter().map(|node| Selected::Node(node.id)).collect(),
+            Selected::Link(..) => {
+                picture.links.iter().map(|link| Selected::Link(link.a, link.b)).collect()
+            }
+            Selected::Message(_) => {
+                let drawn = picture.arriving().filter(|message| message.has_element);
+                drawn.map(|message| Selected::Message(message.mark.id)).collect()
+            }
+            Selected::Step(_) => return,
+        };
+        let Some(here) = things.iter().position(|thing| *thing == from) else { return };
+        let next = if forward { here + 1 } else { here + things.len() - 1 } % things.len();
+        if let Some(next) = things.get(next) {
+            self.focus(*next);
+        }
+    }
+
+    fn focus(&self, thing: Selected) {
+        if let Some(element) =
+            self.svg.cast::<Element>().and_then(|svg| thing::element(&svg, thing))
+        {
+            thing::focus(&element);
+        }
+    }
+
+    fn put(&mut self, ctx: &Context<Self>, id: NodeId, at: Point) -> bool {
+        let (at, stage) = (self.arranged.clamp(at), self.arranged.stage);
+        self.moved.resize(self.arranged.places.len(), None);
+        if let Some(place) = self.moved.get_mut(id.index()) {
+            *place = Some(Point::new(at.x / stage.right, at.y / stage.bottom));
+        }
+        self.arranged = Rc::new(self.arranged.moved(&self.moved));
+        self.look(ctx);
+        true
+    }
+
+    /// Something on the stage has taken the focus.
+    pub(super) fn focus_in(&mut self, event: &FocusEvent) {
+        self.watched = thing::under(event).filter(|thing| matches!(thing, Selected::Message(_)));
+    }
+
+    /// Handles loss of focus. An element that lost it by being removed stays tracked.
+    pub(super) fn focus_out(&mut self, event: &FocusEvent) {
+        if event.target_dyn_into::<Element>().is_some_and(|element| element.is_connected()) {
+            self.watched = None;
+        }
+    }
+
+    /// If the focused message has disappeared, focuses its recipient.
+    pub(super) fn follow_focus(&mut self) {
+        let Some(Selected::Message(id)) = self.watched else { return };
+        if !self.picture.arriving().any(|message| message.mark.id == id) {
+            self.watched = None;
+            if thing::is_focus_lost() {
+                self.focus(Selected::Node(id.to));
+            }
+        }
+    }
+
+    /// If pressing the focused button removed it, focuses a fallback button.
+    pub(super) fn keep_focus(&mut self) {
+        let Some(selector) = self.stand_in.take().filter(|_| thing::is_focus_lost()) else {
+            return;
+        };
+        // The selector is a valid one.
+        if let Some(button) = self
+            .root
+            .cast::<Element>()
+            .and_then(|root| root.query_selector(selector).ok().flatten())
+        {
+            thing::focus(&button);
+        }
+    }
+
+    /// A menu has closed: the focus goes back to where it was, unless it is elsewhere by now.
+    pub(super) fn return_focus(&mut self, about: Selected) {
+        let opener = self.opener.take().filter(|element| element.is_connected());
+        if !thing::is_focus_lost() {
+            return;
+        }
+        match (opener, about) {
+            (Some(element), _) => thing::focus(&element),
+            (None, Selected::Message(id)) => self.focus(Selected::Node(id.to)),
+            (None, about) => self.focus(about),
+        }
+    }
+}

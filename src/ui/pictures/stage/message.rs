@@ -1,0 +1,138 @@
+//! A message on the stage: a pill with its label and an arrow, or a dot where it is crowded.
+//! [`motion`](super::motion) sets its position.
+
+use super::drawing::cargo;
+use super::{figure, item, thing};
+use crate::sim::scene::Cargo;
+use crate::ui::widgets::svg::{moved, path, rounded, sized_text};
+use presenter::action::Selected;
+use presenter::stage::geometry::{Area, Point, polyline, translate};
+use presenter::stage::picture::{DOT, Going, LossPicture, MarkPicture, Pill, Sign};
+use std::rc::Rc;
+use yew::prelude::*;
+use yew::virtual_dom::Key;
+
+/// How far from a message the pointer still means it.
+pub const REACH: f32 = 12.0;
+
+/// Where a message is when it is rendered. A busy browser may paint it before
+/// [`motion`](super::motion) has moved it. All places are equal, so that moving causes no render.
+pub struct Place(pub Point);
+
+impl PartialEq for Place {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
+/// What [`message_mark`] shows.
+#[derive(PartialEq)]
+pub struct MessageMarkProps {
+    /// The message.
+    pub mark: Rc<MarkPicture>,
+    /// Where it is.
+    pub place: Place,
+    /// Its display state.
+    pub going: Going,
+    /// Whether all messages are held, so that it needs no sign for that.
+    pub is_manual: bool,
+    /// Whether it has shrunk.
+    pub is_dot: bool,
+    /// What rides on it.
+    pub cargo: Option<Cargo>,
+    /// Whether the reader has selected it or points at it.
+    pub selected: bool,
+    /// Whether the reader should click it next.
+    pub cued: bool,
+    /// Whether the page is talking about other nodes.
+    pub dimmed: bool,
+    /// Whether the keyboard reaches it by Tab; the others by arrow keys.
+    pub tab_stop: bool,
+}
+
+/// The key of a message's element: it stays the same element for as long as it flies.
+pub fn key(mark: &MarkPicture) -> Key {
+    Key::from(thing::name(Selected::Message(mark.id)))
+}
+
+/// What a message covers at a place.
+pub fn area(mark: &MarkPicture, at: Point, is_dot: bool) -> Area {
+    if is_dot { Area::around(at, DOT, DOT) } else { mark.pill.around(at) }
+}
+
+fn capsule(class: &'static str, area: Area) -> Html {
+    rounded(class, area.sides(), area.height() / 2.0)
+}
+
+/// A message.
+pub fn message_mark(props: &MessageMarkProps) -> Html {
+    let mark = &*props.mark;
+    let body = area(mark, Point::default(), props.is_dot);
+    let mut parts = vec![
+        capsule("msg-hit", body.grown(REACH, REACH)),
+        capsule("msg-halo", body.grown(3.5, 3.5)),
+        capsule("msg-shape", body),
+    ];
+    if props.is_dot {
+        parts.push(moved(
+            format!("rotate({})", mark.angle),
+            [path("msg-nose", "M3-4.6L10.5 0L3 4.6Z")],
+        ));
+    } else {
+        parts.extend(inscription(mark));
+    }
+    parts.extend(props.cargo.map(|load| cargo::draw(load, body)));
+    if props.going == Going::Held && !props.is_dot && !props.is_manual {
+        let corner = translate(Point::new(body.left + 1.0, body.top - 1.0)) + "scale(.75)";
+        parts.push(moved(corner, [figure::sign(Sign::Paused)]));
+    }
+    if props.cued {
+        parts.push(figure::cue(body, body.height() / 2.0));
+    }
+    html! {
+        <g class="msg" transform={translate(props.place.0)} data-id={thing::name(Selected::Message(mark.id))} data-tone={mark.tone}
+            data-reply={mark.reply.then_some("")} data-dot={props.is_dot.then_some("")} data-state={props.going.name()} data-selected={props.selected.then_some("")}
+            data-dimmed={props.dimmed.then_some("")} tabindex={if props.tab_stop { "0" } else { "-1" }} role="button" aria-haspopup="dialog" aria-label={mark.words.clone()}>
+            { for parts }
+        </g>
+    }
+}
+
+/// The label and what the message carries, with the arrow at the end that goes ahead.
+fn inscription(mark: &MarkPicture) -> [Html; 3] {
+    let Pill { width, text, carried, .. } = mark.pill;
+    let ahead = if mark.angle.abs() > 90 { -1.0 } else { 1.0 };
+    let middle = -ahead * Pill::ARROW / 2.0;
+    let tip = translate(Point::new(ahead * (width / 2.0 - 11.0), 0.0));
+    let items = Point::new(middle + (width - Pill::ARROW - text - carried) / 2.0 + 1.0, 0.0);
+    [
+        sized_text("msg-label", [middle - carried / 2.0, text * 0.34, text], mark.label.clone()),
+        moved(format!("{tip}rotate({})", mark.angle), [arrow()]),
+        moved(translate(items), [item::row(&mark.items, Pill::PLACES)]),
+    ]
+}
+
+/// An arrow to the right, around the origin.
+pub fn arrow() -> Html {
+    path("msg-arrow", "M-4 0H4M.5-3.5L4 0L.5 3.5")
+}
+
+/// What is left of a message that never arrived.
+pub fn loss_mark(loss: &LossPicture) -> Html {
+    let body = loss.mark.pill.around(Point::default());
+    let word = if loss.by_hand { "dropped" } else { "lost" };
+    let mut parts = Vec::new();
+    if loss.is_whole {
+        let stroke =
+            [Point::new(body.left + 2.0, body.bottom), Point::new(body.right - 2.0, body.top)];
+        parts.push(capsule("loss-shape", body));
+        parts.extend(inscription(&loss.mark));
+        parts.push(path("loss-stroke", polyline(stroke)));
+        parts.push(sized_text("loss-word", [0.0, body.bottom + 12.0, 12.0], word));
+    } else {
+        parts.push(path("loss-stroke", "M-5-5L5 5M5-5L-5 5"));
+    }
+    html! {
+        <g key={loss.step} class="loss" data-state={word} data-old={loss.is_old.then_some("")} transform={translate(loss.at)} aria-hidden="true">{ for parts }</g>
+    }
+}

@@ -1,0 +1,469 @@
+//! The stage: nodes, links, messages on their way. Everything on it can be clicked, focused and
+//! acted upon.
+//!
+//! The stage renders a [`Picture`], rebuilt once per event. Between events, [`motion`] updates the
+//! elements directly each frame, with no rerender. One delegated listener handles all input
+//! ([`thing`], [`interaction`]).
+
+mod call;
+pub mod crowd;
+mod cut;
+pub mod drawing;
+pub mod figure;
+pub mod flights;
+pub mod grips;
+mod interaction;
+pub mod item;
+pub mod knobs;
+mod link;
+pub mod message;
+mod motion;
+#[cfg(not(target_arch = "wasm32"))]
+mod narrow;
+pub mod node;
+mod pointing;
+pub mod popover;
+mod thing;
+pub mod tools;
+
+use crate::sim::scene::{Knob, Scene, Staging};
+use crate::sim::{Choice, Intervention, Layout, NodeId};
+use crate::ui::browser::measure::{STAGE_AT_FIRST, SizeWatch};
+use crate::ui::widgets::part::keyed;
+use crate::ui::widgets::svg::{layer, path};
+use drawing::{Pen, region};
+use gloo::events::EventListener;
+use grips::Held;
+use interaction::{Gesture, Moved};
+use message::MessageMarkProps;
+use node::NodeMarkProps;
+use pointing::Pointed;
+use popover::PopoverProps;
+use presenter::action::{Action, Cue, Look, Selected, Sight, Tool};
+use presenter::run::Run;
+use presenter::stage::arrangement::Arrangement;
+use presenter::stage::geometry::{Area, Point};
+use presenter::stage::groups::cluster_in_words;
+use presenter::stage::picture::{self, Key, Picture, Spot, paint};
+use std::rc::Rc;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// Properties of [`Stage`].
+#[derive(Properties, PartialEq)]
+pub struct StageProps {
+    /// The run, at the present moment.
+    pub run: Run,
+    /// What is selected, which tool is in hand, which menu is open.
+    pub look: Look,
+    /// Where actions go.
+    pub act: Callback<Action>,
+}
+
+/// A message to the stage.
+pub enum StageEvent {
+    /// Its size in CSS pixels.
+    Size((f32, f32)),
+    /// The pointer went down on the drawing.
+    Down(PointerEvent),
+    /// The pointer moved.
+    Move(PointerEvent),
+    /// The pointer went up.
+    Up,
+    /// The mouse left the drawing.
+    Leave,
+    /// The gesture was broken off.
+    Cancel,
+    /// A click on the drawing.
+    Click(MouseEvent),
+    /// A key on the drawing.
+    Key(KeyboardEvent),
+    /// Something on the drawing has the focus.
+    FocusIn(FocusEvent),
+    /// Something on the drawing has lost the focus.
+    FocusOut(FocusEvent),
+    /// Opens a menu from outside the drawing.
+    Choose(Selected),
+    /// The list of messages opens or closes.
+    List,
+    /// The list of nodes opens or closes.
+    Dialog(bool),
+    /// A node is moved by this many steps to the right and down.
+    Nudge(NodeId, i8, i8),
+    /// Nodes go back to where they rest.
+    Tidy,
+    /// A button of the scene is pressed, with what was typed beside it or without.
+    Press(Knob, bool),
+    /// A slider of the scene would make this choice if it were let go, or has been let go.
+    Preview(Option<Choice>),
+    /// The pointer went down on a grip.
+    Grasp(Held, PointerEvent),
+    /// The keyboard holds a grip, or has put it back.
+    Hold(Option<Held>),
+    /// The pointer is on this pin of a lane, or on none.
+    Pin(Option<u64>),
+    /// Something for the playground to do.
+    Ask(Action),
+}
+
+/// The stage with its tools, its menu, and its list of messages.
+pub struct Stage {
+    root: NodeRef,
+    svg: NodeRef,
+    messages: NodeRef,
+    swarm: NodeRef,
+    nodes: NodeRef,
+    drop: NodeRef,
+    /// The field among the knobs.
+    field: NodeRef,
+    size: (f32, f32),
+    watch: Option<SizeWatch>,
+    fingers: Option<EventListener>,
+    moved: Moved,
+    /// The algorithm's layout, and the actual arrangement.
+    layout: Layout,
+    arranged: Rc<Arrangement>,
+    picture: Rc<Picture>,
+    /// The picture's scene, or a later one if it flows or shows a preview.
+    scene: Rc<Scene>,
+    /// What the slider or the grip in the reader's hand would do.
+    preview: Option<Choice>,
+    held: Option<Held>,
+    /// The pin that the reader points at.
+    pinned: Option<u64>,
+    /// The moment that is shown, in virtual microseconds.
+    now_us: u64,
+    /// Where the picture's messages are at that moment.
+    spots: Vec<Spot>,
+    pointed: Option<Pointed>,
+    /// Whether the last press was a finger's.
+    is_touched: bool,
+    gesture: Gesture,
+    /// The line that is being drawn.
+    draft: AttrValue,
+    /// While the list of messages is open: what closes it at a press elsewhere.
+    listing: Option<EventListener>,
+    /// Whether the list of nodes is open.
+    dialog: bool,
+    /// What had the focus when a menu opened.
+    opener: Option<Element>,
+    /// What a menu was about, from when it closes until the focus is returned.
+    closed_menu: Option<Selected>,
+    /// The message that has the focus.
+    watched: Option<Selected>,
+    /// The selector of the button to focus if the focused one disappears.
+    stand_in: Option<&'static str>,
+}
+
+impl Component for Stage {
+    type Message = StageEvent;
+    type Properties = StageProps;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let layout = layout(ctx);
+        let size = STAGE_AT_FIRST;
+        let arranged = arrange(ctx, size, &layout, &Moved::new());
+        let (picture, now_us) = look_at(ctx.props(), &arranged, None, None);
+        Stage {
+            root: NodeRef::default(),
+            svg: NodeRef::default(),
+            messages: NodeRef::default(),
+            swarm: NodeRef::default(),
+            nodes: NodeRef::default(),
+            drop: NodeRef::default(),
+            field: NodeRef::default(),
+            scene: Rc::clone(&picture.scene),
+            preview: None,
+            held: None,
+            pinned: None,
+            size,
+            watch: None,
+            fingers: None,
+            moved: Moved::new(),
+            layout,
+            arranged,
+            spots: picture.spots(now_us),
+            picture,
+            now_us,
+            pointed: None,
+            is_touched: false,
+            gesture: Gesture::None,
+            draft: AttrValue::default(),
+            listing: None,
+            dialog: false,
+            opener: None,
+            closed_menu: None,
+            watched: None,
+            stand_in: None,
+        }
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, old: &StageProps) -> bool {
+        // Noted here, because on a slow device a menu can open and close before `rendered` runs.
+        if let (Some(menu), None) = (old.look.menu, ctx.props().look.menu) {
+            self.closed_menu = Some(menu.about);
+        }
+        if ctx.props().look.playing && !old.look.playing {
+            self.listing = None;
+        }
+        let (before, spots) = (Rc::clone(&self.picture), std::mem::take(&mut self.spots));
+        let scene = Rc::clone(&self.scene);
+        self.look(ctx);
+        self.let_go(ctx, old.look.menu.is_some() && ctx.props().look.menu.is_none());
+        if !Rc::ptr_eq(&before, &self.picture) || old.look.sight != ctx.props().look.sight {
+            // Changing a param may change the layout. Another algorithm may need other cards in the same one.
+            let layout = layout(ctx);
+            let names = ctx.props().run.timeline().clock().world().names();
+            let is_other = old.run.scenario.algorithm != ctx.props().run.scenario.algorithm;
+            if is_other || (&self.layout, self.arranged.names) != (&layout, names) {
+                self.layout = layout;
+                self.moved.clear();
+                self.lay_out(ctx);
+            } else if (&self.arranged.staging, &self.arranged.groups)
+                != (&staging(ctx), &self.picture.groups)
+                || old.look.sight != ctx.props().look.sight
+            {
+                self.lay_out(ctx);
+            }
+        }
+        let same = Rc::ptr_eq(&before, &self.picture)
+            && (Rc::ptr_eq(&scene, &self.scene) || scene == self.scene)
+            && spots.iter().zip(&self.spots).all(|(old, new)| old.is_dot == new.is_dot)
+            && old.look == ctx.props().look
+            && ctx.props().look.menu.is_none();
+        if same {
+            self.show();
+        }
+        !same
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, event: StageEvent) -> bool {
+        match event {
+            StageEvent::Size(size) => {
+                let changed = self.size != size;
+                self.size = size;
+                self.lay_out(ctx);
+                changed
+            }
+            event => self.interact(ctx, event),
+        }
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let StageProps { run, look, act } = ctx.props();
+        let (link, picture) = (ctx.link(), &*self.picture);
+        let (width, height) = (self.size.0 as i32, self.size.1 as i32);
+        let cutting = look.tool == Tool::Cut;
+        let onkeydown =
+            link.batch_callback(move |event: KeyboardEvent| match event.key().as_str() {
+                "Escape" if cutting => {
+                    // Keep the playground from handling Escape too.
+                    event.stop_propagation();
+                    vec![StageEvent::Cancel, StageEvent::Ask(Action::Tool(Tool::Point))]
+                }
+                _ if interaction::is_ours(&event) => {
+                    event.prevent_default();
+                    vec![StageEvent::Key(event)]
+                }
+                _ => Vec::new(),
+            });
+        let popover = |beside, close| {
+            let nudge = link.callback(|(node, right, down)| StageEvent::Nudge(node, right, down));
+            popover::view(PopoverProps {
+                run: run.clone(),
+                menu: look.menu,
+                many: None,
+                beside,
+                act: act.clone(),
+                close,
+                nudge,
+            })
+        };
+        let popover = match look.menu {
+            Some(menu) => popover(self.menu_target(menu), act.reform(|()| Action::Menu(None))),
+            None if self.dialog => popover(
+                Area::around(Point::new(0.0, 48.0), 0.0, 0.0),
+                link.callback(|()| StageEvent::Dialog(false)),
+            ),
+            None => Html::default(),
+        };
+        #[cfg(not(target_arch = "wasm32"))]
+        let popover = html! { <>{ popover }{ narrow::view(ctx, &self.layout) }</> };
+        let is_moved = self.moved.iter().any(Option::is_some);
+        let pen = Pen {
+            tell: Some(link.callback(|event| event)),
+            pinned: self.pinned,
+            held: self.held.as_ref(),
+            ..Pen::still(picture, &self.scene)
+        };
+        let over = look.menu.is_some() || self.dialog || self.listing.is_some();
+        html! {
+            <div class="pg-stage" data-over={over.then_some("")} ref={self.root.clone()}>
+                <svg class="stage" viewBox={format!("0 0 {width} {height}")} role="group" aria-label={cluster_in_words(&picture.groups, picture.nodes.len(), self.arranged.names)}
+                    ref={self.svg.clone()} data-tool={cutting.then_some("cut")} data-moved={is_moved.then_some("")} onclick={link.callback(StageEvent::Click)} {onkeydown}
+                    onpointerdown={link.callback(StageEvent::Down)} onpointermove={link.callback(StageEvent::Move)}
+                    onpointerup={link.callback(|_: PointerEvent| StageEvent::Up)} onpointercancel={link.callback(|_: PointerEvent| StageEvent::Cancel)}
+                    onpointerleave={link.callback(|_: PointerEvent| StageEvent::Leave)} onfocusin={link.callback(StageEvent::FocusIn)} onfocusout={link.callback(StageEvent::FocusOut)}>
+                    <rect class="stage-ground" width="100%" height="100%"/>
+                    if !self.arranged.has_whole_board() {
+                        { self.view_network(&pen) }
+                    }
+                    { for self.arranged.board.map(|board| drawing::on_board(&pen, board)) }
+                    { self.view_drop(ctx) }
+                    if !self.draft.is_empty() {
+                        { path("cut-draft", self.draft.clone()) }
+                    }
+                </svg>
+                { tools::view(ctx, picture, is_moved) }
+                { self.view_knobs(ctx) }
+                { flights::view(ctx, picture, self.listing.is_some()) }
+                { popover }
+            </div>
+        }
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
+        if let Some(element) = self.root.cast::<Element>().filter(|_| first) {
+            self.fingers = Some(grips::keep_fingers(&element));
+            self.watch = SizeWatch::new(element, ctx.link().callback(StageEvent::Size));
+        }
+        self.show();
+        self.restore_focus(ctx);
+    }
+
+    fn destroy(&mut self, ctx: &Context<Self>) {
+        if self.pointed.is_some() {
+            ctx.props().act.emit(Action::Point(false));
+        }
+    }
+}
+
+fn layout(ctx: &Context<Stage>) -> Layout {
+    let timeline = ctx.props().run.timeline();
+    let world = timeline.clock().world();
+    world.algorithm().layout(world.nodes(), world.params())
+}
+
+/// The room that the drawings need, as the reader looks at them.
+fn staging(ctx: &Context<Stage>) -> Staging {
+    let timeline = ctx.props().run.timeline();
+    let world = timeline.clock().world();
+    match ctx.props().look.sight {
+        Sight::Bare => Staging::default(),
+        Sight::Idea | Sight::Network => world.algorithm().staging(world.nodes(), world.params()),
+    }
+}
+
+fn arrange(
+    ctx: &Context<Stage>,
+    size: (f32, f32),
+    layout: &Layout,
+    moved: &Moved,
+) -> Rc<Arrangement> {
+    let timeline = ctx.props().run.timeline();
+    let mut resting = Arrangement::new(size, layout, staging(ctx), timeline.clock().world());
+    if resting.has_whole_board() && ctx.props().look.sight == Sight::Network {
+        resting.board = None;
+    }
+    Rc::new(if moved.iter().any(Option::is_some) { resting.moved(moved) } else { resting })
+}
+
+/// The picture of the present moment, rebuilt only when something in it has changed.
+fn look_at(
+    props: &StageProps,
+    arranged: &Rc<Arrangement>,
+    pointed: Option<Pointed>,
+    before: Option<&Rc<Picture>>,
+) -> (Rc<Picture>, u64) {
+    let timeline = props.run.timeline();
+    let key = Key {
+        run: props.run.at_step(),
+        arranged: Rc::clone(arranged),
+        selected: props.look.selected,
+        cued: if let Some(Cue::At(thing)) = props.look.cue { Some(thing) } else { None },
+        lit: props.look.lit,
+        pointed: pointed.map(|pointed| Selected::Message(pointed.id)),
+    };
+    let picture = match before.filter(|picture| picture.key == key) {
+        Some(picture) => Rc::clone(picture),
+        None => Rc::new(paint(key, &timeline, before.map(|picture| &**picture))),
+    };
+    (picture, timeline.now_us())
+}
+
+impl Stage {
+    fn look(&mut self, ctx: &Context<Self>) {
+        (self.picture, self.now_us) =
+            look_at(ctx.props(), &self.arranged, self.pointed, Some(&self.picture));
+        // Messages that are out of sight have no place, and can't be pointed at.
+        let is_hidden = self.arranged.has_whole_board();
+        self.spots = if is_hidden { Vec::new() } else { self.picture.spots(self.now_us) };
+        self.keep_pointed();
+        let timeline = ctx.props().run.timeline();
+        self.scene = match &self.preview {
+            Some(choice) => {
+                let mut tried = timeline.fork();
+                // A choice that is refused leaves the picture as it is.
+                let _ = tried.intervene(Intervention::Do(choice.clone()));
+                Rc::new(picture::scene(&self.arranged, &tried))
+            }
+            None if self.picture.scene.flows => Rc::new(picture::scene(&self.arranged, &timeline)),
+            None => Rc::clone(&self.picture.scene),
+        };
+    }
+
+    /// The nodes with their drawings, and all that lies between them.
+    fn view_network(&self, pen: &Pen<'_>) -> Html {
+        let picture = pen.picture;
+        html! {
+            <>
+                { region::view(&pen.scene.regions, &self.arranged) }
+                { link::view(&picture.links, self.arranged.names) }
+                { cut::view(&self.arranged) }
+                { layer("layer-losses", picture.losses.iter().map(message::loss_mark)) }
+                <g class="layer-swarm" ref={self.swarm.clone()}>
+                    { for picture.swarm.iter().map(|tone| html! { <path data-tone={*tone}/> }) }
+                </g>
+                <g class="layer-messages" ref={self.messages.clone()}>{ for self.view_messages() }</g>
+                <g class="layer-nodes" ref={self.nodes.clone()}>
+                    { for picture.nodes.iter().map(|node| keyed(node.id.0, NodeMarkProps { node: Rc::clone(node) }, node::node_mark)) }
+                </g>
+                { drawing::at_nodes(pen) }
+                { layer("layer-calls", picture.calls.iter().map(call::call_mark)) }
+            </>
+        }
+    }
+
+    /// Places all nodes again.
+    fn lay_out(&mut self, ctx: &Context<Self>) {
+        self.arranged = arrange(ctx, self.size, &self.layout, &self.moved);
+        self.look(ctx);
+    }
+
+    /// The messages that have an element of their own.
+    fn view_messages(&self) -> impl Iterator<Item = Html> {
+        let Picture { key, messages, arrivals, .. } = &*self.picture;
+        let all = messages.iter().zip(&self.spots).enumerate();
+        all.filter(|(_, (message, _))| message.has_element).map(move |(at, (message, spot))| {
+            let thing = Some(Selected::Message(message.mark.id));
+            let props = MessageMarkProps {
+                mark: Rc::clone(&message.mark),
+                place: message::Place(spot.at),
+                going: message.motion.going,
+                is_manual: self.picture.is_manual,
+                is_dot: spot.is_dot,
+                cargo: self
+                    .scene
+                    .cargo
+                    .iter()
+                    .find(|(id, _)| *id == message.mark.id)
+                    .map(|(_, cargo)| *cargo),
+                selected: key.selected == thing || key.pointed == thing,
+                cued: key.cued == thing,
+                dimmed: key.lit.dims_between(message.mark.id.from, message.mark.id.to),
+                tab_stop: arrivals.first() == Some(&at),
+            };
+            keyed(message::key(&message.mark), props, message::message_mark)
+        })
+    }
+}

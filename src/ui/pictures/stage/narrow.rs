@@ -1,0 +1,39 @@
+//! The first picture for a narrow stage. A page is written without knowing its reader's screen, and
+//! the wide picture would shrink until nobody could read it.
+
+use super::drawing::{self, Pen, region};
+use super::{Moved, Stage, arrange, cut, look_at, node, thing};
+use crate::sim::Layout;
+use crate::ui::widgets::svg::{path, view_box};
+use presenter::action::Selected;
+use presenter::stage::geometry::{curve, translate};
+use yew::prelude::*;
+
+/// A phone's stage.
+const SIZE: (f32, f32) = (390.0, 320.0);
+
+/// The nodes and their links. None is a control, because `assets/replay.js` counts those. Each names
+/// the control that gets its taps (`data-for`).
+pub fn view(ctx: &Context<Stage>, layout: &Layout) -> Html {
+    let arranged = arrange(ctx, SIZE, layout, &Moved::new());
+    let (picture, _) = look_at(ctx.props(), &arranged, None, None);
+    let links = picture.links.iter().map(|link| {
+        let line = curve(link.line, link.bow);
+        html! { <g data-for={thing::name(Selected::Link(link.a, link.b))}>{ path("link-hit", line.clone()) }{ path("link-line", line) }</g> }
+    });
+    let pen = Pen::still(&picture, &picture.scene);
+    let board = arranged.board.map(|board| drawing::on_board(&pen, board));
+    if arranged.has_whole_board() {
+        return html! { <svg class="stage-narrow" viewBox={view_box(SIZE.0, SIZE.1)} aria-hidden="true">{ for board }</svg> };
+    }
+    html! {
+        <svg class="stage-narrow" viewBox={view_box(SIZE.0, SIZE.1)} aria-hidden="true">
+            { region::view(&picture.scene.regions, &arranged) }
+            { for links }
+            { cut::view(&arranged) }
+            { for picture.nodes.iter().map(|it| html! { <g data-for={thing::name(Selected::Node(it.id))} data-role={it.role} transform={translate(it.at)}>{ for node::parts(it) }</g> }) }
+            { drawing::at_nodes(&pen) }
+            { for board }
+        </svg>
+    }
+}

@@ -1,0 +1,111 @@
+//! A node on the stage: a card with the picture of its kind, its name, and its state. Its timer is
+//! moved by [`motion`](super::motion).
+
+use super::{figure, item, thing};
+use crate::ui::widgets::svg::{circle, layer, moved, path, px, rounded, sized_text};
+use presenter::action::Selected;
+use presenter::stage::card::{HEAD, text_width};
+use presenter::stage::geometry::{Area, Point, jag, translate};
+use presenter::stage::picture::NodePicture;
+use presenter::stage::row;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// What [`node_mark`] shows.
+#[derive(PartialEq)]
+pub struct NodeMarkProps {
+    /// The node.
+    pub node: Rc<NodePicture>,
+}
+
+/// A node.
+pub fn node_mark(props: &NodeMarkProps) -> Html {
+    let node = &*props.node;
+    html! {
+        <g class="node" data-id={thing::name(Selected::Node(node.id))} data-role={node.role} data-state={node.state}
+            data-selected={node.selected.then_some("")} data-dimmed={node.dimmed.then_some("")} data-witness={node.witness.then_some("")} transform={translate(node.at)}
+            tabindex={if node.tab_stop { "0" } else { "-1" }} role="button" aria-haspopup="dialog" aria-label={node.words.clone()}>
+            { for parts(node) }
+        </g>
+    }
+}
+
+/// What a node is drawn of, around the origin.
+pub fn parts(node: &NodePicture) -> Vec<Html> {
+    let card = node.card;
+    let body = Area::around(Point::default(), card.width, card.height);
+    let radius = (card.height / 5.0).min(9.0);
+    let mut parts = vec![
+        rounded("node-halo", body.grown(4.0, 4.0).sides(), radius + 4.0),
+        rounded("node-disc", body.sides(), radius),
+    ];
+    if node.state == "down" {
+        let (top, bottom) =
+            (Point::new(body.right * 0.8, body.top), Point::new(body.right * 0.62, body.bottom));
+        parts.push(path("node-crack", jag(top, bottom, 4.0, 11.0)));
+    }
+    if card.title > 0.0 {
+        parts.push(face(node, body));
+    }
+    if let Some((edge, angle)) = node.points {
+        let pointer = path("node-points", "M2-5L11 0L2 5Z");
+        parts.push(moved(format!("{}rotate({angle})", translate(edge)), [pointer]));
+    }
+    if let Some(sign) = node.sign {
+        let scale = if card.has_name() { "" } else { "scale(.6)" };
+        let corner = translate(Point::new(body.left + 2.0, body.top + 1.0));
+        parts.push(moved(corner + scale, [figure::sign(sign)]));
+    }
+    if !node.items.is_empty() {
+        let scale = card.item_scale();
+        let row = item::row(&node.items, ((card.width - 14.0) / scale / row::PITCH) as usize);
+        let edge = translate(Point::new(0.0, body.bottom));
+        parts.push(moved(format!("{edge}scale({})", px(scale.into())), [row]));
+    }
+    if node.cued {
+        parts.push(figure::cue(body, radius));
+    }
+    if node.has_ring {
+        let corner = translate(Point::new(body.right - 1.0, body.top));
+        parts.push(moved(corner, [circle("node-track", "7".into()), timer()]));
+    }
+    parts
+}
+
+/// The arc of a timer.
+fn timer() -> Html {
+    html! { <circle class="node-timer" r="7" pathLength="100" transform="rotate(-90)"/> }
+}
+
+/// The picture, the name, and the lines of state, centered on the card.
+fn face(node: &NodePicture, body: Area) -> Html {
+    let card = node.card;
+    let (head, line) = (card.title * 1.25, card.text * 1.2);
+    let above = if card.is_upright() { card.figure + 4.0 } else { 0.0 };
+    let lines = node.lines.iter().filter(|line| !line.is_empty());
+    // An upright card keeps its picture in place when a line comes or goes.
+    let count = if card.is_upright() { card.lines.into() } else { lines.clone().count() };
+    let height = above + head + count as f32 * line;
+    let bottom =
+        if card.drawn > 0.0 { body.top + HEAD } else { body.bottom - card.overhang * 0.75 };
+    let top = (body.top + bottom - height) / 2.0;
+    let mut parts = Vec::new();
+    let mut x = 0.0;
+    if let Some(kind) = node.figure {
+        let at = if card.is_upright() {
+            Point::new(0.0, top + card.figure / 2.0)
+        } else {
+            x = (card.figure + 5.0) / 2.0;
+            Point::new(-text_width(&node.name, card.title) / 2.0 - 2.5, top + head / 2.0 - 1.0)
+        };
+        parts.push(figure::figure(kind, at, card.figure));
+    }
+    let base = top + above + card.title * 0.96;
+    parts.push(sized_text("node-id", [x, base, card.title], node.name.clone()));
+    for (index, words) in lines.enumerate() {
+        let class = if index == 0 { "node-note" } else { "node-term" };
+        let y = base + 1.0 + (index + 1) as f32 * line;
+        parts.push(sized_text(class, [0.0, y, card.text], words.clone()));
+    }
+    layer("node-face", parts)
+}

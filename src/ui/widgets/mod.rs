@@ -1,0 +1,8 @@
+//! Small views that pictures, the playground, and pages share.
+
+pub mod controls;
+pub mod copy;
+pub mod markup;
+pub mod on_demand;
+pub mod part;
+pub mod svg;
