@@ -7,7 +7,7 @@
 // Reads the modules in target/program/named, which still have symbol names. They predate wasm-opt, so shipped sizes are
 // uniformly about 10% smaller. Generic code instantiated for our types is listed separately: "yew for ours".
 
-import { readFileSync, readdirSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
@@ -124,10 +124,10 @@ function table(heading, functions, key) {
 }
 
 function main([part = 'core', wanted]) {
+  if (!existsSync(PROGRAM)) throw new Error('There is no release build: scripts/build makes one.');
   const built = readdirSync(PROGRAM).filter((name) => name.startsWith('split_')).map((name) => name.slice(6, -5));
   if (part !== 'core' && !built.includes(part)) throw new Error(`The program has no part '${part}': choose of ${built.join(', ')}.`);
   const { data, functions } = read(readFileSync(join(PROGRAM, part === 'core' ? 'main.wasm' : `split_${part}.wasm`)));
-  if (readFileSync(join(PROGRAM, '../made-of'), 'utf8').endsWith('draft: true')) throw new Error('This is a draft: its code is not what is published. scripts/build makes that.');
   const code = functions.reduce((sum, { body }) => sum + body.length, 0);
   console.log(`${part}: ${(code / 1000).toFixed(1)} KB of code in ${functions.length} functions, ${(data / 1000).toFixed(1)} KB of data`);
   if (wanted === undefined) {

@@ -1,5 +1,5 @@
 // Serves dist/ the way a plain static host does: directory indexes, gzip, ETags, 404.html. Knows nothing of the site.
-// Run by scripts/serve; imported by faultline-site.mjs and tests/e2e.
+// Run by scripts/serve; imported by faultline-site.mjs, watch/, and tests/e2e.
 
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
@@ -32,7 +32,7 @@ const TYPES = {
 };
 
 /** Reads a file; undefined when there is none at that place (or a directory is). */
-async function read(path) {
+export async function read(path) {
   try {
     return await readFile(path);
   } catch (error) {
@@ -43,9 +43,10 @@ async function read(path) {
 
 /**
  * Serves `root` under the path `base` ("/" or "/somewhere/") on 127.0.0.1. Port 0 takes any free one.
+ * `load(path)` reads a file. `intercept(request, response)` may answer a request itself, and then returns true.
  * Resolves to { url, close }; rejects with code EADDRINUSE when the port is taken.
  */
-export function serve({ root = DIST, base = '/', port = 0 } = {}) {
+export function serve({ root = DIST, base = '/', port = 0, load = read, intercept } = {}) {
   const compressed = new Map(); // etag -> gzipped body
 
   async function answer(request, response) {
@@ -67,14 +68,14 @@ export function serve({ root = DIST, base = '/', port = 0 } = {}) {
 
     let status = 200;
     let file = pathname.endsWith('/') ? join(path, 'index.html') : path;
-    let body = await read(file);
-    if (body === undefined && !pathname.endsWith('/') && (await read(join(path, 'index.html')))) {
+    let body = await load(file);
+    if (body === undefined && !pathname.endsWith('/') && (await load(join(path, 'index.html')))) {
       return send(301, { Location: `${encodeURI(pathname)}/` });
     }
     if (body === undefined) {
       status = 404;
       file = join(root, '404.html');
-      body = (await read(file)) ?? Buffer.from('<!doctype html><title>Not found</title>Not found.');
+      body = (await load(file)) ?? Buffer.from('<!doctype html><title>Not found</title>Not found.');
     }
 
     const [type, pays] = TYPES[extname(file)] ?? ['application/octet-stream', false];
@@ -92,6 +93,7 @@ export function serve({ root = DIST, base = '/', port = 0 } = {}) {
   }
 
   const server = createServer((request, response) => {
+    if (intercept?.(request, response)) return;
     answer(request, response).catch((error) => {
       response.destroy(error);
     });
@@ -111,17 +113,17 @@ export function serve({ root = DIST, base = '/', port = 0 } = {}) {
   });
 }
 
-/** Serves on the port that the reader asked for, or the first free one, and prints the address. `option` is how a port is named: "PORT=". */
-export async function serveSomewhere(asked, option) {
+/** Serves on the port that the reader asked for, or the first free one, and prints and returns the address. `option` is how a port is named: "PORT=". */
+export async function serveSomewhere(asked, option, firstPort = FIRST_PORT, serverOptions = {}) {
   if (asked !== undefined && !(/^\d+$/.test(asked) && Number(asked) >= 1 && Number(asked) <= PORT_MAX)) {
     throw new Error(`${option}${asked} is not a port: choose one from 1 to ${PORT_MAX}.`);
   }
-  const ports = asked ? [Number(asked)] : Array.from({ length: PORTS_TRIED }, (_, k) => FIRST_PORT + k);
+  const ports = asked ? [Number(asked)] : Array.from({ length: PORTS_TRIED }, (_, k) => firstPort + k);
   for (const port of ports) {
     try {
-      const { url } = await serve({ port });
+      const { url } = await serve({ ...serverOptions, port });
       console.log(`Faultline is at ${url} (Ctrl-C stops it).`);
-      return;
+      return url;
     } catch (error) {
       if (error.code === 'EACCES') throw new Error(`Port ${port} needs rights that you do not have: choose another with ${option}….`);
       if (error.code !== 'EADDRINUSE') throw error;
@@ -130,7 +132,7 @@ export async function serveSomewhere(asked, option) {
   throw new Error(
     asked
       ? `Port ${asked} is taken: choose another with ${option}….`
-      : `Ports ${FIRST_PORT} to ${FIRST_PORT + PORTS_TRIED - 1} are all taken: choose another with ${option}….`,
+      : `Ports ${firstPort} to ${firstPort + PORTS_TRIED - 1} are all taken: choose another with ${option}….`,
   );
 }
 

@@ -10,16 +10,19 @@ use std::io::Write as _;
 use std::path::Path;
 use std::process::Stdio;
 
-/// Takes the page `text` as Trunk left it in the folder `site`, and gives it one blocking script,
-/// one deferred script, and one style sheet. The deferred script's tag names the files that it may
-/// load `later`, as `data-` attributes.
-pub fn join(text: &str, site: &Path, later: &[(&str, String)]) -> Result<String, String> {
+/// Takes the page `text` as Trunk left it in the folder `site`, and gives it one style sheet.
+pub fn join_styles(text: &str, site: &Path) -> Result<String, String> {
     let (mut text, place, css) = take(text, site, "<link rel=\"stylesheet\" href=\"./", "/>")?;
     let css = with_light_fallback(&minify(&css, &["--loader=css"])?)?;
     let file = named("styles", ".css", css.as_bytes(), site)?;
     text.insert_str(place, &html! { link rel="stylesheet" href=(file); }.0);
+    Ok(text)
+}
 
-    let (mut text, place, early) = take(&text, site, "<script src=\"./", "></script>")?;
+/// Gives the page one blocking script and one deferred script. The deferred script's tag names the
+/// files that it may load `later`, as `data-` attributes.
+pub fn join_scripts(text: &str, site: &Path, later: &[(&str, String)]) -> Result<String, String> {
+    let (mut text, place, early) = take(text, site, "<script src=\"./", "></script>")?;
     let early = minify(&early, &[])?;
     let file = named("theme", ".js", early.as_bytes(), site)?;
     text.insert_str(place, &html! { script src=(file) {} }.0);

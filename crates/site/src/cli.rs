@@ -87,6 +87,9 @@ pub enum Command {
         #[arg(allow_hyphen_values = true)]
         folder: PathBuf,
     },
+    /// For scripts/dev: write the site into Trunk's output, and update it on request
+    #[command(hide = true)]
+    Live { folder: PathBuf },
 }
 
 impl Command {
@@ -112,6 +115,7 @@ impl Command {
                 drafts::pictures(lessons, &lesson, picture.as_deref(), to.as_deref())?
             }
             Command::Addresses { lesson } => drafts::addresses(lessons, &lesson)?,
+            Command::Live { folder } => return crate::live::run(&folder),
             Command::Worker { folder } => return offline::write(&folder),
         };
         println!("{answer}");

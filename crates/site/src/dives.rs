@@ -21,6 +21,6 @@ pub fn read_all(root: &Path, only: &[&str]) -> Result<Vec<Dive>, String> {
         let views = read_views(root, &lesson, &shape).map_err(|wrong| wrong.to_string())?;
         Ok(Dive { lesson, shape, views })
     };
-    let slugs = crate::inner_folders(root, only);
+    let slugs = crate::content::inner_folders(root, only);
     slugs.iter().filter(|slug| path::lesson_of_dive(slug).is_some()).map(read).collect()
 }

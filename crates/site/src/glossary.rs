@@ -83,17 +83,23 @@ pub struct Glossary {
 impl Glossary {
     /// Collects the terms of the `lessons` in the folder `root`. In their text, it gives each
     /// definition an anchor, and links the first use of each term that is only defined elsewhere.
-    pub fn build(root: &Path, mut lessons: Vec<&mut Lesson>) -> Result<Self, String> {
-        let mut glossary = Glossary::default();
+    /// What an earlier version of one of these lessons defined is forgotten.
+    pub fn include(&mut self, root: &Path, mut lessons: Vec<&mut Lesson>) -> Result<(), String> {
+        let addresses: Vec<String> = lessons.iter().map(|lesson| place(lesson).address).collect();
+        for term in self.terms.values_mut() {
+            term.places.retain(|place| !addresses.contains(&place.address));
+        }
+        self.terms.retain(|_, term| !term.places.is_empty());
+
         for lesson in &mut lessons {
             let (place, overrides) = (place(lesson), overrides(&root.join(&lesson.data.slug))?);
             for html in lesson.blocks.iter_mut().flat_map(passages) {
-                *html = glossary.collect(html, &place, &overrides);
+                *html = self.collect(html, &place, &overrides);
             }
         }
         let own = Place { address: ADDRESS.to_owned(), title: "Glossary".to_owned() };
         for (name, means, links) in OWN {
-            glossary.terms.entry(format!("term-{}", slug(name))).or_insert_with(|| Term {
+            self.terms.entry(format!("term-{}", slug(name))).or_insert_with(|| Term {
                 name: headword(name.to_owned()),
                 means: means.to_owned(),
                 places: vec![own.clone()],
@@ -101,7 +107,7 @@ impl Glossary {
             });
         }
         for lesson in lessons {
-            let mut unlinked = glossary.defined_outside(&place(lesson));
+            let mut unlinked = self.defined_outside(&place(lesson));
             for block in &mut lesson.blocks {
                 match block {
                     // An outcome is folded, so a link in it doesn't count as the first use.
@@ -115,7 +121,7 @@ impl Glossary {
                 }
             }
         }
-        Ok(glossary)
+        Ok(())
     }
 
     /// Adds the terms that `html` defines, and returns it with their anchors.

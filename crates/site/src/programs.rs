@@ -176,11 +176,15 @@ impl Program {
 
 /// Splits the program and puts it into `site`.
 pub fn build(site: &Path) -> Result<Program, String> {
+    if !is_draft() {
+        shrink_small_program(site)?;
+    }
+
     let target = target_folder()?;
     let profile = if is_draft() { "draft" } else { "release" };
     let compiled = read(&target.join(format!("wasm32-unknown-unknown/{profile}/program.wasm")))?;
     // The parts are kept here between builds.
-    let folder = target.join("program");
+    let folder = target.join(if is_draft() { "program-draft" } else { "program" });
     let made_of = made_of(&compiled)?;
     if fs::read_to_string(folder.join(MADE_OF)).is_ok_and(|text| text == made_of) {
         return publish(&folder, site);
@@ -197,6 +201,14 @@ pub fn build(site: &Path) -> Result<Program, String> {
     // Written last, so that an interrupted build is redone.
     write(&folder.join(MADE_OF), made_of.as_bytes())?;
     publish(&folder, site)
+}
+
+/// Runs wasm-opt on the small program, which must be the only module in `site` so far.
+fn shrink_small_program(site: &Path) -> Result<(), String> {
+    for path in modules(site)? {
+        run(tool("wasm-opt").arg("-Oz").arg(&path).arg("-o").arg(&path))?;
+    }
+    Ok(())
 }
 
 /// Cargo's output folder, from this executable's path: `target/debug/pages`.
@@ -218,7 +230,7 @@ fn made_of(compiled: &[u8]) -> Result<String, String> {
         let told = tool(name).arg("--version").output().map_err(|error| no_tool(name, &error))?;
         made_of.push_str(&format!(", {}", String::from_utf8_lossy(&told.stdout).trim()));
     }
-    Ok(format!("{made_of}, draft: {}", is_draft()))
+    Ok(made_of)
 }
 
 /// Which modules each part needs, by the names of their files.

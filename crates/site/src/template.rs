@@ -27,19 +27,19 @@ const WITH_MARKS: [&str; 3] = ["", crate::puzzles::FOLDER, faultline::lessons::o
 
 /// `index.html` as Trunk left it, without Trunk's own loader: `assets/start.js` decides when the
 /// program starts.
-pub struct Template<'a> {
+pub struct Template {
     frame: Markup,
-    site: Option<&'a str>,
+    site: Option<String>,
     /// Module and WebAssembly of the program that Trunk built, for [`WITH_MARKS`].
     small: [String; 2],
     /// That of pages that run algorithms.
-    program: Program,
+    pub program: Program,
 }
 
-impl<'a> Template<'a> {
+impl Template {
     /// Checks that every token is there, once. `site` is the address at which the site will be
     /// served, if that is known.
-    pub fn new(text: &str, site: Option<&'a str>, program: Program) -> Result<Self, String> {
+    pub fn new(text: &str, site: Option<&str>, program: Program) -> Result<Self, String> {
         let (frame, small) = without_loader(&without_comments(text))?;
         for token in TOKENS {
             let count = frame.0.matches(token).count();
@@ -49,12 +49,12 @@ impl<'a> Template<'a> {
                 ));
             }
         }
-        Ok(Template { frame, site, small, program })
+        Ok(Template { frame, site: site.map(str::to_owned), small, program })
     }
 
     /// The whole page. Its data becomes a file in `folder`.
     pub fn fill(&self, page: &Page, folder: &Path) -> Result<String, String> {
-        let root = page.to_root(self.site);
+        let root = page.to_root(self.site.as_deref());
         let data = page.data.as_ref().map(|json| named("data", ".json", json.as_bytes(), folder));
         let data = data.transpose()?;
         let body_tag = self.body_tag(page, &root)?;
@@ -96,7 +96,7 @@ impl<'a> Template<'a> {
             meta name="twitter:card" content="summary_large_image";
             @if !page.indexed {
                 meta name="robots" content="noindex";
-            } @else if let Some(site) = self.site {
+            } @else if let Some(site) = &self.site {
                 // These must be whole addresses, so they are left out where the site's is not known.
                 link rel="canonical" href={ (site) (page.address()) };
                 meta property="og:url" content={ (site) (page.address()) };

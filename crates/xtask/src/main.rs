@@ -2,6 +2,7 @@
 //! `scripts/` only start it. It links nothing of the product, so it compiles in seconds.
 
 mod browsers;
+mod compile;
 mod files;
 mod histories;
 mod lesson_trial;
@@ -14,9 +15,11 @@ mod steps;
 mod suite;
 mod system;
 mod tools;
+mod wasm_runner;
 
 use clap::{Args, Parser, ValueEnum};
 use project::Project;
+use std::ffi::OsString;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -31,6 +34,12 @@ enum Task {
     Build(BuildOptions),
     /// Builds the site and serves it on http://127.0.0.1:8080/. PORT chooses another port.
     Serve(BuildOptions),
+    /// Serves a draft on http://127.0.0.1:3000/, and reloads the open page after each edit.
+    Dev {
+        /// Only these lessons, such as 08-leader-election, which is faster after an edit to Rust.
+        #[arg(value_name = "LESSON")]
+        lessons: Vec<String>,
+    },
     /// Runs the checks.
     Test(plan::Request),
     /// Starts a lesson of the path from the template, and says what is left to do.
@@ -47,12 +56,15 @@ enum Task {
         /// Where the clones are kept [default: target/published-histories].
         folder: Option<PathBuf>,
     },
-    /// Trunk's hooks: runs the page writer, or compiles it and the site's program.
+    /// Trunk's hooks: runs the page writer, or gets the tools and compiles it and the site's program.
     #[command(hide = true)]
     Pages { only: Option<Hook> },
     /// Compiles the site's program, for the page writer to split.
     #[command(hide = true)]
     Program,
+    /// Cargo's runner for tests and benches in WebAssembly.
+    #[command(hide = true)]
+    WasmRunner { arguments: Vec<OsString> },
 }
 
 #[derive(Args)]
@@ -85,14 +97,16 @@ fn perform(project: &Project, task: Task) -> Result {
             site::build(project, options.draft.as_deref())?;
             site::serve(project)
         }
+        Task::Dev { lessons } => site::watch(project, &lessons),
         Task::Test(request) => suite::run(project, &request.plan(&project.root)?),
         Task::NewLesson { slug } => {
             println!("{}", new_lesson::create(&project.root, slug.as_deref())?);
             Ok(())
         }
         Task::PublishedHistories { folder } => histories::compare(project, folder),
-        Task::Pages { only: Some(Hook::Compile) } => site::compile(project),
+        Task::Pages { only: Some(Hook::Compile) } => site::prepare(project),
         Task::Pages { only: None } => site::write_pages(project),
-        Task::Program => site::compile_program(project),
+        Task::WasmRunner { arguments } => wasm_runner::run(project, &arguments),
+        Task::Program => compile::program(project, site::is_draft()),
     }
 }

@@ -31,11 +31,23 @@ impl Run for Command {
     }
 }
 
+/// The command takes this process's place, so that a signal to this process stops it.
+pub fn hand_over(command: &mut Command) -> Result {
+    #[cfg(unix)]
+    let error = std::os::unix::process::CommandExt::exec(command);
+    #[cfg(not(unix))]
+    let error = match command.status() {
+        Ok(status) => std::process::exit(status.code().unwrap_or(1)),
+        Err(error) => error,
+    };
+    Err(not_started(command, &error))
+}
+
 pub fn not_started(command: &Command, error: &io::Error) -> String {
     format!("{} cannot be started: {error}.", command.get_program().display())
 }
 
-fn failed(command: &Command, status: ExitStatus) -> String {
+pub fn failed(command: &Command, status: ExitStatus) -> String {
     /// Enough to tell which command it was.
     const WORDS_MAX: usize = 10;
     let program = Path::new(command.get_program()).file_stem().unwrap_or_default();

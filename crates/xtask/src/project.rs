@@ -89,11 +89,15 @@ pub fn as_typed(path: &Path) -> Result<PathBuf> {
     std::path::absolute(called_in.join(path)).map_err(files::cannot("found", path))
 }
 
+/// The user's folder for caches, by the convention of Linux.
+pub fn caches() -> Option<PathBuf> {
+    let chosen = variable("XDG_CACHE_HOME").map(PathBuf::from);
+    chosen.or_else(|| Some(env::home_dir()?.join(".cache")))
+}
+
 fn tools_home() -> Result<PathBuf> {
-    let caches = variable("XDG_CACHE_HOME").map(PathBuf::from);
-    let caches = caches.or_else(|| Some(env::home_dir()?.join(".cache")));
     let chosen = variable("FAULTLINE_TOOLS").map(PathBuf::from);
-    let home = chosen.or_else(|| Some(caches?.join("faultline")));
+    let home = chosen.or_else(|| Some(caches()?.join("faultline")));
     home.ok_or("There is no home folder: set FAULTLINE_TOOLS to a folder for the tools.".to_owned())
 }
 

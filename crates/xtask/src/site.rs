@@ -1,84 +1,109 @@
 //! Builds and serves the site. Trunk copies the assets and builds the home page's small program.
-//! Its hooks come back here, to [`compile`] beside that and to [`write_pages`] after it, so a plain
+//! Its hooks come back here, to [`prepare`] before that and to [`write_pages`] after it, so a plain
 //! `trunk build` makes the whole site too.
 
-use crate::process::{Run, not_started, with_progress};
+use crate::process::{Run, hand_over, with_progress};
 use crate::project::{Project, variable};
-use crate::{Result, files, tools};
+use crate::{Result, compile, files, tools};
+use std::process::Command;
+
+const TRUNK: &str = "trunk --log warn --skip-version-check build";
+const TRUNK_DRAFT: [&str; 3] = ["--release=false", "--cargo-profile", "draft"];
+/// Set for a draft, which is larger and builds faster.
+const DRAFT: &str = "FAULTLINE_DRAFT";
+/// Tells the hooks that `scripts/dev` has installed the tools, and runs the page writer itself.
+const WATCHING: &str = "FAULTLINE_WATCHING";
+/// Tells the hooks that the first phase is over.
+const HAS_TOOLS: &str = "FAULTLINE_HAS_TOOLS";
+
+const GETTING_TOOLS: &str = "Phase 1 of 3: getting the tools";
+const COMPILING: &str = "Phase 2 of 3: compiling, which takes the longest";
+const WRITING: &str = "Phase 3 of 3: splitting the program, and writing the pages";
 
 /// Leaves a complete site in `dist/` or nothing, never a stale one. A `draft` lists its lessons, or
 /// none for all of them.
 pub fn build(project: &Project, draft: Option<&[String]>) -> Result {
-    let lessons = project.root.join("lessons");
-    if let Some(unknown) = draft.into_iter().flatten().find(|name| !lessons.join(name).is_dir()) {
-        return Err(format!("There is no lesson '{unknown}' in lessons/."));
-    }
-    let is_release = draft.is_none() && !is_draft();
-    tools::need_node(project)?;
-    tools::need_wasm_target(project)?;
+    check_lessons(project, draft.unwrap_or_default())?;
+    let is_draft = draft.is_some() || is_draft();
+    println!("{GETTING_TOOLS}.");
+    need_tools(project, is_draft)?;
     tools::need_trunk(project)?;
-    tools::need_wasm_bindgen(project)?;
-    tools::need_esbuild(project)?;
-    if is_release {
-        tools::need_wasm_opt(project)?;
-    }
 
-    let mut trunk = project.line("trunk --log warn --skip-version-check build");
-    // Trunk rejects NO_COLOR=1. Several builds write at once, and their bars would overwrite each other.
-    trunk.env_remove("NO_COLOR").env("CARGO_TERM_PROGRESS_WHEN", "never");
-    if is_release {
-        trunk.arg("--release");
+    let mut trunk = for_trunk(project.line(TRUNK), draft);
+    if is_draft {
+        trunk.args(TRUNK_DRAFT);
     } else {
-        trunk.args(["--release=false", "--cargo-profile", "draft"]).env("FAULTLINE_DRAFT", "true");
-    }
-    if let Some(lessons) = draft {
-        trunk.env("FAULTLINE_LESSONS", lessons.join(" "));
+        trunk.arg("--release");
     }
     files::remove(&project.root.join("dist"))?;
-    with_progress("Building the site into dist/", || trunk.run())
-}
-
-/// Compiles the page writer and the site's program side by side: each has minutes on one core.
-pub fn compile(project: &Project) -> Result {
-    std::thread::scope(|scope| {
-        let program = scope.spawn(|| compile_program(project));
-        // With a test among the targets, Cargo picks the features that the native tests need, and
-        // they reuse this build.
-        project.line("cargo build --locked --workspace --bin pages --test run").run()?;
-        program.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
-    })
-}
-
-pub fn compile_program(project: &Project) -> Result {
-    let mut cargo =
-        project.line("cargo rustc --locked --target wasm32-unknown-unknown --bin program");
-    if is_draft() {
-        cargo.args(["--profile", "draft"]);
-    } else {
-        cargo.arg("--release");
-    }
-    // The page writer splits the program along its relocations.
-    cargo.args(["--", "-Clink-arg=--emit-relocs"]).run()
-}
-
-pub fn write_pages(project: &Project) -> Result {
-    println!("Splitting the program, and writing the pages.");
-    project.command(project.compiled("debug", "pages")).run()
+    trunk.env(HAS_TOOLS, "true").run()
 }
 
 pub fn serve(project: &Project) -> Result {
-    let mut server = project.line("node scripts/serve.mjs");
-    // The server takes this process's place, so that a signal to it stops the server.
-    #[cfg(unix)]
-    let error = std::os::unix::process::CommandExt::exec(&mut server);
-    #[cfg(not(unix))]
-    let error = match server.status() {
-        Ok(status) => std::process::exit(status.code().unwrap_or(1)),
-        Err(error) => error,
-    };
-    Err(not_started(&server, &error))
+    hand_over(&mut project.line("node scripts/serve.mjs"))
 }
 
-fn is_draft() -> bool {
-    variable("FAULTLINE_DRAFT").is_some()
+/// Serves a draft from `target/dev`, and updates it after each edit.
+pub fn watch(project: &Project, lessons: &[String]) -> Result {
+    check_lessons(project, lessons)?;
+    need_tools(project, true)?;
+    tools::need_trunk(project)?;
+    tools::need_packages(project, &project.root.join("scripts/watch"))?;
+
+    let trunk = project.line(TRUNK);
+    let mut watcher = for_trunk(project.line("node scripts/watch/main.mjs"), Some(lessons));
+    watcher.arg(project.target.join("dev")).arg(project.compiled("debug", "pages"));
+    watcher.arg(trunk.get_program()).args(trunk.get_args()).args(TRUNK_DRAFT);
+    hand_over(watcher.env(WATCHING, "true"))
+}
+
+/// Trunk's first hook.
+pub fn prepare(project: &Project) -> Result {
+    if variable(WATCHING).is_some() {
+        return compile::all(project, true);
+    }
+    if variable(HAS_TOOLS).is_none() {
+        println!("{GETTING_TOOLS}.");
+        need_tools(project, is_draft())?;
+        tools::share_wasm_bindgen_with_trunk(project)?;
+    }
+    with_progress(COMPILING, || compile::all(project, is_draft()))
+}
+
+/// Trunk's last hook.
+pub fn write_pages(project: &Project) -> Result {
+    if variable(WATCHING).is_some() {
+        return Ok(());
+    }
+    with_progress(WRITING, || project.command(project.compiled("debug", "pages")).run())
+}
+
+pub fn is_draft() -> bool {
+    variable(DRAFT).is_some()
+}
+
+fn check_lessons(project: &Project, lessons: &[String]) -> Result {
+    match lessons.iter().find(|name| !project.root.join("lessons").join(name).is_dir()) {
+        Some(unknown) => Err(format!("There is no lesson '{unknown}' in lessons/.")),
+        None => Ok(()),
+    }
+}
+
+/// All tools of the build but Trunk.
+fn need_tools(project: &Project, is_draft: bool) -> Result {
+    tools::need_node(project)?;
+    tools::need_wasm_target(project)?;
+    tools::need_wasm_bindgen(project)?;
+    tools::need_esbuild(project)?;
+    if is_draft { Ok(()) } else { tools::need_wasm_opt(project) }
+}
+
+/// Gives a command the environment that Trunk and its hooks need.
+fn for_trunk(mut command: Command, draft: Option<&[String]>) -> Command {
+    // Trunk rejects NO_COLOR=1.
+    command.env_remove("NO_COLOR");
+    if let Some(lessons) = draft {
+        command.env(DRAFT, "true").env("FAULTLINE_LESSONS", lessons.join(" "));
+    }
+    command
 }

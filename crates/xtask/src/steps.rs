@@ -89,6 +89,7 @@ fn format(project: &Project, _: &Plan) -> Outcome {
 fn scripts(project: &Project, _: &Plan) -> Outcome {
     tools::need_node(project)?;
     tools::need_packages(project, &project.root.join("scripts/lint"))?;
+    tools::need_packages(project, &project.root.join("scripts/watch"))?;
     // The benches are checked against the types of the packages that drive a browser.
     tools::need_packages(project, &project.root.join("tests/e2e"))?;
     tools::need_esbuild(project)?;
@@ -195,6 +196,7 @@ fn native(project: &Project, plan: &Plan) -> Outcome {
 
 fn e2e(project: &Project, plan: &Plan) -> Outcome {
     let mut tests = in_browser(project, "tests/e2e/run.mjs")?;
+    tools::need_packages(project, &project.root.join("scripts/watch"))?;
     tests.arg(std::thread::available_parallelism().map_or(1, usize::from).to_string());
     if plan.e2e_files.is_empty() {
         let all = files::list(&project.root.join("tests/e2e"))?;
@@ -225,7 +227,6 @@ fn in_browser(project: &Project, words: &str) -> Result<Command> {
 
 fn wasm_tests(project: &Project, browser: &Browser) -> Result<Command> {
     tools::need_wasm_target(project)?;
-    tools::need_wasm_bindgen(project)?;
     // These tests play few runs, which would not repay optimizing the topics.
     let mut cargo = project
         .line("cargo test --locked -p faultline --target wasm32-unknown-unknown --profile draft --test web");

@@ -2,7 +2,7 @@
 //! A tool on `PATH` that has this version is used as it is.
 
 use crate::process::{Run, with_progress};
-use crate::project::Project;
+use crate::project::{Project, caches, variable};
 use crate::{Result, files};
 use std::path::{Path, PathBuf};
 
@@ -63,6 +63,35 @@ pub fn need_wasm_bindgen(project: &Project) -> Result {
         "--config=profile.release.package.wasm-bindgen-cli-support.opt-level=1",
     ];
     compile(project, "wasm-bindgen-cli", &version, &options)
+}
+
+/// A Trunk that the user has started does not have our tools on its `PATH`. It looks in its cache
+/// next, and then asks GitHub, which not every machine reaches.
+pub fn share_wasm_bindgen_with_trunk(project: &Project) -> Result {
+    let version = project.pinned("Cargo.toml", &["dependencies", "wasm-bindgen"])?;
+    let ours = project.program(project.tools.join("bin/wasm-bindgen"));
+    let Some((ours, cache)) = ours.zip(trunk_cache()) else {
+        return Ok(());
+    };
+
+    let cached = cache.join(format!("wasm-bindgen-{version}")).join(files::name(&ours));
+    if cached.exists() {
+        return Ok(());
+    }
+    // Trunk would take an interrupted copy for the program.
+    let partial = cached.with_extension("partial");
+    files::copy(&ours, &partial)?;
+    std::fs::rename(&partial, &cached).map_err(files::cannot("written", &cached))
+}
+
+fn trunk_cache() -> Option<PathBuf> {
+    if cfg!(windows) {
+        Some(Path::new(&variable("LOCALAPPDATA")?).join("trunkrs/trunk/cache"))
+    } else if cfg!(target_os = "macos") {
+        Some(std::env::home_dir()?.join("Library/Caches/dev.trunkrs.trunk"))
+    } else {
+        Some(caches()?.join("trunk"))
+    }
 }
 
 pub fn need_trunk(project: &Project) -> Result {

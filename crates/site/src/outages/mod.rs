@@ -40,7 +40,7 @@ pub fn read(root: &Path, slug: &str) -> Result<Read, String> {
 
 /// Reads all outages, or `only` those.
 pub fn read_all(root: &Path, only: &[&str]) -> Result<Vec<Read>, String> {
-    let mut slugs = crate::inner_folders(root, only);
+    let mut slugs = crate::content::inner_folders(root, only);
     slugs.retain(|slug| outage::find(slug).is_some());
     slugs.par_iter().map(|slug| read(root, slug)).collect()
 }

@@ -1,23 +1,15 @@
 //! All that the site offers for assignments, in the order in which the teacher's page lists it.
 
 use super::plans;
-use crate::puzzles::{self, Puzzles};
-use crate::{dives, outages, workbench};
+use crate::content::Content;
+use crate::{puzzles, workbench};
 use faultline::class::{Catalog, Offer, offers};
 use faultline::lessons::path;
-use faultline::lessons::source::Lesson;
-use faultline::lessons::source::shape::Shape;
 use faultline::workbench::{FILES, Task, link};
 use rayon::prelude::*;
-use std::collections::BTreeMap;
 
-pub fn of(
-    lessons: &BTreeMap<String, Lesson>,
-    shapes: &BTreeMap<String, Shape>,
-    puzzles: &Puzzles,
-    dives: &[dives::Dive],
-    outages: &[outages::Read],
-) -> Result<Catalog, String> {
+pub fn of(content: &Content) -> Result<Catalog, String> {
+    let Content { lessons, shapes, puzzles, dives, outages, .. } = content;
     let of_lesson = |slug: &&str| {
         let mut all = offers::of_lesson(&lessons[*slug], &shapes[*slug]);
         let puzzle = puzzles

@@ -13,7 +13,7 @@ const ESCAPED: &str = "&lt;/title&gt;&quot;'&gt;&lt;script&gt;alert(1)&lt;/scrip
                        href=&quot;./x&quot; &lt;!--{body}--&gt;";
 const LESSON: &str = "09-distributed-locking";
 
-fn template(site: Option<&str>) -> Template<'_> {
+fn template(site: Option<&str>) -> Template {
     let loader = "<link rel=\"modulepreload\" href=\"./marks.js\">\
                   <script type=\"module\">import './marks.js'; './marks.wasm'</script></head>";
     let text = include_str!("../../../../index.html").replace("</head>", loader);
@@ -44,7 +44,8 @@ fn pages_saying(words: &str) -> Vec<Page> {
     texts.for_each(|text| words.clone_into(text));
     let mut puzzle = puzzles::read(root, LESSON, &views).unwrap().unwrap();
     words.clone_into(&mut puzzle.title);
-    let mut glossary = Glossary::build(root, vec![&mut lesson]).unwrap();
+    let mut glossary = Glossary::default();
+    glossary.include(root, vec![&mut lesson]).unwrap();
     glossary.terms.values_mut().for_each(|term| words.clone_into(&mut term.means));
     let lessons = BTreeMap::from([(LESSON.to_owned(), lesson)]);
     let shapes = BTreeMap::from([(LESSON.to_owned(), shape)]);

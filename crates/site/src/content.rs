@@ -1,0 +1,154 @@
+//! What authors have written in `lessons/`, read and checked, and the pages that are made of it.
+
+use crate::dives::{self, Dive};
+use crate::glossary::Glossary;
+use crate::page::Page;
+use crate::puzzles::{self, Puzzles};
+use crate::{fallacies, home, lesson, outages, review, sandbox};
+use faultline::lessons::source::shape::Shape;
+use faultline::lessons::source::views::read_views;
+use faultline::lessons::source::{self, Lesson};
+use faultline::lessons::views::Views;
+use rayon::prelude::*;
+use std::collections::BTreeMap;
+use std::path::Path;
+
+/// The keys of its maps are the lessons' folders.
+#[derive(Default)]
+pub struct Content {
+    pub lessons: BTreeMap<String, Lesson>,
+    pub shapes: BTreeMap<String, Shape>,
+    pub puzzles: Puzzles,
+    pub dives: Vec<Dive>,
+    pub outages: Vec<outages::Read>,
+    pub glossary: Glossary,
+    views: BTreeMap<String, Views>,
+    fallacies: Option<Lesson>,
+}
+
+impl Content {
+    /// Reads all folders in `root`, or `only` those. Each replaces what was read from it before.
+    pub fn read(&mut self, root: &Path, only: &[&str]) -> Result<(), String> {
+        self.read_lessons(root, only)?;
+        if let Some(text) = fallacies::read(root, only)? {
+            self.fallacies = Some(text);
+        }
+        let texts = self.fallacies.iter_mut().chain(self.lessons.values_mut());
+        self.glossary
+            .include(root, texts.filter(|text| is_among(only, &text.data.slug)).collect())?;
+
+        for outage in outages::read_all(root, only)? {
+            replace_or_push(&mut self.outages, outage, |outage| &outage.lesson);
+        }
+        for dive in dives::read_all(root, only)? {
+            replace_or_push(&mut self.dives, dive, |dive| &dive.lesson);
+        }
+        Ok(())
+    }
+
+    fn read_lessons(&mut self, root: &Path, only: &[&str]) -> Result<(), String> {
+        let mut slugs = source::folders(root).map_err(|mistakes| mistakes.to_string())?;
+        slugs.retain(|slug| is_among(only, slug));
+        let results = slugs.par_iter().map(|slug| {
+            let (lesson, shape) =
+                source::read_shaped(root, slug).map_err(|wrong| wrong.to_string())?;
+            let views = read_views(root, &lesson, &shape).map_err(|wrong| wrong.to_string())?;
+            let puzzle = puzzles::read(root, slug, &views)?;
+            Ok((lesson, shape, views, puzzle))
+        });
+        let results: Vec<Result<_, String>> = results.collect();
+
+        let mut mistakes = String::new();
+        for (slug, result) in slugs.into_iter().zip(results) {
+            match result {
+                Ok((lesson, shape, views, puzzle)) => {
+                    self.lessons.insert(slug.clone(), lesson);
+                    self.shapes.insert(slug.clone(), shape);
+                    self.views.insert(slug.clone(), views);
+                    self.puzzles.remove(&slug);
+                    self.puzzles.extend(puzzle.map(|puzzle| (slug, puzzle)));
+                }
+                Err(mistake) => mistakes.push_str(&mistake),
+            }
+        }
+        if mistakes.is_empty() {
+            Ok(())
+        } else {
+            Err(format!("The lessons have mistakes:\n{mistakes}"))
+        }
+    }
+
+    /// The text of each folder: the fallacies, the lessons, the deep dives, and the outages.
+    pub fn texts(&self) -> impl Iterator<Item = &Lesson> {
+        let dives = self.dives.iter().map(|dive| &dive.lesson);
+        let outages = self.outages.iter().map(|outage| &outage.lesson);
+        self.fallacies.iter().chain(self.lessons.values()).chain(dives).chain(outages)
+    }
+
+    /// The pages that one of the [`Self::texts`] has to itself.
+    pub fn pages_of(&self, root: &Path, text: &Lesson) -> Result<Vec<Page>, String> {
+        let slug = &text.data.slug;
+        let lessons = &self.lessons;
+        let mut pages = Vec::new();
+
+        if let Some(views) = self.views.get(slug) {
+            let puzzle = self.puzzles.get(slug);
+            pages.push(lesson::page(root, text, &self.shapes[slug], views, puzzle, lessons)?);
+            pages.push(sandbox::page(text, views)?);
+            pages.extend(puzzle.map(|puzzle| puzzles::page(text, puzzle)).transpose()?);
+        } else if let Some(dive) = self.dives.iter().find(|dive| dive.lesson.data.slug == *slug) {
+            pages.push(lesson::page(root, text, &dive.shape, &dive.views, None, lessons)?);
+            pages.push(sandbox::page(text, &dive.views)?);
+        } else if let Some(read) = self.outages.iter().find(|read| read.lesson.data.slug == *slug) {
+            pages.push(outages::page(root, read, lessons)?);
+            if read.outage.has_own_topic() {
+                pages.push(sandbox::page(text, &read.views)?);
+            }
+        } else {
+            let views =
+                read_views(root, text, &Shape::default()).map_err(|wrong| wrong.to_string())?;
+            pages.push(fallacies::page(root, text, lessons)?);
+            pages.push(sandbox::page(text, &views)?);
+        }
+        Ok(pages)
+    }
+
+    /// The pages that list or quote many lessons.
+    pub fn overviews(&self) -> Result<Vec<Page>, String> {
+        let with_topic = self.outages.iter().filter(|read| read.outage.has_own_topic());
+        let in_sandbox = self
+            .lessons
+            .values()
+            .chain(&self.fallacies)
+            .chain(self.dives.iter().map(|dive| &dive.lesson))
+            .chain(with_topic.map(|read| &read.lesson));
+
+        Ok(vec![
+            home::page(&self.lessons, &self.shapes, &self.puzzles, &self.outages)?,
+            sandbox::list(in_sandbox),
+            puzzles::list(&self.puzzles)?,
+            outages::list(&self.outages),
+            self.glossary.page(),
+            review::page(&self.lessons, &self.shapes),
+        ])
+    }
+}
+
+/// The folders of the deep dives and the outages, or `only` those.
+pub fn inner_folders(root: &Path, only: &[&str]) -> Vec<String> {
+    let mut slugs = source::inner_folders(root);
+    slugs.retain(|slug| is_among(only, slug));
+    slugs
+}
+
+/// An empty list stands for all folders.
+fn is_among(only: &[&str], slug: &str) -> bool {
+    only.is_empty() || only.contains(&slug)
+}
+
+fn replace_or_push<T>(all: &mut Vec<T>, new: T, text: fn(&T) -> &Lesson) {
+    match all.iter_mut().find(|old| text(old).data.slug == text(&new).data.slug) {
+        Some(old) => *old = new,
+        None => all.push(new),
+    }
+}

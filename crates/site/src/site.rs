@@ -1,0 +1,120 @@
+//! Writes the site's files: all of them, or those that an edit to a lesson affects.
+
+use crate::content::Content;
+use crate::page::Page;
+use crate::template::Template;
+use crate::{bundle, crawlers, judge_page, lost, programs, rules, search, teach, workbench};
+use crate::{variable, write};
+use faultline::lessons::path;
+use rayon::prelude::*;
+use std::path::{Path, PathBuf};
+
+/// A site that has been written, with all that it was made of.
+pub struct Site {
+    repo: PathBuf,
+    folder: PathBuf,
+    content: Content,
+    template: Template,
+}
+
+impl Site {
+    /// Turns Trunk's output in `folder` into the site. `index` is the text of its `index.html`.
+    pub fn write(folder: &Path, index: &str) -> Result<Site, String> {
+        let repo = PathBuf::from(variable("TRUNK_SOURCE_DIR").unwrap_or_else(|| ".".to_owned()));
+        let address =
+            variable("FAULTLINE_SITE").map(|site| format!("{}/", site.trim_end_matches('/')));
+        let only = variable("FAULTLINE_LESSONS").unwrap_or_default();
+        let only: Vec<&str> = only.split_whitespace().collect();
+
+        let mut content = Content::default();
+        let (program, read) =
+            rayon::join(|| programs::build(folder), || content.read(&repo.join("lessons"), &only));
+        read?;
+        let mut program = program?;
+
+        let search = search::write(content.texts(), &content.glossary, &repo, folder)?;
+        let index = bundle::join_scripts(index, folder, &search)?;
+        let assets = workbench::assets(&repo, folder)?;
+        let mut others = workbench::pages(&repo, &assets, &content.lessons)?;
+        program.parts.insert(programs::EDITOR.to_owned(), vec![assets.editor]);
+        others.extend(teach::write(&teach::catalog::of(&content)?, &repo, folder, &mut program)?);
+        others.push(lost::page());
+
+        let template = Template::new(&index, address.as_deref(), program)?;
+        let mut site = Site { repo, folder: folder.to_owned(), content, template };
+        let mut pages = site.write_lessons(&site.slugs())?;
+        site.write_pages(&others)?;
+        pages.extend(others);
+
+        write(&folder.join("robots.txt"), &crawlers::robots(address.as_deref()))?;
+        if let Some(address) = &address {
+            write(&folder.join("sitemap.xml"), &crawlers::sitemap(address, &pages))?;
+        }
+        Ok(site)
+    }
+
+    /// Reads the lessons that these files belong to again, and writes their pages. The search index
+    /// and the teacher's catalog stay as they are, since nearly every page names them by hash.
+    pub fn update(&mut self, files: &[PathBuf]) -> Result<(), String> {
+        let slugs = self.slugs();
+        let changed: Vec<&str> = files.iter().filter_map(|file| owner(&slugs, file)).collect();
+        if !changed.is_empty() {
+            self.content.read(&self.repo.join("lessons"), &changed)?;
+        }
+        self.write_lessons(&changed).map(drop)
+    }
+
+    fn slugs(&self) -> Vec<String> {
+        self.content.texts().map(|text| text.data.slug.clone()).collect()
+    }
+
+    /// Writes the rules and pages of these folders, and the pages that any file in `lessons/` may
+    /// change. A mistake is found before the first page is written.
+    fn write_lessons(&mut self, slugs: &[impl AsRef<str>]) -> Result<Vec<Page>, String> {
+        let mut texts: Vec<_> = self.content.texts().collect();
+        texts.retain(|text| slugs.iter().any(|slug| slug.as_ref() == text.data.slug));
+        for stop in path::owners() {
+            if texts.iter().any(|text| text.data.number == stop.number) {
+                rules::write(stop, &self.repo, &self.folder, &mut self.template.program)?;
+            }
+        }
+
+        let root = self.repo.join("lessons");
+        let own = texts.par_iter().map(|text| self.content.pages_of(&root, text));
+        let (overviews, own) =
+            rayon::join(|| self.content.overviews(), || own.collect::<Result<Vec<_>, _>>());
+        let mut pages = overviews?;
+        pages.extend(own?.into_iter().flatten());
+        pages.push(judge_page::page(&self.repo)?);
+
+        self.write_pages(&pages)?;
+        Ok(pages)
+    }
+
+    fn write_pages(&self, pages: &[Page]) -> Result<(), String> {
+        pages.par_iter().try_for_each(|page| {
+            write(&self.folder.join(&page.file), &self.template.fill(page, &self.folder)?)
+        })
+    }
+}
+
+/// The innermost of these folders of `lessons/` that holds a file of the repository.
+fn owner<'a>(slugs: &'a [String], file: &Path) -> Option<&'a str> {
+    let around = slugs.iter().filter(|slug| file.starts_with(Path::new("lessons").join(slug)));
+    around.map(String::as_str).max_by_key(|slug| slug.len())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_file_belongs_to_the_innermost_lesson_around_it() {
+        let slugs = ["08-election/store", "08-election"].map(String::from);
+        let owner = |file| owner(&slugs, Path::new(file));
+
+        assert_eq!(owner("lessons/08-election/store.toml"), Some("08-election"));
+        assert_eq!(owner("lessons/08-election/store/lesson.md"), Some("08-election/store"));
+        assert_eq!(owner("lessons/judge.md"), None);
+    }
+}
