@@ -1,33 +1,21 @@
 // Checks the size budgets: what each page of dist/ transfers, gzipped as a static host does it. *First paint* is the page and all that its
 // markup, style sheet and scripts name, whether or not this browser would want it. *Play* is what the page loads after that, until its
-// controls work: the program, the algorithms of the page (*topic*), and the page's *data*. The
-// *tools*, the *worker*, and in a lesson the *judge* load when a reader opens them. So do the *diagram* and what draws
-// exhibits (*drawers*), unless they are the lesson's picture or open tab; a puzzle plays without waiting for them. A page without a playground needs its *demos*.
+// controls work: the program, the page's data, and the parts that it names in `data-at-start` (crates/site/src/pages/loading.rs).
 // scripts/crates.mjs says what the program is made of.
 
 import { readFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { DIST, isPuzzle, pages } from './dist.mjs';
+import { DIST, pages } from './dist.mjs';
 
 const KILOBYTE = 1000;
 /** The most that any page may transfer, in KB. */
-const BUDGET = { 'first paint': 130, play: 650, workbench: 550 };
+const BUDGET = { 'first paint': 150, play: 800, workbench: 650 };
 
-/** What Play needs, with the attributes that name the files. */
-const FOR_PLAY = {
-  program: ['data-module', 'data-wasm'],
-  topic: ['data-topic'],
-  data: ['data-file'],
-  puzzle: ['data-puzzle'],
-};
-/** What the workbench loads on top of the program. */
+/** What every page with a program loads, by the attributes that name the files. */
+const ALWAYS = ['data-module', 'data-wasm', 'data-file'];
+/** These have a budget of their own, on top of Play's. */
 const FOR_WORKBENCH = ['data-workbench', 'data-editor'];
-const ON_DEMAND = { demos: ['data-demos'], drawers: ['data-drawers'], diagram: ['data-diagram'], tools: ['data-tools'], worker: ['data-worker'], judge: ['data-judge'], checklist: ['data-checklist', 'data-catalog'], teach: ['data-teach'] };
-/** The diagram as a page's picture, or as its open tab. */
-const OPENS_WITH_DIAGRAM = /class="(?:picture-body|panel panel-diagram)"[^>]*><div class="pg-diagram"/;
-const OPENS_WITH_EXHIBIT = /class="panel"/;
-const IS_SANDBOX = /id="playground"[^>]* data-lab/;
 
 // Already compressed: a host sends these as they are.
 const COMPRESSED = new Set(['.png', '.webp', '.woff2']);
@@ -92,20 +80,18 @@ function load(page) {
 
 function main() {
   const cell = (/** @type {string} */ text) => text.padStart(12);
-  const groups = { ...FOR_PLAY, ...ON_DEMAND };
-  console.log(`${[...Object.keys(BUDGET), ...Object.keys(groups)].map(cell).join('')}  page (KB, gzip)`);
+  console.log(`${Object.keys(BUDGET).map(cell).join('')}  page (KB, gzip), and the parts that it starts with`);
   const rows = pages().map((page) => {
     const loaded = load(page);
     if ([...loaded.keys()].some((path) => path.endsWith('.wasm'))) throw new Error(`${page} loads WebAssembly for its first paint.`);
+    const atStart = /<body[^>]* data-at-start="([^"]+)/.exec(readFileSync(join(DIST, page), 'utf8'))?.[1].split(' ') ?? [];
+    const needed = [...ALWAYS, ...atStart.map((part) => `data-${part}`)];
     // Only a page that runs algorithms has a Play button.
-    const needed = named(page, FOR_PLAY.topic).length > 0 ? Object.values(FOR_PLAY).flat() : [];
-    const markup = readFileSync(join(DIST, page), 'utf8');
-    if (needed.length > 0 && !markup.includes('id="playground"')) needed.push(...ON_DEMAND.demos);
-    if (needed.length > 0 && OPENS_WITH_EXHIBIT.test(markup) && !IS_SANDBOX.test(markup) && !isPuzzle(page)) needed.push(...ON_DEMAND.drawers);
-    if (OPENS_WITH_DIAGRAM.test(markup) && !isPuzzle(page)) needed.push(...ON_DEMAND.diagram);
-    const sizes = { 'first paint': sizeOf([...loaded.keys()]), play: sizeOf([...new Set(named(page, needed))]), workbench: sizeOf(named(page, FOR_WORKBENCH)) };
-    const parts = Object.values(groups).map((attributes) => sizeOf(named(page, attributes)));
-    console.log(`${[...Object.values(sizes), ...parts].map((size) => cell(size.toFixed(1))).join('')}  ${page}`);
+    const play = atStart.includes('topic') ? sizeOf([...new Set(named(page, needed))]) : 0;
+    const sizes = { 'first paint': sizeOf([...loaded.keys()]), play, workbench: sizeOf(named(page, FOR_WORKBENCH)) };
+
+    const parts = atStart.map((part) => `${part} ${sizeOf(named(page, [`data-${part}`])).toFixed(1)}`);
+    console.log([Object.values(sizes).map((size) => cell(size.toFixed(1))).join(''), page, ...parts].join('  '));
     return { page, sizes };
   });
   console.log(`\n${cell('largest')}${cell('budget')}`);

@@ -2,10 +2,8 @@
 //! native targets.
 //!
 //! The program is compiled once. Code and data reachable only from a `#[wasm_split]` function move
-//! into a separate file (`crates/site/src/programs.rs`): each lesson's algorithms, each kind of
-//! exhibit, demonstrations, the diagram, the tools, the search worker, the judge, the workbench, puzzles,
-//! a student's checklist, and the teacher's page.
-//! All split points are declared here.
+//! into a separate file (`crates/site/src/splitter`). All split points are declared here, and
+//! `crates/site/src/pages/loading.rs` says which pages load them.
 
 #[cfg(target_arch = "wasm32")]
 mod program {

@@ -3,12 +3,12 @@
 
 use crate::colors::with_light_fallback;
 use crate::html::with_data;
-use crate::programs::{named, tool};
+use faultline::sim::hash::stable_hash;
 use maud::html;
 use std::fs;
 use std::io::Write as _;
 use std::path::Path;
-use std::process::Stdio;
+use std::process::{Command, Stdio};
 
 /// Takes the page `text` as Trunk left it in the folder `site`, and gives it one style sheet.
 pub fn join_styles(text: &str, site: &Path) -> Result<String, String> {
@@ -87,4 +87,17 @@ pub fn minify(source: &str, options: &[&str]) -> Result<String, String> {
         return Err("esbuild refused a script or a style sheet: see its message above.".to_owned());
     }
     Ok(String::from_utf8_lossy(&output.stdout).into_owned())
+}
+
+/// Writes a file whose name has a hash of what is in it; returns its address.
+pub fn named(name: &str, ending: &str, bytes: &[u8], site: &Path) -> Result<String, String> {
+    let name = format!("{name}-{:016x}{ending}", stable_hash(bytes));
+    crate::write(&site.join(&name), bytes)?;
+    Ok(format!("./{name}"))
+}
+
+/// A command for one of the build's tools. On Windows some are scripts, which only their full name
+/// starts.
+pub fn tool(name: &str) -> Command {
+    Command::new(which::which(name).unwrap_or_else(|_| name.into()))
 }

@@ -1,10 +1,10 @@
 //! What authors have written in `lessons/`, read and checked, and the pages that are made of it.
 
-use crate::dives::{self, Dive};
-use crate::glossary::Glossary;
-use crate::page::Page;
-use crate::puzzles::{self, Puzzles};
-use crate::{fallacies, home, lesson, outages, review, sandbox};
+use crate::pages::dives::{self, Dive};
+use crate::pages::glossary::Glossary;
+use crate::pages::page::Page;
+use crate::pages::puzzles::{self, Puzzles};
+use crate::pages::{fallacies, home, lesson, outages, review, sandbox};
 use faultline::lessons::source::shape::Shape;
 use faultline::lessons::source::views::read_views;
 use faultline::lessons::source::{self, Lesson};

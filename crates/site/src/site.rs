@@ -1,10 +1,10 @@
 //! Writes the site's files: all of them, or those that an edit to a lesson affects.
 
 use crate::content::Content;
-use crate::page::Page;
-use crate::template::Template;
-use crate::{bundle, crawlers, judge_page, lost, programs, rules, search, teach, workbench};
-use crate::{variable, write};
+use crate::pages::page::Page;
+use crate::pages::template::Template;
+use crate::pages::{crawlers, judge_page, loading, lost, rules, search, teach, workbench};
+use crate::{bundle, splitter, variable, write};
 use faultline::lessons::path;
 use rayon::prelude::*;
 use std::path::{Path, PathBuf};
@@ -28,7 +28,7 @@ impl Site {
 
         let mut content = Content::default();
         let (program, read) =
-            rayon::join(|| programs::build(folder), || content.read(&repo.join("lessons"), &only));
+            rayon::join(|| splitter::build(folder), || content.read(&repo.join("lessons"), &only));
         read?;
         let mut program = program?;
 
@@ -36,7 +36,7 @@ impl Site {
         let index = bundle::join_scripts(index, folder, &search)?;
         let assets = workbench::assets(&repo, folder)?;
         let mut others = workbench::pages(&repo, &assets, &content.lessons)?;
-        program.parts.insert(programs::EDITOR.to_owned(), vec![assets.editor]);
+        program.parts.insert(loading::EDITOR.to_owned(), vec![assets.editor]);
         others.extend(teach::write(&teach::catalog::of(&content)?, &repo, folder, &mut program)?);
         others.push(lost::page());
 

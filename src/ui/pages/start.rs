@@ -103,20 +103,25 @@ pub fn start(parts: &'static Parts) {
     });
 }
 
+/// Whether this page waits for a part, by the table in `crates/site/src/pages/loading.rs`.
+fn waits_for(part: &str) -> bool {
+    page::named("at-start").is_some_and(|parts| parts.split(' ').any(|name| name == part))
+}
+
 async fn mount_page(parts: &'static Parts) -> Result<(), String> {
-    if page::named("teach").is_some() {
+    if waits_for("teach") {
         return ((parts.teach)().await.ok_or(NOT_LOADED)?.mount)(parts)
             .await
             .ok_or(NOT_LOADED.into());
     }
     // The checklist comes first, so that it misses nothing that the student does.
-    let is_its_page = page::named("assignment").is_some();
+    let is_its_page = waits_for("checklist");
     if is_its_page || (page::named("checklist").is_some() && memory::assigned().is_some()) {
         (parts.checklist)().await.ok_or(NOT_LOADED)?().await.ok_or(NOT_LOADED)?;
     }
     match (page::playground(), page::topic()) {
         _ if is_its_page => Ok(()),
-        _ if page::named("workbench").is_some() => mount_workbench(parts).await,
+        _ if waits_for("workbench") => mount_workbench(parts).await,
         (root, Some(number)) => mount(parts, number, root).await,
         (None, None) => {
             history::start().await;
@@ -134,16 +139,14 @@ async fn mount(parts: &Parts, number: u8, root: Option<web_sys::Element>) -> Res
     };
     part.crowd.install();
     KINDS.set(part.topic.exhibits);
-    // A puzzle draws its playground again, and its panels follow when they have loaded.
-    if !page::all("#puzzle").is_empty() {
+    if waits_for("puzzle") {
         return ((parts.puzzle)().await.ok_or(NOT_LOADED)?.mount)(&part.topic);
     }
-    // A lesson that opens with an exhibit or with the diagram is not ready without it. In the sandbox,
-    // the address chooses what opens.
-    if !page::all("#playground:not([data-lab]) .panel:not(.panel-diagram)").is_empty() {
+
+    if waits_for("drawers") {
         on_demand::load(&DRAWERS).await.ok_or(NOT_LOADED)?;
     }
-    if !page::all("#playground :is(.picture-body, .panel) .diagram").is_empty() {
+    if waits_for("diagram") {
         on_demand::load(&DIAGRAM).await.ok_or(NOT_LOADED)?;
     }
     page::next_task().await;

@@ -1,0 +1,196 @@
+//! The blocks of a lesson's text as markup: prose, asides, experiments, and questions. Every string
+//! in a [`Block`] is HTML that the Markdown renderer has written.
+
+use crate::html::{self, rendered};
+use crate::pages::demo;
+use crate::pages::icons::icon;
+use crate::pages::widgets::lesson_links;
+use faultline::lessons::source::{Block, Lesson};
+use faultline::lessons::{Bet, Question, outage};
+use faultline::sim::capital;
+use maud::{Markup, html};
+use std::collections::BTreeMap;
+use std::ops::Range;
+
+/// The Markdown renderer links to a lesson as if from another lesson. This rule of
+/// [`html::replace_starts`] mends that for any other page.
+pub const LINKS_TO_LESSONS: (&str, &str, &str) = ("href", "../", "./lessons/");
+
+/// The text of a lesson, or of the page beside the path.
+pub struct Text<'a> {
+    /// Whose it is.
+    pub lesson: &'a Lesson,
+    /// The lessons that it may link to.
+    pub lessons: &'a BTreeMap<String, Lesson>,
+    /// The first pictures of its experiments' controls, by the ids of their places.
+    pub controls: &'a BTreeMap<String, String>,
+    /// Its Evidence section.
+    pub evidence: &'a Markup,
+}
+
+impl Text<'_> {
+    /// All of it with its evidence, for a lesson without a core.
+    pub fn unfolded(&self) -> Result<Markup, String> {
+        Ok(html! {
+            (self.blocks(0..self.lesson.blocks.len(), true)?)
+            section class="evidence" aria-labelledby="evidence" {
+                h2 id="evidence" { "Evidence" }
+                (self.evidence)
+            }
+        })
+    }
+
+    /// These of its blocks. Lists of lessons to continue with are left out unless `with_onward`.
+    pub fn blocks(&self, range: Range<usize>, with_onward: bool) -> Result<Markup, String> {
+        let is_question = |(_, block): &(usize, &Block)| matches!(block, Block::Question { .. });
+        let all = self.lesson.blocks.iter().enumerate();
+        let blocks: Vec<_> = all.filter(|(at, _)| range.contains(at)).collect();
+        Ok(html! {
+            // Questions that follow each other are one list.
+            @for group in blocks.chunk_by(|one, next| is_question(one) == is_question(next)) {
+                @let markup = html! {
+                    @for (at, block) in group {
+                        @if with_onward || !matches!(block, Block::Onward(_)) {
+                            (self.block(*at, block)?)
+                        }
+                    }
+                };
+                @if group.iter().all(is_question) {
+                    ol class="quiz" { (markup) }
+                } @else {
+                    (markup)
+                }
+            }
+        })
+    }
+
+    /// The block that stands `at` this place among the lesson's.
+    fn block(&self, at: usize, block: &Block) -> Result<Markup, String> {
+        let lesson = self.lesson;
+        Ok(match block {
+            Block::Prose(text) | Block::Where(text) | Block::References(text) => rendered(text),
+            Block::Simplification(text) => {
+                let id = format!("simplification-{}", simplifications(&lesson.blocks[..=at]));
+                aside(Some(&id), "Simplification.", &rendered(text))
+            }
+            Block::Note(text) => aside(None, "Note.", &rendered(text)),
+            Block::Experiment { index, body, aim, hint, happened } => {
+                self.experiment(*index, [body, aim, hint, happened].map(|text| rendered(text)))
+            }
+            Block::Onward(slugs) => lesson_links("Continue with", slugs, self.lessons),
+            Block::Demo(index) => demo::place(lesson, *index)?,
+            Block::Question { .. } => html! {
+                @if let Some(quiz) = Quiz::of(lesson, block) {
+                    @let id = &quiz.question.id;
+                    li id={ "question-" (id) } data-question=(id) { (quiz.form(id)) }
+                }
+            },
+        })
+    }
+
+    /// The card of an experiment. Its controls are the playground's; hint and outcome open without it.
+    fn experiment(&self, index: usize, [body, aim, hint, happened]: [Markup; 4]) -> Markup {
+        let Some(experiment) = self.lesson.data.experiments.get(index) else {
+            return Markup::default();
+        };
+        let id = format!("experiment-{}", experiment.id);
+        html! {
+            section class="experiment" id=(id) data-experiment=(experiment.id) data-progress="new"
+                aria-labelledby={ (id) "-title" }
+            {
+                header class="experiment-head" {
+                    p class="experiment-no" {
+                        @if outage::find(&self.lesson.data.slug).is_some() { "Your move" } @else { "Experiment " (index + 1) }
+                    }
+                    p class="experiment-state" { (icon("flag")) "not started" }
+                    h3 id={ (id) "-title" } { (experiment.title) }
+                }
+                div class="experiment-body" {
+                    (body)
+                    (self.controls_at(&format!("{id}-bet")))
+                    p class="experiment-goal" { span class="label" { "Goal" } (aim) }
+                    (self.controls_at(&format!("{id}-controls")))
+                }
+                details class="hint" { summary { "Hint" } p { (hint) } }
+                details class="happened" id={ (id) "-happened" } {
+                    summary class="happened-title" { (icon("check")) "What happened, and why" }
+                    (happened)
+                }
+            }
+        }
+    }
+
+    fn controls_at(&self, id: &str) -> Markup {
+        html! {
+            @if let Some(controls) = self.controls.get(id) {
+                div class="experiment-controls" id=(id) data-still { (rendered(controls)) }
+            }
+        }
+    }
+}
+
+/// How many of these blocks are simplifications.
+pub fn simplifications(blocks: &[Block]) -> usize {
+    blocks.iter().filter(|block| matches!(block, Block::Simplification(_))).count()
+}
+
+/// A remark whose title runs into its first paragraph.
+fn aside(id: Option<&str>, title: &str, text: &Markup) -> Markup {
+    let title = html! { span class="aside-title" { (title) } " " };
+    html! {
+        div class="aside" id=[id] { (html::prepend(text, |tag| html::name(tag) == "p", title)) }
+    }
+}
+
+/// A question of a lesson, with its texts.
+pub struct Quiz<'a> {
+    /// Its name and its right answer.
+    pub question: &'a Question,
+    number: usize,
+    asks: Markup,
+    options: Vec<Markup>,
+    why: Markup,
+}
+
+impl<'a> Quiz<'a> {
+    /// The question in a block of this lesson, if it is one.
+    pub fn of(lesson: &'a Lesson, block: &Block) -> Option<Self> {
+        let Block::Question { index, asks, options, why } = block else { return None };
+        Some(Quiz {
+            question: lesson.data.questions.get(*index)?,
+            number: index + 1,
+            asks: rendered(asks),
+            options: options.iter().map(|option| rendered(option)).collect(),
+            why: rendered(why),
+        })
+    }
+
+    /// A bet, asked as this question.
+    pub fn of_bet(question: &'a Question, bet: &Bet, why: Markup) -> Self {
+        let options = bet.options.iter().map(|option| html! { (option.text) }).collect();
+        Quiz { question, number: 1, asks: html! { (capital(&bet.question)) }, options, why }
+    }
+
+    /// A form that works without a script: the answer is there to open. No other question on its
+    /// page may have this `name`.
+    pub fn form(&self, name: &str) -> Markup {
+        let right = self.options.get(usize::from(self.question.right));
+        html! {
+            fieldset {
+                legend data-number=(self.number) { span { (self.asks) } }
+                @for (value, option) in self.options.iter().enumerate() {
+                    label class="choice" {
+                        input type="radio" name={ "question-" (name) } value=(value);
+                        span { (option) }
+                    }
+                }
+            }
+            p class="quiz-says sr-only" role="status" {}
+            details class="quiz-why" {
+                summary { "The answer" }
+                p { @if let Some(right) = right { (right) } }
+                (self.why)
+            }
+        }
+    }
+}

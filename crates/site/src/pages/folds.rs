@@ -1,0 +1,111 @@
+//! A lesson with a core: the core, the way on from it, and the folded sections that follow.
+
+use crate::html;
+use crate::pages::blocks::Text;
+use crate::pages::icons::icon;
+use crate::pages::widgets::lesson_links;
+use faultline::lessons::path;
+use faultline::lessons::puzzle::Puzzle;
+use faultline::lessons::source::Block;
+use faultline::lessons::source::length::Length;
+use faultline::lessons::source::shape::{Place, Section, Shape};
+use faultline::scenario::words::count;
+use maud::{Markup, html};
+
+/// All of the lesson's text below its head.
+pub fn text(text: &Text<'_>, shape: &Shape, puzzle: Option<&Puzzle>) -> Result<Markup, String> {
+    let lesson = text.lesson;
+    let section = |section: &Section, note: &str| -> Result<Markup, String> {
+        let body = text.blocks(section.blocks.start + 1..section.blocks.end, false)?;
+        Ok(fold(&section.id, &section.title, note, body))
+    };
+    let dives = html! {
+        @for dive in shape.sections_in(Place::Dive) {
+            (section(dive, &note(&Length::of(lesson, shape, dive.blocks.clone())))?)
+        }
+    };
+    let appendix = html! {
+        @for one in shape.sections_in(Place::Appendix) { (section(one, "")?) }
+        (evidence(text.evidence))
+    };
+    Ok(html! {
+        (text.blocks(shape.core(lesson), false)?)
+        (done(text, shape, puzzle))
+        @if shape.sections_in(Place::Dive).next().is_some() { (group("Deep dives", dives)) }
+        (group("To look up", appendix))
+    })
+}
+
+/// "4 min · 1 experiment".
+fn note(length: &Length) -> String {
+    let minutes = length.minutes();
+    match length.experiments {
+        0 => format!("{minutes} min"),
+        experiments => format!("{minutes} min · {}", count(experiments as u64, "experiment")),
+    }
+}
+
+/// The Evidence section, folded.
+pub fn evidence(section: &Markup) -> Markup {
+    fold("evidence", "Evidence", "", html! { div class="evidence" { (section) } })
+}
+
+/// Folds under a label.
+pub fn group(label: &str, folds: Markup) -> Markup {
+    html! {
+        section class="folds" aria-label=(label) { p class="label" { (label) } (folds) }
+    }
+}
+
+/// The address is that of the folded part, since browsers open a fold whose inside is linked to.
+fn fold(id: &str, title: &str, note: &str, body: Markup) -> Markup {
+    html! {
+        details class="fold" {
+            summary { h2 { (title) } span class="fold-note" { (note) } }
+            div class="fold-body" id=(id) { (body) }
+        }
+    }
+}
+
+/// Says that the lesson is done, and where to go from here.
+fn done(Text { lesson, lessons, .. }: &Text<'_>, shape: &Shape, puzzle: Option<&Puzzle>) -> Markup {
+    let later = path::lessons().skip_while(|stop| stop.slug != lesson.data.slug).skip(1);
+    let next = later.take(1).find(|stop| lessons.contains_key(stop.slug));
+    html! {
+        section class="done" aria-label="Done" {
+            p class="done-title" { (icon("check")) "Done." }
+            p {
+                "That is the core of this lesson. "
+                @if shape.sections_in(Place::Dive).next().is_some() {
+                    "The deep dives below are optional."
+                }
+            }
+            p class="done-acts" {
+                @if let Some(stop) = next {
+                    a class="btn btn-main" href={ "./lessons/" (stop.slug) "/" } {
+                        "Next: " (stop.title)
+                    }
+                } @else {
+                    a class="btn btn-main" href="./#path" { "Back to the path" }
+                }
+                a class="btn" href={ "./review/#review-" (lesson.data.slug) } { "Review" }
+            }
+            @if let Some(puzzle) = puzzle { (crate::pages::puzzles::teaser(&lesson.data.slug, puzzle)) }
+            (crate::pages::outages::teasers(lesson.data.number))
+            (crate::pages::workbench::build_it(lesson.data.number))
+            @for block in &lesson.blocks {
+                @if let Block::Onward(slugs) = block {
+                    (lesson_links("Continue with", slugs, lessons))
+                }
+            }
+        }
+    }
+}
+
+/// Puts each old address just inside the element of its successor.
+pub fn with_old_addresses(text: Markup, shape: &Shape) -> Markup {
+    shape.moved.iter().fold(text, |text, (old, new)| {
+        let is_successor = |tag: &str| html::attribute(tag, "id") == Some(new.as_str());
+        html::prepend(&text, is_successor, html! { span class="moved" id=(old) {} })
+    })
+}

@@ -1,0 +1,165 @@
+//! A lesson's page: its whole text, readable and printable without any script, and the places that
+//! the playground takes.
+
+use crate::html;
+use crate::pages::blocks::{LINKS_TO_LESSONS, Text};
+use crate::pages::icons::{core, icon};
+use crate::pages::page::{self, Page, Runs};
+use crate::pages::widgets::{
+    Opening, lesson_links, playground, print_button, turn_to, turn_to_path,
+};
+use crate::pages::{evidence, folds};
+use faultline::lessons::LessonData;
+use faultline::lessons::path::{self, EPILOGUE, Stop};
+use faultline::lessons::puzzle::Puzzle;
+use faultline::lessons::source::Lesson;
+use faultline::lessons::source::shape::{Place, Shape};
+use faultline::lessons::views::Views;
+use faultline::topics::topic;
+use faultline::ui::pages::prerender::{self, Still};
+use maud::{Markup, html};
+use std::collections::BTreeMap;
+use std::path::Path;
+
+/// The page of a lesson in the folder `root`.
+pub fn page(
+    root: &Path,
+    lesson: &Lesson,
+    shape: &Shape,
+    views: &Views,
+    puzzle: Option<&Puzzle>,
+    lessons: &BTreeMap<String, Lesson>,
+) -> Result<Page, String> {
+    let slug = &lesson.data.slug;
+    let data = page::data(&(&lesson.data, views))
+        .ok_or_else(|| format!("{slug}: the playground's data cannot be written."))?;
+    let still = first_picture(&lesson.data, views)?;
+    let evidence = &evidence::section(root, lesson)?;
+    let text = Text { lesson, lessons, controls: &still.controls, evidence };
+    let text = match shape.core_minutes {
+        Some(_) => folds::text(&text, shape, puzzle)?,
+        None => html::replace_starts(&text.unfolded()?, &[LINKS_TO_LESSONS]),
+    };
+    let body = html! {
+        main class="lesson" id="main" {
+            article class="prose" {
+                (head(lesson, shape))
+                @if lesson.assumes.is_empty() {
+                    p class="onward" { "You can read this lesson on its own." }
+                } @else {
+                    (lesson_links("Builds on", &lesson.assumes, lessons))
+                }
+                (contents(lesson, shape))
+                (folds::with_old_addresses(text, shape))
+                (turn(slug, lessons))
+            }
+            (playground(&still, opening(lesson, views)))
+        }
+    };
+    Ok(Page {
+        data: Some(data),
+        runs: Some(Runs::Lesson(lesson.data.number)),
+        ..Page::new(&address(lesson), &lesson.data.title, &lesson.description, body)
+    })
+}
+
+/// The address of a lesson's page, relative to the site's root.
+pub fn address(lesson: &Lesson) -> String {
+    path::address(&lesson.data.slug)
+}
+
+fn head(lesson: &Lesson, shape: &Shape) -> Markup {
+    let dive_minutes = shape.dive_minutes(lesson);
+    html! {
+        header class="lesson-head" {
+            (core(crate::pages::part_of(&lesson.data.slug)))
+            p class="lesson-where" {
+                @if let Some((index, part, stop)) = path::find(&lesson.data.slug) {
+                    a href="./#path" { "Part " (index) " · " (part.title) }
+                    " · lesson " (stop.number)
+                } @else if let Some(stop) = path::lesson_of_dive(&lesson.data.slug) {
+                    "A deep dive of " a href={ "./lessons/" (stop.slug) "/" } { "lesson " (stop.number) }
+                } @else {
+                    a href="./#path" { (EPILOGUE.title) }
+                }
+            }
+            h1 { (lesson.data.title) }
+            p class="hook" { (lesson.hook) }
+            @if !lesson.tour.is_empty() {
+                p class="lesson-tour" {
+                    // The address is enough: the playground looks at it.
+                    a class="btn btn-main" href="#tour" { (icon("play")) "Two-minute tour" }
+                    "New here? See it happen first."
+                }
+            }
+            p class="lesson-facts" {
+                span { (shape.minutes(lesson)) " minutes" }
+                span { (shape.outline(lesson).experiments.len()) " experiments" }
+                @if dive_minutes > 0 {
+                    span { (dive_minutes) " more minutes of deep dives" }
+                }
+                span class="lesson-print" {
+                    "Print: " (print_button("with", "all of it"))
+                    ", " (print_button("without", "without answers"))
+                }
+            }
+        }
+    }
+}
+
+fn contents(lesson: &Lesson, shape: &Shape) -> Markup {
+    let is_dive = |id: &str| shape.sections_in(Place::Dive).any(|dive| dive.id == id);
+    html! {
+        details class="contents" {
+            summary { "In this lesson" }
+            nav aria-label="In this lesson" {
+                ol {
+                    @for (id, title) in &lesson.contents {
+                        li { a href={ "#" (id) } { @if is_dive(id) { "Deep dive: " } (title) } }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// The way on: the lessons before and after on the path.
+fn turn(slug: &str, lessons: &BTreeMap<String, Lesson>) -> Markup {
+    let stops: Vec<&Stop> = path::lessons().collect();
+    let here = stops.iter().position(|stop| stop.slug == slug);
+    let before = here.and_then(|here| stops.get(here.checked_sub(1)?));
+    let dived_from = path::lesson_of_dive(slug);
+    let before = before.or(dived_from.as_ref());
+    let after = here.and_then(|here| stops.get(here + 1));
+    let side = |label: &str, stop: Option<&&Stop>| match stop {
+        None => turn_to_path(),
+        Some(stop) if lessons.contains_key(stop.slug) => {
+            turn_to(&format!("lessons/{}/", stop.slug), label, &stop.heading())
+        }
+        Some(stop) => html! {
+            span class="coming" { span class="label" { (label) } (stop.heading()) " (coming)" }
+        },
+    };
+    html! {
+        nav class="turn" aria-label="Lessons before and after" {
+            (side("Before", before))
+            (side("Next", after))
+        }
+    }
+}
+
+/// What a playground shows before its program runs.
+pub fn first_picture(data: &LessonData, views: &Views) -> Result<Still, String> {
+    topic(data.number)
+        .and_then(|topic| prerender::of(data.clone(), views.clone(), topic))
+        .ok_or_else(|| {
+            format!("{}: the first picture of the playground cannot be drawn.", data.slug)
+        })
+}
+
+/// What the style sheets need to know of the view that a lesson opens with.
+fn opening(lesson: &Lesson, views: &Views) -> Opening {
+    let first = lesson.data.scenarios.first().and_then(|first| lesson.scripts.get(&first.id));
+    let view = first.and_then(|first| views.of_run(first.algorithm, Some(&first.id)));
+    if view.is_some_and(|view| view.models) { Opening::Models } else { Opening::Plain }
+}

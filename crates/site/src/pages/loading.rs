@@ -1,0 +1,133 @@
+//! The table of which parts of the program each kind of page loads, and when.
+//!
+//! A page's row goes onto its `<body>`, where the loader (`splitter/parts.js`), the program, the
+//! service worker, and `scripts/size.mjs` read it.
+
+use crate::pages::page::Runs;
+use crate::splitter::{DRAWER, Program};
+use faultline::sim::ExhibitKind;
+use faultline::topics::topic;
+use maud::Markup;
+use std::collections::BTreeSet;
+
+/// The workbench's editor, which is JavaScript.
+pub const EDITOR: &str = "editor";
+/// All that can be assigned.
+pub const CATALOG: &str = "catalog";
+/// The style sheet of a student's checklist.
+pub const SHEET: &str = "sheet";
+/// The list of every topic's files, for the workers that grade.
+pub const TOPICS: &str = "topics";
+
+/// Names of split points in `src/main.rs`, or of the files above. `topic` stands for the page's own
+/// topic, and `drawers` for what draws its kinds of exhibit.
+type Parts = &'static [&'static str];
+
+struct Row {
+    /// What the page waits for.
+    at_start: Parts,
+    /// What it loads on demand.
+    later: &'static [Parts],
+    /// What its workers fetch beside the main module.
+    in_worker: Parts,
+}
+
+#[rustfmt::skip]
+fn row(runs: Runs) -> Row {
+    const PANELS: Parts = &["drawers", "diagram", "tools", "worker", "judge"];
+    const CHECKLIST: Parts = &["checklist", CATALOG, SHEET];
+    const GRADING: Parts = &["workbench", CATALOG, TOPICS];
+    const SEARCH: Parts = &["topic", "worker"];
+
+    let row = |at_start, later, in_worker| Row { at_start, later, in_worker };
+    match runs {
+        Runs::Lesson(_)  => row(&["topic"],                &[PANELS, CHECKLIST],            SEARCH),
+        Runs::Sandbox(_) => row(&["topic"],                &[PANELS, CHECKLIST],            SEARCH),
+        Runs::Puzzle(_)  => row(&["topic", "puzzle"],      &[PANELS, CHECKLIST],            SEARCH),
+        Runs::Demos(_)   => row(&["topic", "demos"],       &[PANELS, CHECKLIST],            &[]),
+        Runs::Workbench  => row(&["workbench", "drawers"], &[PANELS, CHECKLIST, &[EDITOR]], &["workbench"]),
+        Runs::Judge      => row(&["judge"],                &[],                             &["judge"]),
+        Runs::Assignment => row(&["checklist"],            &[CHECKLIST],                    &[]),
+        Runs::Teach      => row(&["teach"],                &[GRADING],                      &[]),
+    }
+}
+
+/// What a page also waits for, because its first picture shows it. In the sandbox, the address
+/// chooses which exhibit opens. A puzzle draws its playground again, and its panels follow.
+fn in_first_picture(runs: Runs, body: &Markup) -> Vec<&'static str> {
+    let mut parts = Vec::new();
+    if matches!(runs, Runs::Lesson(_)) && body.0.contains(r#"class="panel""#) {
+        parts.push("drawers");
+    }
+    if matches!(runs, Runs::Lesson(_) | Runs::Sandbox(_)) && opens_with_diagram(body) {
+        parts.push("diagram");
+    }
+    parts
+}
+
+/// Whether the diagram is the picture or the open tab.
+fn opens_with_diagram(body: &Markup) -> bool {
+    let tags: Vec<&str> = crate::html::pieces(&body.0).map(|(_, tag)| tag).collect();
+    tags.windows(2).any(|pair| {
+        let is_in_sight = pair[0].contains("picture-body") || pair[0].contains("panel-diagram");
+        is_in_sight && pair[1].contains("pg-diagram")
+    })
+}
+
+/// The `data-` attributes of a page's `<body>`: its row, and the files of each part in it.
+pub fn on_body<'a>(runs: Runs, body: &Markup, program: &'a Program) -> Vec<(&'a str, String)> {
+    let row = row(runs);
+    let at_start = [row.at_start, &in_first_picture(runs, body)].concat();
+    let mut data = vec![
+        ("module", program.module.clone()),
+        ("wasm", program.wasm.clone()),
+        ("worker-script", program.worker.clone()),
+        ("at-start", at_start.join(" ")),
+        ("in-worker", row.in_worker.join(" ")),
+    ];
+    if matches!(runs, Runs::Assignment) {
+        data.push(("assignment", String::new()));
+    }
+    if let Some(number) = runs.topic() {
+        data.push(("lesson", number.to_string()));
+        data.extend(numbered(number, program));
+    }
+
+    for part in BTreeSet::from_iter([at_start, row.later.concat()].concat()) {
+        let files = files(part, runs, program);
+        if !files.is_empty() {
+            data.push((part, files.join(" ")));
+        }
+    }
+    data
+}
+
+/// The parts whose names end in a topic's number, without it: the topic, and its algorithms' rules.
+fn numbered(topic: u8, program: &Program) -> impl Iterator<Item = (&str, String)> {
+    program.parts.iter().filter_map(move |(part, files)| {
+        let (name, number) = part.rsplit_once('_')?;
+        (number.parse() == Ok(topic)).then(|| (name, files.join(" ")))
+    })
+}
+
+/// The files of a part that has no number, if this page has a use for it.
+fn files(part: &str, runs: Runs, program: &Program) -> Vec<String> {
+    let files_of = |part: &str| program.parts.get(part).cloned().unwrap_or_default();
+    let topic = runs.topic().and_then(topic);
+    let has_history = match topic {
+        Some(topic) => topic.algorithms.iter().any(|entry| entry.workload.is_some()),
+        None => matches!(runs, Runs::Judge),
+    };
+
+    match part {
+        "judge" if !has_history => Vec::new(),
+        "drawers" => {
+            // A learner's script shows only tables.
+            let kinds = topic.map_or(&[ExhibitKind::Ledger][..], |topic| topic.exhibits);
+            let files =
+                kinds.iter().flat_map(|kind| files_of(&format!("{DRAWER}{kind:?}").to_lowercase()));
+            BTreeSet::from_iter(files).into_iter().collect()
+        }
+        _ => files_of(part),
+    }
+}

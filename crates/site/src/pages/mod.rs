@@ -1,0 +1,43 @@
+//! Each kind of page, the markup that they share, and the files that they load besides the program.
+
+mod blocks;
+pub mod crawlers;
+mod demo;
+pub mod dives;
+mod evidence;
+pub mod fallacies;
+mod folds;
+pub mod glossary;
+pub mod home;
+mod icons;
+pub mod judge_page;
+pub mod lesson;
+pub mod loading;
+pub mod lost;
+mod map;
+pub mod offline;
+pub mod outages;
+pub mod page;
+pub mod puzzles;
+pub mod review;
+mod routes;
+pub mod rules;
+pub mod sandbox;
+pub mod search;
+pub mod teach;
+pub mod template;
+mod widgets;
+pub mod workbench;
+
+use faultline::lessons::path;
+
+/// The site's name, as titles end.
+const SITE: &str = "Faultline";
+
+/// The part of the path that a lesson belongs to, from 1; for its color and its sign. A page
+/// outside the path borrows the nearest part.
+fn part_of(slug: &str) -> usize {
+    let slug = path::lesson_of_dive(slug).map_or(slug, |lesson| lesson.slug);
+    let nearest = if slug == path::FALLACIES.slug { 1 } else { path::PATH.len() };
+    path::find(slug).map_or(nearest, |(part, _, _)| part)
+}

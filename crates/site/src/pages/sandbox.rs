@@ -1,0 +1,126 @@
+//! The sandbox: every algorithm of the site on a page of its own, without a lesson around it. A
+//! page of the sandbox loads the program of the lesson that its algorithms belong to. Knows no
+//! algorithm.
+
+use crate::pages::icons::rock;
+use crate::pages::lesson::first_picture;
+use crate::pages::page::{self, Page, Runs};
+use crate::pages::widgets::{Opening, playground};
+use faultline::lessons::path::{self, EPILOGUE, FALLACIES};
+use faultline::lessons::source::Lesson;
+use faultline::lessons::views::Views;
+use faultline::lessons::{LessonData, outage};
+use faultline::sim::capital;
+use faultline::topics::{Entry, topic};
+use maud::{Markup, html};
+
+const ABOUT: &str = "Any algorithm from the lessons, on any number of nodes it supports, with any faults, and no lesson around it.";
+
+/// The list of all algorithms.
+pub fn list<'a>(lessons: impl Iterator<Item = &'a Lesson>) -> Page {
+    let body = html! {
+        main class="path sandbox-list" id="main" {
+            h1 { "Sandbox" }
+            p {
+                (ABOUT) " Choose one. Its rules, its network and its cluster are under Settings; "
+                "any run can be shared as a link."
+            }
+            ol class="strata" { @for lesson in lessons { (stratum(lesson)) } }
+        }
+    };
+    Page::new("sandbox/", "Sandbox", ABOUT, body)
+}
+
+/// The algorithms of one lesson.
+fn stratum(lesson: &Lesson) -> Markup {
+    let slug = &lesson.data.slug;
+    let (label, read, address) = text(lesson);
+    let part = crate::pages::part_of(slug);
+    html! {
+        li class="stratum" data-strat=(part) {
+            (rock(part))
+            div class="stratum-head" {
+                p class="label" { (label) }
+                h2 { (lesson.data.title) }
+                p { a href=(address) { "Read " (read) } }
+            }
+            ul class="algorithms" { @for entry in algorithms(lesson) { (item(slug, entry)) } }
+        }
+    }
+}
+
+/// What the text around a lesson's algorithms is called in the list and in a sentence, and where it
+/// is.
+fn text(lesson: &Lesson) -> (String, &'static str, String) {
+    let address = format!("./{}", crate::pages::lesson::address(lesson));
+    if lesson.data.slug == FALLACIES.slug {
+        return ("Before the path".to_owned(), "the page", address);
+    }
+    if outage::find(&lesson.data.slug).is_some() {
+        return ("Outage".to_owned(), "the page", address);
+    }
+    if let Some(stop) = path::lesson_of_dive(&lesson.data.slug) {
+        return (format!("Lesson {}, deep dive", stop.number), "the page", address);
+    }
+    let label = match path::find(&lesson.data.slug) {
+        Some(_) => format!("Lesson {}", lesson.data.number),
+        None => EPILOGUE.title.to_owned(),
+    };
+    (label, "the lesson", address)
+}
+
+fn algorithms(lesson: &Lesson) -> &'static [Entry] {
+    topic(lesson.data.number).map_or(&[], |topic| topic.algorithms)
+}
+
+fn item(slug: &str, entry: &Entry) -> Markup {
+    let (min, _, max) = entry.nodes;
+    html! {
+        li class="algorithm" {
+            p {
+                a class="topic-name" href={ "./" (path::sandbox(slug)) "/#a=" (entry.id) } { (entry.name) }
+                " "
+                span class="algorithm-nodes" { (min) @if min != max { " to " (max) } " nodes" }
+            }
+            p class="algorithm-about" { (entry.summary.replace('\'', "\u{2019}")) }
+            p class="algorithm-source" { (entry.source) }
+        }
+    }
+}
+
+/// The page on which the algorithms of a lesson run by themselves.
+pub fn page(lesson: &Lesson, views: &Views) -> Result<Page, String> {
+    let (_, read, address) = text(lesson);
+    let LessonData { number, slug, title, captions, .. } = &lesson.data;
+    let data = LessonData {
+        number: *number,
+        slug: path::sandbox(slug),
+        title: title.clone(),
+        captions: captions.clone(),
+        ..LessonData::default()
+    };
+    let views = views.without_lesson();
+    let still = first_picture(&data, &views)?;
+    let data = page::data(&(&data, views))
+        .ok_or_else(|| format!("{slug}: the sandbox's data cannot be written."))?;
+    let description = format!(
+        "The algorithms of {read} \u{201c}{title}\u{201d} on a cluster of your own making, with no lesson around them."
+    );
+    let body = html! {
+        main class="sandbox" id="main" {
+            header class="sandbox-head" {
+                h1 { (title) }
+                p {
+                    a href="./sandbox/" { "All algorithms" } " "
+                    a href=(address) { (capital(read)) }
+                }
+            }
+            (playground(&still, Opening::Lab))
+        }
+    };
+    Ok(Page {
+        data: Some(data),
+        runs: Some(Runs::Sandbox(*number)),
+        ..Page::new(&(path::sandbox(slug) + "/"), &format!("Sandbox: {title}"), &description, body)
+    })
+}

@@ -1,0 +1,164 @@
+//! The files of the site's search: a record for each lesson, section, experiment, question, and
+//! term, and the script that searches them in the browser (`assets/search-index.js`).
+
+use crate::bundle::{minify, named};
+use crate::html;
+use crate::pages::glossary::Glossary;
+use crate::pages::lesson::address;
+use faultline::lessons::outage;
+use faultline::lessons::source::{Block, Lesson};
+use faultline::workbench::{TASKS, link};
+use maud::html;
+use serde::Serialize;
+use std::path::Path;
+
+/// One possible result.
+#[derive(Serialize)]
+struct Record<'a> {
+    kind: &'static str,
+    lesson: &'a str,
+    title: String,
+    /// Relative to the site's root.
+    address: String,
+    text: String,
+    /// Outcomes and answers: searched, but never quoted in a result.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    spoiler: String,
+}
+
+/// Writes both files into `site`. Returns them with the names that `assets/search.js` asks for.
+pub fn write<'a>(
+    lessons: impl Iterator<Item = &'a Lesson>,
+    glossary: &'a Glossary,
+    repository: &Path,
+    site: &Path,
+) -> Result<[(&'static str, String); 2], String> {
+    let terms = glossary.terms.iter().filter_map(|(id, term)| {
+        let place = term.places.first()?;
+        Some(Record {
+            kind: "Definition",
+            lesson: &place.title,
+            title: term.name.clone(),
+            address: format!("{}#{id}", place.address),
+            text: term.means.clone(),
+            spoiler: String::new(),
+        })
+    });
+    let review = Record {
+        kind: "Page",
+        lesson: "All lessons",
+        title: "Review".to_owned(),
+        address: "review/".to_owned(),
+        text: crate::pages::review::DESCRIPTION.to_owned(),
+        spoiler: String::new(),
+    };
+    let puzzles = Record {
+        title: "Puzzles".to_owned(),
+        address: crate::pages::puzzles::FOLDER.to_owned(),
+        text: crate::pages::puzzles::DESCRIPTION.to_owned(),
+        spoiler: String::new(),
+        ..review
+    };
+    let outages = Record {
+        title: "Outages".to_owned(),
+        address: outage::FOLDER.to_owned(),
+        text: crate::pages::outages::DESCRIPTION.to_owned(),
+        spoiler: String::new(),
+        ..review
+    };
+    let teach = Record {
+        title: "For teachers".to_owned(),
+        address: crate::pages::teach::FOLDER.to_owned(),
+        text: crate::pages::teach::DESCRIPTION.to_owned(),
+        spoiler: String::new(),
+        ..review
+    };
+    let tasks = TASKS.iter().map(|task| Record {
+        kind: "Task",
+        lesson: "Workbench",
+        title: format!("Build it: {}", task.title),
+        address: link::page(task),
+        text: "Write it in Python, and get a run that breaks it.".to_owned(),
+        spoiler: String::new(),
+    });
+    let all: Vec<Record<'_>> = lessons
+        .flat_map(records)
+        .chain(terms)
+        .chain([review, puzzles, outages, teach])
+        .chain(tasks)
+        .collect();
+    let json = serde_json::to_vec(&all)
+        .map_err(|error| format!("The search records cannot be written: {error}"))?;
+    let script = crate::read(&repository.join("assets/search-index.js"))?;
+    let script = minify(&script, &["--bundle", "--format=esm"])?;
+    Ok([
+        ("search", named("search", ".js", script.as_bytes(), site)?),
+        ("records", named("search", ".json", &json, site)?),
+    ])
+}
+
+fn records(lesson: &Lesson) -> Vec<Record<'_>> {
+    let data = &lesson.data;
+    let record = |kind, title: &str, anchor: &str, text: &str, spoiler: &str| Record {
+        kind,
+        lesson: &data.title,
+        title: title.to_owned(),
+        address: address(lesson) + anchor,
+        text: html::text(text),
+        spoiler: html::text(spoiler),
+    };
+    let (mut all, mut prose) = (Vec::new(), String::new());
+    for block in &lesson.blocks {
+        match block {
+            // Of a picture, only the caption is searched.
+            Block::Prose(html) if html.starts_with("<figure") => {
+                let caption = html
+                    .split_once("</b>")
+                    .and_then(|(_, rest)| rest.split_once("<a class=\"picture-run\""));
+                let caption = html::rendered(caption.map_or("", |(caption, _)| caption));
+                prose.push_str(&html! { p { (caption) } }.into_string());
+            }
+            Block::Prose(html)
+            | Block::Simplification(html)
+            | Block::Note(html)
+            | Block::Where(html)
+            | Block::References(html) => prose.push_str(html),
+            Block::Experiment { index, body, aim, happened, .. } => {
+                all.extend(data.experiments.get(*index).map(|experiment| {
+                    let anchor = format!("#experiment-{}", experiment.id);
+                    record(
+                        "Experiment",
+                        &experiment.title,
+                        &anchor,
+                        &format!("{body}{aim}"),
+                        happened,
+                    )
+                }));
+            }
+            Block::Question { index, asks, why, .. } => {
+                all.extend(data.questions.get(*index).map(|question| {
+                    let title = format!("Question {}", index + 1);
+                    record("Quiz", &title, &format!("#question-{}", question.id), asks, why)
+                }));
+            }
+            _ => {}
+        }
+    }
+    let prose = prose.replace("<h3 id=", "<h2 id=").replace("<h4 id=", "<h2 id=");
+    let mut sections = prose.split("<h2 id=\"");
+    let mut opening = record("Lesson", &data.title, "", sections.next().unwrap_or_default(), "");
+    opening.text.insert_str(0, &format!("{}\n", lesson.description));
+    if let Some(outage) = outage::find(&data.slug) {
+        opening.kind = "Outage";
+        opening.text.push_str(&format!("\n{}.", outage.stop.question));
+    }
+    all.push(opening);
+    all.extend(sections.filter_map(|section| {
+        let (id, _) = section.split_once('"')?;
+        let (title, rest) = section.split_once('>')?.1.split_once("<a class=\"anchor\"")?;
+        let (_, text) = rest.split_once("</a>")?;
+        Some(record("Section", &html::text(title), &format!("#{id}"), text, ""))
+    }));
+    all.retain(|record| !record.text.is_empty());
+    all
+}

@@ -1,0 +1,121 @@
+//! The teacher's page and the student's, and the files that their programs load.
+
+pub mod catalog;
+mod plans;
+
+use crate::bundle::{minify, named};
+use crate::pages::loading::{CATALOG, SHEET, TOPICS};
+use crate::pages::page::{self, Page, Runs};
+use crate::splitter::Program;
+use faultline::class::{Catalog, assignment};
+use maud::{Markup, html};
+use std::path::Path;
+
+/// The address of the teacher's page.
+pub const FOLDER: &str = "teach/";
+/// What that page is, in one sentence.
+pub const DESCRIPTION: &str = "Teach a class with Faultline: present a lesson, embed a run in your course, assign homework with one link, and grade the hand-ins in your browser.";
+
+/// Writes the files into `site`, adds them to the `program`, and returns both pages.
+pub fn write(
+    catalog: &Catalog,
+    repo: &Path,
+    site: &Path,
+    program: &mut Program,
+) -> Result<[Page; 2], String> {
+    let styles = minify(&crate::read(&repo.join("assets/styles/class.css"))?, &["--loader=css"])?;
+    let sheet = named("class", ".css", styles.as_bytes(), site)?;
+    let topics: Vec<_> =
+        program.parts.iter().filter(|(part, _)| part.starts_with("topic_")).collect();
+    for (name, json) in [(TOPICS, page::data(&topics)), (CATALOG, page::data(catalog))] {
+        let json = json.ok_or_else(|| format!("The {name} for assignments cannot be written."))?;
+        program.parts.insert(name.to_owned(), vec![named(name, ".json", json.as_bytes(), site)?]);
+    }
+    program.parts.insert(SHEET.to_owned(), vec![sheet.clone()]);
+    Ok([teacher(&sheet), student(&sheet)])
+}
+
+fn teacher(sheet: &str) -> Page {
+    let body = html! {
+        link rel="stylesheet" href=(sheet);
+        main class="teaching" id="main" {
+            h1 { "Teach with Faultline" }
+            p class="teaching-lead" { "For a class of any size, without accounts and without a server. Nothing leaves your browser, or your students’." }
+            (ways())
+            section id="assign" aria-labelledby="assign-head" {
+                h2 id="assign-head" { "Make an assignment" }
+                noscript { p { "Making and grading assignments needs scripts and WebAssembly." } }
+                div id="assign-place" {}
+            }
+            section id="grade" aria-labelledby="grade-head" {
+                h2 id="grade-head" { "Grade the hand-ins" }
+                (what_counts())
+                div id="grade-place" {}
+            }
+        }
+    };
+    Page { runs: Some(Runs::Teach), ..Page::new(FOLDER, "For teachers", DESCRIPTION, body) }
+}
+
+fn ways() -> Markup {
+    html! {
+        div class="ways" {
+            section {
+                h2 { "Present" }
+                p { "In any lesson, choose Tools and then Present. The playground fills the projector, and Escape takes you back." }
+                p { "Each lesson has a two-minute tour to open a lecture with. Before you press Play in an experiment, let the room bet." }
+                a class="btn" href="./lessons/08-leader-election/?present#tour" { "Present a tour" }
+            }
+            section {
+                h2 { "Embed" }
+                p { "Bring a run to the moment that you want, choose Tools and then Share, and paste the code into your course’s page." }
+                p {
+                    "An embedded challenge or puzzle tells your page when its goal is reached. It posts a message with the "
+                    code { "type" } " " code { "faultline:goal" } " and a " code { "link" } " that replays the run."
+                    " An embed shows only the playground, so link to a puzzle that needs its settings or its suspects."
+                }
+                a class="btn" href="./sandbox/" { "Find a run" }
+            }
+            section {
+                h2 { "Assign" }
+                ol {
+                    li { "Tick experiments, puzzles, questions, outages, and tasks, and get one link." }
+                    li { "Students follow a checklist, and hand in one file." }
+                    li { "Drop the files here. Every run is replayed, and you get a table and a CSV." }
+                }
+                div {
+                    a class="btn btn-main" href="#assign" { "Make an assignment" } " "
+                    a class="btn" href="#grade" { "Grade" }
+                }
+            }
+        }
+    }
+}
+
+fn what_counts() -> Markup {
+    html! {
+        dl class="counts" {
+            div { dt { "Proven" } dd { "Runs and scripts. Each is replayed or checked here, against your own assignment and never the copy in a hand-in." } }
+            div { dt { "Self-reported" } dd { "Bets, answers, and names. A question earns its point once it is answered correctly, and a lost bet costs nothing." } }
+            div { dt { "Not an exam" } dd { "Solutions are hidden while an item is open, but they are public, and hints stay. This is homework: nothing shows who did the work." } }
+        }
+    }
+}
+
+fn student(sheet: &str) -> Page {
+    let body = html! {
+        link rel="stylesheet" href=(sheet);
+        main class="assignment" id="main" {
+            article class="prose" id="assignment" {
+                h1 { "Your assignment" }
+                noscript { p { "An assignment needs scripts and WebAssembly." } }
+            }
+        }
+    };
+    let description =
+        "The checklist of an assignment that your teacher has set, and the file to hand in.";
+    Page {
+        runs: Some(Runs::Assignment),
+        ..Page::new(assignment::PAGE, "Your assignment", description, body)
+    }
+}

@@ -1,0 +1,160 @@
+//! The template of every page, `index.html`, and how a page fills it. Knows no lesson.
+
+use crate::bundle::named;
+use crate::html::{self, ANY};
+use crate::pages::page::{Page, Runs};
+use crate::pages::{SITE, loading};
+use crate::splitter::Program;
+use maud::{Markup, html};
+use std::path::Path;
+
+const TITLE: &str = "<!--{title}-->";
+const META: &str = "<!--{meta}-->";
+const CSP: &str = "<!--{csp}-->";
+const BODY: &str = "<!--{body}-->";
+const DATA: &str = "<!--{data}-->";
+const BODY_TAG: &str = "<body>";
+/// What a page replaces. Each stands in the template once.
+const TOKENS: [&str; 6] = [TITLE, META, CSP, BODY, DATA, BODY_TAG];
+/// What a page may load and run: itself and WebAssembly. No inline script, no inline style.
+/// A page in a sandboxed frame can start a worker only from a blob.
+const POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; font-src 'self'; img-src 'self' data:; \
+                      connect-src 'self'; worker-src 'self' blob:; manifest-src 'self'; base-uri 'none'; form-action 'none'";
+/// The picture of previews, relative to the site's root.
+const PREVIEW: &str = "icons/preview.png";
+
+/// The addresses of the pages that show what this browser remembers.
+const WITH_MARKS: [&str; 3] =
+    ["", crate::pages::puzzles::FOLDER, faultline::lessons::outage::FOLDER];
+
+/// `index.html` as Trunk left it, without Trunk's own loader: `assets/start.js` decides when the
+/// program starts.
+pub struct Template {
+    frame: Markup,
+    site: Option<String>,
+    /// Module and WebAssembly of the program that Trunk built, for [`WITH_MARKS`].
+    small: [String; 2],
+    /// That of pages that run algorithms.
+    pub program: Program,
+}
+
+impl Template {
+    /// Checks that every token is there, once. `site` is the address at which the site will be
+    /// served, if that is known.
+    pub fn new(text: &str, site: Option<&str>, program: Program) -> Result<Self, String> {
+        let (frame, small) = without_loader(&without_comments(text))?;
+        for token in TOKENS {
+            let count = frame.0.matches(token).count();
+            if count != 1 {
+                return Err(format!(
+                    "index.html has the token {token} {count} times; expected it once."
+                ));
+            }
+        }
+        Ok(Template { frame, site: site.map(str::to_owned), small, program })
+    }
+
+    /// The whole page. Its data becomes a file in `folder`.
+    pub fn fill(&self, page: &Page, folder: &Path) -> Result<String, String> {
+        let root = page.to_root(self.site.as_deref());
+        let data = page.data.as_ref().map(|json| named("data", ".json", json.as_bytes(), folder));
+        let data = data.transpose()?;
+        let body_tag = self.body_tag(page, &root)?;
+        let frame = html::replace_starts(&self.frame, &[(ANY, "./", &root)]);
+        let filled = html::replace_tags(&frame, |tag| match tag {
+            CSP => Some(html! { meta http-equiv="Content-Security-Policy" content=(POLICY); }),
+            TITLE => Some(html! { (page.title) }),
+            META => Some(self.meta(page)),
+            BODY_TAG => Some(body_tag.clone()),
+            BODY => Some(html::replace_starts(&page.body, &[("href", "./", &root)])),
+            // `assets/start.js` fills this block from its file.
+            DATA => Some(html! {
+                @if let Some(file) = &data {
+                    script type="application/json" id="page-data" data-file=(rooted(file, &root)) {}
+                }
+            }),
+            _ => None,
+        });
+        Ok(filled.into_string())
+    }
+
+    /// The tag that opens the body. `assets/start.js` finds the page's programs there.
+    fn body_tag(&self, page: &Page, root: &str) -> Result<Markup, String> {
+        let marks = WITH_MARKS.contains(&page.address()).then(|| ("marks", self.small.join(" ")));
+        let program = page
+            .runs
+            .map(|runs| loading::on_body(runs, &page.body, &self.program))
+            .unwrap_or_default();
+        let data = marks.into_iter().chain(program);
+        let data: Vec<_> = data.map(|(name, files)| (name, rooted(&files, root))).collect();
+        html::with_data(&html! { body; }, &data)
+    }
+
+    fn meta(&self, page: &Page) -> Markup {
+        let is_article =
+            matches!(page.runs, Some(Runs::Lesson(_) | Runs::Sandbox(_) | Runs::Demos(_)));
+        let kind = if is_article { "article" } else { "website" };
+        html! {
+            meta name="description" content=(page.description);
+            meta property="og:title" content=(page.title);
+            meta property="og:description" content=(page.description);
+            meta property="og:type" content=(kind);
+            meta property="og:site_name" content=(SITE);
+            meta name="twitter:card" content="summary_large_image";
+            @if !page.indexed {
+                meta name="robots" content="noindex";
+            } @else if let Some(site) = &self.site {
+                // These must be whole addresses, so they are left out where the site's is not known.
+                link rel="canonical" href={ (site) (page.address()) };
+                meta property="og:url" content={ (site) (page.address()) };
+                meta property="og:image" content={ (site) (PREVIEW) };
+            }
+        }
+    }
+}
+
+/// Addresses with spaces between them, for a page from which `root` leads to the site's root.
+fn rooted(addresses: &str, root: &str) -> String {
+    let one = |address: &str| match address.strip_prefix("./") {
+        Some(path) => format!("{root}{path}"),
+        None => address.to_owned(),
+    };
+    addresses.split(' ').map(one).collect::<Vec<_>>().join(" ")
+}
+
+/// Comments in the template are for its authors and are left out of the page.
+fn without_comments(text: &str) -> String {
+    let mut kept = String::new();
+    let mut rest = text;
+    while let Some(start) = rest.find("<!--") {
+        let (before, comment) = rest.split_at(start);
+        kept.push_str(before);
+        kept.extend(TOKENS.into_iter().find(|token| comment.starts_with(token)));
+        rest = comment.split_once("-->").map_or("", |(_, after)| after);
+    }
+    kept + rest
+}
+
+/// Takes out Trunk's loader and its preloads, which would fetch the program before the text is
+/// there; returns the program's files.
+fn without_loader(text: &str) -> Result<(Markup, [String; 2]), String> {
+    let missing = |what: &str| format!("index.html, as Trunk left it, has no {what}.");
+    let (before, after) = text
+        .split_once("<script type=\"module\">")
+        .ok_or_else(|| missing("inline module script"))?;
+    let (loader, after) =
+        after.split_once("</script>").ok_or_else(|| missing("end of its module script"))?;
+    let quoted = |ending: &str| {
+        loader.split(['\'', '"']).find(|part| part.starts_with("./") && part.ends_with(ending))
+    };
+    let module = quoted(".js").ok_or_else(|| missing("name of the program's module"))?;
+    let wasm = quoted(".wasm").ok_or_else(|| missing("name of the program's WebAssembly"))?;
+    let kept = html::replace_tags(&html::rendered(&[before, after].concat()), |tag| {
+        let is_preload = html::name(tag) == "link" && (tag.contains(module) || tag.contains(wasm));
+        is_preload.then(Markup::default)
+    });
+    Ok((kept, [module.to_owned(), wasm.to_owned()]))
+}
+
+#[cfg(test)]
+mod tests;

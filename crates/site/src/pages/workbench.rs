@@ -1,0 +1,286 @@
+//! The workbench's pages: for each task its brief, its starter, and the places that the program takes.
+
+use crate::bundle::{minify, named};
+use crate::html::rendered;
+use crate::pages::page::{Page, Runs};
+use crate::pages::widgets::{Opening, lesson_links, onward, playground};
+use faultline::lessons::path;
+use faultline::lessons::source::Lesson;
+use faultline::ui::pages::prerender;
+use faultline::ui::pages::workbench::staging::Staged;
+use faultline::workbench::{API, FILES, Script, TASKS, Task, builtin_names, limits, link};
+use maud::{Markup, html};
+use pulldown_cmark::html::push_html;
+use pulldown_cmark::{Options, Parser};
+use std::collections::BTreeMap;
+use std::path::Path;
+
+/// The folder of its pages.
+const FOLDER: &str = "workbench/";
+const HINTS: &str = "## Hints\n";
+/// The task files that a lesson leads to, each with the lesson's number. The link holds the whole file,
+/// which counts toward the size of the lesson's page.
+const TAUGHT_FILES: [(&str, u8); 1] = [("dns-race", 9)];
+
+/// The files that only the workbench loads, relative to the site's root.
+pub struct Assets {
+    pub editor: String,
+    styles: String,
+}
+
+/// Bundles the editor and the style sheet into `site`.
+pub fn assets(repo: &Path, site: &Path) -> Result<Assets, String> {
+    let editor =
+        minify(&crate::read(&repo.join("assets/editor.js"))?, &["--bundle", "--format=esm"])?;
+    let styles =
+        minify(&crate::read(&repo.join("assets/styles/workbench.css"))?, &["--loader=css"])?;
+    Ok(Assets {
+        editor: named("editor", ".js", editor.as_bytes(), site)?,
+        styles: named("workbench", ".css", styles.as_bytes(), site)?,
+    })
+}
+
+/// A page for each task. The workbench's own address shows the first.
+pub fn pages(
+    repo: &Path,
+    assets: &Assets,
+    lessons: &BTreeMap<String, Lesson>,
+) -> Result<Vec<Page>, String> {
+    let mut pages = TASKS
+        .iter()
+        .map(|task| page(task, repo, assets, lessons))
+        .collect::<Result<Vec<_>, _>>()?;
+    let first = page(&TASKS[0], repo, assets, lessons)?;
+    let own = Page::new(FOLDER, "Workbench", &first.description, first.body);
+    pages.push(Page { runs: first.runs, ..own });
+    Ok(pages)
+}
+
+/// Links to the tasks that a lesson prepares for.
+pub fn build_it(lesson: u8) -> Markup {
+    let files = FILES
+        .into_iter()
+        .filter(|(name, _)| TAUGHT_FILES.contains(&(*name, lesson)))
+        .filter_map(|(_, source)| Task::from_file(source).ok());
+    let tasks: Vec<&Task> =
+        TASKS.iter().filter(|task| task.lessons.contains(&lesson)).chain(files).collect();
+    if tasks.is_empty() {
+        return Markup::default();
+    }
+    let items = html! {
+        @for task in tasks { li { a href={ "./" (link::address(task)) } { (task.title) } } }
+    };
+    onward("Now build it", items)
+}
+
+fn markdown(text: &str) -> Markup {
+    let mut html = String::new();
+    push_html(&mut html, Parser::new_ext(text, Options::ENABLE_SMART_PUNCTUATION));
+    rendered(&html)
+}
+
+fn page(
+    task: &'static Task,
+    repo: &Path,
+    assets: &Assets,
+    lessons: &BTreeMap<String, Lesson>,
+) -> Result<Page, String> {
+    let id = task.id;
+    let text = crate::read(&repo.join(format!("crates/workbench/tasks/{id}/brief.md")))?;
+    let (brief, hints) = text.split_once(HINTS).unwrap_or((&text, ""));
+    let starter = Script::load(task, task.starter)
+        .map_err(|why| format!("The starter of {id} does not load. {why}"))?;
+    let staged = Staged::new(starter);
+    let (lesson, views) = staged.lesson();
+    let still = prerender::of(lesson, views, staged.topic)
+        .ok_or_else(|| format!("The first picture of the task {id} cannot be drawn."))?;
+    let body = html! {
+        link rel="stylesheet" href=(assets.styles);
+        main class="lesson workbench" id="main" {
+            article class="prose" {
+                (head(task, &ladder()?))
+                div class="bench-brief" data-of-task { (markdown(brief)) (terms(task, &staged.script)) }
+                div class="bench-brief" id="file-brief" {}
+                (desk(task))
+                div id="file-help" {}
+                (help(task, hints))
+                div data-of-task { (taught_in(task, lessons)) }
+            }
+            (playground(&still, Opening::Plain))
+        }
+    };
+    let title = format!("Workbench: {}", task.title);
+    let description = format!(
+        "{}: write it in Python, watch it run on a simulated cluster, and get a run that breaks it.",
+        task.title
+    );
+    let page = Page::new(&link::page(task), &title, &description, body);
+    Ok(Page { runs: Some(Runs::Workbench), ..page })
+}
+
+/// All tasks in the order of the list: those that are built in, the files that ship, and the blank page.
+pub fn ladder() -> Result<Vec<&'static Task>, String> {
+    let mut all: Vec<&Task> = TASKS.iter().collect();
+    for (name, source) in FILES {
+        let task = Task::from_file(source)
+            .map_err(|all| format!("The task {name} has a mistake. {}", all[0]))?;
+        all.insert(all.len() - 1, task);
+    }
+    Ok(all)
+}
+
+fn head(task: &Task, ladder: &[&Task]) -> Markup {
+    let number = |one: &Task| {
+        let place = ladder.iter().position(|other| other.id == one.id);
+        place.filter(|_| !one.solution.is_empty()).map(|place| place + 1)
+    };
+    html! {
+        header class="bench-head" {
+            h1 {
+                @if let Some(number) = number(task) {
+                    small { "Task " (number) " of " (ladder.len() - 1) } " "
+                }
+                (task.title)
+            }
+            button class="btn" type="button" popovertarget="tasks" { "All tasks" }
+            nav class="bench-tasks" id="tasks" popover aria-label="Tasks" {
+                ol { @for one in ladder { (item(one, number(one), one.id == task.id)) } }
+            }
+        }
+    }
+}
+
+/// A task in the list of all.
+fn item(task: &Task, number: Option<usize>, is_current: bool) -> Markup {
+    html! {
+        li {
+            a href={ "./" (link::address(task)) } data-task=(task.id) data-title=(task.title)
+                aria-current=[is_current.then_some("page")]
+            {
+                span class="num" { @if let Some(number) = number { (number) } }
+                " " (task.title) " "
+                span class="task-passed" hidden { "passed" }
+            }
+        }
+    }
+}
+
+/// The places that the editor and the program take.
+fn desk(task: &Task) -> Markup {
+    html! {
+        div class="bench-desk" {
+            code-editor { pre tabindex="0" { (task.starter) "\n" } }
+            div class="bench" id="bench" data-task=(task.id) {
+                div class="bench-step" {}
+                div class="bench-acts" {
+                    button class="btn btn-main" type="button" aria-disabled="true" { "Check" }
+                }
+            }
+        }
+        noscript { p { "The editor needs scripts and WebAssembly." } }
+    }
+}
+
+/// What clients ask and what is promised, from the task's own declaration.
+fn terms(task: &Task, script: &Script) -> Markup {
+    if task.solution.is_empty() {
+        return Markup::default();
+    }
+    let requests = html! {
+        @for (signature, help) in task.requests() { p { code { (signature) } " " (help) } }
+    };
+    let (always, eventually) = script.promises();
+    let sentences = |all: Vec<&str>| html! { (all.join(" ")) };
+    let rows = [
+        ("Requests", requests),
+        ("Always", sentences(always)),
+        ("Eventually", sentences(eventually)),
+    ];
+    html! {
+        dl class="bench-terms" {
+            @for (label, says) in rows.iter().filter(|(_, says)| !says.0.is_empty()) {
+                dt class="label" { (label) }
+                dd { (says) }
+            }
+        }
+    }
+}
+
+fn fold(title: &str, body: Markup) -> Markup {
+    html! {
+        details class="fold" { summary { h2 { (title) } } div class="fold-body" { (body) } }
+    }
+}
+
+/// The hints, the API, the language, and the solution.
+fn help(task: &Task, hints: &str) -> Markup {
+    let hints = html! {
+        @for (index, hint) in hints.lines().filter_map(|line| line.strip_prefix("- ")).enumerate() {
+            details class="hint" { summary { "Hint " (index + 1) } (markdown(hint)) }
+        }
+    };
+    let solution = html! {
+        pre { (task.solution) }
+        p { button class="btn" id="use-solution" type="button" { "Put it in the editor" } }
+    };
+    let has_solution = !task.solution.is_empty();
+    html! {
+        @if has_solution { div data-of-task { (fold("Hints", hints)) } }
+        (fold("What a script can do", api()))
+        (fold("Which Python is this?", language()))
+        @if has_solution { div data-of-task data-solution { (fold("A solution", solution)) } }
+    }
+}
+
+fn api() -> Markup {
+    let handlers = [
+        ("def on_first_start(node):", "Runs once, when the node is new."),
+        ("def on_start(node):", "Runs at the start, and again after each crash."),
+        (
+            "def request_name(node, request, …):",
+            "Runs when a client asks. You may keep the request, use it as a key, and send it along. It prints as B2: the second of client B.",
+        ),
+        (
+            "def on_kind(node, sender, …):",
+            "Runs when a message of that kind arrives from node number sender.",
+        ),
+        ("def timer_name(node):", "Runs when the timer of that name fires."),
+        ("node.id, node.count", "This node's number, from 0, and how many nodes there are."),
+        (
+            "node.anything, node.disk.anything",
+            "The node's state. A crash erases all but the disk. A handler is never interrupted.",
+        ),
+        (
+            "node.role",
+            "A string, or a member of an enum, that the stage shows, such as \"leader\".",
+        ),
+        ("print(…)", "Shows under the editor when that step is played."),
+    ];
+    let all = handlers.into_iter().chain(API.iter().map(|one| (one.usage, one.help)));
+    html! {
+        dl { @for (usage, help) in all { dt { code { (usage) } } dd { (help) } } }
+    }
+}
+
+fn language() -> Markup {
+    let builtins: Vec<String> = builtin_names().map(|name| format!("`{name}`")).collect();
+    markdown(&format!(
+        "A subset: functions, the usual statements, comprehensions, f-strings, numbers, strings, tuples, lists, dicts, and sets. \
+         It does what CPython does, or it tells you why not. Its classes are plain dataclasses and enums, and its modules are `typing`, `dataclasses`, `enum`, and `collections`.\n\n\
+         Two things differ. Sets and dicts iterate in sorted order. And state is copied between handlers, so two attributes never share a list.\n\n\
+         Built in: {}.\n\n\
+         A handler may take {} steps, and a node may keep {} values. Once faults have ended, progress may take as long as they lasted, plus 10 s of the run's time, plus 2 s for each node beyond three.\n\n\
+         In the editor, Ctrl+Enter checks, Ctrl+Space completes, and Tab indents. To leave it by keyboard, press Escape and then Tab.",
+        builtins.join(", "),
+        faultline::scenario::words::thousands(limits::FUEL_MAX.into()),
+        faultline::scenario::words::thousands(limits::STATE_CELLS_MAX as u64),
+    ))
+}
+
+fn taught_in(task: &Task, lessons: &BTreeMap<String, Lesson>) -> Markup {
+    let slugs: Vec<&str> = path::lessons()
+        .filter(|stop| task.lessons.contains(&stop.number))
+        .map(|stop| stop.slug)
+        .collect();
+    if slugs.is_empty() { Markup::default() } else { lesson_links("Taught in", &slugs, lessons) }
+}
