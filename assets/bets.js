@@ -1,10 +1,29 @@
 // Marks an experiment's card while the place of its bet is in view. As long as the bet is open, the style sheet then blurs the text below
-// the card, which usually tells the answer.
+// the card, which usually tells the answer. If the reader has scrolled there and stays, the playground hears of it and shows the bet's scene.
 (() => {
   // Rounding keeps the ratio of a whole element just under 1.
   const WHOLE = 0.99;
+  const STAY_MS = 400;
+  let timer = 0;
+
+  const settle = () => {
+    const card = scrollY > 0 ? document.querySelector(".experiment[data-asks]:has(.bet[data-open])") : null;
+    const before = document.querySelector(".experiment[data-in-view]");
+    if (card === before) return;
+
+    before?.removeAttribute("data-in-view");
+    card?.setAttribute("data-in-view", "");
+    dispatchEvent(new Event("bet-in-view"));
+  };
+  const settleSoon = () => {
+    clearTimeout(timer);
+    timer = window.setTimeout(settle, STAY_MS);
+  };
+
   const observer = new IntersectionObserver((entries) => {
     for (const { target, intersectionRatio } of entries) target.closest(".experiment")?.toggleAttribute("data-asks", intersectionRatio >= WHOLE);
+    settleSoon();
   }, { threshold: WHOLE });
   for (const bet of document.querySelectorAll(".lesson .experiment-controls[id$='-bet']")) observer.observe(bet);
+  addEventListener("scroll", settleSoon, { passive: true });
 })();

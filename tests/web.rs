@@ -235,7 +235,7 @@ impl Mounted {
         flush().await;
     }
 
-    /// "step 3", "step 2 of 3".
+    /// "step 8", "step 7 of 8".
     fn step(&self) -> String {
         self.text(".readout span")
     }
@@ -254,7 +254,7 @@ const SCRUBBER: &str = ".pg-transport input[type=range]";
 async fn a_lesson_opens_with_its_first_run_at_its_beginning() {
     let page = mounted().await;
     assert_eq!(page.text(".pg-scenario"), "The first run");
-    assert_eq!(page.step(), "step 0");
+    assert_eq!(page.step(), "step 5", "the nodes have started");
     assert_eq!(page.main_button(), "Play");
     assert!(page.find(".pg-notice").is_none());
 }
@@ -265,11 +265,11 @@ async fn the_transport_steps_and_steps_back() {
     for _ in 0..3 {
         page.click(STEP).await;
     }
-    assert_eq!(page.step(), "step 3");
+    assert_eq!(page.step(), "step 8");
     page.click(STEP_BACK).await;
     assert_eq!(page.step(), "step 2 of 3");
     page.click(STEP).await;
-    assert_eq!(page.step(), "step 3");
+    assert_eq!(page.step(), "step 8");
 }
 
 #[wasm_bindgen_test]
@@ -284,7 +284,7 @@ async fn time_passes_only_while_the_run_plays() {
     page.click(".pg-transport .btn-main").await;
     assert_eq!(page.main_button(), "Play");
     let (step, moment) = (page.step(), page.text(".readout b"));
-    assert_ne!(step, "step 0");
+    assert_ne!(step, "step 5");
     assert!(moment.ends_with(" s"), "about two seconds, and not {moment}");
     page.click(STEP_BACK).await;
     page.click(STEP).await;
@@ -294,7 +294,7 @@ async fn time_passes_only_while_the_run_plays() {
 #[wasm_bindgen_test]
 async fn the_keyboard_steps_and_rewinds() {
     let page = mounted().await;
-    for _ in 0..8 {
+    for _ in 0..3 {
         page.press(SCRUBBER, "ArrowRight").await;
     }
     assert_eq!(page.step(), "step 8");
@@ -369,7 +369,7 @@ async fn a_bad_link_is_explained_and_takes_nothing_away() {
         assert_eq!(page.text(".pg-notice p"), sentence);
         assert_eq!(
             (page.text(".pg-scenario").as_str(), page.step().as_str()),
-            ("The first run", "step 2")
+            ("The first run", "step 7")
         );
     }
     page.click(".pg-notice button").await;

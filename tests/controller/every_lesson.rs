@@ -4,14 +4,14 @@ use crate::page::{Page, slugs};
 use crate::parallel::all;
 use faultline::lessons::Experiment;
 use faultline::lessons::outage::PLAY;
-use presenter::action::{Action, Touring};
+use presenter::action::{Action, Walking};
 use presenter::controller::{Input, bet};
 
 /// The longest that a reader watches an experiment, in real milliseconds.
 pub const PATIENCE_MS: f64 = 60_000.0;
 
 /// Checks each lesson, and fails with all complaints.
-fn in_each_lesson(check: impl Fn(&str) -> Vec<String> + Sync) {
+pub fn in_each_lesson(check: impl Fn(&str) -> Vec<String> + Sync) {
     // Reading a lesson is parallel itself, and must not wait inside a task of the same pool.
     let slugs = slugs();
     slugs.iter().for_each(|slug| _ = Page::of(slug));
@@ -88,18 +88,18 @@ fn a_tour_pauses_at_each_station_within_seconds() {
         let (lesson, beats) = (page.lesson.clone(), page.beats().to_vec());
         let visit = |(index, station): (usize, &faultline::lessons::Station)| {
             if page.story_bet().is_some() {
-                page.act(Action::Tour(Touring::Next));
+                page.act(Action::Walk(Walking::Next));
             }
-            match beats.get(index).filter(|_| page.is_tour_at_end()) {
+            match beats.get(index).filter(|_| page.tour().is_some() && !page.can_go_on()) {
                 Some(beat) => page.tell(Input::Address(format!("{PLAY}{}", beat.id))),
                 None => {
-                    page.act(Action::Tour(if index == 0 { Touring::Begin } else { Touring::Next }))
+                    page.act(if index == 0 { Action::Tour } else { Action::Walk(Walking::Next) })
                 }
             }
             page.watch(20_000.0, |_| false);
             let is_there = !page.look.playing
                 && page.run.now_us() == station.at_us
-                && page.tour.index == index;
+                && page.tour().unwrap().index == index;
             (!is_there).then(|| format!("station {} is not reached", index + 1))
         };
         lesson.tour.iter().enumerate().filter_map(visit).collect()

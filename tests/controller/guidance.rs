@@ -18,7 +18,7 @@ pub fn set_up(page: &mut Page, experiment: &Experiment) -> bool {
     page.act(Action::SetUp(experiment.id.clone()));
     let attempt = page.attempt.as_ref().unwrap();
     let has_hint = attempt.hint(&page.run.timeline.borrow()).is_some();
-    (attempt.next != Next::Unknown || has_hint) && page.look.cue != Some(Cue::SelectAll)
+    (attempt.next != Next::Unknown || has_hint) && page.look.cue != Some(Cue::CrashMany)
 }
 
 /// Plays, and hands each move that is due to `make`, until the goal is reached.

@@ -13,6 +13,7 @@ mod every_lesson;
 mod experiments;
 mod grading;
 mod guidance;
+mod in_motion;
 mod menus;
 mod other_ways;
 mod outages;
@@ -20,6 +21,7 @@ mod page;
 #[path = "../kit/parallel.rs"]
 mod parallel;
 mod playback;
+mod playing_out;
 mod promises;
 mod puzzles;
 mod scenes;

@@ -3,7 +3,8 @@
 use crate::page::Page;
 use faultline::lessons::outage::{BET, Beat, OUTAGES, PLAY};
 use faultline::lessons::views::Verdict;
-use presenter::action::{Action, Touring};
+use presenter::action::{Action, Walking};
+use presenter::controller::walkthrough::Subject;
 use presenter::controller::{Effect, Input};
 
 const OUTAGE: &str = "outages/aws-2025";
@@ -28,8 +29,9 @@ fn the_bet_is_asked_before_the_next_station_counts_once_and_plays_on() {
     begin(&mut page, &asks);
     assert_eq!(page.story_bet(), None);
     page.watch(20_000.0, |_| false);
-    page.act(Action::Tour(Touring::Next));
-    assert!(page.tour.asks && page.story_bet().is_some(), "Next does not skip it");
+    page.act(Action::Walk(Walking::Next));
+    assert!(matches!(page.tour().unwrap().subject, Subject::Tour { asks: true }));
+    assert!(page.story_bet().is_some(), "Next does not skip it");
 
     page.act(Action::Bet(BET.to_owned(), 1));
     assert!(page.look.playing && page.beat().unwrap().settles.is_some());
@@ -56,8 +58,8 @@ fn a_fix_counts_once_its_replay_has_ended_and_leads_to_no_other() {
     assert!(page.progress.reached.is_empty());
     page.watch(20_000.0, |_| false);
     assert!(page.progress.reached.contains_key(&fix) && page.effects.contains(&Effect::Save));
-    for touring in [Touring::Next, Touring::Back] {
-        page.act(Action::Tour(touring));
+    for walking in [Walking::Next, Walking::Back] {
+        page.act(Action::Walk(walking));
         assert_eq!(page.beat_reached().map(|beat| &beat.id), Some(&fix));
     }
     assert!(!page.effects.contains(&Effect::Visit), "the reader's place on the path stays");

@@ -1,15 +1,14 @@
 //! The automatic speed, what stops and resumes a run, and the captions on the way.
 
 use crate::page::Page;
-use faultline::sim::{Argument, Choice, CommandCall, Intervention, NodeId};
-use presenter::action::{Action, Menu, Selected};
+use presenter::action::Action;
 
 /// Lesson 12, playing, with the retry just sent.
 fn with_a_message() -> Page {
     let mut page = Page::of("12");
     page.controller.is_still = true;
     page.act(Action::Play);
-    page.watch(5_000.0, |page| page.run.now_us() >= 400_000);
+    page.watch(20_000.0, |page| page.run.now_us() > 400_000);
     page
 }
 
@@ -37,11 +36,11 @@ fn a_pointer_on_a_message_nearly_stops_it() {
 fn idle_time_is_skipped_and_says_so() {
     let mut page = Page::of("08");
     page.act(Action::Play);
-    page.watch(1_000.0, |page| page.is_skipping());
-    assert!(page.is_skipping() && page.in_flight().is_empty());
+    page.watch(1_000.0, |page| page.is_winding());
+    assert!(page.is_winding() && page.in_flight().is_empty());
     page.watch(1_000.0, |page| !page.in_flight().is_empty());
     page.frame();
-    assert!(!page.is_skipping() && !page.in_flight().is_empty());
+    assert!(!page.is_winding() && !page.in_flight().is_empty());
 }
 
 #[test]
@@ -58,30 +57,6 @@ fn the_speed_never_changes_the_run() {
     let fingerprint = |page: &Page| page.run.timeline.borrow().clock().fingerprint();
     assert!(auto.steps() > 20);
     assert_eq!((auto.steps(), fingerprint(&auto)), (fixed.steps(), fingerprint(&fixed)));
-}
-
-/// Whether the run plays after the reader has chosen from the leader's menu.
-fn plays_after(was_playing: bool, choice: fn(&Page) -> Choice) -> bool {
-    let mut page = Page::of("08");
-    page.act(Action::OpenNamed("one-leader".to_owned()));
-    page.act(if was_playing { Action::Play } else { Action::Pause });
-    page.act(Action::Menu(Some(Menu { about: Selected::Node(NodeId(0)), x: 0, y: 0 })));
-    page.act(Action::Pause);
-    page.intervene(Intervention::Do(choice(&page)));
-    assert_eq!(page.notice, None);
-    page.look.playing
-}
-
-#[test]
-fn a_request_resumes_a_run_that_its_menu_stopped_and_a_fault_does_not() {
-    let write = |page: &Page| Choice::Command {
-        id: page.run.timeline.borrow().clock().world().next_command(0),
-        node: NodeId(0),
-        call: CommandCall { command: 0, arguments: vec![Argument::Number(5)] },
-    };
-    assert!(plays_after(true, write));
-    assert!(!plays_after(false, write));
-    assert!(!plays_after(true, |_| Choice::Crash(NodeId(0))));
 }
 
 #[test]

@@ -68,11 +68,13 @@ impl Table {
         self.settle();
     }
 
-    /// Presses Play, unless the attempt has ended. Nothing but its ending pauses it.
+    /// Presses Play, unless the attempt has ended. A run in which nothing is left to happen waits once.
     fn play_out(&mut self) {
-        if self.desk.standing.ending.is_none() {
-            self.page.play(PLAY_MS);
-            self.settle();
+        for _ in 0..2 {
+            if self.desk.standing.ending.is_none() {
+                self.page.play(PLAY_MS);
+                self.settle();
+            }
         }
         assert!(self.desk.standing.ending.is_some(), "{} does not end", self.desk.puzzle.id);
     }
@@ -280,4 +282,22 @@ fn an_assigned_variant_opens_first_hides_its_solution_and_counts_even_if_that_wa
     assert!(table.desk.index == 4 && table.desk.hides_solution());
     table.solve();
     assert!(table.desk.record().score.is_some() && !table.desk.hides_solution());
+}
+
+#[test]
+fn an_action_plays_until_its_own_messages_are_under_way_and_play_stops_short_of_the_deadline() {
+    let mut table = Table::of(BREAK).unwrap();
+    let given = table.desk.hosted.scenario.journal.len();
+    let opened_us = table.page.run.now_us();
+    let mut moves = table.solution().journal.into_iter().skip(given).map(|entry| entry.what);
+    let request = moves.find(|what| matches!(what, Intervention::Do(Choice::Command { .. })));
+    table.act(Action::Do(request.unwrap()));
+    let sent = table.page.in_flight();
+    table.page.watch(PLAY_MS, |_| false);
+    assert!(table.page.run.now_us() > opened_us && !sent.is_empty());
+    assert_eq!(table.page.in_flight(), sent);
+
+    table.page.play(PLAY_MS);
+    table.settle();
+    assert!(table.page.in_flight().is_empty() && table.desk.standing.ending.is_none());
 }

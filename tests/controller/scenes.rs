@@ -5,8 +5,8 @@ use crate::page::{Page, slugs};
 use crate::parallel::all;
 use faultline::sim::scene::{Cargo, Drawing, Fill, Grip, Knob, Piece, Press, Scene, Seat};
 use faultline::sim::{Choice, Intervention, NodeId};
-use faultline::ui::pictures::stage::knobs::{choice, command};
 use presenter::action::{Action, Sight};
+use presenter::stage::knobs::{choice, command};
 
 fn scene(page: &Page) -> Scene {
     let timeline = page.run.timeline.borrow();

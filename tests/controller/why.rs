@@ -5,15 +5,15 @@ use crate::every_lesson::in_each_experiment;
 use crate::guidance::{follow, set_up};
 use crate::page::Page;
 use faultline::sim::{Choice, Intervention, NodeId};
-use presenter::action::{Action, Exploring, Lit, Touring};
+use presenter::action::{Action, Exploring, Lit, Walking};
 
 /// Goes through the replay up to its last stop, and returns the sentences.
 pub fn replay(page: &mut Page) -> Result<Vec<String>, String> {
     let mut said = Vec::new();
-    page.act(Action::Why(Touring::Begin));
+    page.act(Action::Why);
     loop {
         page.watch(10_000.0, |_| false);
-        let why = page.why.as_ref().ok_or("there is no replay")?;
+        let why = page.why().ok_or("there is no replay")?;
         let stop = why.stop().unwrap();
         if page.look.playing || page.run.now_us() != stop.moment.time_us {
             return Err(format!("the run does not hold at \u{201c}{}\u{201d}", stop.say));
@@ -25,7 +25,7 @@ pub fn replay(page: &mut Page) -> Result<Vec<String>, String> {
         if why.is_at_end() {
             return Ok(said);
         }
-        page.act(Action::Why(Touring::Next));
+        page.act(Action::Walk(Walking::Next));
     }
 }
 
@@ -54,7 +54,7 @@ fn every_stop_is_found_in_the_guided_run_which_stays_as_it_was() {
         if !is_whole || !said[0].ends_with(words.rsplit(' ').next().unwrap()) {
             return Err(format!("a stop is missing from {said:?}"));
         }
-        page.act(Action::Why(Touring::TakeOver));
+        page.act(Action::Walk(Walking::Leave));
         let is_back = place(page) == before && attempt(page).is_reached();
         if is_back && page.look.lit == Lit::default() {
             Ok(())
@@ -86,11 +86,11 @@ fn the_last_stop_is_the_same_moment_with_the_rule_on_and_any_deed_returns_to_the
     };
     replay(&mut page).unwrap();
     assert_eq!(look(&page), (reached_us, 1, true));
-    page.act(Action::Why(Touring::Back));
+    page.act(Action::Walk(Walking::Back));
     assert_eq!(look(&page), (reached_us, 0, false));
-    page.act(Action::Why(Touring::Next));
+    page.act(Action::Walk(Walking::Next));
     page.intervene(Intervention::Do(Choice::Crash(NodeId(2))));
-    assert!(page.why.is_none());
+    assert!(page.why().is_none());
     assert_eq!(look(&page), (reached_us, 0, false));
 }
 
@@ -105,7 +105,7 @@ fn a_run_that_a_search_has_found_is_replayed_before_or_after_it_was_played() {
         }
         let said = replay(&mut page).unwrap();
         assert!(said.len() == 3 && said[2].ends_with("charges 20 again."), "{said:?}");
-        page.act(Action::Why(Touring::TakeOver));
+        page.act(Action::Walk(Walking::Leave));
         assert_eq!(replay(&mut page), Ok(said));
         let run = page.run.timeline.borrow();
         assert_eq!((run.branches().len(), run.violations().len()), (2, 1));
@@ -117,10 +117,10 @@ fn an_edited_history_is_explained_model_by_model_until_it_is_edited_again() {
     let mut page = begin("02", "drag");
     let goal = page.experiment().unwrap().0.history.clone().unwrap();
     page.act(Action::History(Some(judge::format::lines::parse(&goal.solution).unwrap().into())));
-    page.act(Action::Why(Touring::Begin));
+    page.act(Action::Why);
     assert_eq!(page.look.model, Some(judge::Model::Linearizable));
-    page.act(Action::Why(Touring::Next));
+    page.act(Action::Walk(Walking::Next));
     assert_eq!(page.look.model, Some(judge::Model::Sequential));
     page.act(Action::History(None));
-    assert!(page.why.is_none() && page.look.model.is_none() && !attempt(&page).is_reached());
+    assert!(page.why().is_none() && page.look.model.is_none() && !attempt(&page).is_reached());
 }

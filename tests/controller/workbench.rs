@@ -39,7 +39,7 @@ fn playground(bench: &mut Bench) -> Controller {
 /// Goes to the last step of the story, and returns what is said there and on the picture.
 fn ending(playground: &mut Controller) -> (String, Option<Verdict>) {
     let story = Rc::clone(playground.story().expect("the run is told"));
-    playground.handle(controller::Input::Act(story.seek(story.lines.len())));
+    playground.handle(controller::Input::Act(story.lines.last().unwrap().seek()));
     let timeline = playground.run.timeline.borrow();
     assert_eq!(story.told(&timeline), story.lines.len());
     (story.lines.last().unwrap().means.as_deref().unwrap().to_owned(), verdict(None, &timeline))

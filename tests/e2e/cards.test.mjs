@@ -34,7 +34,7 @@ lessonTest('a card has the switch that it needs, its checklist follows the run, 
   assert.deepEqual([await promise(page), await caption(page).getAttribute('data-tone')], ['holds', null], 'before it, nothing is broken');
   assert.match(await status(card).textContent(), /^Under way again/);
   await card.getByText('reached before').waitFor();
-  await control(page, 'First violation').click();
+  await key(page, 'Next key moment').click();
   assert.equal(await promise(page), 'broken');
 });
 

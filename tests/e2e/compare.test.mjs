@@ -53,7 +53,8 @@ lessonTest('a rule switched off in one of two runs: they part, only one breaks, 
   await assertAccessible(page, '#playground');
   await shoot(page, 'compare-two');
 
-  await scrubber(page).fill(String(broken));
+  await scrubber(page).press('End');
+  assert.equal(await now(page), broken);
   await control(page, 'End the comparison').first().click();
   assert.equal(await there(page).count(), 0);
   assert.equal(await linkOf(page), mine);

@@ -188,9 +188,6 @@ lessonTest('a button that goes with what it did leaves the focus in the playgrou
   await press(notice(page).getByRole('button', { name: 'Close this message' }));
 
   await playSolution(page, 'forget-vote');
-  await key(page, 'Step').press('Enter');
-  await press(control(page, 'First violation'));
-
   await press(control(page, 'Your turn'));
   await opened(page);
   await openTool(page, 'Settings');

@@ -46,7 +46,7 @@ export const nodes = (page) => page.locator('.node').evaluateAll((all) => all.ma
 /** The terms of nodes, by the words for them. */
 export const termsOf = (words) => words.map((one) => Number(/, term (\d+)/.exec(one)?.[1] ?? 0));
 /** The present moment, in virtual microseconds. */
-export const now = async (page) => Number(await scrubber(page).inputValue());
+export const now = async (page) => Number(await scrubber(page).getAttribute('data-us'));
 export const stepCount = async (page) => Number(/step (\d+)/.exec(await scrubber(page).getAttribute('aria-valuetext'))[1]);
 
 /** All that tells one moment of a run from another. Not where things are drawn: that depends on the size of the stage. */
@@ -55,7 +55,7 @@ export function picture(page) {
     const read = (selector, of) => [...document.querySelectorAll(selector)].map(of).sort();
     const named = (one) => `${one.getAttribute('aria-label')} ${one.dataset.state}`;
     return {
-      readout: document.querySelector('.readout').textContent,
+      readout: read('.readout .num', (one) => one.textContent),
       cluster: read('svg.stage', (one) => one.getAttribute('aria-label')),
       nodes: read('.node', (one) => `${named(one)} ${one.dataset.role}`),
       timers: read('.node .node-timer', (one) => one.getAttribute('stroke-dasharray')),
@@ -117,10 +117,10 @@ export async function setSpeed(page, label) {
   await page.locator('#speed').selectOption({ label });
 }
 
-/** Plays in virtual frames until `probe()` is true, and stops. */
+/** Plays in virtual frames until `probe()` is true, and pauses. An action may have set the run going already. */
 export function playUntil(page, what, probe) {
   return withFramesHeld(page, async () => {
-    await key(page, 'Play').click();
+    if (await isThere(key(page, 'Play'))) await key(page, 'Play').click();
     await playFramesUntil(page, what, probe);
     await pause(page);
   });
@@ -131,6 +131,14 @@ export async function pause(page) {
   // In one step, because the run may stop between a look and a click.
   await time(page).evaluate((keys) => keys.querySelector('[aria-label=Pause]')?.click());
   await key(page, 'Play').waitFor();
+}
+
+/** Pauses a run that waits, without letting time pass, so that the next actions share one instant. */
+export function freeze(page) {
+  return withFramesHeld(page, async () => {
+    await page.evaluate(() => document.querySelector('#play[aria-label=Play]')?.click());
+    await page.evaluate(() => document.getElementById('play').click());
+  });
 }
 
 /** Plays one event at a time, so that a run is the same however fast the machine is, until `probe()` is true. */

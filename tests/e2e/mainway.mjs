@@ -10,7 +10,7 @@ import { openBrowser } from './webdriver.mjs';
 
 const count = (page, selector) => page.evaluate((one) => document.querySelectorAll(one).length, selector);
 const text = (page, selector) => page.evaluate((one) => document.querySelector(one)?.textContent.trim() ?? '', selector);
-const now = (page) => page.evaluate(() => Number(document.querySelector('input[type=range][aria-label="Moment of the run"]').value));
+const now = (page) => page.evaluate(() => Number(document.querySelector('input[type=range][aria-label="Moment of the run"]').dataset.us));
 const LEADER = '.node[data-role=leader][data-state=up]';
 
 /** Goes to a page, and waits for the program: the prerendered playground looks the same without it. */
@@ -76,14 +76,14 @@ async function breakAndSend(site, newPage) {
   await playUntil(page, 'time passes', async () => (await now(page)) > cutUs + 1_000_000);
 
   // Back to before the cut: it is not there. Forward again: it is.
-  const seek = (moment) =>
+  const seek = (position) =>
     page.evaluate((value) => {
       const range = document.querySelector('input[type=range][aria-label="Moment of the run"]');
       range.value = value;
       range.dispatchEvent(new Event('input', { bubbles: true }));
       range.dispatchEvent(new Event('change', { bubbles: true }));
-    }, String(moment));
-  await seek(Math.floor(cutUs / 2));
+    }, String(position));
+  await seek(100);
   await eventually('no cut', async () => (await count(page, '.cut')) === 0);
   // To the end of what has been played.
   await seek(await page.evaluate(() => document.querySelector('input[type=range][aria-label="Moment of the run"]').max));

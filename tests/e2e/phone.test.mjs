@@ -124,9 +124,9 @@ phoneTest('the switch that an experiment needs is in sight above the dock, and n
   }
 });
 
-phoneTest('the dock keeps a key caption, and a menu leaves the stage free', async (page) => {
+phoneTest('the sentence stands under the picture, and a menu leaves the stage free', async (page) => {
   await openRun(page, 'deaf-node');
-  await stepUntil(page, 'two captions', () => page.locator('.dock .caption-earlier').isVisible(), 100);
+  assert.ok((await page.locator('.caption').boundingBox()).height > 40);
   for (const state of ['half', 'full']) {
     await eventually(state, async () => (await dock(page)) === state);
     await node(page, 3).locator('.node-disc').tap();

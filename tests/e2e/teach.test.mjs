@@ -318,7 +318,7 @@ readerTest('a challenge works in a page of another origin, in a box without stor
     const frame = page.frameLocator('iframe');
     await frame.locator('#playground[data-live]').waitFor();
     assert.match(await frame.getByRole('region', { name: 'The challenge' }).textContent(), /Topple/);
-    const moment = async () => Number(await frame.getByLabel('Moment of the run').inputValue());
+    const moment = async () => Number(await frame.getByLabel('Moment of the run').getAttribute('data-us'));
     for (const width of [800, 480, 320]) {
       await page.setViewportSize({ width, height: 700 });
       await eventually(`it fits ${width} px`, () => frame.locator('html').evaluate((root, most) => root.scrollWidth <= root.clientWidth && root.clientWidth <= most, width));

@@ -23,12 +23,12 @@ readerTest('a reader elects, crashes, cuts, heals, rewinds, branches, and sends 
   const first = await idOf(leaders(page));
   const elected = await caption(page).textContent();
 
-  // The leader crashes; opening its menu stops time.
+  // The leader crashes; opening its menu stops time, and the crash sets it going again.
   await withFramesHeld(page, async () => {
     await key(page, 'Play').click();
     await choose(page, leaders(page), 'Crash');
+    await key(page, 'Pause').click();
   });
-  await key(page, 'Play').waitFor();
   assert.notEqual(await caption(page).textContent(), elected);
   assert.equal(await node(page, first).getAttribute('data-state'), 'down');
 
@@ -86,12 +86,13 @@ readerTest('a reader elects, crashes, cuts, heals, rewinds, branches, and sends 
   const healed = await picture(page);
   assert.notEqual(await idOf(leaders(page)), old, 'the leader of the majority stays');
 
-  // Back to the cut by a click on the scrubber, then exactly.
-  const { x, y, width, height } = await scrubber(page).boundingBox();
-  const spanUs = Number(await scrubber(page).getAttribute('max'));
-  await page.mouse.click(x + (cutUs / spanUs) * width, y + height / 2);
-  assert.ok(Math.abs((await now(page)) - cutUs) < spanUs / 20, `clicked at ${cutUs}, came to ${await now(page)}`);
-  await scrubber(page).fill(String(cutUs));
+  // Back to the cut, by a click on its mark.
+  for (const mark of await page.locator('.scrub-marks [data-kind=moment]').all()) {
+    const { x, y, width, height } = await mark.boundingBox();
+    await page.mouse.click(x + width / 2, y + height / 2);
+    if ((await now(page)) >= cutUs) break;
+  }
+  assert.equal(await now(page), cutUs);
   await eventually('the cut is back', async () => (await page.locator('.cut').count()) === 1);
   assert.equal(await leaders(page).count(), 1);
   assert.equal(await idOf(leaders(page)), old);

@@ -1,7 +1,7 @@
 //! The way to an experiment's goal: the moves of its solution, tried again from wherever the reader
 //! is. That says what to do next, and when those moves no longer lead to the goal.
 
-use crate::goal::Goal;
+use crate::goal::{Goal, deed};
 use engine::sim::timeline::Entry;
 use engine::sim::{Choice, Error, Intervention, MessageId, Timeline, TimerId, World};
 use scenario::Scenario;
@@ -15,6 +15,9 @@ const EVENTS_MAX: u32 = 20_000;
 const PATIENCE_US: u64 = 2_000_000;
 /// How often a rehearsal looks at the goal after its last move.
 const LOOKS: u64 = 8;
+
+/// The time that a reader who does not pause leaves between two moves, in virtual microseconds.
+const APART_US: u64 = 500_000;
 
 /// One intervention of a solution.
 struct Move {
@@ -66,6 +69,8 @@ enum Timing {
     Eager,
     /// Each at the solution's own moment, although the reader's moves were at others.
     Punctual,
+    /// As `Spaced`, but with time to play out between the moves of one instant.
+    Apart,
 }
 
 /// How closely something that the reader did must match a move to stand for it.
@@ -141,6 +146,14 @@ impl Move {
             }
             (what, _) => what.clone(),
         })
+    }
+
+    /// Whether it is a second gesture at the instant of the move `before`. A setting races with nothing,
+    /// and one gesture cuts or mends several links.
+    fn races(&self, before: &Move) -> bool {
+        let is_gesture =
+            |what| !matches!(deed(what), "param" | "network" | "manual" | "cut" | "mend");
+        self.wait_us == 0 && is_gesture(&self.what) && is_gesture(&before.what)
     }
 
     /// The solution's own message if it is in flight, or else the oldest like it.
@@ -268,19 +281,49 @@ impl Route {
         }
     }
 
+    /// When the solution would make the next move, after the reader's last, in virtual microseconds.
+    /// `None` if the goal can't be reached from there.
+    pub fn unhurried_us(&self, timeline: &Timeline) -> Option<u64> {
+        let done = timeline.journal().get(self.opening.1..)?;
+        let left = self.left_after(done, Likeness::AnyValue);
+        match self.rehearse(&self.goal, timeline, &left, Timing::Spaced, done.last()?.at.time_us)? {
+            Next::Move(_, due_us) => Some(due_us),
+            _ => None,
+        }
+    }
+
+    /// Whether the goal needs several moves at one instant, from the opening moment `start`.
+    pub fn is_race(&self, start: &Timeline) -> bool {
+        let moves: Vec<&Move> = self.moves.iter().collect();
+        moves.windows(2).any(|pair| pair[1].races(pair[0]))
+            && self.rehearse(&self.goal, start, &moves, Timing::Apart, self.opening.0)
+                == Some(Next::Lost)
+    }
+
+    /// The moves that the reader's deeds leave to be made.
+    fn left_after(&self, done: &[Entry], likeness: Likeness) -> Vec<&Move> {
+        let mut left: Vec<&Move> = self.moves.iter().collect();
+        for entry in done {
+            let is_made = |next: &&Move| next.is_made_by(&entry.what, likeness);
+            if let Some(made) = left.iter().position(is_made) {
+                left.remove(made);
+            }
+        }
+        left
+    }
+
+    /// Whether a deed of the present instant stands for a move of the solution.
+    pub fn has_just_moved(&self, timeline: &Timeline) -> bool {
+        let done = timeline.journal().get(self.opening.1..).unwrap_or_default();
+        let before = done.partition_point(|entry| entry.at.time_us < timeline.now_us());
+        let count = |done| self.left_after(done, Likeness::AnyValue).len();
+        count(done) < count(&done[..before])
+    }
+
     fn next_to(&self, goal: &Goal, timeline: &Timeline) -> Next {
         let done = timeline.journal().get(self.opening.1..).unwrap_or_default();
         let likenesses = [Likeness::AnyValue, Likeness::Usual, Likeness::SameNode, Likeness::Exact];
-        let [fewer, left, more, most] = likenesses.map(|likeness| {
-            let mut left: Vec<&Move> = self.moves.iter().collect();
-            for entry in done {
-                let is_made = |next: &&Move| next.is_made_by(&entry.what, likeness);
-                if let Some(made) = left.iter().position(is_made) {
-                    left.remove(made);
-                }
-            }
-            left
-        });
+        let [fewer, left, more, most] = likenesses.map(|likeness| self.left_after(done, likeness));
         // The reader's own value for a setting may do as well as the solution's.
         let own = (fewer.len() < left.len()).then(|| self.next_of(goal, &fewer, timeline, done));
         if let Some(next @ (Next::Move(..) | Next::Play)) = own {
@@ -342,13 +385,18 @@ impl Route {
         let mut next = Next::Play;
         for (index, step) in moves.iter().enumerate() {
             let waits = match timing {
-                Timing::Spaced | Timing::Punctual => true,
+                Timing::Spaced | Timing::Punctual | Timing::Apart => true,
                 Timing::Eager => index > 0 && step.kind.is_none(),
                 Timing::AtOnce | Timing::Never => index > 0,
             };
             if waits {
-                let due_us =
-                    if timing == Timing::Punctual { step.at_us } else { last_us + step.wait_us };
+                let due_us = match timing {
+                    Timing::Punctual => step.at_us,
+                    Timing::Apart if index > 0 && step.races(moves[index - 1]) => {
+                        last_us + APART_US
+                    }
+                    _ => last_us + step.wait_us,
+                };
                 run.play_past(due_us.max(run.timeline.now_us()))?;
             }
             let Some(what) = run.wait_for(step, run.timeline.now_us() + patience_us)? else {

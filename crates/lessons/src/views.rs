@@ -56,9 +56,11 @@ pub struct View {
     pub hides_network: bool,
     /// Whether the picture or a tab answers the experiment's bet. Until that is placed, only the stage is shown.
     pub answers_bet: bool,
-    /// How much of the run is worth watching, in virtual microseconds. The automatic speed gets
-    /// through it in a quarter of a minute.
+    /// How much of the run is worth watching, in virtual microseconds. The automatic speed winds
+    /// through its routine in twelve seconds.
     pub lasts_us: Option<u64>,
+    /// Whether the run is a steady flow, which goes on after an action.
+    pub flows: bool,
 }
 
 impl Default for View {
@@ -73,6 +75,7 @@ impl Default for View {
             hides_network: false,
             answers_bet: false,
             lasts_us: None,
+            flows: false,
         }
     }
 }

@@ -16,10 +16,16 @@ use std::rc::Rc;
 pub enum Action {
     /// Start playback.
     Play,
-    /// Pause playback.
+    /// Stop time. Until Play, actions do not set it going.
     Pause,
+    /// Stop time while the reader aims at something. Their action sets it going again.
+    Interrupt,
     /// Toggle between playing and paused.
     TogglePlay,
+    /// Go to the next key moment.
+    NextMoment,
+    /// Go to the key moment before.
+    PreviousMoment,
     /// Advance by one event.
     Step,
     /// Go back by one event.
@@ -84,8 +90,8 @@ pub enum Action {
     ShowMe,
     /// Pick what a node should do, by the index of the option, or go on with the experiment.
     Decide(Option<u8>),
-    /// Control the replay that explains an experiment's result.
-    Why(Touring),
+    /// Begin the replay that explains an experiment's result.
+    Why,
     /// Do an experiment without its bet.
     SkipBet(String),
     /// Play an experiment's solution.
@@ -104,25 +110,25 @@ pub enum Action {
     CloseNote,
     /// Leave the challenge: the run stays, and nothing is locked any more.
     LeaveChallenge,
-    /// Control the lesson's tour.
-    Tour(Touring),
+    /// Begin the lesson's tour, or go on where the reader took over.
+    Tour,
+    /// Move through the walkthrough.
+    Walk(Walking),
     /// Compare this run with others.
     Compare(Comparing),
     /// An action that comes from the other run's side of a comparison.
     OnOther(Box<Action>),
 }
 
-/// What a reader asks of the tour, or of a replay.
+/// What a reader asks of a walkthrough.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Touring {
-    /// Begin it, or go on where the reader took over.
-    Begin,
-    /// To the next station.
+pub enum Walking {
+    /// To the next stop.
     Next,
     /// To the one before.
     Back,
-    /// Leave the tour and hand the run to the reader.
-    TakeOver,
+    /// End it, and hand the run to the reader.
+    Leave,
 }
 
 /// One of two runs that are compared.
@@ -199,12 +205,18 @@ pub enum Selected {
 pub enum Cue {
     /// A node, a message, or a link.
     At(Selected),
+    /// A button of the picture, by its place among the knobs.
+    Knob(usize),
+    /// The button under the bin of this node.
+    Bin(NodeId),
     /// The button that draws a partition.
     Partition,
     /// The button that ends all partitions.
     Heal,
     /// The button that selects all nodes of a crowd.
     SelectAll,
+    /// The button that crashes a part of a crowd.
+    CrashMany,
 }
 
 /// The nodes that stand out on the stage, while the rest is dimmed. With none, nothing is dimmed.
@@ -362,7 +374,7 @@ pub const SPEEDS: &[(u32, u32, &str)] = &[
     (20, 1, "20×"),
 ];
 
-/// The speed that follows the run: a message takes about a second, and idle time passes quickly.
+/// The speed that the director chooses.
 pub const SPEED_AUTO: u8 = SPEEDS.len() as u8;
 
 /// Index of a fixed speed that is slow enough to click a message in flight.
@@ -373,6 +385,8 @@ pub const SPEED_USUAL: u8 = 3;
 pub struct Look {
     /// Whether the run is playing.
     pub playing: bool,
+    /// Whether the reader has stopped time, so that actions share one instant.
+    pub is_paused: bool,
     /// Index into [`SPEEDS`], or [`SPEED_AUTO`].
     pub speed: u8,
     /// The current selection.

@@ -7,6 +7,7 @@ pub mod action;
 pub mod controller;
 pub mod pixels;
 pub mod run;
+pub mod scrubber;
 pub mod stage;
 pub mod time;
 pub mod tone;

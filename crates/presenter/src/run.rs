@@ -1,12 +1,13 @@
 //! A run as components see it: shared, read-only, and equal only to itself at the same moment.
 
 use crate::action::Selected;
-use engine::sim::{CommandCall, Event, Intervention, NodeId, Scope, Timeline};
+use engine::sim::{CommandCall, Event, Intervention, MessageId, NodeId, Scope, Timeline};
 use judge::History;
 use lessons::puzzle::Rules;
 use scenario::Scenario;
 use scenario::challenge::{Challenge, Extras};
 use std::cell::{Ref, RefCell};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// Why something can't be done in a puzzle.
@@ -34,6 +35,8 @@ pub struct Run {
     pub hides_network: bool,
     /// The rules of the puzzle that it is.
     pub rules: Option<Rc<Rules>>,
+    /// The messages that are not routine; `None` if none is routine.
+    pub featured: Option<Rc<BTreeSet<MessageId>>>,
     revision: (u64, u64),
 }
 
@@ -42,6 +45,7 @@ impl PartialEq for Run {
         Rc::ptr_eq(&self.timeline, &other.timeline)
             && self.revision == other.revision
             && self.hides_network == other.hides_network
+            && self.featured.as_ref().map(Rc::as_ptr) == other.featured.as_ref().map(Rc::as_ptr)
     }
 }
 
@@ -69,8 +73,14 @@ impl Run {
             due: None,
             hides_network: false,
             rules: None,
+            featured: None,
             revision: (edits, now_us),
         }
+    }
+
+    /// Whether a message is background traffic, which is drawn without its name.
+    pub fn is_routine(&self, id: MessageId) -> bool {
+        self.featured.as_ref().is_some_and(|featured| !featured.contains(&id))
     }
 
     /// The challenge that it is in.

@@ -6,6 +6,9 @@ use presenter::time::format_time;
 use std::rc::Rc;
 use yew::prelude::*;
 
+/// A longer text, such as a scenario's note, is set smaller, so that the picture keeps its height.
+const SHORT_BYTES_MAX: usize = 125;
+
 /// What [`strip`] shows.
 #[derive(PartialEq)]
 pub struct CaptionStripProps {
@@ -19,25 +22,15 @@ pub struct CaptionStripProps {
     pub step: AttrValue,
 }
 
-/// The key moment that stays in view under a later caption, if there is one.
-pub fn earlier(said: Option<&Utterance>) -> Html {
-    let earlier = said.and_then(|said| said.earlier.clone()).map(AttrValue::from);
-    earlier
-        .map_or_else(Html::default, |text| html! { <span class="caption-earlier">{ text }</span> })
-}
-
 /// The caption strip under the stage. Screen readers announce it if `speaks` is set.
 pub fn strip(props: &CaptionStripProps) -> Html {
-    let (tone, icon) = match &props.said {
-        Some(said) if said.fault => (Some("fault"), "#i-warn"),
-        _ => (None, "#i-flag"),
-    };
+    let is_fault = props.said.as_ref().is_some_and(|said| said.fault);
     let text =
         AttrValue::from(Rc::clone(props.said.as_ref().map_or(&props.note, |said| &said.text)));
     html! {
         <>
-        <div class="caption" data-tone={tone}>
-            { svg::icon(icon) }
+        <div class="caption" data-tone={is_fault.then_some("fault")} data-long={(text.len() > SHORT_BYTES_MAX).then_some("")}>
+            if is_fault { { svg::icon("#i-warn") } }
             <span class="caption-words" role={props.speaks.then_some("status")}>
                 // Keyed by its text, so that a new caption plays its entrance.
                 <span key={text.to_string()} data-fresh="">{ text.clone() }</span>
@@ -45,7 +38,6 @@ pub fn strip(props: &CaptionStripProps) -> Html {
             if let Some(said) = &props.said {
                 <span class="caption-time num">{ format_time(said.time_us) }</span>
             }
-            { earlier(props.said.as_ref()) }
         </div>
         if props.speaks {
             <p class="sr-only" role="status">{ props.step.clone() }</p>

@@ -4,8 +4,8 @@ use super::banner::{self, BannerProps};
 use super::caption::{self, CaptionStripProps};
 use super::panels::{Panels, PanelsProps};
 use super::start::HiddenBody;
-use super::transport::{self, TransportProps};
-use super::{picture, split_view, tabs, task, title, tour};
+use super::transport;
+use super::{picture, split_view, tabs, task, title, walkthrough};
 use crate::ui::widgets::markup::emits;
 use crate::ui::widgets::part::keyed;
 use crate::ui::widgets::svg::icon;
@@ -45,9 +45,8 @@ fn body(state: &Controller, wires: &Wires, task: Option<&Html>) -> Html {
     let (act, split) = (&wires.act, state.comparison.split(&state.run));
     html! {
         <div class="pg-body" id="pg-body" data-pair={split.is_some().then_some("")} data-tool={state.showing.tool().map(|_| "")}
-            data-tour={state.why.as_ref().map(|_| "why").or(state.tour.leads.then_some(""))}>
+            data-tour={state.leader().map(|walk| if walk.is_why() { "why" } else { "" })}>
             { title::view(state, act) }
-            { notice(state, act) }
             { run(state, split, wires, task) }
         </div>
     }
@@ -60,9 +59,10 @@ fn dock(state: &Controller, act: &Callback<Action>) -> Html {
         Dock::Full => ("#i-down", Dock::Bar, "Close the playground"),
     };
     let said = state.run.said.as_ref();
-    let words = said.map_or("The playground: break a real cluster".into(), |said| {
-        AttrValue::from(Rc::clone(&said.text))
-    });
+    let words = match said {
+        Some(said) => AttrValue::from(Rc::clone(&said.text)),
+        None => "The playground: break a real cluster".into(),
+    };
     let (play, play_sign) =
         if state.look.playing { ("Pause", "#i-pause") } else { ("Play", "#i-play") };
     html! {
@@ -72,7 +72,6 @@ fn dock(state: &Controller, act: &Callback<Action>) -> Html {
                 { icon(sign) }
                 <span class="sr-only">{ label }{ ": " }</span>
                 <span class="dock-words">{ words }</span>
-                { caption::earlier(said) }
             </button>
             <button class="btn btn-main btn-icon" type="button" aria-label={play} onclick={emits(act, Action::TogglePlay)}>{ icon(play_sign) }</button>
             <button class="btn btn-quiet btn-icon dock-close" type="button" aria-label="Lower the playground" onclick={emits(act, Action::Dock(Dock::Bar))}>
@@ -82,10 +81,9 @@ fn dock(state: &Controller, act: &Callback<Action>) -> Html {
     }
 }
 
-fn notice(state: &Controller, act: &Callback<Action>) -> Html {
-    let Some(notice) = &state.notice else { return Html::default() };
+fn notice(notice: &str, act: &Callback<Action>) -> Html {
     html! {
-        <div class="pg-notice" role="alert">
+        <div class="pg-notice" key="notice" role="alert">
             <p>{ notice }</p>
             <button class="btn btn-quiet btn-icon" type="button" aria-label="Close this message" onclick={emits(act, Action::Notice(None))}>
                 { icon("#i-close") }
@@ -109,7 +107,7 @@ fn run(state: &Controller, split: Option<SplitView>, wires: &Wires, task: Option
     parts.extend(task.cloned().or_else(|| task::view(state, act)));
     let shown = state.showing.picture().filter(|_| split.is_none());
     let picture = picture::view(state, shown, &panels, act);
-    let caption = tour::strip(state, act)
+    let caption = walkthrough::view(state, act)
         .unwrap_or_else(|| keyed("caption", caption_props(state), caption::strip));
     let has_diagram = state.showing.is_lab || split.is_some();
     match &split {
@@ -122,10 +120,8 @@ fn run(state: &Controller, split: Option<SplitView>, wires: &Wires, task: Option
             parts.extend(has_diagram.then(|| diagram(run.clone(), Side::Mine)));
         }
     }
-    let (is_lab, is_skipping) = (state.showing.is_lab, state.is_skipping());
-    let transport =
-        TransportProps { run: run.clone(), look, parted_us, is_lab, is_skipping, act: act.clone() };
-    parts.push(keyed("transport", transport, transport::view));
+    parts.extend(state.notice.as_ref().map(|words| notice(words, act)));
+    parts.push(transport::view(state, act));
     parts.extend(tabs::view(state, &panels, has_diagram, |tab| match tab {
         Tab::Timeline => html! {
             <div class="panel panel-diagram" role="tabpanel" id="panel" aria-labelledby={tab.id()}>{ diagram(run, Side::Mine) }</div>
@@ -137,10 +133,10 @@ fn run(state: &Controller, split: Option<SplitView>, wires: &Wires, task: Option
 
 fn caption_props(state: &Controller) -> CaptionStripProps {
     let (run, timeline) = (&state.run, state.run.timeline.borrow());
-    // The latest event is read out while the run is paused, unless a caption already covers it.
+    // The latest event is read out to a reader who steps, unless a caption already covers it.
     let is_covered = run.said.as_ref().is_some_and(|said| said.time_us == timeline.now_us());
     let step =
-        if state.look.playing || is_covered { String::new() } else { event_in_words(&timeline) };
+        if !state.look.is_paused || is_covered { String::new() } else { event_in_words(&timeline) };
     CaptionStripProps {
         said: run.said.clone(),
         note: Rc::clone(&run.note),

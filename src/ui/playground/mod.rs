@@ -2,6 +2,7 @@
 //! performs its effects.
 
 pub mod banner;
+mod bets;
 pub mod caption;
 pub mod card;
 pub mod dropped;
@@ -18,8 +19,8 @@ pub mod start;
 mod tabs;
 pub mod task;
 mod title;
-mod tour;
 pub mod transport;
+mod walkthrough;
 
 use crate::lessons::LessonData;
 use crate::lessons::views::Views;
@@ -115,6 +116,7 @@ impl Component for Playground {
             if host.is_some() { Vec::new() } else { dropped::file_listeners(act.clone()) };
         listeners.extend(questions::listen(lesson, &act));
         listeners.extend(keys::listen(act.clone()));
+        listeners.extend(bets::listen(ctx.link().callback(Input::BetInView)));
         let link = ctx.link().clone();
         listeners.extend(page::window().map(|window| {
             EventListener::new(&window, "hashchange", move |_| {

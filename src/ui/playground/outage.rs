@@ -1,52 +1,46 @@
 //! What an outage adds to the playground and to its text: the bet, how a replay ended, and the
 //! results that open once they are seen.
 
-use super::tour::{button, frame};
+use super::walkthrough::{Strip, button, frame, leave, next};
 use crate::lessons::outage::{BET, Beat};
 use crate::ui::browser::page;
 use crate::ui::widgets::markup::emits;
-use presenter::action::{Action, Dock, Touring};
+use presenter::action::{Action, Dock, Walking};
 use presenter::controller::Controller;
 use yew::prelude::*;
 
 /// The strip's name, for screen readers.
 const NAME: &str = "The replay";
 
-/// What stands in place of the caption at a beat: its sentence, or its bet.
-pub fn strip(state: &Controller, act: &Callback<Action>) -> Option<Html> {
-    let (beat, station) = (state.beat()?, state.tour.station(&state.lesson)?);
-    let tour = |touring| Some(Action::Tour(touring));
-    if let Some((question, options)) = state.story_bet().filter(|_| state.tour.asks) {
-        let option = |(index, text): (u8, &String)| {
-            html! {
-                <button class="btn" id={(index == 0).then_some("story-bet")} type="button" onclick={emits(act, Action::Bet(BET.to_owned(), index))}>{ text }</button>
-            }
-        };
-        let skip = button("tour-next", "btn btn-quiet", "No bet", tour(Touring::Next), act);
-        let buttons = (0u8..).zip(options).map(option).chain([skip]).collect();
-        return Some(frame(NAME, "Your bet".to_owned(), html! { question }, buttons));
-    }
-    let buttons = html! {
-        <>
-            if state.can_go_back() { { button("tour-back", "btn", "Back", tour(Touring::Back), act) } }
-            { onward(state, beat, act) }
-            { button("tour-leave", "btn btn-quiet", "Take over", tour(Touring::TakeOver), act) }
-        </>
+/// The story's bet, in place of the sentence.
+pub fn bet(state: &Controller, act: &Callback<Action>) -> Option<Html> {
+    let (question, options) = state.story_bet()?;
+    let option = |(index, text): (u8, &String)| {
+        let onclick = emits(act, Action::Bet(BET.to_owned(), index));
+        html! { <button class="btn" id={(index == 0).then_some("story-bet")} type="button" {onclick}>{ text }</button> }
     };
-    Some(frame(NAME, beat.label.clone(), sentence(state, beat, &station.say), buttons))
+    let skip = button("tour-next", "btn btn-quiet", "No bet", Some(Walking::Next), act);
+    let buttons = (0u8..).zip(options).map(option).chain([skip]).collect();
+    Some(frame(NAME, "Your bet".to_owned(), html! { question }, buttons))
+}
+
+/// The strip at a beat; `None` in a lesson's tour.
+pub(super) fn strip(state: &Controller, act: &Callback<Action>) -> Option<Strip> {
+    let beat = state.beat()?;
+    Some(Strip {
+        name: NAME,
+        at: beat.label.clone(),
+        say: sentence(state, beat, &state.tour()?.stop()?.say),
+        onward: Some(onward(state, beat, act)),
+        leave: leave("Take over", act),
+    })
 }
 
 /// The main button: to the next station, or back to the text.
 fn onward(state: &Controller, beat: &Beat, act: &Callback<Action>) -> Html {
     let is_there = state.beat_reached().is_some();
     let Some((words, href)) = beat.onward.clone().filter(|_| is_there) else {
-        return button(
-            "tour-next",
-            "btn btn-main",
-            "Next",
-            is_there.then_some(Action::Tour(Touring::Next)),
-            act,
-        );
+        return next(is_there, act);
     };
     let on_call = state
         .lesson

@@ -52,6 +52,7 @@ pub fn view(
     act: &Callback<Action>,
 ) -> Html {
     let mut run = state.run.handle();
+    run.featured = state.featured();
     if let (Some(attempt), Some(_)) = (&state.attempt, state.look.menu)
         && attempt.is_guided(&state.run.timeline.borrow())
         && let Some(Intervention::Do(Choice::Command { call, .. })) =

@@ -6,15 +6,17 @@ use crate::lessons::route::Next;
 use crate::lessons::{Bet, Experiment};
 use crate::scenario::deed::{Deed, Target};
 use crate::scenario::export::value_in_words;
-use crate::sim::scene::Knob;
 use crate::sim::{Choice, Intervention, Names, NodeId, Timeline, capital};
 use crate::ui::widgets::markup::emits;
-use presenter::action::{Action, Cue, Dock, Exploring, Touring};
+use presenter::action::{Action, Cue, Dock, Exploring};
 use presenter::controller::Controller;
 use presenter::controller::decision::{Deciding, Phase};
 use presenter::controller::experiment::{Attempt, Trial};
 use presenter::controller::outline::Hint;
+use presenter::stage::knobs;
 use yew::prelude::*;
+
+const RACE: &str = "This is a race, so time is paused until you press Play.";
 
 /// What the strip says.
 pub(in crate::ui) struct Task {
@@ -50,10 +52,9 @@ impl Task {
 
 /// The strip; `None` outside an experiment.
 pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
-    let (experiment, attempt) =
-        state.experiment().filter(|_| state.story().is_none() && state.why.is_none())?;
+    let (experiment, attempt) = state.experiment().filter(|_| state.walkthrough.is_none())?;
     let is_guided = attempt.is_guided(&state.run.timeline.borrow());
-    let task = match (&experiment.bet, state.decision()) {
+    let mut task = match (&experiment.bet, state.decision()) {
         (Some(bet), _) if state.waits_for_bet(experiment) => ask(experiment, bet, act),
         (_, Some(decision)) => decide(decision, &state.run.timeline.borrow(), act),
         _ if experiment.search.is_some() => search(state, experiment, attempt, act),
@@ -67,6 +68,9 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
         },
         _ => step(state, experiment, attempt),
     };
+    if attempt.is_race && state.look.is_paused && matches!(task.state, "step" | "open") {
+        task.how = format!("{RACE} {}", task.how);
+    }
     Some(task.view())
 }
 
@@ -152,7 +156,7 @@ fn alone(state: &Controller, attempt: &Attempt, act: &Callback<Action>) -> Task 
 /// The replay, or else a link to the explanation. On a phone the playground collapses to reveal that.
 pub fn why(experiment: &Experiment, attempt: &Attempt, act: &Callback<Action>) -> Html {
     if !attempt.coaching.why.is_empty() {
-        return html! { <button class="btn" id="why" type="button" onclick={emits(act, Action::Why(Touring::Begin))}>{ "Why?" }</button> };
+        return html! { <button class="btn" id="why" type="button" onclick={emits(act, Action::Why)}>{ "Why?" }</button> };
     }
     let leave = act.reform(|_: MouseEvent| Action::Dock(Dock::Bar));
     html! { <a class="btn task-why" href={format!("#experiment-{}-happened", experiment.id)} onclick={leave}>{ "Why?" }</a> }
@@ -264,6 +268,8 @@ fn step(state: &Controller, experiment: &Experiment, attempt: &Attempt) -> Task 
                 .get(done)
                 .is_none_or(|step| Condition::of(step).deed() != Some("param"))
     };
+    let due = attempt.due(&timeline).filter(|_| state.showing.picture().is_none());
+    let control = due.and_then(|what| knobs::making(what, &timeline));
     let how = match (attempt.due(&timeline), experiment.goal.wrong_param(&timeline)) {
         _ if experiment.history.is_some() => {
             "Drag an operation in the history, or select one to edit it.".to_owned()
@@ -273,6 +279,7 @@ fn step(state: &Controller, experiment: &Experiment, attempt: &Attempt) -> Task 
             let (label, value) = (param_label(*index, &timeline), value_in_words(spec, *value));
             format!("In the experiment's card, set \u{201c}{label}\u{201d} to {value}.")
         }
+        _ if let Some((_, words)) = control => words,
         // Where the card offers a choice, finding the right setting is the task.
         (Some(Intervention::Do(Choice::Param { .. })), ..) if experiment.controls.len() > 1 => {
             "Use the settings in the experiment's card.".to_owned()
@@ -289,7 +296,7 @@ fn step(state: &Controller, experiment: &Experiment, attempt: &Attempt) -> Task 
             "The setting is in the experiment's card.".to_owned()
         }
         // The step says what to do to the selection.
-        _ if state.look.cue == Some(Cue::SelectAll) => String::new(),
+        _ if matches!(state.look.cue, Some(Cue::SelectAll | Cue::CrashMany)) => String::new(),
         // An exhibit has neither nodes nor the stage's buttons, and the step says what to do in it.
         (Some(Intervention::Do(Choice::Command { .. } | Choice::Heal)), ..)
             if state.showing.picture().is_some() =>
@@ -357,23 +364,9 @@ fn instruction(what: &Intervention, timeline: &Timeline) -> String {
         Intervention::Manual(false) => {
             return "Press \u{201c}Let the clock deliver\u{201d}.".to_owned();
         }
-        Intervention::Do(Choice::Command { call, node, .. }) => {
+        Intervention::Do(Choice::Command { call, .. }) => {
             let commands = algorithm.commands();
             let Some(spec) = commands.get(usize::from(call.command)) else { return String::new() };
-            let scene = algorithm.scene(world, &timeline.record().trace, timeline.now_us());
-            let mut typed = scene.knobs.iter().flat_map(|knob| match knob {
-                Knob::Typing(typing) => &typing.presses[..],
-                _ => &[],
-            });
-            if let Some((press, value)) = typed
-                .find(|press| press.command == spec.name && press.node == *node)
-                .zip(call.arguments.first())
-            {
-                return format!(
-                    "Type {value} under the picture, and press \u{201c}{}\u{201d}.",
-                    press.label
-                );
-            }
             let named = spec.arguments.iter().zip(&call.arguments);
             let arguments: Vec<String> =
                 named.map(|((name, _), value)| format!("{name}: {value}")).collect();

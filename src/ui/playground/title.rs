@@ -39,7 +39,7 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Html {
                     { "Let the clock deliver" }
                 </button>
             }
-            if !state.lesson.tour.is_empty() && !state.tour.leads {
+            if !state.lesson.tour.is_empty() && state.tour().is_none() {
                 <a class="btn btn-quiet pg-tour" href="#tour">{ icon("#i-play") }{ "Tour" }</a>
             }
             // The lab has a tab for it, and a host makes its own links.

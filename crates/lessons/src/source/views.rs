@@ -234,6 +234,7 @@ pub(super) fn change(
         ("models", &mut view.models),
         ("hides_network", &mut view.hides_network),
         ("answers_bet", &mut view.answers_bet),
+        ("flows", &mut view.flows),
     ] {
         if let Some(value) = table.take(name) {
             *flag = value.as_bool().ok_or_else(|| value.mistake("expected true or false."))?;

@@ -1,15 +1,14 @@
 //! Captions: what just happened, said when it happens. Bound to facts of the run, so they follow a
 //! rewind.
 
+use super::deed_words::deed_in_words;
 use crate::time::format_time;
-use engine::sim::{Bindings, Choice, Intervention, Timeline, Violation, capital};
+use engine::sim::timeline::Entry;
+use engine::sim::{Bindings, Fired, Intervention, Timeline, Violation};
 use lessons::{Caption, goal};
-use scenario::deed::{Deed, Form, Target};
-use scenario::export::{sentence, value_in_words};
+use scenario::deed::{Deed, Form};
+use scenario::export::sentence;
 use std::rc::Rc;
-
-/// How many captions back a key moment is looked for.
-const EARLIER_MAX: usize = 40;
 
 /// A caption with its values filled in.
 #[derive(Clone, PartialEq, Debug)]
@@ -22,28 +21,18 @@ pub struct Utterance {
     pub step: u64,
     /// Whether it tells of a broken property.
     pub fault: bool,
-    /// Whether time slows down for it.
+    /// Whether its author has made it a highlight.
     pub slow: bool,
-    /// A key moment that this caption would otherwise have replaced, with its time. It stays until
-    /// the next key moment, or until the reader does something.
-    pub earlier: Option<Rc<str>>,
 }
 
-impl Utterance {
-    /// The sentence as it stands under a later caption.
-    fn dated(&self) -> Rc<str> {
-        format!("At {}: {}", format_time(self.time_us), self.text).into()
-    }
-}
-
-fn of_violation(violation: &Violation) -> Utterance {
+/// The sentence of a broken invariant.
+pub fn of_violation(violation: &Violation) -> Utterance {
     Utterance {
         text: violation.broken.says.clone().into(),
         time_us: violation.time_us,
         step: violation.step,
         fault: true,
         slow: false,
-        earlier: None,
     }
 }
 
@@ -52,17 +41,6 @@ fn of_violation(violation: &Violation) -> Utterance {
 pub fn latest(timeline: &Timeline, captions: &[Caption]) -> Option<Utterance> {
     let violation = timeline.violations().iter().rfind(|one| !timeline.was_never_promised(one));
     violation.map(of_violation).or_else(|| news(timeline, captions))
-}
-
-/// As [`latest`], in an experiment whose goal was reached at `reached_us`. The caption of that moment
-/// stands above an earlier violation.
-pub fn at_goal(timeline: &Timeline, captions: &[Caption], reached_us: u64) -> Option<Utterance> {
-    let said = latest(timeline, captions)?;
-    let goal = (said.fault && said.time_us < reached_us).then(|| news(timeline, captions));
-    Some(match goal.flatten().filter(|goal| goal.time_us == reached_us) {
-        Some(goal) => Utterance { earlier: Some(said.dated()), ..goal },
-        None => said,
-    })
 }
 
 /// A caption for a run whose flaw the reader is to name. What an observer says of a violation often names it.
@@ -85,15 +63,8 @@ pub fn unless_outdated(
         is_change(&entry.what) && said.as_ref().is_none_or(|said| said.step < *step)
     });
     let Some((step, entry)) = later.last() else { return said };
-    let text = change_in_words(&entry.what, timeline).into();
-    Some(Utterance {
-        text,
-        time_us: entry.at.time_us,
-        step,
-        fault: false,
-        slow: false,
-        earlier: None,
-    })
+    let text = deed_in_words(&entry.what, step, timeline)?.into();
+    Some(Utterance { text, time_us: entry.at.time_us, step, fault: false, slow: false })
 }
 
 /// Whether a deed changes what a caption may take for granted. Those on one message or timer don't.
@@ -105,63 +76,89 @@ fn is_change(what: &Intervention) -> bool {
     })
 }
 
-fn change_in_words(what: &Intervention, timeline: &Timeline) -> String {
-    let names = timeline.clock().world().names();
-    let words = match what {
-        Intervention::Do(Choice::Param { index, value })
-        | Intervention::Scripted(Choice::Param { index, value }, _) => {
-            let spec = timeline.setup().algorithm.params().get(usize::from(*index));
-            let label = spec.map_or("", |spec| spec.label);
-            let value = value_in_words(spec, *value);
-            match label.ends_with(" is") {
-                true => format!("{label} now {value}"),
-                false => format!("\u{201c}{label}\u{201d} is now set to {value}"),
-            }
-        }
-        Intervention::Network { .. } => "the network has changed".to_owned(),
-        what => match Deed::of(what).filter(|deed| deed.name != "partition") {
-            Some(deed) => deed.sentence(Target::of(what), "", names),
-            None => "the network is partitioned".to_owned(),
-        },
+/// The author's caption for a condition. The same fact may have one for each algorithm's bindings: the
+/// first that can be filled in counts.
+fn authored(
+    condition: &str,
+    bindings: &Bindings,
+    (time_us, step): (u64, u64),
+    timeline: &Timeline,
+    captions: &[Caption],
+) -> Option<Utterance> {
+    captions.iter().filter(|caption| caption.when == condition).find_map(|caption| {
+        let text = timeline.clock().world().names().within(&caption.filled(bindings)?);
+        Some(Utterance { text: text.into(), time_us, step, fault: false, slow: caption.slow })
+    })
+}
+
+/// The caption of a fact, if the lesson has one.
+pub fn of_fact(fired: &Fired, timeline: &Timeline, captions: &[Caption]) -> Option<Utterance> {
+    let name = timeline.setup().algorithm.facts().get(usize::from(fired.fact))?.name;
+    authored(name, &fired.bindings, (fired.time_us, fired.step), timeline, captions)
+}
+
+fn authored_deed(
+    step: u64,
+    entry: &Entry,
+    timeline: &Timeline,
+    captions: &[Caption],
+) -> Option<Utterance> {
+    let condition = format!("do:{}", goal::deed(&entry.what));
+    authored(&condition, &Bindings::default(), (entry.at.time_us, step), timeline, captions)
+}
+
+/// What is said of the deeds of one instant, each with its step.
+pub fn of_deeds(
+    deeds: &[(u64, &Entry)],
+    timeline: &Timeline,
+    captions: &[Caption],
+) -> Option<Utterance> {
+    let in_words = |&(step, entry): &(u64, &Entry)| {
+        let fired = timeline.fired();
+        let first = fired.partition_point(|fired| fired.step < step);
+        let at_once = fired[first..].iter().take_while(|fired| fired.step == step);
+        let result = at_once.filter_map(|fired| of_fact(fired, timeline, captions)).last();
+        let caption = result.or_else(|| authored_deed(step, entry, timeline, captions));
+        caption
+            .map(|said| said.text.to_string())
+            .or_else(|| deed_in_words(&entry.what, step, timeline))
     };
-    format!("{}.", capital(&words))
+
+    let last = deeds.last()?;
+    let text = if deeds.len() <= 2 {
+        let mut sentences: Vec<String> = deeds.iter().filter_map(in_words).collect();
+        sentences.dedup();
+        sentences.join(" ")
+    } else {
+        format!("{} moves at once. The last: {}", deeds.len(), in_words(last)?)
+    };
+    let said = Utterance {
+        text: text.into(),
+        time_us: last.1.at.time_us,
+        step: last.0,
+        fault: false,
+        slow: false,
+    };
+    (!said.text.is_empty()).then_some(said)
 }
 
 /// The last caption, whatever promise was broken before it.
 pub fn news(timeline: &Timeline, captions: &[Caption]) -> Option<Utterance> {
-    let (algorithm, names) = (timeline.setup().algorithm, timeline.clock().world().names());
-    // The same fact may have a caption for each algorithm's bindings: the first that can be filled
-    // in counts.
-    let find = |condition: &str, bindings: &Bindings, (time_us, step): (u64, u64)| {
-        captions.iter().filter(|caption| caption.when == condition).find_map(|caption| {
-            Some(Utterance {
-                text: names.within(&caption.filled(bindings)?).into(),
-                time_us,
-                step,
-                fault: false,
-                slow: caption.slow,
-                earlier: None,
-            })
-        })
-    };
-    let facts = algorithm.facts();
-    let mut said = timeline.fired().iter().rev().filter_map(|fired| {
-        find(facts.get(usize::from(fired.fact))?.name, &fired.bindings, (fired.time_us, fired.step))
-    });
-    let mut fact = said.next();
-    if let Some(fact) = fact.as_mut().filter(|fact| !fact.slow) {
-        let acted_us = timeline.journal().last().map_or(0, |entry| entry.at.time_us);
-        let mut since = said.take(EARLIER_MAX).take_while(|said| said.time_us >= acted_us);
-        fact.earlier = since.find(|said| said.slow).map(|key| key.dated());
-    }
+    let facts = timeline.setup().algorithm.facts();
+    let has_caption = |name| captions.iter().any(|caption| caption.when == name);
+    let mut captioned = timeline
+        .fired()
+        .iter()
+        .rev()
+        .filter(|fired| has_caption(facts[usize::from(fired.fact)].name));
+    let fact = captioned.find_map(|fired| of_fact(fired, timeline, captions));
+
     let later = goal::deeds(timeline)
         .filter(|(_, entry)| fact.as_ref().is_none_or(|fact| entry.at.time_us > fact.time_us));
-    let deeds = later.filter_map(|(step, entry)| {
-        let condition = format!("do:{}", goal::deed(&entry.what));
-        find(&condition, &Bindings::default(), (entry.at.time_us, step))
-    });
-    let deed = deeds.last();
+    let deed =
+        later.filter_map(|(step, entry)| authored_deed(step, entry, timeline, captions)).last();
     let last = deed.or(fact);
+
     // What the settings never promised is news like any other.
     let harm = timeline.violations().last().map(of_violation);
     harm.filter(|harm| last.as_ref().is_none_or(|last| last.time_us <= harm.time_us)).or(last)

@@ -26,7 +26,7 @@ pub fn refuses(challenge: &Challenge, timeline: &Timeline, action: &Action) -> O
         | Action::Bet(..)
         | Action::Solution(_)
         | Action::Explore(_)
-        | Action::Tour(_)
+        | Action::Tour
         | Action::Compare(Comparing::OpenOther | Comparing::OpenBar(_)) => Some(STAYS.to_owned()),
         Action::OnOther(action) => refuses(challenge, timeline, action),
         _ => None,

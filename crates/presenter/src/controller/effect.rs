@@ -22,6 +22,8 @@ pub enum Input {
     Frame(f64),
     /// The page's address has this fragment now, with its `#`.
     Address(String),
+    /// The reader has scrolled to the bet of the experiment with this id.
+    BetInView(String),
     /// The page supplies this run, and its algorithm.
     Host(Rc<Hosted>),
     /// An update from a worker, with the elapsed real time in milliseconds.

@@ -1,11 +1,11 @@
 //! An experiment under way: its goal, its bet, and what the reader should do next.
 
-use super::bet;
 use super::open_run::OpenRun;
 use super::outline::{Hint, Outline};
-use crate::action::{Cue, Selected};
+use super::{bet, cue};
+use crate::action::Cue;
 use engine::sim::timeline::Entry;
-use engine::sim::{Choice, Error, Intervention, Params, Timeline};
+use engine::sim::{Choice, Error, Intervention, MessageId, Params, Timeline};
 use lessons::Experiment;
 use lessons::coaching::Coaching;
 use lessons::goal::{Condition, Goal, Progress as Reached, deed};
@@ -47,6 +47,10 @@ pub struct Attempt {
     pub index: usize,
     /// Whether the solution is playing, in which case the reader gets no credit.
     pub is_shown: bool,
+    /// In the solution, the place in the journal of its first move.
+    pub first_move: Option<usize>,
+    /// Whether it needs several moves at one instant, and so begins paused.
+    pub is_race: bool,
     /// How much of the goal the run has reached.
     pub reached: Reached,
     /// The right answer of the bet, once the run has decided.
@@ -110,6 +114,8 @@ impl Attempt {
         Attempt {
             index,
             is_shown: false,
+            first_move: None,
+            is_race: false,
             coaching,
             is_prevented: false,
             misses: 0,
@@ -397,18 +403,46 @@ impl Attempt {
 
     /// What to click now.
     pub fn cue(&self, timeline: &Timeline) -> Option<Cue> {
-        if matches!(self.hint(timeline), Some(Hint::Move(next)) if next.is_to_many) {
-            return Some(Cue::SelectAll);
+        if let Some(Hint::Move(next)) = self.hint(timeline)
+            && next.is_to_many
+        {
+            return Some(if deed(&next.what) == "crash" { Cue::CrashMany } else { Cue::SelectAll });
         }
-        let what = self.due(timeline)?;
-        Some(match (what, Target::of(what)) {
-            (_, Target::Node(node)) => Cue::At(Selected::Node(node)),
-            (_, Target::Message(id)) => Cue::At(Selected::Message(id)),
-            (_, Target::Link(a, b)) => Cue::At(Selected::Link(a.min(b), a.max(b))),
-            (Intervention::Do(Choice::Partition(_)), _) => Cue::Partition,
-            (Intervention::Do(Choice::Heal), _) => Cue::Heal,
-            _ => return None,
-        })
+        cue::of(self.due(timeline)?, timeline)
+    }
+
+    /// Finds out at the opening moment whether the reader has to race.
+    pub fn look_for_race(&mut self, start: &Timeline) {
+        let is_timed = !self.is_shown && !start.clock().is_manual();
+        self.is_race = is_timed && self.route().is_some_and(|route| route.is_race(start));
+    }
+
+    /// How much of the run the solution takes, in virtual microseconds, if it is rehearsed.
+    pub fn takes_us(&self) -> Option<u64> {
+        self.route().map(Route::takes_us).filter(|takes_us| *takes_us > 0)
+    }
+
+    /// The message that the next move is done to.
+    pub fn wanted_message(&self) -> Option<MessageId> {
+        let Next::Move(what, _) = &self.next else { return None };
+        if let Target::Message(id) = Target::of(what) { Some(id) } else { None }
+    }
+
+    /// Whether the reader has just made one move, and could make the next at once.
+    pub fn has_next_move_due(&self, timeline: &Timeline) -> bool {
+        self.due(timeline).is_some()
+            && self.route().is_none_or(|route| route.has_just_moved(timeline))
+    }
+
+    /// How long that next move can wait while the last one plays out; `None` if it can't.
+    pub fn unhurried_us(&self, timeline: &Timeline) -> Option<u64> {
+        self.route()?.unhurried_us(timeline).filter(|due_us| *due_us > timeline.now_us())
+    }
+
+    /// Whether playing on leads to the goal, to the next move, or to the end of a try.
+    pub fn has_more_to_show(&self, timeline: &Timeline) -> bool {
+        let is_outlined = matches!(self.hint(timeline), Some(Hint::Later(_) | Hint::Play));
+        self.is_on_the_way() || is_outlined || self.stop_us(timeline).is_some()
     }
 
     /// The moment at which the run should wait for the reader's next move.

@@ -4,22 +4,24 @@
 pub mod caption;
 mod challenge;
 pub mod comparison;
+mod cue;
 pub mod decision;
+mod deed_words;
+pub mod director;
 mod effect;
 pub mod experiment;
 mod flows;
 mod moment;
 pub mod open_run;
 pub mod outline;
-mod playback;
 pub mod promise;
 mod replay;
 pub mod search;
 pub mod showing;
 pub mod story;
 pub mod teach;
-pub mod tour;
-pub mod why;
+pub mod walkthrough;
+mod why;
 
 pub use effect::{Effect, Input, Worker};
 pub use flows::hosting::Hosted;
@@ -27,15 +29,17 @@ pub use flows::terms::Terms;
 pub use lessons::bet;
 
 use crate::action::{Action, Cue, Dock, Lit, Look, SPEED_AUTO, Selected, Sight, Tab};
+use crate::scrubber::Scale;
 use comparison::{Comparison, in_both};
 use decision::{Deciding, Phase};
+use director::Director;
 use engine::sim::Error;
 use experiment::{Attempt, Cause};
+use flows::directing::Impulse;
 use lessons::progress::Progress;
 use lessons::views::Views;
 use lessons::{Experiment, LessonData};
 use open_run::OpenRun;
-use playback::Playback;
 use promise::Verdict;
 use scenario::compare::Difference;
 use search::Explore;
@@ -44,12 +48,7 @@ use std::rc::Rc;
 use story::Story;
 use teach::Teach;
 use topics::Topic;
-use tour::Tour;
-use why::Why;
-
-/// The longest that the automatic speed takes for an experiment, or for a run of a stated length, in
-/// real milliseconds.
-const RUN_MS: f64 = 15_000.0;
+use walkthrough::Walkthrough;
 
 /// A failure is a sentence for the reader.
 type Done = Result<(), String>;
@@ -86,10 +85,10 @@ pub struct Controller {
     pub attempt: Option<Attempt>,
     /// The choice that the reader makes in a node's place, once it has come up in that experiment.
     pub deciding: Option<Deciding>,
-    /// The replay that explains its result.
-    pub why: Option<Why>,
-    /// The tour.
-    pub tour: Tour,
+    /// What the page is explaining, stop by stop.
+    pub walkthrough: Option<Walkthrough>,
+    /// The index of the station at which the tour is, or was left.
+    last_station: usize,
     /// The search.
     pub explore: Rc<Explore>,
     /// The runs beside the reader's.
@@ -101,13 +100,12 @@ pub struct Controller {
     /// What the page has supplied in place of a lesson's runs.
     pub hosted: Option<Rc<Hosted>>,
     views: Rc<Views>,
-    playback: Playback,
+    director: Director,
+    impulse: Impulse,
     story: Option<Rc<Story>>,
     once_open: OnceOpen,
     /// Whether this visit to the lesson has been recorded.
     pub is_visited: bool,
-    /// Whether the run was playing when a menu opened.
-    was_playing: bool,
     effects: Vec<Effect>,
 }
 
@@ -140,18 +138,18 @@ impl Controller {
             showing: Showing::default(),
             attempt: None,
             deciding: None,
-            why: None,
-            tour: Tour::default(),
+            walkthrough: None,
+            last_station: 0,
             explore: Rc::default(),
             comparison: Comparison::default(),
             teach: Rc::default(),
             notice: None,
             hosted: None,
             views,
-            playback: Playback::default(),
+            director: Director::default(),
+            impulse: Impulse::Play,
             story: None,
             once_open: OnceOpen::default(),
-            was_playing: false,
             effects: Vec::new(),
         };
         controller.show_run();
@@ -167,6 +165,7 @@ impl Controller {
             Input::Act(action) => self.admit(&action).and_then(|()| self.act(action)),
             Input::Frame(now_ms) => self.frame(now_ms),
             Input::Address(fragment) => self.open_address(&fragment),
+            Input::BetInView(id) => self.show_scene_of_bet(&id),
             Input::Host(hosted) => self.host(hosted),
             Input::Heard(Worker::Search, news, elapsed_ms) => self.hear_search(news, elapsed_ms),
             Input::Heard(Worker::Count, news, _) => self.hear_count(news),
@@ -174,12 +173,14 @@ impl Controller {
         if let Err(sentence) = done {
             self.notice = Some(sentence);
         }
+        self.follow_story();
         if !self.wants_frames() {
-            self.playback.rest();
+            self.director.rest();
         }
         self.credit_beat();
         self.conceal();
         self.point();
+        self.direct();
         std::mem::take(&mut self.effects)
     }
 
@@ -190,11 +191,19 @@ impl Controller {
             self.attempt.as_ref().filter(|_| !self.is_bet_open() && self.decision().is_none());
         let cue = attempt.and_then(|attempt| attempt.cue(&timeline));
         // A drawing that takes the whole stage has its nodes, and nothing else of the network.
-        if cue.is_some_and(|cue| !matches!(cue, Cue::At(Selected::Node(_)))) {
+        if cue.is_some_and(|cue| {
+            !matches!(cue, Cue::At(Selected::Node(_)) | Cue::Knob(_) | Cue::Bin(_))
+        }) {
             self.look.sight = Sight::Network;
         }
         self.look.cue = cue.filter(|_| attempt.is_some_and(|one| one.is_guided(&timeline)));
-        let stop = self.why.as_ref().and_then(Why::stop);
+        if attempt.is_some_and(|attempt| attempt.is_shown && !attempt.is_reached()) {
+            let next = timeline.branch().journal.get(timeline.journal().len());
+            let near = next.filter(|next| self.director.is_just_before(next.at.time_us));
+            self.look.cue = near.and_then(|next| cue::of(&next.what, &timeline));
+        }
+
+        let stop = self.walkthrough.as_ref().and_then(Walkthrough::stop);
         self.look.lit = stop.map_or(Lit::default(), |stop| stop.lit_in(timeline.clock().world()));
         self.look.model = stop.and_then(|stop| stop.model);
     }
@@ -235,9 +244,16 @@ impl Controller {
         self.look.playing || self.run.opening.is_some() || self.comparison.is_catching_up()
     }
 
-    /// Whether time in which nothing moves is being skipped.
-    pub fn is_skipping(&self) -> bool {
-        self.playback.is_skipping()
+    /// Whether time in which nothing matters is being wound forward.
+    pub fn is_winding(&self) -> bool {
+        self.look.playing && self.look.speed == SPEED_AUTO && self.director.is_winding()
+    }
+
+    /// The scrubber's scale. While the run is on its way to a key moment, it has room for that way.
+    pub fn scale(&self) -> Scale {
+        let timeline = self.run.timeline.borrow();
+        let end_us = timeline.end().1.max(self.director.heading_us(&timeline).unwrap_or(0));
+        Scale::new(self.key_moments().iter().map(|moment| moment.said.time_us), end_us)
     }
 
     /// The experiment under way.
@@ -299,12 +315,26 @@ impl Controller {
         if matches!(action, Action::Explore(_) | Action::Compare(_) | Action::History(_)) {
             self.end_why();
         }
+        // A notice is about the last thing that the reader tried, and goes with the next.
+        if !matches!(
+            action,
+            Action::Point(_) | Action::Menu(None) | Action::Tool(_) | Action::Dock(_)
+        ) {
+            self.notice = None;
+        }
+        // Another picture may draw other messages.
+        if matches!(action, Action::Sight(_) | Action::SwapPicture | Action::Lab(_)) {
+            self.director.drop_course();
+        }
         match action {
-            Action::Pause | Action::TogglePlay if self.look.playing => {
-                self.look.playing = false;
-                self.changed(Cause::Deed);
+            Action::TogglePlay if self.look.playing => self.act(Action::Pause)?,
+            Action::Pause => {
+                self.look.is_paused = true;
+                self.interrupt();
             }
-            Action::Pause => {}
+            Action::Interrupt => self.interrupt(),
+            Action::NextMoment => self.next_moment()?,
+            Action::PreviousMoment => self.previous_moment()?,
             Action::Play | Action::TogglePlay => self.play()?,
             Action::Step => self.step(false)?,
             Action::StepBack => self.step(true)?,
@@ -312,7 +342,7 @@ impl Controller {
             Action::SeekTime(time_us) => self.travel(|timeline| timeline.seek_time(time_us))?,
             Action::Branch(id) => self.travel(|timeline| timeline.switch(id))?,
             Action::Speed(speed) => self.look.speed = speed.min(SPEED_AUTO),
-            Action::Point(is_pointing) => self.playback.is_pointing = is_pointing,
+            Action::Point(is_pointing) => self.director.is_pointing = is_pointing,
             Action::Do(intervention) => self.intervene(vec![intervention])?,
             Action::DoAll(interventions) => self.intervene(interventions)?,
             Action::Reset => self.reset()?,
@@ -336,7 +366,7 @@ impl Controller {
                     .for_each(|(_, look)| look.selected = in_both(selected));
             }
             Action::Menu(menu) => {
-                (self.look.menu, self.was_playing) = (menu, self.look.playing);
+                self.look.menu = menu;
                 self.comparison.other_side().into_iter().for_each(|(_, look)| look.menu = None);
             }
             Action::Tool(tool) => self.look.tool = tool,
@@ -361,7 +391,7 @@ impl Controller {
             Action::Bet(id, option) => self.place_bet(id, option)?,
             Action::ShowMe => self.show_me()?,
             Action::Decide(option) => self.decide(option)?,
-            Action::Why(touring) => self.why(touring)?,
+            Action::Why => self.begin_why()?,
             Action::Answer(id, answer) => {
                 self.progress.answers.insert(id, answer);
                 self.effects.push(Effect::Save);
@@ -371,7 +401,8 @@ impl Controller {
                 self.changed(Cause::Deed);
             }
             Action::Explore(exploring) => self.explore(exploring)?,
-            Action::Tour(touring) => self.tour(touring)?,
+            Action::Tour => self.begin_tour_at(self.last_station)?,
+            Action::Walk(walking) => self.walk(walking)?,
             Action::Compare(comparing) => self.compare(comparing)?,
             Action::OnOther(action) => self.act_on_other(*action)?,
             Action::Teach(teaching) => Rc::make_mut(&mut self.teach).hear(teaching, &self.lesson),

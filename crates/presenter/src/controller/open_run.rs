@@ -1,13 +1,13 @@
 //! The run that the playground has open.
 
-use super::caption::{self, Utterance};
+use super::caption::Utterance;
 use super::replay::{Opening, notice};
 use crate::run::Run;
 use engine::check::explorer::replay::PACE_US;
-use engine::sim::{Error, Exhibit, Intervention, Timeline};
+use engine::sim::{Error, Exhibit, Intervention, Position, Timeline};
 use judge::History;
 use lessons::puzzle::Rules;
-use lessons::{Caption, LessonData, ScenarioData};
+use lessons::{LessonData, ScenarioData};
 use scenario::challenge::Extras;
 use scenario::link::{self, Source};
 use scenario::{Bookmark, Scenario};
@@ -25,6 +25,8 @@ pub struct OpenRun {
     pub scenario: Rc<Scenario>,
     /// Its name in the lesson, if it is one of the lesson's scenarios.
     pub name: Option<String>,
+    /// Whether the reader has asked for this scenario, as by a link.
+    pub is_chosen: bool,
     /// What the title bar calls it.
     pub title: Rc<str>,
     /// What the caption says before anything has happened.
@@ -49,6 +51,8 @@ pub struct OpenRun {
     pub rules: Option<Rc<Rules>>,
     /// The replay up to the moment at which the run opens, while it is under way.
     pub opening: Option<Opening>,
+    /// Where that replay has ended.
+    pub opened_at: Option<Position>,
 }
 
 /// One of a lesson's scenarios, by its name.
@@ -75,6 +79,7 @@ impl OpenRun {
         Ok(OpenRun {
             scenario: Rc::new(scenario),
             name: None,
+            is_chosen: false,
             title: "".into(),
             note: "".into(),
             timeline: Rc::new(RefCell::new(timeline)),
@@ -87,6 +92,7 @@ impl OpenRun {
             hides_network: false,
             rules: None,
             opening: None,
+            opened_at: None,
         })
     }
 
@@ -198,7 +204,10 @@ impl OpenRun {
     pub fn replay(&mut self) -> Option<String> {
         let mut opening = self.opening.take()?;
         match self.change(|timeline| opening.go_on(timeline)) {
-            Ok(true) => notice(&self.scenario, &self.timeline.borrow()),
+            Ok(true) => {
+                self.opened_at = Some(self.timeline.borrow().at());
+                notice(&self.scenario, &self.timeline.borrow())
+            }
             Ok(false) => {
                 self.opening = Some(opening);
                 None
@@ -207,12 +216,20 @@ impl OpenRun {
         }
     }
 
-    /// Applies interventions up to the first that is refused. Returns those that were applied.
+    /// Applies interventions up to the first that is refused. Returns those that were applied. If the
+    /// run `drops_script`, they replace what its journal had yet to do, and make no branch.
     pub fn intervene(
         &mut self,
         mut interventions: Vec<Intervention>,
+        drops_script: bool,
     ) -> (Vec<Intervention>, Result<(), Error>) {
+        let is_accepted =
+            |what| self.timeline.borrow().clock().clone().intervene(what, None).is_ok();
+        if drops_script && interventions.first().is_some_and(is_accepted) {
+            self.change(Timeline::forget_script);
+        }
         self.space_out();
+
         let mut done = 0;
         let result = self.change(|timeline| {
             interventions
@@ -235,15 +252,12 @@ impl OpenRun {
         }
     }
 
-    /// Updates the caption, given when an experiment's goal was reached. Returns it if it is new.
-    pub fn say(&mut self, captions: &[Caption], reached_us: Option<u64>) -> Option<&Utterance> {
-        let said = match reached_us {
-            Some(reached_us) => caption::at_goal(&self.timeline.borrow(), captions, reached_us),
-            None => caption::latest(&self.timeline.borrow(), captions),
-        };
-        let is_new = said != self.said;
-        self.said = said;
-        self.said.as_ref().filter(|_| is_new)
+    /// Whether it is one of the lesson's runs, and the reader has neither chosen nor changed it.
+    pub fn is_untouched(&self) -> bool {
+        let timeline = self.timeline.borrow();
+        let is_as_written =
+            timeline.branches().len() == 1 && timeline.branch().journal == self.scenario.journal;
+        self.name.is_some() && !self.is_chosen && self.edited.is_none() && is_as_written
     }
 
     /// How many of its first deeds don't end a caption, or its note if it has no caption. A

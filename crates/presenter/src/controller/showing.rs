@@ -24,6 +24,10 @@ pub struct Showing {
     pub has_models: bool,
     /// Whether slow and lossy links look like any other.
     pub hides_network: bool,
+    /// How much of the run is worth watching, in virtual microseconds, if the view says so.
+    pub lasts_us: Option<u64>,
+    /// Whether the run is a steady flow, such as a queue or gossip.
+    pub flows: bool,
     /// Whether everything is shown at once.
     pub is_lab: bool,
     /// Whether the list of tools is open.
@@ -48,6 +52,8 @@ impl Showing {
         self.own = view.tabs.iter().filter_map(|panel| tab(panel, exhibits)).collect();
         (self.is_swapped, self.has_models) = (false, view.models);
         self.hides_network = view.hides_network;
+        self.lasts_us = view.lasts_us;
+        self.flows = view.flows;
         (self.answers_bet, self.is_waiting) = (view.answers_bet, false);
         self.promise.clone_from(&view.promise);
     }

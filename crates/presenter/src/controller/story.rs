@@ -1,7 +1,9 @@
 //! A run that a search has found, told step by step.
 
 use super::caption;
-use crate::action::Action;
+use super::moment::Moment;
+use super::walkthrough::{Stop, Subject, Walkthrough};
+use crate::action::{Action, Lit};
 use crate::time::format_time;
 use engine::sim::timeline::Entry;
 use engine::sim::{Error, Event, Intervention, Position, Timeline, World, capital};
@@ -49,8 +51,6 @@ pub struct Story {
     pub lines: Vec<Line>,
     /// What is said before the first.
     pub opening: &'static str,
-    /// Whether the clock delivers messages between its lines.
-    pub is_timed: bool,
 }
 
 fn line(timeline: &Timeline, event: &Event, captions: &[Caption]) -> Line {
@@ -94,14 +94,7 @@ impl Story {
             }
         }
         let opening = "This is the run that the search found. Yours is still in the branch menu, next to the speed.";
-        let is_timed = !ahead.clock().is_manual();
-        Ok(Story {
-            branch: timeline.branch().id,
-            from: timeline.step_count(),
-            lines,
-            opening,
-            is_timed,
-        })
+        Ok(Story { branch: timeline.branch().id, from: timeline.step_count(), lines, opening })
     }
 
     /// Tells a run from its beginning until a promise fails at `fails_us`. If no invariant breaks,
@@ -146,7 +139,7 @@ impl Story {
             });
         }
         let opening = "This run breaks a promise. Watch it, or go through it with Next.";
-        Ok(Story { branch: timeline.branch().id, from: 0, lines, opening, is_timed })
+        Ok(Story { branch: timeline.branch().id, from: 0, lines, opening })
     }
 
     /// How many of its lines have happened in the run.
@@ -155,9 +148,31 @@ impl Story {
         self.lines.partition_point(|line| line.steps <= steps && line.time_us <= now_us)
     }
 
-    /// What goes to the moment at which this many lines have happened.
-    pub fn seek(&self, told: usize) -> Action {
-        self.lines.iter().take(told).next_back().map_or(Action::SeekStep(self.from), Line::seek)
+    /// Whether the run can wait for each of its lines to be read.
+    pub fn is_short(&self) -> bool {
+        self.lines.len() <= EVERY_EVENT_MAX
+    }
+
+    /// Its lines as stops, after one for its opening.
+    pub fn walkthrough(&self) -> Walkthrough {
+        let opening = Stop::new(
+            Moment { time_us: 0, steps: self.from },
+            self.opening.to_owned(),
+            Lit::default(),
+        );
+        let lines = self.lines.iter().map(|line| Stop {
+            means: line.means.as_deref().unwrap_or_default().to_owned(),
+            ..Stop::new(
+                Moment { time_us: line.time_us, steps: line.steps },
+                line.says.clone(),
+                Lit::default(),
+            )
+        });
+        Walkthrough {
+            subject: Subject::Found,
+            stops: [opening].into_iter().chain(lines).collect(),
+            index: 0,
+        }
     }
 
     /// When its last line happens, in virtual microseconds.

@@ -2,97 +2,51 @@
 
 use super::moment::{Moment, filled, lit};
 use super::open_run::OpenRun;
+use super::walkthrough::{Stop, Subject, Walkthrough};
 use crate::action::Lit;
-use engine::sim::{NodeId, Timeline, World, capital};
+use engine::sim::{Timeline, capital};
 use judge::Model;
 use lessons::coaching::{Coaching, Rule};
 use lessons::goal::{Condition, Goal, deeds, occurrences};
 use scenario::compare::Difference;
 use scenario::deed::{Deed, Target};
 
-/// A stop, as it is in this run.
-pub struct Stop {
-    /// Where the run holds.
-    pub moment: Moment,
-    /// One sentence.
-    pub say: String,
-    /// The nodes that stay lit.
-    pub lit: Lit,
-    /// The role whose nodes stay lit instead, by its label; empty for none.
-    pub role: String,
-    /// The model that it explains, in an edited history.
-    pub model: Option<Model>,
+/// The replay of a run that reached `goal` at `reached_us`; `None` if it has none of the stops.
+pub fn of_run(
+    coaching: &Coaching,
+    goal: &Goal,
+    run: &OpenRun,
+    reached_us: u64,
+) -> Option<Walkthrough> {
+    let timeline = run.timeline.borrow();
+    let mut stops = stops(coaching, &timeline, reached_us);
+    let (moment, lit) = stops.last().map(|harm| (harm.moment, harm.lit))?;
+    if stops.len() == 1 {
+        stops.splice(..0, last_deed(&timeline, moment));
+    }
+    let other = coaching.rule.as_ref().and_then(|rule| {
+        let other = with_rule(rule, goal, run, moment.time_us)?;
+        let moment = Moment::now(&other.timeline.borrow());
+        stops.push(Stop::new(moment, rule.say.clone(), lit));
+        Some(Box::new(other))
+    });
+    Some(Walkthrough {
+        subject: Subject::Why { left: Moment::now(&timeline), other },
+        stops,
+        index: 0,
+    })
 }
 
-impl Stop {
-    fn new(moment: Moment, say: String, lit: Lit) -> Self {
-        Stop { moment, say, lit, role: String::new(), model: None }
-    }
-
-    /// The nodes that stay lit on the way to it. Those of a role change as the run plays.
-    pub fn lit_in(&self, world: &World) -> Lit {
-        if self.role.is_empty() {
-            return self.lit;
-        }
-        let role = |node: &u16| world.algorithm().role(world, NodeId(*node));
-        Lit::of(
-            (0..world.nodes()).filter(|node| role(node).is_some_and(|its| its.label == self.role)),
-        )
-    }
-}
-
-/// A replay under way.
-pub struct Why {
-    /// Its stops, in order.
-    pub stops: Vec<Stop>,
-    /// The index of the stop that it is at or approaching.
-    pub index: usize,
-    /// Where the reader was before it began.
-    pub left: Moment,
-    /// If the last stop is in the same run with a rule on: whichever of the two runs is not shown.
-    pub other: Option<OpenRun>,
-}
-
-impl Why {
-    /// The replay of a run that reached `goal` at `reached_us`; `None` if it has none of the stops.
-    pub fn of(coaching: &Coaching, goal: &Goal, run: &OpenRun, reached_us: u64) -> Option<Why> {
-        let timeline = run.timeline.borrow();
-        let mut stops = stops(coaching, &timeline, reached_us);
-        let (moment, lit) = stops.last().map(|harm| (harm.moment, harm.lit))?;
-        if stops.len() == 1 {
-            stops.splice(..0, last_deed(&timeline, moment));
-        }
-        let other = coaching.rule.as_ref().and_then(|rule| {
-            let other = with_rule(rule, goal, run, moment.time_us)?;
-            let moment = Moment::now(&other.timeline.borrow());
-            stops.push(Stop::new(moment, rule.say.clone(), lit));
-            Some(other)
-        });
-        Some(Why { stops, index: 0, left: Moment::now(&timeline), other })
-    }
-
-    /// The replay of an edited history: the run stays at `now`, and each stop explains a model.
-    pub fn of_history(coaching: &Coaching, now: Moment) -> Why {
-        let stops = coaching.why.iter().map(|stop| Stop {
-            model: Model::by_name(&stop.caption.when),
-            ..Stop::new(now, stop.caption.say.clone(), Lit::default())
-        });
-        Why { stops: stops.collect(), index: 0, left: now, other: None }
-    }
-
-    /// The stop that it is at or approaching.
-    pub fn stop(&self) -> Option<&Stop> {
-        self.stops.get(self.index)
-    }
-
-    /// Whether no stop follows.
-    pub fn is_at_end(&self) -> bool {
-        self.index + 1 >= self.stops.len()
-    }
-
-    /// Whether the run with the rule on is shown.
-    pub fn shows_rule(&self) -> bool {
-        self.other.is_some() && self.is_at_end()
+/// The replay of an edited history: the run stays at `now`, and each stop explains a model.
+pub fn of_history(coaching: &Coaching, now: Moment) -> Walkthrough {
+    let stops = coaching.why.iter().map(|stop| Stop {
+        model: Model::by_name(&stop.caption.when),
+        ..Stop::new(now, stop.caption.say.clone(), Lit::default())
+    });
+    Walkthrough {
+        subject: Subject::Why { left: now, other: None },
+        stops: stops.collect(),
+        index: 0,
     }
 }
 

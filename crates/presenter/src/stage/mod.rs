@@ -4,6 +4,7 @@ pub mod arrangement;
 pub mod card;
 pub mod geometry;
 pub mod groups;
+pub mod knobs;
 pub mod menu;
 pub mod picture;
 pub mod row;

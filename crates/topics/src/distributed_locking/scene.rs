@@ -60,14 +60,13 @@ pub fn scene<L: Lock>(cluster: &Cluster<'_, Locked<L>>, trace: &Trace, now_us: u
     let is_paused = |client: &NodeId| cluster.status(*client) == Status::Paused;
     let holder = jobs.iter().find(|(_, job)| job.has_lock()).map(|(client, _)| *client);
     let chosen = jobs.iter().map(|(client, _)| *client).find(is_paused).or(holder);
+    // Before the nodes have started, no client has a job.
+    let starting = clients::<L>(cluster.nodes()).map(NodeId).next().filter(|_| now_us == 0);
+    let first = jobs.first().map(|(client, _)| *client).or(starting);
     let asks = |client: NodeId| {
         Knob::Press(asking(format!("{} adds 1", cluster.names().title(client)), client, "add"))
     };
-    scene.knobs.extend(
-        chosen
-            .map(|client| pausing(cluster, client))
-            .or_else(|| jobs.first().map(|(client, _)| asks(*client))),
-    );
+    scene.knobs.extend(chosen.map(|client| pausing(cluster, client)).or_else(|| first.map(asks)));
     scene
 }
 

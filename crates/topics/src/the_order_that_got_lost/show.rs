@@ -12,7 +12,9 @@ use super::{
     ACCOUNTS_KEPT, Account, CRAWLER, CUSTOMERS, GATEWAY, REPLICAS, SERVICES, Shop, Stable, Timer,
     Volatile, WAREHOUSE, coupons, prices, zone,
 };
+use crate::common::scene::asking;
 use crate::common::text::whole_ms;
+use engine::sim::scene::{Knob, Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, EventMark, Exhibit, Fact, Figure, Invariant, Item, ItemKind,
     Items, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Params,
@@ -44,6 +46,14 @@ impl Observe for Shop {
     const ITEMS: &'static [ItemKind] = &[REQUEST];
     const MARKS: &'static str = "A mark shows what a replica writes, which event reaches the queue, or what a safeguard does.";
 
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().has_knobs(true)
+    }
+    fn scene(_: &Nodes<'_>, _: &Self::Ghost, _: &Trace, _: u64) -> Scene {
+        let mut scene = Scene::default();
+        scene.knobs.push(Knob::Press(asking("Send a customer", CUSTOMERS, "visit")));
+        scene
+    }
     fn layout(_: u16, _: &Params) -> Layout {
         let tiers = Layout::columns([0..1, 1..2, 2..4, 4..6, 6..7]).with_talk_among(4..6);
         // Five columns would leave no room for messages, so the customers stand above the gateway.

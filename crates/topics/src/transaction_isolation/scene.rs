@@ -5,7 +5,7 @@ use super::params::{HOLD_READ_LOCKS, Level, WRITE_LOCKS};
 use super::schedule::Step;
 use super::show::{anomalies, database, equation};
 use super::{DATABASE, Effect, Message, Reason, Row, Statement, Transaction, TwoRows};
-use crate::common::scene::{arrived, hue, meaning, places, row};
+use crate::common::scene::{arrived, hue, meaning, pausing, places, row};
 use engine::sim::scene::{Fill, Log, Piece, Scene, Seat, Slots};
 use engine::sim::{Cluster, Tone, Trace};
 
@@ -43,6 +43,7 @@ pub fn scene(cluster: &Nodes<'_>, trace: &Trace) -> Scene {
     }
     let found = anomalies(cluster).into_iter().flatten().find_map(|violation| violation.anomaly);
     scene.harms.extend(found.map(|anomaly| (DATABASE, anomaly.label().to_lowercase())));
+    scene.knobs.extend(cluster.ids().nth(1).map(|first| pausing(cluster, first)));
     scene.legend = vec![
         meaning(hue(1_u8), Fill::Solid, "committed, or held"),
         meaning(hue(1_u8), Fill::Outline, "not committed, or not held"),

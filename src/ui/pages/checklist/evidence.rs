@@ -37,7 +37,7 @@ pub fn of(state: &Controller, offer: &Offer, criterion: &Criterion) -> Option<(S
                 && state.progress.reached.contains_key(&wanted.id)
         }
     };
-    if !is_own || state.tour.leads || state.why.is_some() {
+    if !is_own || state.leader().is_some() {
         None
     } else if let Some(goal) = &wanted.search {
         let asked = state.explore.asked.as_ref().filter(|_| state.explore.reaches(goal))?;

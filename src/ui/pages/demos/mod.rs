@@ -219,7 +219,7 @@ impl Demo {
         match action {
             Action::Point(is_pointing) => self.is_pointing = is_pointing,
             Action::Play => self.wanted = true,
-            Action::Pause => self.wanted = false,
+            Action::Pause | Action::Interrupt => self.wanted = false,
             Action::Do(what) => self.intervene(ctx, vec![what]),
             Action::DoAll(what) => self.intervene(ctx, what),
             Action::Select(selected) => {

@@ -109,7 +109,7 @@ impl Pointing {
         self.change(|state| (state.drag, state.hover) = (Some(drag), hover));
         // The message must not arrive while it is in the reader's hand.
         if drag.playing {
-            self.act.emit(Action::Pause);
+            self.act.emit(Action::Interrupt);
         }
     }
 
@@ -122,8 +122,7 @@ impl Pointing {
         self.change(|state| (state.drag, state.dragged) = (None, by_us.is_some()));
         if let Some(by_us) = by_us {
             self.act.emit(Action::Do(Intervention::Delay { message: drag.message, by_us }));
-        }
-        if drag.playing {
+        } else if drag.playing {
             self.act.emit(Action::Play);
         }
     }
@@ -160,7 +159,7 @@ impl Pointing {
         self.act.emit(if is_future || previous == Some(step) {
             Action::SeekStep(step + 1)
         } else {
-            Action::Pause
+            Action::Interrupt
         });
         self.act.emit(Action::Select(Some(Selected::Step(step))));
     }
@@ -234,7 +233,7 @@ impl Pointing {
             pen: None,
         });
         if cut.is_some() {
-            self.act.emit(Action::Pause);
+            self.act.emit(Action::Interrupt);
             let picture = self.node.cast::<Element>();
             let picture = picture.and_then(|node| node.query_selector(".diagram").ok().flatten());
             picture.iter().for_each(page::focus);

@@ -1,10 +1,11 @@
 //! Dragging a part of a drawing. The stage previews the stop at which it is, and letting go there is one
 //! ordinary intervention.
 
-use super::{Stage, StageEvent, knobs, thing};
+use super::{Stage, StageEvent, thing};
 use crate::sim::scene::{Grip, Knob};
 use gloo::events::{EventListener, EventListenerOptions};
 use presenter::stage::geometry::Point;
+use presenter::stage::knobs;
 use web_sys::Element;
 use yew::prelude::*;
 

@@ -143,9 +143,8 @@ impl Stage {
         };
         let Point { x, y } = near.unwrap_or_else(middle);
         act.emit(Action::Menu(Some(Menu { about: thing, x: x as i32, y: y as i32 })));
-        // Last, so that the playground can tell that the menu interrupted playback.
         if ctx.props().look.playing {
-            act.emit(Action::Pause);
+            act.emit(Action::Interrupt);
         }
     }
 

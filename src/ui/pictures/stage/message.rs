@@ -38,6 +38,8 @@ pub struct MessageMarkProps {
     pub is_manual: bool,
     /// Whether it has shrunk.
     pub is_dot: bool,
+    /// Whether it is background traffic, which is a smaller dot.
+    pub is_routine: bool,
     /// What rides on it.
     pub cargo: Option<Cargo>,
     /// Whether the reader has selected it or points at it.
@@ -92,6 +94,7 @@ pub fn message_mark(props: &MessageMarkProps) -> Html {
     html! {
         <g class="msg" transform={translate(props.place.0)} data-id={thing::name(Selected::Message(mark.id))} data-tone={mark.tone}
             data-reply={mark.reply.then_some("")} data-dot={props.is_dot.then_some("")} data-state={props.going.name()} data-selected={props.selected.then_some("")}
+            data-routine={props.is_routine.then_some("")}
             data-dimmed={props.dimmed.then_some("")} tabindex={if props.tab_stop { "0" } else { "-1" }} role="button" aria-haspopup="dialog" aria-label={mark.words.clone()}>
             { for parts }
         </g>

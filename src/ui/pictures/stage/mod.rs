@@ -294,6 +294,7 @@ impl Component for Stage {
             tell: Some(link.callback(|event| event)),
             pinned: self.pinned,
             held: self.held.as_ref(),
+            cue: look.cue,
             ..Pen::still(picture, &self.scene)
         };
         let over = look.menu.is_some() || self.dialog || self.listing.is_some();
@@ -452,6 +453,7 @@ impl Stage {
                 going: message.motion.going,
                 is_manual: self.picture.is_manual,
                 is_dot: spot.is_dot,
+                is_routine: spot.is_dot && key.run.is_routine(message.mark.id),
                 cargo: self
                     .scene
                     .cargo

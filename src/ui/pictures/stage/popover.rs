@@ -12,6 +12,7 @@ use gloo::events::EventListener;
 use presenter::action::{Action, Menu, Selected, Tool};
 use presenter::run::Run;
 use presenter::stage::geometry::{Area, Point, renumber};
+use presenter::stage::knobs::read;
 use presenter::stage::menu::{CLIENT, Content, Does, Entry, Rank, arrange, content, lock};
 use presenter::stage::picture::note;
 use wasm_bindgen::JsCast;
@@ -375,21 +376,6 @@ fn suggested(kind: ArgumentKind) -> String {
         ArgumentKind::Number { default, .. } => default.to_string(),
         ArgumentKind::Text { default } => default.to_owned(),
     }
-}
-
-/// The arguments that were typed, or what is wrong with them.
-pub(super) fn read(spec: &CommandSpec, typed: &[String]) -> Result<Vec<Argument>, String> {
-    spec.arguments
-        .iter()
-        .zip(typed)
-        .map(|((name, kind), value)| match kind {
-            ArgumentKind::Number { min, max, .. } => match value.trim().parse() {
-                Ok(number) if (*min..=*max).contains(&number) => Ok(Argument::Number(number)),
-                _ => Err(format!("\u{201c}{name}\u{201d} is a number from {min} to {max}.")),
-            },
-            ArgumentKind::Text { .. } => Ok(Argument::Text(value.trim().to_owned())),
-        })
-        .collect()
 }
 
 /// Positions the popover beside its target, within what can be seen of the playground.

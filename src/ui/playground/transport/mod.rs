@@ -1,133 +1,126 @@
-//! The transport: play, step, rewind, speed, branches, and the scrubber with its marks.
+//! The transport: play, the key moments, single steps, speed, and branches.
 
 mod branches;
 mod marks;
 
 use crate::scenario::words::thousands;
-use crate::sim::Timeline;
+use crate::ui::widgets::markup::emits;
 use crate::ui::widgets::part::part;
-use crate::ui::widgets::svg::{self, icon};
-use marks::{MarksProps, span_us, stops};
-use presenter::action::{Action, Look, SPEED_AUTO, SPEEDS};
+use crate::ui::widgets::svg::{icon, px};
+use presenter::action::{Action, SPEED_AUTO, SPEEDS};
+use presenter::controller::Controller;
 use presenter::run::Run;
+use presenter::scrubber::POSITIONS;
 use presenter::time::format_time;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// Page Up and Page Down move by `1 / PAGES` of the scrubber's span.
-const PAGES: u64 = 10;
-
-/// What [`view`] shows.
-#[derive(PartialEq)]
-pub struct TransportProps {
-    /// The run, at the present moment.
-    pub run: Run,
-    /// Whether time passes, and how fast.
-    pub look: Look,
-    /// When the compared runs diverge, in virtual microseconds.
-    pub parted_us: Option<u64>,
-    /// Whether it has the lab's buttons for marks, and counts steps.
-    pub is_lab: bool,
-    /// Whether time in which nothing moves is being skipped.
-    pub is_skipping: bool,
-    /// Where actions go.
-    pub act: Callback<Action>,
-}
-
 /// The transport.
-pub fn view(props: &TransportProps) -> Html {
-    let timeline = props.run.timeline();
-    let (now_us, steps, (end_steps, end_us)) =
-        (timeline.now_us(), timeline.step_count(), timeline.end());
-    let span_us = span_us(end_us);
-    let act = &props.act;
-    // Every seek renders the transport again, so a thumb dragged past the end snaps back.
-    let oninput = act.reform(move |event: InputEvent| {
-        let time_us = event.target_unchecked_into::<HtmlInputElement>().value().parse();
-        Action::SeekTime(time_us.unwrap_or(0).min(end_us))
-    });
-    let onkeydown = scrubber_keys(act, now_us, end_us, span_us);
-    let play = if props.look.playing { ("Pause", "#i-pause") } else { ("Play", "#i-play") };
-    let press = |action: fn() -> Action| Some(act.reform(move |_| action()));
-    let at_end = steps >= end_steps;
+pub fn view(state: &Controller, act: &Callback<Action>) -> Html {
+    let has_past = state.run.timeline.borrow().step_count() > 0;
+    let (play, play_sign) =
+        if state.look.playing { ("Pause", "#i-pause") } else { ("Play", "#i-play") };
+    let marks_harm = state.key_moments().iter().any(|moment| moment.said.fault);
+    let chosen = ChoicesProps {
+        run: state.run.handle().at_step(),
+        speed: state.look.speed,
+        marks_harm,
+        act: act.clone(),
+    };
     html! {
-        <div class="pg-transport" role="group" aria-label="Time">
+        <div class="pg-transport" key="transport" role="group" aria-label="Time">
             <div class="keys">
-                if props.is_lab { { key("Previous mark", "", "#i-prev", mark_before(&timeline).map(|step| seek(act, step))) } }
-                { key("Step back", "Back", "#i-back", press(|| Action::StepBack).filter(|_| steps > 0)) }
-                <button class="btn btn-main" id="play" type="button" aria-label={play.0} onclick={press(|| Action::TogglePlay)}>
-                    { icon(play.1) }<span class="key-word">{ play.0 }</span>
+                { key("Back to the last key moment", "Back", "#i-back", has_past.then_some(Action::PreviousMoment), act) }
+                <button class="btn btn-main" id="play" type="button" aria-label={play} onclick={emits(act, Action::TogglePlay)}>
+                    { icon(play_sign) }<span class="key-word">{ play }</span>
                 </button>
-                { key("Step", "Step", "#i-step", press(|| Action::Step)) }
-                if props.is_lab { { key("Next mark", "", "#i-next", mark_after(&timeline).map(|step| seek(act, step))) } }
+                { key("Next key moment", "Next", "#i-step", Some(Action::NextMoment), act) }
             </div>
-            <div class="scrub">
-                { part(MarksProps { run: props.run.at_step(), span_us, parted_us: props.parted_us }, marks::drawn) }
-                <input class="range" type="range" min="0" max={span_us.to_string()} value={now_us.to_string()} aria-label="Moment of the run"
-                    aria-valuetext={format!("{}, step {steps} of {end_steps}", format_time(now_us))} {oninput} {onkeydown}/>
+            { scrubber(state, act) }
+            <div class="steps" data-paused={state.look.is_paused.then_some("")}>
+                { key("Step back", "", "#i-prev", has_past.then_some(Action::StepBack), act) }
+                { readout(state) }
+                { key("Step", "", "#i-next", Some(Action::Step), act) }
             </div>
-            <p class="readout" data-skipping={props.is_skipping.then_some("")}>
-                <b class="num">{ format_time(now_us) }</b><span class="num">{ readout(steps, end_steps, at_end) }</span>
-                <i aria-hidden="true">{ "skipping ahead" }</i>
-            </p>
-            { part(ChoicesProps { run: props.run.at_step(), speed: props.look.speed, act: act.clone() }, choices) }
+            { part(chosen, choices) }
         </div>
     }
-}
-
-fn readout(steps: u64, end_steps: u64, at_end: bool) -> String {
-    let (steps, end_steps) = (thousands(steps), thousands(end_steps));
-    if at_end { format!("step {steps}") } else { format!("step {steps} of {end_steps}") }
-}
-
-fn seek(act: &Callback<Action>, step: u64) -> Callback<MouseEvent> {
-    act.reform(move |_| Action::SeekStep(step))
 }
 
 /// A transport button. It stays focusable when disabled, so that the focus is not lost.
 fn key(
     label: &'static str,
     word: &'static str,
-    icon: &'static str,
-    onclick: Option<Callback<MouseEvent>>,
+    sign: &'static str,
+    action: Option<Action>,
+    act: &Callback<Action>,
 ) -> Html {
-    let off = onclick.is_none().then_some("true");
+    let off = action.is_none().then_some("true");
+    let onclick = action.map(|action| emits(act, action));
     html! {
         <button class="btn" type="button" aria-label={label} title={label} aria-disabled={off} {onclick}>
-            { svg::icon(icon) }<span class="key-word">{ word }</span>
+            { icon(sign) }<span class="key-word">{ word }</span>
         </button>
     }
 }
 
-/// The step after the last mark before the present.
-fn mark_before(timeline: &Timeline) -> Option<u64> {
-    let steps = timeline.step_count();
-    stops(timeline).rev().find(|stop| *stop < steps)
+/// The clock, and under it what time is doing.
+fn readout(state: &Controller) -> Html {
+    let timeline = state.run.timeline.borrow();
+    let steps = match (timeline.step_count(), timeline.end().0) {
+        (steps, end) if steps < end => format!("step {} of {}", thousands(steps), thousands(end)),
+        (steps, _) => format!("step {}", thousands(steps)),
+    };
+    let (pace, words) = match () {
+        () if state.look.is_paused => (Some("paused"), "paused"),
+        () if state.is_winding() => (Some("winding"), "fast-forward"),
+        () => (None, ""),
+    };
+    let title =
+        state.look.is_paused.then_some("Your actions share this instant until you press Play.");
+    html! {
+        <p class="readout" data-pace={pace} {title}>
+            <b class="num">{ format_time(timeline.now_us()) }</b>
+            <span class="num">{ steps }</span>
+            <i>{ words }</i>
+        </p>
+    }
 }
 
-/// The step after the next mark.
-fn mark_after(timeline: &Timeline) -> Option<u64> {
-    let steps = timeline.step_count();
-    stops(timeline).find(|stop| *stop > steps)
+fn scrubber(state: &Controller, act: &Callback<Action>) -> Html {
+    let timeline = state.run.timeline.borrow();
+    let now_us = timeline.now_us();
+    let (end_steps, end_us) = timeline.end();
+    let words = format!("{}, step {} of {end_steps}", format_time(now_us), timeline.step_count());
+
+    let scale = state.scale();
+    let marks = marks::of(state, &scale);
+    let position = scale.position(now_us);
+    // Every seek renders the transport again, so a thumb dragged past the end snaps back.
+    let oninput = act.reform(move |event: InputEvent| {
+        let position = event.target_unchecked_into::<HtmlInputElement>().value_as_number();
+        Action::SeekTime(scale.time_us(position).min(end_us))
+    });
+    html! {
+        <div class="scrub">
+            { part(marks, |marks| marks::drawn(marks)) }
+            <input class="range" type="range" min="0" max={px(POSITIONS)} step="any" value={px(position)} data-us={now_us.to_string()}
+                aria-label="Moment of the run" aria-valuetext={words} {oninput} onkeydown={scrubber_keys(act, end_us)}/>
+        </div>
+    }
 }
 
-/// On the scrubber the arrow keys step from event to event, and not by a millisecond.
-fn scrubber_keys(
-    act: &Callback<Action>,
-    now_us: u64,
-    end_us: u64,
-    span_us: u64,
-) -> Callback<KeyboardEvent> {
+/// On the scrubber, the arrow keys go from event to event, and the page keys between key moments.
+fn scrubber_keys(act: &Callback<Action>, end_us: u64) -> Callback<KeyboardEvent> {
     let act = act.clone();
     Callback::from(move |event: KeyboardEvent| {
-        let page_us = span_us / PAGES;
         let action = match event.key().as_str() {
             "ArrowLeft" | "ArrowDown" => Action::StepBack,
             "ArrowRight" | "ArrowUp" => Action::Step,
             "Home" => Action::SeekStep(0),
             "End" => Action::SeekTime(end_us),
-            "PageUp" => Action::SeekTime((now_us + page_us).min(end_us)),
-            "PageDown" => Action::SeekTime(now_us.saturating_sub(page_us)),
+            "PageUp" => Action::NextMoment,
+            "PageDown" => Action::PreviousMoment,
             _ => return,
         };
         event.prevent_default();
@@ -140,15 +133,18 @@ struct ChoicesProps {
     /// Changes only when an event happens.
     run: Run,
     speed: u8,
+    /// Whether the scrubber has a key moment for a violation. One before the opening has none.
+    marks_harm: bool,
     act: Callback<Action>,
 }
 
-/// The branch and speed selectors, and a shortcut to the first violation.
+/// The branch and speed selectors, and a shortcut to a violation that Back does not reach.
 fn choices(props: &ChoicesProps) -> Html {
     let timeline = props.run.timeline();
     let first_broken =
         timeline.record().violations.iter().map(|violation| violation.step + 1).min();
-    let first_broken = first_broken.filter(|step| *step != timeline.step_count());
+    let first_broken =
+        first_broken.filter(|step| !props.marks_harm && *step != timeline.step_count());
     let onchange = props.act.reform(|event: Event| {
         Action::Speed(
             event.target_unchecked_into::<HtmlSelectElement>().value().parse().unwrap_or(0),
@@ -157,7 +153,7 @@ fn choices(props: &ChoicesProps) -> Html {
     html! {
         <div class="transport-set">
             if let Some(step) = first_broken {
-                <button class="btn btn-fault" type="button" aria-label="First violation" onclick={seek(&props.act, step)}>
+                <button class="btn btn-fault" type="button" aria-label="First violation" onclick={emits(&props.act, Action::SeekStep(step))}>
                     { icon("#i-warn") }<span class="key-word">{ "First violation" }</span>
                 </button>
             }

@@ -27,4 +27,17 @@ impl Timeline {
             skipped: self.skipped,
         }
     }
+
+    /// As [`fork`](Self::fork), but the copy goes on to do what the journal has yet to do.
+    pub fn fork_with_script(&self) -> Timeline {
+        let mut copy = self.fork();
+        copy.branches[0].journal.clone_from(&self.branch().journal);
+        copy
+    }
+
+    /// Ends the active branch here, and drops what its journal has yet to do.
+    pub fn forget_script(&mut self) {
+        self.forget_future();
+        self.branches[self.active].journal.truncate(self.done);
+    }
 }

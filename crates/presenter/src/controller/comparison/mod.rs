@@ -9,6 +9,7 @@ pub use choice::{Compare, first_difference, last_value};
 pub use split::SplitView;
 pub use thousand::Asked;
 
+use super::caption;
 use super::open_run::OpenRun;
 use crate::action::{Look, Selected, Side};
 use engine::sim::{Error, Intervention};
@@ -138,7 +139,9 @@ impl Comparison {
 
     /// Updates the other run's caption.
     pub fn say(&mut self, captions: &[Caption]) {
-        self.other.iter_mut().for_each(|other| _ = other.loaded.say(captions, None));
+        if let Some(other) = &mut self.other {
+            other.loaded.said = caption::latest(&other.loaded.timeline.borrow(), captions);
+        }
     }
 
     /// Asks for a thousand runs like the reader's. Returns the worker's order, unless it is refused.

@@ -14,7 +14,7 @@ use lessons::{Experiment, LessonData, SearchGoal};
 use scenario::search::Search;
 use std::rc::Rc;
 
-use crate::controller::{Controller, Done, Effect, RUN_MS, experiment};
+use crate::controller::{Controller, Done, Effect, experiment};
 
 impl Controller {
     fn find_experiment(&self, id: &str) -> Option<(usize, Experiment)> {
@@ -54,13 +54,15 @@ impl Controller {
         self.show(views.experiments.get(index));
         let coaching = self.coaching(&experiment.id);
         let guide = self.guide(experiment, &coaching);
-        let takes_us = if let Some(Guide::Route(route)) = &guide { route.takes_us() } else { 0 };
-        self.playback.cover(experiment.lasts_us.unwrap_or(takes_us), RUN_MS);
         if experiment.lasts_us.is_some() {
             self.look.speed = SPEED_AUTO;
         }
         let mut attempt = Attempt::new(index, &self.run, guide, coaching);
         (attempt.is_shown, attempt.misses) = (is_shown, misses);
+        if is_shown {
+            let start = lesson_scenario(&self.lesson, self.topic, &experiment.scenario).ok();
+            attempt.first_move = start.map(|(_, start)| start.journal.len());
+        }
         self.attempt = Some(attempt);
         // On a phone, the whole playground would cover the card's settings.
         self.look.dock = Dock::Half;
@@ -104,6 +106,27 @@ impl Controller {
         self.replay()
     }
 
+    /// Shows the scene of an open bet, unless the reader is busy with the run that it would replace.
+    pub(crate) fn show_scene_of_bet(&mut self, id: &str) -> Done {
+        let is_open =
+            self.lesson.experiment(id).is_some_and(|experiment| self.waits_for_bet(experiment));
+        let is_shown = self.experiment().is_some_and(|(experiment, _)| experiment.id == id);
+        let is_busy = self.walkthrough.is_some()
+            || self.explore.asked.is_some()
+            || self.comparison.difference().is_some()
+            || self.showing.tool().is_some()
+            || self.showing.is_lab
+            || (self.attempt.is_some() && self.look.playing);
+        if !is_open || is_shown || is_busy || !self.run.is_untouched() {
+            return Ok(());
+        }
+
+        let dock = self.look.dock;
+        self.set_up(id, None)?;
+        self.look.dock = dock;
+        Ok(())
+    }
+
     /// Only the first bet counts. An experiment that is under way goes on where it is.
     pub(crate) fn place_bet(&mut self, id: String, option: u8) -> Done {
         if !self.takes_bet(&id) {
@@ -112,7 +135,10 @@ impl Controller {
         self.progress.bets.insert(id.clone(), option);
         self.effects.push(Effect::Save);
         match self.experiment() {
-            Some((experiment, attempt)) if experiment.id == id && !attempt.is_shown => Ok(()),
+            Some((experiment, attempt)) if experiment.id == id && !attempt.is_shown => {
+                self.raise_dock();
+                Ok(())
+            }
             _ => self.set_up(&id, None),
         }
     }
@@ -121,7 +147,7 @@ impl Controller {
     pub(crate) fn show_me(&mut self) -> Done {
         self.end_decision();
         self.look.playing = false;
-        self.changed(Cause::Deed);
+        self.watch_goals(Cause::Deed);
         if self.attempt.as_ref().is_some_and(|attempt| attempt.next == Next::Lost) {
             self.go_back()?;
         }
@@ -142,6 +168,7 @@ impl Controller {
             let _ = self.run.change(|timeline| before.seek(timeline));
             // The reader has not seen the rest of the frame, and it would tell the answer.
             self.run.change(Timeline::forget_future);
+            self.director.drop_course();
             let _ = self.comparison.follow(&self.run);
         }
     }
@@ -193,7 +220,7 @@ impl Controller {
     /// without one, all experiments of the open scenario are checked.
     pub(crate) fn watch_goals(&mut self, cause: Cause) {
         // A replay goes back in a run whose goal stays reached.
-        if self.why.is_some() {
+        if self.why().is_some() {
             return;
         }
         self.ask_for_decision();
@@ -211,7 +238,9 @@ impl Controller {
         };
         let Some(experiment) = lesson.experiments.get(attempt.index) else { return };
         let was_reached = attempt.is_reached();
-        self.look.playing &= !attempt.watch(experiment, &self.run, cause);
+        if attempt.watch(experiment, &self.run, cause) {
+            self.look.playing = false;
+        }
         if attempt.answer(experiment).is_some() && !self.decided_bets.contains(&experiment.id) {
             self.decided_bets.push(experiment.id.clone());
         }
@@ -230,7 +259,9 @@ impl Controller {
     /// The experiments that the open run may reach for the first time.
     pub(crate) fn open_experiments<'a>(&self, lesson: &'a LessonData) -> Vec<&'a Experiment> {
         let is_open = |(index, experiment): &(usize, &Experiment)| match &self.attempt {
-            _ if self.tour.leads || self.progress.reached.contains_key(&experiment.id) => false,
+            _ if self.tour().is_some() || self.progress.reached.contains_key(&experiment.id) => {
+                false
+            }
             Some(attempt) => attempt.index == *index,
             None => self.run.name.as_ref() == Some(&experiment.scenario),
         };

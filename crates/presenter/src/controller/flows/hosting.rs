@@ -2,7 +2,6 @@
 
 use crate::action::Tab;
 use crate::controller::experiment::Cause;
-use crate::controller::flows::search::LINE_MS;
 use crate::controller::open_run::OpenRun;
 use crate::controller::search::Explore;
 use crate::controller::story::Story;
@@ -14,9 +13,6 @@ use scenario::challenge::Extras;
 use scenario::search::Search;
 use std::any::Any;
 use std::rc::Rc;
-
-/// The longest that a failing run with a clock takes to play, in real milliseconds.
-const TIMED_MS: f64 = 40_000.0;
 
 /// A run that the page supplies.
 pub struct Hosted {
@@ -68,10 +64,6 @@ impl Controller {
             hosted.overdue,
         )
         .map_err(told)?;
-        match story.is_timed {
-            true => self.playback.cover(fails_us, TIMED_MS),
-            false => self.playback.cover_evenly(fails_us, LINE_MS * story.lines.len() as f64),
-        }
         self.story = Some(Rc::new(story));
         self.showing.add(Tab::Steps);
         (self.look.tab, self.look.playing) = (Tab::Steps, !self.is_still);

@@ -1,12 +1,15 @@
 //! What the controller does when an action concerns several of its parts, by subject.
 
 mod comparing;
+pub(crate) mod directing;
 mod experiments;
 pub mod hosting;
 mod opening;
 mod outage;
 mod search;
+mod telling;
 pub mod terms;
 mod time;
 mod tour;
+mod walking;
 mod why;

@@ -1,17 +1,18 @@
 //! Opening a run, in the view that the lesson has for it.
 
-use crate::action::{Action, Comparing, Exploring, Look, Sight, Tab, Touring};
+use crate::action::{Action, Comparing, Exploring, Look, Sight, Tab};
+use crate::controller::director::Director;
 use crate::controller::experiment::Cause;
+use crate::controller::flows::directing::Impulse;
 use crate::controller::open_run::OpenRun;
-use crate::controller::playback::Playback;
-use engine::sim::scene::Board;
+use lessons::goal;
 use lessons::outage::PLAY;
 use lessons::views::View;
 use scenario::link::{self, Source};
 use scenario::{Bookmark, Scenario};
 use std::rc::Rc;
 
-use crate::controller::{Controller, Done, Effect, OnceOpen, RUN_MS, Worker};
+use crate::controller::{Controller, Done, Effect, OnceOpen, Worker};
 
 impl Controller {
     /// Opens what an address asks for. Following a link does not count as working on the lesson.
@@ -28,7 +29,8 @@ impl Controller {
                 None => match self.pictured(link) {
                     Some((name, moment)) => {
                         self.raise_dock();
-                        self.open(self.named(&name, &|own| Scenario { moment, ..own })?)
+                        let run = self.named(&name, &|own| Scenario { moment, ..own })?;
+                        self.open(OpenRun { is_chosen: true, ..run })
                     }
                     None => self.open_text(fragment, Source::Link),
                 },
@@ -41,8 +43,8 @@ impl Controller {
         } else if let Some(id) = fragment.strip_prefix(PLAY) {
             self.play_beat(id)
         } else if fragment == "#tour" {
-            self.admit(&Action::Tour(Touring::Begin))?;
-            self.tour(Touring::Begin)
+            self.admit(&Action::Tour)?;
+            self.begin_tour_at(self.last_station)
         } else {
             Ok(())
         }
@@ -72,7 +74,8 @@ impl Controller {
 
     pub(crate) fn open_named(&mut self, name: &str) -> Done {
         self.raise_dock();
-        self.open(self.named(name, &|scenario| scenario)?)
+        let run = self.named(name, &|scenario| scenario)?;
+        self.open(OpenRun { is_chosen: true, ..run })
     }
 
     pub(crate) fn open_text(&mut self, text: &str, source: Source) -> Done {
@@ -127,9 +130,11 @@ impl Controller {
         }
         let Look { speed, tab, dock, .. } = self.look;
         self.look = Look { speed, tab, dock, ..Look::default() };
-        (self.run, self.tour.leads) = (run, false);
+        self.run = run;
+        self.director = Director::default();
+        self.impulse = Impulse::Play;
         (self.notice, self.attempt, self.story, self.once_open) = Default::default();
-        (self.deciding, self.why) = (None, None);
+        (self.deciding, self.walkthrough) = (None, None);
     }
 
     pub(crate) fn show_run(&mut self) {
@@ -147,17 +152,17 @@ impl Controller {
             self.look.tab = self.showing.close();
         }
         self.run.first = view.actions.as_slice().into();
-        self.playback = Playback::default();
-        self.playback.cover(view.lasts_us.unwrap_or(0), RUN_MS);
-        let draws_messages = match self.showing.picture() {
-            None => {
-                let timeline = self.run.timeline.borrow();
-                let world = timeline.clock().world();
-                world.algorithm().staging(world.nodes(), world.params()).board != Board::Whole
-            }
-            Some(tab) => !matches!(tab, Tab::Exhibit(_)),
-        };
-        self.playback.begin_slowly(draws_messages);
+    }
+
+    /// How many steps of a run that has just opened only set its scene. All of a link's run is the
+    /// sender's story, and so are the first moves of a solution.
+    fn scene_steps(&self) -> u64 {
+        if self.run.name.is_none() && self.hosted.is_none() {
+            return 0;
+        }
+        let timeline = self.run.timeline.borrow();
+        let first_move = goal::deeds(&timeline).nth(self.given_deeds());
+        first_move.map_or(timeline.step_count(), |(step, _)| step)
     }
 
     /// Replays one frame's worth of the run being opened.
@@ -167,6 +172,17 @@ impl Controller {
             return Ok(());
         }
         let OnceOpen { plays, searches, compares } = std::mem::take(&mut self.once_open);
+        // A page's first picture has buttons, which must not take the nodes for crashed.
+        let first = self.lesson.scenarios.first().map(|first| &first.id);
+        if first.is_some() && first == self.run.name.as_ref() && self.attempt.is_none() {
+            self.start_nodes()?;
+        }
+
+        self.director = Director::after(self.scene_steps());
+        if let Some(attempt) = &mut self.attempt {
+            attempt.look_for_race(&self.run.timeline.borrow());
+            self.look.is_paused = attempt.is_race;
+        }
         self.changed(Cause::Deed);
         self.look.playing = plays
             && !self

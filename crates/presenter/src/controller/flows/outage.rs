@@ -1,6 +1,6 @@
 //! An outage's story and fixes, which are stations of its tour.
 
-use crate::action::{Action, Exploring, Touring};
+use crate::action::{Action, Exploring};
 use lessons::outage::{BET, Beat};
 
 use crate::controller::{Controller, Done, Effect};
@@ -13,26 +13,20 @@ impl Controller {
 
     /// What the outage adds to the station that the tour is at or approaching.
     pub fn beat(&self) -> Option<&Beat> {
-        self.views.beats.get(self.tour.index).filter(|_| self.tour.leads)
+        self.views.beats.get(self.tour()?.index)
     }
 
     /// The same, once the run has arrived there.
     pub fn beat_reached(&self) -> Option<&Beat> {
-        let is_there = self.tour.has_arrived(&self.lesson, self.run.now_us());
+        let is_there = self.tour()?.has_arrived(self.run.now_us());
         self.beat().filter(|_| is_there && self.run.opening.is_none())
-    }
-
-    /// Whether the station follows from the one before it.
-    pub fn can_go_back(&self) -> bool {
-        let before = self.tour.index.checked_sub(1);
-        before.is_some_and(|at| self.views.beats.get(at).is_none_or(|beat| beat.onward.is_none()))
     }
 
     /// The question and the options of the story's bet, where it is asked. A reader who has seen
     /// more knows the answer.
     pub fn story_bet(&self) -> Option<&(String, Vec<String>)> {
         let bet = self.beat_reached()?.bet.as_ref()?;
-        let mut later = self.views.beats.iter().skip(self.tour.index + 1);
+        let mut later = self.views.beats.iter().skip(self.last_station + 1);
         let is_known = later.any(|beat| self.progress.reached.contains_key(&beat.id));
         (!is_known && !self.progress.bets.contains_key(BET)).then_some(bet)
     }
@@ -43,12 +37,12 @@ impl Controller {
         }
         self.progress.bets.insert(BET.to_owned(), option);
         self.effects.push(Effect::Save);
-        self.begin_tour_at(self.tour.index + 1)
+        self.begin_tour_at(self.last_station + 1)
     }
 
     /// Plays the station of this name, or starts the search of this attack.
     pub(crate) fn play_beat(&mut self, id: &str) -> Done {
-        self.admit(&Action::Tour(Touring::Begin))?;
+        self.admit(&Action::Tour)?;
         if let Some(index) = self.views.beats.iter().position(|beat| beat.id == id) {
             return self.begin_tour_at(index);
         }

@@ -11,9 +11,6 @@ use std::rc::Rc;
 
 use crate::controller::{Controller, Done, Effect, Worker, search, told};
 
-/// Real milliseconds for each step of a run that a search has found.
-pub(super) const LINE_MS: f64 = 1_800.0;
-
 impl Controller {
     pub(crate) fn explore(&mut self, exploring: Exploring) -> Done {
         match exploring {
@@ -116,8 +113,7 @@ impl Controller {
             .run
             .change(|timeline| Story::graft(timeline, journal, at, captions))
             .map_err(told)?;
-        let way_us = story.end_us().saturating_sub(at.time_us);
-        self.playback.cover_evenly(way_us, LINE_MS * story.lines.len().max(1) as f64);
+        self.walkthrough = None;
         self.story = Some(Rc::new(story));
         self.showing.add(Tab::Steps);
         let (tab, dock) = (self.showing.close(), self.look.dock);

@@ -76,7 +76,13 @@ impl Controller {
         let is_over = self.run.now_us() >= terms.rules.until_us;
         let locks = |all: &[Intervention]| all.iter().find_map(|what| run.locks(what));
         match action {
-            Action::Do(_) | Action::DoAll(_) | Action::Play | Action::TogglePlay if is_over => {
+            Action::Do(_)
+            | Action::DoAll(_)
+            | Action::Play
+            | Action::TogglePlay
+            | Action::NextMoment
+                if is_over =>
+            {
                 Some(TIME_IS_UP.to_owned())
             }
             Action::Do(what) => locks(std::slice::from_ref(what)),

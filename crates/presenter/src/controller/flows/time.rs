@@ -1,33 +1,68 @@
 //! Playing, seeking, and intervening.
 
-use crate::action::Touring;
+use crate::action::Walking;
+use crate::controller::director::Advance;
 use crate::controller::experiment::{Attempt, Cause};
-use crate::controller::why::Why;
+use crate::controller::flows::directing::Impulse;
+use crate::controller::{Controller, Done, told};
+use crate::stage::picture::is_yet_to_start;
 use engine::check::explorer::replay::PACE_US;
 use engine::sim::limits::TIME_US_MAX;
-use engine::sim::{Choice, Error, Intervention, Timeline};
+use engine::sim::{Choice, Error, Intervention, NodeId, Timeline};
+use lessons::route::Next;
 use scenario::compare::pair::Played;
 
-use crate::controller::{Controller, Done, caption, told};
-
-/// The maximum number of events per slice of a frame. The rest wait for the next frame.
-const EVENTS_PER_SLICE_MAX: u32 = 4_000;
-/// How often in a frame the automatic speed looks at the run again.
-const SLICES: u32 = 6;
+/// The most events in a frame. The rest wait for the next.
+const EVENTS_PER_FRAME_MAX: u32 = 4_000;
+const CHANGED_PAST: &str = "You changed the past. The original run is in the branch menu.";
 
 impl Controller {
     pub(crate) fn play(&mut self) -> Done {
-        if self.tour.has_arrived(&self.lesson, self.run.now_us()) {
-            if !self.is_tour_at_end() {
-                return self.tour(Touring::Next);
-            }
-            self.tour(Touring::TakeOver)?;
+        self.look.is_paused = false;
+        self.set_going(Impulse::Play)
+    }
+
+    /// Stops time, and brings the guidance up to date.
+    pub(crate) fn interrupt(&mut self) {
+        if std::mem::take(&mut self.look.playing) {
+            self.watch_goals(Cause::Deed);
+            self.look_back();
         }
-        if self.why_us().is_some_and(|stop_us| stop_us <= self.run.now_us()) {
-            if !self.why.as_ref().is_some_and(Why::is_at_end) {
-                return self.why(Touring::Next);
+    }
+
+    pub(crate) fn next_moment(&mut self) -> Done {
+        if self.walkthrough.is_some() {
+            return self.walk(Walking::Next);
+        }
+        let steps = self.run.timeline.borrow().step_count();
+        let next = self.key_moments().iter().find(|moment| moment.said.step >= steps);
+        match next.map(|moment| moment.said.time_us) {
+            Some(time_us) => self.travel(|timeline| timeline.seek_time(time_us)),
+            None => self.set_going(Impulse::Next),
+        }
+    }
+
+    /// Before the first key moment comes the opening, and before that the run's beginning.
+    pub(crate) fn previous_moment(&mut self) -> Done {
+        if self.walkthrough.is_some() {
+            return self.walk(Walking::Back);
+        }
+        self.look_back();
+        let now = self.run.timeline.borrow().at();
+        let opening = self.run.opened_at.filter(|opening| *opening < now);
+        let before = self.key_moments().iter().rfind(|moment| moment.said.time_us < now.time_us);
+        match before.map(|moment| moment.said.time_us) {
+            Some(time_us) => self.travel(|timeline| timeline.seek_time(time_us)),
+            None => self.travel(|timeline| timeline.seek_at(opening.unwrap_or_default())),
+        }
+    }
+
+    fn set_going(&mut self, impulse: Impulse) -> Done {
+        if self.leader().is_some_and(|walk| walk.has_arrived(self.run.now_us())) {
+            if self.can_go_on() {
+                return self.walk(Walking::Next);
             }
-            self.why(Touring::TakeOver)?;
+            self.walk(Walking::Leave)?;
         }
         // Otherwise the run would stop at once, to wait for a deed that the reader has done.
         if let Some(after) = self.held_deed() {
@@ -40,16 +75,12 @@ impl Controller {
         self.end_decision();
         self.pass_over_bet();
         self.attempt.iter_mut().for_each(|attempt| attempt.let_pass(&self.run.timeline.borrow()));
+        self.impulse = impulse;
         match self.run.opening {
             Some(_) => self.once_open.plays = true,
             None => (self.look.playing, self.look.menu) = (true, None),
         }
         Ok(())
-    }
-
-    /// When the replay's stop is, in virtual microseconds.
-    fn why_us(&self) -> Option<u64> {
-        Some(self.why.as_ref()?.stop()?.moment.time_us)
     }
 
     pub(crate) fn frame(&mut self, now_ms: f64) -> Done {
@@ -70,6 +101,7 @@ impl Controller {
         self.look.playing = played == Ok(true);
         self.hold_at_ending(was_open)?;
         if !self.look.playing {
+            self.director.drop_course();
             self.hold_at_stop()?;
         }
         // Time alone may settle a bet, or reach a goal.
@@ -79,6 +111,12 @@ impl Controller {
             .is_some_and(|attempt| attempt.settled.is_none() || !attempt.is_reached());
         if self.run.timeline.borrow().step_count() != before || is_pending {
             self.changed(Cause::Frame);
+        }
+        // The next move may have become another one, or come too late, while the run played.
+        let awaits_move =
+            |attempt: &Attempt| attempt.trial.is_none() && matches!(attempt.next, Next::Move(..));
+        if played == Ok(false) && self.attempt.as_ref().is_some_and(awaits_move) {
+            self.watch_goals(Cause::Deed);
         }
         played.map_err(told)?;
         match self.run.now_us() >= TIME_US_MAX {
@@ -92,63 +130,28 @@ impl Controller {
 
     /// Lets a frame's time pass. Returns whether the run plays on.
     fn pass(&mut self, now_ms: f64) -> Result<bool, Error> {
-        let station_us = self.tour.station(&self.lesson).map(|station| station.at_us);
-        let station_us = station_us.or(self.why_us());
-        let story_us =
-            self.story().map(|story| story.end_us()).filter(|end_us| *end_us > self.run.now_us());
-        if story_us.is_none() {
-            self.playback.follow_messages();
-        }
-        let move_us =
-            self.attempt.as_ref().and_then(|attempt| attempt.stop_us(&self.run.timeline.borrow()));
-        let until_us = self.terms().map(|terms| terms.rules.until_us);
-        let stop_us = [station_us, story_us, move_us, until_us]
-            .into_iter()
-            .flatten()
-            .min()
-            .unwrap_or(TIME_US_MAX);
-        // A violation pauses the run, unless the page is showing the way to something else, or a puzzle
-        // has an ending of its own.
-        let until_broken = station_us.is_none()
-            && move_us.is_none()
-            && until_us.is_none()
-            && self
-                .attempt
-                .as_ref()
-                .is_none_or(|attempt| !attempt.is_shown && !attempt.is_on_the_way());
-        let mut left_ms = self.playback.frame(now_ms);
-        for slice in 1..=SLICES {
-            let timeline = &self.run.timeline;
-            let to_us = self.playback.slice(
-                self.look.speed,
-                &mut timeline.borrow_mut(),
-                &mut left_ms,
-                slice == SLICES,
-            );
-            let to_us = to_us.min(stop_us);
-            let both = self.comparison.with_both(&self.run, |pair| {
-                Ok(pair.play(to_us, EVENTS_PER_SLICE_MAX, until_broken)? == Played::Broken)
-            });
-            let is_broken = match both {
-                Some(is_broken) => is_broken?,
-                None if until_broken => {
-                    timeline.borrow_mut().play_until_broken(to_us, EVENTS_PER_SLICE_MAX)?
-                }
-                None => {
-                    timeline.borrow_mut().play_to(to_us, EVENTS_PER_SLICE_MAX).map(|_| false)?
-                }
-            };
-            if is_broken || self.run.now_us() >= stop_us {
-                return Ok(false);
+        let extent = self.extent();
+        let gait = self.gait();
+        let advance = self.director.frame(now_ms, &self.run.timeline.borrow(), extent, gait);
+        let Some(Advance { to_us, is_final }) = advance else { return Ok(true) };
+
+        let both = self.comparison.with_both(&self.run, |pair| {
+            Ok(pair.play(to_us, EVENTS_PER_FRAME_MAX, extent.stops_at_harm)? == Played::Broken)
+        });
+        let mut timeline = self.run.timeline.borrow_mut();
+        let is_broken = match both {
+            Some(is_broken) => is_broken?,
+            None if extent.stops_at_harm => {
+                timeline.play_until_broken(to_us, EVENTS_PER_FRAME_MAX)?
             }
-            if left_ms <= 0.0 {
-                break;
-            }
-        }
-        Ok(true)
+            None => timeline.play_to(to_us, EVENTS_PER_FRAME_MAX).map(|_| false)?,
+        };
+        let has_arrived = is_final && timeline.now_us() >= to_us;
+        Ok(!is_broken && !has_arrived)
     }
 
     pub(crate) fn step(&mut self, is_back: bool) -> Done {
+        self.look.is_paused = true;
         self.pass_over_bet();
         let both = self.comparison.with_both(&self.run, |pair| {
             if is_back { pair.step_back() } else { pair.step().map(|_| ()) }
@@ -165,6 +168,7 @@ impl Controller {
     /// Seeks within the run, and pauses so that the reader can look.
     pub(crate) fn travel(&mut self, go: impl FnOnce(&mut Timeline) -> Result<(), Error>) -> Done {
         self.take_over()?;
+        self.look_back();
         let went = self.run.change(go);
         let followed = self.comparison.follow(&self.run);
         self.arrive(went).and(followed)
@@ -179,9 +183,9 @@ impl Controller {
     }
 
     pub(crate) fn intervene(&mut self, interventions: Vec<Intervention>) -> Done {
-        let is_interrupted = self.look.menu.take().is_some() && self.was_playing;
+        self.look.menu = None;
         self.comparison.other_side().into_iter().for_each(|(_, look)| look.menu = None);
-        self.playback.is_pointing = false;
+        self.director.is_pointing = false;
         if self.held_deed().is_some() {
             return Err("Answer the question first, or press Play to skip it.".to_owned());
         }
@@ -191,21 +195,55 @@ impl Controller {
             return Ok(());
         }
         self.pass_over_bet();
-        self.space_requests(&interventions)?;
-        let branches = self.run.timeline.borrow().branches().len();
-        let (done, result) = self.run.intervene(interventions);
-        let timeline = self.run.timeline.borrow();
-        if timeline.branches().len() > branches {
-            self.notice = Some("You changed the past. The original run is still in the branch menu, next to the speed.".into());
+        if !interventions.iter().all(is_setting) {
+            self.start_nodes()?;
         }
-        // A request needs time to be answered. After a fault, the reader may want to add another.
-        let is_request = matches!(done.last(), Some(Intervention::Do(Choice::Command { .. })));
-        let goes_on = self.look.playing || (is_interrupted && is_request && !timeline.broke_now());
-        drop(timeline);
-        self.look.playing = goes_on && result.is_ok();
+        self.space_requests(&interventions)?;
+        self.look_back();
+
+        let steps = self.run.timeline.borrow().step_count();
+        let is_rewound = steps < self.run.timeline.borrow().end().0;
+        // What a lesson's scenario had yet to do is not worth a branch.
+        let drops_script = !is_rewound
+            && self.run.name.is_some()
+            && self.story().is_none()
+            && self.comparison.difference().is_none();
+        let (done, result) = self.run.intervene(interventions, drops_script);
+        if done.is_empty() {
+            self.interrupt();
+            return result.map_err(told);
+        }
+
+        self.director.diverge(&self.run.timeline.borrow(), steps);
         let mirrored = self.comparison.mirror(&self.run, &done);
-        self.changed(Cause::Deed);
+        self.play_out();
+        if is_rewound {
+            self.notice = Some(CHANGED_PAST.to_owned());
+            self.director.allow_reading(CHANGED_PAST);
+        }
         result.map_err(told).and(mirrored)
+    }
+
+    /// Follows a deed, and sets the run going unless the deed has reached the goal.
+    fn play_out(&mut self) {
+        let is_reached = |state: &Self| state.attempt.as_ref().is_some_and(Attempt::is_reached);
+        let was_reached = is_reached(self);
+        self.changed(Cause::Deed);
+
+        let impulse = self.impulse_of_deed().filter(|_| was_reached || !is_reached(self));
+        self.impulse = impulse.unwrap_or_default();
+        self.look.playing = impulse.is_some();
+    }
+
+    /// Nodes start in a run's first events, and a first action must not find them down.
+    pub(crate) fn start_nodes(&mut self) -> Done {
+        let nodes = self.run.scenario.nodes;
+        let last = NodeId(nodes.saturating_sub(1));
+        if !is_yet_to_start(self.run.timeline.borrow().clock().world(), last) {
+            return Ok(());
+        }
+        self.run.change(|timeline| timeline.seek_time(0)).map_err(told)?;
+        self.comparison.follow(&self.run)
     }
 
     /// Lets a moment pass between two requests in a run where nothing else would happen in it. At
@@ -232,22 +270,23 @@ impl Controller {
         self.comparison.follow(&self.run)
     }
 
-    /// Updates captions, slow motion, and goals after a change of the run.
+    /// Updates the goals and the sentence after a change of the run.
     pub(crate) fn changed(&mut self, cause: Cause) {
-        self.watch_goals(cause);
-        self.comparison.say(&self.lesson.captions);
-        let reached_us = self.attempt.as_ref().and_then(|attempt| attempt.reached.reached_us);
-        let before = self.run.said.take();
-        let said = match self.beats() {
-            [] => self.run.say(&self.lesson.captions, reached_us).cloned(),
-            // In an outage the promise is already broken, and what matters is what happens next.
-            _ => caption::news(&self.run.timeline.borrow(), &self.lesson.captions),
-        };
-        let said = if self.is_secret() { said.map(caption::without_cause) } else { said };
-        let given = self.run.given_deeds(said.is_some(), self.showing.hides_network);
-        self.run.said = caption::unless_outdated(said, &self.run.timeline.borrow(), given);
-        if let Some(said) = self.run.said.as_ref().filter(|said| Some(*said) != before.as_ref()) {
-            self.playback.notice(said.slow && self.look.playing && !self.is_still);
+        if cause != Cause::Frame {
+            self.director.drop_course();
+            self.impulse = Impulse::Play;
         }
+        self.watch_goals(cause);
+        self.tell(cause);
     }
+}
+
+/// Whether a deed sets the conditions of a run, which it may do before the nodes have started.
+fn is_setting(what: &Intervention) -> bool {
+    matches!(
+        what,
+        Intervention::Do(Choice::Param { .. })
+            | Intervention::Network { .. }
+            | Intervention::Manual(_)
+    )
 }

@@ -99,6 +99,11 @@ pub fn paint(key: Key, timeline: &Timeline, before: Option<&Picture>) -> Picture
     for (turn, at) in arrivals.iter().enumerate() {
         let Some(message) = messages.get_mut(*at) else { continue };
         message.has_element = in_flight <= ELEMENTS_MAX
+            || key
+                .run
+                .featured
+                .as_ref()
+                .is_some_and(|featured| featured.contains(&message.mark.id))
             || turn < SWARM_STOPS
             || key.singles_out(Selected::Message(message.mark.id));
         if !message.has_element && !swarm.contains(&message.mark.tone) {

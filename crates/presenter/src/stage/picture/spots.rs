@@ -30,11 +30,17 @@ impl Picture {
         let places = self.messages.iter().map(|message| message.motion.place(now_us));
         let mut spots: Vec<Spot> = places.map(|at| Spot { at, is_dot: true }).collect();
         let is_calm = self.in_flight <= PILLS_MAX;
+        let named = self
+            .messages
+            .iter()
+            .filter(|message| !self.key.run.is_routine(message.mark.id))
+            .count();
         let mut turns = Vec::new();
         for (index, message) in self.messages.iter().enumerate() {
             match self.key.singles_out(Selected::Message(message.mark.id)) {
                 true => turns.push((None, index)),
-                false if is_calm && message.mark.fits => {
+                false if self.key.run.is_routine(message.mark.id) => {}
+                false if named <= PILLS_MAX && message.mark.fits => {
                     turns.push((message.arrives_us().or(Some(message.flight.sent_us)), index));
                 }
                 false => {}

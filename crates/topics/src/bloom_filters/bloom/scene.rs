@@ -78,7 +78,7 @@ fn large(cluster: &Cluster<'_, Bloom>, seen: &Seen) -> Scene {
 fn small(cluster: &Cluster<'_, Bloom>) -> Scene {
     let mut scene = Scene::default();
     let press = |label: &str, command| Press::default().label(label).node(CLIENT).command(command);
-    let presses = [press("Ask", "ask"), press("Delete", "delete")];
+    let presses = [press("Ask", "ask"), press("Insert", "insert"), press("Delete", "delete")];
     scene.knobs.push(Knob::Typing(Typing::default().label("A key").presses(presses)));
     let Some((node, store, _)) = stores(cluster).next() else { return scene };
     let (Some(disk), shape) = (cluster.disk(node), store.filter.shape()) else { return scene };

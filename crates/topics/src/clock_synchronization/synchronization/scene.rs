@@ -5,12 +5,12 @@ use super::{Message, Synchronization};
 use crate::clock_synchronization::face::face;
 use crate::common::scene::arrived;
 use crate::common::text::ms;
-use engine::sim::scene::{Board, Level, Scene, Seat, Seats, Staging};
-use engine::sim::{Cluster, Event, Flight, Tone, Trace};
+use engine::sim::scene::{Board, Knob, Level, Scene, Seat, Seats, Staging};
+use engine::sim::{Choice, Cluster, Event, Flight, NodeId, Tone, Trace};
 
 pub fn staging(nodes: u16) -> Staging {
     let board = if nodes == 2 { Board::Below(68) } else { Board::None };
-    Staging::default().seats(Seats::Inside(110, 66)).board(board)
+    Staging::default().seats(Seats::Inside(110, 66)).board(board).has_knobs(true)
 }
 
 pub fn scene(cluster: &Cluster<'_, Synchronization>, trace: &Trace) -> Scene {
@@ -32,6 +32,10 @@ pub fn scene(cluster: &Cluster<'_, Synchronization>, trace: &Trace) -> Scene {
             );
         }
     }
+
+    let node = NodeId(cluster.nodes() - 1);
+    let label = format!("Set {} ahead by 100 ms", cluster.names().full(node));
+    scene.knobs.push(Knob::Deed(label, Choice::ClockJump { node, by_us: 100_000 }));
     scene
 }
 

@@ -5,7 +5,9 @@ use super::params::StoreKind;
 use super::state::{Copies, Message, Session, Stable, Timer, Vector, Volatile, Write};
 use super::{CLIENTS, Command, KEYS, REPLICAS, Store, promises};
 use crate::common::quorum_register::{Disk, QUERY, Register, STATE, STORE, STORED};
+use crate::common::scene::asking;
 use crate::common::text::vector;
+use engine::sim::scene::{Knob, Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Bindings, Cast, Cell, Cluster, Commands, Exhibit, Fact, Figure, HistoryView,
     Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow, Liveness, MessageKind, Messages,
@@ -306,6 +308,20 @@ impl Observe for Store {
         ),
     ];
 
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().has_knobs(true)
+    }
+    fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, _: &Trace, _: u64) -> Scene {
+        let mut scene = Scene::default();
+        let clients = cluster.ids().skip(REPLICAS.into());
+        for (client, (words, command)) in
+            clients.zip([("writes x = 1", "write"), ("reads x", "read")])
+        {
+            let label = format!("{} {words}", cluster.names().title(client));
+            scene.knobs.push(Knob::Press(asking(label, client, command)));
+        }
+        scene
+    }
     fn layout(nodes: u16, _: &Params) -> Layout {
         Layout::columns([REPLICAS..nodes, 0..REPLICAS]).with_talk_among(0..REPLICAS)
     }

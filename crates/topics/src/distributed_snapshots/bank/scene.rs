@@ -31,11 +31,11 @@ pub fn scene(cluster: &Cluster<'_, Bank>, cut: &Cut) -> Scene {
     }));
     let last = cluster.nodes() - 1;
     let pay = asking(
-        format!("Node 1 pays 30 to node {}", if last > 1 { last } else { 0 }),
+        format!("Node 1 pays 40 to node {}", if last > 1 { last } else { 0 }),
         NodeId(1),
         "transfer",
     );
-    let pay = pay.numbers([if last > 1 { last.into() } else { 0 }, 30]);
+    let pay = pay.numbers([if last > 1 { last.into() } else { 0 }, 40]);
     scene.knobs.extend([asking("Take a snapshot", NodeId(0), "snapshot"), pay].map(Knob::Press));
     scene
 }

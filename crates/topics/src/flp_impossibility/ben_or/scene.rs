@@ -5,8 +5,8 @@ use super::show::{now, value_words};
 use super::{BenOr, FLIP_COIN, Message, Phase};
 use crate::common::scene::{arrived, places, sent, tally};
 use crate::flp_impossibility::consensus::Bit;
-use engine::sim::scene::{Fill, Piece, Scene, Seat, Slots};
-use engine::sim::{Cluster, NodeId, Tone, Trace};
+use engine::sim::scene::{Fill, Knob, Piece, Scene, Seat, Slots};
+use engine::sim::{Choice, Cluster, NodeId, Tone, Trace};
 
 /// How many finished steps a node shows.
 const STEPS_SHOWN: usize = 3;
@@ -35,7 +35,17 @@ pub fn scene(cluster: &Cluster<'_, BenOr>, trace: &Trace) -> Scene {
         );
         scene.put(Seat::Node(node), finished(cluster, node, trace));
     }
+    scene.knobs.extend(delivering(cluster));
     scene
+}
+
+/// A button for the message that has waited longest for the reader.
+fn delivering(cluster: &Cluster<'_, BenOr>) -> Option<Knob> {
+    let world = cluster.world();
+    let held = world.in_flight().filter(|flight| flight.ends_us == u64::MAX);
+    let ready = held.filter(|flight| world.enabled(&Choice::Deliver(flight.id)).is_ok());
+    let oldest = ready.min_by_key(|flight| flight.cause)?;
+    Some(Knob::Deed("Deliver the oldest message".to_owned(), Choice::Deliver(oldest.id)))
 }
 
 fn tone(value: Option<Bit>) -> Tone {

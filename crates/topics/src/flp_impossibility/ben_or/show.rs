@@ -163,7 +163,7 @@ impl Observe for BenOr {
             )
     }
     fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().seats(Seats::Inside(150, 92))
+        Staging::default().seats(Seats::Inside(150, 92)).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, trace: &Trace, _: u64) -> Scene {
         super::scene::scene(cluster, trace)

@@ -11,7 +11,7 @@ use crate::common::scene::{
 };
 use crate::common::text::whole_ms;
 use engine::sim::scene::{Drawing, Fill, Knob, Level, Log, Piece, Scene, Seat, Slots};
-use engine::sim::{Cluster, NodeId, Tone, Trace};
+use engine::sim::{Choice, Cluster, NodeId, TimerId, Timers, Tone, Trace};
 
 /// How many entries before the end of the longest log are described. No row has room for more.
 const ENTRIES_MAX: Index = 32;
@@ -55,8 +55,22 @@ pub fn scene(cluster: &Cluster<'_, Raft>, ghost: &Ghost, trace: &Trace, now_us: 
         let write =
             asking("Write", node, "write").numbers([i64::from(disk.log.last_index() % 1_000)]);
         scene.knobs.extend([Knob::Press(write), crashing(cluster, node)]);
+    } else {
+        scene.knobs.extend(cluster.ids().find_map(|node| timing_out(cluster, node)));
     }
     scene
+}
+
+/// A button that lets a node's election timeout run out now.
+fn timing_out(cluster: &Cluster<'_, Raft>, node: NodeId) -> Option<Knob> {
+    let world = cluster.world();
+    let timer = world
+        .slot(node)?
+        .timers()
+        .find(|timer| timer.armed && timer.code == Timer::Election.code())?;
+    let fire = Choice::Fire(TimerId { node, code: timer.code, generation: timer.generation });
+    world.enabled(&fire).ok()?;
+    Some(Knob::Deed(format!("Let node {node} time out"), fire))
 }
 
 /// A node's election timeout, as a bar that rises toward it. A leader keeps the one that made it stand.

@@ -47,11 +47,12 @@ pub fn scene(cluster: &Cluster<'_, Clocks>, past: &Past, trace: &Trace) -> Scene
     lanes.grips.extend(cluster.ids().map(|node| grip(cluster, node)));
     let mut scene = Scene::default();
     scene.put(Seat::Board, lanes);
+    scene.knobs.push(Knob::Press(asking("Send from 0 to 1", NodeId(0), "send").numbers([1])));
     scene.legend = vec![
         meaning(Tone::Follower, Fill::Lit, "an event: Lamport time, and vector"),
         meaning(Tone::Leader, Fill::Solid, "its past"),
         meaning(Tone::Good, Fill::Solid, "its future"),
-        meaning(Tone::Neutral, Fill::Empty, "concurrent with it"),
+        meaning(Tone::Neutral, Fill::Empty, "concurrent"),
         meaning(Tone::Follower, Fill::Outline, "a message's stamp: drag between lanes to send"),
     ];
     scene

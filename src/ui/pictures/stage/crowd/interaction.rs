@@ -214,7 +214,7 @@ impl Crowd {
     /// Stops time, and notes where the focus returns to.
     fn prepare_menu(&mut self, ctx: &Context<Self>) {
         self.opener = thing::focused();
-        ctx.props().act.emit(Action::Pause);
+        ctx.props().act.emit(Action::Interrupt);
     }
 
     /// Gives the focus back once a menu has closed, and closes that of a message that is gone.

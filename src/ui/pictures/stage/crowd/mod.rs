@@ -17,6 +17,7 @@ mod table;
 use super::StageProps;
 use super::popover::{self, PopoverProps};
 use super::tools::cued;
+use crate::scenario::sample::sample;
 use crate::scenario::words::count;
 use crate::sim::{Choice, Intervention, Layout, NodeId, Params, Shape, World, capital};
 use crate::topics::Topic;
@@ -282,6 +283,7 @@ impl Crowd {
                 <div class="stage-tools">
                     if !is_listed {
                         <button class="btn" type="button" aria-haspopup="dialog" onclick={send(ctx, CrowdEvent::SelectAll)}>{ "Select all" }{ cued(matches!(cue, Some(Cue::Partition | Cue::SelectAll)) && self.selection.is_none()) }</button>
+                        { crash_button(ctx) }
                         if !world.groups().is_empty() {
                             <button class="btn" type="button" onclick={send(ctx, heal)}>{ "Heal" }{ cued(cue == Some(Cue::Heal)) }</button>
                         }
@@ -355,4 +357,20 @@ fn cursor(ctx: &Context<Crowd>) -> NodeId {
 
 fn send(ctx: &Context<Crowd>, event: CrowdEvent) -> Callback<MouseEvent> {
     ctx.link().callback(move |_| event.clone())
+}
+
+/// A crowd's main action, unless the run forbids it.
+fn crash_button(ctx: &Context<Crowd>) -> Html {
+    const PERCENT: u8 = 30;
+
+    let run = ctx.props().run.clone();
+    if run.locks(&Intervention::Do(Choice::Crash(NodeId(0)))).is_some() {
+        return Html::default();
+    }
+    let onclick = ctx.props().act.reform(move |_: MouseEvent| {
+        let nodes: Vec<NodeId> = (0..run.scenario.nodes).map(NodeId).collect();
+        Action::DoAll(sample(run.timeline().clock().world(), &nodes, Choice::Crash, PERCENT))
+    });
+    let is_cued = ctx.props().look.cue == Some(Cue::CrashMany);
+    html! { <button class="btn btn-main" type="button" {onclick}>{ format!("Crash {PERCENT}% of all") }{ cued(is_cued) }</button> }
 }

@@ -27,6 +27,7 @@ use super::grips::Held;
 use crate::sim::NodeId;
 use crate::sim::scene::{Drawing, Scene, Seat};
 use crate::ui::widgets::svg::{layer, rounded, sized_text};
+use presenter::action::Cue;
 use presenter::stage::card::{shortened, text_width};
 use presenter::stage::geometry::{Area, Point, translate};
 use presenter::stage::picture::Picture;
@@ -54,12 +55,22 @@ pub struct Pen<'a> {
     pub pinned: Option<u64>,
     /// The grip that the reader holds.
     pub held: Option<&'a Held>,
+    /// What the reader should press next.
+    pub cue: Option<Cue>,
 }
 
 impl<'a> Pen<'a> {
     /// A pen for a picture that has no controls.
     pub fn still(picture: &'a Picture, scene: &'a Scene) -> Self {
-        Pen { picture, scene, tell: None, origin: Point::default(), pinned: None, held: None }
+        Pen {
+            picture,
+            scene,
+            tell: None,
+            origin: Point::default(),
+            pinned: None,
+            held: None,
+            cue: None,
+        }
     }
 }
 

@@ -1,0 +1,82 @@
+//! A deed as a sentence, for a lesson that has no caption of its own for it.
+
+use engine::sim::{Choice, CommandCall, Intervention, MessageId, Timeline, World, capital};
+use lessons::goal::deed;
+use scenario::deed::Target;
+use scenario::export::{choice_in_words, value_in_words};
+
+/// The deed of that step of the run; `None` if it is nothing to tell.
+pub fn deed_in_words(what: &Intervention, step: u64, timeline: &Timeline) -> Option<String> {
+    let words = match (what, Target::of(what)) {
+        (_, Target::Message(id)) => format!("{} {}", message(id, step, timeline), fate(what)),
+        (Intervention::Network { .. }, _) => "the network has changed".to_owned(),
+        (Intervention::Do(choice) | Intervention::Scripted(choice, _), _) => {
+            other(choice, timeline)
+        }
+        _ => return None,
+    };
+    Some(format!("{}.", capital(&words)))
+}
+
+/// Names a message by its label, as long as the trace has it.
+fn message(id: MessageId, step: u64, timeline: &Timeline) -> String {
+    let world = timeline.clock().world();
+    let names = world.names();
+    let flight = timeline.record().trace.event(step).and_then(|event| event.message.as_ref());
+    let label = flight.map(|flight| names.within(&world.algorithm().label(&*flight.payload)));
+    let name = label.map_or("a message".to_owned(), |label| format!("\u{201c}{label}\u{201d}"));
+    format!("{name} from {} to {}", names.full(id.from), names.full(id.to))
+}
+
+fn fate(what: &Intervention) -> &'static str {
+    match deed(what) {
+        "drop" => "is dropped",
+        "hold" => "is held back",
+        "release" => "is released",
+        "delay" => "is delayed",
+        "duplicate" => "is duplicated",
+        "tamper" => "is tampered with",
+        _ => "arrives",
+    }
+}
+
+fn other(choice: &Choice, timeline: &Timeline) -> String {
+    let world = timeline.clock().world();
+    match choice {
+        Choice::Param { index, value } => {
+            let spec = world.algorithm().params().get(usize::from(*index));
+            let label = spec.map_or("", |spec| spec.label);
+            let value = value_in_words(spec, *value);
+            match label.ends_with(" is") {
+                true => format!("{label} now {value}"),
+                false => format!("\u{201c}{label}\u{201d} is now set to {value}"),
+            }
+        }
+        Choice::Command { node, call, .. } => {
+            format!("{} is asked: {}", world.names().full(*node), request(call, world))
+        }
+        Choice::Partition(_) => "the network is partitioned".to_owned(),
+        Choice::Fire(timer) => {
+            let name = world.algorithm().timer(timer.code).map_or("timer", |info| info.name);
+            format!("the timer \u{201c}{name}\u{201d} of {} fires", world.names().full(timer.node))
+        }
+        choice => choice_in_words(world, choice, ""),
+    }
+}
+
+/// "write 7", or with several arguments "transfer (to: 2, amount: 40)".
+fn request(call: &CommandCall, world: &World) -> String {
+    let commands = world.algorithm().commands();
+    let Some(spec) = commands.get(usize::from(call.command)) else { return String::new() };
+    let verb = spec.name.replace('-', " ");
+    match &call.arguments[..] {
+        [] => verb,
+        [only] => format!("{verb} {only}"),
+        several => {
+            let named = spec.arguments.iter().zip(several);
+            let named: Vec<String> =
+                named.map(|((name, _), value)| format!("{name}: {value}")).collect();
+            format!("{verb} ({})", named.join(", "))
+        }
+    }
+}

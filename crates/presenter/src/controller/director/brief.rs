@@ -1,0 +1,66 @@
+//! What the director is told about a run. It knows nothing of experiments, tours, or puzzles.
+
+use engine::sim::MessageId;
+use lessons::LessonData;
+use lessons::goal::Goal;
+use std::rc::Rc;
+
+/// Where a run comes to rest by itself.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Rest {
+    /// It goes on.
+    Never,
+    /// When nothing is left to happen.
+    WhenQuiet,
+    /// When the last deed's consequences have shown.
+    AfterNews,
+    /// When the last deed's own messages are under way.
+    OnceSent,
+}
+
+/// How far a run plays. If this changes, the director plans again.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub struct Extent {
+    /// The moment that it never passes, in virtual microseconds.
+    pub limit_us: u64,
+    /// Where it rests before that.
+    pub rest: Rest,
+    /// Whether it also stops where an invariant breaks.
+    pub stops_at_harm: bool,
+}
+
+/// How long the parts of a run may take, in real milliseconds. A run that needs less takes less.
+#[derive(Clone, Copy)]
+pub struct Budget {
+    /// The messages that matter.
+    pub messages_ms: f64,
+    /// Routine traffic and idle time.
+    pub routine_ms: f64,
+}
+
+/// What matters in a run, and how much time there is for it.
+#[derive(Clone)]
+pub struct Brief {
+    /// Supplies the captions.
+    pub lesson: Rc<LessonData>,
+    /// What ends the run once it is reached. It may be empty.
+    pub goal: Goal,
+    /// The steps on the way there, each of which is a key moment.
+    pub steps: Goal,
+    /// From when both count, in virtual microseconds.
+    pub since_us: u64,
+    /// The message that the next move is done to.
+    pub wanted: Option<MessageId>,
+    /// How many of the journal's first entries are never told.
+    pub hidden_deeds: usize,
+    /// How much of the run the budget is for, in virtual microseconds, if that is known.
+    pub span_us: Option<u64>,
+    /// The time for that span.
+    pub budget: Budget,
+    /// Whether the picture shows single messages on their way.
+    pub draws_messages: bool,
+    /// Whether the run lingers before each deed of its script, so that the page can point at it.
+    pub shows_moves: bool,
+    /// If a walkthrough speaks in place of the key moments: the times of its stops, in order.
+    pub stops_us: Option<Vec<u64>>,
+}

@@ -1,0 +1,202 @@
+//! Chooses the few moments of a run that get a sentence.
+
+use super::Brief;
+use crate::controller::caption::{self, Utterance};
+use engine::sim::timeline::Entry;
+use engine::sim::{Fired, Timeline, Violation};
+use lessons::goal::{self, Condition, Goal};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// A fact that comes true more often than this in a passage is part of its background.
+const RARE_MAX: usize = 6;
+/// A fact that comes true no more often than this may be told each time.
+const REPEATS_MAX: usize = 3;
+/// Of a longer script, only the first deed of each kind is sure to be told.
+const DEEDS_MAX: usize = 7;
+
+/// A moment with its sentence.
+#[derive(Clone, PartialEq, Debug)]
+pub struct KeyMoment {
+    /// The sentence, and when it comes true.
+    pub said: Utterance,
+    /// The index of the fact that it tells; `None` for a deed or a broken invariant.
+    fact: Option<u16>,
+}
+
+/// The part of a run to choose from.
+pub struct Passage {
+    /// Its first step.
+    pub from_step: u64,
+    /// Its end, in virtual microseconds.
+    pub until_us: u64,
+    /// How many sentences it gets, unless more are essential.
+    pub room: usize,
+    /// Whether its last fact is told even if that is no news, so that no old sentence is left standing.
+    pub tells_last: bool,
+    /// Whether room that is left goes to what has been told before, or happens all the time.
+    pub tells_routine: bool,
+}
+
+/// Why a moment might be told, the strongest reason first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Rank {
+    Harm,
+    GoalStep,
+    /// This and all above are told however little room there is.
+    Deed,
+    Last,
+    Highlight,
+    Answer,
+    News,
+    Routine,
+}
+
+enum Source<'a> {
+    Harm(&'a Violation),
+    Fact(&'a Fired),
+    /// The deeds of one instant, each with its step.
+    Deeds(&'a [(u64, &'a Entry)]),
+}
+
+struct Candidate<'a> {
+    rank: Rank,
+    time_us: u64,
+    source: Source<'a>,
+}
+
+/// The key moments of a passage, in order, and at most one for each instant. `told` are those before it.
+pub fn choose(
+    timeline: &Timeline,
+    brief: &Brief,
+    passage: &Passage,
+    told: &[KeyMoment],
+) -> Vec<KeyMoment> {
+    let is_within =
+        |step: u64, time_us: u64| step >= passage.from_step && time_us <= passage.until_us;
+    let deeds: Vec<_> = goal::deeds(timeline)
+        .skip(brief.hidden_deeds)
+        .filter(|(step, entry)| is_within(*step, entry.at.time_us))
+        .collect();
+    let harms = timeline.violations().iter().filter(|harm| is_within(harm.step, harm.time_us));
+
+    let mut candidates = rank_deeds(&deeds);
+    candidates.extend(rank_facts(timeline, brief, passage, told, &deeds));
+    candidates.extend(harms.map(|harm| Candidate {
+        rank: Rank::Harm,
+        time_us: harm.time_us,
+        source: Source::Harm(harm),
+    }));
+    candidates.retain(|one| one.rank < Rank::Routine || passage.tells_routine);
+    candidates.sort_by_key(|one| (one.rank, one.time_us));
+
+    let mut chosen = BTreeMap::new();
+    for Candidate { rank, time_us, source } in candidates {
+        let has_room = rank <= Rank::Deed || chosen.len() < passage.room;
+        if has_room
+            && !chosen.contains_key(&time_us)
+            && let Some(moment) = put_in_words(source, timeline, brief)
+        {
+            chosen.insert(time_us, moment);
+        }
+    }
+
+    let mut moments: Vec<KeyMoment> = chosen.into_values().collect();
+    moments.dedup_by(|later, earlier| later.fact.is_some() && later.said.text == earlier.said.text);
+    moments
+}
+
+fn put_in_words(source: Source<'_>, timeline: &Timeline, brief: &Brief) -> Option<KeyMoment> {
+    let captions = &brief.lesson.captions;
+    Some(match source {
+        Source::Harm(harm) => KeyMoment { said: caption::of_violation(harm), fact: None },
+        Source::Deeds(deeds) => {
+            KeyMoment { said: caption::of_deeds(deeds, timeline, captions)?, fact: None }
+        }
+        Source::Fact(fired) => {
+            KeyMoment { said: caption::of_fact(fired, timeline, captions)?, fact: Some(fired.fact) }
+        }
+    })
+}
+
+fn rank_deeds<'a>(deeds: &'a [(u64, &'a Entry)]) -> Vec<Candidate<'a>> {
+    let instants: Vec<_> =
+        deeds.chunk_by(|(_, one), (_, next)| one.at.time_us == next.at.time_us).collect();
+    let is_short = instants.len() <= DEEDS_MAX;
+
+    let mut kinds = BTreeSet::new();
+    let mut candidates = Vec::new();
+    for together in instants {
+        let Some((_, last)) = together.last() else { continue };
+        let is_new = kinds.insert(goal::deed(&last.what));
+        let rank = if is_short || is_new { Rank::Deed } else { Rank::Routine };
+        candidates.push(Candidate {
+            rank,
+            time_us: last.at.time_us,
+            source: Source::Deeds(together),
+        });
+    }
+    candidates
+}
+
+/// A fact is news the first time that it comes true after a deed.
+fn rank_facts<'a>(
+    timeline: &'a Timeline,
+    brief: &Brief,
+    passage: &Passage,
+    told: &[KeyMoment],
+    deeds: &[(u64, &Entry)],
+) -> Vec<Candidate<'a>> {
+    let facts = timeline.setup().algorithm.facts();
+    let caption_of = |name| brief.lesson.captions.iter().find(|caption| caption.when == name);
+    let captions: Vec<_> = facts.iter().map(|fact| caption_of(fact.name)).collect();
+    let first = timeline.fired().partition_point(|fired| fired.step < passage.from_step);
+    let captioned: Vec<_> = timeline.fired()[first..]
+        .iter()
+        .take_while(|fired| fired.time_us <= passage.until_us)
+        .filter_map(|fired| Some((fired, captions[usize::from(fired.fact)]?)))
+        .collect();
+
+    let mut counts = vec![0; facts.len()];
+    for (fired, _) in &captioned {
+        counts[usize::from(fired.fact)] += 1;
+    }
+    let steps = steps_reached(timeline, brief);
+    let requests = timeline.clock().world().operations().iter().rev().take(DEEDS_MAX);
+    let answers_us: Vec<u64> =
+        requests.filter_map(|request| Some(request.done.as_ref()?.0)).collect();
+
+    let mut known: BTreeSet<u16> = told.iter().rev().map_while(|moment| moment.fact).collect();
+    let mut deeds = deeds.iter().peekable();
+    let mut candidates = Vec::new();
+    for (place, (fired, caption)) in captioned.iter().enumerate() {
+        while deeds.next_if(|(step, _)| *step <= fired.step).is_some() {
+            known.clear();
+        }
+        let is_new = known.insert(fired.fact);
+        let count = counts[usize::from(fired.fact)];
+        let rank = match () {
+            () if steps.contains(&(fired.time_us, &caption.when)) => Rank::GoalStep,
+            () if passage.tells_last && place + 1 == captioned.len() => Rank::Last,
+            () if is_new && caption.slow => Rank::Highlight,
+            () if answers_us.contains(&fired.time_us) => Rank::Answer,
+            () if is_new && count <= RARE_MAX => Rank::News,
+            () if is_new || (caption.slow && count <= REPEATS_MAX) => Rank::Routine,
+            () => continue,
+        };
+        candidates.push(Candidate { rank, time_us: fired.time_us, source: Source::Fact(fired) });
+    }
+    candidates
+}
+
+/// When each of the goal's steps has come true, in virtual microseconds, with its condition's name.
+pub fn steps_reached<'a>(timeline: &Timeline, brief: &'a Brief) -> Vec<(u64, &'a str)> {
+    let mut so_far = Goal::default();
+    let mut reached = Vec::new();
+    for step in &brief.steps.steps {
+        so_far.steps.push(step.clone());
+        let Some(reached_us) = so_far.progress(timeline, brief.since_us).reached_us else { break };
+        let condition = Condition::of(step);
+        reached.push((reached_us - condition.later_us(), condition.name()));
+    }
+    reached
+}

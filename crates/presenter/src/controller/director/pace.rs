@@ -1,0 +1,184 @@
+//! How much real time each part of a run gets.
+
+use super::traffic::{FAR, Trip};
+use engine::sim::MessageId;
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+/// How long a message that matters takes to cross, in real milliseconds.
+pub const CROSSING_MS: f64 = 1_000.0;
+/// The same for routine traffic, and for the rest of the way of a message that has set out earlier.
+const BRISK_MS: f64 = 700.0;
+/// The longest wait for the next event while nothing moves, in real milliseconds.
+const IDLE_MS_MAX: f64 = 450.0;
+/// How much faster than messages move such a wait passes, at least.
+const IDLE_FACTOR: f64 = 3.0;
+/// How long a message takes in a passage that has none, in virtual microseconds.
+const USUAL_TRIP_US: u64 = 30_000;
+/// Routine that has to go this much faster can't be followed anyway, so it flows evenly.
+const FLOW_FACTOR: f64 = 4.0;
+/// The time for the first event of such a flow, in real milliseconds, and how it shrinks with each.
+const EASE_MS: f64 = 350.0;
+const EASE_DECAY: f64 = 0.93;
+/// Messages this near to a key moment are shown whatever that costs.
+const ESSENTIAL_MAX: u8 = 1;
+/// Nobody follows more messages than this in one passage.
+const FEATURED_MAX: usize = 120;
+
+/// The time between two events, which passes at one rate.
+#[derive(Clone, Copy)]
+pub struct Span {
+    /// In virtual microseconds.
+    pub from_us: u64,
+    /// In virtual microseconds, and later than `from_us`.
+    pub to_us: u64,
+    /// How long it takes on the screen.
+    pub real_ms: f64,
+    /// Whether something that matters moves in it.
+    pub is_featured: bool,
+    /// Whether it is hurried through.
+    pub is_wound: bool,
+}
+
+impl Span {
+    /// Its length in virtual microseconds.
+    pub fn length_us(&self) -> f64 {
+        (self.to_us - self.from_us) as f64
+    }
+}
+
+/// The spans of one passage, while they are given their times.
+pub struct Pace {
+    /// In order, without gaps.
+    pub spans: Vec<Span>,
+}
+
+impl Pace {
+    /// The spans between these moments, which take no time yet.
+    pub fn between(mut times_us: Vec<u64>) -> Self {
+        times_us.sort_unstable();
+        times_us.dedup();
+        let span = |pair: &[u64]| Span {
+            from_us: pair[0],
+            to_us: pair[1],
+            real_ms: 0.0,
+            is_featured: false,
+            is_wound: false,
+        };
+        Pace { spans: times_us.windows(2).map(span).collect() }
+    }
+
+    fn within(&self, from_us: u64, to_us: u64) -> Range<usize> {
+        let first = self.spans.partition_point(|span| span.to_us <= from_us);
+        let end = self.spans.partition_point(|span| span.from_us < to_us);
+        first..end.max(first)
+    }
+
+    /// Lets the time between two moments take at least `real_ms`. Returns how much that adds.
+    pub fn dwell(&mut self, from_us: u64, to_us: u64, real_ms: f64) -> f64 {
+        if to_us <= from_us {
+            return 0.0;
+        }
+        let mut added_ms = 0.0;
+        let within = self.within(from_us, to_us);
+        for span in &mut self.spans[within] {
+            let share_ms = real_ms * span.length_us() / (to_us - from_us) as f64;
+            added_ms += (share_ms - span.real_ms).max(0.0);
+            span.real_ms = span.real_ms.max(share_ms);
+            span.is_featured = true;
+        }
+        added_ms
+    }
+
+    /// Slows down for the messages that matter most, until the budget is spent. Returns those messages.
+    pub fn feature(&mut self, trips: &[Trip], budget_ms: f64) -> BTreeSet<MessageId> {
+        let start_us = self.spans.first().map_or(0, |span| span.from_us);
+        let mut near: Vec<&Trip> = trips.iter().filter(|trip| trip.distance < FAR).collect();
+        near.sort_by_key(|trip| (trip.distance, trip.from_us));
+
+        let mut featured = BTreeSet::new();
+        let mut spent_ms = 0.0;
+        // The messages of one broadcast are shown together, or not at all.
+        for together in
+            near.chunk_by(|one, next| (one.distance, one.from_us) == (next.distance, next.from_us))
+        {
+            let is_spent = spent_ms > budget_ms || featured.len() + together.len() > FEATURED_MAX;
+            if is_spent && together[0].distance > ESSENTIAL_MAX {
+                break;
+            }
+            for trip in together {
+                let real_ms = if trip.from_us < start_us { BRISK_MS } else { CROSSING_MS };
+                spent_ms += self.dwell(trip.from_us.max(start_us), trip.to_us, real_ms);
+                featured.insert(trip.id);
+            }
+        }
+        featured
+    }
+
+    /// Gives all other spans the time in which routine traffic can be followed, and skips idle time.
+    pub fn fill(&mut self, trips: &[Trip]) {
+        let mut lengths_us: Vec<u64> = trips
+            .iter()
+            .map(|trip| trip.to_us.saturating_sub(trip.from_us))
+            .filter(|us| *us > 0)
+            .collect();
+        lengths_us.sort_unstable();
+        let trip_us = lengths_us.get(lengths_us.len() / 2).copied().unwrap_or(USUAL_TRIP_US);
+
+        let mut changes = vec![0; self.spans.len() + 1];
+        for trip in trips {
+            let within = self.within(trip.from_us, trip.to_us);
+            changes[within.start] += 1;
+            changes[within.end] -= 1;
+        }
+
+        let mut under_way = 0;
+        for (span, change) in self.spans.iter_mut().zip(changes) {
+            under_way += change;
+            if span.is_featured {
+                continue;
+            }
+            let brisk_ms = BRISK_MS * span.length_us() / trip_us as f64;
+            span.is_wound = under_way == 0 && brisk_ms > BRISK_MS;
+            span.real_ms = match under_way {
+                0 => (brisk_ms / IDLE_FACTOR).min(IDLE_MS_MAX),
+                _ => brisk_ms.min(CROSSING_MS),
+            };
+        }
+    }
+
+    /// Gets to the first message within one idle wait, however many timers fire before it.
+    pub fn skip_to(&mut self, first_us: u64) {
+        let before = self.within(0, first_us);
+        let idle: Vec<&mut Span> =
+            self.spans[before].iter_mut().filter(|span| !span.is_featured).collect();
+        let total_ms: f64 = idle.iter().map(|span| span.real_ms).sum();
+        for span in idle {
+            span.real_ms *= (IDLE_MS_MAX / total_ms).min(1.0);
+        }
+    }
+
+    /// Hurries through the routine before `until_us`, if it would take more than the budget. A flow that
+    /// `eases_in` shows its first events one by one.
+    pub fn wind(&mut self, until_us: u64, budget_ms: f64, eases_in: bool) {
+        let mut routine: Vec<&mut Span> = self
+            .spans
+            .iter_mut()
+            .filter(|span| !span.is_featured && span.to_us <= until_us)
+            .collect();
+        let total_ms: f64 = routine.iter().map(|span| span.real_ms).sum();
+        let total_us: f64 = routine.iter().map(|span| span.length_us()).sum();
+        if total_ms <= budget_ms {
+            return;
+        }
+
+        let is_flow = total_ms > FLOW_FACTOR * budget_ms;
+        let mut least_ms = if is_flow && eases_in { EASE_MS } else { 0.0 };
+        for span in &mut routine {
+            let share = if is_flow { span.length_us() / total_us } else { span.real_ms / total_ms };
+            span.real_ms = (share * budget_ms).max(least_ms);
+            span.is_wound |= is_flow && least_ms < EASE_MS / FLOW_FACTOR;
+            least_ms *= EASE_DECAY;
+        }
+    }
+}

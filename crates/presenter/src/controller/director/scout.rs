@@ -1,0 +1,321 @@
+//! Plays ahead on a copy of the run, a few events in each frame, and plans one passage after another.
+
+use super::key_moments::{self, KeyMoment, Passage};
+use super::pace::{Pace, Span};
+use super::traffic::{self, NEAR_MAX, Trip};
+use super::{Brief, Extent, Rest};
+use engine::check::explorer::replay::PACE_US;
+use engine::sim::limits::TRACE_EVENTS_MAX;
+use engine::sim::{Choice, Event, Layout, MessageId, Timeline};
+use scenario::deed::Target;
+use std::collections::BTreeSet;
+
+/// The most events in a passage: the trace must still have all of them.
+const EVENTS_MAX: u64 = TRACE_EVENTS_MAX as u64;
+/// How far ahead a passage reaches unless its brief asks for more, in virtual microseconds.
+const WINDOW_US: u64 = 10_000_000;
+/// The sentences for the whole span of a brief, and for the consequences of one deed.
+pub const SENTENCES: usize = 7;
+const SENTENCES_AFTER_DEED: usize = 4;
+/// How long the run lingers before a move of a solution, in real milliseconds.
+pub const MOVE_MS: f64 = 900.0;
+/// The most time that all those moves get together.
+const MOVES_MS_MAX: f64 = 8_000.0;
+
+/// How one passage is played.
+pub struct Plan {
+    /// Its key moments.
+    pub moments: Vec<KeyMoment>,
+    /// Its pace.
+    pub spans: Vec<Span>,
+    /// The messages that are not routine.
+    pub featured: BTreeSet<MessageId>,
+    /// Its end, in virtual microseconds.
+    pub until_us: u64,
+    /// The number of the run's steps by then.
+    pub steps: u64,
+    /// Whether the run stops there.
+    pub is_final: bool,
+}
+
+/// A copy of the run that is ahead of the reader.
+pub struct Scout {
+    ahead: Timeline,
+    brief: Brief,
+    extent: Extent,
+    /// Where the passage begins: its time in virtual microseconds, and its first step.
+    from_us: u64,
+    from_step: u64,
+    /// The deeds that set the run going.
+    deeds: Vec<Event>,
+    /// Whether this is the first passage since then.
+    is_first: bool,
+    /// Whether nothing is left to happen after what it has seen.
+    is_quiet: bool,
+}
+
+impl Scout {
+    /// A scout at the present moment of the run.
+    pub fn new(timeline: &Timeline, brief: Brief, extent: Extent) -> Self {
+        Scout {
+            ahead: timeline.fork_with_script(),
+            brief,
+            extent,
+            from_us: timeline.now_us(),
+            from_step: timeline.step_count(),
+            deeds: deeds_just_done(timeline).cloned().collect(),
+            is_first: true,
+            is_quiet: false,
+        }
+    }
+
+    /// Plays at most `events` further. Returns the passage's plan, once it has seen its end. `told` and
+    /// `featured` come from the passages before.
+    pub fn look(
+        &mut self,
+        events: u64,
+        told: &[KeyMoment],
+        featured: &BTreeSet<MessageId>,
+    ) -> Option<Plan> {
+        let window_us = WINDOW_US.max(self.brief.span_us.unwrap_or(0));
+        let horizon_us = self.extent.limit_us.min(self.from_us + window_us).max(self.from_us);
+        let left = self.from_step + EVENTS_MAX - self.ahead.step_count();
+        let played = self.ahead.play_to(horizon_us, events.min(left) as u32);
+        self.is_quiet = self.ahead.next_us().is_none();
+
+        // The run itself will meet the same error, and report it.
+        let stop_us = self.stop_us().or(played.is_err().then_some(horizon_us));
+        if played == Ok(false) && events < left && stop_us.is_none() {
+            return None;
+        }
+
+        let plan = self.plan(stop_us, told, featured);
+        self.ahead = self.ahead.fork_with_script();
+        self.from_us = plan.until_us;
+        self.from_step = self.ahead.step_count();
+        self.is_first = false;
+        Some(plan)
+    }
+
+    fn events(&self) -> impl DoubleEndedIterator<Item = &Event> {
+        self.ahead.record().trace.events().map(|event| &**event)
+    }
+
+    /// Where the run has to stop, if the scout has got that far.
+    fn stop_us(&self) -> Option<u64> {
+        let Extent { limit_us, rest, stops_at_harm } = self.extent;
+        let rests = rest == Rest::WhenQuiet && self.is_quiet;
+        let quiet_us = self.events().next_back().filter(|_| rests).map(|last| last.time_us);
+
+        let goal = Some(&self.brief.goal).filter(|goal| !goal.is_empty());
+        let goal_us =
+            goal.and_then(|goal| goal.progress(&self.ahead, self.brief.since_us).reached_us);
+        let harm = self.ahead.violations().iter().find(|harm| harm.step >= self.from_step);
+        let harm_us = harm.filter(|_| stops_at_harm).map(|harm| harm.time_us);
+        let limit_us = Some(limit_us).filter(|limit_us| self.ahead.now_us() >= *limit_us);
+
+        // A goal may come true a while after the last event.
+        let first_us = [goal_us.or(quiet_us), harm_us, limit_us].into_iter().flatten().min();
+        first_us.map(|time_us| time_us.max(self.from_us))
+    }
+
+    fn plan(
+        &self,
+        stop_us: Option<u64>,
+        told: &[KeyMoment],
+        featured: &BTreeSet<MessageId>,
+    ) -> Plan {
+        let seen_us = stop_us.unwrap_or(self.ahead.now_us());
+        let passage = self.passage(seen_us, stop_us.is_some(), told);
+        let mut moments = key_moments::choose(&self.ahead, &self.brief, &passage, told);
+
+        let mut trips = traffic::trips(&self.ahead);
+        traffic::measure(&mut trips, self.key_steps(&moments, seen_us).into_iter(), featured);
+
+        let rest_us = match self.extent.rest {
+            Rest::AfterNews => Some(self.news_end_us(&moments, &trips)),
+            Rest::OnceSent => Some(self.halfway_us()),
+            Rest::Never | Rest::WhenQuiet => None,
+        };
+        let until_us = rest_us.map_or(seen_us, |rest_us| rest_us.min(seen_us));
+        let is_final = rest_us.or(stop_us).is_some();
+        moments.retain(|moment| moment.said.time_us <= until_us);
+        trips.retain(|trip| trip.from_us <= until_us);
+
+        let steps = self.from_step
+            + self.events().take_while(|event| event.time_us <= until_us).count() as u64;
+        let mut plan = Plan {
+            moments,
+            spans: Vec::new(),
+            featured: BTreeSet::new(),
+            until_us,
+            steps,
+            is_final,
+        };
+        self.set_pace(&mut plan, &trips);
+        plan
+    }
+
+    /// The part of the brief's span that a passage up to this moment takes.
+    fn share(&self, until_us: u64) -> f64 {
+        let length_us = (until_us - self.from_us) as f64;
+        self.brief.span_us.map_or(1.0, |span_us| length_us / span_us.max(1) as f64)
+    }
+
+    /// Whether the passage ends only because it has as many events as it may.
+    fn is_full(&self) -> bool {
+        self.ahead.step_count() >= self.from_step + EVENTS_MAX
+    }
+
+    fn passage(&self, until_us: u64, is_final: bool, told: &[KeyMoment]) -> Passage {
+        let from_step = self.from_step;
+        if self.extent.rest == Rest::AfterNews {
+            return Passage {
+                from_step,
+                until_us,
+                room: SENTENCES_AFTER_DEED,
+                tells_last: self.is_quiet,
+                tells_routine: false,
+            };
+        }
+
+        let is_whole = self.is_first && !self.is_full();
+        let share = if is_whole { 1.0 } else { self.share(until_us).min(1.0) };
+        let silent_us = until_us
+            .saturating_sub(told.last().map_or(self.brief.since_us, |last| last.said.time_us));
+        Passage {
+            from_step,
+            until_us,
+            room: (SENTENCES as f64 * share).ceil().max(1.0) as usize,
+            tells_last: is_final || silent_us >= self.brief.span_us.unwrap_or(WINDOW_US) / 2,
+            tells_routine: self.is_first || !self.is_full(),
+        }
+    }
+
+    /// The steps whose messages matter.
+    fn key_steps(&self, moments: &[KeyMoment], until_us: u64) -> Vec<u64> {
+        let steps_us = key_moments::steps_reached(&self.ahead, &self.brief)
+            .into_iter()
+            .map(|(time_us, _)| time_us);
+        let mut times_us: BTreeSet<u64> = steps_us.collect();
+        match &self.brief.stops_us {
+            Some(stops_us) => times_us.extend(stops_us),
+            None => times_us.extend(moments.iter().map(|moment| moment.said.time_us)),
+        }
+
+        let mut steps: Vec<u64> = self.deeds.iter().map(|deed| deed.step).collect();
+        for event in self.events().take_while(|event| event.time_us <= until_us) {
+            if event.by_hand || times_us.contains(&event.time_us) {
+                steps.push(event.step);
+                steps.extend(traffic::armed_by(event));
+            }
+        }
+
+        // A node may pass a request on only when its next timer fires.
+        let is_kept =
+            |deed: &&Event| deed.sent == 0 && matches!(deed.choice(), Some(Choice::Command { .. }));
+        if let Some(request) = self.deeds.iter().find(is_kept).filter(|_| self.is_first) {
+            let sending =
+                self.events().find(|event| event.actor == request.actor && event.sent > 0);
+            steps.extend(sending.map(|event| event.step));
+        }
+
+        // A run that nobody has touched shows its first exchange, even if that is routine.
+        if self.is_first && self.deeds.is_empty() && !self.brief.shows_moves {
+            steps.extend(
+                self.events().find(|event| event.message.is_some()).map(|event| event.step),
+            );
+        }
+        steps
+    }
+
+    /// When a deed's consequences have shown. Without any, the reader still sees the run go on a little.
+    fn news_end_us(&self, moments: &[KeyMoment], trips: &[Trip]) -> u64 {
+        let told_us = moments.iter().map(|moment| moment.said.time_us);
+        let is_touched =
+            |id| self.deeds.iter().any(|deed| Target::of(&deed.what) == Target::Message(id));
+        let caused =
+            trips.iter().filter(|trip| trip.from_us >= self.from_us || is_touched(trip.id));
+        let arrivals_us = caused.filter(|trip| trip.distance <= NEAR_MAX).map(|trip| trip.to_us);
+
+        let request = self
+            .ahead
+            .clock()
+            .world()
+            .operations()
+            .last()
+            .filter(|last| last.invoked_us == self.from_us);
+        let answer_us = request.and_then(|request| Some(request.done.as_ref()?.0));
+        let news_us = told_us
+            .chain(arrivals_us)
+            .chain(answer_us)
+            .max()
+            .filter(|time_us| *time_us > self.from_us);
+
+        let round = self.events().take(2 * usize::from(self.ahead.setup().nodes)).last();
+        let little_us = round.map_or(0, |event| event.time_us).max(self.from_us + PACE_US);
+        news_us.unwrap_or(little_us)
+    }
+
+    /// When the first of the deeds' own messages has come half of its way.
+    fn halfway_us(&self) -> u64 {
+        let mut flights = self.events().filter_map(|event| event.message.as_ref());
+        let own = flights.find(|flight| {
+            self.deeds.iter().any(|deed| deed.step == flight.cause) && flight.ends_us > self.from_us
+        });
+        own.map_or(self.from_us, |flight| self.from_us.midpoint(flight.ends_us))
+    }
+
+    fn set_pace(&self, plan: &mut Plan, trips: &[Trip]) {
+        let Brief { budget, draws_messages, shows_moves, span_us, .. } = self.brief;
+        let moves = self.events().filter(|event| shows_moves && event.by_hand);
+        let moves_us: BTreeSet<u64> = moves.map(|event| event.time_us).collect();
+
+        let mut times_us = vec![self.from_us, plan.until_us];
+        times_us.extend(self.events().map(|event| event.time_us));
+        times_us.extend(moves_us.iter().map(|time_us| time_us.saturating_sub(1)));
+        times_us.extend(trips.iter().map(|trip| trip.to_us));
+        times_us.retain(|time_us| (self.from_us..=plan.until_us).contains(time_us));
+        let mut pace = Pace::between(times_us);
+
+        // With nothing to wind forward to, time passes as it does on the wall.
+        if plan.steps == self.from_step && !plan.is_final && self.is_quiet {
+            pace.dwell(
+                self.from_us,
+                plan.until_us,
+                (plan.until_us - self.from_us) as f64 / 1_000.0,
+            );
+        }
+
+        let share = self.share(plan.until_us);
+        if draws_messages {
+            let share = if self.is_first && plan.is_final { 1.0 } else { share.min(1.0) };
+            plan.featured = pace.feature(trips, budget.messages_ms * share);
+        }
+        let move_ms = MOVE_MS.min(MOVES_MS_MAX / moves_us.len() as f64);
+        for time_us in moves_us {
+            pace.dwell(time_us.saturating_sub(1), time_us, move_ms);
+        }
+        pace.fill(trips);
+        pace.skip_to(trips.iter().map(|trip| trip.from_us).min().unwrap_or(0));
+
+        // After the last key moment of an open-ended run, there is nothing to hurry to.
+        let has_end = plan.is_final || span_us.is_some();
+        let hurries_us = if has_end {
+            plan.until_us
+        } else {
+            plan.moments.last().map_or(0, |last| last.said.time_us)
+        };
+        let share = if plan.is_final { share.min(1.0) } else { share };
+        let eases_in =
+            self.is_first && !draws_messages && !Layout::is_crowd(self.ahead.setup().nodes);
+        pace.wind(hurries_us, budget.routine_ms * share, eases_in);
+        plan.spans = pace.spans;
+    }
+}
+
+/// The deeds of the present instant, the last first.
+pub fn deeds_just_done(timeline: &Timeline) -> impl Iterator<Item = &Event> {
+    let events = timeline.record().trace.events().rev().map(|event| &**event);
+    events.take_while(|event| event.time_us == timeline.now_us()).filter(|event| event.by_hand)
+}

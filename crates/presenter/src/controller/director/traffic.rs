@@ -1,0 +1,109 @@
+//! Tells the messages that matter from routine traffic, by how near they are to a key moment.
+
+use engine::sim::{Choice, Event, Flight, MessageId, Timeline};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// What a message adds to its distance if it does not lead to a key moment, but only goes with one.
+const ASIDE: u8 = 2;
+/// A message that is further than this from every key moment has nothing to do with them.
+pub const NEAR_MAX: u8 = 6;
+/// A kind of message that is sent no more often than this in a passage is not routine.
+const RARE_MAX: usize = 12;
+/// The distance of routine traffic.
+pub const FAR: u8 = u8::MAX;
+
+/// The time for which a message moves. One that is held and released makes two trips.
+pub struct Trip {
+    /// The message.
+    pub id: MessageId,
+    /// When it sets out, in virtual microseconds.
+    pub from_us: u64,
+    /// When it arrives, is lost, or is touched.
+    pub to_us: u64,
+    /// How many messages lie between it and a key moment, or [`FAR`].
+    pub distance: u8,
+    kind: u16,
+    sent_step: u64,
+    /// `None` if it is still under way.
+    end_step: Option<u64>,
+}
+
+/// The trips in a run's trace, and those still under way, in the order of their ends. All are routine.
+pub fn trips(timeline: &Timeline) -> Vec<Trip> {
+    let world = timeline.clock().world();
+    let events = timeline.record().trace.events();
+    let ended = events.filter_map(|event| Some((event.message.as_ref()?, Some(&**event))));
+    let moving = world.in_flight_unordered().filter(|flight| flight.ends_us < u64::MAX);
+
+    let mut touched_us = BTreeMap::new();
+    let mut trips = Vec::new();
+    for (flight, end) in ended.chain(moving.map(|flight| (flight, None))) {
+        let Flight { id, sent_us, ends_us, cause, .. } = *flight;
+        let original = MessageId { copy: 0, ..id };
+        trips.push(Trip {
+            id,
+            from_us: touched_us.get(&original).copied().unwrap_or(sent_us),
+            to_us: end.map_or(ends_us, |end| end.time_us.min(ends_us)),
+            distance: FAR,
+            kind: world.algorithm().kind(&*flight.payload),
+            sent_step: cause,
+            end_step: end.map(|end| end.step),
+        });
+        if let Some(end) = end.filter(|end| end.by_hand) {
+            touched_us.insert(original, end.time_us);
+        }
+    }
+    trips
+}
+
+/// The step that armed the timer, if the event is a timeout. What that step sent was waited for.
+pub fn armed_by(event: &Event) -> Option<u64> {
+    event.cause.filter(|_| matches!(event.choice(), Some(Choice::Fire(_))))
+}
+
+/// Measures each trip's distance from the `key_steps`. The `named` messages matter in any case.
+pub fn measure(
+    trips: &mut [Trip],
+    key_steps: impl Iterator<Item = u64>,
+    named: &BTreeSet<MessageId>,
+) {
+    let mut distances: BTreeMap<u64, u8> = key_steps.map(|step| (step, 0)).collect();
+
+    // Backward, along the chains of messages that lead to those steps.
+    for trip in trips.iter_mut().rev() {
+        if let Some(&distance) = trip.end_step.and_then(|step| distances.get(&step)) {
+            trip.distance = distance;
+            reach(&mut distances, trip.sent_step, distance + 1);
+        }
+    }
+
+    // Forward, to what was sent along with them, and to the replies.
+    for trip in trips.iter_mut() {
+        let Some(&distance) = distances.get(&trip.sent_step) else { continue };
+        if distance + ASIDE <= NEAR_MAX {
+            trip.distance = trip.distance.min(distance + ASIDE);
+        }
+        if let Some(step) = trip.end_step {
+            reach(&mut distances, step, distance + 1);
+        }
+    }
+
+    let mut counts = BTreeMap::new();
+    for trip in trips.iter() {
+        *counts.entry(trip.kind).or_insert(0) += 1;
+    }
+    for trip in trips {
+        if named.contains(&trip.id) {
+            trip.distance = 0;
+        } else if counts[&trip.kind] <= RARE_MAX {
+            trip.distance = trip.distance.min(NEAR_MAX + 1);
+        }
+    }
+}
+
+fn reach(distances: &mut BTreeMap<u64, u8>, step: u64, distance: u8) {
+    if distance <= NEAR_MAX {
+        let known = distances.entry(step).or_insert(distance);
+        *known = distance.min(*known);
+    }
+}

@@ -1,0 +1,229 @@
+//! The one rule for time: every action plays out to its consequence, and then the run waits. This is
+//! where experiments, puzzles, and walkthroughs become the director's orders.
+
+use crate::action::{SPEED_AUTO, Sight, Tab};
+use crate::controller::Controller;
+use crate::controller::director::{Brief, Budget, Extent, Gait, Rest};
+use crate::controller::experiment::Attempt;
+use crate::controller::walkthrough::{Subject, Walkthrough};
+use engine::sim::limits::TIME_US_MAX;
+use engine::sim::scene::Board;
+use engine::sim::{Layout, MessageId};
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+/// For a run that is a chain of events.
+const CHAIN: Budget = Budget { messages_ms: 16_000.0, routine_ms: 5_000.0 };
+/// For a run that states how long it `lasts`, because an amount is its point.
+const AMOUNT: Budget = Budget { messages_ms: 9_000.0, routine_ms: 12_000.0 };
+/// For the consequences of one deed.
+const DEED: Budget = Budget { messages_ms: 8_000.0, routine_ms: 3_000.0 };
+/// For the way to a station of a tour.
+const STATION: Budget = Budget { messages_ms: 5_000.0, routine_ms: 4_000.0 };
+/// For the way to a stop of "Why?", which the reader has seen before.
+const REPLAY: Budget = Budget { messages_ms: 1_500.0, routine_ms: 1_500.0 };
+/// For the fix of an outage, which plays the whole story again.
+const FIX: Budget = Budget { messages_ms: 3_000.0, routine_ms: 10_000.0 };
+
+/// What has set the run going.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub enum Impulse {
+    /// Play, or the page.
+    #[default]
+    Play,
+    /// Next.
+    Next,
+    /// A deed, which plays out until this rest, and at most until this virtual microsecond.
+    Deed(Rest, u64),
+}
+
+impl Controller {
+    /// How a deed that was just done plays out; `None` if the run waits where it is.
+    pub(crate) fn impulse_of_deed(&self) -> Option<Impulse> {
+        let timeline = self.run.timeline.borrow();
+        if self.look.is_paused || timeline.clock().is_manual() || self.decision().is_some() {
+            return None;
+        }
+        if self.terms().is_some() {
+            return self.ending().is_none().then_some(Impulse::Deed(Rest::OnceSent, TIME_US_MAX));
+        }
+
+        let rest = match self.open_attempt() {
+            Some(attempt) if attempt.has_next_move_due(&timeline) => {
+                let due_us = attempt.unhurried_us(&timeline)?;
+                return Some(Impulse::Deed(Rest::Never, due_us));
+            }
+            Some(attempt) if attempt.has_more_to_show(&timeline) => Rest::Never,
+            _ if self.showing.flows && !self.is_still => Rest::WhenQuiet,
+            _ => Rest::AfterNews,
+        };
+        Some(Impulse::Deed(rest, TIME_US_MAX))
+    }
+
+    fn open_attempt(&self) -> Option<&Attempt> {
+        self.attempt.as_ref().filter(|attempt| !attempt.is_reached())
+    }
+
+    /// Whether the point of the run is an amount, and no chain of events.
+    fn is_amount(&self) -> bool {
+        self.showing.lasts_us.is_some() || Layout::is_crowd(self.run.scenario.nodes)
+    }
+
+    /// How far the run plays from here.
+    pub(crate) fn extent(&self) -> Extent {
+        if let Some(stop) = self.leader().and_then(Walkthrough::stop) {
+            return Extent {
+                limit_us: stop.moment.time_us,
+                rest: Rest::Never,
+                stops_at_harm: false,
+            };
+        }
+
+        let timeline = self.run.timeline.borrow();
+        let move_us = self.attempt.as_ref().and_then(|attempt| attempt.stop_us(&timeline));
+        let story_us =
+            self.story().map(|story| story.end_us()).filter(|end_us| *end_us > timeline.now_us());
+        let deadline_us = self.terms().map(|terms| terms.rules.until_us);
+        let is_on_the_way = move_us.is_some()
+            || self
+                .open_attempt()
+                .is_some_and(|attempt| attempt.is_shown || attempt.is_on_the_way());
+        let plays_to_deadline =
+            self.terms().is_some_and(|terms| terms.plays || !terms.rules.settings.is_empty());
+
+        let (rest, own_limit_us) = match self.impulse {
+            Impulse::Deed(rest, limit_us) => (rest, limit_us),
+            _ if is_on_the_way || plays_to_deadline || story_us.is_some() => {
+                (Rest::Never, TIME_US_MAX)
+            }
+            Impulse::Play | Impulse::Next => (Rest::WhenQuiet, TIME_US_MAX),
+        };
+        Extent {
+            limit_us: [move_us, story_us, deadline_us]
+                .into_iter()
+                .flatten()
+                .fold(own_limit_us, u64::min),
+            rest,
+            // A puzzle has an ending of its own.
+            stops_at_harm: !is_on_the_way && deadline_us.is_none(),
+        }
+    }
+
+    pub(crate) fn gait(&self) -> Gait {
+        let is_solution = self.open_attempt().is_some_and(|attempt| attempt.is_shown);
+        match self.impulse {
+            Impulse::Next => Gait::Skip,
+            Impulse::Deed(..) if self.is_still => Gait::Jump,
+            Impulse::Play if self.is_still && is_solution && self.look.speed == SPEED_AUTO => {
+                Gait::Jump
+            }
+            _ => Gait::Travel(self.look.speed),
+        }
+    }
+
+    /// Has the director plan, if the run plays and has no course yet.
+    pub(crate) fn direct(&mut self) {
+        if !self.look.playing {
+            return;
+        }
+        let extent = self.extent();
+        if self.director.needs_course(extent, self.gait()) {
+            let brief = self.brief();
+            self.director.set_course(&self.run.timeline.borrow(), brief, extent);
+        }
+    }
+
+    pub(crate) fn brief(&self) -> Brief {
+        let open = self.experiment().filter(|(_, attempt)| !attempt.is_reached());
+        let goal =
+            open.map(
+                |(experiment, attempt)| {
+                    if attempt.is_shown { &experiment.goal } else { attempt.goal(experiment) }
+                },
+            );
+        let (span_us, budget) = self.schedule();
+        Brief {
+            lesson: Rc::clone(&self.lesson),
+            goal: goal.cloned().unwrap_or_default(),
+            steps: self
+                .experiment()
+                .map(|(experiment, _)| experiment.goal.clone())
+                .unwrap_or_default(),
+            since_us: self.run.opened_us(),
+            wanted: self.open_attempt().and_then(Attempt::wanted_message),
+            hidden_deeds: if self.showing.hides_network { self.given_deeds() } else { 0 },
+            span_us,
+            budget,
+            draws_messages: self.draws_messages(),
+            shows_moves: self.open_attempt().is_some_and(|attempt| attempt.is_shown),
+            stops_us: self.stops_us(),
+        }
+    }
+
+    /// How many entries of the journal are neither the reader's nor a solution's moves.
+    pub(crate) fn given_deeds(&self) -> usize {
+        let all = self.run.scenario.journal.len();
+        self.attempt.as_ref().and_then(|attempt| attempt.first_move).unwrap_or(all)
+    }
+
+    /// Where a walkthrough speaks on the way ahead. A long story is not told line by line.
+    fn stops_us(&self) -> Option<Vec<u64>> {
+        let walk = self.walkthrough.as_ref()?;
+        let ahead = match walk.subject {
+            Subject::Found if self.story()?.is_short() => &walk.stops[..],
+            Subject::Found => std::slice::from_ref(walk.stops.last()?),
+            _ => std::slice::from_ref(walk.stop()?),
+        };
+        Some(ahead.iter().map(|stop| stop.moment.time_us).collect())
+    }
+
+    /// How much of the run is to be shown, in virtual microseconds, and the time for that.
+    fn schedule(&self) -> (Option<u64>, Budget) {
+        let way_us =
+            self.stops_us().and_then(|stops_us| stops_us.last()?.checked_sub(self.run.now_us()));
+        let way_us = way_us.filter(|way_us| *way_us > 0);
+        if let Some(walk) = self.walkthrough.as_ref().filter(|_| way_us.is_some()) {
+            let budget = match walk.subject {
+                Subject::Tour { .. }
+                    if self.beat().is_some_and(|beat| !beat.verdict.is_empty()) =>
+                {
+                    FIX
+                }
+                Subject::Tour { .. } => STATION,
+                Subject::Why { .. } => REPLAY,
+                Subject::Found => AMOUNT,
+            };
+            return (way_us, budget);
+        }
+
+        let stated_us = self.experiment().and_then(|(experiment, _)| experiment.lasts_us);
+        let takes_us = self.open_attempt().and_then(Attempt::takes_us);
+        match (stated_us, takes_us) {
+            _ if matches!(self.impulse, Impulse::Deed(Rest::AfterNews, _)) => (None, DEED),
+            (Some(_), _) => (stated_us, AMOUNT),
+            (None, Some(_)) => (takes_us, if self.is_amount() { AMOUNT } else { CHAIN }),
+            (None, None) if self.is_amount() => (self.showing.lasts_us, AMOUNT),
+            (None, None) => (None, CHAIN),
+        }
+    }
+
+    /// Whether the picture shows single messages on their way.
+    pub fn draws_messages(&self) -> bool {
+        let timeline = self.run.timeline.borrow();
+        let world = timeline.clock().world();
+        let has_network = || {
+            self.look.sight != Sight::Idea
+                || world.algorithm().staging(world.nodes(), world.params()).board != Board::Whole
+        };
+        match self.showing.picture() {
+            _ if Layout::is_crowd(world.nodes()) => false,
+            Some(tab) => !matches!(tab, Tab::Exhibit(_)),
+            None => has_network(),
+        }
+    }
+
+    /// The messages that are not routine. While the run waits, or plays at a fixed speed, none is.
+    pub fn featured(&self) -> Option<Rc<BTreeSet<MessageId>>> {
+        self.director.featured().filter(|_| self.look.playing && self.look.speed == SPEED_AUTO)
+    }
+}

@@ -1,0 +1,107 @@
+//! Going from stop to stop of a walkthrough, and handing the run back to the reader.
+
+use crate::action::{Look, Walking};
+use crate::controller::walkthrough::{Subject, Walkthrough};
+use crate::controller::{Controller, Done, Effect};
+
+impl Controller {
+    /// The walkthrough that leads the run, and holds it at each stop. A found run plays through.
+    pub fn leader(&self) -> Option<&Walkthrough> {
+        self.walkthrough.as_ref().filter(|walk| !matches!(walk.subject, Subject::Found))
+    }
+
+    /// Whether the walkthrough has a stop after this one.
+    pub fn can_go_on(&self) -> bool {
+        let has_more = self.walkthrough.as_ref().is_some_and(|walk| !walk.is_at_end());
+        has_more && self.beat().is_none_or(|beat| beat.onward.is_none())
+    }
+
+    /// Whether its stop follows from the one before.
+    pub fn can_go_back(&self) -> bool {
+        let before = self.walkthrough.as_ref().and_then(|walk| walk.index.checked_sub(1));
+        let beat =
+            before.and_then(|index| self.beats().get(index)).filter(|_| self.beat().is_some());
+        before.is_some() && beat.is_none_or(|beat| beat.onward.is_none())
+    }
+
+    pub(crate) fn walk(&mut self, walking: Walking) -> Done {
+        let has_bet = self.story_bet().is_some();
+        let Some(walk) = &mut self.walkthrough else { return Ok(()) };
+        if let (Walking::Next, true, Subject::Tour { asks: asks @ false }) =
+            (walking, has_bet, &mut walk.subject)
+        {
+            *asks = true;
+            self.effects.push(Effect::Focus("story-bet".to_owned()));
+            return Ok(());
+        }
+
+        let index = walk.index;
+        match walking {
+            Walking::Next if self.can_go_on() => self.go_to_stop(index + 1, true),
+            Walking::Back if self.can_go_back() => self.go_to_stop(index - 1, false),
+            Walking::Next | Walking::Back => Ok(()),
+            Walking::Leave => self.leave_walkthrough(),
+        }
+    }
+
+    /// Goes to a stop, playing up to it if `shows_way` and jumping there otherwise.
+    fn go_to_stop(&mut self, index: usize, shows_way: bool) -> Done {
+        let Some(walk) = &self.walkthrough else { return Ok(()) };
+        match walk.subject {
+            Subject::Tour { .. } => self.visit_station(index, shows_way),
+            Subject::Why { .. } => self.replay_to(index, shows_way),
+            Subject::Found => {
+                let Some(moment) = walk.stops.get(index).map(|stop| stop.moment) else {
+                    return Ok(());
+                };
+                self.travel(|timeline| moment.seek(timeline))
+            }
+        }
+    }
+
+    fn leave_walkthrough(&mut self) -> Done {
+        if let Some(Walkthrough { subject: Subject::Why { left, .. }, .. }) = self.walkthrough {
+            self.effects.push(Effect::Focus("why".to_owned()));
+            return self.travel(|timeline| left.seek(timeline));
+        }
+        if !self.can_go_on() {
+            self.last_station = 0;
+        }
+        self.take_over()
+    }
+
+    /// Hands the run to the reader, if the page leads. What a tour's scenario had yet to do is
+    /// dropped, so that from here on only the reader intervenes.
+    pub(crate) fn take_over(&mut self) -> Done {
+        self.end_why();
+        self.end_decision();
+        if self.walkthrough.take_if(|walk| walk.is_tour()).is_none() {
+            return Ok(());
+        }
+        let look = Look { playing: false, ..self.look };
+        if let Some(run) = self.run.without_future() {
+            self.put(run?);
+        }
+        self.look = look;
+        self.show_run();
+        self.replay()
+    }
+
+    /// Keeps the walkthrough of a found run at the run's present moment, while its branch is shown.
+    pub(crate) fn follow_story(&mut self) {
+        if self.leader().is_some() {
+            return;
+        }
+        let Some(story) = self.story().cloned() else {
+            self.walkthrough = None;
+            return;
+        };
+
+        let walk = self.walkthrough.get_or_insert_with(|| story.walkthrough());
+        let told = story.told(&self.run.timeline.borrow());
+        let is_new = std::mem::replace(&mut walk.index, told) != told;
+        if let Some(stop) = walk.stop().filter(|_| is_new && story.is_short()) {
+            self.director.allow_reading(&format!("{} {}", stop.say, stop.means));
+        }
+    }
+}

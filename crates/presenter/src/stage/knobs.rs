@@ -1,0 +1,139 @@
+//! What the controls of a scene do. Each use is one ordinary intervention.
+
+use super::menu::CLIENT;
+use crate::action::Cue;
+use crate::run::Run;
+use engine::sim::scene::{Drawing, Knob, Press, Staging};
+use engine::sim::{
+    Argument, ArgumentKind, Choice, CommandCall, CommandSpec, Intervention, Timeline, World,
+};
+
+/// The arguments that were typed, or what is wrong with them.
+pub fn read(spec: &CommandSpec, typed: &[String]) -> Result<Vec<Argument>, String> {
+    spec.arguments
+        .iter()
+        .zip(typed)
+        .map(|((name, kind), value)| match kind {
+            ArgumentKind::Number { min, max, .. } => match value.trim().parse() {
+                Ok(number) if (*min..=*max).contains(&number) => Ok(Argument::Number(number)),
+                _ => Err(format!("\u{201c}{name}\u{201d} is a number from {min} to {max}.")),
+            },
+            ArgumentKind::Text { .. } => Ok(Argument::Text(value.trim().to_owned())),
+        })
+        .collect()
+}
+
+/// The command that a button asks for, or what is wrong with it. `typed` is its first argument.
+pub fn command(press: &Press, typed: Option<String>, world: &World) -> Result<Choice, String> {
+    let mut commands = (0..).zip(world.algorithm().commands());
+    let found = commands.find(|(_, spec)| spec.name == press.command);
+    let (command, spec) = found.ok_or_else(|| format!("There is no command {}.", press.command))?;
+    let defaults = spec.arguments.iter().map(|(_, kind)| match kind {
+        ArgumentKind::Number { default, .. } => default.to_string(),
+        ArgumentKind::Text { default } => (*default).to_owned(),
+    });
+    let mut texts: Vec<String> =
+        typed.into_iter().chain(press.numbers.iter().map(i64::to_string)).collect();
+    texts.extend(defaults.skip(texts.len()));
+    let call = CommandCall { command, arguments: read(&spec, &texts)? };
+    Ok(Choice::Command { id: world.next_command(CLIENT), node: press.node, call })
+}
+
+/// What a button does.
+pub fn choice(knob: &Knob, typed: Option<String>, world: &World) -> Result<Choice, String> {
+    match knob {
+        Knob::Press(press) => command(press, typed, world),
+        Knob::Deed(_, choice) => Ok(choice.clone()),
+        _ => Err("This control is not a button.".to_owned()),
+    }
+}
+
+/// Whether the run's puzzle or challenge allows what a control does. Others are not shown.
+pub fn is_offered(knob: &Knob, run: &Run) -> bool {
+    let is_allowed = |choice: Choice| run.locks(&Intervention::Do(choice)).is_none();
+    let can_press =
+        |press: &Press| command(press, None, run.timeline().clock().world()).is_ok_and(is_allowed);
+    match (knob, &run.rules) {
+        (_, None) if run.challenge().is_none() => true,
+        (Knob::Press(press), _) => can_press(press),
+        (Knob::Typing(typing), _) => typing.presses.iter().any(can_press),
+        (Knob::Deed(_, choice), _) => is_allowed(choice.clone()),
+        (Knob::Slider(slider), Some(rules)) => rules.setting(slider.param).is_some(),
+        (Knob::Slider(slider), None) => {
+            is_allowed(Choice::Param { index: slider.param, value: slider.range.0 })
+        }
+        _ => false,
+    }
+}
+
+/// The control of the present scene that makes a move, and how to use it, as a sentence.
+pub fn making(what: &Intervention, timeline: &Timeline) -> Option<(Cue, String)> {
+    let Intervention::Do(wanted) = what else { return None };
+    let world = timeline.clock().world();
+    if world.algorithm().staging(world.nodes(), world.params()) == Staging::default() {
+        return None;
+    }
+
+    let scene = world.algorithm().scene(world, &timeline.record().trace, timeline.now_us());
+    let mut knobs = scene.knobs.iter().enumerate();
+    let knob =
+        knobs.find_map(|(place, knob)| Some((Cue::Knob(place), use_of(knob, wanted, world)?)));
+    knob.or_else(|| {
+        scene.drawings.iter().find_map(|(_, drawing)| bin_making(drawing, wanted, world))
+    })
+}
+
+/// How to make a choice with a knob; `None` if it makes another.
+fn use_of(knob: &Knob, wanted: &Choice, world: &World) -> Option<String> {
+    match (knob, wanted) {
+        (Knob::Deed(label, choice), _) if choice == wanted => {
+            Some(format!("Press \u{201c}{label}\u{201d}."))
+        }
+        (Knob::Press(press), _) if asks_for(press, None, wanted, world) => {
+            Some(format!("Press \u{201c}{}\u{201d}.", press.label))
+        }
+        (Knob::Typing(typing), Choice::Command { call, .. }) => {
+            let typed = call.arguments.first()?.to_string();
+            let press = typing
+                .presses
+                .iter()
+                .find(|press| asks_for(press, Some(typed.clone()), wanted, world))?;
+            Some(format!(
+                "Type {typed} under the picture, and press \u{201c}{}\u{201d}.",
+                press.label
+            ))
+        }
+        (Knob::Slider(slider), Choice::Param { index, value }) => {
+            let (min, max, _) = slider.range;
+            let is_it = slider.param == *index && (min..=max).contains(value);
+            is_it.then(|| format!("Drag \u{201c}{}\u{201d} under the picture.", slider.label))
+        }
+        _ => None,
+    }
+}
+
+fn bin_making(drawing: &Drawing, wanted: &Choice, world: &World) -> Option<(Cue, String)> {
+    match drawing {
+        Drawing::Row(parts) => parts.iter().find_map(|(_, part)| bin_making(part, wanted, world)),
+        Drawing::Bins(bins) => {
+            let is_it = |press| asks_for(press, None, wanted, world);
+            let bin = bins.bins.iter().find(|bin| bin.press.as_ref().is_some_and(is_it))?;
+            let sign = if bin.is_spare { "plus" } else { "minus" };
+            Some((
+                Cue::Bin(bin.node),
+                format!("Press the {sign} under {}.", world.names().full(bin.node)),
+            ))
+        }
+        _ => None,
+    }
+}
+
+/// Whether a button makes this request. Which client asks makes no difference.
+fn asks_for(press: &Press, typed: Option<String>, wanted: &Choice, world: &World) -> bool {
+    match (command(press, typed, world), wanted) {
+        (Ok(Choice::Command { node, call, .. }), Choice::Command { id, .. }) => {
+            *wanted == Choice::Command { id: *id, node, call }
+        }
+        _ => false,
+    }
+}

@@ -1,0 +1,111 @@
+//! Whether a person can follow each run as it plays: its sentences can be read, and its messages seen.
+//! `FAULTLINE_TRANSCRIPT=1` with `--nocapture` prints each run's figures and sentences.
+
+use crate::every_lesson::{PATIENCE_MS, in_each_experiment, in_each_lesson};
+use crate::page::{FRAME_MS, Page};
+use faultline::sim::MessageId;
+use presenter::action::Action;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+const WORD_MS: f64 = 250.0;
+const MESSAGE_MS_MIN: f64 = 600.0;
+
+/// What was on the screen while a run played, and for how many real milliseconds.
+#[derive(Default)]
+pub struct Seen {
+    pub took_ms: f64,
+    pub sentences: Vec<(Rc<str>, f64)>,
+    pub named: BTreeMap<MessageId, f64>,
+    pub routine: BTreeSet<MessageId>,
+}
+
+impl Seen {
+    /// Watches until the run stops, or `most_ms` have passed.
+    pub fn of(page: &mut Page, most_ms: f64) -> Seen {
+        let mut seen = Seen::default();
+        seen.look(page);
+        while page.look.playing && seen.took_ms < most_ms {
+            page.frame();
+            seen.took_ms += FRAME_MS;
+            seen.look(page);
+        }
+        // These stay in sight.
+        for id in page.in_flight() {
+            seen.named.remove(&id);
+        }
+        seen
+    }
+
+    fn look(&mut self, page: &Page) {
+        let text = page.run.said.as_ref().map_or(&page.run.note, |said| &said.text);
+        match self.sentences.last_mut() {
+            Some((last, shown_ms)) if last == text => *shown_ms += FRAME_MS,
+            _ => self.sentences.push((Rc::clone(text), FRAME_MS)),
+        }
+
+        let Some(featured) = page.featured() else { return };
+        for id in page.in_flight() {
+            if featured.contains(&id) {
+                *self.named.entry(id).or_default() += FRAME_MS;
+            } else {
+                self.routine.insert(id);
+            }
+        }
+    }
+
+    /// The first sentence can be read before the run plays, and the last after it.
+    fn can_be_followed(&self) -> Result<(), String> {
+        let passing = self.sentences.iter().skip(1).rev().skip(1);
+        for (text, shown_ms) in passing {
+            if *shown_ms < WORD_MS * text.split_whitespace().count() as f64 {
+                return Err(format!("\u{201c}{text}\u{201d} stays for {shown_ms} ms"));
+            }
+        }
+
+        let fleeting = self.named.values().filter(|shown_ms| **shown_ms < MESSAGE_MS_MIN).count();
+        if fleeting * 20 > self.named.len() {
+            return Err(format!("{fleeting} of {} messages are gone too soon", self.named.len()));
+        }
+        Ok(())
+    }
+
+    pub fn print(&self, page: &Page, name: &str) {
+        if std::env::var_os("FAULTLINE_TRANSCRIPT").is_none() {
+            return;
+        }
+        let sentences: Vec<&str> = self.sentences.iter().map(|(text, _)| &**text).collect();
+        let figures = format!(
+            "{:.0} s\t{} named\t{} routine",
+            self.took_ms / 1_000.0,
+            self.named.len(),
+            self.routine.len()
+        );
+        println!("{}\t{name}\t{figures}\t{}", page.lesson.slug, sentences.join(" | "));
+    }
+}
+
+#[test]
+fn every_solution_has_sentences_and_can_be_followed_within_a_minute() {
+    in_each_experiment(|page, experiment| {
+        page.act(Action::Solution(experiment.id.clone()));
+        let seen = Seen::of(page, 2.0 * PATIENCE_MS);
+        seen.print(page, &experiment.id);
+        match () {
+            () if seen.took_ms > PATIENCE_MS => Err(format!("it takes {} ms", seen.took_ms)),
+            () if page.key_moments().is_empty() => Err("it has no key moment".to_owned()),
+            () => seen.can_be_followed(),
+        }
+    });
+}
+
+#[test]
+fn every_opening_can_be_followed() {
+    in_each_lesson(|slug| {
+        let mut page = Page::of(slug);
+        page.act(Action::Play);
+        let seen = Seen::of(&mut page, 20_000.0);
+        seen.print(&page, "opening");
+        seen.can_be_followed().err().into_iter().collect()
+    });
+}

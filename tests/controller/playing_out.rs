@@ -1,0 +1,185 @@
+//! The one rule for time: an action plays out to its consequence, and then the run waits.
+
+use crate::coaching::{attempt, begin};
+use crate::every_lesson::{PATIENCE_MS, in_each_experiment, in_each_lesson};
+use crate::guidance::set_up;
+use crate::in_motion::Seen;
+use crate::page::Page;
+use faultline::sim::scene::Knob;
+use faultline::sim::{Choice, Intervention, NodeId};
+use presenter::action::{Action, Cue};
+use presenter::stage::knobs::choice;
+
+const CRASH: Intervention = Intervention::Do(Choice::Crash(NodeId(0)));
+
+/// Raft, with node 0 as its leader.
+fn with_a_leader() -> Page {
+    let mut page = Page::of("08");
+    page.act(Action::OpenNamed("one-leader".to_owned()));
+    page
+}
+
+fn sentence(page: &Page) -> &str {
+    &page.run.said.as_ref().unwrap().text
+}
+
+/// What the buttons on the picture do.
+fn buttons(page: &Page) -> Vec<Choice> {
+    let timeline = page.run.timeline.borrow();
+    let world = timeline.clock().world();
+    let scene = world.algorithm().scene(world, &timeline.record().trace, timeline.now_us());
+    let buttons = scene.knobs.into_iter().flat_map(|knob| match knob {
+        Knob::Typing(typing) => typing.presses.into_iter().map(Knob::Press).collect(),
+        knob => vec![knob],
+    });
+    buttons.filter_map(|knob| choice(&knob, None, world).ok()).collect()
+}
+
+#[test]
+fn every_button_of_a_first_picture_plays_and_changes_no_past() {
+    in_each_lesson(|slug| {
+        let complaint = |choice: Choice| {
+            let mut page = Page::of(slug);
+            let before_us = page.run.now_us();
+            page.intervene(Intervention::Do(choice.clone()));
+            let notice = page.notice.clone();
+            page.watch(1_000.0, |_| false);
+            let has_moved = page.run.now_us() > before_us;
+            Seen::of(&mut page, 30_000.0).print(&page, "button");
+
+            let waits = !page.look.playing || page.showing.flows;
+            let branches = page.run.timeline.borrow().branches().len();
+            let is_right = has_moved && waits && notice.is_none() && branches == 1;
+            (!is_right).then(|| format!("{choice:?}: moved {has_moved}, waits {waits}, {notice:?}"))
+        };
+        buttons(&Page::of(slug)).into_iter().filter_map(complaint).collect()
+    });
+}
+
+#[test]
+fn a_crash_of_the_leader_plays_until_there_is_another_and_then_waits() {
+    let mut page = with_a_leader();
+    page.intervene(CRASH);
+    let seen = Seen::of(&mut page, 30_000.0);
+    assert!(!page.look.playing && !page.look.is_paused);
+    assert!(
+        seen.sentences.iter().any(|(text, _)| text.contains("lead") && text.contains("term 2")),
+        "{:?}",
+        seen.sentences
+    );
+}
+
+#[test]
+fn after_pause_or_a_step_actions_share_an_instant_until_play() {
+    for stop in [Action::Pause, Action::Step] {
+        let mut page = with_a_leader();
+        page.act(stop);
+        page.intervene(CRASH);
+        assert!(page.look.is_paused && !page.look.playing);
+
+        page.act(Action::Play);
+        page.act(Action::Interrupt);
+        page.intervene(Intervention::Do(Choice::Restart(NodeId(0))));
+        assert!(page.look.playing, "a menu is no pause");
+    }
+}
+
+#[test]
+fn a_run_that_is_delivered_by_hand_stays_so() {
+    let mut page = Page::of("03");
+    page.intervene(Intervention::Do(buttons(&page).remove(0)));
+    assert!(!page.look.playing && page.notice.is_none());
+}
+
+#[test]
+fn a_flow_keeps_flowing_after_a_knob() {
+    let mut page = Page::of("21");
+    let index = page.param("arrivals_per_min");
+    page.intervene(Intervention::Do(Choice::Param { index, value: 300 }));
+    assert_eq!(page.watch(PATIENCE_MS, |_| false), PATIENCE_MS);
+}
+
+#[test]
+fn in_the_proof_the_copy_is_lost_before_the_read_is_asked_for() {
+    let mut page = begin("01", "proof");
+    page.intervene(page.due().unwrap());
+    page.watch(PATIENCE_MS, |_| false);
+    assert_eq!(page.look.cue, Some(Cue::Knob(0)));
+
+    page.intervene(page.due().unwrap());
+    let copy = page.in_flight()[0];
+    let seen = Seen::of(&mut page, PATIENCE_MS);
+    assert!(seen.named[&copy] >= 900.0 && !page.look.playing);
+    assert_eq!(page.look.cue, Some(Cue::Knob(1)));
+}
+
+#[test]
+fn after_the_first_move_a_reader_who_lets_each_play_out_needs_play_only_for_a_race() {
+    in_each_experiment(|page, experiment| {
+        if !set_up(page, experiment) {
+            return Ok(());
+        }
+        let given = page.run.timeline.borrow().journal().len();
+        for _ in 0..100 {
+            let has_moved = page.run.timeline.borrow().journal().len() > given;
+            match page.due() {
+                _ if page.decision().is_some() => {
+                    page.act(Action::Decide(Some(0)));
+                    page.act(Action::Decide(None));
+                }
+                _ if attempt(page).is_reached() => {
+                    return crate::guidance::same_answer_as_the_solution(page, experiment);
+                }
+                Some(what) => page.intervene(what),
+                None if !has_moved || page.look.is_paused => page.act(Action::Play),
+                None => break,
+            }
+            page.watch(PATIENCE_MS, |_| false);
+        }
+        Err(format!("it waits at {} µs for {:?}", page.run.now_us(), attempt(page).next))
+    });
+}
+
+#[test]
+fn with_reduced_motion_an_action_goes_from_one_key_moment_to_the_next() {
+    let mut page = with_a_leader();
+    page.controller.is_still = true;
+    page.intervene(CRASH);
+
+    let mut shown_us = Vec::new();
+    while page.look.playing {
+        shown_us.push(page.run.now_us());
+        page.frame();
+    }
+    shown_us.dedup();
+    let key_us: Vec<u64> = page.key_moments().iter().map(|moment| moment.said.time_us).collect();
+    assert!(shown_us.len() > 1 && key_us.starts_with(&shown_us), "{shown_us:?}, {key_us:?}");
+}
+
+#[test]
+fn back_and_next_go_between_the_key_moments_and_none_shows_before_its_time() {
+    let mut page = with_a_leader();
+    page.intervene(CRASH);
+    page.watch(300.0, |_| false);
+    assert_eq!(page.key_moments().len(), 1);
+
+    page.act(Action::NextMoment);
+    page.watch(1_000.0, |_| false);
+    let [crash, next] = [0, 1].map(|index| page.key_moments()[index].said.clone());
+    assert!(!page.look.playing);
+    assert_eq!((page.run.now_us(), sentence(&page)), (next.time_us, &*next.text));
+
+    page.act(Action::PreviousMoment);
+    assert_eq!((page.run.now_us(), sentence(&page)), (crash.time_us, &*crash.text));
+    page.act(Action::NextMoment);
+    assert_eq!((page.run.now_us(), sentence(&page)), (next.time_us, &*next.text));
+}
+
+#[test]
+fn a_notice_leaves_with_the_next_action() {
+    let mut page = with_a_leader();
+    page.intervene(Intervention::Do(Choice::Restart(NodeId(0))));
+    assert!(page.notice.is_some() && !page.look.playing);
+    page.intervene(CRASH);
+    assert_eq!(page.notice, None);
+}
