@@ -2,12 +2,12 @@
 
 use crate::coaching::{attempt, begin};
 use crate::every_lesson::{PATIENCE_MS, in_each_experiment, in_each_lesson};
-use crate::guidance::set_up;
+use crate::guidance::{same_answer_as_the_solution, set_up};
 use crate::in_motion::Seen;
 use crate::page::Page;
 use faultline::sim::scene::Knob;
 use faultline::sim::{Choice, Intervention, NodeId};
-use presenter::action::{Action, Cue};
+use presenter::action::{Action, Cue, Menu, Selected};
 use presenter::stage::knobs::choice;
 
 const CRASH: Intervention = Intervention::Do(Choice::Crash(NodeId(0)));
@@ -80,8 +80,28 @@ fn after_pause_or_a_step_actions_share_an_instant_until_play() {
         page.act(Action::Play);
         page.act(Action::Interrupt);
         page.intervene(Intervention::Do(Choice::Restart(NodeId(0))));
-        assert!(page.look.playing, "a menu is no pause");
+        assert!(page.look.playing, "aiming is no pause");
     }
+}
+
+#[test]
+fn a_menu_holds_a_deed_up_only_while_it_is_open() {
+    let menu = Menu { about: Selected::Node(NodeId(1)), x: 0, y: 0 };
+    let mut page = with_a_leader();
+    page.intervene(CRASH);
+    for goes_on in [true, false] {
+        page.act(Action::Menu(Some(menu)));
+        assert!(!page.look.playing);
+        page.act(Action::Menu(None));
+        assert_eq!(page.look.playing, goes_on);
+        page.watch(PATIENCE_MS, |_| false);
+    }
+}
+
+#[test]
+fn an_experiment_that_needs_a_race_begins_paused() {
+    assert!(begin("08", "lose-votes").look.is_paused);
+    assert!(!begin("08", "crash").look.is_paused);
 }
 
 #[test]
@@ -128,7 +148,7 @@ fn after_the_first_move_a_reader_who_lets_each_play_out_needs_play_only_for_a_ra
                     page.act(Action::Decide(None));
                 }
                 _ if attempt(page).is_reached() => {
-                    return crate::guidance::same_answer_as_the_solution(page, experiment);
+                    return same_answer_as_the_solution(page, experiment);
                 }
                 Some(what) => page.intervene(what),
                 None if !has_moved || page.look.is_paused => page.act(Action::Play),

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { LAPTOP, TOUCH, assertAccessible, eventually, readerTest } from './harness.mjs';
 import { caption, control, menu, node, openLesson, playUntil, point, raiseDock, stage, stepCount } from './lesson.mjs';
-import { openRun } from './text.mjs';
+import { openRun, playSolution } from './text.mjs';
 
 readerTest('a slider shows its value while it is dragged, and the whole drag is one step', { viewport: LAPTOP }, async (page) => {
   await openLesson(page, '', 'lessons/21-queueing-theory/');
@@ -98,8 +98,7 @@ readerTest('a finger drags a node along the ring', TOUCH, async (page) => {
 for (const [lesson, id] of [['08-leader-election', 'crash'], ['17-byzantine-faults', 'silence']]) {
   readerTest(`on a phone, no label in the rows of ${lesson} is cut short`, TOUCH, async (page) => {
     await openLesson(page, '', `lessons/${lesson}/`);
-    await page.locator(`#experiment-${id} button`, { hasText: 'Play the solution' }).click();
-    await page.locator('.task[data-state=reached]').waitFor();
+    await playSolution(page, id);
     const labels = await stage(page).locator('.seat text').allTextContents();
     assert.ok(labels.length > 8);
     assert.deepEqual(labels.filter((label) => label.includes('…')), []);

@@ -1,7 +1,7 @@
 // What a reader does on the stage: acts on messages, nodes and links, cuts the cluster; by mouse, by key, by touch. Knows one lesson.
 import { playFrames, withFramesHeld } from './frames.mjs';
 import { assertAccessible, eventually, eventuallyIs, readerTest } from './harness.mjs';
-import { choose, control, key, menu, message, node, now, openLesson, openTool, pick, point, stage } from './lesson.mjs';
+import { choose, control, freeze, key, menu, message, node, now, openLesson, openTool, pick, point, stage } from './lesson.mjs';
 import { lessonTest, phoneTest } from './tests.mjs';
 import { openRun, setUp } from './text.mjs';
 
@@ -10,6 +10,7 @@ import assert from 'node:assert/strict';
 /** Lets node 0 ask for votes, so that four messages are in flight and time stands still. */
 async function openElection(page) {
   if (await page.locator('.dock-open').isVisible()) await page.locator('.dock-open').click();
+  await freeze(page);
   await openMenu(page, node(page, 0));
   await pick(page, 'Time out now');
   await eventuallyIs('the messages in flight', () => page.locator('.msg').count(), 4);
@@ -47,6 +48,7 @@ lessonTest('pointing at a message slows the run and offers Drop in one click, wh
 
 lessonTest('a menu has the lesson’s actions first and the rare ones behind More, such as moving a node without dragging', async (page) => {
   await openRun(page, 'one-leader');
+  await freeze(page);
   const place = () => node(page, 2).getAttribute('transform');
   const before = await place();
   await point(page, node(page, 2));
@@ -205,6 +207,7 @@ for (const [size, kind] of [['wide', lessonTest], ['on a phone', phoneTest]]) {
 readerTest('only a traitor’s message can be tampered with, and it then says something else', async (page) => {
   await openLesson(page, '', 'lessons/17-byzantine-faults/');
   await setUp(page, 'forge');
+  await freeze(page);
   await openMenu(page, message(page, 1, 2));
   assert.doesNotMatch(await menu(page).textContent(), /Tamper with it/);
   await page.keyboard.press('Escape');

@@ -19,10 +19,11 @@ function playToPause(page) {
   });
 }
 
-/** Plays to the goal, past the shop's decision. */
-async function playToGoal(page) {
-  await playToPause(page);
+/** Holds the message whose menu is open, and lets that play out to the goal, past the shop's decision. */
+async function holdToGoal(page) {
   await withFramesHeld(page, async () => {
+    await pick(page, 'Hold');
+    await playFramesUntil(page, 'the decision', () => isThere(control(page, 'Ask again')), 20);
     await control(page, 'Ask again').click();
     await control(page, 'Go on').click();
     await playFramesUntil(page, 'it pauses', () => isThere(key(page, 'Play')), 20);
@@ -71,8 +72,7 @@ readerTest('the bet comes before the goal, the move is marked, a missed one can 
 
   await point(page, marked(page));
   assert.match(await menu(page).locator('.menu-item').first().and(page.locator('[data-first]')).textContent(), /^Hold/);
-  await pick(page, 'Hold');
-  await playToGoal(page);
+  await holdToGoal(page);
   assert.deepEqual([await state(page), await progress(card), await promise(page)], ['reached', 'reached', 'broken']);
   assert.equal(await status(card).textContent(), `Reached at ${await page.locator('.readout b').textContent()}.`);
   assert.match(await task(page).textContent(), /You called it/);
@@ -95,9 +95,7 @@ readerTest('on a phone, the task and the stage are in sight together from the be
   await marked(page).locator('.msg-shape').tap();
   await together('step');
   assert.ok(await isInSight(menu(page)), 'the task covers no part of the menu');
-  await pick(page, 'Hold');
-  await together('step');
-  await playToGoal(page);
+  await holdToGoal(page);
   await together('reached');
   await readWhy(page, 'tap');
   assert.equal(await dock(page), 'bar');
@@ -105,11 +103,20 @@ readerTest('on a phone, the task and the stage are in sight together from the be
 });
 
 readerTest('a command’s form opens with the argument that the task names', async (page) => {
-  await openLesson(page, '', 'lessons/05-consistent-hashing/');
-  await setUp(page, 'neighbour');
+  await openLesson(page);
+  await setUp(page, 'two-writes');
   await control(page, 'Show me').click();
   const [, entry, value] = /choose “(.+)” \(\w+: (\d+)\)/.exec(await task(page).textContent());
   await point(page, node(page, 0));
   await pick(page, entry);
   assert.equal(await menu(page).locator('.field').inputValue(), value);
+});
+
+readerTest('a step points at the picture’s own button, which makes the move', async (page) => {
+  await openLesson(page, '', 'lessons/17-byzantine-faults/');
+  await setUp(page, 'one-lie');
+  const button = page.locator('.knobs button:has(.cue)');
+  assert.ok((await task(page).textContent()).includes(`Press “${await button.textContent()}”`));
+  await button.click();
+  assert.match(await task(page).textContent(), /^Step 2/);
 });

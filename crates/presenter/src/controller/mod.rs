@@ -365,10 +365,7 @@ impl Controller {
                     .into_iter()
                     .for_each(|(_, look)| look.selected = in_both(selected));
             }
-            Action::Menu(menu) => {
-                self.look.menu = menu;
-                self.comparison.other_side().into_iter().for_each(|(_, look)| look.menu = None);
-            }
+            Action::Menu(menu) => self.set_menu(menu),
             Action::Tool(tool) => self.look.tool = tool,
             Action::Cone(step) => self.look.cone = step,
             Action::Tab(tab) => self.open_tab(tab),

@@ -143,9 +143,6 @@ impl Stage {
         };
         let Point { x, y } = near.unwrap_or_else(middle);
         act.emit(Action::Menu(Some(Menu { about: thing, x: x as i32, y: y as i32 })));
-        if ctx.props().look.playing {
-            act.emit(Action::Interrupt);
-        }
     }
 
     /// What a menu must not cover.

@@ -80,7 +80,11 @@ impl Controller {
     pub(crate) fn act_on_other(&mut self, action: Action) -> Done {
         let Some((other, look)) = self.comparison.other_side() else { return Ok(()) };
         match action {
-            Action::Menu(menu) => (look.menu, self.look.menu) = (menu, None),
+            Action::Menu(menu) => {
+                look.menu = menu;
+                self.look.menu = None;
+                self.interrupt();
+            }
             Action::Cone(step) => look.cone = step,
             Action::Select(selected) => {
                 (look.selected, self.look.selected) = (selected, in_both(selected))

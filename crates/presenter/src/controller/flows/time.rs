@@ -1,6 +1,6 @@
 //! Playing, seeking, and intervening.
 
-use crate::action::Walking;
+use crate::action::{Menu, Walking};
 use crate::controller::director::Advance;
 use crate::controller::experiment::{Attempt, Cause};
 use crate::controller::flows::directing::Impulse;
@@ -27,6 +27,19 @@ impl Controller {
         if std::mem::take(&mut self.look.playing) {
             self.watch_goals(Cause::Deed);
             self.look_back();
+        }
+    }
+
+    /// An open menu stops time. A deed that it has interrupted plays out when it closes.
+    pub(crate) fn set_menu(&mut self, menu: Option<Menu>) {
+        let was_open = std::mem::replace(&mut self.look.menu, menu).is_some();
+        if let Some((_, other)) = self.comparison.other_side() {
+            other.menu = None;
+        }
+        if menu.is_some() {
+            self.interrupt();
+        } else if was_open && !self.look.is_paused && matches!(self.impulse, Impulse::Deed(..)) {
+            self.look.playing = true;
         }
     }
 
@@ -117,6 +130,9 @@ impl Controller {
             |attempt: &Attempt| attempt.trial.is_none() && matches!(attempt.next, Next::Move(..));
         if played == Ok(false) && self.attempt.as_ref().is_some_and(awaits_move) {
             self.watch_goals(Cause::Deed);
+        }
+        if !self.look.playing {
+            self.impulse = Impulse::Play;
         }
         played.map_err(told)?;
         match self.run.now_us() >= TIME_US_MAX {
