@@ -11,7 +11,7 @@ updates:
       - dependency-name: rand_pcg
       - dependency-name: wasm-bindgen
   - package-ecosystem: npm
-    directories: [/assets, /scripts/lint, /tests/e2e]
+    directories: [/assets, /scripts/lint, /scripts/watch, /tests/e2e]
     schedule:
       interval: monthly
   - package-ecosystem: github-actions

@@ -3,6 +3,7 @@ import { eventually, readerTest } from './harness.mjs';
 import { LESSON, control, key, now, openLesson, openTool } from './lesson.mjs';
 
 import assert from 'node:assert/strict';
+import { pages } from '../../scripts/dist.mjs';
 
 const TOOLS = '**/tools-*.wasm';
 const live = (page) => page.locator('#playground[data-live]');
@@ -32,6 +33,27 @@ readerTest('the program starts without any input, and Play loads nothing more', 
   const askedBy = await page.evaluate(() => performance.getEntriesByType('resource').filter(({ name }) => name.includes('italic')).map((one) => one.initiatorType));
   assert.deepEqual(askedBy, ['link'], 'the italic font is asked for before the text is laid out');
 });
+
+/** Runs in the page: the addresses of the main module and of the parts that it names for its start. */
+function namedForStart() {
+  const { dataset } = document.body;
+  const files = ['wasm', ...dataset.atStart.split(' ')].flatMap((part) => dataset[part].split(' '));
+  return files.map((file) => new URL(file, document.baseURI).href);
+}
+
+// The size budgets count these parts, so a lesson must need no others.
+for (const lesson of pages().filter((page) => page.startsWith('lessons/'))) {
+  readerTest(`it starts with the parts that it names: ${lesson}`, async (page) => {
+    const asked = watchPrograms(page);
+    await openLesson(page, '', lesson.replace(/index\.html$/, ''));
+    assert.equal(await page.locator('.pg-notice').count(), 0);
+
+    // A long opening run has no first picture, so its panel loads on demand.
+    if ((await (await page.request.get(lesson)).text()).includes('pg-wait')) return;
+    assert.equal(await page.locator('#playground .loading').count(), 0);
+    assert.deepEqual(new Set(asked), new Set(await page.evaluate(namedForStart)));
+  });
+}
 
 readerTest('with Save-Data the program waits for a key, whatever the pointer does', async (page) => {
   await page.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));

@@ -14,7 +14,9 @@ mod site;
 mod steps;
 mod suite;
 mod system;
+mod tally;
 mod tools;
+mod usual;
 mod wasm_runner;
 
 use clap::{Args, Parser, ValueEnum};

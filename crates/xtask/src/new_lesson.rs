@@ -60,7 +60,7 @@ pub fn create(root: &Path, slug: Option<&str>) -> Result<String> {
     };
     Ok(format!(
         "lessons/{slug} is there.
-To see it: scripts/serve --draft {slug}
+To see it: scripts/dev {slug}
 To test it: cargo test --test lessons
 What is left to do:
   - {first}

@@ -5,7 +5,8 @@ use crate::plan::Plan;
 use crate::process::{Run, with_progress};
 use crate::project::Project;
 use crate::system::Package;
-use crate::{Result, files, lesson_trial, site, tools};
+use crate::tally::Tally;
+use crate::{Result, files, lesson_trial, site, tools, usual};
 use std::process::Command;
 
 /// Each tier has the steps of the ones before it.
@@ -20,7 +21,7 @@ pub struct Step {
     pub name: &'static str,
     pub tier: Tier,
     pub about: &'static str,
-    pub run: fn(&Project, &Plan) -> Outcome,
+    pub run: fn(&Project, &Plan, &mut Tally) -> Outcome,
 }
 
 pub enum Problem {
@@ -59,7 +60,7 @@ const fn step(
     name: &'static str,
     tier: Tier,
     about: &'static str,
-    run: fn(&Project, &Plan) -> Outcome,
+    run: fn(&Project, &Plan, &mut Tally) -> Outcome,
 ) -> Step {
     Step { name, tier, about, run }
 }
@@ -81,12 +82,12 @@ const PYTHON: Package = Package {
     winget: "Python.Python.3.13",
 };
 
-fn format(project: &Project, _: &Plan) -> Outcome {
+fn format(project: &Project, _: &Plan, _: &mut Tally) -> Outcome {
     tools::need_subcommand(project, "fmt", "rustfmt")?;
     Ok(project.line("cargo fmt --all --check").run()?)
 }
 
-fn scripts(project: &Project, _: &Plan) -> Outcome {
+fn scripts(project: &Project, _: &Plan, _: &mut Tally) -> Outcome {
     tools::need_node(project)?;
     tools::need_packages(project, &project.root.join("scripts/lint"))?;
     tools::need_packages(project, &project.root.join("scripts/watch"))?;
@@ -99,7 +100,7 @@ fn scripts(project: &Project, _: &Plan) -> Outcome {
     shellcheck.map(drop).map_err(Problem::LacksOptionalTool)
 }
 
-fn lint(project: &Project, _: &Plan) -> Outcome {
+fn lint(project: &Project, _: &Plan, _: &mut Tally) -> Outcome {
     tools::need_subcommand(project, "clippy", "clippy")?;
     tools::need_wasm_target(project)?;
     let clippy =
@@ -109,7 +110,7 @@ fn lint(project: &Project, _: &Plan) -> Outcome {
 }
 
 /// cargo-deny is slow to compile, so it is never installed unasked.
-fn deny(project: &Project, _: &Plan) -> Outcome {
+fn deny(project: &Project, _: &Plan, _: &mut Tally) -> Outcome {
     if project.line("cargo deny --version").read().is_err() {
         let advice = "cargo-deny is missing: `cargo install cargo-deny --locked` gets it.";
         return Err(Problem::LacksOptionalTool(advice.to_owned()));
@@ -117,34 +118,34 @@ fn deny(project: &Project, _: &Plan) -> Outcome {
     Ok(project.line("cargo deny check licenses bans sources").run()?)
 }
 
-fn site(project: &Project, _: &Plan) -> Outcome {
+fn site(project: &Project, _: &Plan, _: &mut Tally) -> Outcome {
     Ok(site::build(project, None)?)
 }
 
-fn size(project: &Project, _: &Plan) -> Outcome {
+fn size(project: &Project, _: &Plan, _: &mut Tally) -> Outcome {
     Ok(on_site(project, "scripts/size.mjs")?.run()?)
 }
 
-fn package(project: &Project, _: &Plan) -> Outcome {
-    Ok(on_site(project, "--test --test-reporter=spec tests/package.test.mjs")?.run()?)
+fn package(project: &Project, _: &Plan, tally: &mut Tally) -> Outcome {
+    Ok(tally.run(&mut on_site(project, "--test --test-reporter=spec tests/package.test.mjs")?)?)
 }
 
-fn lesson(project: &Project, _: &Plan) -> Outcome {
+fn lesson(project: &Project, _: &Plan, _: &mut Tally) -> Outcome {
     tools::need_subcommand(project, "fmt", "rustfmt")?;
     Ok(lesson_trial::run(project)?)
 }
 
-fn peers(project: &Project, _: &Plan) -> Outcome {
+fn peers(project: &Project, _: &Plan, _: &mut Tally) -> Outcome {
     let check = "cargo check --locked --manifest-path benches/peers/Cargo.toml --target-dir";
     Ok(project.line(check).arg(&project.target).run()?)
 }
 
-fn web(project: &Project, _: &Plan) -> Outcome {
+fn web(project: &Project, _: &Plan, tally: &mut Tally) -> Outcome {
     let browser = browsers::chromium(project)?;
-    Ok(wasm_tests(project, &browser)?.run()?)
+    Ok(tally.run(&mut wasm_tests(project, &browser)?)?)
 }
 
-fn firefox(project: &Project, _: &Plan) -> Outcome {
+fn firefox(project: &Project, _: &Plan, tally: &mut Tally) -> Outcome {
     let browser = browsers::firefox(project).map_err(Problem::LacksOptionalTool)?;
     let mut walk = in_browser(project, "--test --test-reporter=spec tests/e2e/firefox.mjs")?;
     let [(_, binary), _] = &browser;
@@ -154,16 +155,16 @@ fn firefox(project: &Project, _: &Plan) -> Outcome {
         "moz:firefoxOptions": { "binary": binary.to_string_lossy() },
     });
     files::write(&settings, &options.to_string())?;
-    wasm_tests(project, &browser)?.env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", settings).run()?;
-    Ok(walk.envs(browser).run()?)
+    tally.run(wasm_tests(project, &browser)?.env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", settings))?;
+    Ok(tally.run(walk.envs(browser))?)
 }
 
-fn webkit(project: &Project, _: &Plan) -> Outcome {
+fn webkit(project: &Project, _: &Plan, tally: &mut Tally) -> Outcome {
     browsers::need_webkit(project).map_err(Problem::LacksOptionalTool)?;
-    Ok(in_browser(project, "--test --test-reporter=spec tests/e2e/webkit.mjs")?.run()?)
+    Ok(tally.run(&mut in_browser(project, "--test --test-reporter=spec tests/e2e/webkit.mjs")?)?)
 }
 
-fn native(project: &Project, plan: &Plan) -> Outcome {
+fn native(project: &Project, plan: &Plan, tally: &mut Tally) -> Outcome {
     // The exports for Maelstrom are tried as real processes.
     PYTHON.need(project, || project.program("python3"))?;
     let cargo_test = || {
@@ -177,7 +178,13 @@ fn native(project: &Project, plan: &Plan) -> Outcome {
         changed = project.line("node scripts/changed.mjs").read()?;
     }
     let Some((lessons, filters)) = changed.split_once('\n') else {
-        return Ok(with_progress("Testing", || cargo_test().args(["--", "--quiet"]).run())?);
+        let mut cargo = cargo_test();
+        if plan.tier == Some(Tier::Usual) {
+            usual::narrow(&mut cargo);
+        } else {
+            cargo.arg("--");
+        }
+        return Ok(with_progress("Testing", || tally.run(cargo.arg("--quiet")))?);
     };
 
     println!("Only for the lessons that have changed since the last commit: {lessons}.");
@@ -186,26 +193,26 @@ fn native(project: &Project, plan: &Plan) -> Outcome {
     for program in test_programs(project)?.iter().filter(|program| *program != "topics") {
         others.args(["--test", program]);
     }
-    let others = others.args(["--", "--quiet"]).run();
-    cargo_test()
-        .args(["--test", "topics", "--", "--quiet"])
-        .args(filters.split_whitespace())
-        .run()?;
+    let others = tally.run(others.args(["--", "--quiet"]));
+    tally.run(
+        cargo_test().args(["--test", "topics", "--", "--quiet"]).args(filters.split_whitespace()),
+    )?;
     Ok(others?)
 }
 
-fn e2e(project: &Project, plan: &Plan) -> Outcome {
+fn e2e(project: &Project, plan: &Plan, tally: &mut Tally) -> Outcome {
     let mut tests = in_browser(project, "tests/e2e/run.mjs")?;
     tools::need_packages(project, &project.root.join("scripts/watch"))?;
+    tests.args((plan.tier == Some(Tier::Usual)).then_some("--usual"));
     tests.arg(std::thread::available_parallelism().map_or(1, usize::from).to_string());
     if plan.e2e_files.is_empty() {
         let all = files::list(&project.root.join("tests/e2e"))?;
         tests.args(all.iter().filter(|file| files::name(file).ends_with(".test.mjs")));
     }
-    Ok(tests.args(&plan.e2e_files).envs(browsers::chromium(project)?).run()?)
+    Ok(tally.run(tests.args(&plan.e2e_files).envs(browsers::chromium(project)?))?)
 }
 
-fn lighthouse(project: &Project, _: &Plan) -> Outcome {
+fn lighthouse(project: &Project, _: &Plan, _: &mut Tally) -> Outcome {
     Ok(in_browser(project, "tests/e2e/lighthouse.mjs")?.envs(browsers::chromium(project)?).run()?)
 }
 

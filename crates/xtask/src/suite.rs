@@ -6,16 +6,19 @@ use crate::Result;
 use crate::plan::Plan;
 use crate::project::Project;
 use crate::steps::Problem;
+use crate::tally::Tally;
 use std::time::Instant;
 
 pub fn run(project: &Project, plan: &Plan) -> Result {
     let began = Instant::now();
     let mut skipped = Vec::new();
     let mut failed = Vec::new();
+    let mut total = Tally::default();
     for step in &plan.steps {
         println!("\n== {} ({})", step.about, step.name);
         let began = Instant::now();
-        match (step.run)(project, plan) {
+        let mut tally = Tally::default();
+        match (step.run)(project, plan, &mut tally) {
             Ok(()) => println!("   passed in {} s", began.elapsed().as_secs()),
             Err(Problem::LacksOptionalTool(why)) if !plan.named.contains(&step.name) => {
                 println!("   SKIPPED: {why}");
@@ -24,8 +27,12 @@ pub fn run(project: &Project, plan: &Plan) -> Result {
             Err(Problem::LacksOptionalTool(why) | Problem::Failed(why)) => {
                 println!("   FAILED after {} s: {why}", began.elapsed().as_secs());
                 failed.push(step.name);
+                // A lint or a compiler fails no test, but the last line must not say "0 failed".
+                tally.failed = tally.failed.max(1);
             }
         }
+        total.passed += tally.passed;
+        total.failed += tally.failed;
     }
 
     let seconds = began.elapsed().as_secs();
@@ -33,10 +40,13 @@ pub fn run(project: &Project, plan: &Plan) -> Result {
     if !skipped.is_empty() {
         println!("Skipped: {}.", skipped.join(" "));
     }
-    let passed = plan.steps.len() - skipped.len() - failed.len();
-    println!("{passed} passed, {} failed", failed.len());
-    if failed.is_empty() {
-        return Ok(());
+    let summary = format!("{} passed, {} failed", total.passed, total.failed);
+    if !failed.is_empty() {
+        return Err(format!(
+            "Failed: {0}. To repeat: scripts/test {0}\n{summary}",
+            failed.join(" ")
+        ));
     }
-    Err(format!("Failed: {0}. To repeat: scripts/test {0}", failed.join(" ")))
+    println!("{summary}");
+    Ok(())
 }

@@ -1,0 +1,111 @@
+// The parts of scripts/dev: what an edit rebuilds, and what an open page then shows. Small scripts stand in for Trunk and the page writer.
+import { eventually, openProfile } from './harness.mjs';
+
+import assert from 'node:assert/strict';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { after, test } from 'node:test';
+import { DIST } from '../../scripts/dist.mjs';
+import { serve } from '../../scripts/serve.mjs';
+import { Draft } from '../../scripts/watch/draft.mjs';
+import { watchEdits } from '../../scripts/watch/edits.mjs';
+import { Preview } from '../../scripts/watch/preview.mjs';
+
+const TRUNK = `
+  const fs = require('fs');
+  if (fs.readFileSync(__dirname + '/src/main.rs', 'utf8') === 'wrong') {
+    console.error('   Compiling faultline\\nA mistake in Rust, on purpose.');
+    process.exit(1);
+  }
+  fs.copyFileSync(__dirname + '/assets/styles/base.css', process.argv.at(-1) + '/base-1f.css');`;
+const WRITER = `
+  const fs = require('fs');
+  console.log(null);
+  require('readline').createInterface(process.stdin).on('line', (line) => {
+    const isWrong = JSON.parse(line).some((file) => fs.readFileSync(__dirname + '/' + file, 'utf8') === 'wrong');
+    if (!isWrong) fs.writeFileSync(process.argv.at(-1) + '/asked', line);
+    console.log(JSON.stringify(isWrong ? 'A mistake in a lesson, on purpose.' : null));
+  });`;
+const SHEET = 'assets/styles/base.css';
+
+const scratch = mkdtempSync(join(tmpdir(), 'faultline-dev-'));
+after(() => rmSync(scratch, { recursive: true }));
+
+const read = (folder, file) => readFileSync(join(folder, file), 'utf8');
+
+function write(folder, files) {
+  for (const [file, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, file)), { recursive: true });
+    writeFileSync(join(folder, file), text);
+  }
+}
+
+/** Builds a first draft. `edit` changes files, and updates the draft. */
+async function firstDraft(context) {
+  const repository = mkdtempSync(join(scratch, 'repository-'));
+  const script = (name) => [process.execPath, join(repository, name)];
+  const draft = new Draft({ repository, folder: join(repository, 'target'), trunk: script('trunk.cjs'), writer: script('writer.cjs') });
+  context.after(() => draft.close());
+
+  const edit = (files) => {
+    write(repository, files);
+    return draft.update(Object.keys(files));
+  };
+  return { edit, site: await edit({ 'trunk.cjs': TRUNK, 'writer.cjs': WRITER, 'src/main.rs': '', [SHEET]: 'old' }) };
+}
+
+test('an edit to a style or a lesson changes the site in place', async (context) => {
+  const { edit, site } = await firstDraft(context);
+  assert.equal(await edit({ [SHEET]: 'new', 'lessons/a/lesson.md': '' }), site);
+  assert.equal(read(site, 'base-1f.css'), 'new');
+  assert.equal(read(site, 'asked'), '["lessons/a/lesson.md"]');
+});
+
+for (const [where, file] of [['Rust', 'src/main.rs'], ['a lesson', 'lessons/a/lesson.md']]) {
+  test(`a mistake in ${where} keeps the last site, and is reported until it is fixed`, async (context) => {
+    const { edit, site } = await firstDraft(context);
+    const mistake = { message: `A mistake in ${where}, on purpose.` };
+    await assert.rejects(edit({ [file]: 'wrong' }), mistake);
+    assert.equal(read(site, 'base-1f.css'), 'old');
+
+    await assert.rejects(edit({ [SHEET]: 'new' }), mistake);
+    assert.equal(read(await edit({ [file]: 'right' }), 'base-1f.css'), 'new');
+  });
+}
+
+test('a saved source is noticed, and tests and swap files are not', async (context) => {
+  const repository = join(scratch, 'watched');
+  write(repository, { 'src/main.rs': '', 'crates/a/tests/a.rs': '' });
+  const changed = new Set();
+  const watcher = await watchEdits(repository, async (files) => files.forEach((file) => changed.add(file)));
+  context.after(() => watcher.close());
+
+  await eventually('the edit is noticed', async () => {
+    write(repository, { 'crates/a/tests/a.rs': 'new', 'src/.main.rs.swp': '', 'src/main.rs': 'new' });
+    // The watcher waits for a pause between edits.
+    await new Promise((resolve) => setTimeout(resolve, 300));
+    return changed.size > 0;
+  });
+  assert.deepEqual([...changed], ['src/main.rs']);
+});
+
+test('an open page waits for the first draft, shows a mistake over it, and reloads for the next', async (context) => {
+  const preview = new Preview();
+  const server = await serve(preview.serverOptions());
+  const profile = await openProfile();
+  context.after(() => profile.close().then(server.close));
+  const page = await profile.newPage();
+
+  await page.goto(`${server.url}glossary/`);
+  await page.getByText('when the first draft is ready').waitFor();
+  preview.show(DIST);
+  await page.locator('#main').waitFor();
+
+  preview.showMistake('expected Vec<u8>');
+  assert.equal(await page.getByRole('dialog').locator('pre').textContent(), 'expected Vec<u8>');
+  assert.ok(await page.locator('#main').isVisible());
+
+  await Promise.all([page.waitForEvent('load'), preview.show(DIST)]);
+  assert.equal(await page.locator('.draft-mistake').count(), 0);
+});
