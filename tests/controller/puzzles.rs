@@ -9,12 +9,13 @@ use faultline::lessons::puzzle::{Ending, Kind};
 use faultline::lessons::source::puzzle::{self, pars};
 use faultline::lessons::views::Views;
 use faultline::scenario::{Scenario, link};
+use faultline::sim::scene::Knob;
 use faultline::sim::{Choice, Intervention, NodeId};
 use faultline::topics::TOPICS;
 use faultline::ui::pages::puzzle::desk::{Desk, Input, Player};
 use presenter::action::{Action, Exploring, Selected, Tab};
 use presenter::controller::{self, Effect};
-use presenter::stage::menu;
+use presenter::stage::{knobs, menu};
 use std::rc::Rc;
 
 const BREAK: &str = "15-distributed-snapshots";
@@ -300,4 +301,11 @@ fn an_action_plays_until_its_own_messages_are_under_way_and_play_stops_short_of_
     table.page.play(PLAY_MS);
     table.settle();
     assert!(table.page.in_flight().is_empty() && table.desk.standing.ending.is_none());
+}
+
+#[test]
+fn a_button_that_would_lose_the_puzzle_is_not_shown() {
+    let run = Table::of("06-distributed-transactions").unwrap().page.run.handle();
+    let is_shown = |choice| knobs::is_offered(&Knob::Deed(String::new(), choice), &run);
+    assert!(is_shown(Choice::Crash(NodeId(0))) && !is_shown(Choice::Restart(NodeId(0))));
 }

@@ -1,7 +1,7 @@
 // What a reader does in the text of a lesson: bets, hints, solutions, questions. And what stays afterwards.
 import assert from 'node:assert/strict';
 import { eventually, eventuallyIs, readerTest } from './harness.mjs';
-import { choose, control, leaders, live, openLesson, playUntil, setSpeed, task } from './lesson.mjs';
+import { control, leaders, live, openLesson, setSpeed, task } from './lesson.mjs';
 import { bets, experiment, isPlaced, playSolution, progress, question, scenario, setUpButton, status } from './text.mjs';
 
 readerTest('an experiment asks for a bet, sees its goal reached, says who won, and is remembered', async (page) => {
@@ -20,9 +20,9 @@ readerTest('an experiment asks for a bet, sees its goal reached, says who won, a
   await hint.locator('summary').click();
   assert.ok(await hint.locator('p').isVisible());
 
-  await choose(page, page.locator('.node:has(.cue)'), 'Crash');
   await setSpeed(page, 'real time');
-  await playUntil(page, 'the goal', async () => (await progress(card)) === 'reached');
+  await page.locator('.knobs button:has(.cue)').click();
+  await eventually('the goal', async () => (await progress(card)) === 'reached');
   assert.match(await status(card).textContent(), /^Reached at 1\.\d{3} s\.$/);
   assert.ok(await card.locator('.happened > p').first().isVisible(), 'what happened is told');
   assert.equal(await card.locator('.bet-verdict').textContent(), 'You lost this bet.');

@@ -1,8 +1,8 @@
 // The whole of the playground by keyboard alone. The focus is never lost, and no single letter does anything.
 import { yesOrNo } from './eventually.mjs';
-import { eventually, eventuallyIs } from './harness.mjs';
+import { eventually, eventuallyIs, readerTest } from './harness.mjs';
 import {
-  assertFocused, control, follow, idOf, key, leaders, menu, node, notice, now, openTool, opened, picture, scrubber, sides, stage, stepCount, steps, time,
+  assertFocused, control, follow, idOf, key, leaders, menu, node, notice, now, openLesson, openTool, opened, picture, scrubber, sides, stage, stepCount, steps, time,
 } from './lesson.mjs';
 import { lessonTest } from './tests.mjs';
 import { openRun, playSolution, scenario, unfolded } from './text.mjs';
@@ -31,7 +31,8 @@ async function enterUntil(page, what, probe, most = 120) {
   throw new Error(`never: ${what}`);
 }
 
-lessonTest('from the top of the page, Tab comes to the text, to the playground, and to the end', async (page) => {
+readerTest('from the top of the page, Tab comes to the text, to the playground, and to the end', async (page) => {
+  await openLesson(page);
   await page.keyboard.press('Tab');
   assert.equal(await page.evaluate(() => document.activeElement.textContent), 'Skip to the text');
   assert.ok(await page.locator('.skip').isVisible());
@@ -62,7 +63,7 @@ lessonTest('a reader with a keyboard plays, pauses, steps, crashes a node, drops
   await key(page, 'Play').waitFor();
 
   // Step until there is a leader.
-  await tabTo(page, key(page, 'Step'), 'Shift+Tab');
+  await tabTo(page, key(page, 'Step'));
   const before = await stepCount(page);
   await page.keyboard.press('Enter');
   assert.equal(await stepCount(page), before + 1);

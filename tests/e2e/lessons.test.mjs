@@ -90,7 +90,7 @@ async function tryPanelsAndAlgorithms() {
     option.selected = true;
     option.parentElement.dispatchEvent(new Event('change', { bubbles: true }));
     await window.rendered();
-    for (let step = 0; step < 10; step += 1) find('.keys [aria-label=Step]').click();
+    for (let step = 0; step < 10; step += 1) find('.steps [aria-label=Step]').click();
     await check(option.text);
   }
   return wrong;

@@ -66,8 +66,7 @@ readerTest('a page that is opened at a broken link says so, and works', async (p
   await key(page, 'Play').click();
   await eventually('time passes', async () => (await now(page)) > 20_000);
   await key(page, 'Pause').click();
-  await notice(page).getByRole('button', { name: 'Close this message' }).click();
-  assert.equal(await notice(page).count(), 0);
+  assert.equal(await notice(page).count(), 0, 'it has left with the next action');
 });
 
 readerTest('a link opens at its moment, with what was done, and gives the same link back', async (page) => {

@@ -165,12 +165,12 @@ labTest('a question mark, pressed in the playground, shows what signs mean and w
 
 labTest('the lab goes from mark to mark, and counts steps', async (page) => {
   const reached = await advance(page, 30);
-  await key(page, 'Previous mark').click();
+  await key(page, 'Back to the last key moment').click();
   const mark = await stepCount(page);
   assert.ok(mark > 0 && mark < reached);
   assert.equal(await page.locator('.readout span:visible').textContent(), `step ${mark} of ${reached}`);
   await key(page, 'Step back').click();
-  await key(page, 'Next mark').click();
+  await key(page, 'Next key moment').click();
   assert.equal(await stepCount(page), mark);
 });
 

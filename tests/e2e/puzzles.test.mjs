@@ -83,6 +83,7 @@ readerTest('a flaw is named once the reader’s run shows it, and a wrong name c
   assert.equal(await suspect(/memory/).count(), 0);
   for (const [id, deed] of [[0, 'Crash'], [1, 'Crash'], [1, 'Restart']]) await choose(page, node(page, id), deed);
   await control(page, 'Read at node 2').click();
+  await key(page, 'Play').waitFor();
   await playTo(page, 'step');
   await assertAccessible(page);
   await shoot(page, 'puzzle-naming');
@@ -106,7 +107,7 @@ readerTest('an embedded puzzle tells its host when the reader’s run reaches th
   }
   await control(frame, 'Read at node 2').click();
   assert.deepEqual(await heard(), []);
-  if (await key(frame, 'Play').count()) await key(frame, 'Play').click();
+  await key(frame, 'Play').click();
   await eventually('the message', async () => (await heard()).length > 0);
   const [{ type, kind, link }] = await heard();
   assert.deepEqual([type, kind, link.includes(`${FIND}#v=1&s=`)], ['faultline:goal', 'puzzle', true]);

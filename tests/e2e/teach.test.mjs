@@ -99,11 +99,7 @@ readerTest('a challenge made by keyboard is met in another browser, within its r
     assert.match(await notice(student).textContent(), /“Drop messages” is locked in this challenge\./);
     assert.equal(await stepCount(student), before);
     await menu(student).getByRole('button', { name: 'Close' }).click();
-    const partition = control(student, 'Partition');
-    assert.equal(await partition.getAttribute('aria-disabled'), 'true');
-    await partition.click({ force: true });
-    assert.match(await notice(student).textContent(), /“Cut, partition, heal” is locked in this challenge\./);
-    assert.equal(await stage(student).getAttribute('data-tool'), null);
+    assert.equal(await control(student, 'Partition').count(), 0);
 
     // Within the rules.
     const leader = leaders(student);
@@ -280,7 +276,7 @@ readerTest('shown to a room, the space bar plays whatever has the focus, and lea
   await page.evaluate(() => scrollTo({ top: 1500, behavior: 'instant' }));
   await eventually('far down', async () => (await place()) === 1500);
   await present(page);
-  const play = (name) => page.locator('.keys').getByRole('button', { name, exact: true });
+  const play = (name) => page.locator('.pg-transport').getByRole('button', { name, exact: true });
   await page.keyboard.press('Space');
   await play('Pause').waitFor();
   await play('Step').focus();

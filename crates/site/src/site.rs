@@ -46,9 +46,9 @@ impl Site {
         site.write_pages(&others)?;
         pages.extend(others);
 
-        write(&folder.join("robots.txt"), &crawlers::robots(address.as_deref()))?;
+        write(&folder.join("robots.txt"), crawlers::robots(address.as_deref()))?;
         if let Some(address) = &address {
-            write(&folder.join("sitemap.xml"), &crawlers::sitemap(address, &pages))?;
+            write(&folder.join("sitemap.xml"), crawlers::sitemap(address, &pages))?;
         }
         Ok(site)
     }

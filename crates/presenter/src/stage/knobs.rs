@@ -7,6 +7,7 @@ use engine::sim::scene::{Drawing, Knob, Press, Staging};
 use engine::sim::{
     Argument, ArgumentKind, Choice, CommandCall, CommandSpec, Intervention, Timeline, World,
 };
+use lessons::goal::Condition;
 
 /// The arguments that were typed, or what is wrong with them.
 pub fn read(spec: &CommandSpec, typed: &[String]) -> Result<Vec<Argument>, String> {
@@ -50,7 +51,7 @@ pub fn choice(knob: &Knob, typed: Option<String>, world: &World) -> Result<Choic
 
 /// Whether the run's puzzle or challenge allows what a control does. Others are not shown.
 pub fn is_offered(knob: &Knob, run: &Run) -> bool {
-    let is_allowed = |choice: Choice| run.locks(&Intervention::Do(choice)).is_none();
+    let is_allowed = |choice: Choice| is_allowed(&Intervention::Do(choice), run);
     let can_press =
         |press: &Press| command(press, None, run.timeline().clock().world()).is_ok_and(is_allowed);
     match (knob, &run.rules) {
@@ -64,6 +65,15 @@ pub fn is_offered(knob: &Knob, run: &Run) -> bool {
         }
         _ => false,
     }
+}
+
+/// A deed that loses a puzzle at once is as good as locked.
+fn is_allowed(what: &Intervention, run: &Run) -> bool {
+    let algorithm = run.timeline().setup().algorithm;
+    let mut avoided = run.rules.iter().flat_map(|rules| &rules.avoid);
+    let loses =
+        avoided.any(|(when, _)| Condition::of(when).is_met_by(what, algorithm, run.scenario.nodes));
+    !loses && run.locks(what).is_none()
 }
 
 /// The control of the present scene that makes a move, and how to use it, as a sentence.

@@ -54,7 +54,7 @@ pub fn pictures(
             if let Some(folder) = folder {
                 let file =
                     Path::new(folder).join(format!("{}-{}.svg", lesson.data.slug, picture.id));
-                crate::write(&file, &picture.file())?;
+                crate::write(&file, picture.file())?;
                 let _ = writeln!(text, "  Written to {}.", file.display());
             }
         }

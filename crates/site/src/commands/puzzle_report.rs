@@ -89,7 +89,7 @@ fn write_pars(root: &Path, slug: &str, written: &Written) -> Result<(), String> 
         return Err(failures.join("\n"));
     }
     let pars: Vec<Par> = all.into_iter().flatten().collect();
-    crate::write(&pars::file(root, slug), &pars::text(slug, written, &pars))
+    crate::write(&pars::file(root, slug), pars::text(slug, written, &pars))
 }
 
 fn listed(slug: &str, written: &Written, pars: &[Par]) -> String {

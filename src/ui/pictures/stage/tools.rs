@@ -15,14 +15,12 @@ use yew::prelude::*;
 pub fn view(ctx: &Context<Stage>, picture: &Picture, moved: bool) -> Html {
     let cutting = ctx.props().look.tool == Tool::Cut;
     let run = &ctx.props().run;
-    let [locked, heal] = [Choice::Partition(Vec::new()), Choice::Heal]
-        .map(|choice| run.locks(&Intervention::Do(choice)));
-    // A puzzle leaves out what is not among its tools.
-    let is_offered = |locked: &Option<String>| locked.is_none() || run.rules.is_none();
-    let (has_partition, has_heal) = (is_offered(&locked), is_offered(&heal));
-    let (off, cue) = (locked.is_some(), ctx.props().look.cue);
+    // What a puzzle or a challenge forbids is left out.
+    let is_allowed = |choice| run.locks(&Intervention::Do(choice)).is_none();
+    let has_partition = is_allowed(Choice::Partition(Vec::new()));
+    let has_heal = is_allowed(Choice::Heal);
+    let cue = ctx.props().look.cue;
     let partition = ctx.link().callback(move |event: MouseEvent| match cutting {
-        _ if locked.is_some() => StageEvent::Ask(Action::Notice(locked.clone())),
         true => StageEvent::Ask(Action::Tool(Tool::Point)),
         // Keyboard users cannot draw a line, so keyboard activation opens the list instead.
         false if event.detail() == 0 => StageEvent::Dialog(true),
@@ -33,7 +31,7 @@ pub fn view(ctx: &Context<Stage>, picture: &Picture, moved: bool) -> Html {
     if arranged.has_whole_board() {
         return html! {
             <>
-                <div class="stage-tools">{ button("", "Network".to_owned(), look_at(Sight::Network), false, false) }</div>
+                <div class="stage-tools">{ button("", "Network".to_owned(), look_at(Sight::Network), false) }</div>
                 if !ctx.props().look.playing && has_just_sent(&run.timeline()) {
                     <p class="stage-hint stage-sent" role="status">{ "Your request is on its way. Press Play." }</p>
                 }
@@ -44,22 +42,22 @@ pub fn view(ctx: &Context<Stage>, picture: &Picture, moved: bool) -> Html {
         <>
             <div class="stage-tools">
                 if arranged.staging.board == Board::Whole {
-                    { button("", "Drawing".to_owned(), look_at(Sight::Idea), false, false) }
+                    { button("", "Drawing".to_owned(), look_at(Sight::Idea), false) }
                 }
                 if has_partition {
-                    <button class="btn" type="button" aria-pressed={cutting.to_string()} aria-disabled={off.then_some("true")} onclick={partition}>
-                        { icon(if off { "#i-lock" } else { "#i-cut" }) }<span class="btn-words">{ "Partition" }</span>
+                    <button class="btn" type="button" aria-pressed={cutting.to_string()} onclick={partition}>
+                        { icon("#i-cut") }<span class="btn-words">{ "Partition" }</span>
                         { cued(cue == Some(Cue::Partition) && !cutting) }
                     </button>
                 }
                 if cutting {
-                    { button("", "Choose groups\u{2026}".to_owned(), ctx.link().callback(|_| StageEvent::Dialog(true)), off, false) }
+                    { button("", "Choose groups\u{2026}".to_owned(), ctx.link().callback(|_| StageEvent::Dialog(true)), false) }
                 }
                 if picture.is_cut() && has_heal {
-                    { button("#i-heal", "Heal".to_owned(), ctx.link().callback(|_| cut(Choice::Heal)), heal.is_some(), cue == Some(Cue::Heal)) }
+                    { button("#i-heal", "Heal".to_owned(), ctx.link().callback(|_| cut(Choice::Heal)), cue == Some(Cue::Heal)) }
                 }
                 if moved {
-                    { after_move(ctx, picture, off) }
+                    { after_move(ctx, picture, has_partition) }
                 }
             </div>
             if cutting {
@@ -79,14 +77,14 @@ fn has_just_sent(timeline: &Timeline) -> bool {
 }
 
 /// The buttons that appear once a node was put somewhere by hand.
-fn after_move(ctx: &Context<Stage>, picture: &Picture, off: bool) -> Html {
+fn after_move(ctx: &Context<Stage>, picture: &Picture, can_cut: bool) -> Html {
     let arranged = &picture.key.arranged;
     let as_placed = clusters(&arranged.places, arranged.card.width / 4.0);
     html! {
         <>
-            { button("", "Tidy up".to_owned(), ctx.link().callback(|_| StageEvent::Tidy), false, false) }
-            if let Some(groups) = as_placed.filter(|groups| *groups != picture.groups) {
-                { button("", format!("Cut {}", in_words(&groups, arranged.names)), ctx.link().callback(move |_| cut(Choice::Partition(groups.clone()))), off, false) }
+            { button("", "Tidy up".to_owned(), ctx.link().callback(|_| StageEvent::Tidy), false) }
+            if let Some(groups) = as_placed.filter(|groups| can_cut && *groups != picture.groups) {
+                { button("", format!("Cut {}", in_words(&groups, arranged.names)), ctx.link().callback(move |_| cut(Choice::Partition(groups.clone()))), false) }
             }
         </>
     }
@@ -101,16 +99,9 @@ fn cut(choice: Choice) -> StageEvent {
     StageEvent::Ask(Action::Do(Intervention::Do(choice)))
 }
 
-/// A button. `off`: the challenge locks it; the playground says so when it is pressed.
-fn button(
-    icon: &'static str,
-    label: String,
-    onclick: Callback<MouseEvent>,
-    off: bool,
-    is_cued: bool,
-) -> Html {
+fn button(icon: &'static str, label: String, onclick: Callback<MouseEvent>, is_cued: bool) -> Html {
     html! {
-        <button key={label.as_str()} class="btn" type="button" aria-disabled={off.then_some("true")} {onclick}>
+        <button key={label.as_str()} class="btn" type="button" {onclick}>
             if !icon.is_empty() {
                 { svg::icon(icon) }
             }

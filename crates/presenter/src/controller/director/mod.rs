@@ -232,7 +232,11 @@ impl Director {
         let to_us = match (gait, self.fixed_rate(gait, timeline.clock().world())) {
             (Gait::Travel(_), Some(rate)) => now_us + self.way_us(rate * elapsed_ms),
             (Gait::Travel(_), None) => self.travel(timeline, elapsed_ms)?,
-            (Gait::Jump, _) if self.unread_ms > 0.0 => return None,
+            (Gait::Jump, _)
+                if self.unread_ms > 0.0 && self.next_sentence_us(timeline).is_some() =>
+            {
+                return None;
+            }
             (Gait::Jump | Gait::Skip, _) => self.heading_us(timeline)?,
         };
         let to_us = to_us.min(planned_us);
