@@ -267,7 +267,7 @@ async fn the_transport_steps_and_steps_back() {
     }
     assert_eq!(page.step(), "step 8");
     page.click(STEP_BACK).await;
-    assert_eq!(page.step(), "step 2 of 3");
+    assert_eq!(page.step(), "step 7 of 8");
     page.click(STEP).await;
     assert_eq!(page.step(), "step 8");
 }

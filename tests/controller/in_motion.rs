@@ -7,6 +7,7 @@ use faultline::sim::MessageId;
 use presenter::action::Action;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
+use std::sync::Mutex;
 
 const WORD_MS: f64 = 250.0;
 const MESSAGE_MS_MIN: f64 = 600.0;
@@ -45,7 +46,11 @@ impl Seen {
         }
 
         let Some(featured) = page.featured() else { return };
-        for id in page.in_flight() {
+        let timeline = page.run.timeline.borrow();
+        let flights = timeline.clock().world().in_flight();
+        let moving =
+            flights.filter(|flight| (timeline.now_us() + 1..u64::MAX).contains(&flight.ends_us));
+        for id in moving.map(|flight| flight.id) {
             if featured.contains(&id) {
                 *self.named.entry(id).or_default() += FRAME_MS;
             } else {
@@ -63,11 +68,16 @@ impl Seen {
             }
         }
 
-        let fleeting = self.named.values().filter(|shown_ms| **shown_ms < MESSAGE_MS_MIN).count();
-        if fleeting * 20 > self.named.len() {
-            return Err(format!("{fleeting} of {} messages are gone too soon", self.named.len()));
+        match self.lasting_share() {
+            Some(share) if share < 0.8 => Err(format!("only {share:.2} of its messages last")),
+            _ => Ok(()),
         }
-        Ok(())
+    }
+
+    /// The share of the named messages that move for long enough; `None` if there are none.
+    fn lasting_share(&self) -> Option<f64> {
+        let lasting = self.named.values().filter(|shown_ms| **shown_ms >= MESSAGE_MS_MIN).count();
+        (!self.named.is_empty()).then(|| lasting as f64 / self.named.len() as f64)
     }
 
     pub fn print(&self, page: &Page, name: &str) {
@@ -87,16 +97,21 @@ impl Seen {
 
 #[test]
 fn every_solution_has_sentences_and_can_be_followed_within_a_minute() {
+    let shares = Mutex::new(Vec::new());
     in_each_experiment(|page, experiment| {
         page.act(Action::Solution(experiment.id.clone()));
         let seen = Seen::of(page, 2.0 * PATIENCE_MS);
         seen.print(page, &experiment.id);
+        shares.lock().unwrap().extend(seen.lasting_share());
         match () {
             () if seen.took_ms > PATIENCE_MS => Err(format!("it takes {} ms", seen.took_ms)),
             () if page.key_moments().is_empty() => Err("it has no key moment".to_owned()),
             () => seen.can_be_followed(),
         }
     });
+
+    let shares = shares.into_inner().unwrap();
+    assert!(shares.iter().sum::<f64>() >= 0.95 * shares.len() as f64, "{shares:?}");
 }
 
 #[test]

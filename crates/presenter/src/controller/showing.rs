@@ -26,7 +26,7 @@ pub struct Showing {
     pub hides_network: bool,
     /// How much of the run is worth watching, in virtual microseconds, if the view says so.
     pub lasts_us: Option<u64>,
-    /// Whether the run is a steady flow, such as a queue or gossip.
+    /// Whether the run is a steady flow, such as a queue.
     pub flows: bool,
     /// Whether everything is shown at once.
     pub is_lab: bool,

@@ -2,14 +2,14 @@
 
 use super::key_moments::KeyMoment;
 use super::pace::Span;
-use super::scout::{Plan, Scout, deeds_just_done};
+use super::planner::{Plan, Planner, deeds_just_done};
 use super::{Brief, Extent};
 use engine::sim::{MessageId, Timeline};
 use scenario::deed::Target;
 use std::collections::{BTreeSet, VecDeque};
 use std::rc::Rc;
 
-/// The scout rests while this much is planned, in real milliseconds.
+/// The planner rests while this much is planned, in real milliseconds.
 const LEAD_MS: f64 = 1_500.0;
 /// So many messages that are in sight when the run sets out all keep their names.
 const IN_SIGHT_MAX: usize = 6;
@@ -25,7 +25,7 @@ pub struct Course {
     /// How far it is planned, in virtual microseconds.
     pub until_us: u64,
     /// `None` once all of it is planned.
-    scout: Option<Scout>,
+    planner: Option<Planner>,
     spans: VecDeque<Span>,
     /// The run's place, with the fraction of a microsecond that its clock can't hold.
     at_us: f64,
@@ -39,7 +39,7 @@ impl Course {
             stops_us: brief.stops_us.clone(),
             featured: brief.draws_messages.then(|| Rc::new(first_featured(timeline, &brief))),
             until_us: timeline.now_us(),
-            scout: Some(Scout::new(timeline, brief, extent)),
+            planner: Some(Planner::new(timeline, brief, extent)),
             spans: VecDeque::new(),
             at_us: timeline.now_us() as f64,
         }
@@ -47,16 +47,16 @@ impl Course {
 
     /// Where the run stops, once that is known.
     pub fn end_us(&self) -> Option<u64> {
-        self.scout.is_none().then_some(self.until_us)
+        self.planner.is_none().then_some(self.until_us)
     }
 
-    /// Lets the scout play so many events if it is needed. Returns the plan that this completes.
+    /// Lets the planner play so many events if it is needed. Returns the plan that this completes.
     pub fn extend(&mut self, events: u64, told: &[KeyMoment]) -> Option<Plan> {
         if self.real_ms_to(self.until_us) > LEAD_MS {
             return None;
         }
         let featured = self.featured.clone().unwrap_or_default();
-        let plan = self.scout.as_mut()?.look(events, told, &featured)?;
+        let plan = self.planner.as_mut()?.look(events, told, &featured)?;
 
         self.spans.extend(&plan.spans);
         self.until_us = plan.until_us;
@@ -64,7 +64,7 @@ impl Course {
             Rc::make_mut(featured).extend(&plan.featured);
         }
         if plan.is_final {
-            self.scout = None;
+            self.planner = None;
         }
         Some(plan)
     }

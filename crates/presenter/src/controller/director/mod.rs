@@ -1,14 +1,14 @@
 //! The director decides how fast a run is shown, which moments get a sentence, and where it stops. It
 //! never changes what happens in the run.
 //!
-//! A `scout` plays ahead on a copy. Of each passage that it has seen, it chooses the `key_moments`,
+//! A `planner` plays ahead on a copy. Of each passage that it has seen, it chooses the `key_moments`,
 //! ranks the `traffic` around them, and sets the `pace`. The run then follows that `course`.
 
 mod brief;
 mod course;
 mod key_moments;
 mod pace;
-mod scout;
+mod planner;
 mod traffic;
 
 pub use brief::{Brief, Budget, Extent, Rest};
@@ -19,15 +19,15 @@ use course::Course;
 use engine::sim::{MessageId, Timeline, World};
 use key_moments::Passage;
 use pace::CROSSING_MS;
-use scout::{MOVE_MS, SENTENCES};
+use planner::{MOVE_MS, SENTENCES};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// A frame that comes later than this (a hidden tab, a long pause) counts as one of this length.
 const FRAME_MS_MAX: f64 = 100.0;
-/// How many events the scout plays for each real millisecond, and in a frame at least.
-const SCOUTED_PER_MS: f64 = 20.0;
-const SCOUTED_MIN: f64 = 300.0;
+/// How many events the planner plays for each real millisecond, and in a frame at least.
+const PLANNED_PER_MS: f64 = 20.0;
+const PLANNED_MIN: f64 = 300.0;
 /// The time to read one word, in real milliseconds.
 const WORD_MS: f64 = 250.0;
 /// Something has to move this soon after a press, in real milliseconds.
@@ -247,7 +247,7 @@ impl Director {
         let Some(course) = &mut self.course else { return };
         course.catch_up(timeline.now_us());
 
-        let events = (SCOUTED_PER_MS * elapsed_ms).max(SCOUTED_MIN) as u64;
+        let events = (PLANNED_PER_MS * elapsed_ms).max(PLANNED_MIN) as u64;
         if let Some(plan) = course.extend(events, &self.moments)
             && course.stops_us.is_none()
         {

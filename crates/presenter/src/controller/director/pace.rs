@@ -98,7 +98,7 @@ impl Pace {
 
         let mut featured = BTreeSet::new();
         let mut spent_ms = 0.0;
-        // The messages of one broadcast are shown together, or not at all.
+        // Messages that set out together are shown together, or not at all.
         for together in
             near.chunk_by(|one, next| (one.distance, one.from_us) == (next.distance, next.from_us))
         {

@@ -29,7 +29,8 @@ pub struct Trip {
 }
 
 /// The trips in a run's trace, and those still under way, in the order of their ends. All are routine.
-pub fn trips(timeline: &Timeline) -> Vec<Trip> {
+/// `due_us` says when each message was due as it was sent: at a paused node, it waits from then on.
+pub fn trips(timeline: &Timeline, due_us: &BTreeMap<MessageId, u64>) -> Vec<Trip> {
     let world = timeline.clock().world();
     let events = timeline.record().trace.events();
     let ended = events.filter_map(|event| Some((event.message.as_ref()?, Some(&**event))));
@@ -40,6 +41,8 @@ pub fn trips(timeline: &Timeline) -> Vec<Trip> {
     for (flight, end) in ended.chain(moving.map(|flight| (flight, None))) {
         let Flight { id, sent_us, ends_us, cause, .. } = *flight;
         let original = MessageId { copy: 0, ..id };
+        let due_us = due_us.get(&id).filter(|_| !touched_us.contains_key(&original));
+        let ends_us = due_us.map_or(ends_us, |due_us| ends_us.min(*due_us));
         trips.push(Trip {
             id,
             from_us: touched_us.get(&original).copied().unwrap_or(sent_us),

@@ -20,7 +20,7 @@ impl Controller {
         }
     }
 
-    /// Updates the sentence. A directed run goes from one key moment to the next. Whoever steps, seeks,
+    /// Updates the sentence. A directed run goes from one key moment to the next. A reader who steps, seeks,
     /// or chooses the speed gets the latest news.
     pub(crate) fn tell(&mut self, cause: Cause) {
         self.comparison.say(&self.lesson.captions);

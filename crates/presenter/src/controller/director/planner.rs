@@ -6,9 +6,9 @@ use super::traffic::{self, NEAR_MAX, Trip};
 use super::{Brief, Extent, Rest};
 use engine::check::explorer::replay::PACE_US;
 use engine::sim::limits::TRACE_EVENTS_MAX;
-use engine::sim::{Choice, Event, Layout, MessageId, Timeline};
+use engine::sim::{Choice, Error, Event, Layout, MessageId, Timeline};
 use scenario::deed::Target;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The most events in a passage: the trace must still have all of them.
 const EVENTS_MAX: u64 = TRACE_EVENTS_MAX as u64;
@@ -21,6 +21,10 @@ const SENTENCES_AFTER_DEED: usize = 4;
 pub const MOVE_MS: f64 = 900.0;
 /// The most time that all those moves get together.
 const MOVES_MS_MAX: f64 = 8_000.0;
+
+/// So many events of a key moment's instant count as its causes. A node that resumes may read hundreds
+/// of messages at once.
+const KEY_EVENTS_MAX: usize = 5;
 
 /// How one passage is played.
 pub struct Plan {
@@ -39,7 +43,7 @@ pub struct Plan {
 }
 
 /// A copy of the run that is ahead of the reader.
-pub struct Scout {
+pub struct Planner {
     ahead: Timeline,
     brief: Brief,
     extent: Extent,
@@ -52,12 +56,14 @@ pub struct Scout {
     is_first: bool,
     /// Whether nothing is left to happen after what it has seen.
     is_quiet: bool,
+    /// When each message of the passage was due as it was sent, in virtual microseconds.
+    due_us: BTreeMap<MessageId, u64>,
 }
 
-impl Scout {
-    /// A scout at the present moment of the run.
+impl Planner {
+    /// A planner at the present moment of the run.
     pub fn new(timeline: &Timeline, brief: Brief, extent: Extent) -> Self {
-        Scout {
+        Planner {
             ahead: timeline.fork_with_script(),
             brief,
             extent,
@@ -66,6 +72,12 @@ impl Scout {
             deeds: deeds_just_done(timeline).cloned().collect(),
             is_first: true,
             is_quiet: false,
+            due_us: timeline
+                .clock()
+                .world()
+                .in_flight_unordered()
+                .map(|flight| (flight.id, flight.ends_us))
+                .collect(),
         }
     }
 
@@ -80,7 +92,7 @@ impl Scout {
         let window_us = WINDOW_US.max(self.brief.span_us.unwrap_or(0));
         let horizon_us = self.extent.limit_us.min(self.from_us + window_us).max(self.from_us);
         let left = self.from_step + EVENTS_MAX - self.ahead.step_count();
-        let played = self.ahead.play_to(horizon_us, events.min(left) as u32);
+        let played = self.play_to(horizon_us, events.min(left));
         self.is_quiet = self.ahead.next_us().is_none();
 
         // The run itself will meet the same error, and report it.
@@ -94,14 +106,26 @@ impl Scout {
         self.from_us = plan.until_us;
         self.from_step = self.ahead.step_count();
         self.is_first = false;
+        self.due_us.retain(|id, _| self.ahead.clock().world().flight(*id).is_some());
         Some(plan)
+    }
+
+    /// Plays at most `events`, and says whether it has come to that moment.
+    fn play_to(&mut self, time_us: u64, events: u64) -> Result<bool, Error> {
+        for _ in 0..events {
+            if self.ahead.play_to(time_us, 1)? {
+                return Ok(true);
+            }
+            self.due_us.extend(self.ahead.clock().sent().map(|flight| (flight.id, flight.ends_us)));
+        }
+        Ok(false)
     }
 
     fn events(&self) -> impl DoubleEndedIterator<Item = &Event> {
         self.ahead.record().trace.events().map(|event| &**event)
     }
 
-    /// Where the run has to stop, if the scout has got that far.
+    /// Where the run has to stop, if the planner has got that far.
     fn stop_us(&self) -> Option<u64> {
         let Extent { limit_us, rest, stops_at_harm } = self.extent;
         let rests = rest == Rest::WhenQuiet && self.is_quiet;
@@ -129,7 +153,7 @@ impl Scout {
         let passage = self.passage(seen_us, stop_us.is_some(), told);
         let mut moments = key_moments::choose(&self.ahead, &self.brief, &passage, told);
 
-        let mut trips = traffic::trips(&self.ahead);
+        let mut trips = traffic::trips(&self.ahead, &self.due_us);
         traffic::measure(&mut trips, self.key_steps(&moments, seen_us).into_iter(), featured);
 
         let rest_us = match self.extent.rest {
@@ -204,8 +228,13 @@ impl Scout {
         }
 
         let mut steps: Vec<u64> = self.deeds.iter().map(|deed| deed.step).collect();
-        for event in self.events().take_while(|event| event.time_us <= until_us) {
-            if event.by_hand || times_us.contains(&event.time_us) {
+        let events: Vec<&Event> =
+            self.events().take_while(|event| event.time_us <= until_us).collect();
+        let instants = events.chunk_by(|one, next| one.time_us == next.time_us);
+        for (place, event) in instants.flat_map(|instant| instant.iter().enumerate()) {
+            let is_told = || moments.iter().any(|moment| moment.said.step == event.step);
+            let is_key = times_us.contains(&event.time_us) && (place < KEY_EVENTS_MAX || is_told());
+            if event.by_hand || is_key {
                 steps.push(event.step);
                 steps.extend(traffic::armed_by(event));
             }
@@ -297,7 +326,6 @@ impl Scout {
             pace.dwell(time_us.saturating_sub(1), time_us, move_ms);
         }
         pace.fill(trips);
-        pace.skip_to(trips.iter().map(|trip| trip.from_us).min().unwrap_or(0));
 
         // After the last key moment of an open-ended run, there is nothing to hurry to.
         let has_end = plan.is_final || span_us.is_some();
@@ -310,6 +338,7 @@ impl Scout {
         let eases_in =
             self.is_first && !draws_messages && !Layout::is_crowd(self.ahead.setup().nodes);
         pace.wind(hurries_us, budget.routine_ms * share, eases_in);
+        pace.skip_to(trips.iter().map(|trip| trip.from_us).min().unwrap_or(0));
         plan.spans = pace.spans;
     }
 }
