@@ -1,6 +1,6 @@
 // A line in a chart that sets a param.
 import { assertAccessible, eventually, readerTest } from './harness.mjs';
-import { openLesson, openTool, stepCount } from './lesson.mjs';
+import { freeze, openLesson, openTool, stepCount } from './lesson.mjs';
 import { setUp } from './text.mjs';
 
 import assert from 'node:assert/strict';
@@ -8,6 +8,7 @@ import assert from 'node:assert/strict';
 readerTest('the threshold of φ is moved by keys, mouse, and finger, and a drag is one deed', { hasTouch: true }, async (page) => {
   await openLesson(page, '', 'lessons/13-failure-detectors/');
   await setUp(page, 'drag-threshold');
+  await freeze(page);
   const threshold = page.locator('[data-picture]').getByRole('slider', { name: 'Threshold (Φ)' });
   const isAt = async (value) => {
     await eventually(`it is at ${value}`, async () => (await threshold.getAttribute('aria-valuenow')) === `${value}`);
