@@ -113,7 +113,7 @@ impl Arrangement {
             && self.stage.right >= 560.0
             && self.stage.bottom >= 320.0;
         let mut cards = Vec::new();
-        if let Seats::Inside(width, height) = self.staging.seats {
+        if let Seats::Inside(width, height) | Seats::Outside(width, height) = self.staging.seats {
             cards.extend(Card::around_drawings(width.into(), height.into()));
         }
         cards.extend(Card::sizes(!algorithm.items().is_empty()));

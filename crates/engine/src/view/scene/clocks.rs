@@ -1,6 +1,7 @@
 //! Drawings of time: the face of a clock, and lanes with things pinned to their moments.
 
 use super::{Grip, Piece};
+use crate::sim::MessageId;
 use crate::view::Tone;
 
 described! {
@@ -28,6 +29,8 @@ described! {
         pins: Vec<Pin>,
         /// Lines between two pins, by the ids of their pieces.
         ties: Vec<(u64, u64, Tone)>,
+        /// The pin from which each message in flight has set out, by the id of its piece.
+        departures: Vec<(MessageId, u64)>,
         /// Stretches of time.
         bands: Vec<Band>,
         /// Whether ties lead from causes to effects. The past and the future of one pin are then shaded:

@@ -79,8 +79,12 @@ pub enum Seats {
     None,
     /// In its card, in about this width and height of CSS pixels.
     Inside(u16, u16),
-    /// Beside it. Each node has a row of the stage, so that their drawings line up.
+    /// In one long row. With [`Board::Across`], each node stands at the start of its lane. Without it,
+    /// the row hangs outside the node's card.
     Rows,
+    /// Above or below its card, away from the links, in up to this width and about this height. Where
+    /// a link would cross them there, they are in the card.
+    Outside(u16, u16),
 }
 
 /// Where the drawings of the whole cluster are.
