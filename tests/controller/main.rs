@@ -14,6 +14,7 @@ mod experiments;
 mod grading;
 mod guidance;
 mod in_motion;
+mod legible;
 mod menus;
 mod other_ways;
 mod outages;

@@ -9,9 +9,9 @@ use faultline::topics::{TOPICS, Topic, cap_theorem, leader_election};
 use presenter::action::{Action, Selected};
 use presenter::run::Run;
 use presenter::stage::arrangement::Arrangement;
-use presenter::stage::geometry::Area;
+use presenter::stage::geometry::{Area, within};
 use presenter::stage::menu::{conceal, content};
-use presenter::stage::picture::{DOT, Key, Picture, paint};
+use presenter::stage::picture::{Key, Picture, paint};
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -105,13 +105,45 @@ fn the_usual_cluster_shows_its_state_on_a_laptop_and_its_names_on_a_phone() {
 }
 
 #[test]
-fn callers_cover_no_node_and_on_a_laptop_every_node_has_room_for_one() {
+fn no_link_crosses_a_drawing_that_hangs_at_a_node() {
+    let seats = std::cell::Cell::new(0);
     always(true, |played| {
-        let Arrangement { stage, bubbles, .. } = &*played.arranged;
-        let is_clear = |room: &Area| !played.bodies().iter().any(|body| body.meets(room));
-        let without = bubbles.iter().filter(|room| room.is_none()).count();
-        bubbles.iter().flatten().all(is_clear) && (stage.bottom < 350.0 || without == 0)
+        let arranged = &played.arranged;
+        arranged.nodes().filter(|_| arranged.card.hangs.is_some()).all(|node| {
+            let seat = arranged.seat(node).unwrap().shifted(arranged.place(node)).grown(-0.5, -0.5);
+            seats.set(seats.get() + 1);
+            arranged.links.iter().all(|(a, b)| within(arranged.line(*a, *b), &seat).is_none())
+        })
     });
+    assert!(seats.get() > 20, "{}", seats.get());
+}
+
+#[test]
+fn a_live_message_never_lies_on_a_dropped_one_and_routine_losses_are_one_count() {
+    let played = Played::first_of(leader_election::TOPIC);
+    assert!((0..50).any(|_| played.step() && played.picture().in_flight > 0));
+    let id = played.picture().messages[0].mark.id;
+    played.choose(Choice::Duplicate(id));
+    played.choose(Choice::Drop(id));
+
+    let picture = played.picture();
+    let dead = picture.losses[0].mark.pill.around(picture.losses[0].at);
+    for later_ms in 0..100 {
+        let spots = picture.spots(played.timeline.borrow().now_us() + 1_000 * later_ms);
+        assert!(
+            picture.messages.iter().zip(spots).all(|(live, spot)| !live
+                .mark
+                .pill
+                .around(spot.at)
+                .meets(&dead))
+        );
+    }
+
+    played.choose(Choice::Crash(id.to));
+    (0..400).for_each(|_| _ = played.step());
+    let lost: u64 = played.timeline.borrow().clock().tallies().iter().map(|tally| tally.lost).sum();
+    assert_eq!(played.picture().losses, []);
+    assert_eq!(played.picture().lost.unwrap().lines, [format!("{lost} messages lost")]);
 }
 
 #[test]
@@ -168,13 +200,13 @@ fn a_caller_is_drawn_with_its_question_and_then_its_answer() {
             node: NodeId(node),
             call: CommandCall { command, arguments },
         });
-        while played.picture().calls[0].state == "open" {
-            assert_eq!(played.picture().calls[0].lines[1], "waiting…");
+        while played.picture().calls.last().unwrap().state == "open" {
+            assert_eq!(played.picture().calls.last().unwrap().lines[1], "waiting…");
             played.step();
         }
         let later_us = played.timeline.borrow().now_us() + 500_000;
         played.timeline.borrow_mut().play_to(later_us, 1_000).unwrap();
-        played.picture().calls[0].lines.clone()
+        played.picture().calls.last().unwrap().lines.clone()
     };
     assert_eq!(ask("write", 0, vec![Argument::Number(7)]), ["write 7", "→ ok"]);
     let lines = ask("read", 1, Vec::new());
@@ -191,20 +223,24 @@ fn the_messages_of_a_burst_lie_side_by_side() {
     let id = played.picture().messages[0].mark.id;
     (0..6).for_each(|_| played.choose(Choice::Duplicate(id)));
     let (picture, now_us) = (played.picture(), played.timeline.borrow().now_us());
-    let dots = picture.spots(now_us).into_iter().filter(|spot| spot.is_dot);
-    let dots: Vec<Area> = dots.map(|spot| Area::around(spot.at, DOT, DOT)).collect();
-    assert!(dots.len() >= 6 && are_apart(&dots), "{dots:?}");
+    let spots = picture.messages.iter().zip(picture.spots(now_us));
+    let named = spots.filter(|(_, spot)| !spot.is_dot);
+    let pills = Vec::from_iter(named.map(|(message, spot)| message.mark.pill.around(spot.at)));
+    assert!(pills.len() >= 7 && are_apart(&pills), "{pills:?}");
 }
 
 #[test]
-fn clients_that_ask_by_themselves_are_drawn_too() {
+fn clients_that_ask_by_themselves_are_drawn_only_when_they_get_no_answer() {
     let mut page = Page::of("01");
     page.act(Action::OpenNamed("five".to_owned()));
     let played = Played::new((*page.run.scenario).clone(), SIZES[0]);
     played.timeline.borrow_mut().seek_time(2_000_000).unwrap();
     assert!(played.timeline.borrow().clock().world().operations().is_empty());
-    let calls = played.picture().calls;
-    assert_eq!(calls.len(), 5, "{calls:?}");
+    assert_eq!(played.picture().calls, []);
+
+    played.choose(Choice::Partition(vec![0, 0, 1, 1, 1]));
+    assert!((0..2_000).any(|_| played.step() && !played.picture().calls.is_empty()));
+    assert_eq!(played.picture().calls[0].lines[1], "no answer");
 }
 
 #[test]

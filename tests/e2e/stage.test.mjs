@@ -52,7 +52,7 @@ lessonTest('a menu has the lesson’s actions first and the rare ones behind Mor
   const place = () => node(page, 2).getAttribute('transform');
   const before = await place();
   await point(page, node(page, 2));
-  assert.equal(await menu(page).locator('.menu-item:first-child[data-first]').textContent(), 'Crash');
+  assert.equal(await menu(page).locator('.menu-item[data-wanted]').textContent(), 'Crash');
   assert.doesNotMatch(await menu(page).textContent(), /Move…|Clock…|Inspect/);
   await pick(page, 'Move…');
   await pick(page, 'Left');

@@ -91,7 +91,7 @@ readerTest('a docked playground opens at once, as a picture, and a tap on its no
   held.arrive();
   await live(page).waitFor();
   await eventually('the node is selected', async () => (await node(page, 2).getAttribute('data-selected')) !== null);
-  assert.equal(await page.locator('#playground').getAttribute('data-dock'), 'half');
+  assert.equal(await page.locator('#playground').getAttribute('data-dock'), 'full');
 });
 
 readerTest('a page whose address names another run does not show the picture of its own', async (page) => {

@@ -39,9 +39,7 @@ pub fn of(lesson: LessonData, views: Views, topic: &'static Topic) -> Option<Sti
     let (lesson, views) = (Rc::new(lesson), Rc::new(views));
     let at_first = Controller::new(Rc::clone(&lesson), Rc::clone(&views), topic).ok()?;
     let parts = card::parts(&at_first, &Callback::noop()).into_iter();
-    let controls = parts
-        .map(|(id, html)| Some((id, draw::<Whole>(WholeProps { html })?)))
-        .collect::<Option<_>>()?;
+    let controls = parts.map(|(id, html)| Some((id, of_html(html)?))).collect::<Option<_>>()?;
     let playground = draw::<Playground>(PlaygroundProps { lesson, views, topic, host: None })?;
     Some(Still { playground, controls })
 }
@@ -53,7 +51,7 @@ pub fn of_puzzle(data: &puzzle::page::Data, topic: &'static Topic) -> Option<(St
     let desk = Desk::new(Rc::new(posed), topic, Progress::default()).ok()?;
     let (html, playground) = puzzle::page::parts(&desk, &Rc::new(lesson), &Callback::noop());
     let still = Still { playground: draw::<Playground>(playground)?, ..Still::default() };
-    Some((draw::<Whole>(WholeProps { html })?, still))
+    Some((of_html(html)?, still))
 }
 
 /// The first picture of a demonstration; `None` if it cannot be drawn.
@@ -64,6 +62,11 @@ pub fn of_demo(props: DemoProps) -> Option<String> {
 /// The first picture of the judge's page; `None` if it cannot be drawn.
 pub fn of_judge() -> Option<String> {
     draw::<HistoryPanel>(history::page_props())
+}
+
+/// The markup of any part of a page; `None` if it cannot be drawn.
+pub fn of_html(html: Html) -> Option<String> {
+    draw::<Whole>(WholeProps { html })
 }
 
 #[derive(Properties, PartialEq)]

@@ -1,6 +1,7 @@
 //! The card that a node is drawn as: the sizes that it comes in, and what text fits on it.
 
 use super::geometry::{Area, Point};
+use engine::sim::scene::Seats;
 
 /// The height of the name and the line of state above a card's drawings.
 pub const HEAD: f32 = 38.0;
@@ -26,6 +27,8 @@ pub struct Card {
     pub overhang: f32,
     /// The height of the drawings in it; 0 if it has none.
     pub drawn: f32,
+    /// The width and the height of the drawings that hang outside it.
+    pub hangs: Option<(f32, f32)>,
     /// What an arrangement gains by this size, in pixels of room for messages.
     pub worth: f32,
 }
@@ -36,7 +39,18 @@ const fn size(
     lines: u8,
     worth: f32,
 ) -> Card {
-    Card { width, height, figure, title, text, lines, overhang: 0.0, drawn: 0.0, worth }
+    Card {
+        width,
+        height,
+        figure,
+        title,
+        text,
+        lines,
+        overhang: 0.0,
+        drawn: 0.0,
+        hangs: None,
+        worth,
+    }
 }
 
 /// From the largest down.
@@ -64,8 +78,39 @@ impl Card {
             false => card,
         })
     }
-    /// Sizes with room for drawings of about this size inside. Each is worth more than a plain card.
-    pub fn around_drawings(width: f32, height: f32) -> impl Iterator<Item = Card> {
+    /// The sizes that have room for a node's drawings. Each is worth more than a plain card.
+    pub fn with_drawings(seats: Seats) -> Vec<Card> {
+        match seats {
+            Seats::Inside(width, height) => {
+                Card::around_drawings(width.into(), height.into()).collect()
+            }
+            Seats::Outside(width, height) => {
+                let inside = Card::around_drawings(width.min(150).into(), height.into());
+                Card::beside_drawings(width.into(), height.into()).chain(inside).collect()
+            }
+            Seats::Rows => Card::with_drawings(Seats::Outside(320, 44)),
+            _ => Vec::new(),
+        }
+    }
+    /// Sizes with drawings of up to this size outside.
+    fn beside_drawings(widest: f32, height: f32) -> impl Iterator<Item = Card> {
+        let cards = [
+            size((128.0, 50.0), [17.0, 16.0, 13.5], 1, 850.0),
+            size((108.0, 40.0), [15.0, 14.0, 12.0], 1, 825.0),
+        ];
+        let narrower = [320.0, 260.0, 210.0, 180.0, 160.0, 140.0, 124.0]
+            .into_iter()
+            .filter(move |width| *width < widest);
+        std::iter::once(widest).chain(narrower).flat_map(move |width| {
+            cards.map(|card| Card {
+                hangs: Some((width, height)),
+                worth: card.worth + width / 5.0,
+                ..card
+            })
+        })
+    }
+    /// Sizes with drawings of about this size inside.
+    fn around_drawings(width: f32, height: f32) -> impl Iterator<Item = Card> {
         let scales = [
             (1.45, 1.35),
             (1.2, 1.15),
@@ -83,15 +128,11 @@ impl Card {
             Card { drawn: height * down, ..size(outside, [16.0, 14.5, 12.5], 1, worth) }
         })
     }
-    /// The card of a node that has a row of this height.
-    pub fn in_row(is_wide: bool, row: f32) -> Card {
-        let (width, height) = (if is_wide { 122.0 } else { 92.0 }, (row * 0.86).min(54.0));
-        size(
-            (width, height),
-            [if is_wide { 15.0 } else { 0.0 }, 13.5, 12.0],
-            u8::from(height >= 31.0),
-            0.0,
-        )
+    /// The card of a node at the start of a lane of this height.
+    pub fn on_lane(is_wide: bool, lane: f32) -> Card {
+        let width = if is_wide { 84.0 } else { 62.0 };
+        let height = (lane * 0.86).min(44.0);
+        size((width, height), [0.0, 15.0, 12.0], u8::from(height >= 36.0), 0.0)
     }
     /// The room for drawings in it, seen from its middle.
     pub fn inside(&self) -> Option<Area> {
@@ -121,15 +162,14 @@ impl Card {
     pub fn state(&self, role: &str, badge: &str, role_first: bool) -> Vec<String> {
         let room = self.width - 8.0;
         let fits = |text: &str| text_width(text, self.text) <= room;
+        // Half a badge says nothing, and the node's menu has all of it.
+        let badge = if fits(badge) || (role.is_empty() && self.lines > 1) { badge } else { "" };
         let one = if badge.is_empty() || (role_first && !role.is_empty()) { role } else { badge };
         let lines = match self.lines {
             0 => Vec::new(),
-            _ if role.is_empty() || badge.is_empty() => {
-                let spaces = one.match_indices(' ').map(|(at, _)| one.split_at(at));
-                match spaces.rev().find(|(head, _)| self.lines > 1 && !fits(one) && fits(head)) {
-                    Some((head, tail)) => vec![head.to_owned(), tail.trim_start().to_owned()],
-                    None => vec![one.to_owned()],
-                }
+            1 if role.is_empty() || badge.is_empty() => vec![one.to_owned()],
+            _ if role.is_empty() || badge.is_empty() || !fits(role) => {
+                wrapped(if role.is_empty() { badge } else { role }, self.text, room)
             }
             1 => {
                 let both = format!("{role}, {badge}");
@@ -137,6 +177,7 @@ impl Card {
             }
             _ => vec![role.to_owned(), badge.to_owned()],
         };
+        let lines = if lines.len() > self.lines.into() { vec![badge.to_owned()] } else { lines };
         lines.iter().map(|line| shortened(line, self.text, room)).collect()
     }
 }
@@ -155,9 +196,24 @@ pub fn text_width(text: &str, font_size: f32) -> f32 {
     text.chars().map(ems).sum::<f32>() * font_size
 }
 
-/// The text, ending in an ellipsis if it is wider than `room`.
+/// The text in one line, or in two even ones if it is wider than `room`.
+pub fn wrapped(text: &str, font_size: f32, room: f32) -> Vec<String> {
+    let width = |line: &str| text_width(line, font_size);
+    let wider = |(head, tail): &(&str, &str)| width(head).max(width(tail));
+    let halves = text.match_indices(' ').map(|(at, _)| text.split_at(at));
+
+    match halves.min_by(|a, b| wider(a).total_cmp(&wider(b))) {
+        Some((head, tail)) if width(text) > room => {
+            vec![head.to_owned(), tail.trim_start().to_owned()]
+        }
+        _ => vec![text.to_owned()],
+    }
+}
+
+/// A text that is wider than `room` loses its remark in parentheses, and then ends in an ellipsis.
 pub fn shortened(text: &str, font_size: f32, room: f32) -> String {
-    let mut text = text.to_owned();
+    let brief = text.split_once(" (").filter(|_| text_width(text, font_size) > room);
+    let mut text = brief.map_or(text, |(brief, _)| brief).to_owned();
     if text_width(&text, font_size) > room {
         while text_width(&text, font_size) > room - 0.75 * font_size && text.pop().is_some() {}
         text.truncate(text.trim_end().len());

@@ -63,14 +63,24 @@ pub struct Track {
     pub end: Point,
     /// The unit vector from its sender to its recipient.
     pub way: Point,
-    /// How far to the right of the straight line its middle lies.
-    pub bow: f32,
 }
 
 impl Track {
+    /// The straight way from one point to another.
+    pub fn along((start, end): (Point, Point)) -> Self {
+        Track { start, end, way: start.direction(end) }
+    }
+
+    /// The part of it on which something of this size is clear of both areas.
+    pub fn clear_of(&self, [from, to]: [Area; 2], (width, height): (f32, f32)) -> Self {
+        let clear = |area: Area| area.grown(width / 2.0 + 2.0, height / 2.0 + 2.0);
+        let (start, end) = between((self.start, self.end), &clear(from), &clear(to));
+        Track { start, end, way: self.way }
+    }
+
     /// The place after a fraction of the way.
     pub fn at(&self, t: f32) -> Point {
-        self.start.toward(self.end, t).plus(self.bow * 4.0 * t * (1.0 - t), 0.0)
+        self.start.toward(self.end, t)
     }
 
     /// Negative if the message is too large for the gap between the two nodes.
@@ -211,6 +221,14 @@ impl Area {
             right: self.right + x,
             bottom: self.bottom + y,
         }
+    }
+    /// The same, moved by an offset.
+    pub fn shifted(&self, by: Point) -> Self {
+        Area::around(self.middle().plus(by.x, by.y), self.width(), self.height())
+    }
+    /// A rectangle of this size in it, as near to `at` as it can be.
+    pub fn fit(&self, at: Point, (width, height): (f32, f32)) -> Self {
+        Area::around(self.grown(-width / 2.0, -height / 2.0).nearest(at), width, height)
     }
     /// From left to right.
     pub fn width(&self) -> f32 {

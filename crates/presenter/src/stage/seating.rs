@@ -1,10 +1,10 @@
-//! The room that an arrangement leaves for a scene's drawings: the board, rows, and the inside of cards.
+//! The room that an arrangement leaves for a scene's drawings: the board, lanes, and a seat at each node.
 
 use super::arrangement::{Arrangement, BAND};
-use super::card::{Card, HEAD};
-use super::geometry::{Area, Point};
+use super::card::Card;
+use super::geometry::{Area, Point, within};
 use engine::sim::NodeId;
-use engine::sim::scene::{Board, Seats, Staging};
+use engine::sim::scene::{Board, Staging};
 use engine::sim::sorted::sort_by_key;
 
 /// The height of the row of knobs.
@@ -12,9 +12,13 @@ const KNOBS: f32 = 38.0;
 /// The margin around drawings.
 const MARGIN: f32 = 10.0;
 /// The least and the greatest distance of two rows.
-const ROW: (f32, f32) = (24.0, 110.0);
+const ROW: (f32, f32) = (24.0, 150.0);
 /// The widest gap between the rows of two sides of a partition.
 const SIDES_APART_MAX: f32 = 140.0;
+/// The gap between a card and the drawings that hang at it.
+const HANG: f32 = 4.0;
+/// The room to the left of lanes, for the arcs of their links.
+const ARCS: f32 = 22.0;
 /// A stage of at least this width is wide.
 const WIDE: f32 = 560.0;
 
@@ -23,11 +27,14 @@ pub fn divide(stage: Area, staging: &Staging) -> (Area, Option<Area>) {
     let floor =
         Area { bottom: stage.bottom - if staging.has_knobs { KNOBS } else { 0.0 }, ..stage };
     let board = Area { top: BAND + 2.0, bottom: floor.bottom - 4.0, ..floor.grown(-MARGIN, 0.0) };
+    let below = |height: u16| {
+        let top = board.bottom - f32::from(height).min(board.height() * 0.36);
+        (Area { bottom: top - 2.0, ..floor }, Some(Area { top, ..board }))
+    };
+
     match staging.board {
-        Board::Below(height) if board.height() >= 150.0 => {
-            let top = board.bottom - f32::from(height).min(board.height() * 0.36);
-            (Area { bottom: top - 2.0, ..floor }, Some(Area { top, ..board }))
-        }
+        Board::Below(height) if board.height() >= 150.0 => below(height),
+        Board::Right(width) if stage.right < WIDE && stage.bottom > stage.right => below(width),
         Board::Right(width) if stage.right >= 340.0 => {
             let left = board.right - f32::from(width).min(stage.right * 0.34);
             (Area { right: left - 4.0, ..floor }, Some(Area { left, ..board }))
@@ -38,15 +45,14 @@ pub fn divide(stage: Area, staging: &Staging) -> (Area, Option<Area>) {
 }
 
 impl Arrangement {
-    /// Puts each node into a row of its own, with those of a group together. Returns whether they fit.
+    /// Puts each node at the start of its lane, with those of a group together. Returns whether they fit.
     pub(super) fn line_up(&mut self, groups: &[u8]) -> bool {
         let (room, is_wide) = (self.floor.bottom - BAND - 10.0, self.floor.right >= WIDE);
         let pitch = (room / self.places.len() as f32).min(ROW.1);
         if pitch < ROW.0 || self.floor.right < 300.0 {
             return false;
         }
-        self.card = Card::in_row(is_wide, pitch);
-        let left = if is_wide { self.floor.right * 0.2 } else { 52.0 };
+        self.card = Card::on_lane(is_wide, pitch);
         let first = |node: &usize| groups.iter().position(|group| Some(group) == groups.get(*node));
         let mut order: Vec<usize> = (0..self.places.len()).collect();
         sort_by_key(&mut order, first);
@@ -60,25 +66,58 @@ impl Arrangement {
         for side in sides {
             bottom += gap;
             for node in side {
-                self.places[*node] = Point::new(left + self.card.width / 2.0, bottom + pitch / 2.0);
+                self.places[*node] = Point::new(ARCS + self.card.width / 2.0, bottom + pitch / 2.0);
                 bottom += pitch;
             }
         }
-        self.seat = Some(Area {
-            left: self.card.width / 2.0 + 8.0,
-            right: self.floor.right - MARGIN - left - self.card.width / 2.0,
-            ..Area::around(Point::default(), 0.0, self.card.height)
-        });
-        if self.staging.board == Board::Across {
-            let left = left + self.card.width + 4.0;
-            self.board = Some(Area { left, top, right: self.floor.right - MARGIN, bottom });
+        let left = ARCS + self.card.width + 4.0;
+        self.board = Some(Area { left, top, right: self.floor.right - MARGIN, bottom });
+        true
+    }
+
+    /// Finds each node's drawings a place outside its card, if the card asks for that. Returns
+    /// whether all have one.
+    pub(super) fn hang_drawings(&mut self) -> bool {
+        self.hung.clear();
+        let Some(size) = self.card.hangs else { return true };
+
+        let mut taken = Vec::from_iter(self.nodes().map(|node| self.body(node)));
+        for node in self.nodes() {
+            let is_clear = |seat: &Area| {
+                let is_crossed =
+                    self.links.iter().any(|(a, b)| within(self.line(*a, *b), seat).is_some());
+                !is_crossed && !taken.iter().any(|other| other.meets(seat))
+            };
+            let Some(seat) = self.seats_outside(node, size).find(is_clear) else { return false };
+
+            let at = self.place(node);
+            self.hung.push(seat.shifted(Point::new(-at.x, -at.y)));
+            taken.push(seat.grown(MARGIN, MARGIN));
         }
         true
     }
 
-    /// Whether nodes stand in rows, with their links as arcs at the left.
-    pub fn has_rows(&self) -> bool {
-        self.staging.seats == Seats::Rows && self.seat.is_some()
+    /// Where drawings of this size could hang at a node, from the side that faces outward.
+    fn seats_outside(
+        &self,
+        node: NodeId,
+        (width, height): (f32, f32),
+    ) -> impl Iterator<Item = Area> {
+        let at = self.place(node);
+        let field = Area { top: BAND, ..self.floor.grown(-HANG, 0.0) };
+        let outward = if at.y < field.middle().y { -1.0 } else { 1.0 };
+        let down = outward * (HANG + (self.card.height + height) / 2.0);
+        let aside = (width - self.card.width).max(0.0) / 2.0;
+
+        let places = [down, -down]
+            .into_iter()
+            .flat_map(move |y| [0.0, -aside, aside].map(|x| at.plus(x, y)));
+        places.map(move |at| field.fit(at, (width, height))).filter(move |_| width <= field.width())
+    }
+
+    /// Whether each node stands at the start of a lane of time, with its links as arcs at the left.
+    pub fn has_lanes(&self) -> bool {
+        self.staging.board == Board::Across && self.board.is_some()
     }
 
     /// Whether the board stands in the network's place.
@@ -87,54 +126,20 @@ impl Arrangement {
     }
 
     /// The room for a node's drawings, seen from its middle.
-    pub fn seat(&self) -> Option<Area> {
-        self.seat.or_else(|| self.card.inside())
+    pub fn seat(&self, node: NodeId) -> Option<Area> {
+        self.hung.get(node.index()).copied().or_else(|| self.card.inside())
+    }
+
+    /// The room for a drawing in the middle of a link; `None` if the link is too short.
+    pub fn on_link(&self, a: NodeId, b: NodeId) -> Option<Area> {
+        let (start, end) = self.line(a, b);
+        let length = (start.distance(end) - 8.0).min(96.0);
+        (length >= 32.0).then(|| Area::around(start.toward(end, 0.5), length, 64.0))
     }
 
     /// How far to the right of its straight line the middle of a link lies.
     pub fn bow(&self, a: NodeId, b: NodeId) -> f32 {
-        let ys = || self.places.iter().map(|at| at.y);
-        let span = ys().fold(0.0, f32::max) - ys().fold(f32::MAX, f32::min);
-        let share = (self.place(a).y - self.place(b).y).abs() / span.max(1.0);
-        let room = self.body(a).left.min(self.body(b).left) - 16.0;
-        if self.has_rows() { -room.max(0.0) * (0.12 + 0.88 * share) } else { 0.0 }
-    }
-
-    /// The nearest place to `at` at which a message of this size can be read.
-    pub fn readable(&self, at: Point, (width, height): (f32, f32)) -> Point {
-        let mut room = self.floor;
-        if self.has_rows() {
-            room.right = self.places.iter().map(|at| at.x).fold(f32::MAX, f32::min)
-                - self.card.width / 2.0
-                - 2.0;
-        }
-        room.grown(-width / 2.0 - 1.0, -height / 2.0 - 1.0).nearest(at)
-    }
-
-    /// In rows, a caller stands at the end of its node's row.
-    pub(super) fn bubble_in_row(&self, at: Point) -> Area {
-        let (width, height) = if self.floor.right >= WIDE { (118.0, 36.0) } else { (70.0, 32.0) };
-        Area::around(Point::new(self.floor.right - 4.0 - width / 2.0, at.y), width, height)
-    }
-
-    /// What a caller in this room speaks to: the node's card, or its row.
-    pub fn addressed(&self, node: NodeId, room: Area) -> Area {
-        let body = self.body(node);
-        if self.has_rows() { Area { right: room.left - 8.0, ..body } } else { body }
-    }
-
-    /// Where the middle of a tag of this width goes, to belong to a node. `has_caller` says whether a
-    /// caller stands at that node now.
-    pub fn tag(&self, node: NodeId, width: f32, has_caller: bool) -> Point {
-        let (at, body) = (self.place(node), self.body(node));
-        let end = self.floor.right - 4.0 - width / 2.0;
-        match self.seat {
-            Some(_) if self.floor.right >= WIDE && !has_caller => Point::new(end, at.y),
-            Some(_) => Point::new(end, body.top - 3.0),
-            // It takes the place of the line of state, above the drawings.
-            None if self.card.drawn > 0.0 => Point::new(at.x, body.top + HEAD - 8.0),
-            None if body.bottom + 17.0 <= self.floor.bottom => Point::new(at.x, body.bottom + 7.0),
-            None => Point::new(at.x, body.top - 8.0),
-        }
+        let Some(board) = self.board.filter(|_| self.has_lanes()) else { return 0.0 };
+        -ARCS * (self.place(a).y - self.place(b).y).abs() / board.height()
     }
 }

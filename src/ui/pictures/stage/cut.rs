@@ -11,7 +11,7 @@ pub fn view(arranged: &Arrangement) -> Html {
     if cracks.is_empty() {
         return Html::default();
     }
-    let amplitude = if arranged.has_rows() { 4.0 } else { 9.0 };
+    let amplitude = if arranged.has_lanes() { 4.0 } else { 9.0 };
     let line: String = cracks.iter().map(|(a, b)| jag(*a, *b, amplitude, 26.0)).collect();
     let line = AttrValue::from(line);
     html! {

@@ -2,7 +2,6 @@
 
 use super::grips::Held;
 use super::message::REACH;
-use super::pointing::{DROP, dropping};
 use super::{Stage, StageEvent, thing};
 use crate::sim::NodeId;
 use crate::ui::browser::measure::place_in;
@@ -64,8 +63,7 @@ impl Stage {
             StageEvent::Move(event) => return self.moves(ctx, &event),
             StageEvent::Up => return self.up(ctx),
             StageEvent::Cancel => return self.cancel(ctx),
-            StageEvent::Leave if self.is_touched => {}
-            StageEvent::Leave => return self.point(ctx, None, None),
+            StageEvent::Leave => return self.point(ctx, None),
             StageEvent::Click(event) => return self.click(ctx, &event),
             StageEvent::Key(event) => return self.key(ctx, &event),
             StageEvent::FocusIn(event) => self.focus_in(&event),
@@ -138,7 +136,7 @@ impl Stage {
         self.opener = thing::focused();
         act.emit(Action::Select(Some(thing)));
         let middle = || match thing {
-            Selected::Link(a, b) => self.arranged.track(a, b, (0.0, 0.0)).at(0.5),
+            Selected::Link(a, b) => self.arranged.way(a, b).at(0.5),
             _ => self.arranged.floor.middle(),
         };
         let Point { x, y } = near.unwrap_or_else(middle);
@@ -204,9 +202,8 @@ impl Stage {
                 if ctx.props().look.tool == Tool::Point && event.pointer_type() != "touch" =>
             {
                 self.is_touched = false;
-                // An open menu offers the same.
                 if ctx.props().look.menu.is_some() {
-                    return self.point(ctx, None, None);
+                    return self.point(ctx, None);
                 }
                 self.hover(ctx, at, matches!(thing::under(event), Some(Selected::Node(_))))
             }
@@ -247,26 +244,21 @@ impl Stage {
         let thing = thing::under(event);
         let reach = if self.is_touched { 1.5 * REACH } else { REACH };
         let at = self.place_of(event).filter(|_| !matches!(thing, Some(Selected::Node(_))));
-        at.and_then(|at| self.message_near(at, reach)).map(Selected::Message).or(thing)
+        let message =
+            at.and_then(|at| self.message_near(at, reach).or_else(|| self.message_ahead_of(at)));
+        message.map(Selected::Message).or(thing)
     }
 
     /// A click, or a tap.
     pub(super) fn click(&mut self, ctx: &Context<Self>, event: &MouseEvent) -> bool {
         let (look, act) = (ctx.props().look, &ctx.props().act);
-        let mut offered = None;
-        match (self.pointed.filter(|_| thing::is_in(event, DROP)), self.meant(event)) {
+        match self.meant(event) {
             _ if look.tool == Tool::Cut => {}
-            (Some(pointed), _) => act.emit(Action::DoAll(vec![dropping(pointed.id)])),
-            (_, Some(thing)) => {
-                self.open(ctx, thing, self.place_of(event));
-                if let (Selected::Message(id), true) = (thing, self.is_touched) {
-                    offered = Some(id);
-                }
-            }
-            (_, None) if look.selected.is_some() => act.emit(Action::Select(None)),
-            (_, None) => {}
+            Some(thing) => self.open(ctx, thing, self.place_of(event)),
+            None if look.selected.is_some() => act.emit(Action::Select(None)),
+            None => {}
         }
-        self.point(ctx, offered, None)
+        self.point(ctx, None)
     }
 
     /// A key.

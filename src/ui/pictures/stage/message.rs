@@ -1,4 +1,4 @@
-//! A message on the stage: a pill with its label and an arrow, or a dot where it is crowded.
+//! A message on the stage: a pill with its label, or a dot if it is routine or has no room.
 //! [`motion`](super::motion) sets its position.
 
 use super::drawing::cargo;
@@ -71,7 +71,7 @@ pub fn message_mark(props: &MessageMarkProps) -> Html {
     let mark = &*props.mark;
     let body = area(mark, Point::default(), props.is_dot);
     let mut parts = vec![
-        capsule("msg-hit", body.grown(REACH, REACH)),
+        capsule("msg-hit", body.grown(6.5, 6.5)),
         capsule("msg-halo", body.grown(3.5, 3.5)),
         capsule("msg-shape", body),
     ];
@@ -101,41 +101,29 @@ pub fn message_mark(props: &MessageMarkProps) -> Html {
     }
 }
 
-/// The label and what the message carries, with the arrow at the end that goes ahead.
-fn inscription(mark: &MarkPicture) -> [Html; 3] {
+/// The label, and what the message carries.
+fn inscription(mark: &MarkPicture) -> [Html; 2] {
     let Pill { width, text, carried, .. } = mark.pill;
-    let ahead = if mark.angle.abs() > 90 { -1.0 } else { 1.0 };
-    let middle = -ahead * Pill::ARROW / 2.0;
-    let tip = translate(Point::new(ahead * (width / 2.0 - 11.0), 0.0));
-    let items = Point::new(middle + (width - Pill::ARROW - text - carried) / 2.0 + 1.0, 0.0);
+    let items = Point::new((width - text - carried) / 2.0 + 1.0, 0.0);
     [
-        sized_text("msg-label", [middle - carried / 2.0, text * 0.34, text], mark.label.clone()),
-        moved(format!("{tip}rotate({})", mark.angle), [arrow()]),
+        sized_text("msg-label", [-carried / 2.0, text * 0.34, text], mark.label.clone()),
         moved(translate(items), [item::row(&mark.items, Pill::PLACES)]),
     ]
 }
 
-/// An arrow to the right, around the origin.
-pub fn arrow() -> Html {
-    path("msg-arrow", "M-4 0H4M.5-3.5L4 0L.5 3.5")
-}
-
-/// What is left of a message that never arrived.
+/// What is left of a message that never arrived: its trail up to a cross, and its label beside that.
 pub fn loss_mark(loss: &LossPicture) -> Html {
     let body = loss.mark.pill.around(Point::default());
     let word = if loss.by_hand { "dropped" } else { "lost" };
-    let mut parts = Vec::new();
-    if loss.is_whole {
-        let stroke =
-            [Point::new(body.left + 2.0, body.bottom), Point::new(body.right - 2.0, body.top)];
-        parts.push(capsule("loss-shape", body));
-        parts.extend(inscription(&loss.mark));
-        parts.push(path("loss-stroke", polyline(stroke)));
-        parts.push(sized_text("loss-word", [0.0, body.bottom + 12.0, 12.0], word));
-    } else {
-        parts.push(path("loss-stroke", "M-5-5L5 5M5-5L-5 5"));
-    }
+    let mut label = vec![capsule("loss-shape", body)];
+    label.extend(inscription(&loss.mark));
+    label.push(sized_text("loss-word", [0.0, body.bottom + LossPicture::WORD - 2.0, 12.0], word));
+
     html! {
-        <g key={loss.step} class="loss" data-state={word} data-old={loss.is_old.then_some("")} transform={translate(loss.at)} aria-hidden="true">{ for parts }</g>
+        <g key={loss.step} class="loss" data-state={word} aria-hidden="true">
+            { path("loss-trail", polyline([loss.mark.way.start, loss.end, loss.at])) }
+            { moved(translate(loss.end), [path("loss-stroke", "M-6-6L6 6M6-6L-6 6")]) }
+            { moved(translate(loss.at), label) }
+        </g>
     }
 }

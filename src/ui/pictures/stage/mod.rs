@@ -15,6 +15,7 @@ pub mod grips;
 mod interaction;
 pub mod item;
 pub mod knobs;
+pub mod layers;
 mod link;
 pub mod message;
 mod motion;
@@ -23,20 +24,20 @@ mod narrow;
 pub mod node;
 mod pointing;
 pub mod popover;
+mod tag;
 mod thing;
 pub mod tools;
+mod trail;
 
 use crate::sim::scene::{Knob, Scene, Staging};
 use crate::sim::{Choice, Intervention, Layout, NodeId};
 use crate::ui::browser::measure::{STAGE_AT_FIRST, SizeWatch};
-use crate::ui::widgets::part::keyed;
-use crate::ui::widgets::svg::{layer, path};
-use drawing::{Pen, region};
+use crate::ui::widgets::svg::path;
+use drawing::Pen;
 use gloo::events::EventListener;
 use grips::Held;
 use interaction::{Gesture, Moved};
-use message::MessageMarkProps;
-use node::NodeMarkProps;
+use layers::Moving;
 use pointing::Pointed;
 use popover::PopoverProps;
 use presenter::action::{Action, Cue, Look, Selected, Sight, Tool};
@@ -110,10 +111,7 @@ pub enum StageEvent {
 pub struct Stage {
     root: NodeRef,
     svg: NodeRef,
-    messages: NodeRef,
-    swarm: NodeRef,
-    nodes: NodeRef,
-    drop: NodeRef,
+    moving: Moving,
     /// The field among the knobs.
     field: NodeRef,
     size: (f32, f32),
@@ -167,10 +165,7 @@ impl Component for Stage {
         Stage {
             root: NodeRef::default(),
             svg: NodeRef::default(),
-            messages: NodeRef::default(),
-            swarm: NodeRef::default(),
-            nodes: NodeRef::default(),
-            drop: NodeRef::default(),
+            moving: Moving::default(),
             field: NodeRef::default(),
             scene: Rc::clone(&picture.scene),
             preview: None,
@@ -209,7 +204,7 @@ impl Component for Stage {
         let (before, spots) = (Rc::clone(&self.picture), std::mem::take(&mut self.spots));
         let scene = Rc::clone(&self.scene);
         self.look(ctx);
-        self.let_go(ctx, old.look.menu.is_some() && ctx.props().look.menu.is_none());
+        self.let_go(ctx);
         if !Rc::ptr_eq(&before, &self.picture) || old.look.sight != ctx.props().look.sight {
             // Changing a param may change the layout. Another algorithm may need other cards in the same one.
             let layout = layout(ctx);
@@ -306,11 +301,7 @@ impl Component for Stage {
                     onpointerup={link.callback(|_: PointerEvent| StageEvent::Up)} onpointercancel={link.callback(|_: PointerEvent| StageEvent::Cancel)}
                     onpointerleave={link.callback(|_: PointerEvent| StageEvent::Leave)} onfocusin={link.callback(StageEvent::FocusIn)} onfocusout={link.callback(StageEvent::FocusOut)}>
                     <rect class="stage-ground" width="100%" height="100%"/>
-                    if !self.arranged.has_whole_board() {
-                        { self.view_network(&pen) }
-                    }
-                    { for self.arranged.board.map(|board| drawing::on_board(&pen, board)) }
-                    { self.view_drop(ctx) }
+                    { layers::view(&pen, &self.spots, &self.moving) }
                     if !self.draft.is_empty() {
                         { path("cut-draft", self.draft.clone()) }
                     }
@@ -399,7 +390,6 @@ impl Stage {
         // Messages that are out of sight have no place, and can't be pointed at.
         let is_hidden = self.arranged.has_whole_board();
         self.spots = if is_hidden { Vec::new() } else { self.picture.spots(self.now_us) };
-        self.keep_pointed();
         let timeline = ctx.props().run.timeline();
         self.scene = match &self.preview {
             Some(choice) => {
@@ -413,59 +403,9 @@ impl Stage {
         };
     }
 
-    /// The nodes with their drawings, and all that lies between them.
-    fn view_network(&self, pen: &Pen<'_>) -> Html {
-        let picture = pen.picture;
-        html! {
-            <>
-                { region::view(&pen.scene.regions, &self.arranged) }
-                { link::view(&picture.links, self.arranged.names) }
-                { cut::view(&self.arranged) }
-                { layer("layer-losses", picture.losses.iter().map(message::loss_mark)) }
-                <g class="layer-swarm" ref={self.swarm.clone()}>
-                    { for picture.swarm.iter().map(|tone| html! { <path data-tone={*tone}/> }) }
-                </g>
-                <g class="layer-messages" ref={self.messages.clone()}>{ for self.view_messages() }</g>
-                <g class="layer-nodes" ref={self.nodes.clone()}>
-                    { for picture.nodes.iter().map(|node| keyed(node.id.0, NodeMarkProps { node: Rc::clone(node) }, node::node_mark)) }
-                </g>
-                { drawing::at_nodes(pen) }
-                { layer("layer-calls", picture.calls.iter().map(call::call_mark)) }
-            </>
-        }
-    }
-
     /// Places all nodes again.
     fn lay_out(&mut self, ctx: &Context<Self>) {
         self.arranged = arrange(ctx, self.size, &self.layout, &self.moved);
         self.look(ctx);
-    }
-
-    /// The messages that have an element of their own.
-    fn view_messages(&self) -> impl Iterator<Item = Html> {
-        let Picture { key, messages, arrivals, .. } = &*self.picture;
-        let all = messages.iter().zip(&self.spots).enumerate();
-        all.filter(|(_, (message, _))| message.has_element).map(move |(at, (message, spot))| {
-            let thing = Some(Selected::Message(message.mark.id));
-            let props = MessageMarkProps {
-                mark: Rc::clone(&message.mark),
-                place: message::Place(spot.at),
-                going: message.motion.going,
-                is_manual: self.picture.is_manual,
-                is_dot: spot.is_dot,
-                is_routine: spot.is_dot && key.run.is_routine(message.mark.id),
-                cargo: self
-                    .scene
-                    .cargo
-                    .iter()
-                    .find(|(id, _)| *id == message.mark.id)
-                    .map(|(_, cargo)| *cargo),
-                selected: key.selected == thing || key.pointed == thing,
-                cued: key.cued == thing,
-                dimmed: key.lit.dims_between(message.mark.id.from, message.mark.id.to),
-                tab_stop: arrivals.first() == Some(&at),
-            };
-            keyed(message::key(&message.mark), props, message::message_mark)
-        })
     }
 }

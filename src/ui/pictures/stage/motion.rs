@@ -1,9 +1,9 @@
 //! Animates messages and timers between events. Writes directly to the DOM once per frame, because
 //! nothing else changes and diffing the virtual DOM would dominate the cost.
 
-use super::Stage;
+use super::{Stage, layers, trail};
 use presenter::pixels::push_whole;
-use presenter::stage::geometry::{push_tenths, translate};
+use presenter::stage::geometry::push_tenths;
 use presenter::stage::picture::{Picture, Spot};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, SvgGraphicsElement};
@@ -23,7 +23,7 @@ impl Stage {
         let picture = &*self.picture;
         let alone =
             picture.messages.iter().zip(&self.spots).filter(|(message, _)| message.has_element);
-        for ((_, spot), element) in alone.zip(children(&self.messages)) {
+        for ((_, spot), element) in alone.zip(children(&self.moving.messages)) {
             // Set the transform numerically: a string for each message would take most of the frame.
             // Every child is an SVG graphics element created with a transform.
             if let Ok(transform) =
@@ -32,17 +32,22 @@ impl Stage {
                 let _ = transform.set_translate(spot.at.x, spot.at.y);
             }
         }
-        for (tone, element) in picture.swarm.iter().zip(children(&self.swarm)) {
+        for (tone, element) in picture.swarm.iter().zip(children(&self.moving.swarm)) {
             let _ = element.set_attribute("d", &swarm(picture, &self.spots, tone));
         }
-        let pointed = self.pointed.and_then(|pointed| self.area_of(pointed.id));
-        if let (Some(area), Some(button)) = (pointed, self.drop.cast::<Element>()) {
-            let _ = button.set_attribute("transform", &translate(area.middle()));
+        for ((message, spot), element) in
+            layers::labeled(picture, &self.spots).zip(children(&self.moving.trails))
+        {
+            let parts =
+                std::iter::successors(element.first_element_child(), Element::next_element_sibling);
+            for (part, data) in parts.zip(trail::paths(&message.mark, spot.at)) {
+                let _ = part.set_attribute("d", &data);
+            }
         }
         if picture.rings.iter().all(Option::is_none) {
             return;
         }
-        for (ring, node) in picture.rings.iter().zip(children(&self.nodes)) {
+        for (ring, node) in picture.rings.iter().zip(children(&self.moving.nodes)) {
             // A node's timer is the last thing in it.
             let timer = || node.last_element_child()?.last_element_child();
             if let Some((ring, timer)) = ring.and_then(|ring| Some((ring, timer()?))) {

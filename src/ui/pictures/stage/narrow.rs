@@ -2,7 +2,7 @@
 //! the wide picture would shrink until nobody could read it.
 
 use super::drawing::{self, Pen, region};
-use super::{Moved, Stage, arrange, cut, look_at, node, thing};
+use super::{Moved, Stage, arrange, cut, look_at, node, tag, thing};
 use crate::sim::Layout;
 use crate::ui::widgets::svg::{path, view_box};
 use presenter::action::Selected;
@@ -32,7 +32,9 @@ pub fn view(ctx: &Context<Stage>, layout: &Layout) -> Html {
             { for links }
             { cut::view(&arranged) }
             { for picture.nodes.iter().map(|it| html! { <g data-for={thing::name(Selected::Node(it.id))} data-role={it.role} transform={translate(it.at)}>{ for node::parts(it) }</g> }) }
+            { drawing::on_links(&pen) }
             { drawing::at_nodes(&pen) }
+            { tag::view(&picture.tags(&picture.scene)) }
             { for board }
         </svg>
     }

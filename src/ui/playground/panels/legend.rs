@@ -3,7 +3,7 @@
 
 use super::PanelsProps;
 use crate::sim::{Figure, ItemKind, Layout, MessageKind, NodeId, Role, World};
-use crate::ui::pictures::stage::{figure, item, message};
+use crate::ui::pictures::stage::{figure, item};
 use crate::ui::widgets::svg::{circle, path, rounded};
 use presenter::stage::geometry::Point;
 use presenter::stage::picture::Sign;
@@ -57,8 +57,7 @@ fn pill(class: &'static str) -> Html {
 }
 
 fn view_kind(kind: &MessageKind) -> Html {
-    let picture =
-        toned("msg", tone_name(kind.tone), kind.reply, vec![pill("msg-shape"), message::arrow()]);
+    let picture = toned("msg", tone_name(kind.tone), kind.reply, vec![pill("msg-shape")]);
     entry(picture, html! { <><b>{ kind.name }</b>{ " " }{ kind.help }</> })
 }
 
@@ -68,11 +67,11 @@ fn fates(world: &World) -> Vec<Html> {
         return Vec::new();
     }
     let dot = toned("msg", "neutral", false, vec![circle("msg-shape", "5.5".into())]);
-    let struck = vec![pill("loss-shape"), path("loss-stroke", "M-16 9L16-9")];
+    let struck = vec![path("loss-stroke", "M-6-6L6 6M6-6L-6 6")];
     vec![
         sign(
             dot,
-            "A message with no room for its label. Point at any message to read it, slow it down, or drop it.",
+            "A routine message. Point at any message to read it and slow it down, and click it to drop it.",
         ),
         sign(
             toned("loss", "neutral", false, struck),

@@ -3,7 +3,7 @@
 use super::Key;
 use crate::stage::card::{shortened, text_width};
 use crate::stage::geometry::{Area, Point};
-use engine::sim::scene::Board;
+use crate::stage::room::Room;
 use engine::sim::{
     Access, Argument, CommandSpec, Exhibit, ExhibitKind, Figure, History, NodeId, Operation,
     Outcome, Timeline, Tone, World,
@@ -14,6 +14,10 @@ use scenario::export::returns_value;
 const ANSWER_STAYS_US: u64 = 3_000_000;
 /// How many of the last operations are looked at.
 const OPERATIONS_MAX: usize = 64;
+/// How many of the last operations keep their answers: enough to set a read beside a write.
+const ANSWERS_MAX: usize = 2;
+/// The length of a bubble's tail.
+const STEM: f32 = 9.0;
 
 /// The last operation that a node was asked for.
 #[derive(Clone, PartialEq, Debug)]
@@ -45,38 +49,40 @@ struct Asked {
     told: (&'static str, String, &'static str),
 }
 
-pub(super) fn paint_calls(key: &Key, timeline: &Timeline) -> Vec<CallPicture> {
+pub(super) fn paint_calls(key: &Key, timeline: &Timeline, room: &mut Room) -> Vec<CallPicture> {
     let world = timeline.clock().world();
-    let mut calls: Vec<CallPicture> = Vec::new();
-    // A node has room for one bubble, which goes to the first that claims it.
-    let mut add = |asked: Asked| {
-        let room = key.arranged.bubbles.get(asked.node.index()).copied().flatten();
-        let room = room.filter(|room| !calls.iter().any(|call| call.bubble.meets(room)));
-        calls.extend(room.map(|room| paint_call(key, asked, room)));
-    };
+    let mut shown = Vec::new();
     let mut nodes = Vec::new();
     for (number, operation) in world.operations().iter().enumerate().rev().take(OPERATIONS_MAX) {
-        let is_old = |(done_us, _): &(u64, Outcome)| world.now_us() > done_us + ANSWER_STAYS_US;
         if nodes.contains(&operation.node) {
             continue;
         }
         nodes.push(operation.node);
-        // Lanes show a request that was done as an event, and a caller would hide their ends.
-        let is_on_lane = key.arranged.staging.board == Board::Across
-            && matches!(operation.done, Some((_, Outcome::Done(_))));
-        if !is_on_lane && !operation.done.as_ref().is_some_and(is_old) {
-            operated(key, world, number, operation).into_iter().for_each(&mut add);
+
+        let is_over = operation.done.as_ref().is_some_and(|(done_us, _)| {
+            world.now_us() > done_us + ANSWER_STAYS_US
+                || number + ANSWERS_MAX < world.operations().len()
+        });
+        if !is_over {
+            shown.extend(operated(key, world, number, operation));
         }
     }
+
     // Only clients that ask by themselves make a history longer than the list of operations.
     let history = history_of(key, timeline);
     if let Some(history) = history.filter(|it| it.calls.len() > world.operations().len()) {
-        (0..world.nodes()).filter_map(|node| noted(world, &history, NodeId(node))).for_each(add);
+        for node in key.arranged.nodes() {
+            if shown.iter().all(|asked| asked.node != node) {
+                shown.extend(unanswered(world, &history, node));
+            }
+        }
     }
-    calls
+
+    // The oldest first, so that a new bubble moves no other.
+    shown.into_iter().rev().filter_map(|asked| paint_call(key, asked, room)).collect()
 }
 
-/// An operation of the run.
+/// An operation of the run; `None` once it is done, if it has no answer to show.
 fn operated(key: &Key, world: &World, number: usize, operation: &Operation) -> Option<Asked> {
     let commands = world.algorithm().commands();
     let spec = commands.get(usize::from(operation.call.command))?;
@@ -88,7 +94,7 @@ fn operated(key: &Key, world: &World, number: usize, operation: &Operation) -> O
             ("done", format!("→ {value}"), "")
         }
         // Outside a history, the number may stand for anything, even for an error.
-        Some(_) if !has_history => ("done", "→ done".to_owned(), ""),
+        Some(_) if !has_history => return None,
         Some((_, Outcome::Done(value))) if returns_value(spec, &commands) => {
             ("done", format!("→ {value}"), "")
         }
@@ -98,21 +104,19 @@ fn operated(key: &Key, world: &World, number: usize, operation: &Operation) -> O
     Some(Asked { node: operation.node, number, question, told })
 }
 
-/// The last call on the lanes of a history that are named after a node: "node 1", "node 1, client 2".
-fn noted(world: &World, history: &History, node: NodeId) -> Option<Asked> {
+/// The call that a node in trouble leaves open, from the lanes of a history that are named after it:
+/// "node 1", "node 1, client 2".
+fn unanswered(world: &World, history: &History, node: NodeId) -> Option<Asked> {
     let (name, role) = (world.names().full(node), world.algorithm().role(world, node)?);
     let call = history.calls.iter().rfind(|call| {
         let lane = history.processes.get(usize::from(call.process));
         lane.and_then(|lane| lane.split(',').next()) == Some(&name)
     })?;
-    let told = match (call.returned, call.read()) {
-        (None, _) if role.tone == Tone::Bad => ("open", "no answer".to_owned(), ""),
-        (None, _) => ("open", "waiting…".to_owned(), ""),
-        // A history leaves out calls that came to nothing, so this one may not be the last.
-        _ if role.tone == Tone::Bad => return None,
-        (_, Some(value)) => ("done", format!("→ {value}"), ""),
-        (_, None) => ("done", "→ ok".to_owned(), ""),
-    };
+    if call.returned.is_some() || role.tone != Tone::Bad {
+        return None;
+    }
+
+    let told = ("open", "no answer".to_owned(), "");
     let question = match call.access {
         Access::Write(value) => format!("write {value}"),
         Access::Read(_) => "read".to_owned(),
@@ -120,19 +124,24 @@ fn noted(world: &World, history: &History, node: NodeId) -> Option<Asked> {
     Some(Asked { node, number: usize::MAX - node.index(), question, told })
 }
 
-fn paint_call(key: &Key, asked: Asked, room: Area) -> CallPicture {
+fn paint_call(key: &Key, asked: Asked, room: &mut Room) -> Option<CallPicture> {
     let Asked { node, number, question, told: (state, answer, why) } = asked;
-    let (names, body) = (key.arranged.names, key.arranged.addressed(node, room));
+    let names = key.arranged.names;
     let words = format!("Asked of {}: {question} {answer} {}", names.full(node), names.within(why));
-    let is_person = names.figure(node) == Figure::Person;
-    let person = if is_person || room.width() < 100.0 { 0.0 } else { room.height() * 0.8 };
-    let text = if room.height() > 40.0 { 14.0 } else { 12.0 };
-    let lines = [question, answer].map(|line| shortened(&line, text, room.width() - person - 10.0));
-    let width = text_width(&lines[0], text).max(text_width("→ refused", text)) + 16.0;
-    let width = (width + person).min(room.width());
-    // As near to the node as its room allows, with the caller on the far side.
-    let at = room.grown(-width / 2.0, -room.height() / 2.0).nearest(body.middle());
-    let mut bubble = Area::around(at, width, room.height());
+
+    let is_wide = key.arranged.stage.right >= 560.0;
+    let text = if is_wide { 14.0 } else { 12.0 };
+    let height = 2.8 * text;
+    let person = if is_wide && names.figure(node) != Figure::Person { 0.8 * height } else { 0.0 };
+    let lines = [question, answer].map(|line| shortened(&line, text, 14.0 * text));
+    // It keeps its size, and so its place, when the answer comes.
+    let widths = [&lines[0], &lines[1], "→ refused"].map(|line| text_width(line, text));
+    let width = widths.into_iter().fold(0.0, f32::max) + 14.0;
+
+    let body = key.arranged.taken(key.arranged.place(node));
+    let mut bubble = room.take_beside(body, (width + person, height), STEM)?;
+    let at = bubble.middle();
+    // The caller stands on the far side.
     let caller = if at.x > body.right {
         bubble.right -= person;
         bubble.right + person * 0.55
@@ -141,7 +150,7 @@ fn paint_call(key: &Key, asked: Asked, room: Area) -> CallPicture {
         bubble.left - person * 0.55
     };
     let foot = body.nearest(bubble.middle());
-    CallPicture {
+    Some(CallPicture {
         number,
         bubble,
         text,
@@ -150,7 +159,7 @@ fn paint_call(key: &Key, asked: Asked, room: Area) -> CallPicture {
         lines,
         state,
         words: words.trim_end().to_owned(),
-    }
+    })
 }
 
 /// "write x = 1", "transfer(2, 40)", "who leads".
@@ -160,6 +169,9 @@ fn question(spec: &CommandSpec, arguments: &[Argument]) -> String {
     match spec.arguments {
         [] => name,
         [_] | [_, ("value", _)] => format!("{name} {}", values.join(" = ")),
+        [("value", _), _] => {
+            format!("{name} {}", Vec::from_iter(values.into_iter().rev()).join(" = "))
+        }
         _ => format!("{name}({})", values.join(", ")),
     }
 }

@@ -1,8 +1,8 @@
 //! The links of a picture: which are drawn, and what is unusual about each.
 
-use super::{Key, MessagePicture};
+use super::Key;
 use crate::action::Selected;
-use crate::stage::geometry::{Point, Track};
+use crate::stage::geometry::Point;
 use engine::sim::{Conditions, Latency, NodeId, Timeline, World};
 use std::rc::Rc;
 
@@ -30,22 +30,16 @@ pub struct LinkPicture {
     pub cued: bool,
     /// Whether the page is talking about other nodes.
     pub dimmed: bool,
-    /// `data-tone` of a message that it carries.
-    pub carries: Option<&'static str>,
 }
 
 impl LinkPicture {
     /// The place after a fraction of its length.
     pub fn at(&self, along: f32) -> Point {
-        Track { start: self.line.0, end: self.line.1, bow: self.bow, ..Track::default() }.at(along)
+        self.line.0.toward(self.line.1, along).plus(self.bow * 4.0 * along * (1.0 - along), 0.0)
     }
 }
 
-pub(super) fn paint_links(
-    key: &Key,
-    timeline: &Timeline,
-    messages: &[MessagePicture],
-) -> Vec<LinkPicture> {
+pub(super) fn paint_links(key: &Key, timeline: &Timeline) -> Vec<LinkPicture> {
     let world = timeline.clock().world();
     let is_drawn = |(a, b): &&(NodeId, NodeId)| {
         let is_unusual = |from, to| {
@@ -58,20 +52,12 @@ pub(super) fn paint_links(
             || key.singles_out(Selected::Link(*a, *b))
     };
     let links = key.arranged.links.iter().filter(is_drawn);
-    links.map(|(a, b)| paint_link(key, timeline, messages, *a, *b)).collect()
+    links.map(|(a, b)| paint_link(key, timeline, *a, *b)).collect()
 }
 
-fn paint_link(
-    key: &Key,
-    timeline: &Timeline,
-    messages: &[MessagePicture],
-    a: NodeId,
-    b: NodeId,
-) -> LinkPicture {
+fn paint_link(key: &Key, timeline: &Timeline, a: NodeId, b: NodeId) -> LinkPicture {
     let (world, network) = (timeline.clock().world(), timeline.clock().network());
     let (names, line) = (key.arranged.names, key.arranged.line(a, b));
-    let mut marks = messages.iter().map(|message| &message.mark);
-    let carried = marks.find(|mark| [(a, b), (b, a)].contains(&(mark.id.from, mark.id.to)));
     let parted = is_parted(world, a, b);
     let (there, back) = (world.is_cut(a, b), world.is_cut(b, a));
     let special =
@@ -100,7 +86,6 @@ fn paint_link(
         selected: key.selected == Some(Selected::Link(a, b)),
         dimmed: key.lit.dims_between(a, b),
         cued: key.cued == Some(Selected::Link(a, b)),
-        carries: carried.map(|mark| mark.tone),
     }
 }
 

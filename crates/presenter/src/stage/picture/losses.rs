@@ -1,104 +1,83 @@
-//! The marks that messages leave where they were dropped or lost. They are read from the trace, so
-//! they follow a rewind.
+//! What is left of messages that never arrived: a mark for each of the few that matter, and one count
+//! for routine ones. They are read from the trace, so they follow a rewind.
 
 use super::messages::{MarkPicture, mark};
-use super::motion::{Going, start};
-use super::{Key, Picture};
-use crate::stage::geometry::{Area, Point};
-use engine::sim::{Choice, Status, Timeline};
-use std::rc::Rc;
+use super::{Key, Tag};
+use crate::stage::geometry::Point;
+use crate::stage::lanes::Field;
+use crate::stage::room::Room;
+use crate::words::thousands;
+use engine::sim::{Choice, Event, Flight, Status, Timeline};
 
 /// How many marks there are at most.
-const LOSSES_MAX: usize = 3;
-/// For how many events a mark stays: if the reader dropped the message, and if the network lost it.
+const MARKS_MAX: usize = 2;
+/// For how many events a loss shows: if the reader dropped the message, and if the network lost it.
 const DROPPED_EVENTS: usize = 150;
-const LOST_EVENTS: usize = 20;
-/// After how many events a mark fades.
-const FRESH_EVENTS: u64 = 10;
+const LOST_EVENTS: usize = 40;
 
-/// A message that never arrived.
+/// A message that never arrived. It lies beside its way, which stays free for live ones.
 #[derive(Clone, PartialEq, Debug)]
 pub struct LossPicture {
     /// The step at which it ended.
     pub step: u64,
     /// The message.
-    pub mark: Rc<MarkPicture>,
+    pub mark: MarkPicture,
     /// Whether the reader dropped it.
     pub by_hand: bool,
-    /// Whether much has happened since.
-    pub is_old: bool,
-    /// Where it ended.
+    /// The middle of its label.
     pub at: Point,
-    /// Whether there is room for its label.
-    pub is_whole: bool,
-    /// The fraction of its path that it had covered.
-    progress: f32,
+    /// Where on its way it ended.
+    pub end: Point,
 }
 
 impl LossPicture {
-    /// What it covers, with the word under it.
-    pub fn area(&self) -> Area {
-        let pill = self.mark.pill.around(self.at);
-        if self.is_whole {
-            Area { bottom: pill.bottom + 14.0, ..pill }
-        } else {
-            Area::around(self.at, 14.0, 14.0)
-        }
-    }
+    /// The height of the word below its label.
+    pub const WORD: f32 = 14.0;
 }
 
+/// The marks, and the count of all losses if some of the last ones have no mark.
 pub(super) fn paint_losses(
     key: &Key,
     timeline: &Timeline,
-    before: Option<&Picture>,
-) -> Vec<LossPicture> {
+    lanes: Option<&Field>,
+    room: &mut Room,
+) -> (Vec<LossPicture>, Option<Tag>) {
     let world = timeline.clock().world();
-    let recent = || timeline.record().trace.events().rev();
+    let total: u64 = timeline.clock().tallies().iter().map(|tally| tally.lost).sum();
+    let recent = || timeline.record().trace.events().rev().map(|event| &**event);
     let dropped = recent().take(DROPPED_EVENTS).filter(|event| event.by_hand);
     let lost = recent().take(LOST_EVENTS).filter(|event| !event.by_hand);
-    let mut losses: Vec<LossPicture> = Vec::new();
-    for event in dropped.chain(lost) {
-        let (Some(Choice::Drop(id)), Some(flight)) = (event.choice(), &event.message) else {
+
+    let mut marks = Vec::new();
+    let mut unmarked = Vec::new();
+    for (event, flight) in dropped.chain(lost).filter_map(loss) {
+        let matters = event.by_hand || total <= MARKS_MAX as u64;
+        if !matters || marks.len() == MARKS_MAX {
+            unmarked.push((flight.id.from.min(flight.id.to), flight.id.from.max(flight.id.to)));
             continue;
-        };
-        let mark = Rc::new(mark(&key.arranged, world, flight));
-        let progress = if event.by_hand {
-            let marked = |before: &Picture| {
-                let mut losses = before.losses.iter();
-                losses
-                    .find(|old| (old.step, old.mark.id) == (event.step, *id))
-                    .map(|old| old.progress)
-            };
-            let flying =
-                |before: &Picture| Some(before.message(*id)?.motion.progress(event.time_us));
-            before.and_then(|before| marked(before).or_else(|| flying(before))).unwrap_or_else(
-                || {
-                    let going =
-                        if flight.ends_us == u64::MAX { Going::Held } else { Going::Flying };
-                    start(flight, mark.track, (going, false), None, 0).progress(event.time_us)
-                },
-            )
-        } else if world.status(id.to) == Status::Down && !flight.will_be_lost {
-            1.0
-        } else {
-            0.5
-        };
-        let (step, by_hand) = (event.step, event.by_hand);
-        // Away from the very ends, where the word under it would touch a node.
-        let at = mark.track.at(progress.clamp(0.15, 0.85));
-        let at = key.arranged.readable(at, (mark.pill.width, mark.pill.height));
-        let is_old = world.steps().saturating_sub(step) > FRESH_EVENTS;
-        let mut loss =
-            LossPicture { step, by_hand, is_old, at, is_whole: mark.fits, mark, progress };
-        let is_clear =
-            |loss: &LossPicture| !losses.iter().any(|other| other.area().meets(&loss.area()));
-        loss.is_whole &= key.arranged.is_free(&loss.area());
-        if is_clear(&loss) {
-            losses.push(loss);
         }
-        if losses.len() == LOSSES_MAX {
-            break;
+
+        let mark = mark(&key.arranged, lanes, world, flight);
+        let has_arrived =
+            !event.by_hand && !flight.will_be_lost && world.status(flight.id.to) == Status::Down;
+        let end = mark.way.at(if has_arrived { 0.85 } else { 0.5 });
+        let size = (mark.pill.width.max(50.0), mark.pill.height + LossPicture::WORD);
+        if let Some(area) = room.take_off_wire(end, size) {
+            let at = area.middle().plus(0.0, -LossPicture::WORD / 2.0);
+            marks.push(LossPicture { step: event.step, mark, by_hand: event.by_hand, at, end });
         }
     }
-    losses
+
+    // The first of the links, and not the latest, so that the count stays in its place.
+    let count = unmarked.into_iter().min().and_then(|(a, b)| {
+        let at = key.arranged.way(a, b).at(0.5);
+        let words = format!("{} messages lost", thousands(total));
+        Tag::new("loss-count", &words, 140.0, |size| room.take_off_wire(at, size))
+    });
+    (marks, count)
+}
+
+fn loss(event: &Event) -> Option<(&Event, &Flight)> {
+    let Choice::Drop(_) = event.choice()? else { return None };
+    Some((event, event.message.as_ref()?))
 }

@@ -1,11 +1,11 @@
 //! The messages in flight: what each says, and the path that it takes.
 
 use super::motion::{Going, Motion, start};
-use super::spots::DOT;
 use super::{Key, Picture};
 use crate::stage::arrangement::Arrangement;
 use crate::stage::card::{shortened, text_width};
-use crate::stage::geometry::{Area, Point, Track, degrees};
+use crate::stage::geometry::{Area, Point, Track, between, degrees};
+use crate::stage::lanes::Field;
 use crate::stage::row;
 use crate::tone::tone_name;
 use engine::sim::{Flight, Items, MessageId, Status, Tone, World};
@@ -13,8 +13,8 @@ use std::rc::Rc;
 
 /// More messages than this are not drawn; the list says how many there are.
 const MESSAGES_DRAWN_MAX: usize = 400;
-/// The least way that a message must be able to travel at its full size.
-const TRAVEL_MIN: f32 = 6.0;
+/// The room that a label leaves at both ends of its way, for the line behind it and the arrow ahead.
+const TRAIL_MIN: f32 = 10.0;
 
 /// The measures of a message at its full size, in CSS pixels.
 #[derive(Clone, Copy, PartialEq, Debug)]
@@ -30,16 +30,18 @@ pub struct Pill {
 }
 
 impl Pill {
-    /// The part of its width that the arrow takes.
-    pub const ARROW: f32 = 12.0;
     /// Places for the things that it carries.
     pub const PLACES: usize = 2;
 
     /// The pill for a label and the things beside it.
     pub fn new(label: &str, text: f32, items: &[Items]) -> Self {
         let carried = row::length(items, Self::PLACES) as f32 * row::PITCH;
-        let width = text_width(label, text) + carried + Self::ARROW + text + 2.0;
+        let width = text_width(label, text) + carried + text + 2.0;
         Pill { width, height: (text * 1.7).round(), text, carried }
+    }
+    /// Its width and its height.
+    pub fn size(&self) -> (f32, f32) {
+        (self.width, self.height)
     }
     /// What it covers at that place.
     pub fn around(&self, at: Point) -> Area {
@@ -62,9 +64,9 @@ pub struct MarkPicture {
     pub items: Vec<Items>,
     /// Its full size.
     pub pill: Pill,
-    /// Whether there is room for that size between its sender and its recipient.
-    pub fits: bool,
-    /// Its path.
+    /// From the edge of its sender to that of its recipient.
+    pub way: Track,
+    /// The part of that way which the middle of its label travels.
     pub track: Track,
     /// Its direction in degrees.
     pub angle: i16,
@@ -99,18 +101,21 @@ pub(super) fn is_waiting(world: &World, flight: &Flight) -> bool {
 
 pub(super) fn paint_messages(
     key: &Key,
+    lanes: Option<&Field>,
     world: &World,
     before: Option<&Picture>,
 ) -> (Vec<MessagePicture>, usize) {
     let mut flights = world.in_flight();
     let drawn = flights.by_ref().take(MESSAGES_DRAWN_MAX);
-    let messages: Vec<_> = drawn.map(|flight| paint_message(key, world, flight, before)).collect();
+    let messages: Vec<_> =
+        drawn.map(|flight| paint_message(key, lanes, world, flight, before)).collect();
     let in_flight = messages.len() + flights.count();
     (messages, in_flight)
 }
 
 fn paint_message(
     key: &Key,
+    lanes: Option<&Field>,
     world: &World,
     flight: &Flight,
     before: Option<&Picture>,
@@ -128,15 +133,16 @@ fn paint_message(
     // A mark that has not changed is kept, so that its element is left alone.
     let unchanged = old.filter(|old| {
         std::ptr::addr_eq(Rc::as_ptr(&old.flight.payload), Rc::as_ptr(&flight.payload))
+            && lanes.is_none()
             && before.is_some_and(|before| before.key.arranged == key.arranged)
     });
-    let mark = unchanged
-        .map_or_else(|| Rc::new(mark(&key.arranged, world, flight)), |old| Rc::clone(&old.mark));
+    let mark = unchanged.map_or_else(
+        || Rc::new(mark(&key.arranged, lanes, world, flight)),
+        |old| Rc::clone(&old.mark),
+    );
     let old = old.filter(|old| now_us >= old.motion.since_us);
     let motion = match old.map(|old| old.motion) {
-        Some(old) if (old.ends_us, (old.going, old.is_doomed)) == (flight.ends_us, fate) => {
-            Motion { track: mark.track, ..old }
-        }
+        Some(old) if (old.ends_us, (old.going, old.is_doomed)) == (flight.ends_us, fate) => old,
         _ => {
             // A copy sets out from where its original is, and a message whose fate was changed
             // goes on from where it was.
@@ -144,13 +150,18 @@ fn paint_message(
                 .filter(|_| id.copy > 0)
                 .and_then(|before| before.message(MessageId { copy: 0, ..id }));
             let was = old.or(original).map(|old| old.motion.progress(now_us));
-            start(flight, mark.track, fate, was, now_us)
+            start(flight, fate, was, now_us)
         }
     };
     MessagePicture { mark, motion, has_element: true, flight: flight.clone() }
 }
 
-pub(super) fn mark(arranged: &Arrangement, world: &World, flight: &Flight) -> MarkPicture {
+pub(super) fn mark(
+    arranged: &Arrangement,
+    lanes: Option<&Field>,
+    world: &World,
+    flight: &Flight,
+) -> MarkPicture {
     let (algorithm, names, payload) = (world.algorithm(), arranged.names, &*flight.payload);
     let MessageId { from, to, copy, .. } = flight.id;
     let kind = algorithm.kinds().get(usize::from(algorithm.kind(payload)));
@@ -160,13 +171,12 @@ pub(super) fn mark(arranged: &Arrangement, world: &World, flight: &Flight) -> Ma
         0..=3 if arranged.stage.right >= 600.0 => 15.0,
         _ => 13.0,
     };
-    let label = shortened(&names.within(&algorithm.label(payload)), text, 10.0 * text);
+    let label = shortened(&names.within(&algorithm.label(payload)), text, 16.0 * text);
     let mut items = algorithm.carries(payload);
     // A label of several words has made its point.
     items.retain(|items| items.count > 0 && !label.contains(' '));
     let pill = Pill::new(&label, text, &items);
-    let track = arranged.track(from, to, (pill.width, pill.height));
-    let fits = track.length() >= TRAVEL_MIN && arranged.card.has_name();
+    let (way, track) = ways(arranged, lanes, flight.id, pill);
     let copy = if copy > 0 { ", a copy" } else { "" };
     let says = names.within(&algorithm.describe(payload));
     let words = format!("Message from {} to {}{copy}: {says}", names.short(from), names.short(to));
@@ -177,9 +187,29 @@ pub(super) fn mark(arranged: &Arrangement, world: &World, flight: &Flight) -> Ma
         label: label.into(),
         items,
         pill,
-        fits,
-        track: if fits { track } else { arranged.track(from, to, (DOT, DOT)) },
+        way,
+        track,
         angle: degrees(track.way),
         words: words.into(),
     }
+}
+
+/// A message's way, and the part of it that its label travels.
+fn ways(
+    arranged: &Arrangement,
+    lanes: Option<&Field>,
+    id: MessageId,
+    pill: Pill,
+) -> (Track, Track) {
+    let [from, to] = lanes.map_or_else(|| arranged.ends(id.from, id.to), |field| field.ends(id));
+    let way = match lanes {
+        Some(_) => Track::along(between((from.middle(), to.middle()), &from, &to)),
+        None => arranged.way(id.from, id.to),
+    };
+
+    let ends = [from, to].map(|end| end.grown(TRAIL_MIN, TRAIL_MIN));
+    let track = way.clear_of(ends, pill.size());
+    // A label that is too long for the gap still moves a little, beside it if it must.
+    let short = Track { start: way.at(0.35), end: way.at(0.65), ..way };
+    (way, if track.length() >= TRAIL_MIN { track } else { short })
 }

@@ -8,6 +8,7 @@ mod messages;
 mod motion;
 mod nodes;
 mod spots;
+mod tags;
 
 pub use calls::CallPicture;
 pub use links::{LinkPicture, conditions_in_short, is_parted};
@@ -16,8 +17,11 @@ pub use messages::{MarkPicture, MessagePicture, Pill};
 pub use motion::Going;
 pub use nodes::{NodePicture, Ring, Sign, is_yet_to_start, note};
 pub use spots::{DOT, Spot};
+pub use tags::Tag;
 
 use super::arrangement::Arrangement;
+use super::lanes::Field;
+use super::room::Room;
 use crate::action::{Lit, Selected};
 use crate::run::Run;
 use engine::sim::scene::{Scene, Staging};
@@ -54,10 +58,16 @@ pub struct Picture {
     pub is_manual: bool,
     /// The last few messages that never arrived.
     pub losses: Vec<LossPicture>,
+    /// The count of all that never arrived, while routine ones are being lost.
+    pub lost: Option<Tag>,
     /// What clients have asked, and what they were told.
     pub calls: Vec<CallPicture>,
     /// The group of each node; empty when there is no partition.
     pub groups: Vec<u8>,
+    /// The tags of `scene`.
+    tags: Vec<Tag>,
+    /// What all that stands still leaves for messages.
+    room: Room,
 }
 
 /// A picture's cache key.
@@ -92,7 +102,8 @@ pub fn paint(key: Key, timeline: &Timeline, before: Option<&Picture>) -> Picture
     let (nodes, rings) = nodes::paint_nodes(&key, timeline, &scene);
     // A picture of another cluster says nothing about this one.
     let before = before.filter(|before| before.nodes.len() == nodes.len());
-    let (mut messages, in_flight) = messages::paint_messages(&key, world, before);
+    let lanes = Field::across(&key.arranged, &scene);
+    let (mut messages, in_flight) = messages::paint_messages(&key, lanes.as_ref(), world, before);
     let mut arrivals: Vec<usize> = (0..messages.len()).collect();
     sort_by_key(&mut arrivals, |at| messages.get(*at).map(|message| message.flight.ends_us));
     let mut swarm = Vec::new();
@@ -111,12 +122,22 @@ pub fn paint(key: Key, timeline: &Timeline, before: Option<&Picture>) -> Picture
         }
     }
     swarm.sort_unstable();
+
+    let links = links::paint_links(&key, timeline);
+    let mut room = Room::new(&key.arranged, &scene);
+    let tags = tags::place_tags(&key.arranged, &scene, &links, &mut room);
+    let calls = calls::paint_calls(&key, timeline, &mut room);
+    let (losses, lost) = losses::paint_losses(&key, timeline, lanes.as_ref(), &mut room);
+
     Picture {
         is_manual: timeline.clock().is_manual(),
         groups: world.groups().to_vec(),
-        links: links::paint_links(&key, timeline, &messages),
-        losses: losses::paint_losses(&key, timeline, before),
-        calls: calls::paint_calls(&key, timeline),
+        links,
+        losses,
+        lost,
+        calls,
+        tags,
+        room,
         key,
         scene,
         nodes,
@@ -138,6 +159,15 @@ pub fn scene(arranged: &Arrangement, timeline: &Timeline) -> Scene {
 }
 
 impl Picture {
+    /// The tags of its own scene, or of a later one.
+    pub fn tags(&self, scene: &Scene) -> Vec<Tag> {
+        if std::ptr::eq(scene, &*self.scene) {
+            return self.tags.clone();
+        }
+        let arranged = &*self.key.arranged;
+        tags::place_tags(arranged, scene, &self.links, &mut Room::new(arranged, scene))
+    }
+
     /// Whether anything is cut.
     pub fn is_cut(&self) -> bool {
         self.groups.iter().any(|group| Some(group) != self.groups.first())

@@ -1,6 +1,5 @@
-//! Where a message is at each moment between two events.
+//! How far a message has come at each moment between two events.
 
-use crate::stage::geometry::{Point, Track};
 use engine::sim::Flight;
 
 /// A message's display state.
@@ -28,8 +27,6 @@ impl Going {
 /// How a message moves.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Motion {
-    /// Its path.
-    pub track: Track,
     /// Its display state.
     pub going: Going,
     /// The fraction of the path covered at `since_us`.
@@ -52,17 +49,11 @@ impl Motion {
         let t = if whole == 0 { 1.0 } else { (passed as f32 / whole as f32).min(1.0) };
         self.from + (self.to - self.from) * t
     }
-
-    /// Where it is at `now_us`.
-    pub fn place(&self, now_us: u64) -> Point {
-        self.track.at(self.progress(now_us))
-    }
 }
 
 /// The motion of a message that is new, or whose fate has changed. `was`: how far it had come.
 pub(super) fn start(
     flight: &Flight,
-    track: Track,
     (going, is_doomed): (Going, bool),
     was: Option<f32>,
     now_us: u64,
@@ -70,7 +61,7 @@ pub(super) fn start(
     // The network loses a message half way.
     let to = if is_doomed { 0.5 } else { 1.0 };
     let (since_us, ends_us) = (flight.sent_us, flight.ends_us);
-    let motion = Motion { track, going, from: 0.0, to, since_us, ends_us, is_doomed };
+    let motion = Motion { going, from: 0.0, to, since_us, ends_us, is_doomed };
     // Messages that lie on the same link line up instead of hiding each other.
     let place = ((flight.id.k + u32::from(flight.id.copy)) % 3) as f32;
     let resting = |at| Motion { from: at, to: at, ..motion };

@@ -6,7 +6,7 @@ use crate::action::Selected;
 use crate::stage::card::{Card, shortened, text_width};
 use crate::stage::geometry::{Point, degrees};
 use crate::tone::{status_name, tone_name};
-use engine::sim::scene::{Scene, Seat};
+use engine::sim::scene::{Drawing, Scene, Seat, Seats};
 use engine::sim::view::NodeView;
 use engine::sim::{Figure, Items, NodeId, Role, RoleKind, Status, Timeline, Tone, World, capital};
 use std::fmt::Write as _;
@@ -126,7 +126,7 @@ fn paint_node(key: &Key, world: &World, id: NodeId, scene: &Scene) -> (NodePictu
         let waits =
             world.in_flight().filter(|flight| flight.id.to == id && is_waiting(world, flight));
         if let unread @ 1.. = waits.count() {
-            let _ = write!(note, ", {unread} unread");
+            let _ = write!(note, " ({unread} unread)");
         }
     }
     let items = if card.overhang > 0.0 { algorithm.holds(world, id) } else { Vec::new() };
@@ -147,6 +147,8 @@ fn paint_node(key: &Key, world: &World, id: NodeId, scene: &Scene) -> (NodePictu
     let beside = if card.is_upright() { 0.0 } else { card.figure + 5.0 };
     let has_figure =
         card.figure > 0.0 && text_width(&name, card.title) + beside <= card.width - 6.0;
+    let is_repeated =
+        arranged.has_lanes() || (arranged.seat(id).is_some() && is_shown(&view.badge, scene, id));
     let node = NodePicture {
         id,
         at,
@@ -157,21 +159,24 @@ fn paint_node(key: &Key, world: &World, id: NodeId, scene: &Scene) -> (NodePictu
         state: if idle { "idle" } else { status_name(status) },
         sign: match status {
             Status::Down => (!idle).then_some(Sign::Down),
+            Status::Paused if role.kind == RoleKind::Leader => Some(Sign::Leader),
             Status::Paused => Some(Sign::Paused),
             Status::Up if role.tone == Tone::Bad => Some(Sign::Trouble),
             Status::Up => (role.kind == RoleKind::Leader).then_some(Sign::Leader),
         },
         lines: card.state(
             if repeats_name || repeats_badge { "" } else { &note },
-            &view.badge,
+            if is_repeated { "" } else { &view.badge },
             role_first,
         ),
         items,
         has_ring: ring.is_some(),
-        points: view.points_at.filter(|to| *to != id && !arranged.has_rows()).map(|to| {
-            let (edge, _) = arranged.line(id, to);
-            (edge.plus(-at.x, -at.y), degrees(at.direction(arranged.place(to))))
-        }),
+        points: view.points_at.filter(|to| *to != id && arranged.staging.seats == Seats::None).map(
+            |to| {
+                let (edge, _) = arranged.line(id, to);
+                (edge.plus(-at.x, -at.y), degrees(at.direction(arranged.place(to))))
+            },
+        ),
         selected: key.selected == Some(Selected::Node(id)),
         cued: key.cued == Some(Selected::Node(id)),
         dimmed: key.lit.dims(id),
@@ -182,10 +187,43 @@ fn paint_node(key: &Key, world: &World, id: NodeId, scene: &Scene) -> (NodePictu
     (node, ring)
 }
 
+/// Whether one text of a node's drawings says what its badge says: most of the words, and every
+/// number and name.
+fn is_shown(badge: &str, scene: &Scene, node: NodeId) -> bool {
+    let is_fact =
+        |word: &&str| word.contains(|sign: char| sign.is_ascii_digit() || sign.is_uppercase());
+    let says_it = |text: String| {
+        let (said, missing): (Vec<_>, Vec<_>) =
+            words(badge).partition(|word| words(&text).any(|other| other == *word));
+        said.len() > missing.len() && !missing.iter().any(is_fact)
+    };
+    scene.at(Seat::Node(node)).flat_map(texts).any(says_it)
+}
+
+fn words(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|sign: char| !sign.is_alphanumeric()).filter(|word| !word.is_empty())
+}
+
+/// What is written in a drawing, as one text for each of its parts.
+fn texts(drawing: &Drawing) -> Vec<String> {
+    match drawing {
+        Drawing::Slots(slots) => {
+            let pieces = slots.pieces.iter().flat_map(|piece| [piece.text.as_str(), &piece.under]);
+            vec![Vec::from_iter(pieces.chain([slots.label.as_str()])).join(" ")]
+        }
+        Drawing::Level(level) => vec![format!("{} {}", level.label, level.says)],
+        Drawing::Pile(pile) => vec![pile.label.clone()],
+        Drawing::Dial(dial) => vec![dial.label.clone()],
+        Drawing::Row(parts) => parts.iter().flat_map(|(_, part)| texts(part)).collect(),
+        _ => Vec::new(),
+    }
+}
+
 /// What a node is, in a word or two.
 pub fn note(world: &World, id: NodeId, role: &Role) -> String {
     match world.status(id) {
         Status::Up => role.label.to_string(),
+        Status::Paused if role.kind == RoleKind::Leader => format!("paused {}", role.label),
         Status::Paused => "paused".to_owned(),
         Status::Down if is_yet_to_start(world, id) => "about to start".to_owned(),
         Status::Down => "crashed".to_owned(),

@@ -1,118 +1,79 @@
-//! Where each message is drawn at a moment, and which of them shrink to a dot.
+//! Where each message is drawn at a moment, and which of them are dots.
 
-use super::Picture;
+use super::{MessagePicture, Picture};
 use crate::action::Selected;
-use crate::stage::geometry::{Area, Point};
+use crate::stage::geometry::Point;
 
-/// The diameter of a message that has shrunk.
+/// The diameter of a message without its label.
 pub const DOT: f32 = 11.0;
-/// With more messages than this in flight, nobody could read them.
-const PILLS_MAX: usize = 24;
-/// How many places a dot may move along its link to be seen.
-const STEPS_MAX: i8 = 10;
-/// How many places a dot tries on a curved link.
-const CURVE_PLACES: i8 = 32;
+/// More labels than this nobody could read.
+const PILLS_MAX: usize = 12;
+/// More dots than this are a stream, and may lie on each other.
+const DOTS_APART_MAX: usize = 48;
+/// How far a label moves from its way to be read, and a dot to be seen.
+const PILL_DETOUR_MAX: f32 = 130.0;
+const DOT_DETOUR_MAX: f32 = 50.0;
 
 /// A message's place at one moment.
 #[derive(Clone, Copy, PartialEq, Debug)]
 pub struct Spot {
     /// Its middle.
     pub at: Point,
-    /// Whether it is too crowded there for its label.
+    /// Whether it is routine, or there is no room for its label.
     pub is_dot: bool,
 }
 
 impl Picture {
-    /// The spot of each of `messages`. One keeps its label unless it would cover a node, a bubble, or
-    /// a message that is held or arrives sooner. One that the reader attends to always does.
+    /// The spot of each of `messages`. A label steps aside for all that stands still and for older
+    /// messages, and a dot for a label. Pointing at a message moves nothing.
     pub fn spots(&self, now_us: u64) -> Vec<Spot> {
-        let arranged = &*self.key.arranged;
-        let places = self.messages.iter().map(|message| message.motion.place(now_us));
-        let mut spots: Vec<Spot> = places.map(|at| Spot { at, is_dot: true }).collect();
-        let is_calm = self.in_flight <= PILLS_MAX;
-        let named = self
-            .messages
-            .iter()
-            .filter(|message| !self.key.run.is_routine(message.mark.id))
-            .count();
-        let mut turns = Vec::new();
-        for (index, message) in self.messages.iter().enumerate() {
-            match self.key.singles_out(Selected::Message(message.mark.id)) {
-                true => turns.push((None, index)),
-                false if self.key.run.is_routine(message.mark.id) => {}
-                false if named <= PILLS_MAX && message.mark.fits => {
-                    turns.push((message.arrives_us().or(Some(message.flight.sent_us)), index));
-                }
-                false => {}
-            }
+        let mut room = self.room.clone();
+        let mut pills = vec![None; self.messages.len()];
+        for index in self.labeled() {
+            let MessagePicture { mark, motion, .. } = &self.messages[index];
+            let wanted = mark.track.at(motion.progress(now_us));
+            pills[index] = room.take_near(wanted, mark.pill.size(), PILL_DETOUR_MAX);
         }
-        turns.sort_unstable();
-        let mut pills: Vec<Area> = Vec::new();
-        for (turn, index) in turns {
-            let (Some(message), Some(spot)) = (self.messages.get(index), spots.get_mut(index))
-            else {
-                continue;
-            };
-            let pill = message.mark.pill;
-            let mut at = arranged.readable(spot.at, (pill.width, pill.height));
-            let is_free = |at: &Point| {
-                let area = pill.around(*at);
-                let mut taken = pills.iter().chain(self.calls.iter().map(|call| &call.bubble));
-                arranged.is_free(&area) && !taken.any(|other| other.meets(&area))
-            };
-            // Nodes and bubbles are drawn over messages, so the selected one moves out from under them.
-            if self.key.selected == Some(Selected::Message(message.mark.id)) {
-                let shifts = (0..=STEPS_MAX).map(|step| f32::from(step) * DOT / 2.0);
-                let ways = shifts.flat_map(|by| [(0.0, by), (0.0, -by), (by, 0.0), (-by, 0.0)]);
-                at = ways.map(|(x, y)| at.plus(x, y)).find(is_free).unwrap_or(at);
+
+        let mut spots = Vec::new();
+        for (MessagePicture { mark, motion, .. }, pill) in self.messages.iter().zip(pills) {
+            let wanted = mark.way.at(motion.progress(now_us));
+            let is_singled_out = self.key.singles_out(Selected::Message(mark.id));
+            let mut area = pill;
+            if area.is_none() && self.in_flight <= DOTS_APART_MAX {
+                area = room.take_near(wanted, (DOT, DOT), DOT_DETOUR_MAX);
             }
-            if turn.is_none() || is_free(&at) {
-                *spot = Spot { at, is_dot: false };
-                pills.push(pill.around(at));
+
+            let mut at = area.map_or(wanted, |area| area.middle());
+            if is_singled_out {
+                at = self.key.arranged.floor.fit(at, mark.pill.size()).middle();
             }
-        }
-        // A dot steps aside for a label.
-        for spot in spots.iter_mut().filter(|spot| spot.is_dot && is_calm) {
-            let dot = |at| Area::around(at, DOT, DOT);
-            let Some(pill) = pills.iter().find(|pill| pill.meets(&dot(spot.at))) else { continue };
-            let around = pill.grown(0.0, DOT / 2.0 + 0.5);
-            let mut sides = [around.top, around.bottom].map(|y| Point::new(spot.at.x, y));
-            if spot.at.y > pill.middle().y + 0.5 {
-                sides.reverse();
-            }
-            let is_free = |at: &Point| {
-                arranged.is_free(&dot(*at)) && !pills.iter().any(|pill| pill.meets(&dot(*at)))
-            };
-            spot.at = sides.into_iter().find(is_free).unwrap_or(spot.at);
-        }
-        if is_calm {
-            self.line_up(&mut spots, &pills, now_us);
+            spots.push(Spot { at, is_dot: pill.is_none() && !is_singled_out });
         }
         spots
     }
 
-    /// Moves dots that would hide each other along their link, so that a burst looks like one.
-    fn line_up(&self, spots: &mut [Spot], pills: &[Area], now_us: u64) {
-        let mut taken = pills.to_vec();
-        for (spot, message) in spots.iter_mut().zip(&self.messages).filter(|(spot, _)| spot.is_dot)
-        {
-            let (dot, way) = (|at| Area::around(at, DOT, DOT), message.mark.track.way);
-            let is_hidden = |at| taken.iter().any(|other| other.meets(&dot(at)));
-            if is_hidden(spot.at) {
-                let steps = (1..=STEPS_MAX).flat_map(|step| [-step, step]);
-                let shifts = steps.map(|step| f32::from(step) * (DOT + 4.0));
-                let beyond = shifts.map(|shift| spot.at.plus(way.x * shift, way.y * shift));
-                // A curved link is filled up first.
-                let (track, share) = (message.mark.track, message.motion.progress(now_us));
-                let steps = (1..=CURVE_PLACES).flat_map(|step| [-step, step]);
-                let shares = steps.map(|step| share + f32::from(step) / f32::from(CURVE_PLACES));
-                let on_curve =
-                    shares.filter(|share| track.bow != 0.0 && (0.0..=1.0).contains(share));
-                let mut places = on_curve.map(|share| track.at(share)).chain(beyond);
-                let is_free = |at: &Point| self.key.arranged.is_free(&dot(*at)) && !is_hidden(*at);
-                spot.at = places.find(is_free).unwrap_or(spot.at);
-            }
-            taken.push(dot(spot.at));
-        }
+    /// The positions of the messages that get a label, in the order in which they choose their places.
+    fn labeled(&self) -> Vec<usize> {
+        let is_chosen = |message: &MessagePicture| {
+            [self.key.selected, self.key.cued].contains(&Some(Selected::Message(message.mark.id)))
+        };
+        let is_named = |message: &MessagePicture| {
+            message.has_element
+                && self.key.arranged.card.has_name()
+                && !self.key.run.is_routine(message.mark.id)
+        };
+
+        let candidates =
+            self.messages.iter().enumerate().filter(|(_, one)| is_named(one) || is_chosen(one));
+        let mut turns =
+            Vec::from_iter(candidates.map(|(index, message)| (message.flight.cause, index)));
+        turns.sort_unstable();
+
+        let order = turns.into_iter().map(|(_, index)| index).enumerate();
+        order
+            .filter(|(turn, index)| *turn < PILLS_MAX || is_chosen(&self.messages[*index]))
+            .map(|(_, index)| index)
+            .collect()
     }
 }

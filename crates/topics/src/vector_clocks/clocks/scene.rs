@@ -1,4 +1,4 @@
-//! A lane of time for each node, with the stamps on events and on the messages that are under way.
+//! A lane of time for each node, with the stamps on its events.
 
 use super::Clocks;
 use super::past::{Name, Past};
@@ -14,7 +14,8 @@ const COLUMNS: u32 = 7;
 pub fn scene(cluster: &Cluster<'_, Clocks>, past: &Past, trace: &Trace) -> Scene {
     let stamp = |id: u64, lamport: u32, vector: &Vector| {
         let counts = Vec::from_iter(cluster.ids().map(|node| vector.get(node).to_string()));
-        Piece::new(id, lamport, Tone::Follower).under(format!("[{}]", counts.join(",")))
+        Piece::new(id, format!("[{}]", counts.join(",")), Tone::Follower)
+            .under(format!("Lamport {lamport}"))
     };
     let id = |name: Name| (u64::from(name.k) << 16) + u64::from(name.node.0);
     // An event stands one column to the right of the last of its causes.
@@ -32,9 +33,8 @@ pub fn scene(cluster: &Cluster<'_, Clocks>, past: &Past, trace: &Trace) -> Scene
     for (name, event, senders) in past.in_causal_order(cluster.nodes()) {
         add(name.node, stamp(id(name), event.lamport, &event.vector), senders);
     }
-    for (count, (flight, message)) in (0..).zip(cluster.messages()) {
-        let piece = stamp(u64::MAX - count, message.lamport, &message.vector).fill(Fill::Outline);
-        add(flight.to, piece, &[Name { node: flight.from, k: message.event }]);
+    for (flight, message) in cluster.messages() {
+        lanes.departures.push((flight, id(Name { node: flight.from, k: message.event })));
     }
     let shown = (COLUMNS * 4 / (u32::from(cluster.nodes().max(3)) + 1)).max(3);
     let first = pins.iter().map(|(column, _)| column + 1).max().unwrap_or(0).saturating_sub(shown);
@@ -49,11 +49,10 @@ pub fn scene(cluster: &Cluster<'_, Clocks>, past: &Past, trace: &Trace) -> Scene
     scene.put(Seat::Board, lanes);
     scene.knobs.push(Knob::Press(asking("Send from 0 to 1", NodeId(0), "send").numbers([1])));
     scene.legend = vec![
-        meaning(Tone::Follower, Fill::Lit, "an event: Lamport time, and vector"),
+        meaning(Tone::Follower, Fill::Lit, "an event"),
         meaning(Tone::Leader, Fill::Solid, "its past"),
         meaning(Tone::Good, Fill::Solid, "its future"),
         meaning(Tone::Neutral, Fill::Empty, "concurrent"),
-        meaning(Tone::Follower, Fill::Outline, "a message's stamp: drag between lanes to send"),
     ];
     scene
 }

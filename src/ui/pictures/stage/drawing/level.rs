@@ -10,16 +10,15 @@ use yew::prelude::*;
 
 /// Its height with its words.
 pub const HEIGHT: f32 = 30.0;
+/// The least height of its bar.
+const BAR_MIN: f32 = 4.0;
 
 pub fn draw(level: &Level, area: Area) -> Html {
     let area = Area::around(area.middle(), area.width(), area.height().min(HEIGHT + 4.0));
-    // Where there is no room above the bar, its words lie on it.
-    let is_low = area.height() < LINE + 7.0;
-    let bar = if is_low { area } else { Area { top: area.top + LINE, ..area } };
+    let bar = Area { top: (area.top + LINE).min(area.bottom - BAR_MIN), ..area };
     let x = |share: f64| bar.left + bar.width() * share.clamp(0.0, 1.0) as f32;
-    let (y, inset) =
-        if is_low { (bar.middle().y, 3.0) } else { (area.top + LINE / 2.0 - 1.0, 0.0) };
-    let room = area.width() - text_width(&level.says, TEXT) - 4.0 - 2.0 * inset;
+    let y = bar.top - LINE / 2.0;
+    let room = area.width() - text_width(&level.says, TEXT) - 4.0;
     let threshold = level.threshold.map(|share| {
         let ends = [bar.top - 3.0, bar.bottom + 3.0].map(|y| Point::new(x(share), y));
         path("threshold", polyline(ends))
@@ -29,12 +28,8 @@ pub fn draw(level: &Level, area: Area) -> Html {
         rounded("level-track", bar.sides(), 3.0),
         html! { <g data-tone={tone_name(level.tone)}>{ full }</g> },
         threshold.unwrap_or_default(),
-        label_from(Point::new(area.left + inset, y), room, &level.label),
-        sized_text(
-            "note note-end",
-            [area.right - inset, y + TEXT * 0.34, TEXT],
-            level.says.clone(),
-        ),
+        label_from(Point::new(area.left, y), room, &level.label),
+        sized_text("note note-end", [area.right, y + TEXT * 0.34, TEXT], level.says.clone()),
     ];
     described("level", format!("{}: {}", level.label, level.says), parts)
 }

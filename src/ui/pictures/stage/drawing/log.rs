@@ -1,52 +1,79 @@
-//! A log: its entries from left to right, each at the place that its index has in every other log.
+//! A log: its last entries from left to right, at the same size as in every other log.
 
 use super::piece::{self, Form};
-use super::{TEXT, described, label, label_from};
+use super::{LINE, TEXT, described, label, label_from};
 use crate::sim::scene::{Drawing, Log, Scene};
-use crate::ui::widgets::svg::path;
 use presenter::stage::card::text_width;
-use presenter::stage::geometry::{Area, Point, polyline};
+use presenter::stage::geometry::{Area, Point};
 use yew::Html;
 
 /// The least and the greatest distance of two entries.
-const PITCH: (f32, f32) = (15.0, 50.0);
+const PITCH: (f32, f32) = (15.0, 42.0);
 /// The room for the dots that stand for earlier entries.
 const DOTS: f32 = 14.0;
+/// The greatest height of an entry.
+const HEIGHT: f32 = 38.0;
+
+/// What all logs of a scene share, so that their entries have one size.
+struct Extent {
+    skipped: usize,
+    longest: usize,
+    /// The least distance of two entries at which all can be read.
+    pitch: f32,
+}
+
+impl Extent {
+    fn of(scene: &Scene) -> Self {
+        let mut logs = Vec::new();
+        scene.drawings.iter().for_each(|(_, drawing)| collect(drawing, &mut logs));
+        let widths = logs.iter().flat_map(|log| &log.pieces).map(piece::width);
+        Extent {
+            skipped: logs.iter().map(|log| log.skipped).min().unwrap_or(0),
+            longest: logs.iter().map(|log| log.length()).max().unwrap_or(0),
+            pitch: widths.fold(PITCH.0, f32::max),
+        }
+    }
+}
+
+/// The width of the scene's longest log at its full size, or of this one's note.
+pub fn wanted_width(log: &Log, scene: &Scene) -> f32 {
+    let Extent { skipped, longest, pitch } = Extent::of(scene);
+    let entries = (longest - skipped) as f32 * pitch.max(PITCH.1) + DOTS;
+    entries.max(text_width(&log.note, TEXT) + 2.0)
+}
 
 pub fn draw(log: &Log, area: Area, scene: &Scene) -> Html {
-    let mut logs = Vec::new();
-    scene.drawings.iter().for_each(|(_, drawing)| collect(drawing, &mut logs));
-    let longest = logs.iter().map(|log| log.length()).max().unwrap_or(0);
-    let skipped = logs.iter().map(|log| log.skipped).min().unwrap_or(0);
+    let Extent { skipped, longest, pitch: least } = Extent::of(scene);
     let room = area.width() - DOTS;
-    let pieces = logs
-        .iter()
-        .flat_map(|log| &log.pieces)
-        .filter(|piece| piece.text.chars().count() > 1 || !piece.under.is_empty());
-    let least =
-        pieces.map(|piece| piece::width(piece).max(30.0)).fold(PITCH.0, f32::max).min(PITCH.1);
-    let pitch = (room / (longest - skipped).max(1) as f32).clamp(least, PITCH.1);
-    let first = longest.saturating_sub((room / pitch + 0.01) as usize).max(skipped);
-    let (left, y) = (area.left + if first > 0 { DOTS } else { 0.0 }, area.middle().y);
+    let pitch = (room / (longest - skipped).max(1) as f32).min(PITCH.1).max(least).min(room);
+    let first = log.length().saturating_sub((room / pitch + 0.01) as usize).max(log.skipped);
+    let left = area.left + if first > 0 { DOTS } else { 0.0 };
     let x = |index: usize| left + index.saturating_sub(first) as f32 * pitch;
+
+    // The entries stay next to their node, which is at 0, and the note goes on their far side.
+    let has_note_line = area.height() >= 2.0 * TEXT + LINE;
+    let height = (area.height() - if has_note_line { LINE } else { 0.0 }).min(HEIGHT);
+    let is_above_node = area.bottom < 0.0;
+    let y = if is_above_node { area.bottom - height / 2.0 } else { area.top + height / 2.0 };
+    let to_note = (height + LINE) / if is_above_node { -2.0 } else { 2.0 };
+
     let shown = (log.skipped..).zip(&log.pieces).filter(|(index, _)| *index >= first);
     let placed = shown.map(|(index, piece)| {
         let at = Point::new(x(index) + pitch / 2.0, y);
-        (piece, Area::around(at, pitch - (pitch / 7.0).min(4.0), area.height().min(38.0)))
+        (piece, Area::around(at, pitch - (pitch / 7.0).min(4.0), height))
     });
+    let mut parts = vec![piece::all(placed, Form::Box)];
+    if first > 0 && log.length() > 0 {
+        parts.push(label(Point::new(area.left + 6.0, y), DOTS, "…"));
+    }
+
     let end = x(log.length()) + 4.0;
-    let has_note = !log.note.is_empty() && text_width(&log.note, TEXT) <= area.right - end;
-    let rail = Point::new(if has_note { end + text_width(&log.note, TEXT) + 6.0 } else { end }, y);
-    let parts = [
-        piece::all(placed, Form::Box),
-        path("rail", polyline([rail, Point::new(area.right.max(rail.x), y)])),
-        label(
-            Point::new(area.left + 6.0, y),
-            DOTS,
-            if first > 0 && log.length() > 0 { "…" } else { "" },
-        ),
-        label_from(Point::new(end, y), area.width(), if has_note { &log.note } else { "" }),
-    ];
+    if has_note_line {
+        parts.push(label_from(Point::new(area.left, y + to_note), area.width() + 4.0, &log.note));
+    } else if text_width(&log.note, TEXT) <= area.right - end {
+        parts.push(label_from(Point::new(end, y), area.width(), &log.note));
+    }
+
     let entries = if log.length() == 0 { "empty".to_owned() } else { piece::in_words(&log.pieces) };
     described("entries", format!("Log: {entries}. {}", log.note), parts)
 }

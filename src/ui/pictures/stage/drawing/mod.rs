@@ -24,9 +24,8 @@ mod switch;
 
 use super::StageEvent;
 use super::grips::Held;
-use crate::sim::NodeId;
 use crate::sim::scene::{Drawing, Scene, Seat};
-use crate::ui::widgets::svg::{layer, rounded, sized_text};
+use crate::ui::widgets::svg::{layer, sized_text};
 use presenter::action::Cue;
 use presenter::stage::card::{shortened, text_width};
 use presenter::stage::geometry::{Area, Point, translate};
@@ -74,26 +73,47 @@ impl<'a> Pen<'a> {
     }
 }
 
-/// The drawings at nodes and on links, and the harms.
+/// The drawings at nodes.
 pub fn at_nodes(pen: &Pen<'_>) -> Html {
     let arranged = &*pen.picture.key.arranged;
-    let seat = arranged.seat();
     let nodes = pen.picture.nodes.iter().filter_map(|node| {
-        let drawings = stack(pen.scene.at(Seat::Node(node.id)), seat?, &Pen { origin: node.at, ..pen.clone() });
+        let own = || pen.scene.at(Seat::Node(node.id));
+        let mut seat = arranged.seat(node.id)?;
+        // Drawings that hang outside stay as near to their card as they can.
+        if arranged.card.hangs.is_some() {
+            let width = own().map(|drawing| wanted_width(drawing, pen.scene)).fold(arranged.card.width, f32::max);
+            seat = seat.fit(Point::default(), (width.min(seat.width()), seat.height()));
+        }
+
+        let drawings = stack(own(), seat, &Pen { origin: node.at, ..pen.clone() });
         Some(html! { <g key={node.id.0} class="seat" data-state={node.state} data-dimmed={node.dimmed.then_some("")} transform={translate(node.at)}>{ drawings }</g> })
     });
+    layer("drawings seats", nodes)
+}
+
+/// The width beyond which a drawing has no use for more.
+fn wanted_width(drawing: &Drawing, scene: &Scene) -> f32 {
+    match drawing {
+        Drawing::Level(level) => text_width(&level.label, TEXT) + 70.0,
+        Drawing::Log(log) => log::wanted_width(log, scene),
+        Drawing::Slots(slots) => slots::wanted_width(slots),
+        Drawing::Blank => 0.0,
+        _ => f32::MAX,
+    }
+}
+
+/// The drawings in the middle of links.
+pub fn on_links(pen: &Pen<'_>) -> Html {
+    let arranged = &*pen.picture.key.arranged;
     let links = pen.scene.drawings.iter().filter_map(|(seat, drawing)| {
         let Seat::Link(a, b) = *seat else { return None };
-        let (start, end) = arranged.line(a, b);
-        let (length, way) = ((start.distance(end) - 8.0).min(96.0), start.direction(end));
-        let area = Area::around(start.toward(end, 0.5), length, 64.0);
-        (length >= 32.0).then(|| match drawing {
-            Drawing::Switch(switch) => switch::draw(switch, area, way),
+        let area = arranged.on_link(a, b)?;
+        Some(match drawing {
+            Drawing::Switch(switch) => switch::in_wire(switch, area, arranged.way(a, b).way),
             other => draw(other, area, pen),
         })
     });
-    let harms = pen.scene.harms.iter().map(|(node, words)| harm(*node, words, pen));
-    layer("drawings", [layer("seats", nodes), layer("on-links", links), layer("harms", harms)])
+    layer("drawings on-links", links)
 }
 
 /// The drawings of the whole cluster.
@@ -151,7 +171,10 @@ fn draw(drawing: &Drawing, area: Area, pen: &Pen<'_>) -> Html {
         Drawing::Ring(ring) => ring::draw(ring, area, pen),
         Drawing::Slots(slots) => slots::draw(slots, area),
         Drawing::Sheet(sheet) => sheet::draw(sheet, area),
-        Drawing::Switch(switch) => switch::draw(switch, area, Point::new(1.0, 0.0)),
+        Drawing::Switch(switch) => switch::draw(switch, area),
+        Drawing::Row(drawings) if area.height() > area.width().max(300.0) => {
+            stack(drawings.iter().map(|(_, one)| one), area, pen)
+        }
         Drawing::Row(drawings) => beside(drawings, area, pen),
         _ => Html::default(),
     }
@@ -165,18 +188,12 @@ fn described(class: &'static str, words: String, parts: impl IntoIterator<Item =
 
 /// A line of text that is centered on a place, and cut to a width.
 fn label(at: Point, room: f32, words: &str) -> Html {
-    sized_text("note", [at.x, at.y + TEXT * 0.34, TEXT], fitted(words, room))
+    sized_text("note", [at.x, at.y + TEXT * 0.34, TEXT], shortened(words, TEXT, room))
 }
 
 /// The same, from a place to the right.
 fn label_from(at: Point, room: f32, words: &str) -> Html {
-    sized_text("note note-start", [at.x, at.y + TEXT * 0.34, TEXT], fitted(words, room))
-}
-
-/// A label that is too wide loses its remark in parentheses before it is cut.
-fn fitted(words: &str, room: f32) -> String {
-    let brief = words.split_once(" (").filter(|_| text_width(words, TEXT) > room);
-    shortened(brief.map_or(words, |(brief, _)| brief), TEXT, room)
+    sized_text("note note-start", [at.x, at.y + TEXT * 0.34, TEXT], shortened(words, TEXT, room))
 }
 
 /// Takes a line off the bottom of an area for a label, if there is one and the area can spare it.
@@ -186,19 +203,4 @@ fn with_footer(area: Area, words: &str) -> (Area, Html) {
     }
     let at = Point::new(area.middle().x, area.bottom - LINE / 2.0 + 1.0);
     (Area { bottom: area.bottom - LINE, ..area }, label(at, area.width() + 8.0, words))
-}
-
-/// A tag at a node that says what has gone wrong there.
-fn harm(node: NodeId, words: &str, pen: &Pen<'_>) -> Html {
-    let arranged = &*pen.picture.key.arranged;
-    // In a card, it hides the whole line of state.
-    let least = if arranged.card.drawn > 0.0 { arranged.card.width - 6.0 } else { 0.0 };
-    let size = ((text_width(words, TEXT) + 16.0).max(least), LINE + 3.0);
-    let room = arranged.bubbles.get(node.index()).copied().flatten();
-    let has_caller =
-        pen.picture.calls.iter().any(|call| room.is_some_and(|room| room.meets(&call.bubble)));
-    let at = arranged.tag(node, size.0, has_caller);
-    let at = arranged.stage.grown(-size.0 / 2.0, -size.1 / 2.0).nearest(at);
-    let ground = rounded("harm-ground", Area::around(at, size.0, size.1).sides(), 4.0);
-    html! { <g key={node.0} class="harm">{ ground }{ label(at, size.0, words) }</g> }
 }

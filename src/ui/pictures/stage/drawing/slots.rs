@@ -1,9 +1,10 @@
 //! Slots: pieces in as few rows as keep them readable, with a threshold among them.
 
 use super::piece::{self, Form};
-use super::{LINE, described, with_footer};
+use super::{LINE, TEXT, described, with_footer};
 use crate::sim::scene::Slots;
 use crate::ui::widgets::svg::path;
+use presenter::stage::card::text_width;
 use presenter::stage::geometry::{Area, Point, polyline};
 use yew::Html;
 
@@ -13,6 +14,13 @@ const GAP: f32 = 3.0;
 const THRESHOLD: f32 = 6.0;
 /// The greatest height of a slot with one line of text, and with two.
 const HIGHEST: (f32, f32) = (34.0, 46.0);
+
+/// The width of all slots in one row, or of their label.
+pub fn wanted_width(slots: &Slots) -> f32 {
+    let widest = slots.pieces.iter().map(piece::width).fold(HIGHEST.0, f32::max);
+    let row = slots.pieces.len() as f32 * (widest + 2.0 * GAP) + THRESHOLD;
+    row.max(text_width(&slots.label, TEXT))
+}
 
 pub fn draw(slots: &Slots, area: Area) -> Html {
     let (all, (area, _)) = (area, with_footer(area, &slots.label));

@@ -1,6 +1,6 @@
 //! A switch: two contacts, and a lever that swings open between them.
 
-use super::{LINE, described, label};
+use super::{described, with_footer};
 use crate::sim::scene::Switch;
 use crate::ui::widgets::svg::{circle, moved, path, px, rounded};
 use presenter::stage::geometry::{Area, Point, polyline, translate};
@@ -10,8 +10,14 @@ use yew::prelude::*;
 /// How far an open lever is raised, in degrees.
 const OPEN: f64 = 40.0;
 
-/// `way` is the direction of its wire.
-pub fn draw(switch: &Switch, area: Area, way: Point) -> Html {
+/// A switch above its label.
+pub fn draw(switch: &Switch, area: Area) -> Html {
+    let (area, footer) = with_footer(area, &switch.label);
+    html! { <>{ in_wire(switch, area, Point::new(1.0, 0.0)) }{ footer }</> }
+}
+
+/// A switch without its label. `way` is the direction of its wire.
+pub fn in_wire(switch: &Switch, area: Area, way: Point) -> Html {
     let (at, length) = (area.middle(), (area.width() - 12.0).min(area.height() * 0.8));
     let way = if way.x < 0.0 { Point::new(-way.x, -way.y) } else { way };
     let ends = [-0.5, 0.5].map(|side| Point::new(side * length, 0.0));
@@ -28,7 +34,5 @@ pub fn draw(switch: &Switch, area: Area, way: Point) -> Html {
         "matrix({0:.3} {1:.3} {2:.3} {0:.3} {3:.1} {4:.1})",
         way.x, way.y, -way.y, at.x, at.y
     );
-    let beside = at.plus(-way.y * 2.0 * LINE, way.x * (LINE + 2.0));
-    let parts = [moved(along, parts), label(beside, area.width() + 20.0, &switch.label)];
-    described("wire-switch", format!("Switch: {}", switch.label), parts)
+    described("wire-switch", format!("Switch: {}", switch.label), [moved(along, parts)])
 }

@@ -1,0 +1,107 @@
+//! Words that stand by themselves: harms, and the labels of switches, regions, and unusual links.
+
+use super::LinkPicture;
+use crate::stage::arrangement::Arrangement;
+use crate::stage::card::{text_width, wrapped};
+use crate::stage::geometry::{Area, Point};
+use crate::stage::room::{Room, Size};
+use crate::tone::tone_name;
+use engine::sim::scene::{Drawing, Region, Scene, Seat};
+use engine::sim::{NodeId, Tone};
+
+/// How often the same note is shown. The style of the line says it for further links.
+const REPEATS_MAX: usize = 2;
+
+/// One or two lines of text, in a place of their own.
+#[derive(Clone, PartialEq, Debug)]
+pub struct Tag {
+    /// Its class, which says what it is about.
+    pub class: &'static str,
+    /// `data-tone`.
+    pub tone: &'static str,
+    /// Its text.
+    pub lines: Vec<String>,
+    /// What it covers.
+    pub area: Area,
+    /// The point of a node that it is tied to.
+    pub foot: Option<Point>,
+}
+
+impl Tag {
+    /// The size of its text.
+    pub const TEXT: f32 = 13.0;
+    /// The height of one line.
+    pub const LINE: f32 = 15.0;
+
+    /// A tag in the place that `find` has for its size. Text that is wider than `widest` wraps.
+    pub(super) fn new(
+        class: &'static str,
+        words: &str,
+        widest: f32,
+        find: impl FnOnce(Size) -> Option<Area>,
+    ) -> Option<Tag> {
+        if words.is_empty() {
+            return None;
+        }
+
+        let lines = wrapped(words, Tag::TEXT, widest);
+        let width = lines.iter().map(|line| text_width(line, Tag::TEXT)).fold(0.0, f32::max);
+        let area = find((width + 12.0, lines.len() as f32 * Tag::LINE + 5.0))?;
+        Some(Tag { class, tone: tone_name(Tone::Neutral), lines, area, foot: None })
+    }
+}
+
+/// The tags of a scene and of the links. Those that matter most choose their places first.
+pub(super) fn place_tags(
+    arranged: &Arrangement,
+    scene: &Scene,
+    links: &[LinkPicture],
+    room: &mut Room,
+) -> Vec<Tag> {
+    let mut tags = Vec::new();
+    for (node, words) in &scene.harms {
+        tags.extend(harm(arranged, *node, words, room));
+    }
+
+    for (seat, drawing) in &scene.drawings {
+        if let (Seat::Link(a, b), Drawing::Switch(switch)) = (seat, drawing) {
+            let at = arranged.way(*a, *b).at(0.5);
+            tags.extend(Tag::new("switch-note", &switch.label, 90.0, |size| {
+                room.take_off_wire(at, size)
+            }));
+        }
+    }
+
+    for region in &scene.regions {
+        tags.extend(region_label(arranged, region, room));
+    }
+
+    let noted = Vec::from_iter(links.iter().filter(|link| !link.note.is_empty()));
+    for (turn, link) in noted.iter().enumerate() {
+        let repeats = noted.iter().take(turn).filter(|other| other.note == link.note);
+        if repeats.count() < REPEATS_MAX {
+            tags.extend(Tag::new("link-note", &link.note, 110.0, |size| {
+                room.take_off_wire(link.at(0.5), size)
+            }));
+        }
+    }
+    tags
+}
+
+fn harm(arranged: &Arrangement, node: NodeId, words: &str, room: &mut Room) -> Option<Tag> {
+    let body = arranged.taken(arranged.place(node));
+    let tag =
+        Tag::new("harm", words, body.width().max(110.0), |size| room.take_beside(body, size, 5.0))?;
+    Some(Tag { foot: Some(body.nearest(tag.area.middle())), ..tag })
+}
+
+fn region_label(arranged: &Arrangement, region: &Region, room: &mut Room) -> Option<Tag> {
+    let tag = Tag::new("region-note", &region.label, 130.0, |size| match region.nodes[..] {
+        [] => None,
+        [only] => room.take_beside(arranged.body(only), size, 5.0),
+        [first, second, ..] => {
+            room.take_off_wire(arranged.place(first).toward(arranged.place(second), 0.5), size)
+        }
+    })?;
+    Some(Tag { tone: tone_name(region.tone), ..tag })
+}

@@ -1,0 +1,104 @@
+//! A picture as a stack of layers, from the regions at the bottom to the callers on top.
+
+use super::drawing::{self, Pen, region};
+use super::message::{self, MessageMarkProps};
+use super::node::{self, NodeMarkProps};
+use super::{call, cut, link, tag, trail};
+use crate::ui::widgets::part::keyed;
+use crate::ui::widgets::svg::layer;
+use presenter::action::Selected;
+use presenter::stage::picture::{MessagePicture, Picture, Spot};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The layers whose elements move between two renders.
+#[derive(Default)]
+pub struct Moving {
+    pub(super) trails: NodeRef,
+    pub(super) swarm: NodeRef,
+    pub(super) messages: NodeRef,
+    pub(super) nodes: NodeRef,
+}
+
+/// The pen's picture, with its messages at these spots.
+pub fn view(pen: &Pen<'_>, spots: &[Spot], moving: &Moving) -> Html {
+    let arranged = &*pen.picture.key.arranged;
+    html! {
+        <>
+            if !arranged.has_whole_board() { { ground(pen) } }
+            { for arranged.board.map(|board| drawing::on_board(pen, board)) }
+            if !arranged.has_whole_board() { { network(pen, spots, moving) } }
+        </>
+    }
+}
+
+fn ground(pen: &Pen<'_>) -> Html {
+    let arranged = &*pen.picture.key.arranged;
+    html! {
+        <>
+            { region::view(&pen.scene.regions, arranged) }
+            { link::view(&pen.picture.links, arranged.names) }
+            { cut::view(arranged) }
+            { drawing::on_links(pen) }
+        </>
+    }
+}
+
+fn network(pen: &Pen<'_>, spots: &[Spot], moving: &Moving) -> Html {
+    let picture = pen.picture;
+    let trails = labeled(picture, spots).map(|(MessagePicture { mark, .. }, spot)| {
+        trail::view(mark, spot.at, picture.key.lit.dims_between(mark.id.from, mark.id.to))
+    });
+    let nodes = picture
+        .nodes
+        .iter()
+        .map(|node| keyed(node.id.0, NodeMarkProps { node: Rc::clone(node) }, node::node_mark));
+
+    html! {
+        <>
+            <g class="layer-trails" ref={moving.trails.clone()}>{ for trails }</g>
+            { layer("layer-losses", picture.losses.iter().map(message::loss_mark)) }
+            <g class="layer-swarm" ref={moving.swarm.clone()}>
+                { for picture.swarm.iter().map(|tone| html! { <path data-tone={*tone}/> }) }
+            </g>
+            <g class="layer-messages" ref={moving.messages.clone()}>{ for messages(pen, spots) }</g>
+            <g class="layer-nodes" ref={moving.nodes.clone()}>{ for nodes }</g>
+            { drawing::at_nodes(pen) }
+            { tag::view(picture.tags(pen.scene).iter().chain(&picture.lost)) }
+            { layer("layer-calls", picture.calls.iter().map(call::call_mark)) }
+        </>
+    }
+}
+
+/// The messages that have a label and a trail.
+pub(super) fn labeled<'a>(
+    picture: &'a Picture,
+    spots: &'a [Spot],
+) -> impl Iterator<Item = (&'a MessagePicture, &'a Spot)> {
+    picture.messages.iter().zip(spots).filter(|(_, spot)| !spot.is_dot)
+}
+
+/// The messages that have an element of their own.
+fn messages(pen: &Pen<'_>, spots: &[Spot]) -> impl Iterator<Item = Html> {
+    let Picture { key, messages, arrivals, is_manual, .. } = pen.picture;
+    let all = messages.iter().zip(spots).enumerate();
+
+    all.filter(|(_, (message, _))| message.has_element).map(move |(at, (message, spot))| {
+        let id = message.mark.id;
+        let thing = Some(Selected::Message(id));
+        let props = MessageMarkProps {
+            mark: Rc::clone(&message.mark),
+            place: message::Place(spot.at),
+            going: message.motion.going,
+            is_manual: *is_manual,
+            is_dot: spot.is_dot,
+            is_routine: spot.is_dot && key.run.is_routine(id),
+            cargo: pen.scene.cargo.iter().find(|(other, _)| *other == id).map(|(_, cargo)| *cargo),
+            selected: key.selected == thing || key.pointed == thing,
+            cued: key.cued == thing,
+            dimmed: key.lit.dims_between(id.from, id.to),
+            tab_stop: arrivals.first() == Some(&at),
+        };
+        keyed(message::key(&message.mark), props, message::message_mark)
+    })
+}
