@@ -24,6 +24,7 @@
   const STOPS = "a[href], button:not([disabled]), input:not([disabled]), select, textarea, summary, [tabindex='0']";
   const isSeen = (element) => element.isConnected && element.checkVisibility();
   const dockOpener = () => playground.querySelector(".dock-open");
+  const coversPage = () => playground.dataset.dock === "full" && dockOpener()?.checkVisibility();
 
   /** Finds where in the text the reader was last. */
   let place = () => undefined;
@@ -45,14 +46,14 @@
       chain.push(playground);
       return;
     }
+    // A playground that covers the whole page would cover what has the focus too.
+    if (coversPage()) dockOpener().click();
     if (!target.closest("main")) return;
     // The program may replace an experiment's prerendered controls meanwhile.
     const card = target.closest(".experiment-controls");
     const stops = () => [...(card?.querySelectorAll(STOPS) ?? [])];
     const index = stops().indexOf(target);
     place = () => [target, stops()[index]].find((element) => element && isSeen(element));
-    // A playground that covers the whole text would cover what has the focus too.
-    if (playground.dataset.dock === "full" && dockOpener()?.checkVisibility()) dockOpener().click();
   });
   // What is taken out of the page loses the focus while it is still in it: only afterwards is it clear whether the reader has left.
   document.addEventListener("focusout", ({ target }) => {
@@ -76,6 +77,12 @@
   };
   new MutationObserver(keep).observe(playground, { childList: true, subtree: true, attributeFilter: ["data-dock"] });
 
+  // The focus follows the reader into a playground that has just covered the page.
+  const follow = () => {
+    if (coversPage() && !playground.contains(document.activeElement)) dockOpener().focus();
+  };
+  new MutationObserver(follow).observe(playground, { attributeFilter: ["data-dock"] });
+
   // Setting up an experiment folds the card of the one before. The card that was pressed stays where it is.
   /** @type {{ card: Element, top: number } | undefined} */
   let pressed;
@@ -84,15 +91,11 @@
     pressed = card ? { card, top: card.getBoundingClientRect().top } : undefined;
   }, true);
   addEventListener("scroll", () => { pressed = undefined; });
-  // It also raises the dock over its card, just as the card's settings appear.
-  const reveal = new MutationObserver((changes) => {
+  const hold = new MutationObserver(() => {
     if (pressed) scrollBy({ top: pressed.card.getBoundingClientRect().top - pressed.top, behavior: "instant" });
     pressed = undefined;
-    const added = changes.flatMap((change) => [...change.addedNodes]);
-    const settings = document.querySelector(".experiment-settings");
-    if (added.some((node) => node.contains(settings)) && dockOpener()?.checkVisibility()) settings.scrollIntoView();
   });
-  for (const card of document.querySelectorAll(".experiment-controls")) reveal.observe(card, { childList: true, subtree: true });
+  for (const card of document.querySelectorAll(".experiment-controls")) hold.observe(card, { childList: true, subtree: true });
 
   const goOver = () => (playground.querySelector(".to-text") ?? dockOpener())?.focus();
   const goBack = () => {
@@ -130,6 +133,7 @@
 
   document.addEventListener("keydown", (event) => {
     const isOurs = event.key === "Escape" && !event.defaultPrevented && !event.isComposing && playground.contains(event.target);
-    if (isOurs && place()) goBack();
+    // An open tool closes first.
+    if (isOurs && place() && !document.getElementById("close-tab")) goBack();
   });
 })();

@@ -125,7 +125,7 @@
     if (!control?.matches(CLICKED)) return;
     event.preventDefault();
     // The program begins with the dock as it is.
-    if (control.matches(".dock-open")) live.setAttribute("data-dock", "half");
+    if (control.matches(".dock-open")) live.setAttribute("data-dock", "full");
     else queueClick(control, event);
   });
   record("change", (_, control) => {

@@ -22,7 +22,7 @@ use faultline::topics::{TOPICS, Topic, leader_election};
 use faultline::ui::browser::{memory, page};
 use faultline::ui::pages::start::install_drawers;
 use faultline::ui::playground::{Playground, PlaygroundProps};
-use presenter::action::Action;
+use presenter::action::{Action, Tab};
 use presenter::controller::Input;
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -385,19 +385,16 @@ async fn every_panel_opens_on_every_algorithm() {
         page.tell(Input::Act(Action::Algorithm(u8::try_from(algorithm).expect("there are few"))))
             .await;
         page.tell(Input::Act(Action::SeekStep(60))).await;
-        let tabs = page.root.query_selector_all("[role=tab]").expect("it is a selector");
-        assert!(tabs.length() >= 6);
-        for at in 0..tabs.length() {
-            let tab: HtmlElement =
-                tabs.item(at).and_then(|tab| tab.dyn_into().ok()).expect("it is an element");
-            tab.click();
-            flush().await;
-            assert_eq!(tab.get_attribute("aria-selected").as_deref(), Some("true"));
-            assert!(
-                !page.text("[role=tabpanel]").trim().is_empty(),
-                "{:?} shows nothing",
-                tab.text_content()
-            );
+        for group in 1..=Tab::GROUPS.len() {
+            page.click(&format!(".tool-groups > :nth-child({group})")).await;
+            let tabs = page.root.query_selector_all("[role=tab]").expect("it is a selector");
+            for at in 1..=tabs.length() {
+                let tab = format!("[role=tab]:nth-child({at})");
+                page.click(&tab).await;
+                let title = page.text(&tab);
+                assert_eq!(page.text("[role=tab][aria-selected=true]"), title);
+                assert!(!page.text("[role=tabpanel]").trim().is_empty(), "{title} shows nothing");
+            }
         }
     }
     // The lab is remembered, and other tests share this page.

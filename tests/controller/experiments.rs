@@ -172,11 +172,11 @@ fn a_goal_counts_without_setting_it_up() {
 fn a_found_run_is_told_step_by_step_in_the_lessons_view() {
     let mut page = Page::of("12");
     page.act(Action::Explore(Exploring::Goal("two-commits".to_owned())));
-    assert_eq!(page.look.tab, Tab::Explore);
+    assert_eq!(page.showing.picture(), Some(Tab::Explore));
     page.work();
     assert!(page.progress.reached.contains_key("two-commits"));
     page.act(Action::Explore(Exploring::Open));
-    assert!(page.look.tab != Tab::Explore && page.showing.tabs().contains(&Tab::Steps));
+    assert!(page.showing.picture().is_none() && page.offers(Tab::Steps));
     let story = page.story().unwrap().clone();
     assert!(story.lines.iter().any(|line| line.says.contains("crashes")), "{story:?}");
     let took_ms = page.watch(120_000.0, |_| false);
@@ -221,10 +221,9 @@ fn set(page: &mut Page, name: &str, value: i64) {
 fn a_view_that_answers_the_bet_waits_for_it() {
     let mut page = Page::of("20");
     page.act(Action::SetUp("only-k".to_owned()));
-    assert!(page.showing.picture().is_none() && page.showing.tabs().is_empty());
+    assert!(page.showing.picture().is_none());
     page.act(Action::Bet("only-k".to_owned(), 0));
     assert!(page.showing.picture().is_some());
-    assert_eq!(page.showing.tabs().first(), Some(&page.look.tab));
 }
 
 #[test]

@@ -28,8 +28,10 @@ fn commands_come_before_faults_and_the_rest_is_behind_more() {
 }
 
 #[test]
-fn what_the_lesson_asks_for_comes_first_even_if_it_is_rare() {
-    assert_eq!(labels(&["clock", "crash"], false)[..3], ["Clock…", "Crash", "Write x…"]);
+fn what_the_lesson_asks_for_is_in_sight_and_moves_no_other_entry() {
+    let usual = ["Write x…", "Read x", "Crash", "Pause", "Cut it off", "Clock…", "More"];
+    assert_eq!(labels(&["clock", "crash"], false), usual);
+    assert_eq!(labels(&["clock", "crash"], true), labels(&[], true));
 }
 
 /// Whether one use of a menu, of a button, or of the card's `controls` makes a move.

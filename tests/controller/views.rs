@@ -3,7 +3,7 @@
 use crate::page::{Page, root};
 use faultline::lessons::source::mistake::Source;
 use faultline::lessons::source::{Lesson, read_lesson, views};
-use presenter::action::{Action, Tab};
+use presenter::action::{Action, Dock, Tab};
 use presenter::controller::Effect;
 use std::sync::LazyLock;
 
@@ -19,53 +19,77 @@ fn page(text: &str) -> Result<Page, String> {
 const TABLE_FIRST: &str = r#"
 [algorithm.idempotency-key]
 picture = "Orders and charges"
-tabs = ["Timeline", "Rules", "Cost"]
+tabs = ["Cost"]
 [scenario.with-key]
-tabs = ["Events"]
+below = "Events"
 "#;
+
+/// The picture, the panel under it, and the open tool.
+fn on_screen(page: &Page) -> [Option<Tab>; 3] {
+    [page.showing.picture(), page.showing.below(), page.showing.tool()]
+}
+
+const TABLE: Option<Tab> = Some(Tab::Exhibit(0));
 
 #[test]
 fn a_scenario_inherits_what_it_does_not_name() {
     let mut page = page(TABLE_FIRST).unwrap();
-    assert_eq!(page.showing.tabs(), [Tab::Timeline, Tab::Rules, Tab::Cost]);
+    assert_eq!(on_screen(&page), [TABLE, None, None]);
     page.act(Action::OpenNamed("with-key".to_owned()));
-    assert_eq!(
-        (page.showing.picture(), page.showing.tabs(), page.look.tab),
-        (Some(Tab::Exhibit(0)), vec![Tab::Log], Tab::Log)
-    );
+    assert_eq!(on_screen(&page), [TABLE, Some(Tab::Log), None]);
 }
 
 #[test]
-fn an_experiment_shows_the_stage_that_it_needs_and_puts_its_deeds_first() {
+fn an_experiment_shows_the_stage_that_it_needs_and_marks_its_deeds() {
     let mut page = page(TABLE_FIRST).unwrap();
     page.act(Action::SetUp("late-receipt".to_owned()));
-    assert_eq!((page.showing.picture(), page.look.tab), (None, Tab::Exhibit(0)));
+    assert_eq!(on_screen(&page), [None, TABLE, None]);
     assert_eq!(*page.run.first, ["hold"]);
 }
 
 #[test]
-fn a_tool_takes_the_third_tab_until_it_is_closed() {
-    let mut page = page(TABLE_FIRST).unwrap();
-    page.act(Action::Tab(Tab::Share));
-    assert_eq!(
-        (page.showing.tabs(), page.look.tab),
-        (vec![Tab::Timeline, Tab::Rules, Tab::Share], Tab::Share)
-    );
-    page.act(Action::CloseTab);
-    assert_eq!(
-        (page.showing.tabs(), page.look.tab),
-        (vec![Tab::Timeline, Tab::Rules, Tab::Cost], Tab::Timeline)
-    );
+fn a_view_without_tabs_has_nothing_under_its_picture() {
+    let mut page = page(&format!("{TABLE_FIRST}[experiment.late-receipt]\ntabs = []")).unwrap();
+    page.act(Action::SetUp("late-receipt".to_owned()));
+    assert_eq!(on_screen(&page), [None; 3]);
 }
 
 #[test]
-fn the_stage_and_the_lessons_picture_trade_places() {
+fn escape_closes_a_tool_before_the_dock_and_the_picture_stays() {
+    let mut page = page(TABLE_FIRST).unwrap();
+    page.act(Action::Solution("late-receipt".to_owned()));
+    page.act(Action::Tab(Tab::Share));
+    assert_eq!(on_screen(&page), [None, TABLE, Some(Tab::Share)]);
+
+    page.act(Action::Escape);
+    assert_eq!((on_screen(&page), page.look.dock), ([None, TABLE, None], Dock::Full));
+    page.act(Action::Escape);
+    assert_eq!(page.look.dock, Dock::Bar);
+}
+
+#[test]
+fn a_group_of_tools_leads_with_the_lessons_tabs_and_leaves_out_what_is_in_sight() {
+    let mut page = page(TABLE_FIRST).unwrap();
+    page.act(Action::OpenNamed("with-key".to_owned()));
+    assert_eq!(page.tools_in("This run"), [(Tab::Cost, "Cost"), (Tab::Timeline, "Timeline")]);
+}
+
+#[test]
+fn the_stage_takes_the_place_of_the_lessons_picture() {
     let mut page = page(TABLE_FIRST).unwrap();
     page.act(Action::SwapPicture);
-    assert_eq!(
-        (page.showing.picture(), page.look.tab, page.showing.tabs().len()),
-        (None, Tab::Exhibit(0), 3)
-    );
+    assert_eq!(on_screen(&page), [None; 3]);
+}
+
+#[test]
+fn the_explorer_is_the_picture_of_a_search_once_its_bet_is_placed() {
+    let mut page = page("").unwrap();
+    let mut experiments = LESSON.data.experiments.iter();
+    let id = &experiments.find(|it| it.search.is_some() && it.bet.is_some()).unwrap().id;
+    page.act(Action::SetUp(id.clone()));
+    assert_eq!(on_screen(&page), [None; 3]);
+    page.act(Action::Bet(id.clone(), 0));
+    assert_eq!(on_screen(&page), [Some(Tab::Explore), None, None]);
 }
 
 #[test]

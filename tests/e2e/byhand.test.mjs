@@ -1,6 +1,6 @@
 // A reader who delivers each message: the adversary of lesson 3, and the clock that takes over. Knows one lesson.
 import { assertAccessible, eventually, readerTest } from './harness.mjs';
-import { control, key, menu, node, openLesson, pick, playUntil, setSpeed, stepCount, tab } from './lesson.mjs';
+import { control, key, menu, node, openLesson, pick, playUntil, setSpeed, stepCount } from './lesson.mjs';
 import { progress, setUp } from './text.mjs';
 
 import assert from 'node:assert/strict';
@@ -40,10 +40,10 @@ async function keepOpen(page) {
 readerTest('the adversary keeps both values open for twenty deliveries by what the page says of them', async (page) => {
   await openLesson(page, '', LESSON);
   const card = await setUp(page, 'adversary');
-  assert.equal(await tab(page, 'Configurations').getAttribute('aria-selected'), 'true', 'it opens with what is worked in');
+  assert.equal(await page.locator('.pg-below > h3').textContent(), 'Configurations', 'it opens with what is worked in');
   await keepOpen(page);
   await eventually('the goal', async () => (await progress(card)) === 'reached');
-  await assertAccessible(page, '.pg-tabs');
+  await assertAccessible(page, '.pg-below');
 });
 
 readerTest('where nothing happens by itself a time-out waits for the reader, and the clock can be let at it', async (page) => {

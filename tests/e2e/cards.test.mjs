@@ -42,7 +42,7 @@ lessonTest('a search’s card has its rule turned off, and a verdict goes away w
   const card = await search(page, 'search-double-vote');
   assert.equal(await progress(card), 'reached');
   await card.getByRole('switch', { name: 'One vote a term', checked: false }).click();
-  await page.locator('#panel').getByText('The result below is for different settings.').waitFor();
+  await page.locator('.explore').getByText('The result below is for different settings.').waitFor();
   await setUp(page, 'search-double-vote');
   assert.equal(await page.locator('.explore-answer').textContent(), '');
 });

@@ -127,6 +127,7 @@ phoneTest('on a phone both stages are in sight at once', async (page) => {
   await raiseDock(page);
   await openTool(page, 'Compare');
   await begin(page).tap();
+  await page.locator('#close-tab').tap();
   await there(page).waitFor();
   for (const svg of [here(page), there(page)]) {
     const { y, height } = await svg.boundingBox();
@@ -134,8 +135,4 @@ phoneTest('on a phone both stages are in sight at once', async (page) => {
   }
   assert.equal(await overflow(page), 0);
   await assertAccessible(page, '#playground');
-  await page.locator('.dock-open').tap();
-  await page.locator('.dock-open').tap();
-  for (const svg of [here(page), there(page)]) assert.ok(await svg.isVisible(), 'half of the dock holds both');
-  assert.equal(await overflow(page), 0);
 });

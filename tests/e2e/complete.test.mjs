@@ -128,7 +128,7 @@ async function share(page, hand) {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await hand.toPlayground(await experiment(page, 'two-leaders'));
   await hand.press(byRole(page, 'button', 'Share'));
-  await hand.press(byRole(page, 'button', 'Copy the link'));
+  await hand.press(byRole(page, 'button', 'Copy link'));
   await page.locator('#panel').getByText('Copied.').waitFor();
   assert.equal(await page.evaluate(() => navigator.clipboard.readText()), await page.locator('#share-link').inputValue());
 }

@@ -1,6 +1,6 @@
 // The space-time diagram: marks, comparing two events, and cuts, by mouse, touch, and keyboard.
 import { PHONE, assertAccessible, readerTest } from './harness.mjs';
-import { control, isThere, now, openLesson, openTool, stepUntil } from './lesson.mjs';
+import { control, isThere, now, openDownloads, openLesson, openTool, stepUntil } from './lesson.mjs';
 import { openRun, status } from './text.mjs';
 
 import assert from 'node:assert/strict';
@@ -30,7 +30,7 @@ async function press(page, ...keys) {
 }
 
 async function exported(page) {
-  await openTool(page, 'Share');
+  await openDownloads(page);
   const download = page.waitForEvent('download');
   await control(page, 'Diagram as SVG').click();
   return readFile(await (await download).path(), 'utf8');
@@ -99,7 +99,7 @@ readerTest('a finger compares events and moves a cut', { viewport: PHONE, hasTou
 readerTest('a ShiViz log is drawn and compared, and a bad line is named', async (page) => {
   await openDiagram(page, CLOCKS, 'your-log');
   const draw = control(page, 'Draw it');
-  const text = page.locator('#panel').getByRole('textbox', { name: 'Your log' });
+  const text = page.locator('.import').getByRole('textbox', { name: 'Your log' });
   const status = (hasText) => page.locator('.import [role=status]', { hasText }).waitFor();
   await draw.click();
   await status('Loaded 8 events on 3 hosts.');

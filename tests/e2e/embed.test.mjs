@@ -119,7 +119,7 @@ const SANDBOXED = { serviceWorkers: 'allow' };
 readerTest('the Explorer searches in a sandboxed frame', SANDBOXED, async (page) => {
   const frame = await openSandboxed(page, `${LESSON}?embed#a=bully`);
   await frame.locator('#tools').click();
-  await frame.locator('.tools .tool', { hasText: /^Explore/ }).click();
+  await frame.locator('.tools .tool', { hasText: 'Explore' }).click();
   await frame.locator('#explore-go').click();
   await eventuallyIs('the answer', () => frame.locator('.explore-answer [role=status]').textContent(), /^(Found|Exhausted)/);
 });

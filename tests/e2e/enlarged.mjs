@@ -29,11 +29,9 @@ export async function assertFitsEnlarged(page) {
   assert.deepEqual(await beyond(page), [], 'at 400%');
   assert.ok((await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)) <= 0, 'it scrolls sideways at 400%');
   if (!(await page.locator('.dock-open').isVisible())) return;
-  for (const state of ['half', 'full']) {
-    await page.locator('.dock-open').press('Enter');
-    await page.locator(`#playground[data-dock=${state}]`).waitFor();
-    assert.deepEqual(await beyond(page), [], `at 400%, with the dock ${state}`);
-  }
+  await page.locator('.dock-open').press('Enter');
+  await page.locator('#playground[data-dock=full]').waitFor();
+  assert.deepEqual(await beyond(page), [], 'at 400%, with the dock open');
   await key(page, 'Step').press('Enter');
   assert.deepEqual(await beyond(page), [], 'at 400%, after a step');
 }

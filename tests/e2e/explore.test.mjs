@@ -31,7 +31,7 @@ lessonTest('what a search finds is told as a story in the lesson’s view, is a 
     await playFramesUntil(page, 'it ends', () => isThere(key(page, 'Play')), 50);
   });
   assert.equal(await promise(page), 'broken');
-  await tab(page, 'Steps').click();
+  await openTool(page, 'Steps');
   const lines = page.locator('.story button');
   const all = await lines.allTextContents();
   const isAt = async (told) => {
@@ -64,7 +64,7 @@ lessonTest('the states of a search can be walked over, by mouse and by key, and 
   await found.click();
   assert.match(await page.locator('.explore-states [role=status]').textContent(), /node 0: leader, term 1; .*node 2: leader, term 1/);
   await page.locator('.explore-may > summary').click();
-  await assertAccessible(page, '.pg-tabs');
+  await assertAccessible(page, '.pg-picture');
   await page.locator('.tree-details').getByRole('button', { name: 'Go there' }).click();
   assert.equal(await promise(page), 'broken');
   await found.press('ArrowLeft');

@@ -1,6 +1,6 @@
 // The judge's page, and the same panel in a lesson: opening a history, reading the verdict, changing it, and taking it along.
 import { assertAccessible, readerTest } from './harness.mjs';
-import { openTool } from './lesson.mjs';
+import { openDownloads } from './lesson.mjs';
 import { playSolution, progress, setUp } from './text.mjs';
 
 import assert from 'node:assert/strict';
@@ -181,17 +181,17 @@ readerTest('in a lesson, a drag reaches the goal, and the readers load only for 
   await card.getByRole('button', { name: 'Play the solution' }).click();
   await bar(page, 'B: read x 1, called at 62').waitFor();
 
-  await openTool(page, 'Share');
+  await openDownloads(page);
   assert.match(await save(page, 'Jepsen history.edn'), /:type :ok.*:f :read.*:value 2/);
 });
 
 readerTest('a lock’s run is replayed for its history, and a run without one says why', async (page) => {
   await open(page, 'lessons/09-distributed-locking/');
   await playSolution(page, 'lost-release');
-  await openTool(page, 'Share');
+  await openDownloads(page);
   assert.match(await save(page, 'Jepsen history.edn'), /:type :ok.*:f :cas/);
 
   await open(page, 'sandbox/03-flp-impossibility/');
-  await openTool(page, 'Share');
+  await openDownloads(page);
   await page.getByText('This run has no history for a checker').waitFor();
 });

@@ -67,15 +67,32 @@ export function picture(page) {
   });
 }
 
-/** Opens a panel, or the lab: by its tab if it has one, or else from Tools. views.test.mjs does the same by mouse and by keyboard. */
-export async function openTool(page, title) {
-  await page.evaluate(async (wanted) => {
-    const find = (selector) => [...document.querySelectorAll(selector)].find((one) => one.firstChild.textContent.trim() === wanted);
-    if (!find('[role=tab]')) document.getElementById('tools').click();
-    await window.rendered();
-    (find('[role=tab]') ?? find('.tools .tool')).click();
+/** Opens a panel, or the lab, unless it is in sight. views.test.mjs does the same by mouse and by keyboard. */
+export const pickTool = (page, title) =>
+  page.evaluate(async (wanted) => {
+    const find = (selector, matches) => [...document.querySelectorAll(selector)].find(matches);
+    const isTitled = (one) => one.firstChild.textContent.trim() === wanted;
+    const isListed = (one) => one.lastChild.textContent.split(' · ').includes(wanted);
+    if (find('.picture-title, .pg-below > h3', isTitled)) return;
+
+    if (!find('[role=tab], #share', isTitled)) {
+      document.getElementById('tools').click();
+      await window.rendered();
+      find('.pg-title .tool', (one) => isTitled(one) || isListed(one)).click();
+      await window.rendered();
+    }
+    find('[role=tab], #share', isTitled)?.click();
   }, title);
+
+/** Does the same, and waits for the panel. */
+export async function openTool(page, title) {
+  await pickTool(page, title);
   await loaded(page);
+}
+
+export async function openDownloads(page) {
+  await openTool(page, 'Share');
+  await page.locator('.share-files').evaluate((files) => (files.open = true));
 }
 
 /** Waits for the parts of the playground that load when they are shown. */
@@ -104,7 +121,7 @@ export const opened = (page) => page.locator('.pg-wait').waitFor({ state: 'detac
 
 /** On a phone, opens all of the playground. */
 export async function raiseDock(page) {
-  while ((await dock(page)) !== 'full') await page.locator('.dock-open').click();
+  if ((await dock(page)) !== 'full') await page.locator('.dock-open').click();
 }
 
 /** The link that the page offers for the moment that it shows; it carries the fingerprint. */

@@ -12,14 +12,14 @@ import { pages } from '../../scripts/dist.mjs';
 
 const LESSONS = pages().filter((page) => page.startsWith('lessons/')).map((page) => page.replace(/index\.html$/, ''));
 const SHIFT_MAX = 0.02;
-/** At first sight on a laptop: the least share of the playground that the picture has, and the most controls and tabs. */
-const CALM = { share: 0.45, controls: 14, tabs: 3 };
+/** At first sight on a laptop: the least share of the playground that the picture has with its evidence, and the most controls and tabs. */
+const CALM = { share: 0.65, controls: 15, tabs: 0 };
 const overflow = (page, selector = 'html') => page.evaluate((one) => document.querySelector(one).scrollWidth - document.querySelector(one).clientWidth, selector);
 
 /** Runs in the page. Things on the stage are part of the picture, not controls. */
 function firstSight() {
   const area = (selector) => {
-    const { width, height } = document.querySelector(selector).getBoundingClientRect();
+    const { width, height } = document.querySelector(selector)?.getBoundingClientRect() ?? new DOMRect();
     return width * height;
   };
   const isSeen = (one) => {
@@ -28,7 +28,7 @@ function firstSight() {
   };
   const count = (selector) => [...document.querySelectorAll(`#playground :is(${selector})`)].filter(isSeen).length;
   return {
-    share: area('#playground [data-picture]') / area('#playground'),
+    share: (area('#playground [data-picture]') + area('.pg-below')) / area('#playground'),
     controls: count('a[href], button, input, select, summary, [role=separator]'),
     tabs: count('[role=tab]'),
   };
@@ -81,11 +81,15 @@ async function tryPanelsAndAlgorithms() {
     if (find('#panel').childElementCount === 0) wrong.push(`${what}: the panel is empty`);
     if (find('.pg-notice')) wrong.push(`${what}: ${find('.pg-notice').textContent}`);
   };
-  for (const tab of document.querySelectorAll('[role=tab]')) {
-    tab.click();
-    await check(tab.id);
+  for (const group of document.querySelectorAll('.tool-groups .tool, #share')) {
+    group.click();
+    await window.rendered();
+    for (const tab of document.querySelectorAll('[role=tab]')) {
+      tab.click();
+      await check(tab.id);
+    }
   }
-  find('[role=tab]').click();
+  find('.tool-groups .tool').click();
   for (const option of find('#algorithm').options) {
     option.selected = true;
     option.parentElement.dispatchEvent(new Event('change', { bubbles: true }));
@@ -164,10 +168,13 @@ readerTest('in the middle of a run, each panel of the lab is accessible', async 
   await steps(page, 25);
   await removeText(page);
   await assertAccessible(page);
-  await throughTabs(page, '[role=tab]', async () => {
-    await assertAccessible(page, '.pg-tabs');
-    await assertSpoken(page);
-  });
+  for (const group of await page.locator('.tool-groups .tool, #share').all()) {
+    await group.click();
+    await throughTabs(page, '[role=tab]', async () => {
+      await assertAccessible(page, '.pg-tabs');
+      await assertSpoken(page);
+    });
+  }
 });
 
 for (const lesson of LESSONS) {
@@ -197,6 +204,7 @@ for (const lesson of LESSONS) {
     await assertTextAccessible(page);
     await removeText(page);
     await openLab(page);
+    await page.locator('.tool-groups .tool').first().click();
     // The exhibits of its own. What the other panels look like does not depend on the lesson.
     await throughTabs(page, '[role=tab][id^=tab-exhibit]', () => assertAccessible(page, '#panel'));
 

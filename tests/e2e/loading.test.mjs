@@ -1,18 +1,12 @@
 // When a page loads its program, and the panels that load when they are opened.
 import { eventually, readerTest } from './harness.mjs';
-import { LESSON, control, key, now, openLesson, openTool } from './lesson.mjs';
+import { LESSON, control, key, now, openLesson, openTool, pickTool } from './lesson.mjs';
 
 import assert from 'node:assert/strict';
 import { pages } from '../../scripts/dist.mjs';
 
 const TOOLS = '**/tools-*.wasm';
 const live = (page) => page.locator('#playground[data-live]');
-
-/** Unlike `openTool`, this does not wait for the panel. */
-async function pickTool(page, hasText) {
-  await page.locator('#tools').click();
-  await page.locator('.tools .tool', { hasText: new RegExp(`^${hasText}`) }).click();
-}
 
 /** Collects the WebAssembly files that a page asks for. */
 function watchPrograms(page) {

@@ -45,8 +45,7 @@ async function playUntil(page, what, probe) {
 }
 
 async function linkOf(page) {
-  await page.click('#tools');
-  await page.click('.tools .tool', /^Share/);
+  await page.click('#share');
   await eventually('the link', async () => (await count(page, '[role=tabpanel] input[readonly], [role=tabpanel] textarea[readonly]')) > 0);
   return page.evaluate(() => [...document.querySelectorAll('[role=tabpanel] input[readonly], [role=tabpanel] textarea[readonly]')].map((one) => one.value).find((value) => value.includes('#s=')));
 }

@@ -1,7 +1,7 @@
 // What a reader does in the panels: goes through the tabs, turns knobs, takes a run along and opens one. Knows one lesson.
 import { WAIT_MS_MAX } from './eventually.mjs';
 import { eventually, readerTest } from './harness.mjs';
-import { control, isThere, key, openLab, openLesson, openTool, pick, playUntil, setSpeed, stepCount, steps } from './lesson.mjs';
+import { control, isThere, key, openDownloads, openLab, openLesson, openTool, pick, playUntil, setSpeed, stepCount, steps } from './lesson.mjs';
 import { labTest, lessonTest } from './tests.mjs';
 import { openRun } from './text.mjs';
 
@@ -21,7 +21,7 @@ const moment = (page) => page.locator('.readout b').textContent();
 const verdict = (page) => page.locator('.panel div[role=status]');
 
 labTest('arrow keys, Home and End go through the tabs, and the panel follows', async (page) => {
-  await page.locator('#tab-rules').click();
+  await openTool(page, 'Rules');
   const isAt = (id) =>
     eventually(`at ${id}`, async () => {
       const focused = await page.evaluate(() => document.activeElement?.id);
@@ -29,7 +29,7 @@ labTest('arrow keys, Home and End go through the tabs, and the panel follows', a
       return focused === id && panel === id && (await page.locator('[role=tab][aria-selected=true]').getAttribute('id')) === id;
     });
   await isAt('tab-rules');
-  for (const [key, id] of [['ArrowRight', 'tab-invariants'], ['End', 'tab-share'], ['ArrowRight', 'tab-exhibit-0'], ['ArrowLeft', 'tab-share'], ['Home', 'tab-exhibit-0']]) {
+  for (const [key, id] of [['ArrowRight', 'tab-invariants'], ['ArrowRight', 'tab-rules'], ['ArrowLeft', 'tab-invariants'], ['Home', 'tab-rules'], ['End', 'tab-invariants']]) {
     await page.keyboard.press(key);
     await isAt(id);
   }
@@ -104,7 +104,7 @@ labTest('a row of the log leads back to its moment', async (page) => {
 
 labTest('each file that is on offer can be saved under the page’s policy', async (page) => {
   const reached = await advance(page, 20);
-  await openTool(page, 'Share');
+  await openDownloads(page);
   const saved = {};
   for (const name of ['Scenario file', 'Events as JSON', 'ShiViz log', 'Diagram as SVG', 'Stage as SVG']) {
     const [download] = await Promise.all([page.waitForEvent('download'), control(page, name).click()]);
@@ -128,7 +128,7 @@ labTest('a copied link and a saved file open the same moment; a cut link is refu
   const reached = await advance(page, 30);
   await openTool(page, 'Share');
   const before = await moment(page);
-  await control(page, 'Copy the link').click();
+  await control(page, 'Copy link').click();
   await verdict(page).getByText('Copied.').waitFor();
   const link = await page.evaluate(() => navigator.clipboard.readText());
   await key(page, 'Step').click();
@@ -198,13 +198,13 @@ readerTest('a run is played ahead for its averages, stays where it is, and is sh
 
 lessonTest('outside the lab, Share saves the stage, and says where the diagram can be saved', async (page) => {
   await steps(page, 9);
-  await openTool(page, 'Share');
+  await openDownloads(page);
   await Promise.all([page.waitForEvent('download'), control(page, 'Stage as SVG').click()]);
   await control(page, 'Diagram as SVG').evaluateAll((buttons) => buttons[0]?.click());
   assert.match(await page.locator('#panel').innerText(), /\blab\b/);
 });
 
-readerTest('a table’s panel follows the rows that are added, until the reader scrolls up', { viewport: { width: 1366, height: 650 } }, async (page) => {
+readerTest('a table’s panel follows the rows that are added, until the reader scrolls up', { viewport: { width: 1000, height: 400 } }, async (page) => {
   await openLesson(page, '', 'lessons/07-paxos/');
   await openRun(page, 'duel-ended');
   await openTool(page, 'Ballots');

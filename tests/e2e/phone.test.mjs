@@ -1,7 +1,7 @@
-// The lesson on a phone: the playground is docked below the text, and rises as far as the reader wants.
+// The lesson on a phone: the playground is docked below the text, or has the whole screen.
 import { playFrames, playFramesUntil, withFramesHeld } from './frames.mjs';
 import { LAPTOP, PHONE, TOUCH, eventually, readerTest } from './harness.mjs';
-import { dock, isThere, key, leaders, menu, message, node, now, openLesson, stage, stepUntil } from './lesson.mjs';
+import { control, dock, isThere, key, leaders, menu, message, node, now, openLesson, scrubber, stage, stepUntil } from './lesson.mjs';
 import { linkText } from './links.mjs';
 import { phoneTest } from './tests.mjs';
 import { openRun, paragraph, setUp } from './text.mjs';
@@ -15,7 +15,7 @@ const share = async (page, locator) => {
   return { ...box, bottom: box.y + box.height, seen: Math.min(box.y + box.height, page.viewportSize().height) - Math.max(box.y, 0) };
 };
 
-phoneTest('the dock rises from a bar to half the screen, to all of it, and back', async (page) => {
+phoneTest('the dock rises from a bar to the whole screen, and back', async (page) => {
   assert.equal(await dock(page), 'bar');
   assert.ok(!(await stage(page).isVisible()));
   const bar = await share(page, page.locator('.dock'));
@@ -23,36 +23,29 @@ phoneTest('the dock rises from a bar to half the screen, to all of it, and back'
   assert.equal(await opener(page).getAttribute('aria-expanded'), 'false');
 
   await opener(page).tap();
-  assert.equal(await dock(page), 'half');
-  assert.ok(await stage(page).isVisible());
-  await eventually('half of the screen', async () => {
-    const { y } = await share(page, page.locator('#playground'));
-    return y > PHONE.height * 0.2 && y < PHONE.height * 0.65;
-  });
-  assert.ok(await key(page, 'Play').isVisible(), 'the transport is within reach');
+  assert.deepEqual(await page.locator('#playground').boundingBox(), { x: 0, y: 0, ...PHONE });
+  assert.ok((await stage(page).boundingBox()).height >= PHONE.height * 0.6);
+  assert.ok((await scrubber(page).boundingBox()).width >= PHONE.width * 0.9);
 
-  await opener(page).tap();
-  assert.equal(await dock(page), 'full');
-  await eventually('nearly all of the screen', async () => (await share(page, page.locator('#playground'))).y < PHONE.height * 0.15);
-  assert.ok(await page.getByRole('tablist').isVisible());
-
-  await opener(page).tap();
+  await control(page, 'Back to the Text').tap();
   assert.equal(await dock(page), 'bar');
   assert.equal(await opener(page).getAttribute('aria-expanded'), 'false');
 });
 
 phoneTest('Escape lowers the dock to its bar, from wherever in it the focus is', async (page) => {
   await opener(page).tap();
-  await eventually('half', async () => (await dock(page)) === 'half');
+  await eventually('full', async () => (await dock(page)) === 'full');
   await node(page, 1).focus();
   await page.keyboard.press('Escape');
   await eventually('bar', async () => (await dock(page)) === 'bar');
 });
 
-phoneTest('the bar plays, and tells what happens', async (page) => {
+phoneTest('the bar plays on the whole screen, and tells what happens once the reader is back in the text', async (page) => {
   const words = () => page.locator('.dock-words').textContent();
   const atRest = await words();
   await page.locator('.dock').getByRole('button', { name: 'Play', exact: true }).tap();
+  assert.equal(await dock(page), 'full');
+  await opener(page).tap();
   await eventually('time passes', async () => (await now(page)) > 15_000);
   await withFramesHeld(page, () => playFramesUntil(page, 'a caption', async () => (await words()) !== atRest));
   await page.locator('.dock').getByRole('button', { name: 'Pause', exact: true }).tap();
@@ -60,7 +53,7 @@ phoneTest('the bar plays, and tells what happens', async (page) => {
 });
 
 phoneTest('the lesson does not scroll sideways on a phone, whatever the dock shows', async (page) => {
-  for (const state of ['bar', 'half', 'full']) {
+  for (const state of ['bar', 'full']) {
     await eventually(state, async () => (await dock(page)) === state);
     assert.ok((await overflow(page)) <= 0, `${state}: ${await overflow(page)} px too wide`);
     await opener(page).tap();
@@ -98,7 +91,7 @@ phoneTest('one tap on a message stops the run and offers Drop', async (page) => 
     await message(page, 1, 3).locator('.msg-shape').tap({ force: true });
     assert.ok(await isThere(key(page, 'Play')), 'the run has stopped');
   });
-  await page.locator('.msg-drop .drop-label').tap();
+  await menu(page).getByRole('button', { name: 'Drop' }).tap();
   assert.deepEqual([await message(page, 1, 3).count(), await page.locator('.loss[data-state=dropped]').count(), await menu(page).count()], [0, 1, 0]);
 });
 
@@ -110,13 +103,11 @@ phoneTest('every control of the transport is large enough for a finger', async (
   }
 });
 
-phoneTest('the switch that an experiment needs is in sight above the dock, and no button covers a node', async (page) => {
+phoneTest('the switch that an experiment needs opens beside the stage, and no button covers a node', async (page) => {
   const card = await setUp(page, 'forget-vote');
-  assert.equal(await dock(page), 'half');
-  await eventually('nothing covers the switch', () => card.getByRole('switch').evaluate((one) => {
-    const { x, y } = one.getBoundingClientRect();
-    return document.elementFromPoint(x + 10, y + 10) === one;
-  }));
+  await control(page, 'Open card').tap();
+  await page.locator('#panel').getByRole('switch').tap();
+  assert.ok(!(await card.getByRole('switch').isChecked()));
   const boxes = (selector) => page.locator(selector).evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
   const cards = await boxes('.node-disc');
   for (const button of await boxes('.pg-stage .btn')) {
@@ -127,14 +118,9 @@ phoneTest('the switch that an experiment needs is in sight above the dock, and n
 phoneTest('the sentence stands under the picture, and a menu leaves the stage free', async (page) => {
   await openRun(page, 'deaf-node');
   assert.ok((await page.locator('.caption').boundingBox()).height > 40);
-  for (const state of ['half', 'full']) {
-    await eventually(state, async () => (await dock(page)) === state);
-    await node(page, 3).locator('.node-disc').tap();
-    const [box, free] = [await share(page, menu(page)), await share(page, stage(page))];
-    assert.ok(box.bottom <= free.y + 1 || box.y >= free.bottom - 1, state);
-    await menu(page).getByRole('button', { name: 'Close' }).tap();
-    await opener(page).tap();
-  }
+  await node(page, 3).locator('.node-disc').tap();
+  const box = await share(page, menu(page));
+  assert.ok(box.y >= (await share(page, stage(page))).bottom - 1 && box.bottom <= PHONE.height);
 });
 
 readerTest('a page that is not there does not scroll sideways on a phone either', { ...TOUCH, missing: 'nothing' }, async (page) => {
@@ -145,8 +131,8 @@ readerTest('a page that is not there does not scroll sideways on a phone either'
 readerTest('a run opened by a link is in sight on a phone', TOUCH, async (page) => {
   await openLesson(page, `#s=${linkText({ atUs: 900_000 })}`);
   await stage(page).waitFor();
-  assert.equal(await dock(page), 'half');
-  await page.locator('.dock-close').tap();
+  assert.equal(await dock(page), 'full');
+  await opener(page).tap();
   assert.equal(await dock(page), 'bar');
 });
 

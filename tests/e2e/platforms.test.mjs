@@ -1,6 +1,6 @@
 // What other browsers and devices need of a page, as far as Chromium can stand in for them.
 import { TOUCH, eventually, readerTest } from './harness.mjs';
-import { openLesson, tab } from './lesson.mjs';
+import { openLesson, openTool } from './lesson.mjs';
 
 import assert from 'node:assert/strict';
 
@@ -31,7 +31,7 @@ readerTest('no field on a touch screen has text under 16 px, which makes an iPho
       fields.filter((field) => parseFloat(getComputedStyle(field).fontSize) < 16).map((field) => field.outerHTML.slice(0, 80)));
   await openLesson(page, '', 'sandbox/08-leader-election/');
   for (const name of ['Settings', 'Share']) {
-    await tab(page, name).click();
+    await openTool(page, name);
     await page.locator('#panel input.field').first().waitFor();
     assert.deepEqual(await small(), [], name);
   }

@@ -1,8 +1,8 @@
 // An experiment's loop in the playground: the bet, the marked move, the way back, and the goal. tests/controller has its logic.
 import assert from 'node:assert/strict';
 import { playFramesUntil, withFramesHeld } from './frames.mjs';
-import { TOUCH, assertAccessible, eventually, eventuallyIs, readerTest } from './harness.mjs';
-import { assertFocused, control, dock, isThere, key, menu, node, openLesson, pick, point, promise, task, time } from './lesson.mjs';
+import { LAPTOP, TOUCH, assertAccessible, eventually, eventuallyIs, readerTest } from './harness.mjs';
+import { assertFocused, control, dock, isThere, key, menu, node, openLesson, pick, point, promise, stage, task, time } from './lesson.mjs';
 import { animations } from './motion.mjs';
 import { bets, experiment, isPlaced, progress, setUp, setUpButton, status } from './text.mjs';
 
@@ -71,7 +71,7 @@ readerTest('the bet comes before the goal, the move is marked, a missed one can 
   }
 
   await point(page, marked(page));
-  assert.match(await menu(page).locator('.menu-item').first().and(page.locator('[data-first]')).textContent(), /^Hold/);
+  assert.match(await menu(page).locator('[data-wanted]').textContent(), /^Hold/);
   await holdToGoal(page);
   assert.deepEqual([await state(page), await progress(card), await promise(page)], ['reached', 'reached', 'broken']);
   assert.equal(await status(card).textContent(), `Reached at ${await page.locator('.readout b').textContent()}.`);
@@ -93,7 +93,6 @@ readerTest('on a phone, the task and the stage are in sight together from the be
   await control(page, 'No bet').tap();
   await together('step');
   await marked(page).locator('.msg-shape').tap();
-  await together('step');
   assert.ok(await isInSight(menu(page)), 'the task covers no part of the menu');
   await holdToGoal(page);
   await together('reached');
@@ -101,6 +100,28 @@ readerTest('on a phone, the task and the stage are in sight together from the be
   assert.equal(await dock(page), 'bar');
   await eventually('the explanation is in sight', () => isInSight(card.locator('.happened > summary')));
 });
+
+for (const [screen, settings] of [['laptop', { viewport: LAPTOP }], ['phone', TOUCH]]) {
+  readerTest(`on a ${screen}, the stage keeps its place and size from the bet to the end of Why?`, settings, async (page) => {
+    await openLesson(page, '', EXACTLY_ONCE);
+    await setUpButton(await experiment(page, 'late-receipt')).click();
+    await eventuallyIs('the bet', () => state(page), 'bet');
+    const atBet = await stage(page).boundingBox();
+    assert.ok(atBet.height >= 470, `a stage of ${atBet.height} px`);
+
+    for (const deed of [
+      () => control(page, 'No bet').click(),
+      () => control(page, 'Share').click(),
+      () => control(page, 'Close this tool').click(),
+      () => point(page, marked(page)),
+      () => holdToGoal(page),
+      () => control(page, 'Why?').click(),
+    ]) {
+      await deed();
+      assert.deepEqual(await stage(page).boundingBox(), atBet, `${deed}`);
+    }
+  });
+}
 
 readerTest('a command’s form opens with the argument that the task names', async (page) => {
   await openLesson(page);

@@ -260,7 +260,7 @@ for (const [width, height] of [[1280, 720], [1920, 1080]]) {
     await page.keyboard.press('Escape');
     await eventually('the menu is closed', async () => (await menu(page).count()) === 0);
     assert.ok(page.url().endsWith('?present'), 'Escape closed the menu and no more');
-    await control(page, 'Panels').click();
+    await openTool(page, 'Events');
     assert.ok(await page.locator('.pg-tabs').isVisible());
     await assertAccessible(page);
     await page.keyboard.press('Escape');

@@ -7,7 +7,7 @@ import { openRun } from './text.mjs';
 async function begin(page) {
   await openRun(page, 'first-election');
   await page.evaluate(() => {
-    document.querySelector('.dock-close').click();
+    document.querySelector('.dock-open[aria-expanded=true]')?.click();
     document.activeElement.blur();
     scrollTo({ top: 0, behavior: 'instant' });
   });

@@ -6,9 +6,10 @@ import { playFramesUntil, withFramesHeld } from './frames.mjs';
 import { follow, isThere, opened, setSpeed, task } from './lesson.mjs';
 import { DIST } from '../../scripts/dist.mjs';
 
-/** Opens every disclosure around what a locator finds, and resolves to the locator. */
+/** Opens every disclosure around what a locator finds, closes the tool that would cover it, and resolves to the locator. */
 export async function unfolded(locator) {
   await locator.evaluate((one) => {
+    document.getElementById('close-tab')?.click();
     for (let around = one.parentElement; around; around = around.parentElement) if (around.matches('details')) around.open = true;
   });
   return locator;

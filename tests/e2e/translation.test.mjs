@@ -1,7 +1,7 @@
 // A page that the browser translates says what it would say in English, at every moment.
 import { playFrames, withFramesHeld } from './frames.mjs';
 import { eventuallyIs, readerTest } from './harness.mjs';
-import { LESSON, live, node, now, openLesson, steps } from './lesson.mjs';
+import { LESSON, live, node, now, openLesson, steps, tab } from './lesson.mjs';
 import { experiment, playSolution, question } from './text.mjs';
 import { check, openTask, shipped, write } from './workbench.mjs';
 
@@ -72,7 +72,8 @@ sameTest('the sandbox', { open: (page) => openLesson(page, '', 'sandbox/08-leade
   await node(page, 1).press('Enter');
   await look();
   await page.keyboard.press('Escape');
-  for (const name of ['inspector', 'log', 'invariants']) {
+  for (const [group, name] of [['Nodes', 'inspector'], ['This run', 'log'], ['Algorithm', 'invariants']]) {
+    await page.locator('.tool-groups .tool', { hasText: new RegExp(`^${group}`, 'i') }).click();
     await page.locator(`#tab-${name}`).click();
     await page.locator('#playground .loading').waitFor({ state: 'detached' });
     await steps(page, 8);
@@ -146,11 +147,12 @@ readerTest('prose, cards, captions, and buttons are translated, and code, values
   await node(page, 1).press('Enter');
   await page.keyboard.press('Escape');
   await page.locator('#tools').click();
-  await page.locator('.tools .tool', { hasText: /^Inspector/ }).click();
+  await page.locator('.tools .tool', { hasText: 'Inspector' }).click();
   await assertVerbatim('.fields dd');
   await playSolution(page, 'two-writes');
   await page.locator('#tools').click();
-  await page.locator('.tools .tool', { hasText: /^Logs/ }).click();
+  await page.locator('.tools .tool', { hasText: 'Logs' }).click();
+  await tab(page, 'Logs').click();
   await assertVerbatim('td.cell');
 });
 

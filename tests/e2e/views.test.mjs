@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { playFramesUntil, withFramesHeld } from './frames.mjs';
 import { WIDE, assertAccessible, eventually, readerTest } from './harness.mjs';
-import { isThere, key, live, openLab, openLesson, openTool, pause, raiseDock, stage, stepUntil, tab } from './lesson.mjs';
+import { control, isThere, key, live, openLab, openLesson, openTool, pause, raiseDock, stage, stepUntil, tab } from './lesson.mjs';
 import { labTest, lessonTest } from './tests.mjs';
 import { openRun, paragraph } from './text.mjs';
 
@@ -21,17 +21,33 @@ const share = (page) =>
   });
 const isNear = (page, percent) => eventually(`about ${percent}%`, async () => Math.abs((await share(page)) - percent) <= 1);
 
-lessonTest('Tools has every panel, which opens as one of at most three tabs until it is closed', async (page) => {
-  const own = await tabs(page);
+lessonTest('Tools has every panel in eight entries, and one opens over the text while the stage stays', async (page) => {
+  const before = await stage(page).boundingBox();
+  assert.deepEqual(await tabs(page), []);
   await page.locator('#tools').click();
-  const titles = await page.locator('.tools .tool').evaluateAll((all) => all.map((one) => one.firstChild.textContent));
-  for (const title of ['Timeline', 'Rules', 'Invariants', 'Events', 'Inspector', 'Explore', 'Compare', 'Cost', 'Settings', 'Legend', 'Share']) assert.ok(titles.includes(title), title);
+  const entries = await page.locator('.tools .tool').allTextContents();
+  assert.equal(entries.length, 8);
+  for (const title of ['Logs', 'Timeline', 'Rules', 'Invariants', 'Events', 'Inspector', 'Explore', 'Compare', 'Cost', 'Settings', 'Legend']) assert.ok(entries.join().includes(title), title);
   await assertAccessible(page, '.pg-title');
-  await tool(page, 'Cost').click();
-  assert.deepEqual(await tabs(page), [...own.slice(0, 2), 'tab-cost']);
-  assert.deepEqual([await page.locator('.tools').count(), await focused(page)], [0, 'tab-cost']);
-  await page.locator('#close-tab').click();
-  assert.deepEqual(await tabs(page), own);
+
+  await tool(page, 'This run').click();
+  assert.deepEqual(await tabs(page), ['tab-timeline', 'tab-log', 'tab-cost']);
+  assert.deepEqual([await page.locator('.tools').count(), await focused(page)], [0, 'tab-timeline']);
+  const { x, width } = await page.locator('.pg-tabs').boundingBox();
+  assert.ok(x >= 0 && x + width <= before.x);
+  assert.deepEqual(await stage(page).boundingBox(), before);
+
+  await page.keyboard.press('Escape');
+  assert.deepEqual([await tabs(page), await focused(page)], [[], 'tools']);
+});
+
+readerTest('Share is there from the start and leads with its link, and Settings leads with the number of nodes', async (page) => {
+  await openLesson(page);
+  await control(page, 'Share').click();
+  assert.equal(await page.locator('#panel button').first().textContent(), 'Copy link');
+  assert.ok(!(await control(page, 'Scenario file').isVisible()));
+  await openTool(page, 'Settings');
+  assert.match(await page.locator('#panel .setting').first().textContent(), /^Nodes/);
 });
 
 lessonTest('the list of tools closes with a click beside it, and with Escape, which leaves the focus on its button', async (page) => {
@@ -51,7 +67,7 @@ lessonTest('where an exhibit is the picture, it trades places with the stage', a
   const title = await page.locator('.picture-title').textContent();
   await page.locator('#swap').click();
   assert.ok(await page.locator('[data-picture] svg.stage').isVisible());
-  assert.equal(await page.locator('[role=tab][aria-selected=true]').textContent(), title);
+  assert.equal(await page.locator('#swap').textContent(), `Show “${title}”`);
   await page.locator('#swap').click();
   assert.equal(await stage(page).count(), 0);
 });
@@ -71,7 +87,7 @@ readerTest('the lab shows everything at once, and is remembered with the size of
   for (const labOnly of [divider(page), key(page, 'Next mark'), page.locator('.pg-diagram')]) assert.equal(await labOnly.count(), 0);
   await page.locator('#tools').click();
   await tool(page, 'Open the lab').click();
-  for (const part of [stage(page), page.locator('.pg-diagram'), tab(page, 'Share')]) await part.waitFor();
+  for (const part of [stage(page), page.locator('.pg-diagram'), tab(page, 'Logs')]) await part.waitFor();
   assert.ok((await page.locator('#playground').boundingBox()).width >= WIDE.width - 20);
   assert.ok(!(await paragraph(page).isVisible()));
 

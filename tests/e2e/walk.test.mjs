@@ -117,7 +117,7 @@ readerTest('a reader elects, crashes, cuts, heals, rewinds, branches, and sends 
 
   // The run is sent, and opened by somebody else.
   await openTool(page, 'Share');
-  await control(page, 'Copy the link').click();
+  await control(page, 'Copy link').click();
   await page.getByText('Copied.', { exact: true }).waitFor();
   const link = await page.evaluate(() => navigator.clipboard.readText());
   const somebody = await openReader();

@@ -57,7 +57,7 @@ readerTest('a task is done by names and roles alone, and what happens is read ou
   const editor = page.getByRole('textbox', { name: /^Your script/ });
   await openTask(page, 'unique-ids');
   await press(button('Tools'));
-  await press(button(/^Explore/));
+  await press(button(/^Other runs/));
   await press(button('Search'));
   await heard.hear(/^Found: “No id twice” breaks in 2 steps/);
 

@@ -28,9 +28,8 @@ readerTest('at 400% the docked playground leaves room for the text, and Escape o
   const height = ENLARGED.viewport.height;
   assert.ok((await top(page.locator('#playground'))) > height * 0.7, 'the bar is one line');
   await page.locator('.dock-open').press('Enter');
-  await eventually('half', async () => (await dock(page)) === 'half');
-  assert.ok((await top(page.locator('#playground'))) > height * 0.35, 'half of it leaves lines of text');
-  assert.equal(await page.locator('.site-head').evaluate((head) => getComputedStyle(head).position), 'static', 'no header stands over them');
+  await eventually('full', async () => (await dock(page)) === 'full');
+  assert.equal(await page.locator('.site-head').evaluate((head) => getComputedStyle(head).position), 'static', 'no header stands over the text');
   await node(page, 1).focus();
   await page.keyboard.press('Escape');
   await eventually('bar', async () => (await dock(page)) === 'bar');
@@ -41,21 +40,19 @@ readerTest('at 400% nothing lies over what has the focus, in the text and in the
   await openLesson(page);
   await walk(page, 40);
   await page.locator('.dock-open').press('Enter');
-  await eventually('half', async () => (await dock(page)) === 'half');
+  await eventually('full', async () => (await dock(page)) === 'full');
   await setUpButton(await experiment(page, 'two-writes')).focus();
   await walk(page, 20);
   await walk(page, 20, 'Shift+Tab');
-  await page.locator('.dock-open').focus();
+  await page.locator('.dock-open').press('Enter');
   await walk(page, 25);
 });
 
 readerTest('a docked playground that covers the text makes way when the focus goes back to it', ENLARGED, async (page) => {
   await openLesson(page);
   await setUpButton(await experiment(page, 'crash')).focus();
-  for (const state of ['half', 'full']) {
-    await page.locator('.dock-open').press('Enter');
-    await eventually(state, async () => (await dock(page)) === state);
-  }
+  await page.locator('.dock-open').press('Enter');
+  await eventually('full', async () => (await dock(page)) === 'full');
   await page.locator('.dock-open').focus();
   await page.keyboard.press('Shift+Tab');
   await page.keyboard.press('Enter');
@@ -171,9 +168,10 @@ for (const colorScheme of ['light', 'dark']) {
 readerTest('with forced colours nodes, messages, switches and what has the focus can still be seen', { forcedColors: 'active' }, async (page) => {
   await openLesson(page);
   await stepUntil(page, 'a leader', async () => (await leaders(page).count()) === 1);
-  await openTool(page, 'Settings');
+  await openTool(page, 'Rules');
   const ground = (selector, of) => page.locator(selector).first().evaluate((one, of) => getComputedStyle(one, of).backgroundColor, of);
   assert.notEqual(await ground('.tab[aria-selected=true]'), await ground('.tab[aria-selected=false]'), 'which tab is open');
+  await openTool(page, 'Settings');
   const [on, off] = await Promise.all([':checked', ':not(:checked)'].map((state) => ground(`.switch input${state}`, '::before')));
   assert.notEqual(on, off, 'which switches are on');
   for (const lever of [on, off]) assert.notEqual(lever, await ground('.switch input'), 'a lever stands out from its switch');

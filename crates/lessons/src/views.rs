@@ -1,5 +1,5 @@
-//! What the playground shows of a run: its picture, its tabs, its promise, and the actions that its
-//! menus put first. Authors choose these in a lesson's `views.toml`.
+//! What the playground shows of a run: its picture, its panels, its promise, and the actions that its
+//! menus mark. Authors choose these in a lesson's `views.toml`.
 
 mod verdict;
 
@@ -44,9 +44,11 @@ pub struct Promise {
 pub struct View {
     /// The large picture; the stage if `None`.
     pub picture: Option<Panel>,
-    /// The tabs under it. The first is open.
+    /// The panel under it, for evidence that the picture does not show.
+    pub below: Option<Panel>,
+    /// The panels that come first among the tools.
     pub tabs: Vec<Panel>,
-    /// The deeds and commands that menus offer first, by name.
+    /// The deeds and commands that menus mark, by name.
     pub actions: Vec<String>,
     /// The main promise; the algorithm's first invariant if `None`.
     pub promise: Option<Promise>,
@@ -54,7 +56,7 @@ pub struct View {
     pub models: bool,
     /// Whether slow and lossy links look like any other, for the reader to find.
     pub hides_network: bool,
-    /// Whether the picture or a tab answers the experiment's bet. Until that is placed, only the stage is shown.
+    /// Whether the picture or the panel under it answers the experiment's bet. Until that is placed, only the stage is shown.
     pub answers_bet: bool,
     /// How much of the run is worth watching, in virtual microseconds. The automatic speed winds
     /// through its routine in twelve seconds.
@@ -68,6 +70,7 @@ impl Default for View {
         let tool = |name: &str| Panel::Tool(name.to_owned());
         View {
             picture: None,
+            below: None,
             tabs: vec![Panel::Exhibit(0), tool("Timeline"), tool("Rules")],
             actions: Vec::new(),
             promise: None,

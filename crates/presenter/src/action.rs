@@ -66,7 +66,7 @@ pub enum Action {
     Tool(Tool),
     /// Show a panel.
     Tab(Tab),
-    /// Close the tool that was opened beside the lesson's own tabs.
+    /// Close the open tool.
     CloseTab,
     /// Show the stage in place of the lesson's picture, or the picture again.
     SwapPicture,
@@ -80,6 +80,8 @@ pub enum Action {
     Cone(Option<u64>),
     /// How much of the playground a phone shows.
     Dock(Dock),
+    /// Close the open tool, or else the dock.
+    Escape,
     /// Show or clear a notice that is not part of the run.
     Notice(Option<String>),
     /// Set up an experiment of the lesson.
@@ -312,24 +314,45 @@ pub enum Tab {
     Timeline,
     /// The steps of a run that a search has found.
     Steps,
+    /// The settings in the experiment's card, for screens on which the text is out of sight.
+    Card,
 }
 
 impl Tab {
     /// Every panel that is no exhibit, with its id in the page and its title.
-    pub const TOOLS: [(Tab, &str, &str); 12] = [
+    pub const TOOLS: [(Tab, &str, &str); 13] = [
         (Tab::Timeline, "timeline", "Timeline"),
+        (Tab::Log, "log", "Events"),
         (Tab::Steps, "steps", "Steps"),
+        (Tab::Cost, "cost", "Cost"),
+        (Tab::Inspector, "inspector", "Inspector"),
+        (Tab::Legend, "legend", "Legend"),
         (Tab::Rules, "rules", "Rules"),
         (Tab::Invariants, "invariants", "Invariants"),
-        (Tab::Log, "log", "Events"),
-        (Tab::Inspector, "inspector", "Inspector"),
         (Tab::Explore, "explore", "Explore"),
         (Tab::Compare, "compare", "Compare"),
-        (Tab::Cost, "cost", "Cost"),
         (Tab::Settings, "settings", "Settings"),
-        (Tab::Legend, "legend", "Legend"),
         (Tab::Share, "share", "Share"),
+        (Tab::Card, "card", "The experiment's card"),
     ];
+
+    /// The entries of the list of tools.
+    pub const GROUPS: [&str; 6] =
+        ["Charts and tables", "This run", "Nodes", "Algorithm", "Other runs", "Settings"];
+
+    /// Its entry in the list of tools; `None` if it has a button of its own.
+    pub fn group(self) -> Option<&'static str> {
+        let [exhibits, run, nodes, algorithm, other_runs, settings] = Tab::GROUPS;
+        match self {
+            Tab::Exhibit(_) => Some(exhibits),
+            Tab::Timeline | Tab::Log | Tab::Steps | Tab::Cost => Some(run),
+            Tab::Inspector | Tab::Legend => Some(nodes),
+            Tab::Rules | Tab::Invariants => Some(algorithm),
+            Tab::Explore | Tab::Compare => Some(other_runs),
+            Tab::Settings => Some(settings),
+            Tab::Share | Tab::Card => None,
+        }
+    }
 
     /// The id of its tab in the page.
     pub fn id(self) -> String {
@@ -354,9 +377,7 @@ pub enum Dock {
     /// One line.
     #[default]
     Bar,
-    /// Stage and transport.
-    Half,
-    /// All of it.
+    /// The whole screen.
     Full,
 }
 

@@ -162,14 +162,14 @@ pub fn mark_lab(is_lab: bool) {
     }
 }
 
-/// The initial dock state: full when embedded or in the sandbox, half if the reader has already
+/// The initial dock state: full when embedded, in the sandbox, or if the reader has already
 /// opened it, and otherwise just the bar.
 pub fn first_dock() -> Dock {
     let root = document().and_then(|document| document.document_element());
     let asked = playground().and_then(|playground| playground.get_attribute("data-dock"));
     match asked.as_deref() {
         _ if is_alone() || root.is_some_and(|root| root.has_attribute("data-embed")) => Dock::Full,
-        Some("half") => Dock::Half,
+        Some("full") => Dock::Full,
         _ => Dock::Bar,
     }
 }

@@ -87,16 +87,9 @@ fn view_controls(
                 <button class="btn" type="button" data-solution={experiment.search.is_none().then_some("")} onclick={emits(act, solution)}>{ icon(sign) }{ words }</button>
             </div>
             if let Some(attempt) = shown {
-                // What a rule's switch protects would tell how the bet ends.
-                <div data-undecided={state.is_bet_undecided().then_some("")}>
-                    if experiment.has_settings() {
-                        { part(ControlsProps {
-                            run: state.run.handle().at_step(), params: experiment.controls.clone(), network: experiment.network.clone(), act: act.clone(),
-                        }, controls) }
-                    }
-                    // A single step is the goal itself, which the card already states.
-                    if experiment.steps.len() > 1 { { checklist(state, experiment, attempt) } }
-                </div>
+                if experiment.has_settings() { { settings(state, experiment, act) } }
+                // A single step is the goal itself, which the card already states.
+                if experiment.steps.len() > 1 { { checklist(state, experiment, attempt) } }
             }
             <p class="experiment-now">{ status(state, experiment, attempt) }</p>
             if shown.is_some_and(Attempt::is_astray) {
@@ -105,6 +98,18 @@ fn view_controls(
             { to_playground() }
         </>
     }
+}
+
+/// A control for each setting that the experiment's solution changes.
+pub fn settings(state: &Controller, experiment: &Experiment, act: &Callback<Action>) -> Html {
+    let props = ControlsProps {
+        run: state.run.handle().at_step(),
+        params: experiment.controls.clone(),
+        network: experiment.network.clone(),
+        act: act.clone(),
+    };
+    // What a rule's switch protects would tell how the bet ends.
+    html! { <div data-undecided={state.is_bet_undecided().then_some("")}>{ part(props, controls) }</div> }
 }
 
 #[derive(PartialEq)]

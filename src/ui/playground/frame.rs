@@ -2,14 +2,14 @@
 
 use super::banner::{self, BannerProps};
 use super::caption::{self, CaptionStripProps};
-use super::panels::{Panels, PanelsProps};
+use super::panels::PanelsProps;
 use super::start::HiddenBody;
 use super::transport;
 use super::{picture, split_view, tabs, task, title, walkthrough};
 use crate::ui::widgets::markup::emits;
 use crate::ui::widgets::part::keyed;
 use crate::ui::widgets::svg::icon;
-use presenter::action::{Action, Dock, Look, Side, Tab};
+use presenter::action::{Action, Dock, Look, Side};
 use presenter::controller::Controller;
 use presenter::controller::caption::event_in_words;
 use presenter::controller::comparison::SplitView;
@@ -53,30 +53,35 @@ fn body(state: &Controller, wires: &Wires, task: Option<&Html>) -> Html {
 }
 
 fn dock(state: &Controller, act: &Callback<Action>) -> Html {
-    let (sign, next, label) = match state.look.dock {
-        Dock::Bar => ("#i-up", Dock::Half, "Open the playground"),
-        Dock::Half => ("#i-up", Dock::Full, "Show all of the playground"),
-        Dock::Full => ("#i-down", Dock::Bar, "Close the playground"),
+    let is_open = state.look.dock == Dock::Full;
+    let (sign, next, label) = match is_open {
+        true => ("#i-prev", Dock::Bar, "Back to the "),
+        false => ("#i-up", Dock::Full, "Open the playground: "),
     };
-    let said = state.run.said.as_ref();
-    let words = match said {
+    let words = match &state.run.said {
+        _ if is_open => "Text".into(),
         Some(said) => AttrValue::from(Rc::clone(&said.text)),
         None => "The playground: break a real cluster".into(),
     };
-    let (play, play_sign) =
-        if state.look.playing { ("Pause", "#i-pause") } else { ("Play", "#i-play") };
+
+    let is_playing = state.look.playing;
+    let (play, play_sign) = if is_playing { ("Pause", "#i-pause") } else { ("Play", "#i-play") };
+    let to = act.clone();
+    let onclick = move |_| {
+        if !is_playing {
+            to.emit(Action::Dock(Dock::Full));
+        }
+        to.emit(Action::TogglePlay);
+    };
     html! {
         <div class="dock">
-            <button class="dock-open" id="dock-open" type="button" aria-expanded={(state.look.dock != Dock::Bar).to_string()} aria-controls="pg-body"
+            <button class="dock-open" id="dock-open" type="button" aria-expanded={is_open.to_string()} aria-controls="pg-body"
                 onclick={emits(act, Action::Dock(next))}>
                 { icon(sign) }
-                <span class="sr-only">{ label }{ ": " }</span>
+                <span class="sr-only">{ label }</span>
                 <span class="dock-words">{ words }</span>
             </button>
-            <button class="btn btn-main btn-icon" type="button" aria-label={play} onclick={emits(act, Action::TogglePlay)}>{ icon(play_sign) }</button>
-            <button class="btn btn-quiet btn-icon dock-close" type="button" aria-label="Lower the playground" onclick={emits(act, Action::Dock(Dock::Bar))}>
-                { icon("#i-down") }
-            </button>
+            <button class="btn btn-main btn-icon" type="button" aria-label={play} {onclick}>{ icon(play_sign) }</button>
         </div>
     }
 }
@@ -99,35 +104,31 @@ fn run(state: &Controller, split: Option<SplitView>, wires: &Wires, task: Option
         return html! { <p class="pg-wait" role="status">{ format!("Replaying the run: {percent}%") }</p> };
     }
     let (run, look, act) = (state.run.handle(), state.look, &wires.act);
-    let parted_us = state.comparison.parted_us();
     let panels = panels(state, split.as_ref(), wires);
-    let diagram = |run, side| picture::diagram(run, look, (side, parted_us), act);
-    let mut parts =
-        vec![keyed("banner", BannerProps { run: run.at_step(), act: act.clone() }, banner::view)];
-    parts.extend(task.cloned().or_else(|| task::view(state, act)));
+    let diagram = || picture::own_diagram(state, act);
     let shown = state.showing.picture().filter(|_| split.is_none());
     let picture = picture::view(state, shown, &panels, act);
     let caption = walkthrough::view(state, act)
         .unwrap_or_else(|| keyed("caption", caption_props(state), caption::strip));
-    let has_diagram = state.showing.is_lab || split.is_some();
-    match &split {
-        Some(split) => {
-            let own = [picture, caption, diagram(run.clone(), Side::Mine)];
-            parts.extend(split_view::side_by_side(split, own, look, (act, &wires.on_other)));
-        }
-        None => {
-            parts.extend([picture, caption]);
-            parts.extend(has_diagram.then(|| diagram(run.clone(), Side::Mine)));
-        }
+
+    let mut parts =
+        vec![keyed("banner", BannerProps { run: run.at_step(), act: act.clone() }, banner::view)];
+    let mut words = Vec::new();
+    if let Some(split) = &split {
+        let own = [picture, caption, diagram()];
+        parts.extend(split_view::side_by_side(split, own, look, (act, &wires.on_other)));
+    } else {
+        parts.push(picture);
+        parts.extend(picture::below(state, &panels));
+        words.push(caption);
     }
-    parts.extend(state.notice.as_ref().map(|words| notice(words, act)));
+
+    words.extend(state.notice.as_ref().map(|words| notice(words, act)));
+    words.extend(task.cloned().or_else(|| task::view(state, act)));
+    parts.push(html! { <div class="pg-words" key="words">{ for words }</div> });
     parts.push(transport::view(state, act));
-    parts.extend(tabs::view(state, &panels, has_diagram, |tab| match tab {
-        Tab::Timeline => html! {
-            <div class="panel panel-diagram" role="tabpanel" id="panel" aria-labelledby={tab.id()}>{ diagram(run, Side::Mine) }</div>
-        },
-        tab => html! { <Panels ..PanelsProps { look: Look { tab, ..panels.look }, ..panels.clone() }/> },
-    }));
+    parts.extend((state.showing.is_lab && split.is_none()).then(diagram));
+    parts.extend(tabs::view(state, &panels, act));
     parts.into_iter().collect()
 }
 

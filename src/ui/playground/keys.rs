@@ -2,14 +2,14 @@
 
 use crate::ui::browser::page;
 use gloo::events::EventListener;
-use presenter::action::{Action, Dock, Tab};
+use presenter::action::{Action, Tab};
 use yew::Callback;
 
 /// Listens for them. Page Down and Page Up are what presenter remotes send.
 pub fn listen(act: Callback<Action>) -> Option<EventListener> {
     Some(EventListener::new(&page::window()?.into(), "keydown", move |event| {
         match page::key_in_playground(event).as_deref() {
-            Some("Escape") => act.emit(Action::Dock(Dock::Bar)),
+            Some("Escape") => act.emit(Action::Escape),
             Some("?") => act.emit(Action::Tab(Tab::Legend)),
             Some("ArrowRight" | "PageDown") => page::press("tour-next"),
             Some("ArrowLeft" | "PageUp") => page::press("tour-back"),

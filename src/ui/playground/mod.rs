@@ -63,7 +63,7 @@ pub struct Host {
     pub on_step: Callback<Run>,
     /// Hears which of its puzzle's params the reader sets, by index, and to what.
     pub on_setting: Callback<(u16, i64)>,
-    /// What stands above the picture.
+    /// What stands in place of an experiment's task.
     pub task: Option<Html>,
 }
 
@@ -275,7 +275,6 @@ fn mark_root(controller: &Controller, is_first: bool) {
     let Some(root) = page::playground() else { return };
     let dock = match controller.look.dock {
         Dock::Bar => "bar",
-        Dock::Half => "half",
         Dock::Full => "full",
     };
     // The attribute names are valid, so none of this can fail. Write only on change: this runs

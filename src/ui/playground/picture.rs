@@ -1,13 +1,12 @@
-//! The large picture: the stage, the diagram, or an exhibit, with the promise on it.
+//! The large picture: the stage, the diagram, or a panel, with the promise on it and the evidence
+//! under it.
 
-use super::panels::PanelsProps;
+use super::panels::{self, PanelsProps};
 use super::promise;
 use crate::sim::{Choice, Intervention};
 use crate::ui::pictures::diagram::{DIAGRAM, DiagramProps, Painter};
-use crate::ui::pictures::exhibits;
-use crate::ui::pictures::fast_forward::use_fast_forward;
 use crate::ui::pictures::stage::{Stage, StageProps, crowd};
-use crate::ui::widgets::markup::emits;
+use crate::ui::widgets::markup::{emits, note};
 use crate::ui::widgets::on_demand::Loaded;
 use crate::ui::widgets::part::part;
 use presenter::action::{Action, Look, Side, Tab};
@@ -35,13 +34,28 @@ pub fn diagram(
     html! { <Loaded<Painter> key="diagram" class="pg-diagram" part={&DIAGRAM} {view}/> }
 }
 
-#[component]
-fn LargeExhibit(props: &PanelsProps) -> Html {
-    let fast_forward = use_fast_forward();
-    let Tab::Exhibit(index) = props.look.tab else { return Html::default() };
-    html! {
-        <div class="panel" role="group" aria-label="The picture" tabindex="0">{ exhibits::exhibit_at(index, &props.run, props.look, &props.act, &fast_forward) }</div>
-    }
+/// The diagram of the reader's run.
+pub fn own_diagram(state: &Controller, act: &Callback<Action>) -> Html {
+    diagram(state.run.handle(), state.look, (Side::Mine, state.comparison.parted_us()), act)
+}
+
+/// A panel that no tab leads to.
+fn standing(state: &Controller, tab: Tab, props: &PanelsProps) -> Html {
+    let title = tab.title(&state.run.exhibits);
+    html! { <div class="panel" key={tab.id()} role="group" aria-label={title} tabindex="0">{ panels::content(tab, props) }</div> }
+}
+
+/// The panel under the picture; `None` if the picture is all the evidence.
+pub fn below(state: &Controller, panels: &PanelsProps) -> Option<Html> {
+    let tab = state.showing.below()?;
+    let content = match tab {
+        _ if state.showing.is_waiting => note("This appears after your bet."),
+        Tab::Timeline => own_diagram(state, &panels.act),
+        _ => standing(state, tab, panels),
+    };
+    Some(html! {
+        <div class="pg-below" key="below"><h3>{ tab.title(&state.run.exhibits) }</h3>{ content }</div>
+    })
 }
 
 /// The picture `shown`, which is the stage if `None`.
@@ -65,9 +79,7 @@ pub fn view(
     let drawing = match shown {
         None => stage(run, state.look, act),
         Some(Tab::Timeline) => diagram(run, state.look, (Side::Mine, None), act),
-        Some(tab) => {
-            html! { <LargeExhibit key={tab.id()} ..PanelsProps { look: Look { tab, ..panels.look }, ..panels.clone() }/> }
-        }
+        Some(tab) => standing(state, tab, panels),
     };
     html! {
         <div class="pg-picture" key="picture" data-shows={if shown.is_some() { "exhibit" } else { "stage" }}>

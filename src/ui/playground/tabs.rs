@@ -1,11 +1,11 @@
-//! The tabs under the picture: the lesson's own, or in the lab all of them.
+//! The open tool, with a tab for each panel of its group. The lab always has one open.
 
-use super::panels::PanelsProps;
-use crate::ui::browser::page;
+use super::panels::{self, PanelsProps};
+use super::{card, picture};
 use crate::ui::widgets::markup::emits;
 use crate::ui::widgets::part::part;
 use crate::ui::widgets::svg::icon;
-use presenter::action::{Action, Side, Tab};
+use presenter::action::{Action, Tab};
 use presenter::controller::Controller;
 use presenter::words;
 use yew::prelude::*;
@@ -23,64 +23,64 @@ struct Head {
 struct ListProps {
     heads: Vec<Head>,
     open: Tab,
-    /// Whether a tab is there that the reader can close.
-    has_tool: bool,
+    /// Whether the reader can close it.
+    can_close: bool,
     act: Callback<Action>,
 }
 
-/// Every panel that can be opened now. `has_diagram` leaves out the diagram, which is in sight.
-pub fn all(state: &Controller, has_diagram: bool) -> Vec<Tab> {
-    let exhibits = (0u8..).zip(state.run.exhibits.iter()).map(|(index, _)| Tab::Exhibit(index));
-    let mut tabs: Vec<Tab> = exhibits.chain(Tab::TOOLS.iter().map(|(tab, ..)| *tab)).collect();
-    tabs.retain(|tab| is_there(state, *tab, has_diagram));
-    tabs
-}
-
-fn is_there(state: &Controller, tab: Tab, has_diagram: bool) -> bool {
-    match (tab, state.terms()) {
-        (Tab::Timeline, _) => !has_diagram,
-        (Tab::Steps, _) => state.story().is_some(),
-        (_, Some(terms)) => terms.offers(tab),
-        // A host shows its own code, and makes its own links.
-        (Tab::Rules | Tab::Share, None) => state.hosted.is_none(),
-        _ => true,
-    }
-}
-
-/// The tabs, and the `panel` of the open one; `None` if the view has no tabs.
-pub fn view(
-    state: &Controller,
-    panels: &PanelsProps,
-    has_diagram: bool,
-    panel: impl FnOnce(Tab) -> Html,
-) -> Option<Html> {
-    let mut tabs =
-        if state.showing.is_lab { all(state, has_diagram) } else { state.showing.tabs() };
-    // Searches and settings apply only to the reader's own run.
-    let other = panels.split.as_ref().filter(|split| split.shown == Side::Other);
-    tabs.retain(|tab| {
-        is_there(state, *tab, has_diagram)
-            && !(other.is_some() && matches!(tab, Tab::Explore | Tab::Settings))
-    });
-    let exhibits = other.map_or(&state.run.exhibits, |split| &split.exhibits);
-    let heads: Vec<Head> =
-        tabs.iter().filter_map(|tab| Some(head(*tab, tab.title(exhibits)?, panels))).collect();
-    let open = heads.iter().find(|head| head.tab == state.look.tab).or(heads.first())?.tab;
-    let list = ListProps {
-        heads,
-        open,
-        has_tool: state.showing.tool().is_some(),
-        act: panels.act.clone(),
+/// A button for each group of tools, which opens its first panel and names them all.
+pub fn groups(state: &Controller, open: Option<Tab>, act: &Callback<Action>) -> Html {
+    let button = |group: &'static str| {
+        let tools = state.tools_in(group);
+        let (first, _) = *tools.first()?;
+        let titles: Vec<&str> = tools.iter().map(|(_, title)| *title).collect();
+        let about = if first == Tab::Settings {
+            "nodes, rules, network".to_owned()
+        } else {
+            titles.join(" \u{b7} ")
+        };
+        let is_open = open.and_then(Tab::group) == Some(group);
+        Some(html! {
+            <button class="tool" type="button" aria-current={is_open.then_some("true")} onclick={emits(act, Action::Tab(first))}>
+                { group }{ " " }<small>{ about }</small>
+            </button>
+        })
     };
+    Tab::GROUPS.into_iter().filter_map(button).collect()
+}
+
+/// The tabs and the open panel; `None` if no tool is open.
+pub fn view(state: &Controller, panels: &PanelsProps, act: &Callback<Action>) -> Option<Html> {
+    let is_lab = state.showing.is_lab;
+    let asked = state.showing.tool().or(is_lab.then_some(state.look.tab))?;
+    let mut tabs = match asked.group() {
+        Some(group) => state.tools_in(group),
+        None => vec![(asked, asked.title(&[])?)],
+    };
+    // Another run may lack the tool that was open, and every run has nodes to inspect.
+    if !tabs.iter().any(|(tab, _)| state.offers(*tab)) {
+        tabs = state.tools_in(Tab::Inspector.group()?);
+    }
+
+    let heads: Vec<Head> = tabs.iter().map(|(tab, title)| head(*tab, title, panels)).collect();
+    let open = heads.iter().find(|head| head.tab == asked).or(heads.first())?.tab;
+    let (class, content) = match open {
+        Tab::Timeline => ("panel panel-diagram", picture::own_diagram(state, act)),
+        Tab::Card => ("panel", card::settings(state, state.experiment()?.0, act)),
+        _ => ("panel", panels::content(open, panels)),
+    };
+    // Keyed, so that each panel starts at its own top.
+    let panel = html! { <div {class} role="tabpanel" id="panel" tabindex="0" key={open.id()} aria-labelledby={open.id()}>{ content }</div> };
     Some(html! {
         <div class="pg-tabs" key="tabs">
-            if state.showing.is_lab {
+            if is_lab {
                 // `assets/divider.js` handles the divider's behavior and ARIA values.
                 <div class="pg-divider" role="separator" aria-orientation="vertical" tabindex="0" aria-label="Size of the panel" title="Drag to resize" aria-controls="panel"
                     aria-valuemin="20" aria-valuemax="80" aria-valuenow="40"></div>
+                <div class="tool-groups">{ groups(state, Some(open), act) }</div>
             }
-            { part(list, tab_list) }
-            { panel(open) }
+            { part(ListProps { heads, open, can_close: !is_lab, act: act.clone() }, tab_list) }
+            { panel }
         </div>
     })
 }
@@ -99,7 +99,7 @@ fn head(tab: Tab, words: &'static str, panels: &PanelsProps) -> Head {
     Head { tab, words, count, is_alarming: tab == Tab::Invariants && broken > 0 }
 }
 
-fn tab_list(ListProps { heads, open, has_tool, act }: &ListProps) -> Html {
+fn tab_list(ListProps { heads, open, can_close, act }: &ListProps) -> Html {
     let (order, to): (Vec<Tab>, _) = (heads.iter().map(|head| head.tab).collect(), act.clone());
     let at = order.iter().position(|tab| tab == open).unwrap_or(0);
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
@@ -113,14 +113,13 @@ fn tab_list(ListProps { heads, open, has_tool, act }: &ListProps) -> Html {
         let Some(tab) = order.get(next % order.len()) else { return };
         event.prevent_default();
         to.emit(Action::Tab(*tab));
-        page::focus_on(&tab.id());
     });
     html! {
         <div class="tab-bar">
             <div class="tablist" role="tablist" aria-label="What to look at" {onkeydown}>
                 { for heads.iter().map(|head| tab(head, head.tab == *open, act)) }
             </div>
-            if *has_tool {
+            if *can_close {
                 <button class="btn btn-quiet btn-icon" id="close-tab" type="button" aria-label="Close this tool" title="Close this tool" onclick={emits(act, Action::CloseTab)}>
                     { icon("#i-close") }
                 </button>

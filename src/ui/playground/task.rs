@@ -1,4 +1,4 @@
-//! The experiment's task, above the picture: first the bet, then the goal or the current step, then
+//! The experiment's task, under the caption: first the bet, then the goal or the current step, then
 //! how it ended.
 
 use crate::lessons::goal::Condition;
@@ -8,7 +8,7 @@ use crate::scenario::deed::{Deed, Target};
 use crate::scenario::export::value_in_words;
 use crate::sim::{Choice, Intervention, Names, NodeId, Timeline, capital};
 use crate::ui::widgets::markup::emits;
-use presenter::action::{Action, Cue, Dock, Exploring};
+use presenter::action::{Action, Cue, Dock, Exploring, Tab};
 use presenter::controller::Controller;
 use presenter::controller::decision::{Deciding, Phase};
 use presenter::controller::experiment::{Attempt, Trial};
@@ -70,6 +70,14 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
     };
     if attempt.is_race && state.look.is_paused && matches!(task.state, "step" | "open") {
         task.how = format!("{RACE} {}", task.how);
+    }
+    if experiment.has_settings()
+        && !attempt.is_shown
+        && matches!(task.state, "step" | "open" | "astray")
+    {
+        // Style sheets show it where the card is out of sight.
+        let onclick = emits(act, Action::Tab(Tab::Card));
+        task.buttons = html! { <><button class="btn" id="open-card" type="button" {onclick}>{ "Open card" }</button>{ task.buttons }</> };
     }
     Some(task.view())
 }
@@ -378,10 +386,8 @@ fn instruction(what: &Intervention, timeline: &Timeline) -> String {
             format!("\u{201c}{}\u{201d}{with}", spec.label)
         }
         Intervention::Do(Choice::Fire(id)) => {
-            format!(
-                "\u{201c}{}\u{201d}",
-                capital(algorithm.timer(id.code).map_or("", |timer| timer.action))
-            )
+            let action = algorithm.timer(id.code).map_or("", |timer| timer.action);
+            format!("\u{201c}{}\u{201d}", capital(&world.names().within(action)))
         }
         what => format!("\u{201c}{}\u{201d}", Deed::of(what).map_or("", |deed| deed.label)),
     };

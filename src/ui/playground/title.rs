@@ -42,10 +42,8 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Html {
             if !state.lesson.tour.is_empty() && state.tour().is_none() {
                 <a class="btn btn-quiet pg-tour" href="#tour">{ icon("#i-play") }{ "Tour" }</a>
             }
-            // The lab has a tab for it, and a host makes its own links.
-            if !state.showing.is_lab && state.hosted.is_none() {
-                <button class="btn btn-quiet" id="share" type="button" data-idle={(!state.is_visited).then_some("")}
-                    onclick={emits(act, Action::Tab(Tab::Share))}>{ "Share" }</button>
+            if state.offers(Tab::Share) {
+                <button class="btn btn-quiet" id="share" type="button" onclick={emits(act, Action::Tab(Tab::Share))}>{ "Share" }</button>
             }
             <button class="btn btn-quiet" id="reset" type="button" onclick={emits(act, Action::Reset)}>{ icon("#i-reset") }{ "Reset" }</button>
             <button class="btn btn-quiet pg-panels" type="button" data-switch="panels">{ "Panels" }</button>
@@ -79,34 +77,7 @@ fn rules_off(state: &Controller, act: &Callback<Action>) -> Html {
     html! { <button class="btn btn-quiet rule-off" type="button" onclick={emits(act, Action::Tab(Tab::Settings))}>{ words }</button> }
 }
 
-/// What a tool is for, in a few words.
-fn about(tab: Tab) -> &'static str {
-    match tab {
-        Tab::Timeline => "who sent what, and when",
-        Tab::Rules => "the algorithm, rule by rule",
-        Tab::Invariants => "all that it promises",
-        Tab::Log => "everything that happened",
-        Tab::Inspector => "a node's state",
-        Tab::Explore => "search all possible runs",
-        Tab::Compare => "this run beside another",
-        Tab::Cost => "messages and bytes",
-        Tab::Settings => "rules, network, nodes",
-        Tab::Legend => "signs and keys",
-        Tab::Share => "this run as a link or a file",
-        Tab::Exhibit(_) | Tab::Steps => "",
-    }
-}
-
 fn tools(state: &Controller, act: &Callback<Action>) -> Html {
-    let entry = |title: &'static str, about: &'static str, action| {
-        html! { <button class="tool" type="button" onclick={emits(act, action)}>{ title }{ " " }<small>{ about }</small></button> }
-    };
-    let panels = tabs::all(state, state.showing.is_lab)
-        .into_iter()
-        .filter(|tab| Some(*tab) != state.showing.picture());
-    let panels = panels.filter_map(|tab| {
-        Some(entry(tab.title(&state.run.exhibits)?, about(tab), Action::Tab(tab)))
-    });
     let onkeydown = act.filter_reform(|event: KeyboardEvent| {
         (event.key() == "Escape").then(|| {
             event.prevent_default();
@@ -119,13 +90,17 @@ fn tools(state: &Controller, act: &Callback<Action>) -> Html {
         <>
             <div class="tools-backdrop" onclick={emits(act, Action::Tools(false))}></div>
             <div class="tools" role="group" aria-label="Tools" {onkeydown}>
+                { tabs::groups(state, None, act) }
                 <div class="tools-ways">
-                    if !state.showing.is_lab && state.terms().is_none() { { entry("Open the lab", "everything at once, in the whole window", Action::Lab(true)) } }
+                    if !state.showing.is_lab && state.terms().is_none() {
+                        <button class="tool" type="button" onclick={emits(act, Action::Lab(true))}>
+                            { "Open the lab " }<small>{ "stage, timeline, and a tool at once" }</small>
+                        </button>
+                    }
                     <button class="tool pg-present" type="button" data-switch="present" onclick={emits(act, Action::Tools(false))}>
                         { "Present " }<small>{ "large, for a room" }</small>
                     </button>
                 </div>
-                { for panels }
             </div>
         </>
     }

@@ -172,29 +172,23 @@ fn suit_experiment(view: &mut View, experiment: &Experiment, lesson: &Lesson) {
         view.actions = actions;
     }
     if needs_stage && let Some(picture) = view.picture.take() {
-        open_first(view, picture);
+        view.below = Some(picture);
     }
     match experiment.shows.map(Panel::Exhibit) {
         Some(history) if experiment.history.is_some() => {
             // The lanes and the lattice need the whole height.
-            view.tabs.clear();
+            view.below = None;
             (view.picture, view.models) = (Some(history), true);
         }
-        Some(exhibit) if view.picture.as_ref() != Some(&exhibit) => open_first(view, exhibit),
+        Some(exhibit) if view.picture.as_ref() != Some(&exhibit) => view.below = Some(exhibit),
         _ => {}
     }
     view.lasts_us = experiment.lasts_us;
 }
 
-fn open_first(view: &mut View, panel: Panel) {
-    view.tabs.retain(|tab| *tab != panel);
-    view.tabs.insert(0, panel);
-    view.tabs.truncate(TABS_MAX);
-}
-
 /// One idea at a time: the exhibit that the station names, or the stage if it names a node.
 fn suit_station(view: &mut View, station: &Station) {
-    view.tabs.clear();
+    view.below = None;
     if station.shows.is_some() || station.node.is_some() {
         view.picture = station.shows.map(Panel::Exhibit);
     }
@@ -220,9 +214,16 @@ pub(super) fn change(
         if names.len() > TABS_MAX {
             return Err(too_many);
         }
+        if names.is_empty() {
+            view.below = None;
+        }
         view.tabs =
             names.iter().map(|name| panel(name, &exhibits, TOOLS)).collect::<Result<_, _>>()?;
     }
+    if let Some(value) = table.take("below") {
+        view.below = Some(panel(&value, &exhibits, TOOLS)?);
+    }
+    view.below.take_if(|below| Some(&*below) == view.picture.as_ref());
     view.tabs.retain(|tab| Some(tab) != view.picture.as_ref());
     if let Some(value) = table.take("actions") {
         view.actions = actions(value, run)?;

@@ -28,7 +28,7 @@ pub use flows::hosting::Hosted;
 pub use flows::terms::Terms;
 pub use lessons::bet;
 
-use crate::action::{Action, Cue, Dock, Lit, Look, SPEED_AUTO, Selected, Sight, Tab};
+use crate::action::{Action, Cue, Dock, Lit, Look, SPEED_AUTO, Selected, Sight};
 use crate::scrubber::Scale;
 use comparison::{Comparison, in_both};
 use decision::{Deciding, Phase};
@@ -105,7 +105,7 @@ pub struct Controller {
     story: Option<Rc<Story>>,
     once_open: OnceOpen,
     /// Whether this visit to the lesson has been recorded.
-    pub is_visited: bool,
+    is_visited: bool,
     effects: Vec<Effect>,
 }
 
@@ -215,7 +215,7 @@ impl Controller {
 
     /// Hides what the reader is to find out: the answer to an open bet, and a faulty network.
     fn conceal(&mut self) {
-        self.showing.wait_for_bet(self.is_bet_open());
+        self.showing.wait_for_bet(self.is_bet_open() && self.explore.asked.is_none());
         let hides = self.showing.hides_network && !self.showing.is_lab;
         self.run.hides_network = hides;
         self.comparison.other_side().into_iter().for_each(|(run, _)| run.hides_network = hides);
@@ -369,7 +369,7 @@ impl Controller {
             Action::Tool(tool) => self.look.tool = tool,
             Action::Cone(step) => self.look.cone = step,
             Action::Tab(tab) => self.open_tab(tab),
-            Action::CloseTab => self.look.tab = self.showing.close(),
+            Action::CloseTab => self.close_tool(),
             Action::SwapPicture => self.look.tab = self.showing.swap(),
             Action::Sight(sight) => self.look.sight = sight,
             Action::Tools(is_open) => self.showing.is_listing = is_open,
@@ -378,6 +378,8 @@ impl Controller {
                 self.effects
                     .extend([Effect::RememberLab(is_lab), Effect::Focus("tools".to_owned())]);
             }
+            Action::Escape if self.showing.tool().is_some() => self.close_tool(),
+            Action::Escape => self.look.dock = Dock::Bar,
             Action::Dock(dock) => self.look.dock = dock,
             Action::Notice(notice) => self.notice = notice,
             Action::SetUp(id) => self.set_up(&id, None)?,
@@ -425,26 +427,13 @@ impl Controller {
         self.conceal();
     }
 
-    fn open_tab(&mut self, tab: Tab) {
-        let is_new = !self.showing.is_lab && !self.showing.tabs().contains(&tab);
-        self.look.tab = self.showing.open(tab);
-        if is_new {
-            self.effects.push(Effect::Focus(tab.id()));
-        }
-        if self.look.dock == Dock::Half {
-            self.look.dock = Dock::Full;
-        }
-    }
-
     /// Moves the focus from a button that is about to go: to Reset, or on a phone to the dock.
     fn focus_frame(&mut self) {
         self.effects.extend(["dock-open", "reset"].map(|id| Effect::Focus(id.to_owned())));
     }
 
-    /// On a phone: shows picture and transport, so that what the reader asked for is in sight.
+    /// On a phone: fills the screen, so that what the reader asked for is in sight.
     fn raise_dock(&mut self) {
-        if self.look.dock == Dock::Bar {
-            self.look.dock = Dock::Half;
-        }
+        self.look.dock = Dock::Full;
     }
 }

@@ -1,23 +1,25 @@
-//! Which picture and which tabs are on screen.
+//! Which picture and which panels are on screen.
 
 use crate::action::Tab;
-use lessons::views::{Panel, Promise, TABS_MAX, View};
+use lessons::views::{Panel, Promise, View};
 
 /// The lesson's view of the run, and what the reader has opened beside it.
 #[derive(Clone, PartialEq, Default)]
 pub struct Showing {
     /// The lesson's picture; the stage if `None`.
     subject: Option<Tab>,
-    /// The lesson's tabs.
-    own: Vec<Tab>,
-    /// A panel that the reader has opened, and that is not among them.
+    /// The evidence under the picture.
+    below: Option<Tab>,
+    /// The panels that come first among the tools.
+    pub first: Vec<Tab>,
+    /// The panel that the reader has opened.
     tool: Option<Tab>,
     /// Whether the reader has asked for the stage in place of the lesson's picture.
     is_swapped: bool,
-    /// Whether the picture or a tab would answer the experiment's bet.
+    /// Whether the picture or the panel under it would answer the experiment's bet.
     answers_bet: bool,
     /// Whether they wait for that bet, with the stage in their place.
-    is_waiting: bool,
+    pub is_waiting: bool,
     /// The main promise.
     pub promise: Option<Promise>,
     /// Whether a history is judged by all consistency models.
@@ -49,7 +51,8 @@ impl Showing {
     /// Takes on a view of an algorithm with these exhibits.
     pub fn adopt(&mut self, view: &View, exhibits: &[&'static str]) {
         self.subject = view.picture.as_ref().and_then(|panel| tab(panel, exhibits));
-        self.own = view.tabs.iter().filter_map(|panel| tab(panel, exhibits)).collect();
+        self.below = view.below.as_ref().and_then(|panel| tab(panel, exhibits));
+        self.first = view.tabs.iter().filter_map(|panel| tab(panel, exhibits)).collect();
         (self.is_swapped, self.has_models) = (false, view.models);
         self.hides_network = view.hides_network;
         self.lasts_us = view.lasts_us;
@@ -76,43 +79,52 @@ impl Showing {
         self.subject.filter(|_| !self.is_lab && !self.is_waiting)
     }
 
-    /// The panel that the reader has opened beside the lesson's own.
+    /// The panel that the reader has opened, outside the lab.
     pub fn tool(&self) -> Option<Tab> {
         self.tool.filter(|_| !self.is_lab)
     }
 
-    /// The tabs outside the lab.
-    pub fn tabs(&self) -> Vec<Tab> {
-        let displaced = self.subject.filter(|_| self.is_swapped);
-        let room = if self.is_waiting { 0 } else { TABS_MAX - usize::from(self.tool.is_some()) };
-        displaced.into_iter().chain(self.own.iter().copied()).take(room).chain(self.tool).collect()
+    /// The panel under the picture. It keeps its room while it waits for a bet.
+    pub fn below(&self) -> Option<Tab> {
+        self.below.filter(|_| !self.is_lab)
     }
 
-    /// Adds a tab to the lesson's, as the last.
-    pub fn add(&mut self, tab: Tab) {
-        self.own.retain(|own| *own != tab);
-        self.own.truncate(TABS_MAX - 1);
-        self.own.push(tab);
+    /// Puts a panel under the picture, in place of the lesson's.
+    pub fn put_below(&mut self, tab: Tab) {
+        self.below = Some(tab);
     }
 
-    /// Makes room for a panel, and returns the tab that is then open.
+    /// Makes the Explorer the picture, once the bet is placed.
+    pub fn show_search(&mut self) {
+        self.subject = Some(Tab::Explore);
+        self.below = None;
+        self.answers_bet = true;
+    }
+
+    /// Clears the way for a run that a search has found, and returns the lab's tab.
+    pub fn show_found(&mut self) -> Tab {
+        self.is_swapped |= self.subject == Some(Tab::Explore);
+        self.close()
+    }
+
+    /// Whether a panel is the picture, or stands under it.
+    pub fn has_place_for(&self, tab: Tab) -> bool {
+        [self.picture(), self.below()].contains(&Some(tab))
+    }
+
+    /// Opens a panel as a tool, and returns it.
     pub fn open(&mut self, tab: Tab) -> Tab {
-        if self.picture() == Some(tab) {
-            return self.close();
-        }
-        self.tool = None;
-        self.tool = Some(tab).filter(|tab| !self.tabs().contains(tab));
+        self.tool = Some(tab);
         tab
     }
 
-    /// Closes what the reader has opened, and returns the tab that is then open.
+    /// Closes what the reader has opened, and returns the tab that the lab then shows.
     pub fn close(&mut self) -> Tab {
         self.tool = None;
-        let beside_stage = self.subject.filter(|_| self.is_lab);
-        beside_stage.or(self.tabs().first().copied()).unwrap_or(Tab::Exhibit(0))
+        self.subject.or(self.below).or(self.first.first().copied()).unwrap_or(Tab::Exhibit(0))
     }
 
-    /// Swaps the stage and the lesson's picture, and returns the tab that is then open.
+    /// Swaps the stage and the lesson's picture, and returns the lab's tab.
     pub fn swap(&mut self) -> Tab {
         self.is_swapped = !self.is_swapped;
         self.close()

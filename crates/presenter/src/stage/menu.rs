@@ -44,13 +44,13 @@ pub struct Entry {
     pub name: &'static str,
     /// How prominent it is.
     pub rank: Rank,
+    /// Whether the lesson asks for it.
+    pub is_wanted: bool,
 }
 
 /// Where an entry stands in its menu, from the top.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Rank {
-    /// The lesson asks for it.
-    First,
     /// What this thing is mostly clicked for: a node's commands, dropping a message.
     Main,
     /// A common fault, or its repair.
@@ -111,6 +111,7 @@ pub fn entry(icon: &'static str, label: impl Into<String>, does: Does) -> Entry 
         does,
         name: "",
         rank: Rank::Common,
+        is_wanted: false,
     }
 }
 
@@ -160,21 +161,18 @@ pub fn content(timeline: &Timeline, about: Selected, page: u16) -> Option<Conten
     }
 }
 
-/// Orders a menu, with the entries that `first` names on top. Unless it `is_unfolded`, one entry
-/// stands for the rare ones.
-pub fn arrange(menu: &mut Content, first: &[String], is_unfolded: bool) {
-    let wanted = |entry: &Entry| first.iter().position(|name| name == entry.name);
+/// Orders a menu, the same way in every experiment, and marks the entries that are `wanted`. Unless
+/// it `is_unfolded`, one entry stands for the other rare ones.
+pub fn arrange(menu: &mut Content, wanted: &[String], is_unfolded: bool) {
     let mut ordered: Vec<Entry> = Vec::new();
     for mut entry in menu.entries.drain(..) {
-        if wanted(&entry).is_some() {
-            entry.rank = Rank::First;
-        }
-        let order = |entry: &Entry| (entry.rank, wanted(entry));
-        ordered.insert(ordered.partition_point(|other| order(other) <= order(&entry)), entry);
+        entry.is_wanted = wanted.iter().any(|name| name == entry.name);
+        ordered.insert(ordered.partition_point(|other| other.rank <= entry.rank), entry);
     }
-    let usual = ordered.partition_point(|entry| entry.rank < Rank::Rare);
-    if !is_unfolded && ordered.len() > usual + 1 {
-        ordered.truncate(usual);
+
+    let is_usual = |entry: &Entry| entry.rank < Rank::Rare || entry.is_wanted;
+    if !is_unfolded && ordered.iter().filter(|entry| !is_usual(entry)).count() > 1 {
+        ordered.retain(is_usual);
         ordered.push(entry("down", "More", Does::Unfold));
     }
     menu.entries = ordered;
@@ -342,8 +340,8 @@ fn node_entries(menu: &mut Content, world: &World, id: NodeId) {
         let fire =
             Choice::Fire(TimerId { node: id, code: timer.code, generation: timer.generation });
         menu.add(Entry {
-            small: Some(small),
-            ..choice("timeout", capital(action), fire.clone())
+            small: Some(world.names().within(&small)),
+            ..choice("timeout", capital(&world.names().within(action)), fire.clone())
                 .only_if(world, &fire)
                 .ranked("timeout", rank)
         });

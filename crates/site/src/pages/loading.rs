@@ -65,11 +65,11 @@ fn in_first_picture(runs: Runs, body: &Markup) -> Vec<&'static str> {
     parts
 }
 
-/// Whether the diagram is the picture or the open tab.
+/// Whether the diagram is the picture, or follows the heading of the panel under it.
 fn opens_with_diagram(body: &Markup) -> bool {
     let tags: Vec<&str> = crate::html::pieces(&body.0).map(|(_, tag)| tag).collect();
     tags.windows(2).any(|pair| {
-        let is_in_sight = pair[0].contains("picture-body") || pair[0].contains("panel-diagram");
+        let is_in_sight = pair[0].contains("picture-body") || pair[0].contains("/h3");
         is_in_sight && pair[1].contains("pg-diagram")
     })
 }

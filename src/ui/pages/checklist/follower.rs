@@ -9,7 +9,6 @@ use crate::ui::browser::page;
 use crate::ui::widgets::svg::icon;
 use gloo::events::EventListener;
 use wasm_bindgen::JsCast;
-use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
@@ -21,17 +20,11 @@ fn elements(selector: &str) -> impl Iterator<Item = HtmlElement> {
     page::all(selector).into_iter().filter_map(|one| one.dyn_into().ok())
 }
 
-/// After a link within the page, the checklist or a phone's playground would cover the item.
+/// After a link within the page, the checklist would cover the item.
 fn make_room(event: MouseEvent) {
     if event.target_dyn_into::<Element>().and_then(|target| target.closest("a").ok()?).is_some() {
         // One that is closed stays so.
         elements("#checklist").for_each(|popover| _ = popover.hide_popover());
-        // Later, because Yew's listener can't hear a click while it handles one.
-        spawn_local(async {
-            elements(".dock-close")
-                .filter(|button| button.offset_width() > 0)
-                .for_each(|button| button.click())
-        });
     }
 }
 

@@ -1,4 +1,4 @@
-//! Above the picture: the goal, what is left to spend, and how the attempt has ended.
+//! Under the picture: the goal, what is left to spend, and how the attempt has ended.
 
 use super::desk::{Desk, Input, Player};
 use crate::lessons::puzzle::{Address, Cost, Ending, Kind};

@@ -127,7 +127,7 @@ impl Staged {
             ..LessonData::default()
         };
         let (mut views, mut view) = (Views::default(), View::default());
-        view.tabs = vec![Panel::Exhibit(0), Panel::Exhibit(1), Panel::Tool("Timeline".to_owned())];
+        view.below = Some(Panel::Exhibit(0));
         views.algorithms.push(view);
         (lesson, views)
     }

@@ -220,7 +220,7 @@ impl Component for Popover {
             thing::focus(start.as_ref().unwrap_or(&element));
         }
         if first {
-            self.outside = thing::on_press_outside(".menu, .msg-drop", ctx.props().close.clone());
+            self.outside = thing::on_press_outside(".menu", ctx.props().close.clone());
         }
     }
 }
@@ -319,7 +319,7 @@ impl Popover {
             let is_off = entry.locked || entry.refusal.is_some();
             html! {
                 <button class={classes!("menu-item", entry.small.as_ref().map(|_| "menu-wide"))} type="button" data-tone={entry.fault.then_some("fault")}
-                    data-first={(entry.rank == Rank::First).then_some("")} data-rare={(entry.rank == Rank::Rare).then_some("")} title={entry.refusal.clone()}
+                    data-wanted={entry.is_wanted.then_some("")} data-rare={(entry.rank == Rank::Rare).then_some("")} title={entry.refusal.clone()}
                     aria-disabled={is_off.then_some("true")} aria-describedby={entry.locked.then_some("menu-locked")} {onclick}>
                     { icon(entry.icon) }
                     <span>{ entry.label.clone() }{ for entry.small.iter().map(|small| html! { <small>{ small.clone() }</small> }) }</span>
@@ -393,10 +393,6 @@ fn place(element: &HtmlElement, target: Area) -> Option<()> {
     let size = (element.offset_width() as f32, element.offset_height() as f32);
     let Area { left, top, .. } = beside(target, size, bounds);
     let style = element.style();
-    // On a phone, the menu opens above the stage, and must clear an experiment's task.
-    if let Some(task) = page::playground().and_then(|root| root.query_selector(".task").ok()?) {
-        style.set_property("--task", &format!("{}px", task.client_height())).ok()?;
-    }
     style.set_property("--x", &format!("{}px", left as i32)).ok()?;
     style.set_property("--y", &format!("{}px", top as i32)).ok()
 }

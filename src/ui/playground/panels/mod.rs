@@ -28,7 +28,7 @@ use presenter::run::Run;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Properties of [`Panels`], and of each panel.
+/// Properties of each panel.
 #[derive(Properties, Clone)]
 pub struct PanelsProps {
     /// The run. The handle changes only when an event happens.
@@ -66,18 +66,18 @@ impl PartialEq for PanelsProps {
     }
 }
 
-/// The open panel.
+/// What a panel shows, wherever it stands.
+pub fn content(tab: Tab, props: &PanelsProps) -> Html {
+    html! { <Content ..PanelsProps { look: Look { tab, ..props.look }, ..props.clone() }/> }
+}
+
 #[component]
-pub fn Panels(props: &PanelsProps) -> Html {
+fn Content(props: &PanelsProps) -> Html {
     let fast_forward = use_fast_forward();
-    let id = props.look.tab.id();
-    html! {
-        // Keyed, so that each panel starts at its own top.
-        <div class="panel" role="tabpanel" id="panel" tabindex="0" key={id.clone()} aria-labelledby={id}>
-            { match props.look.tab {
-                Tab::Exhibit(index) => exhibits::exhibit_at(index, &props.run, props.look, &props.act, &fast_forward),
-                _ => tools::view(props),
-            } }
-        </div>
+    match props.look.tab {
+        Tab::Exhibit(index) => {
+            exhibits::exhibit_at(index, &props.run, props.look, &props.act, &fast_forward)
+        }
+        _ => tools::view(props),
     }
 }

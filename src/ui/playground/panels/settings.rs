@@ -39,6 +39,18 @@ pub fn panel(props: &PanelsProps) -> Html {
         (0u16..).zip(specs).partition(|(_, spec)| spec.protects().is_some());
     html! {
         <div class="settings">
+            <fieldset>
+                <legend class="label">{ "Cluster" }</legend>
+                { lockable(fixed, html! {
+                    <>
+                        if let Some(entry) = entry {
+                            { nodes(entry, world.nodes(), act) }
+                        }
+                        <Seed seed={run.scenario.seed} act={act.clone()}/>
+                    </>
+                }) }
+                <p class="exhibit-note">{ "Changing either of these restarts the run. All other settings take effect immediately." }</p>
+            </fieldset>
             if !rules.is_empty() {
                 <fieldset>
                     <legend class="label">{ format!("Rules of {}", entry.map_or("the algorithm", |entry| entry.name)) }</legend>
@@ -52,18 +64,6 @@ pub fn panel(props: &PanelsProps) -> Html {
                 </fieldset>
             }
             { lockable(network, html! { <NetworkSettings run={run.clone()} selected={look.selected} act={act.clone()}/> }) }
-            <fieldset>
-                <legend class="label">{ "Cluster" }</legend>
-                { lockable(fixed, html! {
-                    <>
-                        if let Some(entry) = entry {
-                            { nodes(entry, world.nodes(), act) }
-                        }
-                        <Seed seed={run.scenario.seed} act={act.clone()}/>
-                    </>
-                }) }
-                <p class="exhibit-note">{ "Changing either of these restarts the run. All other settings take effect immediately." }</p>
-            </fieldset>
         </div>
     }
 }

@@ -81,6 +81,12 @@ impl Link {
 #[component]
 pub fn Share(props: &PanelsProps) -> Html {
     let said = use_state(|| Shared::Nothing);
+    // A puzzle's run would give its solution away, and its flaw.
+    if props.run.rules.is_some() {
+        let text = page::address() + &page::fragment();
+        return html! { <CopyRow id="share-link" label="A link to this puzzle" button="Copy link" {text}/> };
+    }
+
     let link = match Link::of_now(&props.run, props.teach.plain_note()) {
         Ok(link) => link,
         Err(error) => {
@@ -91,7 +97,7 @@ pub fn Share(props: &PanelsProps) -> Html {
     let length = link.address().len();
     html! {
         <>
-            <CopyRow id="share-link" label="A link to this moment" button="Copy the link" text={link.address()}/>
+            <CopyRow id="share-link" label="A link to this moment" button="Copy link" text={link.address()}/>
             <p class="exhibit-note">
                 { format!("{} characters. It contains the seed, the settings, and {}. Everyone who opens it sees this run, step for step.",
                     words::thousands(length as u64), words::count(deeds, "action")) }
@@ -104,11 +110,11 @@ pub fn Share(props: &PanelsProps) -> Html {
             if props.run.challenge().is_none() {
                 { teach::form(props) }
             }
-            <div role="group" aria-labelledby="share-save">
-                <p class="label" id="share-save">{ "Save it" }</p>
+            <details class="share-files">
+                <summary>{ "Download" }</summary>
                 { downloads(props, &said) }
-            </div>
-            { histories(&props.run, &said) }
+                { histories(&props.run, &said) }
+            </details>
             <div role="status">
                 { match &*said {
                     Shared::Nothing => Html::default(),

@@ -26,7 +26,7 @@ pub static TABLE: Tools = Tools(|panel| match panel.look.tab {
     Tab::Compare => compare::view(panel),
     Tab::Settings => settings::panel(panel),
     Tab::Share => html! { <share::Share ..panel.clone()/> },
-    Tab::Exhibit(_) | Tab::Timeline => Html::default(),
+    Tab::Exhibit(_) | Tab::Timeline | Tab::Card => Html::default(),
 });
 
 thread_local! {

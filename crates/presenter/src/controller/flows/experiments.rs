@@ -1,6 +1,6 @@
 //! Setting up experiments, helping with them, and giving credit for their goals.
 
-use crate::action::{Dock, SPEED_AUTO, Selected};
+use crate::action::{SPEED_AUTO, Selected};
 use crate::controller::decision::{Deciding, Phase};
 use crate::controller::experiment::{Attempt, Cause, Guide};
 use crate::controller::moment::Moment;
@@ -64,8 +64,7 @@ impl Controller {
             attempt.first_move = start.map(|(_, start)| start.journal.len());
         }
         self.attempt = Some(attempt);
-        // On a phone, the whole playground would cover the card's settings.
-        self.look.dock = Dock::Half;
+        self.raise_dock();
         self.effects.push(Effect::ScrollToTop);
     }
 

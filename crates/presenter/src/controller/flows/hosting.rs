@@ -40,18 +40,19 @@ pub struct Hosted {
 
 impl Controller {
     pub(crate) fn host(&mut self, hosted: Rc<Hosted>) -> Done {
-        let (was_playing, tab) = (self.look.playing && self.story.is_none(), self.look.tab);
+        let was_playing = self.look.playing && self.story.is_none();
+        let tab = self.showing.tool().or(self.showing.is_lab.then_some(self.look.tab));
         self.topic = hosted.scenario.topic;
-        let earlier = self.hosted.replace(Rc::clone(&hosted));
+        self.hosted = Some(Rc::clone(&hosted));
         self.put(OpenRun::new(hosted.scenario.clone(), hosted.title, hosted.note)?);
         self.explore = Rc::new(Explore::given("as in the check", hosted.search.clone()));
         self.comparison = Default::default();
         if let Some(terms) = &hosted.terms {
-            return self.pose(terms, earlier.map(|_| tab), was_playing);
+            return self.pose(terms, tab, was_playing);
         }
         self.show_run();
         let Some(fails_us) = hosted.fails_us else {
-            if tab != Tab::Steps {
+            if let Some(tab) = tab.filter(|tab| *tab != Tab::Steps) {
                 self.look.tab = self.showing.open(tab);
             }
             self.once_open.plays = was_playing;
@@ -65,7 +66,7 @@ impl Controller {
         )
         .map_err(told)?;
         self.story = Some(Rc::new(story));
-        self.showing.add(Tab::Steps);
+        self.showing.put_below(Tab::Steps);
         (self.look.tab, self.look.playing) = (Tab::Steps, !self.is_still);
         self.raise_dock();
         self.changed(Cause::Seek);
@@ -77,10 +78,8 @@ impl Controller {
         let challenge = Some(terms.rules.challenge());
         self.run.sent = Rc::new(Extras { challenge, ..Extras::default() });
         self.run.rules = Some(Rc::clone(&terms.rules));
-        let tool = self.showing.tool();
         self.show(Some(&terms.view));
-        if let Some(tab) = tab.filter(|tab| tool == Some(*tab) || self.showing.tabs().contains(tab))
-        {
+        if let Some(tab) = tab.filter(|tab| terms.offers(*tab)) {
             self.look.tab = self.showing.open(tab);
         }
         if terms.plays {

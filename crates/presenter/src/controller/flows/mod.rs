@@ -10,6 +10,7 @@ mod search;
 mod telling;
 pub mod terms;
 mod time;
+mod tools;
 mod tour;
 mod walking;
 mod why;

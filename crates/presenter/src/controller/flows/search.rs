@@ -1,6 +1,6 @@
 //! Giving searches to a worker, and opening what it finds.
 
-use crate::action::{Dock, Exploring, Look, SPEED_AUTO, Tab};
+use crate::action::{Exploring, Look, SPEED_AUTO, Tab};
 use crate::controller::experiment::Cause;
 use crate::controller::search::Asked;
 use crate::controller::story::Story;
@@ -36,7 +36,8 @@ impl Controller {
                 }
             }
             Exploring::Shrink(invariant) => {
-                self.show_search();
+                self.open_tab(Tab::Explore);
+                self.look.playing = false;
                 self.give(Task::Shrink { invariant, until_us: self.run.now_us() }, true);
             }
             Exploring::Goal(id) => {
@@ -49,10 +50,9 @@ impl Controller {
     }
 
     pub(crate) fn show_search(&mut self) {
-        (self.look.tab, self.look.playing) = (self.showing.open(Tab::Explore), false);
-        if self.look.dock != Dock::Bar {
-            self.look.dock = Dock::Full;
-        }
+        self.showing.show_search();
+        self.look.tab = Tab::Explore;
+        self.look.playing = false;
     }
 
     /// Whether the experiment under way has a search for its goal, and that has reached it.
@@ -115,8 +115,7 @@ impl Controller {
             .map_err(told)?;
         self.walkthrough = None;
         self.story = Some(Rc::new(story));
-        self.showing.add(Tab::Steps);
-        let (tab, dock) = (self.showing.close(), self.look.dock);
+        let (tab, dock) = (self.showing.show_found(), self.look.dock);
         self.look =
             Look { speed: SPEED_AUTO, playing: !self.is_still, tab, dock, ..Look::default() };
         self.effects.extend([Effect::ScrollToTop, Effect::Focus("tour-next".to_owned())]);

@@ -10,7 +10,7 @@ use std::rc::Rc;
 
 const TIME_IS_UP: &str = "Time is up. Rewind, or press Reset.";
 /// The tools that would solve a puzzle, or take its run elsewhere.
-const NEVER: [Tab; 4] = [Tab::Explore, Tab::Compare, Tab::Settings, Tab::Share];
+const NEVER: [Tab; 3] = [Tab::Explore, Tab::Compare, Tab::Settings];
 /// The tools that would show a hidden flaw.
 const TELLING: [Tab; 2] = [Tab::Rules, Tab::Invariants];
 

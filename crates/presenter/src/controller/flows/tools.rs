@@ -1,0 +1,62 @@
+//! Which panels the reader can open as tools, and opening and closing them.
+
+use crate::action::{Side, Tab};
+use crate::controller::{Controller, Effect};
+
+impl Controller {
+    /// The panels in one of [`Tab::GROUPS`] that can be opened now, with their titles. The lesson's
+    /// own come first.
+    pub fn tools_in(&self, group: &str) -> Vec<(Tab, &'static str)> {
+        let split = self.comparison.split(&self.run);
+        let other = split.as_ref().filter(|split| split.shown == Side::Other);
+        let titles = other.map_or(&self.run.exhibits, |split| &split.exhibits);
+        let is_useful = |tab| match tab {
+            Tab::Timeline if self.showing.is_lab || split.is_some() => false,
+            // Searches and settings apply only to the reader's own run.
+            Tab::Explore | Tab::Settings if other.is_some() => false,
+            _ => split.is_some() || !self.showing.has_place_for(tab),
+        };
+
+        let first = &self.showing.first;
+        let exhibits = (0u8..).take(titles.len()).map(Tab::Exhibit);
+        let all = exhibits.chain(Tab::TOOLS.iter().map(|(tab, ..)| *tab));
+        let mut tools = Vec::new();
+        for tab in first.iter().copied().chain(all.filter(|tab| !first.contains(tab))) {
+            if tab.group() == Some(group) && self.offers(tab) && is_useful(tab) {
+                tools.extend(tab.title(titles).map(|title| (tab, title)));
+            }
+        }
+        tools
+    }
+
+    /// Whether this run has a panel at all.
+    pub fn offers(&self, tab: Tab) -> bool {
+        match (tab, self.terms()) {
+            (Tab::Steps, _) => self.story().is_some(),
+            (Tab::Card, _) => self.attempt.is_some(),
+            (_, Some(terms)) => terms.offers(tab),
+            // The workbench shows its own code, and makes its own links.
+            (Tab::Rules | Tab::Share, None) => self.hosted.is_none(),
+            _ => true,
+        }
+    }
+
+    pub(crate) fn open_tab(&mut self, tab: Tab) {
+        // Two runs side by side leave no place for the lesson's panels.
+        if self.comparison.difference().is_some() || !self.showing.has_place_for(tab) {
+            self.look.tab = self.showing.open(tab);
+            self.effects.push(Effect::Focus(tab.id()));
+        }
+    }
+
+    /// The focus returns to the button that has opened the tool.
+    pub(crate) fn close_tool(&mut self) {
+        let opener = match self.look.tab {
+            Tab::Share => "share",
+            Tab::Card => "open-card",
+            _ => "tools",
+        };
+        self.look.tab = self.showing.close();
+        self.effects.push(Effect::Focus(opener.to_owned()));
+    }
+}
