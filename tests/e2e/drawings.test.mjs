@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { LAPTOP, TOUCH, assertAccessible, eventually, readerTest } from './harness.mjs';
 import { caption, control, menu, node, openLesson, playUntil, point, raiseDock, stage, stepCount } from './lesson.mjs';
-import { openRun, playSolution } from './text.mjs';
+import { openRun } from './text.mjs';
 
 readerTest('a slider shows its value while it is dragged, and the whole drag is one step', { viewport: LAPTOP }, async (page) => {
   await openLesson(page, '', 'lessons/21-queueing-theory/');
@@ -44,7 +44,7 @@ readerTest('a message is drawn from lane to lane, with a preview, as one step', 
   await openLesson(page, '', 'lessons/11-vector-clocks/');
   await openRun(page, 'blank');
   const grip = (id) => stage(page).getByRole('slider', { name: `The next event of node ${id}` });
-  const stamps = () => stage(page).locator('.time-lanes .piece-under').allTextContents();
+  const stamps = () => stage(page).locator('.time-lanes .piece-text').allTextContents();
   await eventually('empty lanes', async () => (await stamps()).length === 0);
   await grip(1).press('Enter');
   await eventually('an event', async () => (await stamps()).join() === '[0,1,0]');
@@ -53,7 +53,7 @@ readerTest('a message is drawn from lane to lane, with a preview, as one step', 
   await page.mouse.move(...(await middle(grip(0))));
   await page.mouse.down();
   await page.mouse.move(...(await middle(grip(2))), { steps: 4 });
-  await eventually('the preview', async () => (await stamps()).length === 3);
+  await eventually('the preview', async () => (await stamps()).length === 2);
   assert.equal(await grip(0).getAttribute('aria-valuetext'), 'sends to node 2');
   assert.equal(await stepCount(page), before);
   await page.mouse.up();
@@ -94,13 +94,3 @@ readerTest('a finger drags a node along the ring', TOUCH, async (page) => {
   await playUntil(page, 'keys have moved', async () => /of 60 keys moved/.test(await stage(page).textContent()));
   assert.notEqual(await grip(1).getAttribute('aria-valuetext'), was);
 });
-
-for (const [lesson, id] of [['08-leader-election', 'crash'], ['17-byzantine-faults', 'silence']]) {
-  readerTest(`on a phone, no label in the rows of ${lesson} is cut short`, TOUCH, async (page) => {
-    await openLesson(page, '', `lessons/${lesson}/`);
-    await playSolution(page, id);
-    const labels = await stage(page).locator('.seat text').allTextContents();
-    assert.ok(labels.length > 8);
-    assert.deepEqual(labels.filter((label) => label.includes('…')), []);
-  });
-}

@@ -26,7 +26,7 @@ async function openMenu(page, thing) {
   await menu(page).waitFor();
 }
 
-lessonTest('pointing at a message slows the run and offers Drop in one click, which leaves a mark', async (page) => {
+lessonTest('pointing at a message slows the run, a click only opens its menu, and dropping it leaves a mark', async (page) => {
   await openRun(page, 'votes-in-flight');
   await withFramesHeld(page, async () => {
     const passes = async (frames) => {
@@ -37,16 +37,17 @@ lessonTest('pointing at a message slows the run and offers Drop in one click, wh
     await key(page, 'Play').click();
     await passes(2);
     const usual = await passes(1);
-    assert.equal(await page.locator('.msg-drop').count(), 0);
+    assert.equal(await page.locator('.trail').count(), await page.locator('.msg .msg-label').count());
     await message(page, 1, 3).locator('.msg-shape').hover({ force: true });
     assert.ok((await passes(1)) < usual / 5);
-    await page.locator('.msg-drop .drop-label').click({ force: true });
+    await message(page, 1, 3).locator('.msg-shape').click({ force: true });
+    assert.equal(await message(page, 1, 3).count(), 1);
+    await pick(page, 'Drop it');
     assert.deepEqual([await message(page, 1, 3).count(), await page.locator('.loss[data-state=dropped]').count(), await menu(page).count()], [0, 1, 0]);
-    await key(page, 'Pause').click();
   });
 });
 
-lessonTest('a menu has the lesson’s actions first and the rare ones behind More, such as moving a node without dragging', async (page) => {
+lessonTest('a menu marks the lesson’s actions and has the rare ones behind More, such as moving a node without dragging', async (page) => {
   await openRun(page, 'one-leader');
   await freeze(page);
   const place = () => node(page, 2).getAttribute('transform');
