@@ -74,12 +74,12 @@ params! {
     /// If neither writer had seen the other's value, the replicas keep both until somebody writes
     /// again. Without this rule the value with the higher stamp wins, and the other is gone (last
     /// writer wins).
-    pub KEEP_BOTH = keep_both("Nobody: keep both of two conflicting writes"):
+    pub KEEP_BOTH = keep_both("Without a quorum: keep both conflicting writes"):
         rule protects "nothing-lost";
 
     /// Replicas ask each other for writes that they lack. Without this rule a copy that was lost on
     /// the way is never sent again.
-    pub ANTI_ENTROPY = anti_entropy("Nobody: compare copies now and then"):
+    pub ANTI_ENTROPY = anti_entropy("Without a quorum: compare copies now and then"):
         rule against "apart-for-good";
 }
 

@@ -1,26 +1,25 @@
-//! Each copy with the stamp that decides, the answers that a replica gathers, and what its clients got.
+//! Each replica's copy, or the answers that it gathers while a request waits for them.
 
 use super::ReplicatedRegister;
 use super::observed::Observed;
-use super::params::{Asks, quorums};
+use super::params::{Asks, TIMEOUT_IS_UNKNOWN, quorums};
 use super::requests::Requests;
-use super::state::Message;
-use crate::common::quorum_register::{self, Register};
-use crate::common::scene::{arrived, asking, hue, of_node, places, row, tally};
-use engine::sim::scene::{Drawing, Fill, Knob, Piece, Scene, Seat, Seats, Slots, Staging};
-use engine::sim::{Access, Argument, Call, Cluster, NodeId, Tone, Trace};
+use super::state::{Message, Timer};
+use crate::common::quorum_register::Message::{State, Store, Stored};
+use crate::common::quorum_register::Register;
+use crate::common::scene::{arrived, asking, hue, of_node, recent, sent, tally};
+use engine::sim::scene::{Fill, Knob, Piece, Scene, Seat, Seats, Slots, Staging};
+use engine::sim::{
+    Access, Argument, Choice, Cluster, NodeId, Operation, Outcome, Timers, Tone, Trace,
+};
 
 type Nodes<'a> = Cluster<'a, ReplicatedRegister>;
 
-/// Up to this many replicas stand around their links. More stand in rows.
-const AROUND_MAX: u16 = 2;
-/// How many requests a replica shows.
-const REQUESTS_SHOWN: usize = 3;
 /// The button's first value, which the lesson's text names. Scenarios set up with lower ones.
 const FIRST_OFFERED: i64 = 7;
 
 pub fn staging(nodes: u16) -> Staging {
-    let seats = if nodes <= AROUND_MAX { Seats::Inside(140, 112) } else { Seats::Rows };
+    let seats = if nodes <= 2 { Seats::Inside(140, 64) } else { Seats::Outside(200, 54) };
     Staging::default().seats(seats).has_knobs(true)
 }
 
@@ -28,22 +27,11 @@ pub fn scene(cluster: &Nodes<'_>, observed: &Observed, trace: &Trace) -> Scene {
     let mut scene = Scene::default();
     for node in cluster.ids() {
         let lost = observed.losses.last.filter(|lost| lost.stamp.1 == node.0);
-        let (copy, answers) = (copy(cluster, node, lost), answers(cluster, node, trace));
-        let requests = requests(&observed.requests, node);
-        if cluster.nodes() <= AROUND_MAX {
-            let parts = [Some(copy), answers, Some(requests.label("its clients"))];
-            parts.into_iter().flatten().for_each(|part| scene.put(Seat::Node(node), part));
-        } else {
-            scene.put(
-                Seat::Node(node),
-                row([
-                    (3, copy.into()),
-                    (6, answers.unwrap_or(requests).into()),
-                    (4, Drawing::Blank),
-                ]),
-            );
-        }
-        let lost = lost.map(|lost| format!("acknowledged {} is lost", lost.value));
+        let drawing = answers(cluster, node, trace)
+            .unwrap_or_else(|| copy(cluster, node, lost, &observed.requests));
+        scene.put(Seat::Node(node), drawing);
+
+        let lost = lost.map(|lost| format!("confirmed write {} is lost", lost.value));
         scene.harms.extend(
             lost.or_else(|| wronged(cluster, &observed.requests, node)).map(|words| (node, words)),
         );
@@ -58,68 +46,97 @@ pub fn scene(cluster: &Nodes<'_>, observed: &Observed, trace: &Trace) -> Scene {
     scene
 }
 
-fn tone(value: i64) -> Tone {
-    hue(value.unsigned_abs())
-}
-
-fn copy(cluster: &Nodes<'_>, node: NodeId, lost: Option<Register>) -> Slots {
-    let piece = |Register { stamp: (number, by), value }| {
-        Piece::new((u64::from(number) << 16) + u64::from(by), format!("x = {value}"), tone(value))
-            .under(format!("stamp {number}.{by}"))
+fn copy(cluster: &Nodes<'_>, node: NodeId, lost: Option<Register>, requests: &Requests) -> Slots {
+    let held = cluster.disk(node).map_or(&[][..], |disk| &disk.copy.values);
+    let piece = |Register { stamp: (number, by), value }: Register| {
+        let id = (u64::from(number) << 16) + u64::from(by);
+        Piece::new(id, format!("x = {value}"), hue(value.unsigned_abs()))
+            .under(format!("version {number}"))
     };
-    let mut held = cluster.disk(node).map_or_else(Vec::new, |disk| disk.copy.values.clone());
-    if held.is_empty() {
-        held.push(Register::default());
-    }
-    let lost = lost.map(|lost| piece(lost).fill(Fill::Struck));
-    Slots::default().pieces(Vec::from_iter(lost.into_iter().chain(held.into_iter().map(piece))))
+    let mut pieces = Vec::from_iter(lost.map(|lost| piece(lost).fill(Fill::Struck)));
+    pieces.extend(held.iter().copied().map(piece));
+    pieces.extend(held.is_empty().then(|| piece(Register::default())));
+
+    let last = requests.at(node).last().filter(|(call, _)| call.returned.is_some());
+    let label = match (held, lost, last.map(|(call, _)| call.access)) {
+        ([kept], Some(lost), _) if kept.stamp.0 == lost.stamp.0 => "tie: higher node wins",
+        ([kept], None, Some(Access::Write(value))) if kept.value == value => "written here",
+        _ => "",
+    };
+    Slots::default().pieces(pieces).label(label)
 }
 
-/// Who has answered in a replica's open round, or else in its last.
+/// Who has answered in a replica's open round, or in the one that its client gave up on.
 fn answers(cluster: &Nodes<'_>, node: NodeId, trace: &Trace) -> Option<Slots> {
-    let (last, memory) = (cluster.disk(node)?.rounds, cluster.memory(node)?);
-    if Asks::of(cluster.params()) == Asks::Nobody || last == 0 {
-        return None;
-    }
-    let (reads, writes) = quorums(cluster.params(), cluster.nodes());
-    let (mut answered, needs) = match memory.rounds.first() {
-        Some(round) => (round.answered.clone(), if round.is_storing { writes } else { reads }),
-        None => {
-            let states = arrived::<ReplicatedRegister>(trace).filter(|(_, flight, message)| {
-                flight.id.to == node
-                    && matches!(message, Message::Quorum(quorum_register::Message::State { round, .. }) if *round == last)
-            });
-            (states.map(|(_, flight, _)| flight.id.from).chain([node]).collect(), reads)
+    let (mut answered, is_storing) = match cluster.memory(node)?.rounds.first() {
+        Some(round) => (round.answered.clone(), round.is_storing),
+        None if Asks::of(cluster.params()) == Asks::Quorum && has_given_up(cluster, node) => {
+            last_round(cluster, node, trace)?
         }
+        None => return None,
     };
     answered.sort();
     answered.dedup();
+
+    let (reads, writes) = quorums(cluster.params(), cluster.nodes());
+    let (needs, verb) = if is_storing { (writes, "stored") } else { (reads, "replied") };
     let votes = answered.into_iter().map(|node| of_node(node).tone(Tone::Leader));
-    Some(tally(votes, cluster.nodes(), needs.into(), "answer"))
+    Some(tally(votes, cluster.nodes(), needs.into(), verb))
 }
 
-fn requests(requests: &Requests, node: NodeId) -> Slots {
-    let piece = |(call, is_open): (&Call, bool)| {
-        let (value, done) = match call.access {
-            Access::Write(value) => (Some(value), "wrote"),
-            Access::Read(value) => (value, "read"),
-        };
-        let text = value.map_or("?".to_owned(), |value| value.to_string());
-        let piece = Piece::new(call.called, text, value.map_or(Tone::Neutral, tone));
-        match (is_open, call.returned) {
-            (true, _) => piece.under("waits").fill(Fill::Outline),
-            (false, None) => piece.under("gave up").tone(Tone::Bad),
-            _ => piece.under(done).filled_if(requests.newer_than(call).is_none(), Fill::Harm),
-        }
+/// Who answered in a replica's last round before it ended, and whether it had come to storing.
+fn last_round(cluster: &Nodes<'_>, node: NodeId, trace: &Trace) -> Option<(Vec<NodeId>, bool)> {
+    let last = cluster.disk(node)?.rounds;
+    let patience = (node, Timer::Patience(last).code());
+    let end = recent(trace).find(
+        |event| matches!(event.choice(), Some(Choice::Fire(id)) if (id.node, id.code) == patience),
+    )?;
+    let is_storing = sent(cluster, trace).any(|(flight, message)| {
+        flight.id.from == node
+            && matches!(message, Message::Quorum(Store { round, .. }) if *round == last)
+    });
+
+    let is_answer = |message: &Message| match message {
+        Message::Quorum(State { round, .. }) => !is_storing && *round == last,
+        Message::Quorum(Stored { round }) => *round == last,
+        _ => false,
     };
-    places(requests.at(node).map(piece), REQUESTS_SHOWN)
+    let answers = arrived::<ReplicatedRegister>(trace).filter(|(event, flight, message)| {
+        flight.id.to == node && event.step < end.step && is_answer(message)
+    });
+    Some((answers.map(|(_, flight, _)| flight.id.from).chain([node]).collect(), is_storing))
+}
+
+fn has_failed(operation: &Operation) -> bool {
+    matches!(operation.done, Some((_, Outcome::Refused(_))))
+}
+
+/// Whether a replica's own client gave up on its last request. Without one, the reader's counts.
+fn has_given_up(cluster: &Nodes<'_>, node: NodeId) -> bool {
+    match cluster.memory(node).and_then(|memory| memory.client.was_answered) {
+        Some(was_answered) => !was_answered,
+        None => {
+            cluster.operations().iter().rfind(|asked| asked.node == node).is_some_and(has_failed)
+        }
+    }
 }
 
 /// What has lately gone wrong for a replica's clients.
 fn wronged(cluster: &Nodes<'_>, requests: &Requests, node: NodeId) -> Option<String> {
-    if cluster.memory(node)?.client.was_answered == Some(false) {
+    if has_given_up(cluster, node) {
         return Some("its client gave up".to_owned());
     }
+
     let (last, _) = requests.at(node).last()?;
-    Some(format!("read {}; {} is newer", last.read()?, requests.newer_than(last)?))
+    let value = last.read()?;
+    if let Some(newer) = requests.newer_than(last) {
+        return Some(format!("read {value}, should be {newer}"));
+    }
+
+    let write = cluster
+        .operations()
+        .iter()
+        .rfind(|asked| asked.call.arguments == [Argument::Number(value)])?;
+    (has_failed(write) && !cluster.params().on(TIMEOUT_IS_UNKNOWN))
+        .then(|| format!("read {value}, a “failed” write"))
 }

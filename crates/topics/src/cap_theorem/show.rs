@@ -60,7 +60,7 @@ impl Messages for Message {
             Self::Push(copy) => {
                 format!("Copy x={}", list(copy.values.iter().map(|it| it.value), "0"))
             }
-            Self::Compare(_) => self.kind().name.to_owned(),
+            Self::Compare(_) => "Any news?".to_owned(),
         }
     }
 }

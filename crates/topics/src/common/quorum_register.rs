@@ -128,8 +128,8 @@ impl Message {
     /// Its word and its point. `name` names a key.
     pub fn label(&self, name: fn(u8) -> &'static str) -> String {
         match self {
-            Message::Query { key, .. } => format!("Your {}?", name(*key)),
-            Message::State { register, .. } => format!("Mine holds {}", register.value),
+            Message::Query { key, .. } => format!("What is {}?", name(*key)),
+            Message::State { register, .. } => format!("I have {}", register.value),
             Message::Store { key, register, .. } => {
                 format!("Store {}={}", name(*key), register.value)
             }

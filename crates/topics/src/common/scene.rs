@@ -1,6 +1,6 @@
 //! What many scenes are made of: rows of pieces, timers that run out, past messages, and buttons.
 
-use engine::sim::scene::{Drawing, Fill, Knob, Piece, Press, Slots};
+use engine::sim::scene::{Drawing, Fill, Knob, Piece, Press, Scene, Seat, Slots};
 use engine::sim::{Choice, Cluster, Event, Flight, NodeId, Protocol, Status, Timers, Tone, Trace};
 
 /// How many events a scene looks back.
@@ -21,10 +21,16 @@ pub fn single(piece: Piece) -> Slots {
     Slots::default().pieces([piece])
 }
 
+/// The last few pieces, without free places.
+pub fn latest(pieces: impl IntoIterator<Item = Piece>, most: usize) -> Slots {
+    let mut pieces = Vec::from_iter(pieces);
+    pieces.drain(..pieces.len().saturating_sub(most));
+    Slots::default().pieces(pieces)
+}
+
 /// Exactly `count` slots: the last pieces, and free places behind them.
 pub fn places(pieces: impl IntoIterator<Item = Piece>, count: usize) -> Slots {
-    let mut pieces = Vec::from_iter(pieces);
-    pieces.drain(..pieces.len().saturating_sub(count));
+    let mut pieces = latest(pieces, count).pieces;
     let free = (pieces.len()..count).map(|at| Piece::default().id(u64::MAX - at as u64));
     pieces.extend(free.map(|piece| piece.fill(Fill::Empty)));
     Slots::default().pieces(pieces)
@@ -35,6 +41,16 @@ pub fn tally(votes: impl IntoIterator<Item = Piece>, of: u16, needs: usize, noun
     let votes = Vec::from_iter(votes);
     let label = format!("{} of {of} {noun} (needs {needs})", votes.len());
     places(votes, of.into()).needs(needs).is_round(true).label(label)
+}
+
+/// Adds a node's drawing, if it has one.
+pub fn put_some(scene: &mut Scene, node: NodeId, drawing: Option<impl Into<Drawing>>) {
+    scene.drawings.extend(drawing.map(|drawing| (Seat::Node(node), drawing.into())));
+}
+
+/// Adds a node's slots, unless they have no pieces.
+pub fn put_filled(scene: &mut Scene, node: NodeId, slots: Slots) {
+    put_some(scene, node, Some(slots).filter(|slots| !slots.pieces.is_empty()));
 }
 
 /// Drawings side by side, each with its share of the width.

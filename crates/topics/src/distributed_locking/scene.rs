@@ -5,7 +5,7 @@ use super::protocol::{Lock, Locked, Memory, storage_at};
 use super::show::{clients, held};
 use super::storage::{Attempt, Storage};
 use super::token_params::FENCE;
-use crate::common::scene::{asking, clock_at, pausing, places, recent};
+use crate::common::scene::{asking, clock_at, latest, pausing, put_some, recent, single};
 use crate::common::text::seconds;
 use engine::sim::scene::{Fill, Knob, Level, Piece, Scene, Seat, Seats, Slots, Staging};
 use engine::sim::{Choice, Cluster, NodeId, Status, Tone, Trace};
@@ -13,10 +13,10 @@ use engine::sim::{Choice, Cluster, NodeId, Status, Tone, Trace};
 /// With more nodes than this, a card has room for one drawing only.
 const ROOMY_MAX: u16 = 5;
 /// How many attempts to write the storage shows.
-const WRITES_SHOWN: usize = 3;
+const WRITES_SHOWN: usize = 2;
 
 pub fn staging(nodes: u16) -> Staging {
-    let seats = if nodes <= ROOMY_MAX { Seats::Inside(150, 70) } else { Seats::Inside(120, 28) };
+    let seats = if nodes <= ROOMY_MAX { Seats::Inside(140, 66) } else { Seats::Inside(120, 28) };
     Staging::default().seats(seats).has_knobs(true)
 }
 
@@ -26,35 +26,35 @@ pub fn scene<L: Lock>(cluster: &Cluster<'_, Locked<L>>, trace: &Trace, now_us: u
     scene.flows = true;
     let job = |client: NodeId| Some((client, cluster.memory(client).and_then(Memory::client)?.0));
     let jobs = Vec::from_iter(clients::<L>(cluster.nodes()).map(NodeId).filter_map(job));
-    for client in clients::<L>(cluster.nodes()).map(NodeId).filter(|client| job(*client).is_none())
-    {
-        scene.put(Seat::Node(client), Level::default().label("has no lock"));
-    }
-    for (client, job) in &jobs {
+    for (client, job) in jobs.iter().filter(|(_, job)| job.has_lock()) {
         // A paused client believes what it believed when it stopped.
         let paused = recent(trace).find(|event| event.choice() == Some(&Choice::Pause(*client)));
         let seen_us = paused
             .filter(|_| cluster.status(*client) == Status::Paused)
             .map_or(now_us, |event| event.time_us);
         let left_us = job.until_us.saturating_sub(clock_at(cluster, *client, seen_us));
-        scene.put(
-            Seat::Node(*client),
-            match job.has_lock() {
-                true => lease(cluster, *client, left_us).label("believes"),
-                false => Level::default().label("has no lock"),
-            },
-        );
+        let label =
+            if cluster.status(*client) == Status::Paused { "thinks it has" } else { "its lease" };
+        scene.put(Seat::Node(*client), lease(cluster, *client, left_us).label(label));
         if cluster.nodes() <= ROOMY_MAX {
-            scene.put(Seat::Node(*client), work::<L>(*client, job));
+            put_some(&mut scene, *client, work::<L>(*client, job).map(single));
         }
     }
+
     if let Some(storage) = cluster.disk(at).and_then(|disk| disk.storage()) {
         scene.put(Seat::Node(at), writes(cluster, storage));
         let mut taken = storage.attempts.iter().rev().filter(|attempt| attempt.taken);
         if let (Some(last), Some(before)) =
             (taken.next().filter(|last| is_blind(last)), taken.next())
         {
-            scene.harms.push((at, format!("{} overwrote {}, unread", last.value, before.value)));
+            scene.harms.push((
+                at,
+                format!(
+                    "{} erased {}’s update",
+                    cluster.names().short(last.client),
+                    cluster.names().short(before.client)
+                ),
+            ));
         }
     }
     let is_paused = |client: &NodeId| cluster.status(*client) == Status::Paused;
@@ -73,7 +73,7 @@ pub fn scene<L: Lock>(cluster: &Cluster<'_, Locked<L>>, trace: &Trace, now_us: u
 /// What is left of a client's lease, as its keeper sees it.
 pub fn lease<L: Lock>(cluster: &Cluster<'_, Locked<L>>, client: NodeId, left_us: i64) -> Level {
     let level = Level::default()
-        .label(format!("{} has it", cluster.names().short(client)))
+        .label(format!("{}’s lease", cluster.names().short(client)))
         .tone(held(client).tone);
     let ttl_us = cluster.params().us(TTL) as f64;
     // A lock without a time limit ends in no time that a run could reach.
@@ -84,16 +84,16 @@ pub fn lease<L: Lock>(cluster: &Cluster<'_, Locked<L>>, client: NodeId, left_us:
     level.says(says).share(left_us as f64 / ttl_us)
 }
 
-fn work<L: Lock>(client: NodeId, job: &Job) -> Slots {
-    let piece =
-        |id: u8, value: i64, words: &str| Piece::new(id, value, held(client).tone).under(words);
-    let has_read = matches!(job.phase, Phase::Working | Phase::Sending | Phase::Writing);
-    let pieces = [
-        (L::TOKENS && job.has_lock()).then(|| piece(0, job.token.into(), "token")),
-        has_read.then(|| piece(1, job.value, "read")),
-        has_read.then(|| piece(2, job.value + job.amount, "writes").fill(Fill::Outline)),
-    ];
-    places(pieces.into_iter().flatten(), 3)
+/// The write that a holder has prepared, and its token.
+fn work<L: Lock>(client: NodeId, job: &Job) -> Option<Piece> {
+    let piece = |text: String| Piece::new(0_u8, text, held(client).tone);
+    let token = L::TOKENS.then(|| format!("token {}", job.token));
+    if !matches!(job.phase, Phase::Working | Phase::Sending | Phase::Writing) {
+        return token.map(piece);
+    }
+
+    let write = piece(format!("to write: {} + {}", job.value, job.amount));
+    Some(write.under(token.unwrap_or_default()).fill(Fill::Outline))
 }
 
 /// Whether a write was taken although its client had not read the one before it.
@@ -103,25 +103,28 @@ fn is_blind(attempt: &Attempt) -> bool {
 
 fn writes<L: Lock>(cluster: &Cluster<'_, Locked<L>>, storage: &Storage) -> Slots {
     let piece = |attempt: &Attempt| {
-        let under = if L::TOKENS {
-            format!("token {}", attempt.token)
-        } else {
-            format!("by {}", cluster.names().short(attempt.client))
-        };
+        let under = if L::TOKENS { format!("token {}", attempt.token) } else { String::new() };
         let tone = if attempt.taken { held(attempt.client).tone } else { Tone::Bad };
         Piece::new(
             (u64::from(attempt.request) << 16) + u64::from(attempt.client.0),
-            attempt.value,
+            format!("{}: {}", cluster.names().short(attempt.client), attempt.value),
             tone,
         )
         .under(under)
         .filled_if(attempt.taken, Fill::Struck)
         .filled_if(!is_blind(attempt), Fill::Harm)
     };
-    let label = match L::TOKENS && cluster.params().on(FENCE) {
-        true => format!("fence at token {}", storage.fence),
-        false => "its last writes".to_owned(),
+    let is_fenced = L::TOKENS && cluster.params().on(FENCE) && storage.fence > 0;
+    let label = match storage.attempts.last() {
+        Some(last) if !last.taken => "refused: old token".to_owned(),
+        _ if is_fenced => format!("needs token ≥ {}", storage.fence),
+        Some(_) => "its last writes".to_owned(),
+        None => String::new(),
     };
-    let slots = places(storage.attempts.iter().map(piece), WRITES_SHOWN);
+    let slots = if storage.attempts.is_empty() {
+        single(Piece::new(0_u8, format!("counter {}", storage.value), Tone::Neutral))
+    } else {
+        latest(storage.attempts.iter().map(piece), WRITES_SHOWN)
+    };
     if cluster.nodes() <= ROOMY_MAX { slots.label(label) } else { slots }
 }

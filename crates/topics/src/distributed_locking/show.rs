@@ -105,7 +105,7 @@ fn client_view<L: Lock>(request: Request, job: &Job) -> NodeView {
     };
     let token = if L::TOKENS { format!("token {}", job.token) } else { format!("lock {request}") };
     let (badge, token, until) = if job.has_lock() {
-        (token.clone(), token, whole_ms(job.until_us))
+        (if L::TOKENS { token.clone() } else { String::new() }, token, whole_ms(job.until_us))
     } else {
         (String::new(), "none".to_owned(), "–".to_owned())
     };

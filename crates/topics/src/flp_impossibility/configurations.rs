@@ -114,10 +114,8 @@ fn words<P: Consensus>(cluster: &Cluster<'_, P>, choice: &Choice) -> String {
             let what = cluster
                 .messages()
                 .find(|(other, _)| other == id)
-                .map_or_else(String::new, |(_, message)| message.describe());
-            format!("{}→{} {what}", id.from, id.to)
-                .replace(" of round ", ", r")
-                .replace(" in round ", ", r")
+                .map_or_else(String::new, |(_, message)| message.label());
+            format!("{} {what}", cluster.names().way(id.from, id.to))
         }
         _ => String::new(),
     }

@@ -4,12 +4,15 @@
 
 use super::past::Past;
 use engine::sim::{
-    Assumption, Bindings, Cluster, Fact, Invariant, Liveness, NodeId, Observation, Observe,
-    ParamSpec, Params, Role, Tone, World,
+    Actor, Assumption, Bindings, Cast, Cluster, Fact, Figure, Invariant, Liveness, NodeId,
+    Observation, Observe, ParamSpec, Params, Role, Tone, World,
 };
 
 /// A value: 0 or 1.
 pub type Bit = u8;
+
+/// Nodes go by letters, because 0 and 1 are the values.
+pub const CAST: Cast = Cast::new(&[Actor::lettered("node", Figure::Server)]);
 
 /// A protocol by which nodes agree on a bit.
 pub trait Consensus: Observe<Ghost = Past> {
@@ -34,7 +37,7 @@ pub const INPUTS: ParamSpec = ParamSpec::choice(
     "inputs",
     "Inputs of the nodes",
     PATTERNS,
-    "What each node proposes at the start: the first digit is node 0's. With more than three nodes the pattern repeats. Read at the \
+    "What each node proposes at the start: the first digit is node A's. With more than three nodes the pattern repeats. Read at the \
      start of a run.",
 )
 .with_default(2);
@@ -151,6 +154,15 @@ pub const fn undecided_in<const ROUND: u32, P: Consensus>(name: &'static str) ->
         (has_begun && decisions(seen).next().is_none())
             .then(|| Bindings::default().with("round", ROUND))
     })
+}
+
+/// Marks every node that has decided otherwise than another.
+pub fn harms<P: Consensus>(cluster: &Cluster<'_, P>) -> Vec<(NodeId, String)> {
+    let harm = |(node, value, _)| {
+        let (other, ..) = decisions(cluster).find(|(_, other, _)| *other != value)?;
+        Some((node, format!("decided {value}, unlike {}", cluster.names().full(other))))
+    };
+    decisions(cluster).filter_map(harm).collect()
 }
 
 /// A decision in words.

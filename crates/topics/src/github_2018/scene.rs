@@ -1,32 +1,30 @@
-//! The two logs below each other, so that the place where they part is plain to see.
+//! The two logs around the place where they part, and what the application and orchestrator wait for.
 
 use super::log::{Log, Write};
 use super::params::SAME_REGION;
 use super::promises::{Ghost, SLOW_US, is_slow, newest, took_us};
 use super::{APP, Copying, DATABASES, EAST, Failover, ORCHESTRATOR, Timer, WEST, other};
-use crate::common::scene::{asking, meaning, or_blank, row, time_left};
+use crate::common::scene::{asking, meaning, put_some, time_left};
 use crate::common::text::{seconds, several, whole_ms};
-use engine::sim::scene::{self, Drawing, Fill, Knob, Level, Piece, Region, Scene, Seat, Slots};
+use engine::sim::scene::{self, Fill, Knob, Level, Piece, Region, Scene};
 use engine::sim::{Choice, Cluster, NodeId, Status, Tone};
 
 /// How many of the writes that both logs have are shown: the last ones.
 const SHARED_SHOWN: usize = 4;
 /// How many pieces follow them, so that the fork stays in view on a phone.
-const OWN_SHOWN: usize = 4;
+const OWN_SHOWN: usize = 3;
 /// Where the application's limit is on its bar.
 const SLOW_SHARE: f64 = 0.5;
 
 pub fn scene(cluster: &Cluster<'_, Failover>, ghost: &Ghost, now_us: u64) -> Scene {
     let mut scene = Scene::default();
     let stranded = ghost.stranded(cluster);
-    // A saved file lies in the free room next to its database's log.
-    let with_file = |level, node| row([(3, or_blank(level)), (2, or_blank(saved(cluster, node)))]);
-    scene.put(Seat::Node(APP), with_file(write_time(cluster), EAST));
+    put_some(&mut scene, APP, write_time(cluster));
     for node in DATABASES {
-        let log = or_blank(log(cluster, node, ghost, &stranded));
-        scene.put(Seat::Node(node), row([(3, log), (1, Drawing::Blank)]));
+        let note = saved(cluster, node).unwrap_or_default();
+        put_some(&mut scene, node, log(cluster, node, ghost, &stranded).map(|log| log.note(note)));
     }
-    scene.put(Seat::Node(ORCHESTRATOR), with_file(patience(cluster, now_us), WEST));
+    put_some(&mut scene, ORCHESTRATOR, patience(cluster, now_us));
     scene.flows = true;
 
     scene.harms.extend(harm(cluster, ghost, &stranded));
@@ -65,8 +63,8 @@ fn harm(
     match (stranded.len(), ghost.lost(cluster)) {
         (0, 0) => None,
         (0, lost) => Some((APP, format!("{} lost", several(lost, "write")))),
-        (count, _) if is_stuck => Some((replica, format!("{count} stranded"))),
-        (count, _) => Some((replica, format!("{count} only here"))),
+        (count, _) if is_stuck => Some((replica, format!("{} stranded", several(count, "write")))),
+        (count, _) => Some((replica, format!("{} only here", several(count, "write")))),
     }
 }
 
@@ -75,7 +73,7 @@ fn tone(database: NodeId) -> Tone {
 }
 
 fn write_time(cluster: &Cluster<'_, Failover>) -> Option<Level> {
-    let level = Level::default().label("write (latest)").threshold(SLOW_SHARE);
+    let level = Level::default().label("last write").threshold(SLOW_SHARE);
     // One unanswered write may just be on its way.
     if cluster.memory(APP)?.unanswered > 1 {
         return Some(level.share(1.0).says("no answer").tone(Tone::Bad));
@@ -94,14 +92,8 @@ fn patience(cluster: &Cluster<'_, Failover>, now_us: u64) -> Option<Level> {
         return Some(Level::default().label("failover").says("forbidden"));
     }
     let (left_us, share) = time_left(cluster, ORCHESTRATOR, Timer::Patience, now_us)?;
-    let says = format!("{} left", seconds(left_us / 100_000 * 100_000));
-    Some(
-        Level::default()
-            .label("patience (with the primary)")
-            .says(says)
-            .share(share)
-            .tone(Tone::Pending),
-    )
+    let says = seconds(left_us / 100_000 * 100_000);
+    Some(Level::default().label("fails over in").says(says).share(share).tone(Tone::Pending))
 }
 
 /// Every write that a log has, with its place in it, as a piece: "E6" was written in the east.
@@ -147,11 +139,8 @@ fn log(
     Some(scene::Log::default().skipped(skipped).pieces(Vec::from_iter(shown)))
 }
 
-/// The writes that a database has saved, and that the other one lacks.
-fn saved(cluster: &Cluster<'_, Failover>, node: NodeId) -> Option<Slots> {
-    let elsewhere = &cluster.disk(other(node))?.log;
-    let own = pieces(&cluster.disk(node)?.saved).filter(|(write, _)| !elsewhere.has(*write));
-    let own = first(own.map(|(_, piece)| piece), OWN_SHOWN);
-    let label = if node == EAST { "East's file" } else { "West's file" };
-    (!own.is_empty()).then(|| Slots::default().label(label).pieces(own))
+/// How many writes a database has saved that the other one lacks.
+fn saved(cluster: &Cluster<'_, Failover>, node: NodeId) -> Option<String> {
+    let count = cluster.disk(node)?.saved.without(&cluster.disk(other(node))?.log).count();
+    (count > 0).then(|| format!("{} saved to a file", several(count, "write")))
 }

@@ -54,7 +54,7 @@ impl Observe for Failover {
         view.disk("primary", disk.epoch.coast(), "Where it thinks that the primary is.")
     }
     fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().seats(Seats::Rows).has_knobs(true)
+        Staging::default().seats(Seats::Outside(320, 54)).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, ghost: &Ghost, _: &Trace, now_us: u64) -> Scene {
         super::scene::scene(cluster, ghost, now_us)

@@ -40,8 +40,15 @@ pub const ALL: &[Fact<Store>] = &[
         "stale-read",
         "Node {node} reads {key} = {value} at node {server}, which is not linearizable.",
         |seen| {
-            let (read, answer) = seen.ghost().stale_read()?;
-            Some(told(read.request, answer.value, answer.server))
+            let calls = seen.ghost();
+            let read =
+                calls.all[(calls.stale?..calls.all.len()).rfind(|at| calls.is_stale(*at))?];
+            let answer = read.answer?;
+            // The request's number makes the fact fire again for an equal answer.
+            Some(
+                told(read.request, answer.value, answer.server)
+                    .with("request", read.request.serial),
+            )
         },
     ),
 ];

@@ -119,9 +119,29 @@ impl Calls {
     }
 
     /// The read that the judge refused, and its answer.
-    pub fn stale_read(&self) -> Option<(Call, Answer)> {
+    fn stale_read(&self) -> Option<(Call, Answer)> {
         let read = *self.all.get(self.stale?)?;
         Some((read, read.answer?))
+    }
+
+    /// Whether the call at this position is a stale read. The judge names only the first, because it
+    /// refuses every longer history too.
+    pub fn is_stale(&self, at: usize) -> bool {
+        self.stale.is_some_and(|first| first == at || self.overwritten_by(self.all[at]).is_some())
+    }
+
+    /// The value that had certainly replaced a read's answer before the read began.
+    pub fn overwritten_by(&self, read: Call) -> Option<u8> {
+        let answer = read.answer.filter(|_| read.request.command.writes.is_none())?;
+        let is_over = |call: &Call, by: u32| call.answer.is_some_and(|told| told.tick < by);
+        let of_key =
+            self.all.iter().filter(|call| call.request.command.key == read.request.command.key);
+        let writes = of_key
+            .filter(|call| call.request.command.writes.is_some() && call.called < answer.tick);
+
+        let newest = writes.clone().rfind(|write| is_over(write, read.called))?;
+        let mut sources = writes.filter(|write| write.request.command.writes == Some(answer.value));
+        newest.request.command.writes.filter(|_| sources.all(|write| is_over(write, newest.called)))
     }
 
     /// The last value that a client was told for this read's key before the read began, if the read

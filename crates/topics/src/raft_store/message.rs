@@ -75,7 +75,10 @@ impl Messages for Message {
     }
     fn label(&self) -> String {
         match self {
-            Message::Raft(message) => message.label(),
+            Message::Raft(message) => match message.only_op().and_then(Request::decode) {
+                Some(request) => format!("Log: {}", request.command.words()),
+                None => message.label(),
+            },
             Message::Request(request) => capital(&request.command.words()),
             Message::Answer(request, _) if request.command.writes.is_some() => "Written".to_owned(),
             Message::Answer(request, value) => format!("{} is {value}", request.command.key_name()),

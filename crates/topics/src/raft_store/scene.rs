@@ -6,7 +6,7 @@ use super::params::{LEASE, Reads};
 use super::request::{KEYS, Request, VALUE_MAX};
 use super::server::{ServerDisk, ServerMemory};
 use super::{Disk, Memory, NODES, SERVERS, Store};
-use crate::common::scene::{asking, hue, meaning, or_blank, places, sent, single};
+use crate::common::scene::{asking, hue, latest, meaning, put_some, sent};
 use crate::common::text::whole_ms;
 use engine::sim::scene::{Board, Fill, Knob, Level, Piece, Scene, Seat, Seats, Slots, Staging};
 use engine::sim::{Cluster, NodeId, Params, Tone, Trace};
@@ -30,29 +30,37 @@ pub fn scene(cluster: &Cluster<'_, Store>, calls: &Calls, trace: &Trace, now_us:
         let Some((disk, memory)) = disk.zip(memory) else { continue };
         scene.put(Seat::Node(node), stored(disk, memory, key));
         if has_leases {
-            scene.put(Seat::Node(node), or_blank(lease(cluster, trace, node, memory, now_us)));
+            put_some(&mut scene, node, lease(cluster, trace, node, memory, now_us));
         }
     }
-    scene.put(Seat::Board, told(cluster, calls));
-    if let Some((read, answer)) = calls.stale_read() {
-        let newer = calls.missed_by(read).map(|newer| format!(", should be {newer}"));
-        let harm = format!("read {}{}", answer.value, newer.unwrap_or_default());
-        scene.harms.push((read.request.client, harm));
+    if !calls.all.is_empty() {
+        scene.put(Seat::Board, told(cluster, calls));
     }
     scene.legend.push(meaning(Tone::Neutral, Fill::Outline, "a pending request"));
     let written = calls.all.iter().rev().find_map(|call| call.request.command.writes);
     let next = written.unwrap_or(0) % VALUE_MAX + 1;
     for client in (SERVERS..NODES).map(NodeId) {
-        let latest = calls.all.iter().enumerate().rfind(|(_, call)| call.request.client == client);
-        let latest =
-            latest.map(|(at, call)| single(piece(calls, at, words(call))).is_stretched(true));
-        scene.put(Seat::Node(client), or_blank(latest));
+        scene.harms.extend(wronged(calls, client).map(|words| (client, words)));
         let name = cluster.names().short(client);
         let write = asking(format!("{name} writes {next}"), client, "write").numbers([next.into()]);
         let read = asking(format!("{name} reads"), client, "read");
         scene.knobs.extend([Knob::Press(write), Knob::Press(read)]);
     }
     scene
+}
+
+/// What is wrong with the last answer that a client got.
+fn wronged(calls: &Calls, client: NodeId) -> Option<String> {
+    let at = calls
+        .all
+        .iter()
+        .rposition(|call| call.request.client == client && call.answer.is_some())?;
+    let read = Some(calls.all[at]).filter(|_| calls.is_stale(at))?;
+    let value = read.answer?.value;
+    Some(match calls.overwritten_by(read).or(calls.missed_by(read)) {
+        Some(newer) => format!("read {value}, should be {newer}"),
+        None => format!("read {value}"),
+    })
 }
 
 /// A server's value of this key, and beside it a request that it has logged but not applied:
@@ -97,8 +105,8 @@ fn lease(
 
 fn told(cluster: &Cluster<'_, Store>, calls: &Calls) -> Slots {
     let names = cluster.names();
-    let latest = calls.all.iter().enumerate().skip(calls.all.len().saturating_sub(CALLS_MAX));
-    let pieces = latest.map(|(at, call)| {
+    let shown = calls.all.iter().enumerate().skip(calls.all.len().saturating_sub(CALLS_MAX));
+    let pieces = shown.map(|(at, call)| {
         let piece =
             piece(calls, at, format!("{} {}", names.short(call.request.client), words(call)));
         match call.answer {
@@ -106,7 +114,7 @@ fn told(cluster: &Cluster<'_, Store>, calls: &Calls) -> Slots {
             None => piece,
         }
     });
-    places(pieces, CALLS_MAX).label("The clients' requests, in order").is_stretched(true)
+    latest(pieces, CALLS_MAX).label("The clients' requests, in order")
 }
 
 /// "writes x = 2" while the call is open, and "wrote x = 2" once it is answered.
@@ -126,7 +134,7 @@ fn piece(calls: &Calls, at: usize, text: String) -> Piece {
     let value = answer.map(|answer| answer.value).or(request.command.writes);
     Piece::new(at as u64, text, value.map_or(Tone::Neutral, color))
         .filled_if(answer.is_some(), Fill::Outline)
-        .filled_if(calls.stale != Some(at), Fill::Harm)
+        .filled_if(!calls.is_stale(at), Fill::Harm)
 }
 
 /// A value's color, wherever it appears. It keeps 1 and 2 apart from the followers' and the leader's.

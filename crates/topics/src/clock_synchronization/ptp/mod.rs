@@ -13,6 +13,7 @@
 
 mod promises;
 mod rules;
+mod scene;
 mod show;
 
 use super::discipline::Correction;

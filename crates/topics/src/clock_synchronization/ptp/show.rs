@@ -4,6 +4,7 @@ use super::promises;
 use super::{Body, MASTER, Measured, ONLY_LINKS, Packet, Ptp, SWITCH, Slave, Timer, Volatile};
 use crate::clock_synchronization::readings::{Reading, Readings, Record, ahead, signed, signed_ms};
 use crate::common::text::{clock_ms, ms};
+use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::sorted::{SortedMap, SortedSet};
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Cell, Cluster, Exhibit, Fact, Figure, Invariant,
@@ -123,7 +124,7 @@ fn error_us(cluster: &Cluster<'_, Ptp>, node: NodeId, slave: &Slave) -> i64 {
     true_offset_us(cluster, node) + slave.correction.at(cluster.world().clock_us(node))
 }
 
-fn readings(cluster: &Cluster<'_, Ptp>) -> Readings {
+pub fn readings(cluster: &Cluster<'_, Ptp>) -> Readings {
     let now_us = signed(cluster.world().now_us());
     let reading = |node: NodeId| {
         let shown_us = cluster.world().clock_us(node);
@@ -240,7 +241,7 @@ impl Observe for Ptp {
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(memory) = cluster.memory(node) else { return NodeView::default() };
         match memory {
-            Volatile::Master(number) => NodeView::new("the time")
+            Volatile::Master(number) => NodeView::default()
                 .memory("Syncs", number, "How many it has sent to each slave.")
                 .countdown(Timer::Sync),
             Volatile::Switch(held) => NodeView::new(format!("holds {}", held.len())).memory(
@@ -265,6 +266,14 @@ impl Observe for Ptp {
             }
         }
     }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Inside(110, 66))
+    }
+
+    fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, _: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster)
+    }
+
     fn exhibits(cluster: &Cluster<'_, Self>, truth: &Truth, _: &Trace) -> Vec<Exhibit> {
         let chart = truth.record.chart(cluster.world(), &readings(cluster));
         vec![Exhibit::Series(chart), exchanges(cluster).into()]

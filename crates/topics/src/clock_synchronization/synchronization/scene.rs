@@ -19,6 +19,9 @@ pub fn scene(cluster: &Cluster<'_, Synchronization>, trace: &Trace) -> Scene {
         scene
             .drawings
             .extend(reading.map(|reading| (Seat::Node(node), face(node, reading).into())));
+        if reading.is_some_and(|reading| !reading.is_honest()) {
+            scene.harms.push((node, "further off than it claims".to_owned()));
+        }
     }
     if let Some((there_us, back_us)) = last_exchange(trace).filter(|_| cluster.nodes() == 2) {
         let (whole_us, half) = ((there_us + back_us).max(1) as f64, ms((there_us + back_us) / 2));

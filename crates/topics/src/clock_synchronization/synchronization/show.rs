@@ -114,10 +114,13 @@ impl Observe for Synchronization {
             Actor::numbered("server", Figure::Server),
             Actor::numbered("client", Figure::Server),
         ];
+        const PAIR: &[Actor] =
+            &[Actor::the("time server", Figure::Clock), Actor::the("client", Figure::Server)];
         const PEERS: &[Actor] = &[Actor::numbered("node", Figure::Clock)];
         let secondaries = params::secondaries(params, nodes);
         match params::servers(params, nodes) {
             0 => Cast::new(PEERS),
+            1 if nodes == 2 => Cast::new(PAIR),
             servers => {
                 Cast::new(CAST).times(0, servers).times(1, secondaries.end - secondaries.start)
             }
@@ -137,7 +140,7 @@ impl Observe for Synchronization {
         } else if memory.claim.is_some() {
             Role::member("synced", "✓", Tone::Good)
         } else if memory.is_undecided {
-            Role::member("doesn't know the time", "?", Tone::Bad)
+            Role::member("can't tell the time", "?", Tone::Bad)
         } else {
             Role::member("own time", "C", Tone::Follower)
         }

@@ -25,8 +25,19 @@ pub fn scene(cluster: &Cluster<'_, Timestamps>, past: &Past, trace: &Trace) -> S
             (1, Slots::default().pieces([held]).into()),
         ];
         scene.put(Seat::Node(node), Drawing::Row(parts));
+
+        let last = past.writes.iter().rfind(|asked| asked.write.stamp.node == node);
+        if let Some((asked, earlier)) = last.and_then(|asked| Some((asked, asked.loses_to()?))) {
+            scene.harms.push((
+                node,
+                format!("newer {} loses to older {}", asked.write.value, earlier.value),
+            ));
+        }
     }
-    scene.put(Seat::Board, orders(cluster, past, trace));
+    if !past.writes.is_empty() {
+        scene.put(Seat::Board, orders(cluster, past, trace));
+    }
+
     let write = |node: u16| {
         asking(format!("Write {} at node {node}", node + 1), NodeId(node), "write")
             .numbers([i64::from(node) + 1])
@@ -72,14 +83,14 @@ fn is_unaware(
 fn orders(cluster: &Cluster<'_, Timestamps>, past: &Past, trace: &Trace) -> Lanes {
     let shown = &past.writes[past.writes.len().saturating_sub(WRITES_SHOWN)..];
     let place = |rank: usize| (rank as f64 + 0.5) / shown.len().max(2) as f64;
-    let mut lanes = Lanes::default().names(["really".to_owned(), "stamped".to_owned()]);
+    let mut lanes = Lanes::default().names(["written".to_owned(), "stamped".to_owned()]);
     for (rank, asked) in shown.iter().enumerate() {
         let (write, id, is_lost) = (asked.write, 2 * rank as u64, asked.loses_to().is_some());
         let stamped = shown.iter().filter(|other| other.write.stamp < write.stamp).count();
         let how = match (waited_us(cluster, write), asked.loses_to()) {
             (Some(us), _) => format!(", waited {}", whole_ms(us)),
             (_, Some(earlier)) if is_unaware(cluster, write, earlier, trace) => {
-                format!(", before {}’s stamp arrived", earlier.value)
+                format!(", unaware of {}", earlier.value)
             }
             _ => String::new(),
         };

@@ -163,10 +163,10 @@ impl Observe for Timestamps {
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(disk) = cluster.disk(node) else { return NodeView::default() };
         let value = disk.latest.map(|write| write.value);
-        let held = list(value.map(|value| format!("x = {value}")), "nothing");
+        let held = list(value.map(|value| format!("x = {value}")), "");
         let badge = match reading(cluster, node).ahead_us {
             0 => held,
-            by_us => format!("{held} · {}", ahead(by_us)),
+            by_us => ahead(by_us),
         };
         let view = NodeView::new(badge)
             .disk(

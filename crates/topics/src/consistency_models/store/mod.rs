@@ -20,6 +20,7 @@ mod params;
 mod promises;
 mod quorum;
 mod replica;
+mod scene;
 mod show;
 mod state;
 mod watch;

@@ -5,14 +5,12 @@ use super::params::StoreKind;
 use super::state::{Copies, Message, Session, Stable, Timer, Vector, Volatile, Write};
 use super::{CLIENTS, Command, KEYS, REPLICAS, Store, promises};
 use crate::common::quorum_register::{Disk, QUERY, Register, STATE, STORE, STORED};
-use crate::common::scene::asking;
 use crate::common::text::vector;
-use engine::sim::scene::{Knob, Scene, Staging};
+use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Bindings, Cast, Cell, Cluster, Commands, Exhibit, Fact, Figure, HistoryView,
     Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow, Liveness, MessageKind, Messages,
-    NodeId, NodeView, Observation, Observe, Outcome, Params, Role, Room, Tone, Trace, Transition,
-    list,
+    NodeId, NodeView, Observation, Observe, Params, Role, Room, Tone, Trace, Transition, list,
 };
 use judge::Model;
 use std::ops::Range;
@@ -113,13 +111,17 @@ impl Messages for Message {
     }
     fn label(&self) -> String {
         match self {
-            Self::Write { key, value, .. } => format!("Write {}={value}", key_name(*key)),
+            Self::Write { key, value, .. } => format!("Write {} = {value}", key_name(*key)),
             Self::Read { key, .. } => format!("Read {}", key_name(*key)),
             Self::Wrote { .. } => "Done".to_owned(),
             Self::Value { value, .. } => format!("It holds {value}"),
             Self::Submit(write) => format!("Submit {}", assignment(write)),
             Self::Update(write) => format!("Copy {}", assignment(write)),
             Self::Ask(_) => "Any news?".to_owned(),
+            Self::Updates(writes) => match &writes[..] {
+                [write] => format!("Copy {}", assignment(write)),
+                _ => format!("Copy {} writes", writes.len()),
+            },
             _ => self
                 .of_quorum()
                 .map_or_else(|| self.kind().name.to_owned(), |it| it.label(key_name)),
@@ -311,17 +313,10 @@ impl Observe for Store {
     fn staging(_: u16, _: &Params) -> Staging {
         Staging::default().has_knobs(true)
     }
-    fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, _: &Trace, _: u64) -> Scene {
-        let mut scene = Scene::default();
-        let clients = cluster.ids().skip(REPLICAS.into());
-        for (client, (words, command)) in
-            clients.zip([("writes x = 1", "write"), ("reads x", "read")])
-        {
-            let label = format!("{} {words}", cluster.names().title(client));
-            scene.knobs.push(Knob::Press(asking(label, client, command)));
-        }
-        scene
+    fn scene(cluster: &Cluster<'_, Self>, observed: &Observed, _: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster, observed)
     }
+
     fn layout(nodes: u16, _: &Params) -> Layout {
         Layout::columns([REPLICAS..nodes, 0..REPLICAS]).with_talk_among(0..REPLICAS)
     }
@@ -332,36 +327,20 @@ impl Observe for Store {
     fn clients(nodes: u16) -> Range<u16> {
         REPLICAS..nodes
     }
-    const ITEMS: &'static [ItemKind] = &[WRITTEN, SEEN];
+    const ITEMS: &'static [ItemKind] = &[WRITTEN];
     fn holds(cluster: &Cluster<'_, Self>, id: NodeId) -> Vec<Items> {
         let Some(Stable::Replica(copies)) = cluster.disk(id) else {
-            return vec![reads(cluster, id)];
+            return Vec::new();
         };
         let applied = copies.applied.iter().map(|write| (write, true));
         let all = applied.chain(copies.waiting.iter().map(|write| (write, false)));
-        if all.clone().next().is_some() {
-            let written = |(write, is_applied)| item(write).settled_if(is_applied);
-            return vec![Items::last(&WRITTEN, all, written)];
+        // The badge says enough until there is an order of writes to show.
+        if copies.applied.len() < 2 && copies.waiting.is_empty() {
+            return Vec::new();
         }
-        // The quorum register keeps no list of writes, only the latest of each key.
-        let registers = (0u8..).zip(&copies.registers);
-        let is_written = |(_, register): &(u8, &Register)| **register != Register::default();
-        vec![Items::new(&WRITTEN, registers.filter(is_written), |(key, register)| {
-            copy(key, register)
-        })]
+        vec![Items::last(&WRITTEN, all, |(write, is_applied)| item(write).settled_if(is_applied))]
     }
-    fn carries(message: &Message) -> Vec<Items> {
-        match message {
-            Message::Submit(write) | Message::Update(write) => {
-                vec![Items::new(&WRITTEN, [write], item)]
-            }
-            Message::Store { key, register, .. } => {
-                vec![Items::new(&WRITTEN, [register], |register| copy(*key, register))]
-            }
-            Message::Updates(writes) => vec![Items::new(&WRITTEN, writes, item)],
-            _ => Vec::new(),
-        }
-    }
+
     fn observe(observed: &mut Observed, seen: &Transition<'_, Self>) {
         observed.observe(seen);
     }
@@ -398,27 +377,8 @@ const WRITTEN: ItemKind = ItemKind::new(
     "A write: its key and its value, in the color of the replica that took it. An outline waits for others.",
 );
 
-const SEEN: ItemKind =
-    ItemKind::new("read", "reads", "What a client has read, in that order: the key and its value.");
-
-fn reads(cluster: &Cluster<'_, Store>, client: NodeId) -> Items {
-    let own = cluster.operations().iter().filter(|operation| operation.node == client);
-    let values =
-        own.filter_map(|operation| match (Command::parse(&operation.call), &operation.done) {
-            (Ok(Command::Read { key }), Some((_, Outcome::Done(value)))) => Some((key, *value)),
-            _ => None,
-        });
-    Items::last(&SEEN, Vec::from_iter(values).into_iter(), |(key, value)| {
-        Item::new(format!("{}{value}", key_name(key)), Tone::Neutral)
-    })
-}
-
 fn item(write: &Write) -> Item {
     Item::new(format!("{}{}", key_name(write.key), write.value), replica_tone(write.origin.0))
-}
-
-fn copy(key: u8, register: &Register) -> Item {
-    Item::new(format!("{}{}", key_name(key), register.value), replica_tone(register.stamp.1))
 }
 
 fn replica_tone(replica: u16) -> Tone {
@@ -500,26 +460,28 @@ fn replicas_agree(seen: &Observation<'_, Store>) -> Option<Bindings> {
 
 fn replica_view(copies: &Copies, memory: Option<&Volatile>) -> NodeView {
     let registers = || copies.registers.iter().zip(KEYS);
-    let badge: Vec<String> =
-        registers().map(|(register, key)| format!("{key}={}", register.value)).collect();
-    let view = NodeView::new(badge.join(" "))
-        .disk(
-            "registers",
-            list(registers().map(|(register, key)| format!("{key} = {register}")), ""),
-            "Its copies. A stamp is a Lamport clock and a replica.",
-        )
-        .disk("vector", vector(&copies.vector()), "How many writes of each replica it has applied.")
-        .disk(
-            "applied",
-            assignments(&copies.applied),
-            "The writes in the order in which it applied them.",
-        )
-        .disk(
-            "waiting",
-            assignments(&copies.waiting),
-            "Writes that came too early and wait for others.",
-        )
-        .countdown(Timer::Sync);
+    let in_use = registers().filter(|(register, key)| *key == KEYS[0] || register.value != 0);
+    let view = NodeView::new(list(
+        in_use.map(|(register, key)| format!("{key} = {}", register.value)),
+        "",
+    ))
+    .disk(
+        "registers",
+        list(registers().map(|(register, key)| format!("{key} = {register}")), ""),
+        "Its copies. A stamp is a Lamport clock and a replica.",
+    )
+    .disk("vector", vector(&copies.vector()), "How many writes of each replica it has applied.")
+    .disk(
+        "applied",
+        assignments(&copies.applied),
+        "The writes in the order in which it applied them.",
+    )
+    .disk(
+        "waiting",
+        assignments(&copies.waiting),
+        "Writes that came too early and wait for others.",
+    )
+    .countdown(Timer::Sync);
     let Some(Volatile::Replica(work)) = memory else { return view };
     view.memory(
         "held",

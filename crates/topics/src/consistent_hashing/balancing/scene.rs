@@ -1,44 +1,76 @@
-//! The requests as people in line at their servers, with those for the hot key in a color of their own.
+//! The requests as people in line at their servers, colored by whether they ask for the hot key.
+//! Without a hot key, the colors and a bar show hits and misses.
 
-use super::{BALANCER, Balancing, Desk, HOT, Volatile, params};
+use super::{BALANCER, Balancing, Desk, HOT, RECENT, Volatile, params};
 use crate::consistent_hashing::placement::circle::capacity;
 use crate::consistent_hashing::placement::{METHODS, Method};
-use engine::sim::scene::{Line, Lines, Piece, Scene, Seat};
+use engine::sim::scene::{Level, Line, Lines, Piece, Scene, Seat};
 use engine::sim::{Cluster, NodeId, Tone};
 
 pub fn scene(cluster: &Cluster<'_, Balancing>) -> Scene {
     let method = METHODS.get(params::method(cluster.params()) as usize).copied().unwrap_or("");
     let servers = cluster.ids().filter(|node| *node != BALANCER);
+    let legend = if has_hot_key(cluster) {
+        [
+            (Tone::Leader, format!("asks for key {HOT}")),
+            (Tone::Follower, "asks for another key".to_owned()),
+        ]
+    } else {
+        [
+            (Tone::Good, "hit: in the cache".to_owned()),
+            (Tone::Bad, "miss: must be fetched".to_owned()),
+        ]
+    };
     let lines = Lines::default()
         .sources([(BALANCER, method.to_owned())])
         .lines(Vec::from_iter(servers.map(|node| line(cluster, node))))
-        .legend([
-            (Tone::Leader, format!("asks for key {HOT}")),
-            (Tone::Follower, "asks for another key".to_owned()),
-        ]);
+        .legend(legend);
+
     let mut scene = Scene::default();
+    if !has_hot_key(cluster) {
+        scene.put(Seat::Board, hit_rate(cluster));
+    }
     scene.put(Seat::Board, lines);
     scene
 }
 
+fn has_hot_key(cluster: &Cluster<'_, Balancing>) -> bool {
+    cluster.params().count(params::HOT) > 0
+}
+
+fn hit_rate(cluster: &Cluster<'_, Balancing>) -> Level {
+    let (bits, answers) = super::desk(cluster).map_or((0, 0), |desk| desk.recent);
+    let hits = bits.count_ones();
+    let counted = answers.min(RECENT);
+    Level::default()
+        .label("cache hits")
+        .says(format!("{hits} of the last {counted}"))
+        .share(f64::from(hits) / f64::from(counted.max(1)))
+        .tone(if 2 * hits < counted { Tone::Bad } else { Tone::Good })
+}
+
 fn line(cluster: &Cluster<'_, Balancing>, node: NodeId) -> Line {
     let Some(desk) = super::desk(cluster) else { return Line::default().node(node) };
-    let owns_hot_key =
-        desk.placement.as_ref().and_then(|placement| placement.owner(HOT)) == Some(node);
+    let owns_hot_key = has_hot_key(cluster)
+        && desk.placement.as_ref().and_then(|placement| placement.owner(HOT)) == Some(node);
     let most = bound(cluster, desk);
     let note = match (most, owns_hot_key) {
-        _ if desk.out.contains(&node) => "is out".to_owned(),
-        (Some(most), true) => format!("owns key {HOT}; at most {most}"),
-        (Some(most), false) => format!("at most {most}"),
+        _ if desk.out.contains(&node) => "taken out".to_owned(),
+        (Some(most), true) => format!("key {HOT}; limit {most}"),
+        (Some(most), false) => format!("limit {most}"),
         (None, true) => format!("owns key {HOT}"),
         (None, false) => String::new(),
     };
     // The request that is being served counts too.
     let line = Line::default().node(node).note(note).room(most.map(|most| most.saturating_sub(1)));
     let Some(Volatile::Server(server)) = cluster.memory(node) else { return line };
-    let mut requests = server.queue.iter().map(|(number, key)| {
-        Piece::new(*number, "", if *key == HOT { Tone::Leader } else { Tone::Follower })
-    });
+    let tone = |key: &u16| match has_hot_key(cluster) {
+        true if *key == HOT => Tone::Leader,
+        true => Tone::Follower,
+        false if server.cache.contains(key) => Tone::Good,
+        false => Tone::Bad,
+    };
+    let mut requests = server.queue.iter().map(|(number, key)| Piece::new(*number, "", tone(key)));
     line.served(requests.next()).waiting(Vec::from_iter(requests))
 }
 

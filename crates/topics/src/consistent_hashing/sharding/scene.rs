@@ -21,6 +21,9 @@ const COPIES: u64 = 8;
 /// How many degrees lie between the places to which a node can be dragged.
 const DEGREES_APART: usize = 10;
 
+/// With more keys than this, the ring shows only those that have moved or are lost.
+const RING_KEYS_MAX: usize = 100;
+
 /// One copy of a key, and the node at which it is drawn.
 struct Copy {
     key: u16,
@@ -64,7 +67,9 @@ pub fn scene(cluster: &Cluster<'_, Store>, ghost: &Ghost) -> Scene {
     let tone = |node| if ghost.failed.contains(&node) { Tone::Bad } else { node_tone(node) };
     let places = circle.spots().iter().map(|spot| (turn(spot.at), spot.node, tone(spot.node)));
     let firsts = copies.iter().filter(|copy| copy.piece.id.is_multiple_of(COPIES));
-    let keys = firsts.map(|copy| (turn(view.now.key_hash(copy.key)), copy.piece.clone()));
+    let has_room = ghost.acknowledged.len() <= RING_KEYS_MAX;
+    let shown = firsts.filter(|copy| has_room || matches!(copy.piece.fill, Fill::Lit | Fill::Harm));
+    let keys = shown.map(|copy| (turn(view.now.key_hash(copy.key)), copy.piece.clone()));
     let grips = Vec::from_iter(view.now.nodes().map(|node| grip(view, node)));
     let ring = Ring::default()
         .note(meetings(circle.spots(), ghost))

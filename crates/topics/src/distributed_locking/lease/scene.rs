@@ -2,12 +2,12 @@
 
 use super::message::Message;
 use super::{Lease, SERVICE, Timer};
-use crate::common::scene::{places, recent, sent, time_left};
+use crate::common::scene::{latest, put_filled, put_some, recent, sent, time_left};
 use crate::distributed_locking::protocol::{self, Locked};
 use crate::distributed_locking::scene;
 use crate::distributed_locking::show::held;
 use crate::distributed_locking::storage::Token;
-use engine::sim::scene::{Level, Piece, Scene, Seat};
+use engine::sim::scene::{Piece, Scene};
 use engine::sim::{Choice, Cluster, Timers, Tone, Trace};
 
 pub fn scene(cluster: &Cluster<'_, Locked<Lease>>, trace: &Trace, now_us: u64) -> Scene {
@@ -15,16 +15,12 @@ pub fn scene(cluster: &Cluster<'_, Locked<Lease>>, trace: &Trace, now_us: u64) -
     let holding = cluster.disk(SERVICE).and_then(|disk| disk.keeper()?.holding);
     let left_us = time_left(cluster, SERVICE, Timer::Expiry, now_us).map_or(i64::MAX, |(us, _)| us);
     let lease = holding.map(|holding| scene::lease(cluster, holding.client, left_us));
-    scene.put(
-        Seat::Node(SERVICE),
-        lease.unwrap_or_else(|| Level::default().label("the lock is free")),
-    );
-    let token = holding.map(|holding| {
-        Piece::new(holding.token, holding.token, held(holding.client).tone).under("token")
-    });
-    let expired =
-        expired(cluster, trace).map(|token| Piece::new(token, token, Tone::Bad).under("ran out"));
-    scene.put(Seat::Node(SERVICE), places(expired.into_iter().chain(token), 2));
+    put_some(&mut scene, SERVICE, lease);
+
+    let piece = |token: Token, tone| Piece::new(token, format!("token {token}"), tone);
+    let token = holding.map(|holding| piece(holding.token, held(holding.client).tone));
+    let expired = expired(cluster, trace).map(|token| piece(token, Tone::Bad).under("ran out"));
+    put_filled(&mut scene, SERVICE, latest(expired.into_iter().chain(token), 2));
     scene
 }
 

@@ -1,12 +1,12 @@
 //! Each master's key as it drains by that master's clock, and the majority of each client that holds the lock.
 
 use super::Redlock;
-use crate::common::scene::clock_at;
+use crate::common::scene::{clock_at, put_some};
 use crate::common::text::seconds;
 use crate::distributed_locking::protocol::{Locked, Memory};
 use crate::distributed_locking::scene;
 use crate::distributed_locking::show::held;
-use engine::sim::scene::{Level, Region, Scene, Seat};
+use engine::sim::scene::{Region, Scene};
 use engine::sim::{Cluster, Trace};
 
 /// A clock that is this far ahead has jumped.
@@ -21,8 +21,7 @@ pub fn scene(cluster: &Cluster<'_, Locked<Redlock>>, trace: &Trace, now_us: u64)
                 let key = master
                     .key
                     .map(|key| scene::lease(cluster, key.client, key.expires_us - clock_us));
-                scene
-                    .put(Seat::Node(node), key.unwrap_or_else(|| Level::default().label("no key")));
+                put_some(&mut scene, node, key);
                 let ahead_us = clock_us - now_us.cast_signed();
                 scene.harms.extend(
                     (ahead_us >= JUMP_US)

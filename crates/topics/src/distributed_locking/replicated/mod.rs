@@ -9,6 +9,7 @@
 
 mod client;
 mod message;
+mod scene;
 mod server;
 mod show;
 mod table;

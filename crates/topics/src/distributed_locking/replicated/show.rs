@@ -165,7 +165,7 @@ impl Observe for Locked<Replicated> {
         crate::distributed_locking::scene::staging(nodes)
     }
     fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, trace: &Trace, now_us: u64) -> Scene {
-        crate::distributed_locking::scene::scene(cluster, trace, now_us)
+        super::scene::scene(cluster, trace, now_us)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Ghost<()>, trace: &Trace) -> Vec<Exhibit> {
         let caption = "Above, who had the lock by the log that each server knew to be committed. Below, when each client thought that it had \

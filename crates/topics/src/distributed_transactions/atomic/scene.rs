@@ -21,16 +21,18 @@ pub fn scene<C: Commit>(
 ) -> Scene {
     let mut scene = Scene::default();
     let tx = cluster.disk(COORDINATOR).map_or(Tx(0), |disk| disk.last);
-    scene.put(Seat::Node(COORDINATOR), votes(cluster, COORDINATOR, tx, trace).1);
+    if tx != Tx(0) {
+        scene.put(Seat::Node(COORDINATOR), votes(cluster, COORDINATOR, tx, trace).1);
+    }
     for (bank, _, memory) in cluster.up().filter(|(node, ..)| *node != COORDINATOR) {
-        let since_us = memory.account.holder.map(|holder| {
+        if let Some(holder) = memory.account.holder {
             let yes = sent(cluster, trace).filter(|(flight, message)| {
                 flight.id.from == bank && **message == C::vote(holder, true)
             });
-            yes.map(|(flight, _)| flight.sent_us).min()
-        });
-        scene.flows |= since_us.is_some();
-        scene.put(Seat::Node(bank), lock(since_us, now_us));
+            let since_us = yes.map(|(flight, _)| flight.sent_us).min();
+            scene.put(Seat::Node(bank), lock(holder, since_us, now_us));
+            scene.flows = true;
+        }
         match votes(cluster, bank, tx, trace) {
             (true, votes) => scene.put(
                 Seat::Node(bank),
@@ -40,8 +42,12 @@ pub fn scene<C: Commit>(
         }
     }
     if let Some(tx) = past.conflict() {
-        scene.harms.extend(past.committed(tx).last().map(|node| (node, format!("committed {tx}"))));
-        scene.harms.extend(past.aborted(tx).next().map(|node| (node, format!("aborted {tx}"))));
+        scene.harms.extend(past.committed(tx).map(|node| (node, format!("committed {tx}"))));
+        scene.harms.extend(
+            past.aborted(tx)
+                .filter(|node| past.committed(tx).all(|other| other != *node))
+                .map(|node| (node, format!("aborted {tx}"))),
+        );
     }
     scene.knobs.extend([
         Knob::Press(asking("Transfer money", COORDINATOR, "pay")),
@@ -50,16 +56,12 @@ pub fn scene<C: Commit>(
     scene
 }
 
-/// `since_us` is there while the account is locked, and says since when, if the run still knows.
-fn lock(since_us: Option<Option<u64>>, now_us: u64) -> Level {
-    let level = Level::default().tone(Tone::Leader);
-    match since_us.map(|since_us| since_us.map(|since_us| now_us.saturating_sub(since_us) as f64)) {
-        None => level.label("not locked"),
-        Some(None) => level.label("locked").share(1.0),
-        Some(Some(us)) => {
-            level.label("locked for").says(ms_or_seconds(us)).share(us / (us + HALF_US))
-        }
-    }
+/// How long a transfer has held a lock. `since_us` is missing once the trace has forgotten it.
+fn lock(holder: Tx, since_us: Option<u64>, now_us: u64) -> Level {
+    let level = Level::default().label(format!("{holder}’s lock")).tone(Tone::Leader);
+    let Some(since_us) = since_us else { return level.share(1.0) };
+    let us = now_us.saturating_sub(since_us) as f64;
+    level.says(ms_or_seconds(us)).share(us / (us + HALF_US))
 }
 
 fn account(account: &Account) -> Slots {

@@ -1,10 +1,11 @@
 //! The money at each bank as coins, and at the starter the steps of its last saga.
 
 use super::past::Past;
+use super::show::abandoned;
 use super::{FIRST, STARTER, Saga, StepState};
-use crate::common::scene::{asking, places};
+use crate::common::scene::asking;
 use crate::distributed_transactions::atomic::banks;
-use engine::sim::scene::{Fill, Knob, Piece, Pile, Scene, Seat};
+use engine::sim::scene::{Fill, Knob, Piece, Pile, Scene, Seat, Slots};
 use engine::sim::{Cluster, NodeId, Outcome, Tone};
 
 /// What a coin is worth, and how many a pile has room for.
@@ -14,6 +15,7 @@ const COINS: usize = 14;
 pub fn scene(cluster: &Cluster<'_, Saga>, past: &Past) -> Scene {
     let mut scene = Scene::default();
     let last = cluster.disk(STARTER).map(|disk| disk.last);
+    let stranded = abandoned(cluster).unwrap_or_default().nodes;
     let mut steps = Vec::new();
     for (bank, disk) in banks(cluster.nodes()).filter_map(|bank| Some((bank, cluster.disk(bank)?)))
     {
@@ -34,17 +36,29 @@ pub fn scene(cluster: &Cluster<'_, Saga>, past: &Past) -> Scene {
             Some(StepState::Undone) => step.under("undone").fill(Fill::Struck),
         });
         let is_undone = |id| disk.steps.get(id).is_some_and(|step| step.state == StepState::Undone);
-        if past.early_reads.iter().any(|(id, at)| *at == bank && Some(*id) == last && is_undone(id))
+        let is_left_over = past.ended.iter().any(|(id, amount)| {
+            *amount == 0 && disk.steps.get(id).is_some_and(|step| step.state == StepState::Done)
+        });
+        if is_left_over {
+            scene.harms.push((bank, "done for a canceled saga".to_owned()));
+        } else if stranded.contains(&bank) {
+            scene.harms.push((bank, "done, but nobody goes on".to_owned()));
+        } else if past
+            .early_reads
+            .iter()
+            .any(|(id, at)| *at == bank && Some(*id) == last && is_undone(id))
         {
             scene.harms.extend(
                 told(cluster, bank)
                     .filter(|told| *told != i64::from(disk.balance))
-                    .map(|told| (bank, format!("a client saw ${told}"))),
+                    .map(|told| (bank, format!("showed ${told}, then undid it"))),
             );
         }
     }
-    let count = steps.len();
-    scene.put(Seat::Node(STARTER), places(steps, count).label("at the banks"));
+    if cluster.disk(STARTER).is_some_and(|disk| !disk.sagas.is_empty()) {
+        scene.put(Seat::Node(STARTER), Slots::default().pieces(steps));
+    }
+
     let second = NodeId((FIRST.0 + 1).min(cluster.nodes() - 1));
     let read = asking(format!("Ask {}", cluster.names().full(second)), second, "read");
     scene.knobs.extend([asking("Transfer money", STARTER, "pay"), read].map(Knob::Press));

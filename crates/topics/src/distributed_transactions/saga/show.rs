@@ -70,7 +70,7 @@ fn under_way(cluster: &Cluster<'_, Saga>, bank: NodeId) -> Option<Id> {
 }
 
 /// Some banks have done their steps, others have not, and nobody goes on with it.
-fn abandoned(seen: &Seen<'_>) -> Option<Bindings> {
+pub(super) fn abandoned(seen: &Cluster<'_, Saga>) -> Option<Bindings> {
     let starter = seen.disk(STARTER).filter(|_| seen.memory(STARTER).is_some())?;
     let all_steps = || banks(seen.nodes()).filter_map(|bank| Some((bank, seen.disk(bank)?)));
     let is_told = |id: Id| {
@@ -167,7 +167,9 @@ const FACTS: &[Fact<Saga>] = &[
             (step.state == StepState::Done).then(|| Bindings::node(id.to).with("saga", saga))
         },
     ),
-    Fact::milestone("abandoned", "{saga} is half done, and nobody will finish it.", abandoned),
+    Fact::milestone("abandoned", "{saga} is half done, and nobody will finish it.", |seen| {
+        abandoned(seen)
+    }),
 ];
 
 impl Observe for Saga {
@@ -291,8 +293,8 @@ const SAGAS_MAX: usize = 8;
 
 fn words(phase: Phase) -> String {
     match phase {
-        Phase::Forward(bank) => format!("waits for node {bank}"),
-        Phase::Back(bank) => format!("goes back, to node {bank}"),
+        Phase::Forward(bank) => format!("awaits node {bank}"),
+        Phase::Back(bank) => format!("undoes node {bank}"),
         Phase::Passed => "left to the banks".to_owned(),
         Phase::Done => "done".to_owned(),
         Phase::Undone => "undone".to_owned(),

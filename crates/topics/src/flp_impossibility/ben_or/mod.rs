@@ -107,8 +107,8 @@ params! {
     TOLERATED = tolerated("Crashes tolerated (t)"): 1..=3;
 
     /// Sooner or later a random value breaks every tie. Without this rule a node takes the value of
-    /// the lowest-numbered node that it heard, and a scheduler can keep the cluster undecided
-    /// forever.
+    /// the alphabetically first node that it heard, and a scheduler can keep the cluster undecided
+/// forever.
     FLIP_COIN = flip_coin("Flip a coin when nobody proposes"): rule against "bivalent-20";
 
     /// A value is proposed only if more than half of all nodes reported it, so no two values are
@@ -120,7 +120,7 @@ params! {
     /// Without this rule it ignores the proposal.
     ADOPT_PROPOSAL = adopt_proposal("Adopt what somebody proposes"): rule protects "agreement";
 
-    /// Out of more than t proposals every node sees at least one, whichever n − t votes it waits
+    /// Out of more than t proposals every node sees at least one, whichever votes it waits
     /// for. Without this rule a single proposal is enough.
     MORE_THAN_T = more_than_t("Decide on more than t proposals"): rule protects "agreement";
 }

@@ -123,7 +123,7 @@ fn conclude(stable: &mut Stable, proposals: &[Vote], cx: &mut Cx<'_>) {
             stable.x = stable.lowest;
             cx.say(|| {
                 format!(
-                    "It adopts no proposal, and takes {} from the lowest-numbered node that it heard.",
+                    "It adopts no proposal, and takes {} from the alphabetically first node that it heard.",
                     stable.x
                 )
             });

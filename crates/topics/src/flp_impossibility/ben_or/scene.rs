@@ -1,20 +1,32 @@
-//! The votes that pile up at each node, above those of its last steps and what it made of them.
+//! The votes that a node is gathering, or those that it last acted on and what it made of them.
 
 use super::rules::tolerated;
 use super::show::{now, value_words};
 use super::{BenOr, FLIP_COIN, Message, Phase};
-use crate::common::scene::{arrived, places, sent, tally};
-use crate::flp_impossibility::consensus::Bit;
-use engine::sim::scene::{Fill, Knob, Piece, Scene, Seat, Slots};
+use crate::common::scene::{arrived, put_some, sent, tally};
+use crate::flp_impossibility::consensus::{self, Bit};
+use engine::sim::scene::{Knob, Piece, Scene, Slots};
 use engine::sim::{Choice, Cluster, NodeId, Tone, Trace};
-
-/// How many finished steps a node shows.
-const STEPS_SHOWN: usize = 3;
 
 /// A round, and one of its two votes.
 type Step = (u32, Phase);
 /// A vote of a node, and the event at which it sent that.
 type OwnVote = ((Step, Option<Bit>), u64);
+
+/// A step that a node has left.
+struct Finished {
+    step: Step,
+    votes: Vec<(NodeId, Option<Bit>)>,
+    /// The value in its next message.
+    next: Option<Bit>,
+}
+
+impl Finished {
+    /// Whether it ended a round in which the node saw no proposal.
+    fn breaks_a_tie(&self) -> bool {
+        self.step.1 == Phase::Proposal && self.votes.iter().all(|(_, value)| value.is_none())
+    }
+}
 
 pub fn scene(cluster: &Cluster<'_, BenOr>, trace: &Trace) -> Scene {
     let (mut scene, nodes) = (Scene::default(), cluster.nodes());
@@ -23,18 +35,23 @@ pub fn scene(cluster: &Cluster<'_, BenOr>, trace: &Trace) -> Scene {
         let votes = now(disk)
             .map(|vote| Piece::new(vote.from.0, value_words(vote.value), tone(vote.value)));
         let noun = if disk.phase == Phase::Report { "reports" } else { "proposals" };
-        scene.put(
-            Seat::Node(node),
-            match disk.decided {
-                Some((value, _)) => {
-                    places([Piece::new(0_u8, value, tone(Some(value))).fill(Fill::Lit)], 1)
-                        .label("decided")
-                }
-                None => tally(votes, nodes, needs, noun),
-            },
-        );
-        scene.put(Seat::Node(node), finished(cluster, node, trace));
+        let gathering = tally(votes, nodes, needs, noun);
+
+        let mut steps = finished(cluster, node, trace);
+        // Another node's decision may have cut the last step short.
+        steps.retain(|step| step.votes.len() >= needs);
+        let drawing = if disk.decided.is_some() {
+            let tie = steps.iter().rposition(Finished::breaks_a_tie);
+            outcome(cluster, &steps[..tie.map_or(steps.len(), |at| at + 1)])
+        } else if now(disk).count() > 1 {
+            Some(gathering)
+        } else {
+            outcome(cluster, &steps).or(Some(gathering))
+        };
+        put_some(&mut scene, node, drawing);
     }
+
+    scene.harms = consensus::harms(cluster);
     scene.knobs.extend(delivering(cluster));
     scene
 }
@@ -61,37 +78,41 @@ fn vote(message: &Message) -> (Step, Option<Bit>) {
     }
 }
 
-/// For each step that a node has left: the votes that it had by then, and what it said next.
-fn finished(cluster: &Cluster<'_, BenOr>, node: NodeId, trace: &Trace) -> Slots {
+/// The steps that a node has left lately, in their order.
+fn finished(cluster: &Cluster<'_, BenOr>, node: NodeId, trace: &Trace) -> Vec<Finished> {
     let own = sent(cluster, trace).filter(|(flight, _)| flight.id.from == node);
     let mut own = Vec::from_iter(own.map(|(flight, message)| (vote(message), flight.cause)));
     own.sort();
     own.dedup_by_key(|((step, _), _)| *step);
-    let (mut pieces, mut label, mut lowest) = (Vec::new(), "earlier votes".to_owned(), node);
-    let first_shown = own.len().saturating_sub(STEPS_SHOWN + 1);
-    for (at, (one, ((_, next), left))) in own.iter().zip(own.iter().skip(1)).enumerate() {
-        let (((round, phase), _), _) = *one;
-        let votes = heard(node, one, *left, trace);
-        let is_undecided = votes.iter().all(|(_, value)| value.is_none());
-        let how = match phase {
-            Phase::Report => {
-                lowest = votes.first().map_or(node, |(from, _)| *from);
-                if next.is_none() { "tie:" } else { "so" }
-            }
-            Phase::Proposal if is_undecided && at >= first_shown => {
-                label = match cluster.params().on(FLIP_COIN) {
-                    true => "a coin broke the tie".to_owned(),
-                    false => format!("the tie went to node {lowest}"),
-                };
-                "takes"
-            }
-            Phase::Proposal => "so",
-        };
-        let text = Vec::from_iter(votes.into_iter().map(|(_, value)| value_words(value))).join(" ");
-        let piece = Piece::new(2 * u64::from(round) + phase as u64, text, tone(*next));
-        pieces.push(piece.under(format!("{how} {}", value_words(*next))));
-    }
-    places(pieces, STEPS_SHOWN).label(label)
+
+    let pairs = own.iter().zip(own.iter().skip(1));
+    Vec::from_iter(pairs.map(|(one @ ((step, _), _), ((_, next), left))| Finished {
+        step: *step,
+        votes: heard(node, one, *left, trace),
+        next: *next,
+    }))
+}
+
+/// The votes behind the last of these steps, and what came of them.
+fn outcome(cluster: &Cluster<'_, BenOr>, steps: &[Finished]) -> Option<Slots> {
+    let (last, earlier) = steps.split_last()?;
+    let (round, phase) = last.step;
+    let names = cluster.names();
+    // A tie is among the reports, which are the step before.
+    let shown = if last.breaks_a_tie() { earlier.last()? } else { last };
+
+    let words = match (phase, last.next) {
+        (_, None) => "no majority".to_owned(),
+        (Phase::Report, Some(value)) => format!("so it proposes {value}"),
+        (_, Some(value)) if !last.breaks_a_tie() => format!("proposals; takes {value}"),
+        (_, Some(value)) if cluster.params().on(FLIP_COIN) => format!("tie: a coin says {value}"),
+        (_, Some(value)) => format!("tie: takes {}’s {value}", names.short(shown.votes.first()?.0)),
+    };
+    let pieces = shown.votes.iter().map(|(from, value)| {
+        Piece::new(from.0, value_words(*value), tone(*value))
+            .under(format!("from {}", names.short(*from)))
+    });
+    Some(Slots::default().pieces(Vec::from_iter(pieces)).label(format!("{words} (round {round})")))
 }
 
 /// The votes of one step that a node had when it left that step, its own among them.

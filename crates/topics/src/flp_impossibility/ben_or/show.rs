@@ -6,9 +6,9 @@ use crate::flp_impossibility::consensus::{self, Bit, decision_words, decisions};
 use crate::flp_impossibility::past::Past;
 use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
-    Assumption, Bindings, Cell, Cluster, Exhibit, Fact, Invariant, Item, ItemKind, Items, Ledger,
-    LedgerRow, Liveness, MessageKind, Messages, NodeId, NodeView, Observation, Observe, Params,
-    Role, Tone, Trace, Transition, list,
+    Assumption, Bindings, Cast, Cell, Cluster, Exhibit, Fact, Invariant, Item, ItemKind, Items,
+    Ledger, LedgerRow, Liveness, MessageKind, Messages, NodeId, NodeView, Observation, Observe,
+    Params, Role, Tone, Trace, Transition, list,
 };
 
 // A kind for each value, so that the moving marks show it.
@@ -64,7 +64,8 @@ impl Messages for Message {
     fn label(&self) -> String {
         match self {
             Self::Report { value, .. } => format!("I hold {value}"),
-            Self::Proposal { value, .. } => format!("Propose {}", value_words(*value)),
+            Self::Proposal { value: Some(value), .. } => format!("I propose {value}"),
+            Self::Proposal { value: None, .. } => "No majority".to_owned(),
             Self::Decided { value, .. } => format!("Decided {value}"),
         }
     }
@@ -136,6 +137,10 @@ impl Observe for BenOr {
         };
         vec![Items::new(&VOTE, [value], item)]
     }
+    fn cast(_: u16, _: &Params) -> Cast {
+        consensus::CAST
+    }
+
     fn role(stable: &Stable, (): &()) -> Role {
         consensus::role::<Self>(stable, stable.x)
     }
@@ -146,10 +151,11 @@ impl Observe for BenOr {
         let Some(node) = cluster.disk(id) else { return NodeView::default() };
         let badge = match node.decided {
             _ if cluster.memory(id).is_none() => String::new(),
-            Some((value, _)) => format!("decided {value}"),
+            Some((_, round)) => format!("round {round}"),
             None => format!("round {}", node.round),
         };
-        let votes = now(node).map(|vote| format!("{} from {}", value_words(vote.value), vote.from));
+        let votes =
+            now(node).map(|vote| format!("{} from node {}", value_words(vote.value), vote.from));
         NodeView::new(badge)
             .disk("input", node.input, "What the node was given to propose.")
             .disk("x", node.x, "Its value now: the one that it reports.")
@@ -163,7 +169,7 @@ impl Observe for BenOr {
             )
     }
     fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().seats(Seats::Inside(150, 92)).has_knobs(true)
+        Staging::default().seats(Seats::Outside(220, 56)).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, trace: &Trace, _: u64) -> Scene {
         super::scene::scene(cluster, trace)
@@ -255,8 +261,8 @@ fn votes(cluster: &Cluster<'_, BenOr>) -> Ledger {
     };
     Ledger::new(
         "Votes",
-        "The votes that each node has in its current step. It goes on at n − t votes, its own included.",
+        "The votes that each node has in its current step. It goes on once no more are missing than nodes may crash.",
     )
-    .columns(cluster.ids().map(|id| format!("from {id}")))
+    .columns(cluster.ids().map(|id| format!("from {}", cluster.names().short(id))))
     .rows(cluster.ids().filter_map(row))
 }

@@ -1,43 +1,37 @@
-//! Each node's estimate, what it waits for, and how patient it is with each of the others.
+//! What each node waits for, whom it suspects, and how patient its mistakes have made it.
 
 use super::detector::Detector;
 use super::rules::coordinator;
-use super::{Body, ChandraToueg, PATIENCE_STEP, Phase, Stable, Timer};
+use super::{Body, ChandraToueg, Phase, Stable, Timer};
 use crate::common::quorum::majority;
-use crate::common::scene::{crashing, meaning, or_blank, row, single, tally, time_left};
+use crate::common::scene::{crashing, put_some, single, tally, time_left};
 use crate::common::text::{several, whole_ms};
+use crate::flp_impossibility::consensus;
 use engine::sim::scene::{Drawing, Fill, Level, Piece, Scene, Seat, Slots};
-use engine::sim::{Cluster, NodeId, Tone};
+use engine::sim::{Cluster, NodeId, Status, Tone};
 
 type Nodes<'a> = Cluster<'a, ChandraToueg>;
 
 pub fn scene(cluster: &Nodes<'_>, now_us: u64) -> Scene {
     let mut scene = Scene::default();
     scene.flows = true;
-    for (node, disk) in cluster.ids().filter_map(|node| Some((node, cluster.disk(node)?))) {
-        let (value, how) = match disk.decided {
-            Some((value, round)) => (value, format!("in round {round}")),
-            None if disk.ts == 0 => (disk.estimate, "its input".to_owned()),
-            None => (disk.estimate, "adopted".to_owned()),
-        };
-        let value = Piece::new(value, value, Tone::Series(value))
-            .under(how)
-            .filled_if(disk.decided.is_some(), Fill::Outline);
-        let memory = cluster.memory(node);
-        let awaited =
-            memory.filter(|_| disk.decided.is_none()).map(|_| awaited(cluster, node, disk, now_us));
-        let opinions = memory.map(|detector| opinions(cluster, node, detector));
-        scene.put(
-            Seat::Node(node),
-            row([(2, single(value).into()), (4, or_blank(awaited)), (5, or_blank(opinions))]),
-        );
+    for (node, disk, detector) in cluster.up() {
+        if disk.decided.is_some() {
+            let evidence =
+                patience(cluster, detector).or_else(|| suspects(cluster, detector, false));
+            put_some(&mut scene, node, evidence);
+            continue;
+        }
+
+        scene.put(Seat::Node(node), awaited(cluster, node, disk, now_us));
+        if coordinator(disk.round.max(1), cluster.nodes()) != node {
+            let suspects =
+                suspects(cluster, detector, true).or_else(|| suspects(cluster, detector, false));
+            put_some(&mut scene, node, suspects);
+        }
     }
-    scene.legend = vec![
-        meaning(Tone::Series(1), Fill::Outline, "holds 1"),
-        meaning(Tone::Series(1), Fill::Solid, "decided 1"),
-        meaning(Tone::Neutral, Fill::Solid, "a peer's timeout"),
-        meaning(Tone::Bad, Fill::Solid, "suspected"),
-    ];
+    scene.harms = consensus::harms(cluster);
+
     let round = cluster.up().map(|(_, disk, _)| disk.round).max().unwrap_or(1).max(1);
     scene.knobs.push(crashing(cluster, coordinator(round, cluster.nodes())));
     scene
@@ -48,7 +42,9 @@ fn awaited(cluster: &Nodes<'_>, node: NodeId, disk: &Stable, now_us: u64) -> Dra
     let (nodes, leader) = (cluster.nodes(), coordinator(disk.round.max(1), cluster.nodes()));
     if leader != node {
         let left = time_left(cluster, node, Timer::Silence(leader), now_us);
-        let level = Level::default().label(format!("waits for {leader}")).tone(Tone::Leader);
+        let level = Level::default()
+            .label(format!("waits for {}", cluster.names().short(leader)))
+            .tone(Tone::Leader);
         return level
             .says(left.map_or_else(String::new, |(us, _)| whole_ms(us)))
             .share(left.map_or(0.0, |(_, share)| share))
@@ -68,18 +64,27 @@ fn awaited(cluster: &Nodes<'_>, node: NodeId, disk: &Stable, now_us: u64) -> Dra
         .into()
 }
 
-fn opinions(cluster: &Nodes<'_>, node: NodeId, detector: &Detector) -> Slots {
-    let others = cluster.ids().zip(&detector.opinions).filter(|(other, _)| *other != node);
-    let mistakes = detector.opinions.iter().map(|opinion| opinion.mistakes).sum::<u32>() as usize;
-    let label = match (mistakes, cluster.params().us(PATIENCE_STEP)) {
-        (0, _) => String::new(),
-        (_, 0) => several(mistakes, "false positive"),
-        (_, us) => {
-            format!("{}, +{} each", several(mistakes, "false positive"), whole_ms(us.cast_signed()))
-        }
+/// The nodes that a detector suspects although they are up, or else those that are down.
+fn suspects(cluster: &Nodes<'_>, detector: &Detector, is_wrong: bool) -> Option<Slots> {
+    let suspected =
+        detector.suspected().filter(|other| (cluster.status(*other) != Status::Down) == is_wrong);
+    let who = match Vec::from_iter(suspected)[..] {
+        [] => return None,
+        [one] => cluster.names().short(one),
+        ref all => several(all.len(), "node"),
     };
-    Slots::default().label(label).pieces(Vec::from_iter(others.map(|(other, opinion)| {
-        Piece::new(other.0, other, if opinion.suspected { Tone::Bad } else { Tone::Neutral })
-            .under(whole_ms(opinion.patience_us(cluster.params())))
-    })))
+    Some(single(if is_wrong {
+        Piece::new(0_u8, format!("thinks {who} died"), Tone::Bad).fill(Fill::Harm)
+    } else {
+        Piece::new(0_u8, format!("suspects {who}"), Tone::Neutral)
+    }))
+}
+
+/// A detector's longest timeout, once it has made mistakes.
+fn patience(cluster: &Nodes<'_>, detector: &Detector) -> Option<Slots> {
+    let mistakes: u32 = detector.opinions.iter().map(|opinion| opinion.mistakes).sum();
+    let longest_us =
+        detector.opinions.iter().map(|opinion| opinion.patience_us(cluster.params())).max()?;
+    let timeout = Piece::new(0_u8, format!("timeout now {}", whole_ms(longest_us)), Tone::Neutral);
+    (mistakes > 0).then(|| single(timeout).label(several(mistakes as usize, "false positive")))
 }

@@ -8,9 +8,9 @@ use crate::flp_impossibility::consensus::{self, Bit, decision_words};
 use crate::flp_impossibility::past::Past;
 use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
-    Assumption, Cell, Cluster, Exhibit, Fact, Invariant, Item, ItemKind, Items, Ledger, LedgerRow,
-    Liveness, MessageKind, Messages, NodeId, NodeView, Observe, Params, Role, Tone, Trace,
-    Transition, list,
+    Assumption, Cast, Cell, Cluster, Exhibit, Fact, Invariant, Item, ItemKind, Items, Ledger,
+    LedgerRow, Liveness, MessageKind, Messages, NodeId, NodeView, Observe, Params, Role, Tone,
+    Trace, Transition, list,
 };
 
 // A kind for each value, so that the moving marks show it.
@@ -70,6 +70,14 @@ impl Messages for Message {
             Message::Decide { round, value } => format!("Decide {value} in round {round}"),
         }
     }
+
+    fn label(&self) -> String {
+        match self {
+            Message::Round { body: Body::Ack, .. } => "Adopted".to_owned(),
+            Message::Round { body: Body::Nack, .. } => "I suspect you".to_owned(),
+            _ => self.kind().name.to_owned(),
+        }
+    }
 }
 
 fn body_words(body: &Body) -> String {
@@ -117,6 +125,10 @@ impl Observe for ChandraToueg {
         let Message::Round { body, .. } = message else { return Vec::new() };
         vec![Items::new(&VALUE, value(body), item)]
     }
+    fn cast(_: u16, _: &Params) -> Cast {
+        consensus::CAST
+    }
+
     fn role(stable: &Stable, _: &Detector) -> Role {
         consensus::role::<Self>(stable, stable.estimate)
     }
@@ -126,14 +138,14 @@ impl Observe for ChandraToueg {
     fn view(cluster: &Cluster<'_, Self>, id: NodeId) -> NodeView {
         let Some(node) = cluster.disk(id) else { return NodeView::default() };
         let c = coordinator(node.round, cluster.nodes());
-        let received =
-            now(node).map(|message| format!("{} from {}", body_words(&message.body), message.from));
+        let received = now(node)
+            .map(|message| format!("{} from node {}", body_words(&message.body), message.from));
         let view = NodeView::default()
             .disk("input", node.input, "What the node was given to propose.")
             .disk("estimate", node.estimate, "Its value now.")
             .disk("ts", node.ts, "The round in which it adopted its estimate; 0 for its input.")
             .disk("r", node.round, "Its round.")
-            .disk("c", c, "The coordinator of its round.")
+            .disk("c", format!("node {c}"), "The coordinator of its round.")
             .disk("phase", phase_words(node, c == id), "What it is waiting for.")
             .disk(
                 "received",
@@ -152,18 +164,17 @@ impl Observe for ChandraToueg {
             list(suspected, "no nodes"),
             "The nodes that its failure detector suspects.",
         );
-        match node.decided {
-            Some((value, _)) => NodeView { badge: format!("decided {value}"), ..view },
-            None if c == id => {
-                NodeView { badge: format!("round {} · its turn", node.round), ..view }
-            }
-            None => NodeView { badge: format!("round {} · ts {}", node.round, node.ts), ..view }
-                .points_at(c)
-                .countdown(Timer::Silence(c)),
+        let round = node.decided.map_or(node.round, |(_, round)| round);
+        let view = NodeView { badge: format!("round {round}"), ..view };
+        if node.decided.is_some() || c == id {
+            view
+        } else {
+            view.points_at(c).countdown(Timer::Silence(c))
         }
     }
+
     fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().seats(Seats::Rows).has_knobs(true)
+        Staging::default().seats(Seats::Outside(200, 54)).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, _: &Trace, now_us: u64) -> Scene {
         super::scene::scene(cluster, now_us)

@@ -14,6 +14,7 @@
 
 mod procedures;
 mod promises;
+mod scene;
 mod show;
 
 use engine::sim::{

@@ -6,9 +6,10 @@ use super::{
     is_coordinator, promises,
 };
 use crate::common::roles;
+use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Assumption, Broken, Cell, Cluster, Exhibit, Fact, Invariant, Ledger, LedgerRow, Liveness,
-    MessageKind, Messages, NodeId, NodeView, Observe, Role, RoleKind, Tone, Trace, list,
+    MessageKind, Messages, NodeId, NodeView, Observe, Params, Role, RoleKind, Tone, Trace, list,
 };
 
 const ARE_YOU_THERE: MessageKind = MessageKind::request(
@@ -80,9 +81,9 @@ impl Messages for Message {
     }
     fn label(&self) -> String {
         let words = match self {
-            Message::Call { call: Call::Ready(_), .. } => "Ready",
+            Message::Call { call: Call::Ready(_), .. } => "Get to work",
             Message::Call { call: Call::AreYouThere, .. } => "Are you there?",
-            Message::Call { call: Call::AreYouNormal, .. } => "All normal?",
+            Message::Call { call: Call::AreYouNormal, .. } => "Still working?",
             Message::Call { call: Call::Halt, .. } => "Halt",
             Message::Call { call: Call::NewCoordinator, .. } => "Follow me",
             Message::Answer { yes: true, .. } => "Yes",
@@ -149,7 +150,7 @@ impl Observe for Bully {
     }
     fn view(cluster: &Cluster<'_, Self>, id: NodeId) -> NodeView {
         let memory = cluster.memory(id);
-        let view = NodeView::new(list(memory.map(status), "")).disk(
+        let view = NodeView::new(memory.and_then(badge).unwrap_or_default()).disk(
             "calls",
             cluster.disk(id).map_or(0, |disk| disk.calls),
             "Rounds of calls so far. On disk, so that an answer from before a crash does not count as a new one.",
@@ -185,6 +186,14 @@ impl Observe for Bully {
             _ => Timer::CallLimit,
         })
     }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Outside(200, 50))
+    }
+
+    fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, _: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster)
+    }
+
     fn exhibits(cluster: &Cluster<'_, Self>, _: &(), trace: &Trace) -> Vec<Exhibit> {
         let caption = "A span for each period when a node thought it was the coordinator. No two may overlap.";
         let reigns = roles::intervals(cluster.world(), trace, "Coordinators", caption, |role| {
@@ -240,6 +249,15 @@ fn row(id: NodeId, node: &Volatile) -> LedgerRow {
         cell(list(node.h, "none"), "halted last by", Tone::Neutral),
         cell(list(node.d.map(task), "none"), "task", Tone::Neutral),
     ])
+}
+
+/// It completes the role: "halted, by node 4", "follower, of node 4".
+fn badge(node: &Volatile) -> Option<String> {
+    match node.s {
+        _ if is_coordinator(node) || node.procedure.is_election() => None,
+        Status::Election => Some(format!("by node {}", node.h?)),
+        Status::Reorganization | Status::Normal => Some(format!("of node {}", node.c?)),
+    }
 }
 
 /// By its name in the paper.

@@ -18,6 +18,7 @@
 mod client;
 mod message;
 mod promises;
+mod scene;
 mod service;
 mod show;
 mod state;

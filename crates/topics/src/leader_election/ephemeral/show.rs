@@ -4,27 +4,28 @@ use super::message::{Answer, Message};
 use super::state::{Client, Phase, ServiceDisk, Stable, Timer, Volatile, Writes, Znode};
 use super::{Ephemeral, SERVICE, promises};
 use crate::common::roles;
+use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Cell, Choice, Cluster, Exhibit, Fact, Figure,
     Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView,
     Observe, Params, Role, RoleKind, Timers as _, Tone, Trace, Transition, list, yes_no,
 };
 
-fn service<'a>(cluster: &Cluster<'a, Ephemeral>) -> Option<&'a ServiceDisk> {
+pub(super) fn service<'a>(cluster: &Cluster<'a, Ephemeral>) -> Option<&'a ServiceDisk> {
     match cluster.disk(SERVICE)? {
         Stable::Service(disk) => Some(disk),
         Stable::Client(_) => None,
     }
 }
 
-fn client(memory: &Volatile) -> Option<&Client> {
+pub(super) fn client(memory: &Volatile) -> Option<&Client> {
     match memory {
         Volatile::Client(client) => Some(client),
         Volatile::Service(_) => None,
     }
 }
 
-fn name(znode: u32) -> String {
+pub(super) fn name(znode: u32) -> String {
     format!("n_{znode}")
 }
 
@@ -169,6 +170,14 @@ impl Observe for Ephemeral {
             _ => NodeView::default(),
         }
     }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Inside(116, 42))
+    }
+
+    fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, _: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster, ghost)
+    }
+
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Writes, trace: &Trace) -> Vec<Exhibit> {
         let caption = "A span for each period when a client thought it led. Where two overlap, there were two leaders.";
         let reigns = roles::intervals(cluster.world(), trace, "Leaders", caption, |role| {
@@ -247,7 +256,7 @@ fn service_view(disk: &ServiceDisk, memory: Option<&Volatile>) -> NodeView {
 fn client_view(cluster: &Cluster<'_, Ephemeral>, client: &Client) -> NodeView {
     let znode = list(client.znode.map(name), "none");
     let owner = |znode: u32| service(cluster)?.znodes.get(&znode).map(|data| data.owner);
-    NodeView::new(&znode)
+    NodeView::new(list(client.znode.map(name), ""))
         .memory("phase", format!("{:?}", client.phase), "Where it is in the recipe.")
         .memory("session", list(client.session, "none"), "The session that it thinks it has.")
         .memory("znode", &znode, "Its own znode, which is deleted when its session ends.")

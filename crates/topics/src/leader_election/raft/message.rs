@@ -1,6 +1,7 @@
 //! What Raft's nodes say to each other, and how it reads in words.
 
-use super::log::{Entry, Index, Snapshot, Term};
+use super::log::{Entry, Index, Op, Snapshot, Term};
+use super::view;
 use engine::sim::{MessageKind, Messages, NodeId, Tone, capital};
 
 /// Whether a vote is granted. The reason for a refusal is for people: the protocol does not read it.
@@ -78,6 +79,14 @@ pub enum Message {
 }
 
 impl Message {
+    /// What its entry asks for, if it carries exactly one.
+    pub fn only_op(&self) -> Option<Op> {
+        match self {
+            Message::AppendEntries { entries, .. } if entries.len() == 1 => Some(entries[0].op),
+            _ => None,
+        }
+    }
+
     /// The sender's term.
     pub fn term(&self) -> Term {
         match self {
@@ -242,10 +251,11 @@ impl Messages for Message {
             Self::Vote { verdict: Verdict::Granted, .. } => "Vote: yes".to_owned(),
             Self::Vote { .. } => "Vote: no".to_owned(),
             Self::AppendEntries { entries, .. } if entries.is_empty() => "Heartbeat".to_owned(),
-            Self::AppendEntries { entries, prev_log_index, .. } if entries.len() == 1 => {
-                format!("Append entry {}", prev_log_index + 1)
-            }
-            Self::AppendEntries { entries, .. } => format!("{} entries", entries.len()),
+            Self::AppendEntries { entries, .. } => match self.only_op() {
+                Some(Op::Noop) => "Append a no-op".to_owned(),
+                Some(op) => format!("Append {}", view::op(op)),
+                None => format!("Append {} entries", entries.len()),
+            },
             Self::AppendReply { appended: Appended::Matches(_), .. } => "OK".to_owned(),
             Self::AppendReply { appended: Appended::Conflict { .. }, .. } => {
                 "Logs differ".to_owned()
@@ -293,7 +303,7 @@ fn because(verdict: Verdict) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::super::log::Op;
+
     use super::*;
 
     fn entry(term: Term) -> Entry {

@@ -10,6 +10,7 @@
 //! - [`invariants`], [`promises`], [`facts`], [`view`]: what an observer sees.
 
 mod election;
+mod evidence;
 pub(super) mod export;
 mod facts;
 mod invariants;

@@ -1,55 +1,51 @@
-//! Raft as logs beside their nodes, colored by term, and the votes that a candidate gathers.
+//! One thing at each of Raft's nodes: its log, the votes that it gathers, or a timeout that runs out.
 
 use super::invariants::Ghost;
-use super::log::Index;
-use super::params::election_timeout_us;
+use super::log::{Entry, Index};
+use super::params::{HEARTBEAT, election_timeout_us};
 use super::state::{Stable, Standing, Volatile, quorum};
 use super::view::{op, tone};
-use super::{Raft, Timer};
-use crate::common::scene::{
-    armed_for_us, asking, crashing, meaning, or_blank, ran_for_us, tally, time_left,
-};
+use super::{Raft, Timer, evidence};
+use crate::common::scene::{armed_for_us, asking, crashing, meaning, put_some, tally, time_left};
 use crate::common::text::whole_ms;
-use engine::sim::scene::{Drawing, Fill, Knob, Level, Log, Piece, Scene, Seat, Slots};
-use engine::sim::{Choice, Cluster, NodeId, TimerId, Timers, Tone, Trace};
+use engine::sim::scene::{Fill, Knob, Level, Log, Piece, Scene, Seat, Slots};
+use engine::sim::{Choice, Cluster, NodeId, Status, TimerId, Timers, Tone, Trace};
 
-/// How many entries before the end of the longest log are described. No row has room for more.
-const ENTRIES_MAX: Index = 32;
+/// How many entries before the end of the longest log are described. No stage has room for more.
+const ENTRIES_MAX: Index = 16;
+/// How long a new leader shows the votes that elected it.
+const ELECTED_US: u64 = 400_000;
 
 pub fn scene(cluster: &Cluster<'_, Raft>, ghost: &Ghost, trace: &Trace, now_us: u64) -> Scene {
     let disks = || cluster.ids().filter_map(|node| Some((node, cluster.disk(node)?)));
     let longest = disks().map(|(_, disk)| disk.log.last_index()).max().unwrap_or(0);
     let mut scene = Scene::default();
     scene.flows = longest == 0;
+
     for (node, disk) in disks() {
-        let memory = cluster.memory(node);
-        let log = log(disk, memory, ghost, longest.saturating_sub(ENTRIES_MAX));
-        let is_harmed =
-            log.pieces.iter().any(|piece| matches!(piece.fill, Fill::Harm | Fill::Struck));
-        let is_leader = memory.is_some_and(Volatile::is_leader);
-        if is_harmed && is_leader {
-            scene.harms.push((node, "lacks committed entries".to_owned()));
-        }
-        let note = memory.filter(|_| !is_harmed).and_then(|memory| copies(node, disk, memory));
-        let log = log.note(note.unwrap_or_default());
-        // Until there is a log, the timeouts race in its place. Votes stand where the log will be, or else at the end of the row until the election is won.
-        let row = match memory.and_then(|memory| votes(cluster, node, disk, memory)) {
-            votes if longest == 0 => {
-                let timeout = memory.and_then(|_| timeout(cluster, node, trace, now_us));
-                [(1, or_blank(timeout)), (1, or_blank(votes))]
+        let log = log(disk, cluster.memory(node), ghost, longest.saturating_sub(ENTRIES_MAX));
+        let deleted = evidence::deleted(cluster, node, &disk.log, trace);
+        scene.harms.extend(harm(cluster, node, ghost, &log, &deleted).map(|words| (node, words)));
+
+        match votes(cluster, node, ghost, trace, now_us) {
+            Some(votes) if log.length() == 0 => scene.put(Seat::Node(node), votes),
+            _ if longest == 0 => put_some(&mut scene, node, timeout(cluster, node, now_us)),
+            _ if !deleted.is_empty() => scene.put(Seat::Node(node), with_deleted(log, &deleted)),
+            _ if log.length() == 0 => scene.put(Seat::Node(node), log.note("empty log")),
+            votes => {
+                let note = copies(cluster, node).or(votes.map(|votes| votes.label));
+                scene.put(Seat::Node(node), log.note(note.unwrap_or_default()));
             }
-            Some(votes) if log.length() == 0 => [(4, votes.into()), (5, Drawing::Blank)],
-            Some(votes) if !is_leader => [(5, log.into()), (2, votes.into())],
-            _ => [(5, log.into()), (2, Drawing::Blank)],
-        };
-        scene.put(Seat::Node(node), Drawing::Row(row.into()));
+        }
     }
+
     let legend = [
         meaning(Tone::Neutral, Fill::Solid, "known to be committed"),
         meaning(Tone::Neutral, Fill::Outline, "not yet"),
-        meaning(tone(2), Fill::Solid, "color: its term"),
+        meaning(tone(1), Fill::Solid, "t1: from term 1"),
     ];
     scene.legend.extend(legend.into_iter().filter(|_| longest > 0));
+
     let leaders = cluster.up().filter(|(_, _, memory)| memory.is_leader());
     if let Some((node, disk, _)) = leaders.max_by_key(|(_, disk, _)| disk.current_term) {
         let write =
@@ -73,26 +69,50 @@ fn timing_out(cluster: &Cluster<'_, Raft>, node: NodeId) -> Option<Knob> {
     Some(Knob::Deed(format!("Let node {node} time out"), fire))
 }
 
-/// A node's election timeout, as a bar that rises toward it. A leader keeps the one that made it stand.
-fn timeout(cluster: &Cluster<'_, Raft>, node: NodeId, trace: &Trace, now_us: u64) -> Option<Level> {
-    let (label, tone, whole_us, passed) = match time_left(cluster, node, Timer::Election, now_us) {
-        Some((_, left)) => (
-            "timeout (drawn at random)",
-            Tone::Follower,
-            armed_for_us(cluster, node, Timer::Election)?,
-            1.0 - left,
-        ),
-        None => ("timed out", Tone::Leader, ran_for_us(trace, node, Timer::Election)?, 1.0),
+fn harm(
+    cluster: &Cluster<'_, Raft>,
+    node: NodeId,
+    ghost: &Ghost,
+    log: &Log,
+    deleted: &[(Index, Entry)],
+) -> Option<String> {
+    if let Some((voter, term, first, second)) = ghost.breaches.voted_twice
+        && (voter, term) == (node, cluster.disk(node)?.current_term)
+    {
+        return Some(format!("voted for both {first} and {second}"));
+    }
+
+    let was_committed = |(index, entry): &(Index, Entry)| {
+        ghost.committed.get(*index as usize - 1).is_some_and(|one| one.entry == *entry)
     };
+    if deleted.iter().any(was_committed) {
+        return Some("lost committed entries".to_owned());
+    }
+
+    let lacks = log.pieces.iter().any(|piece| matches!(piece.fill, Fill::Harm | Fill::Struck));
+    (lacks && cluster.memory(node)?.is_leader()).then(|| "lacks committed entries".to_owned())
+}
+
+/// A follower's election timeout, as a bar that rises toward it. It shows only while the follower
+/// has nobody to hear from, or has missed a heartbeat.
+fn timeout(cluster: &Cluster<'_, Raft>, node: NodeId, now_us: u64) -> Option<Level> {
+    let (left_us, left) = time_left(cluster, node, Timer::Election, now_us)?;
+    let whole_us = armed_for_us(cluster, node, Timer::Election)?;
+    let awaited = cluster.memory(node)?.leader.or(cluster.disk(node)?.voted_for);
+    let is_overdue = whole_us - left_us > cluster.params().us(HEARTBEAT).cast_signed() * 3 / 2;
+    if !is_overdue && awaited.is_some_and(|other| cluster.status(other) == Status::Up) {
+        return None;
+    }
+
     let end = whole_us as f64 / election_timeout_us(cluster.params()).1.max(1) as f64;
-    Some(
-        Level::default()
-            .label(label)
-            .says(whole_ms(whole_us))
-            .tone(tone)
-            .threshold(end)
-            .share(end * passed),
-    )
+    let level = Level::default().label("timeout").says(whole_ms(whole_us)).tone(Tone::Follower);
+    Some(level.threshold(end).share(end * (1.0 - left)))
+}
+
+fn piece(index: Index, entry: &Entry) -> Piece {
+    // An entry that replaces another is a new piece.
+    let id = (u64::from(index) << 32) + u64::from(entry.term);
+    Piece::new(id, op(entry.op), tone(entry.term)).under(format!("t{}", entry.term))
 }
 
 fn log(disk: &Stable, memory: Option<&Volatile>, ghost: &Ghost, hidden: Index) -> Log {
@@ -112,49 +132,63 @@ fn log(disk: &Stable, memory: Option<&Volatile>, ghost: &Ghost, hidden: Index) -
             Some(own) => (own, if index <= known { Fill::Solid } else { Fill::Outline }),
             None => (&owed?.entry, Fill::Struck),
         };
-        // An entry that replaces another is a new piece.
-        let id = (u64::from(index) << 32) + u64::from(entry.term);
-        Some(
-            Piece::new(id, op(entry.op), tone(entry.term))
-                .under(format!("t{}", entry.term))
-                .fill(fill),
-        )
+        Some(piece(index, entry).fill(fill))
     };
     Log::default()
         .skipped(skipped as usize)
         .pieces(Vec::from_iter((skipped + 1..).map_while(entry)))
 }
 
-/// How many nodes have a leader's last entry, as far as it knows, until that is committed.
-fn copies(node: NodeId, disk: &Stable, memory: &Volatile) -> Option<String> {
-    let (progress, last) = (&memory.leadership()?.progress, disk.log.last_index());
-    let have = progress
-        .iter()
-        .enumerate()
-        .filter(|(at, one)| *at == node.index() || one.match_index >= last);
-    (memory.commit_index < last).then(|| format!("{} of {} have it", have.count(), progress.len()))
+fn with_deleted(mut log: Log, deleted: &[(Index, Entry)]) -> Log {
+    let struck = deleted.iter().map(|(index, entry)| piece(*index, entry).fill(Fill::Struck));
+    log.pieces.extend(struck);
+    match deleted {
+        [(_, entry)] => log.note(format!("{} was deleted", op(entry.op))),
+        _ => log.note(format!("{} entries deleted", deleted.len())),
+    }
 }
 
-/// The votes that a candidate has received, or that a leader still holds in its term.
+/// How many nodes have a leader's last entry, until that is committed.
+fn copies(cluster: &Cluster<'_, Raft>, node: NodeId) -> Option<String> {
+    let log = &cluster.disk(node)?.log;
+    let memory = cluster.memory(node)?;
+    let disks = cluster.ids().filter_map(|other| cluster.disk(other));
+    let have = disks.filter(|disk| disk.log.term_at(log.last_index()) == Some(log.last_term()));
+    (memory.is_leader() && memory.commit_index < log.last_index())
+        .then(|| format!("{} of {} have it", have.count(), cluster.nodes()))
+}
+
+/// The votes that a candidate has. A leader shows those that elected it for a moment, or for longer
+/// if one of them was cast twice.
 fn votes(
     cluster: &Cluster<'_, Raft>,
     node: NodeId,
-    disk: &Stable,
-    memory: &Volatile,
+    ghost: &Ghost,
+    trace: &Trace,
+    now_us: u64,
 ) -> Option<Slots> {
-    let (nodes, needs) = (cluster.nodes(), quorum(cluster.nodes()));
-    let voted = |other: &NodeId| {
-        cluster
-            .disk(*other)
-            .is_some_and(|its| (its.current_term, its.voted_for) == (disk.current_term, Some(node)))
-    };
-    let voters: Vec<NodeId> = match &memory.standing {
+    let term = cluster.disk(node)?.current_term;
+    let needs = quorum(cluster.nodes());
+    let twice =
+        ghost.breaches.voted_twice.filter(|(_, of, ..)| *of == term).map(|(voter, ..)| voter);
+
+    let mut voters = match &cluster.memory(node)?.standing {
         Standing::Follower => return None,
         Standing::PreCandidate(voters) | Standing::Candidate(voters) => voters.clone(),
         Standing::Leader(_) => {
-            Some(cluster.ids().filter(voted).collect()).filter(|all: &Vec<_>| all.len() >= needs)?
+            let votes = evidence::votes_for(node, term, trace);
+            let deciding = votes.get(..needs - 1)?;
+            let (_, elected_us) = deciding.last()?;
+            if twice.is_none() && now_us > elected_us + ELECTED_US {
+                return None;
+            }
+            deciding.iter().map(|(voter, _)| *voter).chain([node]).collect()
         }
     };
-    let votes = voters.iter().map(|voter| Piece::new(voter.0, voter, tone(disk.current_term)));
-    Some(tally(votes, nodes, needs, "votes"))
+    voters.sort();
+
+    let vote = |voter: NodeId| {
+        Piece::new(voter.0, voter, tone(term)).filled_if(twice != Some(voter), Fill::Harm)
+    };
+    Some(tally(voters.into_iter().map(vote), cluster.nodes(), needs, "votes"))
 }

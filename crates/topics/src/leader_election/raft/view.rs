@@ -117,7 +117,7 @@ impl Observe for Raft {
         }
     }
     fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().seats(Seats::Rows).has_knobs(true)
+        Staging::default().seats(Seats::Outside(320, 54)).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, ghost: &Ghost, trace: &Trace, now_us: u64) -> Scene {
         scene::scene(cluster, ghost, trace, now_us)

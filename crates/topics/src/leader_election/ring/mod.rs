@@ -14,6 +14,7 @@
 mod arrangement;
 mod promises;
 mod rules;
+mod scene;
 mod show;
 mod tokens;
 

@@ -5,6 +5,7 @@ use super::arrangement::{bounds, cost};
 use super::tokens::{Journey, Tokens};
 use super::{Message, Ring, SKIP_DEAD, SWALLOW, Stable, Timer, Token, Volatile, promises};
 use crate::common::roles;
+use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Assumption, Bindings, Cell, Cluster, Exhibit, Fact, Invariant, Layout, Ledger, LedgerRow,
     Liveness, MessageKind, Messages, NodeId, NodeView, Observation, Observe, Params, Role,
@@ -58,8 +59,8 @@ impl Messages for Message {
     }
     fn label(&self) -> String {
         match self {
-            Self::Token(Token::Election(number)) => format!("Election {number}"),
-            Self::Token(Token::Elected(number)) => format!("Elected {number}"),
+            Self::Token(Token::Election(number)) => format!("Elect #{number}?"),
+            Self::Token(Token::Elected(number)) => format!("#{number} has won"),
             Self::Ack(_) => "Got it".to_owned(),
         }
     }
@@ -172,6 +173,14 @@ impl Observe for Ring {
         let help = "Tokens it sent that no successor has acknowledged.";
         view.memory("unacknowledged", list(waits, ""), help)
     }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Inside(88, 36))
+    }
+
+    fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, _: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster, ghost)
+    }
+
     fn exhibits(cluster: &Cluster<'_, Self>, tokens: &Tokens, trace: &Trace) -> Vec<Exhibit> {
         let caption = "A span for each period when a process thought it was elected.";
         let reigns = roles::intervals(cluster.world(), trace, "Elected", caption, |role| {

@@ -143,7 +143,7 @@ pub enum Message {
     /// All slots up to `chosen` are chosen.
     #[request("A", Leader)]
     #[says("Accept {value} in slot {slot}, ballot {ballot}")]
-    #[label("Accept {value} in {slot}")]
+    #[label("Slot {slot}: {value}?")]
     Accept { ballot: Ballot, slot: Slot, value: Value, chosen: Slot },
     /// The acceptor has accepted the value.
     #[reply("AD", Leader)]
@@ -162,7 +162,7 @@ pub enum Message {
     /// What is chosen from this slot on?
     #[request("?", Follower)]
     #[says((first) => "What is chosen from slot {first} on?")]
-    #[label((first) => "Slot {first}?")]
+    #[label((first) => "I lack slot {first}")]
     Ask(Slot),
     /// These values are chosen, slot by slot.
     #[reply("CH", Good)]

@@ -2,11 +2,11 @@
 
 use super::show::{needed, tone};
 use super::{Multi, Phase, Stable};
-use crate::common::scene::{asking, meaning, of_node, or_blank, row, tally};
+use crate::common::scene::{asking, meaning};
 use engine::sim::scene::{Fill, Knob, Log, Piece, Scene, Seat};
 use engine::sim::{Cluster, Tone};
 
-/// How many slots before the last are described. No row has room for more.
+/// How many slots before the last are described. No stage has room for more.
 const SLOTS_MAX: u32 = 24;
 
 pub fn scene(cluster: &Cluster<'_, Multi>) -> Scene {
@@ -32,11 +32,13 @@ pub fn scene(cluster: &Cluster<'_, Multi>) -> Scene {
         let log = Log::default().skipped(skipped as usize).pieces(Vec::from_iter(slots));
         let phase =
             cluster.memory(node).and_then(|memory| memory.own.as_ref()).map(|own| &own.phase);
-        let promises = match phase {
-            Some(Phase::Preparing { promises, .. }) => {
-                let votes = promises.iter().map(|from| of_node(*from).tone(Tone::Candidate));
-                Some(tally(votes, cluster.nodes(), needed(cluster).into(), "say yes"))
-            }
+        let note = match phase {
+            Some(Phase::Preparing { promises, .. }) => Some(format!(
+                "{} of {} promised (needs {})",
+                promises.len(),
+                cluster.nodes(),
+                needed(cluster)
+            )),
             Some(Phase::Leading(_)) => {
                 scene.knobs =
                     vec![Knob::Press(asking(format!("Append at node {node}"), node, "append"))];
@@ -44,7 +46,7 @@ pub fn scene(cluster: &Cluster<'_, Multi>) -> Scene {
             }
             None => None,
         };
-        scene.put(Seat::Node(node), row([(5, log.into()), (2, or_blank(promises))]));
+        scene.put(Seat::Node(node), log.note(note.unwrap_or_default()));
     }
     scene.legend = vec![
         meaning(Tone::Series(0), Fill::Solid, "known to be chosen"),

@@ -169,7 +169,7 @@ impl Observe for Multi {
         }
     }
     fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().seats(Seats::Rows).has_knobs(true)
+        Staging::default().seats(Seats::Outside(320, 56)).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, _: &Trace, _: u64) -> Scene {
         super::scene::scene(cluster)

@@ -111,9 +111,8 @@ impl Observe for Synod {
 
     fn role(disk: &Stable, memory: &Volatile) -> Role {
         match (disk.learned, &memory.proposer) {
-            (Some(value), _) => {
-                Role::member("knows the outcome", "K", Tone::Good).named(format!("knows {value}"))
-            }
+            (Some(value), _) => Role::member("knows the outcome", "K", Tone::Good)
+                .named(format!("knows {value} won")),
             (None, Some(proposer)) => match proposer.phase {
                 Phase::Preparing(_) => Role::candidate("preparing", "?"),
                 Phase::Proposing(..) => Role::leader("proposing", "!"),
@@ -164,7 +163,7 @@ impl Observe for Synod {
             .countdown(Retry)
     }
     fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().seats(Seats::Inside(132, 40)).has_knobs(true)
+        Staging::default().seats(Seats::Outside(200, 42)).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, tally: &Tally<Letter>, _: &Trace, _: u64) -> Scene {
         super::scene::scene(cluster, tally)

@@ -18,6 +18,7 @@ mod master;
 mod params;
 mod promises;
 mod rules;
+mod scene;
 mod show;
 
 use crate::common::letter::Letter;
@@ -89,17 +90,17 @@ pub enum Message {
     /// The tail has the updates up to here.
     #[reply("ok", Leader)]
     #[says((position) => "The tail has everything up to position {position}")]
-    #[label((position) => "Tail has {position}")]
+    #[label((position) => "Tail has write {position}")]
     Ack(Position),
     /// A server asks the tail up to where all updates are complete.
     #[request("?", Follower)]
     #[says("Up to where is everything complete?")]
-    #[label("How far?")]
+    #[label("What is complete?")]
     Ask(CommandId),
     /// Complete up to here.
     #[reply("C", Follower)]
     #[says((_, position) => "Complete up to position {position}")]
-    #[label((_, position) => "Up to {position}")]
+    #[label((_, position) => "Up to write {position}")]
     Complete(CommandId, Position),
     /// A server tells the master that it is there.
     ///
@@ -112,7 +113,7 @@ pub enum Message {
     /// Only an answer to `Alive` renews it, and repeats the clock that came with that.
     #[reply("M", Neutral)]
     #[says((servers, _) => "The chain is {}, version {}", order(&servers.order), servers.version)]
-    #[label("New chain")]
+    #[label("Current chain")]
     Configure(Servers, Option<i64>),
 }
 

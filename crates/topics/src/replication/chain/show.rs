@@ -4,6 +4,7 @@ use super::ghost::{self, Ghost, servers};
 use super::params::LEASE;
 use super::{Chain, Message, Position, Stable, Timer, Update, Volatile, end, master, promises};
 use crate::common::text::several;
+use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Acted, Actor, Assumption, Bindings, Cast, Cell, Cluster, CommandId, EventMark, Exhibit, Fact,
     Figure, Invariant, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe,
@@ -91,6 +92,14 @@ impl Observe for Chain {
         .points_at(memory.successor(node))
         .countdown(Timer::Lease)
     }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Outside(240, 54))
+    }
+
+    fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, _: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster, ghost)
+    }
+
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Ghost, _: &Trace) -> Vec<Exhibit> {
         vec![histories(cluster).into()]
     }

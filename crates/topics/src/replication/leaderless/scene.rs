@@ -3,8 +3,8 @@
 use super::ghost::{Ghost, value};
 use super::params::Quorums;
 use super::{Leaderless, Message, Record};
-use crate::common::scene::{arrived, asking, hue, places};
-use engine::sim::scene::{Fill, Knob, Piece, Region, Scene, Seat};
+use crate::common::scene::{arrived, asking, hue, put_filled};
+use engine::sim::scene::{Fill, Knob, Piece, Region, Scene, Slots};
 use engine::sim::{Cluster, NodeId, Outcome, Tone, Trace};
 
 pub fn scene(cluster: &Cluster<'_, Leaderless>, ghost: &Ghost, trace: &Trace) -> Scene {
@@ -12,16 +12,15 @@ pub fn scene(cluster: &Cluster<'_, Leaderless>, ghost: &Ghost, trace: &Trace) ->
     let piece = |id: u16, record: &Record| Piece::new(id, record.value, hue(record.value.place()));
     for (node, disk) in cluster.ids().filter_map(|node| Some((node, cluster.disk(node)?))) {
         let is_home = node.0 < quorums.n;
-        let free = Piece::new(u64::MAX, "–", Tone::Neutral).fill(Fill::Empty);
-        let own = disk.record.map_or(free.clone(), |record| piece(node.0, &record)).under("home");
+        let free = Piece::new(u64::MAX, "empty", Tone::Neutral).fill(Fill::Empty);
+        let own = disk.record.map_or(free, |record| piece(node.0, &record));
         let hints = disk.hints.iter().map(|(home, record)| {
-            piece(home.0, record).under(format!("for {home}")).fill(Fill::Outline)
+            piece(home.0, record).under(format!("for node {home}")).fill(Fill::Outline)
         });
-        let mut pieces = Vec::from_iter(is_home.then_some(own).into_iter().chain(hints));
-        pieces.extend(pieces.is_empty().then(|| free.under("stand-in")));
-        let count = pieces.len();
-        scene.put(Seat::Node(node), places(pieces, count));
+        let pieces = Vec::from_iter(is_home.then_some(own).into_iter().chain(hints));
+        put_filled(&mut scene, node, Slots::default().pieces(pieces));
     }
+
     scene.regions.extend(last_quorum(cluster, trace, true, quorums.w));
     scene.regions.extend(last_quorum(cluster, trace, false, quorums.r));
     scene.harms.extend(ghost.stale.as_ref().map(|stale| {
@@ -43,15 +42,9 @@ fn last_quorum(
     is_write: bool,
     needed: u16,
 ) -> Option<Region> {
-    let mut asked = cluster
-        .operations()
-        .iter()
-        .rev()
-        .filter(|asked| asked.call.arguments.is_empty() != is_write);
-    let (asked, done_us) = asked.find_map(|asked| match asked.done {
-        Some((done_us, Outcome::Done(_))) => Some((asked, done_us)),
-        _ => None,
-    })?;
+    let asked =
+        cluster.operations().iter().rfind(|asked| asked.call.arguments.is_empty() != is_write)?;
+    let Some((done_us, Outcome::Done(_))) = asked.done else { return None };
     let answers = arrived::<Leaderless>(trace).filter(|(event, flight, message)| {
         let is_answer = if is_write {
             matches!(message, Message::Stored(_))

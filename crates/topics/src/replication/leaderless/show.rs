@@ -66,7 +66,7 @@ impl Observe for Leaderless {
         let is_home = node.0 < quorums(cluster).n;
         let hints =
             || disk.hints.iter().map(|(home, record)| format!("{} for {home}", record.value));
-        let badge = if is_home { value(disk.record) } else { list(hints(), "stand-in") };
+        let badge = if is_home { value(disk.record) } else { list(hints(), "no copy") };
         let view = NodeView::new(badge)
             .disk("copy", value(disk.record), "The node's own copy, if this is a home node.")
             .disk(
@@ -102,7 +102,7 @@ impl Observe for Leaderless {
         }
     }
     fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().seats(Seats::Inside(104, 38)).has_knobs(true)
+        Staging::default().seats(Seats::Outside(170, 40)).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, trace: &Trace, _: u64) -> Scene {
         super::scene::scene(cluster, ghost, trace)

@@ -10,6 +10,7 @@
 
 mod params;
 mod promises;
+mod scene;
 mod show;
 pub mod tree;
 
@@ -56,7 +57,7 @@ pub enum Message {
     #[request("H", Follower)]
     #[says((hashes) => "{} hashes", hashes.len())]
     #[label((hashes) if hashes.len() > 1 => "{} hashes", hashes.len())]
-    #[label("Hash")]
+    #[label("Hash of all keys")]
     Hashes(Vec<(Place, u32)>),
     /// Keys with their versions: the newer ones win.
     #[request("K", Good)]
@@ -65,7 +66,7 @@ pub enum Message {
         (keys) => list(keys.iter().map(|(key, version)| format!("key {key}, version {version}")), "")
     )]
     #[label((keys) if keys.len() > 1 => "{} keys", keys.len())]
-    #[label("Key")]
+    #[label((keys) => "Key {}", list(keys.iter().map(|(key, _)| key), ""))]
     Keys(Vec<(u32, u64)>),
 }
 

@@ -4,6 +4,7 @@
 use super::params::{KEPT, TREE};
 use super::tree::{self, Place};
 use super::{Compare, Copy, Latest, Merkle, Message, Sent, promises};
+use engine::sim::scene::{Board, Scene, Seats, Staging};
 use engine::sim::sorted::SortedMap;
 use engine::sim::{
     Acted, Actor, Assumption, Bindings, Broken, Cast, Cell, Cluster, Exhibit, Fact, Figure,
@@ -36,7 +37,7 @@ impl Observe for Merkle {
     }
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(disk) = cluster.disk(node) else { return NodeView::default() };
-        let root = format!("{:04x}", tree::hash(&disk.versions, 1) >> 16);
+        let root = format!("{:04x}", short_root(disk));
         let keys = (0..disk.versions.len()).filter(|key| disk.versions.get(*key) > 0);
         let view = NodeView::new(format!("root {root}"))
             .disk("keys", keys.count(), "How many keys it has.")
@@ -49,6 +50,14 @@ impl Observe for Merkle {
             "Since it started.",
         )
     }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Inside(100, 40)).board(Board::Below(150))
+    }
+
+    fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, _: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster)
+    }
+
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Latest, _: &Trace) -> Vec<Exhibit> {
         vec![compared(cluster).into(), traffic(cluster).into()]
     }
@@ -71,7 +80,7 @@ fn kept(cluster: &Cluster<'_, Merkle>, latest: &Latest) -> Result<(), Broken> {
 }
 
 /// Sent so far by all nodes that are up: hashes and keys.
-fn sent(cluster: &Cluster<'_, Merkle>) -> (u32, u32) {
+pub(super) fn sent(cluster: &Cluster<'_, Merkle>) -> (u32, u32) {
     cluster
         .up()
         .fold((0, 0), |(hashes, keys), (_, _, sent)| (hashes + sent.hashes, keys + sent.keys))
@@ -130,12 +139,7 @@ const FACTS: &[Fact<Merkle>] = &[
 
 /// The nodes of the tree that the last comparison looked at: a row for each level, from the root down.
 fn compared(cluster: &Cluster<'_, Merkle>) -> Ledger {
-    let mut looked_at: SortedMap<Place, bool> = SortedMap::default();
-    for (_, _, sent) in cluster.up() {
-        sent.compared.iter().for_each(|(place, differs)| {
-            looked_at.insert(*place, *differs);
-        });
-    }
+    let looked_at = looked_at(cluster);
     let keys = copies(cluster).next().map_or(1, |(_, copy)| copy.versions.len());
     let cell = |(place, differs): (&Place, &bool)| {
         let (first, end) = tree::span(*place, keys);
@@ -177,4 +181,18 @@ fn traffic(cluster: &Cluster<'_, Merkle>) -> Ledger {
         .columns(["hashes", "keys"])
         .rows(cluster.up().map(row))
         .rows([LedgerRow::new("all").cell(Cell::new(hashes)).cell(Cell::new(keys))])
+}
+
+/// The hash of a whole copy, shortened to 16 bits.
+pub(super) fn short_root(copy: &Copy) -> u32 {
+    tree::hash(&copy.versions, 1) >> 16
+}
+
+/// The places in the tree that the last comparison looked at, and whether their hashes differed.
+pub(super) fn looked_at(cluster: &Cluster<'_, Merkle>) -> SortedMap<Place, bool> {
+    let mut looked_at = SortedMap::default();
+    for (place, differs) in cluster.up().flat_map(|(.., sent)| sent.compared.iter()) {
+        looked_at.insert(*place, *differs);
+    }
+    looked_at
 }

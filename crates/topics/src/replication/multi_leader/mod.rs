@@ -47,6 +47,7 @@ pub struct Replica {
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Messages)]
 #[request("B", Leader, name = "Basket")]
 #[says((replica) => "My basket: {}", versions_in_words(replica))]
+#[label("My basket")]
 pub struct Message(pub Replica);
 
 fn versions_in_words(replica: &Replica) -> String {

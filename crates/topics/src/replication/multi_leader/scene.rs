@@ -1,11 +1,11 @@
-//! The basket that each leader shows, above the versions that it is merged from.
+//! The basket that each leader shows, above the versions that it is merged from, if there are several.
 
 use super::MultiLeader;
 use super::basket::Basket;
 use super::ghost::Ghost;
 use super::show::replicas;
-use crate::common::scene::{asking, hue, places};
-use engine::sim::scene::{Fill, Knob, Piece, Scene, Seat, Typing};
+use crate::common::scene::{asking, hue, single};
+use engine::sim::scene::{Fill, Knob, Piece, Scene, Seat, Slots, Typing};
 use engine::sim::{Cluster, NodeId, Tone, list};
 
 pub fn scene(cluster: &Cluster<'_, MultiLeader>, ghost: &Ghost) -> Scene {
@@ -22,19 +22,25 @@ pub fn scene(cluster: &Cluster<'_, MultiLeader>, ghost: &Ghost) -> Scene {
                 .fold(0_u32, |sum, byte| sum.wrapping_mul(31).wrapping_add(byte.into()));
             Piece::new(id, item, hue(id)).filled_if(!is_back(item), Fill::Harm)
         });
-        scene.put(Seat::Node(node), places(items, shown.len().max(2)).label("its basket"));
-        let label = if versions.len() > 1 { "the versions merged" } else { "its only version" };
-        scene.put(
-            Seat::Node(node),
-            places(versions.iter().copied().map(version), versions.len().max(1)).label(label),
-        );
-        scene.harms.extend(
-            shown
-                .iter()
-                .find(|item| is_back(item))
-                .map(|item| (node, format!("removed {item} is back"))),
-        );
+        let basket = if shown.is_empty() {
+            single(Piece::new(0_u8, "empty basket", Tone::Neutral).fill(Fill::Outline))
+        } else {
+            Slots::default().pieces(Vec::from_iter(items))
+        };
+        scene.put(Seat::Node(node), basket);
+        if versions.len() > 1 {
+            let merged = Vec::from_iter(versions.iter().copied().map(version));
+            scene.put(Seat::Node(node), Slots::default().pieces(merged));
+        }
+
+        let harm = match Vec::from_iter(shown.iter().filter(|item| is_back(item)))[..] {
+            [] => continue,
+            [item] => format!("removed {item} is back"),
+            ref all => format!("{} removed items are back", all.len()),
+        };
+        scene.harms.push((node, harm));
     }
+
     let presses = [
         asking("Add at node 1", NodeId(1), "add"),
         asking("Remove at node 0", NodeId(0), "remove"),
@@ -45,5 +51,5 @@ pub fn scene(cluster: &Cluster<'_, MultiLeader>, ghost: &Ghost) -> Scene {
 
 fn version(Basket { items, stamp: (_, by, number) }: &Basket) -> Piece {
     Piece::new((u64::from(*number) << 16) + u64::from(*by), list(items, "empty"), Tone::Neutral)
-        .under(format!("by node {by}"))
+        .under(format!("from node {by}"))
 }

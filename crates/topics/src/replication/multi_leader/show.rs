@@ -44,7 +44,7 @@ impl Observe for MultiLeader {
     }
     fn role(replica: &Replica, (): &()) -> Role {
         if replica.versions.all().len() > 1 {
-            Role::member("leader, with a conflict", "!", Tone::Pending)
+            Role::member("has a conflict", "!", Tone::Pending)
         } else {
             Role::leader("leader", "L")
         }
@@ -70,7 +70,7 @@ impl Observe for MultiLeader {
             .countdown(Repeat)
     }
     fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().seats(Seats::Inside(150, 100)).has_knobs(true)
+        Staging::default().seats(Seats::Outside(240, 68)).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, _: &Trace, _: u64) -> Scene {
         super::scene::scene(cluster, ghost)

@@ -3,68 +3,82 @@
 use super::ghost::{Ghost, latest_leader};
 use super::show::tone;
 use super::{Entry, Epoch, Position, SingleLeader, at, end};
-use crate::common::scene::{asking, crashing, meaning, or_blank, places, row};
+use crate::common::scene::{asking, crashing, latest, meaning, put_filled};
 use crate::common::text::several;
 use engine::sim::scene::{Fill, Knob, Log, Piece, Scene, Seat};
 use engine::sim::{Cluster, Tone};
 
-/// How many entries before the end of the longest log are described. No row has room for more.
-const ENTRIES_MAX: Position = 48;
-/// How many of the writes that a node has dropped are shown.
-const DROPPED_SHOWN: usize = 6;
+/// How many entries before the end of a log are described. No stage has room for more.
+const ENTRIES_MAX: Position = 16;
+/// How many of its lost writes a node shows.
+const LOST_SHOWN: usize = 4;
 
 pub fn scene(cluster: &Cluster<'_, SingleLeader>, ghost: &Ghost) -> Scene {
     let mut scene = Scene::default();
     let disks = || cluster.ids().filter_map(|node| Some((node, cluster.disk(node)?)));
-    let longest = disks().map(|(_, disk)| end(&disk.history.log)).max().unwrap_or(0);
-    let hidden = longest.saturating_sub(ENTRIES_MAX);
-    let told = ghost.acknowledged().filter(|(position, ..)| *position > hidden);
-    let told: Vec<(Position, Epoch)> = told.map(|(position, epoch, _)| (position, epoch)).collect();
     let leader = latest_leader(cluster);
-    let lost = Vec::from_iter(leader.iter().flat_map(|(_, _, log)| ghost.missing_in(log)));
+    let longest = disks().map(|(_, disk)| end(&disk.history.log)).max().unwrap_or(0);
+    let front = leader.map_or(longest, |(.., log)| end(log));
+    let lost = leader.iter().flat_map(|(.., log)| ghost.missing_in(log));
+    let lost = Vec::from_iter(
+        lost.map(|(position, epoch, write)| (position, Entry { epoch, value: write.value })),
+    );
+
     for (node, disk) in disks() {
         let log = &disk.history.log;
-        let is_lost = |position, entry: &Entry| {
-            lost.iter().any(|one| (one.0, one.1) == (position, entry.epoch))
-        };
-        let skipped = hidden.min(end(log));
-        let pieces = (skipped + 1..).map_while(|position| {
-            let entry = at(log, position)?;
-            let id = (u64::from(position) << 32) + u64::from(entry.epoch);
-            let piece = Piece::new(id, entry.value, tone(entry.epoch));
-            Some(
-                piece
-                    .filled_if(told.contains(&(position, entry.epoch)), Fill::Outline)
-                    .filled_if(!is_lost(position, entry), Fill::Harm),
-            )
-        });
-        let behind = leader.map_or(0, |(_, _, leaders)| end(leaders).saturating_sub(end(log)));
-        let note = if behind > 0 { format!("{behind} behind") } else { String::new() };
-        let entries =
-            Log::default().skipped(skipped as usize).pieces(Vec::from_iter(pieces)).note(note);
-        let dropped = (!disk.dropped.is_empty()).then(|| {
-            let struck = (0_u64..)
-                .zip(&disk.dropped)
-                .map(|(id, entry)| Piece::new(id, entry.value, Tone::Bad).fill(Fill::Struck));
-            places(struck, disk.dropped.len().min(DROPPED_SHOWN))
-                .label(format!("dropped {}", disk.dropped.len()))
-        });
-        scene.put(Seat::Node(node), row([(7, entries.into()), (2, or_blank(dropped))]));
-        let own = lost.iter().filter(|(position, epoch, _)| {
-            at(log, *position).is_some_and(|entry| entry.epoch == *epoch)
-        });
-        let own = own.count();
-        scene.harms.extend((own > 0).then(|| (node, format!("{} lost", several(own, "write")))));
+        // A lost write is shown at the leader that acknowledged it.
+        let own = lost
+            .iter()
+            .filter(|(_, entry)| entry.epoch % Epoch::from(cluster.nodes()) == Epoch::from(node.0));
+        let own = Vec::from_iter(own.map(|(position, entry)| {
+            let is_held = at(log, *position) == Some(entry);
+            piece(*position, entry).tone(Tone::Bad).fill(if is_held {
+                Fill::Harm
+            } else {
+                Fill::Struck
+            })
+        }));
+
+        // While its log ends in lost writes, they stand for it.
+        if own.iter().all(|write| write.fill == Fill::Struck) {
+            scene.put(Seat::Node(node), entries(log, front, ghost));
+        }
+        if !own.is_empty() {
+            scene.harms.push((node, format!("{} lost", several(own.len(), "confirmed write"))));
+        }
+        put_filled(&mut scene, node, latest(own, LOST_SHOWN));
     }
+
     let newest = disks().filter_map(|(_, disk)| at(&disk.history.log, end(&disk.history.log)));
     let color = tone(newest.map(|entry| entry.epoch).max().unwrap_or(0));
     scene.legend = vec![
         meaning(color, Fill::Solid, "acknowledged to its client"),
         meaning(color, Fill::Outline, "not yet"),
-        meaning(Tone::Bad, Fill::Harm, "acknowledged, and lost"),
     ];
     if let Some((node, ..)) = leader {
         scene.knobs.extend([Knob::Press(asking("Write", node, "write")), crashing(cluster, node)]);
     }
     scene
+}
+
+/// Letters repeat, so a write is named by its letter and its position: "R18".
+fn piece(position: Position, entry: &Entry) -> Piece {
+    let id = (u64::from(position) << 32) + u64::from(entry.epoch);
+    Piece::new(id, format!("{}{position}", entry.value), tone(entry.epoch))
+}
+
+/// The end of a log, and how far it is behind the position `front`.
+fn entries(log: &[Entry], front: Position, ghost: &Ghost) -> Log {
+    let skipped = end(log).saturating_sub(ENTRIES_MAX);
+    let told = ghost.acknowledged().filter(|(position, ..)| *position > skipped);
+    let told = Vec::from_iter(told.map(|(position, epoch, _)| (position, epoch)));
+    let pieces = (1..).zip(log).skip(skipped as usize).map(|(position, entry)| {
+        piece(position, entry).filled_if(told.contains(&(position, entry.epoch)), Fill::Outline)
+    });
+
+    let note = match front.saturating_sub(end(log)) {
+        0 => String::new(),
+        behind => format!("{} behind", several(behind as usize, "write")),
+    };
+    Log::default().skipped(skipped as usize).pieces(Vec::from_iter(pieces)).note(note)
 }

@@ -23,8 +23,8 @@ type Seen<'a> = Observation<'a, SingleLeader>;
 /// The most positions that the logs show: the last ones, or those from just before the first write that
 /// was lost.
 const POSITIONS_MAX: Position = 11;
-/// The last writes that a node shows on the stage.
-const BADGE_MAX: usize = 6;
+/// The most writes that a note or a caption spells out.
+const LETTERS_MAX: usize = 6;
 
 const APPEND: MessageKind = MessageKind::request(
     "Append",
@@ -94,12 +94,12 @@ impl Messages for Message {
     fn label(&self) -> String {
         match self {
             Self::Append { entries, .. } if entries.is_empty() => "Heartbeat".to_owned(),
-            Self::Append { entries, .. } if entries.len() == 1 => {
-                format!("Write {}", text(entries))
+            Self::Append { entries, after, .. } if entries.len() == 1 => {
+                format!("Copy {}{}", text(entries), after + 1)
             }
-            Self::Append { entries, .. } => format!("{} writes", entries.len()),
-            Self::Ack(_, position) => format!("Have up to {position}"),
-            Self::Missing(_, position) => format!("Only up to {position}"),
+            Self::Append { entries, .. } => format!("Copy {} writes", entries.len()),
+            Self::Ack(_, position) => format!("I have {}", several(*position as usize, "write")),
+            Self::Missing(..) => "I missed some".to_owned(),
             Self::TakeOver(_) => "I take over".to_owned(),
             Self::History(..) => "My log".to_owned(),
             Self::Refused(_) => self.kind().name.to_owned(),
@@ -171,7 +171,7 @@ impl Observe for SingleLeader {
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(disk) = cluster.disk(node) else { return NodeView::default() };
         let History { followed, log } = &disk.history;
-        let view = NodeView::new(badge(log))
+        let view = NodeView::new(several(log.len(), "write"))
             .disk("log", text(log), "The writes in the order in which the leader took them.")
             .disk("epoch", disk.epoch, "The latest epoch that it has heard of.")
             .disk("followed", followed, "The epoch of the last leader whose log it adopted.")
@@ -191,7 +191,7 @@ impl Observe for SingleLeader {
         }
     }
     fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().seats(Seats::Rows).has_knobs(true)
+        Staging::default().seats(Seats::Outside(320, 56)).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, _: &Trace, _: u64) -> Scene {
         super::scene::scene(cluster, ghost)
@@ -206,8 +206,8 @@ impl Observe for SingleLeader {
 }
 
 /// "…CDEFGH".
-fn badge(log: &[Entry]) -> String {
-    let first = log.len().saturating_sub(BADGE_MAX);
+fn last_letters(log: &[Entry]) -> String {
+    let first = log.len().saturating_sub(LETTERS_MAX);
     let more = if first > 0 { "…" } else { "" };
     match log.get(first..) {
         Some([]) | None => "empty".to_owned(),
@@ -314,7 +314,7 @@ const FACTS: &[Fact<SingleLeader>] = &[
         |seen| {
             let Acted { node, before, after } = seen.acted()?;
             let dropped = after.stable.dropped.get(before.stable.dropped.len()..)?;
-            let is_long = dropped.len() > BADGE_MAX;
+            let is_long = dropped.len() > LETTERS_MAX;
             let writes = if is_long { several(dropped.len(), "write") } else { text(dropped) };
             (!dropped.is_empty()).then(|| Bindings::node(node).with("writes", writes))
         },
@@ -448,7 +448,7 @@ fn logs(cluster: &Cluster<'_, SingleLeader>, ghost: &Ghost) -> Ledger {
         });
         let note = match disk.dropped.as_slice() {
             [] => String::new(),
-            dropped => format!("dropped {}", badge(dropped)),
+            dropped => format!("dropped {}", last_letters(dropped)),
         };
         LedgerRow::node(node).note(note).cells(cells)
     };

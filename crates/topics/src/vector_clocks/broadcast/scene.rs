@@ -2,8 +2,8 @@
 
 use super::causes::{Causes, differ};
 use super::{Broadcast, Post};
-use crate::common::scene::{asking, hue, meaning, places, row};
-use engine::sim::scene::{Drawing, Fill, Knob, Piece, Scene, Seat, Typing};
+use crate::common::scene::{asking, hue, latest, meaning, put_filled};
+use engine::sim::scene::{Fill, Knob, Piece, Scene, Typing};
 use engine::sim::{Cluster, NodeId, Tone};
 
 /// How many posts a node shows.
@@ -13,27 +13,27 @@ pub fn scene(cluster: &Cluster<'_, Broadcast>, causes: &Causes) -> Scene {
     let mut scene = Scene::default();
     let piece = |Post { id, text, .. }: &Post| {
         Piece::new((u64::from(id.k) << 16) + u64::from(id.author.0), text, hue(id.author.0))
-            .under(format!("by node {}", id.author))
     };
     for (node, disk) in cluster.ids().filter_map(|node| Some((node, cluster.disk(node)?))) {
-        let early = causes.early(&disk.read, disk.read.len().saturating_sub(POSTS_SHOWN), |_| true);
-        let is_early = |post: &Post| early.is_some_and(|(effect, _)| effect == post.id);
-        let read = disk.read.iter().map(|post| piece(post).filled_if(!is_early(post), Fill::Harm));
+        let shown = disk.read.iter().enumerate().skip(disk.read.len().saturating_sub(POSTS_SHOWN));
+        let read = shown.map(|(at, post)| {
+            let is_early = causes.early(&disk.read[..=at], at, |_| true).is_some();
+            piece(post).text(format!("{}. {}", at + 1, post.text)).filled_if(!is_early, Fill::Harm)
+        });
         let held = disk.held.iter().map(|post| piece(post).fill(Fill::Outline));
-        scene.put(
-            Seat::Node(node),
-            row([
-                (5, places(read.chain(held), POSTS_SHOWN).is_stretched(true).into()),
-                (2, Drawing::Blank),
-            ]),
-        );
-        scene.harms.extend(early.map(|_| (node, "read before its cause".to_owned())));
+        let posts = latest(read.chain(held), POSTS_SHOWN);
+
+        if posts.pieces.iter().any(|post| post.fill == Fill::Harm) {
+            scene.harms.push((node, "read a post too early".to_owned()));
+        }
+        put_filled(&mut scene, node, posts);
     }
+
     if let (Some(([one, other], _)), true) = (differ(cluster), scene.harms.is_empty()) {
-        scene.harms.push((other, format!("not node {one}\u{2019}s order")));
+        scene.harms.push((other, format!("order differs from node {one}")));
     }
     scene.legend = vec![
-        meaning(hue(0_u8), Fill::Solid, "read, from left to right"),
+        meaning(hue(0_u8), Fill::Solid, "read, in this order"),
         meaning(Tone::Neutral, Fill::Outline, "held back"),
     ];
     let posting = |node: u16| asking(format!("Post at node {node}"), NodeId(node), "post");

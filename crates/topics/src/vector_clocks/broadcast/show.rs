@@ -126,7 +126,7 @@ impl Observe for Broadcast {
             )
     }
     fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().seats(Seats::Rows).has_knobs(true)
+        Staging::default().seats(Seats::Outside(320, 60)).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, _: &Trace, _: u64) -> Scene {
         super::scene::scene(cluster, ghost)

@@ -16,6 +16,7 @@ mod grants;
 mod params;
 mod promises;
 mod rules;
+mod scene;
 mod show;
 
 use super::inbox::Inbox;

@@ -3,13 +3,15 @@
 use super::grants::Grants;
 use super::params::MUTUAL_EXCLUSION;
 use super::promises;
+use super::scene::awaited;
 use super::{Message, Mutex, Stable, Timer, Volatile, What};
 use crate::common::roles;
 use crate::vector_clocks::stamp::Stamp;
+use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Acted, Assumption, Bindings, Broken, Cell, Cluster, EventMark, Exhibit, Fact, Invariant,
     Ledger, LedgerRow, Liveness, MessageKind, Messages, NodeId, NodeView, Observation, Observe,
-    Role, RoleKind, Room, Status, Tone, Trace, Transition, list,
+    Params, Role, RoleKind, Room, Status, Tone, Trace, Transition, list,
 };
 
 const REQUEST: MessageKind =
@@ -37,7 +39,11 @@ impl Messages for Message {
         format!("{}, stamp {}", self.kind().name, self.dated.time)
     }
     fn label(&self) -> String {
-        format!("{} {}", self.kind().name, self.dated.time)
+        match self.dated.what {
+            What::Request => format!("Request, time {}", self.dated.time),
+            What::Acknowledgement => "Got it".to_owned(),
+            What::Release => "Release".to_owned(),
+        }
     }
 }
 
@@ -77,7 +83,7 @@ impl Observe for Mutex {
         let Some(disk) = cluster.disk(node) else { return NodeView::default() };
         let request = disk.request(node);
         let badge = match request {
-            Some(stamp) if !disk.is_inside => format!("waits, {stamp}"),
+            Some(stamp) if !disk.is_inside => format!("asked at {}", stamp.time),
             _ => format!("clock {}", disk.clock),
         };
         let view = NodeView::new(badge)
@@ -88,6 +94,14 @@ impl Observe for Mutex {
             .disk("too early", disk.inbox.waiting(), "Messages that wait for an earlier one.");
         view.countdown(if disk.is_inside { Timer::Leave } else { Timer::Again })
     }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Outside(240, 56))
+    }
+
+    fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, _: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster)
+    }
+
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Grants, trace: &Trace) -> Vec<Exhibit> {
         let caption = "When each node had the resource. No two bars may overlap.";
         let turns = roles::intervals(cluster.world(), trace, "Turns", caption, |role| {
@@ -138,14 +152,8 @@ const FACTS: &[Fact<Mutex>] = &[
         |seen| {
             seen.ids().find_map(|node| {
                 let disk = seen.disk(node).filter(|_| seen.status(node) == Status::Up)?;
-                let own = disk.request(node).filter(|_| !disk.is_inside)?;
-                let is_missed = |other: &NodeId| {
-                    let heard = Stamp { time: disk.heard.get(*other), node: *other };
-                    let is_first = disk.queue.first().is_some_and(|first| first.node == *other);
-                    let blocks = *other != node && (heard < own || is_first);
-                    blocks && seen.status(*other) == Status::Down
-                };
-                let other = seen.ids().find(is_missed)?;
+                let is_down = |other: &NodeId| seen.status(*other) == Status::Down;
+                let other = awaited(seen, node, disk).into_iter().find(is_down)?;
                 Some(Bindings::nodes([node, other]).with("node", node).with("other", other))
             })
         },

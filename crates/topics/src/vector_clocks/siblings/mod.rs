@@ -10,6 +10,7 @@
 
 mod params;
 mod rules;
+mod scene;
 mod show;
 mod versions;
 mod writes;
@@ -70,6 +71,7 @@ pub enum Message {
     /// One server tells the other what it has.
     #[request("S", Leader)]
     #[says((siblings) => "Versions {}, {}", values(&siblings.versions), siblings.context)]
+    #[label("My versions")]
     Sync(Siblings),
 }
 

@@ -4,6 +4,7 @@ use super::params::{NO_FALSE_SIBLING, NO_LOST_WRITE, WRITES, server_of};
 use super::versions::Version;
 use super::writes::Writes;
 use super::{NextWrite, SERVERS, Stable, Store, Volatile, is_server};
+use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Acted, Actor, Assumption, Bindings, Cast, Cell, Cluster, EventMark, Exhibit, Fact, Figure,
     Invariant, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Params,
@@ -50,8 +51,8 @@ impl Observe for Store {
     }
     fn role(disk: &Stable, _: &Volatile) -> Role {
         match disk.siblings.versions.len() {
-            0 | 1 => Role::member("one version", "–", Tone::Follower),
-            _ => Role::member("siblings", "∥", Tone::Pending),
+            0 | 1 => Role::member("no conflict", "–", Tone::Follower),
+            _ => Role::member("sees a conflict", "∥", Tone::Pending),
         }
     }
     const MARKS: &'static str =
@@ -87,6 +88,14 @@ impl Observe for Store {
                 .countdown(NextWrite)
         }
     }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().seats(Seats::Inside(140, 62))
+    }
+
+    fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, _: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster, ghost)
+    }
+
     fn exhibits(cluster: &Cluster<'_, Self>, _: &Writes, _: &Trace) -> Vec<Exhibit> {
         vec![versions(cluster).into()]
     }

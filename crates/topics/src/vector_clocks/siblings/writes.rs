@@ -73,6 +73,15 @@ impl Writes {
         });
     }
 
+    /// The versions that have reached a server: those that a write has replaced, or the others.
+    pub fn known_at(&self, server: NodeId, is_replaced: bool) -> impl Iterator<Item = Version> {
+        let known = self
+            .known
+            .iter()
+            .filter(move |((at, _), by)| *at == server && by.is_some() == is_replaced);
+        known.map(|((_, version), _)| *version)
+    }
+
     /// How many writes there were.
     pub fn count(&self) -> usize {
         self.replaces.len()

@@ -1,0 +1,45 @@
+//! Each node's queue of requests, and whom it waits for before it may take the resource.
+
+use super::{Mutex, Stable};
+use crate::common::scene::{hue, put_filled};
+use crate::vector_clocks::stamp::Stamp;
+use engine::sim::scene::{Piece, Scene, Slots};
+use engine::sim::{Cluster, NodeId, Status};
+
+/// How many requests a node shows, from the first.
+const REQUESTS_SHOWN: usize = 3;
+
+pub fn scene(cluster: &Cluster<'_, Mutex>) -> Scene {
+    let mut scene = Scene::default();
+    for (node, disk, _) in cluster.up() {
+        let queue = disk.queue.iter().take(REQUESTS_SHOWN).map(|Stamp { time, node }| {
+            Piece::new(node.0, format!("node {node}"), hue(node.0))
+                .under(format!("asked at {time}"))
+        });
+        let mut queue = Slots::default().pieces(Vec::from_iter(queue));
+
+        let awaited = awaited(cluster, node, disk);
+        let dead = awaited.iter().find(|other| cluster.status(**other) == Status::Down);
+        let rival = cluster.up().find(|(other, its, _)| *other != node && its.is_inside);
+        if let Some((rival, ..)) = rival.filter(|_| disk.is_inside) {
+            scene.harms.push((node, format!("node {rival} has it too")));
+        } else if let Some(dead) = dead {
+            scene.harms.push((node, format!("waits for crashed node {dead}")));
+        } else if let Some(other) = awaited.first() {
+            queue.label = format!("waits for node {other}");
+        }
+        put_filled(&mut scene, node, queue);
+    }
+    scene
+}
+
+/// The nodes that keep a node's request waiting: the first in line, and those it has yet to hear from.
+pub fn awaited(cluster: &Cluster<'_, Mutex>, node: NodeId, disk: &Stable) -> Vec<NodeId> {
+    let Some(own) = disk.request(node).filter(|_| !disk.is_inside) else { return Vec::new() };
+    let blocks = |other: &NodeId| {
+        let heard = Stamp { time: disk.heard.get(*other), node: *other };
+        let is_first = disk.queue.first().is_some_and(|first| first.node == *other);
+        *other != node && (heard < own || is_first)
+    };
+    cluster.ids().filter(blocks).collect()
+}

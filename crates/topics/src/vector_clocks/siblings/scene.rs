@@ -1,0 +1,38 @@
+//! The versions that stand side by side at each server. Those that should have gone are marked.
+
+use super::writes::Writes;
+use super::{SERVERS, Store};
+use crate::common::scene::{hue, latest, put_filled};
+use crate::common::text::several;
+use engine::sim::scene::{Fill, Piece, Scene};
+use engine::sim::{Cluster, NodeId};
+
+/// How many versions a server shows.
+const VERSIONS_SHOWN: usize = 8;
+
+pub fn scene(cluster: &Cluster<'_, Store>, writes: &Writes) -> Scene {
+    let mut scene = Scene::default();
+    for server in (0..SERVERS).map(NodeId) {
+        let Some(disk) = cluster.disk(server) else { continue };
+        let versions = &disk.siblings.versions;
+        let outdated =
+            Vec::from_iter(writes.known_at(server, true).filter(|one| versions.contains(one)));
+        let pieces = versions.iter().map(|version| {
+            let id = (u64::from(version.dot.k) << 16) + u64::from(version.dot.server.0);
+            Piece::new(id, version.value, hue(version.dot.server.0))
+                .filled_if(!outdated.contains(version), Fill::Harm)
+        });
+        let label = several(versions.len(), "version");
+        put_filled(&mut scene, server, latest(pieces, VERSIONS_SHOWN).label(label));
+
+        let lost = writes.known_at(server, false).filter(|one| !versions.contains(one)).count();
+        if lost > 0 {
+            scene.harms.push((server, format!("{} lost", several(lost, "write"))));
+        } else if !outdated.is_empty() {
+            scene
+                .harms
+                .push((server, format!("keeps {}", several(outdated.len(), "replaced version"))));
+        }
+    }
+    scene
+}
