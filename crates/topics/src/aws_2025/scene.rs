@@ -74,7 +74,6 @@ fn board(record: &Record, written: impl Iterator<Item = Plan>) -> Slots {
             plans.insert(*plan);
         }
     }
-    let count = plans.len().max(SHOWN);
     let pieces = plans.iter().map(|&plan| {
         let (under, fill) = match (plan == record.live, record.stored.contains(&plan)) {
             (true, true) => ("live", Fill::Lit),
@@ -84,7 +83,7 @@ fn board(record: &Record, written: impl Iterator<Item = Plan>) -> Slots {
         };
         piece(plan).under(under).fill(fill)
     });
-    places(pieces, count).label("plans written to Route 53").is_stretched(true)
+    Slots::default().pieces(Vec::from_iter(pieces)).label("plans written to Route 53")
 }
 
 /// The first plan, and those that Route 53 has confirmed lately.

@@ -2,26 +2,24 @@
 
 use super::params::{ADD_CAPACITY, PAUSED};
 use super::{LINE_MAX, METADATA, Queued, Renewal};
-use crate::common::scene::{asking, places, row};
+use crate::common::scene::{asking, latest};
 use engine::sim::scene::{Board, Fill, Knob, Piece, Scene, Seat, Staging};
 use engine::sim::{Choice, Cluster, Tone};
 
 pub fn staging() -> Staging {
-    Staging::default().board(Board::Below(76)).has_knobs(true)
+    Staging::default().board(Board::Below(56)).has_knobs(true)
 }
 
 pub fn scene(cluster: &Cluster<'_, Renewal>) -> Scene {
     let mut scene = Scene::default();
     let line = Vec::from_iter(cluster.memory(METADATA).into_iter().flat_map(|memory| &memory.line));
-    let label = if line.iter().all(|queued| is_wanted(cluster, queued)) {
-        "requests in line (at the metadata service)"
-    } else {
-        "requests in line (wasted: its server has given up)"
+    let wasted = line.iter().filter(|queued| !is_wanted(cluster, queued)).count();
+    let label = match wasted {
+        0 => format!("{} in line at the metadata service", line.len()),
+        _ => format!("{} in line, {wasted} of them given up by their servers", line.len()),
     };
-    let mut pieces = line.iter().map(|queued| piece(cluster, queued));
-    let at_work = places(pieces.next(), 1).is_stretched(true).label("at work");
-    let waiting = places(pieces, LINE_MAX - 1).is_stretched(true).label(label);
-    scene.put(Seat::Board, row([(1, at_work.into()), (7, waiting.into())]));
+    let pieces = line.iter().map(|queued| piece(cluster, queued));
+    scene.put(Seat::Board, latest(pieces, LINE_MAX).label(label));
     scene.knobs = knobs(cluster);
     scene
 }
@@ -36,9 +34,9 @@ fn piece(cluster: &Cluster<'_, Renewal>, queued: &Queued) -> Piece {
     let id = (u64::from(queued.request) << 16) + u64::from(queued.server.0);
     let name = cluster.names().short(queued.server);
     if is_wanted(cluster, queued) {
-        Piece::new(id, name, Tone::Follower).under("needed")
+        Piece::new(id, name, Tone::Follower)
     } else {
-        Piece::new(id, name, Tone::Bad).under("wasted").fill(Fill::Harm)
+        Piece::new(id, name, Tone::Bad).fill(Fill::Harm)
     }
 }
 

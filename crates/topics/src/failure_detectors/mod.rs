@@ -5,6 +5,7 @@ pub mod accrual;
 mod classes;
 mod heartbeats;
 pub mod quality;
+mod scene;
 mod swim;
 
 use super::{Entry, Topic};

@@ -225,7 +225,7 @@ impl Observe for Queueing {
         const CAST: &[Actor] = &[
             Actor::the("crowd", Figure::Person).titled("Customers"),
             Actor::the("dispatcher", Figure::Coordinator),
-            Actor::numbered("server", Figure::Server),
+            Actor::the("server", Figure::Server),
         ];
         Cast::new(CAST)
     }

@@ -63,7 +63,7 @@ params! {
 
     /// How the dispatcher chooses a server. With a shared queue customers wait at the dispatcher
     /// until a server is free.
-    DISPATCH = dispatch("A customer goes to"): choice [
+    DISPATCH = dispatch("Choice of server"): choice [
         "a server at random",
         "each server in turn",
         "the shortest queue",
@@ -76,7 +76,7 @@ params! {
 
     /// How many customers may be at a server, the one in service included; with a shared queue, in
     /// all. 0 means no limit.
-    pub(super) ROOM = room("Room at a station"): 0..=1_000 customers;
+    pub(super) ROOM = room("Queue limit"): 0..=1_000 customers;
 
     /// Independently of each other, in bursts with nobody in between, or evenly.
     ARRIVALS = arrivals("Customers arrive"):

@@ -2,15 +2,14 @@
 
 use super::Queueing;
 use super::facts::{desk, stations};
-use super::params::{self, ARRIVALS_PER_MIN, Dispatch, REFUSE, ROOM, SERVICE};
+use super::params::{self, ARRIVALS_PER_MIN, Dispatch, FRESH, IN_ORDER, REFUSE, ROOM, SERVICE};
 use super::state::{CLIENTS, Customer, DISPATCHER, Desk, FIRST_SERVER};
 use super::theory::Model;
-use crate::common::scene::row;
 use crate::common::text::{ms_or_seconds, percent};
 use engine::sim::scene::{
     Board, Fill, Knob, Level, Line, Lines, Piece, Scene, Seat, Slider, Staging,
 };
-use engine::sim::{Cluster, NodeId, Params, Status, Tone};
+use engine::sim::{Cluster, NodeId, Params, Status, Tone, list};
 
 /// How many of those who were turned away are drawn.
 const REFUSED_SHOWN: u64 = 5;
@@ -27,14 +26,9 @@ pub fn scene(cluster: &Cluster<'_, Queueing>) -> Scene {
     let (params, servers) = (cluster.params(), cluster.nodes().saturating_sub(FIRST_SERVER));
     let target_us = params::target(params).2 * 1e6;
     let is_shared = params::dispatch(params) == Dispatch::Shared;
-    let shared = desk(cluster)
-        .iter()
-        .flat_map(|desk| &desk.queue)
-        .map(|one| waiting(cluster, DISPATCHER, one))
-        .collect();
-    let refused = desk(cluster).map_or(0, |desk| desk.meter.refused);
-    let away =
-        (0..refused.min(REFUSED_SHOWN)).map(|id| Piece::new(id, "", Tone::Bad).fill(Fill::Struck));
+    let queue = desk(cluster).into_iter().flat_map(|desk| &desk.queue);
+    let mut shared = Vec::from_iter(queue.map(|one| waiting(cluster, DISPATCHER, one)));
+    add_footprints(&mut shared, cluster);
     let per_s = f64::from(params.count(ARRIVALS_PER_MIN)) / 60.0;
     let lines = Lines::default()
         .sources([(CLIENTS, format!("{per_s:.1} a second")), (DISPATCHER, policy(params, servers))])
@@ -42,10 +36,7 @@ pub fn scene(cluster: &Cluster<'_, Queueing>) -> Scene {
             (FIRST_SERVER..cluster.nodes()).map(|node| line(cluster, NodeId(node))),
         ))
         .shared(is_shared.then_some(shared))
-        .turned_away((
-            away.collect(),
-            if refused > 0 { format!("{refused} turned away") } else { String::new() },
-        ))
+        .turned_away(desk(cluster).map(unserved).unwrap_or_default())
         .legend([
             (Tone::Follower, "just came".to_owned()),
             (Tone::Leader, format!("waited {}", ms_or_seconds(target_us / 2.0))),
@@ -53,8 +44,8 @@ pub fn scene(cluster: &Cluster<'_, Queueing>) -> Scene {
         ]);
     let mut scene = Scene::default();
     scene.put(Seat::Board, lines);
-    let (measured, other) = (measured_wait(desk(cluster), params), comparison(cluster, servers));
-    scene.put(Seat::Board, row([(4, measured.into()), (3, other.into())]));
+    scene.put(Seat::Board, measured_wait(desk(cluster), params));
+    scene.put(Seat::Board, comparison(cluster, servers));
     scene.knobs.push(Knob::Slider(load(cluster, servers)));
     scene
 }
@@ -66,7 +57,8 @@ fn line(cluster: &Cluster<'_, Queueing>, node: NodeId) -> Line {
         Status::Down => "down".to_owned(),
         Status::Paused => "paused".to_owned(),
         Status::Up if disk.is_some_and(|disk| disk.is_failing) => "failing".to_owned(),
-        Status::Up if is_picked(cluster, node) => "picked".to_owned(),
+        Status::Up if !params.on(IN_ORDER) => "last one first".to_owned(),
+        Status::Up if speed == 100 && is_picked(cluster, node) => "picked".to_owned(),
         Status::Up => format!("{:.1} a second", f64::from(speed) * 1e4 / params.us(SERVICE) as f64),
     };
     let line = Line::default().node(node).note(note);
@@ -74,9 +66,31 @@ fn line(cluster: &Cluster<'_, Queueing>, node: NodeId) -> Line {
     let served = station.serving.map(|(one, since_us)| customer(&one, since_us, params));
     // The one in service takes a place too.
     let room = (params.count(ROOM) as usize).checked_sub(1).filter(|_| params.on(REFUSE));
-    line.served(served)
-        .room(room)
-        .waiting(Vec::from_iter(station.queue.iter().map(|one| waiting(cluster, node, one))))
+    let mut queue = Vec::from_iter(station.queue.iter().map(|one| waiting(cluster, node, one)));
+    if cluster.nodes() == FIRST_SERVER + 1 && room.is_none() {
+        add_footprints(&mut queue, cluster);
+    }
+    line.served(served).room(room).waiting(queue)
+}
+
+/// Extends the only line with empty places, up to the longest that the dispatcher has sampled.
+fn add_footprints(line: &mut Vec<Piece>, cluster: &Cluster<'_, Queueing>) {
+    let samples = desk(cluster).into_iter().flat_map(|desk| desk.meter.samples.taken.iter());
+    let inside = samples.map(|(_, inside)| *inside).max().unwrap_or(0);
+    let longest = inside.saturating_sub((cluster.nodes() - FIRST_SERVER).into());
+    line.resize(line.len().max(longest as usize), Piece::default().fill(Fill::Empty));
+}
+
+/// A few of the customers who were turned away or got an error, and how many there are.
+fn unserved(desk: &Desk) -> (Vec<Piece>, String) {
+    let counts = [(desk.meter.refused, "turned away"), (desk.meter.failed, "got an error")];
+    let words = counts
+        .iter()
+        .filter(|(count, _)| *count > 0)
+        .map(|(count, fate)| format!("{count} {fate}"));
+    let shown = (desk.meter.refused + desk.meter.failed).min(REFUSED_SHOWN);
+    let pieces = (0..shown).map(|id| Piece::new(id, "", Tone::Bad).fill(Fill::Struck));
+    (pieces.collect(), list(words, ""))
 }
 
 fn waiting(cluster: &Cluster<'_, Queueing>, node: NodeId, one: &Customer) -> Piece {
@@ -100,6 +114,7 @@ fn policy(params: &Params, servers: u16) -> String {
         _ if servers == 1 => String::new(),
         Dispatch::Random => "at random".to_owned(),
         Dispatch::RoundRobin => "in turn".to_owned(),
+        Dispatch::Shortest | Dispatch::BestOf if !params.on(FRESH) => "by old counts".to_owned(),
         Dispatch::Shortest => "shortest line".to_owned(),
         Dispatch::BestOf => format!("best of {}", model.compared),
         Dispatch::Shared => "one line".to_owned(),
@@ -113,7 +128,7 @@ fn measured_wait(desk: Option<&Desk>, params: &Params) -> Level {
         desk.and_then(|desk| desk.meter.waits.settled().quantile(share)).map(|wait| wait.value);
     let of_target = wait_us.unwrap_or(0.0) / 1e6 / target_s;
     Level::default()
-        .label(format!("{name} so far; target {}", ms_or_seconds(target_s * 1e6)))
+        .label(format!("{name} wait so far; target {}", ms_or_seconds(target_s * 1e6)))
         .says(wait_us.map(ms_or_seconds).unwrap_or_default())
         .share(of_target * TARGET_AT)
         .threshold(TARGET_AT)

@@ -1,18 +1,18 @@
-//! Each server's report above what it spent its last turns on. The board goes from cause to harm: who
-//! holds the bad report, what gossip takes, and what is left for requests.
+//! Each server's report above what it spent its last turns on. The board goes from cause to harm:
+//! what gossip takes, and what is left for requests.
 
 use super::params::GOSSIP;
 use super::promises::{Service, gossip_share, running};
 use super::report::Report;
 use super::show::infected;
-use super::{Memory, OPERATOR, StateGossip, TURNS_KEPT, Turn, servers};
+use super::{Memory, OPERATOR, StateGossip, TURNS_KEPT, Turn};
 use crate::common::scene::{asking, meaning, places, row, single};
 use crate::common::text::percent;
 use engine::sim::scene::{Board, Fill, Knob, Level, Piece, Scene, Seat, Seats, Slots, Staging};
 use engine::sim::{Choice, Cluster, NodeId, Tone};
 
 pub fn staging() -> Staging {
-    Staging::default().seats(Seats::Inside(140, 48)).board(Board::Below(52)).has_knobs(true)
+    Staging::default().seats(Seats::Inside(112, 44)).board(Board::Below(34)).has_knobs(true)
 }
 
 pub fn scene(cluster: &Cluster<'_, StateGossip>, service: &Service, now_us: u64) -> Scene {
@@ -21,9 +21,7 @@ pub fn scene(cluster: &Cluster<'_, StateGossip>, service: &Service, now_us: u64)
         scene.put(Seat::Node(server), single(report(memory.report, now_us)).is_stretched(true));
         scene.put(Seat::Node(server), turns(memory));
     }
-    let board =
-        [(4, holders(cluster).into()), (3, gossip(cluster).into()), (3, served(service).into())];
-    scene.put(Seat::Board, row(board));
+    scene.put(Seat::Board, row([(1, gossip(cluster).into()), (1, served(service).into())]));
     scene.legend = vec![
         meaning(Tone::Good, Fill::Solid, "request"),
         meaning(Tone::Candidate, Fill::Solid, "gossip"),
@@ -54,19 +52,6 @@ fn turns(memory: &Memory) -> Slots {
         Turn::Idle => Piece::default().id(place).fill(Fill::Empty),
     });
     places(pieces, TURNS_KEPT).is_stretched(true)
-}
-
-fn holders(cluster: &Cluster<'_, StateGossip>) -> Slots {
-    let holders = Vec::from_iter(infected(cluster));
-    let pieces = servers(cluster.nodes()).map(|server| {
-        if holders.contains(&server) {
-            Piece::new(server.0, server, Tone::Bad).fill(Fill::Harm)
-        } else {
-            Piece::new(server.0, server, Tone::Neutral).fill(Fill::Outline)
-        }
-    });
-    let label = format!("Bad report: {} of {}", holders.len(), cluster.nodes() - 1);
-    Slots::default().pieces(Vec::from_iter(pieces)).label(label)
 }
 
 fn gossip(cluster: &Cluster<'_, StateGossip>) -> Level {

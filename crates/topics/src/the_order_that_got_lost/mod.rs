@@ -21,6 +21,7 @@ mod params;
 mod participant;
 mod prices;
 mod replica;
+mod scene;
 mod service;
 mod show;
 mod warehouse;

@@ -12,9 +12,8 @@ use super::{
     ACCOUNTS_KEPT, Account, CRAWLER, CUSTOMERS, GATEWAY, REPLICAS, SERVICES, Shop, Stable, Timer,
     Volatile, WAREHOUSE, coupons, prices, zone,
 };
-use crate::common::scene::asking;
 use crate::common::text::whole_ms;
-use engine::sim::scene::{Knob, Scene, Staging};
+use engine::sim::scene::{Board, Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, EventMark, Exhibit, Fact, Figure, Invariant, Item, ItemKind,
     Items, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Params,
@@ -47,12 +46,10 @@ impl Observe for Shop {
     const MARKS: &'static str = "A mark shows what a replica writes, which event reaches the queue, or what a safeguard does.";
 
     fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().has_knobs(true)
+        Staging::default().board(Board::Below(112)).has_knobs(true)
     }
-    fn scene(_: &Nodes<'_>, _: &Self::Ghost, _: &Trace, _: u64) -> Scene {
-        let mut scene = Scene::default();
-        scene.knobs.push(Knob::Press(asking("Send a customer", CUSTOMERS, "visit")));
-        scene
+    fn scene(nodes: &Nodes<'_>, _: &Self::Ghost, trace: &Trace, _: u64) -> Scene {
+        super::scene::scene(nodes, trace)
     }
     fn layout(_: u16, _: &Params) -> Layout {
         let tiers = Layout::columns([0..1, 1..2, 2..4, 4..6, 6..7]).with_talk_among(4..6);

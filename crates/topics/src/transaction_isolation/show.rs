@@ -7,7 +7,7 @@ use super::schedule::newest;
 use super::{
     DATABASE, Effect, Message, NextRound, Reason, Row, Statement, TwoRows, Volatile, promises,
 };
-use engine::sim::scene::{Board, Scene, Seats, Staging};
+use engine::sim::scene::{Board, Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Cell, Cluster, EventMark, Exhibit, Fact, Figure,
     Invariant, Layout, Ledger, LedgerRow, Liveness, MessageKind, Messages, NodeId, NodeView,
@@ -214,10 +214,11 @@ impl Observe for TwoRows {
         answers.observe(seen);
     }
     fn layout(nodes: u16, _: &Params) -> Layout {
-        Layout::columns([1..2, 0..1, 2..nodes])
+        Layout::columns([1..nodes, 0..1])
     }
     fn cast(_: u16, _: &Params) -> Cast {
-        const CAST: &[Actor] = &[Actor::the("database", Figure::Database), Actor::CLIENT];
+        const CAST: &[Actor] =
+            &[Actor::the("database", Figure::Database), Actor::numbered("client", Figure::Person)];
         Cast::new(CAST)
     }
     fn clients(nodes: u16) -> Range<u16> {
@@ -269,7 +270,7 @@ impl Observe for TwoRows {
         )
     }
     fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().seats(Seats::Rows).board(Board::Below(116)).has_knobs(true)
+        Staging::default().board(Board::Below(160)).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, trace: &Trace, _: u64) -> Scene {
         super::scene::scene(cluster, trace)

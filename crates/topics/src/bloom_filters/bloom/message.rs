@@ -90,8 +90,8 @@ impl Messages for Message {
     }
     fn label(&self) -> String {
         match self {
-            Self::Insert((_, count @ 2..), _) => format!("Insert {count}"),
-            Self::Ask((_, count @ 2..), _) => format!("Ask for {count}"),
+            Self::Insert((_, count @ 2..), _) => format!("Add {count} keys"),
+            Self::Ask((_, count @ 2..), _) => format!("Check {count} keys"),
             Self::Answer(Answer { keys: (_, 1), yes: 1, .. }, _) => "Perhaps".to_owned(),
             Self::Answer(Answer { keys: (_, 1), .. }, _) => "No".to_owned(),
             Self::Answer(Answer { yes, .. }, _) => format!("{yes} perhaps"),

@@ -1,16 +1,19 @@
 //! A small filter as its bits, with lines from the key that is asked for and from the keys that set them.
 //! A large one as how full it is, and how often it is wrong.
 
-use super::names::{is_absent, label};
-use super::seen::Seen;
+use super::message::Message;
+use super::names::{is_absent, name};
+use super::seen::{Sample, Seen};
 use super::show::stores;
 use super::{Bloom, CLIENT, params};
-use crate::bloom_filters::filter::{Kind, cells_of};
-use crate::common::text::percent;
+use crate::bloom_filters::filter::{Filter, Kind, cells_of};
+use crate::common::scene::arrived;
+use crate::common::text::{percent, several};
 use engine::sim::scene::{
     BitKey, Bits, Board, Fill, Knob, Level, Piece, Press, Scene, Seat, Slider, Staging, Typing,
 };
-use engine::sim::{Cluster, Params, Tone};
+use engine::sim::series::number;
+use engine::sim::{Cluster, Params, Tone, Trace};
 
 /// With more cells than this, lines to them can't be told apart.
 const CELLS_MAX: u32 = 64;
@@ -22,51 +25,46 @@ pub fn staging(nodes: u16, params: &Params) -> Staging {
     let is_small = nodes == 2 && shape.cells <= CELLS_MAX && shape.kind != Kind::Cuckoo;
     if is_small {
         Staging::default().board(Board::Whole).has_knobs(true)
-    } else if nodes == 2 && shape.kind != Kind::Cuckoo {
-        Staging::default().board(Board::Below(3 * 36)).has_knobs(true)
     } else {
-        Staging::default()
+        Staging::default().board(Board::Below(36 * (nodes - 1).max(3))).has_knobs(true)
     }
 }
 
-pub fn scene(cluster: &Cluster<'_, Bloom>, seen: &Seen) -> Scene {
+pub fn scene(cluster: &Cluster<'_, Bloom>, seen: &Seen, trace: &Trace) -> Scene {
     match staging(cluster.nodes(), cluster.params()).board {
-        Board::Whole => small(cluster),
+        Board::Whole => small(cluster, trace),
         _ => large(cluster, seen),
     }
 }
 
 fn large(cluster: &Cluster<'_, Bloom>, seen: &Seen) -> Scene {
     let mut scene = Scene::default();
-    let Some((node, store, _)) = stores(cluster).next() else { return scene };
-    let full = store.filter.rate_from_fill(1);
-    scene.put(
-        Seat::Board,
-        Level::default()
-            .label("bits that are set")
-            .says(percent(full))
-            .share(full)
-            .tone(Tone::Leader),
-    );
-    let (target, own) = (
-        params::target(cluster.params()),
-        seen.samples.iter().filter(|sample| sample.node == node),
-    );
-    let mut last = Vec::from_iter(own.rev().take(2));
-    last.reverse();
-    let most = last.iter().map(|sample| sample.measured()).fold(target, f64::max) * 1.25;
-    for sample in last {
-        let (rate, functions) = (sample.measured(), sample.hashing.k);
-        let level = Level::default()
-            .label(format!("false positives with {functions} functions and {} keys", sample.keys));
-        let level = level
-            .says(format!("{}; the target is {}", percent(rate), percent(target)))
-            .threshold(target / most);
-        scene.put(
-            Seat::Board,
-            level.share(rate / most).tone(if rate > target { Tone::Bad } else { Tone::Good }),
-        );
+    let is_alone = cluster.nodes() == 2;
+
+    // One filter is compared with what it was before, and several with each other.
+    let mut samples: Vec<&Sample> = Vec::new();
+    for (node, store, _) in stores(cluster) {
+        let own = Vec::from_iter(seen.samples.iter().filter(|sample| sample.node == node));
+        samples.extend(own.into_iter().rev().take(if is_alone { 2 } else { 1 }).rev());
+        if is_alone {
+            scene.put(Seat::Board, fullness(&store.filter));
+        }
+        if seen.denied.is_some_and(|(denier, _)| denier == node) {
+            scene.harms.push((node, "denied a stored key".to_owned()));
+        } else if store.full {
+            scene.harms.push((node, "full: a key found no slot".to_owned()));
+        }
     }
+
+    let target = params::target(cluster.params());
+    let most = samples.iter().map(|sample| sample.measured()).fold(target, f64::max) * 1.25;
+    for sample in samples {
+        scene.put(Seat::Board, false_positives(sample, is_alone, target, most));
+    }
+    if params::shape(cluster.params(), 1).kind == Kind::Cuckoo {
+        return scene;
+    }
+
     let slider =
         Slider::default().label("Hash functions").param(params::HASHES.index()).range((1, 12, 1));
     scene.knobs.push(Knob::Slider(
@@ -75,7 +73,42 @@ fn large(cluster: &Cluster<'_, Bloom>, seen: &Seen) -> Scene {
     scene
 }
 
-fn small(cluster: &Cluster<'_, Bloom>) -> Scene {
+fn fullness(filter: &Filter) -> Level {
+    let cells = filter.cells();
+    let share = f64::from(cells.filled(0, cells.len())) / f64::from(cells.len().max(1));
+    let label = match filter.shape().kind {
+        Kind::Bloom | Kind::Blocked => "bits that are set",
+        Kind::Counting => "counters in use",
+        Kind::Cuckoo => "slots in use",
+    };
+    Level::default().label(label).says(percent(share)).share(share).tone(Tone::Leader)
+}
+
+/// A measured rate against its target, on a bar that ends at the rate `most`.
+fn false_positives(sample: &Sample, is_alone: bool, target: f64, most: f64) -> Level {
+    let setting = match sample.shape.kind {
+        kind if !is_alone || kind == Kind::Cuckoo => kind.name().to_owned(),
+        _ => several(sample.hashing.k as usize, "function"),
+    };
+    let rate = sample.measured();
+    Level::default()
+        .label(format!("false positives, {setting} ({} keys)", number(sample.keys as f64)))
+        .says(format!("{}; target {}", percent(rate), percent(target)))
+        .threshold(target / most)
+        .share(rate / most)
+        .tone(if rate > target { Tone::Bad } else { Tone::Good })
+}
+
+/// The key that the reader has deleted, if that was the reader's last request.
+fn deleted(trace: &Trace) -> Option<u64> {
+    arrived::<Bloom>(trace).find_map(|(_, _, message)| match message {
+        Message::Delete((key, _), Some(_)) => Some(Some(*key)),
+        Message::Ask(_, Some(_)) | Message::Insert(_, Some(_)) => Some(None),
+        _ => None,
+    })?
+}
+
+fn small(cluster: &Cluster<'_, Bloom>, trace: &Trace) -> Scene {
     let mut scene = Scene::default();
     let press = |label: &str, command| Press::default().label(label).node(CLIENT).command(command);
     let presses = [press("Ask", "ask"), press("Insert", "insert"), press("Delete", "delete")];
@@ -90,15 +123,25 @@ fn small(cluster: &Cluster<'_, Bloom>) -> Scene {
     };
     let held = disk.ranges().iter().flat_map(|(from, to)| *from..*to).rev().take(KEYS_SHOWN);
     let mut keys = Vec::from_iter(held.map(|key| {
-        let piece = Piece::new(key, label(key), Tone::Series(key.to_le_bytes()[0]));
+        let piece = Piece::new(key, name(key), Tone::Series(key.to_le_bytes()[0]));
         drawn(key, piece.filled_if(says_perhaps(key), Fill::Harm))
     }));
     keys.reverse();
+
+    // After a deletion, the key to look at is the one that it took along.
+    let mut shown = store.shown;
+    if let Some(gone) = deleted(trace) {
+        let denied = keys.iter().find(|key| key.piece.fill == Fill::Harm);
+        shown = denied.map(|key| key.piece.id).or(shown);
+        let piece = Piece::new(gone, name(gone), Tone::Neutral).fill(Fill::Struck);
+        keys.insert(keys.partition_point(|key| key.piece.id < gone), drawn(gone, piece));
+    }
+
     let values = Vec::from_iter(
         store.filter.cells().values().take(CELLS_MAX as usize).map(|value| value.to_le_bytes()[0]),
     );
     let mut bits = Bits::default().values(values).keys(keys);
-    if let Some(key) = store.shown {
+    if let Some(key) = shown {
         let (perhaps, is_there) = (says_perhaps(key), disk.count(key, key.saturating_add(1)) == 1);
         let says = match (perhaps, is_there) {
             (true, true) => "\u{201c}Perhaps\u{201d}, and it is there",
@@ -108,7 +151,7 @@ fn small(cluster: &Cluster<'_, Bloom>) -> Scene {
         };
         let tone = if perhaps == is_there { Tone::Neutral } else { Tone::Bad };
         let words =
-            if is_absent(key) { "absent key".to_owned() } else { format!("{}?", label(key)) };
+            if is_absent(key) { "absent key".to_owned() } else { format!("{}?", name(key)) };
         let asked = drawn(key, Piece::new(u64::MAX, words, tone));
         bits = bits.asked(asked).says(says).is_wrong(perhaps != is_there);
     }

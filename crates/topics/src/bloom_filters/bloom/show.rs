@@ -102,8 +102,8 @@ impl Observe for Bloom {
     fn staging(nodes: u16, params: &Params) -> Staging {
         super::scene::staging(nodes, params)
     }
-    fn scene(cluster: &Cluster<'_, Self>, ghost: &Seen, _: &Trace, _: u64) -> Scene {
-        super::scene::scene(cluster, ghost)
+    fn scene(cluster: &Cluster<'_, Self>, ghost: &Seen, trace: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster, ghost, trace)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, ghost: &Seen, _: &Trace) -> Vec<Exhibit> {
         let mut exhibits: Vec<Exhibit> =

@@ -124,7 +124,7 @@ impl Observe for Lsm {
     ];
 
     fn layout(nodes: u16, _: &Params) -> Layout {
-        Layout::columns([0..1, 1..nodes])
+        Layout::star(STORE, nodes)
     }
     fn cast(_: u16, _: &Params) -> Cast {
         const CAST: &[Actor] =
@@ -168,7 +168,7 @@ impl Observe for Lsm {
             .countdown(Timer::Next)
     }
     fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().board(Board::Below(104))
+        Staging::default().board(Board::Below(120))
     }
     fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, _: &Trace, _: u64) -> Scene {
         super::scene::scene(cluster, ghost)

@@ -14,6 +14,7 @@
 pub mod count_min;
 pub mod hyperloglog;
 mod params;
+mod scene;
 mod seen;
 mod show;
 

@@ -6,6 +6,7 @@ use super::{
     COLLECTOR, Report, Sketches, Timer, Volatile, are_complete, distinct, estimate, params,
 };
 use crate::common::text::percent;
+use engine::sim::scene::{Board, Scene, Staging};
 use engine::sim::series::number;
 use engine::sim::{
     Actor, Bindings, Broken, Cast, Cell, Cells, Choice, Cluster, Curve, Drawn, Exhibit, Fact,
@@ -18,7 +19,7 @@ const KEYS_DRAWN: u64 = 60;
 /// How many keys the table lists.
 const KEYS_LISTED: u64 = 8;
 /// An estimate this many times the truth is far too high.
-const FAR: u64 = 2;
+pub(super) const FAR: u64 = 2;
 /// The number of distinct keys is close if it is off by no more than this.
 const CLOSE_PERCENT: f64 = 3.0;
 
@@ -138,6 +139,12 @@ impl Observe for Sketches {
             }
         }
     }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().board(Board::Below(116))
+    }
+    fn scene(cluster: &Cluster<'_, Self>, ghost: &Seen, trace: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster, ghost, trace)
+    }
     fn exhibits(cluster: &Cluster<'_, Self>, ghost: &Seen, _: &Trace) -> Vec<Exhibit> {
         let Some(reports) = reports(cluster) else { return Vec::new() };
         let mut exhibits = vec![
@@ -166,7 +173,7 @@ fn all_reported<'a>(seen: &Observation<'a, Sketches>) -> Option<(&'a Sample, Bin
     Some((sample, about))
 }
 
-fn is_close(sample: &Sample) -> bool {
+pub(super) fn is_close(sample: &Sample) -> bool {
     100.0 * sample.distinct_error().abs() <= CLOSE_PERCENT
 }
 
@@ -182,7 +189,7 @@ fn count(key: u64, estimate: u64, truth: u64) -> Bindings {
     Bindings::nodes([COLLECTOR]).with("key", key).with("estimate", estimate).with("truth", truth)
 }
 
-fn truth_of(ghost: &Seen, key: u64) -> u64 {
+pub(super) fn truth_of(ghost: &Seen, key: u64) -> u64 {
     u32::try_from(key).map_or(0, |cell| ghost.counts.get(cell))
 }
 

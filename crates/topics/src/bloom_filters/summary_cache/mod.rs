@@ -12,6 +12,7 @@
 //! ```
 
 mod params;
+mod scene;
 mod seen;
 mod show;
 

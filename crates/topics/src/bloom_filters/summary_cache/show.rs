@@ -3,6 +3,7 @@
 use super::seen::{ENDS, Ended, Seen};
 use super::{Cache, Message, ORIGIN, SummaryCache, Timer, Volatile};
 use crate::common::text::percent_of;
+use engine::sim::scene::{Board, Scene, Staging};
 use engine::sim::{
     Actor, Bindings, Broken, Cast, Cell, Cells, Cluster, Exhibit, Fact, Figure, Invariant, Item,
     ItemKind, Items, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Probe, Role,
@@ -26,20 +27,16 @@ impl Observe for SummaryCache {
     const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
         name: "summary-covers-cache",
         sentence: "A summary never denies an object that its cache holds.",
-        check: |cluster, _| {
-            let denied = |cache: &Cache| {
-                let is_denied = |object: &&u64| !cache.summary.covers(**object);
-                cache.objects.iter().find(is_denied).copied()
-            };
-            match caches(cluster).find_map(|(node, cache)| Some((node, denied(cache)?))) {
-                None => Ok(()),
-                Some((node, object)) => Err(Broken {
-                    nodes: vec![node],
-                    says: format!(
-                        "Node {node} holds object {object}, but its summary says that it does not."
-                    ),
-                }),
-            }
+        check: |cluster, _| match caches(cluster)
+            .find_map(|(node, cache)| Some((node, denied(cache)?)))
+        {
+            None => Ok(()),
+            Some((node, object)) => Err(Broken {
+                nodes: vec![node],
+                says: format!(
+                    "Node {node} holds object {object}, but its summary says that it does not."
+                ),
+            }),
         },
     }];
     const LIVENESS: &'static [Liveness] = &[Liveness::new(
@@ -139,6 +136,12 @@ impl Observe for SummaryCache {
             )
             .countdown(Timer::Digest)
     }
+    fn staging(_: u16, _: &Params) -> Staging {
+        Staging::default().board(Board::Below(100))
+    }
+    fn scene(cluster: &Cluster<'_, Self>, ghost: &Seen, _: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster, ghost)
+    }
     fn exhibits(cluster: &Cluster<'_, Self>, ghost: &Seen, _: &Trace) -> Vec<Exhibit> {
         let summary = caches(cluster).next().map(|(id, cache)| summary(id, cache));
         let questions = questions(cluster, ghost).into();
@@ -152,7 +155,14 @@ fn ended(ghost: &Seen, way: Ended) -> Option<Bindings> {
     Some(about.with("object", object))
 }
 
-fn caches<'a>(cluster: &Cluster<'a, SummaryCache>) -> impl Iterator<Item = (NodeId, &'a Cache)> {
+/// An object that a cache holds, and that its summary denies.
+pub(super) fn denied(cache: &Cache) -> Option<u64> {
+    cache.objects.iter().copied().find(|object| !cache.summary.covers(*object))
+}
+
+pub(super) fn caches<'a>(
+    cluster: &Cluster<'a, SummaryCache>,
+) -> impl Iterator<Item = (NodeId, &'a Cache)> {
     cluster.up().filter_map(|(id, (), node)| match node {
         Volatile::Cache(cache) => Some((id, cache)),
         Volatile::Origin => None,

@@ -1,49 +1,87 @@
-//! The chain on which each miner builds, lined up by height, so that one sees where they part.
+//! The chain on which most miners build, and below it a branch that competes with it or has lost.
 
 use super::attack::{State, mined_on};
 use super::params::{Strategy, strategy};
 use super::rules::branch;
-use super::{Block, Chain, Message};
+use super::{Block, Chain, Message, Stable};
 use crate::common::scene::{hue, meaning, sent};
-use engine::sim::scene::{Fill, Log, Piece, Scene, Seat};
+use engine::sim::scene::{Fill, Lanes, Piece, Pin, Scene, Seat};
 use engine::sim::{Cluster, NodeId, Tone, Trace};
 
-/// How many blocks of a chain are described. No row has room for more.
-const BLOCKS_MAX: u32 = 24;
+/// How many heights are drawn. So many fit a phone.
+const COLUMNS: u32 = 6;
 
 pub fn scene(cluster: &Cluster<'_, Chain>, trace: &Trace) -> Scene {
-    let disks = || cluster.ids().filter_map(|node| Some((node, cluster.disk(node)?)));
-    let (mut scene, attacker) = (Scene::default(), NodeId(cluster.nodes() - 1));
-    let fork = fork(cluster, attacker, trace);
-    let piece = |block: &Block| {
-        let (miner, id) =
-            (block.id.miner, (u64::from(block.height) << 32) + u64::from(block.id.digest));
-        let is_known =
-            disks().any(|(node, disk)| node != miner && disk.blocks.contains_key(&block.id));
-        let under = match fork {
-            Some(height) if height == block.height && miner == attacker => "no pay",
-            Some(height) if height == block.height => "pays",
-            _ => "",
-        };
-        Piece::new(id, miner, hue(miner.0)).under(under).filled_if(is_known, Fill::Outline)
-    };
-    let others_height =
-        disks().filter(|(node, _)| *node != attacker).map(|(_, disk)| disk.tip.height).max();
-    for (node, disk) in disks() {
-        let tip = mined_on(disk);
-        let blocks = branch(disk, tip, tip.height.saturating_sub(BLOCKS_MAX));
-        let log = Log::default().skipped((tip.height as usize).saturating_sub(blocks.len()));
-        scene.put(Seat::Node(node), log.pieces(Vec::from_iter(blocks.iter().map(piece))));
-        let has_won = disk.attack.state == State::Preparing && Some(tip.height) > others_height;
-        if node == attacker && fork.is_some() && has_won {
-            scene.harms.push((node, "longer, and without the payment".to_owned()));
+    let mut scene = Scene::default();
+    let attacker = NodeId(cluster.nodes() - 1);
+    let payment = fork(cluster, attacker, trace);
+    let disks = Vec::from_iter(cluster.ids().filter_map(|node| cluster.disk(node)));
+    let Some((last, others)) = disks.split_last() else { return scene };
+
+    // The payment keeps the first column, however long the race takes.
+    let top = disks.iter().map(|disk| mined_on(disk).height).max().unwrap_or(0);
+    let first = top.saturating_sub(COLUMNS) + 1;
+    let lowest = payment.map_or(first, |height| height.min(first));
+    let heights = Vec::from_iter([lowest].into_iter().chain(first + 1..=top));
+
+    let mut lanes = Lanes::default().names(["chain".to_owned(), "fork".to_owned()]);
+    let branches = branches(&disks, lowest);
+    for (lane, blocks) in branches.iter().enumerate() {
+        for block in blocks {
+            let Some(column) = heights.iter().position(|height| *height == block.height) else {
+                continue;
+            };
+            let at = (column as f64 + 0.5) / f64::from(COLUMNS);
+            lanes.pins.push(Pin::default().lane(lane).at(at).piece(piece(cluster, block, payment)));
+
+            let parent = branches.iter().flatten().find(|other| other.id == block.parent);
+            lanes.ties.extend(parent.map(|parent| (id(parent), id(block), Tone::Neutral)));
         }
     }
-    scene.legend = vec![
-        meaning(Tone::Neutral, Fill::Solid, "a block, with its miner"),
-        meaning(Tone::Neutral, Fill::Outline, "known only to its miner"),
-    ];
+    scene.put(Seat::Board, lanes);
+
+    let is_longest = others.iter().all(|disk| disk.tip.height < last.tip.height);
+    if payment.is_some() && last.attack.state == State::Preparing && is_longest {
+        scene.harms.push((attacker, "its fork undoes a payment".to_owned()));
+    }
+    scene.legend = vec![meaning(Tone::Neutral, Fill::Outline, "a block that only its miner knows")];
     scene
+}
+
+/// From the height `lowest` on: the chain of most miners, and the blocks of the highest other branch.
+fn branches(disks: &[&Stable], lowest: u32) -> [Vec<Block>; 2] {
+    let followers = |tip: Block| disks.iter().filter(|disk| mined_on(disk) == tip).count();
+    let common = disks.iter().rev().max_by_key(|disk| followers(mined_on(disk)));
+    let chain = common.map_or_else(Vec::new, |disk| branch(disk, mined_on(disk), lowest - 1));
+
+    let known = disks.iter().flat_map(|disk| disk.blocks.values().map(move |block| (disk, *block)));
+    let rivals = known.filter(|(_, block)| block.height >= lowest && !chain.contains(block));
+    let rival = rivals.max_by_key(|(_, block)| block.height);
+    let mut fork = rival.map_or_else(Vec::new, |(disk, tip)| branch(disk, tip, lowest - 1));
+    fork.retain(|block| !chain.contains(block));
+    [chain, fork]
+}
+
+fn id(block: &Block) -> u64 {
+    (u64::from(block.height) << 32) + u64::from(block.id.digest)
+}
+
+/// A block with its miner, or at the height of the `payment` with whether it holds that.
+fn piece(cluster: &Cluster<'_, Chain>, block: &Block, payment: Option<u32>) -> Piece {
+    let miner = block.id.miner;
+    let under = match payment {
+        Some(height) if height == block.height && miner.0 + 1 == cluster.nodes() => {
+            "unpaid".to_owned()
+        }
+        Some(height) if height == block.height => "paid".to_owned(),
+        _ => format!("miner {miner}"),
+    };
+    let mut others =
+        cluster.ids().filter(|node| *node != miner).filter_map(|node| cluster.disk(node));
+    let is_known = others.any(|disk| disk.blocks.contains_key(&block.id));
+    Piece::new(id(block), block.height, hue(miner.0))
+        .under(under)
+        .filled_if(is_known, Fill::Outline)
 }
 
 /// The height of the block with the payment, while an attack is secret or on its way to the others.

@@ -8,7 +8,7 @@ use super::{Block, BlockId, Chain, Message, Mining, Stable, promises};
 use crate::byzantine_faults::theory;
 use crate::common::text::percent;
 use engine::check::statistics::wilson;
-use engine::sim::scene::{Scene, Seats, Staging};
+use engine::sim::scene::{Board, Scene, Staging};
 use engine::sim::series::number;
 use engine::sim::{
     Acted, Actor, Assumption, Bindings, Broken, Cast, Cell, Cluster, Curve, Drawn, Exhibit, Fact,
@@ -117,7 +117,7 @@ impl Observe for Chain {
         view.countdown(Mining)
     }
     fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().seats(Seats::Rows).has_knobs(true)
+        Staging::default().board(Board::Below(96)).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, trace: &Trace, _: u64) -> Scene {
         super::scene::scene(cluster, trace)

@@ -4,8 +4,8 @@ use super::path::Path;
 use super::rules::weigh;
 use super::show::{decisions, loyal, tone};
 use super::{COMMANDER, Oral, params};
-use crate::common::scene::{asking, places};
-use engine::sim::scene::{Fill, Knob, Piece, Scene, Seat};
+use crate::common::scene::{asking, single};
+use engine::sim::scene::{Fill, Knob, Piece, Scene, Seat, Slots};
 use engine::sim::{Cluster, NodeId, Tone};
 
 pub fn scene(cluster: &Cluster<'_, Oral>) -> Scene {
@@ -15,14 +15,15 @@ pub fn scene(cluster: &Cluster<'_, Oral>) -> Scene {
     if is_loyal {
         scene.put(
             Seat::Node(COMMANDER),
-            places([Piece::new(0_u8, ordered, tone(ordered))], 1).label("its order"),
+            single(Piece::new(0_u8, ordered, tone(ordered)).under("its order")),
         );
     }
     for (node, disk) in cluster.ids().skip(1).filter_map(|node| Some((node, cluster.disk(node)?))) {
-        let said = cluster.ids().filter(|from| *from != node).map(|from| {
+        let said = cluster.ids().filter(|from| *from != node).filter_map(|from| {
             let path = if from == COMMANDER { direct } else { direct.via(from) };
             let piece = match disk.heard.get(&path) {
-                None => Piece::new(from.0, "?", Tone::Neutral).fill(Fill::Empty),
+                None if disk.decided.is_none() => return None,
+                None => Piece::new(from.0, "nothing", Tone::Neutral).fill(Fill::Empty),
                 Some(None) => Piece::new(from.0, "forged", Tone::Bad).fill(Fill::Struck),
                 Some(Some(said)) => {
                     let is_weighed = from != COMMANDER && disk.decided.is_some();
@@ -34,12 +35,13 @@ pub fn scene(cluster: &Cluster<'_, Oral>) -> Scene {
                     Piece::new(from.0, order, tone(order))
                 }
             };
-            piece.under(format!("from {from}"))
+            Some(piece.under(if from == COMMANDER {
+                "direct".to_owned()
+            } else {
+                format!("via {from}")
+            }))
         });
-        scene.put(
-            Seat::Node(node),
-            places(said, usize::from(generals) - 1).label("what it was told"),
-        );
+        scene.put(Seat::Node(node), Slots::default().pieces(Vec::from_iter(said)));
     }
     let first = decisions(cluster).next();
     for (node, order) in decisions(cluster) {

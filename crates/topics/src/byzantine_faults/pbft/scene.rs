@@ -1,70 +1,38 @@
-//! What the primary told each replica about the latest slot, and the two certificates as they fill.
+//! The certificate that each replica is filling, or its wait for the primary. Below them, the views.
 
-use super::log::{Stage, Votes};
-use super::params::quorum;
+use super::log::{Entry, Request, Slot, Stage};
+use super::params::{is_liar, quorum};
 use super::show::tone;
 use super::{Patience, Pbft, Stable, primary};
-use crate::common::scene::{asking, or_blank, places, ran_for_us, row, single, time_left};
+use crate::common::scene::{asking, places, ran_for_us, time_left};
 use crate::common::text::{seconds, whole_ms};
-use engine::sim::scene::{Drawing, Fill, Knob, Level, Piece, Scene, Seat, Slots};
+use engine::sim::scene::{Fill, Knob, Level, Piece, Scene, Seat, Slots};
 use engine::sim::{Cluster, NodeId, Tone, Trace};
 
-pub fn scene(cluster: &Cluster<'_, Pbft>, trace: &Trace, now_us: u64) -> Scene {
-    let (mut scene, needs) = (Scene::default(), quorum(cluster.params(), cluster.nodes()));
-    let has_changed = cluster.ids().filter_map(|node| cluster.disk(node)).any(|disk| disk.view > 0);
-    let certificate = |votes: &Votes, entry_request, noun: &str| {
-        let mut votes = votes.clone();
-        // Only votes for what the replica was told count toward its threshold.
-        votes.sort_by_key(|(from, request)| (Some(*request) != entry_request, *from));
-        let count = votes.iter().filter(|(_, request)| Some(*request) == entry_request).count();
-        let pieces = votes.iter().map(|(from, request)| {
-            Piece::new(from.0, request, tone(*request))
-                .filled_if(Some(*request) == entry_request, Fill::Outline)
-        });
-        places(pieces, cluster.nodes().into())
-            .is_round(true)
-            .needs(needs)
-            .label(format!("{noun} ({count} of {needs})"))
-    };
-    for (node, disk) in cluster.ids().filter_map(|node| Some((node, cluster.disk(node)?))) {
+type Nodes<'a> = Cluster<'a, Pbft>;
+
+pub fn scene(cluster: &Nodes<'_>, trace: &Trace, now_us: u64) -> Scene {
+    let mut scene = Scene::default();
+    let needs = quorum(cluster.params(), cluster.nodes());
+
+    for (node, disk) in correct(cluster) {
+        let seat = Seat::Node(node);
         let latest = disk.log.iter().rfind(|((_, view), _)| *view == disk.view);
-        let drawing = match latest {
-            Some((_, entry)) => {
-                let words = if entry.stage == Stage::Committed { "committed" } else { "told" };
-                let told = entry.request.map(|request| {
-                    Piece::new(0_u8, request, tone(request))
-                        .under(words)
-                        .filled_if(entry.stage == Stage::Committed, Fill::Outline)
-                });
-                let (prepares, commits) = (
-                    certificate(&entry.prepares, entry.request, "prepares"),
-                    certificate(&entry.commits, entry.request, "commits"),
-                );
-                row([
-                    (3, places(told, 1).into()),
-                    (5, prepares.into()),
-                    (5, commits.into()),
-                    (6, Drawing::Blank),
-                ])
-            }
-            None => {
-                let patience = time_left(cluster, node, Patience, now_us).map(|(us, share)| {
-                    let label =
-                        format!("waits (for primary {})", primary(disk.view, cluster.nodes()));
-                    Level::default().label(label).says(whole_ms(us)).share(share).tone(Tone::Leader)
-                });
-                scene.flows |= patience.is_some();
-                row([(3, pending(disk).into()), (9, or_blank(patience)), (5, Drawing::Blank)])
-            }
-        };
-        let ran_us = ran_for_us(trace, node, Patience).filter(|_| disk.view > 0);
-        let ran =
-            ran_us.map(|us| single(Piece::new(0_u8, seconds(us), Tone::Bad).under("timed out")));
-        scene.put(
-            Seat::Node(node),
-            if has_changed { row([(1, or_blank(ran)), (6, drawing)]) } else { drawing },
-        );
+        let latest =
+            latest.filter(|((slot, _), _)| *slot > disk.executed || disk.pending.is_empty());
+        if let Some((slot, entry, rival)) = dispute(cluster, disk) {
+            scene.put(seat, certificate(entry, needs));
+            scene.harms.push((node, format!("slot {slot} is {rival} elsewhere")));
+        } else if let Some((_, entry)) = latest {
+            scene.put(seat, certificate(entry, needs));
+        } else if let Some((left_us, share)) = time_left(cluster, node, Patience, now_us) {
+            let level = Level::default().label("timeout in").says(whole_ms(left_us));
+            scene.put(seat, level.share(share).tone(Tone::Leader));
+            scene.flows = true;
+        }
     }
+    scene.put(Seat::Board, views(cluster, trace));
+
     let appending = |node: u16| {
         Knob::Press(asking(format!("Append A at replica {node}"), NodeId(node), "append"))
     };
@@ -72,13 +40,65 @@ pub fn scene(cluster: &Cluster<'_, Pbft>, trace: &Trace, now_us: u64) -> Scene {
     scene
 }
 
-fn pending(disk: &Stable) -> Slots {
-    places(
-        disk.pending.first().map(|letter| {
-            Piece::new(0_u8, letter, Tone::Series(letter.place()))
-                .under("asked")
-                .fill(Fill::Outline)
-        }),
-        1,
-    )
+/// The replicas that don't lie. A liar's log says nothing about what it tells the others.
+fn correct<'a>(cluster: &Nodes<'a>) -> impl Iterator<Item = (NodeId, &'a Stable)> {
+    let honest = cluster.ids().filter(|node| !is_liar(cluster.params(), *node));
+    honest.filter_map(|node| Some((node, cluster.disk(node)?)))
+}
+
+fn committed(disk: &Stable) -> impl Iterator<Item = (Slot, &Entry)> {
+    let entries = disk.log.iter().map(|((slot, _), entry)| (*slot, entry));
+    entries.filter(|(_, entry)| entry.stage == Stage::Committed)
+}
+
+/// An entry that this replica has committed, and what another has committed in the same slot instead.
+fn dispute<'a>(cluster: &Nodes<'_>, disk: &'a Stable) -> Option<(Slot, &'a Entry, Request)> {
+    committed(disk).find_map(|(slot, entry)| {
+        let mut all = correct(cluster).flat_map(|(_, other)| committed(other));
+        let (_, rival) = all.find(|(at, other)| *at == slot && other.request != entry.request)?;
+        Some((slot, entry, rival.request?))
+    })
+}
+
+/// The votes of the phase that an entry is in. Those for another request stand beyond the threshold.
+fn certificate(entry: &Entry, needs: usize) -> Slots {
+    let is_prepared = matches!(entry.stage, Stage::Prepared | Stage::Committed);
+    let (votes, noun) = if is_prepared && !entry.commits.is_empty() {
+        (&entry.commits, "commits")
+    } else {
+        (&entry.prepares, "prepares")
+    };
+    let pieces = votes.iter().map(|(from, request)| {
+        Piece::new(from.0, request, tone(*request))
+            .filled_if(Some(*request) == entry.request, Fill::Outline)
+    });
+    let (matching, others): (Vec<_>, Vec<_>) = pieces.partition(|piece| piece.fill == Fill::Solid);
+
+    let count = matching.len();
+    let label = match entry.request {
+        Some(request) if entry.stage == Stage::Committed => format!("committed {request}"),
+        Some(request) => format!("{request}: {count} of {needs} {noun}"),
+        None => "no proposal yet".to_owned(),
+    };
+    let mut slots = places(matching, count.max(needs));
+    slots.pieces.extend(others);
+    slots.is_round(true).needs(needs).label(label)
+}
+
+/// The newest view, and how the one before it ended.
+fn views(cluster: &Nodes<'_>, trace: &Trace) -> Slots {
+    let newest = correct(cluster).map(|(_, disk)| disk.view).max().unwrap_or(0);
+    let has_begun = correct(cluster).any(|(_, disk)| disk.view == newest && !disk.is_changing);
+    let Some(before) = newest.checked_sub(1) else { return Slots::default() };
+    let piece = |view, tone| {
+        Piece::new(view, format!("primary: replica {}", primary(view, cluster.nodes())), tone)
+    };
+
+    let ending = match correct(cluster).find_map(|(node, _)| ran_for_us(trace, node, Patience)) {
+        Some(us) => format!("view {before} timed out after {}", seconds(us)),
+        None => format!("view {before} timed out"),
+    };
+    let next = piece(newest, Tone::Leader).under(format!("view {newest}"));
+    Slots::default()
+        .pieces([piece(before, Tone::Bad).under(ending), next.filled_if(has_begun, Fill::Outline)])
 }

@@ -8,7 +8,7 @@ use super::view_change::min_s;
 use super::{Message, Opening, Patience, Pbft, Proposal, Stable, Volatile, primary, promises};
 use crate::byzantine_faults::theory;
 use crate::common::letter::Letter;
-use engine::sim::scene::{Scene, Seats, Staging};
+use engine::sim::scene::{Board, Scene, Seats, Staging};
 use engine::sim::{
     Acted, Actor, Assumption, Bindings, Cast, Cell, Cluster, EventMark, Exhibit, Fact, Figure,
     Invariant, Item, ItemKind, Items, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation,
@@ -130,8 +130,8 @@ impl Observe for Pbft {
         let lies = is_liar(cluster.params(), node);
         let badge = match disk.text.as_slice() {
             _ if lies => String::new(),
-            [] => "no text yet".to_owned(),
-            written => text(written),
+            [] => String::new(),
+            written => format!("wrote {}", text(written)),
         };
         let open =
             disk.log.iter().filter(|((slot, view), _)| *slot > disk.executed && *view == disk.view);
@@ -152,7 +152,7 @@ impl Observe for Pbft {
         view.memory("attempts", memory.attempts, help).countdown(Patience)
     }
     fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().seats(Seats::Rows).has_knobs(true)
+        Staging::default().seats(Seats::Outside(160, 44)).board(Board::Below(34)).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, trace: &Trace, now_us: u64) -> Scene {
         super::scene::scene(cluster, trace, now_us)

@@ -2,12 +2,12 @@
 
 use super::params::{self, Health, health, settings};
 use super::show::present;
-use super::{Calls, SERVICE, Timer, Volatile};
+use super::{Caller, Calls, SERVICE, Timer, Volatile};
 use crate::circuit_breaker::breaker::{Breaker, Results, Settings, State};
-use crate::common::scene::{meaning, places, time_left};
+use crate::common::scene::{latest, places, time_left};
 use crate::common::text::seconds;
 use engine::sim::scene::{Fill, Knob, Level, Piece, Scene, Seat, Slots};
-use engine::sim::{Choice, Cluster, Tone};
+use engine::sim::{Choice, Cluster, NodeId, Tone};
 
 /// How many results a caller shows at most.
 const RESULTS_MAX: usize = 20;
@@ -18,35 +18,18 @@ pub fn scene(cluster: &Cluster<'_, Calls>, now_us: u64) -> Scene {
         let Volatile::Caller(caller) = memory else { continue };
         let breaker = present(cluster, node, caller);
         scene.put(Seat::Link(node, SERVICE), breaker.switch());
-        match time_left(cluster, node, Timer::Wait, now_us).filter(|_| breaker.state == State::Open)
-        {
-            Some((us, share)) => {
-                let Results { calls, failed, slow } = breaker.reason;
-                let why = Level::default()
-                    .label("had gone wrong")
-                    .says(format!("{} of {calls}", failed.max(slow)));
-                scene.put(
-                    Seat::Node(node),
-                    why.share(f64::from(failed.max(slow)) / f64::from(calls.max(1)))
-                        .tone(Tone::Bad),
-                );
-                scene.put(
-                    Seat::Node(node),
-                    Level::default()
-                        .label("tries again in")
-                        .says(seconds(us))
-                        .share(share)
-                        .tone(Tone::Leader),
-                );
+        match (breaker.state, time_left(cluster, node, Timer::Wait, now_us)) {
+            (State::Open, Some((left_us, share))) => {
+                let wait = Level::default().label("next trial in").says(seconds(left_us));
+                scene.put(Seat::Node(node), reason(breaker.reason));
+                scene.put(Seat::Node(node), wait.share(share).tone(Tone::Leader));
                 scene.flows = true;
             }
-            None => scene.put(Seat::Node(node), results(&breaker, &settings)),
+            (State::HalfOpen, _) => put_trials(&mut scene, node, caller, &breaker),
+            _ => scene.put(Seat::Node(node), window(&breaker, &settings)),
         }
     }
-    scene.legend = vec![
-        meaning(Tone::Good, Fill::Solid, "a call that succeeded"),
-        meaning(Tone::Bad, Fill::Harm, "one that failed"),
-    ];
+
     let (label, to) = match health(cluster.params()) {
         Health::Healthy => ("Make the service fail", Health::Failing),
         _ => ("Repair the service", Health::Healthy),
@@ -58,17 +41,44 @@ pub fn scene(cluster: &Cluster<'_, Calls>, now_us: u64) -> Scene {
     scene
 }
 
-fn results(breaker: &Breaker, settings: &Settings) -> Slots {
-    let pieces = (0_u64..).zip(breaker.window()).map(|(id, results)| {
-        Piece::new(id, "", if results.slow > 0 { Tone::Leader } else { Tone::Good })
-            .filled_if(results.failed == 0, Fill::Harm)
-    });
-    let (seen, size) = (breaker.seen(), settings.size as usize);
-    let (count, label) = match breaker.state {
-        State::HalfOpen => {
-            (breaker.permits as usize, format!("{} of {} trial calls", seen.calls, breaker.permits))
-        }
-        _ => (size, format!("opens at {}% failed", settings.failed_percent)),
-    };
-    places(pieces, count.clamp(1, RESULTS_MAX)).is_round(true).label(label)
+/// Why a breaker opened.
+fn reason(Results { calls, failed, slow }: Results) -> Level {
+    let (label, count) =
+        if slow > failed { ("slow calls", slow) } else { ("failed calls", failed) };
+    let level = Level::default().label(label).says(format!("{count} of {calls}"));
+    level.share(f64::from(count) / f64::from(calls.max(1))).tone(Tone::Bad)
+}
+
+fn results(breaker: &Breaker) -> impl Iterator<Item = Piece> {
+    (0_u64..).zip(breaker.window()).map(|(id, results)| match results {
+        Results { failed: 1.., .. } => Piece::new(id, "✗", Tone::Bad).fill(Fill::Harm),
+        Results { slow: 1.., .. } => Piece::new(id, "✓", Tone::Leader),
+        _ => Piece::new(id, "✓", Tone::Good),
+    })
+}
+
+fn window(breaker: &Breaker, settings: &Settings) -> Slots {
+    let Results { calls, failed, .. } = breaker.seen();
+    let label = format!("{failed} of {calls} failed (opens at {}%)", settings.failed_percent);
+    latest(results(breaker), RESULTS_MAX).is_round(true).label(label)
+}
+
+/// Draws the permits of a half-open breaker: those with a result, those still out, and the free ones.
+fn put_trials(scene: &mut Scene, node: NodeId, caller: &Caller, breaker: &Breaker) {
+    let Breaker { taken, permits, .. } = *breaker;
+    let ended = breaker.seen().calls;
+    let out = (ended..taken)
+        .map(|at| Piece::new(at, "?", Tone::Leader).filled_if(at < permits, Fill::Harm));
+    let slots = places(results(breaker).chain(out), (taken.max(permits) as usize).min(RESULTS_MAX));
+    scene.put(
+        Seat::Node(node),
+        slots.is_round(true).label(format!("{taken} of {permits} trial calls sent")),
+    );
+
+    let is_waiting = caller.calls.iter().any(|call| call.epoch == breaker.epoch);
+    if taken > permits {
+        scene.harms.push((node, "too many trial calls".to_owned()));
+    } else if taken > ended && !is_waiting {
+        scene.harms.push((node, "a trial’s permit is lost".to_owned()));
+    }
 }

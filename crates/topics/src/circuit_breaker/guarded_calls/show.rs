@@ -261,8 +261,8 @@ impl Observe for Calls {
         match memory {
             Volatile::Service(_) => Role::member("healthy", "S", Tone::Neutral),
             Volatile::Caller(caller) => match caller.breaker.state {
-                State::Closed => Role::client("closed", "C", Tone::Good),
-                State::Open => Role::client("open", "O", Tone::Bad),
+                State::Closed => Role::client("breaker closed", "C", Tone::Good),
+                State::Open => Role::client("breaker open", "O", Tone::Bad),
                 State::HalfOpen => Role::client("half-open", "H", Tone::Pending),
             },
         }
@@ -297,7 +297,7 @@ impl Observe for Calls {
         }
     }
     fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().seats(Seats::Inside(150, 56)).has_knobs(true)
+        Staging::default().seats(Seats::Outside(170, 56)).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, _: &Trace, now_us: u64) -> Scene {
         super::scene::scene(cluster, now_us)

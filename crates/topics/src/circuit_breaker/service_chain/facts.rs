@@ -244,7 +244,7 @@ fn users_view(view: NodeView, memory: &Volatile) -> NodeView {
 fn service_view(view: NodeView, memory: &Volatile) -> NodeView {
     let badge = match memory.queue.len() {
         0 => format!("{} busy", memory.busy()),
-        queue => format!("{queue} wait"),
+        queue => format!("{queue} in line"),
     };
     NodeView { badge, ..view }
         .memory("working", memory.working.count(), "Threads that work.")

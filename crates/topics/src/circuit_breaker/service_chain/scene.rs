@@ -1,9 +1,11 @@
 //! Each service's pool of threads as it fills, the line in front of it, and what the users get.
 
-use super::params::{BREAKER, THREADS};
+use super::params::{BREAKER, REQUESTS_PER_S, THREADS};
 use super::{Chain, Request, USERS, Volatile};
+use crate::circuit_breaker::breaker::State;
 use crate::common::scene::{asking, meaning, pausing, places};
-use engine::sim::scene::{Fill, Knob, Level, Piece, Scene, Seat, Seats, Slots, Staging};
+use crate::common::text::several;
+use engine::sim::scene::{Fill, Knob, Level, Piece, Pile, Scene, Seat, Seats, Slots, Staging};
 use engine::sim::{Cluster, NodeId, Tone};
 
 /// Up to this many nodes have large cards.
@@ -11,68 +13,43 @@ const ROOMY_MAX: u16 = 3;
 /// How many threads are drawn at most, and how many requests at the head of a line.
 const THREADS_MAX: usize = 30;
 const QUEUED_MAX: usize = 60;
+/// A line grows by this many places at a time, so that its requests keep their size.
+const QUEUED_STEP: usize = 20;
+/// How many calls a pile has room for.
+const CALLS_MAX: usize = 120;
 /// The color of a thread that waits for the next service.
 const WAITS: Tone = Tone::Leader;
 
 pub fn staging(nodes: u16) -> Staging {
-    let seats = if nodes <= ROOMY_MAX { Seats::Inside(160, 140) } else { Seats::Inside(124, 76) };
+    let seats = if nodes <= ROOMY_MAX { Seats::Inside(140, 124) } else { Seats::Outside(130, 56) };
     Staging::default().seats(seats).has_knobs(true)
 }
 
 pub fn scene(cluster: &Cluster<'_, Chain>) -> Scene {
     let (mut scene, last) = (Scene::default(), NodeId(cluster.nodes() - 1));
+    // Without steady traffic, what matters is what becomes of the reader's few requests.
+    let is_quiet = cluster.params().count(REQUESTS_PER_S) == 0;
+
     for (node, _, memory) in cluster.up() {
-        if cluster.params().on(BREAKER) && node != last && node != USERS {
+        if cluster.params().on(BREAKER) && node != last && memory.breaker.state != State::Closed {
             scene.put(Seat::Link(node, NodeId(node.0 + 1)), memory.breaker.switch());
         }
-        if node == USERS {
-            let percent = memory.meter.current_percent();
-            let level = Level::default()
-                .label("succeed")
-                .says(percent.map_or_else(String::new, |percent| format!("{percent}%")));
-            scene.put(
-                Seat::Node(node),
-                level.share(f64::from(percent.unwrap_or(0)) / 100.0).tone(Tone::Good),
-            );
-            scene.harms.extend(
-                percent
-                    .filter(|percent| *percent < 10)
-                    .map(|_| (node, "hardly any succeed".to_owned())),
-            );
-            continue;
-        }
-        let clock_us = cluster.world().clock_us(node);
-        let piece = |id: u64, request: &Request, tone| {
-            Piece::new(id, "", tone)
-                .filled_if(tone == WAITS || request.until_us > clock_us, Fill::Harm)
-        };
-        scene.put(
-            Seat::Node(node),
-            threads(memory, cluster.params().count(THREADS) as usize, &piece),
-        );
-        let count = memory.queue.len();
-        if cluster.nodes() <= ROOMY_MAX {
-            // In a line that is longer than its drawing, nobody can follow a request: its places stay.
-            let queued = (0..).zip(&memory.queue).take(QUEUED_MAX).map(|(place, request)| {
-                let id = if count > QUEUED_MAX { place } else { request.number.into() };
-                piece(id, request, Tone::Neutral)
-            });
-            scene.put(
-                Seat::Node(node),
-                places(queued, QUEUED_MAX)
-                    .is_round(true)
-                    .label(format!("{count} wait for a thread")),
-            );
+        if is_quiet {
+            scene.put(Seat::Node(node), received(node, memory));
+        } else if node == USERS {
+            put_users(&mut scene, memory);
         } else {
-            let level = Level::default().label("in line").says(count.to_string()).tone(Tone::Bad);
-            scene.put(Seat::Node(node), level.share(count as f64 / (count + QUEUED_MAX) as f64));
+            put_service(&mut scene, cluster, node, memory);
         }
     }
-    scene.legend = vec![
-        meaning(Tone::Good, Fill::Solid, "works"),
-        meaning(WAITS, Fill::Solid, "waits for the next service"),
-        meaning(Tone::Bad, Fill::Harm, "its caller has given up"),
-    ];
+
+    if !is_quiet {
+        scene.legend = vec![
+            meaning(Tone::Good, Fill::Solid, "works"),
+            meaning(WAITS, Fill::Solid, "waits for the next service"),
+            meaning(Tone::Bad, Fill::Harm, "its caller has given up"),
+        ];
+    }
     let (verb, percent) = match cluster.disk(last).and_then(|disk| disk.percent) {
         Some(100) => ("Slow down", 1),
         _ => ("Repair", 100),
@@ -84,6 +61,52 @@ pub fn scene(cluster: &Cluster<'_, Chain>) -> Scene {
     scene
 }
 
+/// All calls that have reached a node.
+fn received(node: NodeId, memory: &Volatile) -> Pile {
+    let count = memory.meter.total.came as usize;
+    let label = match node {
+        USERS => several(count, "request"),
+        _ => format!("got {}", several(count, "call")),
+    };
+    Pile::default().count(count).most(CALLS_MAX).tone(Tone::Candidate).label(label)
+}
+
+fn put_users(scene: &mut Scene, memory: &Volatile) {
+    let percent = memory.meter.current_percent();
+    let says = percent.map_or_else(String::new, |percent| format!("{percent}%"));
+    let level = Level::default().label("succeed").says(says).tone(Tone::Good);
+    scene.put(Seat::Node(USERS), level.share(f64::from(percent.unwrap_or(0)) / 100.0));
+
+    if percent.is_some_and(|percent| percent < 10) {
+        scene.harms.push((USERS, "hardly any succeed".to_owned()));
+    }
+}
+
+/// Draws a service's threads, and its line where there is room. Elsewhere its badge counts the line.
+fn put_service(scene: &mut Scene, cluster: &Cluster<'_, Chain>, node: NodeId, memory: &Volatile) {
+    let clock_us = cluster.world().clock_us(node);
+    let piece = |id: u64, request: &Request, tone| {
+        Piece::new(id, "", tone).filled_if(tone == WAITS || request.until_us > clock_us, Fill::Harm)
+    };
+    scene.put(Seat::Node(node), threads(memory, cluster.params().count(THREADS) as usize, &piece));
+    if cluster.nodes() > ROOMY_MAX {
+        return;
+    }
+
+    // In a line that is longer than its drawing, nobody can follow a request: its places stay.
+    let count = memory.queue.len();
+    let queued = (0..).zip(&memory.queue).take(QUEUED_MAX).map(|(place, request)| {
+        let id = if count > QUEUED_MAX { place } else { request.number.into() };
+        piece(id, request, Tone::Neutral)
+    });
+    let label = match memory.queue.iter().filter(|request| request.until_us <= clock_us).count() {
+        0 => format!("{count} in line"),
+        late => format!("{count} in line, {late} too late"),
+    };
+    let room = count.clamp(1, QUEUED_MAX).next_multiple_of(QUEUED_STEP);
+    scene.put(Seat::Node(node), places(queued, room).is_round(true).label(label));
+}
+
 fn threads(memory: &Volatile, count: usize, piece: &dyn Fn(u64, &Request, Tone) -> Piece) -> Slots {
     let jobs = memory.calls.iter().map(|call| &call.job).chain(memory.retries.iter());
     let busy = jobs
@@ -92,5 +115,5 @@ fn threads(memory: &Volatile, count: usize, piece: &dyn Fn(u64, &Request, Tone) 
     let pieces =
         (0..).zip(busy).take(THREADS_MAX).map(|(id, (request, tone))| piece(id, request, tone));
     places(pieces, count.min(THREADS_MAX))
-        .label(format!("{} of {count} threads busy", memory.busy()))
+        .label(format!("{} busy", several(memory.busy() as usize, "thread")))
 }

@@ -8,7 +8,7 @@ use super::params::Way;
 use super::past::Past;
 use super::replica::Replica;
 use super::show::shown;
-use crate::common::scene::{arrived, asking, hue, meaning, places};
+use crate::common::scene::{arrived, asking, hue, latest};
 use engine::sim::scene::{Fill, Knob, Piece, Scene, Seat, Slots, Typing};
 use engine::sim::{Cluster, NodeId, Tone, Trace, list};
 
@@ -29,14 +29,11 @@ pub fn scene(cluster: &Cluster<'_, Replicas>, past: &Past, trace: &Trace) -> Sce
             None => {}
             Some(true) => {
                 scene.put(seat, tags(replica));
-                scene.put(
-                    seat,
-                    if way == Way::Operations {
-                        arrivals(node, replica, trace)
-                    } else {
-                        two_phase(replica)
-                    },
-                );
+                if way != Way::Operations {
+                    scene.put(seat, two_phase(replica));
+                } else if let Some(arrivals) = arrivals(node, replica, trace) {
+                    scene.put(seat, arrivals);
+                }
                 let wrong = wrong_element(story, replica);
                 scene.harms.extend(wrong.map(|(_, element, is_held)| {
                     (node, format!("should {}have {element}", if is_held { "not " } else { "" }))
@@ -45,17 +42,11 @@ pub fn scene(cluster: &Cluster<'_, Replicas>, past: &Past, trace: &Trace) -> Sce
             Some(false) => {
                 let (value, (due, _)) = (small.g_counter.value(), story.counts(&replica.seen));
                 let slot = |of: NodeId| {
-                    Piece::new(of.0, small.g_counter.of(of.0), hue(of.0)).under(format!("by {of}"))
+                    Piece::new(of.0, small.g_counter.of(of.0), hue(of.0))
+                        .under(format!("replica {of}"))
                 };
-                scene.put(
-                    seat,
-                    Slots::default()
-                        .pieces(Vec::from_iter(cluster.ids().map(slot)))
-                        .label("increments"),
-                );
-                let sum =
-                    Piece::new(0_u8, value, Tone::Neutral).filled_if(value == due, Fill::Harm);
-                scene.put(seat, places([sum], 1).label("their sum"));
+                let slots = Slots::default().pieces(Vec::from_iter(cluster.ids().map(slot)));
+                scene.put(seat, slots.label(format!("counter: {value} in all")));
                 scene.harms.extend(
                     (value != due).then(|| (node, format!("shows {value}, should be {due}"))),
                 );
@@ -63,7 +54,6 @@ pub fn scene(cluster: &Cluster<'_, Replicas>, past: &Past, trace: &Trace) -> Sce
         }
     }
     if is_set == Some(true) {
-        scene.legend = vec![meaning(Tone::Neutral, Fill::Struck, "removed")];
         let presses = [
             asking("Add at replica 1", NodeId(1), "add"),
             asking("Remove at replica 0", NodeId(0), "remove"),
@@ -83,22 +73,23 @@ fn tags(replica: &Replica) -> Slots {
             element,
             hue(tag.replica),
         )
-        .under(format!("tag {}.{}", tag.counter, tag.replica))
+        .under(if is_removed { "removed".to_owned() } else { format!("added by {}", tag.replica) })
         .filled_if(!is_removed, Fill::Struck)
     });
-    places(tags, SHOWN).label(format!("OR-Set: {}", list(set.value(), "empty")))
+    latest(tags, SHOWN).label(format!("OR-Set: {}", list(set.value(), "empty")))
 }
 
 fn two_phase(replica: &Replica) -> Slots {
     let (ever, set) = (replica.data.small.g_set.value(), &replica.data.small.two_phase_set);
     let elements = (0_u64..).zip(ever).map(|(id, element)| {
-        Piece::new(id, element, Tone::Neutral).filled_if(set.contains(element), Fill::Struck)
+        let piece = Piece::new(id, element, Tone::Neutral);
+        if set.contains(element) { piece } else { piece.under("removed").fill(Fill::Struck) }
     });
-    places(elements, SHOWN).label(format!("2P-Set: {}", list(set.value(), "empty")))
+    latest(elements, SHOWN).label(format!("2P-Set: {}", list(set.value(), "empty")))
 }
 
 /// The operations of others, in the order in which they first arrived.
-fn arrivals(node: NodeId, replica: &Replica, trace: &Trace) -> Slots {
+fn arrivals(node: NodeId, replica: &Replica, trace: &Trace) -> Option<Slots> {
     let batches = arrived::<Replicas>(trace).filter_map(|(_, flight, message)| match message {
         Message::Operations(operations) if flight.id.to == node => Some(operations),
         _ => None,
@@ -116,5 +107,5 @@ fn arrivals(node: NodeId, replica: &Replica, trace: &Trace) -> Slots {
             pieces.push(piece.filled_if(replica.seen.contains(operation.stamp), Fill::Outline));
         }
     }
-    places(pieces, SHOWN).label("arrived in this order")
+    (!pieces.is_empty()).then(|| latest(pieces, SHOWN).label("arrived in this order"))
 }

@@ -98,7 +98,7 @@ impl Observe for Replicas {
         view.disk("waiting", replica.waiting.len(), help)
     }
     fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().seats(Seats::Inside(156, 88)).has_knobs(true)
+        Staging::default().seats(Seats::Outside(200, 96)).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, trace: &Trace, _: u64) -> Scene {
         super::scene::scene(cluster, ghost, trace)

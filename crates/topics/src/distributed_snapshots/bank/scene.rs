@@ -18,7 +18,7 @@ pub fn scene(cluster: &Cluster<'_, Bank>, cut: &Cut) -> Scene {
     let coins = |amount: u32| amount.div_ceil(COIN) as usize;
     for (node, disk) in cluster.ids().filter_map(|node| Some((node, cluster.disk(node)?))) {
         let pile = Pile::default().count(coins(disk.balance)).most(COINS).tone(Tone::Leader);
-        scene.put(Seat::Node(node), pile.label(format!("{} now", disk.balance)));
+        scene.put(Seat::Node(node), pile.label(format!("has {} now", disk.balance)));
     }
     scene.cargo.extend(cluster.messages().filter_map(|(id, message)| match message {
         Message::Transfer(transfer) => Some((id, Cargo::Coins(coins(transfer.amount)))),
@@ -69,7 +69,7 @@ fn sheet(cluster: &Cluster<'_, Bank>, cut: &Cut) -> Sheet {
     if whole.is_some_and(|whole| {
         total == money && !cut.is_partial && !cut.passed.contains(&whole.accounts)
     }) {
-        let names = std::iter::once("true at one time").chain(std::iter::repeat("at another"));
+        let names = std::iter::once("real balances").chain(std::iter::repeat("and earlier"));
         let passed = names.zip(cut.passed.iter().rev().take(MOMENTS_SHOWN));
         rows.extend(passed.map(|(name, accounts)| (name.to_owned(), list(accounts, ""))));
     }

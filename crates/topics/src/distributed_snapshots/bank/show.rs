@@ -70,9 +70,7 @@ impl Observe for Bank {
     fn role(disk: &Account, (): &()) -> Role {
         match disk.recording(disk.latest) {
             None => Role::member("not recorded", "–", Tone::Follower),
-            Some(recording) if recording.is_open() => {
-                Role::member("recording channels", "R", Tone::Pending)
-            }
+            Some(recording) if recording.is_open() => Role::member("recording", "R", Tone::Pending),
             Some(_) => Role::member("recorded", "S", Tone::Good),
         }
     }
@@ -109,7 +107,7 @@ impl Observe for Bank {
         view.countdown(Wait::Pay)
     }
     fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().seats(Seats::Inside(92, 54)).board(Board::Right(170)).has_knobs(true)
+        Staging::default().seats(Seats::Inside(92, 46)).board(Board::Right(170)).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, _: &Trace, _: u64) -> Scene {
         super::scene::scene(cluster, ghost)

@@ -3,22 +3,28 @@
 use super::taken::Taken;
 use super::{COORDINATOR, COUNTER, Checkpoint, Memory, Message, Stream};
 use crate::common::scene::{crashing, hue, places};
-use engine::sim::scene::{Cargo, Fill, Piece, Scene, Seat, Sheet};
+use engine::sim::scene::{Cargo, Fill, Piece, Scene, Seat, Sheet, Slots};
 use engine::sim::{Cluster, NodeId, Tone};
 
 pub fn scene(cluster: &Cluster<'_, Stream>, taken: &Taken) -> Scene {
     let (mut scene, wrong) = (Scene::default(), taken.wrong());
     for (node, _, memory) in cluster.up() {
         match memory {
-            Memory::Source(source) => scene.put(
-                Seat::Node(node),
-                places([Piece::new(0_u8, source.offset, hue(node.0)).under("sent")], 1),
-            ),
+            Memory::Source(source) => {
+                let mut pieces = vec![Piece::new(0_u8, source.offset, hue(node.0)).under("sent")];
+                if let Some((_, has, due)) = wrong.filter(|(of, has, due)| *of == node && has > due)
+                {
+                    pieces.push(
+                        Piece::new(1_u8, has - due, Tone::Bad).under("go twice").fill(Fill::Harm),
+                    );
+                }
+                scene.put(Seat::Node(node), Slots::default().pieces(pieces));
+            }
             Memory::Counter(counter) => {
                 let counts = (0_u16..).zip(counter.counted).map(|(source, count)| {
                     let is_right = wrong.is_none_or(|(wronged, ..)| wronged != NodeId(source));
                     Piece::new(source, count, hue(source))
-                        .under(format!("from {source}"))
+                        .under(format!("source {source}"))
                         .filled_if(is_right, Fill::Harm)
                 });
                 scene.put(Seat::Node(node), places(counts, 2));
@@ -44,8 +50,8 @@ fn sheet(Checkpoint { number, offsets, state }: &Checkpoint) -> Sheet {
     for (source, (sent, (counted, under_way))) in
         offsets.iter().zip(state.counted.iter().zip(state.under_way)).enumerate()
     {
-        rows.push((format!("source {source}: barrier after"), sent.to_string()));
-        rows.push((format!("counted from {source}"), counted.to_string()));
+        rows.push((format!("source {source} had sent"), sent.to_string()));
+        rows.push((format!("counted from source {source}"), counted.to_string()));
         rows.extend((under_way > 0).then(|| ("and in flight".to_owned(), under_way.to_string())));
         rows.extend(
             (counted > sent)

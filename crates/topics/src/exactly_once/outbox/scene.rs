@@ -3,10 +3,11 @@
 use super::params::ONE_TRANSACTION;
 use super::show::{forgotten, phantom};
 use super::{BILLING, MAIL, Number, Outbox, SHOP, TOPIC};
-use crate::common::scene::{asking, crashing, hue, places};
-use engine::sim::Cluster;
+use crate::common::scene::{asking, crashing, hue, latest};
+use crate::common::text::several;
 use engine::sim::scene::{Fill, Knob, Piece, Scene, Seat, Slots};
 use engine::sim::sorted::SortedMap;
+use engine::sim::{Cluster, NodeId};
 
 /// How many orders each place shows.
 const SHOWN: usize = 3;
@@ -19,13 +20,14 @@ pub fn scene(cluster: &Cluster<'_, Outbox>) -> Scene {
             .orders
             .iter()
             .map(|number| order(*number, 1).filled_if(Some(*number) != forgotten, Fill::Harm));
-        scene.put(Seat::Node(SHOP), places(orders, SHOWN).label("orders"));
+        scene.put(Seat::Node(SHOP), counted(orders, "order"));
         let events = shop
             .outbox
             .iter()
             .map(|number| order(*number, 1).filled_if(shop.sent.contains(number), Fill::Outline));
-        let label = if cluster.params().on(ONE_TRANSACTION) { "its outbox" } else { "no outbox" };
-        scene.put(Seat::Node(SHOP), places(events, SHOWN).label(label));
+        if cluster.params().on(ONE_TRANSACTION) {
+            scene.put(Seat::Node(SHOP), latest(events, SHOWN).label("its outbox"));
+        }
     }
     if let Some(topic) = cluster.disk(TOPIC).map(|disk| &disk.topic) {
         let events = (0_u32..).zip(&topic.events).map(|(place, number)| {
@@ -34,16 +36,15 @@ pub fn scene(cluster: &Cluster<'_, Outbox>) -> Scene {
                 .filled_if(place < topic.read, Fill::Outline)
                 .filled_if(Some(*number) != phantom, Fill::Harm)
         });
-        scene.put(Seat::Node(TOPIC), places(events, SHOWN).label("events"));
+        scene.put(Seat::Node(TOPIC), counted(events, "event"));
     }
-    scene.drawings.extend(cluster.disk(BILLING).map(|disk| {
-        (Seat::Node(BILLING), each_time(&disk.billing.charges).label("charges").into())
-    }));
-    scene.drawings.extend(
-        cluster
-            .disk(MAIL)
-            .map(|disk| (Seat::Node(MAIL), each_time(&disk.mails).label("mails").into())),
-    );
+    if let Some(disk) = cluster.disk(BILLING) {
+        put_effects(&mut scene, BILLING, &disk.billing.charges, "charge");
+    }
+    if let Some(disk) = cluster.disk(MAIL) {
+        put_effects(&mut scene, MAIL, &disk.mails, "email");
+    }
+
     scene.harms.extend(forgotten.map(|number| (SHOP, format!("order {number} has no event"))));
     scene.harms.extend(phantom.map(|number| (TOPIC, format!("event {number} has no order"))));
     scene
@@ -53,13 +54,23 @@ pub fn scene(cluster: &Cluster<'_, Outbox>) -> Scene {
 }
 
 fn order(number: Number, time: u32) -> Piece {
-    Piece::new((u64::from(number) << 16) + u64::from(time), number, hue(number))
+    Piece::new((u64::from(number) << 16) + u64::from(time), format!("#{number}"), hue(number))
         .filled_if(time == 1, Fill::Harm)
 }
 
-fn each_time(counts: &SortedMap<Number, u32>) -> Slots {
-    places(
-        counts.iter().flat_map(|(number, times)| (1..=*times).map(|time| order(*number, time))),
-        SHOWN,
-    )
+fn counted(pieces: impl Iterator<Item = Piece>, noun: &str) -> Slots {
+    let pieces = Vec::from_iter(pieces);
+    let label = several(pieces.len(), noun);
+    latest(pieces, SHOWN).label(label)
+}
+
+/// Draws what a node did for each order, as often as it did it.
+fn put_effects(scene: &mut Scene, node: NodeId, counts: &SortedMap<Number, u32>, noun: &str) {
+    let each =
+        counts.iter().flat_map(|(number, times)| (1..=*times).map(|time| order(*number, time)));
+    scene.put(Seat::Node(node), counted(each, noun));
+
+    if let Some((number, times)) = counts.iter().rfind(|(_, times)| **times > 1) {
+        scene.harms.push((node, format!("{times} {noun}s for order {number}")));
+    }
 }

@@ -11,7 +11,7 @@ use engine::sim::sorted::{SortedMap, SortedSet};
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Cell, Cluster, EventMark, Exhibit, Fact, Figure,
     Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView,
-    Observation, Observe, Params, Role, Tone, Trace, Transition, list,
+    Observation, Observe, Params, Role, Shape, Tone, Trace, Transition, list,
 };
 
 type Seen<'a> = Observation<'a, Outbox>;
@@ -91,7 +91,9 @@ impl Observe for Outbox {
         outside.observe(seen);
     }
     fn layout(_: u16, _: &Params) -> Layout {
-        Layout::columns([0..1, 1..2, 2..3, 3..4])
+        // The line turns back half way, so that there is room for messages between its nodes.
+        let shape = Shape::Columns(vec![vec![SHOP, MAIL], vec![TOPIC, BILLING]]);
+        Layout { shape, ..Layout::columns([0..1, 1..2, 2..3, 3..4]) }
     }
     fn cast(_: u16, _: &Params) -> Cast {
         const CAST: &[Actor] = &[
@@ -130,7 +132,9 @@ impl Observe for Outbox {
     }
     fn role(_: &Stable, memory: &Volatile) -> Role {
         match memory.node {
+            SHOP if memory.sending.is_none() => Role::member("ready", "S", Tone::Neutral),
             SHOP => Role::member("publishing", "S", Tone::Candidate),
+            TOPIC if !memory.is_delivering => Role::member("ready", "T", Tone::Neutral),
             TOPIC => Role::member("delivering", "T", Tone::Neutral),
             BILLING => Role::member("listening", "B", Tone::Follower),
             _ => Role::member("listening", "M", Tone::Neutral),
@@ -172,12 +176,12 @@ impl Observe for Outbox {
             BILLING => billing_view(disk, memory),
             _ => {
                 let mails: u32 = disk.mails.values().sum();
-                NodeView::new(number_of(mails, "mail")).disk("mails", mails, "Emails it has sent.")
+                NodeView::new(number_of(mails, "email")).disk("mails", mails, "Emails it has sent.")
             }
         }
     }
     fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().seats(Seats::Inside(104, 84)).has_knobs(true)
+        Staging::default().seats(Seats::Inside(116, 80)).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, _: &Trace, _: u64) -> Scene {
         super::scene::scene(cluster)

@@ -1,43 +1,58 @@
 //! A shop's tries and receipts, and the service's charges above the keys that it remembers.
 
 use super::params::KEYS;
-use super::{Key, Message, Order, Payment, SERVICE, Service};
-use crate::common::scene::{arrived, asking, hue, places, sent};
+use super::show::false_receipt;
+use super::{Key, Message, Order, Payment, SERVICE, Service, Timer};
+use crate::common::scene::{arrived, asking, hue, latest, recent, sent};
+use crate::common::text::several;
 use engine::sim::scene::{Fill, Knob, Piece, Scene, Seat, Seats, Slots, Staging};
-use engine::sim::{Cluster, NodeId, Trace};
+use engine::sim::{Choice, Cluster, NodeId, Timers, Tone, Trace};
 
 /// How many of the last tries, receipts, charges, and keys are shown.
 const SHOWN: usize = 3;
 
 pub fn staging(nodes: u16) -> Staging {
-    Staging::default().seats(Seats::Inside(156, if nodes <= 2 { 128 } else { 92 })).has_knobs(true)
+    Staging::default().seats(Seats::Inside(150, if nodes <= 2 { 128 } else { 92 })).has_knobs(true)
 }
 
 pub fn scene(cluster: &Cluster<'_, Payment>, trace: &Trace) -> Scene {
     let mut scene = Scene::default();
-    for (node, disk) in cluster.ids().filter_map(|node| Some((node, cluster.disk(node)?))) {
-        if node != SERVICE {
-            scene.put(Seat::Node(node), tries(cluster, node, trace));
-            let receipts =
-                disk.shop.receipts.iter().map(|(number, amount)| {
-                    paid(Order { shop: node, number: *number }, *amount, 1)
-                });
-            scene.put(Seat::Node(node), places(receipts, SHOWN).label("receipts"));
-            continue;
-        }
-        let charges = || disk.service.charges.iter();
-        let each = charges().flat_map(|(order, charged)| {
-            (1..=charged.times).map(|time| paid(*order, charged.amount, time))
-        });
-        scene.put(Seat::Node(node), places(each, SHOWN).label("charges"));
-        scene.put(Seat::Node(node), keys(cluster, &disk.service, trace));
-        let again = charges().rfind(|(_, charged)| charged.times > 1);
-        scene.harms.extend(again.map(|(order, charged)| {
-            (node, format!("order {} charged {} times", order.number, charged.times))
-        }));
+    let Some(service) = cluster.disk(SERVICE).map(|disk| &disk.service) else { return scene };
+
+    for (shop, disk) in cluster.ids().skip(1).filter_map(|node| Some((node, cluster.disk(node)?))) {
+        let receipts = &disk.shop.receipts;
+        let pieces =
+            receipts.iter().map(|(&number, amount)| paid(Order { shop, number }, *amount, 1));
+        scene.put(Seat::Node(shop), tries(cluster, shop, trace));
+        scene
+            .put(Seat::Node(shop), latest(pieces, SHOWN).label(several(receipts.len(), "receipt")));
     }
+
+    let charges = Vec::from_iter(service.charges.iter().flat_map(|(order, charged)| {
+        (1..=charged.times).map(|time| paid(*order, charged.amount, time))
+    }));
+    let label = several(charges.len(), "charge");
+    scene.put(Seat::Node(SERVICE), latest(charges, SHOWN).label(label));
+    if cluster.params().on(KEYS) {
+        scene.put(Seat::Node(SERVICE), keys(cluster, service, trace));
+    }
+
+    scene.harms.extend(overcharged(service).map(|words| (SERVICE, words)));
+    scene.harms.extend(false_receipt(cluster).map(|(receipt, _)| {
+        (receipt.order.shop, format!("false receipt for ${}", receipt.amount))
+    }));
     scene.knobs.push(Knob::Press(asking("Buy something", NodeId(1), "buy")));
     scene
+}
+
+fn overcharged(service: &Service) -> Option<String> {
+    match Vec::from_iter(service.charges.iter().filter(|(_, charged)| charged.times > 1))[..] {
+        [] => None,
+        [(order, charged)] => {
+            Some(format!("order {} charged {} times", order.number, charged.times))
+        }
+        ref all => Some(format!("{} orders charged again", all.len())),
+    }
 }
 
 fn paid(order: Order, amount: u32, time: u32) -> Piece {
@@ -72,10 +87,10 @@ fn tries(cluster: &Cluster<'_, Payment>, shop: NodeId, trace: &Trace) -> Slots {
             Piece::new(*cause, format!("try {count}"), hue(order.number)).under(under)
         },
     );
-    places(pieces, SHOWN).label("requests")
+    latest(pieces, SHOWN).label("requests")
 }
 
-/// The key of a retry that has just met its own is lit.
+/// The key of a retry that has just met its own is lit. Keys that are missing stand first.
 fn keys(cluster: &Cluster<'_, Payment>, service: &Service, trace: &Trace) -> Slots {
     let mut asked = arrived::<Payment>(trace).filter_map(|(_, _, message)| match message {
         Message::Charge(request) => Some(request),
@@ -94,9 +109,33 @@ fn keys(cluster: &Cluster<'_, Payment>, service: &Service, trace: &Trace) -> Slo
         );
         if is_met(key, stored.charge.order) { piece.under("again").fill(Fill::Lit) } else { piece }
     });
-    places(pieces, SHOWN).label(if cluster.params().on(KEYS) {
-        "remembered keys"
-    } else {
-        "remembers no keys"
-    })
+    let missing = unstored_key(cluster, service).into_iter().chain(expired_key(trace));
+    latest(missing.chain(pieces), SHOWN).label("stored keys")
+}
+
+/// Stands for the key of a charge that was committed without it.
+fn unstored_key(cluster: &Cluster<'_, Payment>, service: &Service) -> Option<Piece> {
+    let charges: u32 = service.charges.values().map(|charged| charged.times).sum();
+    let handlers = cluster.memory(SERVICE).into_iter().flat_map(|memory| memory.handlers.values());
+    let to_come: u32 = handlers.map(|handler| u32::from(handler.is_charged)).sum();
+    let piece = Piece::new(0_u8, "a key", Tone::Bad).under("unsaved").fill(Fill::Outline);
+    (charges > service.stored + to_come).then_some(piece)
+}
+
+/// The key that expired last.
+fn expired_key(trace: &Trace) -> Option<Piece> {
+    let (expiry, place) = recent(trace).find_map(|event| {
+        let Choice::Fire(timer) = event.choice()? else { return None };
+        let (Timer::Expiry(place), _) = Timer::of_code(timer.code)? else { return None };
+        Some((event, place))
+    })?;
+
+    // The service no longer knows which key that was, but the request that led to the timer does.
+    let mut causes =
+        std::iter::successors(Some(expiry), |event| Some(&**trace.event(event.cause?)?));
+    let text = match causes.find_map(|event| event.message.as_ref()?.payload.downcast_ref()) {
+        Some(Message::Charge(request)) => format!("key {}", request.key.number),
+        _ => "a key".to_owned(),
+    };
+    Some(Piece::new(place, text, Tone::Bad).under("expired").fill(Fill::Outline))
 }

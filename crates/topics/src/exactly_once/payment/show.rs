@@ -213,7 +213,7 @@ fn charged_twice(cluster: &Cluster<'_, Payment>) -> Option<(Order, u32)> {
 }
 
 /// A receipt for something else than what was charged, or is being charged.
-fn false_receipt(cluster: &Cluster<'_, Payment>) -> Option<(Charge, Option<Charged>)> {
+pub(super) fn false_receipt(cluster: &Cluster<'_, Payment>) -> Option<(Charge, Option<Charged>)> {
     let charges = &cluster.disk(SERVICE)?.service.charges;
     let is_at_work = |order: Order| {
         let mut handlers =

@@ -1,60 +1,65 @@
-//! The epoch that each worker believes in, above the topic with the epoch of each record.
+//! The topic with the epoch of each record, below the workers that write to it.
 
 use super::invariants::fates;
-use super::show::sign;
 use super::{BROKER, Item, Record, Transactions};
-use crate::common::scene::{hue, meaning, pausing, places};
+use crate::common::scene::{hue, latest, pausing};
 use engine::sim::scene::{Fill, Piece, Scene, Seat};
-use engine::sim::{Cluster, NodeId, Tone};
+use engine::sim::{Cluster, NodeId};
 
-/// How many records are shown.
-const RECORDS_SHOWN: usize = 10;
+/// How many records are shown. So many fit one row on a phone.
+const RECORDS_SHOWN: usize = 6;
 
 pub fn scene(cluster: &Cluster<'_, Transactions>) -> Scene {
     let mut scene = Scene::default();
     let Some(broker) = cluster.disk(BROKER) else { return scene };
-    let epoch = |epoch: u32| Piece::new(epoch, format!("epoch {epoch}"), hue(epoch));
-    scene.put(Seat::Node(BROKER), places([epoch(broker.epoch)], 1));
-    for (node, _, memory) in cluster.up().filter(|(node, ..)| *node != BROKER) {
-        let work = memory.work.as_ref();
-        let own = work.map(|work| {
-            epoch(work.epoch).under(if work.epoch < broker.epoch { "replaced" } else { "" })
-        });
-        scene.put(Seat::Node(node), places(own, 1));
-    }
-    let (mut committed, mut twice): (Vec<Record>, _) = (Vec::new(), None);
-    let mut pieces = Vec::new();
-    for (place, (item, fate)) in (0_u64..).zip(fates(&broker.topic)) {
-        let Item::Record(record) = item else { continue };
-        let is_again = committed
-            .iter()
-            .any(|other| (other.transfer, other.side) == (record.transfer, record.side));
-        let fill = match fate {
-            None => Fill::Outline,
-            Some(Item::Commit) if is_again => Fill::Harm,
-            Some(Item::Commit) => Fill::Solid,
-            Some(_) => Fill::Struck,
-        };
-        committed.extend((fill == Fill::Solid).then_some(record));
-        twice = twice.or((fill == Fill::Harm).then_some(record.transfer));
-        pieces.push(
-            Piece::new(place, sign(record), hue(record.epoch))
+
+    let records = Vec::from_iter(fates(&broker.topic).into_iter().filter_map(|(item, fate)| {
+        let Item::Record(record) = item else { return None };
+        Some((record, fate))
+    }));
+    let first = records.len().saturating_sub(RECORDS_SHOWN);
+    let pieces = records.iter().enumerate().skip(first).map(|(place, (record, fate))| {
+        let text = format!("{} {}", record.side, record.transfer);
+        let piece = Piece::new(place as u64, text, hue(record.epoch));
+        match fate {
+            None => piece.under("open").fill(Fill::Outline),
+            Some(Item::Commit) => piece
                 .under(format!("epoch {}", record.epoch))
-                .fill(fill),
-        );
-    }
+                .filled_if(flaw(&records, place).is_none(), Fill::Harm),
+            Some(_) => piece.under("aborted").fill(Fill::Struck),
+        }
+    });
     scene.put(
         Seat::Board,
-        places(pieces, RECORDS_SHOWN).label("the topic: a debit and a credit for each transfer"),
+        latest(pieces, RECORDS_SHOWN).label("the last records in the broker’s topic"),
     );
-    scene
-        .harms
-        .extend(twice.map(|transfer| (BROKER, format!("transfer {transfer} committed twice"))));
-    scene.legend = vec![
-        meaning(hue(1_u8), Fill::Solid, "committed"),
-        meaning(hue(1_u8), Fill::Outline, "open"),
-        meaning(Tone::Neutral, Fill::Struck, "aborted"),
-    ];
+
+    let harm = (0..records.len()).rev().find_map(|place| flaw(&records, place));
+    scene.harms.extend(harm.map(|words| (BROKER, words)));
+    for (node, _, memory) in cluster.up().filter(|(node, ..)| *node != broker.owner) {
+        if memory.work.as_ref().is_some_and(|work| work.epoch < broker.epoch) {
+            scene.harms.push((node, "replaced, and unaware".to_owned()));
+        }
+    }
+
     scene.knobs.push(pausing(cluster, NodeId(1)));
     scene
+}
+
+/// What is wrong with the record at this place, if it is committed. Each record comes with the marker
+/// that ended its transaction.
+fn flaw(records: &[(Record, Option<Item>)], place: usize) -> Option<String> {
+    let (Record { transfer, side, .. }, Some(Item::Commit)) = *records.get(place)? else {
+        return None;
+    };
+    let sides_before = |end: usize| {
+        let committed = records.iter().take(end).filter(|(_, fate)| *fate == Some(Item::Commit));
+        committed.filter(|(other, _)| other.transfer == transfer).map(|(other, _)| other.side)
+    };
+
+    if sides_before(place).any(|other| other == side) {
+        return Some(format!("transfer {transfer} committed twice"));
+    }
+    let is_half = sides_before(records.len()).all(|other| other == side);
+    is_half.then(|| format!("transfer {transfer} half committed"))
 }

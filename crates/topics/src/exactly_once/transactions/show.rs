@@ -7,7 +7,7 @@ use super::tables::{topic, transfers};
 use super::{BROKER, Item, Message, Record, Side, Stable, Timer, Transactions, Volatile};
 use crate::common::roles;
 use crate::exactly_once::pace::Pace;
-use engine::sim::scene::{Board, Scene, Seats, Staging};
+use engine::sim::scene::{Board, Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cluster, EventMark, Exhibit, Fact, Figure, Invariant, ItemKind, Items,
     Layout, Liveness, NodeId, NodeView, Observation, Observe, Params, Role, RoleKind, Tone, Trace,
@@ -102,7 +102,7 @@ impl Observe for Transactions {
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(disk) = cluster.disk(node) else { return NodeView::default() };
         if node == BROKER {
-            return NodeView::new(format!("epoch {}, read {}", disk.epoch, disk.offset))
+            return NodeView::new(format!("epoch {}", disk.epoch))
                 .disk("epoch", disk.epoch, "The producer's current epoch. Lower ones are refused.")
                 .disk("owner", format!("node {}", disk.owner), "The worker that has the work.")
                 .disk("offset", disk.offset, "How many transfers count as read.")
@@ -120,7 +120,7 @@ impl Observe for Transactions {
             .countdown(Timer::Retry)
     }
     fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().seats(Seats::Inside(96, 34)).board(Board::Below(64)).has_knobs(true)
+        Staging::default().board(Board::Below(64)).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, _: &Trace, _: u64) -> Scene {
         super::scene::scene(cluster)

@@ -4,7 +4,8 @@ use super::Heartbeats;
 use super::params::{Detector, INTERVAL, MARGIN, THRESHOLD, TIMEOUT, detector};
 use super::watch::Watch;
 use crate::common::scene::{clock_at, recent};
-use crate::common::text::several;
+use crate::common::text::{ms_or_seconds, seconds, several};
+use crate::failure_detectors::scene::false_positives;
 use engine::sim::scene::{Band, Fill, Knob, Lanes, Level, Piece, Pin, Scene, Seat, Slider};
 use engine::sim::{Choice, Cluster, NodeId, Params, Status, Tone, Trace};
 
@@ -23,6 +24,10 @@ pub fn scene(cluster: &Cluster<'_, Heartbeats>, trace: &Trace, now_us: u64) -> S
         let own_us = clock_at(cluster, node, now_us);
         let mut others =
             Vec::from_iter(cluster.ids().zip(&memory.watches).filter(|(other, _)| *other != node));
+        let suspects = others.iter().filter(|(_, watch)| watch.suspected_us.is_some());
+        let harm = false_positives(cluster, suspects.map(|(other, _)| *other));
+        scene.harms.extend(harm.map(|words| (node, clock_jump(node, trace).unwrap_or(words))));
+
         // Suspects come first, and the others keep their places.
         others.sort_by_key(|(_, watch)| watch.suspected_us.is_none());
         others.truncate(OTHERS_SHOWN.into());
@@ -30,10 +35,6 @@ pub fn scene(cluster: &Cluster<'_, Heartbeats>, trace: &Trace, now_us: u64) -> S
         for (other, watch) in &others {
             scene.put(Seat::Node(node), silence(*other, watch, own_us));
         }
-        let wronged = others.iter().find(|(other, watch)| {
-            watch.suspected_us.is_some() && world.status(*other) != Status::Down
-        });
-        scene.harms.extend(wronged.map(|(other, _)| (node, format!("suspects live node {other}"))));
     }
     // With two nodes, there is room for what one has heard of the other.
     if let Some((node, _, memory)) = cluster.up().next().filter(|_| cluster.nodes() == 2)
@@ -45,6 +46,16 @@ pub fn scene(cluster: &Cluster<'_, Heartbeats>, trace: &Trace, now_us: u64) -> S
     }
     scene.knobs.push(Knob::Slider(threshold(cluster.params())));
     scene
+}
+
+/// Words for a node's clock, if it was set forward lately. That makes every heartbeat look late.
+fn clock_jump(of: NodeId, trace: &Trace) -> Option<String> {
+    recent(trace).find_map(|event| match *event.choice()? {
+        Choice::ClockJump { node, by_us: by_us @ 1.. } if node == of => {
+            Some(format!("its clock jumped {}", ms_or_seconds(by_us as f64)))
+        }
+        _ => None,
+    })
 }
 
 /// The setting that moves the threshold of the present detector.
@@ -65,9 +76,13 @@ fn threshold(params: &Params) -> Slider {
 fn silence(other: NodeId, watch: &Watch, now_us: i64) -> Level {
     let (silence_us, allowed_us) =
         (watch.silence_us(now_us) as f64, watch.allowed_us.max(1) as f64);
+    let says = match silence_us {
+        ..1e6 => format!("{:.0} ms", silence_us / 1e3),
+        _ => seconds(silence_us as i64),
+    };
     Level::default()
         .label(format!("node {other} silent"))
-        .says(format!("{:.0} of {:.0} ms", silence_us / 1e3, allowed_us / 1e3))
+        .says(says)
         .share(silence_us / allowed_us * THRESHOLD_AT)
         .threshold(THRESHOLD_AT)
         .tone(if watch.suspected_us.is_some() { Tone::Bad } else { Tone::Leader })
@@ -107,7 +122,7 @@ fn beats(
             .tone(if is_trusted { Tone::Leader } else { Tone::Bad }),
     ];
     Lanes::default()
-        .names([format!("from {other}")])
+        .names([format!("node {other}")])
         .pins(Vec::from_iter(pins.take_while(|pin| pin.at >= 0.0)))
         .bands(bands)
 }

@@ -47,10 +47,10 @@ impl Observe for Heartbeats {
         };
         let mistakes: u32 = memory.watches.iter().map(|watch| watch.mistakes).sum();
         let first = cluster.ids().find(|other| *other != node).unwrap_or(node);
-        NodeView::new(if mistakes == 1 {
-            "1 mistake".to_owned()
-        } else {
-            format!("{mistakes} mistakes")
+        NodeView::new(match mistakes {
+            0 => String::new(),
+            1 => "1 mistake".to_owned(),
+            _ => format!("{mistakes} mistakes"),
         })
         .memory(
             "patience",
@@ -77,7 +77,7 @@ impl Observe for Heartbeats {
     fn staging(nodes: u16, _: &Params) -> Staging {
         let others = nodes.saturating_sub(1).clamp(1, super::scene::OTHERS_SHOWN);
         let board = if nodes == 2 { Board::Below(50) } else { Board::None };
-        Staging::default().board(board).seats(Seats::Inside(160, 33 * others)).has_knobs(true)
+        Staging::default().board(board).seats(Seats::Outside(170, 33 * others)).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, _: &Story, trace: &Trace, now_us: u64) -> Scene {
         super::scene::scene(cluster, trace, now_us)

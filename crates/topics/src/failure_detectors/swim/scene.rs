@@ -1,31 +1,21 @@
-//! What each node thinks of the others, whom it probes, and the detour of an answer that came by a helper.
+//! Whom each node probes, and the detour of an answer that came by a helper.
 
-use super::{Message, Swim};
-use crate::common::scene::{arrived, crashing, meaning};
-use engine::sim::scene::{Fill, Piece, Region, Scene, Seat, Slots};
-use engine::sim::{Cluster, NodeId, Status, Tone, Trace};
+use super::{Message, Probe, Swim};
+use crate::common::scene::{arrived, crashing, single};
+use crate::failure_detectors::scene::false_positives;
+use engine::sim::scene::{Fill, Piece, Region, Scene, Seat};
+use engine::sim::{Cluster, NodeId, Tone, Trace};
 
 pub fn scene(cluster: &Cluster<'_, Swim>, trace: &Trace) -> Scene {
     let mut scene = Scene::default();
     for (node, _, memory) in cluster.up() {
-        let probe = memory.probe.as_ref();
-        let others = cluster.ids().filter(|other| *other != node).map(|other| {
-            let tone = if memory.suspected.contains(&other) { Tone::Bad } else { Tone::Good };
-            Piece::new(other.0, other, tone)
-                .filled_if(probe.is_none_or(|probe| probe.target != other), Fill::Lit)
-        });
-        let label = probe.map_or_else(String::new, |probe| match &probe.answer {
-            None => format!("waits for node {}", probe.target),
-            Some(answer) if answer.by == probe.target => format!("node {} answered", probe.target),
-            Some(answer) => format!("node {}, via node {}", probe.target, answer.by),
-        });
-        scene.put(
-            Seat::Node(node),
-            Slots::default().pieces(Vec::from_iter(others)).is_round(true).label(label),
-        );
-        let wronged = memory.suspected.iter().find(|other| cluster.status(**other) != Status::Down);
-        scene.harms.extend(wronged.map(|other| (node, format!("suspects live node {other}"))));
+        if let Some(probe) = memory.probe {
+            scene.put(Seat::Node(node), single(probed(probe)));
+        }
+        let harm = false_positives(cluster, memory.suspected.iter().copied());
+        scene.harms.extend(harm.map(|words| (node, words)));
     }
+
     scene.regions.extend(arrived::<Swim>(trace).find_map(|(_, flight, message)| {
         let (Message::Ack { asker, target, period }, helper) = (*message, flight.id.from) else {
             return None;
@@ -36,11 +26,15 @@ pub fn scene(cluster: &Cluster<'_, Swim>, trace: &Trace) -> Scene {
             Region::default().nodes([asker, helper, target]).tone(Tone::Good).label("the detour")
         })
     }));
-    scene.legend = vec![
-        meaning(Tone::Good, Fill::Solid, "trusted"),
-        meaning(Tone::Bad, Fill::Solid, "suspected"),
-        meaning(Tone::Good, Fill::Lit, "probed now"),
-    ];
     scene.knobs.push(crashing(cluster, NodeId(cluster.nodes() - 1)));
     scene
+}
+
+fn probed(Probe { target, answer }: Probe) -> Piece {
+    let piece = Piece::new(target.0, format!("pinged node {target}"), Tone::Neutral);
+    match answer {
+        None => piece.under("no answer yet").fill(Fill::Outline),
+        Some(answer) if answer.by == target => piece.under("it answered"),
+        Some(answer) => piece.under(format!("answer via node {}", answer.by)).tone(Tone::Good),
+    }
 }

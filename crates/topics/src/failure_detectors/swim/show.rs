@@ -66,7 +66,7 @@ impl Observe for Swim {
     }
     fn staging(nodes: u16, _: &Params) -> Staging {
         if nodes <= 7 {
-            Staging::default().seats(Seats::Inside(100, 38)).has_knobs(true)
+            Staging::default().seats(Seats::Outside(110, 36)).has_knobs(true)
         } else {
             Staging::default()
         }

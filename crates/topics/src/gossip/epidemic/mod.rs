@@ -76,7 +76,7 @@ pub enum Message {
     /// An answer is wanted only if `feedback` says so.
     #[request("P", Leader)]
     #[says("I have {}", entries(parcel))]
-    #[label("News")]
+    #[label("{}", headline(parcel))]
     Push { parcel: Parcel, feedback: bool },
     /// Pull: what does the other node have that is newer?
     ///
@@ -88,7 +88,7 @@ pub enum Message {
     /// Entries that are newer than those of the node that asked.
     #[reply("A", Good)]
     #[says((parcel) => "Newer: {}", entries(parcel))]
-    #[label("News")]
+    #[label((parcel) => "{}", headline(parcel))]
     Answer(Parcel),
     /// Whether the rumor was news.
     #[reply("FB", Neutral)]
@@ -96,6 +96,15 @@ pub enum Message {
     #[label((heard) if heard.iter().any(|(_, is_new)| *is_new) => "New to me")]
     #[label("Knew it")]
     Feedback(Vec<(Key, bool)>),
+}
+
+/// A parcel on the stage: its entry, if it has only one.
+fn headline(parcel: &Parcel) -> String {
+    match &parcel.entries[..] {
+        [] => "No news".to_owned(),
+        [(key, entry)] => entry.under(*key),
+        all => format!("{} entries", all.len()),
+    }
 }
 
 fn entries(parcel: &Parcel) -> String {

@@ -44,7 +44,7 @@ params! {
 
     /// For hot rumors: in each such round, a node compares all that it has with a random other. At
     /// 0 it never does.
-    pub BACKUP_ROUNDS = backup_rounds("Compare everything every"): 0..=100 rounds;
+    pub BACKUP_ROUNDS = backup_rounds("Anti-entropy interval"): 0..=100 rounds;
 
     /// A node contacts only nodes that it knows.
     TOPOLOGY = topology("Who knows whom"):

@@ -4,7 +4,7 @@ use super::Epidemic;
 use super::entry::{Entry, Key};
 use super::params::KEEP;
 use super::story::Story;
-use crate::common::scene::{asking, clock_at, crashing, hue, places};
+use crate::common::scene::{asking, clock_at, crashing, hue, latest, single};
 use crate::common::text::seconds;
 use engine::sim::scene::{Fill, Knob, Level, Piece, Scene, Seat, Seats, Staging};
 use engine::sim::{Cluster, NodeId, Tone};
@@ -16,7 +16,7 @@ const KEYS_SHOWN: usize = 2;
 
 pub fn staging(nodes: u16) -> Staging {
     if nodes <= NODES_MAX {
-        Staging::default().seats(Seats::Inside(104, 32)).has_knobs(true)
+        Staging::default().seats(Seats::Inside(92, 32)).has_knobs(true)
     } else {
         Staging::default()
     }
@@ -42,13 +42,25 @@ pub fn scene(cluster: &Cluster<'_, Epidemic>, story: &Story, now_us: u64) -> Sce
             scene.flows = true;
             continue;
         }
+        if entries.is_empty() && story.has_dropped_tombstone(node) {
+            let gone = Piece::new(0_u8, "tombstone", Tone::Neutral).under("forgotten");
+            scene.put(Seat::Node(node), single(gone.fill(Fill::Outline)));
+            continue;
+        }
+
         let pieces = entries.iter().map(|(key, entry)| {
             let number = entry.version.number;
-            Piece::new((u64::from(number) << 32) + u64::from(*key), entry.under(*key), hue(number))
-                .under(format!("version {number}"))
-                .filled_if(!is_back(*key, entry), Fill::Harm)
+            let id = (u64::from(number) << 32) + u64::from(*key);
+            let piece = Piece::new(id, entry.under(*key), hue(number));
+            if story.was_written(*key, entry.version) {
+                piece
+                    .under(format!("version {number}"))
+                    .filled_if(!is_back(*key, entry), Fill::Harm)
+            } else {
+                piece.under("garbled version").fill(Fill::Harm)
+            }
         });
-        scene.put(Seat::Node(node), places(pieces, entries.len().clamp(1, KEYS_SHOWN)));
+        scene.put(Seat::Node(node), latest(pieces, KEYS_SHOWN));
     }
     scene.harms.extend(revived.map(|(node, key)| (node, format!("deleted {key} is back"))));
     scene.knobs.extend([

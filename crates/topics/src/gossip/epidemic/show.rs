@@ -58,7 +58,7 @@ impl Observe for Epidemic {
         } else if disk.database.is_empty() {
             Role::member("unaware", "S", Tone::Neutral)
         } else {
-            Role::member("informed, now quiet", "R", Tone::Good)
+            Role::member("informed (now quiet)", "R", Tone::Good)
         }
     }
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {

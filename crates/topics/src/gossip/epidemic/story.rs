@@ -180,6 +180,14 @@ impl Story {
         let breach = self.breaches.iter().find(|breach| breach.invariant == DELETED_STAYS)?;
         Some((breach.node, breach.key))
     }
+    /// Whether a node had a tombstone, and has dropped it.
+    pub(super) fn has_dropped_tombstone(&self, node: NodeId) -> bool {
+        self.had.get(&node).is_some_and(|had| had.values().any(|had| had.is_gone && !had.is_value))
+    }
+    /// Whether a client wrote this version. If not, it is the work of a flipped bit.
+    pub(super) fn was_written(&self, key: Key, version: Version) -> bool {
+        self.written.contains(&(key, version))
+    }
     /// Whether that promise was ever broken, and where.
     pub fn kept(&self, invariant: &str) -> Result<(), Broken> {
         let breach = self.breaches.iter().find(|breach| breach.invariant == invariant);

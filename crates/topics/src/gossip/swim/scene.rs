@@ -1,44 +1,49 @@
-//! What each member thinks of every member, with the incarnation that decides between two opinions.
+//! The worst that each member has heard, with the incarnation that decides between two opinions.
 
 use super::Swim;
-use super::news::State;
-use crate::common::scene::{meaning, pausing};
-use engine::sim::scene::{Fill, Piece, Scene, Seat, Slots};
-use engine::sim::{Cluster, NodeId, Tone};
+use super::news::{News, State};
+use crate::common::scene::{pausing, single};
+use engine::sim::scene::{Fill, Piece, Scene, Seat};
+use engine::sim::{Cluster, NodeId, Status, Tone, list};
+
+/// Up to this many members are listed by their numbers.
+const LISTED_MAX: usize = 3;
 
 pub fn scene(cluster: &Cluster<'_, Swim>) -> Scene {
     let mut scene = Scene::default();
     for (node, disk, memory) in cluster.up() {
-        let opinion = |other: NodeId| {
-            let news = memory.members.get(&other).filter(|_| other != node);
-            let (state, incarnation) = news
-                .map_or((State::Alive, disk.incarnation), |news| (news.state, news.incarnation));
-            let (tone, fill) = match state {
-                State::Alive if incarnation > 0 => (Tone::Good, Fill::Solid),
-                State::Alive => (Tone::Neutral, Fill::Solid),
-                State::Suspected => (Tone::Bad, Fill::Solid),
-                State::Dead => (Tone::Bad, Fill::Struck),
-            };
-            let piece = Piece::new(other.0, format!("node {other}"), tone);
-            match cluster.disk(other).map(|its| its.incarnation) {
-                Some(own) if state == State::Suspected && own > incarnation => {
-                    piece.under(format!("{incarnation} loses to {own}")).fill(Fill::Outline)
-                }
-                _ => piece.under(format!("incarnation {incarnation}")).fill(fill),
-            }
-        };
-        scene.put(
-            Seat::Node(node),
-            Slots::default().pieces(Vec::from_iter(cluster.ids().map(opinion))),
-        );
+        let own = News { state: State::Alive, incarnation: disk.incarnation };
+        let others = memory.members.iter().map(|(member, news)| (*member, *news));
+        let mut heard = Vec::from_iter(others.filter(|(member, _)| *member != node));
+        heard.push((node, own));
+
+        let worst = heard.iter().map(|(_, news)| news.state).max().unwrap_or_default();
+        heard.retain(|(_, news)| news.state == worst && *news != News::default());
+        let is_any_up = heard.iter().any(|(member, _)| cluster.status(*member) != Status::Down);
+        let piece =
+            opinion(worst, &heard).filled_if(worst != State::Dead || !is_any_up, Fill::Harm);
+        scene.put(Seat::Node(node), single(piece));
     }
-    scene.legend = vec![
-        meaning(Tone::Neutral, Fill::Solid, "thought alive"),
-        meaning(Tone::Bad, Fill::Solid, "suspected"),
-        meaning(Tone::Bad, Fill::Outline, "outdated suspicion"),
-        meaning(Tone::Good, Fill::Solid, "alive again"),
-        meaning(Tone::Bad, Fill::Struck, "declared dead"),
-    ];
     scene.knobs.push(pausing(cluster, NodeId(cluster.nodes() - 1)));
     scene
+}
+
+/// One piece for all members that are in this state.
+fn opinion(state: State, members: &[(NodeId, News)]) -> Piece {
+    let (word, tone) = match state {
+        State::Alive => ("alive", Tone::Good),
+        State::Suspected => ("suspected", Tone::Leader),
+        State::Dead => ("dead", Tone::Bad),
+    };
+    let piece = |text: String| Piece::new(state as u8, text, tone);
+    match members {
+        [(member, news)] => piece(format!("node {member} {word}"))
+            .under(format!("incarnation {}", news.incarnation)),
+        _ if state == State::Alive => piece("all alive".to_owned()).tone(Tone::Neutral),
+        _ if members.len() > LISTED_MAX => piece(format!("{} nodes", members.len())).under(word),
+        _ => {
+            let numbers = list(members.iter().map(|(member, _)| member), "");
+            piece(format!("nodes {numbers}")).under(word)
+        }
+    }
 }

@@ -77,7 +77,7 @@ impl Observe for Swim {
     }
     fn staging(nodes: u16, _: &Params) -> Staging {
         if nodes <= 8 {
-            Staging::default().seats(Seats::Rows).has_knobs(true)
+            Staging::default().seats(Seats::Outside(120, 36)).has_knobs(true)
         } else {
             Staging::default()
         }

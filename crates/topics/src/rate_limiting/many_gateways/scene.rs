@@ -1,64 +1,48 @@
-//! The store's count, the counts that each gateway has read, and what passes against the limit.
+//! What the gateways go by, above what arrives and what passes against the limit.
 
 use super::message::Message;
 use super::params::{Counting, counting, limit};
+use super::show::{lacks_expiry, long_refusal_us, store};
 use super::tally::Tally;
 use super::{STORE, Shared, Volatile};
-use crate::common::scene::{asking, crashing, hue, places};
-use crate::common::text::seconds;
-use engine::sim::scene::{Knob, Level, Piece, Pile, Scene, Seat, Slots};
+use crate::common::scene::{asking, crashing, hue, latest};
+use crate::common::text::{seconds, several};
+use engine::sim::scene::{Drawing, Knob, Level, Piece, Pile, Scene, Seat, Slots};
 use engine::sim::{Cluster, NodeId, Tone};
 
-/// How many open requests a gateway shows.
-const OPEN_SHOWN: usize = 5;
+/// How many writes in flight are shown.
+const WRITES_SHOWN: usize = 10;
 
 pub fn scene(cluster: &Cluster<'_, Shared>, tally: &Tally) -> Scene {
-    let (mut scene, limit, counting) =
-        (Scene::default(), limit(cluster.params()), counting(cluster.params()));
+    let mut scene = Scene::default();
+    scene.put(Seat::Board, count(cluster));
+
+    let limit = limit(cluster.params());
     let most = limit.requests as usize;
-    for (node, _, memory) in cluster.up() {
-        match (memory, counting) {
-            (Volatile::Store(_), Counting::Gcra | Counting::Shares) => {}
-            (Volatile::Store(store), _) => {
-                let count =
-                    if counting == Counting::Reports { store.total } else { store.count } as usize;
-                let pile = Pile::default()
-                    .count(most.saturating_sub(count))
-                    .most(most)
-                    .has_bucket(true)
-                    .tone(Tone::Leader);
-                scene.put(Seat::Node(node), pile.label(format!("has counted {count}")));
-            }
-            (Volatile::Gateway(_), Counting::ReadAndWrite) => {
-                scene.put(Seat::Node(node), written(cluster, node))
-            }
-            (Volatile::Gateway(gateway), _) => {
-                let open =
-                    gateway.open.iter().map(|(number, _)| Piece::new(*number, "", Tone::Candidate));
-                let label = match gateway.counts.alone {
-                    0 => format!("{} ask the store", gateway.open.len()),
-                    alone => format!("{alone} decided alone"),
-                };
-                scene.put(Seat::Node(node), places(open, OPEN_SHOWN).is_round(true).label(label));
-            }
-        }
-    }
     let full = tally.arrived.len().max(2 * most) as f64;
     let level = |label: &str, count: usize| {
         let label = format!("{label} in the last {}", seconds(limit.window_us));
         Level::default().label(label).says(count.to_string()).share(count as f64 / full)
     };
     scene.put(Seat::Board, level("arrived", tally.arrived.len()).tone(Tone::Candidate));
-    let passed = level("passed", tally.passed.len())
-        .says(format!("{}; the limit is {most}", tally.passed.len()));
-    scene.put(
-        Seat::Board,
-        passed.threshold(most as f64 / full).tone(if tally.passed.len() > most {
-            Tone::Bad
-        } else {
-            Tone::Good
-        }),
-    );
+
+    let passed = tally.passed.len();
+    let tone = if passed > most { Tone::Bad } else { Tone::Good };
+    let level = level("passed", passed).says(format!("{passed}; the limit is {most}"));
+    scene.put(Seat::Board, level.threshold(most as f64 / full).tone(tone));
+
+    if let Some(us) = long_refusal_us(cluster) {
+        scene.harms.push((STORE, format!("refuses all for {} s", us / 1_000_000)));
+    } else if lacks_expiry(cluster) {
+        scene.harms.push((STORE, "its count never expires".to_owned()));
+    }
+    for gateway in cluster.ids().skip(1) {
+        let ahead_us = cluster.world().clock_us(gateway) - cluster.world().clock_us(STORE);
+        if ahead_us > limit.window_us {
+            scene.harms.push((gateway, format!("clock {} ahead", seconds(ahead_us))));
+        }
+    }
+
     scene.knobs.extend([
         Knob::Press(asking("Send 10", NodeId(1), "send").numbers([10])),
         crashing(cluster, STORE),
@@ -66,13 +50,35 @@ pub fn scene(cluster: &Cluster<'_, Shared>, tally: &Tally) -> Scene {
     scene
 }
 
-/// The counts that a gateway is writing back. Equal ones overwrite each other.
-fn written(cluster: &Cluster<'_, Shared>, gateway: NodeId) -> Slots {
-    let writes = cluster.messages().filter_map(|(id, message)| match *message {
-        Message::Set { number, count, .. } if id.from == gateway => {
-            Some(Piece::new(number, count, hue(count)))
-        }
-        _ => None,
+/// The state of the shared count.
+fn count(cluster: &Cluster<'_, Shared>) -> Drawing {
+    let counted = match (counting(cluster.params()), store(cluster)) {
+        (Counting::Shares, _) | (Counting::Gcra, Some(_)) => return Drawing::Blank,
+        (_, None) => return decided_alone(cluster).into(),
+        (Counting::ReadAndWrite, _) => return writes(cluster).into(),
+        (Counting::Reports, Some(store)) => store.total,
+        (_, Some(store)) => store.count,
+    };
+    let most = limit(cluster.params()).requests as usize;
+    let left = most.saturating_sub(counted as usize);
+    let pile = Pile::default().count(left).most(most).has_bucket(true).tone(Tone::Leader);
+    pile.label(format!("the store has room for {left} more")).into()
+}
+
+fn decided_alone(cluster: &Cluster<'_, Shared>) -> Slots {
+    let counts = cluster.up().map(|(_, _, memory)| match memory {
+        Volatile::Gateway(gateway) => gateway.counts.alone as usize,
+        Volatile::Store(_) => 0,
     });
-    places(writes, OPEN_SHOWN).is_round(true).label("counts that it writes")
+    let piece = Piece::new(0_u8, several(counts.sum(), "request"), Tone::Bad);
+    Slots::default().pieces([piece]).label("decided without the store")
+}
+
+/// The counts that the gateways are writing back.
+fn writes(cluster: &Cluster<'_, Shared>) -> Slots {
+    let writes = cluster.messages().filter_map(|(id, message)| {
+        let Message::Set { number, count, .. } = *message else { return None };
+        Some(Piece::new((u64::from(number) << 16) + u64::from(id.from.0), count, hue(count)))
+    });
+    latest(writes, WRITES_SHOWN).label("the count that each request is writing back")
 }

@@ -9,7 +9,7 @@ use super::{STORE, Shared, Stable, Timer, Volatile};
 use crate::common::sources::{FIXED_SETTING, PLAYGROUND_LIMIT};
 use crate::common::text::seconds;
 use crate::rate_limiting::limits::Answer;
-use engine::sim::scene::{Board, Scene, Seats, Staging};
+use engine::sim::scene::{Board, Scene, Staging};
 use engine::sim::series::number;
 use engine::sim::{
     Acted, Actor, Assumption, Bindings, Cast, Cell, Cluster, Curve, Drawn, Exhibit, Fact, Figure,
@@ -53,25 +53,12 @@ const FACTS: &[Fact<Shared>] = &[
     Fact::milestone(
         "never-expires",
         "The counter in the store has no expiry, and nobody is going to set one.",
-        |seen| {
-            let store = store(seen)?;
-            let is_left = store.count > 0 && !store.expires;
-            (is_left && !seen.messages().any(|(id, message)| leads_to_expiry(seen, id.to, message)))
-                .then(|| Bindings::node(STORE))
-        },
+        |seen| lacks_expiry(seen).then(|| Bindings::node(STORE)),
     ),
     Fact::milestone(
         "shut-for-long",
         "The store will refuse everybody for more than two windows.",
-        |seen| {
-            let (limit, mut state) = store(seen)?.gcra.clone()?;
-            match state.ask(seen.world().clock_us(STORE), &limit) {
-                Answer::Refuse(us) if us > LONG_WINDOWS * limit.window_us => {
-                    Some(Bindings::node(STORE))
-                }
-                _ => None,
-            }
-        },
+        |seen| long_refusal_us(seen).map(|_| Bindings::node(STORE)),
     ),
     Fact::milestone(
         "nobody-passes",
@@ -126,7 +113,7 @@ const FACTS: &[Fact<Shared>] = &[
 ];
 
 /// Whether the counter will get its expiry once this message has arrived.
-fn leads_to_expiry(seen: &Seen<'_>, to: NodeId, message: &Message) -> bool {
+fn leads_to_expiry(seen: &Cluster<'_, Shared>, to: NodeId, message: &Message) -> bool {
     match (message, seen.memory(to)) {
         (Message::Expire, _) => true,
         (
@@ -146,7 +133,22 @@ fn with_limit(about: Bindings, seen: &Seen<'_>) -> Bindings {
 }
 
 /// The store's memory, while it is up.
-fn store<'a>(cluster: &Cluster<'a, Shared>) -> Option<&'a Store> {
+/// Whether the store's counter has no expiry, and no message will give it one.
+pub(super) fn lacks_expiry(cluster: &Cluster<'_, Shared>) -> bool {
+    store(cluster).is_some_and(|store| store.count > 0 && !store.expires)
+        && !cluster.messages().any(|(id, message)| leads_to_expiry(cluster, id.to, message))
+}
+
+/// For how long GCRA will refuse everybody, if that is more than [`LONG_WINDOWS`].
+pub(super) fn long_refusal_us(cluster: &Cluster<'_, Shared>) -> Option<i64> {
+    let (limit, mut state) = store(cluster)?.gcra.clone()?;
+    match state.ask(cluster.world().clock_us(STORE), &limit) {
+        Answer::Refuse(us) if us > LONG_WINDOWS * limit.window_us => Some(us),
+        _ => None,
+    }
+}
+
+pub(super) fn store<'a>(cluster: &Cluster<'a, Shared>) -> Option<&'a Store> {
     match cluster.memory(STORE)? {
         Volatile::Store(store) => Some(store),
         Volatile::Gateway(_) => None,
@@ -271,7 +273,7 @@ impl Observe for Shared {
         }
     }
     fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().seats(Seats::Inside(124, 40)).board(Board::Below(68)).has_knobs(true)
+        Staging::default().board(Board::Below(116)).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, _: &Trace, _: u64) -> Scene {
         super::scene::scene(cluster, ghost)

@@ -30,12 +30,15 @@ pub fn scene(cluster: &Cluster<'_, OneGateway>, record: &Record, now_us: u64) ->
         pile.count(count).tone(Tone::Candidate).label(format!("{count} waiting"))
     } else if let Some(gateway) = gateway {
         let count = left(cluster, gateway, CLIENT, now_us.max(gateway.now_us));
-        pile.count(count as usize).tone(Tone::Leader).label(format!("{count} left for A"))
+        pile.count(count as usize).tone(Tone::Leader).label(format!("{count} left for client A"))
     } else {
         pile
     };
     scene.put(Seat::Node(GATEWAY), pile);
     scene.put(Seat::Board, window(cluster, record, now_us));
+
+    let locked_out = record.accounts.iter().filter(|account| account.is_locked_out);
+    scene.harms.extend(locked_out.map(|account| (account.client, "was locked out".to_owned())));
     let send = |count: i64| asking(format!("Send {count}"), CLIENT, "send").numbers([count]);
     scene.knobs.extend([1, 10].map(|count| Knob::Press(send(count))));
     scene

@@ -74,10 +74,11 @@ pub fn draw(bins: &Bins, area: Area, pen: &Pen<'_>) -> Html {
     } else {
         (area.top + 17.0, area.width() - taken - 6.0)
     };
-    let size = if is_narrow { 14.0 } else { 17.0 };
+    let size = ((room - 1.0) / text_width(&bins.label, 1.0))
+        .clamp(TEXT, if is_narrow { 14.0 } else { 17.0 });
     let heading = sized_text(
         "note note-start heading",
-        [left.max(area.left), y, size],
+        [area.left, y, size],
         shortened(&bins.label, size, room),
     );
     let pieces =

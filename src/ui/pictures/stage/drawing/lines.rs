@@ -1,4 +1,5 @@
 //! People in lines: they come from the left, wait in rows that wind upward, and are served at the right.
+//! In a narrow area they come from above. Empty pieces at the end of a line show how long it once was.
 
 use super::piece::{self, Form};
 use super::{LINE, Pen, TEXT, described, handle, label, label_from};
@@ -10,6 +11,9 @@ use yew::prelude::*;
 
 /// The ids of free places and of the legend's samples lie above those of people.
 const FREE: u64 = 1 << 40;
+/// The size of a node that people come from, and the length of the arrow behind it.
+const SOURCE: (f32, f32) = (92.0, 36.0);
+const ARROW: f32 = 10.0;
 
 /// The floor on which one line stands.
 struct Floor {
@@ -24,7 +28,7 @@ impl Floor {
     /// A person's size depends on the floor alone, so that a longer line looks longer.
     fn new(area: Area) -> Self {
         let side = if area.height() > 80.0 {
-            (area.width() / 20.0).clamp(15.0, 24.0)
+            (area.width() / 20.0).max(area.height() / 14.0).clamp(15.0, 24.0)
         } else {
             (area.height() * 0.72).clamp(7.0, 18.0)
         };
@@ -54,12 +58,14 @@ impl Floor {
             self.across * self.rows
         }
     }
-    /// The ground under the head of the line, and how many wait.
-    fn signs(&self, waiting: usize) -> Html {
+    /// The ground under the head of the line, how many wait, and how many once did.
+    fn signs(&self, waiting: usize, longest: usize) -> Html {
         let y = self.place(0).bottom + 2.0;
         let ground =
             path("rail", polyline([self.area.left, self.area.right].map(|x| Point::new(x, y))));
-        let last = self.place(waiting.clamp(1, self.room().max(1)) - 1);
+        let last = self.place(longest.clamp(1, self.room().max(1)) - 1);
+        let earlier =
+            if longest > waiting { format!(", earlier {longest}") } else { String::new() };
         let count = match (self.rows, waiting) {
             (1, 0) => Html::default(),
             (1, _) => sized_text(
@@ -70,7 +76,7 @@ impl Floor {
             _ => sized_text(
                 "note note-end heading",
                 [self.area.right, last.top - 10.0, 18.0],
-                format!("{waiting} waiting"),
+                format!("{waiting} waiting{earlier}"),
             ),
         };
         html! { <>{ ground }{ count }</> }
@@ -79,13 +85,12 @@ impl Floor {
 
 pub fn draw(lines: &Lines, area: Area, pen: &Pen<'_>) -> Html {
     let (is_narrow, count) = (area.width() < 460.0, lines.lines.len().max(1));
-    let (source, desk) =
-        if is_narrow { (70.0, 76.0) } else { (92.0, if count > 2 { 138.0 } else { 104.0 }) };
+    let desk = if count > 2 { 138.0 } else { 104.0 };
     let hall = Area {
-        left: area.left + source + 10.0,
+        left: area.left + if is_narrow { 0.0 } else { SOURCE.0 + ARROW },
+        top: area.top + if is_narrow { SOURCE.1 + ARROW } else { 0.0 },
         right: area.right - desk - 8.0,
         bottom: area.bottom - LINE - 6.0,
-        ..area
     };
     let pitch = hall.height() / count as f32;
     let row = |at: usize| Area {
@@ -108,26 +113,30 @@ pub fn draw(lines: &Lines, area: Area, pen: &Pen<'_>) -> Html {
             queues.push((&line.waiting, line.room, Floor::new(row(at))));
         }
     }
-    for (waiting, room, floor) in &queues {
-        parts.push(floor.signs(waiting.len()));
-        people.extend(
-            waiting.iter().take(floor.room()).enumerate().map(|(at, one)| (one, floor.place(at))),
+
+    let mut waiting = 0;
+    for (line, room, floor) in &queues {
+        let present = line.iter().take_while(|one| one.fill != Fill::Empty).count();
+        waiting += present;
+        parts.push(floor.signs(present, line.len()));
+
+        let shown = line.iter().take(present.min(floor.room()));
+        people.extend(shown.enumerate().map(|(at, one)| (one, floor.place(at))));
+        let room = room.filter(|room| *room <= floor.room());
+        free.extend(
+            (present..room.unwrap_or(line.len().min(floor.room()))).map(|at| floor.place(at)),
         );
-        let room = room.filter(|room| *room <= floor.room()).unwrap_or(0);
-        free.extend((waiting.len()..room).map(|at| floor.place(at)));
     }
-    let column = Area { right: area.left + source, ..hall };
-    parts.push(sources(lines, Area { left: area.left, ..column }, pen));
+
+    parts.push(sources(lines, Area { bottom: hall.bottom, ..area }, is_narrow, pen));
+    let taken = if is_narrow { lines.sources.len() as f32 * (SOURCE.0 + ARROW) } else { 0.0 };
+    parts.push(turned_away(lines, Point::new(area.left + taken, area.top)));
     let places: Vec<Piece> =
         (FREE..).zip(&free).map(|(id, _)| Piece::default().id(id).fill(Fill::Empty)).collect();
-    let waiting: usize = queues.iter().map(|(waiting, ..)| waiting.len()).sum();
     let crowd =
         [piece::all(places.iter().zip(free), Form::Person), piece::all(people, Form::Person)];
     parts.push(described("people", format!("{waiting} waiting. {}", lines.turned_away.1), crowd));
-    parts.push(legend(
-        lines,
-        Point::new(if is_narrow { area.left } else { hall.left }, area.bottom - LINE / 2.0),
-    ));
+    parts.push(legend(lines, Point::new(hall.left, area.bottom - LINE / 2.0)));
     layer("waiting-lines", parts)
 }
 
@@ -142,54 +151,64 @@ fn desk_face(line: &Line, body: Area, pen: &Pen<'_>) -> (Html, Area) {
         return (html! { <>{ name }{ note }</> }, Area::around(middle, side, side));
     }
     let side = (body.height() - 6.0).min(18.0);
+    let seat = Area::around(Point::new(body.left + 7.0 + side / 2.0, middle.y), side, side);
     let (left, both) = (body.left + side + 12.0, format!("{name}: {}", line.note));
     let room = body.right - left - 2.0;
+    if body.height() >= 2.0 * LINE - 4.0
+        && !line.note.is_empty()
+        && text_width(&line.note, TEXT) <= room
+    {
+        let name = label_from(Point::new(left, middle.y - 7.0), room, &name);
+        let note = label_from(Point::new(left, middle.y + 7.0), room, &line.note);
+        return (html! { <><g class="heading">{ name }</g>{ note }</> }, seat);
+    }
+
     let words = [if line.note.is_empty() { name.clone() } else { both }, name]
         .into_iter()
         .find(|words| text_width(words, TEXT) <= room)
         .unwrap_or_else(|| names.short(line.node));
-    (
-        label_from(Point::new(left, middle.y), room, &words),
-        Area::around(Point::new(body.left + 7.0 + side / 2.0, middle.y), side, side),
-    )
+    (label_from(Point::new(left, middle.y), room, &words), seat)
 }
 
-/// The nodes that people come from, from the bottom up, and above them those who were sent away.
-fn sources(lines: &Lines, column: Area, pen: &Pen<'_>) -> Html {
-    let (names, x, width) = (pen.picture.key.arranged.names, column.middle().x, column.width());
-    let height = (column.height() / 4.2).clamp(LINE + 4.0, 44.0);
-    let body = |at: usize| {
-        Area::around(
-            Point::new(x, column.bottom - (at as f32 + 0.5) * height - at as f32 * 10.0),
-            width,
-            height,
-        )
-    };
-    let nodes = lines.sources.iter().rev().enumerate().map(|(at, (node, note))| {
-        let (middle, has_note) = (body(at).middle(), !note.is_empty() && height >= 32.0);
-        let name = label(middle.plus(0.0, if has_note { -7.0 } else { 0.0 }), width, &names.title(*node));
-        let note = label(middle.plus(0.0, 8.0), width - 2.0, if has_note { note } else { "" });
-        let onward = if at == 0 { format!("M{} {}h8m-4-4l4 4l-4 4", body(at).right, middle.y) } else { format!("M{x} {}v9m-4-4l4 4l4-4", body(at).bottom) };
-        html! { <>{ path("lanes-line", onward) }{ handle::node(*node, body(at), None, html! { <><g class="heading">{ name }</g>{ note }</> }, pen) }</> }
+/// The nodes that people come from: in a row at the top, or in a column that ends at the lower left.
+fn sources(lines: &Lines, area: Area, is_row: bool, pen: &Pen<'_>) -> Html {
+    let (width, height) = SOURCE;
+    let nodes = lines.sources.iter().enumerate().map(|(at, (node, note))| {
+        let behind = lines.sources.len() - 1 - at;
+        let corner = if is_row {
+            Point::new(area.left + at as f32 * (width + ARROW), area.top)
+        } else {
+            Point::new(area.left, area.bottom - height - behind as f32 * (height + ARROW))
+        };
+        let middle = corner.plus(width / 2.0, height / 2.0);
+        let body = Area::around(middle, width, height);
+
+        // The last arrow turns toward the lines.
+        let onward = if is_row == (behind > 0) {
+            format!("M{} {}h8m-4-4l4 4l-4 4", body.right, middle.y)
+        } else {
+            format!("M{} {}v9m-4-4l4 4l4-4", middle.x, body.bottom)
+        };
+        let title = pen.picture.key.arranged.names.title(*node);
+        let name = label(middle.plus(0.0, if note.is_empty() { 0.0 } else { -7.0 }), width, &title);
+        let face = html! { <><g class="heading">{ name }</g>{ label(middle.plus(0.0, 8.0), width - 2.0, note) }</> };
+        html! { <>{ path("lanes-line", onward) }{ handle::node(*node, body, None, face, pen) }</> }
     });
+    nodes.collect()
+}
+
+/// Those who were sent away, below their count. `corner` is at the upper left.
+fn turned_away(lines: &Lines, corner: Point) -> Html {
     let (away, words) = &lines.turned_away;
-    let across = (width / 16.0) as usize;
-    let placed = away.iter().take(across).enumerate().map(|(at, one)| {
-        (
-            one,
-            Area::around(
-                Point::new(column.left + 8.0 + at as f32 * 16.0, column.top + LINE + 14.0),
-                14.0,
-                14.0,
-            ),
-        )
+    let placed = away.iter().take((SOURCE.0 / LINE) as usize).enumerate().map(|(at, one)| {
+        (one, Area::around(corner.plus((at as f32 + 0.5) * LINE, LINE + 12.0), 14.0, 14.0))
     });
     let words = sized_text(
         "note note-start note-wrong",
-        [column.left, column.top + LINE - 2.0, TEXT],
+        [corner.x, corner.y + LINE - 2.0, TEXT],
         words.clone(),
     );
-    html! { <>{ for nodes }{ words }{ piece::all(placed, Form::Person) }</> }
+    html! { <>{ words }{ piece::all(placed, Form::Person) }</> }
 }
 
 fn legend(lines: &Lines, mut at: Point) -> Html {

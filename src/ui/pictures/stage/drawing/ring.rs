@@ -1,7 +1,7 @@
 //! A ring: arcs in the colors of their nodes, and keys inside it at their places.
 
 use super::piece::{self, Form};
-use super::{LINE, Pen, described, handle, label};
+use super::{Pen, described, handle, label, with_footer};
 use crate::sim::scene::Ring;
 use crate::ui::widgets::svg::{circle, layer, path, px};
 use presenter::stage::geometry::{Area, Point, arc, translate, turned};
@@ -16,6 +16,7 @@ const MARKED_MAX: usize = 200;
 const DEPTH: usize = 5;
 
 pub fn draw(ring: &Ring, area: Area, pen: &Pen<'_>) -> Html {
+    let (area, note) = with_footer(area, &ring.note);
     let (middle, radius) = (area.middle(), area.width().min(area.height()) / 2.0 - 19.0);
     let starts = ring
         .places
@@ -67,14 +68,8 @@ pub fn draw(ring: &Ring, area: Area, pen: &Pen<'_>) -> Html {
         ring.pieces.len(),
         ring.note
     );
-    let parts = [
-        layer("arcs", arcs),
-        pieces,
-        layer("places", places),
-        path("lanes-line", clockwise),
-        label(middle, radius, "clockwise"),
-        label(middle.plus(0.0, LINE + 4.0), 2.0 * radius, &ring.note),
-    ];
+    let parts =
+        [layer("arcs", arcs), pieces, layer("places", places), path("lanes-line", clockwise), note];
     // The grip of a place with a name stands outside the ring.
     let on = |turns: f64| turned(middle, radius + if is_named { 13.0 } else { 0.0 }, turns);
     let grips = ring.grips.iter().filter_map(|grip| {
