@@ -108,6 +108,7 @@ phoneTest('the switch that an experiment needs opens beside the stage, and no bu
   await control(page, 'Open card').tap();
   await page.locator('#panel').getByRole('switch').tap();
   assert.ok(!(await card.getByRole('switch').isChecked()));
+  assert.equal(await page.locator('#panel').count(), 0, 'the task is in sight again');
   const boxes = (selector) => page.locator(selector).evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
   const cards = await boxes('.node-disc');
   for (const button of await boxes('.pg-stage .btn')) {

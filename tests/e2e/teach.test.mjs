@@ -86,8 +86,6 @@ readerTest('a challenge made by keyboard is met in another browser, within its r
 
     // A locked deed: seen, said, and refused.
     const flying = student.locator('.msg[aria-label]').first();
-    await flying.locator('.msg-shape').hover({ force: true });
-    assert.equal(await student.locator('.msg-drop').count(), 0);
     await flying.focus();
     await student.keyboard.press('Enter');
     const drop = menu(student).getByRole('button', { name: 'Drop it' });

@@ -338,15 +338,15 @@ impl Tab {
 
     /// The entries of the list of tools.
     pub const GROUPS: [&str; 6] =
-        ["Charts and tables", "This run", "Nodes", "Algorithm", "Other runs", "Settings"];
+        ["Charts and tables", "This run", "Inspect", "Algorithm", "Other runs", "Settings"];
 
     /// Its entry in the list of tools; `None` if it has a button of its own.
     pub fn group(self) -> Option<&'static str> {
-        let [exhibits, run, nodes, algorithm, other_runs, settings] = Tab::GROUPS;
+        let [exhibits, run, inspect, algorithm, other_runs, settings] = Tab::GROUPS;
         match self {
             Tab::Exhibit(_) => Some(exhibits),
             Tab::Timeline | Tab::Log | Tab::Steps | Tab::Cost => Some(run),
-            Tab::Inspector | Tab::Legend => Some(nodes),
+            Tab::Inspector | Tab::Legend => Some(inspect),
             Tab::Rules | Tab::Invariants => Some(algorithm),
             Tab::Explore | Tab::Compare => Some(other_runs),
             Tab::Settings => Some(settings),

@@ -78,7 +78,7 @@ fn tour(state: &Controller, walk: &Walkthrough, act: &Callback<Action>) -> Optio
         let href = format!("#experiment-{}", first.id);
         // The experiment is in the text, so on a phone the playground collapses to reveal it.
         let onclick = emits(act, Action::Dock(Dock::Bar));
-        html! { <a class="btn btn-main tour-on" id="tour-next" {href} {onclick}>{ "To the first experiment" }</a> }
+        html! { <a class="btn btn-main tour-on" id="tour-next" {href} {onclick}>{ "First experiment" }</a> }
     });
     Some(Strip {
         name: "Two-minute tour",

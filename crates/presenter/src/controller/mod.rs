@@ -343,7 +343,10 @@ impl Controller {
             Action::Branch(id) => self.travel(|timeline| timeline.switch(id))?,
             Action::Speed(speed) => self.look.speed = speed.min(SPEED_AUTO),
             Action::Point(is_pointing) => self.director.is_pointing = is_pointing,
-            Action::Do(intervention) => self.intervene(vec![intervention])?,
+            Action::Do(intervention) => {
+                self.intervene(vec![intervention])?;
+                self.close_card();
+            }
             Action::DoAll(interventions) => self.intervene(interventions)?,
             Action::Reset => self.reset()?,
             Action::Algorithm(index) => self.open(OpenRun::of_algorithm(self.topic, index)?)?,

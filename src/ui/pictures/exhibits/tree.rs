@@ -16,14 +16,14 @@ const NODES_MAX: usize = 240;
 /// Letters of a line that have room in a box; the rest is in the details.
 const LETTERS_MAX: usize = 24;
 
-const BOX_WIDTH: f64 = 182.0;
+const BOX_WIDTH: f64 = 176.0;
 /// The box width when all labels are this short, so that long chains fit.
 const NARROW_WIDTH: f64 = 58.0;
 const NARROW_LETTERS_MAX: usize = 3;
 const BOX_HEIGHT: f64 = 30.0;
 /// Room of the sign at the left of a box.
 const SIGN_WIDTH: f64 = 28.0;
-const COLUMN_GAP: f64 = 30.0;
+const COLUMN_GAP: f64 = 20.0;
 const ROW_GAP: f64 = 3.0;
 /// Around all of it, so that no outline is cut off.
 const MARGIN: f64 = 4.0;
@@ -31,7 +31,7 @@ const MARGIN: f64 = 4.0;
 const BESIDE_MAX: f64 = 2.0 * BOX_WIDTH + COLUMN_GAP + 2.0 * MARGIN;
 /// Columns are centered vertically if the tallest has at most this many nodes. Otherwise they are
 /// top-aligned, to stay in view.
-const MIDDLE_ROWS_MAX: u32 = 12;
+const MIDDLE_ROWS_MAX: u32 = 5;
 
 /// Properties of [`TreeChart`].
 #[derive(Properties, PartialEq)]

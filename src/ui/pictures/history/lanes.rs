@@ -76,8 +76,8 @@ pub fn view(panel: &HistoryPanel, ctx: &Context<HistoryPanel>) -> Html {
                     onpointerdown={link.callback(Msg::Down)} onpointermove={link.callback(Msg::Move)}
                     onpointerup={up.clone()} onpointercancel={up} onkeydown={link.callback(Msg::Key)}>
                     <g>{ for lines }</g>
-                    <g>{ for shown.iter().filter_map(|index| lanes.operation(*index)) }</g>
                     <g class="history-arrows" aria-hidden="true">{ for arrows }</g>
+                    <g>{ for shown.iter().filter_map(|index| lanes.operation(*index)) }</g>
                 </svg>
             </div>
         </div>
@@ -194,8 +194,15 @@ impl Lanes<'_> {
         let control = |y: usize, is_top: bool| y as isize + if is_top { -bend } else { bend };
         let (c1, c2) = (control(y1, leaves_on_top), control(y2, lands_on_top));
         let head = if lands_on_top { "M0 1l-5-9h10z" } else { "M0-1l-5 9h10z" };
-        // The number goes a third of the way along, since arrows tend to cross in the middle.
-        let y = (8 * y1 + y2).saturating_add_signed(12 * c1 + 6 * c2) / 27;
+
+        // The number goes a third of the way along, since arrows tend to cross in the middle. If
+        // another lane lies between, it goes a sixth, to stay off that lane's bars. These are the
+        // weights of the curve's four points there, in 216ths.
+        let crosses_lane = from.top.abs_diff(to.top) > self.lane_px;
+        let [start, out, into, end] = if crosses_lane { [125, 75, 15, 1] } else { [64, 96, 48, 8] };
+        let x = ((start + out) * x1 + (into + end) * x2) / 216;
+        let pull = out as isize * c1 + into as isize * c2;
+        let y = (start * y1 + end * y2).saturating_add_signed(pull) / 216;
         let badge = [svg::circle("", px(8)), svg::text("", px(0), px(4), px(number))];
         Some(html! {
             <g>
@@ -203,7 +210,7 @@ impl Lanes<'_> {
                     { svg::path("history-arrow", format!("M{x1} {y1}C{x1} {c1} {x2} {c2} {x2} {y2}")) }
                 </svg>
                 { at(x2, y2, [svg::path("", head)]) }
-                { at((20 * x1 + 7 * x2) / 27, y, badge) }
+                { at(x, y, badge) }
             </g>
         })
     }

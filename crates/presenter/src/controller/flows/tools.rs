@@ -49,6 +49,13 @@ impl Controller {
         }
     }
 
+    /// The card's settings cover the caption and the task, which tell what comes of a change.
+    pub(crate) fn close_card(&mut self) {
+        if self.showing.tool() == Some(Tab::Card) {
+            self.close_tool();
+        }
+    }
+
     /// The focus returns to the button that has opened the tool.
     pub(crate) fn close_tool(&mut self) {
         let opener = match self.look.tab {
