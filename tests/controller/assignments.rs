@@ -92,6 +92,28 @@ fn in_every_experiment_the_students_run_earns_credit_and_a_played_solution_is_no
 }
 
 #[test]
+fn a_run_of_an_experiments_former_scenario_keeps_its_mark() {
+    let cases = [
+        ("02", "two-orders", "far-apart", "crossed"),
+        ("03", "coordinator-crash", "coordinators", "coordinator-crashes"),
+        ("04", "basket", "basket", "basket-healed"),
+        ("08", "crash", "one-leader", "crash-the-leader"),
+    ];
+    for (lesson, id, untouched, solved) in cases {
+        let mut page = Page::of(lesson);
+        let criterion = &offer(&page, id).unwrap().criteria[0];
+        let outcomes = [untouched, solved].map(|name| {
+            page.act(Action::OpenNamed(name.to_owned()));
+            let mut timeline = page.run.scenario.timeline().unwrap();
+            timeline.seek_time(4_000_000).unwrap();
+            let run = link::encode(&page.run.scenario.share(&timeline)).unwrap();
+            criterion.judge(page.topic, &run, "").outcome
+        });
+        assert_eq!(outcomes, [Outcome::Failed, Outcome::Credit], "{id}");
+    }
+}
+
+#[test]
 fn a_search_is_repeated_and_a_smaller_one_gets_no_credit() {
     for id in ["search-double-vote", "search-exhausted"] {
         let mut page = Page::of("08");

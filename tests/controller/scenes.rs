@@ -110,8 +110,9 @@ fn the_keys_of_a_node_that_leaves_keep_its_color_on_one_other_node() {
 #[test]
 fn a_leader_without_committed_entries_is_marked() {
     let scene = scene(&solved("08", "stale-leader"));
-    assert_eq!(scene.harms.len(), 1, "{scene:?}");
-    let log = drawn!(scene, Seat::Node(scene.harms[0].0), Log).remove(0);
+    assert!(scene.harms.contains(&(NodeId(4), "lacks committed entries".to_owned())), "{scene:?}");
+    assert!(scene.harms.iter().any(|(_, words)| words == "lost committed entries"), "{scene:?}");
+    let log = drawn!(scene, Seat::Node(NodeId(4)), Log).remove(0);
     assert!(log.pieces.iter().any(|entry| entry.fill == Fill::Harm), "{log:?}");
     assert_eq!(self::scene(&solved("08", "two-writes")).harms, []);
 }
@@ -188,22 +189,36 @@ fn the_network_stays_in_sight_until_another_run_opens() {
 #[test]
 fn the_harm_of_an_experiment_is_marked_where_it_is() {
     let cases = [
-        ("01", "proof", &[(1, "read 1; 7 is newer")][..]),
-        ("01", "lost", &[(0, "acknowledged 2 is lost")]),
+        ("01", "proof", &[(1, "read 1, should be 7")][..]),
+        ("01", "lost", &[(0, "confirmed write 2 is lost")]),
         ("01", "minority", &[(0, "its client gave up"), (1, "its client gave up")]),
-        ("04", "lose-a-write", &[(0, "12 writes lost")]),
+        ("01", "failed", &[(0, "its client gave up"), (2, "read 7, a “failed” write")]),
+        ("02", "stale", &[(4, "read the old x = 0")]),
+        ("02", "two-orders", &[]),
+        ("04", "two-coasts", &[(0, "16 confirmed writes lost")]),
+        ("04", "lose-a-write", &[(0, "12 confirmed writes lost")]),
         ("04", "basket", &[(0, "removed milk is back"), (1, "removed milk is back")]),
         ("04", "sloppy", &[(0, "read A, should be X")]),
-        ("06", "disagree", &[(1, "committed T1"), (2, "aborted T1")]),
+        ("06", "disagree", &[(0, "committed T1"), (1, "committed T1"), (2, "aborted T1")]),
         ("06", "no-block", &[]),
-        ("06", "never-was", &[(2, "a client saw $110")]),
-        ("09", "frozen-holder", &[(1, "1 overwrote 10, unread")]),
+        ("06", "never-was", &[(2, "showed $110, then undid it")]),
+        ("06", "refund-first", &[(1, "done for a canceled saga")]),
+        ("06", "lost-event", &[(1, "done, but nobody goes on")]),
+        ("08", "forget-vote", &[(3, "voted for both 1 and 4")]),
+        ("08", "bully-cut", &[(2, "node 4 leads too"), (4, "node 2 leads too")]),
+        ("09", "frozen-holder", &[(1, "A erased B’s update")]),
         ("09", "fence", &[]),
         ("09", "clock-jump", &[(2, "clock 5 s ahead")]),
-        ("11", "answer-first", &[(2, "read before its cause")]),
+        ("10", "lose-a-write", &[(1, "newer 2 loses to older 1")]),
+        ("10", "wait-it-out", &[]),
+        ("11", "bystander", &[(0, "waits for crashed node 2")]),
+        ("11", "pile-up", &[(0, "keeps 18 replaced versions"), (1, "keeps 18 replaced versions")]),
+        ("11", "answer-first", &[(2, "read a post too early")]),
         ("12", "late-receipt", &[(0, "order 1 charged 2 times")]),
         ("12", "dual-write", &[(0, "order 1 has no event")]),
-        ("12", "zombie", &[(0, "transfer 2 committed twice")]),
+        ("12", "two-mails", &[(3, "2 emails for order 1")]),
+        ("12", "zombie", &[(0, "transfer 2 committed twice"), (1, "replaced, and unaware")]),
+        ("13", "clock", &[(0, "its clock jumped 100 ms")]),
         ("14", "away-too-long", &[(1, "deleted x is back")]),
         ("15", "out-of-nowhere", &[(2, "40 from node 1 counts twice")]),
         ("15", "caught", &[]),
@@ -211,8 +226,12 @@ fn the_harm_of_an_experiment_is_marked_where_it_is() {
         ("16", "add-up", &[(2, "shows 17, should be 9")]),
         ("16", "add-wins", &[]),
         ("16", "too-early", &[(2, "should not have milk")]),
-        ("17", "money-back", &[(4, "longer, and without the payment")]),
+        ("17", "money-back", &[(4, "its fork undoes a payment")]),
         ("17", "one-lie", &[(1, "retreats, against its order")]),
+        ("17", "two-stories", &[]),
+        ("18", "punish", &[(1, "was locked out")]),
+        ("18", "forever", &[(0, "its count never expires")]),
+        ("20", "full", &[(1, "full: a key found no slot")]),
         ("23", "held-write", &[(0, "lost update")]),
         ("23", "ssi", &[]),
     ];
@@ -238,19 +257,68 @@ fn the_two_buttons_finish_the_first_experiment() {
 #[test]
 fn a_minority_gathers_too_few_answers() {
     let scene = scene(&solved("01", "minority"));
-    let answers = |node| drawn!(scene, Seat::Node(NodeId(node)), Slots).remove(1).label;
-    assert_eq!(answers(0), "2 of 5 answer (needs 3)");
-    assert_eq!(answers(2), "3 of 5 answer (needs 3)");
+    let slots = |node| drawn!(scene, Seat::Node(NodeId(node)), Slots).remove(0);
+    assert_eq!(slots(0).label, "2 of 5 replied (needs 3)");
+    assert_eq!(slots(2).pieces[0].text, "x = 122", "a finished tally gives way to the copy");
 }
 
 #[test]
 fn the_votes_of_a_tie_stay_in_sight() {
-    let earlier = drawn!(scene(&solved("03", "minority-wins")), Seat::Node(NodeId(2)), Slots)
-        .remove(1)
-        .pieces;
-    let steps =
-        Vec::from_iter(earlier.iter().take(2).map(|step| format!("{}, {}", step.text, step.under)));
-    assert_eq!(steps, ["0 1, tie: ?", "? ?, takes 0"]);
+    let scene = scene(&solved("03", "minority-wins"));
+    assert_eq!(written_at(&scene, 2), ["0 from A", "1 from C", "tie: takes A’s 0 (round 1)"]);
+}
+
+/// The scene of a lesson's scenario at a moment.
+fn scene_at(lesson: &str, scenario: &str, ms: u64) -> Scene {
+    let mut page = Page::of(lesson);
+    page.act(Action::OpenNamed(scenario.to_owned()));
+    page.run.timeline.borrow_mut().seek_time(ms * 1_000).unwrap();
+    scene(&page)
+}
+
+fn written_at(scene: &Scene, node: u16) -> Vec<String> {
+    scene.at(Seat::Node(NodeId(node))).flat_map(words).filter(|words| !words.is_empty()).collect()
+}
+
+#[test]
+fn timeouts_and_votes_show_only_around_an_election() {
+    let at = |ms| scene_at("08", "leader-of-three-crashes", ms);
+    assert_eq!(at(1_150).drawings, []);
+    assert_eq!(drawn!(at(1_300), Seat::Node(NodeId(1)), Level).len(), 1);
+    assert_eq!(at(3_000).drawings, []);
+}
+
+#[test]
+fn a_double_vote_is_in_both_tallies() {
+    let scene = scene(&solved("08", "forget-vote"));
+    for leader in [1, 4] {
+        let votes = drawn!(scene, Seat::Node(NodeId(leader)), Slots).remove(0).pieces;
+        assert!(votes.iter().any(|vote| vote.text == "3" && vote.fill == Fill::Harm), "{votes:?}");
+    }
+}
+
+#[test]
+fn a_leader_that_slept_has_lost_its_place_in_the_line() {
+    let scene = scene_at("08", "ephemeral-pause", 4_500);
+    assert_eq!(written_at(&scene, 4), ["n_1 deleted"]);
+    assert_eq!(written_at(&scene, 1), ["n_2 first in line"]);
+    assert_eq!(scene.harms, [(NodeId(4), "still thinks it leads".to_owned())]);
+}
+
+#[test]
+fn a_chain_closes_around_its_crashed_server() {
+    let scene = scene_at("04", "chain-middle", 5_000);
+    let log = |node| drawn!(scene, Seat::Node(NodeId(node)), Log).remove(0);
+    assert_eq!([log(0).note, log(1).note], ["head: takes writes", "taken out"]);
+    assert_eq!(log(2).pieces, log(0).pieces);
+    assert_eq!(scene.harms, []);
+}
+
+#[test]
+fn a_clock_behind_a_switch_turns_its_hand_to_the_true_time() {
+    let hand =
+        |ms| drawn!(scene_at("10", "precise", ms), Seat::Node(NodeId(2)), Dial)[0].hand.abs();
+    assert!(hand(3_000) < hand(5) / 10.0);
 }
 
 #[test]
@@ -267,8 +335,8 @@ fn a_frozen_holder_believes_in_a_lease_that_the_service_has_ended() {
     let mut page = Page::of("09");
     page.act(Action::Solution("frozen-holder".to_owned()));
     let lease = |page: &Page, node| drawn!(scene(page), Seat::Node(NodeId(node)), Level).remove(0);
-    page.watch(60_000.0, |page| lease(page, 0).label == "B has it");
-    assert_eq!(lease(&page, 0).label, "B has it");
+    page.watch(60_000.0, |page| !written_at(&scene(page), 3).is_empty());
+    assert_eq!(lease(&page, 0).label, "B’s lease");
     assert!(lease(&page, 2).share > 0.5 && lease(&page, 3).label != lease(&page, 0).label);
 }
 
@@ -341,8 +409,102 @@ fn the_sheet_adds_up_the_money_in_flight() {
 #[test]
 fn only_the_story_with_a_quorum_fills_its_certificate() {
     let scene = scene(&solved("17", "two-stories"));
-    let prepares = |node| drawn!(scene, Seat::Node(NodeId(node)), Slots).remove(1).label;
-    assert_eq!([prepares(1), prepares(2)], ["prepares (3 of 3)", "prepares (2 of 3)"]);
+    let labels =
+        [1, 2, 3].map(|node| drawn!(scene, Seat::Node(NodeId(node)), Slots).remove(0).label);
+    assert!(labels.contains(&"committed B".to_owned()), "{labels:?}");
+    assert_eq!(labels[1], "A: 2 of 3 prepares");
+}
+
+/// The scene of a lesson's run, as soon as it has a harm.
+fn first_harm(lesson: &str, run: &str) -> Scene {
+    let mut page = Page::of(lesson);
+    page.act(Action::OpenNamed(run.to_owned()));
+    for _ in 0..600 {
+        if !scene(&page).harms.is_empty() {
+            break;
+        }
+        page.play(100.0);
+    }
+    scene(&page)
+}
+
+#[test]
+fn a_debit_without_its_credit_is_marked() {
+    let harms = first_harm("12", "half-a-commit").harms;
+    assert_eq!(harms, [(NodeId(0), "transfer 2 half committed".to_owned())]);
+}
+
+#[test]
+fn a_key_that_a_crash_kept_from_the_disk_is_shown() {
+    let keys = drawn!(first_harm("12", "key-not-stored"), Seat::Node(NodeId(0)), Slots).remove(1);
+    assert_eq!(keys.pieces[0].under, "unsaved");
+}
+
+#[test]
+fn caches_with_digests_find_more_at_each_other_than_they_ask_in_vain() {
+    let mut page = Page::of("20");
+    page.act(Action::OpenNamed("digests".to_owned()));
+    let levels = drawn!(scene(&page), Seat::Board, Level);
+    assert!(levels[0].share > levels[1].share, "{levels:?}");
+}
+
+#[test]
+fn both_sides_of_a_disagreement_are_marked() {
+    let scene = scene(&solved("17", "too-early"));
+    let [(_, one), .., (_, other)] = &scene.harms[..] else { panic!("{:?}", scene.harms) };
+    assert!(
+        one != other && one.starts_with("slot 1 ") && other.starts_with("slot 1 "),
+        "{one}; {other}"
+    );
+}
+
+#[test]
+fn the_fork_without_the_payment_is_the_longer_branch() {
+    let pins = drawn!(scene(&solved("17", "money-back")), Seat::Board, Lanes).remove(0).pins;
+    let end = |under: &str| {
+        let lane = pins.iter().find(|pin| pin.piece.under == under).unwrap().lane;
+        pins.iter().filter(|pin| pin.lane == lane).map(|pin| pin.at).fold(0.0, f64::max)
+    };
+    assert!(end("unpaid") > end("paid"), "{pins:?}");
+}
+
+#[test]
+fn one_request_piles_up_as_a_hundred_calls() {
+    let scene = scene(&solved("19", "multiply"));
+    let counts = [0, 5].map(|node| drawn!(scene, Seat::Node(NodeId(node)), Pile)[0].count);
+    assert_eq!(counts, [1, 100]);
+}
+
+#[test]
+fn a_deleted_key_has_cleared_a_bit_of_the_key_that_is_denied() {
+    let bits = drawn!(scene(&solved("20", "delete")), Seat::Board, Bits).remove(0);
+    let deleted = bits.keys.iter().find(|key| key.piece.fill == Fill::Struck).unwrap();
+    let is_cleared = |bit: &usize| bits.values[*bit] == 0 && deleted.bits.contains(bit);
+    assert!(bits.is_wrong && bits.asked.as_ref().unwrap().bits.iter().any(is_cleared), "{bits:?}");
+}
+
+#[test]
+fn a_rare_key_is_estimated_by_its_smallest_counter() {
+    let scene = scene(&solved("20", "rare"));
+    let counters = drawn!(scene, Seat::Board, Slots).remove(0).pieces;
+    let smallest = counters.iter().find(|counter| counter.fill == Fill::Lit).unwrap();
+    let levels = drawn!(scene, Seat::Board, Level);
+    assert_eq!([&*levels[0].says, &levels[1].says], ["1", &smallest.text]);
+}
+
+#[test]
+fn a_line_that_has_shrunk_shows_how_long_it_was() {
+    let scene = scene(&solved("21", "hockey-stick"));
+    let line = drawn!(scene, Seat::Board, Lines).remove(0).lines.remove(0).waiting;
+    let present = line.iter().filter(|one| one.fill != Fill::Empty).count();
+    assert!(present < 10 && line.len() > 25, "{present} of {}", line.len());
+}
+
+#[test]
+fn a_mended_shop_shows_an_order_whose_event_was_sent_again() {
+    let visit = drawn!(scene(&solved("24", "never-shipped")), Seat::Board, Slots).pop().unwrap();
+    assert!(visit.label.ends_with("a lost event was sent again"), "{visit:?}");
+    assert_eq!(visit.pieces.last().unwrap().text, "ships");
 }
 
 #[test]
@@ -387,22 +549,31 @@ fn words(drawing: &Drawing) -> Vec<String> {
 #[test]
 fn the_cause_is_still_in_sight_at_the_goal() {
     let cases = [
-        ("03", "minority-wins", &["the tie went to node 0"][..]),
-        ("03", "patience", &["20 false positives, +50 ms each"]),
+        ("03", "minority-wins", &["tie: takes A’s 0 (round 1)"][..]),
+        ("03", "patience", &["20 false positives"]),
         ("05", "any-two", &["failed neighbors: 4 places"]),
-        ("05", "hot-key", &["owns key 0; at most 5"]),
-        ("08", "crash", &["timed out 381 ms"]),
-        ("10", "phone-call", &["x = 2, before 1’s stamp arrived"]),
+        ("05", "hot-key", &["key 0; limit 5"]),
+        ("08", "crash", &["2 of 3 votes (needs 2)"]),
+        ("04", "one-wrong-key", &["key 336 same", "key 337 differed"]),
+        ("05", "cold", &["cache hits 31 of the last 64"]),
+        ("08", "two-writes", &["x←7 t1", "x←8 t2"]),
+        ("08", "bully-cut", &["no answer from above", "the highest number"]),
+        ("08", "ring-lost", &["#7 got lost"]),
+        ("09", "crash-the-service", &["leader: token 2", "copy: token 2"]),
+        ("10", "phone-call", &["x = 2, unaware of 1"]),
+        ("12", "outage", &["key 1 expired", "2 charges"]),
         ("13", "tune", &["room for 4 beats"]),
-        ("14", "accused", &["node 4 0 loses to 1", "node 4 incarnation 1"]),
-        ("15", "counted-twice", &["behind the barrier 3"]),
-        ("17", "silence", &["0.5 s timed out"]),
-        ("17", "money-back", &["0 pays", "4 no pay"]),
+        ("14", "accused", &["node 4 suspected incarnation 0", "node 4 alive incarnation 1"]),
+        ("14", "away-too-long", &["tombstone forgotten"]),
+        ("14", "flipped-bit", &["x = 7 garbled version"]),
+        ("15", "counted-twice", &["behind the barrier 3", "3 go twice"]),
+        ("16", "add-wins", &["OR-Set: milk", "2P-Set: empty"]),
+        ("17", "silence", &["primary: replica 0 view 0 timed out after 0.5 s"]),
         ("18", "twice", &["old window: 10", "new window: 10"]),
         ("21", "hockey-stick", &["spare capacity 5%"]),
         ("21", "two-choices", &["picked", "p99 at random, in theory 4.5 s"]),
-        ("23", "two-phase-locking", &["T1 must wait", "T2 must wait"]),
-        ("23", "ssi", &["so T1 must come before T2", "so T2 must come before T1"]),
+        ("23", "two-phase-locking", &["T1 on x must wait", "T2 on y must wait"]),
+        ("23", "ssi", &["T1 before T2 T1 read the old y", "T2 before T1 T2 read the old x"]),
     ];
     all(&cases, |(lesson, experiment, causes)| {
         let scene = scene(&solved(lesson, experiment));

@@ -5,6 +5,7 @@ use crate::kit::{
     run,
 };
 use faultline::check::schedule::Shape;
+use faultline::sim::scene::{Drawing, Fill, Seat};
 use faultline::sim::{Conditions, Latency, Outcome};
 use judge::Model;
 
@@ -162,4 +163,17 @@ fn a_client_stops_before_it_would_use_an_id_again() {
 #[test]
 fn reads_through_the_log_are_linearizable_under_faults() {
     hold(0..200, 7_000, |seed| restless(store("log").seed(seed), seed));
+}
+
+#[test]
+fn every_stale_read_is_marked_and_a_fresh_one_between_them_is_not() {
+    let run = deposed(store("memory")).at(2_150, ask(A, "read x")).at(2_250, ask(B, "read x"));
+    let played = run.play_s(3);
+    let world = played.0.clock().world();
+    let scene = world.algorithm().scene(world, &played.0.record().trace, played.0.now_us());
+    let Some(Drawing::Slots(calls)) = scene.at(Seat::Board).next() else { panic!("{scene:?}") };
+
+    let fills = Vec::from_iter(calls.pieces.iter().map(|call| call.fill));
+    assert_eq!(fills, [Fill::Solid, Fill::Harm, Fill::Solid, Fill::Harm], "{calls:?}");
+    assert_eq!(played.fired("stale-read").len(), 2);
 }

@@ -186,6 +186,7 @@ impl Offer {
             criteria: vec![Criterion {
                 topic: summary.topic,
                 start: text.to_owned(),
+                former_starts: Vec::new(),
                 aim: Aim::Challenge,
             }],
             ..Offer::default()

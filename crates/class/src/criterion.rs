@@ -29,6 +29,9 @@ pub struct Criterion {
     pub(crate) topic: u8,
     /// As the text of a link.
     pub(crate) start: String,
+    /// The starts of earlier releases, which count as well.
+    #[serde(default)]
+    pub(crate) former_starts: Vec<String>,
     pub(crate) aim: Aim,
 }
 
@@ -62,14 +65,20 @@ impl Criterion {
         self.topic
     }
 
-    fn start(&self, topic: &'static Topic) -> Result<(Scenario, Extras), Mark> {
-        link::decode_with(&self.start, slice::from_ref(topic)).map_err(unplayable)
+    /// The start that a run was set up from, or else today's.
+    fn start_of(&self, run: &Scenario) -> Result<(Scenario, Extras), Mark> {
+        let decode = |text: &String| link::decode_with(text, slice::from_ref(run.topic));
+        let mut all = [&self.start].into_iter().chain(&self.former_starts).flat_map(decode);
+        match all.find(|(start, _)| has_same_setup(start, run)) {
+            Some(start) => Ok(start),
+            None => decode(&self.start).map_err(unplayable),
+        }
     }
 
     /// Whether a run with these extras has reached a goal or a challenge by its present moment. It is
     /// false for every other kind of criterion.
     pub fn is_met(&self, run: &Scenario, sent: &Extras, timeline: &Timeline) -> bool {
-        let Ok((start, own)) = self.start(run.topic) else { return false };
+        let Ok((start, own)) = self.start_of(run) else { return false };
         let reaches =
             |goal: &Goal, since_us| goal.progress(timeline, since_us).reached_us.is_some();
         self.begins_right((&start, &own), (run, sent))
@@ -101,8 +110,8 @@ impl Criterion {
     }
 
     fn replay(&self, topic: &'static Topic, run: &str, input: &str) -> Result<Mark, Mark> {
-        let (start, own) = self.start(topic)?;
         let (run, sent) = link::decode_with(run, slice::from_ref(topic)).map_err(unplayable)?;
+        let (start, own) = self.start_of(&run)?;
         if let Aim::Puzzle(rules, limit) = &self.aim {
             return puzzle(rules, *limit, &start, &run);
         }

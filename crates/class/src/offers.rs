@@ -93,9 +93,16 @@ fn criterion(lesson: &Lesson, shape: &Shape, index: usize) -> Option<Criterion> 
         }
     };
     // A reader may rewind and change what the scenario did, so its journal decides nothing.
-    let start =
-        Scenario { journal: Vec::new(), ..lesson.scenarios.get(&experiment.scenario)?.clone() };
-    Some(Criterion { topic: lesson.data.number, start: link::encode(&start).ok()?, aim })
+    let start = |name: &String| {
+        link::encode(&Scenario { journal: Vec::new(), ..lesson.scenarios.get(name)?.clone() }).ok()
+    };
+    let formerly = shape.coaching.get(index).into_iter().flat_map(|coaching| &coaching.formerly);
+    Some(Criterion {
+        topic: lesson.data.number,
+        start: start(&experiment.scenario)?,
+        former_starts: formerly.map(start).collect::<Option<_>>()?,
+        aim,
+    })
 }
 
 /// A lesson's puzzle, whose page is at this address.
@@ -103,6 +110,7 @@ pub fn of_puzzle(lesson: &Lesson, puzzle: &Puzzle, page: String) -> Offer {
     let criteria = puzzle.variants.iter().take(VARIANTS).map(|variant| Criterion {
         topic: lesson.data.number,
         start: variant.start.clone(),
+        former_starts: Vec::new(),
         aim: Aim::Puzzle(Box::new(variant.rules.clone()), variant.limit),
     });
     Offer {

@@ -19,6 +19,9 @@ pub struct Coaching {
     pub decision: Option<Decision>,
     /// The stops of "Why?", in order.
     pub why: Vec<Stop>,
+    /// Its scenarios and solutions of earlier releases. A handed-in run with their setup still counts.
+    #[serde(default)]
+    pub formerly: Vec<String>,
 }
 
 impl Coaching {

@@ -320,12 +320,17 @@ impl<'a> Writer<'a> {
         };
         let aim = self.inline(&aim, aim_at);
         let mut reader = Reader { start, mistakes: &mut self.mistakes };
-        let coaching = if goal.is_empty() {
+        let mut coaching = if goal.is_empty() {
             let replayed = history.as_ref().map_or(Replayed::Found, Replayed::History);
             reader.with_why(Coaching::default(), &mut fields, replayed)?
         } else {
             reader.coaching(&mut fields, &goal, length::plain(&aim))?
         };
+        if let Some(names) = fields.take("formerly") {
+            for name in names.list("a list of scenarios")? {
+                coaching.formerly.push(self.script(&name)?);
+            }
+        }
         self.claims.push(Claim { is_core: fields.switch("core")? == Some(true), offset });
         fields.finish(&mut self.mistakes);
         self.shape.coaching.push(coaching);
