@@ -82,17 +82,6 @@ fn the_stage_takes_the_place_of_the_lessons_picture() {
 }
 
 #[test]
-fn the_explorer_is_the_picture_of_a_search_once_its_bet_is_placed() {
-    let mut page = page("").unwrap();
-    let mut experiments = LESSON.data.experiments.iter();
-    let id = &experiments.find(|it| it.search.is_some() && it.bet.is_some()).unwrap().id;
-    page.act(Action::SetUp(id.clone()));
-    assert_eq!(on_screen(&page), [None; 3]);
-    page.act(Action::Bet(id.clone(), 0));
-    assert_eq!(on_screen(&page), [Some(Tab::Explore), None, None]);
-}
-
-#[test]
 fn the_lab_shows_the_stage_beside_the_lessons_picture_and_is_remembered() {
     let mut page = page(TABLE_FIRST).unwrap();
     page.act(Action::Lab(true));

@@ -39,7 +39,7 @@ labTest('arrow keys, Home and End go through the tabs, and the panel follows', a
 labTest('a slider is one deed when it is let go, by mouse and by a held key', async (page) => {
   const before = await advance(page, 6);
   await openTool(page, 'Settings');
-  const slider = page.locator('.setting input.range').first();
+  const slider = page.locator('#panel').getByRole('slider', { name: 'Heartbeat', exact: true });
   await slider.focus();
   for (let repeat = 0; repeat < 8; repeat += 1) await page.keyboard.down('ArrowRight');
   await stepsAre(page, before);
@@ -178,7 +178,7 @@ labTest('a run’s clients are saved as a history, even where the lesson shows n
   await openRun(page, 'two-writes');
   await setSpeed(page, '5×');
   await playUntil(page, 'a write is answered', () => isThere(page.locator('.call[data-state=done]')));
-  await openTool(page, 'Share');
+  await openDownloads(page);
   const [download] = await Promise.all([page.waitForEvent('download'), control(page, 'Jepsen history.edn').click()]);
   assert.match(await readFile(await download.path(), 'utf8'), /:type :ok.*:f :write/);
 });

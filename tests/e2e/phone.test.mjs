@@ -24,7 +24,7 @@ phoneTest('the dock rises from a bar to the whole screen, and back', async (page
 
   await opener(page).tap();
   assert.deepEqual(await page.locator('#playground').boundingBox(), { x: 0, y: 0, ...PHONE });
-  assert.ok((await stage(page).boundingBox()).height >= PHONE.height * 0.6);
+  assert.ok((await page.locator('[data-picture]').boundingBox()).height >= PHONE.height * 0.6);
   assert.ok((await scrubber(page).boundingBox()).width >= PHONE.width * 0.9);
 
   await control(page, 'Back to the Text').tap();

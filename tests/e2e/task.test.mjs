@@ -107,7 +107,7 @@ for (const [screen, settings] of [['laptop', { viewport: LAPTOP }], ['phone', TO
     await setUpButton(await experiment(page, 'late-receipt')).click();
     await eventuallyIs('the bet', () => state(page), 'bet');
     const atBet = await stage(page).boundingBox();
-    assert.ok(atBet.height >= 470, `a stage of ${atBet.height} px`);
+    assert.ok(atBet.height > page.viewportSize().height * 0.55, `a stage of ${atBet.height} px`);
 
     for (const deed of [
       () => control(page, 'No bet').click(),

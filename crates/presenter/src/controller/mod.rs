@@ -215,7 +215,7 @@ impl Controller {
 
     /// Hides what the reader is to find out: the answer to an open bet, and a faulty network.
     fn conceal(&mut self) {
-        self.showing.wait_for_bet(self.is_bet_open() && self.explore.asked.is_none());
+        self.showing.wait_for_bet(self.is_bet_open());
         let hides = self.showing.hides_network && !self.showing.is_lab;
         self.run.hides_network = hides;
         self.comparison.other_side().into_iter().for_each(|(run, _)| run.hides_network = hides);

@@ -94,11 +94,10 @@ impl Showing {
         self.below = Some(tab);
     }
 
-    /// Makes the Explorer the picture, once the bet is placed.
+    /// Makes the Explorer the picture.
     pub fn show_search(&mut self) {
         self.subject = Some(Tab::Explore);
         self.below = None;
-        self.answers_bet = true;
     }
 
     /// Clears the way for a run that a search has found, and returns the lab's tab.
