@@ -192,7 +192,7 @@ fn the_harm_of_an_experiment_is_marked_where_it_is() {
         ("01", "proof", &[(1, "read 1, should be 7")][..]),
         ("01", "lost", &[(0, "confirmed write 2 is lost")]),
         ("01", "minority", &[(0, "its client gave up"), (1, "its client gave up")]),
-        ("01", "failed", &[(0, "its client gave up"), (2, "read 7, a “failed” write")]),
+        ("01", "failed", &[(0, "its client gave up"), (1, "read 7, a “failed” write")]),
         ("02", "stale", &[(4, "read the old x = 0")]),
         ("02", "two-orders", &[]),
         ("04", "two-coasts", &[(0, "16 confirmed writes lost")]),
@@ -208,7 +208,11 @@ fn the_harm_of_an_experiment_is_marked_where_it_is() {
         ("08", "bully-cut", &[(2, "node 4 leads too"), (4, "node 2 leads too")]),
         ("09", "frozen-holder", &[(1, "A erased B’s update")]),
         ("09", "fence", &[]),
-        ("09", "clock-jump", &[(2, "clock 5 s ahead")]),
+        (
+            "09",
+            "clock-jump",
+            &[(2, "clock 5 s ahead"), (6, "B holds it too"), (7, "A holds it too")],
+        ),
         ("10", "lose-a-write", &[(1, "newer 2 loses to older 1")]),
         ("10", "wait-it-out", &[]),
         ("11", "bystander", &[(0, "waits for crashed node 2")]),
@@ -336,8 +340,9 @@ fn a_frozen_holder_believes_in_a_lease_that_the_service_has_ended() {
     page.act(Action::Solution("frozen-holder".to_owned()));
     let lease = |page: &Page, node| drawn!(scene(page), Seat::Node(NodeId(node)), Level).remove(0);
     page.watch(60_000.0, |page| !written_at(&scene(page), 3).is_empty());
-    assert_eq!(lease(&page, 0).label, "B’s lease");
-    assert!(lease(&page, 2).share > 0.5 && lease(&page, 3).label != lease(&page, 0).label);
+    assert_eq!(lease(&page, 0).tone, lease(&page, 3).tone);
+    assert_eq!(lease(&page, 2).label, "lease (it thinks)");
+    assert!(lease(&page, 2).share > 0.5);
 }
 
 #[test]
@@ -451,11 +456,8 @@ fn caches_with_digests_find_more_at_each_other_than_they_ask_in_vain() {
 #[test]
 fn both_sides_of_a_disagreement_are_marked() {
     let scene = scene(&solved("17", "too-early"));
-    let [(_, one), .., (_, other)] = &scene.harms[..] else { panic!("{:?}", scene.harms) };
-    assert!(
-        one != other && one.starts_with("slot 1 ") && other.starts_with("slot 1 "),
-        "{one}; {other}"
-    );
+    let marked = Vec::from_iter(scene.harms.iter().map(|(_, words)| words.as_str()));
+    assert_eq!(marked, ["B", "B", "null", "B"].map(|rival| format!("slot 1 is {rival} elsewhere")));
 }
 
 #[test]
@@ -466,6 +468,10 @@ fn the_fork_without_the_payment_is_the_longer_branch() {
         pins.iter().filter(|pin| pin.lane == lane).map(|pin| pin.at).fold(0.0, f64::max)
     };
     assert!(end("unpaid") > end("paid"), "{pins:?}");
+
+    // Of two pieces with one id, only one is drawn.
+    let ids = std::collections::BTreeSet::from_iter(pins.iter().map(|pin| pin.piece.id));
+    assert_eq!(ids.len(), pins.len());
 }
 
 #[test]
@@ -551,7 +557,7 @@ fn the_cause_is_still_in_sight_at_the_goal() {
     let cases = [
         ("03", "minority-wins", &["tie: takes A’s 0 (round 1)"][..]),
         ("03", "patience", &["20 false positives"]),
-        ("05", "any-two", &["failed neighbors: 4 places"]),
+        ("05", "any-two", &["the failed nodes are neighbors in 4 places"]),
         ("05", "hot-key", &["key 0; limit 5"]),
         ("08", "crash", &["2 of 3 votes (needs 2)"]),
         ("04", "one-wrong-key", &["key 336 same", "key 337 differed"]),
@@ -569,7 +575,7 @@ fn the_cause_is_still_in_sight_at_the_goal() {
         ("15", "counted-twice", &["behind the barrier 3", "3 go twice"]),
         ("16", "add-wins", &["OR-Set: milk", "2P-Set: empty"]),
         ("17", "silence", &["primary: replica 0 view 0 timed out after 0.5 s"]),
-        ("18", "twice", &["old window: 10", "new window: 10"]),
+        ("18", "twice", &["old window: 10", "new: 10"]),
         ("21", "hockey-stick", &["spare capacity 5%"]),
         ("21", "two-choices", &["picked", "p99 at random, in theory 4.5 s"]),
         ("23", "two-phase-locking", &["T1 on x must wait", "T2 on y must wait"]),

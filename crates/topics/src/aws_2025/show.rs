@@ -18,7 +18,9 @@ impl Observe for DnsPlans {
     const FACTS: &'static [Fact<Self>] = facts::FACTS;
 
     fn layout(_: u16, _: &Params) -> Layout {
-        Layout::columns([0..1, 1..3, 3..4, 4..5])
+        // Four columns would leave no room for messages, so the client shares that of Route 53.
+        let shape = Layout::columns([0..1, 1..3, 3..5]).shape;
+        Layout { shape, ..Layout::columns([0..1, 1..3, 3..4, 4..5]) }
     }
     fn cast(_: u16, _: &Params) -> Cast {
         const CAST: &[Actor] = &[

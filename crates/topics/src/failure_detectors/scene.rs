@@ -2,14 +2,15 @@
 
 use engine::sim::{Cluster, NodeId, Protocol, Status};
 
-/// Words for the suspects that have not crashed, if there are any.
+/// Words for the suspects that have not crashed, if there are any. They go on from the node's role,
+/// which names its suspects.
 pub fn false_positives<P: Protocol>(
     cluster: &Cluster<'_, P>,
     suspects: impl Iterator<Item = NodeId>,
 ) -> Option<String> {
     match Vec::from_iter(suspects.filter(|node| cluster.status(*node) != Status::Down))[..] {
         [] => None,
-        [one] => Some(format!("suspects live node {one}")),
-        ref all => Some(format!("suspects {} live nodes", all.len())),
+        [one] => Some(format!("but node {one} is up")),
+        ref all => Some(format!("but {} of them are up", all.len())),
     }
 }

@@ -59,6 +59,7 @@ fn line(cluster: &Cluster<'_, Queueing>, node: NodeId) -> Line {
         Status::Up if disk.is_some_and(|disk| disk.is_failing) => "failing".to_owned(),
         Status::Up if !params.on(IN_ORDER) => "last one first".to_owned(),
         Status::Up if speed == 100 && is_picked(cluster, node) => "picked".to_owned(),
+        Status::Up if speed == 100 && cluster.nodes() > FIRST_SERVER + 1 => String::new(),
         Status::Up => format!("{:.1} a second", f64::from(speed) * 1e4 / params.us(SERVICE) as f64),
     };
     let line = Line::default().node(node).note(note);

@@ -1,31 +1,25 @@
-//! Each server's report above what it spent its last turns on. The board goes from cause to harm:
-//! what gossip takes, and what is left for requests.
+//! Each server's report. The board shows what gossip takes, and what is left for requests.
 
 use super::params::GOSSIP;
 use super::promises::{Service, gossip_share, running};
 use super::report::Report;
 use super::show::infected;
-use super::{Memory, OPERATOR, StateGossip, TURNS_KEPT, Turn};
-use crate::common::scene::{asking, meaning, places, row, single};
+use super::{OPERATOR, StateGossip};
+use crate::common::scene::{asking, row, single};
 use crate::common::text::percent;
-use engine::sim::scene::{Board, Fill, Knob, Level, Piece, Scene, Seat, Seats, Slots, Staging};
+use engine::sim::scene::{Board, Fill, Knob, Level, Piece, Scene, Seat, Seats, Staging};
 use engine::sim::{Choice, Cluster, NodeId, Tone};
 
 pub fn staging() -> Staging {
-    Staging::default().seats(Seats::Inside(112, 44)).board(Board::Below(34)).has_knobs(true)
+    Staging::default().seats(Seats::Inside(104, 24)).board(Board::Below(34)).has_knobs(true)
 }
 
 pub fn scene(cluster: &Cluster<'_, StateGossip>, service: &Service, now_us: u64) -> Scene {
     let mut scene = Scene::default();
     for (server, memory) in running(cluster) {
         scene.put(Seat::Node(server), single(report(memory.report, now_us)).is_stretched(true));
-        scene.put(Seat::Node(server), turns(memory));
     }
     scene.put(Seat::Board, row([(1, gossip(cluster).into()), (1, served(service).into())]));
-    scene.legend = vec![
-        meaning(Tone::Good, Fill::Solid, "request"),
-        meaning(Tone::Candidate, Fill::Solid, "gossip"),
-    ];
     scene.knobs = knobs(cluster);
     scene
 }
@@ -37,21 +31,12 @@ fn report(report: Option<Report>, now_us: u64) -> Piece {
     let age_s = report.age_ms(now_us.cast_signed()) / 1_000;
     let text = match age_s {
         _ if report.is_of_another_year() => format!("dated {report}"),
-        ..0 => format!("dated {} s ahead", -age_s),
+        ..0 => format!("{} s ahead", -age_s),
         0 => "new report".to_owned(),
-        1.. => format!("report, {age_s} s old"),
+        1.. => format!("{age_s} s old"),
     };
     let id = report.age_ms(0).unsigned_abs();
     Piece::new(id, text, Tone::Follower).filled_if(!report.is_bad(now_us), Fill::Harm)
-}
-
-fn turns(memory: &Memory) -> Slots {
-    let pieces = (0_u8..).zip(&memory.turns).map(|(place, turn)| match turn {
-        Turn::Gossip => Piece::new(place, "G", Tone::Candidate),
-        Turn::Request => Piece::new(place, "R", Tone::Good),
-        Turn::Idle => Piece::default().id(place).fill(Fill::Empty),
-    });
-    places(pieces, TURNS_KEPT).is_stretched(true)
 }
 
 fn gossip(cluster: &Cluster<'_, StateGossip>) -> Level {

@@ -3,7 +3,7 @@
 use super::params::{ARRIVAL, Command, DAMAGE_BELIEVED, GOSSIP, USUAL_MS};
 use super::promises::{self, Service, agree, gossip_share, running};
 use super::report::{Parcel, Report};
-use super::{Memory, OPERATOR, StateGossip, Totals, Turn, scene, servers};
+use super::{Memory, StateGossip, Totals, Turn, scene, servers};
 use crate::common::text::percent;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
@@ -21,7 +21,7 @@ impl Observe for StateGossip {
     const LIVENESS: &'static [Liveness] = promises::LIVENESS;
 
     fn layout(nodes: u16, _: &Params) -> Layout {
-        Layout::star(OPERATOR, nodes).with_talk_among(1..nodes)
+        Layout::ring(nodes)
     }
     fn cast(_: u16, _: &Params) -> Cast {
         const CAST: &[Actor] =

@@ -3,7 +3,7 @@
 use super::attack::{State, mined_on};
 use super::params::{Strategy, strategy};
 use super::rules::branch;
-use super::{Block, Chain, Message, Stable};
+use super::{Block, BlockId, Chain, Message, Stable};
 use crate::common::scene::{hue, meaning, sent};
 use engine::sim::scene::{Fill, Lanes, Piece, Pin, Scene, Seat};
 use engine::sim::{Cluster, NodeId, Tone, Trace};
@@ -63,7 +63,8 @@ fn branches(disks: &[&Stable], lowest: u32) -> [Vec<Block>; 2] {
 }
 
 fn id(block: &Block) -> u64 {
-    (u64::from(block.height) << 32) + u64::from(block.id.digest)
+    let BlockId { number, miner, digest } = block.id;
+    (u64::from(number) << 40) + (u64::from(miner.0) << 32) + u64::from(digest)
 }
 
 /// A block with its miner, or at the height of the `payment` with whether it holds that.

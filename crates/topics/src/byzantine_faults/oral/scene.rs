@@ -4,7 +4,7 @@ use super::path::Path;
 use super::rules::weigh;
 use super::show::{decisions, loyal, tone};
 use super::{COMMANDER, Oral, params};
-use crate::common::scene::{asking, single};
+use crate::common::scene::asking;
 use engine::sim::scene::{Fill, Knob, Piece, Scene, Seat, Slots};
 use engine::sim::{Cluster, NodeId, Tone};
 
@@ -12,19 +12,13 @@ pub fn scene(cluster: &Cluster<'_, Oral>) -> Scene {
     let (mut scene, generals, settings) = (Scene::default(), cluster.nodes(), cluster.params());
     let (ordered, direct) = (params::order(settings), Path::from(COMMANDER));
     let is_loyal = loyal(cluster, COMMANDER).is_some();
-    if is_loyal {
-        scene.put(
-            Seat::Node(COMMANDER),
-            single(Piece::new(0_u8, ordered, tone(ordered)).under("its order")),
-        );
-    }
     for (node, disk) in cluster.ids().skip(1).filter_map(|node| Some((node, cluster.disk(node)?))) {
         let said = cluster.ids().filter(|from| *from != node).filter_map(|from| {
             let path = if from == COMMANDER { direct } else { direct.via(from) };
             let piece = match disk.heard.get(&path) {
                 None if disk.decided.is_none() => return None,
                 None => Piece::new(from.0, "nothing", Tone::Neutral).fill(Fill::Empty),
-                Some(None) => Piece::new(from.0, "forged", Tone::Bad).fill(Fill::Struck),
+                Some(None) => Piece::new(from.0, "forged", Tone::Bad).fill(Fill::Outline),
                 Some(Some(said)) => {
                     let is_weighed = from != COMMANDER && disk.decided.is_some();
                     let order = if is_weighed {

@@ -76,6 +76,9 @@ fn certificate(entry: &Entry, needs: usize) -> Slots {
 
     let count = matching.len();
     let label = match entry.request {
+        Some(request) if entry.stage == Stage::Committed && count < needs => {
+            format!("committed {request} early")
+        }
         Some(request) if entry.stage == Stage::Committed => format!("committed {request}"),
         Some(request) => format!("{request}: {count} of {needs} {noun}"),
         None => "no proposal yet".to_owned(),

@@ -59,7 +59,10 @@ fn results(breaker: &Breaker) -> impl Iterator<Item = Piece> {
 
 fn window(breaker: &Breaker, settings: &Settings) -> Slots {
     let Results { calls, failed, .. } = breaker.seen();
-    let label = format!("{failed} of {calls} failed (opens at {}%)", settings.failed_percent);
+    let label = match calls {
+        0 => format!("opens at {}% failed", settings.failed_percent),
+        _ => format!("{failed} of {calls} failed (opens at {}%)", settings.failed_percent),
+    };
     latest(results(breaker), RESULTS_MAX).is_round(true).label(label)
 }
 

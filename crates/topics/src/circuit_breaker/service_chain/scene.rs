@@ -21,7 +21,7 @@ const CALLS_MAX: usize = 120;
 const WAITS: Tone = Tone::Leader;
 
 pub fn staging(nodes: u16) -> Staging {
-    let seats = if nodes <= ROOMY_MAX { Seats::Inside(140, 124) } else { Seats::Outside(130, 56) };
+    let seats = if nodes <= ROOMY_MAX { Seats::Inside(150, 92) } else { Seats::Outside(130, 56) };
     Staging::default().seats(seats).has_knobs(true)
 }
 

@@ -1,21 +1,18 @@
 //! Below the nodes: the server's last subtraction, and its timings and average for each resolver.
 
-use super::rules::TIMINGS_KEPT;
 use super::show::{average, duration, is_negative, rounded_ms, server, visitor};
-use super::{FIRST_RESOLVER, SERVER, Timing, Upstream, UpstreamTiming, VISITOR};
-use crate::common::scene::{clock_at, or_blank, places, row, single};
+use super::{SERVER, Timing, Upstream, UpstreamTiming, VISITOR};
+use crate::common::scene::clock_at;
 use engine::sim::scene::{Board, Fill, Knob, Piece, Scene, Seat, Slots, Staging};
-use engine::sim::{Choice, Cluster, NodeId, Status, Tone};
+use engine::sim::{Choice, Cluster, NodeId, Status, Tone, list};
 
 /// The reading of a wall clock that is shown as midnight.
 const MIDNIGHT_US: i64 = 3_000_000;
 const DAY_MS: i64 = 86_400_000;
 const LEAP_US: i64 = 1_000_000;
-const ROW_HEIGHT: u16 = 60;
 
-pub fn staging(nodes: u16) -> Staging {
-    let rows = 1 + nodes.saturating_sub(FIRST_RESOLVER);
-    Staging::default().board(Board::Below(ROW_HEIGHT * rows)).has_knobs(true)
+pub fn staging() -> Staging {
+    Staging::default().board(Board::Below(108)).has_knobs(true)
 }
 
 pub fn scene(cluster: &Cluster<'_, UpstreamTiming>, now_us: u64) -> Scene {
@@ -24,14 +21,14 @@ pub fn scene(cluster: &Cluster<'_, UpstreamTiming>, now_us: u64) -> Scene {
     let server = server(cluster);
     let last = server.and_then(|server| server.last);
     scene.put(Seat::Board, subtraction(last, clock_at(cluster, SERVER, now_us)));
-    for index in 0..cluster.nodes().saturating_sub(FIRST_RESOLVER) {
-        let upstream = server.and_then(|server| server.upstreams.get(usize::from(index)));
-        let drawing = upstream.map(|upstream| {
-            let name = brief_name(cluster, upstream.resolver);
-            row([(2, stored_average(upstream, &name).into()), (3, timings(upstream, &name).into())])
-        });
-        scene.put(Seat::Board, or_blank(drawing));
-    }
+    let upstreams = server.iter().flat_map(|server| &server.upstreams);
+    let averages =
+        Slots::default().pieces(Vec::from_iter(upstreams.map(|one| stored_average(cluster, one))));
+    scene.put(
+        Seat::Board,
+        averages.is_stretched(true).label("the server picks a resolver by these averages"),
+    );
+
     let failures =
         visitor(cluster).map(|visitor| visitor.failed_in_a_row).filter(|count| *count > 1);
     scene.harms.extend(failures.map(|count| (VISITOR, format!("{count} errors"))));
@@ -84,7 +81,7 @@ fn subtraction(last: Option<Timing>, wall_us: i64) -> Slots {
         ]
     });
     let label = format!("last lookup (the server’s clock now shows {})", time_of_day(wall_us));
-    places(pieces, 3).is_stretched(true).label(label)
+    Slots::default().pieces(Vec::from_iter(pieces)).is_stretched(true).label(label)
 }
 
 /// A timing that a jump has spoiled is the harm, and one that withstood a jump is lit.
@@ -98,17 +95,11 @@ fn fill(timing: Timing) -> Fill {
     }
 }
 
-fn timings(upstream: &Upstream, name: &str) -> Slots {
-    let pieces = upstream.timings.iter().map(|timing| {
-        Piece::new(timing.lookup.query, duration(timing.took_us()), Tone::Neutral)
-            .fill(fill(*timing))
-    });
-    places(pieces, TIMINGS_KEPT).is_stretched(true).label(format!("the server’s timings of {name}"))
-}
-
-fn stored_average(upstream: &Upstream, name: &str) -> Slots {
-    let text = format!("{name}: average {}", average(upstream));
-    let piece =
-        Piece::new(0_u8, text, Tone::Follower).filled_if(!is_negative(upstream), Fill::Harm);
-    single(piece).is_stretched(true).label("used to pick a resolver")
+/// A resolver's average, above its last timings.
+fn stored_average(cluster: &Cluster<'_, UpstreamTiming>, upstream: &Upstream) -> Piece {
+    let text = format!("{}: {}", brief_name(cluster, upstream.resolver), average(upstream));
+    let timings = upstream.timings.iter().map(|timing| duration(timing.took_us()));
+    Piece::new(upstream.resolver.0, text, Tone::Follower)
+        .under(list(timings, "no timings yet"))
+        .filled_if(!is_negative(upstream), Fill::Harm)
 }

@@ -126,8 +126,8 @@ impl Observe for UpstreamTiming {
         ];
         Cast::new(CAST)
     }
-    fn staging(nodes: u16, _: &Params) -> Staging {
-        scene::staging(nodes)
+    fn staging(_: u16, _: &Params) -> Staging {
+        scene::staging()
     }
     fn scene(cluster: &Cluster<'_, Self>, _: &Truth, _: &Trace, now_us: u64) -> Scene {
         scene::scene(cluster, now_us)

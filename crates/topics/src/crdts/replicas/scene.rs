@@ -8,7 +8,7 @@ use super::params::Way;
 use super::past::Past;
 use super::replica::Replica;
 use super::show::shown;
-use crate::common::scene::{arrived, asking, hue, latest};
+use crate::common::scene::{arrived, asking, hue, latest, places, single};
 use engine::sim::scene::{Fill, Knob, Piece, Scene, Seat, Slots, Typing};
 use engine::sim::{Cluster, NodeId, Tone, Trace, list};
 
@@ -42,11 +42,12 @@ pub fn scene(cluster: &Cluster<'_, Replicas>, past: &Past, trace: &Trace) -> Sce
             Some(false) => {
                 let (value, (due, _)) = (small.g_counter.value(), story.counts(&replica.seen));
                 let slot = |of: NodeId| {
-                    Piece::new(of.0, small.g_counter.of(of.0), hue(of.0))
-                        .under(format!("replica {of}"))
+                    Piece::new(of.0, small.g_counter.of(of.0), hue(of.0)).under(format!("by {of}"))
                 };
                 let slots = Slots::default().pieces(Vec::from_iter(cluster.ids().map(slot)));
-                scene.put(seat, slots.label(format!("counter: {value} in all")));
+                let sum = Piece::new(0_u8, format!("sum: {value}"), Tone::Neutral);
+                scene.put(seat, slots);
+                scene.put(seat, single(sum.filled_if(value == due, Fill::Harm)));
                 scene.harms.extend(
                     (value != due).then(|| (node, format!("shows {value}, should be {due}"))),
                 );
@@ -73,19 +74,25 @@ fn tags(replica: &Replica) -> Slots {
             element,
             hue(tag.replica),
         )
-        .under(if is_removed { "removed".to_owned() } else { format!("added by {}", tag.replica) })
+        .under(if is_removed { String::new() } else { format!("added by {}", tag.replica) })
         .filled_if(!is_removed, Fill::Struck)
     });
-    latest(tags, SHOWN).label(format!("OR-Set: {}", list(set.value(), "empty")))
+    contents("OR-Set", tags, set.value())
 }
 
 fn two_phase(replica: &Replica) -> Slots {
     let (ever, set) = (replica.data.small.g_set.value(), &replica.data.small.two_phase_set);
     let elements = (0_u64..).zip(ever).map(|(id, element)| {
-        let piece = Piece::new(id, element, Tone::Neutral);
-        if set.contains(element) { piece } else { piece.under("removed").fill(Fill::Struck) }
+        Piece::new(id, element, Tone::Neutral).filled_if(set.contains(element), Fill::Struck)
     });
-    latest(elements, SHOWN).label(format!("2P-Set: {}", list(set.value(), "empty")))
+    contents("2P-Set", elements, set.value())
+}
+
+/// What a set keeps, above its name and its elements. An empty set keeps one free place.
+fn contents(name: &str, pieces: impl Iterator<Item = Piece>, elements: Vec<&str>) -> Slots {
+    let pieces = Vec::from_iter(pieces);
+    let count = pieces.len().clamp(1, SHOWN);
+    places(pieces, count).label(format!("{name}: {}", list(elements, "empty")))
 }
 
 /// The operations of others, in the order in which they first arrived.

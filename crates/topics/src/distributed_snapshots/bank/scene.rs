@@ -66,15 +66,16 @@ fn sheet(cluster: &Cluster<'_, Bank>, cut: &Cut) -> Sheet {
     let words = |amount: Option<u32>| amount.map_or_else(String::new, |amount| amount.to_string());
     let mut rows = Vec::from_iter(rows.into_iter().map(|(name, amount)| (name, words(amount))));
     // A right snapshot may show a moment that never was. Then the moments that were stand below it.
-    if whole.is_some_and(|whole| {
+    let never_was = whole.is_some_and(|whole| {
         total == money && !cut.is_partial && !cut.passed.contains(&whole.accounts)
-    }) {
-        let names = std::iter::once("real balances").chain(std::iter::repeat("and earlier"));
+    });
+    if never_was {
+        let names = std::iter::once("real, at one time").chain(std::iter::repeat("at another"));
         let passed = names.zip(cut.passed.iter().rev().take(MOMENTS_SHOWN));
         rows.extend(passed.map(|(name, accounts)| (name.to_owned(), list(accounts, ""))));
     }
     Sheet::default()
-        .title("The snapshot")
+        .title(if never_was { "A moment that never was" } else { "The snapshot" })
         .rows(rows)
         .total((name, if cut.number == 0 { String::new() } else { total.to_string() }))
         .tone(if is_complete && total != money { Tone::Bad } else { Tone::Neutral })

@@ -107,7 +107,7 @@ impl Observe for Bank {
         view.countdown(Wait::Pay)
     }
     fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().seats(Seats::Inside(92, 46)).board(Board::Right(170)).has_knobs(true)
+        Staging::default().seats(Seats::Inside(80, 40)).board(Board::Right(170)).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, _: &Trace, _: u64) -> Scene {
         super::scene::scene(cluster, ghost)

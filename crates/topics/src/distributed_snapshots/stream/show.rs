@@ -122,7 +122,7 @@ impl Observe for Stream {
             return NodeView::default();
         };
         match memory {
-            Memory::Source(source) => NodeView::new(format!("next {}", source.offset))
+            Memory::Source(source) => NodeView::new(format!("{} sent", source.offset))
                 .memory("offset", source.offset, "The next record that it sends.")
                 .countdown(Wait::Emit),
             Memory::Counter(counter) => {

@@ -25,7 +25,7 @@ pub fn scene(cluster: &Cluster<'_, Outbox>) -> Scene {
             .outbox
             .iter()
             .map(|number| order(*number, 1).filled_if(shop.sent.contains(number), Fill::Outline));
-        if cluster.params().on(ONE_TRANSACTION) {
+        if cluster.params().on(ONE_TRANSACTION) && !shop.outbox.is_empty() {
             scene.put(Seat::Node(SHOP), latest(events, SHOWN).label("its outbox"));
         }
     }

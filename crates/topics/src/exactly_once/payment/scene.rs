@@ -12,7 +12,7 @@ use engine::sim::{Choice, Cluster, NodeId, Timers, Tone, Trace};
 const SHOWN: usize = 3;
 
 pub fn staging(nodes: u16) -> Staging {
-    Staging::default().seats(Seats::Inside(150, if nodes <= 2 { 128 } else { 92 })).has_knobs(true)
+    Staging::default().seats(Seats::Inside(150, if nodes <= 2 { 108 } else { 92 })).has_knobs(true)
 }
 
 pub fn scene(cluster: &Cluster<'_, Payment>, trace: &Trace) -> Scene {
@@ -87,7 +87,7 @@ fn tries(cluster: &Cluster<'_, Payment>, shop: NodeId, trace: &Trace) -> Slots {
             Piece::new(*cause, format!("try {count}"), hue(order.number)).under(under)
         },
     );
-    latest(pieces, SHOWN).label("requests")
+    latest(pieces, SHOWN).label(if charges.is_empty() { "no requests" } else { "requests" })
 }
 
 /// The key of a retry that has just met its own is lit. Keys that are missing stand first.
@@ -110,7 +110,9 @@ fn keys(cluster: &Cluster<'_, Payment>, service: &Service, trace: &Trace) -> Slo
         if is_met(key, stored.charge.order) { piece.under("again").fill(Fill::Lit) } else { piece }
     });
     let missing = unstored_key(cluster, service).into_iter().chain(expired_key(trace));
-    latest(missing.chain(pieces), SHOWN).label("stored keys")
+    let slots = latest(missing.chain(pieces), SHOWN);
+    let label = if slots.pieces.is_empty() { "no stored keys" } else { "stored keys" };
+    slots.label(label)
 }
 
 /// Stands for the key of a charge that was committed without it.

@@ -109,7 +109,7 @@ fn beats(
     });
     let last_us = now_us as f64 - silence_us as f64;
     let (last, end) = (place(last_us), place(last_us + allowed_us));
-    let streak = format!("{} since a mistake", several(watch.in_a_row as usize, "heartbeat"));
+    let streak = format!("{} in time", several(watch.in_a_row as usize, "heartbeat"));
     let is_trusted = watch.suspected_us.is_none();
     let bands = [
         Band::default().ends((0.0, last)).label(if is_trusted { streak } else { String::new() }),

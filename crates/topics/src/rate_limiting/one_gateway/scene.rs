@@ -93,7 +93,7 @@ fn window(cluster: &Cluster<'_, OneGateway>, record: &Record, now_us: i64) -> La
                 format!("old window: {}", counts[0]),
                 Tone::Follower,
             ),
-            fixed((border, 1.0), format!("new window: {}", counts[1]), Tone::Leader),
+            fixed((border, 1.0), format!("new: {}", counts[1]), Tone::Leader),
         ]);
     }
     lanes

@@ -12,7 +12,9 @@ use yew::prelude::*;
 const NAMED_MAX: usize = 12;
 /// With more places than this, their arcs are too short for a mark at the end.
 const MARKED_MAX: usize = 200;
-/// How many keys may lie above each other.
+/// The least distance of two places that show names.
+const NAMES_APART: f32 = 20.0;
+/// How many keys or names may lie above each other.
 const DEPTH: usize = 5;
 
 pub fn draw(ring: &Ring, area: Area, pen: &Pen<'_>) -> Html {
@@ -38,27 +40,29 @@ pub fn draw(ring: &Ring, area: Area, pen: &Pen<'_>) -> Html {
         .map(|(tone, data)| html! { <g data-tone={tone}>{ path("ring-band", data) }</g> });
     let is_named = ring.places.len() <= NAMED_MAX;
     let names = pen.picture.key.arranged.names;
-    let places = ring.places.iter().filter(|_| ring.places.len() <= MARKED_MAX).map(|(at, node, tone)| {
+    let marked = if ring.places.len() <= MARKED_MAX { &ring.places[..] } else { &[] };
+    let marks = spread(
+        marked.iter().map(|(at, ..)| *at),
+        middle,
+        radius,
+        if is_named { NAMES_APART } else { 0.0 },
+    );
+    let places = marked.iter().zip(marks).map(|((at, node, tone), mark)| {
         html! {
-            <g key={at.to_bits()} class="ring-place" data-tone={tone_name(*tone)} transform={translate(turned(middle, radius, *at))}>
+            <g key={at.to_bits()} class="ring-place" data-tone={tone_name(*tone)} transform={translate(mark)}>
                 { circle(if is_named { "ring-token" } else { "ring-pin" }, px(if is_named { 12.0 } else { 2.5 })) }
                 if is_named { { label(Point::default(), 24.0, &names.short(*node)) } }
             </g>
         }
     });
     let dot = (radius * 5.5 / ring.pieces.len().max(1) as f32).clamp(5.0, 11.0);
-    let mut taken: Vec<Point> = Vec::new();
-    let placed = ring.pieces.iter().map(|(at, piece)| {
-        let mut spots =
-            (0..DEPTH).map(|depth| turned(middle, radius - 19.0 - depth as f32 * dot, *at));
-        let first = turned(middle, radius - 19.0, *at);
-        let spot = spots
-            .find(|spot| taken.iter().all(|other| other.distance(*spot) >= dot))
-            .unwrap_or(first);
-        taken.push(spot);
-        (piece, Area::around(spot, dot, dot))
-    });
-    let pieces = piece::all(placed.collect::<Vec<_>>(), Form::Round);
+    let spots = spread(ring.pieces.iter().map(|(at, _)| *at), middle, radius - 19.0, dot);
+    let placed = ring
+        .pieces
+        .iter()
+        .zip(spots)
+        .map(|((_, piece), spot)| (piece, Area::around(spot, dot, dot)));
+    let pieces = piece::all(placed, Form::Round);
     let tip = turned(middle, radius * 0.3, 0.12);
     let clockwise = arc(middle, radius * 0.3, (-0.12, 0.12))
         + &format!("M{} {}m-8-2l8 2l-2-8", px(tip.x.into()), px(tip.y.into()));
@@ -82,4 +86,15 @@ pub fn draw(ring: &Ring, area: Area, pen: &Pen<'_>) -> Html {
         ))
     });
     html! { <>{ described("hash-ring", words, parts) }{ layer("grips", grips) }</> }
+}
+
+/// Points on a circle at these turns. One that would be nearer than `apart` to another moves inward.
+fn spread(turns: impl Iterator<Item = f64>, middle: Point, radius: f32, apart: f32) -> Vec<Point> {
+    let mut taken: Vec<Point> = Vec::new();
+    for at in turns {
+        let mut spots = (0..DEPTH).map(|depth| turned(middle, radius - depth as f32 * apart, at));
+        let free = spots.find(|spot| taken.iter().all(|other| other.distance(*spot) >= apart));
+        taken.push(free.unwrap_or_else(|| turned(middle, radius, at)));
+    }
+    taken
 }
