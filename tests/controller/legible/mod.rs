@@ -17,12 +17,14 @@ use presenter::action::{Action, Lit};
 use presenter::controller::Input;
 use presenter::run::Run;
 use presenter::stage::arrangement::Arrangement;
-use presenter::stage::picture::{Key, Picture, Spot, paint};
+use presenter::stage::picture::{Going, Key, Picture, Spot, paint};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-const SCREENS: [(&str, (f32, f32)); 2] = [("laptop", (720.0, 470.0)), ("phone", (390.0, 524.0))];
+const SCREENS: [(&str, (f32, f32)); 2] = [("laptop", (723.0, 484.0)), ("phone", (390.0, 526.0))];
+/// How much of that height a panel below the stage takes.
+const PANEL: f32 = 210.0;
 /// The real time between two looks.
 const GLANCE_MS: f64 = 900.0;
 /// Up to this many messages that are not routine all have room for their names.
@@ -39,7 +41,7 @@ impl Faults {
         for _ in 0..=(most_ms / GLANCE_MS) as usize {
             let mut run = page.run.handle();
             run.featured = page.featured();
-            faults.look(&run);
+            faults.look(&run, if page.showing.below().is_some() { PANEL } else { 0.0 });
             if !page.look.playing {
                 break;
             }
@@ -57,7 +59,7 @@ impl Faults {
         let mut faults = Faults::default();
         for stride in 1..15 {
             let goes_on = (0..stride * stride).all(|_| timeline.borrow_mut().step().unwrap());
-            faults.look(&Run::new(&timeline, &scenario, 0, None, &Rc::default()));
+            faults.look(&Run::new(&timeline, &scenario, 0, None, &Rc::default()), 0.0);
             if !goes_on {
                 break;
             }
@@ -65,14 +67,14 @@ impl Faults {
         faults
     }
 
-    fn look(&mut self, run: &Run) {
+    fn look(&mut self, run: &Run, panel: f32) {
         // A crowd is drawn as dots, without text.
         if Layout::is_crowd(run.scenario.nodes) {
             return;
         }
 
-        for (screen, size) in SCREENS {
-            let picture = picture(run, size);
+        for (screen, (width, height)) in SCREENS {
+            let picture = picture(run, (width, height - panel));
             let spots = picture.spots(run.timeline().now_us());
             let html =
                 layers::view(&Pen::still(&picture, &picture.scene), &spots, &Moving::default());
@@ -118,8 +120,9 @@ fn left_out(picture: &Picture, spots: &[Spot]) -> Option<&'static str> {
     let Key { arranged, run, .. } = &picture.key;
     let has_seats = arranged.nodes().all(|node| arranged.seat(node).is_some());
     let harms = picture.tags(&picture.scene).iter().filter(|tag| tag.class == "harm").count();
-    let featured =
-        picture.messages.iter().zip(spots).filter(|(message, _)| !run.is_routine(message.mark.id));
+    let featured = picture.messages.iter().zip(spots).filter(|(message, _)| {
+        !run.is_routine(message.mark.id) && message.motion.going != Going::Waiting
+    });
     let are_dots = Vec::from_iter(featured.map(|(_, spot)| spot.is_dot));
 
     match () {

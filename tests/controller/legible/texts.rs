@@ -53,10 +53,10 @@ fn text(node: Node) -> Option<Text> {
     let size = number(node, "font-size").unwrap_or(FONT_SIZE_MIN);
     let width = text_width(&words, size);
 
-    let to_middle = match class.rsplit(' ').next() {
-        Some("note-start") => width / 2.0,
-        Some("note-end") => -width / 2.0,
-        _ => 0.0,
+    let to_middle = match () {
+        () if class.contains("note-start") => width / 2.0,
+        () if class.contains("note-end") => -width / 2.0,
+        () => 0.0,
     };
     let middle = corner(node).plus(to_middle, -0.35 * size);
     let area = on_stage(node, Area::around(middle, width, size));

@@ -27,6 +27,8 @@ const PILL: (f32, f32) = (80.0, 22.0);
 const LANE: f32 = 12.0;
 /// The least gap between two cards with names.
 pub(super) const GAP: f32 = 8.0;
+/// Drawings hang outside only if they leave the ring of nodes this high.
+const RING_HEIGHT_MIN: f32 = 130.0;
 /// What it costs if cards overlap or leave the stage.
 const UNFIT: f32 = 10_000.0;
 
@@ -89,6 +91,7 @@ impl Arrangement {
         let has_lanes = trial.staging.board == Board::Across && trial.line_up(world.groups());
         if !has_lanes {
             trial.choose(&layout.shape, world);
+            trial.uncover_links(&layout.shape, world);
         }
 
         trial.groups = world.groups().to_vec();
@@ -101,7 +104,9 @@ impl Arrangement {
     }
     /// Takes the best card and the best variant of a shape.
     fn choose(&mut self, shape: &Shape, world: &World) {
-        let plain = Card::sizes(!world.algorithm().items().is_empty());
+        // A board beside the nodes shows what they hold.
+        let has_board = self.board.is_some() && !self.has_whole_board();
+        let plain = Card::sizes(!has_board && !world.algorithm().items().is_empty());
         let mut best_score = f32::MIN;
         let mut best = self.clone();
 
@@ -120,6 +125,19 @@ impl Arrangement {
             }
         }
         *self = best;
+    }
+    /// Bends columns into a ring if they hide a link, and the ring is better.
+    fn uncover_links(&mut self, shape: &Shape, world: &World) {
+        let Shape::Columns(columns) = shape else { return };
+        if !self.draws_all_links() || self.hidden_links() == 0 {
+            return;
+        }
+
+        let mut ring = self.clone();
+        ring.choose(&Shape::Ring(columns.concat()), world);
+        if ring.score() > self.score() {
+            *self = ring;
+        }
     }
     /// The shapes in which each group stands together, from the one that moves the nodes least.
     fn parted_shapes(&self, shape: &Shape) -> Vec<Shape> {
@@ -142,7 +160,22 @@ impl Arrangement {
     }
     /// The pieces of a partition's crack.
     pub fn cracks(&self) -> Vec<(Point, Point)> {
-        borders(&self.places, &self.groups, self.floor.right, self.floor.bottom)
+        // In a flattened ring, the borders would reach across links. So it is made round first.
+        let span = |of: fn(&Point) -> f32| {
+            let all = || self.places.iter().map(of);
+            all().fold(0.0, f32::max) - all().fold(f32::MAX, f32::min) + 1.0
+        };
+        let stretch = (span(|at| at.x) / span(|at| at.y)).clamp(0.3, 4.0);
+        let round = Vec::from_iter(self.places.iter().map(|at| Point::new(at.x, at.y * stretch)));
+
+        let borders = borders(&round, &self.groups, self.floor.right, self.floor.bottom * stretch);
+        let flat = |at: Point| Point::new(at.x, at.y / stretch);
+        borders.into_iter().map(|(a, b)| (flat(a), flat(b))).collect()
+    }
+    /// After which fraction of a track a message is lost: at the crack, or else half way.
+    pub(super) fn place_of_loss(&self, track: &Track) -> f32 {
+        let cracks = if self.places.len() <= SLIDING_MAX { self.cracks() } else { Vec::new() };
+        track.first_crossing(&cracks).unwrap_or(0.5)
     }
     /// Whether the crack crosses a link within a group.
     pub fn is_cracked_wrongly(&self) -> bool {
@@ -241,13 +274,17 @@ impl Arrangement {
         let Area { right: width, bottom: height, .. } = self.floor;
         let margin = if width < 480.0 { RIM + 2.0 } else { width * 0.03 };
         let rim = if self.card.has_name() { RIM } else { 0.0 };
+        // On a phone, the promise may take a third line.
+        let rim = if self.stage.bottom > self.stage.right { 2.0 * rim } else { rim };
         let bottom = height - self.card.overhang - 6.0;
         let field = Area { left: margin, top: BAND + rim, right: width - margin, bottom };
         let outside = self.card.hangs.map_or(0.0, |(_, height)| height);
         let field = field.grown(-self.card.width / 2.0, -self.card.height / 2.0 - outside);
         let (middle, reach) =
             (field.middle(), Point::new(field.width() / 2.0, field.height() / 2.0));
-        if variant > 0 && reach.x.min(reach.y) < 0.0 {
+        let is_flattened =
+            outside > 0.0 && self.places.len() > 2 && field.height() < RING_HEIGHT_MIN;
+        if is_flattened || (variant > 0 && reach.x.min(reach.y) < 0.0) {
             return None;
         }
         let (offsets, cost) = match shape {
@@ -279,23 +316,32 @@ impl Arrangement {
         if !self.draws_all_links() {
             return self.card.worth;
         }
-        let (mut sum, mut least, mut crossing) = (0.0, 50.0f32, 0.0);
+        let mut sum = 0.0;
+        let mut least = 50.0_f32;
         for (a, b) in &self.links {
             let track = self.way(*a, *b).clear_of(self.ends(*a, *b), PILL);
-            let room = track.length().clamp(-50.0, 120.0);
-            (sum, least) = (sum + room, least.min(room));
-            let line = self.line(*a, *b);
-            let mut others = self.nodes().filter(|n| n != a && n != b);
-            if others.any(|node| within(line, &self.body(node).grown(4.0, 4.0)).is_some()) {
-                crossing += 1.0;
-            }
+            let room = track.length().clamp(-100.0, 120.0);
+            sum += room;
+            least = least.min(room);
         }
+
+        let hidden = self.hidden_links() as f32;
         let links = self.links.len().max(1) as f32;
         // Among many links, some are bound to be short.
         let least = least * if links > 12.0 { 0.4 } else { 0.9 };
         // A wide stage can afford large cards.
         let worth = self.card.worth * if self.stage.right < 560.0 { 1.0 } else { 1.5 };
-        worth + 0.8 * sum / links + least - 400.0 * crossing / links
+        worth + 0.8 * sum / links + least - 400.0 * hidden / links - 70.0 * hidden.min(1.0)
+    }
+
+    /// How many links pass behind a node.
+    fn hidden_links(&self) -> usize {
+        let is_hidden = |(a, b): &&(NodeId, NodeId)| {
+            let line = self.line(*a, *b);
+            let mut others = self.nodes().filter(|node| node != a && node != b);
+            others.any(|node| within(line, &self.body(node).grown(4.0, 4.0)).is_some())
+        };
+        self.links.iter().filter(is_hidden).count()
     }
 }
 

@@ -83,6 +83,16 @@ impl Track {
         self.start.toward(self.end, t)
     }
 
+    /// After which fraction of the way it first meets one of these lines.
+    pub fn first_crossing(&self, lines: &[(Point, Point)]) -> Option<f32> {
+        let crossed = lines.iter().filter(|(a, b)| cross(self.start, self.end, *a, *b));
+        let fractions = crossed.map(|(a, b)| {
+            let side = |at: Point| (b.x - a.x) * (at.y - a.y) - (b.y - a.y) * (at.x - a.x);
+            side(self.start) / (side(self.start) - side(self.end))
+        });
+        fractions.reduce(f32::min)
+    }
+
     /// Negative if the message is too large for the gap between the two nodes.
     pub fn length(&self) -> f32 {
         (self.end.x - self.start.x) * self.way.x + (self.end.y - self.start.y) * self.way.y

@@ -12,7 +12,8 @@ const GAP: f32 = 2.0;
 const TRIES_MAX: usize = 60;
 /// How far on both sides of a link its messages pass.
 const WIRE: f32 = 14.0;
-/// How many pixels a thing moves to get off one link, and to stay on its side of a partition.
+/// How many pixels a thing moves to get off a link or away from what it does not belong to, and to
+/// stay on its side of a partition.
 const WIRE_COST: f32 = 90.0;
 const CRACK_COST: f32 = 400.0;
 
@@ -113,7 +114,9 @@ impl Room {
         let passed = area.grown(WIRE, WIRE);
         let wires = self.wires.iter().filter(|wire| within(**wire, &passed).is_some());
         let cracks = self.cracks.iter().filter(|(a, b)| cross(owner, area.middle(), *a, *b));
-        WIRE_COST * wires.count() as f32 + CRACK_COST * cracks.count() as f32
+        let strangers =
+            self.taken.iter().filter(|other| other.distance(owner) > 0.0 && other.meets(&passed));
+        WIRE_COST * (wires.count() + strangers.count()) as f32 + CRACK_COST * cracks.count() as f32
     }
 }
 

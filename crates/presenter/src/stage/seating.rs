@@ -16,7 +16,7 @@ const ROW: (f32, f32) = (24.0, 150.0);
 /// The widest gap between the rows of two sides of a partition.
 const SIDES_APART_MAX: f32 = 140.0;
 /// The gap between a card and the drawings that hang at it.
-const HANG: f32 = 4.0;
+const HANG: f32 = 6.0;
 /// The room to the left of lanes, for the arcs of their links.
 const ARCS: f32 = 22.0;
 /// A stage of at least this width is wide.
@@ -29,7 +29,7 @@ pub fn divide(stage: Area, staging: &Staging) -> (Area, Option<Area>) {
     let board = Area { top: BAND + 2.0, bottom: floor.bottom - 4.0, ..floor.grown(-MARGIN, 0.0) };
     let below = |height: u16| {
         let top = board.bottom - f32::from(height).min(board.height() * 0.36);
-        (Area { bottom: top - 2.0, ..floor }, Some(Area { top, ..board }))
+        (Area { bottom: top - 6.0, ..floor }, Some(Area { top, ..board }))
     };
 
     match staging.board {

@@ -6,7 +6,7 @@ use engine::sim::NodeId;
 use std::f32::consts::{FRAC_PI_2, TAU};
 
 /// How many variants a shape has at most.
-pub const VARIANTS: u8 = 12;
+pub const VARIANTS: u8 = 16;
 
 /// The offsets of nodes from the middle, and a cost for straying from the plain shape.
 type Variant = (Vec<(NodeId, Point)>, f32);
@@ -78,9 +78,10 @@ pub fn ring(around: &[NodeId], reach: Point, variant: u8) -> Option<Variant> {
 }
 
 /// Clockwise from the top, stretched to touch all four sides. Higher variants move nodes from the
-/// sides toward the top and the bottom, or the other way.
+/// sides toward the top and the bottom, or the other way, and the last ones into the corners.
 fn upright_ring(around: &[NodeId], reach: Point, variant: u8) -> Option<Variant> {
-    let skew = *[0.0, 0.12, -0.12, 0.24, -0.24].get(usize::from(variant))?;
+    let skew = *[0.0, 0.12, -0.12, 0.24, -0.24, 0.0, 0.12, -0.12].get(usize::from(variant))?;
+    let widening = if variant >= 5 { 1.5 } else { 1.0 };
     if let [only] = around {
         // The middle may be taken by a hub.
         return Some((vec![(*only, Point::new(reach.x, 0.0))], 0.0));
@@ -100,7 +101,10 @@ fn upright_ring(around: &[NodeId], reach: Point, variant: u8) -> Option<Variant>
         });
     let stretched = |at: Point| {
         let y = (2.0 * at.y - top - bottom) / (bottom - top).max(0.5);
-        Point::new(at.x / right * reach.x, y * reach.y)
+        Point::new((widening * at.x / right).clamp(-1.0, 1.0) * reach.x, y * reach.y)
     };
-    Some((around.iter().copied().zip(points().map(stretched)).collect(), skew.abs() * 40.0))
+    Some((
+        around.iter().copied().zip(points().map(stretched)).collect(),
+        (skew.abs() + widening - 1.0) * 40.0,
+    ))
 }

@@ -10,7 +10,7 @@ use presenter::stage::geometry::{curve, translate};
 use yew::prelude::*;
 
 /// A phone's stage.
-const SIZE: (f32, f32) = (390.0, 320.0);
+const SIZE: (f32, f32) = (390.0, 526.0);
 
 /// The nodes and their links. None is a control, because `assets/replay.js` counts those. Each names
 /// the control that gets its taps (`data-for`).

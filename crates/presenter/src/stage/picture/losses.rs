@@ -46,12 +46,18 @@ pub(super) fn paint_losses(
     let total: u64 = timeline.clock().tallies().iter().map(|tally| tally.lost).sum();
     let recent = || timeline.record().trace.events().rev().map(|event| &**event);
     let dropped = recent().take(DROPPED_EVENTS).filter(|event| event.by_hand);
-    let lost = recent().take(LOST_EVENTS).filter(|event| !event.by_hand);
+    let is_healed = |event: &Event| event.choice() == Some(&Choice::Heal);
+    let lost = recent()
+        .take(LOST_EVENTS)
+        .take_while(|event| !is_healed(event))
+        .filter(|event| !event.by_hand);
 
     let mut marks = Vec::new();
     let mut unmarked = Vec::new();
     for (event, flight) in dropped.chain(lost).filter_map(loss) {
-        let matters = event.by_hand || total <= MARKS_MAX as u64;
+        let is_asked_for =
+            timeline.record().trace.event(flight.cause).is_some_and(|cause| cause.by_hand);
+        let matters = event.by_hand || is_asked_for || total <= MARKS_MAX as u64;
         if !matters || marks.len() == MARKS_MAX {
             unmarked.push((flight.id.from.min(flight.id.to), flight.id.from.max(flight.id.to)));
             continue;
@@ -60,7 +66,8 @@ pub(super) fn paint_losses(
         let mark = mark(&key.arranged, lanes, world, flight);
         let has_arrived =
             !event.by_hand && !flight.will_be_lost && world.status(flight.id.to) == Status::Down;
-        let end = mark.way.at(if has_arrived { 0.85 } else { 0.5 });
+        let end =
+            mark.way.at(if has_arrived { 0.85 } else { key.arranged.place_of_loss(&mark.way) });
         let size = (mark.pill.width.max(50.0), mark.pill.height + LossPicture::WORD);
         if let Some(area) = room.take_off_wire(end, size) {
             let at = area.middle().plus(0.0, -LossPicture::WORD / 2.0);

@@ -150,7 +150,8 @@ fn paint_message(
                 .filter(|_| id.copy > 0)
                 .and_then(|before| before.message(MessageId { copy: 0, ..id }));
             let was = old.or(original).map(|old| old.motion.progress(now_us));
-            start(flight, fate, was, now_us)
+            let to = if fate.1 { key.arranged.place_of_loss(&mark.track) } else { 1.0 };
+            start(flight, fate, was, to, now_us)
         }
     };
     MessagePicture { mark, motion, has_element: true, flight: flight.clone() }
@@ -173,8 +174,10 @@ pub(super) fn mark(
     };
     let label = shortened(&names.within(&algorithm.label(payload)), text, 16.0 * text);
     let mut items = algorithm.carries(payload);
-    // A label of several words has made its point.
-    items.retain(|items| items.count > 0 && !label.contains(' '));
+    // A label of several words has made its point, and a blank token makes none.
+    items.retain(|items| {
+        items.shown.iter().any(|item| !item.sign.is_empty()) && !label.contains(' ')
+    });
     let pill = Pill::new(&label, text, &items);
     let (way, track) = ways(arranged, lanes, flight.id, pill);
     let copy = if copy > 0 { ", a copy" } else { "" };

@@ -51,15 +51,15 @@ impl Motion {
     }
 }
 
-/// The motion of a message that is new, or whose fate has changed. `was`: how far it had come.
+/// The motion of a message that is new, or whose fate has changed. `was` is how far it had come, and
+/// `to` how far it will get.
 pub(super) fn start(
     flight: &Flight,
     (going, is_doomed): (Going, bool),
     was: Option<f32>,
+    to: f32,
     now_us: u64,
 ) -> Motion {
-    // The network loses a message half way.
-    let to = if is_doomed { 0.5 } else { 1.0 };
     let (since_us, ends_us) = (flight.sent_us, flight.ends_us);
     let motion = Motion { going, from: 0.0, to, since_us, ends_us, is_doomed };
     // Messages that lie on the same link line up instead of hiding each other.

@@ -147,8 +147,7 @@ fn paint_node(key: &Key, world: &World, id: NodeId, scene: &Scene) -> (NodePictu
     let beside = if card.is_upright() { 0.0 } else { card.figure + 5.0 };
     let has_figure =
         card.figure > 0.0 && text_width(&name, card.title) + beside <= card.width - 6.0;
-    let is_repeated =
-        arranged.has_lanes() || (arranged.seat(id).is_some() && is_shown(&view.badge, scene, id));
+    let is_repeated = arranged.seat(id).is_some() && is_shown(&view.badge, scene, id);
     let node = NodePicture {
         id,
         at,
@@ -223,7 +222,6 @@ fn texts(drawing: &Drawing) -> Vec<String> {
 pub fn note(world: &World, id: NodeId, role: &Role) -> String {
     match world.status(id) {
         Status::Up => role.label.to_string(),
-        Status::Paused if role.kind == RoleKind::Leader => format!("paused {}", role.label),
         Status::Paused => "paused".to_owned(),
         Status::Down if is_yet_to_start(world, id) => "about to start".to_owned(),
         Status::Down => "crashed".to_owned(),

@@ -1,17 +1,21 @@
 //! Where each message is drawn at a moment, and which of them are dots.
 
-use super::{MessagePicture, Picture};
+use super::{Going, MessagePicture, Picture};
 use crate::action::Selected;
-use crate::stage::geometry::Point;
+use crate::stage::geometry::{Area, Point};
 
 /// The diameter of a message without its label.
 pub const DOT: f32 = 11.0;
 /// More labels than this nobody could read.
 const PILLS_MAX: usize = 12;
+/// More messages than this that wait to be read are a pile of dots.
+const WAITING_MAX: usize = 2;
+/// The height of what rides on a message.
+const CARGO: f32 = 18.0;
 /// More dots than this are a stream, and may lie on each other.
 const DOTS_APART_MAX: usize = 48;
 /// How far a label moves from its way to be read, and a dot to be seen.
-const PILL_DETOUR_MAX: f32 = 130.0;
+const PILL_DETOUR_MAX: f32 = 170.0;
 const DOT_DETOUR_MAX: f32 = 50.0;
 
 /// A message's place at one moment.
@@ -31,8 +35,15 @@ impl Picture {
         let mut pills = vec![None; self.messages.len()];
         for index in self.labeled() {
             let MessagePicture { mark, motion, .. } = &self.messages[index];
-            let wanted = mark.track.at(motion.progress(now_us));
-            pills[index] = room.take_near(wanted, mark.pill.size(), PILL_DETOUR_MAX);
+            let has_cargo = self.scene.cargo.iter().any(|(id, _)| *id == mark.id);
+            let above = if has_cargo { CARGO } else { 0.0 };
+            let wanted = mark.track.at(motion.progress(now_us)).plus(0.0, -above / 2.0);
+            let taken = room.take_near(
+                wanted,
+                (mark.pill.width, mark.pill.height + above),
+                PILL_DETOUR_MAX,
+            );
+            pills[index] = taken.map(|area| Area { top: area.top + above, ..area });
         }
 
         let mut spots = Vec::new();
@@ -58,8 +69,11 @@ impl Picture {
         let is_chosen = |message: &MessagePicture| {
             [self.key.selected, self.key.cued].contains(&Some(Selected::Message(message.mark.id)))
         };
+        let waits = |message: &MessagePicture| message.motion.going == Going::Waiting;
+        let has_pile = self.messages.iter().filter(|message| waits(message)).count() > WAITING_MAX;
         let is_named = |message: &MessagePicture| {
             message.has_element
+                && !(has_pile && waits(message))
                 && self.key.arranged.card.has_name()
                 && !self.key.run.is_routine(message.mark.id)
         };

@@ -1,4 +1,4 @@
-//! Words that stand by themselves: harms, and the labels of switches, regions, and unusual links.
+//! Words that stand by themselves: harms, and the labels of regions and unusual links.
 
 use super::LinkPicture;
 use crate::stage::arrangement::Arrangement;
@@ -6,7 +6,7 @@ use crate::stage::card::{text_width, wrapped};
 use crate::stage::geometry::{Area, Point};
 use crate::stage::room::{Room, Size};
 use crate::tone::tone_name;
-use engine::sim::scene::{Drawing, Region, Scene, Seat};
+use engine::sim::scene::{Region, Scene};
 use engine::sim::{NodeId, Tone};
 
 /// How often the same note is shown. The style of the line says it for further links.
@@ -46,7 +46,7 @@ impl Tag {
 
         let lines = wrapped(words, Tag::TEXT, widest);
         let width = lines.iter().map(|line| text_width(line, Tag::TEXT)).fold(0.0, f32::max);
-        let area = find((width + 12.0, lines.len() as f32 * Tag::LINE + 5.0))?;
+        let area = find((width + 14.0, lines.len() as f32 * Tag::LINE + 5.0))?;
         Some(Tag { class, tone: tone_name(Tone::Neutral), lines, area, foot: None })
     }
 }
@@ -61,15 +61,6 @@ pub(super) fn place_tags(
     let mut tags = Vec::new();
     for (node, words) in &scene.harms {
         tags.extend(harm(arranged, *node, words, room));
-    }
-
-    for (seat, drawing) in &scene.drawings {
-        if let (Seat::Link(a, b), Drawing::Switch(switch)) = (seat, drawing) {
-            let at = arranged.way(*a, *b).at(0.5);
-            tags.extend(Tag::new("switch-note", &switch.label, 90.0, |size| {
-                room.take_off_wire(at, size)
-            }));
-        }
     }
 
     for region in &scene.regions {
@@ -90,8 +81,9 @@ pub(super) fn place_tags(
 
 fn harm(arranged: &Arrangement, node: NodeId, words: &str, room: &mut Room) -> Option<Tag> {
     let body = arranged.taken(arranged.place(node));
-    let tag =
-        Tag::new("harm", words, body.width().max(110.0), |size| room.take_beside(body, size, 5.0))?;
+    let tag = Tag::new("harm", words, arranged.stage.right / 5.0, |size| {
+        room.take_beside(body, size, 5.0)
+    })?;
     Some(Tag { foot: Some(body.nearest(tag.area.middle())), ..tag })
 }
 

@@ -26,7 +26,7 @@ impl Extent {
     fn of(scene: &Scene) -> Self {
         let mut logs = Vec::new();
         scene.drawings.iter().for_each(|(_, drawing)| collect(drawing, &mut logs));
-        let widths = logs.iter().flat_map(|log| &log.pieces).map(piece::width);
+        let widths = logs.iter().flat_map(|log| &log.pieces).map(|piece| piece::width(piece) + 4.0);
         Extent {
             skipped: logs.iter().map(|log| log.skipped).min().unwrap_or(0),
             longest: logs.iter().map(|log| log.length()).max().unwrap_or(0),
@@ -68,7 +68,9 @@ pub fn draw(log: &Log, area: Area, scene: &Scene) -> Html {
     }
 
     let end = x(log.length()) + 4.0;
-    if has_note_line {
+    if log.length() == 0 {
+        parts.push(label(Point::new(area.middle().x, y), area.width(), &log.note));
+    } else if has_note_line {
         parts.push(label_from(Point::new(area.left, y + to_note), area.width() + 4.0, &log.note));
     } else if text_width(&log.note, TEXT) <= area.right - end {
         parts.push(label_from(Point::new(end, y), area.width(), &log.note));

@@ -112,7 +112,7 @@ fn inscription(piece: &Piece, body: Area) -> Html {
         && body.height() >= 2.0 * TEXT + 1.0
         && text_width(&piece.under, 12.0) <= room + 5.0;
     let high = if has_under { body.height() - TEXT } else { body.height() };
-    let size = (high * 0.6).min((room - 4.0) / text_width(&piece.text, 1.0)).clamp(12.0, 22.0);
+    let size = (high * 0.6).min((room - 10.0) / text_width(&piece.text, 1.0)).clamp(12.0, 20.0);
     let text = shortened(&piece.text, size, room);
     if text == "…" {
         return Html::default();

@@ -23,7 +23,12 @@ pub fn wanted_width(slots: &Slots) -> f32 {
 }
 
 pub fn draw(slots: &Slots, area: Area) -> Html {
-    let (all, (area, _)) = (area, with_footer(area, &slots.label));
+    let all = area;
+    let (area, _) = with_footer(all, &slots.label);
+    // Above their node, which is at 0, the pieces stay next to it and the label goes on top.
+    let is_labeled_above = all.bottom < -LINE && area != all;
+    let area = if is_labeled_above { area.shifted(Point::new(0.0, LINE)) } else { area };
+
     let count = slots.pieces.len().max(1);
     let needs = Some(slots.needs).filter(|needs| (1..=count).contains(needs));
     let room = area.width() - needs.map_or(0.0, |_| THRESHOLD);
@@ -53,11 +58,10 @@ pub fn draw(slots: &Slots, area: Area) -> Html {
         columns as f32 * (width + GAP) - GAP + needs.map_or(0.0, |_| THRESHOLD),
         count.div_ceil(columns) as f32 * (height + GAP) - GAP,
     );
-    // The label stands right below the pieces, however much room there is.
-    let (_, footer) = with_footer(
-        Area { bottom: all.bottom.min(whole.bottom + LINE + 2.0), ..all },
-        &slots.label,
-    );
+    // The label stands right by the pieces, however much room there is.
+    let bottom =
+        if is_labeled_above { whole.top - 3.0 } else { all.bottom.min(whole.bottom + LINE + 2.0) };
+    let (_, footer) = with_footer(all.shifted(Point::new(0.0, bottom - all.bottom)), &slots.label);
     let placed = slots.pieces.iter().enumerate().map(|(at, piece)| {
         let beyond = if needs.is_some_and(|needs| at >= needs) { THRESHOLD } else { 0.0 };
         let left = whole.left + (at % columns) as f32 * (width + GAP) + beyond;
