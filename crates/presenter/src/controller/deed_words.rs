@@ -1,6 +1,8 @@
 //! A deed as a sentence, for a lesson that has no caption of its own for it.
 
-use engine::sim::{Choice, CommandCall, Intervention, MessageId, Timeline, World, capital};
+use engine::sim::{
+    Argument, Choice, CommandCall, Intervention, MessageId, Timeline, World, capital,
+};
 use lessons::goal::deed;
 use scenario::deed::Target;
 use scenario::export::{choice_in_words, value_in_words};
@@ -71,6 +73,8 @@ fn request(call: &CommandCall, world: &World) -> String {
     let verb = spec.name.replace('-', " ");
     match &call.arguments[..] {
         [] => verb,
+        [Argument::Text(text)] => format!("{verb} \u{201c}{text}\u{201d}"),
+        [only] if matches!(spec.arguments, [("to", _)]) => format!("{verb} to {only}"),
         [only] => format!("{verb} {only}"),
         several => {
             let named = spec.arguments.iter().zip(several);
