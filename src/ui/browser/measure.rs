@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 /// The size of the stage before it is measured. Prerendering assumes a lesson page on a laptop;
 /// elsewhere the picture is scaled.
-pub const STAGE_AT_FIRST: (f32, f32) = (700.0, 354.0);
+pub const STAGE_AT_FIRST: (f32, f32) = (723.0, 544.0);
 /// The same for the diagram.
 pub const DIAGRAM_AT_FIRST: (f32, f32) = (700.0, 160.0);
 

@@ -45,7 +45,7 @@ pub struct Stable {
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Messages)]
 #[request("m", Follower)]
 #[says("Message stamped {lamport} and {vector}")]
-#[label("Stamp {lamport}")]
+#[label("{vector}")]
 pub struct Message {
     /// Which event of its sender sent it, from 1.
     pub event: u32,
