@@ -98,6 +98,8 @@ fn a_run_of_an_experiments_former_scenario_keeps_its_mark() {
         ("03", "coordinator-crash", "coordinators", "coordinator-crashes"),
         ("04", "basket", "basket", "basket-healed"),
         ("08", "crash", "one-leader", "crash-the-leader"),
+        ("13", "bad-cable", "bad-cable", "detour"),
+        ("14", "away-too-long", "short-memory", "away-too-long"),
     ];
     for (lesson, id, untouched, solved) in cases {
         let mut page = Page::of(lesson);
@@ -105,7 +107,7 @@ fn a_run_of_an_experiments_former_scenario_keeps_its_mark() {
         let outcomes = [untouched, solved].map(|name| {
             page.act(Action::OpenNamed(name.to_owned()));
             let mut timeline = page.run.scenario.timeline().unwrap();
-            timeline.seek_time(4_000_000).unwrap();
+            timeline.seek_time(6_000_000).unwrap();
             let run = link::encode(&page.run.scenario.share(&timeline)).unwrap();
             criterion.judge(page.topic, &run, "").outcome
         });

@@ -76,7 +76,7 @@ fn a_restart_and_a_leap_second_show_as_clocks_that_go_back() {
     let restarted = corrected.at(6_000, crash(1)).at(6_010, restart(1)).play_s(7);
     assert_eq!(
         standing(&restarted, "monotonic"),
-        "not promised: a client restarted without its correction. The clock of client 1 went back by 290 ms."
+        "not promised: a client restarted without its correction. The clock of the client went back by 290 ms."
     );
     let leaped = pair(30, 30).at(3_000, jump(0, -1_000_000)).play_s(4);
     assert_eq!(
@@ -90,7 +90,7 @@ fn a_jump_during_an_exchange_shows_as_harm_to_the_measurement() {
     let played = pair(30, 30).at(20, jump(1, -50_000)).play_ms(100);
     assert_eq!(
         standing(&played, "error-bounded"),
-        "not promised: an oscillator jumped, or drifted more than assumed. Client 1 mismeasured time server 0 by 25 ms, and half of the delay is 5 ms."
+        "not promised: an oscillator jumped, or drifted more than assumed. The client mismeasured the time server by 25 ms, and half of the delay is 5 ms."
     );
     run("ptp").at(12, jump(0, 50_000)).play_ms(100).breaks(&["only-links-mislead"]);
 }

@@ -9,9 +9,7 @@ use crate::common::quorum_register::Message::{State, Store, Stored};
 use crate::common::quorum_register::Register;
 use crate::common::scene::{arrived, asking, hue, of_node, recent, sent, tally};
 use engine::sim::scene::{Fill, Knob, Piece, Scene, Seat, Seats, Slots, Staging};
-use engine::sim::{
-    Access, Argument, Choice, Cluster, NodeId, Operation, Outcome, Timers, Tone, Trace,
-};
+use engine::sim::{Argument, Choice, Cluster, NodeId, Operation, Outcome, Timers, Tone, Trace};
 
 type Nodes<'a> = Cluster<'a, ReplicatedRegister>;
 
@@ -27,8 +25,7 @@ pub fn scene(cluster: &Nodes<'_>, observed: &Observed, trace: &Trace) -> Scene {
     let mut scene = Scene::default();
     for node in cluster.ids() {
         let lost = observed.losses.last.filter(|lost| lost.stamp.1 == node.0);
-        let drawing = answers(cluster, node, trace)
-            .unwrap_or_else(|| copy(cluster, node, lost, &observed.requests));
+        let drawing = answers(cluster, node, trace).unwrap_or_else(|| copy(cluster, node, lost));
         scene.put(Seat::Node(node), drawing);
 
         let lost = lost.map(|lost| format!("confirmed write {} is lost", lost.value));
@@ -46,7 +43,7 @@ pub fn scene(cluster: &Nodes<'_>, observed: &Observed, trace: &Trace) -> Scene {
     scene
 }
 
-fn copy(cluster: &Nodes<'_>, node: NodeId, lost: Option<Register>, requests: &Requests) -> Slots {
+fn copy(cluster: &Nodes<'_>, node: NodeId, lost: Option<Register>) -> Slots {
     let held = cluster.disk(node).map_or(&[][..], |disk| &disk.copy.values);
     let piece = |Register { stamp: (number, by), value }: Register| {
         let id = (u64::from(number) << 16) + u64::from(by);
@@ -57,13 +54,8 @@ fn copy(cluster: &Nodes<'_>, node: NodeId, lost: Option<Register>, requests: &Re
     pieces.extend(held.iter().copied().map(piece));
     pieces.extend(held.is_empty().then(|| piece(Register::default())));
 
-    let last = requests.at(node).last().filter(|(call, _)| call.returned.is_some());
-    let label = match (held, lost, last.map(|(call, _)| call.access)) {
-        ([kept], Some(lost), _) if kept.stamp.0 == lost.stamp.0 => "tie: higher node wins",
-        ([kept], None, Some(Access::Write(value))) if kept.value == value => "written here",
-        _ => "",
-    };
-    Slots::default().pieces(pieces).label(label)
+    let is_tie = lost.is_some_and(|lost| held.iter().any(|kept| kept.stamp.0 == lost.stamp.0));
+    Slots::default().pieces(pieces).label(if is_tie { "tie: higher node wins" } else { "" })
 }
 
 /// Who has answered in a replica's open round, or in the one that its client gave up on.

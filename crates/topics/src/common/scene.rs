@@ -58,11 +58,6 @@ pub fn row<const N: usize>(parts: [(u8, Drawing); N]) -> Drawing {
     Drawing::Row(parts.into())
 }
 
-/// A drawing, or the room that it would have.
-pub fn or_blank(drawing: Option<impl Into<Drawing>>) -> Drawing {
-    drawing.map_or(Drawing::Blank, Into::into)
-}
-
 /// An entry of a legend.
 pub fn meaning(tone: Tone, fill: Fill, words: &str) -> Piece {
     Piece::new(0_u8, words, tone).fill(fill)

@@ -34,7 +34,7 @@ pub fn scene<L: Lock>(cluster: &Cluster<'_, Locked<L>>, trace: &Trace, now_us: u
             .map_or(now_us, |event| event.time_us);
         let left_us = job.until_us.saturating_sub(clock_at(cluster, *client, seen_us));
         let label =
-            if cluster.status(*client) == Status::Paused { "thinks it has" } else { "its lease" };
+            if cluster.status(*client) == Status::Paused { "lease (it thinks)" } else { "lease" };
         scene.put(Seat::Node(*client), lease(cluster, *client, left_us).label(label));
         if cluster.nodes() <= ROOMY_MAX {
             put_some(&mut scene, *client, work::<L>(*client, job).map(single));
@@ -72,9 +72,7 @@ pub fn scene<L: Lock>(cluster: &Cluster<'_, Locked<L>>, trace: &Trace, now_us: u
 
 /// What is left of a client's lease, as its keeper sees it.
 pub fn lease<L: Lock>(cluster: &Cluster<'_, Locked<L>>, client: NodeId, left_us: i64) -> Level {
-    let level = Level::default()
-        .label(format!("{}’s lease", cluster.names().short(client)))
-        .tone(held(client).tone);
+    let level = Level::default().label("lease").tone(held(client).tone);
     let ttl_us = cluster.params().us(TTL) as f64;
     // A lock without a time limit ends in no time that a run could reach.
     if left_us as f64 > 1_000.0 * ttl_us {

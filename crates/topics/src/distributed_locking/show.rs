@@ -57,7 +57,7 @@ pub fn role<K, C>(memory: &Memory<K, C>) -> Role {
         None => Role::member("ready", "S", Tone::Neutral),
         Some(Phase::Idle) => Role::client("idle", "–", Tone::Follower),
         Some(Phase::Locking) => Role::candidate("asking", "?"),
-        Some(_) => Role::leader("has the lock", "L"),
+        Some(_) => Role::leader("lock holder", "L"),
     }
 }
 

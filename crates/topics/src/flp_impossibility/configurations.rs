@@ -115,7 +115,7 @@ fn words<P: Consensus>(cluster: &Cluster<'_, P>, choice: &Choice) -> String {
                 .messages()
                 .find(|(other, _)| other == id)
                 .map_or_else(String::new, |(_, message)| message.label());
-            format!("{} {what}", cluster.names().way(id.from, id.to))
+            format!("{}: {what}", cluster.names().way(id.from, id.to))
         }
         _ => String::new(),
     }

@@ -73,7 +73,7 @@ fn tone(database: NodeId) -> Tone {
 }
 
 fn write_time(cluster: &Cluster<'_, Failover>) -> Option<Level> {
-    let level = Level::default().label("last write").threshold(SLOW_SHARE);
+    let level = Level::default().label("write").threshold(SLOW_SHARE);
     // One unanswered write may just be on its way.
     if cluster.memory(APP)?.unanswered > 1 {
         return Some(level.share(1.0).says("no answer").tone(Tone::Bad));

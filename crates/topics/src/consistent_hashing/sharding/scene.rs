@@ -88,7 +88,7 @@ fn meetings(spots: &[Spot], ghost: &Ghost) -> String {
     let pairs = spots.iter().zip(spots.iter().cycle().skip(1)).map(|(a, b)| [a.node, b.node]);
     let failed = pairs
         .filter(|pair| pair[0] != pair[1] && pair.iter().all(|node| ghost.failed.contains(node)));
-    format!("failed neighbors: {}", several(failed.count(), "place"))
+    format!("the failed nodes are neighbors in {}", several(failed.count(), "place"))
 }
 
 /// Drags a node's first virtual node along the ring.

@@ -170,13 +170,6 @@ impl Observe for Locked<Lease> {
             _ => show::holds(cluster, id),
         }
     }
-    fn carries(message: &protocol::Message<Message>) -> Vec<Items> {
-        match message {
-            protocol::Message::Lock(Message::Granted { token, .. }) => vec![show::lock(*token)],
-            protocol::Message::Lock(Message::Release { .. }) => vec![show::lock(0)],
-            _ => Vec::new(),
-        }
-    }
     fn observe(ghost: &mut Ghost<Lending>, seen: &Transition<'_, Self>) {
         show::observe(ghost, seen);
         ghost.lock.observe(seen);
@@ -197,21 +190,23 @@ impl Observe for Locked<Lease> {
             }
             None => ("nobody".to_owned(), "–".to_owned()),
         };
-        NodeView::new(format!("token {}", service.token))
-            .disk(
-                "holder",
-                holder,
-                "Who has the lock. This is the truth; a client may think otherwise.",
-            )
-            .disk("turn", turn, "The unique value that tells the service who sent a release.")
-            .disk("token", service.token, "The number of the last grant. It only rises.")
-            .disk(
-                "delayed",
-                yes_no(service.delayed),
-                "Whether nobody gets the lock, because a lease has just run out.",
-            )
-            .countdown(Timer::Expiry)
-            .points_at(service.holding.map(|holding| holding.client))
+        NodeView::new(
+            service.holding.map_or_else(String::new, |held| format!("token {}", held.token)),
+        )
+        .disk(
+            "holder",
+            holder,
+            "Who has the lock. This is the truth; a client may think otherwise.",
+        )
+        .disk("turn", turn, "The unique value that tells the service who sent a release.")
+        .disk("token", service.token, "The number of the last grant. It only rises.")
+        .disk(
+            "delayed",
+            yes_no(service.delayed),
+            "Whether nobody gets the lock, because a lease has just run out.",
+        )
+        .countdown(Timer::Expiry)
+        .points_at(service.holding.map(|holding| holding.client))
     }
     fn staging(nodes: u16, _: &Params) -> Staging {
         crate::distributed_locking::scene::staging(nodes)

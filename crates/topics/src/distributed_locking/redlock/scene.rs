@@ -29,6 +29,16 @@ pub fn scene(cluster: &Cluster<'_, Locked<Redlock>>, trace: &Trace, now_us: u64)
                 );
             }
             Memory::Client(job, asking) if job.has_lock() => {
+                let holds =
+                    |memory: &Memory<_, _>| memory.client().is_some_and(|(job, _)| job.has_lock());
+                if let Some((rival, ..)) =
+                    cluster.up().find(|(other, _, its)| *other != node && holds(its))
+                {
+                    scene
+                        .harms
+                        .push((node, format!("{} holds it too", cluster.names().short(rival))));
+                }
+
                 let label = format!("said yes to {}", cluster.names().short(node));
                 scene.regions.push(
                     Region::default().nodes(asking.yes.clone()).tone(held(node).tone).label(label),

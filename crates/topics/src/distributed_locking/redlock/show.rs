@@ -3,10 +3,9 @@
 use super::client::Asking;
 use super::deadlines::Deadlines;
 use super::master::{Key, Master};
-use super::message::Message;
 use super::{Redlock, Timer, masters, promises};
 use crate::common::text::whole_ms;
-use crate::distributed_locking::protocol::{self, Disk, Ghost, Locked, Memory};
+use crate::distributed_locking::protocol::{Disk, Ghost, Locked, Memory};
 use crate::distributed_locking::{joined, show};
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
@@ -89,14 +88,6 @@ impl Observe for Locked<Redlock> {
         vec![Items::new(&show::KEY, master.key, |key| {
             Item::new(cluster.names().short(key.client), show::held(key.client).tone)
         })]
-    }
-    fn carries(message: &protocol::Message<Message>) -> Vec<Items> {
-        match message {
-            protocol::Message::Lock(Message::Set { .. }) => {
-                vec![Items::new(&show::KEY, [""], |sign| Item::new(sign, Tone::Candidate))]
-            }
-            _ => Vec::new(),
-        }
     }
     fn observe(ghost: &mut Ghost<Deadlines>, seen: &Transition<'_, Self>) {
         show::observe(ghost, seen);

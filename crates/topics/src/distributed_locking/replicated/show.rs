@@ -1,14 +1,13 @@
 //! What the replicated lock shows: invariants, facts, node views.
 
 use super::client::Asking;
-use super::message::Message;
 use super::server::Server;
 use super::{RaftStable, RaftTimer, Replicated, SERVERS, Timer, server};
 use crate::common::sources::FIXED_SETTING;
 use crate::common::timing::{PROMPT, is_prompt};
 use crate::distributed_locking::job::{RETRY, TTL};
 use crate::distributed_locking::promises::{WORK_BEGINS, fixed_times, work_begins};
-use crate::distributed_locking::protocol::{self, Disk, Ghost, Locked, Memory};
+use crate::distributed_locking::protocol::{Disk, Ghost, Locked, Memory};
 use crate::distributed_locking::{joined, show};
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
@@ -106,7 +105,9 @@ impl Observe for Locked<Replicated> {
     })];
 
     fn layout(nodes: u16, _: &Params) -> Layout {
-        show::layout::<Replicated>(nodes).with_talk_among(0..SERVERS)
+        // In a column, the servers would leave no room for Raft's messages.
+        let linked = show::layout::<Replicated>(nodes).with_talk_among(0..SERVERS).linked;
+        Layout { linked, ..Layout::ring(nodes) }
     }
     fn cast(_: u16, _: &Params) -> Cast {
         const CAST: &[Actor] = &[
@@ -122,13 +123,6 @@ impl Observe for Locked<Replicated> {
     const ITEMS: &'static [ItemKind] = &[show::LOCK];
     fn holds(cluster: &Cluster<'_, Self>, id: NodeId) -> Vec<Items> {
         show::holds(cluster, id)
-    }
-    fn carries(message: &protocol::Message<Message>) -> Vec<Items> {
-        match message {
-            protocol::Message::Lock(Message::Granted { token, .. }) => vec![show::lock(*token)],
-            protocol::Message::Lock(Message::Release { .. }) => vec![show::lock(0)],
-            _ => Vec::new(),
-        }
     }
     fn observe(ghost: &mut Ghost<()>, seen: &Transition<'_, Self>) {
         show::observe(ghost, seen);

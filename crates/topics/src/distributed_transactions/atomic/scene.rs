@@ -58,7 +58,7 @@ pub fn scene<C: Commit>(
 
 /// How long a transfer has held a lock. `since_us` is missing once the trace has forgotten it.
 fn lock(holder: Tx, since_us: Option<u64>, now_us: u64) -> Level {
-    let level = Level::default().label(format!("{holder}’s lock")).tone(Tone::Leader);
+    let level = Level::default().label(format!("lock (for {holder})")).tone(Tone::Leader);
     let Some(since_us) = since_us else { return level.share(1.0) };
     let us = now_us.saturating_sub(since_us) as f64;
     level.says(ms_or_seconds(us)).share(us / (us + HALF_US))

@@ -308,11 +308,9 @@ impl<C: Commit> Observe for Atomic<C> {
             return NodeView::new(String::new()).disk("log", log, help);
         };
         let latest = latest(memory);
-        let Account { balance, holder, .. } = memory.account;
+        let Account { balance, .. } = memory.account;
         let badge = if node == COORDINATOR {
             latest.map_or_else(String::new, |(tx, one)| format!("{tx} {}", one.state.words()))
-        } else if holder.is_some() {
-            format!("${balance}, locked")
         } else {
             format!("${balance}")
         };

@@ -31,7 +31,7 @@ impl Finished {
 pub fn scene(cluster: &Cluster<'_, BenOr>, trace: &Trace) -> Scene {
     let (mut scene, nodes) = (Scene::default(), cluster.nodes());
     let needs = usize::from(nodes - tolerated(cluster.params(), nodes));
-    for (node, disk) in cluster.ids().filter_map(|node| Some((node, cluster.disk(node)?))) {
+    for (node, disk, ()) in cluster.up() {
         let votes = now(disk)
             .map(|vote| Piece::new(vote.from.0, value_words(vote.value), tone(vote.value)));
         let noun = if disk.phase == Phase::Report { "reports" } else { "proposals" };
@@ -104,8 +104,8 @@ fn outcome(cluster: &Cluster<'_, BenOr>, steps: &[Finished]) -> Option<Slots> {
     let words = match (phase, last.next) {
         (_, None) => "no majority".to_owned(),
         (Phase::Report, Some(value)) => format!("so it proposes {value}"),
-        (_, Some(value)) if !last.breaks_a_tie() => format!("proposals; takes {value}"),
-        (_, Some(value)) if cluster.params().on(FLIP_COIN) => format!("tie: a coin says {value}"),
+        (_, Some(value)) if !last.breaks_a_tie() => format!("so it adopts {value}"),
+        (_, Some(value)) if cluster.params().on(FLIP_COIN) => format!("split: a coin says {value}"),
         (_, Some(value)) => format!("tie: takes {}’s {value}", names.short(shown.votes.first()?.0)),
     };
     let pieces = shown.votes.iter().map(|(from, value)| {

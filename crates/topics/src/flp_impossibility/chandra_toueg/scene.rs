@@ -7,30 +7,30 @@ use crate::common::quorum::majority;
 use crate::common::scene::{crashing, put_some, single, tally, time_left};
 use crate::common::text::{several, whole_ms};
 use crate::flp_impossibility::consensus;
-use engine::sim::scene::{Drawing, Fill, Level, Piece, Scene, Seat, Slots};
-use engine::sim::{Cluster, NodeId, Status, Tone};
+use engine::sim::scene::{Drawing, Level, Piece, Scene, Seat, Slots};
+use engine::sim::{Cluster, NodeId, Status, Tone, list};
 
 type Nodes<'a> = Cluster<'a, ChandraToueg>;
 
 pub fn scene(cluster: &Nodes<'_>, now_us: u64) -> Scene {
     let mut scene = Scene::default();
     scene.flows = true;
-    for (node, disk, detector) in cluster.up() {
-        if disk.decided.is_some() {
-            let evidence =
-                patience(cluster, detector).or_else(|| suspects(cluster, detector, false));
-            put_some(&mut scene, node, evidence);
-            continue;
-        }
+    scene.harms = consensus::harms(cluster);
 
-        scene.put(Seat::Node(node), awaited(cluster, node, disk, now_us));
-        if coordinator(disk.round.max(1), cluster.nodes()) != node {
-            let suspects =
-                suspects(cluster, detector, true).or_else(|| suspects(cluster, detector, false));
-            put_some(&mut scene, node, suspects);
+    for (node, disk, detector) in cluster.up() {
+        let (crashed, alive): (Vec<NodeId>, Vec<NodeId>) =
+            detector.suspected().partition(|other| cluster.status(*other) == Status::Down);
+        if disk.decided.is_none() {
+            scene.put(Seat::Node(node), awaited(cluster, node, disk, now_us));
+            scene
+                .harms
+                .extend(suspects(cluster, &alive).map(|words| (node, format!("wrongly {words}"))));
+        } else {
+            let crashed = suspects(cluster, &crashed)
+                .map(|words| single(Piece::new(0_u8, words, Tone::Neutral)));
+            put_some(&mut scene, node, patience(cluster, detector).or(crashed));
         }
     }
-    scene.harms = consensus::harms(cluster);
 
     let round = cluster.up().map(|(_, disk, _)| disk.round).max().unwrap_or(1).max(1);
     scene.knobs.push(crashing(cluster, coordinator(round, cluster.nodes())));
@@ -64,20 +64,10 @@ fn awaited(cluster: &Nodes<'_>, node: NodeId, disk: &Stable, now_us: u64) -> Dra
         .into()
 }
 
-/// The nodes that a detector suspects although they are up, or else those that are down.
-fn suspects(cluster: &Nodes<'_>, detector: &Detector, is_wrong: bool) -> Option<Slots> {
-    let suspected =
-        detector.suspected().filter(|other| (cluster.status(*other) != Status::Down) == is_wrong);
-    let who = match Vec::from_iter(suspected)[..] {
-        [] => return None,
-        [one] => cluster.names().short(one),
-        ref all => several(all.len(), "node"),
-    };
-    Some(single(if is_wrong {
-        Piece::new(0_u8, format!("thinks {who} died"), Tone::Bad).fill(Fill::Harm)
-    } else {
-        Piece::new(0_u8, format!("suspects {who}"), Tone::Neutral)
-    }))
+/// "suspects A, C".
+fn suspects(cluster: &Nodes<'_>, nodes: &[NodeId]) -> Option<String> {
+    let names = nodes.iter().map(|node| cluster.names().short(*node));
+    (!nodes.is_empty()).then(|| format!("suspects {}", list(names, "")))
 }
 
 /// A detector's longest timeout, once it has made mistakes.
@@ -85,6 +75,6 @@ fn patience(cluster: &Nodes<'_>, detector: &Detector) -> Option<Slots> {
     let mistakes: u32 = detector.opinions.iter().map(|opinion| opinion.mistakes).sum();
     let longest_us =
         detector.opinions.iter().map(|opinion| opinion.patience_us(cluster.params())).max()?;
-    let timeout = Piece::new(0_u8, format!("timeout now {}", whole_ms(longest_us)), Tone::Neutral);
+    let timeout = Piece::new(0_u8, format!("timeout {}", whole_ms(longest_us)), Tone::Neutral);
     (mistakes > 0).then(|| single(timeout).label(several(mistakes as usize, "false positive")))
 }

@@ -31,9 +31,11 @@ pub fn scene(cluster: &Cluster<'_, Raft>, ghost: &Ghost, trace: &Trace, now_us: 
             Some(votes) if log.length() == 0 => scene.put(Seat::Node(node), votes),
             _ if longest == 0 => put_some(&mut scene, node, timeout(cluster, node, now_us)),
             _ if !deleted.is_empty() => scene.put(Seat::Node(node), with_deleted(log, &deleted)),
-            _ if log.length() == 0 => scene.put(Seat::Node(node), log.note("empty log")),
+            _ if log.length() == 0 => {}
             votes => {
-                let note = copies(cluster, node).or(votes.map(|votes| votes.label));
+                let is_leader = cluster.memory(node).is_some_and(Volatile::is_leader);
+                let note =
+                    if is_leader { copies(cluster, node) } else { votes.map(|votes| votes.label) };
                 scene.put(Seat::Node(node), log.note(note.unwrap_or_default()));
             }
         }
@@ -154,7 +156,7 @@ fn copies(cluster: &Cluster<'_, Raft>, node: NodeId) -> Option<String> {
     let memory = cluster.memory(node)?;
     let disks = cluster.ids().filter_map(|other| cluster.disk(other));
     let have = disks.filter(|disk| disk.log.term_at(log.last_index()) == Some(log.last_term()));
-    (memory.is_leader() && memory.commit_index < log.last_index())
+    (memory.commit_index < log.last_index())
         .then(|| format!("{} of {} have it", have.count(), cluster.nodes()))
 }
 

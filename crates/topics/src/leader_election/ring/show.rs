@@ -144,7 +144,7 @@ impl Observe for Ring {
     }
     fn view(cluster: &Cluster<'_, Self>, id: NodeId) -> NodeView {
         let number = cluster.disk(id).map_or(0, |disk| disk.number);
-        let view = NodeView::new(format!("number {number}")).disk(
+        let view = NodeView::new(format!("#{number}")).disk(
             "number",
             number,
             "The process's own number, unique on the ring. The largest should be elected.",
@@ -174,7 +174,7 @@ impl Observe for Ring {
         view.memory("unacknowledged", list(waits, ""), help)
     }
     fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().seats(Seats::Inside(88, 36))
+        Staging::default().seats(Seats::Inside(76, 30))
     }
 
     fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, _: &Trace, _: u64) -> Scene {

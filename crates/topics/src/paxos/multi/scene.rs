@@ -52,6 +52,7 @@ pub fn scene(cluster: &Cluster<'_, Multi>) -> Scene {
         meaning(Tone::Series(0), Fill::Solid, "known to be chosen"),
         meaning(Tone::Series(0), Fill::Outline, "accepted"),
         meaning(Tone::Neutral, Fill::Empty, "a gap"),
+        meaning(Tone::Neutral, Fill::Solid, "–: a no-op"),
     ];
     scene
 }

@@ -30,6 +30,15 @@ pub fn scene(cluster: &Cluster<'_, Synod>, tally: &Tally<Letter>) -> Scene {
     } else {
         scene.regions.extend(gathering(cluster));
     }
+    if let (Some(first), None) = (first, other) {
+        let is_blank =
+            |node: NodeId| cluster.disk(node).is_some_and(|disk| disk.accepted.is_none());
+        let forgetful = cluster.ids().filter(|node| first.is_accepted_by(*node) && is_blank(*node));
+        scene.harms.extend(
+            forgetful.map(|node| (node, format!("forgot that it accepted {}", first.value))),
+        );
+    }
+
     let last = NodeId(cluster.nodes() - 1);
     scene.knobs.push(Knob::Press(asking(format!("Node {last} proposes C"), last, "propose")));
     scene

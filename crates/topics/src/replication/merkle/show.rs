@@ -39,7 +39,7 @@ impl Observe for Merkle {
         let Some(disk) = cluster.disk(node) else { return NodeView::default() };
         let root = format!("{:04x}", short_root(disk));
         let keys = (0..disk.versions.len()).filter(|key| disk.versions.get(*key) > 0);
-        let view = NodeView::new(format!("root {root}"))
+        let view = NodeView::new(format!("hash {root}"))
             .disk("keys", keys.count(), "How many keys it has.")
             .disk("root", root, "The hash of its whole copy, shortened.")
             .countdown(Compare);

@@ -8,8 +8,8 @@ use crate::common::text::several;
 use engine::sim::scene::{Fill, Knob, Log, Piece, Scene, Seat};
 use engine::sim::{Cluster, Tone};
 
-/// How many entries before the end of a log are described. No stage has room for more.
-const ENTRIES_MAX: Position = 16;
+/// How many entries a log shows: its last.
+const ENTRIES_MAX: Position = 4;
 /// How many of its lost writes a node shows.
 const LOST_SHOWN: usize = 4;
 
@@ -61,10 +61,10 @@ pub fn scene(cluster: &Cluster<'_, SingleLeader>, ghost: &Ghost) -> Scene {
     scene
 }
 
-/// Letters repeat, so a write is named by its letter and its position: "R18".
+/// Letters repeat, so a write also shows its position.
 fn piece(position: Position, entry: &Entry) -> Piece {
     let id = (u64::from(position) << 32) + u64::from(entry.epoch);
-    Piece::new(id, format!("{}{position}", entry.value), tone(entry.epoch))
+    Piece::new(id, entry.value, tone(entry.epoch)).under(format!("#{position}"))
 }
 
 /// The end of a log, and how far it is behind the position `front`.

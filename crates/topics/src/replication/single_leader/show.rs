@@ -95,7 +95,7 @@ impl Messages for Message {
         match self {
             Self::Append { entries, .. } if entries.is_empty() => "Heartbeat".to_owned(),
             Self::Append { entries, after, .. } if entries.len() == 1 => {
-                format!("Copy {}{}", text(entries), after + 1)
+                format!("Copy #{}: {}", after + 1, text(entries))
             }
             Self::Append { entries, .. } => format!("Copy {} writes", entries.len()),
             Self::Ack(_, position) => format!("I have {}", several(*position as usize, "write")),
@@ -191,7 +191,7 @@ impl Observe for SingleLeader {
         }
     }
     fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().seats(Seats::Outside(320, 56)).has_knobs(true)
+        Staging::default().seats(Seats::Outside(220, 62)).has_knobs(true)
     }
     fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, _: &Trace, _: u64) -> Scene {
         super::scene::scene(cluster, ghost)
