@@ -563,7 +563,7 @@ fn the_cause_is_still_in_sight_at_the_goal() {
         ("04", "one-wrong-key", &["key 336 same", "key 337 differed"]),
         ("05", "cold", &["cache hits 31 of the last 64"]),
         ("08", "two-writes", &["x←7 t1", "x←8 t2"]),
-        ("08", "bully-cut", &["no answer from above", "the highest number"]),
+        ("08", "bully-cut", &["no reply above", "highest of all"]),
         ("08", "ring-lost", &["#7 got lost"]),
         ("09", "crash-the-service", &["leader: token 2", "copy: token 2"]),
         ("10", "phone-call", &["x = 2, unaware of 1"]),

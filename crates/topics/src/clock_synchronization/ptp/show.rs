@@ -267,7 +267,7 @@ impl Observe for Ptp {
         }
     }
     fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().seats(Seats::Inside(110, 66))
+        Staging::default().seats(Seats::Inside(124, 66))
     }
 
     fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, _: &Trace, _: u64) -> Scene {

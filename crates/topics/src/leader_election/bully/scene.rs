@@ -20,16 +20,16 @@ pub fn scene(cluster: &Cluster<'_, Bully>) -> Scene {
 
 fn standing(cluster: &Cluster<'_, Bully>, memory: &Volatile) -> Option<Slots> {
     if memory.procedure == Procedure::AskHigher {
-        return Some(ranks(cluster, memory.i, Fill::Outline).label("is a higher node up?"));
+        return Some(ranks(cluster, memory.i, Fill::Outline).label("anybody higher?"));
     }
 
     if is_coordinator(memory) || memory.procedure.is_election() {
         let why = if memory.i.0 + 1 == cluster.nodes() {
-            "the highest number"
+            "highest of all"
         } else if cluster.params().on(ASK_HIGHER) {
-            "no answer from above"
+            "no reply above"
         } else {
-            "ignores higher nodes"
+            "did not ask them"
         };
         return Some(ranks(cluster, memory.i, Fill::Struck).label(why));
     }
