@@ -12,13 +12,15 @@ pub fn view(verdict: &Option<Verdict>) -> Html {
         Some(Verdict::Broken(words)) => ("broken", "#i-warn", "Broken: ", words.as_str()),
         Some(Verdict::Earlier(words)) => ("off", "#i-hint", "Earlier: ", words.as_str()),
         Some(Verdict::Stuck(words)) => ("broken", "#i-warn", "Stuck: ", words.as_str()),
-        Some(Verdict::NotPromised(reason)) => ("off", "#i-hint", "Not promised: ", *reason),
+        Some(Verdict::NotPromised(reason)) => ("off", "#i-hint", "No guarantee, because ", *reason),
         Some(Verdict::Harm(words, _)) => ("harm", "#i-warn", "", words.as_str()),
         _ => return Html::default(),
     };
     let note = match verdict {
         Some(Verdict::Waiting(_, why)) => Some(("promise-why", format!("Waiting: {why}"))),
-        Some(Verdict::Harm(_, reason)) => Some(("promise-off", format!("Not promised: {reason}"))),
+        Some(Verdict::Harm(_, reason)) => {
+            Some(("promise-off", format!("No guarantee, because {reason}")))
+        }
         _ => None,
     };
     html! {

@@ -48,7 +48,7 @@ fn view(promise: &PromiseState, steps: u64, shrinks: Option<u64>, act: &Callback
             "unchecked",
             "#i-hint",
             "not promised".to_owned(),
-            Some(format!("Not promised: {reason}.")),
+            Some(format!("No guarantee, because {reason}.")),
         ),
         Standing::Stuck { why } => {
             ("violated", "#i-warn", "stuck".to_owned(), why.map(str::to_owned))
