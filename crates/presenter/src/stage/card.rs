@@ -132,7 +132,7 @@ impl Card {
     pub fn on_lane(is_wide: bool, lane: f32) -> Card {
         let width = if is_wide { 84.0 } else { 62.0 };
         let height = (lane * 0.86).min(44.0);
-        size((width, height), [0.0, 15.0, 12.0], 0, 0.0)
+        size((width, height), [0.0, 15.0, 12.0], u8::from(is_wide && height >= 36.0), 0.0)
     }
     /// The room for drawings in it, seen from its middle.
     pub fn inside(&self) -> Option<Area> {

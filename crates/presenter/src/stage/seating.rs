@@ -4,7 +4,7 @@ use super::arrangement::{Arrangement, BAND};
 use super::card::Card;
 use super::geometry::{Area, Point, within};
 use engine::sim::NodeId;
-use engine::sim::scene::{Board, Staging};
+use engine::sim::scene::{Board, Seats, Staging};
 use engine::sim::sorted::sort_by_key;
 
 /// The height of the row of knobs.
@@ -32,8 +32,10 @@ pub fn divide(stage: Area, staging: &Staging) -> (Area, Option<Area>) {
         (Area { bottom: top - 6.0, ..floor }, Some(Area { top, ..board }))
     };
 
+    // On a low stage, the drawings at the nodes come first.
+    let least = if staging.seats == Seats::None { 150.0 } else { 230.0 };
     match staging.board {
-        Board::Below(height) if board.height() >= 150.0 => below(height),
+        Board::Below(height) if board.height() >= least => below(height),
         Board::Right(width) if stage.right < WIDE && stage.bottom > stage.right => below(width),
         Board::Right(width) if stage.right >= 340.0 => {
             let left = board.right - f32::from(width).min(stage.right * 0.34);
