@@ -81,7 +81,7 @@ fn a_restart_and_a_leap_second_show_as_clocks_that_go_back() {
     let leaped = pair(30, 30).at(3_000, jump(0, -1_000_000)).play_s(4);
     assert_eq!(
         standing(&leaped, "monotonic"),
-        "not promised: a clock was set back from outside. The clock of time server 0 went back by 1,000 ms."
+        "not promised: a clock was set back from outside. The clock of the time server went back by 1,000 ms."
     );
 }
 
