@@ -240,6 +240,15 @@ impl Area {
     pub fn fit(&self, at: Point, (width, height): (f32, f32)) -> Self {
         Area::around(self.grown(-width / 2.0, -height / 2.0).nearest(at), width, height)
     }
+    /// The smallest rectangle that holds both.
+    pub fn joined(&self, other: &Area) -> Self {
+        Area {
+            left: self.left.min(other.left),
+            top: self.top.min(other.top),
+            right: self.right.max(other.right),
+            bottom: self.bottom.max(other.bottom),
+        }
+    }
     /// From left to right.
     pub fn width(&self) -> f32 {
         self.right - self.left

@@ -137,6 +137,7 @@ impl Stage {
         act.emit(Action::Select(Some(thing)));
         let middle = || match thing {
             Selected::Link(a, b) => self.arranged.way(a, b).at(0.5),
+            Selected::Message(id) if let Some(area) = self.area_of(id) => area.middle(),
             _ => self.arranged.floor.middle(),
         };
         let Point { x, y } = near.unwrap_or_else(middle);
@@ -149,7 +150,8 @@ impl Stage {
         match menu.about {
             Selected::Node(_) if self.arranged.has_whole_board() => clicked,
             Selected::Node(id) => self.arranged.body(id),
-            Selected::Message(id) => self.area_of(id).unwrap_or(clicked),
+            // Under the pointer, a second click would drop the message.
+            Selected::Message(id) => self.area_of(id).map_or(clicked, |area| area.joined(&clicked)),
             Selected::Link(..) | Selected::Step(_) => clicked,
         }
     }

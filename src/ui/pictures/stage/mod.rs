@@ -159,7 +159,7 @@ impl Component for Stage {
 
     fn create(ctx: &Context<Self>) -> Self {
         let layout = layout(ctx);
-        let size = STAGE_AT_FIRST;
+        let size = size_at_first(ctx, STAGE_AT_FIRST);
         let arranged = arrange(ctx, size, &layout, &Moved::new());
         let (picture, now_us) = look_at(ctx.props(), &arranged, None, None);
         Stage {
@@ -328,6 +328,12 @@ impl Component for Stage {
             ctx.props().act.emit(Action::Point(false));
         }
     }
+}
+
+/// The stage's size until it is measured: that of a lesson, or a lower one in a demonstration.
+fn size_at_first(ctx: &Context<Stage>, (width, height): (f32, f32)) -> (f32, f32) {
+    const DEMO_HEIGHT: f32 = 340.0;
+    (width, if ctx.props().look.sight == Sight::Bare { DEMO_HEIGHT } else { height })
 }
 
 fn layout(ctx: &Context<Stage>) -> Layout {

@@ -2,7 +2,7 @@
 //! the wide picture would shrink until nobody could read it.
 
 use super::drawing::{self, Pen, region};
-use super::{Moved, Stage, arrange, cut, look_at, node, tag, thing};
+use super::{Moved, Stage, arrange, cut, look_at, node, size_at_first, tag, thing};
 use crate::sim::Layout;
 use crate::ui::widgets::svg::{path, view_box};
 use presenter::action::Selected;
@@ -15,7 +15,8 @@ const SIZE: (f32, f32) = (390.0, 526.0);
 /// The nodes and their links. None is a control, because `assets/replay.js` counts those. Each names
 /// the control that gets its taps (`data-for`).
 pub fn view(ctx: &Context<Stage>, layout: &Layout) -> Html {
-    let arranged = arrange(ctx, SIZE, layout, &Moved::new());
+    let size = size_at_first(ctx, SIZE);
+    let arranged = arrange(ctx, size, layout, &Moved::new());
     let (picture, _) = look_at(ctx.props(), &arranged, None, None);
     let links = picture.links.iter().map(|link| {
         let line = curve(link.line, link.bow);
@@ -24,10 +25,10 @@ pub fn view(ctx: &Context<Stage>, layout: &Layout) -> Html {
     let pen = Pen::still(&picture, &picture.scene);
     let board = arranged.board.map(|board| drawing::on_board(&pen, board));
     if arranged.has_whole_board() {
-        return html! { <svg class="stage-narrow" viewBox={view_box(SIZE.0, SIZE.1)} aria-hidden="true">{ for board }</svg> };
+        return html! { <svg class="stage-narrow" viewBox={view_box(size.0, size.1)} aria-hidden="true">{ for board }</svg> };
     }
     html! {
-        <svg class="stage-narrow" viewBox={view_box(SIZE.0, SIZE.1)} aria-hidden="true">
+        <svg class="stage-narrow" viewBox={view_box(size.0, size.1)} aria-hidden="true">
             { region::view(&picture.scene.regions, &arranged) }
             { for links }
             { cut::view(&arranged) }
