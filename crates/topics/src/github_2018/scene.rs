@@ -33,8 +33,6 @@ pub fn scene(cluster: &Cluster<'_, Failover>, ghost: &Ghost, now_us: u64) -> Sce
         Region::default().nodes([WEST, ORCHESTRATOR]).tone(tone(WEST)),
     ];
     scene.legend = vec![
-        meaning(tone(EAST), Fill::Solid, "East Coast"),
-        meaning(tone(WEST), Fill::Solid, "West Coast"),
         meaning(Tone::Bad, Fill::Harm, "not in the primary"),
         meaning(tone(EAST), Fill::Outline, "unconfirmed"),
     ];
@@ -93,7 +91,7 @@ fn patience(cluster: &Cluster<'_, Failover>, now_us: u64) -> Option<Level> {
     }
     let (left_us, share) = time_left(cluster, ORCHESTRATOR, Timer::Patience, now_us)?;
     let says = seconds(left_us / 100_000 * 100_000);
-    Some(Level::default().label("fails over in").says(says).share(share).tone(Tone::Pending))
+    Some(Level::default().label("timeout").says(says).share(share).tone(Tone::Pending))
 }
 
 /// Every write that a log has, with its place in it, as a piece: "E6" was written in the east.

@@ -44,7 +44,7 @@ fn place(node: NodeId, order: &[NodeId]) -> &'static str {
         [only] if *only == node => "head and tail",
         [head, ..] if *head == node => "head: takes writes",
         [.., tail] if *tail == node => "tail: confirms them",
-        _ if order.contains(&node) => "passes writes on",
+        _ if order.contains(&node) => "",
         _ => "taken out",
     }
 }

@@ -3,14 +3,14 @@
 use super::ghost::{Ghost, latest_leader};
 use super::show::tone;
 use super::{Entry, Epoch, Position, SingleLeader, at, end};
-use crate::common::scene::{asking, crashing, latest, meaning, put_filled};
+use crate::common::scene::{asking, crashing, meaning, put_filled};
 use crate::common::text::several;
-use engine::sim::scene::{Fill, Knob, Log, Piece, Scene, Seat};
+use engine::sim::scene::{Fill, Knob, Log, Piece, Scene, Seat, Slots};
 use engine::sim::{Cluster, Tone};
 
 /// How many entries a log shows: its last.
 const ENTRIES_MAX: Position = 4;
-/// How many of its lost writes a node shows.
+/// How many of its lost writes a node shows, from the first.
 const LOST_SHOWN: usize = 4;
 
 pub fn scene(cluster: &Cluster<'_, SingleLeader>, ghost: &Ghost) -> Scene {
@@ -46,7 +46,7 @@ pub fn scene(cluster: &Cluster<'_, SingleLeader>, ghost: &Ghost) -> Scene {
         if !own.is_empty() {
             scene.harms.push((node, format!("{} lost", several(own.len(), "confirmed write"))));
         }
-        put_filled(&mut scene, node, latest(own, LOST_SHOWN));
+        put_filled(&mut scene, node, Slots::default().pieces(&own[..own.len().min(LOST_SHOWN)]));
     }
 
     let newest = disks().filter_map(|(_, disk)| at(&disk.history.log, end(&disk.history.log)));
