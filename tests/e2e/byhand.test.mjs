@@ -52,9 +52,9 @@ readerTest('where nothing happens by itself a time-out waits for the reader, and
   await node(page, 1).focus();
   await page.keyboard.press('Enter');
   await menu(page).waitFor();
-  assert.match(await menu(page).textContent(), /silence of node 0: waits for you/);
+  assert.match(await menu(page).textContent(), /silence of node A: waits for you/);
   const before = await stepCount(page);
-  await pick(page, /^Suspect node 0/);
+  await pick(page, /^Suspect node A/);
   assert.equal(await stepCount(page), before + 1);
   await letClock(page).click();
   assert.equal(await letClock(page).count(), 0);

@@ -1,5 +1,6 @@
 // The whole of the playground by keyboard alone. The focus is never lost, and no single letter does anything.
 import { yesOrNo } from './eventually.mjs';
+import { assertSeen } from './hands.mjs';
 import { eventually, eventuallyIs, readerTest } from './harness.mjs';
 import {
   assertFocused, control, follow, idOf, key, leaders, menu, node, notice, now, openLesson, openTool, opened, picture, scrubber, sides, stage, stepCount, steps, time,
@@ -38,7 +39,10 @@ readerTest('from the top of the page, Tab comes to the text, to the playground, 
   assert.ok(await page.locator('.skip').isVisible());
   // One script is cheaper than hundreds of presses: with no positive tabindex, Tab follows the document.
   assert.equal(await page.locator('[tabindex]:not([tabindex="0"], [tabindex="-1"])').count(), 0);
+  await openTool(page, 'Rules');
   await page.locator('.prose').evaluate((prose) => [...prose.querySelectorAll('a[href]')].findLast((one) => one.checkVisibility()).focus());
+  await page.keyboard.press('Shift+Tab');
+  await eventually('no tool covers the text that has the focus', () => assertSeen(page, 'in the text').then(() => true));
   await tabTo(page, page.locator('#algorithm'));
   await tabTo(page, scrubber(page));
   await tabTo(page, page.locator('.tab[aria-selected=true]'));
@@ -150,6 +154,7 @@ lessonTest('a cluster is cut through the dialog, and healed', async (page) => {
 lessonTest('no letter is a shortcut, wherever the focus is', async (page) => {
   await steps(page, 8);
   const before = await picture(page);
+  await openTool(page, 'Rules');
   const places = [page.locator('#reset'), page.locator('.node[tabindex="0"]'), scrubber(page), key(page, 'Step'), page.locator('.tab[aria-selected=true]'), page.locator('.panel')];
   for (const place of places) {
     await place.first().focus();

@@ -26,8 +26,9 @@ readerTest('every puzzle opens with its goal, and with a picture that has room',
     await open(page, `${path.replace(/index\.html$/, '')}#v=2`);
     await eventuallyIs('the variant', () => page.locator('.puzzle-variants [aria-current]').textContent(), '2');
     assert.equal(await state(page), 'open', path);
-    const [picture, whole] = await Promise.all(['.pg-picture', '#playground'].map((part) => page.locator(part).boundingBox()));
-    assert.ok(picture.height >= whole.height * 0.45, `${path}: ${picture.height} of ${whole.height} px`);
+    const whole = await page.locator('#playground').boundingBox();
+    const height = await page.locator('.pg-picture, .pg-below').evaluateAll((all) => all.reduce((sum, one) => sum + one.offsetHeight, 0));
+    assert.ok(height >= whole.height * 0.65, `${path}: ${height} of ${whole.height} px`);
   }
 });
 

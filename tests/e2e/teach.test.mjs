@@ -170,6 +170,7 @@ readerTest('in a challenge nothing that is locked can be changed in any other wa
   assert.equal(await brief(page).count(), 0);
   assert.equal(await page.evaluate(() => document.activeElement.id), 'reset', 'the focus is somewhere');
   assert.ok(!(await page.locator('#algorithm').isDisabled()));
+  await page.locator('#close-tab').click();
   await setUpButton(card).click();
   await eventuallyIs('an experiment is set up', () => progress(card), 'underway');
   assert.equal(await notice(page).count(), 0);
