@@ -2,41 +2,10 @@
 // device, and quietly when a new version is there. The page works without it. Knows no lesson.
 (() => {
   const NEWS_MS = 2000;
-  const TAKE_OVER_MS_MAX = 5000;
   const [line, note] = ["kept", "fresh"].map((id) => document.getElementById(id));
   const [says, button] = line.children;
   // Browsers throw here where a page may store nothing.
   const workers = (() => { try { return navigator.serviceWorker; } catch { return undefined; } })();
-
-  const changes = (worker, wanted) => new Promise((done) => {
-    const look = () => { if (worker.state === wanted || worker.state === "redundant") done(worker.state === wanted); };
-    worker.addEventListener("statechange", look);
-    look();
-  });
-
-  /** Lets the new version take over, if there is one, and loads the page again. */
-  const renew = async () => {
-    setTimeout(() => location.reload(), TAKE_OVER_MS_MAX);
-    try {
-      const registration = await workers?.getRegistration();
-      if (registration && !registration.waiting) await registration.update();
-      const next = registration?.waiting ?? registration?.installing;
-      if (next && (await changes(next, "installed"))) {
-        next.postMessage("take over");
-        await changes(next, "activated");
-      } else if (registration && !next) {
-        // The worker is the newest, and yet this page lacks something: the host decides.
-        await registration.unregister();
-      }
-    } catch {
-      // No connection: the page that there is, is loaded again.
-    }
-    location.reload();
-  };
-  document.addEventListener("click", (event) => {
-    if (event.target.closest("[data-renew]")) renew();
-    if (event.target.closest("[data-later]")) note.hidden = true;
-  });
 
   const megabytes = (bytes) => `${(bytes / 1e6).toFixed(1)}\u00a0MB`;
   let pulse;
@@ -63,7 +32,7 @@
     const registration = await workers.register(new URL("service-worker.js", site), { scope: site.pathname, updateViaCache: "none" });
     // A test's browser may register nothing and not say so.
     if (!registration) return;
-    const look = () => { if (registration.waiting && registration.active) note.hidden = false; };
+    const look = () => { if (registration.waiting && registration.active && document.getElementById("missing").hidden) note.hidden = false; };
     registration.addEventListener("updatefound", () => {
       // Where it need not wait, it does so for a moment only.
       registration.installing?.addEventListener("statechange", () => setTimeout(look, NEWS_MS / 2));

@@ -3,12 +3,14 @@
 //
 // It hands out one build, and no byte of another: a file is served only if it has the build's digest, whether it comes from a cache or
 // from the host. A new build is another worker. It fills a cache of its own, whole, before it takes over; and it takes over when no page
-// is open, or when a reader asks. Knows no lesson.
+// is open, when a page asks, or at once if the old pages cannot ask. Knows no lesson.
 
 const SCOPE = registration.scope;
 // Caches belong to an origin, which may have other sites.
 const CACHES = `faultline ${SCOPE} `;
-const MINE = CACHES + VERSION;
+/** The caches of builds whose pages ask for the new build when they miss a part (assets/renewal.js). */
+const RENEWING = `${CACHES}renewing `;
+const MINE = RENEWING + VERSION;
 /** Across builds: the pages whose programs the reader has, or wants all to have. */
 const WANTED = `${CACHES}wanted`;
 const EVERY_PAGE = `${SCOPE}?every-page`;
@@ -55,8 +57,11 @@ async function fetched(path) {
   return undefined;
 }
 
+const olderNames = async () => (await caches.keys()).filter((name) => name.startsWith(CACHES) && name !== MINE && name !== WANTED);
+const olderPagesCanAsk = async () => (await olderNames()).every((name) => name.startsWith(RENEWING));
+
 async function olderCaches() {
-  const names = (await caches.keys()).filter((name) => name.startsWith(CACHES) && name !== MINE && name !== WANTED);
+  const names = await olderNames();
   return Promise.all(names.map((name) => caches.open(name)));
 }
 
@@ -92,15 +97,21 @@ async function install() {
     // Where there is no room for them beside the old ones, a new build still comes.
     if (error.name !== "QuotaExceededError") throw error;
   }
-  if (IS_WORKSHOP) await skipWaiting();
+  if (IS_WORKSHOP || !(await olderPagesCanAsk())) await skipWaiting();
 }
 
 /** Deletes the caches of older builds, unless a page of one may be open: then more than one is. */
 async function tidy() {
-  const names = (await caches.keys()).filter((name) => name.startsWith(CACHES) && name !== MINE && name !== WANTED);
+  const names = await olderNames();
   const open = (await clients.matchAll({ includeUncontrolled: true, type: "window" })).filter(({ url }) => url.startsWith(SCOPE));
   if (open.length > 1 || registration.installing || registration.waiting) return;
   await Promise.all(names.map((name) => caches.delete(name)));
+}
+
+async function activate() {
+  await clients.claim();
+  // A page that was taken over unasked still needs its files.
+  if (await olderPagesCanAsk()) await tidy();
 }
 
 async function file(event, path) {
@@ -208,7 +219,7 @@ const ASKED = {
 };
 
 addEventListener("install", (event) => event.waitUntil(install()));
-addEventListener("activate", (event) => event.waitUntil(clients.claim().then(tidy)));
+addEventListener("activate", (event) => event.waitUntil(activate()));
 addEventListener("message", (event) => {
   if (Object.hasOwn(ASKED, event.data)) event.waitUntil(ASKED[event.data](event));
 });

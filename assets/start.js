@@ -12,43 +12,42 @@
   const judge = document.getElementById("judge");
 
   const reload = document.getElementById("panic-reload");
-  // Show only the first error; later ones are its consequences.
-  const showPanic = (cause, canForget) => {
-    const banner = document.getElementById("panic");
-    if (!banner.hidden) return;
-    document.getElementById("panic-cause").textContent = cause;
-    document.getElementById("panic-forget").hidden = !canForget;
-    banner.hidden = false;
-  };
   const broke = (error) => {
-    if (error instanceof WebAssembly.RuntimeError) showPanic(`Its program stopped (${error.message}).`, true);
+    const banner = document.getElementById("panic");
+    // Show only the first error; later ones are its consequences.
+    if (!(error instanceof WebAssembly.RuntimeError) || !banner.hidden) return;
+    document.getElementById("panic-cause").textContent = `Its program stopped (${error.message}).`;
+    banner.hidden = false;
   };
   addEventListener("error", ({ error }) => broke(error));
   addEventListener("unhandledrejection", ({ reason }) => broke(reason));
-  // If the program is missing, assets/offline.js checks for a new version of the site before reloading.
+  // If the program is missing, assets/renewal.js checks for a new version of the site before reloading.
   reload.addEventListener("click", () => "renew" in reload.dataset || location.reload());
-  document.getElementById("panic-forget").addEventListener("click", () => {
+  // The home page brings it back (src/ui/browser/memory.rs).
+  const setAside = (key) => {
+    const value = localStorage.getItem(key);
+    const place = (number) => key.replace("progress", `aside.${number}`);
+    let number = 0;
+    while (localStorage.getItem(place(number)) !== null) number += 1;
+
+    // Full storage has no room for both.
+    localStorage.removeItem(key);
     try {
-      // Drafts and assignments are the learner's or the teacher's own work.
-      for (const key of Object.keys(localStorage)) if (/^faultline\.(?!draft\.|assign|teach\.)/.test(key)) localStorage.removeItem(key);
-    } catch { /* this browser stores nothing, so there is nothing to forget */ }
+      localStorage.setItem(place(number), value);
+    } catch {
+      localStorage.setItem(key, value);
+    }
+  };
+  document.getElementById("panic-aside").addEventListener("click", () => {
+    try {
+      Object.keys(localStorage).filter((key) => key.startsWith("faultline.progress.")).forEach(setAside);
+      localStorage.removeItem("faultline.lab");
+    } catch { /* this browser stores nothing, so there is nothing to set aside */ }
     // A run in the address may be what broke it.
     location.hash = "";
     location.reload();
   });
-  // File names contain content hashes, so a missing file means that this page is from an older version.
-  const isOutdated = async () => {
-    const heads = [...programs.flat(), data?.dataset.file].filter(Boolean).map((name) => fetch(absolute(name), { method: "HEAD", cache: "no-store" }));
-    return (await Promise.all(heads)).some(({ status }) => status === 404 || status === 410);
-  };
-  const failed = async (error) => {
-    if (error instanceof WebAssembly.RuntimeError) return broke(error);
-    const cause = (await isOutdated().catch(() => false))
-      ? "A new version of the site is available. Reload the page to get it."
-      : `Its program could not be loaded (${error.message}). Check the connection.`;
-    reload.dataset.renew = "";
-    showPanic(cause, false);
-  };
+  const failed = (error) => (error instanceof WebAssembly.RuntimeError ? broke(error) : dispatchEvent(new Event("faultline:stranded")));
   const loadData = async () => {
     const response = await fetch(data.dataset.file);
     if (!response.ok) throw new Error("its data did not arrive");

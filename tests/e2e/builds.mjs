@@ -12,7 +12,7 @@ import { BASE } from './base.mjs';
 const REPO = fileURLToPath(new URL('../../', import.meta.url));
 const FOLDER = join(REPO, 'target/builds');
 /** Names that change with content: the hash, before the ending. */
-const HASHED = /-([0-9a-f]{10,16})((?:_bg)?\.(?:js|wasm|css))/g;
+const HASHED = /-([0-9a-f]{10,16})((?:_bg)?\.(?:json|js|wasm|css))/g;
 /** What a marked file says of itself; its build is the letter. */
 export const MARK = /a file of build ([A-Z])\./;
 
@@ -40,11 +40,22 @@ export function build(letter) {
     const ending = extname(path);
     if (ending === '.wasm') writeFileSync(path, Buffer.concat([readFileSync(path), section(mark)]));
     else if (MARKED[ending]) writeFileSync(path, MARKED[ending](renamed(readFileSync(path, 'utf8')), mark));
+    else if (ending === '.json') writeFileSync(path, renamed(readFileSync(path, 'utf8')));
     const name = relative(folder, path);
     if (renamed(name) !== name) renameSync(path, join(folder, renamed(name)));
   }
   execFileSync('cargo', ['run', '--quiet', '--locked', '--bin', 'pages', 'worker', folder], { cwd: REPO, stdio: ['ignore', 'inherit', 'inherit'] });
   return folder;
+}
+
+/** A copy of a build, whose cache is named like those of the releases whose pages cannot renew themselves. */
+export function withEarlyCache(folder) {
+  const copy = `${folder}-early`;
+  rmSync(copy, { recursive: true, force: true });
+  cpSync(folder, copy, { recursive: true });
+  const worker = join(copy, 'service-worker.js');
+  writeFileSync(worker, readFileSync(worker, 'utf8').replace('MINE = RENEWING +', 'MINE = CACHES +'));
+  return copy;
 }
 
 /** A host at `name`, which the browser must take for this machine. */

@@ -1,21 +1,27 @@
 // The site without a connection, and from one version to the next: what is kept works, and no page is ever served a mixture.
 // Two builds are made of dist/ (builds.mjs). A stopped server is no connection.
-import { MARK, build, openHost } from './builds.mjs';
+import { MARK, build, openHost, withEarlyCache } from './builds.mjs';
 import { TEST_MS_MAX, eventually, eventuallyIs, openProfile, shoot } from './harness.mjs';
-import { key, live, now } from './lesson.mjs';
+import { choose, key, live, node, now, openTool } from './lesson.mjs';
 import { paragraph, search } from './text.mjs';
 import { check, openTask } from './workbench.mjs';
 
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { before, test } from 'node:test';
 
 const LESSON = 'lessons/08-leader-election/';
+const PUZZLE = 'puzzles/01-cap-theorem/';
+const HAND_IN = readFileSync(new URL('../golden/hand-in-v1.json', import.meta.url));
+const ASSIGNMENT = `assignment/#t=${JSON.parse(HAND_IN).work.assignment}`;
+/** Not one of the names for which the worker asks the server first. */
 const HOST = 'faultline.localhost';
 
 let folders;
 
 before(() => {
   folders = { A: build('A'), B: build('B') };
+  folders.early = withEarlyCache(folders.A);
 });
 
 /** A test with a host that shows build A, and a reader whose browser keeps what it is given. */
@@ -117,7 +123,8 @@ offlineTest('after its first visit the judge checks a file offline, and a lesson
   await page.getByRole('button', { name: 'Linearizable: holds' }).waitFor();
   await page.goto(LESSON);
   assert.ok(await paragraph(page).isVisible());
-  await eventuallyIs('a sentence', () => cause(page).textContent(), /could not be loaded.*Check the connection/);
+  await eventuallyIs('a sentence', () => cause(page).textContent(), /was not saved on this device/);
+  assert.deepEqual(await page.locator('#panic button:visible').allTextContents(), ['Reload']);
 });
 
 offlineTest('after its first visit the workbench checks a script offline, for any task', async (page, { host }) => {
@@ -178,37 +185,77 @@ offlineTest('a reader who asks has the new version at once, and another open pag
   await eventually('the old version is gone', async () => (await versions(page)).length === 1);
 });
 
-/** A page of A is open whose program is not there yet, and the host shows B: what the reader sees, and what a reload does. */
-async function outdated(page) {
-  await renew(page, async () => {
-    await page.keyboard.press('Shift');
-    await eventuallyIs('a sentence', () => cause(page).textContent(), /^A new version of the site is available/);
-    await page.locator('#panic').getByRole('button', { name: 'Reload', exact: true }).click();
-  });
-  await page.keyboard.press('Shift');
-  await live(page);
-  assert.equal(await servedOf(page), 'B');
-}
-/** With Save-Data the program starts at the first touch or key, so the host can change before it does. */
-const saveData = (page) => page.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));
+/** Waits until the page has become one of build B, with no help. While it reloads, it has no content. */
+const renewsItself = (page) => eventually('the new version', async () => (await shownBuild(page).catch(() => undefined)) === 'B');
 
-offlineTest('a page whose program the host has replaced says so, and a reload brings the new version', async (page, { host }) => {
-  await saveData(page);
-  await page.goto(LESSON);
+for (const [name, address, works] of [
+  ['lesson', 'lessons/07-paxos/', plays],
+  ['puzzle', `${PUZZLE}#v=2`, live],
+  ['checklist', ASSIGNMENT, (page) => page.getByLabel('Your name').waitFor()],
+]) {
+  offlineTest(`after a release, an unvisited ${name} renews itself, and progress stays`, async (page, { host }) => {
+    await page.goto('judge/');
+    await says(page, /and 1 of \d+ playgrounds/);
+    await page.evaluate(() => localStorage.setItem('faultline.progress.16-crdts', 'mine'));
+    host.show('B');
+    const response = await page.goto(address, { waitUntil: 'commit' });
+    assert.ok(response.fromServiceWorker());
+    await renewsItself(page);
+    await works(page);
+    assert.ok(!(await page.locator('#panic').isVisible()));
+    assert.equal(await page.evaluate(() => localStorage.getItem('faultline.progress.16-crdts')), 'mine');
+  });
+}
+
+offlineTest('after a release, grading renews itself and asks for the files again', async (page, { host }) => {
+  const drop = () => page.locator('#grade-files').setInputFiles({ name: 'ann.json', mimeType: 'application/json', buffer: HAND_IN });
+  await page.goto('teach/#grade');
+  await says(page, /and [1-9]\d* of \d+ playgrounds/);
+  await page.locator('#grade-link').fill(`(${host.url}${ASSIGNMENT}).`);
+  await page.getByRole('button', { name: 'Use it' }).click();
   host.show('B');
-  await outdated(page);
+  await drop();
+  await renewsItself(page);
+  await page.getByText('If you had opened files here, open them again.').waitFor();
+  await drop();
+  await eventuallyIs('the state', () => page.locator('.grade-state > p').textContent(), /^1 file: 1 graded/);
+});
+
+offlineTest('after a release, a missing panel renews the page, which keeps its run', async (page, { host }) => {
+  await page.goto(LESSON);
+  await plays(page);
+  await choose(page, node(page, 1), 'Crash');
+  const moment = await now(page);
+  host.show('B');
+  // The page may reload before the panel is seen to open.
+  openTool(page, 'Share').catch(() => undefined);
+  await renewsItself(page);
+  await live(page);
+  await eventuallyIs('the node', () => node(page, 1).getAttribute('data-state'), 'down');
+  assert.ok((await now(page)) >= moment);
 }, { serviceWorkers: 'block' });
 
-offlineTest('so does one out of the cache, if its program is not kept', async (page, { host }) => {
+offlineTest('after a release that lacks a part, the page renews itself only once', async (page) => {
+  let loads = 0;
+  page.on('request', (request) => (loads += Number(request.isNavigationRequest())));
+  await page.route('**/program-*.wasm', (route) => route.fulfill({ status: 404 }));
+  await page.goto(LESSON);
+  await page.locator('#panic').getByText('Reload the page to get it.').waitFor();
+  await shoot(page, 'part-missing');
+  assert.equal(loads, 2);
+}, { serviceWorkers: 'block' });
+
+offlineTest('after a release, the worker takes over from one whose pages cannot ask for it', async (page, { host }) => {
+  host.show('early');
   await visit(page);
   host.show('B');
-  await page.evaluate(async () => {
-    const all = await Promise.all((await caches.keys()).map((name) => caches.open(name)));
-    for (const cache of all) for (const request of await cache.keys()) if (/program-|topic-/.test(request.url)) await cache.delete(request);
-  });
-  await saveData(page);
+  await page.evaluate(() => new Promise((done) => {
+    navigator.serviceWorker.addEventListener('controllerchange', () => done());
+    navigator.serviceWorker.ready.then((registration) => registration.update());
+  }));
+  assert.equal(await servedOf(page), 'A');
   await page.reload();
-  await outdated(page);
+  assert.equal(await shownBuild(page), 'B');
 });
 
 offlineTest('a harmed file of the cache is not served: the host’s is, or none', async (page, { host }) => {

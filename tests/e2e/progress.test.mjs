@@ -1,6 +1,6 @@
 // Progress: kept in the browser, shown on the home page, saved as a file, loaded elsewhere, forgotten and brought back.
 import { PHONE, assertAccessible, openReader, readerTest, shoot } from './harness.mjs';
-import { key, openLesson } from './lesson.mjs';
+import { key, live, openLesson } from './lesson.mjs';
 import { question } from './text.mjs';
 
 import assert from 'node:assert/strict';
@@ -22,6 +22,11 @@ async function openHome(page, stored = {}) {
   await page.evaluate((texts) => Object.entries(texts).forEach(([name, text]) => localStorage.setItem(name, text)), stored);
   await page.goto('');
   await page.getByRole('heading', { name: 'Your progress' }).waitFor();
+}
+
+async function savedBy(page, name) {
+  const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name }).click()]);
+  return JSON.parse(await readFile(await download.path(), 'utf8'));
 }
 
 const load = (page, text) => page.getByLabel('A file of progress').setInputFiles(file(text));
@@ -108,9 +113,15 @@ readerTest('the chooser offers gzip files, and one of several members is read wh
   assert.match(await says(page).textContent(), /^2 of \d+ experiments reached/);
 });
 
-readerTest('what was forgotten can be brought back', async (page) => {
+readerTest('forgetting asks first and offers the file, and what was forgotten can be brought back', async (page) => {
   await openHome(page, { [NAME]: STORED, 'faultline.theme': 'dark' });
   await page.getByRole('button', { name: 'Forget it' }).click();
+  await shoot(page, 'forgetting');
+  assert.deepEqual(await savedBy(page, 'Save a copy first'), JSON.parse(FILE));
+  await page.getByRole('button', { name: 'Keep them' }).click();
+  assert.equal(await page.evaluate((name) => localStorage.getItem(name), NAME), STORED);
+  await page.getByRole('button', { name: 'Forget it' }).click();
+  await page.getByRole('button', { name: 'Delete them' }).click();
   await says(page).getByText(/^0 of/).waitFor();
   assert.deepEqual(await page.evaluate(() => Object.keys(localStorage)), ['faultline.theme']);
   assert.equal(await page.locator('.pip[data-on]').count(), 0);
@@ -128,4 +139,28 @@ readerTest('corrupt progress, and that of a later version, harm nothing and are 
   const kept = await page.evaluate((name) => [localStorage.getItem(name), localStorage.getItem('faultline.unread.08-leader-election')], NAME);
   assert.equal(JSON.parse(kept[0]).version, 1);
   assert.equal(kept[1], newer);
+});
+
+readerTest('with full storage, a saved file still has the latest sentence and answer', async (page) => {
+  const { work } = JSON.parse(await readFile(new URL('../golden/hand-in-v1.json', import.meta.url), 'utf8'));
+  await page.goto(`assignment/#t=${work.assignment}`);
+  await page.getByLabel('Your name').fill('Ann');
+  await page.getByRole('button', { name: 'Start', exact: true }).click();
+  await page.locator('.checklist').waitFor();
+  await page.evaluate(() => {
+    for (let size = 2 ** 23; size >= 1; size /= 2) {
+      try {
+        localStorage.filler = (localStorage.filler ?? '') + 'x'.repeat(size);
+      } catch { /* half as much may fit */ }
+    }
+  });
+  await page.locator('.checklist [id^=sentence-]').first().fill('No room for this.');
+  assert.match(JSON.stringify(await savedBy(page, 'Save my progress')), /No room for this/);
+
+  await page.goto('lessons/04-replication/');
+  await live(page);
+  await (await question(page, 'five-replicas')).getByRole('radio').nth(1).check();
+  await page.locator('#checklist-open').click();
+  const handIn = await savedBy(page, 'Hand in');
+  assert.equal(handIn.work.items['04-replication/question/five-replicas'].answer, 1);
 });

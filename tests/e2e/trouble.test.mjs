@@ -38,13 +38,12 @@ readerTest('a page and a program of different versions ask for a reload', async 
   assert.match(await page.locator('#panic-cause').textContent(), /^This page and its code are from different versions of the site\. Reload the page\.$/);
 });
 
-readerTest('“Reload without saved state” forgets what is stored here, and the run in the address', async (page) => {
+readerTest('the banner sets progress and the run in the address aside, and the home page brings the progress back', async (page) => {
   let broken = false;
   await withData(page, '{}', () => broken);
   await openLesson(page);
   await page.evaluate(() => {
     localStorage.setItem('faultline.progress.08-leader-election', '{"version":1,"reached":{"crash":true},"bets":{},"answers":{}}');
-    localStorage.setItem('faultline.theme', 'dark');
     localStorage.setItem('somebody.else', 'stays');
   });
   await openTool(page, 'Share');
@@ -54,10 +53,13 @@ readerTest('“Reload without saved state” forgets what is stored here, and th
   await page.goto(link);
   await banner(page).waitFor();
   broken = false;
-  await reloadBy(page, 'Reload without saved state');
+  await reloadBy(page, 'Set progress aside and reload');
   await eventually('a page without a run in its address', async () => (await page.evaluate(() => location.hash)) === '');
-  assert.deepEqual(await page.evaluate(() => Object.keys(localStorage)), ['somebody.else']);
+  assert.equal(await page.evaluate(() => localStorage.getItem('somebody.else')), 'stays');
   assert.equal(await progress(await experiment(page, 'crash')), 'new');
+  await page.goto('');
+  await page.getByRole('button', { name: 'Bring it back' }).click();
+  await page.locator('.progress-says').getByText(/^1 of/).waitFor();
 });
 
 readerTest('a program that does not arrive leaves the text to read, and a way on', { expected: [/net::ERR_FAILED at \S+\.wasm$/] }, async (page) => {
@@ -65,7 +67,7 @@ readerTest('a program that does not arrive leaves the text to read, and a way on
   await page.route('**/*.wasm', (route) => (broken ? route.abort() : route.continue()));
   await page.goto(LESSON);
   await banner(page).waitFor();
-  assert.match(await page.locator('#panic-cause').textContent(), /^Its program could not be loaded \(.+\)\. Check the connection\.$/);
+  assert.match(await page.locator('#panic-cause').textContent(), /^Its program could not be loaded\. Check the connection\.$/);
   assert.ok(await paragraph(page).isVisible());
   broken = false;
   await reloadBy(page, 'Reload');
@@ -122,4 +124,15 @@ readerTest('a browser that stores nothing is told so once, and the page works', 
   await page.locator('[data-switch=theme]').click();
   await key(page, 'Play').click();
   await eventually('time passes', async () => (await now(page)) > 15_000);
+});
+
+readerTest('a link opens after mail has wrapped it and put punctuation behind it', async (page) => {
+  for (const [address, shown] of [
+    ['judge/#e=write-%0D%0Askew).', 'option[value=write-skew]:checked'],
+    ['puzzles/01-cap-theorem/#v=2].', '#puzzle:has(#help) [aria-current]:text-is("2")'],
+    [`${LESSON}#experiment-crash.`, '#experiment-crash:target'],
+  ]) {
+    await page.goto(address);
+    await page.locator(shown).waitFor({ state: 'attached' });
+  }
 });

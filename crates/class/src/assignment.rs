@@ -160,13 +160,13 @@ impl Assignment {
     /// Reads an address, or the text of a link, which may be wrapped over several lines. The error is
     /// a sentence.
     pub fn decode(text: &str) -> Result<Assignment, String> {
-        let text: String = text.split_whitespace().collect();
-        let encoded = match text.split_once(PREFIX) {
-            Some((_, encoded)) => encoded.trim_end_matches(['.', ',', ')', '>']),
+        let link = submissions::clean_link(text);
+        let encoded = match link.split_once(PREFIX) {
+            Some((_, encoded)) => encoded,
             None if text.contains(['#', '/']) => {
                 return Err("This is not the link of an assignment.".to_owned());
             }
-            None => &text,
+            None => &link,
         };
         if encoded.len() > CHARS_MAX {
             return Err(format!(

@@ -12,6 +12,7 @@
 //! # Ok::<(), String>(())
 //! ```
 
+mod cleaning;
 mod content;
 mod inbox;
 mod link;
@@ -20,6 +21,7 @@ mod notebook;
 pub mod same;
 pub mod sheet;
 
+pub use cleaning::clean_link;
 pub use content::{Content, HAND_IN};
 pub use inbox::{BYTES_MAX, FILES_MAX, File, Inbox};
 pub use link::Link;

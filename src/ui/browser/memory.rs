@@ -1,22 +1,25 @@
 //! The reader's data in local storage. Missing or corrupt data is harmless, and data that this
-//! version cannot read is backed up before it is overwritten.
+//! version cannot read is backed up before it is overwritten. What storage refuses is held for as
+//! long as the page is open, so that a saved file has it.
 
 use crate::lessons::draft::Draft;
 use crate::lessons::progress::Progress;
 use crate::lessons::work::Work;
 use crate::sim::sorted::SortedMap;
-use crate::ui::browser::{assigned, page};
+use crate::ui::browser::{assigned, page, renewal};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use std::cell::RefCell;
 use wasm_bindgen::JsValue;
 use web_sys::Storage;
 
-/// The key for the most recently used lesson. All keys start with `faultline.`, so that the error
-/// banner can clear them (`assets/start.js`).
+/// The key for the most recently used lesson.
 const LAST: &str = "faultline.last";
 /// `assets/theme.js` reads this one before the first paint.
 const LAB: &str = "faultline.lab";
 const PROGRESS: &str = "faultline.progress.";
+/// Progress that the error banner has set aside (`assets/start.js`). A number and the lesson follow.
+const ASIDE: &str = "faultline.aside.";
 const DRAFT: &str = "faultline.draft.";
 /// Where a draft that this version cannot read is set aside.
 const UNREAD_DRAFT: &str = "faultline.draft.unread.";
@@ -28,6 +31,31 @@ const TEACH: &str = "faultline.teach.";
 const UNREAD_TEACH: &str = "faultline.teach.unread.";
 /// The key prefix for backups of unreadable values.
 const UNREAD: &str = "faultline.unread.";
+
+/// A value that storage has refused.
+struct Unstored {
+    name: String,
+    text: String,
+    /// What it was to replace.
+    old: Option<String>,
+}
+
+thread_local! {
+    static UNSTORED: RefCell<Vec<Unstored>> = const { RefCell::new(Vec::new()) };
+}
+
+fn stored(name: &str) -> Option<String> {
+    storage()?.get_item(name).ok()?
+}
+
+/// What was last written under a name, by this page or another, whether or not there was room.
+fn latest(name: &str) -> Option<String> {
+    let stored = stored(name);
+    UNSTORED.with_borrow(|all| {
+        let held = all.iter().find(|one| one.name == name && one.old == stored);
+        held.map(|one| one.text.clone()).or(stored)
+    })
+}
 
 fn storage() -> Option<Storage> {
     // Browsers that block storage throw here; reading is then as if nothing was stored.
@@ -52,14 +80,14 @@ fn read(text: &str) -> Option<Progress> {
 
 /// The progress in a lesson; none if nothing readable is stored.
 pub fn load(slug: &str) -> Progress {
-    let stored = || read(&storage()?.get_item(&format!("{PROGRESS}{slug}")).ok()??);
+    let stored = || read(&latest(&format!("{PROGRESS}{slug}"))?);
     stored().unwrap_or_default()
 }
 
 /// All stored progress, by lesson folder.
 pub fn load_all() -> SortedMap<String, Progress> {
     let mut lessons = SortedMap::new();
-    for name in storage().iter().flat_map(names) {
+    for name in names() {
         if let Some(slug) = name.strip_prefix(PROGRESS) {
             lessons.insert(slug.to_owned(), load(slug));
         }
@@ -81,11 +109,26 @@ fn write(
     text: Option<String>,
     is_readable: fn(&str) -> bool,
 ) -> Option<()> {
-    let (storage, name) = (storage()?, format!("{prefix}{id}"));
-    if let Some(old) = storage.get_item(&name).ok()?.filter(|old| !is_readable(old)) {
-        storage.set_item(&format!("{unread}{id}"), &old).ok()?;
-    }
-    storage.set_item(&name, &text?).ok()
+    // Prerendering has no reader, and one page must not pass anything on to the next.
+    page::window()?;
+    let name = format!("{prefix}{id}");
+    let text = text?;
+    let old = stored(&name);
+    let written = storage().and_then(|storage| {
+        if let Some(old) = old.as_ref().filter(|old| !is_readable(old)) {
+            storage.set_item(&format!("{unread}{id}"), old).ok()?;
+        }
+        storage.set_item(&name, &text).ok()
+    });
+
+    UNSTORED.with_borrow_mut(|all| {
+        all.retain(|one| one.name != name);
+        if written.is_none() {
+            all.push(Unstored { name, text, old });
+        }
+        renewal::mark_unstored(!all.is_empty());
+    });
+    written
 }
 
 fn read_draft(text: &str) -> Option<Draft> {
@@ -94,14 +137,14 @@ fn read_draft(text: &str) -> Option<Draft> {
 
 /// The scripts for a task of the workbench; none if nothing readable is stored.
 pub fn load_draft(task: &str) -> Draft {
-    let stored = || read_draft(&storage()?.get_item(&format!("{DRAFT}{task}")).ok()??);
+    let stored = || read_draft(&latest(&format!("{DRAFT}{task}"))?);
     stored().unwrap_or_default()
 }
 
 /// All stored drafts, by task.
 pub fn load_drafts() -> SortedMap<String, Draft> {
     let mut drafts = SortedMap::new();
-    for name in storage().iter().flat_map(names).filter(|name| !name.starts_with(UNREAD_DRAFT)) {
+    for name in names().iter().filter(|name| !name.starts_with(UNREAD_DRAFT)) {
         if let Some(task) = name.strip_prefix(DRAFT) {
             drafts.insert(task.to_owned(), load_draft(task));
         }
@@ -122,13 +165,13 @@ fn read_work(text: &str) -> Option<Work> {
 
 /// The student's work on the assignment with this id, if any that is readable is stored.
 pub fn load_work(id: &str) -> Option<Work> {
-    read_work(&storage()?.get_item(&format!("{WORK}{id}")).ok()??)
+    read_work(&latest(&format!("{WORK}{id}"))?)
 }
 
 /// The work on all assignments, by their ids.
 pub fn load_works() -> SortedMap<String, Work> {
     let mut works = SortedMap::new();
-    for name in storage().iter().flat_map(names).filter(|name| !name.starts_with(UNREAD_WORK)) {
+    for name in names().iter().filter(|name| !name.starts_with(UNREAD_WORK)) {
         if let Some((id, work)) = name.strip_prefix(WORK).and_then(|id| Some((id, load_work(id)?)))
         {
             works.insert(id.to_owned(), work);
@@ -159,7 +202,7 @@ pub fn assign(id: Option<&str>) {
 
 /// One of the teacher's values; the default if nothing readable is stored.
 pub fn load_teaching<T: DeserializeOwned + Default>(name: &str) -> T {
-    let stored = || from_json(&storage()?.get_item(&format!("{TEACH}{name}")).ok()??);
+    let stored = || from_json(&latest(&format!("{TEACH}{name}"))?);
     stored().unwrap_or_default()
 }
 
@@ -190,18 +233,48 @@ pub fn remember_lab(is_lab: bool) {
 
 /// Forgets the progress in all lessons, and where the reader was.
 pub fn forget_progress() {
-    remove(|name| name == LAST || name.starts_with(PROGRESS) || name.starts_with(UNREAD));
+    let goes = |name: &&String| *name == LAST || name.starts_with(PROGRESS);
+    names().iter().filter(goes).for_each(|name| remove(name));
 }
 
-fn remove(goes: impl Fn(&str) -> bool) {
-    let Some(storage) = storage() else { return };
-    for name in names(&storage).iter().filter(|name| goes(name)) {
-        // If one key cannot be removed, still remove the others.
-        let _ = storage.remove_item(name);
+/// The key, the lesson, and the progress of all that is set aside and readable.
+fn aside() -> impl Iterator<Item = (String, String, Progress)> {
+    names().into_iter().filter_map(|name| {
+        let (_, slug) = name.strip_prefix(ASIDE)?.split_once('.')?;
+        Some((name.clone(), slug.to_owned(), read(&stored(&name)?)?))
+    })
+}
+
+/// Whether there is progress to bring back.
+pub fn has_aside() -> bool {
+    aside().next().is_some()
+}
+
+/// Adds the progress that was set aside to what is here; says whether it could.
+pub fn bring_back() -> bool {
+    for (name, slug, progress) in aside() {
+        let mut here = load(&slug);
+        here.absorb(progress);
+        if save(&slug, &here) {
+            remove(&name);
+        }
     }
+    !has_aside()
 }
 
-fn names(storage: &Storage) -> Vec<String> {
-    let count = storage.length().unwrap_or(0);
-    (0..count).filter_map(|index| storage.key(index).ok().flatten()).collect()
+fn remove(name: &str) {
+    UNSTORED.with_borrow_mut(|all| all.retain(|one| one.name != name));
+    // Without storage there is nothing to remove.
+    let _ = storage().map(|storage| storage.remove_item(name));
+}
+
+/// The names of all values. One may come twice.
+fn names() -> Vec<String> {
+    let mut names: Vec<String> =
+        UNSTORED.with_borrow(|all| all.iter().map(|one| one.name.clone()).collect());
+    if let Some(storage) = storage() {
+        let count = storage.length().unwrap_or(0);
+        names.extend((0..count).filter_map(|index| storage.key(index).ok().flatten()));
+    }
+    names
 }

@@ -8,4 +8,5 @@ pub mod folders;
 pub mod measure;
 pub mod memory;
 pub mod page;
+pub mod renewal;
 pub mod worker;

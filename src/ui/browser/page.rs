@@ -1,6 +1,7 @@
 //! The static page around the islands: its lesson data, its address, its panic banner.
 
 use crate::lessons::packed::unpack;
+use crate::ui::browser::renewal;
 use presenter::action::Dock;
 use serde::de::DeserializeOwned;
 use wasm_bindgen::JsCast;
@@ -50,10 +51,18 @@ pub fn data<T: DeserializeOwned>() -> Result<Option<T>, String> {
 
 /// Fetches and decodes a data file from the page writer; `None` on failure.
 pub async fn fetch<T: DeserializeOwned>(address: &str) -> Option<T> {
+    let data = fetch_quietly(address).await;
+    if data.is_none() {
+        renewal::report_missing();
+    }
+    unpack(&data?)
+}
+
+async fn fetch_quietly(address: &str) -> Option<String> {
     let response = JsFuture::from(window()?.fetch_with_str(address)).await.ok()?;
     let json = js_sys::Reflect::get(&response, &"json".into()).ok()?;
     let read = json.dyn_ref::<js_sys::Function>()?.call0(&response).ok()?;
-    unpack(&JsFuture::from(js_sys::Promise::resolve(&read)).await.ok()?.as_string()?)
+    JsFuture::from(js_sys::Promise::resolve(&read)).await.ok()?.as_string()
 }
 
 /// The number of the lesson whose algorithms this page runs.
@@ -133,9 +142,23 @@ pub fn mark_assigned(is_assigned: bool) {
     };
 }
 
-/// The part of the address from `#` on.
-pub fn fragment() -> String {
+fn raw_fragment() -> String {
     window().and_then(|window| window.location().hash().ok()).unwrap_or_default()
+}
+
+/// The part of the address from `#` on, without what mail or chat have added.
+pub fn fragment() -> String {
+    submissions::clean_link(&raw_fragment())
+}
+
+/// Goes to the place in the text that the address names, if it only does so once it is cleaned.
+pub fn follow_cleaned_anchor() {
+    let cleaned = fragment();
+    let place = cleaned.strip_prefix('#').and_then(|id| document()?.get_element_by_id(id));
+    if place.is_some() && cleaned != raw_fragment() {
+        // If the browser refuses, the page stays at its top.
+        let _ = window().map(|window| window.location().set_hash(&cleaned));
+    }
 }
 
 /// Takes the fragment out of the address, without an event.

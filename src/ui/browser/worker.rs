@@ -5,7 +5,7 @@
 
 use crate::scenario::search::task::{TaskUpdate, Work};
 use crate::topics::Topic;
-use crate::ui::browser::page;
+use crate::ui::browser::{page, renewal};
 use gloo::events::EventListener;
 use js_sys::{Array, Reflect, Uint8Array};
 use std::cell::OnceCell;
@@ -18,6 +18,8 @@ use yew::Callback;
 
 /// The key of the task in a worker's first message.
 const ORDER: &str = "order";
+/// A worker that lacks a file has these words in its failure, as in `assets/worker.js`.
+const NOT_LOADED: &str = "could not be loaded";
 /// Each worker has a copy of the program's memory.
 const LANES_MAX: usize = 8;
 /// The interval between progress reports, in real milliseconds.
@@ -71,10 +73,19 @@ impl Job {
         let heard = [
             EventListener::new(&worker, "message", move |event| {
                 if let Some(event) = event.dyn_ref::<MessageEvent>() {
+                    if event.data().as_string().is_some_and(|why| why.contains(NOT_LOADED)) {
+                        renewal::report_missing();
+                    }
                     tell.emit(Some(event.data()));
                 }
             }),
-            EventListener::new(&worker, "error", move |_| failed.emit(None)),
+            EventListener::new(&worker, "error", move |event| {
+                // A crash has a message, and a script that did not arrive has none.
+                if Reflect::has(event, &"message".into()) == Ok(false) {
+                    renewal::report_missing();
+                }
+                failed.emit(None);
+            }),
         ];
         // The worker runs this page's program, most of which is already cached.
         let message = page::files().ok_or(JsValue::NULL)?;

@@ -38,6 +38,9 @@ impl Home {
     fn start(self) {
         let Some(section) = find("#progress") else { return };
         self.show();
+        if memory::has_aside() {
+            tell("Some progress was set aside after an error. You can bring it back.");
+        }
         let home = Rc::new(self);
         let listener = Rc::clone(&home);
         EventListener::new(&section, "click", move |event| {
@@ -77,14 +80,25 @@ impl Home {
                 }
             }
             "forget" => {
+                show_question(true);
+                focus("#progress [data-do=keep]");
+            }
+            "keep" => {
+                show_question(false);
+                focus("#progress [data-do=forget]");
+            }
+            "delete" => {
+                show_question(false);
                 *self.forgotten.borrow_mut() = Some(memory::load_all());
                 memory::forget_progress();
                 self.show();
                 tell("Forgotten. You can bring it back for as long as this page is open.");
+                focus("#progress [data-do=undo]");
             }
             "undo" => {
                 let forgotten = self.forgotten.borrow_mut().take().unwrap_or_default();
-                let told = if take_over(forgotten).is_some() { "It is back." } else { NO_STORAGE };
+                let is_back = take_over(forgotten).is_some() && memory::bring_back();
+                let told = if is_back { "It is back." } else { NO_STORAGE };
                 self.show();
                 tell(told);
                 // The button that had the focus is gone.
@@ -128,7 +142,7 @@ impl Home {
         for (name, hidden) in [
             ("save", has_nothing),
             ("forget", is_empty),
-            ("undo", self.forgotten.borrow().is_none()),
+            ("undo", self.forgotten.borrow().is_none() && !memory::has_aside()),
         ] {
             if let Some(button) = find(&format!("#progress [data-do={name}]")) {
                 set_hidden(&button, hidden);
@@ -233,6 +247,13 @@ fn show_lesson(outline: &Outline, pips: &[bool], count: usize) {
         if let Ok(Some(topic)) = bar.closest(".map-topic") {
             let _ = topic.set_attribute("aria-label", &format!("{}, {words}", outline.title));
         }
+    }
+}
+
+/// Shows or hides the question that comes before progress is deleted.
+fn show_question(is_asked: bool) {
+    if let Some(question) = find("#forgetting") {
+        set_hidden(&question, !is_asked);
     }
 }
 

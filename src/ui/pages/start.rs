@@ -4,7 +4,7 @@ use crate::lessons::LessonData;
 use crate::lessons::views::Views;
 use crate::sim::ExhibitKind;
 use crate::topics::Topic;
-use crate::ui::browser::{memory, page, worker};
+use crate::ui::browser::{memory, page, renewal, worker};
 use crate::ui::pages::{demos, puzzle, teach, workbench};
 use crate::ui::pictures::diagram::{DIAGRAM, PAINTER, Painter};
 use crate::ui::pictures::exhibits::{DRAWERS, Drawer, Drawers, KINDS};
@@ -16,8 +16,7 @@ use crate::ui::widgets::on_demand::{self, Loader, Loading, OnDemand};
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 
-const NOT_LOADED: &str =
-    "The playground could not be loaded. Check the connection, then reload the page.";
+const NOT_LOADED: &str = "a part did not arrive";
 const WORKER_NOT_LOADED: &str = "its program could not be loaded. Check the connection";
 
 /// A part's entry point, called with the page's topic.
@@ -96,9 +95,12 @@ pub fn start(parts: &'static Parts) {
         });
     }
     yew::set_custom_panic_hook(Box::new(|info| page::show_panic(&info.to_string())));
+    page::follow_cleaned_anchor();
     spawn_local(async move {
-        if let Err(cause) = mount_page(parts).await {
-            page::show_panic(&cause);
+        match mount_page(parts).await {
+            Ok(()) => {}
+            Err(cause) if cause == NOT_LOADED => renewal::report_stranded(),
+            Err(cause) => page::show_panic(&cause),
         }
     });
 }

@@ -27,7 +27,7 @@ use crate::lessons::views::Views;
 use crate::scenario::search::task::TaskUpdate;
 use crate::topics::Topic;
 use crate::ui::browser::worker::Job;
-use crate::ui::browser::{assigned, memory, page};
+use crate::ui::browser::{assigned, memory, page, renewal};
 use crate::ui::pictures::history;
 use crate::ui::widgets::markup::alert;
 use frame::Wires;
@@ -123,6 +123,10 @@ impl Component for Playground {
                 link.send_message(Input::Address(page::fragment()))
             })
         }));
+        if host.is_none() {
+            let link = ctx.link().clone();
+            listeners.extend(renewal::keep_run(move || link.get_component()?.fragment_of_run()));
+        }
         let Prepared { mut controller, hidden_body } = Prepared::take(ctx.props());
         if let Ok(controller) = &mut controller {
             controller.progress = memory::load(&lesson.slug);
@@ -231,6 +235,14 @@ impl Component for Playground {
 }
 
 impl Playground {
+    /// The fragment that opens the run at this moment; `None` while a run is being opened.
+    fn fragment_of_run(&self) -> Option<String> {
+        let controller = self.controller.as_ref().ok().filter(|it| it.run.opening.is_none())?;
+        let run = controller.run.handle().at_step();
+        let link = panels::share::Link::of_now(&run, run.sent.note.clone()).ok()?;
+        Some(link.fragment())
+    }
+
     fn perform(&mut self, ctx: &Context<Self>, effect: Effect) {
         let Ok(controller) = &mut self.controller else { return };
         let slug = &controller.lesson.slug;

@@ -205,6 +205,17 @@ fn progress(written: &Written<'_>) -> Markup {
                 button class="btn" type="button" data-do="forget" { "Forget it" }
                 button class="btn" type="button" data-do="undo" hidden { "Bring it back" }
             }
+            div id="forgetting" role="group" aria-labelledby="forgetting-asks" hidden {
+                p id="forgetting-asks" {
+                    "Delete your reached goals, bets, answers, and puzzle scores from this browser? "
+                    "Your scripts and your work on assignments stay."
+                }
+                div class="progress-acts" {
+                    button class="btn" type="button" data-do="save" { "Save a copy first" }
+                    button class="btn" type="button" data-do="delete" { "Delete them" }
+                    button class="btn" type="button" data-do="keep" { "Keep them" }
+                }
+            }
             p class="progress-news" role="status" {}
         }
     }

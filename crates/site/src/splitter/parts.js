@@ -25,6 +25,8 @@ const parts = new Proxy({}, {
     const part = name.replace("__wasm_split_load_", "");
     const files = given[part] ?? given[part.replace(/_\d+$/, "").replace(/^drawer_.*/, "drawers")];
     const isHere = await Promise.all(files.split(" ").map(instantiated)).then(() => true, () => false);
+    // For assets/renewal.js. A worker tells its page by failing.
+    if (!isHere) dispatchEvent(new Event("faultline:missing"));
     wasm.__indirect_function_table.get(done)(told, isHere);
   },
 });

@@ -74,9 +74,8 @@ impl Session {
         let result = change(&mut list);
         if !list.work.name.is_empty() {
             list.gather(memory::load, memory::load_draft);
-            self.is_unsaved.set(
-                stored.as_ref() != Some(&list.work) && !memory::save_work(&self.id, &list.work),
-            );
+            let is_due = self.is_unsaved.get() || stored.as_ref() != Some(&list.work);
+            self.is_unsaved.set(is_due && !memory::save_work(&self.id, &list.work));
         }
         let has_changed = list.work != before;
         drop(list);

@@ -223,6 +223,24 @@ impl Desk {
         true
     }
 
+    /// The link that plays the reader's own attempt so far.
+    pub fn attempt(&self, run: &Run) -> Option<Address> {
+        let text = self.link_of(run).filter(|_| self.player == Player::Reader)?;
+        let start = self.run_of(&self.variant().start).ok()?;
+        let is_untouched = link::encode(&start).is_ok_and(|start| start == text);
+        let mut address = Address::of(self.index);
+        address.run = Some(text);
+        (!is_untouched).then_some(address)
+    }
+
+    fn link_of(&self, run: &Run) -> Option<String> {
+        let mut scenario = self.hosted.scenario.clone();
+        if self.variant().rules.kind != Kind::Save {
+            scenario.journal = run.timeline().journal().to_vec();
+        }
+        link::encode(&scenario).ok()
+    }
+
     fn run_of(&self, link: &str) -> Result<Scenario, String> {
         decode(link, self.hosted.scenario.topic)
     }
@@ -292,13 +310,7 @@ impl Desk {
             return false;
         }
         let own = self.success().filter(|_| self.player == Player::Reader);
-        self.proof = own.and_then(|_| {
-            let mut proof = self.hosted.scenario.clone();
-            if rules.kind != Kind::Save {
-                proof.journal = timeline.journal().to_vec();
-            }
-            link::encode(&proof).ok()
-        });
+        self.proof = own.and_then(|_| self.link_of(run));
         if let Some(spent) = own.filter(|_| rules.kind != Kind::Find) {
             self.score(spent);
         }

@@ -7,10 +7,11 @@ use crate::lessons::progress::Progress;
 use crate::lessons::puzzle::Puzzle;
 use crate::lessons::views::Views;
 use crate::topics::Topic;
-use crate::ui::browser::{assigned, memory, page};
+use crate::ui::browser::{assigned, memory, page, renewal};
 use crate::ui::playground::{Host, Playground, PlaygroundProps, embed};
 use crate::ui::widgets::markup::alert;
 use gloo::events::EventListener;
+use presenter::run::Run;
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
@@ -71,7 +72,9 @@ struct PuzzlePage {
     desk: Result<Desk, String>,
     /// The progress as this page last read or wrote it.
     stored: Progress,
-    _listener: Option<EventListener>,
+    /// The playground's run.
+    run: Option<Run>,
+    _listeners: [Option<EventListener>; 2],
 }
 
 impl Component for PuzzlePage {
@@ -95,11 +98,20 @@ impl Component for PuzzlePage {
                 link.send_message(Input::Address(page::fragment()));
             })
         });
-        PuzzlePage { desk, stored, _listener: listener }
+        let link = ctx.link().clone();
+        let keeper = renewal::keep_run(move || {
+            let page = link.get_component()?;
+            let attempt = page.desk.as_ref().ok()?.attempt(page.run.as_ref()?)?;
+            Some(attempt.to_string())
+        });
+        PuzzlePage { desk, stored, run: None, _listeners: [listener, keeper] }
     }
 
     fn update(&mut self, ctx: &Context<Self>, input: Input) -> bool {
         let (Ok(desk), slug) = (&mut self.desk, &ctx.props().lesson.slug) else { return false };
+        if let Input::Stepped(run) = &input {
+            self.run = Some(run.clone());
+        }
         let was_open = desk.proof().is_none();
         let has_changed = desk.handle(input);
         if let Some(proof) = desk.proof().filter(|_| was_open) {

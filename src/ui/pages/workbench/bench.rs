@@ -185,6 +185,11 @@ impl Bench {
         )
     }
 
+    /// That link, if the learner has done something to the run. Otherwise the draft has it all.
+    pub fn link_of_changed_run(&self) -> Option<String> {
+        (self.present_run()?.journal != self.hosted.scenario.journal).then(|| self.link())
+    }
+
     /// The fragment that opens the task alone.
     pub fn address(&self) -> String {
         self.task.file.map_or_else(|| "#".to_owned(), |_| link::encode(self.task, "", None))

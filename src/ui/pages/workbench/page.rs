@@ -7,7 +7,7 @@ use crate::lessons::LessonData;
 use crate::lessons::draft::Draft;
 use crate::lessons::views::Views;
 use crate::topics::Topic;
-use crate::ui::browser::{assigned, files, memory, page};
+use crate::ui::browser::{assigned, files, memory, page, renewal};
 use crate::ui::playground::{Host, Playground, dropped};
 use gloo::events::EventListener;
 use std::cell::RefCell;
@@ -210,7 +210,6 @@ impl Wired {
         }
         if !memory::save_draft(task, draft) {
             self.bench.notice = Some(NO_STORAGE.to_owned());
-            return;
         }
         if draft.passed != std::mem::replace(&mut self.stored, draft.clone()).passed {
             mark_passed();
@@ -259,9 +258,12 @@ impl Component for Workbench {
 
     fn create(ctx: &Context<Self>) -> Self {
         let tell = ctx.link().callback(|input| input);
-        let wired = Wired::new(ctx.props().task, tell);
-        if wired.is_none() {
-            page::show_panic(page::OTHER_VERSION);
+        let mut wired = Wired::new(ctx.props().task, tell);
+        let link = ctx.link().clone();
+        let fragment = move || link.get_component()?.0.as_ref()?.bench.link_of_changed_run();
+        match &mut wired {
+            Some(wired) => wired._listeners.extend(renewal::keep_run(fragment)),
+            None => page::show_panic(page::OTHER_VERSION),
         }
         Workbench(wired)
     }

@@ -19,7 +19,7 @@ mod toolbar;
 pub use source::{TABLE, page_props};
 
 use crate::topics::Workload;
-use crate::ui::browser::{files, page, worker};
+use crate::ui::browser::{files, page, renewal, worker};
 use crate::ui::widgets::markup::{self, alert, note};
 use crate::ui::widgets::on_demand::{self, OnDemand};
 use axis::Axis;
@@ -65,7 +65,7 @@ pub async fn start() {
         Some(table) => (table.start)(),
         None => {
             worker::fail(NOT_LOADED);
-            page::show_panic(NOT_LOADED);
+            renewal::report_stranded();
         }
     }
 }

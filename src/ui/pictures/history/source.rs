@@ -301,8 +301,7 @@ impl HistoryPanel {
     }
 
     fn open_address(&mut self, ctx: &Context<Self>) {
-        let hash = page::window().and_then(|window| window.location().hash().ok());
-        let hash = hash.unwrap_or_default();
+        let hash = page::fragment();
         if let Some(name) = hash.strip_prefix(examples::PREFIX) {
             self.open_example(ctx, name);
             self.source.focus = Some("select");

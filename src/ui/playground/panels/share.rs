@@ -62,7 +62,11 @@ impl Link {
     }
     /// Its address.
     pub fn address(&self) -> String {
-        format!("{}#s={}", self.page, self.text)
+        self.page.clone() + &self.fragment()
+    }
+    /// Its address from `#` on.
+    pub fn fragment(&self) -> String {
+        format!("#s={}", self.text)
     }
     /// The address of the teacher's page that adds it to an assignment.
     pub fn to_assign(&self) -> String {
@@ -240,10 +244,8 @@ fn Open(props: &OpenProps) -> Html {
         let (open, pasted) = (open.clone(), pasted.clone());
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
-            open.emit((
-                pasted.cast::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default(),
-                Source::Link,
-            ));
+            let text = pasted.cast::<HtmlInputElement>().map(|input| input.value());
+            open.emit((submissions::clean_link(&text.unwrap_or_default()), Source::Link));
         })
     };
     let onchange = {

@@ -8,6 +8,7 @@ use crate::class::assignment::{CHARS_MAX, PREFIX, What};
 use crate::ui::browser::{files, page};
 use gloo::events::EventListener;
 use std::rc::Rc;
+use submissions::clean_link;
 use web_sys::File;
 use yew::prelude::*;
 
@@ -172,8 +173,9 @@ fn own(ctx: &Context<Editor>, text: String) {
             Assignment::decode(&text).map_or_else(|why| Edit::Add(Err(why)), Edit::Replace),
         );
     } else if is_link("#s=") || is_link("faultline:") {
-        link.send_message(Edit::Add(What::challenge(&text)));
+        link.send_message(Edit::Add(What::challenge(&clean_link(&text))));
     } else if is_link("#w=") || text.trim().contains('\n') {
+        let text = if is_link("#w=") { clean_link(&text) } else { text };
         link.send_future(async move {
             let table = (parts.workbench)().await.ok_or_else(|| NOT_LOADED.to_owned());
             Edit::Add(table.and_then(|table| (table.own_task)(&text)))

@@ -1,0 +1,131 @@
+// Gets the site's new version: when the reader asks, and by itself, once, when the host no longer has a part of this page.
+// The program's side is src/ui/browser/renewal.rs.
+(() => {
+  /** How long a reload waits for a new version that is already here, and for one that has yet to arrive. */
+  const TAKE_OVER_MS_MAX = 5000;
+  const DOWNLOAD_MS_MAX = 60_000;
+  const RENEWED = "faultline.renewed";
+
+  const element = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
+  const note = element("missing");
+  const banner = element("panic");
+  /** Whether the program could not start. */
+  let isStranded = false;
+  let isBusy = false;
+
+  /** @type {(worker: ServiceWorker, wanted: ServiceWorkerState) => Promise<boolean>} */
+  const reaches = (worker, wanted) =>
+    new Promise((done) => {
+      const look = () => {
+        if (worker.state === wanted || worker.state === "redundant") done(worker.state === wanted);
+      };
+      worker.addEventListener("statechange", look);
+      look();
+    });
+
+  const replaceWorker = async () => {
+    const registration = await navigator.serviceWorker.getRegistration();
+    if (!registration) return;
+
+    // One that waits may be outdated itself. Without a connection, it is the best there is.
+    const isOnline = await registration.update().then(Boolean, () => false);
+    const next = registration.installing ?? registration.waiting;
+    if (next && (await reaches(next, "installed"))) {
+      next.postMessage("take over");
+      await reaches(next, "activated");
+    } else if (isOnline) {
+      // No better worker is to be had, so the host decides.
+      await registration.unregister();
+    }
+  };
+
+  const renew = async (/** @type {number} */ waitMs) => {
+    const timeout = new Promise((done) => setTimeout(done, waitMs));
+    // Where workers are blocked, a reload is all it takes.
+    await Promise.race([replaceWorker().catch(() => undefined), timeout]);
+    // After a crash, the run may be what caused it.
+    if (isBusy && banner.hidden) dispatchEvent(new Event("faultline:renewing"));
+    location.reload();
+  };
+
+  /** Asks for each of the page's files. Their names change with their content, so one that is gone means a new version. */
+  const askHost = async () => {
+    const named = [...Object.values(document.body.dataset), document.getElementById("page-data")?.dataset.file];
+    const words = new Set(named.join(" ").split(" "));
+    const files = [...words].filter((word) => /\.(js|json|wasm)$/.test(word));
+    const ask = (/** @type {string} */ file) => fetch(file, { method: "HEAD", cache: "no-store" }).catch(() => undefined);
+    const answers = await Promise.all(files.map(ask));
+    const gone = files.find((_, index) => [404, 410].includes(answers[index]?.status ?? 0));
+    return { gone, isOffline: !answers.some(Boolean) };
+  };
+
+  /** Notes a renewal for want of this file. False if there was one already, or if a second could not be told from the first. */
+  const claimRenewal = (/** @type {string} */ file) => {
+    const key = `${RENEWED} ${location.pathname} ${file}`;
+    try {
+      if (sessionStorage.getItem(key)) return false;
+      sessionStorage.setItem(key, "once");
+      sessionStorage.setItem(RENEWED, "just now");
+      return true;
+    } catch {
+      return false;
+    }
+  };
+
+  const showNote = (/** @type {string} */ sentence) => {
+    element("missing-says").textContent = sentence;
+    element("fresh").hidden = true;
+    note.hidden = false;
+  };
+
+  const showBanner = (/** @type {string} */ sentence) => {
+    element("panic-title").textContent = "A part of this page is missing.";
+    element("panic-advice").textContent = "The text and your work are unharmed.";
+    element("panic-cause").textContent = sentence;
+    element("panic-aside").hidden = true;
+    element("panic-reload").dataset.renew = "";
+    note.hidden = true;
+    banner.hidden = false;
+  };
+
+  const recover = async () => {
+    if (isBusy) return;
+    isBusy = true;
+    const { gone, isOffline } = await askHost();
+    const say = isStranded ? showBanner : showNote;
+
+    if (isOffline) {
+      say("This part could not be loaded: it was not saved on this device. Check the connection.");
+    } else if (!gone) {
+      // A page that runs has said so in the part's place.
+      if (isStranded) say("Its program could not be loaded. Check the connection.");
+    } else if ("unstored" in document.documentElement.dataset) {
+      say("This part needs the new version of the site. Your latest work is not stored, so save it to a file before you reload.");
+    } else if (claimRenewal(gone)) {
+      showNote("Getting the new version of the site…");
+      return renew(DOWNLOAD_MS_MAX);
+    } else {
+      say("A new version of the site is available. Reload the page to get it.");
+    }
+    isBusy = false;
+  };
+
+  addEventListener("faultline:missing", recover);
+  addEventListener("faultline:stranded", () => {
+    isStranded = true;
+    recover();
+  });
+  document.addEventListener("click", ({ target }) => {
+    if (!(target instanceof Element)) return;
+    if (target.closest("[data-renew]")) renew(TAKE_OVER_MS_MAX);
+    target.closest("[data-later]")?.parentElement?.setAttribute("hidden", "");
+  });
+
+  try {
+    const takesFiles = "teach" in document.body.dataset || document.getElementById("judge");
+    if (takesFiles && sessionStorage.getItem(RENEWED)) showNote("The site has been updated. If you had opened files here, open them again.");
+    sessionStorage.removeItem(RENEWED);
+  } catch {
+    // Without storage, no page renews itself.
+  }
+})();

@@ -1,0 +1,67 @@
+//! Undoes what mail and chat do to a link.
+
+/// What wrapping and quoting put into a link besides white space, as typed and as a browser escapes it.
+const INSERTED: [&str; 9] =
+    [">", "\u{200b}", "%3E", "%E2%80%8B", "%20", "%09", "%0A", "%0D", "%C2%A0"];
+const ESCAPED: [(&str, char); 3] = [("%3D", '='), ("%26", '&'), ("&amp;", '&')];
+
+/// A link of any kind, or its fragment, without line breaks and the punctuation that follows it.
+/// Other damage stays, for the link's decoder to name.
+pub fn clean_link(text: &str) -> String {
+    let mut link = String::new();
+    let mut rest = text;
+    // The length of the link up to the last character that can end one.
+    let mut end = 0;
+
+    while let Some(first) = rest.chars().next() {
+        let after = |start: &str| {
+            let (head, tail) = rest.split_at_checked(start.len())?;
+            head.eq_ignore_ascii_case(start).then_some(tail)
+        };
+        if let Some(tail) = INSERTED.into_iter().find_map(after) {
+            rest = tail;
+            continue;
+        }
+
+        let escaped = ESCAPED.into_iter().find_map(|(code, sign)| Some((sign, after(code)?)));
+        let (sign, tail) = escaped.unwrap_or((first, &rest[first.len_utf8()..]));
+        rest = tail;
+
+        let is_in_escape = link.bytes().rev().take(2).any(|byte| byte == b'%');
+        if !sign.is_whitespace() {
+            link.push(sign);
+        }
+        if !is_in_escape && (sign.is_ascii_alphanumeric() || matches!(sign, '-' | '_' | '=')) {
+            end = link.len();
+        }
+    }
+
+    link.truncate(end);
+    link
+}
+
+#[cfg(test)]
+mod tests {
+    use super::clean_link;
+
+    #[test]
+    fn every_kind_of_link_survives_punctuation_and_wrapping() {
+        for link in ["#s=Ab-", "#w=Ab_", "#t=Ab0", "#h=Ab", "#v=2&s=Ab", "#e=write-skew", "#tour"] {
+            for end in ["", ".", ").", "]", ">,", "%3E", "%22", "\u{201d}", "%E3%80%82", "!\n"] {
+                assert_eq!(clean_link(&format!("{link}{end}")), link);
+            }
+            let (head, tail) = link.split_at(4);
+            for gap in ["\r\n", "\n> ", "%20", "%0d%0a", "\u{200b}"] {
+                assert_eq!(clean_link(&format!("{head}{gap}{tail}")), link);
+            }
+        }
+        assert_eq!(clean_link("#v%3D2&amp;s=Ab"), "#v=2&s=Ab");
+    }
+
+    #[test]
+    fn other_damage_is_left_for_the_decoder() {
+        for link in ["", "#s=", "#s=A*b", "#s=A%C3%A9b"] {
+            assert_eq!(clean_link(link), link);
+        }
+    }
+}
