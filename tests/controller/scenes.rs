@@ -346,7 +346,7 @@ fn a_frozen_holder_believes_in_a_lease_that_the_service_has_ended() {
 }
 
 #[test]
-fn a_message_drawn_between_lanes_carries_its_stamp() {
+fn a_message_drawn_between_lanes_leaves_from_its_event() {
     let mut page = Page::of("11");
     page.act(Action::OpenNamed("blank".to_owned()));
     page.play(1_000.0);
@@ -355,11 +355,12 @@ fn a_message_drawn_between_lanes_carries_its_stamp() {
     let_go(&mut page, &grip, "sends to node 2");
     let stamps = |page: &Page| {
         let mut stamps =
-            Vec::from_iter(lanes(page).pins.into_iter().map(|pin| (pin.lane, pin.piece.under)));
+            Vec::from_iter(lanes(page).pins.into_iter().map(|pin| (pin.lane, pin.piece.text)));
         stamps.sort();
         stamps
     };
-    assert_eq!(stamps(&page), [(0, "[1,0,0]".to_owned()), (2, "[1,0,0]".to_owned())]);
+    assert_eq!(stamps(&page), [(0, "[1,0,0]".to_owned())]);
+    assert_eq!(lanes(&page).departures, [(page.in_flight()[0], lanes(&page).pins[0].piece.id)]);
     page.play(10_000.0);
     assert_eq!(stamps(&page)[1], (2, "[1,0,1]".to_owned()));
     assert_eq!(lanes(&page).ties.len(), 1);
@@ -507,10 +508,19 @@ fn a_line_that_has_shrunk_shows_how_long_it_was() {
 }
 
 #[test]
-fn a_mended_shop_shows_an_order_whose_event_was_sent_again() {
-    let visit = drawn!(scene(&solved("24", "never-shipped")), Seat::Board, Slots).pop().unwrap();
-    assert!(visit.label.ends_with("a lost event was sent again"), "{visit:?}");
-    assert_eq!(visit.pieces.last().unwrap().text, "ships");
+fn a_mended_shops_table_keeps_the_resend_and_the_last_complaint() {
+    let page = solved("24", "never-shipped");
+    let timeline = page.run.timeline.borrow();
+    let world = timeline.clock().world();
+    let table = format!("{:?}", world.algorithm().exhibits(world, &timeline.record().trace)[0]);
+    assert!(table.contains("ships (resent)") && table.contains("will never ship"), "{table}");
+}
+
+#[test]
+fn a_complaint_is_marked_until_the_shop_is_mended() {
+    let harms = scene(&begin("24", "never-shipped")).harms;
+    assert_eq!(harms, [(NodeId(0), "paid, never shipped".to_owned())]);
+    assert_eq!(scene(&solved("24", "never-shipped")).harms, []);
 }
 
 #[test]

@@ -133,7 +133,7 @@ fn while_the_queue_is_down_two_phase_commit_charges_nobody_and_an_outbox_ships_l
         [0, 2, 3, 4].map(|at| cells[at].text.clone())
     };
     assert_eq!(first_customer("atomic_commit"), ["✗ error", "", "", ""]);
-    assert_eq!(first_customer("outbox"), ["✓ ok", "paid", "paid", "ships"]);
+    assert_eq!(first_customer("outbox"), ["✓ ok", "paid", "paid", "ships (resent)"]);
 }
 
 #[test]

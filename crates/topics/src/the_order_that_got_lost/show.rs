@@ -12,12 +12,13 @@ use super::{
     ACCOUNTS_KEPT, Account, CRAWLER, CUSTOMERS, GATEWAY, REPLICAS, SERVICES, Shop, Stable, Timer,
     Volatile, WAREHOUSE, coupons, prices, zone,
 };
+use crate::common::scene::recent;
 use crate::common::text::whole_ms;
-use engine::sim::scene::{Board, Scene, Staging};
+use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
-    Actor, Assumption, Cast, Cell, EventMark, Exhibit, Fact, Figure, Invariant, Item, ItemKind,
-    Items, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Params,
-    Role, Tone, Trace, list,
+    Actor, Assumption, Cast, Cell, Choice, EventMark, Exhibit, Fact, Figure, Invariant, Item,
+    ItemKind, Items, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe,
+    Params, Role, Tone, Trace, list,
 };
 use std::ops::Range;
 
@@ -46,10 +47,10 @@ impl Observe for Shop {
     const MARKS: &'static str = "A mark shows what a replica writes, which event reaches the queue, or what a safeguard does.";
 
     fn staging(_: u16, _: &Params) -> Staging {
-        Staging::default().board(Board::Below(112)).has_knobs(true)
+        Staging::default().has_knobs(true)
     }
-    fn scene(nodes: &Nodes<'_>, _: &Self::Ghost, trace: &Trace, _: u64) -> Scene {
-        super::scene::scene(nodes, trace)
+    fn scene(nodes: &Nodes<'_>, _: &Self::Ghost, _: &Trace, _: u64) -> Scene {
+        super::scene::scene(nodes)
     }
     fn layout(_: u16, _: &Params) -> Layout {
         let tiers = Layout::columns([0..1, 1..2, 2..4, 4..6, 6..7]).with_talk_among(4..6);
@@ -157,21 +158,15 @@ impl Observe for Shop {
             (_, None) => view,
         }
     }
-    fn exhibits(nodes: &Nodes<'_>, _: &(), _: &Trace) -> Vec<Exhibit> {
-        // Under load, the newest visits are all still waiting and would crowd out the rest.
-        let visits = audit::visits(nodes)
-            .enumerate()
-            .filter(|(age, (_, visit))| *age == 0 || !visit.is_waiting());
+    fn exhibits(nodes: &Nodes<'_>, _: &(), trace: &Trace) -> Vec<Exhibit> {
+        let lost = lost_events(trace);
+        let visits = shown_visits(nodes).into_iter();
         let customers = Ledger::new(
             "Customers",
             "Recent visits, newest first: what each customer saw, and what the shop has stored. ✗ marks a complaint.",
         )
         .columns(["saw", "via service", "replica 4", "replica 5", "queue"])
-        .rows(
-            visits
-                .take(VISITS_SHOWN)
-                .map(|(_, (account, visit))| customer_row(nodes, account, visit)),
-        );
+        .rows(visits.map(|(account, visit)| customer_row(nodes, account, visit, &lost)));
         let services = Ledger::new(
             "Services",
             "Requests that the gateway is waiting for, and the pages in each service's queue.",
@@ -207,7 +202,35 @@ fn safeguard(seen: &Observation<'_, Shop>) -> Option<EventMark> {
     Some(EventMark::new(words))
 }
 
-fn customer_row(nodes: &Nodes<'_>, account: Account, visit: &Visit) -> LedgerRow {
+/// The accounts of the events that were lost lately.
+fn lost_events(trace: &Trace) -> Vec<Account> {
+    let losses = recent(trace).filter(|event| matches!(event.choice(), Some(Choice::Drop(_))));
+    let accounts =
+        losses.filter_map(|event| match event.message.as_ref()?.payload.downcast_ref()? {
+            Message::Event(Event::Placed(account) | Event::Canceled(account)) => Some(*account),
+            _ => None,
+        });
+    accounts.collect()
+}
+
+/// The visits in the table, newest first. The last complaint keeps a row while the shop remembers it.
+fn shown_visits<'a>(nodes: &Nodes<'a>) -> Vec<(Account, &'a Visit)> {
+    // Under load, the newest visits are all still waiting and would crowd out the rest.
+    let visits = audit::visits(nodes)
+        .enumerate()
+        .filter(|(age, (_, visit))| *age == 0 || !visit.is_waiting());
+    let mut visits = Vec::from_iter(visits.map(|(_, visit)| visit));
+
+    let wronged =
+        visits.iter().position(|(account, visit)| Complaint::of(nodes, *account, visit).is_some());
+    if let Some(at @ VISITS_SHOWN..) = wronged {
+        visits.swap(VISITS_SHOWN - 1, at);
+    }
+    visits.truncate(VISITS_SHOWN);
+    visits
+}
+
+fn customer_row(nodes: &Nodes<'_>, account: Account, visit: &Visit, lost: &[Account]) -> LedgerRow {
     let last = visit.requests.last().and_then(|(_, answer)| answer.as_ref());
     let saw = last.map_or("…", Answer::text);
     let saw = match Complaint::of(nodes, account, visit) {
@@ -237,6 +260,8 @@ fn customer_row(nodes: &Nodes<'_>, account: Account, visit: &Visit) -> LedgerRow
         Parcel { is_placed: true, .. } => "canceled",
         _ => "",
     };
+    let was_resent = lost.contains(&account) && audit::is_satisfied(nodes, account, visit);
+    let parcel = if was_resent { format!("{parcel} (resent)") } else { parcel.to_owned() };
     LedgerRow::new(format!("#{account}"))
         .cells([saw, Cell::new(list(route.into_iter().flatten().flatten(), ""))])
         .cells(stored)

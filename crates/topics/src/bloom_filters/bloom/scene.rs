@@ -32,7 +32,7 @@ pub fn staging(nodes: u16, params: &Params) -> Staging {
 
 pub fn scene(cluster: &Cluster<'_, Bloom>, seen: &Seen, trace: &Trace) -> Scene {
     match staging(cluster.nodes(), cluster.params()).board {
-        Board::Whole => small(cluster, trace),
+        Board::Whole => small(cluster, seen, trace),
         _ => large(cluster, seen),
     }
 }
@@ -108,7 +108,7 @@ fn deleted(trace: &Trace) -> Option<u64> {
     })?
 }
 
-fn small(cluster: &Cluster<'_, Bloom>, trace: &Trace) -> Scene {
+fn small(cluster: &Cluster<'_, Bloom>, seen: &Seen, trace: &Trace) -> Scene {
     let mut scene = Scene::default();
     let press = |label: &str, command| Press::default().label(label).node(CLIENT).command(command);
     let presses = [press("Ask", "ask"), press("Insert", "insert"), press("Delete", "delete")];
@@ -131,8 +131,7 @@ fn small(cluster: &Cluster<'_, Bloom>, trace: &Trace) -> Scene {
     // After a deletion, the key to look at is the one that it took along.
     let mut shown = store.shown;
     if let Some(gone) = deleted(trace) {
-        let denied = keys.iter().find(|key| key.piece.fill == Fill::Harm);
-        shown = denied.map(|key| key.piece.id).or(shown);
+        shown = seen.denied.map(|(_, key)| key).filter(|key| !says_perhaps(*key)).or(shown);
         let piece = Piece::new(gone, name(gone), Tone::Neutral).fill(Fill::Struck);
         keys.insert(keys.partition_point(|key| key.piece.id < gone), drawn(gone, piece));
     }

@@ -12,7 +12,7 @@ use engine::sim::NodeId;
 pub const QUERIES_AT_ONCE: u32 = 3;
 const QUERIES_EVERY_US: u64 = 400_000;
 const ENDED_KEPT: usize = 6;
-pub const TIMINGS_KEPT: usize = 3;
+const TIMINGS_KEPT: usize = 3;
 /// Beyond this many open lookups, the server abandons the oldest.
 const PENDING_MAX: usize = 32;
 /// What a resolver without an average counts as.

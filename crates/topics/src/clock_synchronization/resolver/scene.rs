@@ -80,7 +80,8 @@ fn subtraction(last: Option<Timing>, wall_us: i64) -> Slots {
                 .fill(fill(timing)),
         ]
     });
-    let label = format!("last lookup (the server’s clock now shows {})", time_of_day(wall_us));
+    let what = if last.is_some() { "last lookup" } else { "no lookup yet" };
+    let label = format!("{what} (the server’s clock now shows {})", time_of_day(wall_us));
     Slots::default().pieces(Vec::from_iter(pieces)).is_stretched(true).label(label)
 }
 

@@ -45,7 +45,7 @@ pub fn scene(cluster: &Cluster<'_, Replicas>, past: &Past, trace: &Trace) -> Sce
                     Piece::new(of.0, small.g_counter.of(of.0), hue(of.0)).under(format!("by {of}"))
                 };
                 let slots = Slots::default().pieces(Vec::from_iter(cluster.ids().map(slot)));
-                let sum = Piece::new(0_u8, format!("sum: {value}"), Tone::Neutral);
+                let sum = Piece::new(0_u8, format!("counter {value}"), Tone::Neutral);
                 scene.put(seat, slots);
                 scene.put(seat, single(sum.filled_if(value == due, Fill::Harm)));
                 scene.harms.extend(

@@ -47,7 +47,7 @@ impl Observe for Swim {
             Some(Answer { by, .. }) if by == target => format!("node {target} has answered"),
             Some(Answer { by, .. }) => format!("node {target} has answered, through node {by}"),
         });
-        let badge = memory.probe.map(|probe| format!("probes {}", probe.target));
+        let badge = memory.probe.map(|probe| format!("pinged {}", probe.target));
         NodeView::new(badge.unwrap_or_default())
             .disk("period", cluster.disk(node).map_or(0, |disk| disk.period), "Each has one probe.")
             .memory("probe", list(probe, "none"), "Whom it probes, and the result so far.")
