@@ -59,7 +59,7 @@ readerTest('a task is done by names and roles alone, and what happens is read ou
   await press(button('Tools'));
   await press(button(/^Other runs/));
   await press(button('Search'));
-  await heard.hear(/^Found: “No id twice” breaks in 2 steps/);
+  await heard.hear(/^Found: the promise “No id twice” breaks in 2 steps/);
 
   await press(button('Check'));
   await heard.hear(/^“No id twice” is broken\. Node 0 answered/);

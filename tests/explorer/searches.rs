@@ -62,7 +62,7 @@ fn a_verdict_says_what_was_found_or_visited_or_what_cut_it() {
     let rule = ["vote_once_a_term"];
     assert_eq!(
         says(two_timeouts(), &rule),
-        "Found: “Election safety” breaks in 6 steps. No run is shorter."
+        "Found: the promise “Election safety” breaks in 6 steps. No run is shorter."
     );
     assert_eq!(
         says(two_timeouts(), &[]),

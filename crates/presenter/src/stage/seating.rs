@@ -33,7 +33,7 @@ pub fn divide(stage: Area, staging: &Staging) -> (Area, Option<Area>) {
     };
 
     // On a low stage, the drawings at the nodes come first.
-    let least = if staging.seats == Seats::None { 150.0 } else { 230.0 };
+    let least = if staging.seats == Seats::None { 150.0 } else { 250.0 };
     match staging.board {
         Board::Below(height) if board.height() >= least => below(height),
         Board::Right(width) if stage.right < WIDE && stage.bottom > stage.right => below(width),

@@ -97,7 +97,7 @@ pub fn verdict(report: &Report, search: &Search, algorithm: &dyn Algorithm) -> S
         let steps = count(u64::from(witness.steps), "step");
         let found = match (witness.invariant, search.aim) {
             (Some(invariant), _) => format!(
-                "\u{201c}{}\u{201d} breaks in {steps}.",
+                "the promise \u{201c}{}\u{201d} breaks in {steps}.",
                 invariant_name(algorithm, invariant)
             ),
             (None, Aim::Reach(fact)) => {

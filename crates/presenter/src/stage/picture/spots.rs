@@ -12,7 +12,7 @@ const PILLS_MAX: usize = 12;
 const WAITING_MAX: usize = 2;
 /// The height of what rides on a message.
 const CARGO: f32 = 18.0;
-/// More dots than this are a stream, and may lie on each other.
+/// More dots than this may lie on each other.
 const DOTS_APART_MAX: usize = 48;
 /// How far a label moves from its way to be read, and a dot to be seen.
 const PILL_DETOUR_MAX: f32 = 170.0;

@@ -28,7 +28,7 @@ impl Floor {
     /// A person's size depends on the floor alone, so that a longer line looks longer.
     fn new(area: Area) -> Self {
         let side = if area.height() > 80.0 {
-            (area.width() / 20.0).max(area.height() / 14.0).clamp(15.0, 24.0)
+            (area.width() / 20.0).max(area.height() / 10.0).clamp(15.0, 36.0)
         } else {
             (area.height() * 0.72).clamp(7.0, 18.0)
         };
