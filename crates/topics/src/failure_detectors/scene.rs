@@ -10,7 +10,7 @@ pub fn false_positives<P: Protocol>(
 ) -> Option<String> {
     match Vec::from_iter(suspects.filter(|node| cluster.status(*node) != Status::Down))[..] {
         [] => None,
-        [one] => Some(format!("but node {one} is up")),
-        ref all => Some(format!("but {} of them are up", all.len())),
+        [one] => Some(format!("but node {one} is alive")),
+        ref all => Some(format!("but {} of them are alive", all.len())),
     }
 }

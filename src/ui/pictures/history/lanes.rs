@@ -97,13 +97,14 @@ fn processes(panel: &HistoryPanel) -> Vec<usize> {
     processes
 }
 
-/// Scrolls sideways to the first operation of the contradiction, if it starts out of sight.
+/// Scrolls sideways to the first operation of the contradiction, unless that starts near the left
+/// edge. The rest of the contradiction lies to its right.
 pub fn reveal_contradiction(lanes: &NodeRef) -> Option<()> {
     let scroller = lanes.cast::<web_sys::Element>()?.parent_element()?;
     let bar = scroller.query_selector("[data-offends]").ok()??.get_bounding_client_rect();
     let left = (bar.left() - scroller.get_bounding_client_rect().left()) as i32;
     let width = scroller.client_width();
-    if !(0..width * 3 / 4).contains(&left) {
+    if !(0..width / 4).contains(&left) {
         scroller.set_scroll_left(scroller.scroll_left() + left - width / 8);
     }
     Some(())

@@ -12,7 +12,7 @@ use engine::sim::{Choice, Event, Flight, Status, Timeline};
 /// How many marks there are at most.
 const MARKS_MAX: usize = 2;
 /// For how many events a loss shows: if the reader dropped the message, and if the network lost it.
-const DROPPED_EVENTS: usize = 150;
+const DROPPED_EVENTS: usize = 80;
 const LOST_EVENTS: usize = 40;
 
 /// A message that never arrived. It lies beside its way, which stays free for live ones.

@@ -62,7 +62,7 @@ pub struct NodePicture {
     pub cued: bool,
     /// Whether the page is talking about other nodes.
     pub dimmed: bool,
-    /// Whether a violated invariant names it.
+    /// Whether a violated invariant names it, and the scene tags no harm itself.
     pub witness: bool,
     /// Whether the keyboard reaches it by Tab; the others by arrow keys.
     pub tab_stop: bool,
@@ -102,7 +102,8 @@ pub(super) fn paint_nodes(
             let (node, ring) = paint_node(key, world, id, scene);
             let violations = timeline.violations().iter();
             let mut violations = violations.filter(|one| !timeline.was_never_promised(one));
-            let witness = violations.any(|violation| violation.broken.nodes.contains(&id));
+            let witness = scene.harms.is_empty()
+                && violations.any(|violation| violation.broken.nodes.contains(&id));
             (Rc::new(NodePicture { witness, ..node }), ring)
         })
         .unzip()

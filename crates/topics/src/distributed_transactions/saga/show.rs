@@ -295,7 +295,7 @@ fn words(phase: Phase) -> String {
     match phase {
         Phase::Forward(bank) => format!("awaits node {bank}"),
         Phase::Back(bank) => format!("undoes node {bank}"),
-        Phase::Passed => "left to the banks".to_owned(),
+        Phase::Passed => "handed over".to_owned(),
         Phase::Done => "done".to_owned(),
         Phase::Undone => "undone".to_owned(),
     }

@@ -32,7 +32,7 @@ pub enum Message {
     /// The backup coordinator is uncertain, so all must be too.
     #[request("SB", Pending)]
     #[says((tx) => "Be uncertain about {tx} again")]
-    #[label("Step back")]
+    #[label("Undo precommit")]
     StepBack(Tx),
     /// The bank is in the state that was asked for.
     #[reply("ACK", Neutral)]
