@@ -53,7 +53,7 @@ lessonTest('a menu marks the lesson’s actions and has the rare ones behind Mor
   const place = () => node(page, 2).getAttribute('transform');
   const before = await place();
   await point(page, node(page, 2));
-  assert.equal(await menu(page).locator('.menu-item[data-wanted]').textContent(), 'Crash');
+  assert.deepEqual(await menu(page).locator('.menu-item[data-wanted]').allTextContents(), ['Write x…', 'Crash', 'Cut it off']);
   assert.doesNotMatch(await menu(page).textContent(), /Move…|Clock…|Inspect/);
   await pick(page, 'Move…');
   await pick(page, 'Left');
@@ -126,13 +126,13 @@ lessonTest('a menu stops time, moves by arrow keys, and gives the focus back', a
   await page.locator('.keys .btn-main').click();
   await openMenu(page, node(page, 3));
   assert.equal(await page.locator('.keys .btn-main').getAttribute('aria-label'), 'Play');
-  assert.equal(await focused(page), 'Crash');
+  assert.equal(await focused(page), 'Write x…');
   await page.keyboard.press('ArrowDown');
   assert.equal(await focused(page), await menu(page).locator('.menu-item').nth(1).textContent());
   await page.keyboard.press('Escape');
   await eventually('the focus is back', async () => (await focused(page)) === 'n3');
   await page.keyboard.press('Enter');
-  await page.keyboard.press('Enter');
+  await menu(page).getByRole('button', { name: 'Crash', exact: true }).press('Enter');
   await eventually('it has crashed', async () => (await node(page, 3).getAttribute('data-state')) === 'down');
   assert.match(await node(page, 3).getAttribute('aria-label'), /crashed/);
   await eventually('the focus is back', async () => (await focused(page)) === 'n3');
@@ -227,7 +227,8 @@ readerTest('on a slow device, a menu that closes as soon as it has opened gives 
     // With this clock, Yew yields wherever it can.
     let now = Date.now();
     Date.now = () => (now += 20);
-    addEventListener('focusin', ({ target }) => queueMicrotask(() => target.click()), { once: true });
+    const crash = () => [...document.querySelectorAll('.menu-item')].find((item) => item.textContent === 'Crash').click();
+    addEventListener('focusin', () => queueMicrotask(crash), { once: true });
   });
   await page.keyboard.press('Enter');
   await eventually('it has crashed', async () => (await node(page, 3).getAttribute('data-state')) === 'down');

@@ -24,7 +24,7 @@ async function holdPrograms(page) {
 const places = (page) =>
   page.evaluate(() => {
     const box = (element) => Object.values(element.getBoundingClientRect().toJSON()).map(Math.round).join(' ');
-    const parts = ['.pg-title', '.pg-stage', '.caption', '.pg-transport', '.tablist', '.panel', '.experiment-acts'];
+    const parts = ['.pg-title', '.pg-stage', '.caption', '.pg-transport', '.experiment-acts'];
     const nodes = [...document.querySelectorAll('.node')].map((one) => one.getAttribute('aria-label'));
     return [...parts.map((part) => `${part} ${box(document.querySelector(part))}`), ...nodes];
   });
