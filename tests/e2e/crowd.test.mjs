@@ -49,7 +49,7 @@ readerTest('keys walk to a node and crash it, and the table says so', async (pag
   for (const name of ['+', 'ArrowRight', 'Enter']) await crowd(page).press(name);
   const node = await menu(page).getAttribute('aria-label');
   assert.match(node, /^Node [1-9]/);
-  await page.keyboard.press('Enter');
+  await menu(page).getByRole('button', { name: 'Crash', exact: true }).press('Enter');
   await crowd(page).getByRole('option', { name: `${node}, crashed` }).waitFor({ state: 'attached' });
   await page.locator('.stage:focus').waitFor();
   await counts(page).getByText('1 crashed').waitFor();
