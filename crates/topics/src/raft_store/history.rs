@@ -119,7 +119,7 @@ impl Calls {
     }
 
     /// The read that the judge refused, and its answer.
-    fn stale_read(&self) -> Option<(Call, Answer)> {
+    pub fn stale_read(&self) -> Option<(Call, Answer)> {
         let read = *self.all.get(self.stale?)?;
         Some((read, read.answer?))
     }
