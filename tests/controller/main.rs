@@ -13,6 +13,7 @@ mod every_lesson;
 mod experiments;
 mod grading;
 mod guidance;
+mod hints;
 mod in_motion;
 mod legible;
 mod menus;

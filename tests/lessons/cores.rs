@@ -10,7 +10,7 @@ use faultline::topics::TOPICS;
 use std::fs;
 use std::path::Path;
 
-const RELEASED: &str = include_str!("../golden/addresses.txt");
+pub const RELEASED: &str = include_str!("../golden/addresses.txt");
 
 #[test]
 fn every_released_address_leads_somewhere_and_stored_answers_keep_their_meaning() {

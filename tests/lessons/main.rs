@@ -4,6 +4,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod cores;
+mod cures;
 mod evidence;
 mod files;
 mod mistakes;
