@@ -103,7 +103,7 @@ fn a_run_of_an_experiments_former_scenario_keeps_its_mark() {
     ];
     for (lesson, id, untouched, solved) in cases {
         let mut page = Page::of(lesson);
-        let criterion = &offer(&page, id).unwrap().criteria[0];
+        let criterion = offer(&page, id).unwrap().criteria[0].at_revision(None);
         let outcomes = [untouched, solved].map(|name| {
             page.act(Action::OpenNamed(name.to_owned()));
             let mut timeline = page.run.scenario.timeline().unwrap();
@@ -121,8 +121,9 @@ fn a_search_is_repeated_and_a_smaller_one_gets_no_credit() {
         let mut page = Page::of("08");
         let offer = offer(&page, id).unwrap();
         page.act(Action::Explore(Exploring::Goal(id.to_owned())));
-        assert_eq!(recorded(&page, offer), None);
         page.work();
+        assert_eq!(recorded(&page, offer), None);
+        page.see_result();
         assert_eq!(judged(&page, offer), Ok(()), "{id}");
         let mut smaller = page.explore.search.clone();
         smaller.limits.states_max = 5;

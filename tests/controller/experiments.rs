@@ -100,7 +100,7 @@ fn a_missed_moment_is_said_and_can_be_had_again() {
     let receipt = page.in_flight()[0];
     assert!(page.play(30_000.0) < 2_000.0, "it pauses when the receipt has arrived");
     let attempt = page.attempt.as_ref().unwrap();
-    assert!(attempt.is_astray() && !attempt.is_other_way);
+    assert!(attempt.is_astray());
     page.act(Action::GoBack);
     assert_eq!(page.due(), Some(Intervention::Hold(receipt)));
     page.intervene(Intervention::Hold(receipt));
@@ -136,30 +136,6 @@ fn a_setting_of_the_readers_own_counts_only_if_it_leads_to_the_goal() {
 }
 
 #[test]
-fn another_way_to_the_same_end_is_said_and_undone() {
-    let mut page = receipt_on_its_way();
-    let receipt = page.in_flight()[0];
-    page.intervene(Intervention::Do(Choice::Drop(receipt)));
-    for _ in 0..3 {
-        if !page.attempt.as_ref().unwrap().is_other_way {
-            page.play(30_000.0);
-        }
-    }
-    assert!(
-        page.attempt.as_ref().unwrap().is_other_way && !page.progress.reached.contains_key(LATE)
-    );
-    page.act(Action::GoBack);
-    assert_eq!(page.in_flight(), [receipt]);
-    assert!(!page.attempt.as_ref().unwrap().is_astray());
-    let timeline = page.run.timeline.borrow();
-    assert_eq!(
-        timeline.branch().journal,
-        page.run.scenario.journal,
-        "the drop stays on the old branch"
-    );
-}
-
-#[test]
 fn a_goal_counts_without_setting_it_up() {
     let mut page = Page::of("12");
     page.act(Action::OpenNamed("receipt-on-its-way".to_owned()));
@@ -174,7 +150,6 @@ fn a_found_run_is_told_step_by_step_in_the_lessons_view() {
     page.act(Action::Explore(Exploring::Goal("two-commits".to_owned())));
     assert_eq!(page.showing.picture(), Some(Tab::Explore));
     page.work();
-    assert!(page.progress.reached.contains_key("two-commits"));
     page.act(Action::Explore(Exploring::Open));
     assert!(page.showing.picture().is_none() && page.offers(Tab::Steps));
     let story = page.story().unwrap().clone();
@@ -183,6 +158,7 @@ fn a_found_run_is_told_step_by_step_in_the_lessons_view() {
     assert_eq!(story.told(&page.controller.run.timeline.borrow()), story.lines.len());
     assert!(!page.look.playing && !page.run.timeline.borrow().violations().is_empty());
     assert!(took_ms > 500.0 * story.lines.len() as f64, "{took_ms} ms is too fast to read");
+    assert!(page.progress.reached.contains_key("two-commits"));
     page.act(Action::Branch(0));
     assert!(page.story().is_none());
 }

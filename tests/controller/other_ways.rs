@@ -8,9 +8,9 @@ use crate::why::replay;
 use presenter::action::Action;
 
 /// Deeds, each with the milliseconds of the run that pass before it.
-type Way = Vec<(u64, Act)>;
+pub type Way = Vec<(u64, Act)>;
 
-fn go(lesson: &str, id: &str, way: &Way) -> Page {
+pub fn go(lesson: &str, id: &str, way: &Way) -> Page {
     let (mut page, mut asked) = (begin(lesson, id), 0);
     for (ms, act) in way {
         let due_us = page.run.now_us() + 1_000 * ms;

@@ -74,6 +74,7 @@ fn an_attack_starts_its_search_and_an_unknown_name_does_nothing() {
         page.lesson.experiments.iter().find(|one| one.search.is_some()).unwrap().id.clone();
     begin(&mut page, &attack);
     page.work();
+    page.see_result();
     assert!(page.progress.reached.contains_key(&attack));
 }
 

@@ -2,15 +2,17 @@
 
 use faultline::class::{Offer, offers};
 use faultline::lessons::LessonData;
+use faultline::lessons::objective::Objective;
+use faultline::lessons::source::length::plain;
 use faultline::lessons::source::puzzle::{self, pars};
 use faultline::lessons::source::views::read_views;
-use faultline::lessons::source::{folders, inner_folders, read_shaped};
+use faultline::lessons::source::{Block, folders, inner_folders, read_shaped};
 use faultline::lessons::views::Views;
 use faultline::scenario::search::task::Work;
 use faultline::sim::{Intervention, MessageId};
 use faultline::topics::topic;
 use faultline::ui::pages::start::install_drawers;
-use presenter::action::Action;
+use presenter::action::{Action, Exploring};
 use presenter::controller::{Controller, Effect, Input};
 use std::collections::BTreeMap;
 use std::ops::Deref;
@@ -22,10 +24,23 @@ use std::sync::{LazyLock, OnceLock};
 pub const FRAME_MS: f64 = 20.0;
 
 pub fn root() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("lessons")
+    let package = std::env::var_os("CARGO_MANIFEST_DIR");
+    Path::new(&package.unwrap_or(env!("CARGO_MANIFEST_DIR").into())).join("lessons")
 }
 
-type Read = (LessonData, Views, Vec<Offer>);
+/// Whether the tests are to write their records, instead of comparing with them.
+pub fn is_recording() -> bool {
+    std::env::var("FAULTLINE_GOLDEN").is_ok_and(|what| what == "write")
+}
+
+/// An experiment's goal: as its card prints it, and as it is judged in each of its revisions.
+pub struct Printed {
+    pub id: String,
+    pub aim: String,
+    pub revisions: Vec<Objective>,
+}
+
+type Read = (LessonData, Views, Vec<Offer>, Vec<Printed>);
 
 static LESSONS: LazyLock<BTreeMap<String, OnceLock<Read>>> = LazyLock::new(|| {
     let slugs = [folders(&root()).unwrap(), inner_folders(&root())].concat();
@@ -56,7 +71,13 @@ fn read_lesson(slug: &str) -> Read {
         let puzzle = pars::puzzle(&written, &pars::read(&root(), slug, &written).unwrap()).unwrap();
         offers::of_puzzle(&lesson, &puzzle, format!("puzzles/{slug}/"))
     });
-    (lesson.data, views, offers.into_iter().chain(puzzle).collect())
+    let goals = lesson.blocks.iter().filter_map(|block| {
+        let Block::Experiment { index, aim, .. } = block else { return None };
+        let id = lesson.data.experiments[*index].id.clone();
+        Some(Printed { id, aim: plain(aim), revisions: shape.revisions(&lesson, *index) })
+    });
+    let goals = goals.collect();
+    (lesson.data, views, offers.into_iter().chain(puzzle).collect(), goals)
 }
 
 fn read(start: &str) -> &'static Read {
@@ -67,6 +88,11 @@ fn read(start: &str) -> &'static Read {
 /// What can be assigned of the lesson whose folder begins so.
 pub fn offers(start: &str) -> &'static [Offer] {
     &read(start).2
+}
+
+/// The goals of the lesson whose folder begins so.
+pub fn goals(start: &str) -> &'static [Printed] {
+    &read(start).3
 }
 
 /// Does parallel work in a pool of its own. A thread of the common pool takes on other tests' work
@@ -95,7 +121,7 @@ impl Deref for Page {
 impl Page {
     /// The page of the lesson whose folder begins so.
     pub fn of(start: &str) -> Page {
-        let (lesson, views, _) = read(start);
+        let (lesson, views, ..) = read(start);
         Page::with(lesson.clone(), views.clone())
     }
 
@@ -163,6 +189,15 @@ impl Page {
         let (news, _) =
             std::iter::repeat_with(|| work.go_on()).find(|(_, is_over)| *is_over).unwrap();
         self.tell(Input::Heard(worker, news, 1.0));
+    }
+
+    /// Watches the run that a search has found to its end, or reads that there is none.
+    pub fn see_result(&mut self) {
+        if self.explore.asked.as_ref().unwrap().found().is_none() {
+            return self.act(Action::Explore(Exploring::Read));
+        }
+        self.act(Action::Explore(Exploring::Open));
+        self.watch(300_000.0, |_| false);
     }
 
     /// The index of the algorithm's param of this name.

@@ -23,10 +23,16 @@ fn play_what_was_found(page: &mut Page) {
 }
 
 #[test]
-fn a_search_that_finds_nothing_can_be_the_goal() {
-    let mut page = Page::of("08");
-    search(&mut page, "search-exhausted");
-    assert!(!has_found(&page) && page.progress.reached.contains_key("search-exhausted"));
+fn a_search_wins_nothing_until_its_result_is_played_or_read() {
+    for (id, finds) in [(DOUBLE_VOTE, true), ("search-exhausted", false)] {
+        let mut page = Page::of("08");
+        search(&mut page, id);
+        assert_eq!(has_found(&page), finds);
+        page.act(Action::Explore(Exploring::Open));
+        assert!(page.progress.reached.is_empty(), "{id}");
+        page.see_result();
+        assert!(page.progress.reached.contains_key(id), "{id}");
+    }
 }
 
 #[test]

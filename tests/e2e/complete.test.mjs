@@ -92,10 +92,14 @@ const EXPERIMENTS = {
     await on(3, 'Restart');
     await playToGoal();
   },
-  async 'search-double-vote'({ over }, { page, hand }) {
+  async 'search-double-vote'({ over }, { page, hand, card }) {
     await over();
     await hand.press(byRole(page, 'button', 'Start the search'));
     await page.locator('#explore-open').waitFor();
+    assert.equal(await progress(card), 'underway');
+    await hand.press(byRole(page, 'button', 'Play this run'));
+    const steps = Number((await page.locator('.tour-at').textContent()).split(' of ')[1]);
+    for (let step = 0; step < steps && (await progress(card)) !== 'reached'; step += 1) await hand.press(page.locator('#tour-next'));
   },
 };
 
@@ -147,7 +151,6 @@ readerTest('a lesson is done with the keyboard alone, from the home page to a li
     assert.ok(hand.keys.pressed - pressed <= KEYS_MAX, `${id} takes ${hand.keys.pressed - pressed} keys`);
     pressed = hand.keys.pressed;
   });
-  await hand.press(byRole(page, 'button', 'Play this run'));
   await hand.toText();
   await answer(page, hand, () => hand.settled('after an answer'));
   await share(page, hand);
@@ -158,7 +161,7 @@ readerTest('a lesson is done by names and roles alone, and what happens is read 
   const hand = names(page);
   await openLesson(page);
   await experiments(page, hand, async (id) => {
-    await heard.hear(/^Goal reached/);
+    await heard.hear(/Goal reached/);
     if (!id.startsWith('search')) await heard.hear((await caption(page).getByRole('status').textContent()).trim());
     await heard.forget();
   });

@@ -51,6 +51,7 @@ readerTest('the review asks a missed question until its first try is right, and 
   await page.locator(`#question-${question} input[value="${right}"]`).check();
   await eventuallyIs('the stored answer', () => page.evaluate(([name, id]) => JSON.parse(localStorage.getItem(name)).answers?.[id], [key, question]), Number(right));
 
+  assert.deepEqual([await page.locator('.done-title').textContent(), await page.locator('.done-title .icon').count()], ['End of the core', 0], 'nothing unearned is ticked');
   await page.locator('.done').getByRole('link', { name: 'Review' }).click();
   await page.locator(`#review-${SLUG} table`).first().waitFor();
   await page.locator(`#again input[value="${right}"]`).check();

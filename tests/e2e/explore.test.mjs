@@ -19,7 +19,7 @@ lessonTest('what a search finds is told as a story in the lesson’s view, is a 
   await setUp(page, SEARCH);
   await control(page, 'Start the search').click();
   await answered(page, /^Found: the promise “Election safety” breaks in 6 steps\. No run is shorter\.$/);
-  assert.equal(await task(page).getAttribute('data-state'), 'reached');
+  assert.equal(await task(page).getAttribute('data-state'), 'result');
   assert.ok(!(await figure(page, 'states per second').isVisible()), 'the figures are behind a disclosure');
   await page.locator('.explore-far summary').click();
   assert.ok(await figure(page, 'states per second').isVisible());

@@ -50,6 +50,9 @@ readerTest('the Explorer attacks a fix that survives, and its run can be played'
   await fix.locator('.attack a').click();
   await page.locator('#explore-open').click();
   await page.locator('.tour[aria-label="The run that was found"]').waitFor();
+  assert.ok(!(await isOpen(fix.locator('.happened'))), 'the run has yet to be played');
+  const steps = Number((await page.locator('.tour-at').textContent()).split(' of ')[1]);
+  for (let step = 0; step < steps; step += 1) await page.locator('#tour-next').click();
   assert.ok(await isOpen(fix.locator('.happened')));
 });
 

@@ -65,7 +65,7 @@ readerTest('the bet comes before the goal, the move is marked, a missed one can 
   for (const back of [control(page, 'Go back'), card.getByRole('button', { name: 'Go back to the last chance' })]) {
     await playToPause(page);
     assert.equal(await state(page), 'astray');
-    assert.match(await status(card).textContent(), /no longer lead to its goal/);
+    assert.match(await status(card).textContent(), /^That didn't get there\. \S/);
     await back.click();
     assert.deepEqual([await state(page), await marked(page).getAttribute('data-id')], ['step', receipt]);
   }

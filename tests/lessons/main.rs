@@ -13,7 +13,8 @@ mod numbers;
 mod parallel;
 mod puzzles;
 
-use faultline::lessons::goal::{Goal, Progress};
+use faultline::lessons::goal::Progress;
+use faultline::lessons::objective::Objective;
 use faultline::lessons::source::shape::Shape;
 use faultline::lessons::source::tour::Found;
 use faultline::lessons::source::{Lesson, rules};
@@ -150,8 +151,8 @@ fn every_caption_that_a_run_calls_for_can_be_filled_in() {
 struct Solved {
     experiment: &'static Experiment,
     progress: Progress,
-    /// When the solution reaches the experiment's outcome, if it has one.
-    outcome_us: Option<Option<u64>>,
+    /// When the solution meets the objective.
+    outcome_us: Option<u64>,
     /// When its run opens.
     since_us: u64,
     /// Whether the run that nobody touches reaches the goal too, by then.
@@ -189,10 +190,9 @@ fn solve(lesson: &Lesson, experiment: &'static Experiment) -> Solved {
     let mut untouched = opened(&lesson.scenarios[&experiment.scenario]);
     assert_eq!(untouched.now_us(), since_us, "{}", experiment.id);
     untouched.play_to(timeline.now_us(), EVENTS_MAX).unwrap();
-    let outcome = outcome(lesson, experiment);
-    let judged = outcome.unwrap_or(&experiment.goal);
-    let is_reached_anyway = judged.progress(&untouched, since_us).reached_us.is_some();
-    let outcome_us = outcome.map(|outcome| outcome.progress(&timeline, since_us).reached_us);
+    let objective = objective(lesson, experiment);
+    let is_reached_anyway = objective.standing(&untouched, since_us).reached_us.is_some();
+    let outcome_us = objective.standing(&timeline, since_us).reached_us;
     let right_answers = experiment.bet.as_ref().map(|bet| {
         timeline.play_to(since_us + bet.settles_us, EVENTS_MAX).unwrap();
         answers(bet, &timeline, since_us).len()
@@ -200,16 +200,16 @@ fn solve(lesson: &Lesson, experiment: &'static Experiment) -> Solved {
     Solved { experiment, progress, outcome_us, since_us, is_reached_anyway, right_answers }
 }
 
-fn outcome(lesson: &Lesson, experiment: &Experiment) -> Option<&'static Goal> {
-    let (_, shape) = shaped().find(|(one, _)| one.data.slug == lesson.data.slug)?;
+fn objective(lesson: &Lesson, experiment: &Experiment) -> Objective {
+    let (_, shape) = shaped().find(|(one, _)| one.data.slug == lesson.data.slug).unwrap();
     let mut all = lesson.data.experiments.iter().zip(&shape.coaching);
-    let (_, coaching) = all.find(|(one, _)| one.id == experiment.id)?;
-    coaching.is_open().then_some(&coaching.outcome)
+    let (_, coaching) = all.find(|(one, _)| one.id == experiment.id).unwrap();
+    Objective::of(experiment, coaching)
 }
 
 #[test]
 fn every_solution_reaches_its_outcome_with_its_last_step() {
-    let differs = |one: &&Solved| one.outcome_us.is_some_and(|at| at != one.progress.reached_us);
+    let differs = |one: &&Solved| one.outcome_us != one.progress.reached_us;
     let says =
         |one: &Solved| format!("{}: {:?}, {:?}", one.experiment.id, one.outcome_us, one.progress);
     let wrong: Vec<String> = solved().iter().filter(differs).map(says).collect();

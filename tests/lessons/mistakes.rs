@@ -311,6 +311,10 @@ fn a_mistake_in_a_lesson_is_named_with_its_line() {
             ("goal = [\"leader-crashed\"]", "goal = [\"leader-crashd\"]"),
             "lesson.md:28: there is no condition “leader-crashd”.",
         ),
+        (("aim = ", "missing = []\naim = "), "`missing` needs one sentence for each condition"),
+        (("aim = ", "or = [[]]\naim = "), "expected at least one condition"),
+        (("aim = ", "unless = [{ when = \"do:drop\" }]\naim = "), "an exclusion needs `say`"),
+        (("aim = ", "formerly = [{ goal = [\"gone\"] }]\naim = "), "there is no condition “gone”"),
         (("hint = \"Crash it.\"\n", ""), "an experiment needs `hint`"),
         (("---\nIt happened.\n", ""), "an experiment has three parts divided by --- lines"),
         (

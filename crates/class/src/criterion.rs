@@ -7,9 +7,7 @@ use crate::{Mark, Outcome};
 use engine::check::explorer::Limits;
 use engine::sim::{Choice, Intervention, Timeline};
 use judge::format::lines;
-use lessons::SearchGoal;
-use lessons::goal::Goal;
-use lessons::history::HistoryGoal;
+use lessons::objective::Objective;
 use lessons::puzzle::Rules;
 use scenario::challenge::Extras;
 use scenario::search::{Inquiry, Search};
@@ -17,7 +15,7 @@ use scenario::words::count;
 use scenario::{Scenario, link};
 use serde::{Deserialize, Serialize};
 use std::slice;
-use topics::{Topic, exhibited_history};
+use topics::Topic;
 
 /// A search is given up after this many slices of this many steps: about a minute.
 const SLICES_MAX: u32 = 5_000;
@@ -37,13 +35,13 @@ pub struct Criterion {
 
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub(crate) enum Aim {
-    /// Any of these.
-    Goals(Vec<Goal>),
-    Search(SearchGoal),
-    History(HistoryGoal),
+    /// An experiment's objectives by their revisions. The last one is judged.
+    Experiment(Vec<Objective>),
+    /// A revision of a goal that only a later version of the site knows.
+    Newer,
     /// With the worst result that still solves it.
     Puzzle(Box<Rules>, u64),
-    /// That of the start's link.
+    /// The goal of the challenge that the start's link carries.
     Challenge,
 }
 
@@ -65,6 +63,25 @@ impl Criterion {
         self.topic
     }
 
+    /// The revision of an experiment's goal, which new work records.
+    pub fn revision(&self) -> Option<u32> {
+        let Aim::Experiment(revisions) = &self.aim else { return None };
+        u32::try_from(revisions.len().checked_sub(1)?).ok()
+    }
+
+    /// The criterion for work that has recorded this revision. Work without one was done before goals
+    /// had revisions, and is judged by the goal of that time.
+    pub fn at_revision(&self, revision: Option<u32>) -> Criterion {
+        let Aim::Experiment(revisions) = &self.aim else { return self.clone() };
+        let known = revisions.get(..=revision.unwrap_or(0) as usize);
+        let aim = known.map_or(Aim::Newer, |known| Aim::Experiment(known.to_vec()));
+        Criterion { aim, ..self.clone() }
+    }
+
+    fn objective(&self) -> Option<&Objective> {
+        if let Aim::Experiment(revisions) = &self.aim { revisions.last() } else { None }
+    }
+
     /// The start that a run was set up from, or else today's.
     fn start_of(&self, run: &Scenario) -> Result<(Scenario, Extras), Mark> {
         let decode = |text: &String| link::decode_with(text, slice::from_ref(run.topic));
@@ -79,16 +96,16 @@ impl Criterion {
     /// false for every other kind of criterion.
     pub fn is_met(&self, run: &Scenario, sent: &Extras, timeline: &Timeline) -> bool {
         let Ok((start, own)) = self.start_of(run) else { return false };
-        let reaches =
-            |goal: &Goal, since_us| goal.progress(timeline, since_us).reached_us.is_some();
-        self.begins_right((&start, &own), (run, sent))
-            && match (&self.aim, &own.challenge) {
-                (Aim::Goals(goals), _) => {
-                    goals.iter().any(|goal| reaches(goal, start.moment.at.time_us))
-                }
-                (Aim::Challenge, Some(challenge)) => reaches(&challenge.goal, challenge.begins_us),
-                _ => false,
+        let reached_us = match (self.objective(), &own.challenge) {
+            (Some(objective), _) => {
+                objective.standing(timeline, start.moment.at.time_us).reached_us
             }
+            (None, Some(challenge)) if self.aim == Aim::Challenge => {
+                challenge.progress(timeline).reached_us
+            }
+            _ => None,
+        };
+        reached_us.is_some() && self.begins_right((&start, &own), (run, sent))
     }
 
     /// The decoder has held a run to the rules of the challenge that came with it.
@@ -110,6 +127,11 @@ impl Criterion {
     }
 
     fn replay(&self, topic: &'static Topic, run: &str, input: &str) -> Result<Mark, Mark> {
+        if self.aim == Aim::Newer {
+            return Err(look(
+                "The work was done for a newer version of this goal. Reload this page, and grade again.",
+            ));
+        }
         let (run, sent) = link::decode_with(run, slice::from_ref(topic)).map_err(unplayable)?;
         let (start, own) = self.start_of(&run)?;
         if let Aim::Puzzle(rules, limit) = &self.aim {
@@ -123,24 +145,25 @@ impl Criterion {
                 _ => look("The run does not start where this experiment starts today."),
             });
         }
-        if let Aim::Search(goal) = &self.aim {
-            return search(goal, &run, input);
+        if let Some(objective @ Objective::Search(_)) = self.objective() {
+            return search(objective, &run, input);
         }
         let mut timeline = run.timeline().map_err(unplayable)?;
         timeline.seek_at(run.moment.at).map_err(unplayable)?;
-        let is_met = match &self.aim {
-            Aim::History(goal) => {
-                let copy = lines::parse(input).ok().zip(exhibited_history(&timeline));
-                copy.is_some_and(|(copy, run)| goal.is_reached_by(&copy, &run))
+        let is_met = match self.objective() {
+            Some(objective @ Objective::History(_)) => {
+                let copy = lines::parse(input).ok();
+                let since_us = start.moment.at.time_us;
+                objective.standing_with(copy.as_ref(), &timeline, since_us).reached_us.is_some()
             }
             _ => self.is_met(&run, &sent, &timeline),
         };
-        Ok(match (run.goes_differently(timeline.clock()), is_met, &self.aim) {
+        Ok(match (run.goes_differently(timeline.clock()), is_met, self.objective()) {
             (true, ..) => look(format!(
                 "The run no longer replays as it was recorded, as after a correction of its algorithm. Today it {} the goal.",
                 if is_met { "still reaches" } else { "misses" }
             )),
-            (_, true, Aim::History(_)) => {
+            (_, true, Some(Objective::History(_))) => {
                 Outcome::Credit.because("The edited history was judged, and reaches the goal.")
             }
             (_, true, _) => Outcome::Credit.because("The run was replayed, and reaches the goal."),
@@ -178,7 +201,7 @@ fn puzzle(rules: &Rules, limit: u64, start: &Scenario, run: &Scenario) -> Result
     }))
 }
 
-fn search(goal: &SearchGoal, began: &Scenario, input: &str) -> Result<Mark, Mark> {
+fn search(objective: &Objective, began: &Scenario, input: &str) -> Result<Mark, Mark> {
     let mut search = Search::from_text(input)
         .ok_or_else(|| look("The search can't be read by this version of the site."))?;
     search.limits.memory_bytes_max =
@@ -192,7 +215,7 @@ fn search(goal: &SearchGoal, began: &Scenario, input: &str) -> Result<Mark, Mark
     let mut inquiry = Inquiry::new(began, &search).map_err(unplayable)?;
     for _ in 0..SLICES_MAX {
         let report = inquiry.go_on(SLICE_STEPS).map_err(unplayable)?;
-        if goal.is_reached_by(&params, &search, &report) {
+        if objective.is_met_by_search(&params, &search, &report) {
             return Ok(Outcome::Credit.because("The search was repeated, and reaches the goal."));
         } else if report.is_over() {
             return Err(look(

@@ -84,14 +84,7 @@ fn poll(lesson: &Lesson, experiment: &Experiment) -> Option<Poll> {
 
 fn criterion(lesson: &Lesson, shape: &Shape, index: usize) -> Option<Criterion> {
     let experiment = lesson.data.experiments.get(index)?;
-    let aim = match (&experiment.search, &experiment.history) {
-        (Some(goal), _) => Aim::Search(goal.clone()),
-        (_, Some(goal)) => Aim::History(goal.clone()),
-        _ => {
-            let outcome = shape.coaching.get(index).map(|coaching| coaching.outcome.clone());
-            Aim::Goals(outcome.into_iter().chain([experiment.goal.clone()]).collect())
-        }
-    };
+    let aim = Aim::Experiment(shape.revisions(lesson, index));
     // A reader may rewind and change what the scenario did, so its journal decides nothing.
     let start = |name: &String| {
         link::encode(&Scenario { journal: Vec::new(), ..lesson.scenarios.get(name)?.clone() }).ok()

@@ -1,6 +1,7 @@
 //! When a bet is decided, and how.
 
 use crate::Bet;
+use crate::goal::{Condition, occurrences};
 use engine::sim::Timeline;
 use scenario::Scenario;
 
@@ -39,6 +40,15 @@ pub fn settle_early(bet: &Bet, timeline: &Timeline, since_us: u64, acted_us: u64
         bet.options.get(usize::from(*index)).is_some_and(|option| option.when.is_empty())
     };
     settle(bet, &ahead, since_us, acted_us).filter(is_open)
+}
+
+/// Whether every option that waits for something begins with a deed that was not done. Such a run is not
+/// the one that the bet asks about.
+pub fn lacks_its_move(bet: &Bet, timeline: &Timeline, since_us: u64) -> bool {
+    let mut firsts = bet.options.iter().filter_map(|option| option.when.steps.first());
+    firsts.all(|first| {
+        Condition::of(first).deed().is_some() && occurrences(first, timeline, since_us).is_empty()
+    })
 }
 
 /// The right answer in the run of the experiment's solution.

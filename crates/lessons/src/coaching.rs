@@ -22,13 +22,37 @@ pub struct Coaching {
     /// Its scenarios and solutions of earlier releases. A handed-in run with their setup still counts.
     #[serde(default)]
     pub formerly: Vec<String>,
+    /// Whether the page leads through the steps although there is an outcome.
+    #[serde(default)]
+    pub is_guided: bool,
+    /// What meets the printed goal as well as `outcome` does.
+    #[serde(default)]
+    pub other_outcomes: Vec<Goal>,
+    /// What keeps a run from counting.
+    #[serde(default)]
+    pub unless: Vec<Exclusion>,
+    /// For each condition that is judged, what the page says while it is the first that is open. May be empty.
+    #[serde(default)]
+    pub missing: Vec<String>,
 }
 
 impl Coaching {
     /// Whether the reader is to find the moves.
     pub fn is_open(&self) -> bool {
-        !self.outcome.is_empty()
+        !self.outcome.is_empty() && !self.is_guided
     }
+}
+
+/// Something that the printed goal rules out, such as another cause of the same harm.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Exclusion {
+    /// Any of these conditions spoils the try.
+    pub when: Vec<String>,
+    /// With any of these, a new try begins.
+    pub until: Vec<String>,
+    /// Why the run does not count, in one sentence.
+    pub say: String,
 }
 
 /// A rule that has to be off for an experiment's outcome.

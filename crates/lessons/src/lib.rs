@@ -12,6 +12,8 @@ pub mod demo;
 pub mod draft;
 pub mod history;
 pub mod map;
+#[doc(hidden)]
+pub mod objective;
 pub mod outage;
 pub mod packed;
 pub mod path;

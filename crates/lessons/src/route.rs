@@ -2,6 +2,7 @@
 //! is. That says what to do next, and when those moves no longer lead to the goal.
 
 use crate::goal::{Goal, deed};
+use crate::objective::Objective;
 use engine::sim::timeline::Entry;
 use engine::sim::{Choice, Error, Intervention, MessageId, Timeline, TimerId, World};
 use scenario::Scenario;
@@ -33,8 +34,8 @@ struct Move {
 /// A solution, as moves that can be made at other times than its own.
 pub struct Route {
     goal: Goal,
-    /// What is enough, on a way that leaves the goal's steps. Empty if nothing else is.
-    outcome: Goal,
+    /// What a way must earn, whether or not it follows the goal's steps.
+    objective: Objective,
     /// When the experiment opens, in virtual microseconds, and the entries of its journal by then.
     opening: (u64, usize),
     moves: Vec<Move>,
@@ -242,13 +243,21 @@ impl Route {
             run.play_to(to_us)?;
         };
         let takes = (reached_us - since_us, EVENTS_MAX - run.events);
-        let (opening, outcome) = ((since_us, start.journal.len()), Goal::default());
-        Some(Route { goal: goal.clone(), outcome, opening, moves, takes })
+        let opening = (since_us, start.journal.len());
+        let objective = Objective::only(goal.clone());
+        Some(Route { goal: goal.clone(), objective, opening, moves, takes })
     }
 
     /// The same route, on which any way to `outcome` is good enough.
     pub fn or_to(self, outcome: Goal) -> Route {
-        Route { outcome, ..self }
+        let objective = Objective::only(self.goal.clone()).or(outcome);
+        self.judged_by(objective)
+    }
+
+    /// The same route, on which exactly those ways are good enough that meet `objective`.
+    #[doc(hidden)]
+    pub fn judged_by(self, objective: Objective) -> Route {
+        Route { objective, ..self }
     }
 
     /// How much of the run the solution takes, in virtual microseconds.
@@ -269,12 +278,13 @@ impl Route {
     /// Rehearses the moves that the reader has not made, on a copy of the run.
     pub fn next(&self, timeline: &Timeline) -> Next {
         let next = self.next_to(&self.goal, timeline);
+        let any_steps = Goal::default();
         let has_acted = timeline.journal().len() > self.opening.1;
         match next {
-            _ if self.outcome.is_empty() => next,
-            Next::Lost => self.next_to(&self.outcome, timeline),
+            _ if self.objective.outcomes() == std::slice::from_ref(&self.goal) => next,
+            Next::Lost => self.next_to(&any_steps, timeline),
             Next::Move(..) if has_acted => {
-                let played = self.rehearse(&self.outcome, timeline, &[], Timing::Never, 0);
+                let played = self.rehearse(&any_steps, timeline, &[], Timing::Never, 0);
                 played.filter(|played| *played == Next::Play).unwrap_or(next)
             }
             _ => next,
@@ -366,7 +376,8 @@ impl Route {
         verdict
     }
 
-    /// Makes `moves`, the one before which was at `last_us`. `None` if it runs out of events.
+    /// Makes `moves`, the one before which was at `last_us`. They must meet the objective, and the steps
+    /// of `goal` if it has any. `None` if it runs out of events.
     fn rehearse(
         &self,
         goal: &Goal,
@@ -412,7 +423,13 @@ impl Route {
         for look in 0..=LOOKS {
             // Most goals come soon, so each look is twice as far as the one before.
             run.play_to(from_us + (patience_us >> (LOOKS - look)))?;
-            if goal.progress(&run.timeline, since_us).reached_us.is_some() {
+            let standing = self.objective.standing(&run.timeline, since_us);
+            if self.objective.is_barred(&standing) {
+                break;
+            }
+            if standing.reached_us.is_some()
+                && (goal.is_empty() || goal.progress(&run.timeline, since_us).reached_us.is_some())
+            {
                 return Some(next);
             }
         }

@@ -181,6 +181,8 @@ pub enum Exploring {
     Stop,
     /// Open the run that was found.
     Open,
+    /// Read what it shows that the search has found nothing.
+    Read,
     /// Open the run to a state of the map, by index.
     OpenPlace(usize),
     /// Shrink this run to what it took to break the invariant of that index.

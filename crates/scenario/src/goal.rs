@@ -54,7 +54,7 @@ pub struct Occurrence {
 /// The events from `since_us` up to the present that make a condition true, in order.
 pub fn occurrences(condition: &str, timeline: &Timeline, since_us: u64) -> Vec<Occurrence> {
     let condition = Condition::of(condition);
-    let all = happened(timeline, since_us).into_iter();
+    let all = happened(timeline, since_us, &[condition]).into_iter();
     all.filter(|(time_us, _, one)| *time_us >= since_us && one.matches(condition, timeline))
         .map(|(time_us, step, one)| Occurrence { time_us, step, bindings: one.bindings() })
         .collect()
@@ -139,16 +139,22 @@ pub fn deeds(timeline: &Timeline) -> impl Iterator<Item = (u64, &Entry)> {
     })
 }
 
-/// Everything up to the present of the run that a condition can match, in order, from `since_us`
+/// Everything up to the present of the run that `conditions` may match, in order, from `since_us`
 /// on, each with its time and its step. Earlier changes of params are included too.
-fn happened(timeline: &Timeline, since_us: u64) -> Vec<(u64, u64, Happened<'_>)> {
+fn happened<'a>(
+    timeline: &'a Timeline,
+    since_us: u64,
+    conditions: &[Condition<'_>],
+) -> Vec<(u64, u64, Happened<'a>)> {
     let algorithm = timeline.setup().algorithm;
     let (facts, invariants) = (algorithm.facts(), algorithm.invariants());
     let deeds =
         deeds(timeline).map(|(step, entry)| (entry.at.time_us, step, Happened::Deed(&entry.what)));
+    let is_named = |name| conditions.iter().any(|condition| condition.name() == name);
+    let named: Vec<_> = facts.iter().map(|fact| is_named(fact.name).then_some(fact.name)).collect();
     let fired = timeline.fired().iter().filter_map(|fired| {
-        let fact = facts.get(usize::from(fired.fact))?;
-        Some((fired.time_us, fired.step, Happened::Fact(fact.name, &fired.bindings)))
+        let name = (*named.get(usize::from(fired.fact))?)?;
+        Some((fired.time_us, fired.step, Happened::Fact(name, &fired.bindings)))
     });
     let broken = timeline.violations().iter().filter_map(|violation| {
         let invariant = invariants.get(usize::from(violation.invariant))?;
@@ -175,6 +181,12 @@ impl Goal {
 
     /// How far the goal is reached at the present moment, counting from `since_us`.
     pub fn progress(&self, timeline: &Timeline, since_us: u64) -> Progress {
+        self.follow(timeline, since_us).0
+    }
+
+    /// The same progress, with the event that made each of its conditions true.
+    pub fn follow(&self, timeline: &Timeline, since_us: u64) -> (Progress, Vec<Occurrence>) {
+        let mut events = Vec::new();
         let specs = timeline.setup().algorithm.params();
         let steps: Vec<Condition<'_>> = self.steps.iter().map(|step| Condition::of(step)).collect();
         let mut params = timeline.setup().params.clone();
@@ -182,7 +194,7 @@ impl Goal {
         let mut from_us = since_us;
         // The param whose change made the latest step true.
         let mut ticked_by = None;
-        for (time_us, _, happened) in happened(timeline, since_us) {
+        for (time_us, step, happened) in happened(timeline, since_us, &steps) {
             let setting = happened.setting();
             if let Some((index, value)) = setting {
                 params.set(index, value);
@@ -199,17 +211,19 @@ impl Goal {
                     break;
                 }
                 done += 1;
+                events.push(Occurrence { time_us, step, bindings: happened.bindings() });
                 ticked_by = set;
                 if is_last {
-                    return Progress { done, reached_us: Some(from_us) };
+                    return (Progress { done, reached_us: Some(from_us) }, events);
                 }
             } else if set.is_some() && set == ticked_by && !is_met(done - 1) {
                 // The setting was taken back before it had any effect.
                 done -= 1;
+                events.pop();
                 ticked_by = None;
             }
         }
-        Progress { done, reached_us: None }
+        (Progress { done, reached_us: None }, events)
     }
 
     /// The first param that does not have the value that the goal asks for.

@@ -2,15 +2,16 @@
 //! checklist, and a status line.
 
 use super::panels::settings;
+use super::task;
 use crate::lessons::{Bet, Experiment, NetworkSetting};
 use crate::sim::Scope;
 use crate::ui::browser::page;
 use crate::ui::widgets::markup::{emits, to_playground};
 use crate::ui::widgets::part::part;
 use crate::ui::widgets::svg::icon;
-use presenter::action::{Action, Exploring};
+use presenter::action::{Action, Dock, Exploring};
 use presenter::controller::Controller;
-use presenter::controller::experiment::{Attempt, Trial};
+use presenter::controller::experiment::Attempt;
 use presenter::run::Run;
 use presenter::time::format_time;
 use web_sys::Element;
@@ -30,8 +31,8 @@ fn experiments(state: &Controller) -> impl Iterator<Item = (&Experiment, Option<
         .map(move |(index, experiment)| (experiment, attempt(index)))
 }
 
-/// The two live parts of each card, with the ids of their places in the text: the bet, which stands
-/// before the goal, and the controls, which stand after it.
+/// The live parts of each card, with the ids of their places in the text: the bet, which stands
+/// before the goal, the controls, which stand after it, and the result, which stands before the moral.
 pub fn parts(state: &Controller, act: &Callback<Action>) -> Vec<(String, Html)> {
     let mut parts = Vec::new();
     for (experiment, attempt) in experiments(state) {
@@ -46,8 +47,31 @@ pub fn parts(state: &Controller, act: &Callback<Action>) -> Vec<(String, Html)> 
             format!("experiment-{id}-controls"),
             view_controls(state, experiment, attempt, act),
         ));
+        parts.push((format!("experiment-{id}-result"), view_result(attempt, act)));
     }
     parts
+}
+
+/// How the run on the page has met the goal.
+fn view_result(attempt: Option<&Attempt>, act: &Callback<Action>) -> Html {
+    let Some(attempt) = attempt.filter(|attempt| !attempt.result.is_empty()) else {
+        return Html::default();
+    };
+    let lines = attempt.result.iter().map(|one| {
+        html! { <li><span class="result-time">{ format_time(one.time_us) }</span>{ " " }<span>{ &one.says }</span></li> }
+    });
+    let act = act.clone();
+    let onclick = move |_| {
+        act.emit(Action::Dock(Dock::Full));
+        act.emit(Action::Why);
+    };
+    html! {
+        <div class="experiment-result">
+            <p class="label">{ if attempt.is_shown { "In the solution's run" } else { "In your run" } }</p>
+            <ol>{ for lines }</ol>
+            <button class="link-btn" type="button" {onclick}>{ "See how it came about" }</button>
+        </div>
+    }
 }
 
 /// The live parts of all cards, each in its place.
@@ -92,6 +116,9 @@ fn view_controls(
                 if experiment.steps.len() > 1 { { checklist(state, experiment, attempt) } }
             }
             <p class="experiment-now">{ status(state, experiment, attempt) }</p>
+            if state.has_unseen_result(experiment) && state.walkthrough.is_none() {
+                <p>{ task::to_result(state, experiment, act) }</p>
+            }
             if shown.is_some_and(Attempt::is_astray) {
                 <p><button class="btn" type="button" onclick={emits(act, Action::GoBack)}>{ "Go back to the last chance" }</button></p>
             }
@@ -132,7 +159,7 @@ fn controls(ControlsProps { run, params, network, act }: &ControlsProps) -> Html
 /// The steps, without those that would give away a move or the end of a bet.
 fn checklist(state: &Controller, experiment: &Experiment, attempt: &Attempt) -> Html {
     let done = attempt.reached.done;
-    let count = match attempt.coaching.is_open() && !attempt.is_shown {
+    let count = match attempt.is_reached() || (attempt.coaching.is_open() && !attempt.is_shown) {
         true => done,
         false if state.is_bet_undecided() => done + 1,
         false => u32::MAX,
@@ -164,21 +191,17 @@ fn status(state: &Controller, experiment: &Experiment, attempt: Option<&Attempt>
         _ if experiment.search.is_some() && was_reached => {
             "Reached. Try a search of your own.".to_owned()
         }
+        _ if state.has_unseen_result(experiment) => {
+            "The search has ended. It counts once you have been through its result.".to_owned()
+        }
         _ if experiment.search.is_some() => "Under way: press Search.".to_owned(),
         (Some(time), true, _) => format!("The solution reached the goal at {time}. Your turn."),
         (Some(time), false, _) => format!("Reached at {time}."),
         (None, true, _) => "The solution is playing.".to_owned(),
-        _ if attempt.is_other_way => {
-            "You got there another way. Now try it with the steps above.".to_owned()
-        }
-        _ if attempt.is_astray() && attempt.coaching.is_open() => {
-            "That didn't get there. Try on from here, or go back.".to_owned()
-        }
-        _ if attempt.is_astray() => {
-            "From here, the experiment's steps no longer lead to its goal.".to_owned()
-        }
-        _ if attempt.trial == Some(Trial::Failed) => {
-            "That setting wasn't enough. Undo it, and try another.".to_owned()
+        _ if let Some(verdict) = task::verdict(attempt)
+            && (attempt.has_missed() || attempt.coaching.is_open()) =>
+        {
+            verdict
         }
         _ if attempt.coaching.is_open() => format!("Under way{again}."),
         (.., Some(spec)) if done + 1 == steps && done > 0 => {

@@ -13,6 +13,7 @@ use presenter::controller::Controller;
 use presenter::controller::decision::{Deciding, Phase};
 use presenter::controller::experiment::{Attempt, Trial};
 use presenter::controller::outline::Hint;
+use presenter::controller::search::Asked;
 use presenter::stage::knobs;
 use yew::prelude::*;
 
@@ -63,8 +64,8 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
         _ if !is_guided => alone(state, attempt, act),
         _ if attempt.is_astray() => astray(state, experiment, attempt, act),
         _ if attempt.trial == Some(Trial::Failed) => Task {
-            how: "Undo your change in the experiment's card, and try another.".to_owned(),
-            ..Task::new("astray", "Not solved", "That setting wasn't enough.")
+            how: "Try something else, or press Reset.".to_owned(),
+            ..Task::new("astray", "Not solved", attempt.shortfall.clone().unwrap_or_default())
         },
         _ => step(state, experiment, attempt),
     };
@@ -128,10 +129,10 @@ fn alone(state: &Controller, attempt: &Attempt, act: &Callback<Action>) -> Task 
     let rule = attempt.coaching.rule.as_ref().filter(|_| attempt.is_prevented);
     let last = timeline.clock().world().operations().last();
     let has_asked = last.is_some_and(|it| it.done.is_none() && it.invoked_us == timeline.now_us());
+    let verdict = verdict(attempt).filter(|_| rule.is_none()).unwrap_or_default();
     let how = match attempt.trial {
-        _ if rule.is_some() => "",
-        _ if attempt.is_astray() => "That didn't get there. Try on from here, or go back.",
-        Some(Trial::Failed) => "That setting wasn't enough. Undo it, and try another.",
+        _ if rule.is_some() || attempt.is_astray() => "",
+        Some(Trial::Failed) => "Try something else.",
         _ if state.look.playing => "",
         _ if attempt.due(&timeline).is_some() && has_asked => {
             "Your move, or press Play: your request is still waiting."
@@ -145,7 +146,7 @@ fn alone(state: &Controller, attempt: &Attempt, act: &Callback<Action>) -> Task 
     };
     let is_stuck = attempt.needs_help() && (attempt.has_missed() || !attempt.is_on_the_way());
     let (class, offer) = match is_stuck {
-        true => ("btn btn-main", " Stuck? \u{201c}Show me\u{201d} points at the next move."),
+        true => ("btn btn-main", "Stuck? \u{201c}Show me\u{201d} points at the next move."),
         false => ("btn btn-quiet", ""),
     };
     let buttons = html! {
@@ -158,7 +159,15 @@ fn alone(state: &Controller, attempt: &Attempt, act: &Callback<Action>) -> Task 
         Some(rule) => ("The rule held", &rule.say),
         None => ("Your goal", &attempt.coaching.aim),
     };
-    Task { how: format!("{how}{offer}"), buttons, ..Task::new("open", label, words) }
+    let how = [&verdict, how, offer].into_iter().filter(|part| !part.is_empty());
+    Task { how: how.collect::<Vec<_>>().join(" "), buttons, ..Task::new("open", label, words) }
+}
+
+/// That a try has failed and why, or else what a run at rest is missing.
+pub fn verdict(attempt: &Attempt) -> Option<String> {
+    let shortfall = attempt.shortfall.as_ref()?;
+    let lead = if attempt.has_missed() { "That didn't get there. " } else { "" };
+    Some(format!("{lead}{shortfall}"))
 }
 
 /// The replay, or else a link to the explanation. On a phone the playground collapses to reveal that.
@@ -170,13 +179,39 @@ pub fn why(experiment: &Experiment, attempt: &Attempt, act: &Callback<Action>) -
     html! { <a class="btn task-why" href={format!("#experiment-{}-happened", experiment.id)} onclick={leave}>{ "Why?" }</a> }
 }
 
+/// The button that takes the reader to a search's result: its run, or what it shows that there is none.
+pub fn to_result(state: &Controller, experiment: &Experiment, act: &Callback<Action>) -> Html {
+    let has_run = state.explore.asked.as_ref().and_then(Asked::found).is_some();
+    let act = act.clone();
+    let onclick = move |_| {
+        act.emit(Action::Dock(if has_run { Dock::Full } else { Dock::Bar }));
+        act.emit(Action::Explore(if has_run { Exploring::Open } else { Exploring::Read }));
+    };
+    if has_run {
+        return html! { <button class="btn btn-main to-result" type="button" {onclick}>{ "Watch it" }</button> };
+    }
+    let href = format!("#experiment-{}-happened", experiment.id);
+    html! { <a class="btn btn-main to-result" {href} {onclick}>{ "Read what that shows" }</a> }
+}
+
 fn search(
     state: &Controller,
     experiment: &Experiment,
     attempt: &Attempt,
     act: &Callback<Action>,
 ) -> Task {
-    if state.is_search_reached() {
+    if state.has_unseen_result(experiment) {
+        let has_run = state.explore.asked.as_ref().and_then(Asked::found).is_some();
+        let words = match (state.beats(), has_run) {
+            ([], true) => "The search has found a run.",
+            ([], false) => "The search has tried every run within its bounds, and found none.",
+            (_, true) => "A run beats the fix.",
+            (_, false) => "No run in this search beats the fix.",
+        };
+        let buttons = to_result(state, experiment, act);
+        return Task { buttons, ..Task::new("result", "The result", words) };
+    }
+    if state.is_met(experiment) {
         let how = match state.explore.asked.as_ref().and_then(|asked| asked.found()) {
             Some(_) => "Press \u{201c}Play this run\u{201d} to see it step by step.",
             None => "",
@@ -213,6 +248,7 @@ fn reached(
             ("You called it:", right.text.as_str())
         }
         (Some(_), Some(right)) => ("You lost your bet. The answer:", right.text.as_str()),
+        (Some(_), None) if attempt.is_bet_void => ("Your bet was about another way there.", ""),
         (Some(_), None) if experiment.bet.is_some() => ("Play on to settle your bet.", ""),
         _ => ("", ""),
     };
@@ -241,17 +277,17 @@ fn astray(
     act: &Callback<Action>,
 ) -> Task {
     let early = attempt.early_step(&experiment.goal, &state.run.timeline.borrow());
-    let (label, how) = match early.and_then(|step| experiment.steps.get(step)) {
-        _ if attempt.is_other_way => {
-            ("Another way", "That worked too, but this step is still open.".to_owned())
-        }
-        Some(step) => ("Too early", format!("\u{201c}{step}\u{201d} comes after this step.")),
-        None => {
-            ("Missed", "From here, the experiment's steps no longer lead to its goal.".to_owned())
-        }
-    };
+    let early = early.filter(|_| attempt.standing.excluded.is_none());
     let buttons = button("btn btn-main", "Go back", Action::GoBack, act);
-    Task { how, buttons, ..Task::new("astray", label, sentence(step_label(experiment, attempt))) }
+    if let Some(step) = early.and_then(|step| experiment.steps.get(step)) {
+        let how = format!("\u{201c}{step}\u{201d} comes after this step.");
+        let words = sentence(step_label(experiment, attempt));
+        return Task { how, buttons, ..Task::new("astray", "Too early", words) };
+    }
+
+    let how = "From here, the experiment's steps no longer lead to its goal.".to_owned();
+    let words = attempt.shortfall.clone().unwrap_or_default();
+    Task { how, buttons, ..Task::new("astray", "Missed", words) }
 }
 
 fn step(state: &Controller, experiment: &Experiment, attempt: &Attempt) -> Task {
@@ -322,7 +358,7 @@ fn step(state: &Controller, experiment: &Experiment, attempt: &Attempt) -> Task 
     };
     // On a way of the reader's own, a step may have been passed over.
     let step = experiment.goal.steps.get(done).and_then(|step| Condition::of(step).deed());
-    let is_passed_over = is_asked_for && only_plays && step.is_some();
+    let is_passed_over = !attempt.coaching.outcome.is_empty() && only_plays && step.is_some();
     let words =
         if is_passed_over { &attempt.coaching.aim } else { step_label(experiment, attempt) };
     Task { how, ..Task::new("step", label, sentence(words)) }

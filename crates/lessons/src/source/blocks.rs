@@ -326,11 +326,7 @@ impl<'a> Writer<'a> {
         } else {
             reader.coaching(&mut fields, &goal, length::plain(&aim))?
         };
-        if let Some(names) = fields.take("formerly") {
-            for name in names.list("a list of scenarios")? {
-                coaching.formerly.push(self.script(&name)?);
-            }
-        }
+        self.formerly(&id, &mut fields, start, &mut coaching)?;
         self.claims.push(Claim { is_core: fields.switch("core")? == Some(true), offset });
         fields.finish(&mut self.mistakes);
         self.shape.coaching.push(coaching);
@@ -391,7 +387,7 @@ impl<'a> Writer<'a> {
         Ok((goal, solution))
     }
 
-    fn goal(
+    pub(super) fn goal(
         &mut self,
         steps: Value<'_>,
         params: Option<Fields<'_>>,

@@ -1,8 +1,9 @@
-//! The fields of an experiment that say how the page accompanies it: `outcome`, `why`, `[rule]`, and
+//! The fields of an experiment that say how the page accompanies it: `guided`, `why`, `[rule]`, and
 //! `[decision]`.
 
 use super::fields::{Fields, Value};
 use super::mistake::{Mistake, Mistakes, unknown};
+use super::objective;
 use super::script::Script;
 use crate::coaching::{Coaching, Decision, Rule, Stop};
 use crate::goal::{Condition, Goal, unknown_condition};
@@ -67,7 +68,11 @@ impl Reader<'_> {
     }
 
     /// The conditions under a key; none if it is left out.
-    fn optional(&mut self, fields: &mut Fields<'_>, key: &'static str) -> Result<Goal, Mistake> {
+    pub fn optional(
+        &mut self,
+        fields: &mut Fields<'_>,
+        key: &'static str,
+    ) -> Result<Goal, Mistake> {
         fields.take(key).map_or(Ok(Goal::default()), |value| self.conditions(value))
     }
 
@@ -78,11 +83,14 @@ impl Reader<'_> {
         goal: &Goal,
         aim: String,
     ) -> Result<Coaching, Mistake> {
-        let mut coaching = Coaching::default();
-        if let Some(outcome) = fields.take("outcome") {
-            coaching.outcome = Goal { params: goal.params.clone(), ..self.conditions(outcome)? };
+        let mut coaching = self.outcomes(fields, goal)?;
+        let judged = if coaching.outcome.is_empty() { goal } else { &coaching.outcome };
+        coaching.missing = objective::missing(fields, judged)?;
+        coaching.is_guided = fields.switch("guided")? == Some(true);
+        if !coaching.outcome.is_empty() {
             coaching.aim = aim;
         }
+
         coaching.rule = fields.table("rule", "[rule]")?.map(|rule| self.rule(rule)).transpose()?;
         let decision = fields.table("decision", "[decision]")?;
         coaching.decision = decision.map(|decision| self.decision(decision)).transpose()?;
@@ -175,7 +183,7 @@ impl Reader<'_> {
     }
 }
 
-fn sentence(fields: &mut Fields<'_>, key: &'static str) -> Result<String, Mistake> {
+pub(super) fn sentence(fields: &mut Fields<'_>, key: &'static str) -> Result<String, Mistake> {
     let fits = |text: &str| (text.split_whitespace().count() <= WORDS_MAX).then(|| text.to_owned());
     fields
         .need(key, "\"Node {node} refuses.\"")?

@@ -19,6 +19,7 @@ pub mod length;
 pub mod markdown;
 pub mod mistake;
 pub mod moved;
+mod objective;
 pub mod outage;
 pub mod picture;
 pub mod puzzle;

@@ -8,7 +8,10 @@ use super::picture::Picture;
 use super::vouch::Vouch;
 use super::{Block, Lesson};
 use crate::coaching::Coaching;
+use crate::goal::Goal;
+use crate::objective::Objective;
 use crate::progress::Outline;
+use std::collections::BTreeMap;
 use std::collections::BTreeSet;
 use std::ops::{Range, RangeInclusive};
 
@@ -70,6 +73,8 @@ pub struct Shape {
     pub vouches: Vec<Vouch>,
     /// How the page accompanies each experiment, in their order.
     pub coaching: Vec<Coaching>,
+    /// By the id of an experiment, its earlier objectives with their steps, the oldest first.
+    pub(super) former_goals: BTreeMap<String, Vec<(Objective, Goal)>>,
     /// Its story and its fixes, if it is an outage.
     pub outage: Option<Written>,
 }

@@ -1,17 +1,21 @@
 //! An experiment under way: its goal, its bet, and what the reader should do next.
 
+use super::account::{self, Happening};
+use super::forecast::{Forecast, Prospect};
 use super::open_run::OpenRun;
 use super::outline::{Hint, Outline};
 use super::{bet, cue};
 use crate::action::Cue;
 use engine::sim::timeline::Entry;
 use engine::sim::{Choice, Error, Intervention, MessageId, Params, Timeline};
-use lessons::Experiment;
 use lessons::coaching::Coaching;
 use lessons::goal::{Condition, Goal, Progress as Reached, deed};
+use lessons::objective::{Objective, Standing};
 use lessons::route::{Next, Route};
+use lessons::views::Views;
+use lessons::{Bet, Experiment, LessonData};
 use scenario::deed::Target;
-use topics::exhibited_history;
+use std::rc::Rc;
 
 /// A route of at most this many events is rehearsed whenever the run changes. A longer one is
 /// rehearsed when the reader acts or pauses.
@@ -22,6 +26,11 @@ const FRAMES_BETWEEN: u32 = 20;
 const MISSES_BEFORE_OFFER: u32 = 2;
 /// Playing on without a move is no miss within this time, in virtual microseconds.
 const IDLE_US_MIN: u64 = 500_000;
+/// The longest that a solution takes without saying how long it `lasts`, in virtual microseconds.
+const UNSTATED_US_MAX: u64 = 1_500_000;
+/// Events of the forecast in a frame, and when the reader waits for its answer.
+const FORECAST_EVENTS: u32 = 1_000;
+const FORECAST_EVENTS_AWAITED: u32 = 10_000;
 
 /// Where the moves that guide the reader come from.
 pub enum Guide {
@@ -31,13 +40,13 @@ pub enum Guide {
     Outline(Outline),
 }
 
-/// The reader is trying something that does not lead to the goal: one of a card's settings, or any
-/// move where the moves are theirs to find.
+/// The reader is trying something else than the solution: one of a card's settings, or any move where
+/// the moves are theirs to find.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Trial {
-    /// The page keeps that to itself for as long as the solution would take.
+    /// The page says nothing for as long as the solution would take, and until the forecast is in.
     Running,
-    /// The run has shown that the setting is not enough.
+    /// It has not reached the goal, and neither does playing on.
     Failed,
 }
 
@@ -51,14 +60,22 @@ pub struct Attempt {
     pub first_move: Option<usize>,
     /// Whether it needs several moves at one instant, and so begins paused.
     pub is_race: bool,
-    /// How much of the goal the run has reached.
+    /// What earns its goal.
+    pub objective: Rc<Objective>,
+    /// Where the run stands with that.
+    pub standing: Standing,
+    /// How many of the guide's steps are done, and when the objective was met.
     pub reached: Reached,
+    /// How the run met it. Empty until it has.
+    pub result: Vec<Happening>,
+    /// What the run lacks, once a try has failed or the run has come to rest.
+    pub shortfall: Option<String>,
     /// The right answer of the bet, once the run has decided.
     pub settled: Option<u8>,
     /// What leads to the goal from here.
     pub next: Next,
-    /// Whether the goal's last step came true without the steps before it.
-    pub is_other_way: bool,
+    /// Whether the goal was reached without the move that the bet is about.
+    pub is_bet_void: bool,
     /// How the reader's pick of a setting fares, if it is a wrong one.
     pub trial: Option<Trial>,
     /// How the page accompanies it.
@@ -74,12 +91,15 @@ pub struct Attempt {
     /// The length of the journal when the reader last asked to be shown the move.
     asked_at: Option<usize>,
     /// The time from which events count toward the goal, in virtual microseconds.
-    since_us: u64,
+    pub(super) since_us: u64,
     /// The entries of the journal that are not the reader's.
     given: usize,
     /// The settings at the opening moment.
     params: Option<Params>,
     guide: Option<Guide>,
+    forecast: Option<Forecast>,
+    /// What playing on leads to. It is looked into only while the guide is in doubt.
+    prospect: Prospect,
     frames: u32,
     /// The length of the journal when the run last paused for a move. It pauses once for each.
     paused_at: Option<usize>,
@@ -96,21 +116,28 @@ pub enum Cause {
     Deed,
 }
 
-/// How far the goal is reached: by the run, or by the reader's copy of its history.
-pub fn reached(experiment: &Experiment, run: &OpenRun, since_us: u64) -> Reached {
-    let timeline = run.timeline.borrow();
-    let Some(goal) = &experiment.history else {
-        return experiment.goal.progress(&timeline, since_us);
-    };
-    let is_reached = run.edited.as_deref().is_some_and(|copy| {
-        exhibited_history(&timeline).is_some_and(|run| goal.is_reached_by(copy, &run))
-    });
-    Reached { done: u32::from(is_reached), reached_us: is_reached.then(|| timeline.now_us()) }
+/// The objectives of a lesson's experiments, in their order.
+pub(super) fn objectives(lesson: &LessonData, views: &Views) -> Vec<Rc<Objective>> {
+    let plain = Coaching::default();
+    let coaching = views.coaching.iter().chain(std::iter::repeat(&plain));
+    let all = lesson.experiments.iter().zip(coaching);
+    all.map(|(experiment, coaching)| Rc::new(Objective::of(experiment, coaching))).collect()
+}
+
+/// Where the open run stands with an objective.
+pub fn standing(objective: &Objective, run: &OpenRun) -> Standing {
+    objective.standing_with(run.edited.as_deref(), &run.timeline.borrow(), run.opened_us())
 }
 
 impl Attempt {
     /// An experiment that begins where `run` opens.
-    pub fn new(index: usize, run: &OpenRun, guide: Option<Guide>, coaching: Coaching) -> Self {
+    pub fn new(
+        index: usize,
+        run: &OpenRun,
+        guide: Option<Guide>,
+        coaching: Coaching,
+        objective: Rc<Objective>,
+    ) -> Self {
         Attempt {
             index,
             is_shown: false,
@@ -125,7 +152,13 @@ impl Attempt {
             reached: Reached::default(),
             settled: None,
             next: Next::Unknown,
-            is_other_way: false,
+            is_bet_void: false,
+            objective,
+            standing: Standing::default(),
+            result: Vec::new(),
+            shortfall: None,
+            forecast: None,
+            prospect: Prospect::Unknown,
             trial: None,
             since_us: run.opened_us(),
             given: run.scenario.journal.len(),
@@ -143,9 +176,9 @@ impl Attempt {
         }
     }
 
-    /// What it is judged by: its outcome if it has one, and otherwise its steps.
+    /// The outcome that the run has met, or else the one that the solution meets.
     pub fn goal<'a>(&'a self, experiment: &'a Experiment) -> &'a Goal {
-        if self.coaching.is_open() { &self.coaching.outcome } else { &experiment.goal }
+        self.objective.outcomes().get(self.standing.outcome).unwrap_or(&experiment.goal)
     }
 
     /// Whether the page names the next move: always, or because the reader has asked for this one.
@@ -168,7 +201,7 @@ impl Attempt {
     /// says nothing about its bet, and neither does the mere passing of time before the goal.
     pub fn answer(&self, experiment: &Experiment) -> Option<u8> {
         let option = experiment.bet.as_ref()?.options.get(usize::from(self.settled?))?;
-        let is_on_course = self.next != Next::Lost && !self.is_other_way && self.trial.is_none();
+        let is_on_course = self.next != Next::Lost && self.trial.is_none();
         let has_begun = self.reached.done > 0 || !self.coaching.is_open();
         let is_shown = self.is_reached() || (is_on_course && has_begun && !option.when.is_empty());
         self.settled.filter(|_| is_shown)
@@ -190,10 +223,13 @@ impl Attempt {
     /// What to do in an experiment that is not rehearsed.
     pub fn hint(&self, timeline: &Timeline) -> Option<Hint<'_>> {
         let Some(Guide::Outline(outline)) = &self.guide else { return None };
-        let is_wanted = !self.is_shown && !self.is_reached() && !self.is_other_way;
-        outline
-            .hint(self.reached.done as usize, self.deeds(timeline), timeline.now_us())
-            .filter(|_| is_wanted)
+        if self.is_shown || self.is_reached() || self.next == Next::Lost {
+            None
+        } else if self.is_on_the_way() {
+            Some(Hint::Play)
+        } else {
+            outline.hint(self.reached.done as usize, self.deeds(timeline), timeline.now_us())
+        }
     }
 
     /// Whether the run has reached the goal.
@@ -206,10 +242,9 @@ impl Attempt {
         !self.is_reached() && (self.next == Next::Play || self.trial == Some(Trial::Running))
     }
 
-    /// Whether the run has left the way to the goal.
+    /// Whether neither the solution's moves nor playing on lead to the goal from here.
     pub fn is_astray(&self) -> bool {
-        !self.is_reached()
-            && (self.is_other_way || (self.next == Next::Lost && self.trial.is_none()))
+        self.next == Next::Lost && self.trial.is_none() && self.prospect == Prospect::Fails
     }
 
     /// The later step of the goal that the reader's last deed was meant for, if it came too early.
@@ -223,63 +258,115 @@ impl Attempt {
 
     /// Follows a change of the run. Returns whether there is news to pause for.
     pub fn watch(&mut self, experiment: &Experiment, run: &OpenRun, cause: Cause) -> bool {
-        let before = (self.is_reached(), self.is_astray(), self.settled.is_some());
-        let (had_missed, was_prevented) = (self.has_missed(), self.is_prevented);
-        let (done, trial) = (self.reached.done, self.trial.take());
-        self.reached = reached(experiment, run, self.since_us);
-        let is_idle = cause == Cause::Frame && run.timeline.borrow_mut().next_us().is_none();
+        let was_reached = self.is_reached();
+        let was_settled = self.settled.is_some();
+        let done = self.reached.done;
+        let is_quiet = run.timeline.borrow_mut().next_us().is_none();
+
+        self.judge(experiment, run);
         let timeline = run.timeline.borrow();
-        // The solution reaches its outcome with its last step.
-        if self.coaching.is_open() && !self.is_shown {
-            let outcome = self.coaching.outcome.progress(&timeline, self.since_us);
-            self.reached.reached_us = outcome.reached_us;
-        }
         self.params.get_or_insert_with(|| timeline.clock().world().params().clone());
         if let Some(bet) = &experiment.bet {
-            let acted_us = self.acted_us(&timeline);
-            let early = match (before.0, self.is_reached()) {
-                (_, false) => None,
-                (true, true) => self.settled,
-                (false, true) => bet::settle_early(bet, &timeline, self.since_us, acted_us),
-            };
-            self.settled = bet::settle(bet, &timeline, self.since_us, acted_us).or(early);
+            self.settle(bet, &timeline, was_reached);
         }
-        let mut is_readers_turn = false;
-        if !self.is_shown && !self.is_reached() {
-            self.is_other_way =
-                !self.coaching.is_open() && self.came_another_way(&experiment.goal, run);
-            let wanted = self.due(&timeline).map(|what| (deed(what), Target::of(what)));
-            self.rehearse(&timeline, cause);
-            self.is_prevented = self.coaching.rule.as_ref().is_some_and(|rule| {
-                rule.at_work.wrong_param(&timeline).is_none()
-                    && rule.at_work.progress(&timeline, self.since_us).reached_us.is_some()
-            });
-            let made = std::mem::replace(&mut self.made, timeline.journal().len());
-            let has_moved = made < self.made && cause == Cause::Deed && wanted.is_some();
-            let is_in_vain = has_moved
-                && wanted == self.due(&timeline).map(|what| (deed(what), Target::of(what)));
-            self.trial = self.trial_of(experiment, &timeline, is_idle);
-            let is_miss = match self.has_missed() {
-                true => !had_missed,
-                false if cause == Cause::Frame => self.is_idling(experiment, &timeline),
-                false => is_in_vain && self.trial.is_none(),
-            };
-            if is_miss {
-                (self.misses, self.missed_us) = (self.misses + 1, timeline.now_us());
-            } else if has_moved && self.trial.is_none() && !self.has_missed() {
-                // A reader who is back on the way is not stuck, until the next miss.
-                self.misses = self.misses.min(MISSES_BEFORE_OFFER - 1);
-            }
-            is_readers_turn = cause == Cause::Frame
-                && ((self.reached.done > done && self.hand_over(&experiment.goal, &timeline))
-                    || (self.is_prevented && !was_prevented)
-                    || (trial, self.trial) == (Some(Trial::Running), Some(Trial::Failed)));
+
+        if self.is_shown || self.is_reached() {
+            self.trial = None;
+            self.is_prevented = false;
+            self.prospect = Prospect::Unknown;
+            self.forecast = None;
+            self.shortfall = None;
+            return self.is_reached() && (!was_reached || (self.settled.is_some() && !was_settled));
         }
-        let is_settled_late = self.is_reached() && self.settled.is_some() && !before.2;
-        (self.is_reached() && !before.0)
-            || (self.is_astray() && !before.1)
-            || is_settled_late
-            || is_readers_turn
+
+        let is_told = self.coach(experiment, &timeline, cause, is_quiet);
+        let has_new_step = cause == Cause::Frame && self.reached.done > done;
+        let is_readers_turn = has_new_step && self.hand_over(&experiment.goal, &timeline);
+        self.shortfall = None;
+        if self.has_missed() || self.is_at_rest(experiment, &timeline, is_quiet) {
+            self.shortfall = account::shortfall(self, experiment, &timeline);
+        }
+        is_told || is_readers_turn
+    }
+
+    /// Asks the objective where the run stands, and tells the result when that has changed.
+    fn judge(&mut self, experiment: &Experiment, run: &OpenRun) {
+        let timeline = run.timeline.borrow();
+        let before = std::mem::replace(&mut self.standing, standing(&self.objective, run));
+        let done = experiment.goal.progress(&timeline, self.since_us).done;
+        self.reached = Reached { done, reached_us: self.standing.reached_us };
+
+        if !self.is_reached() {
+            self.result.clear();
+        } else if self.standing != before {
+            let given = run.scenario.journal.get(..self.first_move.unwrap_or(self.given));
+            self.result =
+                account::of_success(self, experiment, &timeline, given.unwrap_or_default());
+        }
+    }
+
+    fn settle(&mut self, bet: &Bet, timeline: &Timeline, was_reached: bool) {
+        let acted_us = self.acted_us(timeline);
+        let early = match (was_reached, self.is_reached()) {
+            (_, false) => None,
+            (true, true) => self.settled,
+            (false, true) => bet::settle_early(bet, timeline, self.since_us, acted_us),
+        };
+        let settled = bet::settle(bet, timeline, self.since_us, acted_us).or(early);
+
+        self.is_bet_void = self.is_reached() && bet::lacks_its_move(bet, timeline, self.since_us);
+        self.settled = settled.filter(|_| !self.is_bet_void);
+    }
+
+    /// Finds the next move, and counts the misses. Returns whether there is a new failure to tell.
+    fn coach(
+        &mut self,
+        experiment: &Experiment,
+        timeline: &Timeline,
+        cause: Cause,
+        is_quiet: bool,
+    ) -> bool {
+        let had_missed = self.has_missed();
+        let was_prevented = self.is_prevented;
+        self.trial = None;
+
+        let wanted = self.due(timeline).map(|what| (deed(what), Target::of(what)));
+        self.rehearse(timeline, cause);
+        let made = std::mem::replace(&mut self.made, timeline.journal().len());
+        let has_moved = made < self.made && cause == Cause::Deed && wanted.is_some();
+        let is_in_vain =
+            has_moved && wanted == self.due(timeline).map(|what| (deed(what), Target::of(what)));
+        self.weigh_try(experiment, timeline, is_quiet && cause == Cause::Frame);
+
+        let is_miss = match self.has_missed() {
+            true => !had_missed,
+            false if cause == Cause::Frame => self.is_idling(experiment, timeline),
+            false => is_in_vain && !self.is_on_the_way(),
+        };
+        if is_miss {
+            self.misses += 1;
+            self.missed_us = timeline.now_us();
+        } else if has_moved && self.trial.is_none() && !self.has_missed() {
+            // A reader who is back on the way is not stuck, until the next miss.
+            self.misses = self.misses.min(MISSES_BEFORE_OFFER - 1);
+        }
+        (self.has_missed() && !had_missed) || (self.is_prevented && !was_prevented)
+    }
+
+    /// Whether something has happened since the opening, and the run now waits for a move: it has no
+    /// events left, or has been left alone for as long as the solution takes.
+    fn is_at_rest(&self, experiment: &Experiment, timeline: &Timeline, is_quiet: bool) -> bool {
+        let has_begun = !self.deeds(timeline).is_empty() || timeline.now_us() > self.since_us;
+        let waited_us = timeline.now_us().saturating_sub(self.last_deed_us(timeline));
+        has_begun
+            && !timeline.clock().is_manual()
+            && !self.is_on_the_way()
+            && (is_quiet || waited_us > self.solution_us(experiment).max(IDLE_US_MIN))
+    }
+
+    /// About how much of the run the solution takes, in virtual microseconds.
+    fn solution_us(&self, experiment: &Experiment) -> u64 {
+        self.route().map(Route::takes_us).or(experiment.lasts_us).unwrap_or(UNSTATED_US_MAX)
     }
 
     /// Whether the run has shown that the reader's last try does not work.
@@ -294,7 +381,7 @@ impl Attempt {
 
     /// Whether the run has played without a move that it needs, for longer than the solution takes.
     fn is_idling(&self, experiment: &Experiment, timeline: &Timeline) -> bool {
-        let takes_us = self.route().map(Route::takes_us).or(experiment.lasts_us).unwrap_or(0);
+        let takes_us = self.solution_us(experiment);
         let from_us = self.last_deed_us(timeline).max(self.missed_us);
         !self.is_on_the_way() && timeline.now_us() > from_us + takes_us.max(IDLE_US_MIN)
     }
@@ -323,57 +410,90 @@ impl Attempt {
         self.due(timeline).is_some_and(|what| deed(what) == asked)
     }
 
+    /// Decides how the reader's try fares. The guide knows only the solution, so it can raise a doubt,
+    /// but only the forecast can declare a failure.
+    ///
     /// `is_idle` says that the run plays although nothing is left to happen in it.
-    fn trial_of(
-        &self,
+    fn weigh_try(&mut self, experiment: &Experiment, timeline: &Timeline, is_idle: bool) {
+        if self.next == Next::Unknown && self.standing.excluded.is_some() {
+            self.next = Next::Lost;
+        }
+        let is_lost = self.next == Next::Lost;
+        let is_pick = self.is_own_pick(experiment, timeline);
+        let is_rule_at_work = self.is_rule_at_work(timeline);
+        let is_unrehearsed = self.next == Next::Unknown
+            && !self.deeds(timeline).is_empty()
+            && !self.objective.outcomes().is_empty();
+
+        let end_us = self.last_deed_us(timeline) + self.solution_us(experiment);
+        let is_over = is_idle || timeline.now_us() >= end_us;
+        let is_told_at_once = self.is_guided(timeline) || timeline.clock().is_manual();
+        let is_awaited = is_over || is_rule_at_work || (is_lost && is_told_at_once);
+
+        self.prospect = Prospect::Unknown;
+        if is_lost || is_pick || is_rule_at_work || is_unrehearsed {
+            self.prospect = self.look_ahead(experiment, timeline, is_awaited);
+        }
+        let fails = self.prospect == Prospect::Fails;
+        self.is_prevented = is_rule_at_work && fails;
+        if self.prospect == Prospect::Reaches {
+            self.next = Next::Play;
+            return;
+        }
+
+        let has_no_moves_left = is_unrehearsed && matches!(self.hint(timeline), Some(Hint::Play));
+        let is_loss_told = fails && (is_over || is_told_at_once || self.is_prevented);
+        if (is_pick || has_no_moves_left) && fails && is_over {
+            self.trial = Some(Trial::Failed);
+        } else if is_pick || (is_lost && !is_loss_told) {
+            self.trial = Some(Trial::Running);
+        }
+    }
+
+    fn look_ahead(
+        &mut self,
         experiment: &Experiment,
         timeline: &Timeline,
-        is_idle: bool,
-    ) -> Option<Trial> {
-        let is_alone = !self.is_guided(timeline);
-        let route = self.route().filter(|_| is_alone || !self.coaching.is_open())?;
-        let is_over = |from_us| is_idle || timeline.now_us() >= from_us + route.takes_us();
-        let is_wrong_pick = route.is_one_setting()
-            && (is_alone || experiment.controls.len() > 1)
-            && matches!(self.next, Next::Lost | Next::Move(..))
-            && self.params.as_ref() != Some(timeline.clock().world().params());
-        if let Some((_, set_us)) = self.last_setting(timeline).filter(|_| is_wrong_pick) {
-            return Some(if is_over(set_us) { Trial::Failed } else { Trial::Running });
-        }
-        let has_shown = self.is_prevented
-            || timeline.clock().is_manual()
-            || is_over(self.last_deed_us(timeline));
-        (is_alone && self.next == Next::Lost && !has_shown).then_some(Trial::Running)
+        is_awaited: bool,
+    ) -> Prospect {
+        let length_us = self.solution_us(experiment).max(experiment.lasts_us.unwrap_or(0));
+        let events = if is_awaited { FORECAST_EVENTS_AWAITED } else { FORECAST_EVENTS };
+
+        self.forecast.take_if(|forecast| !forecast.is_about(timeline));
+        let forecast = self.forecast.get_or_insert_with(|| Forecast::new(timeline, length_us));
+        forecast.look(&self.objective, self.since_us, timeline.now_us(), events)
     }
 
-    /// The reader's first deed that the experiment does not ask for.
-    fn detour(&self, run: &OpenRun) -> Option<Entry> {
-        let is_asked = |name: &str| {
-            let twin = match name {
-                "cut" => "partition",
-                "partition" => "cut",
-                "mend" => "heal",
-                "heal" => "mend",
-                name => name,
-            };
-            matches!(name, "command" | "param" | "network")
-                || run.first.iter().any(|first| first == name || first == twin)
+    /// Whether the task is to find one setting, and the reader has picked one that the guide can't vouch for.
+    fn is_own_pick(&self, experiment: &Experiment, timeline: &Timeline) -> bool {
+        let is_one_setting = self.guide.as_ref().is_some_and(|guide| match guide {
+            Guide::Route(route) => route.is_one_setting(),
+            Guide::Outline(outline) => outline.is_one_setting(),
+        });
+        let has_choice = match self.coaching.is_open() {
+            true => !self.is_guided(timeline),
+            false => experiment.controls.len() > 1,
         };
-        self.deeds(&run.timeline.borrow())
-            .iter()
-            .find(|entry| !is_asked(deed(&entry.what)))
-            .cloned()
+        is_one_setting
+            && has_choice
+            && self.next != Next::Play
+            && self.standing.excluded.is_none()
+            && self.last_setting(timeline).is_some()
+            && self.params.as_ref() != Some(timeline.clock().world().params())
     }
 
-    fn came_another_way(&self, goal: &Goal, run: &OpenRun) -> bool {
-        let left = goal.steps.get(self.reached.done as usize..).unwrap_or_default();
-        let ([_, .., last], Some(detour)) = (left, self.detour(run)) else { return false };
-        let end = Goal { steps: vec![last.clone()], params: Vec::new() };
-        end.progress(&run.timeline.borrow(), detour.at.time_us).reached_us.is_some()
+    fn is_rule_at_work(&self, timeline: &Timeline) -> bool {
+        self.coaching.rule.as_ref().is_some_and(|rule| {
+            rule.at_work.wrong_param(timeline).is_none()
+                && rule.at_work.progress(timeline, self.since_us).reached_us.is_some()
+        })
     }
 
     fn rehearse(&mut self, timeline: &Timeline, cause: Cause) {
-        let Some(Guide::Route(route)) = &self.guide else { return };
+        let Some(Guide::Route(route)) = &self.guide else {
+            self.next = Next::Unknown;
+            return;
+        };
         let is_light = route.takes_events() <= LIGHT_EVENTS_MAX;
         self.frames += 1;
         // Playing changes nothing but whether a move that is due still works.
@@ -397,7 +517,7 @@ impl Attempt {
             Target::Message(id) => timeline.clock().world().flight(id).is_some(),
             _ => true,
         };
-        let is_wanted = !self.is_reached() && !self.is_other_way && self.trial.is_none();
+        let is_wanted = !self.is_reached() && self.trial.is_none();
         (is_wanted && is_there && *due_us <= timeline.now_us()).then_some(what)
     }
 
@@ -465,11 +585,10 @@ impl Attempt {
     /// Takes the run back to the last moment from which the goal could be reached. What the reader
     /// did after it stays behind, on the old branch.
     pub fn go_back(&mut self, run: &mut OpenRun) -> Result<(), Error> {
-        let detour = self.detour(run).filter(|_| self.is_other_way);
         (self.paused_at, self.missed_us) = (None, 0);
         run.change(|timeline| {
-            if let Some(detour) = detour {
-                timeline.seek_at(detour.at)?;
+            if let Some((_, step)) = self.standing.excluded {
+                timeline.seek_step(step)?;
             }
             if let Some(route) = self.route().filter(|route| route.next(timeline) == Next::Lost) {
                 let steps = route.last_chance(timeline)?;

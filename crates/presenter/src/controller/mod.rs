@@ -1,6 +1,7 @@
 //! The playground's logic, without a page: an [`Input`] goes in, the state changes, and [`Effect`]s
 //! come out. Each part keeps its own state and knows nothing of the controller; `flows` ties them together.
 
+pub mod account;
 pub mod caption;
 mod challenge;
 pub mod comparison;
@@ -11,6 +12,7 @@ pub mod director;
 mod effect;
 pub mod experiment;
 mod flows;
+mod forecast;
 mod moment;
 pub mod open_run;
 pub mod outline;
@@ -36,6 +38,7 @@ use director::Director;
 use engine::sim::Error;
 use experiment::{Attempt, Cause};
 use flows::directing::Impulse;
+use lessons::objective::Objective;
 use lessons::progress::Progress;
 use lessons::views::Views;
 use lessons::{Experiment, LessonData};
@@ -99,6 +102,8 @@ pub struct Controller {
     pub notice: Option<String>,
     /// What the page has supplied in place of a lesson's runs.
     pub hosted: Option<Rc<Hosted>>,
+    /// What earns each of the lesson's experiments, in their order.
+    objectives: Vec<Rc<Objective>>,
     views: Rc<Views>,
     director: Director,
     impulse: Impulse,
@@ -127,6 +132,7 @@ impl Controller {
         let mut controller = Controller {
             // A lesson without experiments has nothing to resume, and an outage is not on the path.
             is_visited: lesson.experiments.is_empty() || !views.beats.is_empty(),
+            objectives: experiment::objectives(&lesson, &views),
             lesson,
             topic,
             progress: Progress::default(),
@@ -178,6 +184,7 @@ impl Controller {
             self.director.rest();
         }
         self.credit_beat();
+        self.credit_search();
         self.conceal();
         self.point();
         self.direct();

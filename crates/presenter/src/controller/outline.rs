@@ -80,6 +80,11 @@ impl Outline {
         })
     }
 
+    /// Whether the solution changes one setting, and does nothing else.
+    pub fn is_one_setting(&self) -> bool {
+        matches!(&self.moves[..], [only] if deed(&only.what) == "param")
+    }
+
     /// Whether a deed makes every step true that the move would.
     fn does_as_well(&self, done: &Intervention, next: &Move) -> bool {
         self.goal.steps.iter().map(|step| Condition::of(step)).all(|step| {

@@ -3,7 +3,7 @@
 use engine::check::explorer::{Budget, Client, Limits};
 use engine::sim::timeline::Entry;
 use engine::sim::{Choice, Intervention, Params, Position, Timeline};
-use lessons::SearchGoal;
+use lessons::objective::Objective;
 use scenario::search::Search;
 use scenario::search::map::Map;
 use scenario::search::task::{Task, TaskUpdate};
@@ -40,6 +40,8 @@ pub struct Asked {
     pub elapsed_ms: f64,
     /// Whether the worker is still running.
     pub is_running: bool,
+    /// Whether the reader has played the result, or read it.
+    pub is_seen: bool,
 }
 
 impl Default for Explore {
@@ -72,6 +74,11 @@ impl Explore {
         self.asked.as_ref().is_some_and(|asked| asked.is_running)
     }
 
+    /// Whether the reader has played the last result, or read it.
+    pub fn is_seen(&self) -> bool {
+        self.asked.as_ref().is_some_and(|asked| asked.is_seen)
+    }
+
     /// Notes that `task` begins with the run `began`. Returns the worker's order, unless the task is
     /// refused.
     pub fn give(&mut self, task: Task, began: &Scenario, params: Params) -> Option<String> {
@@ -97,16 +104,24 @@ impl Explore {
     }
 
     /// Whether the last search has reached an experiment's goal.
-    pub fn reaches(&self, goal: &SearchGoal) -> bool {
+    pub fn reaches(&self, objective: &Objective) -> bool {
         matches!(&self.asked, Some(Asked { task: Task::Search(search), news: Some(TaskUpdate::Search(report)), params, .. })
-            if goal.is_reached_by(params, search, report))
+            if objective.is_met_by_search(params, search, report))
     }
 }
 
 impl Asked {
     /// Something that a worker is asked now.
     pub fn new(task: Task, params: Params) -> Self {
-        Asked { task, began: None, params, news: None, elapsed_ms: 0.0, is_running: true }
+        Asked {
+            task,
+            began: None,
+            params,
+            news: None,
+            elapsed_ms: 0.0,
+            is_running: true,
+            is_seen: false,
+        }
     }
 
     /// The journal of the resulting run, and the position to open it at.

@@ -22,7 +22,7 @@ pub fn goal_menu(
     let whole = goals.clone().map(|one| {
         (
             format!("{WHOLE}{}", one.goal.to_text()),
-            format!("The goal of \u{201c}{}\u{201d} is reached.", one.title),
+            format!("The steps of \u{201c}{}\u{201d} are done.", one.title),
         )
     });
     let is_own = |(name, _): &(String, String)| {

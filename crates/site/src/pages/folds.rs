@@ -67,18 +67,15 @@ fn fold(id: &str, title: &str, note: &str, body: Markup) -> Markup {
     }
 }
 
-/// Says that the lesson is done, and where to go from here.
+/// Says that the core ends here, whatever the reader has done of it, and where to go from here.
 fn done(Text { lesson, lessons, .. }: &Text<'_>, shape: &Shape, puzzle: Option<&Puzzle>) -> Markup {
     let later = path::lessons().skip_while(|stop| stop.slug != lesson.data.slug).skip(1);
     let next = later.take(1).find(|stop| lessons.contains_key(stop.slug));
     html! {
-        section class="done" aria-label="Done" {
-            p class="done-title" { (icon("check")) "Done." }
-            p {
-                "That is the core of this lesson. "
-                @if shape.sections_in(Place::Dive).next().is_some() {
-                    "The deep dives below are optional."
-                }
+        section class="done" aria-label="End of the core" {
+            p class="done-title" { "End of the core" }
+            @if shape.sections_in(Place::Dive).next().is_some() {
+                p { "The deep dives below are optional." }
             }
             p class="done-acts" {
                 @if let Some(stop) = next {

@@ -40,7 +40,7 @@ fn kind(puzzle: &Puzzle) -> &'static str {
     puzzle.variants.first().map_or("", |variant| variant.rules.kind.label())
 }
 
-/// What a lesson says of its puzzle, under "Done".
+/// What a lesson says of its puzzle, at the end of the core.
 pub fn teaser(slug: &str, puzzle: &Puzzle) -> Markup {
     html! {
         p class="done-puzzle" {

@@ -6,7 +6,7 @@ use crate::scenario::challenge::Extras;
 use crate::scenario::link;
 use crate::scenario::search::task::Task;
 use judge::format::lines;
-use presenter::controller::{Controller, experiment};
+use presenter::controller::Controller;
 
 /// The run and its input, as [`Criterion::judge`] takes them, if the student's own run is at the goal.
 pub fn of(state: &Controller, offer: &Offer, criterion: &Criterion) -> Option<(String, String)> {
@@ -37,14 +37,15 @@ pub fn of(state: &Controller, offer: &Offer, criterion: &Criterion) -> Option<(S
                 && state.progress.reached.contains_key(&wanted.id)
         }
     };
-    if !is_own || state.leader().is_some() {
+    // A walkthrough shows other runs than the student's, but leaves their search as it is.
+    let is_led = state.leader().is_some() && wanted.search.is_none();
+    if !is_own || is_led || !state.is_met(wanted) {
         None
-    } else if let Some(goal) = &wanted.search {
-        let asked = state.explore.asked.as_ref().filter(|_| state.explore.reaches(goal))?;
+    } else if wanted.search.is_some() {
+        let asked = state.explore.asked.as_ref()?;
         let Task::Search(search) = &asked.task else { return None };
         Some((link::encode(asked.began.as_ref()?).ok()?, search.to_text()))
     } else if wanted.history.is_some() {
-        experiment::reached(wanted, run, run.opened_us()).reached_us?;
         shared(lines::print(run.edited.as_ref()?))
     } else {
         is_met().then(String::new).and_then(shared)

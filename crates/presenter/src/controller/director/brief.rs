@@ -3,6 +3,7 @@
 use engine::sim::MessageId;
 use lessons::LessonData;
 use lessons::goal::Goal;
+use lessons::objective::Objective;
 use std::rc::Rc;
 
 /// Where a run comes to rest by itself.
@@ -43,8 +44,8 @@ pub struct Budget {
 pub struct Brief {
     /// Supplies the captions.
     pub lesson: Rc<LessonData>,
-    /// What ends the run once it is reached. It may be empty.
-    pub goal: Goal,
+    /// What ends the run once it is met.
+    pub objective: Option<Rc<Objective>>,
     /// The steps on the way there, each of which is a key moment.
     pub steps: Goal,
     /// From when both count, in virtual microseconds.

@@ -131,9 +131,9 @@ impl Planner {
         let rests = rest == Rest::WhenQuiet && self.is_quiet;
         let quiet_us = self.events().next_back().filter(|_| rests).map(|last| last.time_us);
 
-        let goal = Some(&self.brief.goal).filter(|goal| !goal.is_empty());
+        let objective = self.brief.objective.as_ref();
         let goal_us =
-            goal.and_then(|goal| goal.progress(&self.ahead, self.brief.since_us).reached_us);
+            objective.and_then(|one| one.standing(&self.ahead, self.brief.since_us).reached_us);
         let harm = self.ahead.violations().iter().find(|harm| harm.step >= self.from_step);
         let harm_us = harm.filter(|_| stops_at_harm).map(|harm| harm.time_us);
         let limit_us = Some(limit_us).filter(|limit_us| self.ahead.now_us() >= *limit_us);

@@ -134,17 +134,10 @@ impl Controller {
     }
 
     pub(crate) fn brief(&self) -> Brief {
-        let open = self.experiment().filter(|(_, attempt)| !attempt.is_reached());
-        let goal =
-            open.map(
-                |(experiment, attempt)| {
-                    if attempt.is_shown { &experiment.goal } else { attempt.goal(experiment) }
-                },
-            );
         let (span_us, budget) = self.schedule();
         Brief {
             lesson: Rc::clone(&self.lesson),
-            goal: goal.cloned().unwrap_or_default(),
+            objective: self.open_attempt().map(|attempt| Rc::clone(&attempt.objective)),
             steps: self
                 .experiment()
                 .map(|(experiment, _)| experiment.goal.clone())

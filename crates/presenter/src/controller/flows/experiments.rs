@@ -9,6 +9,7 @@ use crate::controller::outline::Outline;
 use crate::controller::search::Explore;
 use engine::sim::Timeline;
 use lessons::coaching::Coaching;
+use lessons::objective::Objective;
 use lessons::route::{Next, Route};
 use lessons::{Experiment, LessonData, SearchGoal};
 use scenario::search::Search;
@@ -32,11 +33,11 @@ impl Controller {
         index.and_then(|index| self.views.coaching.get(index)).cloned().unwrap_or_default()
     }
 
-    fn guide(&self, experiment: &Experiment, coaching: &Coaching) -> Option<Guide> {
+    fn guide(&self, experiment: &Experiment, objective: &Objective) -> Option<Guide> {
         let scenario = |name| Some(lesson_scenario(&self.lesson, self.topic, name).ok()?.1);
         let (start, solution) = (scenario(&experiment.scenario)?, scenario(&experiment.solution)?);
         let route = Route::of(&experiment.goal, &start, &solution);
-        let route = route.map(|route| Guide::Route(route.or_to(coaching.outcome.clone())));
+        let route = route.map(|route| Guide::Route(route.judged_by(objective.clone())));
         route.or_else(|| Outline::of(&experiment.goal, &start, &solution).map(Guide::Outline))
     }
 
@@ -53,11 +54,12 @@ impl Controller {
         let views = Rc::clone(&self.views);
         self.show(views.experiments.get(index));
         let coaching = self.coaching(&experiment.id);
-        let guide = self.guide(experiment, &coaching);
+        let objective = Rc::clone(&self.objectives[index]);
+        let guide = self.guide(experiment, &objective);
         if experiment.lasts_us.is_some() {
             self.look.speed = SPEED_AUTO;
         }
-        let mut attempt = Attempt::new(index, &self.run, guide, coaching);
+        let mut attempt = Attempt::new(index, &self.run, guide, coaching, objective);
         (attempt.is_shown, attempt.misses) = (is_shown, misses);
         if is_shown {
             let start = lesson_scenario(&self.lesson, self.topic, &experiment.scenario).ok();
@@ -226,10 +228,7 @@ impl Controller {
         let lesson = Rc::clone(&self.lesson);
         let Some(attempt) = &mut self.attempt else {
             for experiment in self.open_experiments(&lesson) {
-                if experiment::reached(experiment, &self.run, self.run.opened_us())
-                    .reached_us
-                    .is_some()
-                {
+                if self.is_met(experiment) {
                     self.credit(experiment);
                 }
             }
@@ -253,6 +252,20 @@ impl Controller {
         if is_credited {
             self.credit(experiment);
         }
+    }
+
+    pub(crate) fn objective(&self, experiment: &Experiment) -> Option<&Objective> {
+        let index = self.lesson.experiments.iter().position(|one| one.id == experiment.id)?;
+        self.objectives.get(index).map(Rc::as_ref)
+    }
+
+    /// Whether what is on the page meets an experiment's goal: the run, the reader's copy of its
+    /// history, or a search whose result the reader has seen.
+    pub fn is_met(&self, experiment: &Experiment) -> bool {
+        self.objective(experiment).is_some_and(|objective| {
+            (self.explore.is_seen() && self.explore.reaches(objective))
+                || experiment::standing(objective, &self.run).reached_us.is_some()
+        })
     }
 
     /// The experiments that the open run may reach for the first time.

@@ -4,8 +4,9 @@ use crate::action::{Exploring, Look, SPEED_AUTO, Tab};
 use crate::controller::experiment::Cause;
 use crate::controller::search::Asked;
 use crate::controller::story::Story;
+use crate::controller::walkthrough::Walkthrough;
 use engine::sim::Layout;
-use lessons::SearchGoal;
+use lessons::{Experiment, SearchGoal};
 use scenario::search::task::{Task, TaskUpdate};
 use std::rc::Rc;
 
@@ -27,6 +28,7 @@ impl Controller {
                 Rc::make_mut(&mut self.explore).stop();
             }
             Exploring::Open => self.tell_found()?,
+            Exploring::Read => self.note_seen(),
             Exploring::OpenPlace(place) => {
                 if let Some(run) =
                     self.explore.asked.as_ref().and_then(|asked| asked.map()?.run_to(place))
@@ -57,8 +59,41 @@ impl Controller {
 
     /// Whether the experiment under way has a search for its goal, and that has reached it.
     pub fn is_search_reached(&self) -> bool {
-        let goal = self.experiment().and_then(|(experiment, _)| experiment.search.as_ref());
-        goal.is_some_and(|goal| self.explore.reaches(goal))
+        self.attempt.as_ref().is_some_and(|attempt| self.explore.reaches(&attempt.objective))
+    }
+
+    /// Whether the last search will earn an experiment's goal once its result is played or read.
+    pub fn has_unseen_result(&self, experiment: &Experiment) -> bool {
+        let is_its_run = match self.experiment() {
+            Some((set_up, _)) => set_up.id == experiment.id,
+            None => self.run.name.as_ref() == Some(&experiment.scenario),
+        };
+        is_its_run
+            && !self.explore.is_seen()
+            && !self.explore.is_running()
+            && self.objective(experiment).is_some_and(|objective| self.explore.reaches(objective))
+    }
+
+    /// A found run counts once the reader has come to its end, or to the end of its explanation.
+    pub(crate) fn credit_search(&mut self) {
+        let unseen = self.explore.asked.as_ref().filter(|asked| !asked.is_seen);
+        let Some((found, _)) = unseen.and_then(Asked::found) else { return };
+        let is_at_end = self.walkthrough.as_ref().is_some_and(Walkthrough::is_at_end);
+        if is_at_end && self.run.timeline.borrow().branch().journal == found {
+            self.note_seen();
+        }
+    }
+
+    fn note_seen(&mut self) {
+        if let Some(asked) = &mut Rc::make_mut(&mut self.explore).asked {
+            asked.is_seen = !asked.is_running;
+        }
+        let lesson = Rc::clone(&self.lesson);
+        for experiment in self.open_experiments(&lesson) {
+            if experiment.search.is_some() && self.is_met(experiment) {
+                self.credit(experiment);
+            }
+        }
     }
 
     /// The search of the experiment `id` with the reader's changes, if that is set up.
@@ -93,12 +128,6 @@ impl Controller {
         Rc::make_mut(&mut self.explore).hear(news, elapsed_ms);
         if !self.explore.is_running() {
             self.effects.push(Effect::Stop(Worker::Search));
-            let lesson = Rc::clone(&self.lesson);
-            for experiment in self.open_experiments(&lesson) {
-                if experiment.search.as_ref().is_some_and(|goal| self.explore.reaches(goal)) {
-                    self.credit(experiment);
-                }
-            }
         }
         Ok(())
     }

@@ -85,7 +85,7 @@ fn cards(outages: &[Read], heading: fn(Markup) -> Markup) -> Markup {
     }
 }
 
-/// What a lesson says of the outages that it explains, under "Done".
+/// What a lesson says of the outages that it explains, at the end of the core.
 pub fn teasers(lesson: u8) -> Markup {
     html! {
         @for Outage { stop, .. } in OUTAGES.iter().filter(|outage| outage.lesson == lesson) {

@@ -1,0 +1,135 @@
+//! An experiment's result in words, read from the run itself: how it met the goal, or what it lacks.
+
+use super::deed_words::deed_in_words;
+use super::experiment::Attempt;
+use super::moment::filled;
+use engine::sim::sorted::sort_by_key;
+use engine::sim::timeline::Entry;
+use engine::sim::{Choice, Intervention, Timeline, capital};
+use lessons::Experiment;
+use lessons::goal::{self, Condition, Goal, Occurrence};
+use scenario::export::{groups_in_words, value_in_words};
+
+/// Of more moves than this, the earlier ones are only counted.
+const MOVES_MAX: usize = 6;
+
+/// One sentence of a result.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Happening {
+    /// When, in virtual microseconds.
+    pub time_us: u64,
+    /// What happened.
+    pub says: String,
+    step: u64,
+}
+
+/// The moves of a run that has just met its goal, and the events that met it, in order.
+pub(super) fn of_success(
+    attempt: &Attempt,
+    experiment: &Experiment,
+    timeline: &Timeline,
+    given: &[Entry],
+) -> Vec<Happening> {
+    let events = &attempt.standing.events;
+    let Some(last) = events.last() else { return Vec::new() };
+
+    // A reader who has rewound may have replaced some of the scenario's own deeds.
+    let kept = timeline.journal().iter().zip(given).take_while(|(own, given)| own == given).count();
+    let deeds = goal::deeds(timeline).skip(kept).filter(|(step, _)| *step <= last.step);
+    let mut all = moves(&deeds.collect::<Vec<_>>(), timeline);
+
+    for (condition, event) in attempt.goal(experiment).steps.iter().zip(events) {
+        if Condition::of(condition).deed().is_none() {
+            let says = event_in_words(condition, event, timeline);
+            all.push(Happening { time_us: event.time_us, says, step: event.step });
+        }
+    }
+    sort_by_key(&mut all, |one| (one.time_us, one.step));
+    all
+}
+
+fn moves(deeds: &[(u64, &Entry)], timeline: &Timeline) -> Vec<Happening> {
+    let counted = if deeds.len() > MOVES_MAX { deeds.len() - MOVES_MAX + 1 } else { 0 };
+    let mut all = Vec::new();
+    if let Some(&(step, first)) = deeds[..counted].first() {
+        let says = format!("The first of {counted} moves that are not listed here.");
+        all.push(Happening { time_us: first.at.time_us, says, step });
+    }
+
+    for &(step, entry) in &deeds[counted..] {
+        let says = match &entry.what {
+            Intervention::Do(Choice::Partition(groups)) => {
+                let sides = groups_in_words(groups, timeline.clock().world().names());
+                Some(format!("The network is partitioned: {sides}."))
+            }
+            what => deed_in_words(what, step, timeline),
+        };
+        all.extend(says.map(|says| Happening { time_us: entry.at.time_us, says, step }));
+    }
+    all
+}
+
+/// What the algorithm itself says of the event that made a condition true.
+fn event_in_words(condition: &str, event: &Occurrence, timeline: &Timeline) -> String {
+    let algorithm = timeline.setup().algorithm;
+    let name = Condition::of(condition).name();
+    let own = match name.strip_prefix("broken:") {
+        Some(name) => {
+            let index = algorithm.invariants().iter().position(|info| info.name == name);
+            let mut violations = timeline.violations().iter();
+            let violation = violations.find(|one| Some(usize::from(one.invariant)) == index);
+            violation.map(|violation| violation.broken.says.clone())
+        }
+        None => {
+            let fact = algorithm.facts().into_iter().find(|fact| fact.name == name);
+            fact.and_then(|fact| filled(fact.sentence, event, timeline))
+        }
+    };
+    capital(&own.unwrap_or_else(|| goal::sentence(name, algorithm)))
+}
+
+/// Why the run has not met its goal by now. `None` if the goal is a search or a history.
+pub(super) fn shortfall(
+    attempt: &Attempt,
+    experiment: &Experiment,
+    timeline: &Timeline,
+) -> Option<String> {
+    let names = timeline.clock().world().names();
+    if let Some((index, _)) = attempt.standing.excluded {
+        return Some(names.within(&attempt.coaching.unless.get(index)?.say));
+    }
+
+    let outcome = attempt.objective.outcomes().first()?;
+    if let Some(says) = wrong_setting(attempt, outcome, timeline) {
+        return Some(says);
+    }
+
+    let open = attempt.standing.events.len();
+    let condition = outcome.steps.get(open)?;
+    // The author's sentence may deny what the reader has seen, if that came too early to count.
+    let needed = outcome.steps[..open].iter().filter(|step| *step == condition).count();
+    let has_happened = Condition::of(condition).deed().is_none()
+        && Condition::of(condition).later_us() == 0
+        && goal::occurrences(condition, timeline, attempt.since_us).len() > needed;
+    let wanted = goal::sentence(condition, timeline.setup().algorithm);
+
+    Some(names.within(&match (attempt.coaching.missing.get(open), experiment.steps.get(open)) {
+        (Some(says), _) if !has_happened => says.clone(),
+        (_, Some(step)) if attempt.coaching.outcome.is_empty() => {
+            format!("Still to do: \u{201c}{step}\u{201d}.")
+        }
+        _ if has_happened => format!("This has to happen again: \u{201c}{wanted}\u{201d}"),
+        _ => format!("Still missing: \u{201c}{wanted}\u{201d}"),
+    }))
+}
+
+/// Names a setting only if nothing else is missing, since finding it may be the reader's task.
+fn wrong_setting(attempt: &Attempt, outcome: &Goal, timeline: &Timeline) -> Option<String> {
+    let spec = outcome.wrong_param(timeline)?;
+    let events_alone = Goal { steps: outcome.steps.clone(), params: Vec::new() };
+    events_alone.progress(timeline, attempt.since_us).reached_us?;
+
+    let (_, value) = outcome.params.iter().find(|(name, _)| name == spec.name)?;
+    let value = value_in_words(Some(spec), *value);
+    Some(format!("The goal needs \u{201c}{}\u{201d} set to {value}.", spec.label))
+}

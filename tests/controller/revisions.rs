@@ -1,0 +1,77 @@
+//! A goal that changes gets a new revision, and work is graded by the revision that it was done for.
+
+use crate::page::{goals, is_recording, offers, root, slugs};
+use crate::verdicts::race_without_a_store;
+use faultline::class::Outcome;
+use faultline::lessons::goal::Goal;
+use faultline::lessons::objective::Objective;
+use faultline::scenario::link;
+use faultline::sim::hash::stable_hash;
+use std::collections::BTreeMap;
+use std::fs;
+
+const COMMAND: &str = "FAULTLINE_GOLDEN=write cargo test --test controller revisions";
+
+/// What decides whether work meets an objective, without its wording.
+fn conditions(objective: &Objective) -> String {
+    match objective {
+        Objective::Run { outcomes, unless } => {
+            let outcomes: Vec<String> = outcomes.iter().map(Goal::to_text).collect();
+            let unless: Vec<_> = unless.iter().map(|one| (&one.when, &one.until)).collect();
+            format!("{outcomes:?} {unless:?}")
+        }
+        Objective::Search(goal) => format!("{} {} {:?}", goal.search, goal.finds, goal.params),
+        Objective::History(goal) => {
+            format!("{:?} {:?} {}", goal.refused, goal.admitted, goal.changes_max)
+        }
+        other => panic!("{other:?}"),
+    }
+}
+
+#[test]
+fn every_recorded_revision_of_a_goal_is_still_what_it_was() {
+    let path = root().with_file_name("tests/golden/goals.txt");
+    let text = fs::read_to_string(&path).unwrap();
+    let lines =
+        text.lines().filter(|line| !line.starts_with('#')).filter_map(|line| line.split_once(' '));
+    let mut recorded: BTreeMap<_, _> =
+        lines.map(|(key, hashes)| (key.to_owned(), hashes.to_owned())).collect();
+
+    let mut complaints = Vec::new();
+    for slug in slugs() {
+        for goal in goals(slug) {
+            let hash = |one| format!("{:08x}", stable_hash(conditions(one).as_bytes()) >> 32);
+            let today = goal.revisions.iter().map(hash).collect::<Vec<_>>().join(" ");
+            let key = format!("{slug}/{}", goal.id);
+            let before = recorded.insert(key.clone(), today.clone()).unwrap_or_default();
+            if !today.starts_with(&before) {
+                complaints.push(format!("{key} has changed: add its earlier goal to `formerly`"));
+            } else if today != before && !is_recording() {
+                complaints.push(format!("{key} has a new revision: run {COMMAND}"));
+            }
+        }
+    }
+    assert!(complaints.is_empty(), "\n{}", complaints.join("\n"));
+
+    if is_recording() {
+        let mut text =
+            format!("# A hash of each revision of each goal. Lines only grow: `{COMMAND}`.\n");
+        text.extend(recorded.iter().map(|(key, hashes)| format!("{key} {hashes}\n")));
+        fs::write(path, text).unwrap();
+    }
+}
+
+#[test]
+fn work_is_graded_by_the_goal_that_it_was_done_for() {
+    // Crashing the store earned this goal until its cause became part of it.
+    let page = race_without_a_store();
+    let mut timeline = page.run.timeline.borrow().fork();
+    timeline.seek_time(page.run.now_us() + 6_000_000).unwrap();
+    let run = link::encode(&page.run.scenario.share(&timeline)).unwrap();
+
+    let criterion = &offers("18").iter().find(|offer| offer.id == "vanish").unwrap().criteria[0];
+    let today = criterion.revision();
+    let marks = [None, Some(1), today, today.map(|today| today + 1)]
+        .map(|revision| criterion.at_revision(revision).judge(page.topic, &run, "").outcome);
+    assert_eq!(marks, [Outcome::Credit, Outcome::Credit, Outcome::Failed, Outcome::NeedsLook]);
+}

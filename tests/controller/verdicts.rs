@@ -1,0 +1,134 @@
+//! What the page says of a try is true of the reader's own run.
+
+use crate::acts::{ask, crash, partition, pause, restart, set};
+use crate::coaching::{attempt, begin, cut_off, play_until};
+use crate::other_ways::go;
+use crate::page::Page;
+use faultline::sim::{Choice, Intervention, NodeId};
+use presenter::action::Action;
+
+/// Plays until the page has a verdict: the result that it tells, or the reason for its refusal.
+fn verdict(page: &mut Page) -> Result<String, String> {
+    assert!(play_until(page, |page| attempt(page).is_reached() || attempt(page).has_missed()));
+    let attempt = attempt(page);
+    if attempt.has_missed() {
+        return Err(attempt.shortfall.clone().unwrap());
+    }
+    Ok(attempt.result.iter().map(|one| one.says.as_str()).collect::<Vec<_>>().join(" "))
+}
+
+#[track_caller]
+fn assert_says(said: &str, words: &[&str]) {
+    assert!(words.iter().all(|word| said.contains(word)), "{said}");
+}
+
+pub fn race_without_a_store() -> Page {
+    let mut page = begin("18", "vanish");
+    page.intervene(page.due().unwrap());
+    page.intervene(Intervention::Do(Choice::Crash(NodeId(0))));
+    page
+}
+
+#[test]
+fn a_remedy_that_is_slower_than_the_solution_is_not_refused() {
+    for remedy in [set("retry_budget", 1), set("attempts", 1)] {
+        let mut page = go("19", "rescue", &vec![(0, remedy)]);
+        verdict(&mut page).unwrap();
+        assert_eq!(attempt(&page).misses, 0);
+    }
+}
+
+#[test]
+fn a_remedy_that_does_not_work_is_refused_with_a_reason() {
+    let mut page = go("19", "rescue", &vec![(0, set("backoff", 1))]);
+    assert!(attempt(&page).shortfall.is_none());
+    assert_says(&verdict(&mut page).unwrap_err(), &["request"]);
+}
+
+#[test]
+fn a_snapshot_that_misses_a_dropped_payment_is_told_what_the_goal_rules_out() {
+    let mut page = go("15", "caught", &vec![(0, ask(1, "transfer 0 30"))]);
+    page.intervene(Intervention::Do(Choice::Drop(page.in_flight()[0])));
+    let algorithm = page.run.timeline.borrow().setup().algorithm;
+    page.intervene(ask(0, "snapshot").on(algorithm, &mut 1));
+    assert_says(&verdict(&mut page).unwrap_err(), &["lost"]);
+}
+
+#[test]
+fn a_dead_store_does_not_earn_the_goal_of_a_race_and_the_run_can_go_on() {
+    let mut page = race_without_a_store();
+    assert_says(&verdict(&mut page).unwrap_err(), &["store"]);
+    let later_us = page.run.now_us() + 3_000_000;
+    assert!(play_until(&mut page, |page| page.run.now_us() > later_us));
+    assert!(page.progress.reached.is_empty());
+}
+
+#[test]
+fn what_the_goal_rules_out_takes_nothing_back_once_it_is_reached() {
+    let mut page = begin("18", "vanish");
+    page.intervene(page.due().unwrap());
+    let result = verdict(&mut page).unwrap();
+    page.intervene(Intervention::Do(Choice::Crash(NodeId(0))));
+    assert_eq!(verdict(&mut page), Ok(result));
+}
+
+#[test]
+fn a_dropped_receipt_is_refused_as_lost_and_can_be_had_back() {
+    let mut page = begin("12", "late-receipt");
+    let receipt = page.in_flight()[0];
+    page.intervene(Intervention::Do(Choice::Drop(receipt)));
+    assert_says(&verdict(&mut page).unwrap_err(), &["lost"]);
+
+    page.act(Action::GoBack);
+    assert_eq!(page.due(), Some(Intervention::Hold(receipt)));
+    assert_eq!(page.run.timeline.borrow().branch().journal, page.run.scenario.journal);
+}
+
+#[test]
+fn an_overloaded_server_is_not_called_too_little_load() {
+    let mut page = go("21", "hockey-stick", &vec![(0, set("arrivals_per_min", 780))]);
+    assert_says(&verdict(&mut page).unwrap(), &["780"]);
+}
+
+#[test]
+fn a_stale_read_counts_without_the_partition_that_the_guide_asks_for() {
+    let mut page = go("01", "proof", &vec![(0, ask(0, "write 7")), (0, ask(1, "read"))]);
+    assert!(!verdict(&mut page).unwrap().contains("partition"));
+    assert_ne!(attempt(&page).settled, Some(2), "the read did get an answer");
+}
+
+#[test]
+fn the_result_names_the_banks_of_the_readers_own_partition() {
+    let mut page = go("06", "disagree", &vec![(0, partition(&[0, 1, 1, 0]))]);
+    assert_says(&verdict(&mut page).unwrap(), &["XX"]);
+}
+
+#[test]
+fn the_result_names_no_dead_node_as_a_voter() {
+    let moves = [set("persist", 0), restart(0), crash(1), ask(2, "propose C")];
+    let mut page = go("07", "amnesia", &moves.map(|one| (0, one)).to_vec());
+    assert_says(&verdict(&mut page).unwrap(), &["XX"]);
+}
+
+#[test]
+fn the_result_of_a_pause_has_no_sides() {
+    let said = verdict(&mut go("08", "two-leaders", &vec![(0, pause(0))])).unwrap();
+    assert_says(&said, &["Node 0 freezes", "lead"]);
+    assert!(!said.contains("side") && !said.contains("partition"), "{said}");
+}
+
+#[test]
+fn a_run_gets_the_same_verdict_if_its_experiment_was_not_set_up() {
+    let mut page = Page::of("08");
+    page.act(Action::OpenNamed("one-leader".to_owned()));
+    cut_off(&mut page, 0);
+    assert!(play_until(&mut page, |page| page.progress.reached.contains_key("two-leaders")));
+}
+
+#[test]
+fn a_run_at_rest_says_what_is_missing_and_one_under_way_says_nothing() {
+    let mut page = go("15", "caught", &vec![(0, ask(0, "snapshot"))]);
+    assert_eq!(attempt(&page).shortfall, None);
+    assert!(play_until(&mut page, |page| page.in_flight().is_empty()));
+    assert!(attempt(&page).shortfall.is_some());
+}
