@@ -109,5 +109,14 @@ fn links(criterion: &mut Criterion) {
     group.finish();
 }
 
-criterion_group!(benches, seeks, events, writing, links);
+fn why(criterion: &mut Criterion) {
+    let mut page = common::asking::playground();
+    let mut group = criterion.benchmark_group("why");
+    group.sample_size(10).bench_function("10,000 events, ten actions", |bencher| {
+        bencher.iter(|| common::asking::ask(&mut page))
+    });
+    group.finish();
+}
+
+criterion_group!(benches, seeks, events, writing, links, why);
 criterion_main!(benches);

@@ -123,6 +123,13 @@ fn seeks_in_a_long_run() {
 }
 
 #[wasm_bindgen_test]
+fn why_in_a_long_run() {
+    let mut page = common::asking::playground();
+    let took = took_ms(|| common::asking::ask(&mut page));
+    console_log!("Why?, 10,000 events and ten actions: {took:.0} ms");
+}
+
+#[wasm_bindgen_test]
 fn an_editing_history() {
     let history = common::writing::history(common::EDITS);
     let ms = took_ms(|| assert!(!common::writing::replay(&history).1.is_empty()));

@@ -1,6 +1,7 @@
 //! The runs and links that the benches measure, natively and in the browser. Knows no clock but the
 //! world's.
 
+pub mod asking;
 pub mod ping;
 pub mod writing;
 

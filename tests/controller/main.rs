@@ -6,6 +6,7 @@
 #[allow(dead_code)]
 #[path = "../kit/acts.rs"]
 mod acts;
+mod asking;
 mod assignments;
 mod coaching;
 mod comparing;

@@ -13,7 +13,7 @@ use faultline::sim::scene::Knob;
 use faultline::sim::{Choice, Intervention, NodeId};
 use faultline::topics::TOPICS;
 use faultline::ui::pages::puzzle::desk::{Desk, Input, Player};
-use presenter::action::{Action, Exploring, Selected, Tab};
+use presenter::action::{Action, Exploring, Question, Selected, Tab};
 use presenter::controller::{self, Effect};
 use presenter::stage::{knobs, menu};
 use std::rc::Rc;
@@ -106,6 +106,23 @@ impl Table {
         self.act(action);
         self.page.notice.is_some()
     }
+}
+
+#[test]
+fn why_is_locked_until_the_puzzle_is_solved() {
+    let mut table = Table::of(BREAK).unwrap();
+    let question = Action::Ask(Question::Role(NodeId(0)));
+    for action in [question.clone(), Action::Why] {
+        table.act(action);
+        assert!(
+            table.page.why().is_none() && table.page.notice.as_ref().unwrap().contains("locked")
+        );
+    }
+
+    table.tell(Input::Solution);
+    table.play_out();
+    table.act(question);
+    assert!(table.page.why().is_some());
 }
 
 #[test]

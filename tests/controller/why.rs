@@ -6,11 +6,17 @@ use crate::guidance::{follow, set_up};
 use crate::page::Page;
 use faultline::sim::{Choice, Intervention, NodeId};
 use presenter::action::{Action, Exploring, Lit, Walking};
+use presenter::controller::why::{MATTERED, STOPS_MAX};
 
 /// Goes through the replay up to its last stop, and returns the sentences.
 pub fn replay(page: &mut Page) -> Result<Vec<String>, String> {
-    let mut said = Vec::new();
     page.act(Action::Why);
+    walk(page)
+}
+
+/// The same for a replay that has begun.
+pub fn walk(page: &mut Page) -> Result<Vec<String>, String> {
+    let mut said = Vec::new();
     loop {
         page.watch(10_000.0, |_| false);
         let why = page.why().ok_or("there is no replay")?;
@@ -21,7 +27,11 @@ pub fn replay(page: &mut Page) -> Result<Vec<String>, String> {
         if !stop.role.is_empty() && page.look.lit.first.is_none() {
             return Err(format!("no node is {} at \u{201c}{}\u{201d}", stop.role, stop.say));
         }
-        said.push(stop.say.clone());
+        let words = [stop.lead, &stop.say, &stop.means].join(" ").trim().to_owned();
+        if words.is_empty() || said.len() == STOPS_MAX {
+            return Err(format!("an empty stop, or one too many, follows {said:?}"));
+        }
+        said.push(words);
         if why.is_at_end() {
             return Ok(said);
         }
@@ -33,9 +43,6 @@ pub fn replay(page: &mut Page) -> Result<Vec<String>, String> {
 fn every_stop_is_found_in_the_guided_run_which_stays_as_it_was() {
     in_each_experiment(|page, experiment| {
         let coaching = page.coaching(&experiment.id);
-        if coaching.why.is_empty() {
-            return Ok(());
-        }
         if set_up(page, experiment) {
             follow(page, Page::intervene)?;
         } else {
@@ -47,11 +54,15 @@ fn every_stop_is_found_in_the_guided_run_which_stays_as_it_was() {
             (run.journal().to_vec(), run.now_us(), run.step_count(), run.branches().len())
         };
         let before = place(page);
-        let said = replay(page)?;
-        let is_whole = said.len() == coaching.why.len() + usize::from(coaching.rule.is_some());
-        // The reader's last deed would stand in for a missing first stop.
-        let words = coaching.why[0].caption.say.rsplit('}').next().unwrap();
-        if !is_whole || !said[0].ends_with(words.rsplit(' ').next().unwrap()) {
+        let mut said = replay(page)?;
+        said.retain(|words| !words.starts_with(MATTERED));
+        let written = coaching.why.iter().map(|stop| &stop.caption.say);
+        let rule = coaching.rule.iter().filter(|_| !coaching.why.is_empty());
+        let is_told = |(index, say): (usize, &String)| {
+            let last_word = say.rsplit(['}', ' ']).next().unwrap();
+            said.get(index).is_some_and(|words| words.ends_with(last_word))
+        };
+        if !written.chain(rule.map(|rule| &rule.say)).enumerate().all(is_told) {
             return Err(format!("a stop is missing from {said:?}"));
         }
         page.act(Action::Walk(Walking::Leave));
@@ -70,8 +81,11 @@ fn a_way_of_the_readers_own_is_replayed_with_its_own_nodes() {
     page.intervene(Intervention::Do(Choice::Crash(NodeId(2))));
     cut_off(&mut page, 0);
     assert!(play_until(&mut page, |page| attempt(page).is_reached()));
-    let said = replay(&mut page).unwrap();
+    let mut said = replay(&mut page).unwrap();
+    let mattered = said.pop().unwrap();
     assert!(said.len() >= 2 && !said.concat().contains("ode 2"), "{said:?}");
+    assert!(mattered.contains("Without your cut, this doesn't happen."), "{mattered}");
+    assert!(mattered.contains("your crash of node 2 doesn't change"), "{mattered}");
     assert!(page.look.lit.dims(NodeId(2)) && !page.look.lit.dims(NodeId(0)));
 }
 
@@ -104,7 +118,10 @@ fn a_run_that_a_search_has_found_is_replayed_before_or_after_it_was_played() {
             page.act(Action::Explore(Exploring::Open));
         }
         let said = replay(&mut page).unwrap();
-        assert!(said.len() == 3 && said[2].ends_with("charges 20 again."), "{said:?}");
+        assert!(
+            said[3].starts_with(MATTERED) && said[2].ends_with("charges 20 again."),
+            "{said:?}"
+        );
         page.act(Action::Walk(Walking::Leave));
         assert_eq!(replay(&mut page), Ok(said));
         let run = page.run.timeline.borrow();

@@ -98,6 +98,31 @@ fn a_wrong_answer_late_in_a_run_comes_with_the_deliveries_before_it() {
 }
 
 #[test]
+fn why_leads_to_the_deliveries_that_matter_with_the_lines_that_ran() {
+    let mut bench = bench("paxos");
+    let source = include_str!("../../crates/workbench/tests/scripts/paxos-own-value.py");
+    bench.handle(Input::Edited(source.to_owned()));
+    check(&mut bench);
+    let mut page = Page::around(playground(&mut bench));
+    let said = crate::why::replay(&mut page).unwrap();
+    assert!(matches!(page.verdict(), Some(Verdict::Broken(_))));
+
+    let mut deliveries = 0;
+    for words in said.iter().rev().skip(1) {
+        page.act(Action::PreviousMoment);
+        if words.contains(" gets “") {
+            let run = page.run.timeline.borrow();
+            let node = run.record().trace.last().unwrap().actor.unwrap();
+            let handled = faultline::workbench::handled(run.clock().world(), node).unwrap();
+            assert!(!handled.lines.is_empty());
+            assert!(words.contains(handled.handlers[0].trim_start_matches("on_")), "{words}");
+            deliveries += 1;
+        }
+    }
+    assert!(deliveries >= 2, "{said:?}");
+}
+
+#[test]
 fn a_link_opens_where_its_sender_stood() {
     let mut sender = bench("paxos");
     let mut stage = playground(&mut sender);

@@ -36,11 +36,13 @@ readerTest('the reader decides as a voter, hears what the rule prevented, is sho
   await playUntil(page, 'the goal', async () => (await progress(card)) === 'reached');
 
   await control(page, 'Why?').click();
-  assert.deepEqual([await page.locator('.tour-at').textContent(), await page.locator('.node[data-dimmed]').getAttribute('data-id')], ['1 of 4', 'n4']);
+  assert.deepEqual([await page.locator('.tour-at').textContent(), await page.locator('.node[data-dimmed]').getAttribute('data-id')], ['1 of 5', 'n4']);
   await assertAccessible(page, '.tour');
   await control(page, 'Next').click();
   await control(page, 'Next').click();
   assert.equal(await promise(page), 'broken');
+  await control(page, 'Next').click();
+  assert.match(await says(page), /^What mattered\./);
   await control(page, 'Next').click();
   assert.match(await says(page), /^The same moment, with the rule on\./);
   assert.notEqual(await promise(page), 'broken');
@@ -55,7 +57,8 @@ readerTest('the run that a search has found is replayed, and can then be gone th
   await control(page, 'Why?').click();
   await control(page, 'Next').click();
   await control(page, 'Next').click();
-  assert.deepEqual([await page.locator('.tour-at').textContent(), await promise(page)], ['3 of 3', 'broken']);
+  assert.match(await page.locator('.tour-at').textContent(), /^3 of/);
+  assert.equal(await promise(page), 'broken');
   await control(page, 'Close').click();
   await assertFocused(page, 'after the replay');
   assert.ok(await isThere(control(page, 'Why?')));
@@ -93,4 +96,23 @@ readerTest('the replay dims all of a crowd but the role that a stop is about', S
   assert.ok(lit > 0 && lit < all / 4, `${lit} of ${all} pixels are solid`);
   await control(page, 'Close').click();
   assert.ok((await solid()) > all * 0.9);
+});
+
+readerTest('outside an experiment, a node’s role and a wait can be asked about', STILL, async (page) => {
+  await openLesson(page, '', 'lessons/06-distributed-transactions/');
+  await point(page, node(page, 0));
+  await pick(page, 'Crash');
+  await playUntil(page, 'the wait', async () => (await promise(page)) === 'waiting');
+
+  await control(page, 'Why is it waiting?').click();
+  await assertAccessible(page, '.tour');
+  while (await control(page, 'Next').isEnabled()) await control(page, 'Next').click();
+  assert.match(await says(page), /^What mattered\. Without your crash of the coordinator/);
+  await control(page, 'Close').click();
+  await assertFocused(page, 'after the answer');
+  assert.equal(await promise(page), 'waiting');
+
+  await point(page, node(page, 0));
+  await pick(page, 'Why down?');
+  assert.match(await says(page), /^The coordinator crashes\./);
 });

@@ -94,6 +94,8 @@ pub enum Action {
     Decide(Option<u8>),
     /// Begin the replay that explains an experiment's result.
     Why,
+    /// Begin the replay that explains something else in the run.
+    Ask(Question),
     /// Do an experiment without its bet.
     SkipBet(String),
     /// Play an experiment's solution.
@@ -120,6 +122,17 @@ pub enum Action {
     Compare(Comparing),
     /// An action that comes from the other run's side of a comparison.
     OnOther(Box<Action>),
+}
+
+/// What a reader can ask "Why?" of, in any run.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Question {
+    /// The failure or the wait that the picture reports.
+    Promise,
+    /// The answer to a request, or the lack of one, by its place among the run's operations.
+    Answer(usize),
+    /// What a node is at present.
+    Role(NodeId),
 }
 
 /// What a reader asks of a walkthrough.

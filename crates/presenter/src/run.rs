@@ -37,6 +37,8 @@ pub struct Run {
     pub rules: Option<Rc<Rules>>,
     /// The messages that are not routine; `None` if none is routine.
     pub featured: Option<Rc<BTreeSet<MessageId>>>,
+    /// Whether its menus offer "Why?".
+    pub explains: bool,
     revision: (u64, u64),
 }
 
@@ -74,6 +76,7 @@ impl Run {
             hides_network: false,
             rules: None,
             featured: None,
+            explains: false,
             revision: (edits, now_us),
         }
     }

@@ -124,6 +124,7 @@ fn run(state: &Controller, split: Option<SplitView>, wires: &Wires, task: Option
     }
 
     words.extend(state.notice.as_ref().map(|words| notice(words, act)));
+    let task = task.filter(|_| state.why().is_none());
     words.extend(task.cloned().or_else(|| task::view(state, act)));
     parts.push(html! { <div class="pg-words" key="words">{ for words }</div> });
     parts.push(transport::view(state, act));

@@ -181,8 +181,10 @@ impl Component for Playground {
             _ => controller.is_still = page::reduced_motion(),
         }
         let effects = controller.handle(input);
-        self.embed.follow(controller);
-        assigned::observer().inspect(|observer| observer.playground(controller));
+        if !controller.shows_rule() {
+            self.embed.follow(controller);
+            assigned::observer().inspect(|observer| observer.playground(controller));
+        }
         for effect in effects {
             self.perform(ctx, effect);
         }
@@ -209,7 +211,7 @@ impl Component for Playground {
         if !controller.beats().is_empty() {
             outage::show_in_text(controller);
         }
-        if let Some(host) = &ctx.props().host {
+        if let Some(host) = ctx.props().host.as_ref().filter(|_| !controller.shows_rule()) {
             let run = controller.run.handle().at_step();
             if self.told.replace(run.clone()).as_ref() != Some(&run) {
                 host.on_step.emit(run);

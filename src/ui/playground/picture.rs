@@ -8,7 +8,6 @@ use crate::ui::pictures::diagram::{DIAGRAM, DiagramProps, Painter};
 use crate::ui::pictures::stage::{Stage, StageProps, crowd};
 use crate::ui::widgets::markup::{emits, note};
 use crate::ui::widgets::on_demand::Loaded;
-use crate::ui::widgets::part::part;
 use presenter::action::{Action, Look, Side, Tab};
 use presenter::controller::Controller;
 use presenter::run::Run;
@@ -67,6 +66,7 @@ pub fn view(
 ) -> Html {
     let mut run = state.run.handle();
     run.featured = state.featured();
+    run.explains = state.can_ask();
     if let (Some(attempt), Some(_)) = (&state.attempt, state.look.menu)
         && attempt.is_guided(&state.run.timeline.borrow())
         && let Some(Intervention::Do(Choice::Command { call, .. })) =
@@ -90,7 +90,7 @@ pub fn view(
                         { if shown.is_some() { "Show the nodes".to_owned() } else { format!("Show \u{201c}{title}\u{201d}") } }
                     </button>
                 }
-                { part(state.verdict(), promise::view) }
+                { promise::with_question(state, act) }
             </div>
             <div class="picture-body" data-picture="">{ drawing }</div>
         </div>

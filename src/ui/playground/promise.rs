@@ -1,6 +1,10 @@
 //! The lesson's main promise, as it stands on the picture.
 
+use crate::ui::widgets::markup::emits;
+use crate::ui::widgets::part::part;
 use crate::ui::widgets::svg::icon;
+use presenter::action::{Action, Question};
+use presenter::controller::Controller;
 use presenter::controller::promise::Verdict;
 use yew::prelude::*;
 
@@ -31,5 +35,23 @@ pub fn view(verdict: &Option<Verdict>) -> Html {
                 if let Some((class, note)) = note { { " " }<span {class}>{ note }</span> }
             </span>
         </p>
+    }
+}
+
+/// The promise, and "Why?" beside one that has failed or waits.
+pub fn with_question(state: &Controller, act: &Callback<Action>) -> Html {
+    let verdict = state.verdict();
+    let asks = verdict.as_ref().is_some_and(|verdict| state.can_ask_of(verdict));
+    let label = match verdict {
+        Some(Verdict::Waiting(..)) => "Why is it waiting?",
+        _ => "Why did the promise fail?",
+    };
+    html! {
+        <>
+            { part(verdict, view) }
+            if asks {
+                <button class="btn" id="why-promise" type="button" aria-label={label} onclick={emits(act, Action::Ask(Question::Promise))}>{ "Why?" }</button>
+            }
+        </>
     }
 }

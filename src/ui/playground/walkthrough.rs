@@ -1,11 +1,14 @@
 //! What stands in place of the caption during a walkthrough. Back and Next keep their places.
 
-use super::{outage, task};
+use super::outage;
 use crate::ui::widgets::markup::emits;
 use presenter::action::{Action, Dock, Walking};
 use presenter::controller::Controller;
 use presenter::controller::walkthrough::{Subject, Walkthrough};
 use yew::prelude::*;
+
+/// A longer stop of "Why?" is set smaller, so that it stays in its box.
+const SHORT_BYTES_MAX: usize = 165;
 
 /// What differs from one kind of walkthrough to another.
 pub(super) struct Strip {
@@ -28,7 +31,7 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
         Subject::Tour { asks: true } => return outage::bet(state, act),
         Subject::Tour { .. } => outage::strip(state, act).or_else(|| tour(state, walk, act)),
         Subject::Why { .. } => why(state, walk, act),
-        Subject::Found => found(state, walk, act),
+        Subject::Found => found(walk, act),
     }?;
 
     let buttons = html! {
@@ -90,35 +93,43 @@ fn tour(state: &Controller, walk: &Walkthrough, act: &Callback<Action>) -> Optio
 }
 
 fn why(state: &Controller, walk: &Walkthrough, act: &Callback<Action>) -> Option<Strip> {
-    let href = format!("#experiment-{}-happened", state.experiment()?.0.id);
-    let to = act.clone();
-    // The explanation is in the text, so on a phone the playground collapses to reveal it.
-    let onclick = move |_| {
-        to.emit(Action::Walk(Walking::Leave));
-        to.emit(Action::Dock(Dock::Bar));
-    };
-    let read_on = html! { <a class="btn btn-main task-why" id="tour-next" {href} {onclick}>{ "Read on" }</a> };
-
-    let lead = if walk.shows_rule() { "The same moment, with the rule on. " } else { "" };
+    let stop = walk.stop()?;
+    let is_long = stop.lead.len() + stop.say.len() + stop.means.len() > SHORT_BYTES_MAX;
+    let is_of_goal = matches!(walk.subject, Subject::Why { question: None, .. });
+    let experiment = state.experiment().filter(|_| is_of_goal && walk.is_at_end());
     Some(Strip {
         name: "Why it happened",
         at: format!("{} of {}", walk.index + 1, walk.stops.len()),
-        say: html! { <><b>{ lead }</b>{ &walk.stop()?.say }</> },
-        onward: walk.is_at_end().then_some(read_on),
+        say: html! {
+            <span class={classes!(is_long.then_some("tour-long"))}>
+                if !stop.lead.is_empty() { <b>{ stop.lead }</b>{ " " } }
+                { &stop.say }
+                if !stop.means.is_empty() { { " " }<b>{ &stop.means }</b> }
+            </span>
+        },
+        onward: experiment.map(|(experiment, _)| read_on(&experiment.id, act)),
         leave: leave("Close", act),
     })
 }
 
-fn found(state: &Controller, walk: &Walkthrough, act: &Callback<Action>) -> Option<Strip> {
+/// The link to an experiment's moral. That is in the text, so on a phone the playground collapses.
+fn read_on(id: &str, act: &Callback<Action>) -> Html {
+    let href = format!("#experiment-{id}-happened");
+    let to = act.clone();
+    let onclick = move |_| {
+        to.emit(Action::Walk(Walking::Leave));
+        to.emit(Action::Dock(Dock::Bar));
+    };
+    html! { <a class="btn btn-main task-why" id="tour-next" {href} {onclick}>{ "Read on" }</a> }
+}
+
+fn found(walk: &Walkthrough, act: &Callback<Action>) -> Option<Strip> {
     let stop = walk.stop()?;
-    let reached = state.experiment().filter(|_| state.is_search_reached());
     Some(Strip {
         name: "The run that was found",
         at: format!("{} of {}", walk.index, walk.stops.len() - 1),
         say: html! { <>{ &stop.say }{ " " }<b>{ &stop.means }</b></> },
         onward: None,
-        leave: reached
-            .map(|(experiment, attempt)| task::why(experiment, attempt, act))
-            .unwrap_or_default(),
+        leave: html! { <button class="btn" id="why" type="button" onclick={emits(act, Action::Why)}>{ "Why?" }</button> },
     })
 }

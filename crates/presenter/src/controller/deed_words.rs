@@ -67,7 +67,7 @@ fn other(choice: &Choice, timeline: &Timeline) -> String {
 }
 
 /// "write 7", or with several arguments "transfer (to: 2, amount: 40)".
-fn request(call: &CommandCall, world: &World) -> String {
+pub fn request(call: &CommandCall, world: &World) -> String {
     let commands = world.algorithm().commands();
     let Some(spec) = commands.get(usize::from(call.command)) else { return String::new() };
     let verb = spec.name.replace('-', " ");

@@ -23,7 +23,7 @@ pub mod showing;
 pub mod story;
 pub mod teach;
 pub mod walkthrough;
-mod why;
+pub mod why;
 
 pub use effect::{Effect, Input, Worker};
 pub use flows::hosting::Hosted;
@@ -196,6 +196,7 @@ impl Controller {
         let timeline = self.run.timeline.borrow();
         let attempt =
             self.attempt.as_ref().filter(|_| !self.is_bet_open() && self.decision().is_none());
+        let attempt = attempt.filter(|_| self.why().is_none());
         let cue = attempt.and_then(|attempt| attempt.cue(&timeline));
         // A drawing that takes the whole stage has its nodes, and nothing else of the network.
         if cue.is_some_and(|cue| {
@@ -319,7 +320,15 @@ impl Controller {
                 self.effects.push(Effect::Visit);
             }
         }
-        if matches!(action, Action::Explore(_) | Action::Compare(_) | Action::History(_)) {
+        if matches!(
+            action,
+            Action::Explore(_)
+                | Action::Compare(_)
+                | Action::History(_)
+                | Action::Reset
+                | Action::Nodes(_)
+                | Action::Seed(_)
+        ) {
             self.end_why();
         }
         // A notice is about the last thing that the reader tried, and goes with the next.
@@ -401,6 +410,7 @@ impl Controller {
             Action::ShowMe => self.show_me()?,
             Action::Decide(option) => self.decide(option)?,
             Action::Why => self.begin_why()?,
+            Action::Ask(question) => self.ask_why(question)?,
             Action::Answer(id, answer) => {
                 self.progress.answers.insert(id, answer);
                 self.effects.push(Effect::Save);

@@ -3,6 +3,7 @@
 use super::caption;
 use super::moment::Moment;
 use super::walkthrough::{Stop, Subject, Walkthrough};
+use super::why::own_words;
 use crate::action::{Action, Lit};
 use crate::time::format_time;
 use engine::sim::timeline::Entry;
@@ -17,6 +18,8 @@ const EVENTS_AFTER_MAX: u32 = 20_000;
 pub const EVENTS_MAX: u64 = 60_000;
 /// Of a failing run with more events than this, only requests, faults, and causes are told.
 const EVERY_EVENT_MAX: usize = 30;
+/// How much of what a script announces and prints goes with its step.
+const SAID_CHARS_MAX: usize = 120;
 
 /// One step of a story.
 #[derive(Clone, PartialEq, Debug)]
@@ -45,6 +48,8 @@ impl Line {
 pub struct Story {
     /// The branch that it tells.
     pub branch: u32,
+    /// What is done in it. None of that is the reader's doing.
+    pub journal: Vec<Entry>,
     /// The number of the run's steps before its first line.
     pub from: u64,
     /// Its steps in order.
@@ -94,7 +99,14 @@ impl Story {
             }
         }
         let opening = "This is the run that the search found. Yours is still in the branch menu, next to the speed.";
-        Ok(Story { branch: timeline.branch().id, from: timeline.step_count(), lines, opening })
+        let journal = timeline.branch().journal.clone();
+        Ok(Story {
+            branch: timeline.branch().id,
+            journal,
+            from: timeline.step_count(),
+            lines,
+            opening,
+        })
     }
 
     /// Tells a run from its beginning until a promise fails at `fails_us`. If no invariant breaks,
@@ -120,7 +132,10 @@ impl Story {
                 || causes.binary_search(&event.step).is_ok()
                 || (ahead.journal().len() > done && event.what != Intervention::Manual(true));
             if is_key || (event.time_us > 0 && all.len() <= EVERY_EVENT_MAX) {
-                all.push(line(&ahead, event, &[]));
+                let mut told = line(&ahead, event, &[]);
+                told.means =
+                    told.means.or_else(|| own_words(&event.said, SAID_CHARS_MAX).map(Rc::from));
+                all.push(told);
                 lines.extend(all.last().filter(|_| is_key).cloned());
             }
         }
@@ -138,8 +153,9 @@ impl Story {
                 is_wait: true,
             });
         }
-        let opening = "This run breaks a promise. Watch it, or go through it with Next.";
-        Ok(Story { branch: timeline.branch().id, from: 0, lines, opening })
+        let opening = "This run breaks a promise. Watch it, go through it with Next, or press Why? for the few steps that matter.";
+        let journal = timeline.branch().journal.clone();
+        Ok(Story { branch: timeline.branch().id, journal, from: 0, lines, opening })
     }
 
     /// How many of its lines have happened in the run.

@@ -2,7 +2,7 @@
 
 use super::moment::Moment;
 use super::open_run::OpenRun;
-use crate::action::Lit;
+use crate::action::{Lit, Question};
 use engine::sim::{NodeId, World};
 use judge::Model;
 
@@ -10,6 +10,8 @@ use judge::Model;
 pub struct Stop {
     /// Where the run holds.
     pub moment: Moment,
+    /// What kind of stop it is, if it is a special one. It comes first, in bold.
+    pub lead: &'static str,
     /// One sentence.
     pub say: String,
     /// What that means, if there is more to say. It is set in bold.
@@ -25,7 +27,7 @@ pub struct Stop {
 impl Stop {
     /// A stop with a plain sentence.
     pub fn new(moment: Moment, say: String, lit: Lit) -> Self {
-        Stop { moment, say, means: String::new(), lit, role: String::new(), model: None }
+        Stop { moment, lead: "", say, means: String::new(), lit, role: String::new(), model: None }
     }
 
     /// The nodes that stay lit on the way to it. Those of a role change as the run plays.
@@ -49,6 +51,10 @@ pub enum Subject {
     },
     /// The reader's own run.
     Why {
+        /// What was asked, unless it is about an experiment's goal.
+        question: Option<Question>,
+        /// The tour that it has interrupted.
+        tour: Option<Box<Walkthrough>>,
         /// Where the reader was before it began.
         left: Moment,
         /// If the last stop is in the same run with a rule on: whichever of the two runs is not shown.

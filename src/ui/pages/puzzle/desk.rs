@@ -97,7 +97,12 @@ fn hosting(variant: &Variant, scenario: Scenario, player: Player) -> Rc<Hosted> 
         overdue: |_| None,
         search: Search::default(),
         owner: Box::new(()),
-        terms: Some(Terms { rules, view, plays: player != Player::Reader }),
+        terms: Some(Terms {
+            rules,
+            view,
+            plays: player != Player::Reader,
+            is_solved: false.into(),
+        }),
     })
 }
 
@@ -196,6 +201,14 @@ impl Desk {
 
     /// Takes in what has happened. Returns whether the page has to be drawn again.
     pub fn handle(&mut self, input: Input) -> bool {
+        let has_changed = self.take_in(input);
+        if let Some(terms) = &self.hosted.terms {
+            terms.is_solved.set(self.is_known() && !self.hides_solution());
+        }
+        has_changed
+    }
+
+    fn take_in(&mut self, input: Input) -> bool {
         let done = match input {
             Input::Stepped(run) => return self.follow(&run),
             Input::Address(fragment) => self.open(&fragment),

@@ -10,6 +10,7 @@ use crate::sim::{
 use crate::ui::browser::page;
 use gloo::events::EventListener;
 use presenter::action::{Action, Menu, Selected, Tool};
+use presenter::controller::why;
 use presenter::run::Run;
 use presenter::stage::geometry::{Area, Point, renumber};
 use presenter::stage::knobs::read;
@@ -154,6 +155,9 @@ impl Component for Popover {
                 };
                 presenter::stage::menu::conceal(&mut content, &ctx.props().run, menu.about);
                 lock(&mut content, &ctx.props().run, Some(menu.about));
+                if self.page == 0 {
+                    content.entries.extend(why::questions(&ctx.props().run, menu.about));
+                }
                 arrange(&mut content, &ctx.props().run.first, self.is_unfolded);
                 let body = match content.command.and_then(|index| {
                     world.algorithm().commands().into_iter().nth(usize::from(index))

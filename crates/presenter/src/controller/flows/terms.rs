@@ -6,6 +6,7 @@ use crate::run::LOCKED;
 use engine::sim::{Choice, Intervention};
 use lessons::puzzle::{Ending, Rules};
 use lessons::views::{Panel, View};
+use std::cell::Cell;
 use std::rc::Rc;
 
 const TIME_IS_UP: &str = "Time is up. Rewind, or press Reset.";
@@ -22,6 +23,8 @@ pub struct Terms {
     pub view: View,
     /// Whether the run plays as soon as it is open.
     pub plays: bool,
+    /// Whether the reader has solved it, or seen its solution. The host sets this while the run is open.
+    pub is_solved: Cell<bool>,
 }
 
 impl Terms {

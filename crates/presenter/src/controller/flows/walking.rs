@@ -60,9 +60,8 @@ impl Controller {
     }
 
     fn leave_walkthrough(&mut self) -> Done {
-        if let Some(Walkthrough { subject: Subject::Why { left, .. }, .. }) = self.walkthrough {
-            self.effects.push(Effect::Focus("why".to_owned()));
-            return self.travel(|timeline| left.seek(timeline));
+        if self.why().is_some() {
+            return self.leave_why();
         }
         if !self.can_go_on() {
             self.last_station = 0;

@@ -1,0 +1,313 @@
+//! Chooses the few events that tell how a run came to a finding.
+
+use super::finding::{Finding, Kind};
+use super::mattered::Mattered;
+use super::moves::Move;
+use super::past::{Happening, Past, gist};
+use super::weights::{FULL, follow, interest, is_routine, spread};
+use engine::sim::{Choice, Flight, Status};
+
+/// Scores are an event's weight times its interest. Below this one, it is not worth a stop.
+const SCORE_MIN: u32 = 2 * FULL;
+/// The score of an event without which the finding makes no sense: the request that is answered, the
+/// step that gave a node its role, the event that a violation conflicts with.
+const SCORE_SUBJECT: u32 = 20 * FULL;
+/// The score of a fault that mattered.
+const SCORE_CAUSE: u32 = 13 * FULL;
+/// The score of a request or a setting that mattered.
+const SCORE_PREMISE: u32 = 6 * FULL;
+/// The interest of a message that did not come.
+const INTEREST_MISSING: u32 = 12;
+/// The most moves that share a stop.
+const MOVES_PER_STOP: usize = 3;
+/// How many direct causes of the finding are checked for a message that came too late for them.
+const DIRECT_CAUSES: usize = 4;
+
+/// Something to tell.
+#[derive(Clone, Copy)]
+pub enum Link<'a> {
+    Move(&'a Move),
+    Event(&'a Happening),
+    Lost(&'a Happening, &'a Flight),
+    /// A message that has not arrived before this step.
+    Late(&'a Flight, u64),
+}
+
+impl Link<'_> {
+    /// Orders links in time.
+    fn place(self) -> (u64, bool) {
+        match self {
+            Link::Move(one) => (one.step, true),
+            Link::Event(one) | Link::Lost(one, _) => (one.event.step, true),
+            Link::Late(_, step) => (step, false),
+        }
+    }
+
+    /// The percentage of its score that it keeps once `other` is told.
+    fn share_beside(self, other: Self) -> u32 {
+        match (self, other) {
+            (Link::Event(a), Link::Event(b)) if a.shape == b.shape => 33,
+            (Link::Move(a), Link::Move(b)) if a.deed == b.deed && a.nodes == b.nodes => 33,
+            (Link::Move(_), Link::Move(_)) => 80,
+            (Link::Lost(..) | Link::Late(..), Link::Lost(..) | Link::Late(..)) => 33,
+            _ => 100,
+        }
+    }
+}
+
+/// The links of each stop: moves with nothing between them share one.
+pub fn by_stop<'a, 'b>(links: &'b [Link<'a>]) -> impl Iterator<Item = &'b [Link<'a>]> {
+    let groups = links.chunk_by(|a, b| matches!((a, b), (Link::Move(_), Link::Move(_))));
+    groups.flat_map(|group| group.chunks(MOVES_PER_STOP))
+}
+
+/// All that is known of a finding.
+pub struct Inquiry<'a> {
+    pub finding: &'a Finding<'a>,
+    pub past: &'a Past,
+    pub moves: &'a [Move],
+    pub mattered: &'a Mattered<'a>,
+    /// Steps that are known to be on the way, such as those of a goal's conditions.
+    pub landmarks: Vec<u64>,
+    /// Whether the finding sums up many events, so that single messages explain nothing.
+    pub is_amount: bool,
+}
+
+impl<'a> Inquiry<'a> {
+    /// The event in which the finding came about. `None` if the question is why something lasts: a
+    /// wait, or a role that the node would have left but for a later move.
+    pub fn end(&self) -> Option<&'a Happening> {
+        match self.finding.kind {
+            Kind::Role(..) => self
+                .role_change()
+                .filter(|change| self.needed().all(|one| one.step <= change.event.step)),
+            _ => self.past.all.last().filter(|_| !self.finding.is_wait()),
+        }
+    }
+
+    /// The event that gave the node in question its role; `None` if that was no event of its own.
+    fn role_change(&self) -> Option<&'a Happening> {
+        let Kind::Role(node, _) = self.finding.kind else { return None };
+        let world = self.past.world();
+        if world.status(node) == Status::Paused {
+            return self
+                .past
+                .last_at(node, &|one| one.event.choice() == Some(&Choice::Pause(node)));
+        }
+        let now = world.algorithm().role(world, node).map(|role| role.label);
+        let change = self.past.last_at(node, &|one| one.changes_role)?;
+        (change.event.role.clone().map(|role| role.label) == now).then_some(change)
+    }
+
+    fn needed(&self) -> impl Iterator<Item = &'a Move> {
+        self.moves.iter().filter(|one| self.mattered.is_needed(one))
+    }
+
+    /// What leads to the end, in order, for at most this many stops.
+    pub fn links(&self, stops_max: usize) -> Vec<Link<'a>> {
+        let mut candidates = self.candidates();
+        let mut links: Vec<Link<'a>> = Vec::new();
+        // Of equals, a wait is told by the first, and anything else by the last.
+        if self.finding.is_wait() {
+            candidates.reverse();
+        }
+        loop {
+            candidates.retain(|(score, _)| *score >= SCORE_MIN);
+            let Some(&(_, best)) = candidates.iter().max_by_key(|(score, _)| *score) else {
+                return links;
+            };
+            let place = links.partition_point(|link| link.place() < best.place());
+            links.insert(place, best);
+            if by_stop(&links).count() > stops_max {
+                links.remove(place);
+                candidates.retain(|(_, link)| matches!(link, Link::Move(_)));
+            }
+
+            candidates.retain(|(_, link)| link.place() != best.place());
+            for (score, link) in &mut candidates {
+                *score = *score * link.share_beside(best) / 100;
+            }
+        }
+    }
+
+    fn candidates(&self) -> Vec<(u32, Link<'a>)> {
+        let past = self.past;
+        let end = self.end();
+        // A fault that sets a role needs no further cause.
+        if matches!(self.finding.kind, Kind::Role(..))
+            && end.and_then(|end| end.event.choice()).is_some_and(Choice::is_fault)
+        {
+            return Vec::new();
+        }
+        let end_step = end.map_or(past.all.len() as u64, |end| end.event.step);
+        let rival = end.and_then(|end| self.rival(end));
+        let weights = self.weights(rival);
+        let request = self.finding.request_step(past).map(|step| past.at(step));
+        let subject = request.or(self.role_change()).or(rival).filter(|one| !one.is_start());
+
+        let mut all = Vec::from_iter(subject.map(|one| (SCORE_SUBJECT, Link::Event(one))));
+        all.extend(
+            self.moves.iter().filter_map(|one| self.of_move(one, weights[one.step as usize])),
+        );
+        all.extend(self.events(&weights));
+        all.retain(|(_, link)| link.place().0 < end_step);
+        if !self.is_amount {
+            all.extend(self.loss(&weights, end_step));
+            all.extend(self.delay(&weights));
+        }
+        all
+    }
+
+    fn of_move(&self, one: &'a Move, weight: u32) -> Option<(u32, Link<'a>)> {
+        let event = self.past.at(one.step);
+        let score = match one.deed {
+            _ if self.mattered.is_idle(one) => return None,
+            _ if !self.mattered.is_needed(one) => 4 * weight,
+            "command" | "param" | "heal" | "mend" | "release" | "resume" | "timeout" => {
+                SCORE_PREMISE
+            }
+            _ => SCORE_CAUSE,
+        };
+        let is_handled =
+            one.entries.len() == 1 && matches!(one.deed, "command" | "timeout" | "deliver");
+        Some((score + weight, if is_handled { Link::Event(event) } else { Link::Move(one) }))
+    }
+
+    /// The steps that nodes took.
+    fn events(&self, weights: &[u32]) -> Vec<(u32, Link<'a>)> {
+        let end = self.end();
+        let sending = end.and_then(Happening::delivered).map(|flight| flight.cause);
+        let first_needed = self.needed().next().map_or(0, |one| one.step);
+
+        let mut all = Vec::new();
+        for (one, weight) in self.past.all.iter().zip(weights) {
+            let step = one.event.step;
+            let is_fault = one.event.choice().is_none_or(Choice::is_fault) && !one.is_start();
+            let plain = weight * interest(one, self.past);
+            let score = match one.event.actor {
+                None => continue,
+                _ if is_fault => continue,
+                _ if self.landmarks.contains(&step) => plain + SCORE_PREMISE,
+                _ if self.is_amount => continue,
+                _ if sending == Some(step) => plain + SCORE_PREMISE / 2,
+                _ if end.is_some_and(|end| end.shape == one.shape) => plain / 3,
+                _ if step < first_needed => plain / 2,
+                _ => plain,
+            };
+            all.push((score, Link::Event(one)));
+        }
+        all
+    }
+
+    fn weights(&self, rival: Option<&Happening>) -> Vec<u32> {
+        let past = self.past;
+        let mut weights = vec![0; past.all.len()];
+        let roots = self.end().into_iter().chain(rival).map(|one| one.event.step);
+        for step in roots.chain(self.landmarks.iter().copied()) {
+            weights[step as usize] = FULL;
+        }
+
+        for one in self.needed() {
+            follow(&mut weights, one.step, FULL * 2 / 3, past);
+        }
+        if let Some(step) = self.finding.request_step(past) {
+            follow(&mut weights, step, if self.finding.is_wait() { FULL } else { FULL / 2 }, past);
+        } else if self.finding.is_wait() {
+            // No one event is missing, so all that the nodes have tried since the cause may tell.
+            let from = self.needed().next().map_or(0, |one| one.step as usize);
+            weights[from..].iter_mut().for_each(|weight| *weight = (*weight).max(FULL / 2));
+        }
+
+        let is_role = matches!(self.finding.kind, Kind::Role(..)) && self.end().is_some();
+        spread(&mut weights, if is_role { &[] } else { &self.finding.nodes }, past);
+        weights
+    }
+
+    /// An invariant often breaks when something happens a second time. This is the earlier event of
+    /// that kind which has the most words in common with the violation.
+    fn rival(&self, end: &Happening) -> Option<&'a Happening> {
+        let past = self.past;
+        if !past.timeline.broke_now() || self.is_amount || end.moment() != self.finding.moment {
+            return None;
+        }
+        let is_gap = |sign: char| !sign.is_alphanumeric();
+        let wanted: Vec<&str> =
+            self.finding.says.split(is_gap).filter(|it| !it.is_empty()).collect();
+        let likeness = |one: &&Happening| {
+            let name = one.event.actor.map(|node| past.world().names().full(node));
+            let is_named = name.is_some_and(|name| self.finding.says.contains(&name[1..]));
+            let said = one.event.said.join(" ");
+            let shared = wanted.iter().filter(|word| said.split(is_gap).any(|own| own == **word));
+            shared.count() + usize::from(is_named)
+        };
+
+        let own = gist(&end.event)?;
+        let earlier = past.all[..end.event.step as usize].iter();
+        earlier.filter(|one| gist(&one.event).as_ref() == Some(&own)).max_by_key(likeness)
+    }
+
+    /// The lost message that weighs most, with its sending. Losses to a fault that didn't matter don't count.
+    fn loss(&self, weights: &[u32], end_step: u64) -> Option<(u32, Link<'a>)> {
+        let scored = |one: &'a Happening| {
+            let flight = one.lost().filter(|_| one.entry.is_none())?;
+            let reason = one.event.reason?;
+            let is_to_blame = |fault: &&Move| match fault.deed {
+                _ if fault.step > one.event.step => false,
+                "crash" => reason.ends_with("down") && fault.nodes.contains(&flight.id.to),
+                "cut" | "partition" => reason.ends_with("cut"),
+                "network" => reason.contains("network"),
+                _ => false,
+            };
+            let mut faults = self.moves.iter().filter(is_to_blame).peekable();
+            if faults.peek().is_some() && faults.all(|fault| self.mattered.is_idle(fault)) {
+                return None;
+            }
+
+            let is_plain = is_routine(self.past.at(flight.cause), self.past);
+            let of_sending = if is_plain { 0 } else { weights[flight.cause as usize] };
+            let weight = (2 * weights[one.event.step as usize] + of_sending) / 3;
+            Some((weight * INTEREST_MISSING, Link::Lost(one, flight)))
+        };
+        let before = self.past.all[..end_step as usize].iter().rev();
+        before.filter_map(scored).max_by_key(|(score, _)| *score)
+    }
+
+    /// A message that a direct cause of the end overtook, or the oldest that is on its way during a wait.
+    fn delay(&self, weights: &[u32]) -> Option<(u32, Link<'a>)> {
+        let past = self.past;
+        let score = |flight: &Flight| weights[flight.cause as usize] * INTEREST_MISSING;
+        let Some(end) = self.end() else {
+            let flying = past.world().in_flight().filter(|flight| score(flight) >= SCORE_MIN);
+            let oldest = flying.min_by_key(|flight| flight.sent_us)?;
+            let is_stopped = oldest.ends_us == u64::MAX || oldest.ends_us < past.world().now_us();
+            let link = Link::Late(oldest, past.all.len() as u64);
+            let tells = is_stopped || matches!(self.finding.kind, Kind::Answer { .. });
+            return tells.then_some((SCORE_CAUSE, link));
+        };
+
+        // Routine traffic tells only if it carries a value that the finding names.
+        let is_named = |flight: &Flight| {
+            let label = past.world().algorithm().label(&*flight.payload);
+            let mut values = label.split(|sign: char| !sign.is_ascii_digit());
+            values.any(|value| value.len() > 1 && self.finding.says.contains(value))
+        };
+        let score = |flight: &Flight| if is_named(flight) { SCORE_CAUSE } else { score(flight) };
+
+        let mut all = Vec::new();
+        let causes = std::iter::successors(Some(end), |one| Some(past.at(one.delivered()?.cause)));
+        for one in causes.take(DIRECT_CAUSES) {
+            let step = one.event.step;
+            let is_overtaken = |flight: &&Flight| {
+                Some(flight.id.to) == one.event.actor
+                    && flight.cause < one.delivered().map_or(step, |own| own.cause)
+                    && flight.sent_us < one.event.time_us
+                    && one.delivered().is_none_or(|own| past.kind(own) != past.kind(flight))
+                    && (!is_routine(past.at(flight.cause), past) || is_named(flight))
+            };
+            let later = past.since(step).iter().filter_map(Happening::delivered);
+            let late = later.chain(past.world().in_flight()).filter(is_overtaken);
+            all.extend(late.map(|flight| (score(flight), Link::Late(flight, step))));
+        }
+        all.into_iter().max_by_key(|(score, _)| *score)
+    }
+}

@@ -1,0 +1,148 @@
+//! A run played again from its beginning, with every event kept. Its own trace has only the latest.
+
+use crate::controller::moment::Moment;
+use engine::sim::hash::stable_hash;
+use engine::sim::sorted::SortedMap;
+use engine::sim::{Choice, Event, Fired, Flight, NodeId, Timeline, World};
+use std::rc::Rc;
+
+/// An event, with what it did to its node.
+pub struct Happening {
+    pub event: Rc<Event>,
+    /// Its place in the journal, unless it happened by itself.
+    pub entry: Option<usize>,
+    /// The request that it answered, by its place among the run's operations.
+    pub answered: Option<usize>,
+    pub changes_state: bool,
+    pub changes_role: bool,
+    /// Equal for events that differ only in their nodes and numbers.
+    pub shape: u64,
+}
+
+impl Happening {
+    pub fn moment(&self) -> Moment {
+        Moment { time_us: self.event.time_us, steps: self.event.step + 1 }
+    }
+
+    pub fn delivered(&self) -> Option<&Flight> {
+        self.event.message.as_ref().filter(|_| self.event.actor.is_some())
+    }
+
+    pub fn lost(&self) -> Option<&Flight> {
+        self.event.message.as_ref().filter(|_| matches!(self.event.choice(), Some(Choice::Drop(_))))
+    }
+
+    pub fn is_timer(&self) -> bool {
+        matches!(self.event.choice(), Some(Choice::Fire(_)))
+    }
+
+    /// Whether a node starts for the first time.
+    pub fn is_start(&self) -> bool {
+        matches!(self.event.choice(), Some(Choice::Restart(_))) && !self.event.by_hand
+    }
+}
+
+/// Everything that has happened up to a moment.
+pub struct Past {
+    /// The run at that moment.
+    pub timeline: Timeline,
+    /// One for each step.
+    pub all: Vec<Happening>,
+    counts: SortedMap<u64, u32>,
+}
+
+impl Past {
+    pub fn of(run: &Timeline, until: Moment) -> Option<Self> {
+        let mut timeline = Timeline::new(run.setup().clone(), run.journal().to_vec()).ok()?;
+        let mut all: Vec<Happening> = Vec::new();
+        let mut counts = SortedMap::new();
+        let mut states = vec![0; run.setup().nodes.into()];
+        let mut roles = states.clone();
+        let mut open = Vec::new();
+        let applied = |run: &Timeline| run.journal().len() - run.skipped() as usize;
+
+        while timeline.step_count() < until.steps {
+            let applied_before = applied(&timeline);
+            let asked_before = timeline.clock().world().operations().len();
+            timeline.step().ok().filter(|has_stepped| *has_stepped)?;
+            let event = Rc::clone(timeline.record().trace.last()?);
+            let world = timeline.clock().world();
+
+            let is_done = |number: &usize| world.operations()[*number].done.is_some();
+            open.extend(asked_before..world.operations().len());
+            let mut one = Happening {
+                entry: (applied(&timeline) > applied_before).then(|| timeline.journal().len() - 1),
+                answered: open.iter().copied().rfind(is_done),
+                changes_state: false,
+                changes_role: false,
+                shape: shape(&event, world),
+                event,
+            };
+            open.retain(|number| !is_done(number));
+
+            if let Some(node) = one.event.actor {
+                let state = world.slot(node)?.part().fingerprint();
+                let role = stable_hash(&one.event.role.as_ref().map(|role| &role.label));
+                one.changes_state = states[node.index()] != state;
+                one.changes_role = roles[node.index()] != role;
+                states[node.index()] = state;
+                roles[node.index()] = role;
+            }
+            *counts.get_or_insert_with(one.shape, || 0) += 1;
+            all.push(one);
+        }
+        until.seek(&mut timeline).ok()?;
+        Some(Past { timeline, all, counts })
+    }
+
+    pub fn world(&self) -> &World {
+        self.timeline.clock().world()
+    }
+
+    pub fn at(&self, step: u64) -> &Happening {
+        &self.all[step as usize]
+    }
+
+    /// The events strictly between two steps.
+    pub fn between(&self, from: u64, to: u64) -> &[Happening] {
+        self.all.get(from as usize + 1..to as usize).unwrap_or_default()
+    }
+
+    /// The events after a step.
+    pub fn since(&self, step: u64) -> &[Happening] {
+        self.between(step, self.all.len() as u64)
+    }
+
+    /// How many events have the shape of this one.
+    pub fn count_like(&self, one: &Happening) -> u32 {
+        self.counts.get(&one.shape).copied().unwrap_or(0)
+    }
+
+    /// The facts that a step made true.
+    pub fn fired(&self, step: u64) -> &[Fired] {
+        let all = self.timeline.fired();
+        let rest = &all[all.partition_point(|fired| fired.step < step)..];
+        &rest[..rest.partition_point(|fired| fired.step == step)]
+    }
+
+    /// The last event at a node that passes a test.
+    pub fn last_at(&self, node: NodeId, fits: &dyn Fn(&Happening) -> bool) -> Option<&Happening> {
+        self.all.iter().rfind(|one| one.event.actor == Some(node) && fits(one))
+    }
+
+    pub fn kind(&self, flight: &Flight) -> u16 {
+        self.world().algorithm().kind(&*flight.payload)
+    }
+}
+
+fn shape(event: &Event, world: &World) -> u64 {
+    let kind = event.message.as_ref().map(|flight| world.algorithm().kind(&*flight.payload));
+    let choice = event.choice().map(std::mem::discriminant);
+    stable_hash(&(choice, kind, &event.rules, gist(event)))
+}
+
+/// How the last thing that a node said begins, without numbers and capital letters, which name nodes.
+pub fn gist(event: &Event) -> Option<String> {
+    const LETTERS: usize = 16;
+    Some(event.said.last()?.chars().filter(char::is_ascii_lowercase).take(LETTERS).collect())
+}

@@ -1,0 +1,131 @@
+//! The chosen events as stops.
+
+use super::chain::{Inquiry, Link, by_stop};
+use super::finding::Kind;
+use super::moves::nodes_of;
+use super::past::{Happening, Past};
+use super::words::{self, STOP_CHARS, delay_in_words, event_in_words, loss_in_words, whole};
+use crate::action::Lit;
+use crate::controller::deed_words::request;
+use crate::controller::moment::Moment;
+use crate::controller::walkthrough::Stop;
+use crate::words::count;
+use engine::sim::{NodeId, capital};
+
+const AMOUNT: &str = "No single message explains this. It adds up over many.";
+
+pub fn lit(nodes: &[NodeId]) -> Lit {
+    Lit::of(nodes.iter().map(|node| node.0))
+}
+
+/// At most this many stops, of which the last shows the finding.
+pub fn stops(inquiry: &Inquiry<'_>, stops_max: usize) -> Vec<Stop> {
+    let links = inquiry.links(stops_max - 1);
+    let mut stops: Vec<Stop> = by_stop(&links).map(|links| of_links(links, inquiry.past)).collect();
+    stops.dedup_by(|a, b| a.say == b.say && a.means == b.means);
+    stops.push(closing(inquiry));
+    stops
+}
+
+fn of_links(links: &[Link<'_>], past: &Past) -> Stop {
+    match links[links.len() - 1] {
+        Link::Event(one) => {
+            let means = words::news(one, past).or_else(|| answered(one, past)).unwrap_or_default();
+            let alone = event_in_words(one, past, "");
+            let is_crowded = alone.len() + means.len() > STOP_CHARS && !one.event.said.is_empty();
+            let stop = Stop::new(one.moment(), alone, lit(&nodes_of(&one.event.what)));
+            if is_crowded || is_echo(&means, &stop.say) {
+                return stop;
+            }
+            Stop { say: event_in_words(one, past, &means), means, ..stop }
+        }
+        Link::Lost(one, flight) => {
+            let ends = lit(&[flight.id.to, flight.id.from]);
+            Stop::new(one.moment(), loss_in_words(one, flight, past), ends)
+        }
+        Link::Late(flight, steps) => {
+            let next = past.all.get(steps as usize);
+            let due_us = next.map_or(past.world().now_us(), |next| next.event.time_us);
+            let time_us = due_us.saturating_sub(1).max(past.at(steps - 1).event.time_us);
+            let say = delay_in_words(flight, due_us, past.world());
+            Stop::new(Moment { time_us, steps }, say, lit(&[flight.id.to, flight.id.from]))
+        }
+        Link::Move(last) => of_moves(links, past.at(last.step), past),
+    }
+}
+
+/// Moves that share a stop, which holds at the `last` of them.
+fn of_moves(links: &[Link<'_>], last: &Happening, past: &Past) -> Stop {
+    let mut say = String::new();
+    let mut nodes = Vec::new();
+    let mut before_us = u64::MAX;
+    for link in links {
+        let Link::Move(one) = link else { continue };
+        let speaks =
+            one.step == last.event.step && one.entries.len() == 1 && last.event.role.is_some();
+        let mut sentence =
+            if speaks { event_in_words(last, past, &say) } else { one.sentence.clone() };
+        if before_us < one.time_us {
+            sentence.get_mut(..1).into_iter().for_each(str::make_ascii_lowercase);
+            sentence = format!("{} later, {sentence}", words::duration(one.time_us - before_us));
+        }
+        say = format!("{say} {sentence}");
+        nodes.extend(&one.nodes);
+        before_us = one.time_us;
+    }
+    Stop::new(last.moment(), say.trim_start().to_owned(), lit(&nodes))
+}
+
+/// Whether most words of a sentence have been `said` already, in one form or another.
+fn is_echo(sentence: &str, said: &str) -> bool {
+    let said = said.to_ascii_lowercase();
+    let sentence = sentence.to_ascii_lowercase();
+    let words = sentence.split(|sign: char| !sign.is_ascii_alphanumeric());
+    let stems = words.filter_map(|word| word.get(..4));
+    let new = stems.clone().filter(|stem| !said.contains(stem)).count();
+    3 * new <= stems.count()
+}
+
+/// Tells of the answer to an earlier request.
+fn answered(one: &Happening, past: &Past) -> Option<String> {
+    let world = past.world();
+    let operation = &world.operations()[one.answered?];
+    let asked = words::quoted(&capital(&request(&operation.call, world)));
+    let tells = one.event.cause.is_some() || world.algorithm().facts().is_empty();
+    tells.then(|| format!("{asked} {}.", words::answer(operation, false, world)))
+}
+
+fn closing(inquiry: &Inquiry<'_>) -> Stop {
+    let Inquiry { finding, past, .. } = inquiry;
+    let mut stop = Stop::new(finding.moment, String::new(), lit(&finding.nodes));
+    stop.means = whole(&finding.says);
+    if inquiry.is_amount {
+        stop.say = AMOUNT.to_owned();
+        return stop;
+    }
+    let Some(end) = inquiry.end() else { return stop };
+
+    if let Kind::Role(node, role) = &finding.kind {
+        let name = capital(&past.world().names().full(*node));
+        let lost = past.since(end.event.step).iter().filter_map(Happening::lost);
+        let missed = match lost.filter(|flight| flight.id.to == *node).count() {
+            0 => String::new(),
+            lost => format!(" It never gets {} sent to it.", count(lost as u64, "message")),
+        };
+        stop.means = format!("{name} {} from here on.{missed}", words::being(role));
+    }
+    stop.moment = end.moment();
+    // What time alone brings about is noticed at whichever event comes next.
+    let is_elsewhere = finding.nodes.iter().all(|node| end.event.actor != Some(*node));
+    if end.is_timer()
+        && is_elsewhere
+        && !end.changes_state
+        && end.event.said.is_empty()
+        && end.answered.is_none()
+    {
+        return stop;
+    }
+    stop.say = event_in_words(end, past, &stop.means);
+    stop.lit = lit(&[finding.nodes.clone(), nodes_of(&end.event.what)].concat());
+    stop
+}

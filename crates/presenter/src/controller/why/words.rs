@@ -1,0 +1,262 @@
+//! Events in sentences, made from what the trace holds and what the nodes said.
+
+use super::past::{Happening, Past};
+use crate::controller::deed_words::{deed_in_words, request};
+use crate::time::format_time;
+use engine::sim::{
+    Bindings, Choice, Clock, FactInfo, Flight, MessageId, NodeId, Operation, Outcome, Status,
+    Timeline, World, capital,
+};
+use lessons::Caption;
+use scenario::export::returns_value;
+
+/// A stop takes no further sentence beyond this many characters, which a phone has room for.
+pub const STOP_CHARS: usize = 210;
+/// A longer value of a node's state is not spelled out.
+const VALUE_CHARS_MAX: usize = 28;
+
+pub fn quoted(words: &str) -> String {
+    format!(
+        "\u{201c}{}\u{201d}",
+        words.replace('\u{201c}', "\u{2018}").replace('\u{201d}', "\u{2019}")
+    )
+}
+
+/// "640 ms", "1.5 s".
+pub fn duration(time_us: u64) -> String {
+    let rounded_us = if time_us < 10_000 { time_us } else { time_us / 1_000 * 1_000 };
+    let exact = format_time(rounded_us);
+    let (number, unit) = exact.split_once(' ').unwrap_or_default();
+    format!("{} {unit}", number.trim_end_matches('0').trim_end_matches('.'))
+}
+
+/// "a, b, and c".
+pub fn listed(things: &[String], conjunction: &str) -> String {
+    match things {
+        [a, b] => format!("{a} {conjunction} {b}"),
+        [most @ .., last] if !most.is_empty() => {
+            format!("{}, {conjunction} {last}", most.join(", "))
+        }
+        _ => things.concat(),
+    }
+}
+
+/// The first sentence, and as many of the next as there is room for.
+pub fn fitting(sentences: Vec<String>, chars_max: usize) -> String {
+    let mut text = String::new();
+    for sentence in sentences {
+        if text.is_empty() {
+            text = sentence;
+        } else if text.chars().count() + sentence.chars().count() < chars_max {
+            text = format!("{text} {sentence}");
+        }
+    }
+    text
+}
+
+pub fn nodes_in_words(nodes: &[NodeId], world: &World) -> String {
+    if nodes.len() > 3 {
+        return format!("{} nodes", nodes.len());
+    }
+    listed(&Vec::from_iter(nodes.iter().map(|node| world.names().full(*node))), "and")
+}
+
+/// A message as the stage names it.
+pub fn label(flight: &Flight, world: &World) -> String {
+    quoted(&world.names().within(&world.algorithm().label(&*flight.payload)))
+}
+
+/// What a node is; `None` if its card names no role.
+pub fn role(node: NodeId, world: &World) -> Option<String> {
+    world.slot(node)?;
+    match world.status(node) {
+        Status::Down => Some("down".to_owned()),
+        Status::Paused => Some("paused".to_owned()),
+        Status::Up => {
+            let label = world.algorithm().role(world, node)?.label;
+            (!label.is_empty()).then(|| quoted(&label))
+        }
+    }
+}
+
+/// "is “leader”". A role that begins with a verb, like “suspects node 0”, needs no other.
+pub fn being(role: &str) -> String {
+    let first = role.split([' ', '\u{201d}']).next().unwrap_or_default();
+    let is_verb = first.ends_with('s') && !first.ends_with("ss");
+    if is_verb { role.to_owned() } else { format!("is {role}") }
+}
+
+/// What has become of a request: "returns 7".
+pub fn answer(operation: &Operation, has_history: bool, world: &World) -> String {
+    let commands = world.algorithm().commands();
+    let spec = &commands[usize::from(operation.call.command)];
+    match operation.done {
+        None => "is still unanswered".to_owned(),
+        Some((_, Outcome::Refused(why))) => {
+            format!("is refused ({})", quoted(world.names().within(why).trim_end_matches('.')))
+        }
+        Some((_, Outcome::Done(number))) => match world.algorithm().answer(number) {
+            Some(value) => format!("returns {value}"),
+            None if has_history && returns_value(spec, &commands) => format!("returns {number}"),
+            None => "is answered".to_owned(),
+        },
+    }
+}
+
+pub fn fact_in_words(fact: &FactInfo, bindings: &Bindings, run: &Timeline) -> Option<String> {
+    let text = Caption { say: fact.sentence.to_owned(), ..Caption::default() }.filled(bindings)?;
+    Some(whole(&run.clock().world().names().within(&text)))
+}
+
+/// With a capital letter and a period.
+pub fn whole(words: &str) -> String {
+    let has_end = words.trim_end_matches('\u{201d}').ends_with(['.', '?', '!']);
+    capital(words) + if has_end || words.is_empty() { "" } else { "." }
+}
+
+/// The most notable fact that an event made true.
+pub fn news(one: &Happening, past: &Past) -> Option<String> {
+    let facts = past.world().algorithm().facts();
+    let fired = past.fired(one.event.step).iter();
+    let best = fired.max_by_key(|fired| facts[usize::from(fired.fact)].mark)?;
+    fact_in_words(&facts[usize::from(best.fact)], &best.bindings, &past.timeline)
+}
+
+/// What reached a node, and what the node made of it. It leaves room for the words `beside` it.
+pub fn event_in_words(one: &Happening, past: &Past, beside: &str) -> String {
+    let event = &one.event;
+    let chars_max = STOP_CHARS.saturating_sub(beside.len() * 2 / 3);
+    let mut sentences = vec![occasion(one, past)];
+    let room = chars_max.saturating_sub(sentences[0].len());
+    sentences.extend(own_words(&event.said, room));
+
+    // A learner's script has no sentences for its steps, so its state has to tell them.
+    let is_script = past.world().algorithm().facts().is_empty();
+    if let Some(node) = event.actor.filter(|_| event.said.is_empty() || is_script)
+        && let Some(after) = past.timeline.after(event.step)
+    {
+        let tells_state =
+            event.role.is_some() && !one.is_start() && (is_script || beside.is_empty());
+        let first = match event.rules.last() {
+            Some(rule) if beside.is_empty() => Some(format!("follows the rule {}", quoted(rule))),
+            _ => changes(node, &after).filter(|_| tells_state),
+        };
+        let deeds: Vec<String> = first.into_iter().chain(sends(&after)).collect();
+        if !deeds.is_empty() {
+            let all = format!("It {}.", deeds.join(", and "));
+            sentences.push(if all.len() < room { all } else { format!("It {}.", deeds[0]) });
+        }
+    }
+    fitting(sentences, chars_max)
+}
+
+fn occasion(one: &Happening, past: &Past) -> String {
+    let world = past.world();
+    let event = &one.event;
+    let name = |node: NodeId| world.names().full(node);
+    whole(&match (event.choice(), one.delivered()) {
+        (_, Some(flight)) => {
+            let MessageId { from, to, copy, .. } = flight.id;
+            let copy = if copy > 0 { "a copy of " } else { "" };
+            let sender = if from == to { "itself".to_owned() } else { name(from) };
+            format!("{} gets {copy}{} from {sender}", name(to), label(flight, world))
+        }
+        (Some(Choice::Fire(id)), _) => {
+            let timer = world.algorithm().timer(id.code).map_or("", |info| info.name);
+            let timer = timer.trim_start_matches("timer ").trim_end_matches(" timer");
+            let timer = quoted(&world.names().within(timer));
+            match silence(one, past) {
+                Some(silence) => {
+                    format!("{} {silence}, and its timer {timer} fires", name(id.node))
+                }
+                None => format!("{}'s timer {timer} fires", name(id.node)),
+            }
+        }
+        (Some(Choice::Command { node, call, .. }), _) => {
+            format!("{} gets the request {}", name(*node), quoted(&request(call, world)))
+        }
+        (Some(Choice::Restart(node)), _) if one.is_start() => format!("{} starts", name(*node)),
+        _ => deed_in_words(&event.what, event.step, &past.timeline).unwrap_or_default(),
+    })
+}
+
+/// Tells of the node whose message set a timer, if it has since crashed, paused, or had a message lost,
+/// and nothing more has come from it.
+fn silence(timer: &Happening, past: &Past) -> Option<String> {
+    let armed = past.at(timer.event.cause?);
+    let MessageId { from, to, .. } = armed.delivered()?.id;
+    let is_on_link = |flight: &Flight| flight.id.from == from && flight.id.to == to;
+    let meanwhile = past.between(armed.event.step, timer.event.step);
+    let has_heard = meanwhile.iter().filter_map(Happening::delivered).any(is_on_link);
+    let is_hindered = meanwhile.iter().filter_map(Happening::lost).any(is_on_link)
+        || past.timeline.after(timer.event.step)?.world().status(from) != Status::Up;
+
+    let silent = duration(timer.event.time_us - armed.event.time_us);
+    let from = past.world().names().full(from);
+    (is_hindered && !has_heard).then(|| format!("hears nothing from {from} for {silent}"))
+}
+
+/// As much of what a node said as there is room for, from the end. The first person is quoted.
+pub fn own_words(said: &[String], chars_max: usize) -> Option<String> {
+    let from = |first: usize| Vec::from_iter(said[first..].iter().map(|one| whole(one))).join(" ");
+    let words = (0..said.len()).map(from).find(|words| words.chars().count() + 3 < chars_max)?;
+    let mut each = words.split(|sign: char| !sign.is_alphabetic());
+    let is_speech =
+        each.any(|word| matches!(word, "I" | "me" | "my" | "My" | "mine" | "No" | "we"));
+    Some(if is_speech { quoted(&words) } else { words })
+}
+
+/// "sets term to 3 and role to 'leader'".
+fn changes(node: NodeId, after: &Clock) -> Option<String> {
+    let fields = |world: &World| world.algorithm().view(world, node).fields;
+    let before = fields(&after.world_before(node)?);
+    let mut changed = fields(after.world());
+    changed.retain(|field| !before.contains(field));
+
+    let short = changed.iter().filter(|field| field.value.len() <= VALUE_CHARS_MAX).take(3);
+    let short: Vec<String> =
+        short.map(|field| format!("{} = {}", field.name, field.value)).collect();
+    let long = changed.iter().find(|field| field.value.len() > VALUE_CHARS_MAX);
+    let mut deeds = Vec::from_iter(long.map(|field| format!("changes {}", quoted(field.name))));
+    if !short.is_empty() {
+        deeds.push(format!("sets {}", short.join(", ")));
+    }
+    (!deeds.is_empty()).then(|| deeds.join(" and "))
+}
+
+/// "sends “vote” to node 1".
+fn sends(after: &Clock) -> Option<String> {
+    let world = after.world();
+    let first = label(after.sent().next()?, world);
+    let mut to = Vec::new();
+    for flight in after.sent().filter(|flight| label(flight, world) == first) {
+        if !to.contains(&flight.id.to) {
+            to.push(flight.id.to);
+        }
+    }
+    Some(format!("sends {first} to {}", nodes_in_words(&to, world)))
+}
+
+/// A message that is lost, with those after it on the same link.
+pub fn loss_in_words(one: &Happening, flight: &Flight, past: &Past) -> String {
+    let world = past.world();
+    let [from, to] = [flight.id.from, flight.id.to].map(|node| world.names().full(node));
+    let reason = one.event.reason.unwrap_or("it is dropped").replace("the node", &to);
+    let words = format!("{} from {from} never reaches {to}: {reason}.", label(flight, world));
+
+    let later = past.since(one.event.step).iter().filter_map(Happening::lost);
+    let later =
+        later.filter(|other| other.id.from == flight.id.from && other.id.to == flight.id.to);
+    match later.count() {
+        0 => words,
+        1 => format!("{words} A later message on that link is lost, too."),
+        more => format!("{words} {more} later messages on that link are lost, too."),
+    }
+}
+
+/// A message that is still on its way at `now_us`.
+pub fn delay_in_words(flight: &Flight, now_us: u64, world: &World) -> String {
+    let [from, to] = [flight.id.from, flight.id.to].map(|node| world.names().full(node));
+    let ago = duration(now_us.saturating_sub(flight.sent_us));
+    capital(&format!("{to} has yet to get {}, which {from} sent {ago} ago.", label(flight, world)))
+}

@@ -1,0 +1,174 @@
+//! "Why?" in runs that no author has foreseen.
+
+use crate::acts::{Act, ask, crash, partition, pause, set};
+use crate::coaching::{attempt, begin, play_until};
+use crate::every_lesson::in_each_lesson;
+use crate::page::Page;
+use crate::why::{replay, walk};
+use faultline::sim::NodeId;
+use presenter::action::{Action, Question, Selected, Walking};
+use presenter::controller::why::questions;
+use presenter::stage::menu::Does;
+
+/// An experiment's scenario, in free play.
+fn scene(lesson: &str, id: &str) -> Page {
+    let mut page = Page::of(lesson);
+    page.act(Action::OpenNamed(page.lesson.experiment(id).unwrap().scenario.clone()));
+    page
+}
+
+/// Does something, and lets this many milliseconds pass.
+fn make(page: &mut Page, act: Act, ms: u64) {
+    let algorithm = page.run.timeline.borrow().setup().algorithm;
+    let mut asked = page.run.timeline.borrow().clock().world().next_command(0).k;
+    page.intervene(act.on(algorithm, &mut asked));
+    page.act(Action::SeekTime(page.run.now_us() + 1_000 * ms));
+}
+
+/// Asserts that the answer has these phrases in this order, and returns all of it.
+#[track_caller]
+fn check(page: &mut Page, question: Question, phrases: &[&str]) -> String {
+    page.act(Action::Ask(question));
+    let said = walk(page).unwrap().join("\n");
+    page.act(Action::Walk(Walking::Leave));
+
+    let mut rest = said.as_str();
+    for phrase in phrases {
+        rest = rest.split_once(phrase).unwrap_or_else(|| panic!("no {phrase:?} in:\n{said}")).1;
+    }
+    said
+}
+
+fn last_answer(page: &Page) -> Question {
+    Question::Answer(page.run.timeline.borrow().clock().world().operations().len() - 1)
+}
+
+#[test]
+fn a_stale_read_is_led_back_to_the_message_that_never_came() {
+    let mut page = Page::of("01");
+    page.act(Action::OpenNamed(page.lesson.experiments[0].scenario.clone()));
+    make(&mut page, partition(&[0, 1]), 100);
+    make(&mut page, ask(0, "write 7"), 200);
+    make(&mut page, ask(1, "read"), 100);
+
+    let read = last_answer(&page);
+    let without = "Without your partition, this request returns 7.";
+    check(&mut page, read, &["A partition", "x=7” from node 0 never reaches node 1", without]);
+    check(&mut page, Question::Promise, &["write 7", "never reaches node 1", "your partition"]);
+}
+
+#[test]
+fn a_role_is_led_back_to_the_timer_and_the_votes_however_long_ago() {
+    let mut page = scene("08", "crash");
+    make(&mut page, crash(0), 150_000);
+    assert!(page.run.timeline.borrow().record().trace.event(100).is_none());
+
+    let phrases = [
+        "Node 0 crashes.",
+        "hears nothing from node 0",
+        "my vote",
+        "is “leader”",
+        "is “follower” now",
+    ];
+    check(&mut page, Question::Role(NodeId(1)), &phrases);
+}
+
+#[test]
+fn two_actions_may_each_be_enough_for_a_wait() {
+    let mut page = scene("12", "late-receipt");
+    page.act(Action::SeekStep(2));
+    make(&mut page, pause(0), 1);
+    make(&mut page, partition(&[0, 1]), 1);
+    make(&mut page, ask(1, "buy 20"), 200);
+
+    let purchase = last_answer(&page);
+    let both = "Your pause of the payment service and your partition are each enough.";
+    let said = check(&mut page, purchase, &["never reaches", "still unanswered", both]);
+    assert!(!said.contains("doesn't change"), "{said}");
+}
+
+#[test]
+fn a_rule_that_was_off_is_shown_on_and_reset_returns_to_the_readers_scenario() {
+    let mut page = Page::of("07");
+    page.act(Action::OpenNamed(page.lesson.experiment("amnesia").unwrap().solution.clone()));
+    page.act(Action::SeekTime(1_000_000));
+    let own = page.run.scenario.clone();
+    check(
+        &mut page,
+        Question::Promise,
+        &["I accept A", "I no longer know", "I accept C", "rule on"],
+    );
+
+    page.act(Action::Ask(Question::Promise));
+    walk(&mut page).unwrap();
+    assert!(page.shows_rule() && page.run.timeline.borrow().violations().is_empty());
+    page.act(Action::Reset);
+    assert!(page.run.scenario == own);
+}
+
+#[test]
+fn an_authors_stops_give_way_when_another_move_has_changed_the_story() {
+    let mut page = begin("21", "slow-down");
+    let written = attempt(&page).coaching.why[0].caption.say.clone();
+    make(&mut page, ask(1, "speed 30"), 0);
+    assert!(play_until(&mut page, |page| attempt(page).is_reached()));
+    let said = replay(&mut page).unwrap().concat();
+    assert!(said.contains("speed 30") && !said.contains(&written), "{said}");
+}
+
+#[test]
+fn an_amount_and_a_run_beyond_the_bounds_say_so() {
+    let mut page = scene("21", "hockey-stick");
+    make(&mut page, set("arrivals_per_min", 780), 120_000);
+    check(&mut page, Question::Promise, &["No single message explains this"]);
+
+    let mut page = scene("08", "two-leaders");
+    page.act(Action::SeekStep(61_000));
+    check(&mut page, Question::Role(NodeId(0)), &["61,000 events", "only 60,000"]);
+}
+
+#[test]
+fn a_tour_goes_on_after_a_question() {
+    let mut page = Page::of("08");
+    page.controller.is_still = true;
+    page.act(Action::Tour);
+    page.act(Action::Walk(Walking::Next));
+    let steps = page.steps();
+    check(&mut page, Question::Role(NodeId(0)), &["Node 0"]);
+    assert_eq!((page.tour().map(|tour| tour.index), page.steps()), (Some(1), steps));
+}
+
+#[test]
+fn every_question_on_offer_is_answered_in_every_algorithm_and_leaves_the_run_as_it_was() {
+    in_each_lesson(|slug| {
+        let mut page = Page::of(slug);
+        page.controller.is_still = true;
+        let mut complaints = Vec::new();
+        for algorithm in (0..).take(page.topic.algorithms.len()) {
+            page.act(Action::Algorithm(algorithm));
+            page.act(Action::SeekTime(300_000));
+            make(&mut page, crash(0), 1_500);
+
+            let mut run = page.run.handle();
+            run.explains = true;
+            let nodes = [0, run.scenario.nodes - 1].map(|node| Selected::Node(NodeId(node)));
+            let verdict = page.verdict().filter(|verdict| page.can_ask_of(verdict));
+            let mut offered = Vec::from_iter(verdict.map(|_| Action::Ask(Question::Promise)));
+            for entry in nodes.into_iter().flat_map(|node| questions(&run, node)) {
+                let Does::Ask(actions) = entry.does else { panic!("{}", entry.label) };
+                offered.extend(actions);
+            }
+
+            let before = run.timeline().clock().fingerprint();
+            for action in offered {
+                page.act(action.clone());
+                complaints.extend(
+                    walk(&mut page).err().map(|says| format!("{algorithm} {action:?}: {says}")),
+                );
+                page.act(Action::Walk(Walking::Leave));
+                assert_eq!(page.run.timeline.borrow().clock().fingerprint(), before, "{slug}");
+            }
+        }
+        complaints
+    });
+}
