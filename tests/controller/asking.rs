@@ -20,7 +20,7 @@ fn scene(lesson: &str, id: &str) -> Page {
 /// Does something, and lets this many milliseconds pass.
 fn make(page: &mut Page, act: Act, ms: u64) {
     let algorithm = page.run.timeline.borrow().setup().algorithm;
-    let mut asked = page.run.timeline.borrow().clock().world().next_command(0).k;
+    let mut asked = page.run.timeline.borrow().clock().world().operations().len() as u32;
     page.intervene(act.on(algorithm, &mut asked));
     page.act(Action::SeekTime(page.run.now_us() + 1_000 * ms));
 }
@@ -108,12 +108,15 @@ fn a_rule_that_was_off_is_shown_on_and_reset_returns_to_the_readers_scenario() {
 
 #[test]
 fn an_authors_stops_give_way_when_another_move_has_changed_the_story() {
-    let mut page = begin("21", "slow-down");
-    let written = attempt(&page).coaching.why[0].caption.say.clone();
-    make(&mut page, ask(1, "speed 30"), 0);
+    let mut page = begin("09", "clock-jump");
+    make(&mut page, pause(6), 0);
     assert!(play_until(&mut page, |page| attempt(page).is_reached()));
-    let said = replay(&mut page).unwrap().concat();
-    assert!(said.contains("speed 30") && !said.contains(&written), "{said}");
+    let said = replay(&mut page).unwrap().join("\n");
+    assert!(said.contains("freezes.") && said.contains("Without your pause"), "{said}");
+    assert!(
+        attempt(&page).coaching.why.iter().all(|stop| !said.contains(&stop.caption.say)),
+        "{said}"
+    );
 }
 
 #[test]

@@ -124,6 +124,7 @@ fn a_run_that_a_search_has_found_is_replayed_before_or_after_it_was_played() {
         );
         page.act(Action::Walk(Walking::Leave));
         assert_eq!(replay(&mut page), Ok(said));
+        page.act(Action::Walk(Walking::Leave));
         let run = page.run.timeline.borrow();
         assert_eq!((run.branches().len(), run.violations().len()), (2, 1));
     }

@@ -171,8 +171,10 @@ pub fn verdict(attempt: &Attempt) -> Option<String> {
 }
 
 /// The replay, or else a link to the explanation. On a phone the playground collapses to reveal that.
-pub fn why(experiment: &Experiment, attempt: &Attempt, act: &Callback<Action>) -> Html {
-    if !attempt.coaching.why.is_empty() {
+fn why(experiment: &Experiment, attempt: &Attempt, act: &Callback<Action>) -> Html {
+    let has_run = experiment.history.is_none()
+        && experiment.search.as_ref().is_none_or(|search| search.finds);
+    if has_run || !attempt.coaching.why.is_empty() {
         return html! { <button class="btn" id="why" type="button" onclick={emits(act, Action::Why)}>{ "Why?" }</button> };
     }
     let leave = act.reform(|_: MouseEvent| Action::Dock(Dock::Bar));

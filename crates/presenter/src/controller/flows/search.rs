@@ -79,7 +79,9 @@ impl Controller {
         let unseen = self.explore.asked.as_ref().filter(|asked| !asked.is_seen);
         let Some((found, _)) = unseen.and_then(Asked::found) else { return };
         let is_at_end = self.walkthrough.as_ref().is_some_and(Walkthrough::is_at_end);
-        if is_at_end && self.run.timeline.borrow().branch().journal == found {
+        let is_explained =
+            self.shows_rule() && self.story.as_ref().is_some_and(|story| story.journal == found);
+        if is_explained || (is_at_end && self.run.timeline.borrow().branch().journal == found) {
             self.note_seen();
         }
     }

@@ -106,9 +106,8 @@ impl Controller {
 
         let since_us = self.run.opened_us();
         let conditions = &attempt.goal(experiment).steps;
-        let is_reached = |other: &Timeline| {
-            attempt.goal(experiment).progress(other, since_us).reached_us.is_some()
-        };
+        let is_reached =
+            |other: &Timeline| attempt.objective.standing(other, since_us).reached_us.is_some();
         let last = conditions.iter().rfind(|one| Condition::of(one).deed().is_none());
         let finding = match last.or(conditions.last()).filter(|_| !self.is_search_reached()) {
             Some(last) => Finding::of_event(last, (since_us, reached_us), Some(&is_reached), &run)?,
@@ -122,12 +121,14 @@ impl Controller {
     }
 
     fn case<'a>(&'a self, finding: Finding<'a>, authored: Option<Authored<'a>>) -> Case<'a> {
+        let branch = self.run.timeline.borrow().branch().id;
+        let found = self.story.as_ref().filter(|story| story.branch <= branch);
         let is_open = self.attempt.as_ref().is_some_and(|attempt| !attempt.is_reached());
         Case {
             run: &self.run,
             finding,
             authored,
-            given: self.story.as_ref().map_or(&self.run.scenario.journal, |story| &story.journal),
+            given: found.map_or(&self.run.scenario.journal, |story| &story.journal),
             has_amounts: self.showing.flows || Layout::is_crowd(self.run.scenario.nodes),
             hides_cure: (is_open && !self.is_search_reached()) || self.beat().is_some(),
         }

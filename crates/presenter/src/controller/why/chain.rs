@@ -5,6 +5,8 @@ use super::mattered::Mattered;
 use super::moves::Move;
 use super::past::{Happening, Past, gist};
 use super::weights::{FULL, follow, interest, is_routine, spread};
+use super::words::answer;
+use crate::controller::deed_words::request;
 use engine::sim::{Choice, Flight, Status};
 
 /// Scores are an event's weight times its interest. Below this one, it is not worth a stop.
@@ -142,8 +144,8 @@ impl<'a> Inquiry<'a> {
         let end_step = end.map_or(past.all.len() as u64, |end| end.event.step);
         let rival = end.and_then(|end| self.rival(end));
         let weights = self.weights(rival);
-        let request = self.finding.request_step(past).map(|step| past.at(step));
-        let subject = request.or(self.role_change()).or(rival).filter(|one| !one.is_start());
+        let asking = self.finding.request_step(past).map(|step| past.at(step));
+        let subject = asking.or(self.role_change()).or(rival).filter(|one| !one.is_start());
 
         let mut all = Vec::from_iter(subject.map(|one| (SCORE_SUBJECT, Link::Event(one))));
         all.extend(
@@ -177,6 +179,8 @@ impl<'a> Inquiry<'a> {
     fn events(&self, weights: &[u32]) -> Vec<(u32, Link<'a>)> {
         let end = self.end();
         let sending = end.and_then(Happening::delivered).map(|flight| flight.cause);
+        let forgotten: Vec<u64> =
+            self.needed().filter_map(|one| self.last_change_before(one)).collect();
         let first_needed = self.needed().next().map_or(0, |one| one.step);
 
         let mut all = Vec::new();
@@ -189,6 +193,7 @@ impl<'a> Inquiry<'a> {
                 _ if is_fault => continue,
                 _ if self.landmarks.contains(&step) => plain + SCORE_PREMISE,
                 _ if self.is_amount => continue,
+                _ if forgotten.contains(&step) => plain + SCORE_PREMISE,
                 _ if sending == Some(step) => plain + SCORE_PREMISE / 2,
                 _ if end.is_some_and(|end| end.shape == one.shape) => plain / 3,
                 _ if step < first_needed => plain / 2,
@@ -197,6 +202,18 @@ impl<'a> Inquiry<'a> {
             all.push((score, Link::Event(one)));
         }
         all
+    }
+
+    /// For a restart, the step of the node's last change before its crash, which it may have forgotten.
+    fn last_change_before(&self, restart: &Move) -> Option<u64> {
+        let node = restart.nodes.first().filter(|_| restart.deed == "restart")?;
+        let is_change = |one: &Happening| {
+            one.event.step < restart.step
+                && one.changes_state
+                && one.event.role.is_some()
+                && !one.is_start()
+        };
+        Some(self.past.last_at(*node, &is_change)?.event.step)
     }
 
     fn weights(&self, rival: Option<&Happening>) -> Vec<u32> {
@@ -236,14 +253,25 @@ impl<'a> Inquiry<'a> {
         let likeness = |one: &&Happening| {
             let name = one.event.actor.map(|node| past.world().names().full(node));
             let is_named = name.is_some_and(|name| self.finding.says.contains(&name[1..]));
-            let said = one.event.said.join(" ");
+            let mut said = one.event.said.join(" ");
+            if let Some(number) = one.answered {
+                let operation = &past.world().operations()[number];
+                said += &format!(
+                    " {} {}",
+                    request(&operation.call, past.world()),
+                    answer(operation, false, past.world())
+                );
+            }
             let shared = wanted.iter().filter(|word| said.split(is_gap).any(|own| own == **word));
             shared.count() + usize::from(is_named)
         };
 
-        let own = gist(&end.event)?;
-        let earlier = past.all[..end.event.step as usize].iter();
-        earlier.filter(|one| gist(&one.event).as_ref() == Some(&own)).max_by_key(likeness)
+        let own = gist(&end.event);
+        let is_alike = |one: &&Happening| match own {
+            Some(_) => gist(&one.event) == own,
+            None => past.is_script && end.answered.is_some() && one.answered.is_some(),
+        };
+        past.all[..end.event.step as usize].iter().filter(is_alike).max_by_key(likeness)
     }
 
     /// The lost message that weighs most, with its sending. Losses to a fault that didn't matter don't count.
@@ -291,7 +319,12 @@ impl<'a> Inquiry<'a> {
             let mut values = label.split(|sign: char| !sign.is_ascii_digit());
             values.any(|value| value.len() > 1 && self.finding.says.contains(value))
         };
-        let score = |flight: &Flight| if is_named(flight) { SCORE_CAUSE } else { score(flight) };
+        let score = |flight: &Flight| match past.timeline.clock().is_manual() {
+            // Where steps are chosen by hand, most messages are left waiting.
+            true => score(flight) / 3,
+            false if is_named(flight) => SCORE_CAUSE,
+            false => score(flight),
+        };
 
         let mut all = Vec::new();
         let causes = std::iter::successors(Some(end), |one| Some(past.at(one.delivered()?.cause)));
@@ -299,6 +332,7 @@ impl<'a> Inquiry<'a> {
             let step = one.event.step;
             let is_overtaken = |flight: &&Flight| {
                 Some(flight.id.to) == one.event.actor
+                    && flight.id.from != flight.id.to
                     && flight.cause < one.delivered().map_or(step, |own| own.cause)
                     && flight.sent_us < one.event.time_us
                     && one.delivered().is_none_or(|own| past.kind(own) != past.kind(flight))

@@ -181,8 +181,10 @@ impl<'a> Finding<'a> {
     /// The step of the request that it is about, if it is about one.
     pub fn request_step(&self, past: &Past) -> Option<u64> {
         let Kind::Answer { operation, .. } = &self.kind else { return None };
+        let Operation { id, node, call, .. } = operation.clone();
+        let request = Choice::Command { id, node, call };
         let asked = past.all.iter().find(|one| {
-            matches!(one.event.choice(), Some(Choice::Command { id, .. }) if *id == operation.id)
+            one.event.time_us == operation.invoked_us && one.event.choice() == Some(&request)
         });
         Some(asked?.event.step)
     }
@@ -235,7 +237,7 @@ impl<'a> Finding<'a> {
                 .then(|| "this promise is kept".to_owned()),
             Kind::Wait => other.why_waiting().is_none().then(|| "there is no such wait".to_owned()),
             Kind::Answer { operation, has_history } => {
-                let Some(there) = world.operations().iter().find(|one| one.id == operation.id)
+                let Some(there) = world.operations().iter().find(|one| is_same(one, operation))
                 else {
                     return Some("this request can't be made".to_owned());
                 };
@@ -254,6 +256,11 @@ impl<'a> Finding<'a> {
             }
         }
     }
+}
+
+/// Whether two runs' operations are one request. A link's journal may use an id twice.
+fn is_same(a: &Operation, b: &Operation) -> bool {
+    a.id == b.id && a.invoked_us == b.invoked_us && a.node == b.node && a.call == b.call
 }
 
 /// Bisects the run for the step that answered a request, and counts the steps including that one.

@@ -69,8 +69,9 @@ impl<'a> Mattered<'a> {
         self.idle.iter().any(|other| other.step == one.step)
     }
 
-    /// What a stop says of it; `None` if there was no move to leave out.
-    pub fn in_words(&self) -> Option<String> {
+    /// What a stop says of it; `None` if there was no move to leave out. In a run that `is_manual`, a replay
+    /// takes only the steps that are listed, and are still possible.
+    pub fn in_words(&self, is_manual: bool) -> Option<String> {
         // The reader's moves come first, and if one of them mattered, the scenario's go without saying.
         let is_readers = self.causes.first().is_some_and(|cause| cause.moves[0].is_readers);
         let mut causes: Vec<&Cause<'_>> = self.causes.iter().collect();
@@ -99,6 +100,9 @@ impl<'a> Mattered<'a> {
 
         let untried = self.untried.iter().filter(|one| one.is_readers || !is_readers).count();
         let limit = match (untried as u64, spared_us) {
+            (0, _) if is_manual && !sentences.is_empty() => {
+                " (Replayed with the same steps.)".to_owned()
+            }
             (0, None) => String::new(),
             (0, Some(until_us)) => format!(" (Replayed to {}.)", duration(until_us)),
             (untried, _) => format!(" The run is too long to test {}.", count(untried, "action")),

@@ -95,7 +95,7 @@ impl Case<'_> {
         let asked = finding.request_step(&past).and_then(|step| past.at(step).entry);
         let others = moves.iter().filter(|one| asked.is_none_or(|at| !one.entries.contains(&at)));
         let mattered = Mattered::find(others.collect(), &mut replays);
-        let report = mattered.in_words();
+        let report = mattered.in_words(past.timeline.clock().is_manual());
 
         let mut stops = written.unwrap_or_else(|| {
             let inquiry = Inquiry {

@@ -157,7 +157,12 @@ fn sentence(one: &Move, past: &Past) -> String {
 
     capital(&match (one.deed, what) {
         ("partition", _) if one.nodes.len() < world.nodes().into() => {
-            format!("a partition cuts {nodes} off.")
+            let before = one.step.checked_sub(1).and_then(|step| past.timeline.after(step));
+            if before.is_some_and(|before| !before.world().groups().is_empty()) {
+                format!("a new partition replaces the old one, and cuts {nodes} off.")
+            } else {
+                format!("a partition cuts {nodes} off.")
+            }
         }
         ("cut", _) => format!("{links} can no longer carry messages."),
         ("mend", _) => format!("{links} can carry messages again."),

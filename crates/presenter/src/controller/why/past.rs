@@ -48,6 +48,8 @@ pub struct Past {
     pub timeline: Timeline,
     /// One for each step.
     pub all: Vec<Happening>,
+    /// Whether the algorithm declares no facts, like a learner's script. Then its state tells what a step did.
+    pub is_script: bool,
     counts: SortedMap<u64, u32>,
 }
 
@@ -92,7 +94,8 @@ impl Past {
             all.push(one);
         }
         until.seek(&mut timeline).ok()?;
-        Some(Past { timeline, all, counts })
+        let is_script = run.setup().algorithm.facts().is_empty();
+        Some(Past { timeline, all, is_script, counts })
     }
 
     pub fn world(&self) -> &World {

@@ -9,7 +9,6 @@ use crate::action::Lit;
 use crate::controller::deed_words::request;
 use crate::controller::moment::Moment;
 use crate::controller::walkthrough::Stop;
-use crate::words::count;
 use engine::sim::{NodeId, capital};
 
 const AMOUNT: &str = "No single message explains this. It adds up over many.";
@@ -91,7 +90,7 @@ fn answered(one: &Happening, past: &Past) -> Option<String> {
     let world = past.world();
     let operation = &world.operations()[one.answered?];
     let asked = words::quoted(&capital(&request(&operation.call, world)));
-    let tells = one.event.cause.is_some() || world.algorithm().facts().is_empty();
+    let tells = one.event.cause.is_some() || past.is_script;
     tells.then(|| format!("{asked} {}.", words::answer(operation, false, world)))
 }
 
@@ -109,8 +108,10 @@ fn closing(inquiry: &Inquiry<'_>) -> Stop {
         let name = capital(&past.world().names().full(*node));
         let lost = past.since(end.event.step).iter().filter_map(Happening::lost);
         let missed = match lost.filter(|flight| flight.id.to == *node).count() {
-            0 => String::new(),
-            lost => format!(" It never gets {} sent to it.", count(lost as u64, "message")),
+            lost @ 2.. if end.event.role.is_some() => {
+                format!(" {lost} later messages to it are lost.")
+            }
+            _ => String::new(),
         };
         stop.means = format!("{name} {} from here on.{missed}", words::being(role));
     }

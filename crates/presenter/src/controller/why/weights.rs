@@ -68,7 +68,8 @@ pub fn follow(weights: &mut [u32], step: u64, weight: u32, past: &Past) {
 /// How much an event has to tell, from 0 for nothing.
 pub fn interest(one: &Happening, past: &Past) -> u32 {
     let signs = [
-        (one.changes_state, 2),
+        (one.changes_state && (past.is_script || !one.is_timer() || one.event.sent > 0), 2),
+        (one.changes_state && past.is_script, 3),
         (one.event.sent > 0, 1),
         (one.is_timer() && one.event.sent > 0, 1),
         (!one.event.said.is_empty(), 3),

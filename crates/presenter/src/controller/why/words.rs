@@ -125,18 +125,16 @@ pub fn news(one: &Happening, past: &Past) -> Option<String> {
 /// What reached a node, and what the node made of it. It leaves room for the words `beside` it.
 pub fn event_in_words(one: &Happening, past: &Past, beside: &str) -> String {
     let event = &one.event;
-    let chars_max = STOP_CHARS.saturating_sub(beside.len() * 2 / 3);
+    let chars_max = STOP_CHARS.saturating_sub(beside.len() / 2);
     let mut sentences = vec![occasion(one, past)];
     let room = chars_max.saturating_sub(sentences[0].len());
     sentences.extend(own_words(&event.said, room));
 
-    // A learner's script has no sentences for its steps, so its state has to tell them.
-    let is_script = past.world().algorithm().facts().is_empty();
-    if let Some(node) = event.actor.filter(|_| event.said.is_empty() || is_script)
+    if let Some(node) = event.actor.filter(|_| event.said.is_empty() || past.is_script)
         && let Some(after) = past.timeline.after(event.step)
     {
         let tells_state =
-            event.role.is_some() && !one.is_start() && (is_script || beside.is_empty());
+            event.role.is_some() && !one.is_start() && (past.is_script || beside.is_empty());
         let first = match event.rules.last() {
             Some(rule) if beside.is_empty() => Some(format!("follows the rule {}", quoted(rule))),
             _ => changes(node, &after).filter(|_| tells_state),
