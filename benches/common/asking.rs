@@ -36,6 +36,6 @@ pub fn playground() -> Controller {
 pub fn ask(page: &mut Controller) {
     page.handle(Input::Act(Action::Ask(Question::Role(NodeId(0)))));
     let stops = &page.why().expect("there is an answer").stops;
-    assert!(stops.iter().all(|stop| !stop.say.contains("too long")));
+    assert!(stops.iter().all(|stop| !stop.say.contains("long to test")));
     page.handle(Input::Act(Action::Walk(Walking::Leave)));
 }
