@@ -16,6 +16,21 @@ use serde::{Deserialize, Serialize};
 pub const VERSION: u32 = 1;
 /// What a file of progress calls itself.
 const KIND: &str = "faultline progress";
+/// Experiments that joined a core after its release, each with the beginning of its lesson's folder.
+const JOINED_CORES: [(&str, &str); 12] = [
+    ("01", "no-stale-read"),
+    ("02", "find-own-write"),
+    ("04", "keep-the-writes"),
+    ("06", "pay-once"),
+    ("08", "split-vote"),
+    ("10", "time-through-a-jump"),
+    ("11", "question-first"),
+    ("12", "charge-once"),
+    ("15", "counted-once"),
+    ("16", "count-once"),
+    ("17", "outvote"),
+    ("18", "hold-the-limit"),
+];
 
 /// What a reader has done in one lesson. Field names and the version are the format of what
 /// browsers keep.
@@ -34,6 +49,9 @@ pub struct Progress {
     /// What was done in the variants of its puzzle, by [`Record::key`].
     #[serde(default, skip_serializing_if = "SortedMap::is_empty")]
     pub puzzles: SortedMap<String, Record>,
+    /// Whether the first goal was reached after the experiments of `JOINED_CORES` had joined.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    has_grown_core: bool,
 }
 
 impl Default for Progress {
@@ -44,6 +62,7 @@ impl Default for Progress {
             bets: SortedMap::new(),
             answers: SortedMap::new(),
             puzzles: SortedMap::new(),
+            has_grown_core: false,
         }
     }
 }
@@ -54,9 +73,21 @@ impl Progress {
         (1..=VERSION).contains(&self.version)
     }
 
+    /// Notes that an experiment's goal was reached. Returns whether that is new.
+    pub fn reach(&mut self, id: &str) -> bool {
+        self.has_grown_core |= self.reached.is_empty();
+        self.reached.insert(id.to_owned(), true).is_none()
+    }
+
     /// Takes over what is new in another: of two bets or answers this one's stays, and of two scores the
     /// better. Returns how much that was.
     pub fn absorb(&mut self, other: Progress) -> usize {
+        if self.reached.is_empty() {
+            self.has_grown_core = other.has_grown_core;
+        } else if !other.reached.is_empty() {
+            self.has_grown_core &= other.has_grown_core;
+        }
+
         let records = other.puzzles.iter().filter(|(key, record)| {
             self.puzzles.get_or_insert_with((*key).clone(), Record::default).absorb(record)
         });
@@ -168,9 +199,19 @@ impl Outline {
         self.questions.iter().filter(|(id, right)| progress.answers.get(id) == Some(right)).count()
     }
 
-    /// Index of the first experiment that was not reached.
+    /// Whether every experiment is reached that the core had when the reader reached their first.
+    pub fn is_done(&self, progress: &Progress) -> bool {
+        let has_joined = |id: &str| {
+            JOINED_CORES.iter().any(|(start, joined)| self.slug.starts_with(start) && *joined == id)
+        };
+        self.experiments.iter().all(|(id, _)| {
+            progress.reached.contains_key(id) || (!progress.has_grown_core && has_joined(id))
+        })
+    }
+
+    /// Index of the first experiment that was not reached, unless the lesson is done.
     fn open(&self, progress: &Progress) -> Option<usize> {
-        self.reached(progress).position(|reached| !reached)
+        self.reached(progress).position(|reached| !reached).filter(|_| !self.is_done(progress))
     }
 }
 

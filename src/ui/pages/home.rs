@@ -123,8 +123,9 @@ impl Home {
             let progress = of(&outline.slug);
             let pips: Vec<bool> = outline.reached(&progress).collect();
             let count = pips.iter().filter(|reached| **reached).count();
-            show_lesson(outline, &pips, count);
-            done += usize::from(count == pips.len());
+            let is_done = outline.is_done(&progress);
+            show_lesson(outline, &pips, count, is_done);
+            done += usize::from(is_done);
             reached = (reached.0 + count, reached.1 + pips.len());
             right = (right.0 + outline.right(&progress), right.1 + outline.questions.len());
         }
@@ -161,7 +162,7 @@ impl Home {
             let own =
                 |link: &&Element| link.get_attribute("data-puzzle").as_ref() == Some(&outline.slug);
             let progress = all.get(&outline.slug).filter(|progress| !is_solved(progress))?;
-            let is_due = !progress.puzzles.is_empty() || outline.reached(progress).all(|is| is);
+            let is_due = !progress.puzzles.is_empty() || outline.is_done(progress);
             links.iter().find(own).filter(|_| is_due)
         };
         let open = self.outlines.iter().rev().find_map(link_of);
@@ -222,11 +223,11 @@ fn show_done((done, lessons): (usize, usize), all: &SortedMap<String, Progress>)
 }
 
 /// What was reached in a lesson, on the path and on the map.
-fn show_lesson(outline: &Outline, pips: &[bool], count: usize) {
+fn show_lesson(outline: &Outline, pips: &[bool], count: usize, is_done: bool) {
     let words = format!("{count} of {} experiments reached", pips.len());
     // Attribute names here are valid ones, so none of this can fail.
     for entry in page::all(&format!("li[data-lesson=\"{}\"]", outline.slug)) {
-        let _ = entry.toggle_attribute_with_force("data-done", count == pips.len());
+        let _ = entry.toggle_attribute_with_force("data-done", is_done);
     }
     if let Some(drawing) = find(&format!(".topic-progress[data-lesson=\"{}\"]", outline.slug)) {
         for (index, reached) in pips.iter().enumerate() {

@@ -287,7 +287,7 @@ impl Controller {
     }
 
     pub(crate) fn credit(&mut self, experiment: &Experiment) {
-        if self.progress.reached.insert(experiment.id.clone(), true).is_none() {
+        if self.progress.reach(&experiment.id) {
             self.effects.push(Effect::Save);
         }
     }
