@@ -1,7 +1,7 @@
 //! Every core has an experiment in which the reader applies a cure, and a fault fails against it.
 
 use super::cores::RELEASED;
-use super::{EVENTS_MAX, opened, outcome, shaped, solved};
+use super::{EVENTS_MAX, objective, opened, shaped, solved};
 use faultline::lessons::goal::{Condition, Goal, deed, occurrences};
 use faultline::lessons::progress::Progress;
 use faultline::lessons::source::shape::Shape;
@@ -56,7 +56,7 @@ fn check(lesson: &Lesson, shape: &Shape) -> Result<(), &'static str> {
         return Err("the fault does no harm without the cure");
     }
 
-    let mut steps = outcome(lesson, experiment).unwrap_or(&experiment.goal).steps.clone();
+    let mut steps = objective(lesson, experiment).outcomes()[0].steps.clone();
     steps.retain(|step| Condition::of(step).deed().is_none());
     let recovery = Goal { steps, params: Vec::new() };
     let is_prevented = occurrences(harm, &cured, 0).is_empty();
