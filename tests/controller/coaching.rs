@@ -132,11 +132,10 @@ fn every_decision_comes_up_before_the_node_acts_and_the_solution_plays_through_i
         assert!(page.steps() == step && !page.look.playing && !attempt(page).is_reached());
         assert!(page.look.selected.is_some(), "{}", experiment.id);
         assert_eq!(page.run.timeline.borrow().end().0, step, "{}", experiment.id);
-        let wrong = u8::from(taken == 0);
-        page.act(Action::Decide(Some(wrong)));
+        page.act(Action::Decide(Some(taken)));
         assert_eq!(
             (page.steps(), page.decision().unwrap().phase),
-            (step + 1, Phase::Answered(wrong))
+            (step + 1, Phase::Answered(taken))
         );
         page.act(Action::Decide(None));
         assert!(page.decision().is_none());

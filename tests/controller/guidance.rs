@@ -37,7 +37,7 @@ pub fn follow(
         }
         match page.due() {
             _ if page.decision().is_some_and(|asked| asked.is_on_deed) => {
-                page.act(Action::Decide(Some(0)));
+                page.act(Action::Decide(page.decision().map(|asked| asked.taken)));
                 page.act(Action::Decide(None));
                 page.act(Action::Pause);
             }

@@ -97,3 +97,28 @@ fn the_promise_is_no_longer_red_once_service_is_restored() {
         );
     }
 }
+
+#[test]
+fn a_fix_is_green_only_if_no_run_is_known_to_beat_it() {
+    let mut beatable = 0;
+    for slug in OUTAGES.iter().map(|outage| outage.stop.slug) {
+        let mut page = Page::of(slug);
+        page.controller.is_still = true;
+        let ids = Vec::from_iter(page.beats().iter().map(|beat| beat.id.clone()));
+        for fix in ids.iter().filter(|id| id.starts_with("fix-")) {
+            let attack = fix.replacen("fix-", "attack-", 1);
+            let search = page.lesson.experiment(&attack).and_then(|one| one.search.as_ref());
+            let is_beaten = ids.contains(&attack) || search.is_some_and(|search| search.finds);
+            beatable += usize::from(is_beaten);
+
+            begin(&mut page, fix);
+            assert_eq!(page.beat().unwrap().verdict.contains("beats it"), is_beaten, "{fix}");
+            match page.verdict() {
+                Some(Verdict::Holds(_)) => assert!(!is_beaten, "{slug}: {fix}"),
+                Some(Verdict::Beatable(_)) => assert!(is_beaten, "{slug}: {fix}"),
+                _ => {}
+            }
+        }
+    }
+    assert!(beatable > 0);
+}

@@ -144,7 +144,7 @@ fn after_the_first_move_a_reader_who_lets_each_play_out_needs_play_only_for_a_ra
             let has_moved = page.run.timeline.borrow().journal().len() > given;
             match page.due() {
                 _ if page.decision().is_some() => {
-                    page.act(Action::Decide(Some(0)));
+                    page.act(Action::Decide(page.decision().map(|asked| asked.taken)));
                     page.act(Action::Decide(None));
                 }
                 _ if attempt(page).is_reached() => {

@@ -24,7 +24,7 @@ fn make_move(page: &mut Page) {
     }
     page.intervene(page.due().expect("a move is due"));
     if page.decision().is_some() {
-        page.act(Action::Decide(Some(0)));
+        page.act(Action::Decide(page.decision().map(|asked| asked.taken)));
     }
 }
 

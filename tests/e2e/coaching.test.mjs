@@ -18,7 +18,10 @@ readerTest('the reader decides as a voter, hears what the rule prevented, is sho
   await playUntil(page, 'the decision', () => isThere(control(page, 'Grant the vote')));
   await assertAccessible(page, '.task');
   await control(page, 'Grant the vote').click();
-  assert.match(await task(page).textContent(), /^Not quite\. The answer: Refuse\./);
+  assert.match(await task(page).textContent(), /^Your choice: Grant the vote\./);
+  assert.equal(await promise(page), 'broken');
+  await control(page, 'Back to my run').click();
+  assert.match(await task(page).textContent(), /^With your run's settings: Refuse\./);
   await assertFocused(page, 'after the decision');
   await control(page, 'Go on').click();
   assert.match(await task(page).textContent(), /^The rule held/);
@@ -26,6 +29,7 @@ readerTest('the reader decides as a voter, hears what the rule prevented, is sho
   await control(page, 'Show me').click();
   assert.match(await task(page).textContent(), /set “Voters compare logs” to off/);
   await card.getByRole('switch', { name: 'Voters compare logs' }).click();
+  await page.locator('.stage').getByRole('img', { name: 'Voters compare logs: off' }).waitFor();
   await playUntil(page, 'the next move', async () => /Your move/.test(await task(page).textContent()));
   assert.equal(await cue.count(), 0);
   await control(page, 'Show me').click();

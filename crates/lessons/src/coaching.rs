@@ -3,6 +3,7 @@
 
 use crate::goal::Goal;
 use crate::{BetOption, Caption};
+use engine::sim::CommandCall;
 use serde::{Deserialize, Serialize};
 
 /// What the page says around one experiment. The default guides every step, and explains nothing.
@@ -81,6 +82,25 @@ pub struct Decision {
     pub options: Vec<BetOption>,
     /// The node's reason.
     pub because: String,
+    /// For each option, how the node can be made to take it.
+    #[serde(default)]
+    pub alternatives: Vec<Option<Alternative>>,
+}
+
+/// How an option of a decision is played, in a run whose node would take another.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Alternative {
+    /// The params that are set just before the node acts, by index.
+    pub params: Vec<(u16, i64)>,
+    /// Whether they are set where the experiment opens instead, because the node reads them earlier.
+    pub is_early: bool,
+    /// A node, and what a second client asks it right afterward, if only that shows the consequence.
+    pub request: Option<(u16, CommandCall)>,
+    /// The condition at which the consequence shows.
+    pub until: String,
+    /// The consequence, with that event's values in braces.
+    pub say: String,
 }
 
 /// A stop of "Why?".

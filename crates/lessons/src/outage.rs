@@ -62,6 +62,9 @@ pub struct Beat {
     pub on_the_way: Option<String>,
     /// A word before its sentence: how the fix did.
     pub verdict: String,
+    /// If a run is known that beats its fix: the scenarios that have this fix.
+    #[serde(default)]
+    pub beatable: Vec<String>,
     /// The question and the options of the bet that is asked here.
     pub bet: Option<(String, Vec<String>)>,
     /// The right option, if the bet is settled here.

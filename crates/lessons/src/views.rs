@@ -63,6 +63,9 @@ pub struct View {
     pub lasts_us: Option<u64>,
     /// Whether the run is a steady flow, which goes on after an action.
     pub flows: bool,
+    /// The node through whose eyes the run is shown at first.
+    #[serde(default)]
+    pub eyes: Option<u16>,
 }
 
 impl Default for View {
@@ -79,6 +82,7 @@ impl Default for View {
             answers_bet: false,
             lasts_us: None,
             flows: false,
+            eyes: None,
         }
     }
 }

@@ -72,6 +72,8 @@ pub enum Action {
     SwapPicture,
     /// Show the network in place of a drawing that takes the whole stage, or the drawing again.
     Sight(Sight),
+    /// Show only what this node sees, or everything again.
+    Eyes(Option<NodeId>),
     /// Open or close the list of tools.
     Tools(bool),
     /// Open or leave the lab, which shows everything at once.
@@ -133,6 +135,40 @@ pub enum Question {
     Answer(usize),
     /// What a node is at present.
     Role(NodeId),
+}
+
+impl Action {
+    /// Whether it only moves through the run, or stops it.
+    pub(crate) fn is_about_time(&self) -> bool {
+        matches!(
+            self,
+            Action::Play
+                | Action::Pause
+                | Action::Interrupt
+                | Action::TogglePlay
+                | Action::NextMoment
+                | Action::PreviousMoment
+                | Action::Step
+                | Action::StepBack
+                | Action::SeekStep(_)
+                | Action::SeekTime(_)
+        )
+    }
+
+    /// Whether it neither changes the run nor shows more of it.
+    pub(crate) fn is_aside(&self) -> bool {
+        matches!(
+            self,
+            Action::Speed(_)
+                | Action::Point(_)
+                | Action::Select(_)
+                | Action::Menu(None)
+                | Action::Tools(_)
+                | Action::Dock(_)
+                | Action::Notice(_)
+                | Action::Answer(..)
+        )
+    }
 }
 
 /// What a reader asks of a walkthrough.

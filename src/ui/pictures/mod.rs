@@ -4,4 +4,5 @@ pub mod diagram;
 pub mod exhibits;
 pub mod fast_forward;
 pub mod history;
+pub mod outlook;
 pub mod stage;

@@ -5,7 +5,7 @@ use super::caption::{self, CaptionStripProps};
 use super::panels::PanelsProps;
 use super::start::HiddenBody;
 use super::transport;
-use super::{picture, split_view, tabs, task, title, walkthrough};
+use super::{eyes, picture, split_view, tabs, task, title, walkthrough};
 use crate::ui::widgets::markup::emits;
 use crate::ui::widgets::part::keyed;
 use crate::ui::widgets::svg::icon;
@@ -42,9 +42,12 @@ pub fn view(
 }
 
 fn body(state: &Controller, wires: &Wires, task: Option<&Html>) -> Html {
-    let (act, split) = (&wires.act, state.comparison.split(&state.run));
+    let act = &wires.act;
+    let shows_all = state.eyes().is_none();
+    let split = state.comparison.split(&state.run).filter(|_| shows_all);
     html! {
-        <div class="pg-body" id="pg-body" data-pair={split.is_some().then_some("")} data-tool={state.showing.tool().map(|_| "")}
+        <div class="pg-body" id="pg-body" data-pair={split.is_some().then_some("")} data-eyes={state.eyes().map(|_| "")}
+            data-tool={state.showing.tool().filter(|_| shows_all).map(|_| "")}
             data-tour={state.leader().map(|walk| if walk.is_why() { "why" } else { "" })}>
             { title::view(state, act) }
             { run(state, split, wires, task) }
@@ -60,6 +63,7 @@ fn dock(state: &Controller, act: &Callback<Action>) -> Html {
     };
     let words = match &state.run.said {
         _ if is_open => "Text".into(),
+        _ if let Some(seen) = state.eyes() => seen.thought.clone().into(),
         Some(said) => AttrValue::from(Rc::clone(&said.text)),
         None => "The playground: break a real cluster".into(),
     };
@@ -102,6 +106,10 @@ fn run(state: &Controller, split: Option<SplitView>, wires: &Wires, task: Option
     if let Some(opening) = &state.run.opening {
         let percent = opening.percent(&state.run.timeline.borrow());
         return html! { <p class="pg-wait" role="status">{ format!("Replaying the run: {percent}%") }</p> };
+    }
+    if let Some(seen) = state.eyes() {
+        let notice = state.notice.as_ref().map(|words| notice(words, &wires.act));
+        return eyes::view(state, seen, notice, &wires.act);
     }
     let (run, look, act) = (state.run.handle(), state.look, &wires.act);
     let panels = panels(state, split.as_ref(), wires);

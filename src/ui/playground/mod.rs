@@ -5,8 +5,10 @@ pub mod banner;
 mod bets;
 pub mod caption;
 pub mod card;
+mod decision;
 pub mod dropped;
 pub mod embed;
+mod eyes;
 mod frame;
 mod keys;
 mod outage;
@@ -181,7 +183,7 @@ impl Component for Playground {
             _ => controller.is_still = page::reduced_motion(),
         }
         let effects = controller.handle(input);
-        if !controller.shows_rule() {
+        if !controller.shows_rule() && !controller.is_trying() {
             self.embed.follow(controller);
             assigned::observer().inspect(|observer| observer.playground(controller));
         }

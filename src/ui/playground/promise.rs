@@ -13,6 +13,7 @@ pub fn view(verdict: &Option<Verdict>) -> Html {
     let (state, sign, label, words) = match verdict {
         Some(Verdict::Holds(words)) => ("holds", "#i-check", "So far: ", words.as_str()),
         Some(Verdict::Waiting(words, _)) => ("waiting", "#i-clock", "So far: ", words.as_str()),
+        Some(Verdict::Beatable(words)) => ("beatable", "#i-warn", "So far: ", words.as_str()),
         Some(Verdict::Broken(words)) => ("broken", "#i-warn", "Broken: ", words.as_str()),
         Some(Verdict::Earlier(words)) => ("off", "#i-hint", "Earlier: ", words.as_str()),
         Some(Verdict::Stuck(words)) => ("broken", "#i-warn", "Stuck: ", words.as_str()),
@@ -25,6 +26,7 @@ pub fn view(verdict: &Option<Verdict>) -> Html {
         Some(Verdict::Harm(_, reason)) => {
             Some(("promise-off", format!("No guarantee, because {reason}")))
         }
+        Some(Verdict::Beatable(_)) => Some(("promise-why", "This fix can be beaten".to_owned())),
         _ => None,
     };
     html! {

@@ -10,7 +10,6 @@ use crate::sim::{Choice, Intervention, Names, NodeId, Timeline, capital};
 use crate::ui::widgets::markup::emits;
 use presenter::action::{Action, Cue, Dock, Exploring, Tab};
 use presenter::controller::Controller;
-use presenter::controller::decision::{Deciding, Phase};
 use presenter::controller::experiment::{Attempt, Trial};
 use presenter::controller::outline::Hint;
 use presenter::controller::search::Asked;
@@ -57,7 +56,7 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
     let is_guided = attempt.is_guided(&state.run.timeline.borrow());
     let mut task = match (&experiment.bet, state.decision()) {
         (Some(bet), _) if state.waits_for_bet(experiment) => ask(experiment, bet, act),
-        (_, Some(decision)) => decide(decision, &state.run.timeline.borrow(), act),
+        (_, Some(decision)) => super::decision::task(state, decision, act),
         _ if experiment.search.is_some() => search(state, experiment, attempt, act),
         _ if attempt.is_reached() => reached(state, experiment, attempt, act),
         _ if attempt.is_shown => Task::new("step", "The solution", step_label(experiment, attempt)),
@@ -94,33 +93,6 @@ fn ask(experiment: &Experiment, bet: &Bet, act: &Callback<Action>) -> Task {
         .map(|(index, option)| button("btn", &option.text, Action::Bet(id.clone(), index), act));
     let buttons = html! { <>{ for options }{ button("btn btn-quiet", "No bet", Action::SkipBet(id.clone()), act) }</> };
     Task { buttons, ..Task::new("bet", "Your bet", capital(&bet.question)) }
-}
-
-fn decide(decision: &Deciding, timeline: &Timeline, act: &Callback<Action>) -> Task {
-    let Phase::Answered(picked) = decision.phase else {
-        let options = (0u8..).zip(&decision.options);
-        let buttons =
-            options.map(|(index, text)| button("btn", text, Action::Decide(Some(index)), act));
-        // The question counts this message, and the picture does not yet.
-        let world = timeline.clock().world();
-        let arriving = decision.message.and_then(|id| world.flight(id)).map(|flight| {
-            let label = world.names().within(&world.algorithm().label(&*flight.payload));
-            let from = world.names().full(flight.id.from);
-            format!("(\u{201c}{label}\u{201d} from {from} is just arriving.)")
-        });
-        return Task {
-            how: arriving.unwrap_or_default(),
-            buttons: buttons.collect(),
-            ..Task::new("bet", "You decide", &decision.question)
-        };
-    };
-    let label = if picked == decision.taken { "Right:" } else { "Not quite. The answer:" };
-    let taken = decision.options.get(usize::from(decision.taken));
-    Task {
-        how: decision.because.clone(),
-        buttons: html! { <button class="btn btn-main" id="go-on" type="button" onclick={emits(act, Action::Decide(None))}>{ "Go on" }</button> },
-        ..Task::new("decided", label, taken.map(|taken| sentence(taken)).unwrap_or_default())
-    }
 }
 
 /// The goal of an experiment whose moves the reader is to find, and what has come of their last try.

@@ -23,6 +23,7 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Html {
     // Build the link on click, since the position changes every frame.
     let leave = Callback::from(move |event: MouseEvent| link_to_now(&here, &event));
     let has_text = !state.lesson.scenarios.is_empty();
+    let shows_all = state.eyes().is_none();
     html! {
         <div class="pg-title">
             <label class="sr-only" for="algorithm">{ "Algorithm" }</label>
@@ -31,9 +32,9 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Html {
                     <option value={index.to_string()} selected={index == run.scenario.algorithm}>{ entry.name }</option>
                 }) }
             </select>
-            <span class="pg-scenario">{ AttrValue::from(Rc::clone(&state.run.title)) }</span>
-            if state.terms().is_none() { { rules_off(state, act) } }
-            if run.timeline().clock().is_manual() && state.story().is_none() {
+            <span class="pg-scenario">if shows_all { { AttrValue::from(Rc::clone(&state.run.title)) } }</span>
+            if shows_all && state.terms().is_none() { { rules_off(state, act) } }
+            if shows_all && run.timeline().clock().is_manual() && state.story().is_none() {
                 <button class="btn btn-quiet pg-manual" type="button" aria-disabled={run.locks(&Intervention::Manual(false)).map(|_| "true")}
                     onclick={emits(act, Action::Do(Intervention::Manual(false)))}>
                     { "Let the clock deliver" }

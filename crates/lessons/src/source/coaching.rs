@@ -4,8 +4,8 @@
 use super::fields::{Fields, Value};
 use super::mistake::{Mistake, Mistakes, unknown};
 use super::objective;
-use super::script::Script;
-use crate::coaching::{Coaching, Decision, Rule, Stop};
+use super::script::{self, Script};
+use crate::coaching::{Alternative, Coaching, Decision, Rule, Stop};
 use crate::goal::{Condition, Goal, unknown_condition};
 use crate::history::HistoryGoal;
 use crate::{BetOption, Caption};
@@ -167,10 +167,12 @@ impl Reader<'_> {
         let list = fields.need("options", example)?;
         let too_few = list.mistake("a decision has two options or more, and one of them a `when`.");
         let mut options = Vec::new();
+        let mut alternatives = Vec::new();
         for option in list.list("a list of options")? {
             let mut option = option.table("an option")?;
             let text = option.need_text("text", "\"Refuse\"")?;
             let when = option.take("when").map(|when| self.condition(when)).transpose()?;
+            alternatives.push(self.alternative(&mut option)?);
             option.finish(self.mistakes);
             let when = Goal { steps: when.into_iter().collect(), params: Vec::new() };
             options.push(BetOption { text, when });
@@ -179,7 +181,23 @@ impl Reader<'_> {
             return Err(too_few);
         }
         fields.finish(self.mistakes);
-        Ok(Decision { node, after, question, options, because })
+        Ok(Decision { node, after, question, options, because, alternatives })
+    }
+
+    fn alternative(&mut self, option: &mut Fields<'_>) -> Result<Option<Alternative>, Mistake> {
+        let Some(settings) = option.table("set", "settings")? else { return Ok(None) };
+        let params = script::params(self.start.entry, settings, self.mistakes);
+        let is_early = option.switch("early")? == Some(true);
+        let until = self.condition(option.need("until", "\"lost-update\"")?)?;
+        let say = sentence(option, "say")?;
+
+        let mut request = None;
+        if let Some(mut fields) = option.table("request", "a request")? {
+            let node = self.node(&fields.need("node", "1")?)?;
+            request = Some((node, script::call(self.start.entry, &mut fields)?));
+            fields.finish(self.mistakes);
+        }
+        Ok(Some(Alternative { params, is_early, request, until, say }))
     }
 }
 

@@ -241,6 +241,15 @@ pub(super) fn change(
             *flag = value.as_bool().ok_or_else(|| value.mistake("expected true or false."))?;
         }
     }
+    if let Some(value) = table.take("eyes") {
+        let node: u16 = value.number("a node")?;
+        if node >= run.nodes {
+            return Err(
+                value.mistake(format!("expected a node below {}, found {node}.", run.nodes))
+            );
+        }
+        view.eyes = Some(node);
+    }
     if let Some(value) = table.take("lasts") {
         view.lasts_us = Some(value.duration_us()?);
     }

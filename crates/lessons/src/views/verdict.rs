@@ -22,13 +22,15 @@ pub enum Verdict {
     Harm(String, &'static str),
     /// Which job is overdue, with no fault or reason to excuse it.
     Stuck(String),
+    /// What has been true so far, under a fix that another fault is known to beat.
+    Beatable(String),
 }
 
 impl Verdict {
     /// One of the picture's four states: `holds`, `waiting`, `broken`, or `not promised`.
     pub fn state(&self) -> &'static str {
         match self {
-            Verdict::Holds(_) => "holds",
+            Verdict::Holds(_) | Verdict::Beatable(_) => "holds",
             Verdict::Waiting(..) => "waiting",
             Verdict::Broken(_) | Verdict::Earlier(_) | Verdict::Stuck(_) => "broken",
             Verdict::NotPromised(_) | Verdict::Harm(..) => "not promised",
@@ -39,6 +41,7 @@ impl Verdict {
     pub fn why(&self) -> String {
         match self {
             Verdict::Holds(words)
+            | Verdict::Beatable(words)
             | Verdict::Waiting(_, words)
             | Verdict::Broken(words)
             | Verdict::Earlier(words)

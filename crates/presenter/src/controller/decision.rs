@@ -1,6 +1,8 @@
 //! A choice that the reader makes in a node's place, before the run shows what the node does.
 
+use super::alternative::Rehearsed;
 use super::moment::{Moment, filled};
+use super::open_run::OpenRun;
 use engine::sim::{Choice, MessageId, NodeId, Timeline};
 use lessons::coaching::Decision;
 use lessons::goal::{Occurrence, occurrences};
@@ -10,6 +12,8 @@ use lessons::goal::{Occurrence, occurrences};
 pub enum Phase {
     /// The run waits just before the node acts.
     Asked,
+    /// A copy of the run plays this option, which the node does not take by itself.
+    Trying(u8),
     /// The reader has picked this option, and the node has acted.
     Answered(u8),
     /// The experiment has gone on.
@@ -38,6 +42,8 @@ pub struct Deciding {
     pub before: Moment,
     /// Right after.
     pub after: Moment,
+    /// For each option that can be played in place of the node's own, the run that does so.
+    pub(crate) others: Vec<Option<Rehearsed>>,
 }
 
 impl Deciding {
@@ -74,6 +80,30 @@ impl Deciding {
             is_on_deed: step.is_some_and(|step| step.by_hand),
             before: Moment { time_us: event.time_us.saturating_sub(1), steps: event.step },
             after: Moment::after(&event),
+            others: Vec::new(),
         })
+    }
+
+    /// Tries the other options on a run that waits just before the node acts, and completes the question.
+    pub(crate) fn rehearse(&mut self, decision: &Decision, run: &OpenRun) {
+        for (option, choice) in (0u8..).zip(&decision.alternatives) {
+            let choice = choice.as_ref().filter(|_| option != self.taken);
+            self.others.push(choice.and_then(|choice| Rehearsed::of(choice, run)));
+        }
+
+        if !self.question.ends_with('?') {
+            let ask = if self.is_readers() { " What should it do?" } else { " What will it do?" };
+            self.question.push_str(ask);
+        }
+    }
+
+    /// Whether a copy of the run shows what follows from this option.
+    pub fn can_play(&self, option: u8) -> bool {
+        self.others.get(usize::from(option)).is_some_and(Option::is_some)
+    }
+
+    /// Whether the node does whatever the reader picks. Otherwise the reader only predicts.
+    pub fn is_readers(&self) -> bool {
+        self.others.iter().flatten().count() + 1 == self.options.len()
     }
 }

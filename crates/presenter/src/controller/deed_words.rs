@@ -55,7 +55,7 @@ fn other(choice: &Choice, timeline: &Timeline) -> String {
             }
         }
         Choice::Command { node, call, .. } => {
-            format!("{} is asked: {}", world.names().full(*node), request(call, world))
+            format!("at {}: {}", world.names().full(*node), as_in_menu(call, world))
         }
         Choice::Partition(_) => "the network is partitioned".to_owned(),
         Choice::Fire(timer) => {
@@ -81,6 +81,27 @@ pub fn request(call: &CommandCall, world: &World) -> String {
             let named: Vec<String> =
                 named.map(|((name, _), value)| format!("{name}: {value}")).collect();
             format!("{verb} ({})", named.join(", "))
+        }
+    }
+}
+
+/// A request in the words of its menu entry: "take a snapshot", "pay another node (to: 2, amount: 40)".
+fn as_in_menu(call: &CommandCall, world: &World) -> String {
+    let commands = world.algorithm().commands();
+    let Some(spec) = commands.get(usize::from(call.command)) else { return String::new() };
+    let mut label = spec.label.to_owned();
+    if let Some(initial) = label.get_mut(..1) {
+        initial.make_ascii_lowercase();
+    }
+
+    match (spec.arguments, &call.arguments[..]) {
+        (_, []) => label,
+        ([("value", _)], _) => request(call, world),
+        (_, [Argument::Text(text)]) => format!("{label} (\u{201c}{text}\u{201d})"),
+        (names, values) => {
+            let named =
+                names.iter().zip(values).map(|((name, _), value)| format!("{name}: {value}"));
+            format!("{label} ({})", Vec::from_iter(named).join(", "))
         }
     }
 }

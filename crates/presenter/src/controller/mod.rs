@@ -2,6 +2,7 @@
 //! come out. Each part keeps its own state and knows nothing of the controller; `flows` ties them together.
 
 pub mod account;
+mod alternative;
 pub mod caption;
 mod challenge;
 pub mod comparison;
@@ -38,6 +39,7 @@ use director::Director;
 use engine::sim::Error;
 use experiment::{Attempt, Cause};
 use flows::directing::Impulse;
+use flows::eyes::Eyes;
 use lessons::objective::Objective;
 use lessons::progress::Progress;
 use lessons::views::Views;
@@ -106,6 +108,7 @@ pub struct Controller {
     objectives: Vec<Rc<Objective>>,
     views: Rc<Views>,
     director: Director,
+    eyes: Option<Eyes>,
     impulse: Impulse,
     story: Option<Rc<Story>>,
     once_open: OnceOpen,
@@ -153,6 +156,7 @@ impl Controller {
             hosted: None,
             views,
             director: Director::default(),
+            eyes: None,
             impulse: Impulse::Play,
             story: None,
             once_open: OnceOpen::default(),
@@ -176,7 +180,7 @@ impl Controller {
             Input::Heard(Worker::Search, news, elapsed_ms) => self.hear_search(news, elapsed_ms),
             Input::Heard(Worker::Count, news, _) => self.hear_count(news),
         };
-        if let Err(sentence) = done {
+        if let Err(sentence) = done.and(self.follow_eyes()) {
             self.notice = Some(sentence);
         }
         self.follow_story();
@@ -231,6 +235,9 @@ impl Controller {
 
     /// What the picture says of the algorithm's promises.
     pub fn verdict(&self) -> Option<Verdict> {
+        if self.eyes.is_some() {
+            return None;
+        }
         let failing = self.hosted.as_ref().and_then(|hosted| hosted.promise.as_ref());
         let (main, timeline) =
             (failing.or(self.showing.promise.as_ref()), self.run.timeline.borrow());
@@ -242,6 +249,7 @@ impl Controller {
         let restored = || promise::restored(main?, &timeline, on_call?.reached.reached_us?);
         // The promise is about the run, and not about the reader's copy of its history.
         let verdict = earlier.or_else(restored).or_else(|| promise::verdict(main, &timeline));
+        let verdict = verdict.map(|verdict| self.qualified(verdict));
         // That something is not promised tells how a bet will end.
         let tells = matches!(verdict, Some(Verdict::NotPromised(_))) && self.is_bet_undecided();
         verdict.filter(|_| self.run.edited.is_none() && !tells && !self.is_secret())
@@ -254,13 +262,17 @@ impl Controller {
 
     /// Whether time in which nothing matters is being wound forward.
     pub fn is_winding(&self) -> bool {
-        self.look.playing && self.look.speed == SPEED_AUTO && self.director.is_winding()
+        self.look.playing
+            && self.look.speed == SPEED_AUTO
+            && self.director.is_winding()
+            && self.eyes.is_none()
     }
 
     /// The scrubber's scale. While the run is on its way to a key moment, it has room for that way.
     pub fn scale(&self) -> Scale {
         let timeline = self.run.timeline.borrow();
-        let end_us = timeline.end().1.max(self.director.heading_us(&timeline).unwrap_or(0));
+        let heading_us = self.director.heading_us(&timeline).filter(|_| self.eyes.is_none());
+        let end_us = timeline.end().1.max(heading_us.unwrap_or(0));
         Scale::new(self.key_moments().iter().map(|moment| moment.said.time_us), end_us)
     }
 
@@ -314,6 +326,8 @@ impl Controller {
     }
 
     fn act(&mut self, action: Action) -> Done {
+        let action = self.adapt_to_eyes(action)?;
+        let action = self.adapt_to_copy(action)?;
         if !matches!(action, Action::Point(_)) {
             self.showing.is_listing = false;
             if !std::mem::replace(&mut self.is_visited, true) {
@@ -391,6 +405,7 @@ impl Controller {
             Action::CloseTab => self.close_tool(),
             Action::SwapPicture => self.look.tab = self.showing.swap(),
             Action::Sight(sight) => self.look.sight = sight,
+            Action::Eyes(node) => self.switch_eyes(node),
             Action::Tools(is_open) => self.showing.is_listing = is_open,
             Action::Lab(is_lab) => {
                 self.set_lab(is_lab);

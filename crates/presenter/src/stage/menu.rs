@@ -362,6 +362,7 @@ fn node_entries(menu: &mut Content, world: &World, id: NodeId) {
                 .ranked("partition", Rank::Common),
         );
     }
+    menu.add(entry("eye", "See what it sees", Does::Ask(vec![Action::Eyes(Some(id))])));
     if !Layout::is_crowd(world.nodes()) {
         menu.add(entry("next", "Move\u{2026}", Does::Page(PAGE_PLACE)).ranked("", Rank::Rare));
     }

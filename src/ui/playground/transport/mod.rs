@@ -12,6 +12,7 @@ use presenter::controller::Controller;
 use presenter::run::Run;
 use presenter::scrubber::POSITIONS;
 use presenter::time::format_time;
+use presenter::words::signed_time;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
@@ -25,6 +26,7 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Html {
         run: state.run.handle().at_step(),
         speed: state.look.speed,
         marks_harm,
+        shows_all: state.eyes().is_none(),
         act: act.clone(),
     };
     html! {
@@ -66,6 +68,9 @@ fn key(
 
 /// The clock, and under it what time is doing.
 fn readout(state: &Controller) -> Html {
+    if let Some(seen) = state.eyes() {
+        return html! { <p class="readout" data-pace="own"><b class="num">{ signed_time(seen.clock_us) }</b><i>{ "its clock" }</i></p> };
+    }
     let timeline = state.run.timeline.borrow();
     let steps = match (timeline.step_count(), timeline.end().0) {
         (steps, end) if steps < end => format!("step {} of {}", thousands(steps), thousands(end)),
@@ -91,10 +96,13 @@ fn scrubber(state: &Controller, act: &Callback<Action>) -> Html {
     let timeline = state.run.timeline.borrow();
     let now_us = timeline.now_us();
     let (end_steps, end_us) = timeline.end();
-    let words = format!("{}, step {} of {end_steps}", format_time(now_us), timeline.step_count());
+    let words = match state.eyes() {
+        Some(seen) => signed_time(seen.clock_us),
+        None => format!("{}, step {} of {end_steps}", format_time(now_us), timeline.step_count()),
+    };
 
     let scale = state.scale();
-    let marks = marks::of(state, &scale);
+    let marks = if state.eyes().is_some() { Vec::new() } else { marks::of(state, &scale) };
     let position = scale.position(now_us);
     // Every seek renders the transport again, so a thumb dragged past the end snaps back.
     let oninput = act.reform(move |event: InputEvent| {
@@ -135,6 +143,8 @@ struct ChoicesProps {
     speed: u8,
     /// Whether the scrubber has a key moment for a violation. One before the opening has none.
     marks_harm: bool,
+    /// False in a node's view.
+    shows_all: bool,
     act: Callback<Action>,
 }
 
@@ -143,8 +153,8 @@ fn choices(props: &ChoicesProps) -> Html {
     let timeline = props.run.timeline();
     let first_broken =
         timeline.record().violations.iter().map(|violation| violation.step + 1).min();
-    let first_broken =
-        first_broken.filter(|step| !props.marks_harm && *step != timeline.step_count());
+    let first_broken = first_broken
+        .filter(|step| props.shows_all && !props.marks_harm && *step != timeline.step_count());
     let onchange = props.act.reform(|event: Event| {
         Action::Speed(
             event.target_unchecked_into::<HtmlSelectElement>().value().parse().unwrap_or(0),
@@ -157,7 +167,7 @@ fn choices(props: &ChoicesProps) -> Html {
                     { icon("#i-warn") }<span class="key-word">{ "First violation" }</span>
                 </button>
             }
-            if timeline.branches().len() > 1 {
+            if props.shows_all && timeline.branches().len() > 1 {
                 { branches::menu(&timeline, &props.act) }
             }
             <label class="sr-only" for="speed">{ "Speed" }</label>

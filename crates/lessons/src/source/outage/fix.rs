@@ -43,6 +43,14 @@ impl Fix {
     pub fn survives(&self) -> bool {
         self.attack.is_some()
     }
+
+    /// Whether it survives the outage's fault, and another is known to beat it.
+    pub fn is_beatable(&self) -> bool {
+        matches!(
+            self.attack,
+            Some(Attack::Search { finds: true, .. } | Attack::Trial { station: Some(_), .. })
+        )
+    }
 }
 
 /// How a fix that survives is tried with other faults.
@@ -127,8 +135,26 @@ pub fn read(
     let words = format!("<p>{}</p>{why}<p>{price}</p>{finding}", escape(&title));
     let block = writer.blocks.len();
     let fix = Fix { id, title, is_theirs, why, price, attack, finding, block, station, place };
+    if fix.is_beatable() {
+        mark_beatable(writer, &fix, offset)?;
+    }
     super::of(writer, offset)?.fixes.push(fix);
     Ok(Block::Prose(words))
+}
+
+/// Notes on the beat of the fix that was read last that it can be beaten.
+fn mark_beatable(writer: &mut Writer<'_>, fix: &Fix, offset: usize) -> Result<(), Mistake> {
+    let search =
+        writer.experiments.last().filter(|_| matches!(fix.attack, Some(Attack::Search { .. })));
+    let mut scenarios = Vec::from_iter(search.map(|search| search.scenario.clone()));
+    let stations = &mut super::of(writer, offset)?.stations[fix.station..];
+    scenarios.extend(stations.iter().map(|(found, _)| found.station.scenario.clone()));
+
+    if let Some((_, beat)) = stations.first_mut() {
+        beat.verdict = "It survives this fault, but another beats it.".to_owned();
+        beat.beatable = scenarios;
+    }
+    Ok(())
 }
 
 /// The deeds of a run, without changes of its settings.

@@ -61,7 +61,7 @@ impl Controller {
     }
 
     fn open_attempt(&self) -> Option<&Attempt> {
-        self.attempt.as_ref().filter(|attempt| !attempt.is_reached())
+        self.attempt.as_ref().filter(|attempt| !attempt.is_reached() && !self.is_trying())
     }
 
     /// Whether the point of the run is an amount, and no chain of events.
@@ -71,6 +71,9 @@ impl Controller {
 
     /// How far the run plays from here.
     pub(crate) fn extent(&self) -> Extent {
+        if let Some(tried) = self.tried() {
+            return Extent { limit_us: tried.end_us, rest: Rest::Never, stops_at_harm: false };
+        }
         if let Some(stop) = self.leader().and_then(Walkthrough::stop) {
             return Extent {
                 limit_us: stop.moment.time_us,
@@ -104,8 +107,8 @@ impl Controller {
                 .flatten()
                 .fold(own_limit_us, u64::min),
             rest,
-            // A puzzle has an ending of its own.
-            stops_at_harm: !is_on_the_way && deadline_us.is_none(),
+            // A puzzle has an ending of its own, and a node does not notice a broken promise.
+            stops_at_harm: !is_on_the_way && deadline_us.is_none() && self.eyes.is_none(),
         }
     }
 
@@ -172,6 +175,9 @@ impl Controller {
 
     /// How much of the run is to be shown, in virtual microseconds, and the time for that.
     fn schedule(&self) -> (Option<u64>, Budget) {
+        if let Some(tried) = self.tried() {
+            return (Some(tried.end_us.saturating_sub(self.run.now_us()).max(1)), STATION);
+        }
         let way_us =
             self.stops_us().and_then(|stops_us| stops_us.last()?.checked_sub(self.run.now_us()));
         let way_us = way_us.filter(|way_us| *way_us > 0);

@@ -1,13 +1,10 @@
 //! Setting up experiments, helping with them, and giving credit for their goals.
 
-use crate::action::{SPEED_AUTO, Selected};
-use crate::controller::decision::{Deciding, Phase};
+use crate::action::SPEED_AUTO;
 use crate::controller::experiment::{Attempt, Cause, Guide};
-use crate::controller::moment::Moment;
 use crate::controller::open_run::{OpenRun, lesson_scenario};
 use crate::controller::outline::Outline;
 use crate::controller::search::Explore;
-use engine::sim::Timeline;
 use lessons::coaching::Coaching;
 use lessons::objective::Objective;
 use lessons::route::{Next, Route};
@@ -156,50 +153,6 @@ impl Controller {
         Ok(())
     }
 
-    /// Takes the run back to just before a node's choice, the first time that it has been made.
-    fn ask_for_decision(&mut self) {
-        let attempt = self.attempt.as_ref().filter(|attempt| !attempt.is_shown);
-        let decision = attempt.and_then(|attempt| attempt.coaching.decision.as_ref());
-        let Some(decision) = decision.filter(|_| self.deciding.is_none()) else { return };
-        self.deciding = Deciding::find(decision, &self.run.timeline.borrow(), self.run.opened_us());
-        if let Some(Deciding { before, node, message, .. }) = self.deciding {
-            self.look.playing = false;
-            self.look.selected = message.map(Selected::Message).or(node.map(Selected::Node));
-            // Neither run can fail on a way that it has come.
-            let _ = self.run.change(|timeline| before.seek(timeline));
-            // The reader has not seen the rest of the frame, and it would tell the answer.
-            self.run.change(Timeline::forget_future);
-            self.director.drop_course();
-            let _ = self.comparison.follow(&self.run);
-        }
-    }
-
-    /// Shows what the node does once the reader has picked an option. Without one, the run goes on.
-    pub(crate) fn decide(&mut self, option: Option<u8>) -> Done {
-        let (Some(option), Some(&Deciding { after, node, .. })) = (option, self.decision()) else {
-            self.end_decision();
-            let waits = |attempt: &Attempt| {
-                attempt.is_reached() || attempt.due(&self.run.timeline.borrow()).is_some()
-            };
-            return if self.attempt.as_ref().is_none_or(waits) { Ok(()) } else { self.play() };
-        };
-        self.travel(|timeline| after.seek(timeline))?;
-        (self.look.selected, self.notice) = (node.map(Selected::Node), None);
-        self.deciding.iter_mut().for_each(|decision| decision.phase = Phase::Answered(option));
-        self.effects.push(Effect::Focus("go-on".to_owned()));
-        Ok(())
-    }
-
-    /// The moment after the reader's last deed, while a decision holds that deed back.
-    pub(crate) fn held_deed(&self) -> Option<Moment> {
-        let decision = self.decision()?;
-        (decision.phase == Phase::Asked && decision.is_on_deed).then_some(decision.after)
-    }
-
-    pub(crate) fn end_decision(&mut self) {
-        self.deciding.iter_mut().for_each(|decision| decision.phase = Phase::Over);
-    }
-
     /// A reader who goes ahead without a bet is shown the goal.
     pub(crate) fn pass_over_bet(&mut self) {
         if let Some((experiment, _)) = self.experiment().filter(|_| self.is_bet_open()) {
@@ -221,7 +174,7 @@ impl Controller {
     /// without one, all experiments of the open scenario are checked.
     pub(crate) fn watch_goals(&mut self, cause: Cause) {
         // A replay goes back in a run whose goal stays reached.
-        if self.why().is_some() {
+        if self.why().is_some() || self.is_trying() {
             return;
         }
         self.ask_for_decision();

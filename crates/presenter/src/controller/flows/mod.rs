@@ -1,8 +1,10 @@
 //! What the controller does when an action concerns several of its parts, by subject.
 
 mod comparing;
+mod deciding;
 pub(crate) mod directing;
 mod experiments;
+pub(crate) mod eyes;
 pub mod hosting;
 mod opening;
 mod outage;

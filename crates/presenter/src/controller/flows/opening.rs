@@ -5,6 +5,7 @@ use crate::controller::director::Director;
 use crate::controller::experiment::Cause;
 use crate::controller::flows::directing::Impulse;
 use crate::controller::open_run::OpenRun;
+use engine::sim::NodeId;
 use lessons::goal;
 use lessons::outage::PLAY;
 use lessons::views::View;
@@ -131,6 +132,7 @@ impl Controller {
         let Look { speed, tab, dock, .. } = self.look;
         self.look = Look { speed, tab, dock, ..Look::default() };
         self.run = run;
+        self.eyes = None;
         self.director = Director::default();
         self.impulse = Impulse::Play;
         (self.notice, self.attempt, self.story, self.once_open) = Default::default();
@@ -147,6 +149,7 @@ impl Controller {
         let view = view.unwrap_or(&usual);
         self.showing.adopt(view, &self.run.exhibits);
         self.look.sight = Sight::Idea;
+        self.look_through(view.eyes.map(NodeId));
         // In the lab, a tool stays open from run to run.
         if !self.showing.is_lab || matches!(self.look.tab, Tab::Exhibit(_) | Tab::Steps) {
             self.look.tab = self.showing.close();

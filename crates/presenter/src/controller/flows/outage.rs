@@ -1,7 +1,9 @@
 //! An outage's story and fixes, which are stations of its tour.
 
 use crate::action::{Action, Exploring};
+use lessons::goal::deed;
 use lessons::outage::{BET, Beat};
+use lessons::views::Verdict;
 
 use crate::controller::{Controller, Done, Effect};
 
@@ -29,6 +31,21 @@ impl Controller {
         let mut later = self.views.beats.iter().skip(self.last_station + 1);
         let is_known = later.any(|beat| self.progress.reached.contains_key(&beat.id));
         (!is_known && !self.progress.bets.contains_key(BET)).then_some(bet)
+    }
+
+    /// A fix that is known to be beatable is never green, for as long as the reader keeps its settings.
+    pub(crate) fn qualified(&self, verdict: Verdict) -> Verdict {
+        let mut beatable = self.beats().iter().flat_map(|beat| &beat.beatable);
+        let has_fix = beatable.any(|name| Some(name) == self.run.name.as_ref());
+        let is_changed = || {
+            self.run.timeline.borrow().journal().iter().any(|entry| {
+                deed(&entry.what) == "param" && !self.run.scenario.journal.contains(entry)
+            })
+        };
+        match verdict {
+            Verdict::Holds(words) if has_fix && !is_changed() => Verdict::Beatable(words),
+            verdict => verdict,
+        }
     }
 
     pub(crate) fn bet_on_story(&mut self, option: u8) -> Done {

@@ -7,8 +7,11 @@ use crate::controller::director::KeyMoment;
 use crate::controller::experiment::Cause;
 
 impl Controller {
-    /// The key moments of the run, as far as it has been played.
+    /// The key moments of the run, as far as it has been played. A node knows of none.
     pub fn key_moments(&self) -> &[KeyMoment] {
+        if self.eyes.is_some() {
+            return &[];
+        }
         self.director.moments(self.run.timeline.borrow().end().0)
     }
 

@@ -60,6 +60,8 @@ pub struct Picture {
     pub losses: Vec<LossPicture>,
     /// The count of all that never arrived, while routine ones are being lost.
     pub lost: Option<Tag>,
+    /// The setting that the reader has changed last.
+    pub setting: Option<Tag>,
     /// What clients have asked, and what they were told.
     pub calls: Vec<CallPicture>,
     /// The group of each node; empty when there is no partition.
@@ -128,6 +130,7 @@ pub fn paint(key: Key, timeline: &Timeline, before: Option<&Picture>) -> Picture
     let tags = tags::place_tags(&key.arranged, &scene, &links, &mut room);
     let calls = calls::paint_calls(&key, timeline, &mut room);
     let (losses, lost) = losses::paint_losses(&key, timeline, lanes.as_ref(), &mut room);
+    let setting = tags::setting(&key, timeline, &mut room);
 
     Picture {
         is_manual: timeline.clock().is_manual(),
@@ -135,6 +138,7 @@ pub fn paint(key: Key, timeline: &Timeline, before: Option<&Picture>) -> Picture
         links,
         losses,
         lost,
+        setting,
         calls,
         tags,
         room,

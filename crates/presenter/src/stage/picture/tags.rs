@@ -1,13 +1,14 @@
-//! Words that stand by themselves: harms, and the labels of regions and unusual links.
+//! Words that stand by themselves: harms, a changed setting, and the labels of regions and unusual links.
 
-use super::LinkPicture;
+use super::{Key, LinkPicture};
 use crate::stage::arrangement::Arrangement;
 use crate::stage::card::{text_width, wrapped};
 use crate::stage::geometry::{Area, Point};
 use crate::stage::room::{Room, Size};
 use crate::tone::tone_name;
 use engine::sim::scene::{Region, Scene};
-use engine::sim::{NodeId, Tone};
+use engine::sim::{Choice, Intervention, NodeId, Timeline, Tone};
+use scenario::export::value_in_words;
 
 /// How often the same note is shown. The style of the line says it for further links.
 const REPEATS_MAX: usize = 2;
@@ -77,6 +78,22 @@ pub(super) fn place_tags(
         }
     }
     tags
+}
+
+/// The setting that the reader has changed last, in the upper left corner if there is room.
+pub(super) fn setting(key: &Key, timeline: &Timeline, room: &mut Room) -> Option<Tag> {
+    let given = &key.run.scenario.journal;
+    let (index, value) = timeline.journal().iter().rev().find_map(|entry| match entry.what {
+        Intervention::Do(Choice::Param { index, value }) if !given.contains(entry) => {
+            Some((index, value))
+        }
+        _ => None,
+    })?;
+
+    let spec = timeline.setup().algorithm.params().get(usize::from(index))?;
+    let words = format!("{}: {}", spec.label, value_in_words(Some(spec), value));
+    let width = key.arranged.floor.right;
+    Tag::new("link-note", &words, width / 4.0, |size| room.take_near(Point::default(), size, width))
 }
 
 fn harm(arranged: &Arrangement, node: NodeId, words: &str, room: &mut Room) -> Option<Tag> {

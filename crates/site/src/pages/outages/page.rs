@@ -126,7 +126,7 @@ fn fix(fix: &Fix, written: &Written, found: Option<&Evidence>) -> Markup {
             details data-result {
                 summary { "Result and price" }
                 p {
-                    b class="fix-verdict" data-survives[fix.survives()] { (beat.verdict) } " "
+                    b class="fix-verdict" data-survives[fix.survives()] data-beatable[fix.is_beatable()] { (beat.verdict) } " "
                     span class="fix-whose" { @if fix.is_theirs { "A real measure, from the sources" } @else { "Our own suggestion" } }
                 }
                 (rendered(&fix.why))

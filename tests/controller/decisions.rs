@@ -1,0 +1,81 @@
+//! A decision is asked through the node's eyes, and the reader's choice is played on a copy of the run.
+
+use crate::coaching::{attempt, begin};
+use crate::every_lesson::{PATIENCE_MS, in_each_experiment};
+use crate::guidance::set_up;
+use crate::page::Page;
+use faultline::lessons::views::Verdict;
+use faultline::sim::{Choice, Intervention, NodeId};
+use presenter::action::Action;
+use presenter::controller::decision::Phase;
+
+fn go_to_decision(page: &mut Page) {
+    for _ in 0..20 {
+        match page.due() {
+            _ if page.decision().is_some() => return,
+            Some(what) => page.intervene(what),
+            None => _ = page.play(PATIENCE_MS),
+        }
+    }
+    panic!("the reader is never asked");
+}
+
+#[test]
+fn every_choice_with_a_setting_plays_to_its_consequence_and_every_other_is_a_prediction() {
+    in_each_experiment(|page, experiment| {
+        let Some(written) = page.coaching(&experiment.id).decision else { return Ok(()) };
+        set_up(page, experiment);
+        go_to_decision(page);
+        let asked = page.decision().unwrap();
+        let seen = page.eyes().ok_or("it is not asked through the node's eyes")?;
+        let has_settings = written.alternatives.iter().any(Option::is_some);
+        let ending = if has_settings { "What should it do?" } else { "What will it do?" };
+        let names_node = asked.question.to_lowercase().contains(&seen.name.to_lowercase());
+        if !asked.question.ends_with(ending) || !names_node {
+            return Err(format!("of {}, it asks: {}", seen.name, asked.question));
+        }
+
+        for option in Vec::from_iter((0..u8::MAX).filter(|option| asked.can_play(*option))) {
+            set_up(page, experiment);
+            go_to_decision(page);
+            let journal = page.run.timeline.borrow().branch().journal.clone();
+            page.act(Action::Decide(Some(option)));
+            page.watch(PATIENCE_MS, |_| false);
+            page.consequence().ok_or("the copy stops before its consequence")?;
+            assert!(page.eyes().is_none() && !page.look.playing);
+
+            page.act(Action::Decide(None));
+            assert_eq!(page.decision().unwrap().phase, Phase::Answered(option));
+            assert_eq!(page.run.timeline.borrow().branch().journal, journal);
+        }
+        Ok(())
+    });
+}
+
+#[test]
+fn a_harm_on_the_copy_earns_no_goal_and_the_copy_takes_no_deed() {
+    let mut page = begin("16", "too-early");
+    page.play(PATIENCE_MS);
+    page.act(Action::Decide(Some(0)));
+    page.watch(PATIENCE_MS, |_| false);
+    assert!(matches!(page.verdict(), Some(Verdict::Broken(_))), "{:?}", page.verdict());
+    assert!(!attempt(&page).is_reached() && page.progress.reached.is_empty());
+
+    let steps = page.steps();
+    page.intervene(Intervention::Do(Choice::Crash(NodeId(0))));
+    assert!(page.notice.is_some() && page.steps() == steps);
+    page.act(Action::StepBack);
+    assert!(page.is_trying() && page.consequence().is_none());
+
+    page.act(Action::ShowMe);
+    assert!(!page.is_trying() && page.run.timeline.borrow().violations().is_empty());
+}
+
+#[test]
+fn skipping_the_question_shows_everything_again() {
+    let mut page = begin("12", "late-receipt");
+    go_to_decision(&mut page);
+    assert!(page.speaks_for_node());
+    page.act(Action::Play);
+    assert!(page.eyes().is_none() && page.decision().is_none());
+}

@@ -1,0 +1,136 @@
+//! Through one node's eyes: runs that it cannot tell apart look the same, and a new message shows.
+
+use crate::every_lesson::PATIENCE_MS;
+use crate::page::Page;
+use faultline::scenario::Scenario;
+use faultline::sim::{Choice, Intervention, NodeId, Timeline};
+use faultline::topics::TOPICS;
+use presenter::action::{Action, Tab, Walking};
+use presenter::outlook::{Outlook, Senses};
+
+const SERVICE: NodeId = NodeId(0);
+const SHOP: NodeId = NodeId(1);
+
+fn outlook(node: NodeId, run: &Timeline) -> Outlook {
+    Outlook::new(&Senses::new(node, run).unwrap(), run, None)
+}
+
+fn paused(lesson: &str, scenario: &str) -> Page {
+    let mut page = Page::of(lesson);
+    page.act(Action::OpenNamed(scenario.to_owned()));
+    page.act(Action::Pause);
+    page
+}
+
+#[test]
+fn a_lost_receipt_a_late_one_a_cut_and_a_crash_look_the_same_and_a_receipt_does_not() {
+    let seen_after = |faults: &[Intervention]| {
+        let mut page = paused("12", "receipt-on-its-way");
+        page.act(Action::DoAll(faults.to_vec()));
+        page.act(Action::Eyes(Some(SHOP)));
+        // By then the service has charged twice, in the runs in which it could.
+        page.act(Action::SeekTime(490_000));
+        assert!(page.verdict().is_none() && page.key_moments().is_empty());
+        (page.eyes().unwrap().clone(), page.scale())
+    };
+    let receipt = paused("12", "receipt-on-its-way").in_flight()[0];
+    let drop = Intervention::Do(Choice::Drop(receipt));
+
+    let lost = seen_after(std::slice::from_ref(&drop));
+    assert!(lost.0.peers[0].heard.is_none() && lost.0.thought.contains("is silent"));
+    assert_eq!(seen_after(&[Intervention::Hold(receipt)]), lost);
+    assert_eq!(seen_after(&[Intervention::Do(Choice::Partition(vec![0, 1]))]), lost);
+    assert_eq!(seen_after(&[drop, Intervention::Do(Choice::Crash(SERVICE))]), lost);
+
+    let (paid, _) = seen_after(&[]);
+    assert_eq!(paid.peers[0].heard.as_ref().unwrap().age(), "290 ms ago");
+    assert!(paid.fields != lost.0.fields && !paid.thought.contains("silent"));
+}
+
+#[test]
+fn in_every_algorithm_a_node_that_is_cut_off_sees_nothing_of_what_befalls_the_others() {
+    for topic in TOPICS {
+        for (index, entry) in (0u8..).zip(topic.algorithms) {
+            let mut run = Scenario::new(topic, index, 1).unwrap().timeline().unwrap();
+            let nodes = run.setup().nodes;
+            run.play_to(2_000_000, 200 + u32::from(nodes)).unwrap();
+
+            for node in [0, nodes / 2, nodes - 1] {
+                let mut calm = run.fork();
+                let sides = (0..nodes).map(|other| u8::from(other == node)).collect();
+                calm.intervene(Intervention::Do(Choice::Partition(sides))).unwrap();
+                let mut wrecked = calm.fork();
+                for other in (0..nodes).filter(|other| *other != node).take(32).map(NodeId) {
+                    wrecked.intervene(Intervention::Do(Choice::Crash(other))).unwrap();
+                    wrecked.intervene(Intervention::Do(Choice::Wipe(other))).unwrap();
+                }
+
+                let [calm, wrecked] = [calm, wrecked].map(|mut one| {
+                    one.seek_time(run.now_us() + 300_000).unwrap();
+                    outlook(NodeId(node), &one)
+                });
+                assert_eq!(calm, wrecked, "{}, node {node}", entry.id);
+            }
+
+            let before = outlook(NodeId(0), &run);
+            run.intervene(Intervention::Do(Choice::ClockDrift { node: NodeId(0), ppm: 100_000 }))
+                .unwrap();
+            assert_eq!(outlook(NodeId(0), &run), before, "{} notices its drift", entry.id);
+        }
+    }
+}
+
+#[test]
+fn a_last_message_outlasts_the_trace_follows_a_rewind_and_goes_with_a_crash() {
+    let mut page = paused("13", "watching");
+    let crashed_us = page.run.now_us();
+    let age_s = |page: &Page| Some(page.eyes()?.peers[0].heard.as_ref()?.age_us? / 1_000_000);
+    page.intervene(Intervention::Do(Choice::Crash(NodeId(1))));
+    page.act(Action::SeekTime(crashed_us + 100_500_000));
+    page.act(Action::Eyes(Some(NodeId(0))));
+    assert!(
+        page.run.timeline.borrow().record().trace.events().all(|event| event.time_us > crashed_us)
+    );
+    assert_eq!(age_s(&page), Some(100));
+
+    page.act(Action::SeekTime(crashed_us + 3_500_000));
+    assert_eq!(age_s(&page), Some(3));
+
+    page.intervene(Intervention::Do(Choice::Crash(NodeId(0))));
+    page.intervene(Intervention::Do(Choice::Restart(NodeId(0))));
+    page.act(Action::Eyes(Some(NodeId(0))));
+    assert!(page.eyes().unwrap().peers.iter().all(|peer| peer.heard.is_none()));
+}
+
+#[test]
+fn steps_stop_only_at_the_nodes_own_events_and_a_tool_shows_everything_again() {
+    let mut page = paused("13", "watching");
+    page.act(Action::Eyes(Some(NodeId(2))));
+    for action in [Action::Step, Action::NextMoment, Action::StepBack, Action::PreviousMoment] {
+        let before = page.steps();
+        page.act(action);
+        assert!(page.steps() != before && page.eyes().is_some());
+        assert_eq!(
+            page.run.timeline.borrow().record().trace.last().unwrap().actor,
+            Some(NodeId(2))
+        );
+    }
+    page.act(Action::Tab(Tab::Log));
+    assert!(page.eyes().is_none());
+}
+
+#[test]
+fn the_lessons_about_what_a_node_cannot_know_have_one_station_through_its_eyes() {
+    for lesson in ["01", "03", "06", "09", "12", "13"] {
+        let mut page = Page::of(lesson);
+        let mut count = 0;
+        page.act(Action::Tour);
+        for _ in 0..page.lesson.tour.len() {
+            page.watch(PATIENCE_MS, |_| false);
+            assert_eq!(page.eyes().is_some(), page.speaks_for_node());
+            count += usize::from(page.eyes().is_some());
+            page.act(Action::Walk(Walking::Next));
+        }
+        assert_eq!(count, 1, "lesson {lesson}");
+    }
+}
