@@ -66,6 +66,8 @@ pub struct Grade {
     /// Also write a table with a row for every file
     #[arg(long, value_name = "FILE")]
     pub csv: Option<PathBuf>,
+    #[command(flatten)]
+    pub roster: crate::roster::Options,
     /// Use this many cores. The verdict is the same for any number [default: all]
     #[arg(short, long, value_name = "N")]
     pub jobs: Option<std::num::NonZero<usize>>,

@@ -188,6 +188,17 @@ fn grade(file: &File, twins: Option<&String>, arguments: &Grade, output: &Output
         row.notes.push(says.clone());
         lines.push(says);
     }
+    let is_solution = |source: String| {
+        row.status == sheet::Status::Graded
+            && same::script(&source) == same::script(arguments.task.solution)
+    };
+    let copied = source(file, arguments).is_ok_and(is_solution).then_some(same::AS_SOLUTION);
+    let notes: Vec<String> = copied.into_iter().chain(file.note).map(str::to_owned).collect();
+    if !notes.is_empty() {
+        data["notes"] = notes.clone().into();
+        row.notes.extend(notes.clone());
+        lines.extend(notes);
+    }
     if arguments.json {
         (data["file"], data["task"]) = (name.clone().into(), arguments.task.id.into());
         output.write(&format!("{data}\n"));
@@ -239,15 +250,33 @@ fn not_written(path: &Path, error: &std::io::Error) -> String {
 
 fn grade_all(arguments: &Grade, output: &Output) -> Result<Status, String> {
     let files = submission::collect(&arguments.files)?.files;
-    arguments.csv.as_deref().map(claim).transpose()?;
+    let roster = arguments.roster.open(&files)?;
+    let filled = arguments.roster.filled.as_ref();
+    if arguments
+        .csv
+        .as_ref()
+        .is_some_and(|csv| arguments.roster.is_sheet(csv) || Some(csv) == filled)
+    {
+        return Err(
+            "The table would overwrite the sheet. Choose another name for --csv.".to_owned()
+        );
+    }
+    arguments.csv.iter().chain(filled).try_for_each(|path| claim(path))?;
+
     let graded = files.iter().zip(twins(&files, arguments));
     let (statuses, rows): (Vec<Status>, Vec<Row>) =
         graded.map(|(file, twins)| grade(file, twins.as_ref(), arguments, output)).unzip();
-    let total = sheet::total(rows.iter().map(|row| row.status));
-    match arguments.json {
+    let tell = |line: &String| match arguments.json {
         // Each line of the output stays one file's object.
-        true => output.warn(&total),
-        false => output.line(&total),
+        true => output.warn(line),
+        false => output.line(line),
+    };
+    tell(&sheet::total(rows.iter().map(|row| row.status)));
+
+    if let Some((roster, path)) = roster.zip(filled) {
+        let (bytes, lines) = roster.fill(&rows)?;
+        std::fs::write(path, bytes).map_err(|error| not_written(path, &error))?;
+        lines.iter().for_each(tell);
     }
     if let Some(path) = &arguments.csv {
         let table = sheet::csv(&[arguments.task.title.to_owned()], &[], &rows);

@@ -11,6 +11,7 @@ mod json;
 mod link;
 mod output;
 mod promise;
+mod roster;
 mod run_log;
 mod submission;
 mod task;

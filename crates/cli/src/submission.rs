@@ -1,9 +1,9 @@
 //! Finds the files that `faultline grade` is given, and the script in each.
 
 use crate::input::{self, Unreadable};
-use std::io::Read as _;
+use std::io::{self, Read as _, Seek as _, SeekFrom};
 use std::path::{Path, PathBuf};
-use submissions::{BYTES_MAX, Content, Inbox, Link};
+use submissions::{BYTES_MAX, Content, Inbox, Link, Stored, clean_link, shortlist};
 use workbench::{Task, link};
 
 /// Standard input and a link have no name that says what they are.
@@ -15,22 +15,22 @@ pub fn collect(arguments: &[PathBuf]) -> Result<Inbox, String> {
     let mut paths = Vec::new();
     for given in arguments {
         match given.is_dir().then(|| input::files_in(given)) {
-            Some(Ok(files)) if !files.is_empty() => {
-                paths.extend(files.iter().map(|file| listed(given, file)))
-            }
+            Some(Ok(files)) if !files.is_empty() => paths.extend(listed(given, files)),
             _ => paths.push((given.clone(), None)),
         }
     }
-    paths.dedup_by(|one, other| one.1.is_some() && one == other);
-    let size = |(path, _): &(PathBuf, _)| path.metadata().map_or(0, |file| file.len());
-    inbox.has_room(paths.len(), paths.iter().map(size).fold(0, u64::saturating_add))?;
+    inbox.has_room(paths.len(), 0)?;
     for (path, hidden) in &paths {
         let (name, given) = (input::name(path), path.to_string_lossy());
         if let Some(hidden) = hidden {
             inbox.note(&name, hidden.clone())?;
             continue;
         }
-        match link::find(&given).map_or_else(|| bytes(path), |link| Ok(link.into())) {
+        if let Some(file) = OnDisk::open(path).filter(|_| name == given) {
+            inbox.add_stored(&name, &file)?;
+            continue;
+        }
+        match link::find(&given).map_or_else(|| bytes(path), |link| Ok(clean_link(link).into())) {
             Ok(bytes) if name != given => {
                 inbox.note(&name, Content::of(NAMELESS, &unzipped(&bytes)))?
             }
@@ -41,16 +41,40 @@ pub fn collect(arguments: &[PathBuf]) -> Result<Inbox, String> {
     Ok(inbox)
 }
 
-/// A file of a folder, with its content if it is hidden. A hidden folder such as `.git` stands for all
-/// of its files.
-fn listed(folder: &Path, file: &Path) -> (PathBuf, Option<Content>) {
-    let hidden = |part: &Path| {
-        Some((
-            part.to_owned(),
-            Some(Content::of_hidden(&part.strip_prefix(folder).ok()?.to_string_lossy())?),
-        ))
-    };
-    file.ancestors().filter_map(hidden).last().unwrap_or_else(|| (file.to_owned(), None))
+/// The files of a folder, each with its content if it is not to be read.
+fn listed(folder: &Path, files: Vec<PathBuf>) -> impl Iterator<Item = (PathBuf, Option<Content>)> {
+    let named = files.into_iter().map(|file| {
+        let below = file.strip_prefix(folder).unwrap_or(&file).to_string_lossy();
+        (below.replace(std::path::MAIN_SEPARATOR, "/"), file)
+    });
+    shortlist(named.collect()).into_iter().map(|(below, file)| match file {
+        Ok(file) => (file, None),
+        Err(content) => (folder.join(below), Some(content)),
+    })
+}
+
+/// A regular file. Unlike a pipe, it can be read in any order.
+struct OnDisk {
+    file: std::fs::File,
+    size: u64,
+}
+
+impl OnDisk {
+    fn open(path: &Path) -> Option<Self> {
+        let size = path.metadata().ok().filter(|about| about.is_file())?.len();
+        Some(OnDisk { file: std::fs::File::open(path).ok()?, size })
+    }
+}
+
+impl Stored for OnDisk {
+    fn size(&self) -> u64 {
+        self.size
+    }
+
+    fn copy_to(&self, buffer: &mut [u8], offset: u64) -> io::Result<()> {
+        (&self.file).seek(SeekFrom::Start(offset))?;
+        (&self.file).read_exact(buffer)
+    }
 }
 
 fn unzipped(bytes: &[u8]) -> Vec<u8> {

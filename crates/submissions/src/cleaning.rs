@@ -40,9 +40,34 @@ pub fn clean_link(text: &str) -> String {
     link
 }
 
+/// A file's text: cleaned if it is nothing but a link or a saved run, and else as it is.
+pub fn clean_if_link(text: &str) -> String {
+    let bare = text.trim_start_matches(|sign: char| !sign.is_alphanumeric() && sign != '#');
+    if !["http", "faultline:", "#s=", "#w=", "#t="].iter().any(|start| bare.starts_with(start)) {
+        return text.to_owned();
+    }
+
+    let link = clean_link(bare);
+    let starts = ["#s=", "#w=", "#t=", "faultline:"];
+    let is_link =
+        starts.iter().find_map(|start| link.split_once(start)).is_some_and(|(page, rest)| {
+            !page.contains(['"', '\'', '(']) && rest.chars().all(crate::link::is_of_link)
+        });
+    if is_link { link } else { text.to_owned() }
+}
+
 #[cfg(test)]
 mod tests {
-    use super::clean_link;
+    use super::{clean_if_link, clean_link};
+
+    #[test]
+    fn a_file_is_cleaned_only_if_it_is_a_link() {
+        assert_eq!(clean_if_link("> <https://a.org/#w=Ab\r\n> Cd>.\n"), "https://a.org/#w=AbCd");
+        assert_eq!(clean_if_link("(faultline:Ab\nCd).\n"), "faultline:AbCd");
+        for script in ["#s=1\ndef f(x):\n    pass\n", "http = 'a.org/#w=Ab'\n", "{ \"a\": 1 }"] {
+            assert_eq!(clean_if_link(script), script);
+        }
+    }
 
     #[test]
     fn every_kind_of_link_survives_punctuation_and_wrapping() {

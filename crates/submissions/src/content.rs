@@ -8,7 +8,11 @@ use judge::format::encoding;
 pub const HAND_IN: &str = "faultline hand-in";
 const PROGRESS: &str = "faultline progress";
 /// A notebook with many pictures stays below this.
-const TEXT_BYTES_MAX: usize = 20_000_000;
+pub const TEXT_BYTES_MAX: usize = 20_000_000;
+/// The longest script, link, or hand-in.
+pub const WORK_BYTES_MAX: usize = 2_000_000;
+/// What Python and other tools install beside a student's work.
+const INSTALLED: [&str; 4] = ["venv", "site-packages", "__pycache__", "node_modules"];
 /// A shortcut that Safari has saved. Its address is in it as plain bytes.
 const BINARY_PLIST: &[u8] = b"bplist";
 /// Files that may well hold a submission, in a form that is not read here.
@@ -41,10 +45,27 @@ impl Content {
             (name.starts_with('.') && !name.trim_matches('.').is_empty())
                 || name.ends_with('~')
                 || ["__MACOSX", "Thumbs.db", "desktop.ini"].contains(&name)
+                || INSTALLED.contains(&name)
         };
-        let words = "This is hidden, or a copy that an editor has left.";
+        let words = "This is hidden, or something that an editor or a tool has left.";
         (path.split(['/', '\\']).any(is_hidden) || ending(path) == "bak")
             .then(|| Content::Other(words.to_owned()))
+    }
+
+    /// That of a file that is too large to be read. `None` for any other, and for a zip.
+    pub fn of_size(path: &str, bytes: u64) -> Option<Content> {
+        let words = "This file holds more than 20 MB, which no submission does.";
+        (bytes > TEXT_BYTES_MAX as u64 && ending(path) != "zip")
+            .then(|| Content::Other(words.to_owned()))
+    }
+
+    /// How much of a student's work it holds.
+    pub(crate) fn bytes(&self) -> usize {
+        match self {
+            Content::HandIn(text) | Content::Script(text) => text.len(),
+            Content::ScriptLink(link) => link.bytes(),
+            Content::Run | Content::Other(_) | Content::Unreadable(_) => 0,
+        }
     }
 
     /// That of a file that is not compressed.
@@ -59,8 +80,8 @@ impl Content {
         if WRITTEN.contains(&&*ending) {
             return other("This is a document. If the work is in it, save that as a text file.");
         }
-        if bytes.len() > TEXT_BYTES_MAX {
-            return other("This file holds more than 20 MB, which no submission does.");
+        if let Some(content) = Content::of_size(path, bytes.len() as u64) {
+            return content;
         }
         if bytes.starts_with(BINARY_PLIST) {
             return Content::of_links(&String::from_utf8_lossy(bytes));
@@ -86,7 +107,7 @@ impl Content {
         if has_function(&text) && ending != "md" {
             Content::Script(text)
         } else if names(HAND_IN) {
-            Content::HandIn(text)
+            Content::HandIn(without_greetings(&text).to_owned())
         } else if names(PROGRESS) {
             let words =
                 "This is a file of progress. Ask for the file that \u{201c}Hand in\u{201d} saves.";
@@ -128,8 +149,14 @@ pub fn has_function(text: &str) -> bool {
     text.lines().any(|line| line.starts_with("def ") && line.contains('('))
 }
 
+/// A hand-in may have been pasted into a message.
+fn without_greetings(text: &str) -> &str {
+    let rest = &text[text.find('{').unwrap_or(0)..];
+    rest.rfind('}').map_or(rest, |end| &rest[..=end])
+}
+
 fn is_json(text: &str) -> bool {
-    serde_json::from_str::<serde_json::Value>(text).is_ok()
+    serde_json::from_str::<serde::de::IgnoredAny>(text).is_ok()
 }
 
 /// In lower case, and without `.gz`.

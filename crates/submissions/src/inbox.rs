@@ -1,16 +1,18 @@
 //! Collects files, opens zips, and keeps to the limits.
 
-use crate::Content;
-use crate::content::ending;
+use crate::archive::{Archive, Entry, Stored};
+use crate::content::{TEXT_BYTES_MAX, WORK_BYTES_MAX, ending};
+use crate::listing::{CROWDED, shortlist};
+use crate::{Account, Content};
 use judge::format::file::gunzip;
-use std::io::{Cursor, Read as _};
-use zip::ZipArchive;
-use zip::result::ZipError;
 
-/// The most files that are taken at once. A zip from macOS has two for each of its files.
+/// The most files that are taken at once, and from one zip.
 pub const FILES_MAX: usize = 5_000;
-/// The most that they may hold together, unpacked.
+/// The most that is unpacked for one student's file, and the most work that is held in memory.
 pub const BYTES_MAX: u64 = 200_000_000;
+const TOO_LARGE: &str = "This is too large to be graded. Ask for the work alone.";
+const NAME_GUESSED: &str =
+    "The encoding of this file's name is unknown, so the name may be garbled.";
 /// A student's zip in a course system's zip in a zip of all groups.
 const DEPTH_MAX: u8 = 3;
 const ZIP_START: [&[u8]; 2] = [b"PK\x03\x04", b"PK\x05\x06"];
@@ -26,14 +28,25 @@ pub struct File {
     pub path: String,
     /// What it holds.
     pub content: Content,
+    /// What is doubtful about its path, in a sentence.
+    pub note: Option<&'static str>,
 }
 
-/// The files that were handed in. Each error is a sentence that names a limit; after one, the inbox is
-/// incomplete and should be dropped.
+/// What one file of a class may still unpack, with all the zips inside it.
+struct Allowance {
+    files: usize,
+    bytes: u64,
+}
+
+/// The files that were handed in. A file that is beyond a limit is listed as unreadable. An error
+/// means that too many were added; after one, the inbox is incomplete and should be dropped.
 #[derive(Clone, Debug, Default)]
 pub struct Inbox {
     /// A zip that could be opened is replaced by its files.
     pub files: Vec<File>,
+    /// How many were added. A zip is one.
+    added: usize,
+    /// Of the work in the files.
     bytes: u64,
 }
 
@@ -41,7 +54,7 @@ impl Inbox {
     /// Checks that this many more files and bytes would fit, before anything is read.
     pub fn has_room(&self, files: usize, bytes: u64) -> Result<(), String> {
         let advice = "so nothing was graded. Split the class into groups, and grade each.";
-        if self.files.len().saturating_add(files) > FILES_MAX {
+        if self.added.saturating_add(files) > FILES_MAX {
             return Err(format!("These are more than {FILES_MAX} files, {advice}"));
         }
         if self.bytes.saturating_add(bytes) > BYTES_MAX {
@@ -53,13 +66,35 @@ impl Inbox {
 
     /// Adds a file, or the files of a zip.
     pub fn add(&mut self, path: &str, bytes: &[u8]) -> Result<(), String> {
-        self.add_at(0, path, bytes)
+        self.count_one()?;
+        self.add_at(0, path, bytes, None);
+        Ok(())
+    }
+
+    /// Like [`add`](Self::add), but reads only what it needs, so a zip may have any size.
+    pub fn add_stored(&mut self, path: &str, file: &dyn Stored) -> Result<(), String> {
+        if let Some(content) = Content::of_size(path, file.size()) {
+            return self.note(path, content);
+        }
+        if file.size() > TEXT_BYTES_MAX as u64 {
+            self.count_one()?;
+            self.add_zip(0, path, file, None);
+            return Ok(());
+        }
+
+        let mut bytes = vec![0; file.size() as usize];
+        match file.copy_to(&mut bytes, 0) {
+            Ok(()) => self.add(path, &bytes),
+            Err(error) => {
+                self.note(path, unreadable(&format!("This file cannot be read: {error}.")))
+            }
+        }
     }
 
     /// Adds a file whose content is known already, such as one that could not be opened.
     pub fn note(&mut self, path: &str, content: Content) -> Result<(), String> {
-        self.has_room(1, 0)?;
-        self.files.push(File { path: path.to_owned(), content });
+        self.count_one()?;
+        self.keep(path, content);
         Ok(())
     }
 
@@ -77,80 +112,120 @@ impl Inbox {
                 kept.push(file);
             }
         }
+        self.added = self.added.min(kept.len());
+        self.bytes = kept.iter().map(|file| file.content.bytes() as u64).sum();
         self.files = kept;
     }
 
-    fn add_at(&mut self, depth: u8, path: &str, stored: &[u8]) -> Result<(), String> {
-        let bytes = match gunzip(stored, (BYTES_MAX - self.bytes) as usize) {
+    fn count_one(&mut self) -> Result<(), String> {
+        self.has_room(1, 0)?;
+        self.added += 1;
+        Ok(())
+    }
+
+    /// If memory runs short, the largest file goes, and not the one that happens to come last.
+    fn keep(&mut self, path: &str, content: Content) {
+        let content =
+            if content.bytes() > WORK_BYTES_MAX { unreadable(TOO_LARGE) } else { content };
+        self.bytes += content.bytes() as u64;
+        self.files.push(File { path: path.to_owned(), content, note: None });
+
+        if self.bytes > BYTES_MAX
+            && let Some(largest) = self.files.iter_mut().max_by_key(|file| file.content.bytes())
+        {
+            self.bytes = self.bytes.saturating_sub(largest.content.bytes() as u64);
+            largest.content = unreadable(TOO_LARGE);
+        }
+    }
+
+    fn add_at(&mut self, depth: u8, path: &str, stored: &[u8], mut left: Option<&mut Allowance>) {
+        let bytes = match gunzip(stored, TEXT_BYTES_MAX) {
             Ok(bytes) => bytes,
-            Err(why) => return self.note(path, Content::Unreadable(why.to_owned())),
+            Err(why) => return self.keep(path, unreadable(why)),
         };
-        self.has_room(0, bytes.len() as u64)?;
+        if let Some(left) = &mut left {
+            left.bytes = left.bytes.saturating_sub(bytes.len() as u64);
+        }
+
         let is_zip = ZIP_START.iter().any(|start| bytes.starts_with(start));
         let ending = ending(path);
         if (is_zip && !DOCUMENTS.contains(&&*ending)) || ending == "zip" {
-            return self.add_zip(depth, path, &bytes);
+            self.add_zip(depth, path, &&*bytes, left);
+        } else {
+            self.keep(path, Content::of(path, &bytes));
         }
-        self.bytes += bytes.len() as u64;
-        self.note(path, Content::of(path, &bytes))
     }
 
-    fn add_zip(&mut self, depth: u8, path: &str, bytes: &[u8]) -> Result<(), String> {
-        let unreadable = |words: &str| Content::Unreadable(words.to_owned());
+    fn add_zip(&mut self, depth: u8, path: &str, file: &dyn Stored, left: Option<&mut Allowance>) {
+        if let Err(why) = self.add_entries(depth, path, file, left) {
+            self.keep(path, unreadable(why));
+        }
+    }
+
+    /// The entries of an inner zip share its allowance, unless they are of different students.
+    fn add_entries(
+        &mut self,
+        depth: u8,
+        path: &str,
+        file: &dyn Stored,
+        mut left: Option<&mut Allowance>,
+    ) -> Result<(), &'static str> {
         if depth == DEPTH_MAX {
-            return self
-                .note(path, unreadable("This zip is inside too many others. Unpack it first."));
+            return Err("This zip is inside too many others. Unpack it first.");
         }
-        let Ok(mut zip) = ZipArchive::new(Cursor::new(bytes)) else {
-            return self.note(
-                path,
-                unreadable("This zip is damaged or was cut short. Download it again."),
-            );
-        };
-        let entry = |index| {
-            let file = zip.by_index_data(index).ok()?;
-            let name = file.name().unwrap_or_else(|_| String::from_utf8_lossy(file.name_raw()));
-            (!file.is_dir()).then(|| (name.replace('\\', "/"), index, file.size()))
-        };
-        let mut entries: Vec<(String, usize, u64)> = (0..zip.len()).filter_map(entry).collect();
-        entries.sort();
-        self.has_room(
-            entries.len(),
-            entries.iter().fold(0, |sum, entry| entry.2.saturating_add(sum)),
-        )?;
+        let zip = Archive::open(file)?;
+        let entries = shortlist(zip.entries()?);
+        if entries.len() > left.as_ref().map_or(FILES_MAX, |left| left.files) {
+            return Err(CROWDED);
+        }
+        if let Some(left) = &mut left {
+            left.files -= entries.len();
+        }
         if entries.is_empty() {
-            return self.note(path, Content::Other("This zip is empty.".to_owned()));
+            self.keep(path, Content::Other("This zip is empty.".to_owned()));
         }
-        for (name, index, size) in entries {
+
+        for (name, entry) in entries {
             let inner = format!("{path}/{name}");
-            if let Some(hidden) = Content::of_hidden(&name) {
-                self.note(&inner, hidden)?;
-                continue;
-            }
-            match unpack(&mut zip, index, size) {
-                Ok(bytes) => self.add_at(depth + 1, &inner, &bytes)?,
-                Err(why) => self.note(&inner, unreadable(why))?,
+            let mut own = Allowance { files: FILES_MAX, bytes: BYTES_MAX };
+            let shared = left.as_deref_mut().filter(|_| Account::of(&inner) == Account::of(path));
+            match entry {
+                Ok(entry) => {
+                    self.add_entry(depth + 1, &inner, &zip, &entry, shared.unwrap_or(&mut own))
+                }
+                Err(content) => self.keep(&inner, content),
             }
         }
         Ok(())
     }
+
+    fn add_entry(
+        &mut self,
+        depth: u8,
+        path: &str,
+        zip: &Archive<'_>,
+        entry: &Entry,
+        left: &mut Allowance,
+    ) {
+        let first = self.files.len();
+        match Content::of_size(path, entry.size) {
+            Some(content) => self.keep(path, content),
+            None if entry.size > left.bytes => self.keep(path, unreadable(TOO_LARGE)),
+            None => match zip.unpack(entry) {
+                Ok(bytes) => self.add_at(depth, path, &bytes, Some(left)),
+                Err(why) => {
+                    left.bytes -= entry.size;
+                    self.keep(path, unreadable(why));
+                }
+            },
+        }
+
+        if entry.is_name_guessed {
+            self.files[first..].iter_mut().for_each(|file| file.note = Some(NAME_GUESSED));
+        }
+    }
 }
 
-/// Reads no more than the `size` that the zip declares, which has been counted.
-fn unpack(
-    zip: &mut ZipArchive<Cursor<&[u8]>>,
-    index: usize,
-    size: u64,
-) -> Result<Vec<u8>, &'static str> {
-    const DAMAGED: &str = "This file is damaged inside its zip. Download the zip again.";
-    if zip.by_index_data(index).is_ok_and(|file| file.encrypted()) {
-        return Err("This file is protected by a password. Unpack its zip first.");
-    }
-    let file = zip.by_index(index).map_err(|error| match error {
-        ZipError::Io(_) | ZipError::InvalidArchive(_) => DAMAGED,
-        _ => "This file is compressed in an unusual way. Unpack its zip first.",
-    })?;
-    let mut bytes = Vec::new();
-    file.take(size + 1).read_to_end(&mut bytes).map_err(|_| DAMAGED)?;
-    if bytes.len() as u64 == size { Ok(bytes) } else { Err(DAMAGED) }
+fn unreadable(why: &str) -> Content {
+    Content::Unreadable(why.to_owned())
 }

@@ -12,16 +12,25 @@
 //! # Ok::<(), String>(())
 //! ```
 
+mod account;
+mod archive;
 mod cleaning;
 mod content;
 mod inbox;
 mod link;
+mod listing;
 mod markup;
 mod notebook;
+pub mod person;
+pub mod roster;
 pub mod same;
 pub mod sheet;
+mod statements;
 
-pub use cleaning::clean_link;
+pub use account::{Account, System};
+pub use archive::Stored;
+pub use cleaning::{clean_if_link, clean_link};
 pub use content::{Content, HAND_IN};
 pub use inbox::{BYTES_MAX, FILES_MAX, File, Inbox};
 pub use link::Link;
+pub use listing::{Listed, shortlist};

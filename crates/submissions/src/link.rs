@@ -1,5 +1,7 @@
 //! Finds links in running text.
 
+use crate::clean_link;
+
 /// No link is shorter. This tells one from an address such as `video#t=90`.
 const CHARS_MIN: usize = 12;
 /// Bounds the work on a text that is full of links, or of lines that could continue one.
@@ -14,6 +16,10 @@ pub struct Link {
 }
 
 impl Link {
+    pub(crate) fn bytes(&self) -> usize {
+        self.pieces.iter().map(String::len).sum()
+    }
+
     /// What the link may be, the longest first.
     pub fn readings(&self) -> impl Iterator<Item = String> {
         (1..=self.pieces.len()).rev().map(|count| self.pieces[..count].concat())
@@ -40,13 +46,19 @@ pub fn all(text: &str, start: &str) -> Vec<Link> {
     links
 }
 
+pub fn is_of_link(sign: char) -> bool {
+    sign.is_ascii_alphanumeric() || matches!(sign, '-' | '_')
+}
+
 fn read(start: &str, after: &str) -> Option<Link> {
-    let is_of_link = |sign: char| sign.is_ascii_alphanumeric() || matches!(sign, '-' | '_');
+    let unquoted = after.lines().map(|line| line.trim_start_matches(['>', ' ']).trim());
     let mut pieces = Vec::new();
-    for line in after.lines().map(str::trim).filter(|line| !line.is_empty()).take(LINES_MAX) {
-        let piece = line.split(|sign| !is_of_link(sign)).next().unwrap_or_default();
+    for line in unquoted.filter(|line| !line.is_empty()).take(LINES_MAX) {
+        let word = line.split(|sign: char| sign.is_whitespace() || sign == '>').next()?;
+        let cleaned = clean_link(word);
+        let piece = cleaned.split(|sign| !is_of_link(sign)).next()?;
         pieces.push(piece.to_owned());
-        if piece.len() < line.len() {
+        if word != line || piece != cleaned {
             break;
         }
     }

@@ -5,6 +5,9 @@ use html_escape::decode_html_entities;
 /// Elements that end a line.
 const BREAKS: [&str; 6] = ["br", "/p", "/div", "/pre", "/li", "/tr"];
 
+/// Elements that are no part of an answer. Canvas heads each with the title and the student's name.
+const LEFT_OUT: [&str; 4] = ["head", "h1", "style", "script"];
+
 pub fn is_markup(text: &str) -> bool {
     text.trim_start().starts_with('<') && text.trim_end().ends_with('>')
 }
@@ -16,19 +19,28 @@ pub fn unescaped(markup: &str) -> String {
 
 /// What a reader sees, line by line. An editor indents with no-break spaces.
 pub fn text(markup: &str) -> String {
-    let (mut text, mut is_hidden) = (String::new(), false);
+    let mut text = String::new();
+    let mut hidden: usize = 0;
+    let mut is_preformatted = false;
     for piece in markup.split_inclusive('>') {
         let (before, tag) = piece.split_once('<').unwrap_or((piece, ""));
         let name = tag.split([' ', '>', '\n']).next().unwrap_or_default().to_ascii_lowercase();
-        if !is_hidden {
+        let is_layout = !is_preformatted
+            && before.contains('\n')
+            && before.trim_ascii().is_empty()
+            && text.ends_with('\n');
+        is_preformatted = name == "pre" || (is_preformatted && name != "/pre");
+        if hidden == 0 && !is_layout {
             text.push_str(before);
         }
         match name.trim_end_matches('/') {
-            "head" => is_hidden = true,
-            "/head" => is_hidden = false,
+            name if LEFT_OUT.contains(&name) => hidden += 1,
+            name if LEFT_OUT.contains(&name.trim_start_matches('/')) => {
+                hidden = hidden.saturating_sub(1)
+            }
             name if BREAKS.contains(&name) => text.push('\n'),
             _ => {}
         }
     }
-    unescaped(&text).replace('\u{a0}', " ")
+    unescaped(text.trim_ascii_start()).replace('\u{a0}', " ")
 }

@@ -2,6 +2,9 @@
 
 use std::collections::BTreeMap;
 
+/// What is noted of a script that is the same as its task's solution.
+pub const AS_SOLUTION: &str = "The same script as the solution that comes with the task.";
+
 fn words(text: &str) -> Vec<String> {
     let words = text.split(|sign: char| !sign.is_alphanumeric()).filter(|word| !word.is_empty());
     words.map(str::to_lowercase).collect()

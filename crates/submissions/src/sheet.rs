@@ -1,5 +1,6 @@
 //! The table of a class, with a row for every file, and its CSV.
 
+use crate::Account;
 use csv::{QuoteStyle, Terminator, WriterBuilder};
 
 /// What became of a file.
@@ -63,35 +64,22 @@ impl Row {
     }
 }
 
-/// The name and the number that a course system has put into a path.
-///
-/// Moodle writes `Ann Lee_123_assignsubmission_file`, and Canvas `leeann_123_456_work.json`, with
-/// `LATE` after the name if it was.
+/// The name and the id of a path's [`Account`].
 pub fn account(path: &str) -> Option<(&str, &str)> {
-    let is_number = |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
-    let parts = || path.split(['/', '\\']);
-    let of_moodle =
-        parts().find_map(|part| part.split_once("_assignsubmission_")?.0.rsplit_once('_'));
-    let of_canvas = || {
-        parts().find_map(|part| {
-            let mut fields = part.split('_').filter(|field| !field.eq_ignore_ascii_case("late"));
-            let (name, id, next) = (fields.next()?, fields.next()?, fields.next()?);
-            let is_file = is_number(next) && fields.next().is_some();
-            let is_name = name.chars().all(|sign| sign.is_lowercase() || sign == '-');
-            (is_name && is_number(id) && (is_file || ["text.html", "link.html"].contains(&next)))
-                .then_some((name, id))
-        })
-    };
-    of_moodle.filter(|(_, id)| is_number(id)).or_else(of_canvas)
+    Account::of(path).map(|account| (account.name, account.id))
 }
 
-/// A spreadsheet runs a cell that begins like a formula, unless an apostrophe comes first.
+/// A spreadsheet runs a cell that begins like a formula, and rewrites one such as `007`, `1e5`, or
+/// `3/4`, unless an apostrophe comes first.
 fn as_text(cell: &str) -> String {
     let is_formula = cell.trim_start().starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']);
-    if is_formula { format!("'{cell}") } else { cell.to_owned() }
+    let is_numeric = cell.starts_with(|sign: char| sign.is_ascii_digit())
+        && cell.chars().all(|sign| sign.is_ascii_digit() || ".,:/-+%eE".contains(sign));
+    let stays = cell.parse::<u32>().is_ok_and(|number| number.to_string() == cell);
+    if is_formula || (is_numeric && !stays) { format!("'{cell}") } else { cell.to_owned() }
 }
 
-/// The table for a spreadsheet or a gradebook. `items` head the columns of points, and `asked` those
+/// The table for a spreadsheet. `items` head the columns of points, and `asked` those
 /// of sentences. A total stays empty while one of its points is undecided.
 pub fn csv(items: &[String], asked: &[String], rows: &[Row]) -> String {
     // The byte order mark makes Excel read it as UTF-8.

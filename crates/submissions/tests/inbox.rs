@@ -4,7 +4,7 @@
 
 use std::io::{Cursor, Write as _};
 use submissions::sheet::{self, Row, Status};
-use submissions::{BYTES_MAX, Content, FILES_MAX, Inbox, same};
+use submissions::{BYTES_MAX, Content, FILES_MAX, Inbox, person, same};
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 
@@ -47,6 +47,8 @@ fn a_link_is_found_wherever_it_stands() {
         ("mail.txt", format!("Dear teacher,\nhere it is: {address}.\nBest\nAnn")),
         ("bare", format!("{address}\nThanks\n")),
         ("wrapped.txt", format!("See\r\n{first}\r\n{second}\r\n\r\nAnn")),
+        ("quoted.txt", format!("> <{first}\n> {second}>.\n> Ann")),
+        ("chat.txt", format!("({first}\u{200b}%20{second})")),
         ("a.url", format!("[InternetShortcut]\r\nURL={address}\r\nIDList=\r\n")),
         (
             "a.webloc",
@@ -169,11 +171,9 @@ fn too_much_is_refused_from_the_zips_directory_alone() {
     let size_at = large.windows(4).position(|bytes| bytes == b"PK\x01\x02").unwrap() + 24;
     let mut small = large.clone();
     large[size_at..][..4].copy_from_slice(&(BYTES_MAX as u32 + 1).to_le_bytes());
-    for (bytes, words) in [(many, "more than 5000 files"), (large, "more than 200 MB")] {
-        let mut inbox = Inbox::default();
-        assert!(
-            inbox.add("all.zip", &bytes).unwrap_err().contains(words) && inbox.files.is_empty()
-        );
+    for (bytes, words) in [(many, "too many files"), (large, "more than 20 MB")] {
+        let found = listed("all.zip", &bytes);
+        assert!(found.len() == 1 && found[0].1.contains(words), "{found:?}");
     }
     // A zip that understates a size gets no more than it has declared.
     small[size_at..][..4].copy_from_slice(&3u32.to_le_bytes());
@@ -208,6 +208,15 @@ fn a_course_systems_account_is_read_from_the_path() {
         ("x.zip/Ann Lee_123_assignsubmission_file_w.json", Some(("Ann Lee", "123"))),
         ("x.zip/leeann_LATE_45_678_Ann Lee - Week 1.json", Some(("leeann", "45"))),
         ("x.zip/leeann_45_link.html", Some(("leeann", "45"))),
+        ("cs_451_551_all.zip/leeann_101_9001_a.py", Some(("leeann", "101"))),
+        ("cs_451_551_all/leeann_101_9001_a.py", Some(("leeann", "101"))),
+        ("leeann_101_9001_a.zip/task_1_2_final.py", Some(("leeann", "101"))),
+        ("x.zip/leeann_101_9001_a.zip/odeben_102_9002_a.py", Some(("leeann", "101"))),
+        ("x.zip/LATE_anon_aB3xZ_text.html", Some(("anon", "aB3xZ"))),
+        ("x.zip/शर्माराम_7_9001_a.py", Some(("शर्माराम", "7"))),
+        ("x.zip/de_la_cruz_7_9001_a.py", Some(("de_la_cruz", "7"))),
+        ("hw_1_2_alee_attempt_2027-03-01-09-30-00.txt", Some(("alee", "alee"))),
+        ("week_3_2027_submissions.zip/ann.py", None),
         ("week_1/task_2_final.py", None),
     ] {
         assert_eq!(sheet::account(path), account, "{path}");
@@ -234,4 +243,64 @@ fn a_spreadsheet_gets_text_and_no_total_of_an_undecided_row() {
         sheet::total(rows.iter().map(|row| row.status)),
         "3 files: 2 graded, 0 unreadable, 1 not a submission."
     );
+}
+
+#[test]
+fn a_student_with_thousands_of_files_costs_no_other_row() {
+    for folder in ["", "data/", ".venv/", "env/lib/site-packages/"] {
+        let names: Vec<String> =
+            (0..FILES_MAX).map(|number| format!("Ben/{folder}{number}.py")).collect();
+        let mut files: Vec<(&str, &[u8])> = names.iter().map(|name| (&**name, &b""[..])).collect();
+        files.push(("Ben/ids.py", SCRIPT.as_bytes()));
+        let project = zip_as(CompressionMethod::Stored, &files);
+
+        for mut class in [files, vec![("Ben.zip", &project)]] {
+            class.push(("Cy/ids.py", SCRIPT.as_bytes()));
+            let found = listed("all.zip", &zip_as(CompressionMethod::Stored, &class));
+            let scripts = found.iter().filter(|(_, words)| words.starts_with("script")).count();
+            assert_eq!(scripts, if folder.is_empty() { 1 } else { 2 }, "{folder}");
+            assert_eq!(found.len(), scripts + 1, "{folder}");
+        }
+    }
+}
+
+#[test]
+fn a_notebook_keeps_what_its_handlers_need_and_no_try_out() {
+    let handler = "def on_start(node, step=step):\n    n = twice(first)\n    node.seen[key] = f\"{unit}\", Vote(n)\n";
+    let class = "@dataclass\nclass Vote:\n    \"\"\"One\nprint(1)\"\"\"\n    n: int\n";
+    // Each cell has what stays, and then what goes.
+    let cells = [
+        ("from dataclasses import dataclass\n", "import numpy as np\n"),
+        ("(first, step) = (\n0, 1)\nkey = unit = 'a#'\n", "first\n"),
+        ("def twice(n):\n    return 2 * n\n", "assert twice(1) == 2\n"),
+        (class, "class Fake:\n    pass\n"),
+        (handler, "if __name__ == '__main__':\n    on_start(Fake())\n"),
+        ("", "from types import SimpleNamespace\nnode = n = SimpleNamespace()\n"),
+        ("", "N = 3\ndef show():\n    print(node)\nfor n in range(N):\n    show()\n"),
+    ];
+    let code = cells
+        .map(|(stays, goes)| serde_json::json!({ "cell_type": "code", "source": [stays, goes] }));
+    let notebook = serde_json::json!({ "cells": code }).to_string();
+    let script = cells.map(|(stays, _)| stays).concat();
+    assert_eq!(Content::of("a.ipynb", notebook.as_bytes()), Content::Script(script));
+}
+
+#[test]
+fn a_person_is_the_same_in_any_spelling() {
+    for (one, other) in [
+        ("Pat O'Neil", "ONeil, Pat"),
+        ("Min-jun Kim", "kimminjun"),
+        ("Weiß", "WEISS"),
+        ("Işık Ali", "IŞIK ALİ"),
+        ("李明", "明 李"),
+        ("Zoë", "Zoe\u{308}"),
+        ("김", "\u{1100}\u{1175}\u{11b7}"),
+    ] {
+        assert!(person::is_same(one, other), "{one}");
+    }
+    assert!(person::is_alike("Ann M. Lee", "leeann") && !person::is_same("Ann M. Lee", "leeann"));
+    for (one, other) in [("Amy Lee", "May Lee"), ("李 明", "李 华"), ("", "Ann"), ("A", "Ann")]
+    {
+        assert!(!person::is_alike(one, other), "{one}");
+    }
 }

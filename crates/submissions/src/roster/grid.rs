@@ -1,0 +1,168 @@
+//! Delimited text that knows where each cell is, so that one can change while every other byte stays.
+
+use csv_core::{ReadFieldResult, ReaderBuilder};
+use judge::format::encoding;
+use std::ops::Range;
+
+const NOT_TEXT: &str = "This sheet is not text. Export it as CSV, not as a workbook.";
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+enum Encoding {
+    /// UTF-8 or a code page. Grades are ASCII, so it doesn't matter which.
+    Bytes,
+    Utf16Le,
+    Utf16Be,
+}
+
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Grid {
+    encoding: Encoding,
+    /// The file, with UTF-16 turned into UTF-8.
+    bytes: Vec<u8>,
+    pub delimiter: u8,
+    /// Where each cell is, with its quotes. The first record is the header.
+    pub records: Vec<Vec<Range<usize>>>,
+}
+
+impl Grid {
+    /// Without records yet.
+    pub fn of(file: &[u8]) -> Result<Self, &'static str> {
+        let encoding = match file {
+            [b'P', b'K', 3, 4, ..] | [0xd0, 0xcf, ..] => return Err(NOT_TEXT),
+            [0x1f, 0x8b, ..] => return Err("This sheet is compressed. Unpack it first."),
+            [0xff, 0xfe, ..] | [_, 0, ..] => Encoding::Utf16Le,
+            [0xfe, 0xff, ..] | [0, ..] => Encoding::Utf16Be,
+            _ => Encoding::Bytes,
+        };
+        let text = encoding::decode(file).ok_or(NOT_TEXT)?.text;
+        let bytes = match (&encoding, file) {
+            (Encoding::Bytes, _) => file.to_vec(),
+            (_, [0xfe | 0xff, ..]) => format!("\u{feff}{text}").into_bytes(),
+            _ => text.as_bytes().to_vec(),
+        };
+        Ok(Grid { encoding, bytes, delimiter: b',', records: Vec::new() })
+    }
+
+    pub fn is_utf8(&self) -> bool {
+        self.encoding == Encoding::Bytes && str::from_utf8(&self.bytes).is_ok()
+    }
+
+    pub fn split(&mut self, delimiter: u8, records_max: usize) {
+        self.delimiter = delimiter;
+        self.records.clear();
+        let mut reader = ReaderBuilder::new().delimiter(delimiter).build();
+        let mut unused = vec![0; self.bytes.len() + 1];
+        let mut record = Vec::new();
+        let mut start = 0;
+        let mut at = 0;
+
+        while self.records.len() < records_max {
+            let (result, consumed, _) = reader.read_field(&self.bytes[at..], &mut unused);
+            at += consumed;
+            match result {
+                ReadFieldResult::Field { record_end } => {
+                    // Its delimiter or line break has been consumed too, unless the file ends here.
+                    record.push(start..at - consumed.min(1));
+                    start = at;
+                    if record_end {
+                        self.records.push(std::mem::take(&mut record));
+                    }
+                }
+                ReadFieldResult::InputEmpty | ReadFieldResult::OutputFull => {}
+                ReadFieldResult::End => break,
+            }
+        }
+    }
+
+    /// Reads the rest of the file. The error names a line whose cells may be in the wrong columns.
+    pub fn split_from_header(&mut self) -> Result<(), String> {
+        let header = self.records[0].clone();
+        self.split(self.delimiter, usize::MAX);
+        self.records.retain(|record| record[0].start >= header[0].start);
+
+        for (index, record) in self.records.iter().enumerate() {
+            let is_too_wide =
+                (header.len()..record.len()).any(|field| !self.cell(index, field).is_empty());
+            let has_stray_quote = record.iter().any(|span| {
+                let cell = self.bytes[span.clone()].trim_ascii();
+                cell.starts_with(b"\"") && (cell.len() == 1 || !cell.ends_with(b"\""))
+            });
+            if is_too_wide || has_stray_quote {
+                let what = if is_too_wide {
+                    "more cells than the header"
+                } else {
+                    "a quote that is not closed"
+                };
+                return Err(format!(
+                    "Line {} of the sheet has {what}. Export it again.",
+                    self.line(index)
+                ));
+            }
+        }
+        Ok(())
+    }
+
+    /// Counted from 1.
+    pub fn line(&self, record: usize) -> usize {
+        let before = String::from_utf8_lossy(&self.bytes[..self.records[record][0].end]);
+        encoding::normalize(&before).split('\n').count()
+    }
+
+    /// Without quotes and the space around it; empty if there is none.
+    pub fn cell(&self, record: usize, field: usize) -> String {
+        let span = self.records.get(record).and_then(|cells| cells.get(field));
+        let decoded = span.and_then(|span| encoding::decode(&self.bytes[span.clone()]));
+        let text = decoded.as_ref().map_or("", |decoded| decoded.text.trim());
+        // A spreadsheet keeps `="007"` as text.
+        let quoted =
+            text.trim_start_matches('=').strip_prefix('"').and_then(|rest| rest.strip_suffix('"'));
+        quoted.map_or_else(|| text.to_owned(), |inner| inner.trim().replace("\"\"", "\""))
+    }
+
+    pub fn titles(&self) -> impl Iterator<Item = String> {
+        (0..self.records[0].len()).map(|field| self.cell(0, field))
+    }
+
+    /// The field with this title, in any case and spacing.
+    pub fn find(&self, title: &str) -> Option<usize> {
+        let plain = |text: &str| text.to_lowercase().replace([' ', '_', '\u{a0}'], "");
+        self.titles().position(|other| plain(&other) == plain(title))
+    }
+
+    /// The cells below a title.
+    pub fn column(&self, field: usize) -> impl Iterator<Item = String> {
+        (1..self.records.len()).map(move |record| self.cell(record, field))
+    }
+
+    /// The file with new numbers in a field that is not the first. Records come in their order.
+    pub fn with<'a>(
+        &self,
+        field: usize,
+        numbers: impl Iterator<Item = (usize, &'a str)>,
+    ) -> Vec<u8> {
+        let mut file = Vec::new();
+        let mut copied = 0;
+        for (record, number) in numbers {
+            let cells = &self.records[record];
+            let end = cells[cells.len() - 1].end;
+            let span = cells.get(field).cloned().unwrap_or(end..end);
+            file.extend(&self.bytes[copied..span.start]);
+            copied = span.end;
+
+            // A spreadsheet may leave out the empty cells at the end of a row.
+            file.extend((cells.len()..=field).map(|_| self.delimiter));
+            let is_quoted =
+                self.bytes[span].starts_with(b"\"") || number.contains(char::from(self.delimiter));
+            let quote = if is_quoted { "\"" } else { "" };
+            file.extend([quote, number, quote].concat().bytes());
+        }
+        file.extend(&self.bytes[copied..]);
+
+        let unit = match self.encoding {
+            Encoding::Bytes => return file,
+            Encoding::Utf16Le => u16::to_le_bytes,
+            Encoding::Utf16Be => u16::to_be_bytes,
+        };
+        String::from_utf8_lossy(&file).encode_utf16().flat_map(unit).collect()
+    }
+}

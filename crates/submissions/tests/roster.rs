@@ -1,0 +1,163 @@
+//! A course system's sheet comes back with one column filled, and with no grade that is a guess.
+
+#![cfg(test)]
+
+use submissions::roster::{Choices, Points, Roster};
+use submissions::sheet::{Row, Status};
+
+const CANVAS: &str = include_str!("files/canvas.csv");
+const MOODLE: &str = include_str!("files/moodle.csv");
+const BLACKBOARD: &str = include_str!("files/blackboard.csv");
+const ANN_IN_CANVAS: &str = "leeann_101_9001_a.json";
+const ANN_IN_MOODLE: &str = "Ann Lee_71_assignsubmission_file/a.json";
+
+/// With two points of three.
+fn row(file: &str, student: &str) -> Row {
+    let mut row = Row::new(file, Status::Graded);
+    row.student = student.to_owned();
+    row.points = vec![Some(true), Some(true), Some(false)];
+    row
+}
+
+fn last_column(roster: &Roster) -> Choices {
+    let column = roster.columns.len() - 1;
+    Choices::new(column, roster.columns[column].out_of.unwrap())
+}
+
+fn filled(sheet: &[u8], rows: &[Row]) -> Vec<u8> {
+    let roster = Roster::read(sheet).unwrap();
+    roster.fill(&roster.plan(rows, &last_column(&roster)).unwrap())
+}
+
+#[test]
+fn one_cell_changes_and_every_other_byte_stays_however_the_sheet_was_saved() {
+    let savings: [fn(&str) -> Vec<u8>; 7] = [
+        |text| text.into(),
+        |text| text.trim_end().into(),
+        |text| text.replace('\n', "\r\n").into(),
+        |text| text.replace(',', ";").into(),
+        |text| format!("Grades\n\n{text},,\n").into(),
+        |text| text.chars().flat_map(u8::try_from).collect(),
+        |text| {
+            let text =
+                format!("\u{feff}{}", text.trim_start_matches('\u{feff}').replace(',', "\t"));
+            text.encode_utf16().flat_map(u16::to_le_bytes).collect()
+        },
+    ];
+    for (sheet, file, before, after) in [
+        (CANVAS, ANN_IN_CANVAS, "4.50,,", "4.50,6.67,"),
+        (CANVAS, "李明_LATE_103_text.html", "mli,B,,,", "mli,B,,6.67,"),
+        (MOODLE, ANN_IN_MOODLE, ",,100", ",66.67,100"),
+        (BLACKBOARD, "W_1_z_bode_attempt_2027-03-01-09-30-00_a.py", "5.00\"\n", "13.33\"\n"),
+    ] {
+        // Latin-1 has no Chinese.
+        for (index, save) in
+            savings.iter().enumerate().filter(|(index, _)| *index != 5 || file.is_ascii())
+        {
+            let expected = save(&sheet.replacen(before, after, 1));
+            assert!(filled(&save(sheet), &[row(file, "")]) == expected, "{file}, saving {index}");
+        }
+    }
+}
+
+#[test]
+fn other_layouts_and_languages_are_filled_in_their_own_way() {
+    for (sheet, file, grade) in [
+        (
+            "LastName;FirstName;ID;Section;W (7)\n    Points Possible;;;;10,00\nLee;Ann;101;A;@\n",
+            ANN_IN_CANVAS,
+            "6,67",
+        ),
+        ("Student,ID,Section,W (7)\nPoints Possible,,,3\nAnn Lee,101,A@\n", ANN_IN_CANVAS, ",2"),
+        (
+            "ID,Name,Status,Bewertung,Bestwertung,Änderbar\nTeilnehmer/in71,Ann Lee,Da,@,\"10,00\",Ja\n",
+            ANN_IN_MOODLE,
+            "\"6,67\"",
+        ),
+        (
+            "Identifier,Status,Grade,Maximum Grade\nParticipant 71,Submitted,@,30.00\n",
+            "Participant_71_assignsubmission_file_/a.json",
+            "20",
+        ),
+    ] {
+        let bytes = filled(sheet.replace('@', "").as_bytes(), &[row(file, "Ann Lee")]);
+        assert_eq!(String::from_utf8(bytes).unwrap(), sheet.replace('@', grade));
+    }
+}
+
+#[test]
+fn missing_duplicate_undecided_and_excused_work_changes_nothing() {
+    let mut undecided = row("müllerzoë_102_9003_a.json", "Zoe Muller");
+    undecided.points[0] = None;
+    let rows = [
+        row(ANN_IN_CANVAS, "Ann Lee"),
+        row("leeann_101_9002_b.json", "Ann Lee"),
+        undecided,
+        Row::new("李明_103_9004_a.json", Status::Unreadable),
+        row("odeben_104_9005_a.json", "Ben Ode"),
+        Row::new("roecy_105_9006_a.pdf", Status::NotSubmission),
+    ];
+    assert_eq!(filled(CANVAS.as_bytes(), &rows), CANVAS.as_bytes());
+
+    let roster = Roster::read(CANVAS.as_bytes()).unwrap();
+    let mut choices = last_column(&roster);
+    let grades = roster.plan(&rows, &choices).unwrap().grades;
+    for (index, words) in
+        ["several", "undecided", "unreadable", "excused", "No work"].iter().enumerate()
+    {
+        assert!(grades[index].as_ref().unwrap_err().contains(words), "{grades:?}");
+    }
+
+    choices.matches.insert(1, Some(4));
+    let plan = roster.plan(&rows, &choices).unwrap();
+    assert_eq!(plan.total(), "Grades for 2 of 5 students. One replaces an earlier grade.");
+}
+
+#[test]
+fn any_match_but_the_accounts_waits_for_the_teacher() {
+    let roster = Roster::read(MOODLE.as_bytes()).unwrap();
+    for (file, signed, suggested) in [
+        ("mail.json", "ODE, ben", Some(1)),
+        ("mail.json", "Di Fox", None),
+        ("Ben Ode_72_assignsubmission_file/a.json", "李 明", Some(1)),
+        ("Team A_72_assignsubmission_file/a.py", "", Some(1)),
+        ("Ben Ode_99_assignsubmission_file/a.py", "", Some(1)),
+        ("odeben_71_9001_a.py", "", Some(1)),
+    ] {
+        let rows = [row(file, signed)];
+        let mut choices = last_column(&roster);
+        let plan = roster.plan(&rows, &choices).unwrap();
+        assert_eq!(plan.matches[0].student, suggested, "{file}");
+        assert_eq!(roster.fill(&plan), MOODLE.as_bytes(), "{file}");
+
+        choices.matches.insert(0, Some(1));
+        assert_eq!(roster.plan(&rows, &choices).unwrap().grades[1].as_deref(), Ok("66.67"));
+    }
+}
+
+#[test]
+fn a_sheet_or_a_scale_that_would_give_wrong_grades_is_refused() {
+    for (sheet, words) in [
+        ("", "lacks their columns"),
+        ("First name,Last name,Email address\nAnn,Lee,a@example.org", "grading worksheet"),
+        ("PK\u{3}\u{4}", "workbook"),
+        (CANVAS.lines().next().unwrap(), "no students"),
+        (&CANVAS.replace("\"Lee, Ann\"", "Lee, Ann"), "Line 4 of the sheet has more cells"),
+        (&CANVAS.replace("Ann\"", "Ann"), "Line "),
+        (&MOODLE.replace("Maximum grade", "Scale").replace("100.00", "Good"), "takes points"),
+    ] {
+        let why = Roster::read(sheet.as_bytes()).unwrap_err();
+        assert!(why.contains(words), "{why}");
+    }
+    for points in ["", "0", "-1", "1,000", "1.2345", "1e3", "99999999999"] {
+        assert!(points.parse::<Points>().is_err(), "{points}");
+    }
+    let too_many = Choices::new(0, "100,5".parse().unwrap());
+    assert!(
+        Roster::read(MOODLE.as_bytes())
+            .unwrap()
+            .plan(&[], &too_many)
+            .unwrap_err()
+            .contains("at most 100")
+    );
+}
