@@ -53,6 +53,16 @@
     if (!response.ok) throw new Error("its data did not arrive");
     data.textContent = await response.text();
   };
+  // When another student takes over this browser, a page must not store what it still holds (src/ui/browser/students.rs).
+  const turn = () => {
+    try { return localStorage.getItem("faultline.turn"); } catch { return null; }
+  };
+  const turnAtStart = turn();
+  const reloadForNextStudent = () => {
+    if ("checklist" in document.body.dataset && turn() !== turnAtStart) location.reload();
+  };
+  for (const type of ["storage", "pageshow"]) addEventListener(type, reloadForNextStudent);
+
   let started = false;
   const start = () => {
     if (started) return;

@@ -211,7 +211,7 @@ fn a_challenge_counts_only_with_the_teachers_own_rules() {
 }
 
 #[test]
-fn the_checklist_keeps_first_guesses_the_passing_script_and_only_the_names_variant() {
+fn the_checklist_keeps_first_guesses_the_passing_script_and_a_solved_puzzle() {
     let assignment = assignment(&[CRASH, QUESTION, PUZZLE, TASK]);
     let mut list = Checklist::new(&catalog(), Work::new(assignment.encode())).unwrap();
     assert!(list.rename(" \u{200b}- ").is_err());
@@ -260,7 +260,7 @@ fn the_checklist_keeps_first_guesses_the_passing_script_and_only_the_names_varia
         .find(|name| list.offers[2].variant(name) != Some(variant));
     list.rename(&other.unwrap()).unwrap();
     list.gather(|_| progress.clone(), |_| draft.clone());
-    assert_eq!(solved(&list), [false, true, false, true]);
+    assert_eq!(solved(&list), [false, true, true, true]);
 }
 
 #[test]

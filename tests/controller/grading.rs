@@ -40,7 +40,7 @@ fn check(script: &Script) -> faultline::class::Mark {
 }
 
 /// Does what the page's workers do.
-fn graded(book: &mut Gradebook) -> Table {
+pub fn graded(book: &mut Gradebook) -> Table {
     for (id, replay) in book.replays() {
         let topic = topic(replay.criterion.topic()).unwrap();
         book.marks.insert(id, replay.criterion.judge(topic, &replay.run, &replay.input));
@@ -91,7 +91,12 @@ fn a_class_is_graded_by_what_replays_and_not_by_what_it_claims() {
     let flags = |row: usize, item: usize| table.rows[row].cells[item].flags.join(" ");
     assert_eq!(
         [flags(1, 0), flags(1, 2), flags(0, 0), flags(3, 0)],
-        ["The same sentence as Ben.", "The same script as Di.", "The sentence is missing.", ""]
+        [
+            "The same sentence as Ben.",
+            "The same script as the solution that comes with the task. The same script as Di.",
+            "The sentence is missing.",
+            ""
+        ]
     );
     assert_eq!(table.rows[1].cells[0].mark.address, format!("lessons/08-leader-election/#s={run}"));
     let failing = workbench::link::decode(&table.rows[2].cells[2].mark.address).unwrap();
@@ -116,6 +121,7 @@ fn a_file_that_is_damaged_edited_or_for_another_assignment_costs_one_row() {
     let own = assignment(&[QUESTION]);
     let (mut other, mut longer) = (own.clone(), own.clone());
     "Week 9".clone_into(&mut other.title);
+    other.add(What::Listed(TASK.to_owned())).unwrap();
     longer.add(What::Listed(CRASH.to_owned())).unwrap();
     let good = hand_in::write(&work(&own, "Zoë 李 🙂"));
     let resaved = serde_json::from_str::<serde_json::Value>(&good).unwrap().to_string();

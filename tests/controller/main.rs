@@ -16,6 +16,7 @@ mod experiments;
 mod eyes;
 mod grading;
 mod guidance;
+mod hand_ins;
 mod hints;
 mod in_motion;
 mod legible;

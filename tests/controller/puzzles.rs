@@ -126,6 +126,25 @@ fn why_is_locked_until_the_puzzle_is_solved() {
 }
 
 #[test]
+fn an_attempt_that_is_kept_across_a_renewal_still_earns_its_score() {
+    for slug in [BREAK, SAVE, FIND] {
+        let mut before = Table::of(slug).unwrap();
+        before.solve();
+
+        let mut after = Table::of(slug).unwrap();
+        after.open(before.desk.attempt(&before.page.run.handle()).unwrap());
+        after.tell(Input::Resume);
+        after.play_out();
+        after.tell(Input::Accuse(after.desk.variant().rules.culprit));
+        assert_eq!(after.desk.record().score, Some(after.desk.variant().par), "{slug}");
+        assert_eq!(after.desk.proof(), before.desk.proof());
+
+        after.tell(Input::Again);
+        assert_eq!(after.desk.standing.actions, 0);
+    }
+}
+
+#[test]
 fn a_reader_who_makes_the_moves_of_the_solution_scores_par_and_their_link_plays_them() {
     all(&slugs(), |slug| {
         let Some(mut table) = Table::of(slug) else { return };

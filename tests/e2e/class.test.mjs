@@ -157,6 +157,7 @@ readerTest('a plan and a teacher’s own task go into the draft, and a replaced 
   await page.getByText('A course of twelve weeks').click();
   assert.equal(await page.locator('.plans details li').count(), 12);
   await page.locator('.plans button').first().click();
+  await press(page, 'Delete the draft');
   assert.ok((await titles()).length > 10);
   await press(page, 'Undo');
   assert.deepEqual(await titles(), ['Tickets']);
@@ -193,4 +194,120 @@ readerTest('work travels in the progress file to a phone, and follows from page 
   assert.equal(await page.locator('.checklist > li:not([data-done])').count(), 0);
   await page.goto(ASSIGNMENT.slice(0, -9));
   await page.getByRole('alert').getByText(/cut short/).waitFor();
+});
+
+const sample = (name) => file(name, readFileSync(new URL(`../hand-ins/${name}`, import.meta.url)));
+const linkIn = (name) => `assignment/#t=${sample(name).buffer.toString().trim().split('#t=').at(-1)}`;
+const WEEK = linkIn('assignment.txt');
+const REVIEW = linkIn('assignment-review.txt');
+const stands = (page, words) => page.locator('.assignment-who').filter({ hasText: words }).waitFor();
+
+async function giveName(page, button, name) {
+  await press(page, button);
+  await page.getByLabel('Your name').fill(name);
+  await page.keyboard.press('Enter');
+}
+
+readerTest('homework: at a shared computer, each student has their own work, and can remove it', async (page) => {
+  await page.goto(WEEK);
+  await page.locator('#work-file').setInputFiles(sample('ann.json'));
+  await giveName(page, 'Change the name', 'Ann Leigh');
+  await assertAccessible(page);
+  await shoot(page, 'assignment-whose');
+  await press(page, 'Yes, it is my work');
+  await stands(page, 'Ann Leigh: 6 of 6');
+  await press(page, 'Put this assignment away');
+
+  await page.goto(WEEK);
+  await giveName(page, 'No, I am somebody else', 'Ben Ode');
+  await stands(page, 'Ben Ode: 0 of 6');
+  assert.deepEqual(JSON.parse((await saved(page, page.locator('#hand-in'))).buffer).work.items, {});
+  await page.locator('#sentence-1').fill('By Ben.');
+  await giveName(page, 'I am somebody else', 'leigh, ann');
+  await stands(page, 'Ann Leigh: 6 of 6');
+
+  await press(page, 'Remove my work');
+  const copy = (await saved(page, page.getByRole('button', { name: 'Save a copy first' }))).buffer.toString();
+  assert.ok(copy.includes('The first follower') && !copy.includes('Ben Ode'));
+  await shoot(page, 'assignment-remove');
+  await press(page, 'Delete my work');
+  assert.doesNotMatch(await page.evaluate(() => JSON.stringify(localStorage)), /Ann Leigh|def on_|first follower/);
+  await start(page, WEEK, 'Ben Ode');
+  assert.equal(await page.locator('#sentence-1').inputValue(), 'By Ben.');
+});
+
+readerTest('homework: a run counts for every open assignment, also in a tab that was open before', { viewport: LAPTOP }, async (page) => {
+  await page.goto('lessons/08-leader-election/');
+  await live(page);
+  const week = await page.context().newPage();
+  const review = await page.context().newPage();
+  await start(week, WEEK, 'Ann Lee');
+  await start(review, REVIEW, 'Ann Lee');
+
+  await page.bringToFront();
+  await page.locator('#checklist-open').waitFor();
+  await bets(await experiment(page, 'crash')).first().click();
+  await setUp(page, 'crash');
+  await choose(page, leaders(page), 'Crash');
+  await playUntil(page, 'the goal', async () => (await task(page).getAttribute('data-state')) === 'reached');
+  for (const tab of [week, review]) await tab.getByText('Solved. It counts as done with your sentence.').waitFor();
+
+  // The lesson's tab must let go of Ann's progress.
+  await Promise.all([page.waitForEvent('load'), giveName(week, 'I am somebody else', 'Ben Ode')]);
+  await stands(week, 'Ben Ode: 0 of 6');
+  assert.equal(await week.locator('.checklist-remark').count(), 0);
+});
+
+readerTest('homework: the student chooses between a loaded script and a draft', async (page) => {
+  const TASK = 'workbench/unique-ids';
+  const DRAFT = 'faultline.draft.unique-ids';
+  const draft = (source) => page.evaluate(([key, text]) => localStorage.setItem(key, text), [DRAFT, JSON.stringify({ version: 1, source })]);
+  await start(page, WEEK, 'Ann Lee');
+  await draft('NEWER = 2\n');
+  const newer = await saved(page, page.locator('#hand-in'));
+  await draft('OLDER = 1\n');
+
+  await page.locator('#work-file').setInputFiles(newer);
+  await page.getByText('In the file: 1 line').click();
+  await press(page, 'Hand in');
+  await page.getByRole('alert').getByText('Item 3 has two scripts').waitFor();
+  await assertAccessible(page);
+  await shoot(page, 'assignment-scripts');
+  await press(page, "Use the file's");
+  assert.equal(JSON.parse((await saved(page, page.locator('#hand-in'))).buffer).work.items[TASK].script, 'NEWER = 2\n');
+  assert.deepEqual(JSON.parse(await page.evaluate((key) => localStorage.getItem(key), DRAFT)).earlier, ['OLDER = 1\n']);
+});
+
+readerTest('homework: a gradebook’s sheet is filled, and clearing asks first', async (page) => {
+  const sheet = readFileSync(new URL('../../crates/submissions/tests/files/moodle.csv', import.meta.url), 'utf8');
+  await start(page, REVIEW, 'Ben Ode');
+  const mailed = await saved(page, page.locator('#hand-in'));
+  await page.goto(REVIEW.replace('assignment/', 'teach/'));
+  await press(page, 'Make the link');
+  await page.getByText('so it works only on this computer').waitFor();
+  await press(page, 'Clear');
+  assert.match((await saved(page, page.getByRole('button', { name: 'Save a copy first' }))).buffer.toString(), /assignment\/#t=/);
+  await shoot(page, 'teach-clear');
+  await press(page, 'Cancel');
+
+  await page.locator('#grade-link').fill(home() + REVIEW);
+  await press(page, 'Use it');
+  const misplaced = file('Ann Lee_71_assignsubmission_file_a.json', mailed.buffer);
+  await page.locator('#grade-files').setInputFiles([mailed, misplaced, file('grades.csv', sheet)]);
+  await page.getByText('Grades for 0 of 3 students.').waitFor();
+  await page.getByRole('button', { name: 'Ben Ode' }).first().click();
+  await page.locator('.grades-details').getByRole('button', { name: 'Give credit' }).first().click();
+  await shoot(page, 'teach-accounts');
+  await page.getByLabel(`The student for ${misplaced.name}`).selectOption('Nobody: leave it out');
+  await press(page, 'Confirm');
+  await page.getByLabel('Points for full marks').fill('12.5');
+  const filled = await saved(page, page.locator('#roster-save'));
+  assert.equal(filled.buffer.toString(), sheet.replace(/(bode@.*?grading",)/, (start) => `${start}12.5`));
+  await assertAccessible(page);
+  await shoot(page, 'teach-sheet');
+
+  await press(page, 'Clear the files');
+  await page.getByText('Take the grades of 2 hand-ins off this page?').waitFor();
+  await press(page, 'Clear them');
+  assert.deepEqual(await outcomes(page), []);
 });

@@ -207,12 +207,32 @@ for (const [name, address, works] of [
   });
 }
 
+offlineTest('grading works offline after a visit to the teacher’s page alone', async (page, { host }) => {
+  await page.goto('teach/#grade');
+  await says(page, /and [1-9]\d* of \d+ playgrounds/);
+  await host.stop();
+  await page.reload();
+  await page.locator('#grade-link').fill(host.url + ASSIGNMENT);
+  await page.getByRole('button', { name: 'Use it' }).click();
+  await page.locator('#grade-files').setInputFiles({ name: 'ann.json', mimeType: 'application/json', buffer: HAND_IN });
+  await eventuallyIs('the state', () => page.locator('.grade-state > p').textContent(), /^1 file: 1 graded/);
+});
+
 offlineTest('after a release, grading renews itself and asks for the files again', async (page, { host }) => {
   const drop = () => page.locator('#grade-files').setInputFiles({ name: 'ann.json', mimeType: 'application/json', buffer: HAND_IN });
   await page.goto('teach/#grade');
   await says(page, /and [1-9]\d* of \d+ playgrounds/);
   await page.locator('#grade-link').fill(`(${host.url}${ASSIGNMENT}).`);
   await page.getByRole('button', { name: 'Use it' }).click();
+  // As if there had been no room for the lessons' parts.
+  await page.evaluate(async () => {
+    for (const name of await caches.keys()) {
+      const cache = await caches.open(name);
+      for (const request of await cache.keys()) if (request.url.includes('/topic-')) await cache.delete(request);
+    }
+  });
+  const session = await page.context().newCDPSession(page);
+  await session.send('Network.clearBrowserCache');
   host.show('B');
   await drop();
   await renewsItself(page);

@@ -6,7 +6,7 @@ export const SAMPLES = {
   access: ['each step is read out'],
   byhand: ['where nothing happens by itself'],
   cards: ['a card has the switch'],
-  class: ['an assignment is made'],
+  class: ['an assignment is made', 'homework: at a shared computer'],
   coaching: ['the reader decides'],
   compare: ['a rule switched off', 'a thousand runs'],
   complete: [],

@@ -126,6 +126,17 @@ impl Assignment {
         self.items.iter().position(|item| item.what.key() == key)
     }
 
+    /// The question that the item with this key asks.
+    pub fn asks(&self, key: &str) -> Option<&str> {
+        self.items[self.position(key)?].asks.as_deref()
+    }
+
+    /// Whether another has the same items, in any order and with any title, note, and questions.
+    pub fn has_same_items(&self, other: &Assignment) -> bool {
+        let is_shared = |item: &Item| other.items.iter().any(|one| one.what == item.what);
+        self.items.len() == other.items.len() && self.items.iter().all(is_shared)
+    }
+
     /// As a link carries it: with a title, and with texts that are plain and not too long.
     pub fn tidied(mut self) -> Self {
         let or = |text: String, usual: &str| if text.is_empty() { usual.to_owned() } else { text };

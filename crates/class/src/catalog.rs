@@ -5,6 +5,7 @@ use crate::assignment::{Assignment, What};
 use crate::criterion::{Aim, Criterion};
 use engine::sim::hash::stable_hash;
 use lessons::path::{self, Stop};
+use lessons::work::Work;
 use scenario::link;
 use serde::{Deserialize, Serialize};
 use submissions::same;
@@ -199,6 +200,13 @@ impl Offer {
         (self.kind == Kind::Puzzle).then(|| (hash() % VARIANTS as u64) as usize)
     }
 
+    /// The variant that counts for this work: the one that it has solved, or else its name's.
+    pub fn variant_in(&self, work: &Work) -> Option<usize> {
+        let solved = work.items.get(&self.key).and_then(|attempt| attempt.variant);
+        let of_name = self.variant(&work.name)?;
+        Some(solved.filter(|index| *index < VARIANTS).unwrap_or(of_name))
+    }
+
     /// What a student's run must do.
     pub fn criterion(&self, name: &str) -> Option<&Criterion> {
         self.criteria.get(self.variant(name).unwrap_or(0))
@@ -206,7 +214,12 @@ impl Offer {
 
     /// Where a student does it, relative to the site's root.
     pub fn address(&self, name: &str) -> String {
-        match self.variant(name) {
+        self.address_at(self.variant(name))
+    }
+
+    /// The same for a given variant.
+    pub fn address_at(&self, variant: Option<usize>) -> String {
+        match variant {
             Some(index) => format!("{}#v={}", self.page, index + 1),
             None => format!("{}{}", self.page, self.fragment),
         }
@@ -214,8 +227,12 @@ impl Offer {
 
     /// What plays a student's run of it.
     pub fn address_of_run(&self, name: &str, run: &str) -> String {
+        self.address_of_run_at(self.variant(name), run)
+    }
+
+    pub(crate) fn address_of_run_at(&self, variant: Option<usize>, run: &str) -> String {
         match self.kind {
-            Kind::Puzzle => format!("{}&s={run}", self.address(name)),
+            Kind::Puzzle => format!("{}&s={run}", self.address_at(variant)),
             _ => format!("{}#s={run}", self.page),
         }
     }

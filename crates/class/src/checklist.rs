@@ -8,7 +8,7 @@ use lessons::progress::Progress;
 use lessons::puzzle::Record;
 use lessons::work::{Attempt, Work};
 use scenario::challenge::plain;
-use submissions::same;
+use submissions::{person, same};
 
 /// The longest name, in characters.
 pub const NAME_CHARS_MAX: usize = 80;
@@ -71,21 +71,62 @@ impl Checklist {
     }
 
     /// Takes over what the same student has done for the same items in another assignment, such as
-    /// the one that this corrects.
+    /// the one that this corrects. A sentence comes along only if the question is the same.
     pub fn carry_over(&mut self, other: &Work) {
-        if same::name(&other.name) != same::name(&self.work.name) {
+        if !person::is_same(&other.name, &self.work.name) {
             return;
         }
-        for offer in &self.offers {
-            if let Some(attempt) = other.items.get(&offer.key) {
-                let (own, mut attempt) = (self.work.item(&offer.key), attempt.clone());
-                // One that the student has rewritten since must not come back.
-                if !own.sentence.is_empty() {
-                    attempt.sentence.clear();
-                }
-                own.absorb(&attempt);
+        let theirs = Assignment::decode(&other.assignment).unwrap_or_default();
+
+        for Offer { key, .. } in &self.offers {
+            let Some(mut attempt) = other.items.get(key).cloned() else { continue };
+            let own = self.work.item(key);
+            let is_unanswered = own.sentence.is_empty() && !own.is_sentence_deleted;
+            if !is_unanswered || theirs.asks(key) != self.assignment.asks(key) {
+                attempt.sentence.clear();
             }
+            if own.is_script_chosen {
+                attempt.passed = false;
+            }
+            own.absorb(&attempt);
         }
+    }
+
+    /// Sets the sentence of the item with this key.
+    pub fn explain(&mut self, key: &str, sentence: String) {
+        let attempt = self.work.item(key);
+        attempt.is_sentence_deleted = sentence.is_empty();
+        attempt.sentence = sentence;
+    }
+
+    /// Goes on with the loaded script of an item, or with its own. The task's draft keeps both.
+    pub fn choose_script(&mut self, key: &str, takes_loaded: bool, draft: &mut Draft) {
+        let attempt = self.work.item(key);
+        let Some(loaded) = attempt.loaded.take() else { return };
+        attempt.is_script_chosen = true;
+        if takes_loaded {
+            draft.replace(loaded.script.clone());
+            draft.set_aside(std::mem::replace(&mut attempt.script, loaded.script));
+            attempt.passed = loaded.passed;
+        } else {
+            draft.set_aside(loaded.script);
+        }
+    }
+
+    /// The work without what concerns only this browser. The error says what to do first.
+    pub fn to_hand_in(&self) -> Result<Work, String> {
+        let mut work = self.work.clone();
+        for (number, offer) in (1u32..).zip(&self.offers) {
+            let Some(attempt) = work.items.get_mut(&offer.key) else { continue };
+            if attempt.loaded.is_some() {
+                return Err(format!(
+                    "Item {number} has two scripts. Choose one, and then hand in."
+                ));
+            }
+            attempt.is_script_chosen = false;
+            attempt.is_sentence_deleted = false;
+        }
+        Ok(work)
     }
 
     /// Takes bets, answers, puzzles, and drafts from what the browser keeps of them.
@@ -110,11 +151,12 @@ impl Checklist {
                 Kind::Puzzle => {
                     let record =
                         variant.and_then(|index| progress.puzzles.get(&Record::key(id, index)));
-                    // Without a variant there is no run, and with another it was solved under another name.
-                    if attempt.variant != variant {
-                        let solved = record.filter(|record| record.score.is_some());
-                        attempt.run = solved.map(|record| record.run.clone()).unwrap_or_default();
-                        attempt.variant = solved.and(variant);
+                    // A run from before the name was corrected stays, until the name's variant is solved.
+                    if let Some(solved) = record.filter(|record| record.score.is_some())
+                        && attempt.variant != variant
+                    {
+                        attempt.run.clone_from(&solved.run);
+                        attempt.variant = variant;
                     }
                 }
                 Kind::Outage => {
@@ -129,6 +171,7 @@ impl Checklist {
                 }
                 Kind::Task | Kind::Challenge | Kind::Gone => {}
             }
+            attempt.loaded.take_if(|loaded| loaded.script == attempt.script);
         }
         self.work.items.retain(|_, attempt| *attempt != Attempt::default());
     }

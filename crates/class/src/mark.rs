@@ -41,7 +41,7 @@ impl Outcome {
 
     /// This outcome, for this reason.
     pub fn because(self, says: impl Into<String>) -> Mark {
-        Mark { outcome: self, says: says.into(), address: String::new() }
+        Mark { outcome: self, says: says.into(), address: String::new(), flags: Vec::new() }
     }
 }
 
@@ -55,4 +55,7 @@ pub struct Mark {
     pub says: String,
     /// What opens the run or the script, relative to the site's root. Empty if there is none.
     pub address: String,
+    /// What is worth a second look and changes no grade, in sentences.
+    #[serde(default)]
+    pub flags: Vec<String>,
 }

@@ -57,6 +57,28 @@ pub struct Attempt {
     /// The explanation.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub sentence: String,
+    /// The revision of the goal that the run has reached. `None` stands for the first.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub revision: Option<u32>,
+    /// A file's script that differs from this one, until the student has chosen between them.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub loaded: Option<LoadedScript>,
+    /// Whether the student has chosen the script, so that no other assignment's replaces it.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_script_chosen: bool,
+    /// Whether the student has deleted the sentence, so that no other assignment's comes back.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_sentence_deleted: bool,
+}
+
+/// A script from another browser. Scripts have no date, so only the student knows which is newer.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct LoadedScript {
+    /// Its source.
+    pub script: String,
+    /// Whether it has passed the check there.
+    pub passed: bool,
 }
 
 impl Work {
@@ -93,12 +115,20 @@ impl Work {
 }
 
 impl Attempt {
+    /// Keeps a file's script beside its own, for the student to choose.
+    pub fn offer_script(&mut self, other: &Attempt) {
+        if !other.script.is_empty() {
+            self.loaded = Some(LoadedScript { script: other.script.clone(), passed: other.passed });
+        }
+    }
+
     /// Fills its gaps from another. Of two different sentences, both are kept. Returns whether
     /// anything was new.
     pub fn absorb(&mut self, other: &Attempt) -> bool {
         let (before, other) = (self.clone(), other.clone());
         if self.run.is_empty() {
             (self.run, self.input, self.variant) = (other.run, other.input, other.variant);
+            self.revision = other.revision;
         }
         if other.passed && !self.passed {
             (self.script, self.answer, self.passed) = (other.script, other.answer, true);

@@ -11,18 +11,19 @@ pub trait Observer {
     fn playground(&self, state: &Controller);
     /// Progress or a draft has been stored.
     fn stored(&self);
-    /// The workbench has opened the task with this id and digest.
-    fn task(&self, id: &str, digest: u64);
+    /// The workbench has opened its [`task`].
+    fn task_opened(&self);
     /// The student's script has passed that task's check.
     fn passed(&self, source: &str);
-    /// This run solves the assigned variant of the puzzle of the lesson in this folder once more.
-    fn solved_again(&self, slug: &str, run: &str);
+    /// This run solves a variant of the puzzle of the lesson in this folder once more.
+    fn solved_again(&self, slug: &str, variant: usize, run: &str);
     /// The index of the student's variant, if the puzzle of the lesson in this folder is assigned.
     fn variant(&self, slug: &str) -> Option<usize>;
 }
 
 thread_local! {
     static OBSERVER: OnceCell<Rc<dyn Observer>> = const { OnceCell::new() };
+    static TASK: OnceCell<(String, u64)> = const { OnceCell::new() };
 }
 
 /// A page has one for as long as it is open.
@@ -33,4 +34,15 @@ pub fn install(observer: Rc<dyn Observer>) {
 /// The page's observer, if an assignment is open.
 pub fn observer() -> Option<Rc<dyn Observer>> {
     OBSERVER.with(|place| place.get().cloned())
+}
+
+/// Notes the workbench's task, also for an assignment that is opened later.
+pub fn open_task(id: &str, digest: u64) {
+    TASK.with(|place| _ = place.set((id.to_owned(), digest)));
+    observer().inspect(|observer| observer.task_opened());
+}
+
+/// The id and the digest of the task that the page's workbench has open.
+pub fn task() -> Option<(String, u64)> {
+    TASK.with(|place| place.get().cloned())
 }

@@ -7,12 +7,20 @@ use crate::ui::browser::{files, memory};
 use submissions::same;
 
 const FILE: &str = "faultline-progress.json";
+const OTHER_SCRIPT: &str =
+    "A script in the file differs from your draft. The workbench has it under “Files”.";
+
+/// All of the reader's work.
+pub fn of_all() -> Backup {
+    let mut backup = Backup::of(memory::load_all());
+    backup.drafts = memory::load_drafts();
+    backup.assignments = memory::load_works();
+    backup
+}
 
 /// Downloads the file. Both results are sentences.
 pub fn save() -> Result<&'static str, &'static str> {
-    let mut backup = Backup::of(memory::load_all());
-    (backup.drafts, backup.assignments) = (memory::load_drafts(), memory::load_works());
-    files::download(FILE, "application/json", &memory::to_json(&backup).unwrap_or_default())?;
+    files::download(FILE, "application/json", &memory::to_json(&of_all()).unwrap_or_default())?;
     Ok("Saved as a download, faultline-progress.json.")
 }
 
@@ -24,23 +32,39 @@ pub fn load(text: &str) -> Result<String, String> {
 /// Like [`load`], for a file that has been read.
 pub fn take_in(backup: Backup) -> Result<String, String> {
     backup.refusal().map_or(Ok(()), Err)?;
-    for (id, work) in backup.assignments.iter() {
-        if let Some(here) =
-            memory::load_work(id).filter(|here| same::name(&here.name) != same::name(&work.name))
-        {
-            return Err(format!(
-                "Nothing was loaded: this file has {}'s work on an assignment that {} has begun here. If that is you, change the name on the assignment's page first.",
-                work.name, here.name
-            ));
-        }
-    }
+    check_names(&backup)?;
+    let has_other_script = backup.drafts.iter().any(|(task, draft)| {
+        let both = memory::load_draft(task).source.zip(draft.source.as_ref());
+        both.is_some_and(|(here, there)| here != *there)
+    });
+
     let works: Option<usize> =
         backup.assignments.iter().map(|(id, work)| take_over_work(id, work)).sum();
     let count = || Some(works? + take_over_drafts(&backup)? + take_over(backup.lessons)?);
-    Ok(match count().ok_or(NO_STORAGE)? {
+    let told = match count().ok_or(NO_STORAGE)? {
         0 => "It held nothing new.".to_owned(),
         count => format!("Loaded: {count} things were new. What was here is unchanged."),
-    })
+    };
+    Ok(if has_other_script { format!("{told} {OTHER_SCRIPT}") } else { told })
+}
+
+/// Two students' work never mixes, whichever assignments it is for.
+fn check_names(backup: &Backup) -> Result<(), String> {
+    let works = memory::load_works();
+    let differ = |here: &Work, there: &Work| same::name(&here.name) != same::name(&there.name);
+    let is_stranger =
+        works.values().all(|here| backup.assignments.values().all(|there| differ(here, there)));
+
+    for (id, there) in backup.assignments.iter() {
+        let here = works.get(id).or(works.values().next().filter(|_| is_stranger));
+        if let Some(here) = here.filter(|here| differ(here, there)) {
+            return Err(format!(
+                "Nothing was loaded: this file has {0}'s work, and this browser has {1}'s. If you are {0}, give that name on the assignment's page first.",
+                there.name, here.name
+            ));
+        }
+    }
+    Ok(())
 }
 
 /// The sentence for a browser without storage.
@@ -74,13 +98,16 @@ fn take_over_drafts(backup: &Backup) -> Option<usize> {
     Some(count)
 }
 
-/// The same for the work on one assignment. If any is new, that is opened, unless another is open.
+/// The same for the work on one assignment. If any is new, that is opened.
 fn take_over_work(id: &str, work: &Work) -> Option<usize> {
     let mut here = memory::load_work(id).unwrap_or_else(|| Work::new(work.assignment.clone()));
     let new = here.absorb(work);
+    for (key, attempt) in work.items.iter() {
+        here.item(key).offer_script(attempt);
+    }
+    memory::save_work(id, &here).then_some(())?;
     if new > 0 {
-        memory::save_work(id, &here).then_some(())?;
-        memory::assign(Some(&memory::assigned().unwrap_or_else(|| id.to_owned())));
+        memory::assign(id, true);
     }
     Some(new)
 }

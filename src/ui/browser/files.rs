@@ -19,15 +19,20 @@ pub const UNREADABLE: &str = "This file could not be read. Choose it again.";
 
 /// Saves `text` as a file of that name. The error is a sentence.
 pub fn download(name: &str, mime: &str, text: &str) -> Result<(), &'static str> {
-    try_download(name, mime, text)
+    download_bytes(name, mime, text.as_bytes())
+}
+
+/// Like [`download`], for a file in any encoding.
+pub fn download_bytes(name: &str, mime: &str, bytes: &[u8]) -> Result<(), &'static str> {
+    try_download(name, mime, bytes)
         .ok_or("Your browser refused the download. Allow downloads for this site and try again.")
 }
 
-fn try_download(name: &str, mime: &str, text: &str) -> Option<()> {
+fn try_download(name: &str, mime: &str, bytes: &[u8]) -> Option<()> {
     let kind = BlobPropertyBag::new();
     kind.set_type(mime);
-    let blob =
-        Blob::new_with_str_sequence_and_options(&js_sys::Array::of1(&text.into()), &kind).ok()?;
+    let parts = js_sys::Array::of1(&js_sys::Uint8Array::from(bytes));
+    let blob = Blob::new_with_u8_array_sequence_and_options(&parts, &kind).ok()?;
     let address = Url::create_object_url_with_blob(&blob).ok()?;
     let anchor: HtmlAnchorElement = page::document()?.create_element("a").ok()?.dyn_into().ok()?;
     anchor.set_href(&address);
@@ -56,13 +61,14 @@ pub async fn copy(text: String) -> bool {
 }
 
 /// The text of a file that the reader chose or dropped, in any usual encoding and compressed with
-/// gzip or not, unless it is longer than anything that this site saves. The error is a sentence.
+/// gzip or not, unless it is longer than anything that this site saves. A link in it is cleaned.
+/// The error is a sentence.
 pub async fn read(file: &Blob) -> Result<String, &'static str> {
     let too_large = "This file is too large to have been saved by this site. Choose a file that you saved here.";
     if file.size() > FILE_BYTES_MAX as f64 {
         return Err(too_large);
     }
-    text_within(file, FILE_BYTES_MAX, too_large).await
+    text_within(file, FILE_BYTES_MAX, too_large).await.map(|text| submissions::clean_if_link(&text))
 }
 
 /// Like [`read`], for a file of any size, or one that unpacks to at most 4 MB.

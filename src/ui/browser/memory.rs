@@ -3,7 +3,7 @@
 //! long as the page is open, so that a saved file has it.
 
 use crate::lessons::draft::Draft;
-use crate::lessons::progress::Progress;
+use crate::lessons::progress::{Backup, Progress};
 use crate::lessons::work::Work;
 use crate::sim::sorted::SortedMap;
 use crate::ui::browser::{assigned, page, renewal};
@@ -25,8 +25,13 @@ const DRAFT: &str = "faultline.draft.";
 const UNREAD_DRAFT: &str = "faultline.draft.unread.";
 const WORK: &str = "faultline.assignment.";
 const UNREAD_WORK: &str = "faultline.assignment.unread.";
-/// The id of the open assignment. `assets/theme.js` reads it too.
+/// The ids of the open assignments, the latest first and with spaces between.
+/// `assets/theme.js` reads it too.
 const ASSIGNED: &str = "faultline.assigned";
+/// Changes whenever a student's work leaves this browser. `assets/start.js` reads it too.
+const TURN: &str = "faultline.turn";
+/// The work of the students who have used this browser before. A number follows.
+const PARKED: &str = "faultline.parked.";
 const TEACH: &str = "faultline.teach.";
 const UNREAD_TEACH: &str = "faultline.teach.unread.";
 /// The key prefix for backups of unreadable values.
@@ -185,19 +190,62 @@ pub fn save_work(id: &str, work: &Work) -> bool {
     write([WORK, UNREAD_WORK], id, to_json(work), |old| read_work(old).is_some()).is_some()
 }
 
-/// The id of the assignment whose checklist follows the student.
-pub fn assigned() -> Option<String> {
-    storage()?.get_item(ASSIGNED).ok()?
+/// The ids of the assignments that follow the student, the latest first.
+pub fn assigned() -> Vec<String> {
+    stored(ASSIGNED).unwrap_or_default().split_whitespace().map(str::to_owned).collect()
 }
 
 /// Opens an assignment, or puts it away.
-pub fn assign(id: Option<&str>) {
+pub fn assign(id: &str, is_open: bool) {
+    let mut ids = assigned();
+    ids.retain(|other| other != id);
+    if is_open {
+        ids.insert(0, id.to_owned());
+    }
     // Without storage the work can't be saved either, and the student is told so.
-    let _ = storage().map(|storage| match id {
-        Some(id) => storage.set_item(ASSIGNED, id),
-        None => storage.remove_item(ASSIGNED),
+    let _ = storage().map(|storage| match ids.is_empty() {
+        true => storage.remove_item(ASSIGNED),
+        false => storage.set_item(ASSIGNED, &ids.join(" ")),
     });
-    page::mark_assigned(id.is_some());
+    page::mark_assigned(!ids.is_empty());
+}
+
+/// How many students have left this browser.
+pub fn turn() -> u32 {
+    stored(TURN).and_then(|turn| turn.parse().ok()).unwrap_or(0)
+}
+
+/// Removes all that a file of progress holds.
+pub fn forget_student() {
+    let next = turn().wrapping_add(1).to_string();
+    let end_turn = || storage()?.set_item(TURN, &next).ok();
+    // First, so that other tabs store nothing again. Full storage has room only afterward.
+    let ended = end_turn();
+
+    forget_progress();
+    for name in names().iter().filter(|name| !name.contains(".unread.")) {
+        if [DRAFT, WORK, ASSIGNED].iter().any(|start| name.starts_with(start)) {
+            remove(name);
+        }
+    }
+    ended.or_else(end_turn);
+    page::mark_assigned(false);
+}
+
+/// Stores the present student's work where it counts for nobody; says whether it could.
+pub fn park(work: &Backup) -> bool {
+    let mut names = (0..u32::MAX).map(|number| format!("{PARKED}{number}"));
+    let free = names.find(|name| stored(name).is_none());
+    free.and_then(|name| storage()?.set_item(&name, &to_json(work)?).ok()).is_some()
+}
+
+/// Offers each student's parked work to `takes`, and removes what that has taken.
+pub fn unpark(takes: impl Fn(Backup) -> bool) {
+    for name in names().iter().filter(|name| name.starts_with(PARKED)) {
+        if stored(name).and_then(|text| from_json(&text)).is_some_and(&takes) {
+            remove(name);
+        }
+    }
 }
 
 /// One of the teacher's values; the default if nothing readable is stored.

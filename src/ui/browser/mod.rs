@@ -9,4 +9,5 @@ pub mod measure;
 pub mod memory;
 pub mod page;
 pub mod renewal;
+pub mod students;
 pub mod worker;

@@ -35,8 +35,19 @@ pub fn mark_unstored(has_unstored: bool) {
 pub fn keep_run(fragment: impl Fn() -> Option<String> + 'static) -> Option<EventListener> {
     let keep = move || {
         let window = page::window()?;
-        let address = page::address() + &window.location().search().ok()? + &fragment()?;
-        window.history().ok()?.replace_state_with_url(&JsValue::NULL, "", Some(&address)).ok()
+        let fragment = fragment()?;
+        let address = page::address() + &window.location().search().ok()? + &fragment;
+        window
+            .history()
+            .ok()?
+            .replace_state_with_url(&JsValue::from(fragment), "", Some(&address))
+            .ok()
     };
     Some(EventListener::new(&page::window()?.into(), "faultline:renewing", move |_| _ = keep()))
+}
+
+/// Whether [`keep_run`] has put the run into this address. A copy of the address lacks that mark.
+pub fn has_kept_run() -> bool {
+    let mark = page::window().and_then(|window| window.history().ok()?.state().ok()?.as_string());
+    mark == Some(page::fragment())
 }

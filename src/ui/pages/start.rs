@@ -13,6 +13,8 @@ use crate::ui::pictures::stage::crowd;
 use crate::ui::playground::panels::tools::{self, TOOLS, Tools};
 use crate::ui::playground::{self, PlaygroundProps};
 use crate::ui::widgets::on_demand::{self, Loader, Loading, OnDemand};
+use gloo::events::EventListener;
+use std::cell::Cell;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 
@@ -118,8 +120,11 @@ async fn mount_page(parts: &'static Parts) -> Result<(), String> {
     }
     // The checklist comes first, so that it misses nothing that the student does.
     let is_its_page = waits_for("checklist");
-    if is_its_page || (page::named("checklist").is_some() && memory::assigned().is_some()) {
-        (parts.checklist)().await.ok_or(NOT_LOADED)?().await.ok_or(NOT_LOADED)?;
+    let can_follow = page::named("checklist").is_some();
+    if is_its_page || (can_follow && !memory::assigned().is_empty()) {
+        mount_checklist(parts).await.ok_or(NOT_LOADED)?;
+    } else if can_follow {
+        wait_for_assignment(parts);
     }
     match (page::playground(), page::topic()) {
         _ if is_its_page => Ok(()),
@@ -130,6 +135,27 @@ async fn mount_page(parts: &'static Parts) -> Result<(), String> {
             Ok(())
         }
         (Some(_), None) => Err(page::OTHER_VERSION.to_owned()),
+    }
+}
+
+async fn mount_checklist(parts: &Parts) -> Option<()> {
+    (parts.checklist)().await?().await
+}
+
+/// An assignment may be opened in another tab, or while this page waits in the browser's history.
+fn wait_for_assignment(parts: &'static Parts) {
+    let Some(window) = page::window() else { return };
+    let has_begun = Rc::new(Cell::new(false));
+    let look = move |_: &web_sys::Event| {
+        if has_begun.get() || memory::assigned().is_empty() {
+            return;
+        }
+        has_begun.set(true);
+        let has_begun = Rc::clone(&has_begun);
+        spawn_local(async move { has_begun.set(mount_checklist(parts).await.is_some()) });
+    };
+    for kind in ["storage", "pageshow"] {
+        EventListener::new(&window, kind, look.clone()).forget();
     }
 }
 

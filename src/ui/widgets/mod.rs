@@ -2,6 +2,7 @@
 
 pub mod controls;
 pub mod copy;
+pub mod deleting;
 pub mod markup;
 pub mod on_demand;
 pub mod part;

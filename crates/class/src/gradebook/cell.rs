@@ -39,12 +39,12 @@ impl Gradebook {
     pub(super) fn cell(&self, student: &Student, index: usize) -> Cell {
         let (offer, nothing) = (&self.offers[index], Attempt::default());
         let attempt = student.work.items.get(&offer.key).unwrap_or(&nothing);
-        let check = check_id(offer, &student.name, attempt);
+        let check = check_id(offer, &student.work, attempt);
         let waiting = || Outcome::Waiting.because("This has not been checked yet.");
         let checked = check.as_ref().map(|id| self.marks.get(id).cloned().unwrap_or_else(waiting));
         let mut mark = mark(offer, attempt, checked);
         if offer.kind != Kind::Task && check.is_some() {
-            mark.address = offer.address_of_run(&student.name, &attempt.run);
+            mark.address = offer.address_of_run_at(offer.variant_in(&student.work), &attempt.run);
         }
         let id = format!(
             "{:016x}",
@@ -58,14 +58,37 @@ impl Gradebook {
                 &attempt.sentence
             ))
         );
-        let asks = self.assignment.items[index].asks.as_ref();
+
+        let mut flags = mark.flags.clone();
+        flags.extend(other_variant(offer, student));
+        let asks = self.assignment.items[index].asks.as_deref();
         // Sentences from two browsers are joined.
-        let sentence = asks.map(|_| plain(&attempt.sentence, 4 * SENTENCE_CHARS_MAX));
-        let lacks_sentence = sentence.as_deref() == Some("") && mark.outcome != Outcome::Missing;
-        let flags =
-            lacks_sentence.then(|| "The sentence is missing.".to_owned()).into_iter().collect();
+        let mut sentence = asks.map(|_| plain(&attempt.sentence, 4 * SENTENCE_CHARS_MAX));
+        if let Some(text) = &mut sentence {
+            match student.assignment.asks(&offer.key) {
+                None => {
+                    flags.push("The student's version did not ask for a sentence.".to_owned());
+                    text.clear();
+                }
+                Some(theirs) if Some(theirs) != asks && !text.is_empty() => {
+                    flags
+                        .push(format!("The sentence answers another question, “{theirs}”: {text}"));
+                    text.clear();
+                }
+                Some(_) if text.is_empty() && mark.outcome != Outcome::Missing => {
+                    flags.push("The sentence is missing.".to_owned())
+                }
+                Some(_) => {}
+            }
+        }
         Cell { decision: self.decisions.get(&id).copied(), id, mark, sentence, flags }
     }
+}
+
+fn other_variant(offer: &Offer, student: &Student) -> Option<String> {
+    let solved = offer.variant_in(&student.work)? + 1;
+    let own = offer.variant(&student.name)? + 1;
+    (solved != own).then(|| format!("This is variant {solved}, and the name's is {own}: it was solved under another name or spelling."))
 }
 
 /// `checked` is the mark of the item's run or script, if it has one.

@@ -54,6 +54,10 @@ struct Student {
     file: String,
     name: String,
     work: Work,
+    /// The version that they have done. It has the teacher's items.
+    assignment: Assignment,
+    /// See [`File::note`].
+    file_note: Option<&'static str>,
 }
 
 /// A file that is not graded.
@@ -83,14 +87,18 @@ pub struct Gradebook {
 }
 
 impl Gradebook {
-    /// Sorts the files into hand-ins for this assignment, and all others.
+    /// Sorts the files into hand-ins for any version of this assignment with the same items, and all others.
     pub fn new(catalog: &Catalog, assignment: Assignment, files: &[File]) -> Self {
         let (mut students, mut strays) = (Vec::new(), Vec::new());
-        for File { path, content, .. } in files {
+        for File { path, content, note, .. } in files {
             match work_in(content, &assignment) {
-                Ok(work) => {
-                    students.push(Student { file: path.clone(), name: tidy_name(&work.name), work })
-                }
+                Ok((work, assignment)) => students.push(Student {
+                    file: path.clone(),
+                    name: tidy_name(&work.name),
+                    work,
+                    assignment,
+                    file_note: *note,
+                }),
                 Err((status, says)) => strays.push(Stray { file: path.clone(), status, says }),
             }
         }
@@ -113,7 +121,8 @@ impl Gradebook {
     /// The runs that have no mark yet, item by item.
     pub fn replays(&self) -> Vec<Check<Replay>> {
         self.open(|offer, student, attempt| {
-            let criterion = offer.criterion(&student.name)?.clone();
+            let criterion =
+                offer.criteria.get(offer.variant_in(&student.work).unwrap_or(0))?.clone();
             Some(Replay { criterion, run: attempt.run.clone(), input: attempt.input.clone() })
         })
     }
@@ -137,7 +146,7 @@ impl Gradebook {
             .flat_map(|offer| self.students.iter().map(move |student| (offer, student)));
         let open = cells.filter_map(|(offer, student)| {
             let attempt = student.work.items.get(&offer.key)?;
-            let id = check_id(offer, &student.name, attempt)?;
+            let id = check_id(offer, &student.work, attempt)?;
             let is_open = !self.marks.contains_key(&id) && seen.insert(id.clone());
             Some((id, is_open.then(|| check(offer, student, attempt))??))
         });
@@ -146,16 +155,18 @@ impl Gradebook {
 }
 
 /// `None` if there is nothing to replay or to check.
-fn check_id(offer: &Offer, name: &str, attempt: &Attempt) -> Option<String> {
+fn check_id(offer: &Offer, work: &Work, attempt: &Attempt) -> Option<String> {
     let evidence = match offer.kind {
         Kind::Task => &attempt.script,
-        _ => offer.criterion(name).map(|_| &attempt.run)?,
+        _ => offer.criteria.first().map(|_| &attempt.run)?,
     };
-    let hash = stable_hash(&(&offer.key, offer.variant(name), evidence, &attempt.input));
+    let hash = stable_hash(&(&offer.key, offer.variant_in(work), evidence, &attempt.input));
+    // Work without a revision keeps its id, and with it the teacher's decision.
+    let hash = attempt.revision.map_or(hash, |revision| stable_hash(&(hash, revision)));
     (!evidence.is_empty()).then(|| format!("{hash:016x}"))
 }
 
-fn work_in(content: &Content, own: &Assignment) -> Result<Work, (Status, String)> {
+fn work_in(content: &Content, own: &Assignment) -> Result<(Work, Assignment), (Status, String)> {
     let other = |says: &str| Err((Status::NotSubmission, says.to_owned()));
     let ask = "Ask for the file that \u{201c}Hand in\u{201d} saves";
     let work = match content {
@@ -178,9 +189,9 @@ fn work_in(content: &Content, own: &Assignment) -> Result<Work, (Status, String)
         _ if same::name(&name).is_empty() => {
             Err((Status::Unreadable, "This hand-in has no name.".to_owned()))
         }
-        Ok(theirs) if theirs == *own => Ok(work),
+        Ok(theirs) if theirs.has_same_items(own) => Ok((work, theirs)),
         Ok(theirs) if theirs.title == own.title => other(&format!(
-            "{name} handed this in for another version of \u{201c}{}\u{201d}. Choose that version, or have them open your link: their work carries over.",
+            "{name} handed this in for another version of \u{201c}{}\u{201d}, with other items. Choose that version, or have them open your link: their work carries over.",
             own.title
         )),
         Ok(theirs) => other(&format!(

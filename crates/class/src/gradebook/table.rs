@@ -4,8 +4,8 @@ use super::{Cell, Gradebook, Stray, Student, Tally};
 use crate::{Assignment, Offer, Outcome};
 use lessons::work::Attempt;
 use std::collections::BTreeSet;
-use submissions::same;
 use submissions::sheet::{self, Status};
+use submissions::{Account, person, same};
 
 /// One hand-in.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -21,6 +21,8 @@ pub struct Row {
     pub cells: Vec<Cell>,
     /// Whether another hand-in has the same name.
     pub is_name_shared: bool,
+    /// What is worth a second look in the hand-in as a whole, in sentences.
+    pub flags: Vec<String>,
 }
 
 impl Row {
@@ -65,6 +67,7 @@ impl Gradebook {
                 .unwrap_or_default(),
             cells: (0..self.offers.len()).map(|index| self.cell(student, index)).collect(),
             is_name_shared: false,
+            flags: self.flags(student),
         };
         let mut rows: Vec<Row> = self.students.iter().map(row).collect();
         let names: Vec<String> = rows.iter().map(|row| same::name(&row.name)).collect();
@@ -82,6 +85,20 @@ impl Gradebook {
         }
         let (assignment, offers) = (self.assignment.clone(), self.offers.clone());
         Table { assignment, offers, rows, strays: self.strays.clone(), tallies: self.tallies() }
+    }
+
+    fn flags(&self, student: &Student) -> Vec<String> {
+        let mut flags = Vec::from_iter(student.file_note.map(str::to_owned));
+        if let Some(account) = Account::of(&student.file).filter(Account::has_full_name)
+            && !person::is_alike(account.name, &student.name)
+        {
+            flags.push(format!("It comes from an account with another name: {}.", account.words()));
+        }
+        if student.assignment != self.assignment {
+            let title = &student.assignment.title;
+            flags.push(format!("It is for another version with the same items, titled “{title}”."));
+        }
+        flags
     }
 
     /// A student who has handed in twice is not flagged for agreeing with themselves.
@@ -132,22 +149,24 @@ impl Table {
         let asking =
             heads.iter().zip(&self.assignment.items).filter(|(_, item)| item.asks.is_some());
         let asked: Vec<String> = asking.map(|(head, _)| head.clone()).collect();
+        sheet::csv(&heads, &asked, &self.sheet_rows())
+    }
+
+    /// Those of [`rows`](Self::rows), and then those of the other files.
+    pub fn sheet_rows(&self) -> Vec<sheet::Row> {
         let strays = self.strays.iter().map(|stray| {
             let mut row = sheet::Row::new(&stray.file, stray.status);
             row.notes.push(stray.says.clone());
             row
         });
-        sheet::csv(
-            &heads,
-            &asked,
-            &self.rows.iter().map(in_sheet).chain(strays).collect::<Vec<_>>(),
-        )
+        self.rows.iter().map(in_sheet).chain(strays).collect()
     }
 }
 
 fn in_sheet(row: &Row) -> sheet::Row {
     let mut line = sheet::Row::new(&row.file, Status::Graded);
     line.student.clone_from(&row.name);
+    line.notes.clone_from(&row.flags);
     line.notes.extend(
         row.is_name_shared.then(|| format!("Another hand-in has this name. {}", row.saved)),
     );

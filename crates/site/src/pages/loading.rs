@@ -36,7 +36,7 @@ struct Row {
 fn row(runs: Runs) -> Row {
     const PANELS: Parts = &["drawers", "diagram", "tools", "worker", "judge"];
     const CHECKLIST: Parts = &["checklist", CATALOG, SHEET];
-    const GRADING: Parts = &["workbench", CATALOG, TOPICS];
+    const GRADING: Parts = &["workbench", CATALOG, TOPICS, "all-topics"];
     const SEARCH: Parts = &["topic", "worker"];
 
     let row = |at_start, later, in_worker| Row { at_start, later, in_worker };
@@ -121,6 +121,11 @@ fn files(part: &str, runs: Runs, program: &Program) -> Vec<String> {
 
     match part {
         "judge" if !has_history => Vec::new(),
+        // Grading may need any of them, also offline.
+        "all-topics" => {
+            let topics = program.parts.keys().filter(|part| part.starts_with("topic_"));
+            BTreeSet::from_iter(topics.flat_map(|part| files_of(part))).into_iter().collect()
+        }
         "drawers" => {
             // A learner's script shows only tables.
             let kinds = topic.map_or(&[ExhibitKind::Ledger][..], |topic| topic.exhibits);

@@ -1,5 +1,6 @@
 //! The items of a checklist with their sentences, and the button that hands in.
 
+use super::scripts;
 use super::session::Session;
 use crate::class::catalog::Kind;
 use crate::class::checklist::{Line, SENTENCE_CHARS_MAX};
@@ -11,7 +12,7 @@ use std::rc::Rc;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-const UNSAVED: &str = "This browser blocks storage for this site, or it is full. Your work is lost when you leave this page, so allow storage first.";
+const UNSAVED: &str = "This browser blocks storage for this site, or it is full. Your work is lost when you leave this page, so press “Hand in” first: the assignment's page can load that file.";
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -30,7 +31,7 @@ pub fn use_changes(session: &Rc<Session>) {
 
 /// Where the student does an item.
 pub fn address(session: &Session, line: &Line<'_>) -> String {
-    page::root() + &line.offer.address(&session.list().work.name)
+    page::root() + &line.offer.address_at(line.offer.variant_in(&session.list().work))
 }
 
 /// The id of the field for an item's sentence.
@@ -51,7 +52,7 @@ pub fn items(session: &Rc<Session>) -> Html {
 fn item(session: &Rc<Session>, index: usize, line: &Line<'_>) -> Html {
     let offer = line.offer;
     let variant =
-        offer.variant(&session.list().work.name).map(|index| format!("variant {}", index + 1));
+        offer.variant_in(&session.list().work).map(|index| format!("variant {}", index + 1));
     let about = [
         Some(offer.kind.label().to_owned()),
         variant,
@@ -63,9 +64,12 @@ fn item(session: &Rc<Session>, index: usize, line: &Line<'_>) -> Html {
         let (session, key) = (Rc::clone(session), offer.key.clone());
         move |event: InputEvent| {
             let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
-            session.change(|list| list.work.item(&key).sentence = text);
+            session.change(|list| list.explain(&key, text));
         }
     };
+    // The item's page then shows this assignment, of all that are open.
+    let id = session.id.clone();
+    let onclick = move |_| memory::assign(&id, true);
     html! {
         <li data-done={line.is_done().then_some("")}>
             <span class="checklist-mark num" aria-hidden="true">if line.is_done() { { icon("#i-check") } } else { { index + 1 } }</span>
@@ -73,10 +77,11 @@ fn item(session: &Rc<Session>, index: usize, line: &Line<'_>) -> Html {
                 if offer.kind == Kind::Gone {
                     <p>{ "This version of the site does not have this item. Reload the page, or tell your teacher." }</p>
                 } else {
-                    <a href={address(session, line)}><bdi>{ &offer.title }</bdi>if line.is_done() { <span class="sr-only">{ ", done" }</span> }</a>
+                    <a href={address(session, line)} {onclick}><bdi>{ &offer.title }</bdi>if line.is_done() { <span class="sr-only">{ ", done" }</span> }</a>
                     <small>{ about }</small>
                 }
                 { for remark(session, line).map(|words| html! { <p class="checklist-remark">{ words }</p> }) }
+                { for scripts::choice(session, offer) }
                 if let Some(asks) = line.asks {
                     <label for={sentence_id(index)} dir="auto">{ asks }</label>
                     <textarea class="field" id={sentence_id(index)} rows="2" dir="auto" maxlength={SENTENCE_CHARS_MAX.to_string()} value={line.sentence.to_owned()} {oninput}/>
@@ -114,7 +119,16 @@ pub fn left(session: &Session, line: &Line<'_>) -> Option<String> {
 fn remark(session: &Session, line: &Line<'_>) -> Option<String> {
     let (offer, list) = (line.offer, session.list());
     let attempt = list.work.items.get(&offer.key).cloned().unwrap_or_default();
+    let has_new_draft =
+        || memory::load_draft(&offer.id).source.is_some_and(|draft| draft != attempt.script);
     let words = match offer.kind {
+        Kind::Task if attempt.loaded.is_some() => return None,
+        Kind::Task if attempt.passed && has_new_draft() => {
+            "The script that passed is handed in. Your draft differs: check it to hand it in instead."
+        }
+        Kind::Puzzle if offer.variant_in(&list.work) != offer.variant(&list.work.name) => {
+            "Solved before you changed your name. It counts, and your teacher sees a note."
+        }
         _ if line.is_solved && line.asks.is_some() => {
             "Solved. It counts as done with your sentence."
         }
@@ -154,7 +168,10 @@ pub fn HandIn(Props { session }: &Props) -> Html {
             } else {
                 format!(" Not done yet: {}. You can go on, and hand in again.", open.join(", "))
             };
-            let mut work = list.work.clone();
+            let mut work = match list.to_hand_in() {
+                Ok(work) => work,
+                Err(why) => return said.set(alert(why)),
+            };
             work.handed_in = String::from(js_sys::Date::new_0().to_iso_string());
             said.set(match files::download(&name, "application/json", &hand_in::write(&work)) {
                 Ok(()) => html! {

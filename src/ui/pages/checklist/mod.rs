@@ -1,18 +1,21 @@
 //! A student's checklist: on its own page, and behind a button in the header of every page with a
 //! playground. This is a part of the program that loads only while an assignment is open.
 //!
-//! [`class::Checklist`](crate::class::Checklist) has the logic. `session` stores it and follows the page.
+//! [`class::Checklist`](crate::class::Checklist) has the logic. `session` stores it, and `following`
+//! tells every open one what happens on the page.
 
 pub mod evidence;
 mod follower;
+mod following;
 mod list;
 mod moving;
+mod naming;
 mod own_page;
+mod scripts;
 mod session;
 
 use crate::class::Catalog;
-use crate::ui::browser::{assigned, memory, page};
-use session::Session;
+use crate::ui::browser::page;
 use std::rc::Rc;
 
 /// Fetches the catalog that the page names.
@@ -29,15 +32,10 @@ pub async fn mount() -> Option<()> {
             .render();
         return Some(());
     }
-    let work = memory::assigned().and_then(|id| memory::load_work(&id));
-    let session = work.and_then(|work| Session::open(&catalog, work).ok());
-    if let Some((session, root)) = session.clone().zip(page::all("#assignment-place").pop()) {
+    if let Some(root) = page::all("#assignment-place").pop() {
         add_styles();
-        assigned::install(session.clone());
-        yew::Renderer::<follower::Follower>::with_root_and_props(root, list::Props { session })
-            .render();
+        following::start(catalog, root);
     }
-    page::mark_assigned(session.is_some());
     Some(())
 }
 

@@ -5,9 +5,9 @@ use super::session::Session;
 use crate::class::catalog::Kind;
 use crate::class::{Assignment, hand_in};
 use crate::lessons::draft::Draft;
-use crate::lessons::progress::Backup;
+use crate::lessons::progress::{Backup, NOT_A_BACKUP};
 use crate::sim::sorted::SortedMap;
-use crate::ui::browser::{backup, chooser, files};
+use crate::ui::browser::{backup, chooser, files, memory, students};
 use crate::ui::widgets::markup::alert;
 use std::rc::Rc;
 use submissions::HAND_IN;
@@ -15,9 +15,29 @@ use yew::prelude::*;
 
 /// Both results are sentences.
 fn load(session: &Session, text: &str) -> Result<String, String> {
-    if !text.contains(&format!("\"{HAND_IN}\"")) {
-        return backup::load(text);
+    let file = match text.contains(&format!("\"{HAND_IN}\"")) {
+        true => of_hand_in(session, text)?,
+        false => memory::from_json(text).ok_or(NOT_A_BACKUP)?,
+    };
+    let told = backup::take_in(file.clone())?;
+    students::ask_to_persist();
+
+    // The file may be of another version of this assignment.
+    if !file.assignments.contains_key(&session.id) {
+        session.change(|list| {
+            for (key, attempt) in file.assignments.values().flat_map(|work| work.items.iter()) {
+                if list.assignment.position(key).is_some() {
+                    list.work.item(key).offer_script(attempt);
+                }
+            }
+        });
     }
+    session.resume();
+    let to_do = session.list().to_hand_in().err();
+    Ok(to_do.map_or(told, |to_do| format!("Loaded. {to_do}")))
+}
+
+fn of_hand_in(session: &Session, text: &str) -> Result<Backup, String> {
     let work = hand_in::read(text)?;
     let mut file = Backup::of(SortedMap::new());
     for offer in session.list().offers.iter().filter(|offer| offer.kind == Kind::Task) {
@@ -27,7 +47,7 @@ fn load(session: &Session, text: &str) -> Result<String, String> {
         }
     }
     file.assignments.insert(Assignment::decode(&work.assignment)?.id(), work);
-    backup::take_in(file)
+    Ok(file)
 }
 
 #[component]
@@ -49,14 +69,13 @@ pub fn Moving(Props { session }: &Props) -> Html {
                         .map_err(str::to_owned)
                         .and_then(|text| load(&session, &text)),
                 ));
-                session.resume();
             });
         }
     };
     html! {
         <section class="assignment-more">
-            <h2>{ "Using two devices?" }</h2>
-            <p>{ "Save your progress on one, and load that file on the other. A hand-in can be loaded too." }</p>
+            <h2>{ "Keep a copy" }</h2>
+            <p>{ "Save your progress whenever you stop for the day. A private window forgets it when you close it, and Safari may after seven days without a visit. You can load that file, or a hand-in, here or on another device." }</p>
             <div class="share-row">
                 <button class="btn" type="button" onclick={save}>{ "Save my progress" }</button>
                 <button class="btn" type="button" onclick={|_| chooser::choose("work-file")}>{ "Load a file" }</button>

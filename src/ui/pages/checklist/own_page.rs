@@ -2,17 +2,17 @@
 
 use super::list::{self, HandIn, use_changes};
 use super::moving::Moving;
+use super::naming::{Naming, Step};
 use super::session::Session;
 use crate::class::assignment::PREFIX;
-use crate::class::checklist::NAME_CHARS_MAX;
 use crate::class::{Assignment, Catalog, catalog, duration};
 use crate::lessons::work::Work;
 use crate::scenario::words::count;
-use crate::ui::browser::{memory, page};
+use crate::ui::browser::{backup, memory, page, students};
+use crate::ui::widgets::deleting::Deleting;
 use crate::ui::widgets::markup::alert;
 use gloo::events::EventListener;
 use std::rc::Rc;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
@@ -24,16 +24,21 @@ pub struct Props {
 fn open(catalog: &Catalog, fragment: &str) -> Result<Option<Rc<Session>>, String> {
     let work = match fragment.starts_with(PREFIX) {
         true => Some(Work::new(Assignment::decode(fragment)?.encode())),
-        false => memory::assigned().and_then(|id| memory::load_work(&id)),
+        false => memory::assigned().iter().find_map(|id| memory::load_work(id)),
     };
     let session = work.map(|work| Session::open(catalog, work)).transpose()?;
-    session.iter().for_each(|session| session.resume());
+    if let Some(session) =
+        session.as_ref().filter(|session| memory::assigned().contains(&session.id))
+    {
+        session.resume();
+    }
     Ok(session)
 }
 
 #[component]
 pub fn OwnPage(Props { catalog }: &Props) -> Html {
     let session = use_state(|| open(catalog, &page::fragment()));
+    let heading = use_state(|| "No assignment is open");
     use_effect_with((), {
         let (session, catalog) = (session.setter(), Rc::clone(catalog));
         move |()| {
@@ -45,8 +50,9 @@ pub fn OwnPage(Props { catalog }: &Props) -> Html {
     });
     let dismiss = {
         let session = session.setter();
-        Callback::from(move |_| {
-            memory::assign(None);
+        let heading = heading.setter();
+        Callback::from(move |done| {
+            heading.set(done);
             // So that its link can be followed again.
             page::forget_fragment();
             session.set(Ok(None));
@@ -58,7 +64,7 @@ pub fn OwnPage(Props { catalog }: &Props) -> Html {
         <>
             { match &*session {
                 Ok(Some(session)) => html! { <Opened key={session.id.clone()} session={session} {dismiss}/> },
-                Ok(None) => html! { <><h1>{ "No assignment is open" }</h1><p>{ "Open the link that your teacher gave you." }</p></> },
+                Ok(None) => html! { <><h1>{ *heading }</h1><p>{ "Open the link that your teacher gave you." }</p></> },
                 Err(why) => html! { <><h1>{ "This assignment can't be opened" }</h1>{ alert(why.clone()) }</> },
             } }
             { others(open_id) }
@@ -87,107 +93,90 @@ fn others(open_id: Option<&str>) -> Html {
 #[derive(Properties, PartialEq)]
 struct OpenedProps {
     session: Rc<Session>,
-    dismiss: Callback<MouseEvent>,
+    /// Closes it, with a heading that says why.
+    dismiss: Callback<&'static str>,
 }
 
 #[component]
 fn Opened(OpenedProps { session, dismiss }: &OpenedProps) -> Html {
     use_changes(session);
-    let is_renaming = use_state(|| false);
+    let step = use_state(|| {
+        let is_put_away =
+            !session.list().work.name.is_empty() && !memory::assigned().contains(&session.id);
+        is_put_away.then_some(Step::Returning)
+    });
     let list = session.list();
     let (assignment, name, all) = (&list.assignment, &list.work.name, list.offers.len());
     let takes = duration(catalog::minutes(assignment, &list.offers));
-    let rename = |is_renaming_now: bool| {
-        let is_renaming = is_renaming.setter();
-        Callback::from(move |()| is_renaming.set(is_renaming_now))
-    };
+    let go = use_callback(step.setter(), |next, step| step.set(next));
+    let asked = (*step).clone().or(name.is_empty().then_some(Step::Name));
+
     html! {
         <>
             <p class="label">{ format!("Assignment \u{b7} {} \u{b7} about {takes}", count(all as u64, "item")) }</p>
             <h1 dir="auto">{ &assignment.title }</h1>
             if !assignment.note.is_empty() { <p class="assignment-note" dir="auto">{ &assignment.note }</p> }
-            if name.is_empty() || *is_renaming {
-                <NameForm session={session} on_done={rename(false)}/>
+            if let Some(step) = asked {
+                <Naming session={session} {step} {go}/>
             } else {
                 <p class="assignment-who">
                     <b><bdi>{ name }</bdi></b>{ format!(": {} of {all} done. ", list.done()) }
-                    <button class="link-btn" type="button" onclick={rename(true).reform(drop)}>{ "Change the name" }</button>
+                    <button class="link-btn" type="button" onclick={go.reform(|_| Some(Step::Name))}>{ "Change the name" }</button>
+                    { " \u{b7} " }
+                    <button class="link-btn" type="button" onclick={go.reform(|_| Some(Step::OtherName))}>{ "I am somebody else" }</button>
                 </p>
-            }
-            if !name.is_empty() {
                 { list::items(session) }
                 <HandIn session={session}/>
                 <p class="assignment-help">
-                    { "Read the text that leads up to each item. The checklist follows you: look for its flag at the top of each page. Your work stays in this browser, so you can stop and come back. " }
+                    { "Read the text that leads up to each item. The checklist follows you: look for its flag at the top of each page. Your work is stored only in this browser, so keep a copy. " }
                     { "The hand-in holds your name, runs, scripts, first bets, answers, and sentences. A lost bet or a wrong first answer costs nothing." }
                 </p>
             }
-            <Moving session={session}/>
-            if !name.is_empty() {
-                <section class="assignment-more">
-                    <h2>{ "Finished?" }</h2>
-                    <p>{ "Then the checklist need not follow you any longer. Your work is kept." }</p>
-                    <button class="btn" type="button" onclick={dismiss}>{ "Put this assignment away" }</button>
-                </section>
+            if step.is_none() {
+                <Moving session={session}/>
+                if !name.is_empty() { <Finishing session={session} {dismiss}/> }
             }
         </>
     }
 }
 
-#[derive(Properties, PartialEq)]
-struct NameProps {
-    session: Rc<Session>,
-    on_done: Callback<()>,
-}
-
 #[component]
-fn NameForm(NameProps { session, on_done }: &NameProps) -> Html {
-    let (field, mistake) = (use_node_ref(), use_state(|| None));
-    let name = session.list().work.name.clone();
-    use_effect_with((), {
-        let (field, name) = (field.clone(), name.clone());
-        move |()| {
-            // A student who has done an earlier assignment need not type it again.
-            let earlier =
-                || memory::assigned().and_then(|id| memory::load_work(&id)).map(|work| work.name);
-            if let Some(input) = field.cast::<HtmlInputElement>() {
-                input.set_value(
-                    &Some(name)
-                        .filter(|name| !name.is_empty())
-                        .or_else(earlier)
-                        .unwrap_or_default(),
-                );
-                page::focus(&input);
-            }
-            || page::all(".checklist a").iter().take(1).for_each(page::focus)
-        }
+fn Finishing(OpenedProps { session, dismiss }: &OpenedProps) -> Html {
+    let is_asking = use_state(|| false);
+    let ask = use_callback(is_asking.setter(), |_, is_asking| is_asking.set(true));
+    let id = session.id.clone();
+    let put_away = dismiss.reform(move |_| {
+        memory::assign(&id, false);
+        "The assignment is put away"
     });
-    let onsubmit = {
-        let (session, field, mistake, on_done) =
-            (Rc::clone(session), field.clone(), mistake.setter(), on_done.clone());
-        move |event: SubmitEvent| {
-            event.prevent_default();
-            let typed =
-                field.cast::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default();
-            let named = session.change(|list| list.rename(&typed));
-            if named.is_ok() {
-                session.resume();
-                on_done.emit(());
+    let on_answer = {
+        let dismiss = dismiss.clone();
+        let is_asking = is_asking.setter();
+        move |removes| {
+            is_asking.set(false);
+            if removes {
+                students::remove();
+                dismiss.emit("Your work is removed from this browser");
             }
-            mistake.set(named.err());
         }
     };
+    let asks = || {
+        let assignments = count(memory::load_works().len() as u64, "assignment");
+        format!(
+            "Delete {}'s work on {assignments} from this browser, with all scripts, answers, puzzle scores, and reached goals?",
+            session.list().work.name
+        )
+    };
+
     html! {
-        <form class="assignment-name" {onsubmit}>
-            <label class="label" for="student-name">{ "Your name" }</label>
-            <div>
-                <input class="field" id="student-name" ref={field} autocomplete="name" dir="auto" maxlength={NAME_CHARS_MAX.to_string()} aria-describedby="student-name-help"/>
-                <button class="btn btn-main">{ if name.is_empty() { "Start" } else { "Keep this name" } }</button>
+        <section class="assignment-more">
+            <h2>{ "Finished?" }</h2>
+            <p>{ "Put the assignment away, and its checklist no longer follows you. Your work is kept. On a shared computer, remove it before you leave." }</p>
+            <div class="share-row">
+                <button class="btn" type="button" onclick={put_away}>{ "Put this assignment away" }</button>
+                <button class="btn" type="button" onclick={ask}>{ "Remove my work" }</button>
             </div>
-            { for mistake.map(|why: &'static str| alert(why)) }
-            <p class="assignment-help" id="student-name-help">
-                { "As your teacher knows it. It goes only into the file that you hand in. It also chooses your variant of each puzzle, so keep to one spelling." }
-            </p>
-        </form>
+            if *is_asking { <Deleting asks={asks()} yes="Delete my work" save={|()| backup::save()} {on_answer}/> }
+        </section>
     }
 }

@@ -4,11 +4,11 @@ use super::evidence;
 use crate::class::catalog::Kind;
 use crate::class::{Catalog, Checklist, Offer};
 use crate::lessons::work::Work;
-use crate::ui::browser::assigned::Observer;
+use crate::ui::browser::assigned::{self, Observer};
 use crate::ui::browser::{memory, page};
 use gloo::events::EventListener;
 use presenter::controller::Controller;
-use std::cell::{Cell, OnceCell, Ref, RefCell};
+use std::cell::{Cell, Ref, RefCell};
 use std::rc::Rc;
 use yew::Callback;
 
@@ -17,15 +17,15 @@ pub struct Session {
     list: RefCell<Checklist>,
     /// Whether storage has refused the latest change.
     pub is_unsaved: Cell<bool>,
-    /// The id and the digest of the task that the page's workbench has open.
-    task: OnceCell<(String, u64)>,
+    /// See [`memory::turn`]. Once that has changed, this work is no longer stored.
+    turn: u32,
     /// The keys of the items whose runs this visit has recorded. A later visit's run replaces one, so
     /// that a student can make up for a run that no longer replays.
     recorded: RefCell<Vec<String>>,
     on_change: RefCell<Callback<()>>,
 }
 
-/// A page has one session at a time.
+/// A page has one session for each assignment.
 impl PartialEq for Session {
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self, other)
@@ -40,7 +40,7 @@ impl Session {
             id: list.assignment.id(),
             list: RefCell::new(list),
             is_unsaved: Cell::new(false),
-            task: OnceCell::new(),
+            turn: memory::turn(),
             recorded: RefCell::default(),
             on_change: RefCell::default(),
         };
@@ -72,7 +72,7 @@ impl Session {
             list.work = stored;
         }
         let result = change(&mut list);
-        if !list.work.name.is_empty() {
+        if !list.work.name.is_empty() && self.turn == memory::turn() {
             list.gather(memory::load, memory::load_draft);
             let is_due = self.is_unsaved.get() || stored.as_ref() != Some(&list.work);
             self.is_unsaved.set(is_due && !memory::save_work(&self.id, &list.work));
@@ -91,18 +91,18 @@ impl Session {
         tell.emit(());
     }
 
-    /// Takes in all of the student's stored work, and makes this the open assignment once it has a name.
+    /// Takes in all of the student's stored work, and opens this assignment once it has a name.
     pub fn resume(&self) {
         self.change(|list| memory::load_works().values().for_each(|work| list.carry_over(work)));
         if !self.list().work.name.is_empty() {
-            memory::assign(Some(&self.id));
+            memory::assign(&self.id, true);
         }
     }
 
     /// Whether this page is that of an item.
     pub fn is_here(&self, offer: &Offer) -> bool {
         match offer.kind {
-            Kind::Task => self.task.get().is_some_and(|(id, digest)| offer.is_task((id, *digest))),
+            Kind::Task => assigned::task().is_some_and(|(id, digest)| offer.is_task((&id, digest))),
             Kind::Gone => false,
             _ => page::address().trim_end_matches("index.html").ends_with(&offer.page),
         }
@@ -159,23 +159,25 @@ impl Observer for Session {
         self.change(|_| ());
     }
 
-    fn task(&self, id: &str, digest: u64) {
-        self.task.get_or_init(|| (id.to_owned(), digest));
+    fn task_opened(&self) {
         self.show();
     }
 
     fn passed(&self, source: &str) {
-        if let Some((id, digest)) = self.task.get() {
-            self.change(|list| list.pass((id, *digest), source));
+        if let Some((id, digest)) = assigned::task() {
+            self.change(|list| list.pass((&id, digest), source));
         }
     }
 
-    fn solved_again(&self, slug: &str, run: &str) {
+    fn solved_again(&self, slug: &str, variant: usize, run: &str) {
         self.change(|list| {
             for offer in
                 list.offers.iter().filter(|offer| offer.kind == Kind::Puzzle && offer.slug == slug)
             {
-                run.clone_into(&mut list.work.item(&offer.key).run);
+                let attempt = list.work.item(&offer.key);
+                if attempt.variant == Some(variant) {
+                    run.clone_into(&mut attempt.run);
+                }
             }
         });
     }
@@ -185,6 +187,6 @@ impl Observer for Session {
         list.offers
             .iter()
             .filter(|offer| offer.slug == slug)
-            .find_map(|offer| offer.variant(&list.work.name))
+            .find_map(|offer| offer.variant_in(&list.work))
     }
 }

@@ -18,6 +18,8 @@ const NOT_OF_PUZZLE: &str =
 pub enum Input {
     /// The address has this fragment now.
     Address(String),
+    /// The address's run is the reader's own attempt, from before the page was renewed.
+    Resume,
     /// The playground's run has changed.
     Stepped(Run),
     /// The reader sets a param, by its index. The nearest value on offer counts.
@@ -231,6 +233,7 @@ impl Desk {
                 self.run_of(&self.variant().solution).map(|run| self.host(run, Player::Par))
             }
             Input::Again => self.again(),
+            Input::Resume => self.resume(),
         };
         self.notice = done.err().or(self.notice.take());
         true
@@ -247,7 +250,7 @@ impl Desk {
     }
 
     fn link_of(&self, run: &Run) -> Option<String> {
-        let mut scenario = self.hosted.scenario.clone();
+        let mut scenario = self.own_start().ok()?;
         if self.variant().rules.kind != Kind::Save {
             scenario.journal = run.timeline().journal().to_vec();
         }
@@ -263,10 +266,28 @@ impl Desk {
         (self.player, self.standing, self.proof) = (player, Standing::default(), None);
     }
 
+    /// The variant's start, with the settings of the playground's run.
+    fn own_start(&self) -> Result<Scenario, String> {
+        let params = self.hosted.scenario.params.clone();
+        Ok(Scenario { params, ..self.run_of(&self.variant().start)? })
+    }
+
+    /// Goes on from the reader's last move.
+    fn resume(&mut self) -> Result<(), String> {
+        let given = self.own_start()?.journal.len();
+        let mut run = self.hosted.scenario.clone();
+        if let Some(last) = run.journal.last().filter(|_| run.journal.len() > given) {
+            run.moment.at = last.at;
+            run.moment.fingerprint = None;
+        }
+        self.host(run, Player::Reader);
+        Ok(())
+    }
+
     /// The reader's own settings stay as they are.
     fn again(&mut self) -> Result<(), String> {
         let start = match self.player {
-            Player::Reader => self.hosted.scenario.clone(),
+            Player::Reader => self.own_start()?,
             Player::Par | Player::Sender => self.run_of(&self.variant().start)?,
         };
         self.host(start, Player::Reader);

@@ -89,6 +89,9 @@ impl Component for PuzzlePage {
             desk.assigned =
                 assigned::observer().and_then(|observer| observer.variant(&lesson.slug));
             desk.handle(Input::Address(page::fragment()));
+            if renewal::has_kept_run() {
+                desk.handle(Input::Resume);
+            }
         }
         // The first picture makes way for the playground.
         stage.set_text_content(None);
@@ -112,6 +115,8 @@ impl Component for PuzzlePage {
         if let Input::Stepped(run) = &input {
             self.run = Some(run.clone());
         }
+        // An assignment may have been opened in another tab.
+        desk.assigned = assigned::observer().and_then(|observer| observer.variant(slug));
         let was_open = desk.proof().is_none();
         let has_changed = desk.handle(input);
         if let Some(proof) = desk.proof().filter(|_| was_open) {
@@ -119,7 +124,7 @@ impl Component for PuzzlePage {
             if let Some((observer, run)) =
                 assigned::observer().zip(proof.run.as_ref()).filter(|_| is_own)
             {
-                observer.solved_again(slug, run);
+                observer.solved_again(slug, desk.index, run);
             }
             embed::tell("puzzle", &desk.puzzle.title, &format!("{}{proof}", page::address()));
         }

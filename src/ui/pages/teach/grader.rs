@@ -2,6 +2,7 @@
 
 use super::checks::{Checks, Found, News};
 use super::results::{self, Results};
+use super::roster::{Export, Filling};
 use super::{Site, intake, shelf};
 use crate::class::gradebook::Table;
 use crate::class::hand_in::in_file_name;
@@ -10,11 +11,12 @@ use crate::scenario::words::count;
 use crate::ui::browser::chooser::{choose, take_files, take_value};
 use crate::ui::browser::folders::{self, Dropped};
 use crate::ui::browser::{files, page};
+use crate::ui::widgets::deleting::Deleting;
 use crate::ui::widgets::markup::alert;
 use crate::ui::widgets::svg::icon;
 use gloo::events::{EventListener, EventListenerOptions};
 use std::rc::Rc;
-use submissions::{BYTES_MAX, FILES_MAX, Inbox};
+use submissions::{FILES_MAX, Inbox};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
@@ -24,15 +26,17 @@ pub enum Input {
     /// The same for the link of one.
     Paste(String),
     Files(Vec<Dropped>),
-    Read(Result<Inbox, String>),
+    Read(Result<intake::Intake, String>),
     /// News of the checks with this number.
     Heard(u32, News),
     Stop,
     Resume,
     Result(results::Act),
     Csv,
-    /// Forget the files.
-    Clear,
+    /// Ask whether to forget the files.
+    AskToClear,
+    /// The answer.
+    Clear(bool),
 }
 
 #[derive(Properties, PartialEq)]
@@ -57,6 +61,9 @@ pub struct Grader {
     table: Option<Rc<Table>>,
     /// The row whose details are open.
     open: Option<usize>,
+    /// The latest sheet of a course system among the dropped files.
+    export: Option<Rc<Export>>,
+    is_asking: bool,
     trouble: Option<String>,
     _listeners: Vec<EventListener>,
 }
@@ -143,6 +150,33 @@ impl Grader {
         }
     }
 
+    fn take_in(&mut self, ctx: &Context<Self>, intake: intake::Intake) {
+        if intake.inbox.files != self.inbox.files {
+            self.inbox = intake.inbox;
+            self.grade(ctx, true);
+        }
+        match intake.export {
+            Some(Ok(export)) => {
+                self.export = Some(Rc::new(export));
+                page::all("#roster").iter().for_each(web_sys::Element::scroll_into_view);
+            }
+            Some(Err(why)) => self.trouble = Some(why),
+            None => {}
+        }
+    }
+
+    fn question(&self, tell: &Callback<Input>) -> Option<Html> {
+        let table = self.table.clone().filter(|_| self.is_asking)?;
+        let hand_ins = count(table.rows.len() as u64, "hand-in");
+        let asks = format!(
+            "Take the grades of {hand_ins} off this page? The files stay on your computer, and your decisions about credit stay in this browser."
+        );
+        let save = move |()| save_csv(&table).map(|()| "Saved as a CSV in your downloads.");
+        Some(
+            html! { <Deleting {asks} yes="Clear them" {save} on_answer={tell.reform(Input::Clear)}/> },
+        )
+    }
+
     fn act(&mut self, act: results::Act) {
         match (act, &mut self.book) {
             (results::Act::Toggle(row), _) => {
@@ -216,11 +250,17 @@ impl Grader {
                 if self.checks.is_some() { { button("grade-pause", "Stop", || Input::Stop) } } else if waiting > 0 { { button("grade-pause", "Go on", || Input::Resume) } }
                 if self.table.is_some() {
                     <button class="btn btn-main" id="grade-csv" type="button" onclick={tell.reform(|_| Input::Csv)}>{ icon("#i-download") }{ "Save the CSV" }</button>
+                    <a class="btn" href="#roster">{ "Fill in your gradebook" }</a>
                 }
-                if self.reading.is_none() { { button("grade-clear", "Clear the files", || Input::Clear) } }
+                if self.reading.is_none() { { button("grade-clear", "Clear the files", || Input::AskToClear) } }
             </div>
         }
     }
+}
+
+fn save_csv(table: &Table) -> Result<(), &'static str> {
+    let name = format!("{} - grades.csv", in_file_name(&table.assignment.title));
+    files::download(&name, "text/csv", &table.csv())
 }
 
 fn drop_zone(tell: &Callback<Input>) -> Html {
@@ -229,14 +269,14 @@ fn drop_zone(tell: &Callback<Input>) -> Html {
     });
     html! {
         <div class="grade-drop">
-            <p><b>{ "Drop the hand-ins here:" }</b>{ " files, a folder, or the zip from Moodle or Canvas." }</p>
+            <p><b>{ "Drop the hand-ins here:" }</b>{ " files, a folder, or the zip from Canvas, Moodle, or Blackboard." }</p>
             <div class="share-row">
                 <button class="btn" type="button" onclick={|_| choose("grade-files")}>{ icon("#i-open") }{ "Choose files or a zip" }</button>
                 <button class="btn" type="button" onclick={|_| choose("grade-folder")}>{ "Choose a folder" }</button>
             </div>
             <input type="file" id="grade-files" aria-label="Hand-ins" multiple=true hidden=true onchange={&onchange}/>
             <input type="file" id="grade-folder" aria-label="A folder of hand-ins" webkitdirectory=true hidden=true {onchange}/>
-            <small>{ format!("Up to {} and {} MB unpacked. Late ones can be added at any time.", count(FILES_MAX as u64, "file"), BYTES_MAX / 1_000_000) }</small>
+            <small>{ format!("Up to {}. Late ones can be added at any time.", count(FILES_MAX as u64, "file")) }</small>
         </div>
     }
 }
@@ -304,10 +344,7 @@ impl Component for Grader {
             Input::Read(read) => {
                 let later = self.reading.take().unwrap_or_default();
                 match read {
-                    Ok(inbox) => {
-                        self.inbox = inbox;
-                        self.grade(ctx, true);
-                    }
+                    Ok(intake) => self.take_in(ctx, intake),
                     Err(why) => self.trouble = Some(why),
                 }
                 self.read(ctx, later);
@@ -320,17 +357,16 @@ impl Component for Grader {
             Input::Resume => self.resume(ctx),
             Input::Result(act) => self.act(act),
             Input::Csv => {
-                let save = |table: &Rc<Table>| {
-                    files::download(
-                        &format!("{} - grades.csv", in_file_name(&table.assignment.title)),
-                        "text/csv",
-                        &table.csv(),
-                    )
-                    .err()
-                };
-                self.trouble = self.table.as_ref().and_then(save).map(str::to_owned);
+                self.trouble = self
+                    .table
+                    .as_deref()
+                    .and_then(|table| save_csv(table).err())
+                    .map(str::to_owned);
             }
-            Input::Clear => {
+            Input::AskToClear if self.table.is_some() => self.is_asking = true,
+            Input::Clear(false) => self.is_asking = false,
+            Input::AskToClear | Input::Clear(true) => {
+                self.is_asking = false;
                 self.inbox = Inbox::default();
                 self.grade(ctx, false);
                 page::focus_on("grade-link");
@@ -347,9 +383,11 @@ impl Component for Grader {
                 { drop_zone(&tell) }
                 { for self.trouble.clone().map(alert) }
                 { self.state(&tell) }
+                { for self.question(&tell) }
                 if let Some(table) = &self.table {
                     <Results table={table} open={self.open} act={tell.reform(Input::Result)}/>
                 }
+                <Filling table={self.table.clone()} dropped={self.export.clone()}/>
             </>
         }
     }

@@ -10,6 +10,7 @@ mod intake;
 mod offers;
 mod replays;
 mod results;
+mod roster;
 mod shelf;
 
 use crate::class::Catalog;

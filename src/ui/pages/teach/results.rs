@@ -5,6 +5,7 @@ use crate::class::gradebook::{Cell, Row, Stray, Table, Tally};
 use crate::class::{Offer, Outcome};
 use crate::ui::browser::page;
 use std::rc::Rc;
+use submissions::Account;
 use yew::prelude::*;
 
 /// The bets and questions that are shown.
@@ -57,13 +58,16 @@ pub fn Results(Props { table, open, act }: &Props) -> Html {
     let twice = table.rows.iter().filter(|row| row.is_name_shared).map(|row| html! {
         <li><p><b><bdi>{ &row.name }</bdi></b>{ format!(": another hand-in has this name. {} ", row.saved) }<small><bdi>{ &row.file }</bdi></small></p></li>
     });
+    let noted = table.rows.iter().filter(|row| !row.flags.is_empty()).map(|row| html! {
+        <li><p><b><bdi>{ &row.name }</bdi></b>{ format!(": {} ", row.flags.join(" ")) }<small><bdi>{ &row.file }</bdi></small></p></li>
+    });
     let flagged = cells(table).filter(|(.., cell)| !cell.flags.is_empty()).map(about);
     html! {
         <div class="results">
             { section("Needs a look", "Neither a fail nor credit until you decide.", looks.collect(), true) }
             if !table.rows.is_empty() { { grades(table, *open, root, act) } }
             { section("Files that are not graded", "", table.strays.iter().map(stray).collect(), true) }
-            { section("Marked", "Identical scripts and sentences, missing sentences, and names that occur twice. None of this changes a grade.", twice.chain(flagged).collect(), false) }
+            { section("Marked", "Worth a second look. None of this changes a grade.", twice.chain(noted).chain(flagged).collect(), false) }
             { for (0..table.offers.len()).map(|index| sentences(table, index)) }
             if !table.tallies.is_empty() {
                 <h3>{ "Where the class guessed wrong" }</h3>
@@ -75,7 +79,7 @@ pub fn Results(Props { table, open, act }: &Props) -> Html {
     }
 }
 
-fn section(title: &str, about: &str, lines: Vec<Html>, open: bool) -> Html {
+pub fn section(title: &str, about: &str, lines: Vec<Html>, open: bool) -> Html {
     html! {
         if !lines.is_empty() {
             <details class="findings" {open}>
@@ -97,6 +101,8 @@ fn grades(table: &Table, open: Option<usize>, root: &str, act: &Callback<Act>) -
                     <th scope="row">
                         <button class="link-btn" type="button" aria-expanded={(open == Some(index)).to_string()} onclick={act.reform(move |_| Act::Toggle(index))}><bdi>{ &row.name }</bdi></button>
                         if row.is_name_shared { { " " }<span class="tag tag-fault">{ "twice" }</span> }
+                        if !row.flags.is_empty() { { " " }<span class="tag tag-fault" role="img" aria-label="marked" title={row.flags.join(" ")}>{ "!" }</span> }
+                        if let Some(account) = Account::of(&row.file) { <small><bdi>{ account.words() }</bdi></small> }
                     </th>
                     <td class="grades-total">{ row.points() }if row.open() > 0 { <small>{ format!(" +{}?", row.open()) }</small> }</td>
                     { for row.cells.iter().map(|one| cell(one, root)) }
@@ -164,6 +170,7 @@ fn details(table: &Table, row: &Row, root: &str, act: &Callback<Act>) -> Html {
         <tr class="grades-details"><td colspan={(row.cells.len() + 2).to_string()}>
             <div class="findings">
                 <small><bdi>{ &row.file }</bdi>{ " " }{ &row.saved }</small>
+                { for row.flags.iter().map(|flag| html! { <p><mark>{ flag }</mark></p> }) }
                 <ul>{ for row.cells.iter().zip(&table.offers).enumerate().map(item) }</ul>
             </div>
         </td></tr>

@@ -79,14 +79,11 @@ pub fn load(script: &gradebook::Script) -> Result<&'static Task, Mark> {
 /// The grade for a verdict.
 pub fn mark(task: &Task, source: &str, verdict: &Verdict) -> Mark {
     let Verdict::Failed(failure) = verdict else {
-        let is_copy = same::script(source) == same::script(task.solution);
-        let remark = if is_copy { " It is the solution that comes with the task." } else { "" };
-        return opening(
-            Outcome::Credit.because(format!("The script was checked, and passes.{remark}")),
-            task,
-            source,
-            None,
-        );
+        let mut mark = Outcome::Credit.because("The script was checked, and passes.");
+        if same::script(source) == same::script(task.solution) {
+            mark.flags.push(same::AS_SOLUTION.to_owned());
+        }
+        return opening(mark, task, source, None);
     };
     let outcome = if failure.is_undecided() || failure.is_of_task() {
         Outcome::NeedsLook

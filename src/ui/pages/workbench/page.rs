@@ -121,7 +121,7 @@ impl Wired {
             was_done: false,
         };
         wired.name_script();
-        assigned::observer().inspect(|observer| observer.task(task.id, task.digest()));
+        assigned::open_task(task.id, task.digest());
         brief::make_room(task);
         // The playground begins with the first script, so that must live as long as the page.
         std::mem::forget(wired.bench.staged.clone());

@@ -81,7 +81,7 @@ fn ways() -> Markup {
                 ol {
                     li { "Tick experiments, puzzles, questions, outages, and tasks, and get one link." }
                     li { "Students follow a checklist, and hand in one file." }
-                    li { "Drop the files here. Every run is replayed, and you get a table and a CSV." }
+                    li { "Drop the files here. Every run is replayed, and you get a table, a CSV, and your gradebook’s sheet filled in." }
                 }
                 div {
                     a class="btn btn-main" href="#assign" { "Make an assignment" } " "

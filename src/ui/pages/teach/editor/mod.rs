@@ -28,6 +28,8 @@ pub enum Edit {
     Ask(usize, Option<String>),
     /// Puts another assignment in the draft's place.
     Replace(Assignment),
+    /// Whether to do that, although the draft would be lost.
+    Confirm(bool),
     Undo,
     /// A link or a file's text: a challenge, a task, or a whole assignment.
     Own(String),
@@ -50,6 +52,8 @@ pub struct Props {
 
 pub struct Editor {
     draft: Assignment,
+    /// What takes the draft's place if the teacher agrees.
+    proposed: Option<Assignment>,
     /// The draft that a plan or a link has replaced.
     replaced: Option<Assignment>,
     /// The text of the draft's link, once it has been asked for.
@@ -90,9 +94,15 @@ impl Editor {
             Edit::Ask(index, asks) => {
                 draft.items.get_mut(index).into_iter().for_each(|item| item.asks.clone_from(&asks))
             }
-            Edit::Replace(other) => {
-                self.replaced =
-                    Some(std::mem::replace(&mut draft, other)).filter(|old| !old.items.is_empty())
+            Edit::Replace(other) if other.items.is_empty() || self.has_only_copy(ctx) => {
+                self.proposed = Some(other)
+            }
+            Edit::Replace(other) => self.replace(&mut draft, other),
+            Edit::Confirm(agrees) => {
+                if let Some(other) = self.proposed.take().filter(|_| agrees) {
+                    self.replace(&mut draft, other);
+                    self.focus = Some("assignment-title".to_owned());
+                }
             }
             Edit::Undo => {
                 draft = self.replaced.take().unwrap_or(draft);
@@ -132,6 +142,19 @@ impl Editor {
         fits(&draft)?;
         (self.draft, self.link) = (draft, None);
         if shelf::save_draft(&self.draft) { Ok(()) } else { Err(shelf::UNSAVED.to_owned()) }
+    }
+
+    fn replace(&mut self, draft: &mut Assignment, other: Assignment) {
+        self.replaced = Some(std::mem::replace(draft, other)).filter(|old| !old.items.is_empty());
+        self.proposed = None;
+    }
+
+    /// Whether the draft has work that is neither a plan nor among the links that were made.
+    fn has_only_copy(&self, ctx: &Context<Self>) -> bool {
+        let draft = self.draft.clone().tidied();
+        let is_kept =
+            ctx.props().site.catalog.plans.contains(&draft) || shelf::made().contains(&draft);
+        !is_kept && draft != Assignment::default().tidied()
     }
 
     fn make_link(&mut self, ctx: &Context<Self>) -> Result<(), String> {
@@ -204,6 +227,7 @@ impl Component for Editor {
         let (replaced, link, added, refusal, trouble, focus) = Default::default();
         Editor {
             draft: shelf::draft(),
+            proposed: None,
             replaced,
             link,
             added,

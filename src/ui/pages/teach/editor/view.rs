@@ -2,16 +2,19 @@
 
 use super::{Edit, Editor};
 use crate::class::assignment::{ASKS, ASKS_CHARS_MAX, Item, PAGE, PREFIX};
+use crate::class::hand_in::in_file_name;
 use crate::class::{Assignment, Catalog, Offer, catalog, duration};
 use crate::scenario::challenge::{NOTE_CHARS_MAX, TITLE_CHARS_MAX};
 use crate::scenario::link::LINK_CHARS_COMFORTABLE;
 use crate::scenario::words::{count, thousands};
 use crate::ui::browser::chooser::{choose, take_files, take_value};
-use crate::ui::browser::page;
+use crate::ui::browser::{files, page};
 use crate::ui::pages::teach::{offers, shelf};
 use crate::ui::widgets::copy::CopyRow;
+use crate::ui::widgets::deleting::Deleting;
 use crate::ui::widgets::markup::alert;
 use crate::ui::widgets::svg::icon;
+use std::net::Ipv4Addr;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -115,6 +118,7 @@ fn draft(state: &Editor, catalog: &Catalog, edit: &Callback<Edit>) -> Html {
                 if !offers.is_empty() { <button class="btn" type="button" onclick={edit.reform(|_| Edit::Replace(Assignment::default()))}>{ "Clear" }</button> }
                 if state.link.is_none() { <button class="btn btn-main" id="make-link" type="button" onclick={edit.reform(|_| Edit::MakeLink)}>{ icon("#i-share") }{ "Make the link" }</button> }
             </div>
+            if state.proposed.is_some() { { question(draft, edit) } }
             { for state.trouble.clone().map(alert) }
             { for state.link.as_deref().map(link) }
         </section>
@@ -140,14 +144,47 @@ fn item(index: usize, item: &Item, offer: &Offer, edit: &Callback<Edit>) -> Html
     }
 }
 
+fn question(draft: &Assignment, edit: &Callback<Edit>) -> Html {
+    let draft = draft.clone().tidied();
+    let items = count(draft.items.len() as u64, "item");
+    let asks =
+        format!("Delete the draft “{}”, with its {items}, note, and questions?", draft.title);
+    let save = move |()| {
+        let address = format!("{}{PAGE}{PREFIX}{}\n", page::root(), draft.encode());
+        files::download(&format!("{}.txt", in_file_name(&draft.title)), "text/plain", &address)?;
+        Ok(
+            "Saved its link as a download. Paste that under “Add a challenge or a task of your own” to go on.",
+        )
+    };
+    html! { <Deleting {asks} yes="Delete the draft" {save} on_answer={edit.reform(Edit::Confirm)}/> }
+}
+
+/// A warning, if students may be unable to reach this site.
+fn reach() -> Option<String> {
+    let host = page::window()?.location().hostname().ok()?;
+    let place = match host.parse::<Ipv4Addr>() {
+        Ok(address) if address.is_loopback() || address.is_unspecified() => "on this computer",
+        Ok(address) if address.is_private() || address.is_link_local() => "in this network",
+        _ => match host.rsplit('.').next()? {
+            "localhost" | "[::1]" => "on this computer",
+            "local" => "in this network",
+            _ => return None,
+        },
+    };
+    Some(format!(
+        "This link leads to {host}, so it works only {place}. For students elsewhere, make it on a public copy of the site."
+    ))
+}
+
 fn link(text: &str) -> Html {
     let address = format!("{}{PAGE}{PREFIX}{text}", page::root());
     html! {
         <div class="draft-link">
             <CopyRow id="assignment-link" label="The link for your students" button="Copy the link" text={address.clone()}/>
+            { for reach().map(alert) }
             <p>
                 <a href={address.clone()} target="_blank">{ "Try it as a student" }</a>
-                { ". Keep the link: you need it to grade in another browser. Any change makes a new assignment, with a new link." }
+                { ". Keep the link: you need it to grade in another browser. Any change makes a new link. Versions with the same items are graded together." }
                 if address.len() > LINK_CHARS_COMFORTABLE {
                     { format!(" It has {} characters, which is long for email or chat. Put it on your course's page.", thousands(address.len() as u64)) }
                 }
