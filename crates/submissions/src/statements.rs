@@ -96,11 +96,13 @@ fn names<'a>(tokens: &[(&'a str, usize)]) -> Vec<&'a str> {
     names
 }
 
-/// The names that a line assigns to, loops over, or takes as parameters.
+/// The names that a line declares, assigns to, loops over, or takes as parameters.
 fn targets<'a>(line: &[(&'a str, usize)]) -> Vec<&'a str> {
     let word = |at: usize| line.get(at).map_or("", |(token, _)| *token);
     let end = match word(0) {
         "def" => line.len(),
+        "else" | "try" | "except" | "finally" => 0,
+        _ if word(1) == ":" => 1,
         _ => line.iter().rposition(|token| *token == ("=", 0)).unwrap_or(0),
     };
     // The `n` of `n = 1` and of `(n, m) = pair`, but not of `seen[n] = 1` or of `def f(m=n)`.
@@ -110,7 +112,9 @@ fn targets<'a>(line: &[(&'a str, usize)]) -> Vec<&'a str> {
         let is_listed = ["", "(", ","].contains(&before) || (before == "=" && line[*at].1 == 0);
         let is_outermost = !has_index || line[*at].1 == usize::from(word(0) == "def");
         let stands_alone = !["(", "[", "."].contains(&word(at + 1));
-        before == "for" || (*at < end && is_listed && is_outermost && stands_alone)
+        let is_looped_over =
+            before == "for" || (before == "," && word(at.wrapping_sub(3)) == "for");
+        is_looped_over || (*at < end && is_listed && is_outermost && stands_alone)
     };
     (0..line.len())
         .filter(is_target)
