@@ -108,3 +108,27 @@ fn of_two_scripts_the_student_chooses_one_and_keeps_both() {
         assert_eq!(draft.earlier, [other]);
     }
 }
+
+#[test]
+fn a_decision_does_not_reach_a_namesake() {
+    let mut inbox = Inbox::default();
+    for file in ["leeann_101_9001_a.json", "leeann_102_9002_a.json"] {
+        inbox.add(file, hand_in::write(&begun(&week()).work).as_bytes()).unwrap();
+    }
+    let mut book = Gradebook::new(&catalog(), week(), &inbox.files);
+    book.decisions.insert(book.table().rows[0].cells[0].id.clone(), true);
+    assert_eq!(book.table().rows.iter().map(|row| row.points()).collect::<Vec<_>>(), [1, 0]);
+}
+
+#[test]
+fn a_run_is_judged_by_the_revision_that_it_has_recorded() {
+    let mut later = begun(&week()).work;
+    let mut other = ann();
+    other.item(CRASH).revision = Some(u32::MAX);
+    later.item(CRASH).absorb(other.item(CRASH));
+
+    let mut inbox = Inbox::default();
+    inbox.add("later.json", hand_in::write(&later).as_bytes()).unwrap();
+    let table = graded(&mut Gradebook::new(&catalog(), week(), &inbox.files));
+    assert_eq!(table.rows[0].open(), 1);
+}

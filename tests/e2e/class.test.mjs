@@ -302,12 +302,30 @@ readerTest('homework: a gradebook’s sheet is filled, and clearing asks first',
   await press(page, 'Confirm');
   await page.getByLabel('Points for full marks').fill('12.5');
   const filled = await saved(page, page.locator('#roster-save'));
-  assert.equal(filled.buffer.toString(), sheet.replace(/(bode@.*?grading",)/, (start) => `${start}12.5`));
+  assert.equal(filled.buffer.toString(), sheet.replace(/(bode@.*?grading",)/, (start) => `${start}6.25`));
   await assertAccessible(page);
-  await shoot(page, 'teach-sheet');
+  await shoot(page, 'teach-sheet', { fullPage: true });
 
   await press(page, 'Clear the files');
   await page.getByText('Take the grades of 2 hand-ins off this page?').waitFor();
   await press(page, 'Clear them');
   assert.deepEqual(await outcomes(page), []);
+});
+
+readerTest('homework: with full storage, both files still have the sentence and the right answer', { viewport: LAPTOP }, async (page) => {
+  const fillStorage = () => page.evaluate(() => {
+    Storage.prototype.setItem = () => { throw new DOMException('Full', 'QuotaExceededError'); };
+  });
+  await start(page, WEEK, 'Ann Lee');
+  await fillStorage();
+  await page.locator('#sentence-1').fill('Not stored.');
+  assert.match((await saved(page, page.getByRole('button', { name: 'Save my progress' }))).buffer.toString(), /Not stored/);
+
+  await page.locator('.checklist a').nth(1).click();
+  await live(page);
+  await fillStorage();
+  await (await question(page, 'two-of-five')).locator('input').nth(1).check();
+  await page.locator('#checklist-open').click();
+  const { items } = JSON.parse((await saved(page, page.locator('#hand-in'))).buffer).work;
+  assert.ok(items['08-leader-election/question/two-of-five'].passed);
 });

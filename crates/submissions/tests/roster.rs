@@ -63,6 +63,12 @@ fn one_cell_changes_and_every_other_byte_stays_however_the_sheet_was_saved() {
 #[test]
 fn other_layouts_and_languages_are_filled_in_their_own_way() {
     for (sheet, file, grade) in [
+        ("Student,ID,Section,W (7)\nPoints Possible,,,3.0\nAnn Lee,101.0,A,@", ANN_IN_CANVAS, "2"),
+        (
+            "W [PTS: 3] |2,ALL [PTS: UP TO 9] |1,USERNAME,FIRST NAME,LAST NAME\r\n\r\n@,,alee,Ann,Lee\r\n",
+            "W_alee_attempt_2027-03-01-09-30-00_a.json",
+            "2",
+        ),
         (
             "LastName;FirstName;ID;Section;W (7)\n    Points Possible;;;;10,00\nLee;Ann;101;A;@\n",
             ANN_IN_CANVAS,

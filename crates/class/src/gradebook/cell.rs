@@ -50,7 +50,7 @@ impl Gradebook {
             "{:016x}",
             stable_hash(&(
                 &self.id,
-                &student.name,
+                &student.identity,
                 &offer.key,
                 &check,
                 &attempt.steps,

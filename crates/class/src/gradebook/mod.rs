@@ -20,7 +20,7 @@ use lessons::work::{Attempt, Work};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use submissions::sheet::Status;
-use submissions::{Content, File, same};
+use submissions::{Account, Content, File, same};
 
 /// A run to replay.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -56,6 +56,8 @@ struct Student {
     work: Work,
     /// The version that they have done. It has the teacher's items.
     assignment: Assignment,
+    /// What the teacher's decisions are kept under.
+    identity: String,
     /// See [`File::note`].
     file_note: Option<&'static str>,
 }
@@ -98,6 +100,7 @@ impl Gradebook {
                     work,
                     assignment,
                     file_note: *note,
+                    identity: String::new(),
                 }),
                 Err((status, says)) => strays.push(Stray { file: path.clone(), status, says }),
             }
@@ -105,6 +108,7 @@ impl Gradebook {
         students.sort_by_cached_key(|student| {
             (student.name.to_lowercase(), student.work.handed_in.clone())
         });
+        tell_namesakes_apart(&mut students);
         strays.sort_by_key(|stray| stray.status);
         let (marks, decisions) = Default::default();
         Gradebook {
@@ -121,8 +125,10 @@ impl Gradebook {
     /// The runs that have no mark yet, item by item.
     pub fn replays(&self) -> Vec<Check<Replay>> {
         self.open(|offer, student, attempt| {
-            let criterion =
-                offer.criteria.get(offer.variant_in(&student.work).unwrap_or(0))?.clone();
+            let criterion = offer
+                .criteria
+                .get(offer.variant_in(&student.work).unwrap_or(0))?
+                .at_revision(attempt.revision);
             Some(Replay { criterion, run: attempt.run.clone(), input: attempt.input.clone() })
         })
     }
@@ -151,6 +157,20 @@ impl Gradebook {
             Some((id, is_open.then(|| check(offer, student, attempt))??))
         });
         open.collect()
+    }
+}
+
+/// A decision follows the name, and also the account if that name comes from several.
+fn tell_namesakes_apart(students: &mut [Student]) {
+    let id = |student: &Student| Account::of(&student.file).map(|account| account.id.to_owned());
+    for namesakes in
+        students.chunk_by_mut(|one, other| one.name.to_lowercase() == other.name.to_lowercase())
+    {
+        let accounts: BTreeSet<String> = namesakes.iter().filter_map(id).collect();
+        for student in namesakes {
+            let account = id(student).filter(|_| accounts.len() > 1);
+            student.identity = student.name.clone() + &account.unwrap_or_default();
+        }
     }
 }
 

@@ -62,7 +62,10 @@ impl Grid {
             match result {
                 ReadFieldResult::Field { record_end } => {
                     // Its delimiter or line break has been consumed too, unless the file ends here.
-                    record.push(start..at - consumed.min(1));
+                    let end = at - consumed.min(1);
+                    let breaks =
+                        self.bytes[start..end].iter().take_while(|byte| b"\r\n".contains(byte));
+                    record.push(start + breaks.count()..end);
                     start = at;
                     if record_end {
                         self.records.push(std::mem::take(&mut record));
@@ -134,7 +137,7 @@ impl Grid {
         (1..self.records.len()).map(move |record| self.cell(record, field))
     }
 
-    /// The file with new numbers in a field that is not the first. Records come in their order.
+    /// The file with new numbers in one field. Records come in their order.
     pub fn with<'a>(
         &self,
         field: usize,

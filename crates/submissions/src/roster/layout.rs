@@ -33,12 +33,11 @@ pub fn system_of(grid: &Grid) -> Option<System> {
 
 pub fn read(system: System, grid: Grid) -> Result<Roster, String> {
     let students = students(system, &grid)?;
-    let mut columns = match system {
+    let columns = match system {
         System::Canvas => canvas_columns(&grid),
         System::Moodle => moodle_columns(&grid),
         System::Blackboard => blackboard_columns(&grid),
     };
-    columns.retain(|column| column.field > 0);
 
     let name = system.name();
     if students.is_empty() {
@@ -100,7 +99,12 @@ fn students(system: System, grid: &Grid) -> Result<Vec<Student>, String> {
 
     let student = |record| {
         let cell = grid.cell(record, id_field);
-        let id = if system == System::Moodle { participant(&cell) } else { &cell };
+        let id = match system {
+            // A data frame turns a column of numbers with gaps into decimals.
+            System::Canvas => cell.trim_end_matches(".0"),
+            System::Moodle => participant(&cell),
+            System::Blackboard => &cell,
+        };
         let names: Vec<String> =
             name_fields.iter().map(|field| grid.cell(record, *field)).collect();
         let is_student = !id.is_empty() && cell != grid.cell(0, id_field);
@@ -155,7 +159,7 @@ fn blackboard_columns(grid: &Grid) -> Vec<Column> {
         let numbers: Vec<&str> =
             about.split([' ', ']']).filter(|word| word.starts_with(char::is_numeric)).collect();
         let out_of = numbers.concat().parse().ok();
-        (is_blackboards(&title) && !about.contains("up to")).then_some(Column {
+        (is_blackboards(&title) && !about.to_lowercase().contains("up to")).then_some(Column {
             title,
             out_of,
             field,

@@ -45,6 +45,7 @@ pub fn items(session: &Rc<Session>) -> Html {
         <>
             if session.is_unsaved.get() { { alert(UNSAVED) } }
             <ol class="checklist">{ for list.lines().enumerate().map(|(index, line)| item(session, index, &line)) }</ol>
+            { for list.to_hand_in().err().map(alert) }
         </>
     }
 }
@@ -168,9 +169,12 @@ pub fn HandIn(Props { session }: &Props) -> Html {
             } else {
                 format!(" Not done yet: {}. You can go on, and hand in again.", open.join(", "))
             };
-            let mut work = match list.to_hand_in() {
-                Ok(work) => work,
-                Err(why) => return said.set(alert(why)),
+            let Ok(mut work) = list.to_hand_in() else {
+                said.set(Html::default());
+                return page::all(".checklist .asking summary")
+                    .iter()
+                    .take(1)
+                    .for_each(page::focus);
             };
             work.handed_in = String::from(js_sys::Date::new_0().to_iso_string());
             said.set(match files::download(&name, "application/json", &hand_in::write(&work)) {

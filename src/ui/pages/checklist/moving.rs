@@ -33,8 +33,7 @@ fn load(session: &Session, text: &str) -> Result<String, String> {
         });
     }
     session.resume();
-    let to_do = session.list().to_hand_in().err();
-    Ok(to_do.map_or(told, |to_do| format!("Loaded. {to_do}")))
+    Ok(told)
 }
 
 fn of_hand_in(session: &Session, text: &str) -> Result<Backup, String> {

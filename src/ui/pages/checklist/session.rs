@@ -142,15 +142,16 @@ impl Observer for Session {
         let found = |offer: &Offer| {
             let is_open =
                 offer.kind != Kind::Puzzle && !self.recorded.borrow().contains(&offer.key);
-            let evidence = evidence::of(state, offer, offer.criteria.first().filter(|_| is_open)?)?;
-            Some((offer.key.clone(), evidence))
+            let criterion = offer.criteria.first().filter(|_| is_open)?;
+            Some((offer.key.clone(), evidence::of(state, offer, criterion)?, criterion.revision()))
         };
         let new: Vec<_> = self.list().offers.iter().filter_map(found).collect();
-        for (key, evidence) in new {
+        for (key, evidence, revision) in new {
             self.recorded.borrow_mut().push(key.clone());
             self.change(|list| {
                 let attempt = list.work.item(&key);
                 (attempt.run, attempt.input) = evidence;
+                attempt.revision = revision;
             });
         }
     }
