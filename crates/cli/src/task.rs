@@ -29,7 +29,7 @@ fn read(given: &str, path: &Path) -> Result<&'static Task, String> {
         None => input::text(path, BYTES_MAX).map_err(|why| format!("{given}: {}", why.says))?,
     };
     if let Some(fragment) = link::find(&text) {
-        return link::decode(fragment).map(|link| link.task);
+        return link::decode(&submissions::clean_link(fragment)).map(|link| link.task);
     }
     let line = |Mistake { at, says }: &Mistake| {
         format!("\n{given}:{}: column {}: {says}", at.line, at.column)

@@ -101,9 +101,9 @@ struct OpenedProps {
 fn Opened(OpenedProps { session, dismiss }: &OpenedProps) -> Html {
     use_changes(session);
     let step = use_state(|| {
-        let is_put_away =
+        let is_dismissed =
             !session.list().work.name.is_empty() && !memory::assigned().contains(&session.id);
-        is_put_away.then_some(Step::Returning)
+        is_dismissed.then_some(Step::Returning)
     });
     let list = session.list();
     let (assignment, name, all) = (&list.assignment, &list.work.name, list.offers.len());
@@ -145,7 +145,7 @@ fn Finishing(OpenedProps { session, dismiss }: &OpenedProps) -> Html {
     let is_asking = use_state(|| false);
     let ask = use_callback(is_asking.setter(), |_, is_asking| is_asking.set(true));
     let id = session.id.clone();
-    let put_away = dismiss.reform(move |_| {
+    let on_dismiss = dismiss.reform(move |_| {
         memory::assign(&id, false);
         "The assignment is put away"
     });
@@ -173,7 +173,7 @@ fn Finishing(OpenedProps { session, dismiss }: &OpenedProps) -> Html {
             <h2>{ "Finished?" }</h2>
             <p>{ "Put the assignment away, and its checklist no longer follows you. Your work is kept. On a shared computer, remove it before you leave." }</p>
             <div class="share-row">
-                <button class="btn" type="button" onclick={put_away}>{ "Put this assignment away" }</button>
+                <button class="btn" type="button" onclick={on_dismiss}>{ "Put this assignment away" }</button>
                 <button class="btn" type="button" onclick={ask}>{ "Remove my work" }</button>
             </div>
             if *is_asking { <Deleting asks={asks()} yes="Delete my work" save={|()| backup::save()} {on_answer}/> }

@@ -120,7 +120,8 @@ impl Filling {
         let Export { name, roster } = self.export.as_deref()?;
         let bytes = roster.fill(self.plan.as_ref()?.as_ref().ok()?);
         let name = format!("filled-{name}");
-        Some(match files::download_bytes(&name, "application/octet-stream", &bytes) {
+        let mime = if name.ends_with(".xls") { "application/vnd.ms-excel" } else { "text/csv" };
+        Some(match files::download_bytes(&name, mime, &bytes) {
             Ok(()) => Ok(format!(
                 "Saved as {name}. Import it in {}, and check the changes that it shows.",
                 roster.system.name()
