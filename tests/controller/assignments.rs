@@ -45,7 +45,7 @@ pub fn assignment(keys: &[&str]) -> Assignment {
     assignment.tidied()
 }
 
-fn offer(page: &Page, id: &str) -> Option<&'static Offer> {
+pub fn offer(page: &Page, id: &str) -> Option<&'static Offer> {
     offers(&page.lesson.slug).iter().find(|offer| offer.id == id && offer.kind != Kind::Question)
 }
 
@@ -53,7 +53,7 @@ fn recorded(page: &Page, offer: &Offer) -> Option<(String, String)> {
     evidence::of(page, offer, &offer.criteria[0])
 }
 
-fn judged(page: &Page, offer: &Offer) -> Result<(), String> {
+pub fn judged(page: &Page, offer: &Offer) -> Result<(), String> {
     let (run, input) = recorded(page, offer).ok_or("nothing is recorded")?;
     let mark = offer.criteria[0].judge(page.topic, &run, &input);
     if mark.outcome == Outcome::Credit { Ok(()) } else { Err(mark.says) }

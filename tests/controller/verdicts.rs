@@ -1,9 +1,11 @@
 //! What the page says of a try is true of the reader's own run.
 
-use crate::acts::{ask, crash, partition, pause, restart, set};
+use crate::acts::{Act, ask, crash, partition, pause, restart, set};
 use crate::coaching::{attempt, begin, cut_off, play_until};
 use crate::other_ways::go;
 use crate::page::Page;
+use faultline::lessons::goal::Goal;
+use faultline::lessons::objective::Objective;
 use faultline::sim::{Choice, Intervention, NodeId};
 use presenter::action::Action;
 
@@ -46,12 +48,12 @@ fn a_remedy_that_does_not_work_is_refused_with_a_reason() {
 }
 
 #[test]
-fn a_snapshot_that_misses_a_dropped_payment_is_told_what_the_goal_rules_out() {
+fn a_snapshot_that_misses_a_dropped_payment_meets_the_printed_goal() {
     let mut page = go("15", "caught", &vec![(0, ask(1, "transfer 0 30"))]);
     page.intervene(Intervention::Do(Choice::Drop(page.in_flight()[0])));
     let algorithm = page.run.timeline.borrow().setup().algorithm;
     page.intervene(ask(0, "snapshot").on(algorithm, &mut 1));
-    assert_says(&verdict(&mut page).unwrap_err(), &["lost"]);
+    assert_says(&verdict(&mut page).unwrap(), &["is dropped", "270"]);
 }
 
 #[test]
@@ -100,14 +102,19 @@ fn a_stale_read_counts_without_the_partition_that_the_guide_asks_for() {
 #[test]
 fn the_result_names_the_banks_of_the_readers_own_partition() {
     let mut page = go("06", "disagree", &vec![(0, partition(&[0, 1, 1, 0]))]);
-    assert_says(&verdict(&mut page).unwrap(), &["XX"]);
+    assert_says(
+        &verdict(&mut page).unwrap(),
+        &["the coordinator and bank C from", "bank A has aborted"],
+    );
 }
 
 #[test]
 fn the_result_names_no_dead_node_as_a_voter() {
     let moves = [set("persist", 0), restart(0), crash(1), ask(2, "propose C")];
     let mut page = go("07", "amnesia", &moves.map(|one| (0, one)).to_vec());
-    assert_says(&verdict(&mut page).unwrap(), &["XX"]);
+    let said = verdict(&mut page).unwrap();
+    assert_says(&said, &["Node 1 crashes", "C in ballot"]);
+    assert_eq!(said.to_lowercase().matches("node 1").count(), 1, "{said}");
 }
 
 #[test]
@@ -131,4 +138,29 @@ fn a_run_at_rest_says_what_is_missing_and_one_under_way_says_nothing() {
     assert_eq!(attempt(&page).shortfall, None);
     assert!(play_until(&mut page, |page| page.in_flight().is_empty()));
     assert!(attempt(&page).shortfall.is_some());
+}
+
+#[test]
+fn the_cuts_of_one_gesture_are_one_line_of_the_result() {
+    let mut page = begin("08", "two-leaders");
+    cut_off(&mut page, 0);
+    verdict(&mut page).unwrap();
+    assert_eq!(attempt(&page).result[0].says, "Node 0 is cut off.");
+}
+
+#[test]
+fn a_new_try_begins_once_each_fault_that_the_goal_rules_out_is_undone() {
+    let exclusion = "when = ['do:crash']\nuntil = ['do:restart']\nsay = 'A node is down.'";
+    let objective = Objective::Run {
+        outcomes: vec![Goal::from_text("do:pause")],
+        unless: vec![toml::from_str(exclusion).unwrap()],
+    };
+    let is_met = |moves: &[Act]| {
+        let page = go("08", "two-leaders", &moves.iter().map(|one| (1, one.clone())).collect());
+        objective.standing(&page.run.timeline.borrow(), 0).reached_us.is_some()
+    };
+    assert!(is_met(&[crash(1), restart(1), pause(3)]));
+    assert!(!is_met(&[crash(1), pause(3), restart(1)]));
+    assert!(!is_met(&[crash(1), crash(2), restart(1), pause(3)]));
+    assert!(is_met(&[pause(3), crash(1)]));
 }

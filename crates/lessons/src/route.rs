@@ -277,17 +277,20 @@ impl Route {
 
     /// Rehearses the moves that the reader has not made, on a copy of the run.
     pub fn next(&self, timeline: &Timeline) -> Next {
-        let next = self.next_to(&self.goal, timeline);
+        if self.objective.outcomes() == std::slice::from_ref(&self.goal) {
+            return self.next_to(&self.goal, timeline);
+        }
+
         let any_steps = Goal::default();
         let has_acted = timeline.journal().len() > self.opening.1;
-        match next {
-            _ if self.objective.outcomes() == std::slice::from_ref(&self.goal) => next,
+        if has_acted
+            && self.rehearse(&any_steps, timeline, &[], Timing::Never, 0) == Some(Next::Play)
+        {
+            return Next::Play;
+        }
+        match self.next_to(&self.goal, timeline) {
             Next::Lost => self.next_to(&any_steps, timeline),
-            Next::Move(..) if has_acted => {
-                let played = self.rehearse(&any_steps, timeline, &[], Timing::Never, 0);
-                played.filter(|played| *played == Next::Play).unwrap_or(next)
-            }
-            _ => next,
+            next => next,
         }
     }
 

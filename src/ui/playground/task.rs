@@ -6,10 +6,11 @@ use crate::lessons::route::Next;
 use crate::lessons::{Bet, Experiment};
 use crate::scenario::deed::{Deed, Target};
 use crate::scenario::export::value_in_words;
-use crate::sim::{Choice, Intervention, Names, NodeId, Timeline, capital};
+use crate::sim::{Choice, Intervention, Names, Timeline, capital};
 use crate::ui::widgets::markup::emits;
 use presenter::action::{Action, Cue, Dock, Exploring, Tab};
 use presenter::controller::Controller;
+use presenter::controller::account::smaller_side;
 use presenter::controller::experiment::{Attempt, Trial};
 use presenter::controller::outline::Hint;
 use presenter::controller::search::Asked;
@@ -348,18 +349,9 @@ fn param_label(index: u16, timeline: &Timeline) -> &'static str {
 
 /// How to cut off the smaller of two sides. More sides than two are listed.
 fn partition(groups: &[u8], names: Names) -> String {
-    let (first, rest): (Vec<_>, Vec<_>) =
-        (0u16..).zip(groups).partition(|(_, group)| Some(*group) == groups.first());
-    let is_in_two = rest.windows(2).all(|pair| pair[0].1 == pair[1].1);
-    let side = if rest.len() < first.len() { rest } else { first };
-    let named: Vec<String> = side.iter().map(|(node, _)| names.full(NodeId(*node))).collect();
-    let which = match &named[..] {
-        [only] if is_in_two => only.clone(),
-        [one, other] if is_in_two => format!("{one} and {other}"),
-        _ => {
-            let sides = crate::scenario::export::groups_in_words(groups, names);
-            return format!("Press Partition, and draw a line: {sides}.");
-        }
+    let Some(which) = smaller_side(groups, names) else {
+        let sides = crate::scenario::export::groups_in_words(groups, names);
+        return format!("Press Partition, and draw a line: {sides}.");
     };
     format!("Press Partition, and draw a line that cuts off {which}.")
 }

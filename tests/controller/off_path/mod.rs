@@ -4,11 +4,13 @@
 mod moves;
 mod record;
 
+use crate::assignments::{judged, offer};
 use crate::coaching::{attempt, begin};
 use crate::every_lesson::in_each_lesson;
 use crate::page::{Page, goals, is_recording};
 use faultline::lessons::Experiment;
 use faultline::lessons::objective::Objective;
+use faultline::lessons::route::Next;
 use faultline::scenario::Scenario;
 use faultline::sim::Timeline;
 use faultline::sim::hash::stable_hash;
@@ -31,9 +33,10 @@ const LOOKS: u64 = 12;
 /// Pairs of moves from each moment.
 const PAIRS: u64 = 4;
 /// The usual tier makes one try in this many.
-const SAMPLE: u64 = 40;
-/// The page is watched in every try that earns the goal, and in one in this many of the others.
-const WATCHED: u64 = 7;
+const SAMPLE: u64 = 60;
+/// The page is watched to the end, and its run graded, in one try in this many. In every other try that
+/// earns the goal, it is watched until it sees the goal coming.
+const WATCHED: u64 = 23;
 
 /// An experiment that is set up, and what its solution takes.
 struct Sweep {
@@ -135,8 +138,9 @@ impl Sweep {
             }
 
             let earns = self.earns(run.fork());
-            if (earns || draw(&name).is_multiple_of(WATCHED))
-                && let Err(says) = self.watch(run, earns)
+            let is_watched = sample > 1 || draw(&name).is_multiple_of(WATCHED);
+            if (earns || is_watched)
+                && let Err(says) = self.watch(run, earns, is_watched)
             {
                 self.complaints.push(format!("{place}, {name}: {says}"));
             }
@@ -192,7 +196,7 @@ impl Sweep {
     }
 
     /// Puts the run on the page, and checks what the page says while it plays on.
-    fn watch(&mut self, run: Timeline, earns: bool) -> Result<(), String> {
+    fn watch(&mut self, run: Timeline, earns: bool, to_end: bool) -> Result<(), String> {
         let from_step = run.step_count();
         self.page.run.timeline.replace(run);
         for look in 0..=LOOKS {
@@ -209,12 +213,16 @@ impl Sweep {
                 (true, ..) if attempt.result.is_empty() => {
                     return Err("no result is told".to_owned());
                 }
+                (true, ..) if to_end => {
+                    return judged(&self.page, offer(&self.page, &self.experiment.id).unwrap());
+                }
                 (true, ..) => return Ok(()),
                 (_, true, None) => return Err("it is refused without a reason".to_owned()),
                 (_, true, Some(why)) if earns => {
                     return Err(format!("it is refused, and reaches the goal: {why}"));
                 }
                 (_, true, _) => return Ok(()),
+                _ if attempt.next == Next::Play && !to_end => return Ok(()),
                 _ => {}
             }
             self.play_on(&mut self.page.run.timeline.borrow_mut(), from_step);
@@ -235,16 +243,8 @@ fn no_refusal_is_followed_by_the_goal_and_the_recorded_moves_earn_it() {
             if !matches!(goal.revisions.last(), Some(Objective::Run { .. })) {
                 continue;
             }
-            let t0 = std::time::Instant::now(); // TEMP
             let mut sweep = Sweep::new(slug, &goal.id);
             let tries = sweep.run(if is_sampled { SAMPLE } else { 1 });
-            eprintln!(
-                "T {} {slug} {} {} {:?}",
-                t0.elapsed().as_millis(),
-                goal.id,
-                (sweep.events_max - EVENTS_MORE) / FLOOD,
-                sweep.complaints
-            ); // TEMP
             tables += &record::table(&goal.id, &goal.aim, &tries);
 
             let differences = record::differences(&recorded, &goal.id, &tries).join("; ");

@@ -1,16 +1,17 @@
 //! An experiment's result in words, read from the run itself: how it met the goal, or what it lacks.
 
-use super::deed_words::deed_in_words;
+use super::caption;
 use super::experiment::Attempt;
 use super::moment::filled;
 use engine::sim::sorted::sort_by_key;
 use engine::sim::timeline::Entry;
-use engine::sim::{Choice, Intervention, Timeline, capital};
+use engine::sim::{Choice, Intervention, Names, NodeId, Timeline, capital};
 use lessons::Experiment;
 use lessons::goal::{self, Condition, Goal, Occurrence};
 use scenario::export::{groups_in_words, value_in_words};
+use scenario::words::count;
 
-/// Of more moves than this, the earlier ones are only counted.
+/// Of more moves than this, only the first and the latest are listed.
 const MOVES_MAX: usize = 6;
 
 /// One sentence of a result.
@@ -49,24 +50,58 @@ pub(super) fn of_success(
 }
 
 fn moves(deeds: &[(u64, &Entry)], timeline: &Timeline) -> Vec<Happening> {
-    let counted = if deeds.len() > MOVES_MAX { deeds.len() - MOVES_MAX + 1 } else { 0 };
-    let mut all = Vec::new();
-    if let Some(&(step, first)) = deeds[..counted].first() {
-        let says = format!("The first of {counted} moves that are not listed here.");
-        all.push(Happening { time_us: first.at.time_us, says, step });
-    }
+    let gestures = deeds.chunk_by(|(_, one), (_, next)| {
+        one.at.time_us == next.at.time_us && goal::deed(&one.what) == goal::deed(&next.what)
+    });
+    let mut all: Vec<Happening> = gestures.filter_map(|deeds| gesture(deeds, timeline)).collect();
 
-    for &(step, entry) in &deeds[counted..] {
-        let says = match &entry.what {
-            Intervention::Do(Choice::Partition(groups)) => {
-                let sides = groups_in_words(groups, timeline.clock().world().names());
-                Some(format!("The network is partitioned: {sides}."))
-            }
-            what => deed_in_words(what, step, timeline),
-        };
-        all.extend(says.map(|says| Happening { time_us: entry.at.time_us, says, step }));
+    if all.len() > MOVES_MAX {
+        let left_out = all.drain(1..=all.len() - MOVES_MAX).count();
+        all[0].says += &format!(" ({} not listed.)", count(left_out as u64, "further move"));
     }
     all
+}
+
+/// Deeds of one kind at one instant.
+fn gesture(deeds: &[(u64, &Entry)], timeline: &Timeline) -> Option<Happening> {
+    let world = timeline.clock().world();
+    let &(step, first) = deeds.first()?;
+    let says = match (&first.what, cut_off(deeds, world.nodes())) {
+        (Intervention::Do(Choice::Partition(groups)), _) if deeds.len() == 1 => {
+            partition(groups, world.names())
+        }
+        (_, Some(node)) => format!("{} is cut off.", capital(&world.names().full(node))),
+        _ => caption::of_deeds(deeds, timeline, &[])?.text.to_string(),
+    };
+    Some(Happening { time_us: first.at.time_us, says, step })
+}
+
+/// The node whose links these deeds cut, if they are all of its links and no others.
+fn cut_off(deeds: &[(u64, &Entry)], nodes: u16) -> Option<NodeId> {
+    let is_in_all = |node: &NodeId| {
+        deeds.iter().all(|(_, entry)| {
+            matches!(&entry.what, Intervention::Do(Choice::Cut { from, to }) if from == node || to == node)
+        })
+    };
+    (0..nodes).map(NodeId).find(is_in_all).filter(|_| deeds.len() + 2 == 2 * usize::from(nodes))
+}
+
+/// Names the smaller of two sides, or else lists the groups.
+fn partition(groups: &[u8], names: Names) -> String {
+    match smaller_side(groups, names) {
+        Some(side) => format!("A partition cuts off {side} from the rest."),
+        None => format!("The network is partitioned: {}.", groups_in_words(groups, names)),
+    }
+}
+
+/// The smaller side of a partition into two, if it has one node or two: "node 0 and node 3".
+pub fn smaller_side(groups: &[u8], names: Names) -> Option<String> {
+    let (first, rest): (Vec<_>, Vec<_>) =
+        (0u16..).zip(groups).partition(|(_, group)| Some(*group) == groups.first());
+    let is_in_two = rest.windows(2).all(|pair| pair[0].1 == pair[1].1);
+    let side = if rest.len() < first.len() { rest } else { first };
+    let named: Vec<String> = side.iter().map(|(node, _)| names.full(NodeId(*node))).collect();
+    (is_in_two && matches!(named.len(), 1 | 2)).then(|| named.join(" and "))
 }
 
 /// What the algorithm itself says of the event that made a condition true.

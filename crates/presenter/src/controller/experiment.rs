@@ -30,7 +30,7 @@ const IDLE_US_MIN: u64 = 500_000;
 const UNSTATED_US_MAX: u64 = 1_500_000;
 /// Events of the forecast in a frame, and when the reader waits for its answer.
 const FORECAST_EVENTS: u32 = 1_000;
-const FORECAST_EVENTS_AWAITED: u32 = 10_000;
+const FORECAST_EVENTS_AWAITED: u32 = 5_000;
 
 /// Where the moves that guide the reader come from.
 pub enum Guide {
