@@ -21,12 +21,12 @@ use record::Tries;
 use std::fs;
 use std::rc::Rc;
 
-/// A try is played for this many times the solution's length.
+/// A try is played for this many times the solution's length, and at least as long as the experiment `lasts`.
 const LENGTHS: u64 = 3;
 /// A solution that takes no time counts as this long, in virtual microseconds.
 const LENGTH_US_MIN: u64 = 300_000;
 /// A try that floods the run is played for this many times the solution's events, and `EVENTS_MORE`.
-const FLOOD: u64 = 10;
+const FLOOD: u64 = 6;
 const EVENTS_MORE: u64 = 20_000;
 /// How often the goal and the page are looked at in a try.
 const LOOKS: u64 = 12;
@@ -84,10 +84,13 @@ impl Sweep {
         places.retain(|(_, steps)| *steps <= last.step);
         places.sort_by_key(|(_, steps)| *steps);
 
+        let takes_us = (reached_us - since_us).max(LENGTH_US_MIN);
+        let length_us = takes_us.max(experiment.lasts_us.unwrap_or(0) / LENGTHS);
+        let usual_events = (run.step_count() - page.steps()) * length_us / takes_us;
         Sweep {
             objective: Rc::clone(&attempt(&page).objective),
-            length_us: (reached_us - since_us).max(LENGTH_US_MIN),
-            events_max: FLOOD * (run.step_count() - page.steps()) + EVENTS_MORE,
+            length_us,
+            events_max: FLOOD * usual_events + EVENTS_MORE,
             complaints: Vec::new(),
             page,
             experiment,
