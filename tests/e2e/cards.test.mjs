@@ -40,7 +40,7 @@ lessonTest('a card has the switch that it needs, its checklist follows the run, 
 
 lessonTest('a search’s card has its rule turned off, and a verdict goes away with the run that it was about', async (page) => {
   const card = await search(page, 'search-double-vote');
-  assert.equal(await progress(card), 'reached');
+  assert.equal(await progress(card), 'underway');
   await card.getByRole('switch', { name: 'One vote a term', checked: false }).click();
   await page.locator('.explore').getByText('The result below is for different settings.').waitFor();
   await setUp(page, 'search-double-vote');

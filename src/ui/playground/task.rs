@@ -183,7 +183,12 @@ fn search(
             (_, true) => "A run beats the fix.",
             (_, false) => "No run in this search beats the fix.",
         };
-        let buttons = to_result(state, experiment, act);
+        let buttons = html! {
+            <>
+                { to_result(state, experiment, act) }
+                if has_run { { why(experiment, attempt, act) } }
+            </>
+        };
         return Task { buttons, ..Task::new("result", "The result", words) };
     }
     if state.is_met(experiment) {

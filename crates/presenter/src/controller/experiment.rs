@@ -313,6 +313,9 @@ impl Attempt {
             (false, true) => bet::settle_early(bet, timeline, self.since_us, acted_us),
         };
         let settled = bet::settle(bet, timeline, self.since_us, acted_us).or(early);
+        // A slow way to the goal may show the answer only after the bet's time.
+        let late = || bet::settle(bet, timeline, self.since_us, self.reached.reached_us?);
+        let settled = settled.or_else(late);
 
         self.is_bet_void = self.is_reached() && bet::lacks_its_move(bet, timeline, self.since_us);
         self.settled = settled.filter(|_| !self.is_bet_void);

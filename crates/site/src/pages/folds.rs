@@ -2,7 +2,6 @@
 
 use crate::html;
 use crate::pages::blocks::Text;
-use crate::pages::icons::icon;
 use crate::pages::widgets::lesson_links;
 use faultline::lessons::path;
 use faultline::lessons::puzzle::Puzzle;
