@@ -22,26 +22,14 @@ fn labels(first: &[&str], is_unfolded: bool) -> Vec<String> {
 
 #[test]
 fn commands_come_before_faults_and_the_rest_is_behind_more() {
-    assert_eq!(
-        labels(&[], false),
-        ["Write x…", "Read x", "Crash", "Pause", "Cut it off", "See what it sees", "More"]
-    );
+    assert_eq!(labels(&[], false), ["Write x…", "Read x", "Crash", "Pause", "Cut it off", "More"]);
     let all = labels(&[], true);
     assert!(all.contains(&"Clock…".to_owned()) && !all.contains(&"More".to_owned()), "{all:?}");
 }
 
 #[test]
 fn what_the_lesson_asks_for_is_in_sight_and_moves_no_other_entry() {
-    let usual = [
-        "Write x…",
-        "Read x",
-        "Crash",
-        "Pause",
-        "Cut it off",
-        "See what it sees",
-        "Clock…",
-        "More",
-    ];
+    let usual = ["Write x…", "Read x", "Crash", "Pause", "Cut it off", "Clock…", "More"];
     assert_eq!(labels(&["clock", "crash"], false), usual);
     assert_eq!(labels(&["clock", "crash"], true), labels(&[], true));
 }

@@ -39,6 +39,8 @@ pub struct Run {
     pub featured: Option<Rc<BTreeSet<MessageId>>>,
     /// Whether its menus offer "Why?".
     pub explains: bool,
+    /// Whether the page can show it through a node's eyes. A demonstration cannot.
+    pub has_eyes: bool,
     revision: (u64, u64),
 }
 
@@ -77,6 +79,7 @@ impl Run {
             rules: None,
             featured: None,
             explains: false,
+            has_eyes: false,
             revision: (edits, now_us),
         }
     }

@@ -14,14 +14,14 @@ pub fn view(seen: &Outlook) -> Html {
     let is_detailed = seen.peers.len() <= DETAILED_MAX;
     let has_role = !seen.title.to_lowercase().split(' ').any(|word| word == seen.role);
     html! {
-        <div class="outlook" role="group" aria-label="What it knows" tabindex="0">
+        <div class="outlook" id="outlook" role="group" aria-label="What it knows" tabindex="0">
             <div class="outlook-own">
                 <div class="outlook-card" data-role={seen.tone}>
                     { name(seen.figure, &seen.title) }
                     if has_role { <span>{ &seen.role }</span> }
                     { for seen.items.iter().map(items) }
                 </div>
-                <dl>{ for seen.fields.iter().map(field) }</dl>
+                <dl>{ for seen.fields.iter().filter(|one| !one.value.is_empty()).map(field) }</dl>
             </div>
             <ul class="outlook-peers" aria-label="What it last heard from the others">
                 { for seen.peers.iter().map(|one| peer(one, is_detailed)) }

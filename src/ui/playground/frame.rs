@@ -46,7 +46,7 @@ fn body(state: &Controller, wires: &Wires, task: Option<&Html>) -> Html {
     let shows_all = state.eyes().is_none();
     let split = state.comparison.split(&state.run).filter(|_| shows_all);
     html! {
-        <div class="pg-body" id="pg-body" data-pair={split.is_some().then_some("")} data-eyes={state.eyes().map(|_| "")}
+        <div class="pg-body" id="pg-body" data-pair={split.is_some().then_some("")} data-copy={state.is_trying().then_some("")} data-eyes={state.eyes().map(|_| "")}
             data-tool={state.showing.tool().filter(|_| shows_all).map(|_| "")}
             data-tour={state.leader().map(|walk| if walk.is_why() { "why" } else { "" })}>
             { title::view(state, act) }

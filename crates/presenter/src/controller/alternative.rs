@@ -8,6 +8,7 @@ use engine::sim::{Choice, Intervention, NodeId, Position, Timeline};
 use lessons::coaching::Alternative;
 use lessons::goal::{Occurrence, occurrences};
 use scenario::Scenario;
+use std::rc::Rc;
 
 /// How far a consequence is looked for: in so many stretches of so many virtual microseconds or events.
 const STRETCHES_MAX: u32 = 40;
@@ -37,6 +38,8 @@ impl Rehearsed {
         let journal = journal_with(choice, set_at, &timeline);
         let mut run =
             OpenRun::at_beginning(Scenario { journal, ..(*own.scenario).clone() }).ok()?;
+        // The choice's settings count as the reader's deeds, and not as the scenario's.
+        run.scenario = Rc::clone(&own.scenario);
         run.title = "A copy of your run, with your choice".into();
 
         let mut start = Moment::now(&timeline);

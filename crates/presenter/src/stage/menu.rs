@@ -362,7 +362,6 @@ fn node_entries(menu: &mut Content, world: &World, id: NodeId) {
                 .ranked("partition", Rank::Common),
         );
     }
-    menu.add(entry("eye", "See what it sees", Does::Ask(vec![Action::Eyes(Some(id))])));
     if !Layout::is_crowd(world.nodes()) {
         menu.add(entry("next", "Move\u{2026}", Does::Page(PAGE_PLACE)).ranked("", Rank::Rare));
     }
@@ -372,6 +371,13 @@ fn node_entries(menu: &mut Content, world: &World, id: NodeId) {
         Action::Menu(None),
     ];
     menu.add(entry("search", "Inspect", Does::Ask(inspect)).ranked("", Rank::Rare));
+}
+
+/// The entry that shows a run through a node's eyes.
+pub fn eyes_entry(run: &Run, about: Selected) -> Option<Entry> {
+    let Selected::Node(node) = about else { return None };
+    run.has_eyes
+        .then(|| entry("eye", "See what it sees", Does::Ask(vec![Action::Eyes(Some(node))])))
 }
 
 fn command_entry(menu: &mut Content, world: &World, id: NodeId, index: u16, spec: &CommandSpec) {

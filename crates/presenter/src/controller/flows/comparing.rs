@@ -85,10 +85,6 @@ impl Controller {
                 self.look.menu = None;
                 self.interrupt();
             }
-            Action::Eyes(_) => {
-                look.menu = None;
-                return Err("This works only in your own run. Choose the node there.".to_owned());
-            }
             Action::Cone(step) => look.cone = step,
             Action::Select(selected) => {
                 (look.selected, self.look.selected) = (selected, in_both(selected))

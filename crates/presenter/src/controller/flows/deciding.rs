@@ -33,6 +33,8 @@ impl Controller {
             asked.message.map(Selected::Message).or(asked.node.map(Selected::Node));
         self.look_through(asked.node);
         self.deciding = Some(asked);
+        // The stage, which may have had the focus, is gone.
+        self.effects.push(Effect::Focus("outlook".to_owned()));
     }
 
     /// Plays the option that the reader has picked, or else shows what the node does. Without an

@@ -42,7 +42,11 @@ impl Controller {
 
     /// Whether the reader can ask why the picture has this verdict.
     pub fn can_ask_of(&self, verdict: &Verdict) -> bool {
-        self.can_ask() && !matches!(verdict, Verdict::Holds(_) | Verdict::NotPromised(_))
+        self.can_ask()
+            && !matches!(
+                verdict,
+                Verdict::Holds(_) | Verdict::Beatable(_) | Verdict::NotPromised(_)
+            )
     }
 
     pub(crate) fn ask_why(&mut self, question: Question) -> Done {
