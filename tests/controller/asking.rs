@@ -131,14 +131,15 @@ fn an_amount_and_a_run_beyond_the_bounds_say_so() {
 }
 
 #[test]
-fn a_tour_goes_on_after_a_question() {
-    let mut page = Page::of("08");
-    page.controller.is_still = true;
-    page.act(Action::Tour);
-    page.act(Action::Walk(Walking::Next));
-    let steps = page.steps();
-    check(&mut page, Question::Role(NodeId(0)), &["Node 0"]);
-    assert_eq!((page.tour().map(|tour| tour.index), page.steps()), (Some(1), steps));
+fn a_tour_and_an_outages_story_go_on_after_a_question() {
+    for lesson in ["08", "outages"] {
+        let mut page = Page::of(lesson);
+        page.controller.is_still = true;
+        page.act(Action::Tour);
+        let steps = page.steps();
+        check(&mut page, Question::Role(NodeId(0)), &["from here on"]);
+        assert_eq!((page.tour().map(|tour| tour.index), page.steps()), (Some(0), steps));
+    }
 }
 
 #[test]

@@ -79,6 +79,9 @@ fn a_long_failure_lists_the_delivery_that_did_harm_and_the_picture_names_its_pro
     assert!(story.lines.iter().all(|line| !line.says.contains("tick")));
     ending(&mut stage);
     assert_eq!(stage.verdict(), Some(Verdict::Stuck("“Everyone hears” is overdue".to_owned())));
+
+    let said = crate::why::replay(&mut Page::around(stage)).unwrap().join("\n");
+    assert!(said.contains("gets “ack") && said.contains("never reaches"), "{said}");
 }
 
 #[test]

@@ -8,7 +8,7 @@ use presenter::controller::walkthrough::{Subject, Walkthrough};
 use yew::prelude::*;
 
 /// A longer stop of "Why?" is set smaller, so that it stays in its box.
-const SHORT_BYTES_MAX: usize = 165;
+const SHORT_BYTES_MAX: usize = 135;
 
 /// What differs from one kind of walkthrough to another.
 pub(super) struct Strip {
@@ -31,7 +31,7 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
         Subject::Tour { asks: true } => return outage::bet(state, act),
         Subject::Tour { .. } => outage::strip(state, act).or_else(|| tour(state, walk, act)),
         Subject::Why { .. } => why(state, walk, act),
-        Subject::Found => found(walk, act),
+        Subject::Found => found(state, walk, act),
     }?;
 
     let buttons = html! {
@@ -123,12 +123,14 @@ fn read_on(id: &str, act: &Callback<Action>) -> Html {
     html! { <a class="btn btn-main task-why" id="tour-next" {href} {onclick}>{ "Read on" }</a> }
 }
 
-fn found(walk: &Walkthrough, act: &Callback<Action>) -> Option<Strip> {
+fn found(state: &Controller, walk: &Walkthrough, act: &Callback<Action>) -> Option<Strip> {
+    let is_met = state.experiment().is_some_and(|(experiment, _)| state.is_met(experiment));
+    let is_won = is_met && walk.is_at_end() && state.beats().is_empty();
     let stop = walk.stop()?;
     Some(Strip {
         name: "The run that was found",
         at: format!("{} of {}", walk.index, walk.stops.len() - 1),
-        say: html! { <>{ &stop.say }{ " " }<b>{ &stop.means }</b></> },
+        say: html! { <>{ &stop.say }{ " " }<b>{ &stop.means }{ if is_won { " Goal reached." } else { "" } }</b></> },
         onward: None,
         leave: html! { <button class="btn" id="why" type="button" onclick={emits(act, Action::Why)}>{ "Why?" }</button> },
     })

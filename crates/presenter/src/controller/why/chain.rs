@@ -179,8 +179,8 @@ impl<'a> Inquiry<'a> {
     fn events(&self, weights: &[u32]) -> Vec<(u32, Link<'a>)> {
         let end = self.end();
         let sending = end.and_then(Happening::delivered).map(|flight| flight.cause);
-        let forgotten: Vec<u64> =
-            self.needed().filter_map(|one| self.last_change_before(one)).collect();
+        let last_changes: Vec<u64> =
+            self.needed().filter_map(|one| self.last_change(one)).collect();
         let first_needed = self.needed().next().map_or(0, |one| one.step);
 
         let mut all = Vec::new();
@@ -193,7 +193,7 @@ impl<'a> Inquiry<'a> {
                 _ if is_fault => continue,
                 _ if self.landmarks.contains(&step) => plain + SCORE_PREMISE,
                 _ if self.is_amount => continue,
-                _ if forgotten.contains(&step) => plain + SCORE_PREMISE,
+                _ if last_changes.contains(&step) => plain + SCORE_PREMISE,
                 _ if sending == Some(step) => plain + SCORE_PREMISE / 2,
                 _ if end.is_some_and(|end| end.shape == one.shape) => plain / 3,
                 _ if step < first_needed => plain / 2,
@@ -204,16 +204,21 @@ impl<'a> Inquiry<'a> {
         all
     }
 
-    /// For a restart, the step of the node's last change before its crash, which it may have forgotten.
-    fn last_change_before(&self, restart: &Move) -> Option<u64> {
-        let node = restart.nodes.first().filter(|_| restart.deed == "restart")?;
+    /// The step of a node's last change: before its restart, as it may have forgotten that, or after a
+    /// request whose work has stalled, as that is where it stopped.
+    fn last_change(&self, cause: &Move) -> Option<u64> {
+        let steps = match cause.deed {
+            "restart" => 0..cause.step,
+            "command" if self.finding.is_wait() => cause.step..u64::MAX,
+            _ => return None,
+        };
         let is_change = |one: &Happening| {
-            one.event.step < restart.step
+            steps.contains(&one.event.step)
                 && one.changes_state
                 && one.event.role.is_some()
                 && !one.is_start()
         };
-        Some(self.past.last_at(*node, &is_change)?.event.step)
+        Some(self.past.last_at(*cause.nodes.first()?, &is_change)?.event.step)
     }
 
     fn weights(&self, rival: Option<&Happening>) -> Vec<u32> {

@@ -1,8 +1,7 @@
 //! The questions in a node's menu.
 
-use super::words::{quoted, role};
+use super::words::role;
 use crate::action::{Action, Question, Selected};
-use crate::controller::deed_words::request;
 use crate::run::Run;
 use crate::stage::menu::{Does, Entry, entry};
 use crate::stage::picture::is_yet_to_start;
@@ -19,8 +18,7 @@ pub fn questions(run: &Run, about: Selected) -> Vec<Entry> {
     if let Some(number) = world.operations().iter().rposition(|one| one.node == node) {
         let operation = &world.operations()[number];
         let label = if operation.done.is_some() { "Why this answer?" } else { "Why no answer?" };
-        let small = Some(quoted(&request(&operation.call, world)));
-        entries.push(Entry { small, ..asking(label, Question::Answer(number)) });
+        entries.push(asking(label, Question::Answer(number)));
     }
     if let Some(role) = role(node, world).filter(|_| !is_yet_to_start(world, node)) {
         entries.push(asking(&format!("Why {role}?"), Question::Role(node)));
