@@ -282,7 +282,8 @@ impl<'a> Inquiry<'a> {
     /// The lost message that weighs most, with its sending. Losses to a fault that didn't matter don't count.
     fn loss(&self, weights: &[u32], end_step: u64) -> Option<(u32, Link<'a>)> {
         let scored = |one: &'a Happening| {
-            let flight = one.lost().filter(|_| one.entry.is_none())?;
+            let flight =
+                one.lost().filter(|flight| one.entry.is_none() && !self.past.has_copy(flight))?;
             let reason = one.event.reason?;
             let is_to_blame = |fault: &&Move| match fault.deed {
                 _ if fault.step > one.event.step => false,
@@ -310,7 +311,10 @@ impl<'a> Inquiry<'a> {
         let past = self.past;
         let score = |flight: &Flight| weights[flight.cause as usize] * INTEREST_MISSING;
         let Some(end) = self.end() else {
-            let flying = past.world().in_flight().filter(|flight| score(flight) >= SCORE_MIN);
+            let flying = past
+                .world()
+                .in_flight()
+                .filter(|flight| score(flight) >= SCORE_MIN && !past.has_copy(flight));
             let oldest = flying.min_by_key(|flight| flight.sent_us)?;
             let is_stopped = oldest.ends_us == u64::MAX || oldest.ends_us < past.world().now_us();
             let link = Link::Late(oldest, past.all.len() as u64);
@@ -338,6 +342,7 @@ impl<'a> Inquiry<'a> {
             let is_overtaken = |flight: &&Flight| {
                 Some(flight.id.to) == one.event.actor
                     && flight.id.from != flight.id.to
+                    && !past.has_copy(flight)
                     && flight.cause < one.delivered().map_or(step, |own| own.cause)
                     && flight.sent_us < one.event.time_us
                     && one.delivered().is_none_or(|own| past.kind(own) != past.kind(flight))

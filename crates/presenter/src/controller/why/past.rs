@@ -2,8 +2,8 @@
 
 use crate::controller::moment::Moment;
 use engine::sim::hash::stable_hash;
-use engine::sim::sorted::SortedMap;
-use engine::sim::{Choice, Event, Fired, Flight, NodeId, Timeline, World};
+use engine::sim::sorted::{SortedMap, SortedSet};
+use engine::sim::{Choice, Event, Fired, Flight, MessageId, NodeId, Timeline, World};
 use std::rc::Rc;
 
 /// An event, with what it did to its node.
@@ -51,6 +51,7 @@ pub struct Past {
     /// Whether the algorithm declares no facts, like a learner's script. Then its state tells what a step did.
     pub is_script: bool,
     counts: SortedMap<u64, u32>,
+    duplicated: SortedSet<MessageId>,
 }
 
 impl Past {
@@ -58,6 +59,7 @@ impl Past {
         let mut timeline = Timeline::new(run.setup().clone(), run.journal().to_vec()).ok()?;
         let mut all: Vec<Happening> = Vec::new();
         let mut counts = SortedMap::new();
+        let mut duplicated = SortedSet::new();
         let mut states = vec![0; run.setup().nodes.into()];
         let mut roles = states.clone();
         let mut open = Vec::new();
@@ -90,12 +92,15 @@ impl Past {
                 states[node.index()] = state;
                 roles[node.index()] = role;
             }
+            if let Some(Choice::Duplicate(id)) = one.event.choice() {
+                duplicated.insert(*id);
+            }
             *counts.get_or_insert_with(one.shape, || 0) += 1;
             all.push(one);
         }
         until.seek(&mut timeline).ok()?;
         let is_script = run.setup().algorithm.facts().is_empty();
-        Some(Past { timeline, all, is_script, counts })
+        Some(Past { timeline, all, is_script, counts, duplicated })
     }
 
     pub fn world(&self) -> &World {
@@ -131,6 +136,11 @@ impl Past {
     /// The last event at a node that passes a test.
     pub fn last_at(&self, node: NodeId, fits: &dyn Fn(&Happening) -> bool) -> Option<&Happening> {
         self.all.iter().rfind(|one| one.event.actor == Some(node) && fits(one))
+    }
+
+    /// Whether a message has a twin, which may have arrived in its place.
+    pub fn has_copy(&self, flight: &Flight) -> bool {
+        flight.id.copy > 0 || self.duplicated.contains(&flight.id)
     }
 
     pub fn kind(&self, flight: &Flight) -> u16 {
