@@ -48,7 +48,7 @@ pub enum Command {
     Grade(Grade),
     /// Write a script of the workbench as a program of its own
     Export(Export),
-    /// Check a task's file, and print the address at which learners open it
+    /// Check a task's file and its solution, and print the address at which learners open it
     Task(Share),
 }
 

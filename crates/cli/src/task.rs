@@ -8,8 +8,10 @@ use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use clap::error::{Error, ErrorKind};
 use clap::{Arg, Command};
 use std::ffi::OsStr;
+use std::num::NonZero;
 use std::path::Path;
-use workbench::{FILES, Mistake, TASKS, Task, link};
+use std::thread::available_parallelism;
+use workbench::{Check, FILES, Mistake, Script, TASKS, Task, Verdict, link};
 
 /// No task or link is nearly as long.
 const BYTES_MAX: usize = 1_000_000;
@@ -65,7 +67,57 @@ impl TypedValueParser for TaskParser {
     }
 }
 
+/// Prints the address, unless the check shows a mistake in the task.
 pub fn share(Share { task, site }: &Share, output: &Output) -> Status {
-    output.write(&format!("{}/{}\n", site.trim_end_matches('/'), link::address(task)));
-    Status::Satisfied
+    let site = site.trim_end_matches('/');
+    let status = try_out(task, site, output);
+    if status == Status::Satisfied {
+        output.write(&format!("{site}/{}\n", link::address(task)));
+    }
+    status
+}
+
+/// Checks the solution. Without one, the starter's runs still try the task's promises.
+fn try_out(task: &'static Task, site: &str, output: &Output) -> Status {
+    let has_solution = !task.solution.is_empty();
+    let source = if has_solution { task.solution } else { task.starter };
+    let script = match Script::load(task, source) {
+        Ok(script) => script,
+        Err(mistake) => {
+            output.warn(&mistake.to_string());
+            return Status::Unreadable;
+        }
+    };
+
+    let threads = available_parallelism().map_or(1, NonZero::get);
+    let verdict = Check::new(&script).finish_on(threads, &mut |progress| {
+        output.progress(&format!("{}: {}%", progress.words(), progress.percent))
+    });
+
+    match verdict {
+        Verdict::Failed(failure) if failure.is_of_task() => {
+            output.warn(&format!("{} {}", failure.headline(), failure.says));
+            Status::Unreadable
+        }
+        Verdict::Failed(failure) if has_solution => {
+            output.warn(&format!(
+                "`SOLUTION` does not pass. {} {}",
+                failure.headline(),
+                failure.says
+            ));
+            if failure.is_undecided() {
+                return Status::Undecided;
+            }
+            let fragment = link::encode(task, source, Some(failure.run));
+            output.warn(&format!("Its run: {site}/{}{fragment}", link::page(task)));
+            Status::Violated
+        }
+        _ => {
+            output.warn(match has_solution {
+                true => "The solution passes.",
+                false => "The task has no `SOLUTION`, so nothing shows that it can be passed.",
+            });
+            Status::Satisfied
+        }
+    }
 }

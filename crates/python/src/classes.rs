@@ -48,6 +48,13 @@ pub struct Object {
     pub(crate) fields: Arc<[Value]>,
 }
 
+impl Object {
+    /// The values of its fields, in the order of the class.
+    pub fn fields(&self) -> &[Value] {
+        &self.fields
+    }
+}
+
 /// A member of an enum.
 #[derive(PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct Member {

@@ -22,6 +22,7 @@ mod machine;
 mod mistake;
 mod node;
 mod program;
+mod reordering;
 mod resolve;
 mod sort;
 mod syntax;
@@ -33,6 +34,7 @@ pub use machine::builtin_names;
 pub use mistake::{At, Mistake, did_you_mean};
 pub use node::{Node, Store};
 pub use program::{Call, Host, HostCall, Named, NoHost, Program, Ran, Signature};
+pub use reordering::{DictOrder, Reordering};
 pub use value::Value;
 
 /// The version of the language. What loads in one version loads and does the same in all later

@@ -4,7 +4,7 @@ use crate::classes::{Class, Missing};
 use crate::machine::Machine;
 use crate::mistake::Mistakes;
 use crate::syntax::{self, Expr, Function};
-use crate::{At, Mistake, Node, Value, did_you_mean, resolve};
+use crate::{At, Mistake, Node, Reordering, Value, did_you_mean, resolve};
 use std::sync::Arc;
 
 /// An argument that is passed by name.
@@ -188,8 +188,20 @@ impl Program {
     /// Runs a function, with the node as its first argument if there is one. A call that fails leaves
     /// the node as it was.
     pub fn call(&self, call: Call<'_>, node: Option<&mut Node>, host: &mut dyn Host) -> Ran {
+        self.call_reordered(call, node, host, Reordering::default())
+    }
+
+    /// The same, with dicts in another order.
+    pub fn call_reordered(
+        &self,
+        call: Call<'_>,
+        node: Option<&mut Node>,
+        host: &mut dyn Host,
+        reordering: Reordering,
+    ) -> Ran {
         let (result, ran) = {
             let mut machine = Machine::new(self, node.as_deref(), host, call.is_traced);
+            machine.reordering = reordering;
             (machine.run(call), machine.finish())
         };
         let outcome = result.map_err(|why| *why).map(|(truth, after)| {

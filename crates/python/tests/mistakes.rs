@@ -105,6 +105,7 @@ const WHOLE: &[(&str, u32, u32, &str)] = &[
     ("total = 0\ndef main(node):\n    total += 1", 3, 5, "`total` has no value yet. A function can't change what is set at the top level. Keep it in `node`."),
     ("seen = set()\ndef main(node):\n    seen.add(1)", 3, 10, "This is a set from the top level, which must never change. Keep a copy in `node`."),
     ("def three(): return 3\nCOUNT = three()", 2, 9, "A value at the top level can call only built-in functions."),
+    ("A = dict.fromkeys([1], 0)", 1, 10, "`dict.fromkeys` doesn't exist here. Write `{key: value for key in keys}`."),
     ("print('hello')", 1, 1, "Only imports, constants, classes, and functions can stand at the top level. Move this into a function."),
     ("def main(node):\n    x = 1\n\ty = 2", 3, 2, "This line mixes tabs and spaces with the lines above. Indent with spaces."),
 ];
@@ -227,4 +228,17 @@ fn a_guess_at_the_cluster_is_told_of_node_count() {
             "{says}"
         );
     }
+}
+
+#[test]
+fn the_fields_of_a_refused_class_bring_no_further_mistakes() {
+    let source = "\
+from typing import NamedTuple
+class Entry(NamedTuple):
+    request: int
+def main(node):
+    print(Entry(1).request, node.log[0].request)
+    node.log = []
+";
+    assert_eq!(lines_with_mistakes(source), [1]);
 }

@@ -1,7 +1,9 @@
 //! What a task consists of.
 
 use crate::TaskFile;
+use crate::check::count;
 use crate::history::Exchange;
+use crate::limits::{ANNOUNCED_CELLS_MAX, FUEL_MAX, MESSAGE_CELLS_MAX, SENDS_MAX, STATE_CELLS_MAX};
 use engine::check::explorer::Budget;
 use engine::sim::{
     Actor, Argument, ArgumentKind, Assumption, CommandCall, CommandSpec, Conditions,
@@ -195,6 +197,21 @@ impl Task {
     /// The first line of the handler of each request, and what the request asks for.
     pub fn requests(&self) -> impl Iterator<Item = (String, &'static str)> {
         self.requests.iter().map(|request| (request.signature(), request.spec.help))
+    }
+
+    /// The bounds that a right script can reach, in sentences for its brief.
+    pub fn bounds(&self) -> String {
+        let values = |most: usize| count(most as u64, "value");
+        let announced = match self.announcements() {
+            [] => String::new(),
+            _ => format!(" It announces at most {} in a run.", values(ANNOUNCED_CELLS_MAX)),
+        };
+        format!(
+            "A message holds at most {}, so send a list that keeps growing in parts. A handler may send {SENDS_MAX} messages and take {}. A node may keep {}.{announced}",
+            values(MESSAGE_CELLS_MAX),
+            count(FUEL_MAX.into(), "step"),
+            values(STATE_CELLS_MAX),
+        )
     }
 
     /// Whether every request must be answered before its handler returns.

@@ -2,6 +2,7 @@
 
 use super::Machine;
 use super::heap::{Live, Table, View, add};
+use crate::DictOrder;
 use crate::mistake::Outcome;
 use crate::syntax::{Comprehension, Exception, Expr, Shape};
 
@@ -23,6 +24,7 @@ pub enum Cursor<'p> {
         view: View,
         next: usize,
         version: u32,
+        order: DictOrder,
     },
     /// What is left of the range.
     Range(usize),
@@ -46,16 +48,19 @@ impl<'p> Machine<'p> {
 
     /// `iter(value)`.
     pub(super) fn cursor(&mut self, value: &Live) -> Outcome<usize> {
+        let mut order = DictOrder::Sorted;
         if let Live::Dict(table) | Live::View(_, table) = *value
             && self.heap.tables[table].entries.len() > 1
         {
             self.dict_order.get_or_insert(self.at);
+            order = self.reordering.at(self.at.line);
         }
         let over = |table: usize, view| Cursor::Table {
             table,
             view,
             next: 0,
             version: self.heap.tables[table].version,
+            order,
         };
         let cursor = match *value {
             Live::Cursor(at) => return Ok(at),
@@ -124,14 +129,15 @@ impl<'p> Machine<'p> {
                 *left -= 1;
                 Ok(self.heap.sequences[*sequence].get(*left).cloned())
             }
-            Cursor::Table { table, view, next, version } => {
+            Cursor::Table { table, view, next, version, order } => {
                 if self.heap.tables[*table].version != *version {
                     return self.fail(
                         "This set or dict gained or lost an item during the loop. Loop over a copy: `list(…)`.",
                     );
                 }
                 *next += 1;
-                self.entry(*table, *view, *next - 1)
+                let count = self.heap.tables[*table].entries.len();
+                self.entry(*table, *view, order.place(*next - 1, count))
             }
             Cursor::Range(left) if self.heap.ranges[*left].length == 0 => Ok(None),
             Cursor::Range(left) => {

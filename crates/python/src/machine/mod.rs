@@ -24,7 +24,7 @@ mod statements;
 use crate::limits::{DEPTH_MAX, FUEL_MAX};
 use crate::mistake::{At, Outcome, fail};
 use crate::syntax::Expr;
-use crate::{Call, Host, Node, Program, Ran, Value};
+use crate::{Call, Host, Node, Program, Ran, Reordering, Value};
 pub use builtins::{builtin, builtin_names, imported_builtin, is_reserved};
 use calls::Arguments;
 pub use calls::Builtin;
@@ -53,6 +53,7 @@ pub struct Machine<'p> {
     at: At,
     exceptions: Exceptions,
     dict_order: Option<At>,
+    pub reordering: Reordering,
     is_too_large: bool,
     /// Whether this is the value of a constant.
     is_loading: bool,
@@ -88,6 +89,7 @@ impl<'p> Machine<'p> {
             at: At::START,
             exceptions: Exceptions::default(),
             dict_order: None,
+            reordering: Reordering::default(),
             is_too_large: false,
             is_loading: false,
             is_traced,

@@ -38,6 +38,15 @@ impl Resolver<'_> {
     }
 
     fn method(&mut self, receiver: &mut Expr, name: &str, at: At) -> Outcome<()> {
+        let is_type = |own: &&str| MAKERS.contains(own) && self.place(own).is_none();
+        if let Some(own) = receiver.name().filter(is_type) {
+            let instead = match name {
+                "fromkeys" => "Write `{key: value for key in keys}`.",
+                _ => "Methods are called on a value, not on its type.",
+            };
+            return fail(at, format!("`{own}.{name}` doesn't exist here. {instead}"));
+        }
+
         let failures = self.failures;
         self.expr(receiver);
         let is_known =

@@ -46,8 +46,11 @@ impl Resolver<'_> {
         let is_enum = match (decorator, bases.as_slice()) {
             (Some(decorator), []) => self.options(decorator, &mut class).map(|()| false)?,
             (None, [base]) if self.imported(base) == Some(("enum", Some("Enum"))) => true,
-            (_, [base]) => return self.refuse_kind(base),
-            _ => return fail(at, KINDS),
+            (_, bases) => {
+                // That nothing sets its fields only follows from this mistake.
+                self.mistakes.unsure.extend(fields.into_iter().map(|field| field.name));
+                return if let [base] = bases { self.refuse_kind(base) } else { fail(at, KINDS) };
+            }
         };
         let mut names: Vec<String> = Vec::new();
         let of_methods = methods.iter().map(|method| (&method.signature.name, method.signature.at));

@@ -8,7 +8,7 @@ use faultline::lessons::path;
 use faultline::lessons::source::Lesson;
 use faultline::ui::pages::prerender;
 use faultline::ui::pages::workbench::staging::Staged;
-use faultline::workbench::{API, FILES, Script, TASKS, Task, builtin_names, limits, link};
+use faultline::workbench::{API, FILES, Script, TASKS, Task, builtin_names, link};
 use maud::{Markup, html};
 use pulldown_cmark::html::push_html;
 use pulldown_cmark::{Options, Parser};
@@ -195,6 +195,7 @@ fn terms(task: &Task, script: &Script) -> Markup {
         ("Requests", requests),
         ("Always", sentences(always)),
         ("Eventually", sentences(eventually)),
+        ("Bounds", html! { (task.bounds()) }),
     ];
     html! {
         dl class="bench-terms" {
@@ -227,7 +228,7 @@ fn help(task: &Task, hints: &str) -> Markup {
     html! {
         @if has_solution { div data-of-task { (fold("Hints", hints)) } }
         (fold("What a script can do", api()))
-        (fold("Which Python is this?", language()))
+        (fold("Which Python is this?", language(task)))
         @if has_solution { div data-of-task data-solution { (fold("A solution", solution)) } }
     }
 }
@@ -262,18 +263,17 @@ fn api() -> Markup {
     }
 }
 
-fn language() -> Markup {
+fn language(task: &Task) -> Markup {
     let builtins: Vec<String> = builtin_names().map(|name| format!("`{name}`")).collect();
     markdown(&format!(
         "A subset: functions, the usual statements, comprehensions, f-strings, numbers, strings, tuples, lists, dicts, and sets. \
          It does what CPython does, or it tells you why not. Its classes are plain dataclasses and enums, and its modules are `typing`, `dataclasses`, `enum`, and `collections`.\n\n\
          Two things differ. Sets and dicts iterate in sorted order. And state is copied between handlers, so two attributes never share a list.\n\n\
          Built in: {}.\n\n\
-         A handler may take {} steps, and a node may keep {} values. Once faults have ended, progress may take as long as they lasted, plus 10 s of the run's time, plus 2 s for each node beyond three.\n\n\
+         {} Each item of a list, and each field of an item, counts as a value. Once faults have ended, progress may take as long as they lasted, plus 10 s of the run's time, plus 2 s for each node beyond three.\n\n\
          In the editor, Ctrl+Enter checks, Ctrl+Space completes, and Tab indents. To leave it by keyboard, press Escape and then Tab.",
         builtins.join(", "),
-        faultline::scenario::words::thousands(limits::FUEL_MAX.into()),
-        faultline::scenario::words::thousands(limits::STATE_CELLS_MAX as u64),
+        task.bounds(),
     ))
 }
 

@@ -23,6 +23,12 @@ impl Dice {
         all[self.below(N as u64) as usize]
     }
 
+    pub fn shuffle<T>(&mut self, all: &mut [T]) {
+        for place in 1..all.len() {
+            all.swap(place, self.below(place as u64 + 1) as usize);
+        }
+    }
+
     pub fn node(&mut self, nodes: u16) -> NodeId {
         NodeId(self.below(nodes.into()) as u16)
     }

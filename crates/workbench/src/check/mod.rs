@@ -2,21 +2,26 @@
 //! script gets the same verdict everywhere, and on any number of cores (`tally`).
 //!
 //! 1. Timed runs with random faults, which must make progress once the faults end (`faults`).
-//! 2. Random walks through all orders of events (`searches`), the engine's adversary, and schedules in
-//!    rounds (`rounds`).
+//! 2. Random walks through all orders of events (`searches`), the engine's adversary, schedules in
+//!    rounds (`rounds`), and leaders that take turns (`reigns`).
 //! 3. The exhaustive search (`searches`).
 //!
 //! A run that fails is shrunk. A script that passes is measured (`cost`).
 
 mod cost;
 mod dice;
+mod dict_order;
 mod faults;
+mod leader;
 mod meter;
 mod plan;
 mod player;
+mod post;
+mod reigns;
 mod rounds;
 mod searches;
 mod tally;
+mod temper;
 mod verdict;
 
 use crate::Script;
@@ -26,13 +31,14 @@ pub use searches::exhaustive_query;
 use serde::{Deserialize, Serialize};
 use std::sync::{Mutex, PoisonError, mpsc};
 pub use tally::Tally;
+pub(crate) use verdict::count;
 pub use verdict::{Failure, Pass, Search, Verdict};
 
 /// The version of the check. It rises when scripts that passed may fail.
-pub const VERSION: u8 = 2;
+pub const VERSION: u8 = 3;
 /// The nodes of the cluster on which medals are won.
 pub(crate) const LARGE: u16 = 25;
-/// A check has fewer parts than this.
+/// More threads than this would find hardly a part to do.
 const THREADS_MAX: usize = 64;
 const STATES: u64 = 300_000;
 

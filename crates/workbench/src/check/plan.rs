@@ -7,8 +7,9 @@ use super::faults::{self, Course, Ending};
 use super::meter::{Meter, WORK_PER_CALL};
 use super::player::{Flawed, Subject};
 use super::rounds::{COPYING, READING, STYLES, Style};
+use super::temper::{HASTY, LINGERING, MIXED, Temper, UNAWARE};
 use super::verdict::{Failure, Search};
-use super::{rounds, searches};
+use super::{dict_order, reigns, rounds, searches};
 use crate::run::SEED;
 use crate::{Script, Task};
 use engine::check::adversary::{self, Adversary};
@@ -21,6 +22,7 @@ pub const LAPS: u8 = 8;
 const WALKS: u32 = 1_000;
 const ATTACKS: u64 = 190;
 const ROUNDS: u64 = 20_000;
+const SUCCESSION_CALLS: u64 = 25_000;
 /// Walks that look for a shorter way to what another run has shown.
 const WALKS_FOR_SHORTER: u32 = 1_500;
 /// The fuel after which a hunt or the search ends early. They call a handler once for each state of a node.
@@ -40,6 +42,8 @@ pub enum Kind {
     Copies,
     /// Rounds in which clients read back what was written.
     Reads,
+    /// Leaders that take turns, among this many nodes.
+    Reigns(u16, &'static Temper),
     Search,
     Measure,
     /// Whether there was anything to check. It ends the first lap, since errors are worth finding anyway.
@@ -51,7 +55,12 @@ impl Kind {
     pub fn stage(self) -> u8 {
         match self {
             Kind::Timed(_) => 1,
-            Kind::Hunt | Kind::Adversary | Kind::Rounds(_) | Kind::Copies | Kind::Reads => 2,
+            Kind::Hunt
+            | Kind::Adversary
+            | Kind::Rounds(_)
+            | Kind::Copies
+            | Kind::Reads
+            | Kind::Reigns(..) => 2,
             Kind::Search | Kind::Measure | Kind::Promises => 3,
         }
     }
@@ -59,6 +68,22 @@ impl Kind {
 
 fn has_durable_quorums(task: &Task) -> bool {
     task.needs_only_majority && task.hunt.crashes > 0
+}
+
+/// The first lap has each temper at the usual size and on five nodes, where a minority has more than
+/// one. Later laps have each at the size where it finds the most.
+fn reigns_of(task: &Task, lap: u8) -> Vec<Kind> {
+    let usual = |temper| Kind::Reigns(task.nodes.1, temper);
+    let five = |temper| Kind::Reigns(5.clamp(task.nodes.0, task.nodes.2), temper);
+    let mut kinds = match lap {
+        _ if !task.needs_only_majority => Vec::new(),
+        0 => [&UNAWARE, &HASTY, &LINGERING, &MIXED].map(|one| [usual(one), five(one)]).concat(),
+        2 | 6 => vec![usual(&HASTY), five(&LINGERING), usual(&UNAWARE)],
+        4 => vec![usual(&HASTY), five(&LINGERING), usual(&MIXED)],
+        _ => Vec::new(),
+    };
+    kinds.dedup();
+    kinds
 }
 
 /// The parts in the order in which their findings count, each with its lap. The first lap has every kind.
@@ -99,6 +124,7 @@ pub fn parts(task: &Task, laps: u8) -> Vec<(Kind, u8)> {
             );
             all.extend(task.is_blank().then_some((Kind::Promises, lap)));
         }
+        all.extend(reigns_of(task, lap).into_iter().map(|kind| (kind, lap)));
     }
     all
 }
@@ -140,6 +166,7 @@ impl Pass {
             }
             (Found::Nothing(count, _), Kind::Hunt) => self.walks += count,
             (Found::Nothing(count, _), Kind::Adversary) => self.attacks += count,
+            (Found::Nothing(count, _), Kind::Reigns(..)) => self.successions += count,
             (Found::Nothing(count, _), _) => self.rounds += count,
             (Found::Searched(search), _) => self.search = search.clone(),
             (Found::Measured(cost, solution, spread), _) => {
@@ -167,7 +194,7 @@ impl Checker {
         Checker { subject, parts, shrinks: true }
     }
 
-    /// One that leaves timed runs as long as they were found. The same parts fail, and sooner.
+    /// One that leaves runs as long as they were found, and gives no hint. The same parts fail, and sooner.
     pub fn without_shrinking(script: &Script) -> Self {
         Checker { shrinks: false, ..Checker::new(script) }
     }
@@ -196,6 +223,7 @@ impl Checker {
                 self.rounds(script.task().nodes.1, COPYING, lap, ROUNDS / 8)
             }
             Some((Kind::Reads, lap)) => self.rounds(script.task().nodes.1, READING, lap, ROUNDS),
+            Some((Kind::Reigns(nodes, temper), lap)) => self.reigns(nodes, temper, lap),
             Some((Kind::Search, _)) => self.search(),
             Some((Kind::Measure, _)) => Ok(self.measure()),
             Some((Kind::Promises, _)) if script.task().invariants.is_empty() => {
@@ -204,7 +232,12 @@ impl Checker {
             Some((Kind::Promises, _)) => Ok(Found::Nothing(0, true)),
             None => Err(self.refused("The check has no such part.")),
         };
-        Finding { part, found: found.unwrap_or_else(Found::Failure) }
+        let found = found.unwrap_or_else(|mut failure| {
+            failure.dict_line =
+                self.shrinks.then(|| dict_order::blamed(script, &failure)).flatten();
+            Found::Failure(failure)
+        });
+        Finding { part, found }
     }
 
     /// The engine refuses a query only if there is a mistake in a task's declaration.
@@ -287,6 +320,14 @@ impl Checker {
         let script = &self.subject.script;
         let meter = Meter::new(script, 5 * rounds);
         self.floor(&meter, rounds::hunt(script, &meter, nodes, style, seed, rounds)?)
+    }
+
+    /// After a burst, any script has much to do in each call. So none is too slow here.
+    fn reigns(&self, nodes: u16, temper: &Temper, lap: u64) -> Result<Found, Box<Failure>> {
+        let script = &self.subject.script;
+        let meter = Meter::new(script, SUCCESSION_CALLS);
+        let runs = reigns::hunt(script, &meter, nodes, temper, lap, self.shrinks)?;
+        Ok(Found::Nothing(runs, true))
     }
 
     fn attack(&self, seed: u64) -> Result<Found, Box<Failure>> {

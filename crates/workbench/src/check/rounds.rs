@@ -239,9 +239,7 @@ impl Hunt<'_> {
     /// A bare majority most of the time, with or without the node itself.
     fn group(&mut self, node: NodeId, nodes: u16) -> Vec<NodeId> {
         let mut all: Vec<NodeId> = (0..nodes).map(NodeId).collect();
-        for place in 1..all.len() {
-            all.swap(place, self.dice.below(place as u64 + 1) as usize);
-        }
+        self.dice.shuffle(&mut all);
         if self.dice.percent(self.style.own_percent) {
             sort_by_key(&mut all, |one| *one != node);
         }

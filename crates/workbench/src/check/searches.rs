@@ -67,10 +67,10 @@ pub fn failure(
     is_shortest: bool,
 ) -> Option<Failure> {
     let mut world = start(script, nodes).ok()?;
-    let (_, invariant, mut broken) = play(&mut world, steps, true).broken?;
+    let (applied, invariant, mut broken) = play(&mut world, steps, true).broken?;
     world.names().put(&mut broken.says);
     let from = Position { time_us: 0, after: world.nodes().into() };
-    let journal = journal(&[], from, steps, PACE_US).ok()?;
+    let journal = journal(&[], from, &steps[..applied as usize], PACE_US).ok()?;
     let fails_us = journal.last().map(|entry| entry.at.time_us);
     Some(Failure {
         promise: script.algorithm().invariants().get(invariant)?.name.to_owned(),

@@ -32,7 +32,7 @@ pub struct Failure {
     pub run: Run,
     /// Whether a search has shown that no run with its clients and faults is shorter.
     pub is_shortest: bool,
-    /// A line in which the run goes through a dict, whose order is another than in CPython.
+    /// A line in which the run goes through a dict, if it keeps the promise with another order there.
     pub dict_line: Option<u32>,
 }
 
@@ -48,6 +48,9 @@ pub struct Pass {
     pub busy_runs: u64,
     /// Rounds in which one node reached one group.
     pub rounds: u64,
+    /// Runs in which leaders took turns.
+    #[serde(default)]
+    pub successions: u64,
     /// Whether a limit or an error ended a run with faults on the medals' cluster.
     pub(super) is_large_unjudged: bool,
     /// Random walks of the hunt.
@@ -77,7 +80,7 @@ pub struct Search {
 }
 
 /// "1 crash", "12,000 states".
-pub(super) fn count(number: u64, noun: &str) -> String {
+pub fn count(number: u64, noun: &str) -> String {
     let mut digits = number.to_string();
     for place in (1..digits.len()).rev().skip(2).step_by(3) {
         digits.insert(place, ',');
@@ -136,7 +139,7 @@ impl Failure {
     pub fn hint(&self) -> Option<String> {
         let says = |line| {
             format!(
-                "Line {line} goes through a dict. Here that is in the order of its keys, not the order in which they were added."
+                "Line {line} goes through a dict. Here that is in the order of its keys, not the order in which they were added. With another order, this run does not break the promise."
             )
         };
         self.dict_line.filter(|_| !self.is_of_task()).map(says)
@@ -166,6 +169,10 @@ impl Pass {
     pub fn sentences(&self) -> [String; 3] {
         let Search { states, is_exhausted, bounds } = &self.search;
         let states = count(*states, "state");
+        let successions = match self.successions {
+            0 => String::new(),
+            runs => format!(" Nor did one in {} in which leaders take turns.", count(runs, "run")),
+        };
         [
             format!(
                 "In {} with faults, all that is promised got done once the faults ended. {} had long faults, and {} had many requests.",
@@ -174,7 +181,7 @@ impl Pass {
                 self.busy_runs
             ),
             format!(
-                "No promise broke in {} of events, {} of an adversary, or {} in which one node reaches only some others.",
+                "No promise broke in {} of events, {} of an adversary, or {} in which one node reaches only some others.{successions}",
                 count(self.walks, "random ordering"),
                 count(self.attacks, "run"),
                 count(self.rounds, "round")

@@ -241,7 +241,7 @@ impl Reader<'_> {
             let says = if count >= most {
                 format!("A task has at most {most} of the functions that begin with `{prefix}`.")
             } else if !one.parameters.iter().all(|own| Given::named(own).is_some()) {
-                "A promise takes some of `history`, `announced`, and `nodes`, by these names."
+                "A promise takes some of `history`, `announced`, `crashes`, `messages`, and `nodes`, by these names."
                     .to_owned()
             } else if let Some(doc) = &one.doc {
                 return Ok((
@@ -307,6 +307,14 @@ fn id(title: &str) -> &'static str {
     let words =
         title.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
     intern(&["file"].into_iter().chain(words).collect::<Vec<_>>().join("-").to_ascii_lowercase())
+}
+
+fn taken(program: &Program) -> Vec<Given> {
+    let is_promise = |one: &&Signature| {
+        one.name.starts_with("invariant_") || one.name.starts_with("eventually_")
+    };
+    let parameters = program.functions().filter(is_promise).flat_map(|one| &one.parameters);
+    parameters.filter_map(|name| Given::named(name)).collect()
 }
 
 /// The value, unless there is a mistake to add to the others.
@@ -394,6 +402,7 @@ pub fn task(source: String, program: Program) -> Result<&'static Task, Vec<Mista
             brief: paragraphs(brief?),
             hints: hints?,
             announcements: announcements?,
+            taken: taken(&program),
             program,
         };
         Some(Task {

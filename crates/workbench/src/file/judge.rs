@@ -5,10 +5,12 @@ use super::linearizable::Judge;
 use python::{Call, Value};
 
 /// What a promise can take.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Given {
     History,
     Announced,
+    Crashes,
+    Messages,
     Nodes,
 }
 
@@ -18,6 +20,8 @@ impl Given {
         match name {
             "history" => Some(Given::History),
             "announced" => Some(Given::Announced),
+            "crashes" => Some(Given::Crashes),
+            "messages" => Some(Given::Messages),
             "nodes" => Some(Given::Nodes),
             _ => None,
         }

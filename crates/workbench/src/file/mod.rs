@@ -28,6 +28,8 @@ pub struct TaskFile {
     pub hints: Vec<String>,
     /// What a script can announce: the name of each function, and those of its parameters.
     pub announcements: Vec<(&'static str, Vec<&'static str>)>,
+    /// All that its promises take.
+    pub(crate) taken: Vec<Given>,
     program: Program,
 }
 

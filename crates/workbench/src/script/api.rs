@@ -159,7 +159,11 @@ fn name(value: &Value) -> Result<&str, String> {
 impl Api<'_> {
     fn check_size(&mut self, cells: usize) -> Result<(), String> {
         self.wishes.is_too_large = cells > MESSAGE_CELLS_MAX;
-        let says = || format!("A message or an answer holds at most {MESSAGE_CELLS_MAX} values.");
+        let says = || {
+            format!(
+                "A message or an answer holds at most {MESSAGE_CELLS_MAX} values. Send a long list in parts, such as 20 entries at a time."
+            )
+        };
         if self.wishes.is_too_large { Err(says()) } else { Ok(()) }
     }
 

@@ -12,6 +12,8 @@ mod node;
 mod observer;
 mod of_file;
 mod show;
+mod state_table;
+mod witnessed;
 
 use crate::task::Judge;
 use crate::{Mistake, Run, Task};
@@ -21,8 +23,10 @@ use engine::sim::{Algorithm, Liveness, MessageKind};
 use handlers::Handlers;
 pub use node::{Change, Handled, handled};
 pub use observer::owed;
-pub(crate) use observer::{dict_order, is_too_large, judge_history, mistake, nodes, reads};
-use python::{Program, Value};
+pub(crate) use observer::{
+    dict_order, is_too_large, judge_history, message_hash, mistake, nodes, reads, results,
+};
+use python::{Program, Reordering, Value};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError, Weak};
@@ -69,6 +73,7 @@ struct Handle {
     kinds: &'static [MessageKind],
     liveness: &'static [Liveness],
     judging: Judging,
+    reordering: Option<Reordering>,
 }
 
 impl Script {
@@ -110,6 +115,7 @@ impl Script {
             kinds,
             liveness,
             judging: Judging::AfterEachStep,
+            reordering: None,
         };
         Ok(Script { loaded, handle: Box::leak(Box::new(handle)) })
     }
@@ -152,6 +158,16 @@ impl Script {
     /// The same algorithm without its promises of progress.
     pub(crate) fn without_progress(&self) -> &'static dyn Algorithm {
         Box::leak(Box::new(Handle { liveness: &[], ..self.handle.clone() }))
+    }
+
+    /// The same algorithm with dicts in another order.
+    pub(crate) fn reordered(&self, reordering: Reordering) -> &'static dyn Algorithm {
+        Box::leak(Box::new(Handle { reordering: Some(reordering), ..self.handle.clone() }))
+    }
+
+    /// No line of its source has a higher number.
+    pub(crate) fn lines(&self) -> u32 {
+        self.loaded.source.split(['\n', '\r']).count() as u32
     }
 
     /// Frees the answers of its runs, all of which must have ended.

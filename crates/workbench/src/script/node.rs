@@ -2,15 +2,15 @@
 
 use super::announced::{self, Announced};
 use super::api::{self, Api, Message, Wishes};
-use super::{Handle, Loaded};
-use crate::history::{label, shown};
+use super::{Handle, Loaded, show};
+use crate::history::label;
 use crate::limits::{
     ANNOUNCED_CELLS_MAX, CALL_FUEL, FUEL_GAIN_MAX, FUEL_PER_MS, RUN_FUEL_MAX, SEND_FUEL,
 };
-use crate::task::Due;
+use crate::task::{Due, IN_ORDER};
 use engine::sim::erased::{Effects, Input};
 use engine::sim::{Argument, CommandId, NodeId, Outcome, World};
-use python::{At, Call, Mistake, Node, Ran, Store, Value};
+use python::{At, Call, Mistake, Node, Ran, Reordering, Store, Value};
 use std::cell::OnceCell;
 use std::fmt;
 use std::hash::{Hash, Hasher};
@@ -175,8 +175,11 @@ impl State {
         }
         let Step { loaded, effects, handled, fuel_max } = step;
         let call = Call { is_traced: effects.is_listening(), ..call };
-        let (ran, mut wishes) =
-            loaded.call(&mut self.node, call, &mut |among| effects.choose(among));
+        let choose = &mut |among| effects.choose(among);
+        let (ran, mut wishes) = match self.notes.handle.reordering {
+            Some(reordering) => loaded.call_both_ways(&mut self.node, call, choose, reordering),
+            None => loaded.call(&mut self.node, call, choose, Reordering::default()),
+        };
         self.notes.fuel += cost(&ran, &wishes);
         self.notes.dict_order = self.notes.dict_order.or(ran.dict_order);
         self.notes.is_too_large =
@@ -236,12 +239,17 @@ impl State {
                 new.iter().filter(|(attribute, value)| old.get(*attribute) != Some(value))
             {
                 let name = loaded.attributes[attribute];
-                let (before, after) = (old.get(attribute).map(shown), shown(value));
+                let (before, after) = show::change(old.get(attribute), value);
                 if name != "role" {
                     self.notes.latest = Some(format!("{name} = {after}").into());
                 }
                 handled.changes.push(Change { name: [prefix, name].concat(), before, after });
             }
+        }
+        if let Some(old) = show::role_name(loaded, before)
+            && let Some(new) = show::role_name(loaded, &self.node).filter(|new| *new != old)
+        {
+            effects.say(|| format!("It becomes {new}."));
         }
         handled.printed.iter().for_each(|line| effects.say(|| line.clone()));
         handled.mistake = self.mistake.as_deref().cloned();
@@ -255,7 +263,8 @@ impl State {
             let id = CommandId { client: u16::MAX, k: 0 };
             let given = [api::request(self.node.id, id)];
             let call = Call { positional: &given, ..Call::of(loaded.handlers.requests[request]) };
-            let (_, wishes) = loaded.call(&mut self.node.clone(), call, &mut |_| 0);
+            let (_, wishes) =
+                loaded.call(&mut self.node.clone(), call, &mut |_| 0, Reordering::default());
             wishes.answers.into_iter().find(|(answered, _)| *answered == id)?.1
         };
         self.notes.read.get_or_init(ask).clone()
@@ -280,6 +289,7 @@ impl Loaded {
         node: &mut Node,
         call: Call<'_>,
         choose: &mut dyn FnMut(u32) -> u32,
+        reordering: Reordering,
     ) -> (Ran, Wishes) {
         let mut api = Api {
             loaded: self,
@@ -289,10 +299,39 @@ impl Loaded {
             ways: 1,
             wishes: Wishes::default(),
         };
-        let ran = self.program.call(call, Some(node), &mut api);
+        let ran = self.program.call_reordered(call, Some(node), &mut api, reordering);
         self.spend(cost(&ran, &api.wishes));
         self.count_calls(1, ran.fuel);
         (ran, api.wishes)
+    }
+
+    /// A call with dicts in another order. Messages that the usual order sends too keep their places,
+    /// unless links are in order: a run names them by their places, and any may overtake another.
+    fn call_both_ways(
+        &self,
+        node: &mut Node,
+        call: Call<'_>,
+        choose: &mut dyn FnMut(u32) -> u32,
+        reordering: Reordering,
+    ) -> (Ran, Wishes) {
+        let mut chosen = Vec::new();
+        let mut record = |among| {
+            let number = choose(among);
+            chosen.push(number);
+            number
+        };
+        let (_, usual) = self.call(&mut node.clone(), call, &mut record, Reordering::default());
+
+        let mut chosen = chosen.into_iter();
+        let mut repeat = |among: u32| chosen.next().unwrap_or(0) % among;
+        let (ran, mut wishes) = self.call(node, call, &mut repeat, reordering);
+
+        let is_same = wishes.sends.len() == usual.sends.len()
+            && wishes.sends.iter().all(|send| usual.sends.contains(send));
+        if is_same && !self.task.assumes(IN_ORDER.name) {
+            wishes.sends = usual.sends;
+        }
+        (ran, wishes)
     }
 
     fn grant(&self, Wishes { sends, timers, answers, .. }: Wishes, effects: &mut Effects) {

@@ -1,12 +1,16 @@
 //! Judges a script's promises from what its clients asked and were told.
 
+use super::api::Message;
 use super::node::{State, state};
 use super::of_file::OfFile;
 use super::{Handle, Judging, Loaded};
 use crate::history::Exchange;
 use crate::limits::CALL_FUEL;
 use crate::task::{ANSWERED, Due, Judge, Owed, Task, WITHIN_US};
-use engine::sim::{Broken, Choice, Liveness, NodeId, Outcome, Status, Step, World, capital};
+use engine::sim::hash::stable_hash;
+use engine::sim::{
+    Broken, Choice, Liveness, MessageId, NodeId, Outcome, Status, Step, World, capital,
+};
 use python::{Call, Mistake, NoHost, Value};
 use std::sync::Arc;
 
@@ -39,6 +43,17 @@ pub fn states(world: &World) -> impl Iterator<Item = &State> {
 /// What each node holds.
 pub fn nodes(world: &World) -> impl Iterator<Item = &python::Node> {
     states(world).map(|state| &state.node)
+}
+
+/// How many answers and announcements there have been.
+pub fn results(world: &World) -> usize {
+    let answers = world.operations().iter().filter(|one| one.done.is_some()).count();
+    answers + states(world).map(|state| state.announced.count()).sum::<usize>()
+}
+
+/// A hash of what a message on its way says.
+pub fn message_hash(world: &World, id: MessageId) -> u64 {
+    stable_hash(&world.flight(id).and_then(|flight| flight.payload.downcast_ref::<Message>()))
 }
 
 /// A node that an error has stopped, and the error.
@@ -74,6 +89,7 @@ impl Ghost {
                 .filter(|(_, one)| one.node == *node && one.done.is_none());
             self.excused.extend(open.map(|(place, _)| place));
         }
+        self.of_file.witnessed.observe(handle, world, step);
         let ended = || operations.iter().enumerate().filter(|(_, one)| one.done.is_some());
         let has_news = handle.task.file.is_some() && self.of_file.is_behind(world);
         if ended().count() == self.ended.len() && !has_news {

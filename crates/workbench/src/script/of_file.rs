@@ -2,6 +2,7 @@
 
 use super::Loaded;
 use super::observer::{records, states};
+use super::witnessed::Witnessed;
 use crate::TaskFile;
 use crate::file::{Finding, Given};
 use crate::history::Exchange;
@@ -19,33 +20,49 @@ const FUEL_PER_CALL: u64 = 600;
 /// What is kept from one judging to the next.
 #[derive(Clone, Debug, Default)]
 pub struct OfFile {
-    /// The requests and their endings, and the announcements, that have been judged.
-    seen: (usize, usize),
+    pub witnessed: Witnessed,
+    /// How much has been judged.
+    seen: Counts,
     /// What was still to be done then.
     owed: Option<Arc<str>>,
     /// The fuel that the file's functions have used in this run.
     fuel: u64,
 }
 
-/// All of it follows from the rest of the world, or like fuel does not tell one state from another.
+#[derive(Clone, Copy, PartialEq, Debug, Default)]
+struct Counts {
+    /// Requests and their endings.
+    history: usize,
+    announced: usize,
+    crashes: usize,
+    messages: usize,
+}
+
+/// The other fields follow from the rest of the world, or like fuel do not tell one state from another.
 impl PartialEq for OfFile {
-    fn eq(&self, _: &Self) -> bool {
-        true
+    fn eq(&self, other: &Self) -> bool {
+        self.witnessed == other.witnessed
     }
 }
 
 impl Hash for OfFile {
-    fn hash<H: Hasher>(&self, _: &mut H) {}
-}
-
-fn counts(world: &World) -> (usize, usize) {
-    let events = world.operations().iter().map(|one| 1 + usize::from(one.done.is_some()));
-    (events.sum(), states(world).map(|state| state.announced.count()).sum())
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        self.witnessed.hash(state);
+    }
 }
 
 impl OfFile {
+    fn counts(&self, world: &World) -> Counts {
+        Counts {
+            history: world.operations().iter().map(|one| 1 + usize::from(one.done.is_some())).sum(),
+            announced: states(world).map(|state| state.announced.count()).sum(),
+            crashes: self.witnessed.crashes.len(),
+            messages: self.witnessed.messages.len(),
+        }
+    }
+
     pub fn is_behind(&self, world: &World) -> bool {
-        self.seen != counts(world)
+        self.seen != self.counts(world)
     }
 
     pub fn owed(&self) -> Option<&str> {
@@ -61,7 +78,9 @@ impl OfFile {
         history: &[Exchange<'_>],
         broken: &mut Vec<(usize, Arc<str>)>,
     ) {
-        let (task, before) = (loaded.task, std::mem::replace(&mut self.seen, counts(world)));
+        let task = loaded.task;
+        let before = self.seen;
+        self.seen = self.counts(world);
         let is_broken = |broken: &[(usize, _)], index| broken.iter().any(|(own, _)| *own == index);
         let itself = task.invariants.len() - 1;
         if is_broken(broken, itself) {
@@ -74,11 +93,15 @@ impl OfFile {
         let value = |given| match given {
             Given::History => history.clone(),
             Given::Announced => announced.clone(),
+            Given::Crashes => Value::List(self.witnessed.crashes[..].into()),
+            Given::Messages => Value::List(self.witnessed.messages[..].into()),
             Given::Nodes => Value::Int(world.nodes().into()),
         };
         let is_new = |given| match given {
-            Given::History => before.0 != self.seen.0,
-            Given::Announced => before.1 != self.seen.1,
+            Given::History => before.history != self.seen.history,
+            Given::Announced => before.announced != self.seen.announced,
+            Given::Crashes => before.crashes != self.seen.crashes,
+            Given::Messages => before.messages != self.seen.messages,
             Given::Nodes => false,
         };
         let invariants =
@@ -90,9 +113,9 @@ impl OfFile {
             Owed::File(function) => Some((None, function)),
             Owed::Task(_) => None,
         });
-        let due = invariants
-            .chain(progress)
-            .filter(|(_, function)| before == (0, 0) || file.takes(*function).any(is_new));
+        let due = invariants.chain(progress).filter(|(_, function)| {
+            before == Counts::default() || file.takes(*function).any(is_new)
+        });
         for (invariant, function) in due.collect::<Vec<_>>() {
             let (finding, fuel) = file.judge(function, &value);
             // The task's work is not the script's: it takes runs away, and never makes that too slow.

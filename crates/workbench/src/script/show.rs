@@ -2,18 +2,18 @@
 
 use super::api::{Message, request};
 use super::handlers::Handlers;
-use super::node::{State, state};
-use super::{Loaded, intern, observer};
+use super::node::State;
+use super::{Loaded, intern, observer, state_table};
 use crate::history::shown;
 use engine::sim::{
     Cell, Exhibit, Ledger, LedgerRow, MessageKind, NodeId, NodeView, Role, Tone, World,
 };
-use python::Value;
+use python::{Node, Value};
 
 /// Characters of a value on a message or a node's card, in a table, and in the inspector.
 const ON_STAGE: usize = 12;
-const IN_TABLE: usize = 32;
-const IN_INSPECTOR: usize = 400;
+pub const IN_TABLE: usize = 32;
+pub const IN_INSPECTOR: usize = 400;
 /// The requests that the table of answers lists.
 const ANSWERS_MAX: usize = 40;
 
@@ -40,31 +40,57 @@ pub fn label(kinds: &[MessageKind], message: &Message) -> String {
     point.map_or_else(|| name.to_owned(), |(_, value)| format!("{name} {}", value.brief(ON_STAGE)))
 }
 
+/// An attribute before and after a step. Of a long list, the items that stayed at its front are left out.
+pub fn change(old: Option<&Value>, new: &Value) -> (Option<String>, String) {
+    if let (Some(Value::List(before)), Value::List(after)) = (old, new) {
+        let same = before.iter().zip(after.iter()).take_while(|(a, b)| a == b).count();
+        let rest = |items: &[Value]| match &items[same..] {
+            [] => format!("[first {same}]"),
+            rest => format!("[first {same}] + {}", shown(&Value::List(rest.into()))),
+        };
+        if same > 0 && old.into_iter().chain([new]).any(|list| shown(list).ends_with('…')) {
+            return (Some(rest(before)), rest(after));
+        }
+    }
+    (old.map(shown), shown(new))
+}
+
 /// What `node.role` says.
+pub fn role_name(loaded: &Loaded, node: &Node) -> Option<String> {
+    let attribute = loaded.attributes.iter().position(|name| *name == "role")?;
+    let name = match node.memory.get(attribute).or(node.disk.get(attribute))? {
+        Value::Member(member) => member.name().to_ascii_lowercase(),
+        role => role.as_text()?.to_owned(),
+    };
+    Some(name.chars().take(2 * ON_STAGE).collect())
+}
+
 pub fn role(loaded: &Loaded, state: &State) -> Role {
     if let Some(mistake) = &state.mistake {
         return Role::member("", "!", Tone::Bad)
             .named(format!("error in line {}", mistake.at.line));
     }
-    let attribute = loaded.attributes.iter().position(|name| *name == "role");
-    let role =
-        attribute.and_then(|index| state.node.memory.get(index).or(state.node.disk.get(index)));
-    let name = match role {
-        Some(Value::Member(member)) => Some(member.name().to_ascii_lowercase()),
-        _ => role.and_then(Value::as_text).map(str::to_owned),
-    };
-    match name.as_deref() {
+    match role_name(loaded, &state.node).as_deref() {
         Some("leader") => Role::leader("leader", "L"),
         Some("candidate") => Role::candidate("candidate", "C"),
-        Some(other) => {
-            Role::member("", "", Tone::Follower).named(other.chars().take(2 * ON_STAGE).collect())
-        }
+        Some(other) => Role::member("", "", Tone::Follower).named(other.to_owned()),
         None => Role::member("running", "", Tone::Follower),
     }
 }
 
+/// "term 3, log of 5", if the disk has a term and a list. They say more than the last change does.
+fn term_and_log(loaded: &Loaded, node: &Node) -> Option<String> {
+    let named = || node.disk.iter().map(|(attribute, value)| (loaded.attributes[attribute], value));
+    let is_term = |name: &str| ["term", "current_term", "currentTerm"].contains(&name);
+    let term = named().find(|(name, _)| is_term(name))?.1.as_int()?;
+    let (name, log) = named().find(|(_, value)| matches!(value, Value::List(_)))?;
+    Some(format!("term {term}, {name} of {}", log.items()?.len()))
+}
+
 pub fn view(loaded: &Loaded, state: &State) -> NodeView {
-    let mut view = NodeView::new(state.notes.latest.as_deref().unwrap_or_default());
+    let summary = term_and_log(loaded, &state.node);
+    let summary = summary.as_deref().or(state.notes.latest.as_deref());
+    let mut view = NodeView::new(summary.unwrap_or_default());
     for (attribute, value) in state.node.disk.iter() {
         view = view.disk(
             loaded.attributes[attribute],
@@ -83,7 +109,7 @@ pub fn view(loaded: &Loaded, state: &State) -> NodeView {
 }
 
 pub fn exhibits(loaded: &Loaded, world: &World) -> Vec<Exhibit> {
-    vec![Exhibit::Ledger(answers(loaded, world)), Exhibit::Ledger(attributes(loaded, world))]
+    vec![Exhibit::Ledger(answers(loaded, world)), Exhibit::Ledger(state_table::of(loaded, world))]
 }
 
 fn answers(loaded: &Loaded, world: &World) -> Ledger {
@@ -109,28 +135,4 @@ fn answers(loaded: &Loaded, world: &World) -> Ledger {
     )
     .columns(["asked", "told"])
     .rows(rows)
-}
-
-fn attributes(loaded: &Loaded, world: &World) -> Ledger {
-    let states: Vec<&State> =
-        (0..world.nodes()).filter_map(|node| state(world, NodeId(node))).collect();
-    let mut rows = Vec::new();
-    for (prefix, is_disk) in [("disk.", true), ("", false)] {
-        for (attribute, name) in loaded.attributes.iter().enumerate() {
-            let stores = states
-                .iter()
-                .map(|state| if is_disk { &state.node.disk } else { &state.node.memory });
-            let values: Vec<Option<&Value>> = stores.map(|store| store.get(attribute)).collect();
-            let cell = |value: &Option<&Value>| match value {
-                Some(value) => Cell::new(value.brief(IN_TABLE)).hint(value.brief(IN_INSPECTOR)),
-                None => Cell::new("not set").tentative(),
-            };
-            if values.iter().any(Option::is_some) {
-                rows.push(LedgerRow::new([prefix, name].concat()).cells(values.iter().map(cell)));
-            }
-        }
-    }
-    Ledger::new("State", "The attributes of each node. Only those on the disk survive a crash.")
-        .columns(states.iter().map(|state| format!("node {}", state.node.id)))
-        .rows(rows)
 }

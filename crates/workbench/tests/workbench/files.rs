@@ -50,6 +50,30 @@ fn what_must_eventually_happen_is_judged_once_the_faults_have_ended() {
 }
 
 #[test]
+fn a_promise_can_excuse_what_follows_a_crash() {
+    let excusing = changed("twice(history)", "twice(history, crashes)").replacen(
+        "if one[\"answered\"]]",
+        "if one['answered'] and not any(c['node'] == one['node'] and c['asked'] <= one['place'] for c in crashes)]",
+        1,
+    );
+    let task = Task::from_file(&excusing).unwrap();
+    pass(task, task.starter);
+    assert_eq!(failure(task, &task.starter.replace("+= 1", "= 1")).promise, "no-ticket-twice");
+}
+
+#[test]
+fn a_promise_can_see_messages() {
+    let task = with(
+        "def invariant_alone(messages):\n    'No node asks another.'\n    assert not messages, str(messages[0])\n",
+    );
+    let asking = right().replace("    issued(", "    if node.id == 0: send(2, 'ask')\n    issued(")
+        + "def on_ask(node, sender):\n    pass\n";
+    let found = failure(task, &asking);
+    assert_eq!(found.says, "{'asked': 1, 'kind': 'ask', 'node': 2, 'sender': 0}.");
+    assert_plays(task, &asking, &found);
+}
+
+#[test]
 fn a_script_s_own_name_wins_over_an_announcement_and_a_wrong_call_is_refused() {
     let task = Task::from_file(TICKETS).unwrap();
     let own = failure(task, &(right() + "def issued(ticket):\n    pass\n"));

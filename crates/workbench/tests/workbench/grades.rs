@@ -26,7 +26,7 @@ fn assert_shows(task: &'static Task, source: &str, failure: &Failure) {
     assert!(failure.run.journal.len() <= 32, "{} steps:\n{source}", failure.run.journal.len());
 }
 
-fn example(name: &str) -> String {
+pub fn example(name: &str) -> String {
     fs::read_to_string(here(&format!("tests/scripts/{name}.py"))).unwrap()
 }
 
@@ -79,6 +79,29 @@ fn every_wrong_solution_breaks_the_promise_that_it_names() {
             assert_shows(task, &source, &failure);
         }
     });
+}
+
+#[test]
+fn no_wrong_solution_has_other_constants_or_times_than_the_solution() {
+    /// What a line sets, and to what.
+    fn setting(line: &str) -> Option<(&str, &str)> {
+        let code = line.split('#').next()?.trim_end();
+        match code.trim_start().strip_prefix("set_timer(") {
+            Some(arguments) => arguments.split_once(','),
+            None => code.split_once(" = ").filter(|_| code.starts_with(char::is_uppercase)),
+        }
+    }
+
+    for (name, task) in crate::mutation::tasks() {
+        let right = Vec::from_iter(task.solution.lines().filter_map(setting));
+        for file in fs::read_dir(here(&format!("tasks/{name}/wrong"))).unwrap() {
+            let path = file.unwrap().path();
+            for own in fs::read_to_string(&path).unwrap().lines().filter_map(setting) {
+                let is_new = right.iter().all(|(known, _)| *known != own.0);
+                assert!(is_new || right.contains(&own), "{path:?}: {own:?}");
+            }
+        }
+    }
 }
 
 #[test]

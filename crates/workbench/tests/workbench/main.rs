@@ -14,6 +14,8 @@ mod mutation;
 mod opened;
 #[path = "../../../../tests/kit/parallel.rs"]
 mod parallel;
+mod raft;
+mod shown;
 mod subtle;
 
 use std::path::{Path, PathBuf};

@@ -82,6 +82,61 @@ fn flipped(lines: &[String], at: usize) -> Vec<Change> {
     all
 }
 
+/// The length of the operand at the front of `words`: up to a bracket that it has not opened, or to one
+/// of `ends` outside all brackets.
+fn operand<'a>(words: impl Iterator<Item = &'a &'a str>, opens: &str, ends: &[&str]) -> usize {
+    let mut depth = 0;
+    let mut length = 0;
+    for word in words {
+        if "()[]{}".contains(word) {
+            depth += if opens.contains(word) { 1 } else { -1 };
+        }
+        if depth < 0 || (depth == 0 && ends.contains(word)) {
+            break;
+        }
+        length += 1;
+    }
+    length
+}
+
+/// A line in pieces: each space, bracket, comma, and colon, and what stands between them.
+fn words(line: &str) -> Vec<&str> {
+    let is_sign = |letter: char| " ()[]{},:".contains(letter);
+    let pieces = line
+        .split_inclusive(is_sign)
+        .flat_map(|piece| <[&str; 2]>::from(piece.split_at(piece.trim_end_matches(is_sign).len())));
+    pieces.filter(|piece| !piece.is_empty()).collect()
+}
+
+/// Each `and` and each `or` loses the operand on its left, or the one on its right.
+fn halved(lines: &[String], at: usize) -> Vec<Change> {
+    const ENDS: [&str; 12] =
+        ["and", "or", "if", "elif", "else", "while", "for", "return", "assert", "=", ",", ":"];
+    let words = words(code(&lines[at]));
+    let mut all = Vec::new();
+
+    for (place, word) in words.iter().enumerate() {
+        let ends = match *word {
+            "and" => &ENDS[..],
+            "or" => &ENDS[1..],
+            _ => continue,
+        };
+        let first = place - operand(words[..place].iter().rev(), ")]}", ends);
+        let last = place + operand(words[place + 1..].iter(), "([{", ends);
+        let left = first + usize::from(words[first] == " ")..place + 2;
+        let right = place - 1..last + usize::from(words[last] != " ");
+
+        for dropped in [left, right] {
+            let mut changed = lines.to_vec();
+            changed[at] = words[..dropped.start].concat() + &words[dropped.end..].concat();
+            all.push((at, format!("halve to `{}`", changed[at].trim()), changed));
+        }
+    }
+    // The middle one of three operands is dropped from both sides.
+    all.dedup();
+    all
+}
+
 /// The attribute that this line of `on_first_start` sets is kept in memory, and set at each start.
 fn forgotten(lines: &[String], at: usize) -> Option<Change> {
     let name =
@@ -104,6 +159,7 @@ fn changes(source: &str) -> Vec<Change> {
             head = if line.is_empty() { head } else { line };
         } else if head.starts_with("def ") {
             all.extend(deleted(&lines, at).into_iter().chain(flipped(&lines, at)));
+            all.extend(halved(&lines, at));
             all.extend(forgotten(&lines, at).filter(|_| head.starts_with("def on_first_start(")));
         }
     }

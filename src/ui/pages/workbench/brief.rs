@@ -57,6 +57,7 @@ pub fn of_file(script: &Script, tell: &Callback<Input>) -> Html {
         ),
         ("Always", always.into_iter().map(str::to_owned).collect()),
         ("Eventually", eventually.into_iter().map(str::to_owned).collect()),
+        ("Bounds", vec![task.bounds()]),
     ];
     let brief = html! {
         <>

@@ -127,7 +127,7 @@ fn verdict(bench: &Bench, editor: &Editor, tell: &Callback<Input>) -> Html {
     match &bench.checking {
         Checking::Idle if bench.has_old_pass() => html! {
             <div data-state="outdated"><p>
-                { "You passed an earlier check. Today's also tries long faults, every cluster size, and schedules in rounds. " }
+                { "You passed an earlier check. Today's tries more kinds of run. " }
                 { button("link-btn", "Run the new check", tell, || Input::Check) }
             </p></div>
         },

@@ -1,5 +1,6 @@
 # The cleanup spares the live plan, but a late write still makes an older plan live.
 # Breaks: never-older
+
 DNS = 0
 
 def on_start(node):
@@ -7,16 +8,7 @@ def on_start(node):
     node.plans = {0}
 
 def request_enact(node, request, plan):
-    send(DNS, "check", plan=plan, request=request)
-
-def on_check(node, sender, plan, request):
-    send(sender, "checked", is_newer=plan > node.live, plan=plan, request=request)
-
-def on_checked(node, sender, is_newer, plan, request):
-    if is_newer:
-        send(DNS, "write", plan=plan, request=request)
-    else:
-        reply(request)
+    send(DNS, "write", plan=plan, request=request)
 
 def on_write(node, sender, plan, request):
     node.plans.add(plan)

@@ -1,5 +1,6 @@
 # A late plan does not become live, but it is stored after the cleanup that would have deleted it.
 # Breaks: cleaned-up
+
 DNS = 0
 
 def on_start(node):
@@ -7,20 +8,12 @@ def on_start(node):
     node.plans = {0}
 
 def request_enact(node, request, plan):
-    send(DNS, "check", plan=plan, request=request)
-
-def on_check(node, sender, plan, request):
-    send(sender, "checked", is_newer=plan > node.live, plan=plan, request=request)
-
-def on_checked(node, sender, is_newer, plan, request):
-    if is_newer:
-        send(DNS, "write", plan=plan, request=request)
-    else:
-        reply(request)
+    send(DNS, "write", plan=plan, request=request)
 
 def on_write(node, sender, plan, request):
     node.plans.add(plan)
-    node.live = max(node.live, plan)
+    if plan > node.live:
+        node.live = plan
     send(sender, "written", plan=plan, request=request)
 
 def on_written(node, sender, plan, request):

@@ -1,6 +1,6 @@
 # Commits an entry of an earlier term by counting its copies.
 # Breaks: one-entry-per-index
-BATCH = 1  # entries in one message
+BATCH = 20  # entries in one message
 
 def on_first_start(node):
     node.disk.term = 0

@@ -3,7 +3,6 @@
 
 def on_start(node):
     node.balance = 100
-    node.parts = {}  # by the request for the snapshot
 
 def request_transfer(node, request, to, amount):
     node.balance -= amount

@@ -2,4 +2,4 @@
 # Breaks: no-id-twice
 
 def request_generate(node, request):
-    reply(request, (node.id, choose(100)))
+    reply(request, (node.id, choose(1000)))
