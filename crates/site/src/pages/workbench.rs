@@ -195,7 +195,6 @@ fn terms(task: &Task, script: &Script) -> Markup {
         ("Requests", requests),
         ("Always", sentences(always)),
         ("Eventually", sentences(eventually)),
-        ("Bounds", html! { (task.bounds()) }),
     ];
     html! {
         dl class="bench-terms" {

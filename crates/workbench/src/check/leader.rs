@@ -190,9 +190,7 @@ impl<'a> Leader<'a> {
         self.since = began;
 
         for &peer in group {
-            for letter in self.waiting(peer, self.node, began) {
-                self.hear(letter);
-            }
+            self.hear_from(peer, began);
         }
         self.post.now() > began
     }
@@ -207,6 +205,13 @@ impl<'a> Leader<'a> {
                     self.deliver(*letter);
                 }
             }
+        }
+    }
+
+    /// What a peer has sent since that move reaches the node.
+    pub fn hear_from(&mut self, peer: NodeId, since: usize) {
+        for letter in self.waiting(peer, self.node, since) {
+            self.hear(letter);
         }
     }
 

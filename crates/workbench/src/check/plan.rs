@@ -7,7 +7,7 @@ use super::faults::{self, Course, Ending};
 use super::meter::{Meter, WORK_PER_CALL};
 use super::player::{Flawed, Subject};
 use super::rounds::{COPYING, READING, STYLES, Style};
-use super::temper::{HASTY, LINGERING, MIXED, Temper, UNAWARE};
+use super::temper::{HASTY, LINGERING, MIXED, SPLIT, Temper, UNAWARE};
 use super::verdict::{Failure, Search};
 use super::{dict_order, reigns, rounds, searches};
 use crate::run::SEED;
@@ -70,16 +70,24 @@ fn has_durable_quorums(task: &Task) -> bool {
     task.needs_only_majority && task.hunt.crashes > 0
 }
 
-/// The first lap has each temper at the usual size and on five nodes, where a minority has more than
-/// one. Later laps have each at the size where it finds the most.
+/// The first lap has every temper. Some bugs need five nodes, where a minority has more than one.
 fn reigns_of(task: &Task, lap: u8) -> Vec<Kind> {
     let usual = |temper| Kind::Reigns(task.nodes.1, temper);
     let five = |temper| Kind::Reigns(5.clamp(task.nodes.0, task.nodes.2), temper);
     let mut kinds = match lap {
         _ if !task.needs_only_majority => Vec::new(),
-        0 => [&UNAWARE, &HASTY, &LINGERING, &MIXED].map(|one| [usual(one), five(one)]).concat(),
+        0 => vec![
+            usual(&UNAWARE),
+            five(&UNAWARE),
+            usual(&HASTY),
+            five(&HASTY),
+            five(&LINGERING),
+            five(&SPLIT),
+            usual(&MIXED),
+            five(&MIXED),
+        ],
         2 | 6 => vec![usual(&HASTY), five(&LINGERING), usual(&UNAWARE)],
-        4 => vec![usual(&HASTY), five(&LINGERING), usual(&MIXED)],
+        4 => vec![five(&SPLIT), five(&LINGERING), usual(&MIXED)],
         _ => Vec::new(),
     };
     kinds.dedup();

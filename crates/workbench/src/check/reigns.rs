@@ -46,7 +46,17 @@ pub fn hunt(
         let mut post = Post::new(task, &start);
         let heard = Vec::from_iter((0..nodes).map(NodeId));
         let dice = Dice::new(seed);
-        Succession { task, temper, habits: &habits, dice, heard, may_write: true }.play(&mut post);
+        Succession {
+            task,
+            temper,
+            habits: &habits,
+            dice,
+            nodes: nodes.into(),
+            heard,
+            straggler: None,
+            may_write: true,
+        }
+        .play(&mut post);
         runs += 1;
 
         let Some(broken) = post.broken().filter(is_of_script) else { continue };
@@ -66,7 +76,10 @@ struct Succession<'a> {
     temper: &'a Temper,
     habits: &'a Habits,
     dice: Dice,
-    /// All nodes, in the order in which they last had a part in a leader's work.
+    nodes: usize,
+    /// A candidate that has too few votes, and no part in any reign.
+    straggler: Option<NodeId>,
+    /// All other nodes, in the order in which they last had a part in a leader's work.
     heard: Vec<NodeId>,
     /// Whether clients may change, in this reign, what is read. A later write hides a lost one.
     may_write: bool,
@@ -84,6 +97,9 @@ impl<'a> Succession<'a> {
             self.may_write = only_writer.is_none_or(|only| only == reign);
             let returning = before_last.filter(|_| self.dice.percent(self.temper.rivalry_percent));
             let majority = self.majority(returning);
+            if reign == 0 && self.temper.has_straggler {
+                self.split_vote(post, &majority);
+            }
 
             // A node whose log is behind can't win, but one of its voters can.
             for &node in &majority {
@@ -91,6 +107,10 @@ impl<'a> Succession<'a> {
                 let mut leader = self.leader(post, node);
                 if !self.elect(&mut leader, &voters, last) {
                     continue;
+                }
+                if self.straggler_wins(&mut leader, &majority) {
+                    let everyone = self.others(node);
+                    return self.read_back(&mut leader, &everyone);
                 }
                 if reign == reigns {
                     return self.read_back(&mut leader, &voters);
@@ -132,15 +152,19 @@ impl<'a> Succession<'a> {
             self.dice.shuffle(&mut all);
         }
         sort_by_key(&mut all, |one| Some(*one) != first);
-        all.truncate(all.len() / 2 + 1);
+        all.truncate(self.nodes / 2 + 1);
         all
     }
 
     /// All other nodes, in any order.
     fn others(&mut self, node: NodeId) -> Vec<NodeId> {
-        let mut others = Vec::from_iter(self.heard.iter().copied().filter(|one| *one != node));
+        let mut others = self.outside(&[node]);
         self.dice.shuffle(&mut others);
         others
+    }
+
+    fn outside(&self, group: &[NodeId]) -> Vec<NodeId> {
+        self.heard.iter().copied().filter(|one| !group.contains(one)).collect()
     }
 
     fn note_heard(&mut self, leader: NodeId, group: &[NodeId]) {
@@ -204,6 +228,49 @@ impl<'a> Succession<'a> {
         leader.campaign(voters, &self.write())
     }
 
+    /// A node outside the majority campaigns too, and reaches only the others that are outside it.
+    fn split_vote(&mut self, post: &mut Post, majority: &[NodeId]) {
+        let mut minority = self.outside(majority);
+        let Some(node) = minority.pop() else { return };
+        self.heard.retain(|one| *one != node);
+        self.straggler = Some(node);
+
+        let mut straggler = self.leader(post, node);
+        if !straggler.time_out() {
+            straggler.ask(self.write());
+        }
+        straggler.exchange(&minority);
+    }
+
+    /// The straggler's old requests for votes arrive, just after a leader has won. If it wins too, it
+    /// gets a burst, and takes part again.
+    fn straggler_wins(&mut self, leader: &mut Leader<'_>, majority: &[NodeId]) -> bool {
+        let Some(node) = self.straggler else { return false };
+        if self.dice.percent(70) {
+            leader.tell(&self.outside(majority));
+        }
+        self.mishaps(leader.post);
+
+        let mut straggler = self.leader(leader.post, node);
+        let arrival = if self.task.hunt.duplicates > 0 { Move::DeliverCopy } else { Move::Deliver };
+        for &peer in &self.heard {
+            let began = straggler.post.now();
+            let mut old = straggler.waiting(node, peer, 0).into_iter();
+            if let Some(letter) = old.rfind(|letter| self.habits.is_canvassing(letter)) {
+                straggler.post.make(arrival(letter));
+            }
+            straggler.hear_from(peer, began);
+        }
+        if !straggler.is_deciding() {
+            return false;
+        }
+
+        self.may_write = true;
+        self.burst(&mut straggler, 2);
+        self.heard.push(node);
+        true
+    }
+
     fn rule(&mut self, leader: &mut Leader<'_>, voters: &[NodeId], reign: u8) {
         let is_with_everyone = self.dice.percent(self.temper.everyone_percent);
         let mut group = if is_with_everyone { self.others(leader.node) } else { voters.to_vec() };
@@ -254,7 +321,7 @@ impl<'a> Succession<'a> {
         let began = leader.post.now();
 
         if self.dice.percent(self.temper.leak_percent) {
-            let too_few = (self.heard.len() / 2).saturating_sub(1);
+            let too_few = (self.nodes / 2).saturating_sub(1);
             let mut group = self.others(leader.node);
             group.retain(|one| !informed.contains(one));
             group.truncate(too_few.max(1));
@@ -304,7 +371,7 @@ impl<'a> Succession<'a> {
 
         let others = self.others(leader.node);
         leader.beat();
-        for _ in 0..self.dice.one_of([0, 2, 4]) {
+        for _ in 0..self.dice.one_of([1, 2, 4]) {
             leader.exchange(&others);
         }
         if self.task.requests.len() > 1 {

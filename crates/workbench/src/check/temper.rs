@@ -37,6 +37,8 @@ pub struct Temper {
     pub unaware_percent: u64,
     /// How often a node crashes, gets some old message, or campaigns with only old votes.
     pub mishap_percent: u64,
+    /// Whether the first leader has a rival, whose requests for votes arrive terms later.
+    pub has_straggler: bool,
 }
 
 /// Short reigns, and more requests than fit into one message.
@@ -52,6 +54,7 @@ pub const HASTY: Temper = Temper {
     leak_percent: 5,
     unaware_percent: 0,
     mishap_percent: 0,
+    has_straggler: false,
 };
 
 /// Replies that outlast the entries which they acknowledge.
@@ -80,6 +83,17 @@ pub const UNAWARE: Temper = Temper {
     ..HASTY
 };
 
+/// A split vote, whose loser hears nothing and keeps hoping.
+pub const SPLIT: Temper = Temper {
+    early_work: [Nothing; 4],
+    first_bursts: [0, 1, 1, 1, 1, 1, 2, 2],
+    writers: [None, Some(2), Some(2), Some(2)],
+    rivalry_percent: 0,
+    mishap_percent: 10,
+    has_straggler: true,
+    ..LINGERING
+};
+
 /// Some of everything.
 pub const MIXED: Temper = Temper {
     runs: 120,
@@ -93,4 +107,5 @@ pub const MIXED: Temper = Temper {
     leak_percent: 65,
     unaware_percent: 30,
     mishap_percent: 25,
+    has_straggler: false,
 };

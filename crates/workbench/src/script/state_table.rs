@@ -43,6 +43,7 @@ pub fn of(loaded: &Loaded, world: &World) -> Ledger {
 
 fn whole(value: Option<&Value>) -> Cell {
     match value {
+        Some(Value::Member(member)) => Cell::new(member.name()),
         Some(value) => Cell::new(value.brief(IN_TABLE)).hint(value.brief(IN_INSPECTOR)),
         None => Cell::new("not set").tentative(),
     }
