@@ -6,7 +6,7 @@ use crate::{failure, has_fewer_seeds, here, pass};
 use std::fs;
 use workbench::{FILES, Task};
 
-/// The wrong solutions that only a later lap catches. With fewer seeds they are left out.
+/// The wrong solutions that take the longest to catch. With fewer seeds they are left out.
 const LATE: [&str; 2] = ["figure-8.py", "vote-in-memory.py"];
 
 fn tasks() -> [(&'static str, &'static Task); FILES.len()] {
