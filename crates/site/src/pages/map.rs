@@ -36,7 +36,7 @@ pub fn section(minutes: impl Fn(&Stop) -> Option<u32>) -> Markup {
             p {
                 "Each topic needs others, works around their limits, or is weakened by them. "
                 span class="map-hint" {
-                    "The map starts with the connections between neighbors. Point at a topic, or "
+                    "The map starts with the closest connections. Point at a topic, or "
                     "Tab to it, to see all of its connections and the reason for each."
                 }
             }
@@ -107,9 +107,22 @@ fn place(number: u8) -> Point {
     (x, ROW * (row.unwrap_or(0) as f64 + 0.5))
 }
 
-/// Whether an edge stays within a band or goes to the next. Only these show until a topic is chosen.
+/// Whether an edge stays within a band or goes to the next.
 fn is_short(edge: &Edge) -> bool {
     (place(edge.from).1 - place(edge.to).1).abs() <= ROW
+}
+
+/// Whether an edge shows until a topic is chosen: the short ones do, and the shortest of a topic
+/// that has no short one.
+fn shows_at_rest(edge: &Edge) -> bool {
+    let is_lifeline =
+        |topic: u8| of(topic).all(|other| !is_short(other) && length(other) >= length(edge));
+    is_short(edge) || is_lifeline(edge.from) || is_lifeline(edge.to)
+}
+
+fn length(edge: &Edge) -> f64 {
+    let (from, to) = ends(edge);
+    libm::hypot(to.0 - from.0, to.1 - from.1)
 }
 
 fn ends(edge: &Edge) -> (Point, Point) {
@@ -122,7 +135,7 @@ fn line(edge: &Edge) -> Markup {
     let angle = libm::atan2(y2 - y1, x2 - x1).to_degrees();
     let tie = name(edge.tie);
     html! {
-        g class="map-edge" data-from=(edge.from) data-to=(edge.to) data-long[!is_short(edge)] {
+        g class="map-edge" data-from=(edge.from) data-to=(edge.to) data-long[!shows_at_rest(edge)] {
             path class="map-line" data-tie=(tie) d=(format!("M{x1:.0} {y1:.0}L{x2:.0} {y2:.0}")) {}
             path class="map-head" data-tie=(tie) d="M1 0l-12 -5v10z"
                 transform=(format!("translate({x2:.0} {y2:.0}) rotate({angle:.0})")) {}
@@ -219,8 +232,15 @@ mod tests {
     }
 
     #[test]
-    fn edges_that_show_together_never_cross() {
-        assert_eq!(crossings(MAP.iter().filter(|edge| is_short(edge))), 0);
+    fn no_topic_stands_unconnected_at_rest() {
+        for stop in PATH.iter().flat_map(|part| part.stops) {
+            assert!(of(stop.number).any(shows_at_rest), "{}", stop.title);
+        }
+    }
+
+    #[test]
+    fn edges_cross_once_at_rest_and_never_for_a_chosen_topic() {
+        assert_eq!(crossings(MAP.iter().filter(|edge| shows_at_rest(edge))), 1);
         for stop in PATH.iter().flat_map(|part| part.stops) {
             assert_eq!(crossings(of(stop.number)), 0, "{}", stop.title);
         }
