@@ -12,20 +12,25 @@ use web_sys::Element;
 use yew::prelude::*;
 
 thread_local! {
-    /// Passed from [`mount`] to the component, whose properties can only lend what they hold.
+    /// Passed from [`prepare`] to the component, whose properties can only lend what they hold.
     static PREPARED: Cell<Option<Prepared>> = const { Cell::new(None) };
 }
 
 /// Replaces the first picture in `root` with the playground.
 pub async fn mount(root: Element, props: PlaygroundProps) {
+    prepare(&props).await;
+    yew::Renderer::<Playground>::with_root_and_props(root, props).render();
+}
+
+/// Opens the run of the playground that is rendered next.
+pub async fn prepare(props: &PlaygroundProps) {
     page::next_task().await;
-    let controller = open(&props);
+    let controller = open(props);
     page::next_task().await;
     // The first picture is not that of a run which the address names.
     let body = page::all(":root:not([data-linked]) #pg-body").pop();
     let hidden_body = body.filter(|body| body.client_height() == 0);
     PREPARED.set(Some(Prepared { controller, hidden_body }));
-    yew::Renderer::<Playground>::with_root_and_props(root, props).render();
 }
 
 fn open(props: &PlaygroundProps) -> Result<Controller, String> {
@@ -40,7 +45,7 @@ pub(super) struct Prepared {
 }
 
 impl Prepared {
-    /// What [`mount`] has prepared. A playground that is rendered in another way opens its run now.
+    /// What [`prepare`] has left. A playground that is rendered in another way opens its run now.
     pub fn take(props: &PlaygroundProps) -> Self {
         PREPARED.take().unwrap_or_else(|| Prepared { controller: open(props), hidden_body: None })
     }

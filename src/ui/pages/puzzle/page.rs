@@ -8,11 +8,12 @@ use crate::lessons::puzzle::Puzzle;
 use crate::lessons::views::Views;
 use crate::topics::Topic;
 use crate::ui::browser::{assigned, memory, page, renewal};
-use crate::ui::playground::{Host, Playground, PlaygroundProps, embed};
+use crate::ui::playground::{Host, Playground, PlaygroundProps, embed, start};
 use crate::ui::widgets::markup::alert;
 use gloo::events::EventListener;
 use presenter::run::Run;
 use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -26,7 +27,12 @@ pub(super) fn mount(topic: &'static Topic) -> Result<(), String> {
         page::all("#puzzle").pop().zip(page::playground()).ok_or(page::OTHER_VERSION)?;
     let (lesson, puzzle) = page::data::<Data>()?.ok_or(page::OTHER_VERSION)?;
     let props = Props { lesson: Rc::new(lesson), puzzle: Rc::new(puzzle), topic, stage };
-    yew::Renderer::<PuzzlePage>::with_root_and_props(root, props).render();
+
+    spawn_local(async move {
+        let lesson = Rc::clone(&props.lesson);
+        start::prepare(&PlaygroundProps { lesson, views: Rc::default(), topic, host: None }).await;
+        yew::Renderer::<PuzzlePage>::with_root_and_props(root, props).render();
+    });
     Ok(())
 }
 
