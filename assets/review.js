@@ -53,7 +53,8 @@
     const progress = load(key);
     // A bet stands for the first answer, once the reader has seen how it ends.
     const placed = progress?.reached?.[bet] ? progress.bets?.[bet] : undefined;
-    if ([id, `${id}:missed`].every((name) => String(progress?.answers?.[name] ?? placed ?? right) === right)) {
+    const isOffRoute = document.getElementById(`review-${lesson}`)?.checkVisibility() === false;
+    if (isOffRoute || [id, `${id}:missed`].every((name) => String(progress?.answers?.[name] ?? placed ?? right) === right)) {
       question.remove();
       continue;
     }

@@ -1,4 +1,4 @@
-// Applies the reader's theme, text size and division of the playground before the first paint, and what the address asks for: to stand in
+// Applies the reader's theme, text size, route and division of the playground before the first paint, and what the address asks for: to stand in
 // another page (?embed), to be shown to a room (?present), or to begin with another run than the page has drawn (#s=, #a=, #v=, #tour). Keeps the
 // buttons for these working with or without the wasm module. Preloads the italic font where the first paint needs it.
 (() => {
@@ -14,7 +14,7 @@
     if (value && value !== "auto") root.dataset[name] = value;
     else delete root.dataset[name];
   };
-  for (const key of ["faultline.theme", "faultline.text"]) apply(key, remembered(key));
+  for (const key of ["faultline.theme", "faultline.text", "faultline.route"]) apply(key, remembered(key));
   if (remembered("faultline.assigned")) root.dataset.assignment = "loading";
   // How much of the lab the panel gets, in percent (assets/divider.js writes it).
   const percent = Number(remembered(`faultline.panel-width.${location.pathname}`));

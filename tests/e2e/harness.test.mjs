@@ -43,7 +43,7 @@ readerTest('the program yields as it does for a reader, and the signal comes whe
 });
 
 readerTest('axe finds one faint text among its like, in the dark only, and a button without a name', async (page) => {
-  await page.goto('sandbox/');
+  await page.goto('outages/');
   await assertAccessible(page, 'main');
   await page.locator('main a').last().evaluate((link) => link.style.setProperty('color', 'black'));
   await assert.rejects(assertAccessible(page, 'main'), /contrast, dark:\s+color-contrast/);

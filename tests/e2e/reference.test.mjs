@@ -42,7 +42,7 @@ test('no definition in the glossary leans on the sentence before it', () => {
 readerTest('the search loads at the first keystroke, and leads to sections, experiments, and questions', async (page) => {
   const loaded = [];
   page.on('request', (request) => /\/search-/.test(request.url()) && loaded.push(request.url()));
-  await page.goto('sandbox/');
+  await page.goto('glossary/');
   await opener(page).click();
   assert.deepEqual(loaded, []);
   for (const [query, address] of [
@@ -58,8 +58,8 @@ readerTest('the search loads at the first keystroke, and leads to sections, expe
   }
   assert.equal(loaded.length, 2);
   await assertAccessible(page, 'dialog');
-  await field(page).fill('<b>zzzzzz');
-  await page.getByText('No results for “<b>zzzzzz”.').waitFor();
+  await field(page).fill('<i>zzzzzz');
+  await page.getByText('No results for “<i>zzzzzz”.').waitFor();
   await page.keyboard.press('Escape');
   await opener(page).and(page.locator(':focus')).waitFor();
 
@@ -72,7 +72,7 @@ readerTest('the search loads at the first keystroke, and leads to sections, expe
 });
 
 readerTest('a search that could not be loaded says so, and tries again', { expected: [/net::ERR_FAILED at \S+\/search-/] }, async (page) => {
-  await page.goto('sandbox/');
+  await page.goto('glossary/');
   await page.route('**/search-*', (route) => route.abort());
   await opener(page).click();
   await field(page).fill('leas');
@@ -106,11 +106,11 @@ readerTest('on a phone, one tap defines a term and the next opens its lesson', S
   await page.locator('dfn:target').waitFor();
 });
 
-readerTest('the header fits 320 px with larger text, and its menu leads to the glossary', SMALL_PHONE, async (page) => {
-  await page.goto('sandbox/');
+readerTest('the header fits 320 px with larger text, and its menu leads to the review', SMALL_PHONE, async (page) => {
+  await page.goto('glossary/');
   await page.getByRole('button', { name: 'Larger text' }).tap();
   assert.equal(await page.locator('.site-head').evaluate((head) => head.scrollWidth), 320);
   await page.getByRole('button', { name: 'Menu' }).tap();
-  await page.getByRole('link', { name: 'Glossary' }).tap();
-  await page.getByRole('heading', { name: 'Glossary' }).waitFor();
+  await page.getByRole('link', { name: 'Review', exact: true }).tap();
+  await page.getByRole('heading', { name: 'Review', exact: true }).waitFor();
 });

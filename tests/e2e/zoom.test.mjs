@@ -72,7 +72,7 @@ for (const path of ['', 'sandbox/', 'sandbox/08-leader-election/', 'lessons/08-l
     const session = await page.context().newCDPSession(page);
     await session.send('Page.setFontSizes', { fontSizes: { standard: 32, fixed: 26 } });
     await page.goto(path);
-    if (path !== 'sandbox/') await page.locator('[data-live]').waitFor({ state: 'attached' });
+    await page.locator('[data-live]').waitFor({ state: 'attached' });
     assert.equal(await page.evaluate(() => getComputedStyle(document.documentElement).fontSize), '32px');
     assert.ok((await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)) <= 0);
   });

@@ -71,20 +71,21 @@ fn take(
 
 /// Runs esbuild on `source`, which is JavaScript unless the `options` say otherwise.
 pub fn minify(source: &str, options: &[&str]) -> Result<String, String> {
-    let fail = |error| format!("esbuild cannot be run: {error}. scripts/build gets it.");
-    let mut esbuild = tool("esbuild")
-        .args(["--minify", "--log-level=warning"])
-        .args(options)
-        .stdin(Stdio::piped())
-        .stdout(Stdio::piped())
-        .spawn()
-        .map_err(fail)?;
-    if let Some(mut input) = esbuild.stdin.take() {
-        input.write_all(source.as_bytes()).map_err(fail)?;
+    pipe(tool("esbuild").args(["--minify", "--log-level=warning"]).args(options), source)
+}
+
+/// What a tool prints for this input.
+pub fn pipe(tool: &mut Command, input: &str) -> Result<String, String> {
+    let name = tool.get_program().display().to_string();
+    let fail = |error| format!("{name} cannot be run: {error}. scripts/build gets the tools.");
+
+    let mut child = tool.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().map_err(fail)?;
+    if let Some(mut stdin) = child.stdin.take() {
+        stdin.write_all(input.as_bytes()).map_err(fail)?;
     }
-    let output = esbuild.wait_with_output().map_err(fail)?;
+    let output = child.wait_with_output().map_err(fail)?;
     if !output.status.success() {
-        return Err("esbuild refused a script or a style sheet: see its message above.".to_owned());
+        return Err(format!("{name} refused its input: see its message above."));
     }
     Ok(String::from_utf8_lossy(&output.stdout).into_owned())
 }

@@ -125,7 +125,7 @@ impl Content {
 
         Ok(vec![
             home::page(&self.lessons, &self.shapes, &self.puzzles, &self.outages)?,
-            sandbox::list(in_sandbox),
+            sandbox::list(in_sandbox, &self.views)?,
             puzzles::list(&self.puzzles)?,
             outages::list(&self.outages),
             self.glossary.page(),

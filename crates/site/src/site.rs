@@ -3,7 +3,9 @@
 use crate::content::Content;
 use crate::pages::page::Page;
 use crate::pages::template::Template;
-use crate::pages::{crawlers, judge_page, loading, lost, rules, search, teach, workbench};
+use crate::pages::{
+    crawlers, judge_page, loading, lost, portraits, rules, search, teach, workbench,
+};
 use crate::{bundle, splitter, variable, write};
 use faultline::lessons::path;
 use rayon::prelude::*;
@@ -43,6 +45,7 @@ impl Site {
         let template = Template::new(&index, address.as_deref(), program)?;
         let mut site = Site { repo, folder: folder.to_owned(), content, template };
         let mut pages = site.write_lessons(&site.slugs())?;
+        portraits::write(&pages, &site.repo, folder)?;
         site.write_pages(&others)?;
         pages.extend(others);
 
@@ -54,7 +57,8 @@ impl Site {
     }
 
     /// Reads the lessons that these files belong to again, and writes their pages. The search index
-    /// and the teacher's catalog stay as they are, since nearly every page names them by hash.
+    /// and the teacher's catalog stay as they are, since nearly every page names them by hash. So do
+    /// the portraits.
     pub fn update(&mut self, files: &[PathBuf]) -> Result<(), String> {
         let slugs = self.slugs();
         let changed: Vec<&str> = files.iter().filter_map(|file| owner(&slugs, file)).collect();

@@ -178,16 +178,27 @@ impl Home {
         }
     }
 
+    /// The lessons of the route that `assets/route.js` remembers, in its order.
+    fn chosen_route(&self) -> Vec<Outline> {
+        let id = find("html").and_then(|root| root.get_attribute("data-route")).unwrap_or_default();
+        let outline_of = |entry: &Element| {
+            let slug = entry.get_attribute("data-lesson")?;
+            self.outlines.iter().find(|outline| outline.slug == slug).cloned()
+        };
+        page::all(&format!("#route-{id} [data-lesson]")).iter().filter_map(outline_of).collect()
+    }
+
     /// The first button of the page: where to begin, or where to go on.
     fn show_way_on(&self, is_empty: bool, of: impl Fn(&str) -> Progress) {
         let last = memory::last();
-        let way = if is_empty && last.is_none() {
-            None
-        } else {
-            next(&self.outlines, last.as_deref(), of)
-        };
+        let route = self.chosen_route();
+        let is_on_route = next(&route, None, &of).is_some();
+        let outlines = if is_on_route { &route } else { &self.outlines };
+        let has_begun = is_on_route || !is_empty || last.is_some();
+
+        let way = next(outlines, last.as_deref(), of).filter(|_| has_begun);
         let way = way.and_then(|(lesson, experiment)| {
-            let outline = self.outlines.get(lesson)?;
+            let outline = outlines.get(lesson)?;
             Some((outline, outline.experiments.get(experiment)?))
         });
         for element in page::all("[data-way]") {

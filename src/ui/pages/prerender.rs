@@ -4,14 +4,17 @@
 use crate::lessons::LessonData;
 use crate::lessons::progress::Progress;
 use crate::lessons::views::Views;
+use crate::scenario::Scenario;
 use crate::topics::Topic;
 use crate::ui::pages::demos::{Demo, DemoProps};
 use crate::ui::pages::puzzle;
 use crate::ui::pages::puzzle::desk::Desk;
 use crate::ui::pages::start::install_drawers;
 use crate::ui::pictures::history::{self, HistoryPanel};
+use crate::ui::pictures::stage::portrait;
 use crate::ui::playground::{Playground, PlaygroundProps, card};
 use presenter::controller::Controller;
+use presenter::controller::open_run::OpenRun;
 use std::collections::BTreeMap;
 use std::future::Future;
 use std::pin::pin;
@@ -57,6 +60,15 @@ pub fn of_puzzle(data: &puzzle::page::Data, topic: &'static Topic) -> Option<(St
 /// The first picture of a demonstration; `None` if it cannot be drawn.
 pub fn of_demo(props: DemoProps) -> Option<String> {
     draw::<Demo>(props)
+}
+
+/// A run's stage alone, at a moment; `None` if it cannot be drawn.
+pub fn of_scene(scenario: &Scenario, at_us: u64, size: (f32, f32)) -> Option<String> {
+    install_drawers(scenario.topic);
+    let mut run = OpenRun::at_beginning(scenario.clone()).ok()?;
+    // At time 0, no node has started.
+    run.change(|timeline| timeline.seek_time(at_us.max(1))).ok()?;
+    of_html(portrait::view(run.handle(), size))
 }
 
 /// The first picture of the judge's page; `None` if it cannot be drawn.

@@ -155,13 +155,12 @@ impl Component for Playground {
             ctx,
             first.unwrap_or_else(|| Input::Address(page::fragment())),
         );
-        // An outage opens with the healthy system at work.
+        // An outage opens with the healthy system at work, and so does the sandbox's first page.
         let is_in_sight = hidden_body.is_none() && page::fragment().is_empty();
-        if playground
-            .controller
-            .as_ref()
-            .is_ok_and(|state| !state.beats().is_empty() && !state.is_still && is_in_sight)
-        {
+        let plays = playground.controller.as_ref().is_ok_and(|state| {
+            !state.is_still && (!state.beats().is_empty() || !page::all("[data-plays]").is_empty())
+        });
+        if plays && is_in_sight {
             Component::update(&mut playground, ctx, Input::Act(Action::Play));
         }
         playground.hidden_body =

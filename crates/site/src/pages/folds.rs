@@ -2,6 +2,7 @@
 
 use crate::html;
 use crate::pages::blocks::Text;
+use crate::pages::routes;
 use crate::pages::widgets::lesson_links;
 use faultline::lessons::path;
 use faultline::lessons::puzzle::Puzzle;
@@ -78,11 +79,14 @@ fn done(Text { lesson, lessons, .. }: &Text<'_>, shape: &Shape, puzzle: Option<&
             }
             p class="done-acts" {
                 @if let Some(stop) = next {
-                    a class="btn btn-main" href={ "./lessons/" (stop.slug) "/" } {
+                    a class="btn btn-main" href={ "./lessons/" (stop.slug) "/" }
+                        data-off-route=(routes::ids_with(&lesson.data.slug))
+                    {
                         "Next: " (stop.title)
                     }
+                    (routes::next_buttons(&lesson.data.slug))
                 } @else {
-                    a class="btn btn-main" href="./#path" { "Back to the path" }
+                    a class="btn btn-main" href="./#path" { "All lessons" }
                 }
                 a class="btn" href={ "./review/#review-" (lesson.data.slug) } { "Review" }
             }

@@ -1,18 +1,17 @@
-//! The home page: what this is, and the path. Lessons that are not written yet are shown as coming,
-//! and not linked.
+//! The home page: what this is, one way in, and the lessons.
 
 use crate::html::rendered;
 use crate::pages::SITE;
-use crate::pages::icons::{icon, rock, section};
+use crate::pages::icons::{icon, section};
 use crate::pages::page::{self, Page, Runs};
 use crate::pages::puzzles::{self, Puzzles};
-use crate::pages::{map, outages, routes};
+use crate::pages::{lesson_cards, map, outages, routes};
 use faultline::lessons::demo::{Demo, DemoPage, Setting};
-use faultline::lessons::path::{self, EPILOGUE, PATH, Part, Stop};
+use faultline::lessons::path::{self, PATH};
 use faultline::lessons::progress::Outline;
 use faultline::lessons::source::Lesson;
 use faultline::lessons::source::shape::Shape;
-use faultline::topics::{Topic, topic as topic_of};
+use faultline::topics::{Topic, topic};
 use faultline::ui::pages::demos::DemoProps;
 use faultline::ui::pages::prerender;
 use maud::{Markup, html};
@@ -30,27 +29,31 @@ const LIVE_RUN: &str = "first-election";
 const SLOWDOWN: u32 = 10;
 const UNTIL_US: u64 = 60_000_000;
 
-const HOW: [(&str, &str, &str); 4] = [
-    (
-        "crash",
-        "Break it",
-        "Click a message in flight and drop it. Draw a line and the network splits in two. Freeze a process mid-write.",
-    ),
-    ("back", "Rewind", "Go back to the moment before, do something else, and keep both futures."),
-    (
+/// The pages that are not in the header: icon, address, title, and what each is for.
+const MORE: [[&str; 4]; 4] = [
+    [
+        "command",
+        "workbench/",
+        "Build it yourself",
+        "Write an algorithm in Python, and get a run that breaks it.",
+    ],
+    [
         "check",
-        "Know why it held",
-        "Safety properties are checked at every step. Turn off one rule and see which property breaks, and how.",
-    ),
-    (
-        "share",
-        "Share it",
-        "Any run is a link. Everyone who opens it sees the same run, step for step.",
-    ),
+        "judge/",
+        "Judge your own system",
+        "Check a history from Jepsen, Maelstrom, or a CSV file.",
+    ],
+    [
+        "flag",
+        "teach/",
+        "Teach a class",
+        "Set homework with one link, and grade it in your browser.",
+    ],
+    ["search", "glossary/", "Look up a term", "Each definition, with the lesson that shows it."],
 ];
 
 /// The lessons that are on the site, by folder.
-type Written<'a> = BTreeMap<&'a str, (&'a Lesson, &'a Shape)>;
+pub type Written<'a> = BTreeMap<&'a str, (&'a Lesson, &'a Shape)>;
 
 /// The home page.
 pub fn page(
@@ -63,7 +66,7 @@ pub fn page(
         .iter()
         .filter_map(|(slug, lesson)| Some((slug.as_str(), (lesson, shapes.get(slug)?))))
         .collect();
-    let live = lessons.get(LIVE).and_then(|lesson| live(lesson, topic_of(lesson.data.number)?));
+    let live = lessons.get(LIVE).and_then(|lesson| live(lesson, topic(lesson.data.number)?));
     let runs = live.as_ref().map(|(data, _)| Runs::Demos(data.number));
     let (mut data, cluster) = live.unwrap_or_default();
     data.outlines = written.values().map(|(lesson, shape)| shape.outline(lesson)).collect();
@@ -73,16 +76,18 @@ pub fn page(
                 h1 { (HEADING) }
                 (cluster)
                 (ways_in(&written, &data.outlines, puzzles))
-                (section())
             }
-            section class="how" aria-label="How it works" {
-                @for (sign, title, text) in HOW { div { (icon(sign)) h2 { (title) } p { (text) } } }
-            }
+            (lesson_cards::section(&written))
             (routes::section(|slug| minutes(&written, slug)))
             (outages::section(outages))
-            (whole_path(&written))
             (map::section(|stop| minutes(&written, stop.slug)))
+            section class="how" aria-label="More to do" {
+                @for [sign, address, title, text] in MORE {
+                    div { (icon(sign)) h2 { a href={ "./" (address) } { (title) } } p { (text) } }
+                }
+            }
             (progress(&written))
+            (section())
         }
     };
     Ok(Page {
@@ -117,9 +122,6 @@ fn ways_in(written: &Written<'_>, outlines: &[Outline], puzzles: &Puzzles) -> Ma
                     }
                     a class="btn btn-main" data-way="on" href=(address) hidden { "Go on" }
                 }
-                a class="btn" href="#routes" { "Take a short route" } " "
-                a class="btn" href="#path" { "See the path" } " "
-                a class="btn" href="#map" { "See the map" }
             }
             p class="hero-way" data-way="start" {
                 (lessons) " lessons, " (experiments) " experiments, " (questions) " questions."
@@ -132,47 +134,6 @@ fn ways_in(written: &Written<'_>, outlines: &[Outline], puzzles: &Puzzles) -> Ma
                         "Open puzzle: " (puzzle.title)
                     }
                 }
-            }
-        }
-    }
-}
-
-fn whole_path(written: &Written<'_>) -> Markup {
-    let stops = || PATH.iter().flat_map(|part| part.stops);
-    let hours =
-        faultline::class::duration(stops().filter_map(|stop| minutes(written, stop.slug)).sum());
-    html! {
-        section class="path" id="path" {
-            h2 { "The path" }
-            p {
-                "Seven parts, best read in order: " (hours) " without the deep dives."
-                @if stops().any(|stop| !written.contains_key(stop.slug)) {
-                    " Lessons that are not there yet are marked as coming."
-                }
-                " For a short warm-up, start with "
-                a href="./fallacies/" { "the eight fallacies" } "."
-            }
-            ol class="strata" {
-                @for (number, part) in (1..).zip(PATH) {
-                    (stratum(number, &format!("Part {number}"), part, written))
-                }
-                (stratum(PATH.len(), "Epilogue", &EPILOGUE, written))
-            }
-        }
-    }
-}
-
-fn stratum(number: usize, label: &str, part: &Part, written: &Written<'_>) -> Markup {
-    html! {
-        li class="stratum" data-strat=(number) {
-            (rock(number))
-            div class="stratum-head" {
-                p class="label" { (label) }
-                h3 { (part.title) }
-                p { (part.about) }
-            }
-            ol class="topics" {
-                @for stop in part.stops { (topic(stop, written.get(stop.slug).copied())) }
             }
         }
     }
@@ -254,43 +215,4 @@ fn live(lesson: &Lesson, topic: &'static Topic) -> Option<(DemoPage, Markup)> {
         }
     };
     Some((page, place))
-}
-
-fn topic(stop: &Stop, lesson: Option<(&Lesson, &Shape)>) -> Markup {
-    let number = html! {
-        span class="topic-no num" { @if path::find(stop.slug).is_some() { (stop.number) } }
-    };
-    let Some((lesson, shape)) = lesson else {
-        return html! {
-            li class="topic" data-state="coming" {
-                (number)
-                span class="topic-body" { span class="topic-name" { (stop.title) } }
-                span class="topic-note" { "coming" }
-            }
-        };
-    };
-    let count = shape.outline(lesson).experiments.len();
-    let width = count * 10;
-    html! {
-        li class="topic" data-state="ready" data-lesson=(stop.slug) {
-            (number)
-            span class="topic-body" {
-                a class="topic-name" href={ "./lessons/" (stop.slug) "/" } { (stop.title) }
-                span class="topic-q" { (stop.question) }
-            }
-            span class="topic-note" {
-                (shape.minutes(lesson)) " min · " (count) " experiments"
-                // One pip for each experiment of the core; the page's module fills those that this
-                // browser remembers as reached.
-                svg class="topic-progress" data-lesson=(stop.slug) width=(width) height="10"
-                    viewBox={ "0 0 " (width) " 10" } role="img"
-                    aria-label={ (count) " experiments" }
-                {
-                    @for index in 0..count {
-                        path class="pip" d={ "M" (index * 10 + 4) " 1l3.5 7h-7z" } {}
-                    }
-                }
-            }
-        }
-    }
 }

@@ -5,10 +5,11 @@ use crate::html;
 use crate::pages::blocks::{LINKS_TO_LESSONS, Text};
 use crate::pages::icons::{core, icon};
 use crate::pages::page::{self, Page, Runs};
+use crate::pages::portraits::Portrait;
 use crate::pages::widgets::{
     Opening, lesson_links, playground, print_button, turn_to, turn_to_path,
 };
-use crate::pages::{evidence, folds};
+use crate::pages::{evidence, folds, routes};
 use faultline::lessons::LessonData;
 use faultline::lessons::path::{self, EPILOGUE, Stop};
 use faultline::lessons::puzzle::Puzzle;
@@ -43,6 +44,7 @@ pub fn page(
     let body = html! {
         main class="lesson" id="main" {
             article class="prose" {
+                (routes::lesson_bars(slug))
                 (head(lesson, shape))
                 @if lesson.assumes.is_empty() {
                     p class="onward" { "You can read this lesson on its own." }
@@ -52,12 +54,14 @@ pub fn page(
                 (contents(lesson, shape))
                 (folds::with_old_addresses(text, shape))
                 (turn(slug, lessons))
+                (routes::turns(slug))
             }
             (playground(&still, opening(lesson, views)))
         }
     };
     Ok(Page {
         data: Some(data),
+        portrait: Some(Portrait::of_lesson(root, lesson)?),
         runs: Some(Runs::Lesson(lesson.data.number)),
         ..Page::new(&address(lesson), &lesson.data.title, &lesson.description, body)
     })
@@ -141,7 +145,7 @@ fn turn(slug: &str, lessons: &BTreeMap<String, Lesson>) -> Markup {
         },
     };
     html! {
-        nav class="turn" aria-label="Lessons before and after" {
+        nav class="turn" aria-label="Lessons before and after" data-off-route=(routes::ids_with(slug)) {
             (side("Before", before))
             (side("Next", after))
         }

@@ -18,8 +18,8 @@ use std::path::Path;
 const WORKER: &str = include_str!("../../../../assets/service-worker.js");
 /// Its file. The name stays forever: browsers look there for a newer one.
 const FILE: &str = "service-worker.js";
-/// Files that no page loads.
-const NOT_OF_PAGES: [&str; 4] = [FILE, "robots.txt", "sitemap.xml", "icons/preview.png"];
+/// The names of files that no page loads.
+const NOT_OF_PAGES: [&str; 4] = [FILE, "robots.txt", "sitemap.xml", super::portraits::PREVIEW];
 /// The page whose own small program is kept at once, and the cluster on it not at all.
 const HOME: &str = "index.html";
 
@@ -43,7 +43,7 @@ fn read(site: &Path, folder: &str, files: &mut BTreeMap<String, Vec<u8>>) -> Res
         let path = format!("{folder}{}", entry.file_name().to_string_lossy());
         if entry.path().is_dir() {
             read(site, &format!("{path}/"), files)?;
-        } else if !NOT_OF_PAGES.contains(&path.as_str()) {
+        } else if NOT_OF_PAGES.iter().all(|name| entry.file_name() != *name) {
             let bytes = fs::read(entry.path()).map_err(|error| fail(&path, error))?;
             files.insert(path, bytes);
         }

@@ -1,6 +1,7 @@
 //! What one page puts into the template. Knows no lesson.
 
 use crate::pages::SITE;
+use crate::pages::portraits::Portrait;
 use faultline::lessons::packed::pack;
 use maud::Markup;
 use serde::Serialize;
@@ -24,6 +25,8 @@ pub struct Page {
     pub data: Option<String>,
     /// What its program runs, if it has one.
     pub runs: Option<Runs>,
+    /// Its own picture. Without one, links to it show the site's.
+    pub portrait: Option<Portrait>,
 }
 
 /// What a page's program runs, which decides the parts of it that the page names.
@@ -72,6 +75,7 @@ impl Page {
             body,
             data: None,
             runs: None,
+            portrait: None,
         }
     }
 

@@ -3,6 +3,7 @@
 use crate::html::rendered;
 use crate::pages::icons::rock;
 use crate::pages::page::{self, Page, Runs};
+use crate::pages::portraits::Portrait;
 use crate::pages::widgets::{Opening, playground, turn_to};
 use faultline::lessons::path::{self, PATH, Stop};
 use faultline::lessons::puzzle::{Kind, Listing, Puzzle};
@@ -86,6 +87,7 @@ pub fn page(lesson: &Lesson, puzzle: &Puzzle) -> Result<Page, String> {
         data: Some(
             page::data(&data).ok_or_else(|| format!("{slug}: the puzzle cannot be written."))?,
         ),
+        portrait: Some(Portrait::of_puzzle(lesson, puzzle)?),
         runs: Some(Runs::Puzzle(number)),
         ..Page::new(&address(slug), &format!("Puzzle: {}", puzzle.title), &description, body)
     })

@@ -4,6 +4,7 @@ use crate::html::{self, rendered};
 use crate::pages::blocks::{LINKS_TO_LESSONS, Quiz};
 use crate::pages::lesson::address;
 use crate::pages::page::Page;
+use crate::pages::routes;
 use crate::pages::widgets::print_button;
 use faultline::lessons::bet;
 use faultline::lessons::path::{self, Stop};
@@ -27,6 +28,7 @@ pub fn page(lessons: &BTreeMap<String, Lesson>, shapes: &BTreeMap<String, Shape>
     let body = html! {
         main class="review" id="main" {
             article class="prose" {
+                (routes::review_bars())
                 h1 { "Review" }
                 p {
                     (DESCRIPTION) " "
@@ -36,7 +38,9 @@ pub fn page(lessons: &BTreeMap<String, Lesson>, shapes: &BTreeMap<String, Shape>
                 nav class="review-index" aria-label="Lessons" {
                     ul {
                         @for (stop, ..) in with_core() {
-                            li { a href={ "#review-" (stop.slug) } { (stop.heading()) } }
+                            li data-off-route=(routes::ids_without(stop.slug)) {
+                                a href={ "#review-" (stop.slug) } { (stop.heading()) }
+                            }
                         }
                     }
                 }
@@ -57,7 +61,9 @@ pub fn page(lessons: &BTreeMap<String, Lesson>, shapes: &BTreeMap<String, Shape>
 
 fn summary(stop: &Stop, lesson: &Lesson, shape: &Shape) -> Markup {
     html! {
-        section class="review-lesson" id={ "review-" (stop.slug) } {
+        section class="review-lesson" id={ "review-" (stop.slug) }
+            data-off-route=(routes::ids_without(stop.slug))
+        {
             h2 { (link(stop, lesson)) }
             @for section in shape.closing() {
                 div { h3 { (section.title) } (away(&rendered(&section.body(lesson)), lesson)) }

@@ -1,71 +1,183 @@
-//! The home page's short routes: a few lessons for one purpose, in an order that can be read.
+//! The short routes: a few lessons for one purpose, in an order that can be read.
+//!
+//! A page has the markup of every route. `data-on-route` shows an element only while the reader is
+//! on that route, and `data-off-route` hides it then (`assets/route.js`).
 
+use crate::pages::widgets::turn_to;
 use faultline::class::duration;
-use faultline::lessons::path;
+use faultline::lessons::path::{self, Stop};
 use maud::{Markup, html};
 
-/// Who a route is for, what it gives them, and the numbers of its lessons.
-const ROUTES: [(&str, &str, &[u8]); 3] = [
-    (
-        "I run services",
-        "Choose timeouts, retry safely, and keep an overload from spreading.",
-        &[12, 13, 21, 18, 19, 9],
-    ),
-    (
-        "I build storage",
-        "Place the copies, keep them in step, and say what a read may return.",
-        &[2, 4, 5, 8, 6, 23],
-    ),
-    (
-        "I have an interview",
-        "The trade-offs that a system design question turns on.",
-        &[1, 4, 5, 8, 12, 18],
-    ),
+struct Route {
+    /// Browsers store it, and `assets/styles/routes.css` lists it.
+    id: &'static str,
+    title: &'static str,
+    about: &'static str,
+    lessons: &'static [u8],
+}
+
+static ROUTES: [Route; 3] = [
+    Route {
+        id: "services",
+        title: "I run services",
+        about: "Choose timeouts, retry safely, and keep an overload from spreading.",
+        lessons: &[12, 13, 21, 18, 19, 9],
+    },
+    Route {
+        id: "storage",
+        title: "I build storage",
+        about: "Place the copies, keep them in step, and say what a read may return.",
+        lessons: &[2, 4, 5, 8, 6, 23],
+    },
+    Route {
+        id: "interview",
+        title: "I have an interview",
+        about: "The trade-offs that a system design question turns on.",
+        lessons: &[1, 4, 5, 8, 12, 18],
+    },
 ];
+
+impl Route {
+    fn stops(&self) -> impl Iterator<Item = &'static Stop> {
+        self.lessons.iter().filter_map(|number| path::lessons().find(|stop| stop.number == *number))
+    }
+
+    fn place_of(&self, slug: &str) -> Option<usize> {
+        self.stops().position(|stop| stop.slug == slug)
+    }
+
+    /// The address and the title of the page at a place. The review follows the last lesson.
+    fn page_at(&self, place: usize) -> (String, &'static str) {
+        match self.stops().nth(place) {
+            Some(stop) => (path::address(stop.slug), stop.title),
+            None => ("review/".to_owned(), "Review your route"),
+        }
+    }
+
+    /// Names the route, says where on it the page is, and offers to leave it.
+    fn bar(&self, position: &str) -> Markup {
+        html! {
+            div class="route-bar" data-on-route=(self.id) {
+                span { a href={ "./#route-" (self.id) } { (self.title) } ": " (position) }
+                button class="link-btn" type="button" data-choose-route="" { "Leave the route" }
+            }
+        }
+    }
+}
+
+/// The routes that have a lesson, each with the lesson's place on it.
+fn through(slug: &str) -> impl Iterator<Item = (&'static Route, usize)> {
+    ROUTES.iter().filter_map(move |route| Some((route, route.place_of(slug)?)))
+}
+
+/// The ids of the routes that have a lesson.
+pub fn ids_with(slug: &str) -> String {
+    through(slug).map(|(route, _)| route.id).collect::<Vec<_>>().join(" ")
+}
+
+/// The ids of the routes that lack a lesson.
+pub fn ids_without(slug: &str) -> String {
+    let others = ROUTES.iter().filter(|route| route.place_of(slug).is_none());
+    others.map(|route| route.id).collect::<Vec<_>>().join(" ")
+}
+
+/// How far the reader is, above a lesson.
+pub fn lesson_bars(slug: &str) -> Markup {
+    html! {
+        @for route in &ROUTES {
+            @if let Some(place) = route.place_of(slug) {
+                (route.bar(&format!("lesson {} of {}", place + 1, route.lessons.len())))
+            } @else {
+                (route.bar("this lesson is a detour"))
+            }
+        }
+    }
+}
+
+/// Says above the review that it has the route's lessons alone.
+pub fn review_bars() -> Markup {
+    html! {
+        @for route in &ROUTES { (route.bar(&format!("only its {} lessons", route.lessons.len()))) }
+    }
+}
+
+/// The main button at the end of a lesson's core.
+pub fn next_buttons(slug: &str) -> Markup {
+    html! {
+        @for (route, place) in through(slug) {
+            @let (address, title) = route.page_at(place + 1);
+            a class="btn btn-main" data-on-route=(route.id) href={ "./" (address) } {
+                "Next: " (title)
+                @if place + 1 < route.lessons.len() {
+                    " (" (place + 2) " of " (route.lessons.len()) ")"
+                }
+            }
+        }
+    }
+}
+
+/// The way back and on, at the foot of a lesson.
+pub fn turns(slug: &str) -> Markup {
+    html! {
+        @for (route, place) in through(slug) {
+            nav class="turn" data-on-route=(route.id) aria-label="Before and after on your route" {
+                @if let Some((address, title)) = place.checked_sub(1).map(|at| route.page_at(at)) {
+                    (turn_to(&address, "Before", title))
+                } @else {
+                    (turn_to("#routes", "Your route", route.title))
+                }
+                @let (address, title) = route.page_at(place + 1);
+                (turn_to(&address, "Next", title))
+            }
+        }
+    }
+}
+
+/// A link that starts each route, for the end of a sentence.
+pub fn links() -> Markup {
+    html! {
+        @for (index, route) in ROUTES.iter().enumerate() {
+            @if index > 0 { " · " }
+            a href={ "./" (route.page_at(0).0) } data-choose-route=(route.id) { (route.title) }
+        }
+    }
+}
 
 /// The section of the home page. `minutes` gives those of a lesson's core, if it is on the site.
 pub fn section(minutes: impl Fn(&str) -> Option<u32>) -> Markup {
     html! {
         section class="path routes" id="routes" {
             h2 { "Three short routes" }
-            p {
-                "If you have an evening, take one of these. The "
-                a href="./review/" { "review page" } " has every lesson’s conclusions."
-            }
-            ul {
-                @for (title, about, numbers) in ROUTES { (route(title, about, numbers, &minutes)) }
-            }
+            p { "On a route, each lesson leads to the next, and the last to a review of all six." }
+            ul { @for route in &ROUTES { (card(route, &minutes)) } }
         }
     }
 }
 
-/// A route, unless none of its lessons is on the site.
-fn route(
-    title: &str,
-    about: &str,
-    numbers: &[u8],
-    minutes: impl Fn(&str) -> Option<u32>,
-) -> Markup {
-    let stops: Vec<_> = numbers
-        .iter()
-        .filter_map(|number| path::lessons().find(|stop| stop.number == *number))
-        .filter_map(|stop| Some((stop, minutes(stop.slug)?)))
-        .collect();
+fn card(route: &Route, minutes: impl Fn(&str) -> Option<u32>) -> Markup {
+    let stops: Vec<_> =
+        route.stops().filter_map(|stop| Some((stop, minutes(stop.slug)?))).collect();
     let total: u32 = stops.iter().map(|(_, minutes)| minutes).sum();
+
     html! {
-        @if total > 0 {
-            li {
-                h3 { (title) }
-                p { (about) }
-                ol {
-                    @for (stop, minutes) in stops {
-                        li data-lesson=(stop.slug) {
-                            a href={ "./lessons/" (stop.slug) "/" } { (stop.title) }
-                            span class="topic-note" { (minutes) " min" }
+        li id={ "route-" (route.id) } {
+            h3 { (route.title) }
+            p { (route.about) }
+            ol {
+                @for (stop, minutes) in stops {
+                    li data-lesson=(stop.slug) {
+                        a href={ "./" (path::address(stop.slug)) } data-choose-route=(route.id) {
+                            (stop.title)
                         }
+                        span class="topic-note" { (minutes) " min" }
                     }
                 }
-                p class="route-total" { (duration(total)) }
+            }
+            p class="route-total" {
+                a class="btn" href={ "./" (route.page_at(0).0) } data-choose-route=(route.id)
+                    data-off-route=(route.id) { "Take this route" }
+                span data-on-route=(route.id) { "You are on this route." }
+                span { (duration(total)) }
             }
         }
     }

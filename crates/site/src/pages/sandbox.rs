@@ -13,22 +13,41 @@ use faultline::lessons::{LessonData, outage};
 use faultline::sim::capital;
 use faultline::topics::{Entry, topic};
 use maud::{Markup, html};
+use std::collections::BTreeMap;
 
 const ABOUT: &str = "Any algorithm from the lessons, on any number of nodes it supports, with any faults, and no lesson around it.";
 
-/// The list of all algorithms.
-pub fn list<'a>(lessons: impl Iterator<Item = &'a Lesson>) -> Page {
+/// The lesson whose algorithms play above the list.
+const FIRST: &str = "08-leader-election";
+
+/// A cluster to play with, and the list of all algorithms. `views` are those of each lesson.
+pub fn list<'a>(
+    lessons: impl Iterator<Item = &'a Lesson> + Clone,
+    views: &BTreeMap<String, Views>,
+) -> Result<Page, String> {
+    // A draft may not have it.
+    let first = lessons.clone().find(|lesson| lesson.data.slug == FIRST).zip(views.get(FIRST));
+    let (cluster, data) = first.map(|(lesson, views)| lab(lesson, views)).transpose()?.unzip();
+    let runs = first.map(|(lesson, _)| Runs::Sandbox(lesson.data.number));
+
     let body = html! {
-        main class="path sandbox-list" id="main" {
-            h1 { "Sandbox" }
-            p {
-                (ABOUT) " Choose one. Its rules, its network and its cluster are under Settings; "
-                "any run can be shared as a link."
+        main class="sandbox" id="main" data-plays {
+            header class="sandbox-head" {
+                h1 { "Sandbox" }
+                p { a href="#algorithms" { "Choose another algorithm" } }
             }
-            ol class="strata" { @for lesson in lessons { (stratum(lesson)) } }
+            (cluster.unwrap_or_default())
+            section class="path sandbox-list" id="algorithms" {
+                h2 { "All algorithms" }
+                p {
+                    (ABOUT) " Its rules, its network and its cluster are under Settings; "
+                    "any run can be shared as a link."
+                }
+                ol class="strata" { @for lesson in lessons { (stratum(lesson)) } }
+            }
         }
     };
-    Page::new("sandbox/", "Sandbox", ABOUT, body)
+    Ok(Page { data, runs, ..Page::new("sandbox/", "Sandbox", ABOUT, body) })
 }
 
 /// The algorithms of one lesson.
@@ -41,7 +60,7 @@ fn stratum(lesson: &Lesson) -> Markup {
             (rock(part))
             div class="stratum-head" {
                 p class="label" { (label) }
-                h2 { (lesson.data.title) }
+                h3 { (lesson.data.title) }
                 p { a href=(address) { "Read " (read) } }
             }
             ul class="algorithms" { @for entry in algorithms(lesson) { (item(slug, entry)) } }
@@ -88,9 +107,8 @@ fn item(slug: &str, entry: &Entry) -> Markup {
     }
 }
 
-/// The page on which the algorithms of a lesson run by themselves.
-pub fn page(lesson: &Lesson, views: &Views) -> Result<Page, String> {
-    let (_, read, address) = text(lesson);
+/// A playground with a lesson's algorithms, and the data for its program.
+fn lab(lesson: &Lesson, views: &Views) -> Result<(Markup, String), String> {
     let LessonData { number, slug, title, captions, .. } = &lesson.data;
     let data = LessonData {
         number: *number,
@@ -103,6 +121,14 @@ pub fn page(lesson: &Lesson, views: &Views) -> Result<Page, String> {
     let still = first_picture(&data, &views)?;
     let data = page::data(&(&data, views))
         .ok_or_else(|| format!("{slug}: the sandbox's data cannot be written."))?;
+    Ok((playground(&still, Opening::Lab), data))
+}
+
+/// The page on which the algorithms of a lesson run by themselves.
+pub fn page(lesson: &Lesson, views: &Views) -> Result<Page, String> {
+    let (_, read, address) = text(lesson);
+    let LessonData { number, slug, title, .. } = &lesson.data;
+    let (cluster, data) = lab(lesson, views)?;
     let description = format!(
         "The algorithms of {read} \u{201c}{title}\u{201d} on a cluster of your own making, with no lesson around them."
     );
@@ -111,11 +137,11 @@ pub fn page(lesson: &Lesson, views: &Views) -> Result<Page, String> {
             header class="sandbox-head" {
                 h1 { (title) }
                 p {
-                    a href="./sandbox/" { "All algorithms" } " "
+                    a href="./sandbox/#algorithms" { "All algorithms" } " "
                     a href=(address) { (capital(read)) }
                 }
             }
-            (playground(&still, Opening::Lab))
+            (cluster)
         }
     };
     Ok(Page {

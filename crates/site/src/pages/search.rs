@@ -5,6 +5,8 @@ use crate::bundle::{minify, named};
 use crate::html;
 use crate::pages::glossary::Glossary;
 use crate::pages::lesson::address;
+use crate::pages::listing::Listing;
+use crate::pages::{outages, puzzles, review, teach};
 use faultline::lessons::outage;
 use faultline::lessons::source::{Block, Lesson};
 use faultline::workbench::{TASKS, link};
@@ -13,7 +15,7 @@ use serde::Serialize;
 use std::path::Path;
 
 /// One possible result.
-#[derive(Serialize)]
+#[derive(Default, Serialize)]
 struct Record<'a> {
     kind: &'static str,
     lesson: &'a str,
@@ -24,7 +26,36 @@ struct Record<'a> {
     /// Outcomes and answers: searched, but never quoted in a result.
     #[serde(skip_serializing_if = "String::is_empty")]
     spoiler: String,
+    /// The symptoms, products, and everyday words of a record that stands for a whole page.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    answers: Option<String>,
 }
+
+/// The pages that are no lesson: title, address, description, and what each answers.
+const PAGES: [[&str; 4]; 7] = [
+    ["Review", "review/", review::DESCRIPTION, "cheat sheet, summary, revise"],
+    ["Puzzles", puzzles::FOLDER, puzzles::DESCRIPTION, "practice, exercises, games"],
+    ["Outages", outage::FOLDER, outages::DESCRIPTION, "real incidents, postmortems, case studies"],
+    ["For teachers", teach::FOLDER, teach::DESCRIPTION, "teach a class, homework, grade students"],
+    [
+        "Short routes",
+        "#routes",
+        "Six lessons for an interview, for running services, or for building storage.",
+        "prepare for a system design interview",
+    ],
+    [
+        "Workbench",
+        "workbench/",
+        "Write an algorithm in Python, and get a run that breaks it.",
+        "implement, code, program my own algorithm",
+    ],
+    [
+        "The judge",
+        "judge/",
+        "Check a history of your own system against consistency models.",
+        "Jepsen, Knossos, Elle, Porcupine, Maelstrom, checker",
+    ],
+];
 
 /// Writes both files into `site`. Returns them with the names that `assets/search.js` asks for.
 pub fn write<'a>(
@@ -41,63 +72,45 @@ pub fn write<'a>(
             title: term.name.clone(),
             address: format!("{}#{id}", place.address),
             text: term.means.clone(),
-            spoiler: String::new(),
+            ..Record::default()
         })
     });
-    let review = Record {
+    let pages = PAGES.map(|[title, address, text, answers]| Record {
         kind: "Page",
         lesson: "All lessons",
-        title: "Review".to_owned(),
-        address: "review/".to_owned(),
-        text: crate::pages::review::DESCRIPTION.to_owned(),
-        spoiler: String::new(),
-    };
-    let puzzles = Record {
-        title: "Puzzles".to_owned(),
-        address: crate::pages::puzzles::FOLDER.to_owned(),
-        text: crate::pages::puzzles::DESCRIPTION.to_owned(),
-        spoiler: String::new(),
-        ..review
-    };
-    let outages = Record {
-        title: "Outages".to_owned(),
-        address: outage::FOLDER.to_owned(),
-        text: crate::pages::outages::DESCRIPTION.to_owned(),
-        spoiler: String::new(),
-        ..review
-    };
-    let teach = Record {
-        title: "For teachers".to_owned(),
-        address: crate::pages::teach::FOLDER.to_owned(),
-        text: crate::pages::teach::DESCRIPTION.to_owned(),
-        spoiler: String::new(),
-        ..review
-    };
+        title: title.to_owned(),
+        address: address.to_owned(),
+        text: text.to_owned(),
+        answers: Some(answers.to_owned()),
+        ..Record::default()
+    });
     let tasks = TASKS.iter().map(|task| Record {
         kind: "Task",
         lesson: "Workbench",
         title: format!("Build it: {}", task.title),
         address: link::page(task),
         text: "Write it in Python, and get a run that breaks it.".to_owned(),
-        spoiler: String::new(),
+        ..Record::default()
     });
-    let all: Vec<Record<'_>> = lessons
-        .flat_map(records)
-        .chain(terms)
-        .chain([review, puzzles, outages, teach])
-        .chain(tasks)
-        .collect();
+
+    let mut all = Vec::new();
+    for lesson in lessons {
+        let listing = Listing::read(&repository.join("lessons"), &lesson.data.slug)?;
+        all.extend(records(lesson, listing));
+    }
+    all.extend(terms.chain(pages).chain(tasks));
+
     let json = serde_json::to_vec(&all)
         .map_err(|error| format!("The search records cannot be written: {error}"))?;
-    let script = crate::read(&repository.join("assets/search-index.js"))?;
-    let script = minify(&script, &["--bundle", "--format=esm"])?;
+    let entry = repository.join("assets/search-index.js").display().to_string();
+    let script = minify("", &[&entry, "--bundle", "--format=esm"])?;
     Ok([
         ("search", named("search", ".js", script.as_bytes(), site)?),
         ("records", named("search", ".json", &json, site)?),
     ])
 }
 
-fn records(lesson: &Lesson) -> Vec<Record<'_>> {
+fn records(lesson: &Lesson, listing: Listing) -> Vec<Record<'_>> {
     let data = &lesson.data;
     let record = |kind, title: &str, anchor: &str, text: &str, spoiler: &str| Record {
         kind,
@@ -106,6 +119,7 @@ fn records(lesson: &Lesson) -> Vec<Record<'_>> {
         address: address(lesson) + anchor,
         text: html::text(text),
         spoiler: html::text(spoiler),
+        answers: None,
     };
     let (mut all, mut prose) = (Vec::new(), String::new());
     for block in &lesson.blocks {
@@ -148,6 +162,7 @@ fn records(lesson: &Lesson) -> Vec<Record<'_>> {
     let mut sections = prose.split("<h2 id=\"");
     let mut opening = record("Lesson", &data.title, "", sections.next().unwrap_or_default(), "");
     opening.text.insert_str(0, &format!("{}\n", lesson.description));
+    opening.answers = Some(listing.phrases());
     if let Some(outage) = outage::find(&data.slug) {
         opening.kind = "Outage";
         opening.text.push_str(&format!("\n{}.", outage.stop.question));

@@ -3,7 +3,7 @@
 use crate::bundle::named;
 use crate::html::{self, ANY};
 use crate::pages::page::{Page, Runs};
-use crate::pages::{SITE, loading};
+use crate::pages::{SITE, loading, portraits};
 use crate::splitter::Program;
 use maud::{Markup, html};
 use std::path::Path;
@@ -20,7 +20,7 @@ const TOKENS: [&str; 6] = [TITLE, META, CSP, BODY, DATA, BODY_TAG];
 /// A page in a sandboxed frame can start a worker only from a blob.
 const POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; font-src 'self'; img-src 'self' data:; \
                       connect-src 'self'; worker-src 'self' blob:; manifest-src 'self'; base-uri 'none'; form-action 'none'";
-/// The picture of previews, relative to the site's root.
+/// The preview of a page without a portrait, relative to the site's root.
 const PREVIEW: &str = "icons/preview.png";
 
 /// The addresses of the pages that show what this browser remembers.
@@ -94,12 +94,18 @@ impl Template {
         let is_article =
             matches!(page.runs, Some(Runs::Lesson(_) | Runs::Sandbox(_) | Runs::Demos(_)));
         let kind = if is_article { "article" } else { "website" };
+        let preview = match page.portrait {
+            Some(_) => [page.address(), portraits::PREVIEW].concat(),
+            None => PREVIEW.to_owned(),
+        };
+        let root = self.site.clone().unwrap_or_else(|| page.to_root(None));
         html! {
             meta name="description" content=(page.description);
             meta property="og:title" content=(page.title);
             meta property="og:description" content=(page.description);
             meta property="og:type" content=(kind);
             meta property="og:site_name" content=(SITE);
+            meta property="og:image" content={ (root) (preview) };
             meta name="twitter:card" content="summary_large_image";
             @if !page.indexed {
                 meta name="robots" content="noindex";
@@ -107,7 +113,6 @@ impl Template {
                 // These must be whole addresses, so they are left out where the site's is not known.
                 link rel="canonical" href={ (site) (page.address()) };
                 meta property="og:url" content={ (site) (page.address()) };
-                meta property="og:image" content={ (site) (PREVIEW) };
             }
         }
     }

@@ -60,7 +60,7 @@ pub fn turn_to(address: &str, label: &str, title: &str) -> Markup {
 
 /// The side of the way on that has no lesson.
 pub fn turn_to_path() -> Markup {
-    turn_to("#path", "All lessons", "The path")
+    turn_to("#path", "Home", "All lessons")
 }
 
 /// A button for `assets/print.js`, which prints `with` or `without` answers.

@@ -24,6 +24,8 @@ mod narrow;
 pub mod node;
 mod pointing;
 pub mod popover;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod portrait;
 mod tag;
 mod thing;
 pub mod tools;

@@ -6,6 +6,7 @@ use crate::pages::blocks::{LINKS_TO_LESSONS, Text};
 use crate::pages::icons::icon;
 use crate::pages::lesson::{address, first_picture};
 use crate::pages::page::{self, Page, Runs};
+use crate::pages::portraits::Portrait;
 use crate::pages::widgets::{Opening, playground, turn_to};
 use crate::pages::{evidence, folds, workbench};
 use faultline::lessons::outage::{FOLDER, PLAY};
@@ -46,6 +47,7 @@ pub fn page(root: &Path, read: &Read, lessons: &BTreeMap<String, Lesson>) -> Res
     };
     Ok(Page {
         data: Some(data),
+        portrait: Some(Portrait::of_lesson(root, lesson)?),
         runs: Some(Runs::Lesson(lesson.data.number)),
         ..Page::new(&address(lesson), &lesson.data.title, &lesson.description, body)
     })

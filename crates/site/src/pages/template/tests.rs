@@ -64,7 +64,7 @@ fn pages_saying(words: &str) -> Vec<Page> {
         lesson::page(root, lesson, &shapes[LESSON], &views, Some(&puzzle), &lessons).unwrap(),
         fallacies::page(root, lesson, &lessons).unwrap(),
         sandbox::page(lesson, &views).unwrap(),
-        sandbox::list(lessons.values()),
+        sandbox::list(lessons.values(), &BTreeMap::new()).unwrap(),
         review::page(&lessons, &shapes),
         puzzles::page(lesson, &puzzle).unwrap(),
         glossary.page(),

@@ -1,0 +1,93 @@
+// The ways into the site: the header, the lessons' pictures, a route, a question, and a link's preview.
+import { LAPTOP, assertAccessible, eventually, eventuallyIs, readerTest } from './harness.mjs';
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { test } from 'node:test';
+import { DIST, pages } from '../../scripts/dist.mjs';
+import { leaders, live } from './lesson.mjs';
+
+const routeBar = (page) => page.locator('.route-bar:visible');
+const next = (page) => page.locator('.done').getByRole('link', { name: /^Next/ });
+
+readerTest('the home page has one main button, and its pictured lessons begin on the first screen', { viewport: LAPTOP }, async (page) => {
+  await page.goto('');
+  const entries = await page.locator('.site-nav a').allTextContents();
+  assert.ok(entries.length <= 5 && entries[0] === 'Lessons', entries.join());
+  assert.equal(await page.locator('.hero-acts a:visible').count(), 1);
+  assert.ok((await page.locator('#path h2').boundingBox()).y < LAPTOP.height);
+
+  const pictures = await page.locator('.topic img').all();
+  assert.ok(pictures.length >= 21);
+  for (const picture of pictures) {
+    await picture.scrollIntoViewIfNeeded();
+    await eventually('the picture is drawn', () => picture.evaluate((image) => image.naturalWidth > 0));
+  }
+});
+
+readerTest('a chosen route leads through its lessons to their review, until it is left', async (page) => {
+  await page.goto('');
+  await page.locator('#route-interview').getByRole('link', { name: 'Take this route' }).click();
+  for (const [place, number] of ['01', '04', '05', '08', '12', '18'].entries()) {
+    await page.waitForURL(new RegExp(`lessons/${number}-`));
+    assert.match(await routeBar(page).textContent(), new RegExp(`lesson ${place + 1} of 6`));
+    assert.equal(await page.locator('.turn:visible a').last().getAttribute('href'), await next(page).getAttribute('href'));
+    await next(page).click();
+  }
+  await page.waitForURL(/review/);
+  assert.equal(await page.locator('.review-lesson:visible').count(), 6);
+  await assertAccessible(page, '.route-bar');
+
+  await page.getByRole('button', { name: 'Leave the route' }).click();
+  assert.ok((await page.locator('.review-lesson:visible').count()) >= 21);
+  await page.goto('lessons/01-cap-theorem/');
+  assert.equal(await routeBar(page).count(), 0);
+  assert.match(await next(page).getAttribute('href'), /lessons\/02-/);
+});
+
+readerTest('the main button of the home page follows the route', async (page) => {
+  await page.goto('');
+  await page.locator('#path').getByRole('link', { name: 'I run services' }).click();
+  await page.waitForURL(/lessons\/12-/);
+  await page.goto('');
+  await eventuallyIs('the way on', () => page.locator('.hero-acts a:visible').getAttribute('href'), /lessons\/12-/);
+});
+
+readerTest('the search takes questions, and says where the site has nothing', async (page) => {
+  await page.goto('glossary/');
+  await page.keyboard.press('Control+k');
+  const dialog = page.getByRole('dialog');
+  for (const [question, address] of [
+    ['Design a rate limiter', '/18-'],
+    ['how to avoid double payment', '/12-'],
+    ['how do I shard a database', '/05-'],
+    ['What happens when the leader fails?', '/08-'],
+    ['interview', '#routes'],
+  ]) {
+    await dialog.getByRole('searchbox').fill(question);
+    await dialog.locator(`li:nth-child(-n+3) a[href*="${address}"]`).first().waitFor();
+  }
+  await dialog.getByRole('searchbox').fill('how to center a div in css');
+  await dialog.getByText('Nothing here seems to be about').waitFor();
+});
+
+readerTest('the sandbox opens on a cluster that plays', async (page) => {
+  await page.goto('sandbox/');
+  await live(page);
+  await leaders(page).waitFor();
+});
+
+test('each lesson, puzzle, and outage has a preview of its own', () => {
+  const pictured = pages().filter((page) => /^(lessons|puzzles|outages)\/.+\//.test(page));
+  const previews = pictured.map((page) => {
+    const file = `${dirname(page)}/preview.png`;
+    assert.match(readFileSync(join(DIST, page), 'utf8'), new RegExp(`"og:image" content="[^"]*${file}"`));
+
+    const png = readFileSync(join(DIST, file));
+    assert.deepEqual([png.readUInt32BE(16), png.readUInt32BE(20)], [1200, 630], file);
+    return png.toString('base64');
+  });
+  assert.ok(pictured.length > 21);
+  assert.equal(new Set(previews).size, pictured.length);
+});
