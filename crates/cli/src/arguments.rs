@@ -190,7 +190,7 @@ pub struct Reading {
     /// give the same verdict]
     #[arg(long, value_name = "BY", value_parser = declared("order", |options| options.order))]
     order: Option<Order>,
-    /// A column or field that holds no keys, values, or outcomes
+    /// Columns or fields that hold no keys, values, or outcomes, separated by commas
     #[arg(long, value_name = "NAME")]
     ignore_column: Vec<String>,
     /// What a bank's balances add up to [default: what the reads agree on]

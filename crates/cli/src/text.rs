@@ -56,6 +56,7 @@ impl<'a> Text<'a> {
     fn explain(&mut self, promise: Promise, verdict: &Verdict) {
         let violation = match verdict {
             Verdict::Violated(violation) | Verdict::NotYet(violation) => violation,
+            Verdict::Undecided(says) if self.reading.parsed.notes.contains(says) => return,
             Verdict::Undecided(says) => return self.output.line(&format!("  {says}")),
             Verdict::Satisfied(witness) if matches!(promise, Promise::Workload(_)) => {
                 return self.output.line(&format!("  {}", witness.says));
@@ -159,6 +160,11 @@ impl Printer for Text<'_> {
             self.remedies(required)
                 .iter()
                 .for_each(|says| self.output.line(&format!("note: {says}")));
+        }
+        let doubt = self.reading.terms.doubt.as_ref();
+        let is_withheld = doubt.is_some_and(|says| self.reading.parsed.notes.contains(says));
+        if status == Status::Undecided && is_withheld {
+            self.output.line("No model can pass until the notes above are settled.");
         }
         match link {
             Some(Ok(address)) => self.output.line(&format!("link: {address}")),

@@ -406,3 +406,10 @@ fn the_models_that_do_not_set_the_status_share_one_limit_of_steps() {
         assert!(says.lines().next().unwrap().ends_with("--all searches longer."), "{says}");
     }
 }
+
+#[test]
+fn a_note_that_withholds_every_pass_is_said_once() {
+    let ran = judge("", FAILED);
+    assert_eq!(ran.status, 3);
+    assert_eq!(ran.stdout.matches("No operation succeeded").count(), 1, "{}", ran.stdout);
+}

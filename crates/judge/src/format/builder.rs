@@ -2,6 +2,7 @@
 
 use super::context::Context;
 use super::reading::ORDER_OPEN;
+use super::success::is_refusal;
 use super::{BYTES_MAX, Format, Options, ParseError, Parsed, Reading, Terms, edn, expected};
 use crate::interner::Interner;
 use crate::workloads::Workload;
@@ -143,6 +144,12 @@ impl Builder<'_> {
         get(self.chosen).or_else(|| get(&self.declared))
     }
 
+    /// The columns and fields that an option says do not matter. One option may list several.
+    pub fn dismissed_columns(&self) -> impl Iterator<Item = &str> {
+        let lists = self.chosen.ignored_columns.iter().chain(&self.declared.ignored_columns);
+        lists.flat_map(|list| list.split(',').map(str::trim).chain([list.as_str()]))
+    }
+
     /// The workload, if an option or the operations name one.
     pub fn workload(&self) -> Option<Workload> {
         let workload = self.option(|options| options.workload).or(self.implied_workload)?;
@@ -201,6 +208,14 @@ impl Builder<'_> {
                 self.raise_doubt(format!(
                     "A delete writes nil, so its value {} was ignored. Leave the value out, or \
                      use remove for an element of a set.",
+                    value.brief()
+                ));
+            }
+            let is_lock = matches!(verb, "acquire" | "lock" | "release" | "unlock");
+            if is_lock && is_ok && is_refusal(&value) && self.doubt.is_none() {
+                self.raise_doubt(format!(
+                    "One {verb} counts as a success, but it answered {}. If it had no effect, \
+                     make its outcome “fail”.",
                     value.brief()
                 ));
             }
@@ -382,6 +397,10 @@ pub fn action(verb: &str, value: Value, is_ok: bool) -> Result<Action, String> {
         verb if is_delete(verb) => Action::Write(Value::Nil),
         "cas" => match value.elements() {
             [old, new] => Action::Cas(old.clone(), new.clone()),
+            [_, _, _] => {
+                let forms = "[old new], or [key [old new]] if every operation's value has a key";
+                return Err(expected(forms, &value.brief()));
+            }
             _ => return Err(expected("an old and a new value such as [1 2]", &value.brief())),
         },
         "add" | "broadcast" => Action::Add(value),

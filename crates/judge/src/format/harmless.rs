@@ -25,7 +25,7 @@ pub fn is_harmless(name: &str) -> bool {
 }
 
 /// The runs of letters, split again where a capital follows a small letter.
-fn words(mut rest: &str) -> impl Iterator<Item = &str> {
+pub fn words(mut rest: &str) -> impl Iterator<Item = &str> {
     std::iter::from_fn(move || {
         rest = rest.trim_start_matches(|c: char| !c.is_alphabetic());
         let mut follows_small = false;

@@ -18,6 +18,7 @@ pub mod lines;
 mod options;
 mod orders;
 mod reading;
+mod success;
 
 use crate::History;
 use builder::Builder;

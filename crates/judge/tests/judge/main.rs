@@ -3,6 +3,7 @@
 #![cfg(test)]
 
 mod brute_force;
+mod completions;
 mod consistency;
 mod formats;
 mod generate;

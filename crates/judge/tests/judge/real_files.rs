@@ -27,7 +27,7 @@ pub fn says(text: &str, words: &str) -> bool {
 }
 
 /// Events in EDN from `process type function value`, separated by semicolons.
-fn events(text: &str) -> String {
+pub fn events(text: &str) -> String {
     let event = |event: &str| {
         let [process, kind, f, value] = event.trim().splitn(4, ' ').collect::<Vec<_>>()[..] else {
             panic!("{event}")

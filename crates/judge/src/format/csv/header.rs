@@ -1,9 +1,11 @@
 //! Finds a table's header row, its delimiter, and what each column holds.
 
 use super::{cell, for_each_row};
+use crate::Outcome;
 use crate::format::builder::Builder;
 use crate::format::expected;
 use crate::format::harmless::is_harmless;
+use crate::format::success::reports_error;
 use csv::StringRecord;
 
 /// Each column's name, and then its other usual names, without case, spaces, or punctuation.
@@ -96,6 +98,27 @@ fn mentions_columns(line: &str) -> bool {
     COLUMNS.iter().filter(is_mentioned).count() >= NAMED_COLUMNS_MIN
 }
 
+/// What a column holds. Each gives more reason to doubt a pass than the one before.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Content {
+    Empty,
+    OnlyOnFailures,
+    Filled,
+    ErrorOnSuccess,
+}
+
+impl Content {
+    /// What one cell shows of its column, in a row that states this outcome.
+    pub fn of(column: &str, text: &str, outcome: Option<Outcome>) -> Self {
+        match outcome {
+            _ if text.is_empty() => Content::Empty,
+            Some(Outcome::Failed(_)) => Content::OnlyOnFailures,
+            Some(Outcome::Ok(_)) if reports_error(column, text) => Content::ErrorOnSuccess,
+            _ => Content::Filled,
+        }
+    }
+}
+
 impl Header {
     fn of(line: &str) -> Option<Self> {
         let is_comment = line.starts_with("# ") || line.starts_with("; ");
@@ -168,37 +191,55 @@ impl Header {
 
     /// Names the columns that are not read, and withholds the pass unless all are known to be harmless.
     /// While the table has no keys or no outcomes, even `id` or `error` may hold those.
-    pub fn note_ignored(&self, builder: &mut Builder<'_>, is_filled: &[bool]) {
-        let is_dismissed = |name: &str| {
-            let mut dismissed =
-                builder.chosen.ignored_columns.iter().chain(&builder.declared.ignored_columns);
-            dismissed.any(|other| simplified(other) == simplified(name))
+    pub fn note_ignored(&self, builder: &mut Builder<'_>, contents: &[Content]) {
+        let names_with = |least: Content| -> Vec<String> {
+            let is_dismissed = |name: &str| {
+                builder.dismissed_columns().any(|other| simplified(other) == simplified(name))
+            };
+            (0..self.names.len())
+                .filter(|index| {
+                    contents[*index] >= least && !self.positions.contains(&Some(*index))
+                })
+                .filter_map(|index| self.ignored_name(index))
+                .filter(|name| !is_dismissed(name))
+                .collect()
         };
-        let ignored: Vec<String> = (0..self.names.len())
-            .filter(|index| is_filled[*index] && !self.positions.contains(&Some(*index)))
-            .filter_map(|index| self.ignored_name(index))
-            .filter(|name| !is_dismissed(name))
-            .collect();
-        let Some(first) = ignored.first() else { return };
+        let ignored = names_with(Content::OnlyOnFailures);
+        let doubtful = names_with(Content::Filled);
+        let errors = names_with(Content::ErrorOnSuccess);
+        if ignored.is_empty() {
+            return;
+        }
+
         let says = format!("Columns ignored: “{}”.", ignored.join("”, “"));
+        let remedy = format!(
+            "If not, add the first line “# ignore column: {}” (--ignore-column).",
+            doubtful.join(", ")
+        );
         let is_known =
             |name: &str| is_harmless(name) || LOG_TIMES.contains(&simplified(name).as_str());
-        if let Some(name) = ignored.iter().find(|name| !is_known(name)) {
+        if let Some(name) = doubtful.iter().find(|name| !is_known(name)) {
             return builder.raise_doubt(format!(
                 "{says} If “{name}” holds keys, values, or outcomes, move them to the column “key”, \
-                 “value”, or “outcome”. If not, add the first line “# ignore column: {name}” \
-                 (--ignore-column)."
+                 “value”, or “outcome”. {remedy}"
             ));
         }
+        if let Some(name) = errors.first() {
+            return builder.raise_doubt(format!(
+                "{says} A row's outcome is ok, but it has an error in “{name}”. If that operation \
+                 may have failed, make its outcome fail or info. {remedy}"
+            ));
+        }
+
         let absent = match self.positions {
+            _ if doubtful.is_empty() => return builder.notes.push(says),
             [_, _, None, .., None] => "“key” or “outcome”",
             [_, _, None, ..] => "“key”",
             [.., None] => "“outcome”",
             _ => return builder.notes.push(says),
         };
         builder.raise_doubt(format!(
-            "{says} The table has no column {absent}. If it is among these, rename it. If not, add \
-             the first line “# ignore column: {first}” (--ignore-column)."
+            "{says} The table has no column {absent}. If it is among these, rename it. {remedy}"
         ));
     }
 }

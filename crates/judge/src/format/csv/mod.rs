@@ -13,7 +13,7 @@ use super::builder::{self, Builder, DEFAULT_KEY};
 use super::{Ties, edn, expected, jepsen_writer};
 use crate::{History, Operation, Outcome, OwnOrder, Value};
 use csv::StringRecord;
-use header::{COLUMNS, Header};
+use header::{COLUMNS, Content, Header};
 use std::collections::BTreeMap;
 use ties::{Keep, Resolved};
 use times::Clock;
@@ -22,7 +22,7 @@ pub fn read(builder: &mut Builder<'_>, body: &str) -> Result<(), String> {
     let mut spans = Vec::new();
     let result = header::read(builder, body).and_then(|(header, rows)| {
         let mut table = Table::survey(header, rows);
-        table.header.note_ignored(builder, &table.is_filled);
+        table.header.note_ignored(builder, &table.contents);
         table.read(builder, rows, &mut spans)?;
         if table.clock.may_wrap() {
             let says = "The times of day are more than 12 hours apart, so they may wrap at \
@@ -70,8 +70,8 @@ fn for_each_row<'a>(
 struct Table {
     header: Header,
     clock: Clock,
-    /// Whether each column has anything in it.
-    is_filled: Vec<bool>,
+    /// What each column holds.
+    contents: Vec<Content>,
     /// Words such as `None` that some operation writes, so that they cannot mean “no value”.
     written_blanks: Vec<String>,
     /// How each number was first spelled: in an argument, or else in a result.
@@ -83,15 +83,17 @@ struct Table {
 impl Table {
     fn survey(header: Header, rows: &str) -> Self {
         let mut clock = Clock::new(header.delimiter);
-        let (mut is_filled, mut written_blanks) = (vec![false; header.names.len()], Vec::new());
+        let mut contents = vec![Content::Empty; header.names.len()];
+        let mut written_blanks = Vec::new();
         // A mistake is reported when its row is read.
         let _ = for_each_row(rows, header.delimiter, |cells, _| {
-            let [_, verb, _, value, called, returned, _] =
+            let [_, verb, _, value, called, returned, outcome] =
                 header.pick(cells).map(Option::unwrap_or_default);
             clock.survey(called);
             clock.survey(returned);
-            for (is_filled, cell) in is_filled.iter_mut().zip(cells) {
-                *is_filled |= !cell.trim().is_empty();
+            let outcome = cell::outcome(cell::unquote(outcome));
+            for ((content, name), text) in contents.iter_mut().zip(&header.names).zip(cells) {
+                *content = Content::of(name, text.trim(), outcome).max(*content);
             }
             if cell::is_blank(value)
                 && builder::needs_argument(&builder::lowercase(verb))
@@ -104,7 +106,7 @@ impl Table {
         Table {
             header,
             clock,
-            is_filled,
+            contents,
             written_blanks,
             spellings: BTreeMap::new(),
             respelled: None,

@@ -4,6 +4,7 @@ use crate::Value;
 use crate::format::csv::{Time, parse_time};
 use crate::format::edn;
 use crate::format::harmless::is_harmless;
+use crate::format::success::reports_error;
 use std::borrow::Cow;
 
 pub struct Event<'a> {
@@ -23,6 +24,8 @@ pub struct Event<'a> {
     pub time: Option<Time>,
     /// The names of the fields that were dropped although they might matter.
     pub unknown: Vec<String>,
+    /// The names of the known fields that report an error.
+    pub errors: Vec<String>,
 }
 
 pub fn has_result(function: &str) -> bool {
@@ -53,6 +56,7 @@ impl Event<'_> {
             is_final: false,
             time: None,
             unknown: Vec::new(),
+            errors: Vec::new(),
         }
     }
 
@@ -64,6 +68,8 @@ impl Event<'_> {
             self.time = self.time.filter(|_| name != "time").or(Some(time));
         } else if !is_harmless(name) && !matches!(text, "nil" | "null") {
             self.unknown.push(name.to_owned());
+        } else if reports_error(name, text) {
+            self.errors.push(name.to_owned());
         }
     }
 
@@ -90,10 +96,16 @@ impl Event<'_> {
             .any(|part| matches!(part.elements(), [verb, _, _] if verb.text() == "read"))
     }
 
+    /// Whether this is a compare-and-set that is written `[key old new]`.
+    pub fn is_flat_cas(&self) -> bool {
+        self.function == "cas" && self.value.elements().len() == 3 && self.key.is_none()
+    }
+
     pub fn has_keyed_value(&self) -> bool {
         match (&*self.function, self.value.elements()) {
             ("txn", _) => false,
             _ if is_transaction(&self.value) => false,
+            _ if self.is_flat_cas() => true,
             ("cas", [_, values]) => values.elements().len() == 2,
             (_, elements) => elements.len() == 2 && self.key.is_none(),
         }

@@ -5,6 +5,7 @@ use super::event::{Event, has_result, is_transaction};
 use crate::budget::with_commas;
 use crate::format::builder::{Builder, DEFAULT_KEY, needs_argument};
 use crate::format::csv::spell_time;
+use crate::format::success::is_confirmation;
 use crate::format::{Format, edn, expected};
 use crate::interner::{Interner, entry};
 use crate::workloads::Workload;
@@ -30,8 +31,8 @@ pub struct Pairing<'a> {
     has_plain_value: bool,
     /// How many `:info` events complete nothing.
     remarks: u64,
-    /// The line of the first `:ok` event that contradicts its invocation.
-    contradiction: Option<usize>,
+    /// What is wrong with the first `:ok` event that contradicts its invocation or itself.
+    contradiction: Option<String>,
 }
 
 impl<'a> Pairing<'a> {
@@ -56,9 +57,8 @@ impl<'a> Pairing<'a> {
         }
         match entry(&mut self.open, process).take().map(|index| &mut self.invocations[index]) {
             Some(invocation) => {
-                let line = event.line;
-                if invocation.complete(event, outcome)? {
-                    self.contradiction.get_or_insert(line);
+                if let Some(says) = invocation.complete(event, outcome)? {
+                    self.contradiction.get_or_insert(says);
                 }
             }
             None if outcome == Outcome::Unknown => self.remarks += 1,
@@ -108,6 +108,9 @@ impl<'a> Pairing<'a> {
         if is_keyed && builder.format == Format::JepsenEdn {
             builder.format = Format::Maelstrom;
         }
+        if is_keyed && self.any(|one| one.event.is_flat_cas()) {
+            builder.notes.push("A :cas with three values is read as [key old new].".to_owned());
+        }
         self.note_assumptions(builder);
         builder.has_calls = self.invocations.len() > builder.setup_writes;
         builder.has_final_reads = self.any(|one| one.event.is_final);
@@ -138,11 +141,8 @@ impl<'a> Pairing<'a> {
         ] {
             builder.notes.extend((count > 0).then(|| format!("{what}: {}.", with_commas(count))));
         }
-        if let Some(line) = self.contradiction {
-            builder.raise_doubt(format!(
-                "The :ok event on line {line} has another key or argument than its :invoke, and \
-                 only one of them can count. Make them agree."
-            ));
+        if let Some(says) = &self.contradiction {
+            builder.raise_doubt(says.clone());
         }
         if self.any(|one| one.event.process == Value::Nil) {
             builder
@@ -164,24 +164,35 @@ impl Invocation<'_> {
         matches!(self.outcome, Outcome::Ok(_))
     }
 
-    /// As in Knossos, the value of an `:ok` event counts. Returns whether the two disagree.
-    fn complete(&mut self, completion: Event<'_>, outcome: Outcome) -> Result<bool, String> {
+    /// As in Knossos, the value of an `:ok` event counts. Returns how the two disagree, if they do.
+    fn complete(
+        &mut self,
+        completion: Event<'_>,
+        outcome: Outcome,
+    ) -> Result<Option<String>, String> {
         let function = &self.event.function;
         if completion.function != *function {
             let what = format!(":{function}, as invoked on line {}", self.event.line);
             return Err(unexpected(&what, &completion.function));
         }
         self.outcome = outcome;
-        let is_result = has_result(function) || is_transaction(&completion.value);
-        // An update may be acknowledged with nothing, or a pair with something that is no pair.
-        let is_pair = |value: &Value| value.elements().len() == 2;
-        let is_argument = completion.value != Value::Nil
-            && (is_pair(&completion.value) || !is_pair(&self.event.value))
-            && !is_transaction(&self.event.value);
-        let has_other_key = completion.key.is_some() && completion.key != self.event.key;
-        if !self.is_ok() || !is_result && !is_argument {
-            return Ok(self.is_ok() && has_other_key);
+        if !self.is_ok() {
+            return Ok(None);
         }
+
+        let line = completion.line;
+        let disagreement = || {
+            format!(
+                "The :ok event on line {line} has another key or argument than its :invoke, and \
+                 only one of them can count. Make them agree."
+            )
+        };
+        let has_other_key = completion.key.is_some() && completion.key != self.event.key;
+        let is_result = has_result(function) || is_transaction(&completion.value);
+        if !is_result && !self.is_repeated_by(&completion) {
+            return Ok(has_other_key.then(disagreement).or_else(|| self.doubt_reply(&completion)));
+        }
+
         let (asked, told) = (&self.event.value, &completion.value);
         let is_replaced = if is_transaction(asked) {
             !keeps_transaction(asked.elements(), told.elements())
@@ -192,7 +203,35 @@ impl Invocation<'_> {
         };
         let Event { value, has_value, is_map, .. } = completion;
         (self.event.value, self.event.has_value, self.event.is_map) = (value, has_value, is_map);
-        Ok(is_replaced || has_other_key)
+        Ok((is_replaced || has_other_key).then(disagreement))
+    }
+
+    /// Whether the value of an update's completion has the shape of its argument. If not, it is a reply.
+    fn is_repeated_by(&self, completion: &Event<'_>) -> bool {
+        if self.event.is_flat_cas() {
+            return completion.is_flat_cas();
+        }
+        completion.value != Value::Nil
+            && (is_pair(&completion.value) || !is_pair(&self.event.value))
+            && !is_transaction(&self.event.value)
+    }
+
+    /// Why the reply in an update's `:ok` event may mean that the update failed.
+    fn doubt_reply(&self, completion: &Event<'_>) -> Option<String> {
+        let reply = &completion.value;
+        // A number is a revision or a count of rows, but a compare-and-set may return what it found.
+        let is_count = matches!(reply, Value::Int(1..)) && self.event.function != "cas";
+        if is_count || is_confirmation(reply, &self.event.value) {
+            return None;
+        }
+
+        Some(format!(
+            "The event on line {} is :ok, but it answers {}. If the :{} had no effect, make its \
+             :type :fail. If it had, repeat the :value of its :invoke.",
+            completion.line,
+            reply.brief(),
+            self.event.function
+        ))
     }
 
     fn build(self, builder: &mut Builder<'_>, is_keyed: bool) -> Result<(), String> {
@@ -208,6 +247,9 @@ impl Invocation<'_> {
         let (key, value) = match event.value {
             value if !is_keyed => (event.key, value),
             Value::List(mut pair) if pair.len() == 2 => (Some(pair.remove(0)), pair.remove(0)),
+            Value::List(mut flat) if function == "cas" && flat.len() == 3 => {
+                (Some(flat.remove(0)), Value::List(flat))
+            }
             other => {
                 return Err(expected(
                     "a [key value] pair as this operation's result",
@@ -234,6 +276,10 @@ impl Invocation<'_> {
         let process = builder.process(&process);
         builder.push(Operation { process, key, action, called, outcome })
     }
+}
+
+fn is_pair(value: &Value) -> bool {
+    value.elements().len() == 2
 }
 
 /// Whether a completion's value differs from its invocation's only where that has nil.
