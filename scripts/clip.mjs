@@ -15,9 +15,11 @@ import { control, drawCut, leaders, openLesson, opened } from '../tests/e2e/less
 
 const CLIP = fileURLToPath(new URL('../docs/pictures/two-leaders.gif', import.meta.url));
 const BYTES_MAX = 1_000_000;
-const FRAMES_MAX = 300;
+const FRAMES_MAX = 150;
+/** How many times faster than the page the clip plays. */
+const SPEEDUP = 3;
 /** How long a frame is shown in motion, and at a result, in hundredths of a second. */
-const DELAY = { moving: 7, resting: 130 };
+const DELAY = { moving: 10, resting: 130 };
 const MAGICK = spawnSync('magick', ['-version']).error ? 'convert' : 'magick';
 
 readerTest('the clip', { viewport: LAPTOP }, async (/** @type {Parameters<typeof openLesson>[0]} */ page) => {
@@ -37,7 +39,7 @@ readerTest('the clip', { viewport: LAPTOP }, async (/** @type {Parameters<typeof
     while ((await leaders(page).count()) !== count) {
       assert.ok(frames.length < FRAMES_MAX, `the run never has ${count} leaders`);
       await shoot(DELAY.moving);
-      await playFrames(page, 1);
+      await playFrames(page, SPEEDUP);
     }
     await playFrames(page, 2);
     await shoot(DELAY.resting);
