@@ -3,6 +3,7 @@
 #![cfg(test)]
 #![cfg(not(target_arch = "wasm32"))]
 
+mod bystanders;
 mod cases;
 #[allow(dead_code)]
 #[path = "../engine/courier.rs"]

@@ -1,7 +1,7 @@
 //! The promise on every picture of every lesson, against a [witness](crate::witness): under what a
 //! learner tries first, and in the adversary's runs.
 
-use crate::witness::{Got, Seen};
+use crate::witness::{Got, Seen, red_gauge};
 use crate::{parallel, seeds};
 use faultline::check::adversary::{Adversary, Run, Subject, Timed};
 use faultline::lessons::path;
@@ -11,7 +11,7 @@ use faultline::lessons::views::{Promise, Verdict, verdict};
 use faultline::scenario::Scenario;
 use faultline::sim::Intervention::Do;
 use faultline::sim::timeline::Entry;
-use faultline::sim::{Choice, MessageId, NodeId, Position, Setup, Timeline};
+use faultline::sim::{Choice, CommandCall, MessageId, NodeId, Position, RoleKind, Setup, Timeline};
 use faultline::topics;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -24,6 +24,8 @@ const NOTICED_US: u64 = 6_000_000;
 const EVENTS_MAX: u64 = 12_000;
 /// How often the picture is looked at in a run.
 const LOOKS: u64 = 40;
+/// Nobody crashes more nodes than this by hand.
+const CROWD: usize = 32;
 
 /// The adversary's runs for each picture. More with `FAULTLINE_SCHEDULES=100000`.
 fn hostile_runs() -> u64 {
@@ -38,10 +40,24 @@ struct Picture {
     entry: &'static topics::Entry,
     /// Only its clients act.
     calm: Run,
+    /// One request of each kind that the lesson makes of this algorithm.
+    calls: Vec<CommandCall>,
 }
 
 fn is_work((_, what): &Timed) -> bool {
     matches!(what, Do(Choice::Command { .. } | Choice::Param { .. }))
+}
+
+/// One request of each kind that these runs make of an algorithm.
+fn calls<'a>(runs: impl Iterator<Item = &'a Scenario>, entry: &topics::Entry) -> Vec<CommandCall> {
+    let own = runs.filter(|run| run.entry().unwrap().id == entry.id);
+    let mut by_kind = BTreeMap::new();
+    for done in own.flat_map(|run| &run.journal) {
+        if let Do(Choice::Command { call, .. }) = &done.what {
+            by_kind.entry(call.command).or_insert_with(|| call.clone());
+        }
+    }
+    by_kind.into_values().collect()
 }
 
 /// Each algorithm as the sandbox has it, and for each of its promises the scenario with most work.
@@ -54,6 +70,10 @@ fn pictures() -> Vec<Picture> {
     for stop in stops.filter(|stop| only.is_empty() || is_asked(stop.slug)) {
         let topic = topics::topic(stop.number).unwrap();
         let (scripts, _) = read_scripts(&root, stop.slug).unwrap();
+        let runs: Vec<_> = scripts
+            .iter()
+            .map(|(name, script)| (name, script.play(script.seed()).unwrap()))
+            .collect();
         let picture = |name: &str, run: Scenario| {
             let (entry, mut setup) = (run.entry().unwrap(), run.setup().unwrap());
             let is_rule = |index: u16| entry.algorithm.params()[usize::from(index)].protects();
@@ -67,11 +87,18 @@ fn pictures() -> Vec<Picture> {
             let steps = run.journal.into_iter().map(|done| (done.at.time_us, done.what));
             let steps = steps.filter(|(_, what)| matches!(what, Do(Choice::Command { .. })));
             let calm = Run { setup, steps: steps.collect(), until_us: 0 };
-            Picture { name: format!("{} {} {name}", stop.number, entry.id), promise, entry, calm }
+            let calls = calls(runs.iter().map(|(_, run)| run), entry);
+            Picture {
+                name: format!("{} {} {name}", stop.number, entry.id),
+                promise,
+                entry,
+                calm,
+                calls,
+            }
         };
         let mut chosen: BTreeMap<_, Picture> = BTreeMap::new();
-        for (name, script) in &scripts {
-            let one = picture(name, script.play(script.seed()).unwrap());
+        for (name, run) in &runs {
+            let one = picture(name, run.clone());
             let key = (one.entry.id, one.promise.as_ref().map(|own| own.broken_by.clone()));
             let work = |picture: &Picture| picture.calm.steps.len().min(3);
             if chosen.get(&key).is_none_or(|other| work(other) < work(&one)) {
@@ -104,6 +131,11 @@ struct Watched {
 impl Watched {
     fn waits(&self) -> Option<&str> {
         self.said.last().and_then(why)
+    }
+    /// A gauge that belies the promise beside it. A picture that waits states its promise too.
+    fn belied_by(&self) -> Option<String> {
+        let is_stated = self.is_green() || self.waits().is_some();
+        red_gauge(&self.seen.run).filter(|_| is_stated)
     }
     fn is_green(&self) -> bool {
         matches!(self.said.last(), Some(Some(Verdict::Holds(_))))
@@ -182,12 +214,62 @@ impl Picture {
                 all.push((format!("{name} {node} for a while"), vec![begin, end], true));
             }
         }
+        all.extend(
+            Self::wide_faults(calm, span.0).into_iter().map(|(name, steps)| (name, steps, false)),
+        );
         for (time_us, kind, id) in self.first_messages() {
             if time_us <= back_us {
                 all.push((format!("drop a {kind}"), vec![(time_us, Do(Choice::Drop(id)))], true));
             }
         }
         all
+    }
+
+    /// Faults that strike many nodes of a kind, or the first of them before it has sent anything.
+    fn wide_faults(calm: &Seen, time_us: u64) -> Vec<(String, Vec<Timed>)> {
+        let world = calm.run.clock().world();
+        let mut kinds: BTreeMap<&str, Vec<NodeId>> = BTreeMap::new();
+        for node in (0..world.nodes()).map(NodeId) {
+            kinds.entry(world.names().noun(node)).or_default().push(node);
+        }
+
+        let crash = |nodes: &[NodeId], time_us| -> Vec<Timed> {
+            nodes.iter().map(|node| (time_us, Do(Choice::Crash(*node)))).collect()
+        };
+        let mut all = Vec::new();
+        for (noun, nodes) in kinds {
+            all.push((format!("crash the first {noun} at once"), crash(&nodes[..1], 1)));
+            if !(2..=CROWD).contains(&nodes.len()) {
+                continue;
+            }
+            all.push((format!("crash every {noun}"), crash(&nodes, time_us)));
+
+            // Late, so that the work is done and no job is open. A leader is left standing.
+            let leads = |node: &&NodeId| {
+                world
+                    .algorithm()
+                    .role(world, **node)
+                    .is_some_and(|role| role.kind == RoleKind::Leader)
+            };
+            let spared = *nodes.iter().find(leads).unwrap_or(&nodes[0]);
+            let others: Vec<NodeId> = nodes.into_iter().filter(|node| *node != spared).collect();
+            let late_us = time_us + (world.now_us() - time_us) / 3;
+            all.push((format!("crash every {noun} but {spared}"), crash(&others, late_us)));
+        }
+        all
+    }
+
+    /// What shows that a run under a green picture does no work, or could do none.
+    fn sign_of_death(&self, tried: &Watched, calm: &Watched) -> Option<String> {
+        if !tried.is_green() {
+            return None;
+        }
+        tried.seen.stopped(&calm.seen, self.entry).or_else(|| {
+            let is_deaf = !tried.seen.has_lost_its_clients()
+                && !tried.seen.would_serve(&self.calls)
+                && calm.seen.would_serve(&self.calls);
+            is_deaf.then(|| "no node would carry out a request".to_owned())
+        })
     }
 
     /// Whether the picture still waits long after a run's end, when any backlog is gone.
@@ -201,9 +283,10 @@ impl Picture {
     fn disagreement(&self, tried: &Watched, calm: &Watched, is_repaired: bool) -> Option<String> {
         let changes =
             tried.said.windows(2).filter(|two| why(&two[0]).is_some() != why(&two[1]).is_some());
-        if let Some(sign) = tried.seen.stopped(&calm.seen, self.entry).filter(|_| tried.is_green())
-        {
+        if let Some(sign) = self.sign_of_death(tried, calm) {
             Some(format!("green, but {sign}"))
+        } else if let Some(gauge) = tried.belied_by() {
+            Some(format!("states its promise beside a red gauge ({gauge})"))
         } else if let Some(why) = tried.waits()
             && is_repaired
             && calm.waits().is_none()
@@ -246,7 +329,11 @@ impl Picture {
         let mut adversary = Adversary::new(subject, 1);
         let mut complaints = Vec::new();
         for number in 1..=hostile_runs() {
-            adversary.play();
+            if number.is_multiple_of(2) {
+                adversary.play_settings()
+            } else {
+                adversary.play()
+            }
             let Run { setup, steps, .. } = adversary.last();
             let steps = &steps[..steps.len() / 2];
             let work: Vec<Timed> = steps.iter().filter(|step| is_work(step)).cloned().collect();

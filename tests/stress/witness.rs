@@ -1,12 +1,15 @@
 //! A witness that knows no algorithm and no promise. It sees what clients and nodes got in a run, and
-//! in the same run without its faults.
+//! in the same run without its faults. It also asks an idle system for work, and reads the gauges.
 
-use faultline::sim::{Choice, NodeId, Outcome, Status, Timeline};
+use faultline::sim::scene::{Drawing, Seat};
+use faultline::sim::{Choice, CommandCall, Intervention, NodeId, Outcome, Status, Timeline, Tone};
 use faultline::topics::Entry;
 use std::collections::BTreeMap;
 
 /// A kind of message flows steadily if this many arrive in the second half of a run.
 const STEADY: u64 = 8;
+/// How long the witness waits for the answer to a request of its own: microseconds, and events.
+const PATIENCE: (u64, u32) = (10_000_000, 600);
 
 /// What has arrived, and what clients were told.
 #[derive(Clone, Default)]
@@ -16,6 +19,10 @@ pub struct Got {
 }
 
 impl Got {
+    fn total(&self) -> u64 {
+        self.messages.values().map(|(all, _)| all).sum()
+    }
+
     /// Notes the last step of a run.
     pub fn note(&mut self, run: &Timeline, is_second_half: bool) {
         let Some(event) = run.record().trace.last() else { return };
@@ -46,6 +53,37 @@ impl Seen {
         .collect()
     }
 
+    /// Without its clients, a system has no work.
+    pub fn has_lost_its_clients(&self) -> bool {
+        let world = self.run.clock().world();
+        let names = world.names();
+        let mut clients = (0..world.nodes()).map(NodeId).filter(|node| names.is_client(*node));
+        clients.clone().next().is_some() && clients.all(|node| world.status(node) != Status::Up)
+    }
+
+    /// Whether any node would carry out one of these requests, if it were made now.
+    pub fn would_serve(&self, calls: &[CommandCall]) -> bool {
+        let world = self.run.clock().world();
+        let is_served = |node, call: &CommandCall| {
+            let mut clock = self.run.clock().clone();
+            let request = Choice::Command { id: world.next_command(0), node, call: call.clone() };
+            if clock.intervene(&Intervention::Do(request), None).is_err() {
+                return false;
+            }
+            for _ in 0..PATIENCE.1 {
+                let own = clock.world().operations().last();
+                if let Some((_, outcome)) = own.and_then(|own| own.done.as_ref()) {
+                    return matches!(outcome, Outcome::Done(_));
+                }
+                if !matches!(clock.step(world.now_us() + PATIENCE.0, None), Ok(true)) {
+                    break;
+                }
+            }
+            false
+        };
+        (0..world.nodes()).any(|node| calls.iter().any(|call| is_served(NodeId(node), call)))
+    }
+
     /// What shows that the system has stopped doing the work that it does in `calm`.
     pub fn stopped(&self, calm: &Seen, entry: &Entry) -> Option<String> {
         let world = self.run.clock().world();
@@ -61,13 +99,15 @@ impl Seen {
                 return Some(format!("{} never answers the last request", names.full(node)));
             }
         }
-        // Where the work comes as requests, the messages between nodes are only a means.
-        if entry.workload.is_some() {
+        if self.has_lost_its_clients() {
             return None;
         }
-        // Without its clients, a system has no work.
-        let mut clients = (0..world.nodes()).map(NodeId).filter(|node| names.is_client(*node));
-        if clients.clone().next().is_some() && clients.all(is_gone) {
+        // A request to a node that is down was never made, and so leads to no message.
+        if self.got.total() == 0 && calm.got.total() >= STEADY && self.run.skipped() == 0 {
+            return Some("no message arrives".to_owned());
+        }
+        // Where the work comes as requests, any one kind of message is only a means.
+        if entry.workload.is_some() {
             return None;
         }
         let late = |seen: &Seen, noun: &str, kind: &str| -> u64 {
@@ -95,4 +135,15 @@ impl Seen {
         };
         calm.got.messages.iter().all(gets_enough) && self.requests() == calm.requests()
     }
+}
+
+/// A gauge of the whole system that is red, and beyond its mark.
+pub fn red_gauge(run: &Timeline) -> Option<String> {
+    let world = run.clock().world();
+    let scene = world.algorithm().scene(world, &run.record().trace, run.now_us());
+    scene.at(Seat::Board).find_map(|drawing| {
+        let Drawing::Level(level) = drawing else { return None };
+        let is_red = level.tone == Tone::Bad && level.share > level.threshold?;
+        is_red.then(|| format!("{}: {}", level.label, level.says))
+    })
 }

@@ -36,6 +36,8 @@ pub struct Promise {
     pub broken: String,
     /// The params, by index, after whose change it is judged again. Only for a fact.
     pub again_after: Vec<u16>,
+    /// The invariant whose assumptions it shares. Only for a fact.
+    pub invariant: Option<String>,
 }
 
 /// What is shown of one run.

@@ -20,6 +20,7 @@ const EVENTS_CHANGED: &[(&str, u16)] = &[
     ("saga", 5),
     ("multi-paxos", 4),
     ("raft", 5),
+    ("raft-store", 3),
     ("bully", 3),
     ("ring", 4),
     ("lease", 5),

@@ -105,6 +105,14 @@ pub trait Algorithm: Sync {
     fn scene(&self, _world: &World, _trace: &Trace, _now_us: u64) -> Scene {
         Scene::default()
     }
+    /// [`Observe::is_vital`](super::Observe::is_vital).
+    fn is_vital(&self, _world: &World, _node: NodeId) -> bool {
+        false
+    }
+    /// [`Observe::shortfall`](super::Observe::shortfall).
+    fn shortfall(&self, _world: &World) -> Option<String> {
+        None
+    }
     /// How far a run may be fast-forwarded.
     fn fast_forward(&self) -> Option<FastForward>;
     /// See [`Protocol::late_is_gone`].

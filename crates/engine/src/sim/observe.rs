@@ -105,6 +105,17 @@ pub trait Observe: Protocol {
     const ASSUMPTIONS: &'static [super::Assumption] = &[];
     /// The promises of progress.
     const LIVENESS: &'static [super::Liveness] = &[];
+    /// Whether the work stops without this node. The picture then waits while the node is down or
+    /// paused, even if no job is open.
+    fn is_vital(_cluster: &Cluster<'_, Self>, _node: NodeId) -> bool {
+        false
+    }
+    /// What is wrong at present and may pass, as a sentence without its period: "The wait is over its
+    /// target". The picture says this instead of a promise that holds. Unlike an invariant, it is not
+    /// asked after every step, so it may be costly.
+    fn shortfall(_cluster: &Cluster<'_, Self>, _ghost: &Self::Ghost) -> Option<String> {
+        None
+    }
 }
 
 /// Whether an algorithm's epochs are cuts through its runs.

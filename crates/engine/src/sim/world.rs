@@ -92,6 +92,7 @@ pub struct World {
     params: Rc<Params>,
     now_us: u64,
     steps: u64,
+    deliveries: u64,
     slots: Vec<Rc<Slot>>,
     flights: Flights,
     /// Copies made so far of a message, by the original's name.
@@ -135,6 +136,7 @@ impl World {
             params: Rc::new(params),
             now_us: 0,
             steps: 0,
+            deliveries: 0,
             slots,
             flights: Flights::default(),
             copies: Rc::default(),
@@ -169,6 +171,10 @@ impl World {
     /// Steps applied so far.
     pub fn steps(&self) -> u64 {
         self.steps
+    }
+    /// The steps so far that delivered a message. A search does not keep this count.
+    pub fn deliveries(&self) -> u64 {
+        self.deliveries
     }
     /// One node.
     pub fn slot(&self, node: NodeId) -> Option<&Slot> {

@@ -12,8 +12,8 @@ use topics::Entry;
 
 /// What a finding is called in which a handler or an observer panicked.
 pub const PANIC: &str = "panic";
-/// One in this many runs is a schedule in rounds.
-const ROUNDS_EVERY: u64 = 5;
+/// One in this many runs is a schedule in rounds, and another changes settings under its faults.
+const CYCLE: u64 = 5;
 
 /// How long the adversary goes on: until either count is reached.
 #[derive(Clone, Copy, Debug)]
@@ -75,9 +75,10 @@ pub fn stress(
         Adversary::new(Subject { algorithm, nodes, network, openings }, effort.seed);
     let played = catch_unwind(AssertUnwindSafe(|| {
         while adversary.runs() < effort.runs && adversary.events() < effort.events {
-            match (adversary.runs() + 1).is_multiple_of(ROUNDS_EVERY) {
-                true => adversary.play_rounds(),
-                false => adversary.play(),
+            match (adversary.runs() + 1) % CYCLE {
+                0 => adversary.play_rounds(),
+                3 => adversary.play_settings(),
+                _ => adversary.play(),
             }
         }
     }));

@@ -321,8 +321,28 @@ fn promise(
         Some(list) => params(list, run)?,
         None => Vec::new(),
     };
+    let invariant = match fields.take("invariant") {
+        Some(name) if broken_by.contains(':') => {
+            return Err(
+                name.mistake("only a promise that a fact breaks needs to name an invariant.")
+            );
+        }
+        Some(name) => Some(invariant(&name, run)?),
+        None => None,
+    };
     fields.finish(mistakes);
-    Ok(Promise { broken_by, holds, broken, again_after })
+    Ok(Promise { broken_by, holds, broken, again_after, invariant })
+}
+
+/// The name of one of the algorithm's invariants.
+fn invariant(value: &Value<'_>, run: &Scenario) -> Result<String, Mistake> {
+    let name = value.parsed("the name of an invariant", |text| Some(text.to_owned()))?;
+    let all = run.entry().map(|entry| entry.algorithm.invariants()).unwrap_or_default();
+    let known: Vec<&str> = all.iter().map(|info| info.name).collect();
+    if !known.contains(&name.as_str()) {
+        return Err(value.mistake(unknown("invariant", &name, &known)));
+    }
+    Ok(name)
 }
 
 /// The indices of the params in a list of names.

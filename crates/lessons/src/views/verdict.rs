@@ -1,6 +1,7 @@
 //! What the picture says of the algorithm's promises: the lesson's main one, unless another has failed.
 
 use super::Promise;
+use engine::sim::promise::Lapse;
 use engine::sim::{Choice, Intervention, PromiseState, Standing, Timeline, capital};
 use scenario::words::title;
 
@@ -54,9 +55,16 @@ impl Verdict {
 
 /// The verdict at the present moment; `None` if the algorithm promises nothing.
 pub fn verdict(main: Option<&Promise>, timeline: &Timeline) -> Option<Verdict> {
-    if let Some(main) = main.filter(|main| is_broken_by_fact(main, timeline)) {
-        return Some(Verdict::Broken(main.broken.clone()));
+    let lapse = main.and_then(|main| lapse_of(main, timeline));
+    if let Some(main) = main
+        && let Some(step) = breach_by_fact(main, timeline)
+    {
+        return Some(match lapse.filter(|lapse| lapse.step <= step) {
+            Some(lapse) => Verdict::Harm(main.broken.clone(), lapse.assumption.reason),
+            None => Verdict::Broken(main.broken.clone()),
+        });
     }
+
     let all = timeline.promises();
     let main_name = main
         .map_or(all.first().map(|first| first.name), |main| main.broken_by.strip_prefix("broken:"));
@@ -80,6 +88,9 @@ pub fn verdict(main: Option<&Promise>, timeline: &Timeline) -> Option<Verdict> {
     };
     let own = all.iter().find(|state| is_main(state));
     own.into_iter().chain(&all).find_map(failed).or_else(|| {
+        if let Some(lapse) = lapse {
+            return Some(Verdict::NotPromised(lapse.assumption.reason));
+        }
         let sentence = match (own.map(|own| &own.standing), main) {
             (Some(Standing::NotPromised { reason, .. }), _) => {
                 return Some(Verdict::NotPromised(reason));
@@ -87,6 +98,9 @@ pub fn verdict(main: Option<&Promise>, timeline: &Timeline) -> Option<Verdict> {
             (_, Some(main)) => main.holds.clone(),
             (_, None) => format!("{} holds", quoted(own?)),
         };
+        if let Some(words) = timeline.setup().algorithm.shortfall(timeline.clock().world()) {
+            return Some(Verdict::Broken(words));
+        }
         Some(match timeline.why_waiting() {
             Some(why) => Verdict::Waiting(sentence, why),
             None => Verdict::Holds(sentence),
@@ -94,12 +108,18 @@ pub fn verdict(main: Option<&Promise>, timeline: &Timeline) -> Option<Verdict> {
     })
 }
 
-/// Whether its fact has fired while the params that it depends on were as they are now.
-fn is_broken_by_fact(main: &Promise, timeline: &Timeline) -> bool {
+/// What has ended the invariant that a fact's promise names. A setting that rules the invariant out
+/// is no excuse: the lesson shows that this setting breaks the promise.
+fn lapse_of<'a>(main: &Promise, timeline: &'a Timeline) -> Option<&'a Lapse> {
+    let invariant = main.invariant.as_deref()?;
+    let mut lasting = timeline.clock().lapses().iter().filter(|lapse| lapse.lasts());
+    lasting.find(|lapse| lapse.promise == invariant && !lapse.assumption.is_about_settings())
+}
+
+/// The first step at which its fact fired while the params that it depends on were as they are now.
+fn breach_by_fact(main: &Promise, timeline: &Timeline) -> Option<u64> {
     let facts = timeline.setup().algorithm.facts();
-    let Some(index) = facts.iter().position(|info| info.name == main.broken_by) else {
-        return false;
-    };
+    let index = facts.iter().position(|info| info.name == main.broken_by)?;
     let was_as_now = |param: u16, time_us: u64| {
         let mut before = timeline.journal().iter().rev().filter(|done| done.at.time_us <= time_us);
         let set = before.find_map(|done| match done.what {
@@ -110,5 +130,7 @@ fn is_broken_by_fact(main: &Promise, timeline: &Timeline) -> bool {
         then == timeline.clock().world().params().value(param)
     };
     let mut fired = timeline.fired().iter().filter(|fired| usize::from(fired.fact) == index);
-    fired.any(|fired| main.again_after.iter().all(|param| was_as_now(*param, fired.time_us)))
+    let first =
+        fired.find(|fired| main.again_after.iter().all(|param| was_as_now(*param, fired.time_us)));
+    first.map(|fired| fired.step)
 }

@@ -273,7 +273,7 @@ impl Observe for Administrators {
         Assumption::no_loss(HOLD_TIME).except(|_, node| node == DATABASE).only(KEPT_OPEN),
         Assumption::no_crashes(HOLD_TIME).except(|_, node| node == DATABASE).only(KEPT_OPEN),
         Assumption::no_pauses(HOLD_TIME).except(|_, node| node == DATABASE).only(KEPT_OPEN),
-        Assumption::right_clocks(HOLD_TIME).except(|_, node| node == DATABASE).only(KEPT_OPEN),
+        Assumption::right_timers(HOLD_TIME).except(|_, node| node == DATABASE).only(KEPT_OPEN),
         // Less than a third of the lowest limit that can be set.
         Assumption::delay_at_most(HOLD_TIME, |_, _| 250_000)
             .worded("A message takes 250 ms at most.", "a message took too long")

@@ -288,7 +288,7 @@ impl Observe for Directory {
         Assumption::no_loss(SYNCHRONY).only(FOUND),
         Assumption::no_crashes(PLAYGROUND_LIMIT).only(FOUND),
         Assumption::no_pauses(SYNCHRONY).only(FOUND),
-        Assumption::right_clocks(SYNCHRONY).only(FOUND),
+        Assumption::right_timers(SYNCHRONY).only(FOUND),
         Assumption::delay_at_most(SYNCHRONY, |params, _| {
             (params.us(WAIT) / 2).min(params.us(MOVE_EVERY) / 8) - 1
         })

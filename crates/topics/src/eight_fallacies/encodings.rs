@@ -298,7 +298,7 @@ impl Observe for Encodings {
         )
         .only(ROOM),
         Assumption::no_pauses(SYNCHRONY).only(ROOM),
-        Assumption::right_clocks(SYNCHRONY).only(ROOM),
+        Assumption::right_timers(SYNCHRONY).only(ROOM),
         Assumption::delay_at_most(SYNCHRONY, |params, _| params.us(EVERY))
             .worded("A message takes at most the time between orders.", "a message took too long")
             .only(ROOM),

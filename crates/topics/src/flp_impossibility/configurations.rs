@@ -36,7 +36,8 @@ pub const fn bivalent_20<P: Consensus>() -> Fact<P> {
         "bivalent-20",
         "After {steps} deliveries, both values can still be decided.",
         |seen| {
-            let is_now = seen.delivered().is_some() && seen.world().arrivals() == DELIVERIES_WANTED;
+            let is_now =
+                seen.delivered().is_some() && seen.world().deliveries() == DELIVERIES_WANTED;
             if !is_now || P::flips_coins(seen.params()) || decisions(seen).next().is_some() {
                 return None;
             }
@@ -80,7 +81,7 @@ pub fn tree<P: Consensus>(cluster: &Cluster<'_, P>) -> Tree {
     };
     let mut here = node(0, study.here, Vec::new());
     here.details =
-        format!("{} Messages delivered so far: {}.", here.details, cluster.world().arrivals());
+        format!("{} Messages delivered so far: {}.", here.details, cluster.world().deliveries());
     let mut nodes = vec![here];
     for (choice, valency) in by_step(&study) {
         let edge = TreeEdge { from: 0, label: words(cluster, &choice), step: Some(choice) };

@@ -7,7 +7,7 @@ use super::facts::{desk, stations};
 use super::params::{self, COMPARED, Dispatch, ROOM};
 use super::state::{DISPATCHER, FIRST_SERVER, Message, server};
 use super::target::Unserved;
-use engine::sim::{NodeId, Transition};
+use engine::sim::{NodeId, Status, Transition};
 use std::collections::VecDeque;
 
 /// The lines of customers, as the messages show them.
@@ -142,7 +142,15 @@ impl Watch {
         };
         let load = |node| (node, self.open[position(node)] + errors(node) as u32);
         let chosen = load(to);
-        let fewer = (0..servers).map(server).map(load).filter(|(_, has)| *has < chosen.1);
+        // A server that has crashed or is cut off has no customers, but it is no better choice.
+        let is_usable = |node: &NodeId| {
+            let world = seen.world();
+            world.status(*node) != Status::Down
+                && !world.is_cut(DISPATCHER, *node)
+                && !world.is_cut(*node, DISPATCHER)
+        };
+        let fewer =
+            (0..servers).map(server).filter(is_usable).map(load).filter(|(_, has)| *has < chosen.1);
         if fewer.clone().count() > servers - compared
             && let Some(best) = fewer.min_by_key(|(_, has)| *has)
         {

@@ -47,6 +47,7 @@ pub const ASSUMPTIONS: &[Assumption] = &[
             "a server's clock or timer was too far off",
         )
         .except(|_, node| node.0 >= SERVERS)
+        .despite_jumps()
         .when(uses_leases)
         .only(SAFETY),
     Assumption::custom(PROMPT, TIMING, |world, step| is_prompt(world, step, LATENCY_US_MAX))

@@ -44,7 +44,11 @@ pub fn promise(disk: &mut ServerDisk, cx: &mut Cx<'_>) {
 impl Server<'_> {
     pub fn begin_read(&mut self, request: Request, cx: &mut Cx<'_>) {
         let reader = &mut self.memory.reader;
-        reader.waiting[request.session()] = Some((request, reader.asked + 1));
+        let waiting = &mut reader.waiting[request.session()];
+        // A retry keeps its round. Otherwise a read starves if rounds take longer than retries.
+        if waiting.is_none_or(|(known, _)| known != request) {
+            *waiting = Some((request, reader.asked + 1));
+        }
         if !reader.needs_no_round(cx) {
             self.ask_for_confirmation(cx);
         }

@@ -27,6 +27,15 @@ const REDRAWS: u32 = 8;
 /// The most steps, and the most events, of a way that is kept.
 const WAY_MAX: (usize, u64) = (24, 1_500);
 
+/// What a run mostly consists of.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Style {
+    Faults,
+    Rounds,
+    /// Faults, each of which a change of a setting may follow.
+    Settings,
+}
+
 /// How a run ended.
 pub(super) struct Ending {
     pub(super) events: u64,
@@ -61,6 +70,7 @@ pub(super) struct Attack<'a> {
     aim: &'a mut Aim,
     run: &'a mut Run,
     stage: Stage,
+    style: Style,
     /// The promise that this run tries to keep in force.
     guarded: Option<usize>,
     allowed: Faults,
@@ -87,19 +97,20 @@ impl<'a> Attack<'a> {
         dice: &'a mut Dice,
         aim: &'a mut Aim,
         run: &'a mut Run,
-        wants_rounds: bool,
+        style: Style,
     ) -> Option<Ending> {
         let algorithm = subject.algorithm;
         let invariants = algorithm.invariants().len();
         let promises = invariants + algorithm.liveness().len();
         let guarded = Some(dice.index(promises))
             .filter(|_| promises > 0 && !algorithm.assumptions().is_empty() && dice.percent(92));
-        let cue = aim.cue(dice).filter(|_| dice.percent(45));
+        let cue = aim.cue(dice).filter(|_| style != Style::Settings && dice.percent(45));
         let mut way = cue.and_then(|cue| Some((cue, aim.way(cue)?.clone())));
         let mut redraws = 0..REDRAWS;
         let (stage, opening) = loop {
             let (setup, opening) = match &way {
                 Some((_, way)) => (way.run.setup.clone(), way.run.steps.clone()),
+                None if style == Style::Settings => dice.start_with_late_setting(subject),
                 None => dice.start(subject),
             };
             *run = Run { setup, steps: Vec::new(), until_us: 0 };
@@ -116,9 +127,11 @@ impl<'a> Attack<'a> {
             Latency::Exponential(least_us, mean_us) => least_us + mean_us,
         };
         let is_patient = dice.percent(if way.is_some() { 50 } else { 15 });
-        let has_rounds = wants_rounds && run.setup.nodes <= rounds::NODES_MAX;
+        let has_rounds = style == Style::Rounds && run.setup.nodes <= rounds::NODES_MAX;
         let wanted: &[Fault] = if has_rounds {
             &rounds::FAULTS
+        } else if style == Style::Settings {
+            &[Fault::Drift, Fault::Pause, Fault::Crash, Fault::Hold]
         } else if is_patient {
             &[Fault::Hold, Fault::Late, Fault::Timeout, Fault::Partition]
         } else {
@@ -140,8 +153,12 @@ impl<'a> Attack<'a> {
             aim,
             run,
             stage,
+            style,
             guarded,
         };
+        if style == Style::Settings {
+            attack.allowed.add(Fault::Param);
+        }
         let mut judged: Vec<bool> = (0..promises).map(|promise| promise < invariants).collect();
         let mut stop = attack
             .open(opening, way)
@@ -214,6 +231,9 @@ impl<'a> Attack<'a> {
                     }
                     self.moves += 1;
                 }
+            }
+            if self.style == Style::Settings && self.dice.percent(40) {
+                self.change_setting()?;
             }
         }
         Ok(())

@@ -94,6 +94,31 @@ impl Dice {
         (setup, Vec::new())
     }
 
+    /// Half of the time a whole opening, one of whose own settings is made after one of its steps.
+    /// Otherwise any [start](Self::start).
+    pub(super) fn start_with_late_setting(&mut self, subject: &Subject) -> (Setup, Vec<Timed>) {
+        let is_fit = |run: &&Run| !run.steps.is_empty() && run.setup.nodes <= NODES_SMALL;
+        let mut settings = Vec::new();
+        for run in subject.openings.iter().filter(is_fit) {
+            for (index, spec) in (0..).zip(subject.algorithm.params()) {
+                if spec.protects().is_none() && run.setup.params.value(index) != spec.default {
+                    settings.push((run, index, spec.default));
+                }
+            }
+        }
+        let Some(&(run, index, default)) = self.one_of(&settings).filter(|_| self.percent(50))
+        else {
+            return self.start(subject);
+        };
+
+        let Run { mut setup, mut steps, .. } = run.clone();
+        let late = Choice::Param { index, value: setup.params.value(index) };
+        let after = self.index(steps.len());
+        setup.params.set(index, default);
+        steps.insert(after + 1, (steps[after].0, Intervention::Do(late)));
+        (setup, steps)
+    }
+
     /// A bad network, with latencies around `trip_us`.
     pub(super) fn weather(&mut self, usual: Conditions, trip_us: u64) -> Conditions {
         let scale_us = self.between(trip_us / 4, 4 * trip_us);

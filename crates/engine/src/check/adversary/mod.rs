@@ -13,7 +13,7 @@ mod stage;
 
 use crate::sim::{Algorithm, Conditions, Intervention, Setup, promise};
 use aim::Aim;
-use attack::Attack;
+use attack::{Attack, Style};
 use draw::Dice;
 pub use replay::{Failure, Run};
 
@@ -54,8 +54,8 @@ pub struct Score {
 /// Plays hostile runs of one algorithm, one at a time.
 pub struct Adversary {
     subject: Subject,
-    /// For runs with random faults, and for those in rounds. Neither kind changes the other's runs.
-    minds: [(Dice, Aim); 2],
+    /// One for each style of run, so that none changes another's runs.
+    minds: [(Dice, Aim); 3],
     scores: Vec<Score>,
     last: Run,
     runs: u64,
@@ -76,7 +76,7 @@ impl Adversary {
             examples: Vec::new(),
         };
         Adversary {
-            minds: [seed, !seed].map(|seed| {
+            minds: [seed, !seed, seed ^ (1 << 63)].map(|seed| {
                 (Dice::new(seed), Aim::new(subject.algorithm.kinds().len(), names.len()))
             }),
             scores: names.iter().map(score).collect(),
@@ -89,20 +89,25 @@ impl Adversary {
 
     /// Plays one run, of a bounded number of events.
     pub fn play(&mut self) {
-        self.play_one(false);
+        self.play_one(Style::Faults);
     }
 
     /// Plays one run whose faults are a schedule in rounds: in each, one node reaches one group while
     /// all other messages wait. A run on more than seven nodes gets the usual faults.
     pub fn play_rounds(&mut self) {
-        self.play_one(true);
+        self.play_one(Style::Rounds);
     }
 
-    fn play_one(&mut self, wants_rounds: bool) {
+    /// Plays one run in which settings change while faults last. Where an opening begins with a
+    /// setting of its own, that setting often comes after some of the opening's steps instead.
+    pub fn play_settings(&mut self) {
+        self.play_one(Style::Settings);
+    }
+
+    fn play_one(&mut self, style: Style) {
         self.runs += 1;
-        let (dice, aim) = &mut self.minds[usize::from(wants_rounds)];
-        let Some(ending) = Attack::play(&self.subject, dice, aim, &mut self.last, wants_rounds)
-        else {
+        let (dice, aim) = &mut self.minds[style as usize];
+        let Some(ending) = Attack::play(&self.subject, dice, aim, &mut self.last, style) else {
             return;
         };
         self.events += ending.events;

@@ -313,6 +313,14 @@ impl<P: Observe> Algorithm for Erased<P> {
         <P as Observe>::answer(number)
     }
 
+    fn is_vital(&self, world: &World, node: NodeId) -> bool {
+        P::is_vital(&Cluster::new(world), node)
+    }
+
+    fn shortfall(&self, world: &World) -> Option<String> {
+        P::shortfall(&Cluster::new(world), world.ghost::<P>()?)
+    }
+
     fn assumptions(&self) -> &'static [crate::sim::Assumption] {
         P::ASSUMPTIONS
     }

@@ -25,7 +25,7 @@ pub struct Assumption {
     pub name: &'static str,
     /// For the page: "Disks keep what was written."
     pub sentence: &'static str,
-    /// Follows "Not promised:" once it has ended: "a disk was wiped".
+    /// Follows "No guarantee, because" once it has ended: "a disk was wiped".
     pub reason: &'static str,
     /// Who makes this assumption.
     pub source: &'static str,
@@ -35,6 +35,7 @@ pub struct Assumption {
     pub(super) spares: fn(&World, NodeId) -> bool,
     when: Setting<bool>,
     pub(super) calm_us: Option<Setting<u64>>,
+    pub(super) allows_jumps: bool,
 }
 
 /// How the engine judges an assumption.
@@ -76,6 +77,7 @@ impl Assumption {
             spares,
             when,
             calm_us: None,
+            allows_jumps: false,
         }
     }
 
@@ -145,6 +147,11 @@ impl Assumption {
         let words = ["right-clocks", "Clocks and timers are right.", "a clock or a timer was off"];
         Self::new(words, source, Test::Drift(|_, _| 0))
     }
+    /// The same for an algorithm that never reads the time of day, so that a jump does no harm.
+    pub const fn right_timers(source: &'static str) -> Self {
+        let sentence = "Timers run at the right rate.";
+        Assumption { sentence, ..Self::right_clocks(source).despite_jumps() }
+    }
     /// No clock jumps or drifts by more parts per million than this, and no timer is fired early.
     pub const fn drift_at_most(source: &'static str, most_ppm: Setting<u32>) -> Self {
         let sentence = "Clocks and timers run at nearly the right rate.";
@@ -192,7 +199,12 @@ impl Assumption {
     pub const fn only(self, promises: &'static [&'static str]) -> Self {
         Assumption { promises, ..self }
     }
-    /// It is needed only while the settings satisfy a predicate, such as in one variant.
+    /// A bound on drift survives a jump: for an algorithm that uses only timers and the monotonic clock.
+    pub const fn despite_jumps(self) -> Self {
+        Assumption { allows_jumps: true, ..self }
+    }
+    /// It is needed only while the settings satisfy a predicate, such as in one variant. A fault that
+    /// still lasts when they begin to do so ends it then.
     pub const fn when(self, when: Setting<bool>) -> Self {
         Assumption { when, ..self }
     }
@@ -217,6 +229,10 @@ impl Assumption {
     /// Whether it bounds how wrong clocks may be.
     pub fn is_about_clocks(&self) -> bool {
         matches!(self.test, Test::Drift(_) | Test::Skew(_))
+    }
+    /// Whether the settings alone decide if it holds, so that no fault can end it.
+    pub fn is_about_settings(&self) -> bool {
+        matches!(self.test, Test::Given(_) | Test::On(_))
     }
     /// Whether it is needed with the world's present settings.
     pub fn applies(&self, world: &World) -> bool {

@@ -78,6 +78,27 @@ pub(super) fn no_majority(world: &World) -> Option<String> {
     Some(says.to_owned())
 }
 
+/// The lasting fault, if it leaves nobody but clients running.
+pub(super) fn nobody_serves(world: &World) -> Option<String> {
+    let names = world.names();
+    let mut servers = ids(world).filter(|node| !names.is_client(*node));
+    let first = stopped(world, servers.next()?)?;
+
+    let others: Vec<NodeId> = servers.collect();
+    if others.is_empty() {
+        return Some(first);
+    }
+    let has_clients = having(world, Status::Up).next().is_some();
+    let says = if has_clients { "only clients are running" } else { "no node is running" };
+    others.iter().all(|node| world.status(*node) != Status::Up).then(|| says.to_owned())
+}
+
+/// Why a node does not run without which the algorithm does no work.
+pub(super) fn vital_node_stopped(world: &World) -> Option<String> {
+    let vital = |node: &NodeId| world.algorithm().is_vital(world, *node);
+    ids(world).filter(vital).find_map(|node| stopped(world, node))
+}
+
 /// Why a node does not run, if it doesn't.
 pub(super) fn stopped(world: &World, node: NodeId) -> Option<String> {
     let word = match world.status(node) {

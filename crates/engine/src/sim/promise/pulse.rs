@@ -91,10 +91,13 @@ impl Pulse {
 
     /// Why nothing is getting done, if that is so.
     pub(in crate::sim) fn why_waiting(&self, clock: &Clock) -> Option<String> {
-        if clock.is_manual() {
+        let world = clock.world();
+        // A node counts as down until its first step.
+        let is_starting =
+            world.now_us() == 0 && fault::having(world, Status::Down).next().is_some();
+        if clock.is_manual() || is_starting {
             return None;
         }
-        let world = clock.world();
         let all = world.algorithm().liveness();
         // A store that answers its clients is at work, even while its copies can't catch up.
         let answers = all.iter().find(|of| of.is_about_requests());
@@ -113,7 +116,9 @@ impl Pulse {
                     why_stuck(clock, index, of).or_else(own)
                 })
             })
+            .or_else(|| fault::nobody_serves(world))
             .or_else(|| all.iter().find_map(|of| of.why_behind(world)).map(str::to_owned))
+            .or_else(|| fault::vital_node_stopped(world))
     }
 
     fn why_open(&self, clock: &Clock, of: &Liveness, job: &Job) -> Option<String> {

@@ -134,6 +134,12 @@ impl Watch {
             Test::Skew(_) if matches!(step.choice, Choice::ClockJump { .. }) => {
                 kept.survives(world, step.choice, true)
             }
+            // New settings may exclude a delay, a pause, or a skew that has been there for a while.
+            Test::Delay(_) | Test::Pauses(_) | Test::Skew(_) if is_param => {
+                kept.survives(world, step.choice, true)
+            }
+            // These count what is past, which must not keep the assumption from being renewed.
+            Test::Crashes(_) | Test::Liars(_) if !is_param => true,
             _ => (!is_param && kept.failed_us.is_none()) || kept.fits_settings(world),
         });
         for (wait, of) in self.waits.iter_mut().zip(self.liveness) {
@@ -211,10 +217,20 @@ impl Kept {
         })
     }
 
+    /// Whether it holds with the present settings, given the faults that last.
     fn fits_settings(&self, world: &World) -> bool {
+        let params = world.params();
         match self.assumption.test {
-            Test::Given(holds) => holds(world.params(), world.nodes()),
-            Test::On(switch) => world.params().on(switch),
+            Test::Given(holds) => holds(params, world.nodes()),
+            Test::On(switch) => params.on(switch),
+            Test::Crashes(most) | Test::Down(most) | Test::Liars(most) => {
+                self.nodes.len() <= usize::from(most(params, world.nodes()))
+            }
+            Test::Drift(most_ppm) => (0..world.nodes()).map(NodeId).all(|node| {
+                let ppm = world.slot(node).map_or(0, |slot| slot.clock.drift_ppm());
+                ppm.unsigned_abs() <= most_ppm(params, world.nodes())
+                    || (self.assumption.spares)(world, node)
+            }),
             _ => true,
         }
     }
@@ -230,11 +246,18 @@ impl Kept {
                 self.nodes.insert(*node);
                 self.nodes.len() <= usize::from(most(params, nodes))
             }
-            (Test::Liars(most), Choice::Tamper(id)) if counts(id.from) => {
+            (Test::Liars(most), Choice::Tamper(id))
+                if counts(id.from) && self.assumption.applies(world) =>
+            {
                 self.nodes.insert(id.from);
                 self.nodes.len() <= usize::from(most(params, nodes))
             }
             (Test::Down(_), Choice::Restart(node)) => {
+                self.nodes.remove(node);
+                true
+            }
+            // A crash that was over before the assumption was needed does not count against it.
+            (Test::Crashes(_), Choice::Restart(node)) if !self.assumption.applies(world) => {
                 self.nodes.remove(node);
                 true
             }
@@ -287,7 +310,9 @@ impl Kept {
                 }
                 holds
             }
-            (Test::Drift(_), Choice::ClockJump { node, by_us }) => *by_us == 0 || !counts(*node),
+            (Test::Drift(_), Choice::ClockJump { node, by_us }) => {
+                *by_us == 0 || self.assumption.allows_jumps || !counts(*node)
+            }
             (Test::Drift(most_ppm), Choice::ClockDrift { node, ppm }) => {
                 ppm.unsigned_abs() <= most_ppm(params, nodes) || !counts(*node)
             }

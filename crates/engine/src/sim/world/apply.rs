@@ -110,6 +110,7 @@ impl World {
                 self.wake_timers(&old, driver, effects);
             }
         }
+        self.deliveries += u64::from(matches!(choice, Choice::Deliver(_)));
         self.observe(choice, effects);
         self.steps += 1;
         Ok(())

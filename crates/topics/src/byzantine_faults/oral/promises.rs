@@ -48,7 +48,7 @@ pub const ASSUMPTIONS: &[Assumption] = &[
         )
         .except(is_traitor)
         .only(CONDITIONS),
-    Assumption::right_clocks(MESSAGES).except(is_traitor),
+    Assumption::right_timers(MESSAGES).except(is_traitor),
 ];
 
 pub const LIVENESS: &[Liveness] = &[Liveness::new(

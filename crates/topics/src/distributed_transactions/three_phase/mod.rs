@@ -85,7 +85,7 @@ const ASSUMPTIONS: &[Assumption] = &[
         .worded("A message takes less than half the patience.", "a message took too long")
         .only(SAFETY),
     Assumption::no_pauses(PAPER).only(SAFETY),
-    Assumption::right_clocks(PAPER).only(SAFETY),
+    Assumption::right_timers(PAPER).only(SAFETY),
     Assumption::fixed(
         [
             "fixed-patience",

@@ -15,7 +15,7 @@ pub const ASSUMPTIONS: &[Assumption] = &[
     Assumption::delay_at_most(PAPER, |params, _| one_way_us(params))
         .worded("Every message takes less than half of T.", "a message took half of T or longer")
         .only(ASSERTION_1),
-    Assumption::right_clocks(PAPER).only(ASSERTION_1),
+    Assumption::right_timers(PAPER).only(ASSERTION_1),
     Assumption::durable_disks(PAPER).only(ASSERTION_1),
     Assumption::fixed(
         [

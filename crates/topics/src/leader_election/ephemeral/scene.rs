@@ -17,8 +17,10 @@ pub fn scene(cluster: &Cluster<'_, Ephemeral>, writes: &Writes) -> Scene {
     let line = line.map(|(znode, data)| Piece::new(*znode, name(*znode), hue(data.owner.0)));
     let label = format!("first of {} leads", disk.znodes.len());
     put_filled(&mut scene, SERVICE, Slots::default().pieces(Vec::from_iter(line)).label(label));
-    if let Some((node, ..)) = writes.stale {
-        scene.harms.push((SERVICE, format!("took node {node}’s stale write")));
+    match writes.all_stale.as_slice() {
+        [] => {}
+        [(node, _)] => scene.harms.push((SERVICE, format!("took node {node}’s stale write"))),
+        all => scene.harms.push((SERVICE, format!("took {} stale writes", all.len()))),
     }
 
     for (node, client) in cluster.up().filter_map(|(node, _, memory)| Some((node, client(memory)?)))

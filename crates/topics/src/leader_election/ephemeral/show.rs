@@ -116,8 +116,10 @@ impl Observe for Ephemeral {
             "stale-write-taken",
             "The store takes a write by node {node}, whose successor has already written.",
             |seen| {
-                let (node, znode, _) = seen.ghost().stale?;
-                Some(Bindings::node(node).with("znode", znode))
+                let all = &seen.ghost().all_stale;
+                let (node, znode) = *all.last()?;
+                // The count makes the fact fire again for the same writer.
+                Some(Bindings::node(node).with("znode", znode).with("count", all.len()))
             },
         ),
     ];

@@ -148,6 +148,8 @@ pub struct Writes {
     highest: u32,
     /// The first stale write: whose, under which number, after which.
     pub stale: Option<(NodeId, u32, u32)>,
+    /// Every stale write: whose, and under which number.
+    pub(super) all_stale: Vec<(NodeId, u32)>,
 }
 
 impl Writes {
@@ -157,6 +159,7 @@ impl Writes {
         let Some(Stable::Service(disk)) = seen.disk(SERVICE) else { return };
         if disk.writes > self.taken && *znode < self.highest {
             self.stale = self.stale.or(Some((id.from, *znode, self.highest)));
+            self.all_stale.push((id.from, *znode));
         }
         if disk.writes > self.taken {
             self.highest = self.highest.max(*znode);

@@ -136,8 +136,9 @@ pub const ALL: &[Fact<Raft>] = &[
             Some(Bindings::node(node).with("index", index))
         },
     ),
-    Fact::detail("read-answered", "Node {node} answers a read with {value}.", |seen| {
+    Fact::detail("read-answered", "Node {node} answers a read: {value}.", |seen| {
         let (node, value) = answered(seen, |command| command == Command::Read)?;
+        let value = super::replication::answer_in_words(value).unwrap_or(value.to_string());
         Some(Bindings::node(node).with("value", value))
     }),
     Fact::detail(
@@ -227,7 +228,7 @@ pub const ALL: &[Fact<Raft>] = &[
         "voted-twice",
         "Node {node} voted for node {first} and for node {second} in term {term}.",
         |seen| {
-            let (node, term, first, second) = seen.ghost().breaches.voted_twice?;
+            let (node, term, first, second) = seen.ghost().breaches.double_votes().last()?;
             let about = Bindings::nodes([node, first, second]).with("term", term);
             Some(about.with("first", first).with("second", second))
         },

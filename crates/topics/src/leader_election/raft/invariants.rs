@@ -47,8 +47,34 @@ pub struct Breaches {
     matching: Option<(NodeId, NodeId, Index)>,
     completeness: Option<(NodeId, Term, Index, Term)>,
     machine: Option<(NodeId, Index, Term, Option<Term>)>,
-    /// A node that voted for two candidates of one term: the node, the term, and whom.
-    pub voted_twice: Option<(NodeId, Term, NodeId, NodeId)>,
+    /// The first vote that was cast twice.
+    pub voted_twice: Option<DoubleVote>,
+    later_double_votes: Vec<DoubleVote>,
+}
+
+/// A node that voted for two candidates of one term: the node, the term, and whom.
+type DoubleVote = (NodeId, Term, NodeId, NodeId);
+
+impl Breaches {
+    /// One for each node and term, the oldest first.
+    pub(super) fn double_votes(&self) -> impl Iterator<Item = DoubleVote> {
+        self.voted_twice.iter().chain(&self.later_double_votes).copied()
+    }
+
+    /// The two candidates for which a node voted in one term, if it did.
+    pub(super) fn double_vote(&self, node: NodeId, term: Term) -> Option<[NodeId; 2]> {
+        let own = self.double_votes().find(|(voter, of, ..)| (*voter, *of) == (node, term));
+        own.map(|(.., first, second)| [first, second])
+    }
+
+    fn note_double_vote(&mut self, vote: DoubleVote) {
+        let (node, term, ..) = vote;
+        if self.voted_twice.is_none() {
+            self.voted_twice = Some(vote);
+        } else if self.double_vote(node, term).is_none() {
+            self.later_double_votes.push(vote);
+        }
+    }
 }
 
 /// The properties of figure 3, in its order.
@@ -164,7 +190,7 @@ impl Ghost {
         let Some(candidate) = disk.voted_for else { return };
         match *last {
             (seen, Some(first)) if seen == term && first != candidate => {
-                self.breaches.voted_twice.get_or_insert((node, term, first, candidate));
+                self.breaches.note_double_vote((node, term, first, candidate));
             }
             _ => {}
         }

@@ -13,6 +13,11 @@ const NOT_THE_LEADER: &str = "not the leader";
 /// The answer to a read of `x` before the first write.
 const NEVER_WRITTEN: i64 = -1;
 
+/// What an answer means, if its number stands for no value.
+pub fn answer_in_words(answer: i64) -> Option<String> {
+    (answer == NEVER_WRITTEN).then(|| "no value yet".to_owned())
+}
+
 /// "If command received from client: append entry to local log, respond after entry applied to
 /// state machine."
 pub fn handle_command(node: &mut This<'_>, id: CommandId, command: Command, cx: &mut Cx<'_>) {

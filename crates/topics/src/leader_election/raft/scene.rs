@@ -78,8 +78,8 @@ fn harm(
     log: &Log,
     deleted: &[(Index, Entry)],
 ) -> Option<String> {
-    if let Some((voter, term, first, second)) = ghost.breaches.voted_twice
-        && (voter, term) == (node, cluster.disk(node)?.current_term)
+    if let Some([first, second]) =
+        ghost.breaches.double_vote(node, cluster.disk(node)?.current_term)
     {
         return Some(format!("voted for both {first} and {second}"));
     }
@@ -171,8 +171,7 @@ fn votes(
 ) -> Option<Slots> {
     let term = cluster.disk(node)?.current_term;
     let needs = quorum(cluster.nodes());
-    let twice =
-        ghost.breaches.voted_twice.filter(|(_, of, ..)| *of == term).map(|(voter, ..)| voter);
+    let is_fair = |voter: NodeId| ghost.breaches.double_vote(voter, term).is_none();
 
     let mut voters = match &cluster.memory(node)?.standing {
         Standing::Follower => return None,
@@ -181,7 +180,7 @@ fn votes(
             let votes = evidence::votes_for(node, term, trace);
             let deciding = votes.get(..needs - 1)?;
             let (_, elected_us) = deciding.last()?;
-            if twice.is_none() && now_us > elected_us + ELECTED_US {
+            if cluster.ids().all(is_fair) && now_us > elected_us + ELECTED_US {
                 return None;
             }
             deciding.iter().map(|(voter, _)| *voter).chain([node]).collect()
@@ -190,7 +189,7 @@ fn votes(
     voters.sort();
 
     let vote = |voter: NodeId| {
-        Piece::new(voter.0, voter, tone(term)).filled_if(twice != Some(voter), Fill::Harm)
+        Piece::new(voter.0, voter, tone(term)).filled_if(is_fair(voter), Fill::Harm)
     };
     Some(tally(voters.into_iter().map(vote), cluster.nodes(), needs, "votes"))
 }

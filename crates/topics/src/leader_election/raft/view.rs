@@ -32,6 +32,10 @@ impl Observe for Raft {
     const ASSUMPTIONS: &'static [Assumption] = promises::ASSUMPTIONS;
     const LIVENESS: &'static [Liveness] = promises::LIVENESS;
 
+    fn answer(number: i64) -> Option<String> {
+        super::replication::answer_in_words(number)
+    }
+
     const ITEMS: &'static [ItemKind] = &[VOTE, ENTRY];
     fn holds(cluster: &Cluster<'_, Self>, node: NodeId) -> Vec<Items> {
         let (Some(disk), memory) = (cluster.disk(node), cluster.memory(node)) else {

@@ -29,7 +29,7 @@ pub const ASSUMPTIONS: &[Assumption] = &[
     Assumption::no_loss(SKIPPING).when(skips).only(&["largest-elected"]),
     Assumption::no_pauses(SKIPPING).when(skips),
     Assumption::delay_at_most(SKIPPING, |params, _| params.us(ACK_LIMIT) / 2 - 1).when(skips),
-    Assumption::right_clocks(SKIPPING).when(skips),
+    Assumption::right_timers(SKIPPING).when(skips),
     Assumption::fixed(
         [
             "fixed-skipping",

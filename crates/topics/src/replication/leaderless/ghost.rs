@@ -1,7 +1,7 @@
 //! What clients were told, over all of a run: which write a read has to see. One write replaces
 //! another if it begins after that one was acknowledged or read, whatever their timestamps say.
 
-use super::{Answered, Leaderless, Record, newer};
+use super::{Answered, Leaderless, Record, is_older, newer};
 use engine::sim::sorted::SortedMap;
 use engine::sim::{Broken, Choice, Cluster, CommandId, NodeId, Transition};
 
@@ -20,6 +20,8 @@ pub struct Ghost {
     open: SortedMap<CommandId, (usize, Option<(usize, Record)>)>,
     /// The last read that missed a write.
     pub stale: Option<Stale>,
+    /// The latest read, if it missed a write that only an earlier read had shown.
+    pub(super) went_back: Option<Stale>,
 }
 
 /// A read that missed a write.
@@ -41,6 +43,14 @@ impl Ghost {
         let Some(answered) = seen.memory(node).and_then(|memory| memory.answered) else { return };
         let Answered { client, is_write, record } = answered;
         let Some((told, replaced)) = self.open.remove(&client) else { return };
+        if !is_write {
+            let mut earlier = self.told.iter().take(told).copied();
+            let missed = earlier
+                .rfind(|shown| self.only_read.contains(shown) && is_older(record, Some(*shown)));
+            self.went_back =
+                missed.map(|expected| Stale { node, read: client, expected, got: record });
+        }
+
         if let Some(write) = record.filter(|_| is_write) {
             self.acknowledged = newer(self.acknowledged, record);
             self.told.push(write);

@@ -26,6 +26,11 @@ pub fn scene(cluster: &Cluster<'_, Leaderless>, ghost: &Ghost, trace: &Trace) ->
     scene.harms.extend(ghost.stale.as_ref().map(|stale| {
         (stale.node, format!("read {}, should be {}", value(stale.got), stale.expected.value))
     }));
+    let went_back =
+        ghost.went_back.filter(|back| ghost.stale.is_none_or(|stale| stale.node != back.node));
+    scene.harms.extend(went_back.map(|back| {
+        (back.node, format!("read {}, after {} was read", value(back.got), back.expected.value))
+    }));
     let last = NodeId(cluster.nodes() - 1);
     let presses = [
         asking(format!("Write X at node {last}"), last, "write"),

@@ -242,6 +242,15 @@ const FACTS: &[Fact<Leaderless>] = &[
             Some(Bindings::node(node).with("value", value(disk.record)).with("newer", newest.value))
         },
     ),
+    Fact::milestone(
+        "read-went-back",
+        "Node {node} answers a read without {value}, which an earlier read returned.",
+        |seen| {
+            let (node, answered) = answered(seen)?;
+            let missed = seen.ghost().went_back.filter(|missed| missed.read == answered.client)?;
+            Some(Bindings::node(node).with("value", missed.expected.value))
+        },
+    ),
 ];
 
 fn percent(part: u32, of: u32) -> f64 {

@@ -30,18 +30,20 @@ impl Attack<'_> {
                     self.lasting(Fault::Partition, Do(Choice::Partition(groups)), Do(Choice::Heal))?
                 }
                 18 => self.hit_network(node)?,
-                _ => match self.dice.param(self.subject.algorithm.params()) {
-                    Some((index, value)) => {
-                        self.fault(Fault::Param, Do(Choice::Param { index, value }))?
-                    }
-                    None => false,
-                },
+                _ => self.change_setting()?,
             };
             if is_made {
                 break;
             }
         }
         Ok(())
+    }
+
+    pub(super) fn change_setting(&mut self) -> Made {
+        match self.dice.param(self.subject.algorithm.params()) {
+            Some((index, value)) => self.fault(Fault::Param, Do(Choice::Param { index, value })),
+            None => Ok(false),
+        }
     }
 
     /// Hits what a trap has caught.
