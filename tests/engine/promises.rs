@@ -1,7 +1,7 @@
 //! Where promises stand as a run goes on, and the adversary that tries them.
 
 use crate::courier::{ASSUMES, COURIER, RETRY, SENDER, SIZE, STORE, WITHIN_US, setup};
-use faultline::check::adversary::{Adversary, Subject};
+use faultline::check::adversary::{Adversary, Run, Subject};
 use faultline::scenario::goal::{Goal, deed};
 use faultline::sim::Choice::{
     ClockDrift, ClockJump, Crash, Duplicate, Fire, Param, Pause, Restart, Resume, Tamper, Wipe,
@@ -81,6 +81,31 @@ fn each_assumption_survives_a_near_miss_and_ends_with_its_fault() {
         // A loss counts only if its addressee is up.
         let before = if assumes == 5 { Vec::new() } else { near_miss };
         assert!(ends(&[before, vec![fault]].concat()), "{assumes}");
+    }
+}
+
+#[test]
+fn a_setting_ends_an_assumption_at_once_if_its_fault_still_lasts() {
+    let node = STORE;
+    let drift = |ppm| Do(ClockDrift { node, ppm });
+    let jump = |by_us| Do(ClockJump { node, by_us });
+    let cases = [
+        (1, vec![Do(Crash(node))], Do(Restart(node))),
+        (3, vec![Do(Crash(SENDER)), Do(Crash(node))], Do(Restart(node))),
+        (9, vec![Do(Pause(node))], Do(Resume(node))),
+        (11, vec![drift(1)], drift(0)),
+        (12, vec![drift(-101)], drift(-100)),
+        (13, vec![jump(101)], jump(-1)),
+    ];
+    for (value, fault, repair) in cases {
+        let setting = Do(Param { index: ASSUMES.index(), value });
+        let ends = |more: &[Intervention]| {
+            let run = run(0, &[&fault, more].concat());
+            matches!(standing(&run, "kept"), Standing::NotPromised { .. })
+        };
+        assert!(!ends(&[]), "{value}: the fault alone");
+        assert!(!ends(&[repair, setting.clone()]), "{value}: the fault is over");
+        assert!(ends(&[setting]), "{value}: the fault lasts");
     }
 }
 
@@ -196,4 +221,21 @@ fn the_adversary_follows_its_seed() {
     let events = |seed| adversary(seed).events();
     assert_eq!(events(2), events(2));
     assert_ne!(events(2), events(3));
+}
+
+#[test]
+fn the_adversary_makes_an_openings_setting_after_its_fault() {
+    let fault = (1_000, Do(ClockDrift { node: STORE, ppm: 500 }));
+    let openings = vec![Run { setup: setup(12), steps: vec![fault.clone()], until_us: 0 }];
+    let network = setup(0).network;
+    let mut adversary =
+        Adversary::new(Subject { algorithm: &COURIER, nodes: (2, 3, 4), network, openings }, 1);
+
+    let reversed = [fault, (1_000, Do(Param { index: ASSUMES.index(), value: 12 }))];
+    let mut found = 0;
+    for _ in 0..50 {
+        adversary.play_settings();
+        found += u32::from(adversary.last().steps.starts_with(&reversed));
+    }
+    assert!(found > 0);
 }

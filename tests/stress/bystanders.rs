@@ -1,7 +1,7 @@
-//! A node that takes no part hides no harm.
+//! A client that takes no part hides no harm.
 //!
 //! An observer that judges only once everybody has finished says nothing while one node is down. So
-//! each scenario that breaks its promise is played again with one more node, which is down from the start.
+//! each scenario that breaks its promise is played again with one more client, which is down from the start.
 
 use crate::parallel;
 use faultline::lessons::path;
@@ -34,7 +34,9 @@ fn deliveries(run: &Timeline) -> Vec<(MessageId, String)> {
 fn shows_with_bystander(promise: Option<&Promise>, scenario: &Scenario) -> Option<bool> {
     let mut setup = scenario.setup().unwrap();
     let (.., nodes_max) = scenario.entry().unwrap().nodes;
-    if setup.nodes == nodes_max {
+    // One more server is no bystander: it changes the quorums, and what a whole snapshot is.
+    let bystander = NodeId(setup.nodes);
+    if setup.nodes == nodes_max || !setup.algorithm.names(setup.nodes + 1).is_client(bystander) {
         return None;
     }
 
@@ -46,7 +48,7 @@ fn shows_with_bystander(promise: Option<&Promise>, scenario: &Scenario) -> Optio
     }
     plain.seek_time(plain.now_us()).unwrap();
 
-    let crash = Intervention::Do(Choice::Crash(NodeId(setup.nodes)));
+    let crash = Intervention::Do(Choice::Crash(bystander));
     let mut journal = scenario.journal.clone();
     journal.insert(0, Entry { at: Position { time_us: 0, after: 0 }, what: crash });
     for entry in &mut journal {
@@ -80,5 +82,5 @@ fn a_harm_is_reported_although_a_bystander_is_down() {
     let hidden: Vec<_> =
         compared.iter().filter(|(_, shows)| !shows).map(|(name, _)| name).collect();
     assert!(hidden.is_empty(), "of {} runs: {hidden:#?}", compared.len());
-    assert!(compared.len() >= 10, "only {} runs were compared", compared.len());
+    assert!(compared.len() >= 5, "only {} runs were compared", compared.len());
 }

@@ -1,14 +1,18 @@
 //! What the picture says in runs whose right verdict is plain.
 
+use crate::witness::red_gauge;
 use faultline::lessons::path;
-use faultline::lessons::source::read_scripts;
+use faultline::lessons::source::mistake::Mistakes;
 use faultline::lessons::source::views::read_promise;
+use faultline::lessons::source::{read_scripts, script};
 use faultline::lessons::views::{Promise, Verdict, verdict};
 use faultline::scenario::Scenario;
 use faultline::sim::Choice::{Crash, Heal, Partition, Pause, Restart, Resume};
-use faultline::sim::{Choice, Intervention, NodeId, Standing, Timeline};
+use faultline::sim::{Choice, Intervention, NodeId, Outcome, Standing, Timeline};
 use faultline::topics;
 use std::path::Path;
+
+const STORE: &str = "08-leader-election/raft-store";
 
 struct Picture {
     promise: Option<Promise>,
@@ -30,6 +34,35 @@ impl Picture {
         };
         let promise = read_promise(&root, slug, name, &scenario).unwrap();
         Picture { promise, run: scenario.timeline().unwrap() }
+    }
+    /// A file of `cases/`, played in the lesson with this folder.
+    fn of_file(slug: &str, name: &str) -> Self {
+        let repo = Path::new(env!("CARGO_MANIFEST_DIR"));
+        let file = format!("tests/stress/cases/{name}.toml");
+        let text = std::fs::read_to_string(repo.join(&file)).unwrap();
+        let number = path::owners().find(|stop| stop.slug == slug).unwrap().number;
+
+        let mut mistakes = Mistakes::default();
+        let files = [(name.to_owned(), file, text)];
+        let scripts = script::read_all(topics::topic(number).unwrap(), &files, &mut mistakes);
+        assert!(mistakes.0.is_empty(), "{mistakes}");
+
+        let scenario = scripts[name].play(scripts[name].seed()).unwrap();
+        let promise = read_promise(&repo.join("lessons"), slug, name, &scenario).unwrap();
+        Picture { promise, run: scenario.timeline().unwrap() }
+    }
+    /// One value of a fact, for each time that the fact came true.
+    fn said(&self, fact: &str, name: &str) -> Vec<String> {
+        let facts = self.run.setup().algorithm.facts();
+        let all = self.run.fired().iter().filter(|one| facts[usize::from(one.fact)].name == fact);
+        let values = all.flat_map(|fired| &fired.bindings.values);
+        values.filter(|(own, _)| *own == name).map(|(_, value)| value.clone()).collect()
+    }
+    /// The tags on the stage.
+    fn harms(&self) -> Vec<String> {
+        let world = self.run.clock().world();
+        let scene = world.algorithm().scene(world, &self.run.record().trace, self.run.now_us());
+        scene.harms.into_iter().map(|(_, words)| words).collect()
     }
     fn at(&mut self, ms: u64) -> &mut Self {
         self.run.seek_time(ms * 1_000).unwrap();
@@ -75,7 +108,7 @@ fn a_dead_server_makes_the_picture_wait_and_its_lost_customers_miss_the_target()
 fn fifty_in_line_are_not_green() {
     let mut picture = Picture::of(21, "eighty");
     picture.at(20_000).set("arrivals_per_min", 1_200);
-    assert_eq!(picture.at(30_000).line(), "waiting: A long line has built up.");
+    assert_eq!(picture.at(30_000).line(), "broken: The p99 wait so far is over the target.");
 }
 
 #[test]
@@ -120,4 +153,124 @@ fn swim_promises_to_list_the_living_again_after_a_calm() {
     assert!(matches!(picture.standing("living-listed"), Standing::NotPromised { .. }));
     assert_eq!(picture.at(60_000).standing("living-listed"), Standing::Holds);
     assert!(matches!(picture.at(4_100).standing("living-listed"), Standing::NotPromised { .. }));
+}
+
+#[test]
+fn the_wait_target_is_never_called_met_beside_a_red_gauge() {
+    for arrivals_per_min in [570, 780] {
+        let mut picture = Picture::of(21, "eighty");
+        picture.at(20_000).set("arrivals_per_min", arrivals_per_min);
+        let mut red = 0;
+        for second in 21..200 {
+            if red_gauge(&picture.at(second * 1_000).run).is_some() {
+                assert_eq!(picture.state(), "broken", "{arrivals_per_min} a minute, at {second} s");
+                red += 1;
+            }
+        }
+        assert!(red > 0, "{arrivals_per_min} a minute");
+    }
+}
+
+#[test]
+fn the_dispatcher_is_not_blamed_for_avoiding_a_dead_server() {
+    let mut picture = Picture::of(21, "stale-two");
+    picture.at(0).set("fresh", 1).at(5_000).then(Crash(NodeId(5)));
+    let standing = picture.at(15_000).standing("shortest-queue");
+    assert_eq!(standing, Standing::NotPromised { reason: "a node crashed", harm: None });
+}
+
+#[test]
+fn the_news_is_gone_while_its_only_holder_is_down() {
+    let mut picture = Picture::of(14, "thirty");
+    picture.at(20).then(Crash(NodeId(0)));
+    assert_eq!(picture.at(5_000).line(), "broken: No running node has the latest news.");
+    assert_eq!(picture.then(Restart(NodeId(0))).at(10_000).state(), "holds");
+}
+
+#[test]
+fn an_idle_leader_without_a_majority_is_not_green() {
+    let mut picture = Picture::of(8, "raft");
+    let leader: u16 = picture.at(3_000).said("leader-elected", "node")[0].parse().unwrap();
+    for offset in 1..=3 {
+        assert_eq!(picture.state(), "holds");
+        picture.then(Crash(NodeId((leader + offset) % 5)));
+    }
+    assert_eq!(picture.line(), "waiting: Too few nodes are running for a quorum.");
+}
+
+#[test]
+fn a_cluster_of_dead_nodes_is_not_green() {
+    let mut picture = Picture::of(11, "logical-clocks");
+    assert_eq!(picture.state(), "holds", "before the nodes have started");
+    for node in 0..picture.at(1).run.setup().nodes {
+        picture.then(Crash(NodeId(node)));
+    }
+    assert_eq!(picture.line(), "waiting: No node is running.");
+}
+
+#[test]
+fn write_skew_is_reported_while_a_third_client_is_down() {
+    let mut picture = Picture::of_file("23-transaction-isolation", "third-client");
+    assert_eq!(picture.at(700).said("anomaly", "name"), ["Write skew (G2-item)"]);
+    assert_eq!(picture.harms(), ["write skew"]);
+}
+
+#[test]
+fn a_quorum_read_that_goes_back_is_told_although_it_breaks_no_promise() {
+    let mut picture = Picture::of_file("04-replication", "quorum-read-goes-back");
+    assert_eq!(picture.at(1_200).said("read-went-back", "value"), ["B"]);
+    assert_eq!(picture.harms(), ["read A, after B was read"]);
+    assert_eq!(picture.standing("reads-see-writes"), Standing::Holds);
+}
+
+#[test]
+fn a_read_before_the_first_write_finds_no_value() {
+    let mut picture = Picture::of_file("08-leader-election", "empty-read");
+    assert_eq!(picture.at(1_000).said("read-answered", "value"), ["no value yet"]);
+}
+
+#[test]
+fn every_node_that_votes_twice_is_marked() {
+    let mut picture = Picture::of_file("08-leader-election", "two-double-voters");
+    assert_eq!(picture.at(200).harms(), ["voted for both 0 and 4"; 2]);
+}
+
+#[test]
+fn the_store_names_a_slow_clock_whether_it_or_the_lease_came_first() {
+    let reason = "a server's clock or timer was too far off";
+    for (name, ends_ms) in [("store-clock-unnamed", 930), ("store-drift-then-lease", 940)] {
+        let mut picture = Picture::of_file(STORE, name);
+        assert_eq!(picture.at(ends_ms - 1).state(), "holds", "{name}");
+        assert_eq!(picture.at(ends_ms).verdict(), Verdict::NotPromised(reason), "{name}");
+        let harm = Verdict::Harm("A read was out of date".to_owned(), reason);
+        assert_eq!(picture.at(3_000).verdict(), harm, "{name}");
+    }
+}
+
+#[test]
+fn a_lease_survives_a_jump_of_the_clock() {
+    let mut picture = Picture::of_file(STORE, "store-tiny-jump");
+    assert_eq!(picture.at(3_000).standing("linearizable"), Standing::Holds);
+}
+
+#[test]
+fn the_store_reports_each_stale_read() {
+    let mut picture = Picture::of_file(STORE, "store-second-stale-read");
+    assert_eq!(picture.at(3_000).said("stale-read", "value"), ["1", "1"]);
+    assert_eq!(picture.state(), "broken", "reading from memory is no excuse");
+}
+
+#[test]
+fn a_read_over_slow_links_takes_no_longer_than_a_write() {
+    let mut picture = Picture::of_file(STORE, "store-read-starves");
+    let read = &picture.at(3_000).run.clock().world().operations()[1];
+    assert!(matches!(read.done, Some((2_460_000, Outcome::Done(_)))), "{:?}", read.done);
+}
+
+#[test]
+fn a_lost_message_is_not_counted_as_delivered() {
+    let mut picture = Picture::of(3, "ben-or");
+    let first = picture.at(0).run.clock().world().in_flight().next().unwrap().id;
+    let world = picture.then(Choice::Drop(first)).run.clock().world();
+    assert_eq!((world.arrivals(), world.deliveries()), (1, 0));
 }

@@ -265,9 +265,10 @@ impl Picture {
             return None;
         }
         tried.seen.stopped(&calm.seen, self.entry).or_else(|| {
+            // A request that takes no message, such as a setting at one node, is not the system's work.
             let is_deaf = !tried.seen.has_lost_its_clients()
-                && !tried.seen.would_serve(&self.calls)
-                && calm.seen.would_serve(&self.calls);
+                && !tried.seen.would_serve(&self.calls, 0)
+                && calm.seen.would_serve(&self.calls, 1);
             is_deaf.then(|| "no node would carry out a request".to_owned())
         })
     }

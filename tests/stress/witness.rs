@@ -61,13 +61,37 @@ impl Seen {
         clients.clone().next().is_some() && clients.all(|node| world.status(node) != Status::Up)
     }
 
-    /// Whether any node would carry out one of these requests, if it were made now.
-    pub fn would_serve(&self, calls: &[CommandCall]) -> bool {
+    /// Whether all nodes are alike, and those that run have nobody to hear from. They may work alone.
+    fn has_only_lone_peers(&self) -> bool {
+        let world = self.run.clock().world();
+        let names = world.names();
+        let ids = || (0..world.nodes()).map(NodeId);
+        let running = || ids().filter(|node| world.status(*node) == Status::Up);
+
+        ids().all(|node| names.noun(node) == names.noun(NodeId(0)))
+            && running().next().is_some()
+            && running().all(|one| running().all(|other| one == other || world.is_cut(one, other)))
+    }
+
+    /// Whether a node has stopped, no message has arrived, and no fact has come true since the last fault.
+    fn is_silenced(&self) -> bool {
+        let world = self.run.clock().world();
+        let fault_us = self.run.journal().last().map(|last| last.at.time_us);
+        (0..world.nodes()).any(|node| world.status(NodeId(node)) != Status::Up)
+            && self.got.total() == 0
+            && self.run.fired().last().map(|fired| fired.time_us) <= fault_us
+    }
+
+    /// Whether any node would carry out one of these requests, if it were made now, and would send at
+    /// least this many messages when asked.
+    pub fn would_serve(&self, calls: &[CommandCall], messages_min: usize) -> bool {
         let world = self.run.clock().world();
         let is_served = |node, call: &CommandCall| {
             let mut clock = self.run.clock().clone();
             let request = Choice::Command { id: world.next_command(0), node, call: call.clone() };
-            if clock.intervene(&Intervention::Do(request), None).is_err() {
+            if clock.intervene(&Intervention::Do(request), None).is_err()
+                || clock.sent().count() < messages_min
+            {
                 return false;
             }
             for _ in 0..PATIENCE.1 {
@@ -102,9 +126,11 @@ impl Seen {
         if self.has_lost_its_clients() {
             return None;
         }
-        // A request to a node that is down was never made, and so leads to no message.
-        if self.got.total() == 0 && calm.got.total() >= STEADY && self.run.skipped() == 0 {
-            return Some("no message arrives".to_owned());
+        if self.has_only_lone_peers() {
+            return None;
+        }
+        if self.is_silenced() && calm.got.total() >= STEADY && calm.requests().is_empty() {
+            return Some("no message arrives, and nothing else happens".to_owned());
         }
         // Where the work comes as requests, any one kind of message is only a means.
         if entry.workload.is_some() {

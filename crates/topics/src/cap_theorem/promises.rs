@@ -4,6 +4,7 @@ use super::ReplicatedRegister;
 use super::params::{Asks, PATIENCE, READS, WRITES, quorums};
 use crate::common::quorum::intersect;
 use crate::common::quorum_register::reached;
+use crate::common::reach::why_no_quorum;
 use engine::sim::{Assumption, Liveness, Params, World};
 
 const REGISTER: &str = "Attiya, Bar-Noy & Dolev 1995";
@@ -49,7 +50,10 @@ pub const ASSUMPTIONS: &[Assumption] = &[
 pub const LIVENESS: &[Liveness] = &[Liveness::answers(|_, _| ANSWER_US)
     .despite_down(|params, nodes| nodes - needed(params, nodes))
     .despite_cut()
-    .stuck_when(why_silent)];
+    .stuck_when(why_silent)
+    .behind_when(|world| {
+        why_no_quorum(world, world.nodes(), needed(world.params(), world.nodes()))
+    })];
 
 /// How many replicas a request needs.
 fn needed(params: &Params, nodes: u16) -> u16 {

@@ -3,6 +3,7 @@
 pub(crate) mod letter;
 pub mod quorum;
 pub(crate) mod quorum_register;
+pub(crate) mod reach;
 pub(crate) mod roles;
 pub(crate) mod samples;
 pub(crate) mod scene;

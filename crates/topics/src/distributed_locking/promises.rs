@@ -3,6 +3,7 @@
 use super::job::Phase;
 use super::protocol::{Lock, Locked, storage_at};
 use crate::common::quorum::majority;
+use crate::common::reach::{can_ask, running};
 use engine::sim::promise::Setting;
 use engine::sim::{Assumption, Liveness, NodeId, Status, World};
 
@@ -25,6 +26,7 @@ pub const fn work_begins<L: Lock>(within_us: Setting<u64>) -> Liveness {
     Liveness::new(WORK_BEGINS[0], sentence, within_us, is_busy_or_idle::<L>)
         .despite_down(|_, nodes| nodes)
         .stuck_when(what_is_down::<L>)
+        .behind_when(why_unable::<L>)
 }
 
 fn is_busy_or_idle<L: Lock>(world: &World) -> bool {
@@ -40,4 +42,23 @@ fn what_is_down<L: Lock>(world: &World) -> Option<&'static str> {
         return Some(if keepers == 1 { "the lock service is down" } else { "no majority is up" });
     }
     (world.status(storage_at::<L>(world.nodes())) == Status::Down).then_some("the storage is down")
+}
+
+/// Why no client could do its work, even if none wants to at present.
+fn why_unable<L: Lock>(world: &World) -> Option<&'static str> {
+    let keepers = L::keepers(world.nodes());
+    let NodeId(storage) = storage_at::<L>(world.nodes());
+    let clients = storage + 1..world.nodes();
+    let is_out_of_reach = |servers, needed| {
+        running(world, clients.clone()).next().is_some()
+            && !can_ask(world, clients.clone(), &servers, needed)
+    };
+
+    what_is_down::<L>(world).or_else(|| {
+        if is_out_of_reach(0..keepers, majority(keepers)) {
+            return Some("the lock is out of the clients' reach");
+        }
+        is_out_of_reach(storage..storage + 1, 1)
+            .then_some("the storage is out of the clients' reach")
+    })
 }

@@ -5,7 +5,9 @@ use super::params::SAME_REGION;
 use super::{APP, DATABASES, Failover, Message, ORCHESTRATOR, WEST, other};
 use crate::common::sources::PLAYGROUND_LIMIT;
 use crate::common::text::several;
-use engine::sim::{Assumption, Broken, Cluster, Invariant, Liveness, NodeId, Transition, World};
+use engine::sim::{
+    Assumption, Broken, Cluster, Invariant, Liveness, NodeId, Status, Transition, World,
+};
 
 pub const WRITES_KEPT: &str = "writes-kept";
 const FAILOVER_COMPLETE: &str = "failover-complete";
@@ -133,6 +135,9 @@ fn why_behind(world: &World) -> Option<&'static str> {
     }
     if newest(&cluster).primary() == WEST {
         return Some("the primary is across the country from the application");
+    }
+    if world.status(ORCHESTRATOR) != Status::Up {
+        return Some("nobody watches the primary");
     }
     let stranded = world.ghost::<Failover>()?.stranded(&cluster);
     let has_switched_early = stranded.iter().any(|write| write.epoch.primary() == WEST);

@@ -4,6 +4,7 @@ use super::LATENCY_US_MAX;
 use super::multi::{self, Multi, Phase};
 use super::synod::{self, Synod};
 use crate::common::quorum::{intersect, quorum};
+use crate::common::reach::why_no_quorum;
 use crate::common::sources::FIXED_SETTING;
 use crate::common::timing::{TIMERS_FIT, down, latency_us};
 use engine::sim::{Assumption, Liveness, Params, World};
@@ -63,6 +64,11 @@ pub const SYNOD_PROGRESS: Liveness = Liveness::new(
 )
 .despite_down(|params, nodes| spare(synod_sizes(params, nodes), nodes))
 .despite_cut()
+.behind_when(|world| {
+    let [_, to_accept] = synod_sizes(world.params(), world.nodes());
+    let is_open = world.ghost::<Synod>()?.chosen().next().is_none();
+    why_no_quorum(world, world.nodes(), to_accept).filter(|_| is_open)
+})
 .stuck_when(|world| {
     use synod::params::{BACK_OFF, BACKOFF, PATIENCE};
     let (params, latency_us) = (world.params(), latency_us(world, LATENCY_US_MAX));
@@ -114,6 +120,10 @@ pub const MULTI_PROGRESS: Liveness = Liveness::new(
 )
 .despite_down(|params, nodes| spare(multi_sizes(params, nodes), nodes))
 .despite_cut()
+.behind_when(|world| {
+    let [_, to_accept] = multi_sizes(world.params(), world.nodes());
+    why_no_quorum(world, world.nodes(), to_accept)
+})
 .stuck_when(|world| {
     use multi::params::{HEARTBEAT, PATIENCE};
     let params = world.params();

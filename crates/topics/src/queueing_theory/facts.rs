@@ -5,7 +5,7 @@ use super::state::{
     CLIENTS, Customer, DISPATCHER, Desk, FIRST_SERVER, Message, Stable, Station, Timer, Volatile,
     server,
 };
-use super::target::{JUDGED, judged, why_behind};
+use super::target::{JUDGED, judged, shortfall, why_behind};
 use super::watch::{Breach, Watch};
 use super::{Queueing, exhibits, scene};
 use crate::common::sources::PLAYGROUND_LIMIT;
@@ -234,6 +234,9 @@ impl Observe for Queueing {
     }
     fn observe(watch: &mut Watch, seen: &Transition<'_, Self>) {
         watch.observe(seen);
+    }
+    fn shortfall(cluster: &Cluster<'_, Self>, _: &Watch) -> Option<String> {
+        shortfall(cluster)
     }
     const ITEMS: &'static [ItemKind] = &[CUSTOMER];
     fn holds(cluster: &Cluster<'_, Self>, id: NodeId) -> Vec<Items> {

@@ -4,6 +4,7 @@ use super::Queueing;
 use super::facts::{desk, stations};
 use super::params::{self, ARRIVALS_PER_MIN, Dispatch, FRESH, IN_ORDER, REFUSE, ROOM, SERVICE};
 use super::state::{CLIENTS, Customer, DISPATCHER, Desk, FIRST_SERVER};
+use super::target::measured_wait_us;
 use super::theory::Model;
 use crate::common::text::{ms_or_seconds, percent};
 use engine::sim::scene::{
@@ -124,9 +125,8 @@ fn policy(params: &Params, servers: u16) -> String {
 
 /// The wait of those who were served, against its target.
 fn measured_wait(desk: Option<&Desk>, params: &Params) -> Level {
-    let (share, name, target_s) = params::target(params);
-    let wait_us =
-        desk.and_then(|desk| desk.meter.waits.settled().quantile(share)).map(|wait| wait.value);
+    let (_, name, target_s) = params::target(params);
+    let wait_us = desk.and_then(|desk| measured_wait_us(desk, params));
     let of_target = wait_us.unwrap_or(0.0) / 1e6 / target_s;
     Level::default()
         .label(format!("{name} wait so far; target {}", ms_or_seconds(target_s * 1e6)))

@@ -6,7 +6,7 @@ use super::facts::{desk, stations};
 use super::params::{self, Dispatch, SERVICE, TARGET};
 use super::state::{Customer, DISPATCHER, Desk, FIRST_SERVER, Message};
 use crate::common::text::seconds_as_ms;
-use engine::sim::{Bindings, Cluster, Observation, Transition, World};
+use engine::sim::{Bindings, Cluster, Observation, Params, Transition, World};
 
 /// The target is judged each time that this many more customers have been served.
 pub const JUDGED: u64 = 1_000;
@@ -48,6 +48,19 @@ fn long_line(cluster: &Cluster<'_, Queueing>) -> u64 {
     let is_shared = params::dispatch(params) == Dispatch::Shared;
     let servers = if is_shared { cluster.nodes().saturating_sub(FIRST_SERVER) } else { 1 };
     (2 * u64::from(servers) * params.us(TARGET) / params.us(SERVICE).max(1)).clamp(LONG.0, LONG.1)
+}
+
+/// The quantile that the target is about, of the waits of those who were served, in microseconds.
+pub fn measured_wait_us(desk: &Desk, params: &Params) -> Option<f64> {
+    let (share, ..) = params::target(params);
+    desk.meter.waits.settled().quantile(share).map(|wait| wait.value)
+}
+
+/// Says so if that wait is over the target now. The next judgment may be minutes away.
+pub fn shortfall(cluster: &Cluster<'_, Queueing>) -> Option<String> {
+    let (_, name, target_s) = params::target(cluster.params());
+    let wait_s = measured_wait_us(desk(cluster)?, cluster.params())? / 1e6;
+    (wait_s > target_s).then(|| format!("The {name} wait so far is over the target"))
 }
 
 /// Why the next judgment of the target can't be waited for in good faith.

@@ -2,6 +2,8 @@
 
 use super::params::{self, LEASE, Reads};
 use super::{SERVERS, Store};
+use crate::common::quorum::majority;
+use crate::common::reach::{can_ask, why_no_quorum};
 use crate::common::timing::{PROMPT, is_prompt};
 use engine::sim::{Assumption, Liveness, Params, World};
 
@@ -60,7 +62,8 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     |_, _| SERVED_WITHIN_US,
     is_served,
 )
-.despite_down(|_, _| (SERVERS - 1) / 2)];
+.despite_down(|_, _| (SERVERS - 1) / 2)
+.behind_when(why_unable)];
 
 fn uses_leases(params: &Params, _: u16) -> bool {
     Reads::of(params) == Reads::Lease
@@ -75,4 +78,11 @@ fn is_lease_short(params: &Params) -> bool {
 fn is_served(world: &World) -> bool {
     let cluster = world.cluster::<Store>();
     cluster.up().filter_map(|(.., memory)| memory.client()).all(|client| client.open.is_none())
+}
+
+fn why_unable(world: &World) -> Option<&'static str> {
+    // It is not enough that a client reaches a majority.
+    let can_agree = can_ask(world, 0..SERVERS, &(0..SERVERS), majority(SERVERS));
+    why_no_quorum(world, SERVERS, majority(SERVERS))
+        .or((!can_agree).then_some("the servers can't reach each other"))
 }

@@ -110,6 +110,9 @@ impl Observe for Shop {
             }),
         }
     }
+    fn is_vital(_: &Nodes<'_>, node: NodeId) -> bool {
+        node == GATEWAY
+    }
     fn role(_: &Stable, memory: &Volatile) -> Role {
         match memory.node {
             CUSTOMERS => Role::client("shopping", "C", Tone::Neutral),

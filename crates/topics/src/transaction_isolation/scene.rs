@@ -23,7 +23,7 @@ pub fn scene(cluster: &Nodes<'_>, trace: &Trace) -> Scene {
     scene.put(Seat::Board, latest(steps, SHOWN).label("what ran, in this order"));
     scene.put(Seat::Board, bookkeeping(cluster, database, trace));
 
-    let found = anomalies(cluster).into_iter().flatten().find_map(|violation| violation.anomaly);
+    let found = anomalies(cluster).into_iter().find_map(|violation| violation.anomaly);
     scene.harms.extend(found.map(|anomaly| (DATABASE, anomaly.label().to_lowercase())));
     scene.knobs.extend(cluster.ids().nth(1).map(|first| pausing(cluster, first)));
     scene

@@ -135,9 +135,30 @@ pub(super) fn finished(world: &World) -> Option<&Database> {
     (1..world.nodes()).all(|client| database.schedule.has_ended(NodeId(client))).then_some(database)
 }
 
-/// The anomalies of a finished round, the most severe first.
-pub(super) fn anomalies(nodes: &Nodes<'_>) -> Option<Vec<Violation>> {
-    history(nodes.world()).map(|history| judge::isolation::anomalies(&history))
+/// The anomalies among the transactions that have ended, the most severe first. The other
+/// transactions may never end, and cannot undo these.
+pub(super) fn anomalies(nodes: &Nodes<'_>) -> Vec<Violation> {
+    let Some(Database { schedule, .. }) = database(nodes) else { return Vec::new() };
+    let clients = || nodes.ids().skip(1);
+    if !clients().any(|client| schedule.has_committed(client)) {
+        return Vec::new();
+    }
+
+    // The history's last operation is a final read, which belongs to no client.
+    let has_ended = |at: &usize| clients().nth(*at).is_none_or(|client| schedule.has_ended(client));
+    let mut found = judge::isolation::anomalies(&schedule.history(nodes.nodes() - 1));
+    found.retain(|violation| violation.operations.iter().all(has_ended));
+    found
+}
+
+/// The worst anomaly of a round that this step cut short. Its open transactions count as aborted.
+fn anomaly_of_abandoned_round(seen: &Observation<'_, TwoRows>) -> Option<Violation> {
+    let Some(Volatile::Database(before)) = &seen.acted()?.before.volatile else { return None };
+    let goes_on = database(seen).is_some_and(|after| after.round == before.round);
+    if goes_on || seen.ids().skip(1).all(|client| before.schedule.has_ended(client)) {
+        return None;
+    }
+    judge::isolation::anomalies(&before.schedule.history(seen.nodes() - 1)).into_iter().next()
 }
 
 /// "Write skew (G2-item)"
@@ -189,11 +210,12 @@ const FACTS: &[Fact<TwoRows>] = &[
         step(seen, |effect| matches!(effect, Effect::Aborted(reason) if reason != Reason::Rollback))
     }),
     Fact::milestone("no-anomaly", "The round is serializable and ends with {rows}.", |seen| {
-        anomalies(seen).filter(Vec::is_empty)?;
-        Some(Bindings::node(DATABASE).with("rows", committed_rows(database(seen)?)))
+        let database = finished(seen.world()).filter(|_| anomalies(seen).is_empty())?;
+        Some(Bindings::node(DATABASE).with("rows", committed_rows(database)))
     }),
-    Fact::milestone("anomaly", "The round ends with an anomaly: {name}.", |seen| {
-        let name = title(anomalies(seen)?.first()?);
+    Fact::milestone("anomaly", "The round has an anomaly: {name}.", |seen| {
+        let worst = anomalies(seen).into_iter().next();
+        let name = title(&worst.or_else(|| anomaly_of_abandoned_round(seen))?);
         Some(Bindings::node(DATABASE).with("name", name))
     }),
 ];
@@ -298,9 +320,10 @@ fn verdict(nodes: &Nodes<'_>) -> Ledger {
         "Anomalies",
         "Each arrow means “must come before.” Its label names the two conflicting accesses: rw is a read, then a write.",
     );
-    let Some(found) = anomalies(nodes) else {
+    let found = anomalies(nodes);
+    if found.is_empty() && finished(nodes.world()).is_none() {
         return ledger.rows([LedgerRow::new("This round").cell(Cell::new("not finished"))]);
-    };
+    }
     if found.is_empty() {
         return ledger
             .rows([LedgerRow::new("This round").cell(Cell::new("serializable").tone(Tone::Good))]);

@@ -134,6 +134,9 @@ impl Observe for Lsm {
     fn observe(ghost: &mut Seen, seen: &Transition<'_, Self>) {
         ghost.observe(seen);
     }
+    fn is_vital(_: &Cluster<'_, Self>, node: NodeId) -> bool {
+        node == STORE
+    }
     fn role(_: &Stable, node: &Volatile) -> Role {
         match node {
             Volatile::Store(memory) if memory.filters.iter().any(Option::is_none) => {

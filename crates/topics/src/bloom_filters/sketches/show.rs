@@ -5,6 +5,7 @@ use super::seen::{Sample, Seen, reports};
 use super::{
     COLLECTOR, Report, Sketches, Timer, Volatile, are_complete, distinct, estimate, params,
 };
+use crate::common::reach::running;
 use crate::common::text::percent;
 use engine::sim::scene::{Board, Scene, Staging};
 use engine::sim::series::number;
@@ -48,7 +49,12 @@ impl Observe for Sketches {
                     && are_complete(reports, world.params())
             })
         },
-    )];
+    )
+    .behind_when(|world| {
+        running(world, 0..world.nodes())
+            .all(|node| node == COLLECTOR)
+            .then_some("no station is running")
+    })];
     const FACTS: &'static [Fact<Self>] = &[
         Fact::milestone(
             "all-counted",

@@ -4,6 +4,7 @@ use super::log::Committed;
 use super::params::{CHECKPOINT_EVERY, LIAR, PATIENCE, QUORUM, is_liar, quorum};
 use super::{Pbft, Stable};
 use crate::byzantine_faults::theory::tolerated;
+use crate::common::reach::why_no_quorum;
 use crate::common::sources::FIXED_SETTING;
 use engine::sim::sorted::SortedMap;
 use engine::sim::{
@@ -70,6 +71,10 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     spare.min(tolerated(nodes)).saturating_sub(liars(params, nodes))
 })
 .despite_cut()
+.behind_when(|world| {
+    let needed = u16::try_from(quorum(world.params(), world.nodes())).ok()?;
+    why_no_quorum(world, world.nodes(), needed)
+})
 .stuck_when(|world| {
     // A view that fails may cost half of the time, and the one before it a quarter. A hang makes the
     // patience grow too, so it counts only if the growth began during the faults.

@@ -135,6 +135,9 @@ impl Observe for UpstreamTiming {
     fn observe(truth: &mut Truth, seen: &Transition<'_, Self>) {
         truth.observe(seen);
     }
+    fn is_vital(_: &Cluster<'_, Self>, node: NodeId) -> bool {
+        node == SERVER
+    }
     fn role((): &(), memory: &Volatile) -> Role {
         match memory {
             Volatile::Visitor(visitor) if visitor.failed_in_a_row > 0 => {

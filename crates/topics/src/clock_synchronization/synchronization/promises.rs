@@ -7,6 +7,7 @@ use super::params::{
 use super::{Synchronization, Volatile};
 use crate::clock_synchronization::discipline::Correction;
 use crate::clock_synchronization::has_timer_above;
+use crate::common::reach::running;
 use crate::common::sources::FIXED_SETTING;
 use engine::sim::{Assumption, Choice, Liveness, NodeId, Step, World};
 
@@ -84,6 +85,11 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
             || has_timer_above(world, world.params().us(POLL))
     },
 )
+.behind_when(|world| {
+    running(world, 0..world.nodes())
+        .all(|node| is_server(world, node))
+        .then_some("no client is running")
+})
 .stuck_when(|world| {
     if world.cluster::<Synchronization>().up().any(|(_, (), memory)| memory.is_undecided) {
         return Some("no majority of the servers agrees");

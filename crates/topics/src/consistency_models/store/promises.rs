@@ -5,6 +5,7 @@ use super::state::Stable;
 use super::{REPLICAS, Store};
 use crate::common::quorum::majority;
 use crate::common::quorum_register::reached;
+use crate::common::reach::why_no_quorum;
 use crate::common::sources::{FIXED_SETTING, PLAYGROUND_LIMIT};
 use engine::sim::{Assumption, Liveness, NodeId, Params, World};
 use judge::Model;
@@ -79,7 +80,10 @@ pub const ASSUMPTIONS: &[Assumption] = &[
 ];
 
 pub const LIVENESS: &[Liveness] = &[
-    Liveness::answers(answer_us).stuck_when(why_silent),
+    Liveness::answers(answer_us).stuck_when(why_silent).behind_when(|world| {
+        let asks_quorums = StoreKind::of(world.params()) == StoreKind::Quorum;
+        why_no_quorum(world, REPLICAS, majority(REPLICAS)).filter(|_| asks_quorums)
+    }),
     Liveness::new(SPREAD, "Every update reaches every replica.", spread_us, |world| {
         let applied = |id| match world.cluster::<Store>().disk(NodeId(id)) {
             Some(Stable::Replica(copies)) => Some(copies.vector()),

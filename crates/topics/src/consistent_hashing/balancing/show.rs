@@ -137,6 +137,9 @@ impl Observe for Balancing {
         }
         past.warm |= hits(seen).is_some_and(|hits| hits >= WARM);
     }
+    fn is_vital(_: &Cluster<'_, Self>, node: NodeId) -> bool {
+        node == BALANCER
+    }
     fn role(_: &(), volatile: &Volatile) -> Role {
         match volatile {
             Volatile::Balancer(_) => Role::member("routing", "B", Tone::Neutral),

@@ -1,10 +1,10 @@
 //! What the store promises, and what it assumes for that.
 
-use super::ghost::{Ghost, membership};
+use super::ghost::{Ghost, disk, membership};
 use super::params::{BATCH, KEYS, RETRY, rules};
 use super::{MEMBERSHIP, Store};
 use crate::common::sources::FIXED_SETTING;
-use engine::sim::{Assumption, Broken, Invariant, Liveness, NodeId, Params, World};
+use engine::sim::{Assumption, Broken, Invariant, Liveness, NodeId, Params, Status, World};
 
 /// The longest latency that the time for a move allows for, in microseconds.
 const TRIP_US: u64 = 100_000;
@@ -52,7 +52,7 @@ pub const LIVENESS: &[Liveness] = &[
         membership(&world.cluster()).is_some_and(|membership| membership.is_settled())
     })
     .stuck_when(too_slow),
-    Liveness::answers(move_us).stuck_when(too_slow),
+    Liveness::answers(move_us).stuck_when(too_slow).behind_when(why_out_of_reach),
 ];
 
 /// At worst all keys go over one link, with a round trip for each batch.
@@ -131,4 +131,16 @@ pub const INVARIANTS: &[Invariant<Store>] = &[
 
 fn broken(node: NodeId, says: String) -> Result<(), Broken> {
     Err(Broken { nodes: vec![node], says })
+}
+
+/// A key on a stopped node is not lost, but nobody can read it.
+fn why_out_of_reach(world: &World) -> Option<&'static str> {
+    let cluster = world.cluster::<Store>();
+    let (running, stopped): (Vec<_>, Vec<_>) =
+        cluster.ids().partition(|node| world.status(*node) == Status::Up);
+    let records = |node: &NodeId| disk(&cluster, *node).map(|disk| &disk.records);
+
+    let mut keys = stopped.iter().filter_map(records).flat_map(|held| held.keys());
+    let is_served = |key| running.iter().filter_map(records).any(|held| held.contains_key(key));
+    (!keys.all(is_served)).then_some("some keys are on no running node")
 }

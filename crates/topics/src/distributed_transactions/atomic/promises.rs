@@ -3,7 +3,7 @@
 use super::params::PATIENCE;
 use super::{Atomic, Commit};
 use crate::common::timing;
-use engine::sim::{Assumption, Liveness, Params, World};
+use engine::sim::{Assumption, Liveness, Params, Status, World};
 
 pub const DISKS: Assumption = Assumption::durable_disks("Gray and Lamport 2006, section 3.1");
 pub const TIMERS_FIT: Assumption = timing::TIMERS_FIT.only(&[TRANSFERS_END]);
@@ -21,6 +21,10 @@ pub const fn progress<C: Commit>() -> Liveness {
         is_over::<C>,
     )
     .despite_down(|_, nodes| nodes)
+    .behind_when(|world| {
+        let has_bank = super::banks(world.nodes()).any(|bank| world.status(bank) == Status::Up);
+        (!has_bank).then_some("no bank is running")
+    })
     .stuck_when(|world| {
         let in_line = "many transfers need the same accounts, and each may take a timeout";
         C::why_stuck(world).or_else(|| is_line_moving::<C>(world).then_some(in_line))

@@ -130,6 +130,9 @@ impl Observe for Outbox {
         };
         vec![Items::new(&ORDER, order, item)]
     }
+    fn is_vital(_: &Cluster<'_, Self>, node: NodeId) -> bool {
+        node != MAIL
+    }
     fn role(_: &Stable, memory: &Volatile) -> Role {
         match memory.node {
             SHOP if memory.sending.is_none() => Role::member("ready", "S", Tone::Neutral),

@@ -134,6 +134,9 @@ impl Observe for Payment {
             Message::InProgress(_) => Vec::new(),
         }
     }
+    fn is_vital(_: &Cluster<'_, Self>, node: NodeId) -> bool {
+        node == SERVICE
+    }
     fn role(disk: &Stable, memory: &Volatile) -> Role {
         match memory {
             _ if disk.service.charges.values().any(|charged| charged.times > 1) => {

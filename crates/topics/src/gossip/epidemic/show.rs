@@ -52,6 +52,9 @@ impl Observe for Epidemic {
     fn observe(story: &mut Story, seen: &Transition<'_, Self>) {
         story.take_in(seen);
     }
+    fn shortfall(cluster: &Cluster<'_, Self>, story: &Story) -> Option<String> {
+        story.is_news_gone(cluster).then(|| "No running node has the latest news".to_owned())
+    }
     fn role(disk: &Stable, memory: &Volatile) -> Role {
         if !memory.hot.is_empty() {
             Role::member("spreading", "I", Tone::Leader)

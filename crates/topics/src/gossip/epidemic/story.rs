@@ -55,6 +55,8 @@ pub struct Story {
     pub has_expired_early: bool,
     /// What was written last, by its version.
     pub latest: Option<(Key, Version)>,
+    /// Whether that was a value, and no certificate.
+    is_latest_a_value: bool,
     /// The nodes that are up.
     pub up: SortedSet<NodeId>,
     /// Those of them that have the latest.
@@ -87,6 +89,8 @@ impl Story {
             && self.latest.is_none_or(|(_, latest)| version > latest)
         {
             self.latest = Some((key, version));
+            self.is_latest_a_value =
+                disk.database.get(&key).is_some_and(|kept| kept.entry.value.is_some());
             seen.ids().for_each(|id| self.count(id, seen.disk(id), seen.memory(id)));
         } else {
             self.count(node, Some(disk), seen.memory(node));
@@ -152,6 +156,18 @@ impl Story {
     /// Whether all nodes that are up hold the same values.
     pub fn is_settled(&self) -> bool {
         self.holders.values().all(|count| *count == self.up.len())
+    }
+
+    /// Whether the nodes that are up lack the latest news, and no message brings it. They agree with
+    /// each other then, so they count as [settled](Self::is_settled).
+    pub(super) fn is_news_gone(&self, cluster: &Cluster<'_, Epidemic>) -> bool {
+        let Some((key, version)) = self.latest.filter(|_| self.know.is_empty()) else {
+            return false;
+        };
+        // A certificate may be forgotten once no copy is left to delete.
+        let is_needed = self.is_latest_a_value || self.holders.keys().any(|(held, _)| *held == key);
+        let mut carried = cluster.messages().flat_map(|(_, message)| entries(message));
+        is_needed && !carried.any(|(other, entry)| (*other, entry.version) == (key, version))
     }
 
     /// Counts a node among those that it belongs to.

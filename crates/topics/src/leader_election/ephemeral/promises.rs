@@ -1,6 +1,7 @@
 //! What the recipe assumes, and the progress that it promises.
 
 use super::{Ephemeral, PING, RETRY, SERVICE, SESSION_TIMEOUT, Volatile};
+use crate::common::reach::running;
 use crate::common::sources::FIXED_SETTING;
 use crate::common::timing::{PROMPT, is_prompt};
 use engine::sim::{Assumption, Liveness, Status};
@@ -60,4 +61,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     },
 )
 .despite_down(|_, nodes| nodes - 1)
+.behind_when(|world| {
+    running(world, 0..world.nodes()).all(|node| node == SERVICE).then_some("no client is running")
+})
 .stuck_when(|world| (world.status(SERVICE) == Status::Down).then_some("the service is down"))];

@@ -2,6 +2,8 @@
 
 use super::Raft;
 use super::params::{HEARTBEAT, election_timeout_us};
+use crate::common::quorum::majority;
+use crate::common::reach::why_no_quorum;
 use engine::sim::{Assumption, Liveness, NodeId, Params, Status, World};
 
 /// Below this, in microseconds, an election timeout or the range of them is too close to a round
@@ -19,6 +21,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
 )
 .despite_down(|_, nodes| (nodes - 1) / 2)
 .despite_cut()
+.behind_when(|world| why_no_quorum(world, world.nodes(), majority(world.nodes())))
 .stuck_when(|world| deaf_leader(world).or_else(|| bad_timing(world)))];
 
 /// Elections succeed by chance, so this allows for fifteen of them.

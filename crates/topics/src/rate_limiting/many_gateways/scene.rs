@@ -27,7 +27,13 @@ pub fn scene(cluster: &Cluster<'_, Shared>, tally: &Tally) -> Scene {
     scene.put(Seat::Board, level("arrived", tally.arrived.len()).tone(Tone::Candidate));
 
     let passed = tally.passed.len();
-    let tone = if passed > most { Tone::Bad } else { Tone::Good };
+    let tone = if tally.is_flooded(cluster.params()) {
+        Tone::Bad
+    } else if passed > most {
+        Tone::Leader
+    } else {
+        Tone::Good
+    };
     let level = level("passed", passed).says(format!("{passed}; the limit is {most}"));
     scene.put(Seat::Board, level.threshold(most as f64 / full).tone(tone));
 

@@ -241,6 +241,11 @@ impl Observe for Shared {
     fn observe(tally: &mut Tally, seen: &Transition<'_, Self>) {
         tally.observe(seen);
     }
+    fn shortfall(cluster: &Cluster<'_, Self>, tally: &Tally) -> Option<String> {
+        tally
+            .is_flooded(cluster.params())
+            .then(|| "More than the limit is getting through".to_owned())
+    }
     fn role(_: &Stable, volatile: &Volatile) -> Role {
         match volatile {
             Volatile::Store(_) => Role::member("counting", "S", Tone::Follower),

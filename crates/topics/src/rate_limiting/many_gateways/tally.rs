@@ -136,4 +136,12 @@ impl Tally {
         );
         Err(Broken { nodes: vec![STORE], says })
     }
+
+    /// Whether too many requests have passed in the last window's time. That time straddles two of a
+    /// counter's windows, so under steady traffic a counter that works lets a few more through.
+    pub(super) fn is_flooded(&self, params: &Params) -> bool {
+        let limit = params::limit(params).requests as usize;
+        let slack = if params::counting(params) == Counting::OneStep { limit / 2 } else { 0 };
+        self.passed.len() > limit + slack
+    }
 }

@@ -55,6 +55,10 @@ impl Observe for Chain {
         ];
         Cast::new(CAST).times(0, master(nodes).0)
     }
+    fn is_vital(cluster: &Cluster<'_, Self>, node: NodeId) -> bool {
+        // Without the master, the leases run out, and then no read is answered.
+        node == master(cluster.nodes()) && cluster.params().on(super::params::LEASE)
+    }
     fn role(disk: &Stable, memory: &Volatile) -> Role {
         match &memory.servers {
             Some(_) => Role::member("in the chain", "S", Tone::Follower),

@@ -2,9 +2,10 @@
 
 use super::Leaderless;
 use super::ghost::Ghost;
-use super::params::{Command, FRESH, N, PATIENCE, Quorums, R, REPAIR, W};
+use super::params::{Command, FRESH, N, PATIENCE, Quorums, R, REPAIR, STRICT, W};
 use crate::common::quorum::intersect;
 use crate::common::quorum_register::reached;
+use crate::common::reach::why_no_quorum;
 use crate::common::sources::FIXED_SETTING;
 use crate::replication::pace::steady;
 use engine::sim::{Assumption, Choice, Commands, Liveness, NodeId, Params, Step, World};
@@ -51,7 +52,12 @@ pub const ASSUMPTIONS: &[Assumption] = &[
 pub const LIVENESS: &[Liveness] = &[
     Liveness::answers(|_, _| ANSWER_US)
         .despite_down(|params, nodes| Quorums::of(params, nodes).n - needed(params, nodes))
-        .stuck_when(why_silent),
+        .stuck_when(why_silent)
+        .behind_when(|world| {
+            let homes = Quorums::of(world.params(), world.nodes()).n;
+            let counted = if world.params().on(STRICT) { homes } else { world.nodes() };
+            why_no_quorum(world, counted, needed(world.params(), world.nodes()))
+        }),
     Liveness::new(
         CONVERGE,
         "All home nodes come to hold the same value.",

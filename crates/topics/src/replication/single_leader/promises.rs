@@ -5,6 +5,7 @@ use super::failover::needed_to_take_over;
 use super::ghost::{KEPT, MATCH};
 use super::params::{HEARTBEAT, PATIENCE, WAIT_FOR, wait_for};
 use crate::common::quorum_register::reached;
+use crate::common::reach::why_no_quorum;
 use crate::replication::pace::{slower_than, steady};
 use engine::sim::{Assumption, Liveness, World};
 
@@ -47,7 +48,11 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     nodes - needed_to_take_over(params, nodes).max(wait_for(params, nodes).max(1) + 1)
 })
 .despite_cut()
-.stuck_when(why_stuck)];
+.stuck_when(why_stuck)
+.behind_when(|world| {
+    let copies = wait_for(world.params(), world.nodes()) + 1;
+    why_no_quorum(world, world.nodes(), copies).map(|_| "a leader would have too few followers")
+})];
 
 fn why_stuck(world: &World) -> Option<&'static str> {
     let (params, nodes) = (world.params(), world.nodes());

@@ -67,6 +67,10 @@ impl Observe for Mutex {
     fn observe(grants: &mut Grants, seen: &Transition<'_, Self>) {
         grants.observe(seen);
     }
+    fn is_vital(_: &Cluster<'_, Self>, _: NodeId) -> bool {
+        // Every node must answer a request.
+        true
+    }
     fn role(disk: &Stable, _: &Volatile) -> Role {
         if disk.is_inside {
             Role::leader("has the resource", "●")
