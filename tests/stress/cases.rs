@@ -274,3 +274,13 @@ fn a_lost_message_is_not_counted_as_delivered() {
     let world = picture.then(Choice::Drop(first)).run.clock().world();
     assert_eq!((world.arrivals(), world.deliveries()), (1, 0));
 }
+
+#[test]
+fn a_saga_is_abandoned_although_its_starter_is_down() {
+    let mut picture = Picture::of(6, "lost-event");
+    let Some(lost) = picture.run.journal().last().cloned() else { panic!("it drops the event") };
+    picture.run.seek_time(lost.at.time_us - 1).unwrap();
+    picture.then(Crash(NodeId(0))).run.intervene(lost.what).unwrap();
+    assert_eq!(picture.at(5_000).line(), "broken: A saga got stuck halfway.");
+    assert_eq!(picture.harms(), ["done, but nobody goes on"]);
+}

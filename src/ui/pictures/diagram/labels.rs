@@ -132,7 +132,8 @@ impl Labels {
                     format!("got {value}")
                 }
                 Outcome::Done(value) if returns_value(spec, &commands) => format!("got {value}"),
-                Outcome::Done(_) => "done".to_owned(),
+                // Not "done": what a request has begun, such as a snapshot, may go on.
+                Outcome::Done(_) => "ok".to_owned(),
                 Outcome::Refused(_) => "refused".to_owned(),
             };
             if ((done_us - operation.invoked_us) as f64) < width_px(&asked) * scale.us_per_px {

@@ -71,7 +71,7 @@ fn under_way(cluster: &Cluster<'_, Saga>, bank: NodeId) -> Option<Id> {
 
 /// Some banks have done their steps, others have not, and nobody goes on with it.
 pub(super) fn abandoned(seen: &Cluster<'_, Saga>) -> Option<Bindings> {
-    let starter = seen.disk(STARTER).filter(|_| seen.memory(STARTER).is_some())?;
+    let starter = seen.disk(STARTER)?;
     let all_steps = || banks(seen.nodes()).filter_map(|bank| Some((bank, seen.disk(bank)?)));
     let is_told = |id: Id| {
         let is_about = |message: &Message| match message {
