@@ -278,7 +278,7 @@ fn a_lost_message_is_not_counted_as_delivered() {
 #[test]
 fn a_saga_is_abandoned_although_its_starter_is_down() {
     let mut picture = Picture::of(6, "lost-event");
-    let Some(lost) = picture.run.journal().last().cloned() else { panic!("it drops the event") };
+    let lost = picture.at(5_000).run.journal().last().unwrap().clone();
     picture.run.seek_time(lost.at.time_us - 1).unwrap();
     picture.then(Crash(NodeId(0))).run.intervene(lost.what).unwrap();
     assert_eq!(picture.at(5_000).line(), "broken: A saga got stuck halfway.");

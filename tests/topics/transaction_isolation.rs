@@ -110,5 +110,5 @@ fn a_round_that_never_finishes_is_judged_too() {
     let run =
         run("two-row-database").nodes(4).set("level", "snapshot").set("workload", "two deposits");
     let played = run.set("first_updater_wins", false).at(10, crash(3)).play_ms(700);
-    played.never("anomaly").breaks(&["isolation-level"]);
+    played.happens("anomaly").breaks(&["isolation-level"]);
 }
