@@ -217,6 +217,13 @@ impl<'a> Finding<'a> {
         is_much.then(|| format!("this happens {} later", duration(late_us)))
     }
 
+    /// Whether it ends within the run's present instant. Replays end after a whole instant, so each
+    /// of them would seem to make a difference.
+    pub fn is_fleeting(&self, run: &Timeline) -> bool {
+        let mut copy = run.fork();
+        copy.seek_time(run.now_us()).is_ok() && self.difference(&copy).is_some()
+    }
+
     /// How another run differs in this, as a clause; `None` if it doesn't.
     pub fn difference(&self, other: &Timeline) -> Option<String> {
         let world = other.clock().world();

@@ -82,7 +82,8 @@ impl Case<'_> {
         let authored = self.authored.as_ref();
         let written = authored.and_then(|authored| authored.fitting(&moves, &mut replays));
         let end = written.iter().flatten().last().map_or(finding.moment, |last| last.moment);
-        let rules = self.rules(&run);
+        let can_compare = finding.name().is_some() || !finding.is_fleeting(&run);
+        let rules = if can_compare { self.rules(&run) } else { Vec::new() };
         let mut with_rule = rule::first_that_helps(&rules, self.run, end.time_us, &mut replays);
         if let (Some(found), Some(_)) = (&mut with_rule, &written)
             && let Some(rule) = authored.and_then(|authored| authored.coaching.rule.as_ref())
@@ -94,7 +95,7 @@ impl Case<'_> {
         // It goes without saying that there is no answer without the request.
         let asked = finding.request_step(&past).and_then(|step| past.at(step).entry);
         let others = moves.iter().filter(|one| asked.is_none_or(|at| !one.entries.contains(&at)));
-        let mattered = Mattered::find(others.collect(), &mut replays);
+        let mattered = Mattered::find(others.filter(|_| can_compare).collect(), &mut replays);
         let report = mattered.in_words(past.timeline.clock().is_manual());
 
         let mut stops = written.unwrap_or_else(|| {

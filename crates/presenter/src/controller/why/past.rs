@@ -3,7 +3,7 @@
 use crate::controller::moment::Moment;
 use engine::sim::hash::stable_hash;
 use engine::sim::sorted::{SortedMap, SortedSet};
-use engine::sim::{Choice, Event, Fired, Flight, MessageId, NodeId, Timeline, World};
+use engine::sim::{Choice, Event, Fired, Flight, MessageId, NodeId, Position, Timeline, World};
 use std::rc::Rc;
 
 /// An event, with what it did to its node.
@@ -98,7 +98,9 @@ impl Past {
             *counts.get_or_insert_with(one.shape, || 0) += 1;
             all.push(one);
         }
-        until.seek(&mut timeline).ok()?;
+        if timeline.now_us() < until.time_us {
+            timeline.seek_at(Position { time_us: until.time_us, after: 0 }).ok()?;
+        }
         let is_script = run.setup().algorithm.facts().is_empty();
         Some(Past { timeline, all, is_script, counts, duplicated })
     }
