@@ -4,7 +4,7 @@ use super::past::Past;
 use super::words::{answer, being, duration, fact_in_words, quoted, role};
 use crate::controller::deed_words::request;
 use crate::controller::moment::Moment;
-use crate::controller::promise::{Verdict, verdict};
+use crate::controller::promise::Verdict;
 use engine::sim::{Choice, Intervention, NodeId, Operation, Standing, Timeline, capital};
 use lessons::goal::{self, Condition, occurrences};
 use lessons::views::Promise;
@@ -19,8 +19,8 @@ pub enum Kind<'a> {
     Event { condition: String, since_us: u64, judge: Option<Judge<'a>> },
     /// The promise of progress of this name is overdue.
     Overdue(&'static str),
-    /// A measurement is over the target of this promise.
-    Excess(Promise),
+    /// A measurement is missing its target.
+    Shortfall,
     /// Nothing is getting done.
     Wait,
     /// A request has its answer, or has none. In a run with a history, an answer's number is a value.
@@ -102,8 +102,10 @@ impl<'a> Finding<'a> {
             _ => return None,
         };
 
+        if run.setup().algorithm.shortfall(run.clock().world()).as_ref() == Some(words) {
+            return Some(lasting(Kind::Shortfall, format!("{}.", capital(words))));
+        }
         Self::of_breach(words, main, run)
-            .or_else(|| Some(lasting(Kind::Excess(main?.clone()), format!("{}.", capital(words)))))
     }
 
     /// The first event that broke the promise of which the picture says these words.
@@ -174,7 +176,7 @@ impl<'a> Finding<'a> {
             Kind::Overdue(_) | Kind::Wait => true,
             Kind::Answer { operation, .. } => operation.done.is_none(),
             Kind::Event { condition, .. } => condition.starts_with("stuck:"),
-            Kind::Role(..) | Kind::Excess(_) => false,
+            Kind::Role(..) | Kind::Shortfall => false,
         }
     }
 
@@ -240,8 +242,10 @@ impl<'a> Finding<'a> {
                 let promise = other.promises().into_iter().find(|one| one.name == *name)?;
                 (promise.standing == Standing::Holds).then(|| "this promise is kept".to_owned())
             }
-            Kind::Excess(main) => matches!(verdict(Some(main), other)?, Verdict::Holds(_))
-                .then(|| "this promise is kept".to_owned()),
+            Kind::Shortfall => {
+                let is_missed = world.algorithm().shortfall(world).is_some();
+                (!is_missed).then(|| "the target isn't missed now".to_owned())
+            }
             Kind::Wait => other.why_waiting().is_none().then(|| "there is no such wait".to_owned()),
             Kind::Answer { operation, has_history } => {
                 let Some(there) = world.operations().iter().find(|one| is_same(one, operation))

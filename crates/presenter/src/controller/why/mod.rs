@@ -146,7 +146,7 @@ impl Case<'_> {
         let world = past.world();
         let is_long = past.all.len() >= AMOUNT_EVENTS_MIN;
         match &self.finding.kind {
-            Kind::Excess(_) => true,
+            Kind::Shortfall => true,
             Kind::Event { judge, .. } => {
                 let is_sum = match self.finding.nodes.len() {
                     0 => is_long || judge.is_some(),
