@@ -141,14 +141,6 @@ fn a_run_at_rest_says_what_is_missing_and_one_under_way_says_nothing() {
 }
 
 #[test]
-fn the_cuts_of_one_gesture_are_one_line_of_the_result() {
-    let mut page = begin("08", "two-leaders");
-    cut_off(&mut page, 0);
-    verdict(&mut page).unwrap();
-    assert_eq!(attempt(&page).result[0].says, "Node 0 is cut off.");
-}
-
-#[test]
 fn a_new_try_begins_once_each_fault_that_the_goal_rules_out_is_undone() {
     let exclusion = "when = ['do:crash']\nuntil = ['do:restart']\nsay = 'A node is down.'";
     let objective = Objective::Run {

@@ -119,6 +119,8 @@ fn alone(state: &Controller, attempt: &Attempt, act: &Callback<Action>) -> Task 
     };
     let is_stuck = attempt.needs_help() && (attempt.has_missed() || !attempt.is_on_the_way());
     let (class, offer) = match is_stuck {
+        // A phone has room for the verdict or the offer, but not for both.
+        true if !verdict.is_empty() => ("btn btn-main", ""),
         true => ("btn btn-main", "Stuck? \u{201c}Show me\u{201d} points at the next move."),
         false => ("btn btn-quiet", ""),
     };
@@ -179,7 +181,7 @@ fn search(
         let has_run = state.explore.asked.as_ref().and_then(Asked::found).is_some();
         let words = match (state.beats(), has_run) {
             ([], true) => "The search has found a run.",
-            ([], false) => "The search has tried every run within its bounds, and found none.",
+            ([], false) => "Within its bounds, the search has found no such run.",
             (_, true) => "A run beats the fix.",
             (_, false) => "No run in this search beats the fix.",
         };

@@ -66,24 +66,13 @@ fn moves(deeds: &[(u64, &Entry)], timeline: &Timeline) -> Vec<Happening> {
 fn gesture(deeds: &[(u64, &Entry)], timeline: &Timeline) -> Option<Happening> {
     let world = timeline.clock().world();
     let &(step, first) = deeds.first()?;
-    let says = match (&first.what, cut_off(deeds, world.nodes())) {
-        (Intervention::Do(Choice::Partition(groups)), _) if deeds.len() == 1 => {
+    let says = match &first.what {
+        Intervention::Do(Choice::Partition(groups)) if deeds.len() == 1 => {
             partition(groups, world.names())
         }
-        (_, Some(node)) => format!("{} is cut off.", capital(&world.names().full(node))),
         _ => caption::of_deeds(deeds, timeline, &[])?.text.to_string(),
     };
     Some(Happening { time_us: first.at.time_us, says, step })
-}
-
-/// The node whose links these deeds cut, if they are all of its links and no others.
-fn cut_off(deeds: &[(u64, &Entry)], nodes: u16) -> Option<NodeId> {
-    let is_in_all = |node: &NodeId| {
-        deeds.iter().all(|(_, entry)| {
-            matches!(&entry.what, Intervention::Do(Choice::Cut { from, to }) if from == node || to == node)
-        })
-    };
-    (0..nodes).map(NodeId).find(is_in_all).filter(|_| deeds.len() + 2 == 2 * usize::from(nodes))
 }
 
 /// Names the smaller of two sides, or else lists the groups.
