@@ -55,10 +55,15 @@ fn without_their_bugs_the_scripts_pass_every_kind_of_run() {
 
 #[test]
 fn a_log_that_outgrows_a_message_is_told_the_bound_and_the_cure_that_the_brief_names() {
+    assert!(task_of("raft").bounds().contains("at most 2,000 values, so send"));
+    // The check takes long to get a log that far.
+    if has_fewer_seeds() {
+        return;
+    }
+
     let repeats = changed("raft", "any(e.request == request for e in node.disk.log)", "False");
     let checker = Checker::without_shrinking(&script(task_of("raft"), &repeats));
     let says =
         (0..checker.parts()).find_map(|part| checker.work(part).failure().cloned()).unwrap().says;
     assert!(says.contains("at most 2000 values. Send a long list in parts"), "{says}");
-    assert!(task_of("raft").bounds().contains("at most 2,000 values, so send"));
 }
