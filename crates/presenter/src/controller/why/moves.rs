@@ -1,11 +1,11 @@
 //! A journal as a person counts it: a link that is cut both ways is one move, and so is a burst of requests.
 
-use super::past::Past;
+use super::past::{Happening, Past};
 use super::words::{duration, label, listed, nodes_in_words, quoted};
 use crate::controller::deed_words::{deed_in_words, request};
 use crate::words::{latency, percent, scope};
 use engine::sim::timeline::Entry;
-use engine::sim::{Choice, Intervention, NodeId, Scope, capital};
+use engine::sim::{Choice, Intervention, MessageId, NodeId, Scope, capital};
 use lessons::goal::deed;
 use scenario::deed::Target;
 
@@ -39,7 +39,7 @@ pub fn of(past: &Past, given: &[Entry]) -> Vec<Move> {
         let name = deed(&one.event.what);
         if let Intervention::Manual(is_on) = one.event.what {
             is_manual = is_on;
-        } else if !(one.is_start() || (is_manual && matches!(name, "deliver" | "timeout"))) {
+        } else if !(one.is_start() || (is_manual && is_mere_step(&one.event.what, past))) {
             deeds.push((one, (name, one.event.time_us, given.contains(&journal[index]))));
         }
     }
@@ -78,6 +78,16 @@ pub fn of(past: &Past, given: &[Entry]) -> Vec<Move> {
         }
     }
     moves
+}
+
+/// Whether a deed only takes a run one step further, where nothing happens by itself. A search
+/// duplicates a message to keep it for later, which is no fault unless it arrives twice.
+fn is_mere_step(what: &Intervention, past: &Past) -> bool {
+    let Intervention::Do(Choice::Duplicate(id)) = what else {
+        return matches!(deed(what), "deliver" | "timeout");
+    };
+    let arrivals = past.all.iter().filter_map(Happening::delivered);
+    arrivals.filter(|flight| MessageId { copy: id.copy, ..flight.id } == *id).count() < 2
 }
 
 /// The nodes that a deed is done to. Of a partition, those are its smallest side.
