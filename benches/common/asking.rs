@@ -5,7 +5,7 @@ use faultline::scenario::Scenario;
 use faultline::sim::{Choice, Intervention, NodeId};
 use faultline::topics;
 use presenter::action::{Action, Question, Walking};
-use presenter::controller::{Controller, Input};
+use presenter::controller::{Controller, EXPLAINER, Input};
 use std::rc::Rc;
 
 const EVENTS: u64 = 10_000;
@@ -18,6 +18,7 @@ pub fn playground() -> Controller {
     scenario.nodes = super::NODES;
     let lesson = Rc::new(LessonData::default());
     let mut page = Controller::new(lesson, Rc::default(), topic).expect("it opens");
+    page.explainer = Some(&EXPLAINER);
     page.handle(Input::Act(Action::Open(Box::new(scenario), String::new())));
 
     for action in 0..ACTIONS {

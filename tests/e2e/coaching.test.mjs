@@ -40,6 +40,7 @@ readerTest('the reader decides as a voter, hears what the rule prevented, is sho
   await playUntil(page, 'the goal', async () => (await progress(card)) === 'reached');
 
   await control(page, 'Why?').click();
+  await page.getByRole('region', { name: 'Why it happened' }).waitFor();
   assert.deepEqual([await page.locator('.tour-at').textContent(), await page.locator('.node[data-dimmed]').getAttribute('data-id')], ['1 of 5', 'n4']);
   await assertAccessible(page, '.tour');
   await control(page, 'Next').click();
@@ -59,6 +60,7 @@ readerTest('the run that a search has found is replayed, and can then be gone th
   await openLesson(page, '', 'lessons/12-exactly-once/');
   await search(page, 'two-commits');
   await control(page, 'Why?').click();
+  await page.getByRole('region', { name: 'Why it happened' }).waitFor();
   await control(page, 'Next').click();
   await control(page, 'Next').click();
   assert.match(await page.locator('.tour-at').textContent(), /^3 of/);
@@ -75,6 +77,7 @@ readerTest('the replay of an edited history shows its contradiction, and then th
   await read.focus();
   await page.keyboard.press('ArrowDown');
   await control(page, 'Why?').click();
+  await page.getByRole('region', { name: 'Why it happened' }).waitFor();
   const faint = () => page.locator('.call').evaluateAll((all) => all.filter((one) => getComputedStyle(one).opacity < 1).length);
   await eventually('the contradiction stands out', async () => (await faint()) > 0 && isThere(page.locator('.call[data-offends]')));
   await control(page, 'Next').click();
@@ -96,6 +99,7 @@ readerTest('the replay dims all of a crowd but the role that a stop is about', S
   });
   const all = await solid();
   await control(page, 'Why?').click();
+  await page.getByRole('region', { name: 'Why it happened' }).waitFor();
   const lit = await solid();
   assert.ok(lit > 0 && lit < all / 4, `${lit} of ${all} pixels are solid`);
   await control(page, 'Close').click();
@@ -109,6 +113,7 @@ readerTest('outside an experiment, a node’s role and a wait can be asked about
   await playUntil(page, 'the wait', async () => (await promise(page)) === 'waiting');
 
   await control(page, 'Why is it waiting?').click();
+  await page.getByRole('region', { name: 'Why it happened' }).waitFor();
   await assertAccessible(page, '.tour');
   while (await control(page, 'Next').isEnabled()) await control(page, 'Next').click();
   assert.match(await says(page), /^What mattered\. Without your crash of the coordinator/);

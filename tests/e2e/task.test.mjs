@@ -33,6 +33,7 @@ async function holdToGoal(page) {
 /** Goes through the replay, and follows its link to the text. */
 async function readWhy(page, press) {
   await control(page, 'Why?')[press]();
+  await page.getByRole('region', { name: 'Why it happened' }).waitFor();
   while (await isThere(control(page, 'Next'))) await control(page, 'Next')[press]();
   await page.getByRole('link', { name: 'Read on' })[press]();
 }

@@ -32,11 +32,13 @@ use crate::ui::browser::worker::Job;
 use crate::ui::browser::{assigned, memory, page, renewal};
 use crate::ui::pictures::history;
 use crate::ui::widgets::markup::alert;
+use crate::ui::widgets::on_demand;
 use frame::Wires;
 use gloo::events::EventListener;
 use gloo::render::{AnimationFrame, request_animation_frame};
+use panels::tools::TOOLS;
 use presenter::action::{Action, Dock};
-use presenter::controller::{Controller, Effect, Hosted, Input, Worker};
+use presenter::controller::{Controller, Effect, Hosted, Input, NOT_LOADED, Worker};
 use presenter::run::Run;
 use start::{HiddenBody, Prepared};
 use std::rc::Rc;
@@ -105,6 +107,14 @@ pub struct Playground {
     embed: embed::Watch,
     /// Kept for as long as the playground lives.
     _listeners: Vec<EventListener>,
+}
+
+/// Repeats a question once the code that answers it is there.
+async fn once_loaded(question: Action) -> Input {
+    match on_demand::load(&TOOLS).await {
+        Some(_) => Input::Act(question),
+        None => Input::Act(Action::Notice(Some(NOT_LOADED.to_owned()))),
+    }
 }
 
 impl Component for Playground {
@@ -181,6 +191,16 @@ impl Component for Playground {
             Input::Frame(_) => self.frame = None,
             _ => controller.is_still = page::reduced_motion(),
         }
+        controller.explainer = TOOLS.get().loaded().map(|tools| tools.explainer);
+        let input = match input {
+            Input::Act(question @ (Action::Why | Action::Ask(_)))
+                if controller.explainer.is_none() =>
+            {
+                ctx.link().send_future(once_loaded(question));
+                Input::Act(Action::Interrupt)
+            }
+            input => input,
+        };
         let effects = controller.handle(input);
         if !controller.shows_rule() && !controller.is_trying() {
             self.embed.follow(controller);

@@ -29,6 +29,7 @@ pub mod why;
 pub use effect::{Effect, Input, Worker};
 pub use flows::hosting::Hosted;
 pub use flows::terms::Terms;
+pub use flows::why::{EXPLAINER, Explainer, NOT_LOADED};
 pub use lessons::bet;
 
 use crate::action::{Action, Cue, Dock, Lit, Look, SPEED_AUTO, Selected, Sight};
@@ -104,6 +105,8 @@ pub struct Controller {
     pub notice: Option<String>,
     /// What the page has supplied in place of a lesson's runs.
     pub hosted: Option<Rc<Hosted>>,
+    /// What answers "Why?". In a browser, the page sets it once it has loaded.
+    pub explainer: Option<&'static Explainer>,
     /// What earns each of the lesson's experiments, in their order.
     objectives: Vec<Rc<Objective>>,
     views: Rc<Views>,
@@ -154,6 +157,10 @@ impl Controller {
             teach: Rc::default(),
             notice: None,
             hosted: None,
+            #[cfg(target_arch = "wasm32")]
+            explainer: None,
+            #[cfg(not(target_arch = "wasm32"))]
+            explainer: Some(&EXPLAINER),
             views,
             director: Director::default(),
             eyes: None,
@@ -424,8 +431,8 @@ impl Controller {
             Action::Bet(id, option) => self.place_bet(id, option)?,
             Action::ShowMe => self.show_me()?,
             Action::Decide(option) => self.decide(option)?,
-            Action::Why => self.begin_why()?,
-            Action::Ask(question) => self.ask_why(question)?,
+            Action::Why => self.explain(None)?,
+            Action::Ask(question) => self.explain(Some(question))?,
             Action::Answer(id, answer) => {
                 self.progress.answers.insert(id, answer);
                 self.effects.push(Effect::Save);

@@ -6,28 +6,37 @@ use super::{
 };
 use crate::ui::widgets::on_demand::{Loaded, OnDemand};
 use presenter::action::Tab;
+use presenter::controller::{EXPLAINER, Explainer};
 use std::cell::Cell;
 use yew::prelude::*;
 
 /// Draws the tool whose tab is open.
-pub struct Tools(fn(&PanelsProps) -> Html);
+pub struct Tools {
+    draw: fn(&PanelsProps) -> Html,
+    /// What answers "Why?", which loads with the panels.
+    pub explainer: &'static Explainer,
+}
 
 /// Code that only this leads to moves into a file of its own, as long as the program reaches it only
 /// through its split point in `src/main.rs`.
-pub static TABLE: Tools = Tools(|panel| match panel.look.tab {
-    Tab::Inspector => inspector::panel(panel),
-    Tab::Log => html! { <log::Log ..panel.clone()/> },
-    Tab::Rules => html! { <rules::RulesPanel ..panel.clone()/> },
-    Tab::Invariants => invariants::panel(panel),
-    Tab::Steps => html! { <steps::StepsPanel ..panel.clone()/> },
-    Tab::Cost => cost::panel(panel),
-    Tab::Legend => legend::panel(panel),
-    Tab::Explore => explore::view(panel),
-    Tab::Compare => compare::view(panel),
-    Tab::Settings => settings::panel(panel),
-    Tab::Share => html! { <share::Share ..panel.clone()/> },
-    Tab::Exhibit(_) | Tab::Timeline | Tab::Card => Html::default(),
-});
+pub static TABLE: Tools = Tools { draw, explainer: &EXPLAINER };
+
+fn draw(panel: &PanelsProps) -> Html {
+    match panel.look.tab {
+        Tab::Inspector => inspector::panel(panel),
+        Tab::Log => html! { <log::Log ..panel.clone()/> },
+        Tab::Rules => html! { <rules::RulesPanel ..panel.clone()/> },
+        Tab::Invariants => invariants::panel(panel),
+        Tab::Steps => html! { <steps::StepsPanel ..panel.clone()/> },
+        Tab::Cost => cost::panel(panel),
+        Tab::Legend => legend::panel(panel),
+        Tab::Explore => explore::view(panel),
+        Tab::Compare => compare::view(panel),
+        Tab::Settings => settings::panel(panel),
+        Tab::Share => html! { <share::Share ..panel.clone()/> },
+        Tab::Exhibit(_) | Tab::Timeline | Tab::Card => Html::default(),
+    }
+}
 
 thread_local! {
     /// Where [`TABLE`] is.
@@ -37,6 +46,6 @@ thread_local! {
 /// The open tool, or why it is not there yet.
 pub(super) fn view(panel: &PanelsProps) -> Html {
     let panel = panel.clone();
-    let view = Callback::from(move |Tools(draw): &'static Tools| draw(&panel));
+    let view = Callback::from(move |tools: &'static Tools| (tools.draw)(&panel));
     html! { <Loaded<Tools> part={&TOOLS} {view}/> }
 }

@@ -15,4 +15,4 @@ mod time;
 mod tools;
 mod tour;
 mod walking;
-mod why;
+pub mod why;

@@ -14,7 +14,19 @@ use std::mem::swap;
 use crate::controller::{Controller, Done, Effect, told};
 
 const UNSOLVED: &str = "\u{201c}Why?\u{201d} is locked until you have solved the puzzle.";
+/// What the reader is told if the [`Explainer`] is missing.
+pub const NOT_LOADED: &str =
+    "\u{201c}Why?\u{201d} could not be loaded. Check the connection, and try again.";
 const NOTHING: &str = "There is nothing to explain at this moment of the run.";
+
+/// The code that answers "Why?". Playing needs none of it, so the page loads it at the first question.
+pub struct Explainer(fn(&mut Controller, Option<Question>) -> Done);
+
+/// In a browser, only a part that loads later may refer to this.
+pub static EXPLAINER: Explainer = Explainer(|controller, question| match question {
+    Some(question) => controller.ask_why(question),
+    None => controller.begin_why(),
+});
 
 impl Controller {
     /// The replay that answers "Why?", while it is under way.
@@ -49,7 +61,13 @@ impl Controller {
             )
     }
 
-    pub(crate) fn ask_why(&mut self, question: Question) -> Done {
+    /// Answers a question, or without one explains the run's result.
+    pub(crate) fn explain(&mut self, question: Option<Question>) -> Done {
+        let Explainer(answer) = self.explainer.ok_or(NOT_LOADED)?;
+        answer(self, question)
+    }
+
+    fn ask_why(&mut self, question: Question) -> Done {
         if !self.can_ask() {
             return Err(if self.is_unsolved() { UNSOLVED } else { NOTHING }.to_owned());
         }
@@ -59,7 +77,7 @@ impl Controller {
     }
 
     /// Explains the experiment's result, or else the end of a run that was found.
-    pub(crate) fn begin_why(&mut self) -> Done {
+    fn begin_why(&mut self) -> Done {
         self.leave_why()?;
         let found_us = self.go_to_found()?;
         let reached_us = self.attempt.as_ref().and_then(|attempt| attempt.reached.reached_us);
