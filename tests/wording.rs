@@ -227,7 +227,8 @@ fn complaints(path: &str, text: &str) -> Vec<String> {
         // The titles of others are as they wrote them.
         let own = text.split("\n## References").next().unwrap_or_default();
         // Names of experiments and questions stay: what readers have done is stored under them.
-        let lines = own.lines().enumerate().filter(|(_, words)| !words.starts_with(":::"));
+        let before_name = if path.ends_with("ways.toml") { "[" } else { ":::" };
+        let lines = own.lines().enumerate().filter(|(_, words)| !words.starts_with(before_name));
         for (line, words) in lines {
             words.chars().chain(['\n']).for_each(|sign| prose.push(sign, line + 1));
         }
