@@ -110,6 +110,7 @@ readerTest('outside an experiment, a node’s role and a wait can be asked about
   await openLesson(page, '', 'lessons/06-distributed-transactions/');
   await point(page, node(page, 0));
   await pick(page, 'Crash');
+  await playUntil(page, 'the crash to play out', () => isThere(control(page, 'Play')));
   await playUntil(page, 'the wait', async () => (await promise(page)) === 'waiting');
 
   await control(page, 'Why is it waiting?').click();
