@@ -80,6 +80,8 @@ function inline(element, styles, inherited) {
  */
 export function withStyles(stage) {
   const page = cheerio.load(`<div class="pg">${stage}</div>`);
+  const drawing = page('svg.stage, .stage > svg');
+  if (drawing.length !== 1) throw new Error(`A stage has ${drawing.length} drawings; expected one.`);
   page('title, .press, .grip').remove();
 
   /** @type {Map<Element, Style>} */
@@ -89,7 +91,7 @@ export function withStyles(stage) {
   }
   inline(page('html')[0], styles, {});
 
-  return page.xml(page('svg.stage, .stage > svg').attr('xmlns', 'http://www.w3.org/2000/svg'));
+  return page.xml(drawing.attr('xmlns', 'http://www.w3.org/2000/svg'));
 }
 
 /**
