@@ -42,10 +42,10 @@ const line = (page) => page.locator('#kept');
 const says = (page, words) => eventually(`the footer says ${words}`, async () => words.test(await line(page).locator('span').textContent()));
 const note = (page) => page.locator('#fresh');
 const cause = (page) => page.locator('#panic-cause');
-/** Visits a lesson and waits until its program is cached. That also covers its sandbox page, the page of an assignment, and the judge, which exports its histories. */
+/** Visits a lesson and waits until its program is cached. That also covers two sandbox pages, the page of an assignment, and the judge, which exports its histories. */
 async function visit(page, address = LESSON) {
   await page.goto(address);
-  await says(page, /and 4 of \d+ playgrounds/);
+  await says(page, /and 5 of \d+ playgrounds/);
 }
 async function plays(page) {
   // Behind another page time stands still.
@@ -160,7 +160,7 @@ offlineTest('a new version comes whole, when no page of the old one is open', as
   assert.equal(await servedOf(second), 'B');
   await eventually('the old version is gone', async () => (await versions(second)).length === 1);
   // What was kept is kept.
-  await says(second, /and 4 of \d+ playgrounds/);
+  await says(second, /and 5 of \d+ playgrounds/);
   await host.stop();
   await second.reload();
   await searches(second);
