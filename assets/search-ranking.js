@@ -31,6 +31,8 @@ const TITLES_MAX = 2;
 const PAGES_MAX = 3;
 /** A page is left out if it scores less than this share of the best one. */
 const RIVAL_SHARE = 0.3;
+/** A query of this many words that begins a title is taken for that title, stop words and all. */
+const QUOTE_WORDS_MIN = 3;
 /** Shorter words are too easily corrected into others. */
 const TYPO_LETTERS_MIN = 6;
 
@@ -45,6 +47,9 @@ export function normalize(word) {
 
 /** @param {string} text */
 const tokenize = (text) => text.match(WORD) ?? [];
+
+/** @param {string} text */
+const phrase = (text) => tokenize(text).join(" ").toLowerCase();
 
 /**
  * Indexes in slices, so that typing stays smooth.
@@ -101,12 +106,14 @@ export async function createRanking(entries) {
     const inPages = pages.search(query, leniency);
 
     const whole = inPassages.filter((hit) => hit.queryTerms.length === count);
-    const titled = whole.filter((hit) => countIn(hit, ["title"]) === count).slice(0, TITLES_MAX);
+    const mayQuote = tokenize(query).length >= QUOTE_WORDS_MIN;
+    const quoted = inPassages.filter((hit) => mayQuote && phrase(entries[hit.id].title).startsWith(phrase(query)));
+    const titled = [...new Set([...quoted, ...whole.filter((hit) => countIn(hit, ["title"]) === count)])].slice(0, TITLES_MAX);
     const likely = inPages.slice(0, PAGES_MAX).filter((hit) => hit.score >= RIVAL_SHARE * inPages[0].score);
     const isTopic = likely.some((hit) => countIn(hit, ["title", "answers"]) >= Math.min(count, 2));
 
     const ordered = isTopic ? [...titled, ...likely, ...inPassages] : [...titled, ...whole, ...likely, ...inPassages];
     const hits = [...new Map(ordered.map((hit) => [hit.id, hit])).values()];
-    return { hits, isAnswered: isTopic || whole.length > 0 };
+    return { hits, isAnswered: isTopic || whole.length > 0 || quoted.length > 0 };
   };
 }
