@@ -89,6 +89,10 @@ export function withStyles(stage) {
   for (const { selector, style } of RULES) {
     for (const element of page.root().find(selector)) styles.set(element, { ...styles.get(element), ...style });
   }
+  for (const [element, { fill, stroke, display }] of styles) {
+    const isForPointers = fill === 'transparent' || stroke === 'transparent';
+    if (isForPointers || display === 'none') page(element).remove();
+  }
   inline(page('html')[0], styles, {});
 
   return page.xml(drawing.attr('xmlns', 'http://www.w3.org/2000/svg'));

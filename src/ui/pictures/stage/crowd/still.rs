@@ -37,7 +37,8 @@ html! { <path class="crowd-sign" data-tone={tone_name(kind.tone)} fill-opacity="
         html! {
             <>
                 <marker id={format!("crowd-{index}")} overflow="visible" data-tone={class.tone}>{ path("crowd-sign", sign) }</marker>
-                <path fill="none" marker-mid={format!("url(#crowd-{index})")} d={format!("m0 0{through} 1 1")}/>
+                // The renderer of link previews leaves out the markers of a path without a fill.
+                <path fill-opacity="0" marker-mid={format!("url(#crowd-{index})")} d={format!("m0 0{through} 1 1")}/>
             </>
         }
     });
