@@ -227,7 +227,8 @@ fn complaints(path: &str, text: &str) -> Vec<String> {
         // The titles of others are as they wrote them.
         let own = text.split("\n## References").next().unwrap_or_default();
         // Names of experiments and questions stay: what readers have done is stored under them.
-        let lines = own.lines().enumerate().filter(|(_, words)| !words.starts_with(":::"));
+        let name_starts = if path.ends_with("ways.toml") { "[" } else { ":::" };
+        let lines = own.lines().enumerate().filter(|(_, words)| !words.starts_with(name_starts));
         for (line, words) in lines {
             words.chars().chain(['\n']).for_each(|sign| prose.push(sign, line + 1));
         }
@@ -281,8 +282,6 @@ fn the_repository_speaks_as_an_engineer_would() {
     read.extend(files(&root.join("scripts/lesson"), &[".md", ".toml"]));
     read.extend(files(&root.join("src"), &[".rs"]));
     read.extend(files(&root.join("crates"), &[".rs"]));
-    // A test writes these lists of names. Their only prose is quoted from the lessons.
-    read.retain(|path| !path.ends_with("ways.toml"));
     assert!(read.len() > 300, "only {} files", read.len());
     let found = read.iter().flat_map(|path| {
         let text = fs::read_to_string(path).expect("it is text");

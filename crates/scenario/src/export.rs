@@ -163,6 +163,7 @@ pub fn value_in_words(spec: Option<&ParamSpec>, value: i64) -> String {
             .ok()
             .and_then(|index| options.get(index))
             .map_or_else(|| value.to_string(), |name| (*name).to_owned()),
+        Some(ParamKind::Range { unit: "%", .. }) => format!("{value}%"),
         Some(ParamKind::Range { unit, .. }) => format!("{value} {unit}").trim_end().to_owned(),
         None => value.to_string(),
     }
