@@ -134,3 +134,14 @@ fn the_lessons_about_what_a_node_cannot_know_have_one_station_through_its_eyes()
         assert_eq!(count, 1, "lesson {lesson}");
     }
 }
+
+#[test]
+fn a_node_does_not_see_the_observers_word_for_its_trouble() {
+    let mut page = paused("outages/s3", "wrong-bit");
+    page.act(Action::SeekTime(6_000_000));
+    let run = page.run.timeline.borrow();
+    let world = run.clock().world();
+
+    assert_eq!(world.algorithm().role(world, NodeId(1)).unwrap().label, "infected");
+    assert_eq!(outlook(NodeId(1), &run).role, "gossiping");
+}

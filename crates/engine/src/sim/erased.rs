@@ -197,6 +197,10 @@ pub trait Algorithm: Sync {
     }
     /// The role of a node; `None` while it is down.
     fn role(&self, world: &World, node: NodeId) -> Option<Role>;
+    /// The role that a node takes itself for, without the observer's [`trouble`](Observe::trouble).
+    fn own_role(&self, world: &World, node: NodeId) -> Option<Role> {
+        self.role(world, node)
+    }
     /// A node's current epoch: `("term", 3)`; `None` while it is down.
     fn epoch(&self, world: &World, node: NodeId) -> Option<(&'static str, u64)>;
     /// See [`Observe::CUTS`].

@@ -96,7 +96,7 @@ impl Outlook {
         let names = world.names();
 
         let alone = alone(world, node);
-        let role = algorithm.role(&alone, node).unwrap_or_default();
+        let role = algorithm.own_role(world, node).unwrap_or_default();
         let arriving = arriving.filter(|id| id.to == node).and_then(|id| world.flight(id));
         Outlook {
             name: names.full(node),

@@ -274,9 +274,12 @@ impl<P: Observe> Algorithm for Erased<P> {
     }
 
     fn role(&self, world: &World, node: NodeId) -> Option<Role> {
+        Some(self.own_role(world, node)?.troubled(P::trouble(&Cluster::new(world), node)))
+    }
+
+    fn own_role(&self, world: &World, node: NodeId) -> Option<Role> {
         let parts = world.parts::<P>(node)?;
-        let role = P::role(&parts.stable, parts.volatile.as_ref()?).named_by(|| world.names());
-        Some(role.troubled(P::trouble(&Cluster::new(world), node)))
+        Some(P::role(&parts.stable, parts.volatile.as_ref()?).named_by(|| world.names()))
     }
 
     fn epoch(&self, world: &World, node: NodeId) -> Option<(&'static str, u64)> {
