@@ -100,6 +100,19 @@ fn a_stale_read_counts_without_the_partition_that_the_guide_asks_for() {
 }
 
 #[test]
+fn a_crash_before_or_after_the_goal_gives_a_bet_no_other_answer() {
+    let written = [(0, partition(&[0, 1])), (0, ask(0, "write 7"))];
+    let mut page = go("01", "proof", &[&written[..], &[(0, ask(1, "read"))]].concat());
+    page.intervene(Intervention::Do(Choice::Crash(NodeId(1))));
+    assert_eq!(attempt(&page).settled, Some(1));
+
+    // While node 1 is down, all copies agree on 7.
+    let detour = [(0, crash(1)), (0, restart(1)), (0, ask(1, "read"))];
+    let page = go("01", "proof", &[&written[..], &detour].concat());
+    assert!(attempt(&page).is_bet_void && attempt(&page).settled.is_none());
+}
+
+#[test]
 fn the_result_names_the_banks_of_the_readers_own_partition() {
     let mut page = go("06", "disagree", &vec![(0, partition(&[0, 1, 1, 0]))]);
     assert_says(

@@ -35,6 +35,9 @@ pub struct Coaching {
     /// For each condition that is judged, what the page says while it is the first that is open. May be empty.
     #[serde(default)]
     pub missing: Vec<String>,
+    /// The option of its bet that comes true in the solution. Only [`Views`](crate::views::Views) have it.
+    #[serde(default)]
+    pub right_option: Option<u8>,
 }
 
 impl Coaching {

@@ -5,6 +5,7 @@ use super::Lesson;
 use super::fields::{Fields, Value};
 use super::mistake::{self, Mistake, Mistakes, Source, unknown};
 use super::shape::Shape;
+use crate::bet;
 use crate::goal::unknown_condition;
 use crate::views::{Panel, Promise, TABS_MAX, TOOLS, View, Views};
 use crate::{Experiment, Station};
@@ -26,12 +27,18 @@ type Section<'a> = BTreeMap<String, Fields<'a>>;
 pub fn read_views(root: &Path, lesson: &Lesson, shape: &Shape) -> Result<Views, Mistakes> {
     let (file, text) = file_of(root, &lesson.data.slug).map_err(|one| Mistakes(vec![one]))?;
     let views = read(lesson, Source { file: &file, text: &text })?;
+    let mut coaching = shape.coaching.clone();
+    for (coaching, experiment) in coaching.iter_mut().zip(&lesson.data.experiments) {
+        let both = experiment.bet.as_ref().zip(lesson.scenarios.get(&experiment.solution));
+        coaching.right_option = both.and_then(|(bet, solution)| bet::in_solution(bet, solution));
+    }
+
     let Some(outage) = &shape.outage else {
-        return Ok(Views { coaching: shape.coaching.clone(), ..views });
+        return Ok(Views { coaching, ..views });
     };
     outage.check_verdicts(lesson, &views)?;
     let beats = outage.stations.iter().map(|(_, beat)| beat.clone()).collect();
-    Ok(Views { coaching: shape.coaching.clone(), beats, ..views })
+    Ok(Views { coaching, beats, ..views })
 }
 
 /// Reads only the main promise of the scenario `name`, so the lesson's text may have mistakes.
