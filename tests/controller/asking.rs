@@ -1,6 +1,6 @@
 //! "Why?" in runs that no author has foreseen.
 
-use crate::acts::{Act, ask, crash, partition, pause, set};
+use crate::acts::{Act, ask, crash, cut, partition, pause, set};
 use crate::coaching::{attempt, begin, play_until};
 use crate::every_lesson::in_each_lesson;
 use crate::page::Page;
@@ -85,6 +85,35 @@ fn two_actions_may_each_be_enough_for_a_wait() {
     let both = "Your pause of the payment service and your partition are each enough.";
     let said = check(&mut page, purchase, &["never reaches", "still unanswered", both]);
     assert!(!said.contains("doesn't change"), "{said}");
+}
+
+#[test]
+fn the_fault_that_a_wait_names_is_not_said_to_change_nothing() {
+    let mut page = scene("12", "outage");
+    make(&mut page, cut(0, 1), 600);
+    make(&mut page, pause(1), 5_000);
+
+    let phrases = ["the shop is paused", "pause of the shop, the wait has another reason"];
+    check(&mut page, Question::Promise, &phrases);
+}
+
+#[test]
+fn a_wait_outlasts_a_move_that_repairs_nothing() {
+    let mut page = scene("06", "block");
+    make(&mut page, crash(0), 700);
+    make(&mut page, ask(1, "read"), 10);
+    check(&mut page, Question::Promise, &["The system is waiting: the coordinator is down"]);
+}
+
+#[test]
+fn a_request_does_not_wait_for_a_message_to_a_crashed_node() {
+    let mut page = scene("07", "finish");
+    make(&mut page, crash(2), 10);
+    make(&mut page, ask(1, "propose C"), 2_005);
+
+    let proposal = last_answer(&page);
+    let said = check(&mut page, proposal, &["never reaches", "still unanswered"]);
+    assert!(!said.contains("has yet to get"), "{said}");
 }
 
 #[test]

@@ -44,6 +44,13 @@ impl Job {
         since_us.is_some_and(|us| self.has_lasted(of, world, us))
     }
 
+    /// Whether a lasting fault has kept it stuck by design since the last intervention.
+    fn is_blocked(&self, of: &Liveness, world: &World, touched_us: u64) -> bool {
+        self.open_us.is_some_and(|us| self.has_lasted(of, world, us.max(touched_us)))
+            && of.why_stuck(world).is_some()
+            && fault::lasting(world).is_some()
+    }
+
     /// Whether the time since then is more than an ordinary delay.
     fn has_lasted(&self, of: &Liveness, world: &World, since_us: u64) -> bool {
         world.now_us() - since_us > (of.within_us(world) / JOB_SHARE).max(2 * self.usual_us)
@@ -69,7 +76,9 @@ impl Pulse {
         {
             if is_touched {
                 job.is_late |= !clock.is_manual()
-                    && (job.is_held_up(of, world) || job.is_overdue(of, world, self.touched_us));
+                    && (job.is_held_up(of, world)
+                        || job.is_blocked(of, world, self.touched_us)
+                        || job.is_overdue(of, world, self.touched_us));
                 job.hindered_us = of.is_exceeded(world).then(|| job.hindered_us.unwrap_or(now_us));
             }
             let is_open = clock.progress(index) != Standing::Holds;
@@ -144,12 +153,12 @@ impl Pulse {
             return None;
         }
         let reason = of.why_stuck(world);
-        let is_struck = lapse.is_some_and(|lapse| open_us <= lapse.time_us)
-            || (reason.is_some() && fault::lasting(world).is_some())
-            || is_still(world);
+        let is_struck = lapse.is_some_and(|lapse| open_us <= lapse.time_us) || is_still(world);
         let is_overdue = job.is_overdue(of, world, self.touched_us);
-        let is_waiting =
-            job.is_late || is_overdue || (is_struck && has_lasted(open_us.max(self.touched_us)));
+        let is_waiting = job.is_late
+            || is_overdue
+            || job.is_blocked(of, world, self.touched_us)
+            || (is_struck && has_lasted(open_us.max(self.touched_us)));
         let otherwise =
             if is_overdue { "messages are lost or slow" } else { "the work isn't finished yet" };
         let lapsed = lapse.map(|lapse| lapse.assumption.reason);

@@ -300,6 +300,9 @@ impl<'a> Inquiry<'a> {
             let is_plain = is_routine(self.past.at(flight.cause), self.past);
             let of_sending = if is_plain { 0 } else { weights[flight.cause as usize] };
             let weight = (2 * weights[one.event.step as usize] + of_sending) / 3;
+            let ends = [flight.id.from, flight.id.to];
+            let is_between_named = ends.iter().all(|node| self.finding.nodes.contains(node));
+            let weight = if is_between_named { 2 * weight } else { weight };
             Some((weight * INTEREST_MISSING, Link::Lost(one, flight)))
         };
         let before = self.past.all[..end_step as usize].iter().rev();
@@ -314,7 +317,8 @@ impl<'a> Inquiry<'a> {
             let flying = past
                 .world()
                 .in_flight()
-                .filter(|flight| score(flight) >= SCORE_MIN && !past.has_copy(flight));
+                .filter(|flight| score(flight) >= SCORE_MIN && !past.has_copy(flight))
+                .filter(|flight| past.world().status(flight.id.to) != Status::Down);
             let oldest = flying.min_by_key(|flight| flight.sent_us)?;
             let is_stopped = oldest.ends_us == u64::MAX || oldest.ends_us < past.world().now_us();
             let link = Link::Late(oldest, past.all.len() as u64);

@@ -21,8 +21,8 @@ pub enum Kind<'a> {
     Overdue(&'static str),
     /// A measurement is missing its target.
     Shortfall,
-    /// Nothing is getting done.
-    Wait,
+    /// Nothing is getting done, for this reason.
+    Wait(String),
     /// A request has its answer, or has none. In a run with a history, an answer's number is a value.
     Answer { operation: Operation, has_history: bool },
     /// A node has this role.
@@ -90,7 +90,8 @@ impl<'a> Finding<'a> {
             |kind, says| Finding { kind, moment: Moment::now(run), nodes: Vec::new(), says };
         let words = match verdict {
             Verdict::Waiting(_, why) => {
-                return Some(lasting(Kind::Wait, format!("The system is waiting: {why}.")));
+                let says = format!("The system is waiting: {why}.");
+                return Some(lasting(Kind::Wait(why.clone()), says));
             }
             Verdict::Stuck(_) => {
                 let mut promises = run.promises().into_iter();
@@ -173,7 +174,7 @@ impl<'a> Finding<'a> {
     /// Whether it is something that has not happened.
     pub fn is_wait(&self) -> bool {
         match &self.kind {
-            Kind::Overdue(_) | Kind::Wait => true,
+            Kind::Overdue(_) | Kind::Wait(_) => true,
             Kind::Answer { operation, .. } => operation.done.is_none(),
             Kind::Event { condition, .. } => condition.starts_with("stuck:"),
             Kind::Role(..) | Kind::Shortfall => false,
@@ -246,7 +247,11 @@ impl<'a> Finding<'a> {
                 let is_missed = world.algorithm().shortfall(world).is_some();
                 (!is_missed).then(|| "the target isn't missed now".to_owned())
             }
-            Kind::Wait => other.why_waiting().is_none().then(|| "there is no such wait".to_owned()),
+            Kind::Wait(own) => match other.why_waiting() {
+                Some(why) if why == *own => None,
+                Some(why) => Some(format!("the wait has another reason: {why}")),
+                None => Some("there is no such wait".to_owned()),
+            },
             Kind::Answer { operation, has_history } => {
                 let Some(there) = world.operations().iter().find(|one| is_same(one, operation))
                 else {

@@ -93,8 +93,9 @@ impl<'a> Mattered<'a> {
             idle.retain(|one| one.is_readers);
         }
         if !idle.is_empty() {
-            let which =
-                names(&idle, "or").unwrap_or_else(|| format!("any one of {} actions", idle.len()));
+            let actions = if causes.is_empty() { "actions" } else { "other actions" };
+            let counted = || format!("any one of {} {actions}", idle.len());
+            let which = names(&idle, "or").unwrap_or_else(counted);
             sentences.push(format!("Leaving out {which} doesn't change the result."));
         }
 

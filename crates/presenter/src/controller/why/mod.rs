@@ -155,7 +155,7 @@ impl Case<'_> {
                 };
                 self.has_amounts && is_sum && !self.finding.is_violation()
             }
-            Kind::Wait | Kind::Overdue(_) => {
+            Kind::Wait(_) | Kind::Overdue(_) => {
                 self.has_amounts
                     && past.all.iter().all(|one| one.lost().is_none())
                     && (0..world.nodes()).all(|node| world.status(NodeId(node)) == Status::Up)

@@ -5,8 +5,8 @@ use crate::stage::card::{shortened, text_width};
 use crate::stage::geometry::{Area, Point};
 use crate::stage::room::Room;
 use engine::sim::{
-    Access, Argument, CommandSpec, Exhibit, ExhibitKind, Figure, History, NodeId, Operation,
-    Outcome, Timeline, Tone, World,
+    Access, Argument, Choice, CommandSpec, Exhibit, ExhibitKind, Figure, History, Intervention,
+    NodeId, Operation, Outcome, Timeline, Tone, World,
 };
 use scenario::export::returns_value;
 
@@ -64,7 +64,7 @@ pub(super) fn paint_calls(key: &Key, timeline: &Timeline, room: &mut Room) -> Ve
                 || number + ANSWERS_MAX < world.operations().len()
         });
         if !is_over {
-            shown.extend(operated(key, world, number, operation));
+            shown.extend(operated(key, timeline, number, operation));
         }
     }
 
@@ -83,11 +83,13 @@ pub(super) fn paint_calls(key: &Key, timeline: &Timeline, room: &mut Room) -> Ve
 }
 
 /// An operation of the run; `None` once it is done, if it has no answer to show.
-fn operated(key: &Key, world: &World, number: usize, operation: &Operation) -> Option<Asked> {
+fn operated(key: &Key, run: &Timeline, number: usize, operation: &Operation) -> Option<Asked> {
+    let world = run.clock().world();
     let commands = world.algorithm().commands();
     let spec = commands.get(usize::from(operation.call.command))?;
     let has_history = key.run.scenario.entry().is_ok_and(|entry| entry.workload.is_some());
     let told = match &operation.done {
+        None if is_stranded(operation, run) => ("open", "no answer".to_owned(), ""),
         None => ("open", "waiting…".to_owned(), ""),
         Some((_, Outcome::Refused(why))) => ("refused", "→ refused".to_owned(), *why),
         Some((_, Outcome::Done(number))) if let Some(value) = world.algorithm().answer(*number) => {
@@ -102,6 +104,13 @@ fn operated(key: &Key, world: &World, number: usize, operation: &Operation) -> O
     };
     let question = question(spec, &operation.call.arguments);
     Some(Asked { node: operation.node, number, question, told })
+}
+
+/// Whether an open request may never be answered: its node has crashed since, or the system is waiting.
+fn is_stranded(operation: &Operation, run: &Timeline) -> bool {
+    let crash = Intervention::Do(Choice::Crash(operation.node));
+    let since = run.journal().iter().rev().take_while(|it| it.at.time_us > operation.invoked_us);
+    since.map(|entry| &entry.what).any(|what| *what == crash) || run.why_waiting().is_some()
 }
 
 /// The call that a node in trouble leaves open, from the lanes of a history that are named after it:
