@@ -5,6 +5,8 @@ use crate::verdicts::race_without_a_store;
 use faultline::class::Outcome;
 use faultline::lessons::goal::Goal;
 use faultline::lessons::objective::Objective;
+use faultline::lessons::progress::Progress;
+use faultline::lessons::source::read_shaped;
 use faultline::scenario::link;
 use faultline::sim::hash::stable_hash;
 use std::collections::BTreeMap;
@@ -74,4 +76,24 @@ fn work_is_graded_by_the_goal_that_it_was_done_for() {
     let marks = [None, Some(1), today, today.map(|today| today + 1)]
         .map(|revision| criterion.at_revision(revision).judge(page.topic, &run, "").outcome);
     assert_eq!(marks, [Outcome::Credit, Outcome::Credit, Outcome::Failed, Outcome::NeedsLook]);
+}
+
+#[test]
+fn a_core_that_was_done_without_its_cure_stays_done_and_a_new_reader_needs_the_cure() {
+    let (lesson, shape) = read_shaped(&root(), "12-exactly-once").unwrap();
+    let core = shape.outline(&lesson);
+    let stored = r#"{"version":1,"reached":{"late-receipt":true,"two-commits":true,"dual-write":true,"zombie":true}}"#;
+    let mut earlier: Progress = serde_json::from_str(stored).unwrap();
+    earlier.reach("outage");
+    assert!(core.is_done(&earlier));
+
+    let mut new = Progress::default();
+    assert!(earlier.reached.keys().all(|id| new.reach(id)));
+    let mut loaded = Progress::default();
+    loaded.absorb(serde_json::from_str(&serde_json::to_string(&new).unwrap()).unwrap());
+    assert!(!core.is_done(&loaded));
+
+    loaded.absorb(earlier);
+    new.reach("charge-once");
+    assert!(core.is_done(&loaded) && core.is_done(&new));
 }

@@ -3,9 +3,8 @@
 use super::cores::RELEASED;
 use super::{EVENTS_MAX, objective, opened, shaped, solved};
 use faultline::lessons::goal::{Condition, Goal, deed, occurrences};
-use faultline::lessons::progress::Progress;
+use faultline::lessons::source::Lesson;
 use faultline::lessons::source::shape::Shape;
-use faultline::lessons::source::{Lesson, read_shaped};
 
 /// A lesson's number, its experiment with a cure, and the harm that the cure prevents or ends.
 const CURES: &[(&str, &str, &str)] = &[
@@ -72,24 +71,4 @@ fn every_released_core_has_a_cure_without_which_the_same_moves_do_harm() {
         check(lesson, shape).err().map(|says| format!("{}: {says}", lesson.data.slug))
     });
     assert_eq!(Vec::from_iter(complaints), [""; 0]);
-}
-
-#[test]
-fn a_core_that_was_done_without_its_cure_stays_done_and_a_new_reader_needs_the_cure() {
-    let (lesson, shape) = read_shaped("lessons".as_ref(), "12-exactly-once").unwrap();
-    let core = shape.outline(&lesson);
-    let stored = r#"{"version":1,"reached":{"late-receipt":true,"two-commits":true,"dual-write":true,"zombie":true}}"#;
-    let mut earlier: Progress = serde_json::from_str(stored).unwrap();
-    earlier.reach("outage");
-    assert!(core.is_done(&earlier));
-
-    let mut new = Progress::default();
-    assert!(earlier.reached.keys().all(|id| new.reach(id)));
-    let mut loaded = Progress::default();
-    loaded.absorb(serde_json::from_str(&serde_json::to_string(&new).unwrap()).unwrap());
-    assert!(!core.is_done(&loaded));
-
-    loaded.absorb(earlier);
-    new.reach("charge-once");
-    assert!(core.is_done(&loaded) && core.is_done(&new));
 }
