@@ -70,7 +70,7 @@ pub static PATH: &[Part] = &[
         title: "Consensus and coordination",
         about: "How many machines come to one decision.",
         stops: &[
-            stop(6, "06-distributed-transactions", "Distributed transactions", "How do several databases commit as one?"),
+            stop(6, "06-distributed-transactions", "Distributed transactions", "Two-phase commit or a saga: how do several databases act as one?"),
             stop(7, "07-paxos", "Paxos", "How do nodes agree on one value while some of them fail?"),
             stop(8, "08-leader-election", "Leader election", "Who is in charge, and how does everybody know?"),
             stop(9, "09-distributed-locking", "Distributed locking", "How can you be sure that you still hold the lock?"),

@@ -241,7 +241,7 @@ const FACTS: &[Fact<ReplicatedRegister>] = &[
         let (node, other) = difference(seen)?;
         Some(Bindings::nodes([node, other]).with("node", node).with("other", other))
     }),
-    Fact::detail("copies-agree", "All replicas hold {value}.", |seen| {
+    Fact::detail("copies-agree", "All replicas that are up hold {value}.", |seen| {
         let (_, first, _) = seen.up().next()?;
         let is_written = !first.copy.values.is_empty() && difference(seen).is_none();
         is_written.then(|| Bindings::default().with("value", values(&first.copy)))
@@ -259,7 +259,7 @@ const FACTS: &[Fact<ReplicatedRegister>] = &[
     ),
     Fact::milestone(
         "some-answered",
-        "Clients of {silent} get no answer. Those of {answering} do.",
+        "Clients of {silent} get no answer. Those of {answering} got their last one.",
         |seen| {
             let (answering, silent) = clients(seen)?;
             (!answering.is_empty() && !silent.is_empty()).then(|| {

@@ -80,12 +80,12 @@ impl Observe for Sketches {
         ),
         Fact::detail(
             "asked-exact",
-            "Key {key} came {truth} times, and the estimate is {estimate}.",
+            "The true count of key {key} is {truth}, and the estimate is {estimate}.",
             |seen| asked(seen, false),
         ),
         Fact::milestone(
             "asked-far-too-high",
-            "Key {key} came {truth} times, and the estimate is {estimate}: far too high.",
+            "The true count of key {key} is {truth}, and the estimate is {estimate}: far too high.",
             |seen| asked(seen, true),
         ),
         Fact::milestone(

@@ -230,7 +230,7 @@ const FACTS: &[Fact<Pbft>] = &[
     ),
     Fact::milestone(
         "gap-filled",
-        "Nobody has prepared slot {slot}: it stays empty for good.",
+        "Nobody in this view change has prepared slot {slot}, so it gets a null request.",
         |seen| {
             let (node, opening) = opened(seen)?;
             let null = opening.proposals.iter().find(|(_, request)| *request == Request::Null)?;

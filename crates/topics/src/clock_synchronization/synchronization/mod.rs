@@ -128,7 +128,7 @@ pub enum Message {
         clock_ms(*t3),
         root.stratum
     )]
-    #[label("It is {}", clock_ms(*t3 / 1_000 * 1_000))]
+    #[label("It is {}", clock_ms(*t3))]
     Answer { t1: i64, t2: i64, t3: i64, told_us: i64, root: Root },
     /// How much the node should adjust its clock.
     ///

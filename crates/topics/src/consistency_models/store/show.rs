@@ -264,7 +264,7 @@ impl Observe for Store {
         ),
         Fact::detail(
             "replicas-agree",
-            "All replicas hold the same values, and no write is on its way.",
+            "All replicas that are up hold the same values, and no write is on its way.",
             replicas_agree,
         ),
         Fact::milestone("linearizable-refused", "The history is no longer linearizable.", |seen| {

@@ -172,11 +172,7 @@ pub const fn facts<C: Commit>() -> [Fact<Atomic<C>>; 12] {
         Fact::milestone("transfer-aborted", "Node {node} is the first to abort {tx}.", |seen| {
             first(seen, State::Aborted)
         }),
-        Fact::milestone(
-            "transfer-over",
-            "{tx} is {outcome} at all banks that are up. Forced writes: {writes}.",
-            over,
-        ),
+        Fact::milestone("transfer-over", "{tx} is {outcome} at all banks that are up.", over),
         Fact::milestone(
             "two-outcomes",
             "Node {node} has committed {tx}, and node {other} has aborted it.",
