@@ -45,7 +45,7 @@ pub fn latest(timeline: &Timeline, captions: &[Caption]) -> Option<Utterance> {
 
 /// A caption for a run whose flaw the reader is to name. What an observer says of a violation often names it.
 pub fn without_cause(said: Utterance) -> Utterance {
-    let text = if said.fault { "Something has gone wrong here.".into() } else { said.text };
+    let text = if said.fault { "The system has just broken a promise.".into() } else { said.text };
     Utterance { text, ..said }
 }
 

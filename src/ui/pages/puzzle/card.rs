@@ -118,7 +118,7 @@ fn terms(desk: &Desk) -> Html {
         |name: &'static str, words: String| html! { <><dt>{ name }</dt><dd>{ words }</dd></> };
     html! {
         <dl class="puzzle-terms">
-            if !tools.is_empty() { { row("Tools", tools.join(" \u{b7} ")) } }
+            if !tools.is_empty() { { row("Actions", tools.join(" \u{b7} ")) } }
             { row("At most", format!("{limit}, until the clock shows {}", format_time(rules.until_us))) }
             { row("Par", rules.score_in_words(variant.par) + proof) }
             { for record.score.map(|score| row("Your best", rules.score_in_words(score))) }

@@ -71,7 +71,7 @@ fn name_it(desk: &Desk) -> Task {
         true => ("There it is", "Which flaw does this run show?"),
         false => ("Not that one", "Look at the run again."),
     };
-    Task { how: "Choose from the puzzle's list.".to_owned(), ..Task::new("step", label, words) }
+    Task { how: "Choose from the list in the text.".to_owned(), ..Task::new("step", label, words) }
 }
 
 /// What a run that has reached the goal has achieved.
