@@ -73,6 +73,9 @@ pub fn view(
         && let Some(Intervention::Do(Choice::Command { call, .. })) =
             attempt.due(&state.run.timeline.borrow())
     {
+        let commands = run.timeline().setup().algorithm.commands();
+        let command = commands.get(usize::from(call.command));
+        run.first = command.iter().map(|spec| spec.name.to_owned()).collect();
         run.due = Some(call.clone());
     }
     let subject = state.showing.subject().filter(|_| panels.split.is_none());

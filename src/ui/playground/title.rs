@@ -24,6 +24,8 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Html {
     let leave = Callback::from(move |event: MouseEvent| link_to_now(&here, &event));
     let has_text = !state.lesson.scenarios.is_empty();
     let shows_all = state.eyes().is_none();
+    // A scenario's title may describe a state that the reader has since changed.
+    let is_changed = run.timeline().journal().len() > run.scenario.journal.len();
     html! {
         <div class="pg-title">
             <label class="sr-only" for="algorithm">{ "Algorithm" }</label>
@@ -32,7 +34,7 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Html {
                     <option value={index.to_string()} selected={index == run.scenario.algorithm}>{ entry.name }</option>
                 }) }
             </select>
-            <span class="pg-scenario">if shows_all { { AttrValue::from(Rc::clone(&state.run.title)) } }</span>
+            <span class="pg-scenario" data-changed={is_changed.then_some("")}>if shows_all { { AttrValue::from(Rc::clone(&state.run.title)) } }</span>
             if shows_all && state.terms().is_none() { { rules_off(state, act) } }
             if shows_all && run.timeline().clock().is_manual() && state.story().is_none() {
                 <button class="btn btn-quiet pg-manual" type="button" aria-disabled={run.locks(&Intervention::Manual(false)).map(|_| "true")}

@@ -97,9 +97,14 @@ impl Outline {
     /// the steps do not say when the next move is due.
     pub fn hint(&self, reached: usize, done: &[Entry], now_us: u64) -> Option<Hint<'_>> {
         let mut left: Vec<&Move> = self.moves.iter().collect();
-        for entry in done {
-            let is_made =
-                |next: &&Move| next.is_made_by(&entry.what) && self.does_as_well(&entry.what, next);
+        for (index, entry) in done.iter().enumerate() {
+            let is_one_of_many =
+                done.get(index + 1).is_some_and(|other| other.at.time_us == entry.at.time_us);
+            let is_made = |next: &&Move| {
+                next.is_made_by(&entry.what)
+                    && (is_one_of_many || !next.is_to_many)
+                    && self.does_as_well(&entry.what, next)
+            };
             if let Some(made) = left.iter().position(is_made) {
                 left.remove(made);
             }

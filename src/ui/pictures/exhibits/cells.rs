@@ -144,7 +144,7 @@ pub fn CellsChart(props: &CellsChartProps) -> Html {
     let width = full_width / zoom;
     let grid = Grid::of(cells, width);
     if cells.values.is_empty() {
-        return html! { <p class="exhibit-note">{ "Nothing to show yet. Press play." }</p> };
+        return html! { <p class="exhibit-note">{ "Nothing to show yet." }</p> };
     }
     // Until the reader selects a cell, follow the first probe.
     let at = chosen.or(cells.probes.first().map(|probe| probe.cell)).unwrap_or(0).min(grid.len - 1);

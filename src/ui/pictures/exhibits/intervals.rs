@@ -97,7 +97,7 @@ pub fn chart(props: &IntervalsChartProps) -> Html {
                 { view_axis(axis) }
             </div>
             if intervals.lanes.iter().all(|lane| lane.spans.is_empty()) {
-                { note("Nothing to show yet. Press play.") }
+                { note("Nothing to show yet.") }
             } else {
                 if capped { { note(format!("The last {SPANS_MAX} spans of each lane are shown.")) } }
                 { table(intervals) }

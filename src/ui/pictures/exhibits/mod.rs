@@ -195,7 +195,7 @@ fn drawn(
             </>
         },
         None => {
-            html! { <p class="exhibit-note">{ "There is nothing to show yet. Press play." }</p> }
+            html! { <p class="exhibit-note">{ "There is nothing to show yet." }</p> }
         }
     }
 }

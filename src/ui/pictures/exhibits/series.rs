@@ -160,7 +160,7 @@ pub fn SeriesChart(props: &SeriesChartProps) -> Html {
                             }
                         </label>
                     } else {
-                        <p class="exhibit-note">{ "There is nothing to draw yet. Press play." }</p>
+                        <p class="exhibit-note">{ "There is nothing to draw yet." }</p>
                     }
                     { legend(series, here) }
                 </div>

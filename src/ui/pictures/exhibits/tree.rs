@@ -171,7 +171,7 @@ pub fn TreeChart(props: &TreeChartProps) -> Html {
         <>
             <p class="exhibit-note exhibit-caption">{ tree.caption }</p>
             if shown.is_empty() {
-                <p class="exhibit-note">{ "Nothing to show yet. Press play." }</p>
+                <p class="exhibit-note">{ "Nothing to show yet." }</p>
             } else {
                 <div class={if width <= BESIDE_MAX { "exhibit-sides" } else { "" }}>
                     <div class="exhibit" {onkeydown}>

@@ -117,6 +117,8 @@ pub struct Stage {
     /// The field among the knobs.
     field: NodeRef,
     size: (f32, f32),
+    /// Whether the nodes were last placed for a new size. Then they jump there, as their links do.
+    is_resized: bool,
     watch: Option<SizeWatch>,
     fingers: Option<EventListener>,
     moved: Moved,
@@ -174,6 +176,7 @@ impl Component for Stage {
             held: None,
             pinned: None,
             size,
+            is_resized: false,
             watch: None,
             fingers: None,
             moved: Moved::new(),
@@ -240,6 +243,7 @@ impl Component for Stage {
                 let changed = self.size != size;
                 self.size = size;
                 self.lay_out(ctx);
+                self.is_resized = true;
                 changed
             }
             event => self.interact(ctx, event),
@@ -298,7 +302,7 @@ impl Component for Stage {
         html! {
             <div class="pg-stage" data-over={over.then_some("")} ref={self.root.clone()}>
                 <svg class="stage" viewBox={format!("0 0 {width} {height}")} role="group" aria-label={cluster_in_words(&picture.groups, picture.nodes.len(), self.arranged.names)}
-                    ref={self.svg.clone()} data-tool={cutting.then_some("cut")} data-moved={is_moved.then_some("")} onclick={link.callback(StageEvent::Click)} {onkeydown}
+                    ref={self.svg.clone()} data-tool={cutting.then_some("cut")} data-moved={is_moved.then_some("")} data-resized={self.is_resized.then_some("")} onclick={link.callback(StageEvent::Click)} {onkeydown}
                     onpointerdown={link.callback(StageEvent::Down)} onpointermove={link.callback(StageEvent::Move)}
                     onpointerup={link.callback(|_: PointerEvent| StageEvent::Up)} onpointercancel={link.callback(|_: PointerEvent| StageEvent::Cancel)}
                     onpointerleave={link.callback(|_: PointerEvent| StageEvent::Leave)} onfocusin={link.callback(StageEvent::FocusIn)} onfocusout={link.callback(StageEvent::FocusOut)}>
@@ -413,6 +417,7 @@ impl Stage {
 
     /// Places all nodes again.
     fn lay_out(&mut self, ctx: &Context<Self>) {
+        self.is_resized = false;
         self.arranged = arrange(ctx, self.size, &self.layout, &self.moved);
         self.look(ctx);
     }
