@@ -248,7 +248,7 @@ const FACTS: &[Fact<ReplicatedRegister>] = &[
     }),
     Fact::milestone(
         "apart-for-good",
-        "Nodes {node} and {other} hold different values, and nothing will ever change that.",
+        "Nodes {node} and {other} hold different values, and nothing is repairing that.",
         |seen| {
             let compares =
                 Asks::of(seen.params()) == Asks::Quorum || seen.params().on(ANTI_ENTROPY);
@@ -273,7 +273,7 @@ const FACTS: &[Fact<ReplicatedRegister>] = &[
         let (answering, _) = clients(seen)?;
         answering.is_empty().then(Bindings::default)
     }),
-    Fact::milestone("all-answered", "All clients get their answers.", |seen| {
+    Fact::milestone("all-answered", "Clients of running nodes get answers.", |seen| {
         let (_, silent) = clients(seen)?;
         silent.is_empty().then(Bindings::default)
     }),

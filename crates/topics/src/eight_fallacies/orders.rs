@@ -211,7 +211,7 @@ impl Observe for Orders {
         }),
         Fact::milestone(
             "given-up-uncharged",
-            "Node {node} gives up on order {order}, which never reached the bank.",
+            "Node {node} gives up on order {order}, which the bank has not seen.",
             |seen| seen.ghost().showed(|event| event == Event::GivenUp(0)),
         ),
         Fact::milestone(

@@ -83,7 +83,7 @@ const FACTS: &[Fact<StateGossip>] = &[
         let node = author(seen).filter(|_| new_report(seen).is_none())?;
         infected(seen).any(|server| server == node).then(|| Bindings::node(node))
     }),
-    Fact::detail("everyone-knows", "The latest report has reached every server.", |seen| {
+    Fact::detail("everyone-knows", "The latest report has reached every running server.", |seen| {
         new_report(seen).filter(|report| !is_bad(seen, *report))?;
         agree(seen).then(Bindings::default)
     }),

@@ -168,7 +168,7 @@ impl Observe for Ptp {
     const FACTS: &'static [Fact<Self>] = &[
         Fact::milestone(
             "in-sync",
-            "All clocks are within a tenth of a millisecond of the master's.",
+            "All running clocks are within a tenth of a millisecond of the master's.",
             |seen| {
                 let slaves = || seen.ids().filter_map(|node| Some((node, slave(seen, node)?)));
                 let is_close = |(node, slave): (NodeId, &Slave)| {

@@ -230,7 +230,7 @@ const FACTS: &[Fact<Timestamps>] = &[
         let (_, write) = is.waiting.last()?;
         (is.waiting.len() > was.waiting.len()).then(|| about(*write))
     }),
-    Fact::milestone("all-agree", "All nodes hold {value}.", |seen| {
+    Fact::milestone("all-agree", "All running nodes hold {value}.", |seen| {
         let mut held = seen.up().map(|(_, disk, _)| disk.latest);
         // Not while a write is under way, so that it comes true again after one that changes nothing.
         let is_quiet = seen.world().in_flight_unordered().next().is_none();

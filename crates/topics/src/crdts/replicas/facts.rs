@@ -38,7 +38,7 @@ pub const FACTS: &[Fact<Replicas>] = &[
     ),
     Fact::milestone(
         "replicas-agree",
-        "All replicas have received all updates and are in the same state.",
+        "All running replicas have all updates and are in the same state.",
         |seen| {
             let mut all = shown(seen);
             let (_, story, first) = all.next()?;

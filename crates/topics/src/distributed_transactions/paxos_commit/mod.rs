@@ -130,7 +130,7 @@ const FACTS: [Fact<Atomic<PaxosCommit>>; 15] = joined(&[
         ),
         Fact::milestone(
             "vote-missing",
-            "Node {node} finds no vote by node {other} on {tx}, so it proposes a no.",
+            "Node {node} finds no yes from node {other} on {tx}, so it proposes a no.",
             |seen| message::proposed(seen, false),
         ),
     ],

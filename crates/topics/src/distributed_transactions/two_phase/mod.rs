@@ -53,7 +53,7 @@ const FACTS: [Fact<Atomic<TwoPhase>>; 16] = joined(&[
     &[
         Fact::milestone(
             "blocked",
-            "Nobody who is up can say what became of {tx}: {locked} accounts stay locked.",
+            "No running bank can say what became of {tx}: {locked} accounts stay locked.",
             message::blocked,
         ),
         Fact::detail("asked-around", "Node {node} asks what became of {tx}.", message::asked),

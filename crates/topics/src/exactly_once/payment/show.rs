@@ -331,7 +331,7 @@ const FACTS: &[Fact<Payment>] = &[
     ),
     Fact::milestone(
         "gave-up-uncharged",
-        "Node {node} gives up on order {order}, which was never charged.",
+        "Node {node} gives up on order {order}, which is uncharged so far.",
         |seen| given_up(seen, false),
     ),
     Fact::milestone("keys-forgotten", "The service forgets {keys} of its keys.", |seen| {

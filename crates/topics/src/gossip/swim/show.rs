@@ -131,7 +131,7 @@ const FACTS: &[Fact<Swim>] = &[
     ),
     Fact::milestone(
         "everyone-knows-death",
-        "All members know that node {other} is dead.",
+        "All running members know that node {other} is dead.",
         |seen| {
             let knows = |dead: NodeId| {
                 seen.up().next().is_some()

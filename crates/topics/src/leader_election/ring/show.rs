@@ -119,7 +119,7 @@ impl Observe for Ring {
         ),
         Fact::milestone(
             "election-finished",
-            "Every process knows that {number} is elected; it took {messages} election messages.",
+            "Word that {number} is elected has gone round; it took {messages} election messages.",
             election_finished,
         ),
     ];

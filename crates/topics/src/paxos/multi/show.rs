@@ -282,7 +282,7 @@ const FACTS: &[Fact<Multi>] = &[
     }),
     Fact::milestone(
         "stuck",
-        "Slot {slot} is chosen, but nothing is proposed in slot {gap} before it.",
+        "Slot {slot} is chosen, but a leader has no proposal for slot {gap} before it.",
         |seen| {
             let (node, gap) = seen.up().find_map(|(node, _, memory)| {
                 let Some(Own { phase: Phase::Leading(leading), .. }) = &memory.own else {

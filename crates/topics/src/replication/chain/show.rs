@@ -186,7 +186,7 @@ const FACTS: &[Fact<Chain>] = &[
     }),
     Fact::milestone(
         "server-crashed",
-        "Node {node} has crashed with {updates} that the tail doesn't have.",
+        "Node {node} has crashed with {updates} awaiting the tail's acknowledgement.",
         |seen| {
             let node = seen.crashed()?;
             let disk = seen.disk(node)?;

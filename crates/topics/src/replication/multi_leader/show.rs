@@ -163,7 +163,7 @@ const FACTS: &[Fact<MultiLeader>] = &[
     ),
     Fact::milestone(
         "conflict-resolved",
-        "A change at node {node} replaces all versions: {items}.",
+        "One change replaces all versions at node {node}: {items}.",
         |seen| {
             let Acted { node, before, after } = seen.acted()?;
             let is_over =

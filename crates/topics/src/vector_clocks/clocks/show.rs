@@ -91,7 +91,7 @@ const FACTS: &[Fact<Clocks>] = &[
     ),
     Fact::milestone(
         "learned-indirectly",
-        "Node {node} now knows of node {origin}, which never wrote to it: node {via} passed that on.",
+        "Node {node} now knows of node {origin}, without a message from it: node {via} passed that on.",
         |seen| {
             let Acted { node, before, after } = seen.acted()?;
             let (id, _) = seen.delivered()?;

@@ -118,7 +118,7 @@ const FACTS: &[Fact<Store>] = &[
     }),
     Fact::milestone(
         "all-written",
-        "All {writes} writes have arrived. Versions left at node {node}: {count}.",
+        "Writing ends after {writes} writes. Versions left at node {node}: {count}.",
         |seen| {
             let is_over = seen.ids().all(|id| seen.disk(id).is_some_and(|disk| disk.left == 0));
             if seen.params().count(WRITES) == 0 || !is_over || seen.messages().next().is_some() {
