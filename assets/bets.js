@@ -6,7 +6,14 @@
   const STAY_MS = 400;
   let timer = 0;
 
+  // A press in a card folds other cards. A bet that this brings into view must not replace what the reader has just asked for.
+  let hasPressed = false;
+  addEventListener("click", ({ target }) => { hasPressed = target instanceof Element && target.closest(".experiment") !== null; }, true);
+  for (const type of ["wheel", "pointerdown", "keydown"]) addEventListener(type, () => { hasPressed = false; }, { passive: true });
+
   const settle = () => {
+    if (hasPressed) return;
+
     const card = scrollY > 0 ? document.querySelector(".experiment[data-asks]:has(.bet[data-open])") : null;
     const before = document.querySelector(".experiment[data-in-view]");
     if (card === before) return;
