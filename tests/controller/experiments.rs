@@ -229,7 +229,10 @@ fn a_word_typed_letter_by_letter_is_one_move() {
 fn a_crowd_is_guided_without_a_rehearsal() {
     let mut page = set_up("14", "nobody-is-needed");
     assert_eq!(page.look.cue, Some(Cue::CrashMany));
-    page.intervene(page.due().unwrap());
+    let crash = |node| Intervention::Do(Choice::Crash(NodeId(node)));
+    page.intervene(crash(999));
+    assert_eq!(page.look.cue, Some(Cue::CrashMany), "one node is not many");
+    page.act(Action::DoAll((600..900).map(crash).collect()));
     assert_eq!(page.look.cue, None);
 
     let mut page = set_up("14", "dead-rumor");

@@ -82,7 +82,7 @@ readerTest('each fallacy has a demonstration, and lessons in which it goes on', 
   for (const link of await page.locator('.onward a').evaluateAll((all) => all.map((one) => one.href))) {
     assert.equal((await page.request.get(link)).status(), 200, link);
   }
-  const nav = page.getByRole('navigation', { name: 'Site' }).getByRole('link', { name: 'Fallacies' });
+  const nav = page.getByRole('navigation', { name: 'More' }).getByRole('link', { name: 'The eight fallacies' });
   assert.equal(await nav.evaluate((one) => one.href), page.url());
 });
 

@@ -1,5 +1,6 @@
 // Looking things up: the search, the glossary, definitions in the text, and the links between pages.
 import { assertAccessible, readerTest } from './harness.mjs';
+import { live } from './lesson.mjs';
 
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
@@ -86,6 +87,9 @@ readerTest('a term from another lesson shows its definition on hover and on focu
   await page.goto(LOCKING);
   const [term, tip] = [page.locator('.term-link:visible').first(), page.getByRole('tooltip')];
   const definition = await term.getAttribute('title');
+  // While the bet above it is in view, the text is blurred, and moves when the bet's scene opens.
+  await live(page);
+  await term.evaluate((link) => link.scrollIntoView({ block: 'start', behavior: 'instant' }));
   await term.hover();
   await tip.hover();
   assert.equal(await tip.textContent(), definition);
