@@ -106,6 +106,14 @@ fn a_wait_outlasts_a_move_that_repairs_nothing() {
 }
 
 #[test]
+fn a_request_to_the_wrong_node_is_no_wait() {
+    let mut page = scene("12", "outage");
+    make(&mut page, cut(1, 0), 100);
+    make(&mut page, ask(0, "change 20"), 10);
+    assert_eq!(page.verdict().unwrap().state(), "holds");
+}
+
+#[test]
 fn a_request_does_not_wait_for_a_message_to_a_crashed_node() {
     let mut page = scene("07", "finish");
     make(&mut page, crash(2), 10);

@@ -273,6 +273,9 @@ impl Clock {
             Due::End(id) | Due::Loss(id) if self.world.is_cut(id.from, id.to) => {
                 (Choice::Drop(id), Some("the link is cut"))
             }
+            Due::Loss(id) if self.network().conditions(id.from, id.to).loss_ppm == 0 => {
+                (Choice::Drop(id), Some("it was sent before the link was repaired"))
+            }
             Due::Loss(id) => (Choice::Drop(id), Some("the network lost it")),
             Due::End(id) if self.world.status(id.to) == Status::Down => {
                 (Choice::Drop(id), Some("the node is down"))

@@ -180,7 +180,11 @@ impl Pulse {
         };
         let has_failed = |request: &Operation| match request.done {
             None => request.invoked_us < before_us,
-            Some((us, Outcome::Refused(_))) => us >= self.traffic.changed_us(),
+            Some((us, Outcome::Refused(_))) => {
+                // A request that makes no sense is refused at once, whatever fault there is elsewhere.
+                let is_due_to_fault = us > request.invoked_us || outside.contains(&request.node);
+                is_due_to_fault && us >= self.traffic.changed_us()
+            }
             Some((_, Outcome::Done(_))) => false,
         };
         let mut asked = SortedSet::new();

@@ -24,7 +24,7 @@ pub(super) struct Traffic {
     open: SortedSet<Route>,
     /// The nodes at which one has.
     reached: SortedSet<NodeId>,
-    /// For the other routes: since when they lose messages, and the latest one.
+    /// For the other routes: since when they lose messages, and one that shows why.
     losing: SortedMap<Route, (u64, MessageId)>,
 }
 
@@ -69,7 +69,12 @@ impl Traffic {
                 }
             }
             Some(Choice::Drop(id)) if !self.open.contains(&route) => {
-                self.losing.get_or_insert_with(route, || (event.time_us, *id)).1 = *id;
+                let (_, example) = self.losing.get_or_insert_with(route, || (event.time_us, *id));
+                // The reason that the reader sees should not alternate between two cut links.
+                let MessageId { from, to, .. } = *example;
+                if !world.is_cut(from, to) || world.status(to) != Status::Up {
+                    *example = *id;
+                }
             }
             _ => {}
         }

@@ -210,12 +210,21 @@ impl<'a> Finding<'a> {
             if !occurrences(condition, run, *since_us).is_empty())
     }
 
-    /// Tells when its event comes in another run, if that takes at least twice as long from `from_us` on.
+    /// Tells when its event comes in another run, if that takes at least twice as long from `from_us` on,
+    /// or if a later move may be its cause there.
     pub fn delay(&self, other: &Timeline, from_us: u64) -> Option<String> {
         const DELAY_US_MIN: u64 = 100_000;
         let Kind::Event { condition, since_us, .. } = &self.kind else { return None };
         let there_us = occurrences(condition, other, *since_us).first()?.time_us;
         let late_us = there_us.checked_sub(self.moment.time_us)?;
+        let meanwhile = self.moment.time_us..there_us;
+        if other.journal().iter().any(|entry| meanwhile.contains(&entry.at.time_us)) {
+            return Some(format!(
+                "this happens {} later, after further actions",
+                duration(late_us)
+            ));
+        }
+
         let is_much = late_us >= (self.moment.time_us - from_us).max(DELAY_US_MIN);
         is_much.then(|| format!("this happens {} later", duration(late_us)))
     }

@@ -192,7 +192,9 @@ fn causes_in_words(alike: &[&Cause<'_>]) -> String {
         (all, _) => {
             let counted = || format!("{first} and {} other actions", all.len() - 1);
             let names = names(all, "and").unwrap_or_else(counted);
-            format!("Leave out {names} together, and {difference}. Just one isn't enough.")
+            format!(
+                "Leave out {names} together, and {difference}. Leaving out just one isn't enough."
+            )
         }
     }
 }

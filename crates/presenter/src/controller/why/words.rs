@@ -163,7 +163,7 @@ fn occasion(one: &Happening, past: &Past) -> String {
             let timer = world.algorithm().timer(id.code).map_or("", |info| info.name);
             let timer = timer.trim_start_matches("timer ").trim_end_matches(" timer");
             let timer = quoted(&world.names().within(timer));
-            match silence(one, past) {
+            match silence(one, past).filter(|_| is_timeout(one, past)) {
                 Some(silence) => {
                     format!("{} {silence}, and its timer {timer} fires", name(id.node))
                 }
@@ -176,6 +176,16 @@ fn occasion(one: &Happening, past: &Past) -> String {
         (Some(Choice::Restart(node)), _) if one.is_start() => format!("{} starts", name(*node)),
         _ => deed_in_words(&event.what, event.step, &past.timeline).unwrap_or_default(),
     })
+}
+
+/// Whether silence can be why a timer fired. One that has followed a message without any fault only
+/// measures work.
+fn is_timeout(timer: &Happening, past: &Past) -> bool {
+    let follows_message =
+        |one: &&Happening| one.event.cause.is_some_and(|step| past.at(step).delivered().is_some());
+    let alike = past.all.iter().filter(|one| one.event.choice() == timer.event.choice());
+    let first = alike.filter(|one| !one.event.by_hand).find(follows_message);
+    !timer.event.by_hand && first.is_some_and(|first| silence(first, past).is_some())
 }
 
 /// Tells of the node whose message set a timer, if it has since crashed, paused, or had a message lost,
