@@ -156,13 +156,18 @@ fn controls(ControlsProps { run, params, network, act }: &ControlsProps) -> Html
     }
 }
 
-/// The steps, without those that would give away a move or the end of a bet.
+/// The steps, without those that would give away a move or the end of a bet. They are the solution's,
+/// so at the goal they give way to the account of the reader's own run.
 fn checklist(state: &Controller, experiment: &Experiment, attempt: &Attempt) -> Html {
     let done = attempt.reached.done;
-    let count = match attempt.is_reached() || (attempt.coaching.is_open() && !attempt.is_shown) {
-        true => done,
-        false if state.is_bet_undecided() => done + 1,
-        false => u32::MAX,
+    let count = if attempt.is_reached() {
+        0
+    } else if attempt.coaching.is_open() && !attempt.is_shown {
+        done
+    } else if state.is_bet_undecided() {
+        done + 1
+    } else {
+        u32::MAX
     };
     let item = |(index, label): (u32, &String)| {
         let is_done = index < done;
