@@ -66,7 +66,11 @@ impl Observe for Chain {
         Fact::milestone("down", "Hardly any request has succeeded for five seconds.", |seen| {
             matches!(health(seen)?, Health::Down(_)).then(|| Bindings::node(USERS))
         }),
-        Fact::milestone("down-30-s", "For 30 seconds hardly any request has succeeded.", long_down),
+        Fact::milestone(
+            "down-30-s",
+            "For over 30 seconds hardly any request has succeeded.",
+            long_down,
+        ),
         Fact::milestone("recovered", "Most requests succeed again.", |seen| {
             (health(seen)? == Health::Recovered).then(|| Bindings::node(USERS))
         }),
