@@ -160,7 +160,7 @@ fn controls(ControlsProps { run, params, network, act }: &ControlsProps) -> Html
 /// so at the goal they give way to the account of the reader's own run.
 fn checklist(state: &Controller, experiment: &Experiment, attempt: &Attempt) -> Html {
     let done = attempt.reached.done;
-    let count = if attempt.is_reached() {
+    let count = if attempt.is_reached() && !attempt.is_shown {
         0
     } else if attempt.coaching.is_open() && !attempt.is_shown {
         done
