@@ -61,11 +61,11 @@ async function breakAndSend(site, newPage) {
   await page.click('.pg-stage [role=dialog] button', /^Crash/);
   await eventually('it is down', async () => (await page.evaluate((id) => document.querySelector(`.node[aria-label^="Node ${id},"]`).dataset.state, first)) === 'down');
 
-  // A line from left to right, below the upper two.
+  // A line from left to right, below the topmost node.
   const area = await page.evaluate(() => {
     const middles = [...document.querySelectorAll('.node-disc')].map((one) => one.getBoundingClientRect()).map(({ y, height }) => y + height / 2).sort((a, b) => a - b);
     const { x, width } = document.querySelector('svg.stage').getBoundingClientRect();
-    return { left: x + 4, right: x + width - 4, y: (middles[1] + middles[2]) / 2 };
+    return { left: x + 4, right: x + width - 4, y: (middles[0] + middles[1]) / 2 };
   });
   await page.click('button', 'Partition');
   await eventually('the tool is taken up', async () => (await count(page, '.stage-hint')) === 1);
@@ -104,7 +104,7 @@ async function breakAndSend(site, newPage) {
 async function workOffline(site, newPage) {
   const page = await newPage();
   await visit(page, site.url + LESSON);
-  await eventuallyIs('it is kept', () => text(page, '#kept'), / 4 of \d+ playgrounds/);
+  await eventuallyIs('it is kept', () => text(page, '#kept'), / 5 of \d+ playgrounds/);
   await site.close();
   // Not WebDriver's own reload, which passes the worker by.
   await page.goto('about:blank');
