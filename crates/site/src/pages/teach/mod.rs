@@ -108,6 +108,7 @@ fn student(sheet: &str) -> Page {
         main class="assignment" id="main" {
             article class="prose" id="assignment" {
                 h1 { "Your assignment" }
+                p { "What to do will be listed here. Your work stays in this browser until you hand it in." }
                 noscript { p { "An assignment needs scripts and WebAssembly." } }
             }
         }
