@@ -1,37 +1,17 @@
 //! The list of all that can be assigned, with a box to tick for each.
 
-use super::Site;
 use super::editor::Edit;
 use crate::class::catalog::Kind;
 use crate::class::{Assignment, Catalog, Offer, duration};
-use std::rc::Rc;
 use yew::prelude::*;
 
-pub fn view(site: &Rc<Site>, draft: &Assignment, edit: &Callback<Edit>) -> Html {
-    let keys: Rc<[String]> = draft.items.iter().map(|item| item.what.key()).collect();
-    let place =
-        |index| html! { <Place site={site} {index} keys={Rc::clone(&keys)} edit={edit.clone()}/> };
-    html! { <div class="offers">{ for (0..places(&site.catalog).count()).map(place) }</div> }
+pub fn view(catalog: &Catalog, draft: &Assignment, edit: &Callback<Edit>) -> Html {
+    let keys: Vec<String> = draft.items.iter().map(|item| item.what.key()).collect();
+    let places = catalog.offers.chunk_by(|one, next| one.place == next.place);
+    html! { <div class="offers">{ for places.map(|offers| place(offers, &keys, edit)) }</div> }
 }
 
-fn places(catalog: &Catalog) -> impl Iterator<Item = &[Offer]> {
-    catalog.offers.chunk_by(|one, next| one.place == next.place)
-}
-
-#[derive(Properties, PartialEq)]
-struct PlaceProps {
-    site: Rc<Site>,
-    /// Which of the catalog's places it is.
-    index: usize,
-    /// The keys of all ticked offers.
-    keys: Rc<[String]>,
-    edit: Callback<Edit>,
-}
-
-/// The offers of one page. There are hundreds in all, and Yew yields to the browser only between components.
-#[component]
-fn Place(PlaceProps { site, index, keys, edit }: &PlaceProps) -> Html {
-    let Some(offers) = places(&site.catalog).nth(*index) else { return Html::default() };
+fn place(offers: &[Offer], keys: &[String], edit: &Callback<Edit>) -> Html {
     let ticked = offers.iter().filter(|offer| keys.contains(&offer.key)).count();
     let core: Vec<&Offer> = offers.iter().filter(|offer| offer.is_core).collect();
     let minutes = duration(core.iter().map(|offer| offer.minutes).sum());

@@ -244,7 +244,7 @@ impl Component for Editor {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        view::editor(self, &ctx.props().site, &ctx.link().callback(|edit| edit))
+        view::editor(self, &ctx.props().site.catalog, &ctx.link().callback(|edit| edit))
     }
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {

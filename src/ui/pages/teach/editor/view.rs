@@ -9,18 +9,16 @@ use crate::scenario::link::LINK_CHARS_COMFORTABLE;
 use crate::scenario::words::{count, thousands};
 use crate::ui::browser::chooser::{choose, take_files, take_value};
 use crate::ui::browser::{files, page};
-use crate::ui::pages::teach::{Site, offers, shelf};
+use crate::ui::pages::teach::{offers, shelf};
 use crate::ui::widgets::copy::CopyRow;
 use crate::ui::widgets::deleting::Deleting;
 use crate::ui::widgets::markup::alert;
 use crate::ui::widgets::svg::icon;
 use std::net::Ipv4Addr;
-use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-pub fn editor(state: &Editor, site: &Rc<Site>, edit: &Callback<Edit>) -> Html {
-    let catalog = &site.catalog;
+pub fn editor(state: &Editor, catalog: &Catalog, edit: &Callback<Edit>) -> Html {
     html! {
         <div class="assign" data-live="">
             <div>
@@ -28,7 +26,7 @@ pub fn editor(state: &Editor, site: &Rc<Site>, edit: &Callback<Edit>) -> Html {
                 { plans(catalog, edit) }
                 <details class="own" id="own"><summary>{ "Add a challenge or a task of your own" }</summary>{ own(state, edit) }</details>
                 <h3>{ "Tick what to do" }</h3>
-                { offers::view(site, &state.draft, edit) }
+                { offers::view(catalog, &state.draft, edit) }
             </div>
             { draft(state, catalog, edit) }
         </div>
