@@ -112,3 +112,11 @@ fn a_mistake_in_the_views_is_named_with_its_line() {
         assert!(wrong.contains(says), "{wrong}");
     }
 }
+
+#[test]
+fn the_list_of_tools_stays_open_when_the_pointer_leaves_the_diagram() {
+    let mut page = Page::of("11");
+    page.act(Action::Tools(true));
+    page.act(Action::Cone(None));
+    assert!(page.showing.is_listing);
+}

@@ -335,7 +335,7 @@ impl Controller {
     fn act(&mut self, action: Action) -> Done {
         let action = self.adapt_to_eyes(action)?;
         let action = self.adapt_to_copy(action)?;
-        if !matches!(action, Action::Point(_)) {
+        if !matches!(action, Action::Point(_) | Action::Cone(_)) {
             self.showing.is_listing = false;
             if !std::mem::replace(&mut self.is_visited, true) {
                 self.effects.push(Effect::Visit);
