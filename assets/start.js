@@ -80,17 +80,18 @@
   const READING = ["pointermove", "scroll", "wheel"];
   const savesData = navigator.connection?.saveData;
   for (const type of savesData ? INPUT : [...INPUT, ...READING]) addEventListener(type, start, { once: true, passive: true });
-  // The reader came for the playground if it is embedded, in presentation mode, or linked to by the URL.
+  // The reader came for the playground if it is embedded, in presentation mode, or linked to by the URL. Likewise for an exercise.
   if ((playground ?? judge) && ["embed", "present", "linked"].some((name) => name in root.dataset)) start();
+  if (/^#(?:practice|x)=/.test(location.hash)) start();
   // These two pages are nothing without their program.
   if (["teach", "assignment"].some((name) => name in document.body.dataset)) start();
   // Safari has no idle callback. A timer set in a frame fires after that frame's paint.
   const startWhenIdle = () => (window.requestIdleCallback ? requestIdleCallback(start, { timeout: 2000 }) : setTimeout(start));
   if (!savesData) addEventListener("load", () => requestAnimationFrame(startWhenIdle));
 
-  // A link to the run or tour that the address already names opens it again.
+  // A link to the run, tour, or exercise that the address already names opens it again.
   addEventListener("click", ({ target }) => {
-    const link = target.closest?.("a[href^='#s='], a[href^='#e='], a[href^='#play='], a[href='#tour']");
+    const link = target.closest?.("a[href^='#s='], a[href^='#e='], a[href^='#play='], a[href^='#practice='], a[href^='#watch='], a[href='#tour']");
     if (link?.hash === location.hash) dispatchEvent(new Event("hashchange"));
   });
 })();

@@ -11,7 +11,7 @@ mod program {
     use faultline::topics;
     use faultline::ui::browser::worker;
     use faultline::ui::pages::start::{Entrance, Parts, TopicPart};
-    use faultline::ui::pages::{checklist, demos, designs, puzzle, teach, workbench};
+    use faultline::ui::pages::{checklist, demos, designs, exercises, puzzle, teach, workbench};
     use faultline::ui::pictures::diagram::{PAINTER, Painter};
     use faultline::ui::pictures::exhibits::{Drawer, Drawers, KINDS};
     use faultline::ui::pictures::history;
@@ -36,6 +36,7 @@ mod program {
         checker: || Box::pin(async { checker().await.ok() }),
         checklist: || Box::pin(async { checklist().await.ok() }),
         teach: || Box::pin(async { teach().await.ok() }),
+        exercises: || Box::pin(async { exercises().await.ok() }),
     };
 
     #[wasm_split(demos, fallible)]
@@ -91,6 +92,11 @@ mod program {
     #[wasm_split(teach, fallible)]
     fn teach() -> Loaded<&'static teach::Table> {
         Ok(&teach::TABLE)
+    }
+
+    #[wasm_split(exercises, fallible)]
+    fn exercises() -> Loaded<&'static exercises::Table> {
+        Ok(&exercises::TABLE)
     }
 
     macro_rules! files {

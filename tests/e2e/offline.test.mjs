@@ -94,6 +94,14 @@ async function renewByNote(page) {
 /** The caches of versions that this browser has. */
 const versions = (page) => page.evaluate(async () => (await caches.keys()).filter((name) => !name.endsWith(' wanted')));
 
+offlineTest('an exercise that was never opened works offline, with the topic of another lesson', async (page, { host }) => {
+  await visit(page);
+  await host.stop();
+  await page.reload();
+  await page.locator('#exercise-raft-votes button').click();
+  await page.locator('.ex-option').first().waitFor();
+});
+
 offlineTest('after its first visit a lesson works offline, with its search, and every other page reads', async (page, { host }) => {
   await visit(page);
   await host.stop();

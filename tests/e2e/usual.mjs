@@ -17,6 +17,7 @@ export const SAMPLES = {
   documents: ['the page opens with the documents'],
   drawings: ['a node leaves the ring'],
   embed: ['an embedded run is'],
+  exercises: ['a lesson loads its exercise', 'your own text'],
   experiments: ['an experiment asks', 'a wrong answer'],
   explore: ['what a search finds'],
   fallacies: ['a message on the stage'],

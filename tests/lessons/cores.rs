@@ -169,6 +169,21 @@ fn a_core_in_two_halves_may_take_35_minutes_and_each_half_20() {
 }
 
 #[test]
+fn a_core_has_at_most_one_exercise_which_adds_to_its_minutes() {
+    let with = |blocks: &str, heading| draft("exercise", (heading, &format!("{blocks}{heading}")));
+    let one = "::: exercise one\n:::\n";
+    let Draft { lesson, shape, mistakes, .. } = with(one, "## What to remember");
+    assert_eq!(mistakes.to_string(), "");
+    assert_eq!((shape.minutes(&lesson), lesson.minutes), (11, 13));
+
+    let two = format!("{one}::: exercise two\n:::\n");
+    let said = |blocks, heading| with(blocks, heading).mistakes.to_string();
+    assert!(said(&two, "## What to remember").contains("a core has at most one exercise"));
+    assert!(said(one, "## Which one, when").contains("no ::: block"));
+    assert_eq!(said(&two, "## Papers"), "", "a deep dive may have several");
+}
+
+#[test]
 fn an_address_that_is_gone_or_whose_options_changed_is_named() {
     let Draft { lesson, shape, .. } = draft("released", ("", ""));
     let broken = |line: &str| moved::broken(&lesson, &shape, &format!("{SLUG} {line}")).concat();

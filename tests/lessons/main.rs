@@ -13,6 +13,7 @@ mod nodes;
 mod numbers;
 #[path = "../kit/parallel.rs"]
 mod parallel;
+mod practice;
 mod puzzles;
 
 use faultline::lessons::goal::Progress;

@@ -44,7 +44,9 @@ pub fn of_lesson(lesson: &Lesson, shape: &Shape) -> Vec<Offer> {
         let dive =
             shape.sections.iter().find(|one| one.place != Place::Core && one.blocks.contains(&at));
         let from = dive.map_or(0, |dive| dive.blocks.start);
-        let up_to = |end: usize| Length::of(lesson, shape, from..end.max(from)).minutes();
+        let up_to = |end: usize| {
+            Length::of(lesson, shape, from..end.max(from)).without_exercises().minutes()
+        };
         let minutes = (up_to(at + 1) - up_to(before)).max(1);
         offers.push(Offer { minutes, is_core: core.contains(&at), ..offer });
         before = at + 1;

@@ -21,6 +21,7 @@ pub mod order;
 pub mod outage;
 pub mod packed;
 pub mod path;
+pub mod practice;
 pub mod progress;
 pub mod puzzle;
 pub mod route;

@@ -7,6 +7,7 @@
 
 use super::LessonData;
 use super::draft::Draft;
+use super::practice::Schedule;
 use super::puzzle::Record;
 use super::work::Work;
 use engine::sim::sorted::SortedMap;
@@ -61,6 +62,9 @@ pub struct Progress {
     /// What was done in the variants of its puzzle, by [`Record::key`].
     #[serde(default, skip_serializing_if = "SortedMap::is_empty")]
     pub puzzles: SortedMap<String, Record>,
+    /// When exercises are due. Only the progress under [`practice::SLUG`](crate::practice::SLUG) has any.
+    #[serde(default, skip_serializing_if = "Schedule::is_empty")]
+    pub practice: Schedule,
     /// Whether the first goal was reached after the experiments of `JOINED_CORES` had joined.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     has_grown_core: bool,
@@ -74,6 +78,7 @@ impl Default for Progress {
             bets: SortedMap::new(),
             answers: SortedMap::new(),
             puzzles: SortedMap::new(),
+            practice: Schedule::default(),
             has_grown_core: false,
         }
     }
@@ -104,6 +109,7 @@ impl Progress {
             self.puzzles.get_or_insert_with((*key).clone(), Record::default).absorb(record)
         });
         records.count()
+            + self.practice.absorb(&other.practice)
             + add(&mut self.reached, other.reached)
             + add(&mut self.bets, other.bets)
             + add(&mut self.answers, other.answers)

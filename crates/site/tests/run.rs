@@ -80,6 +80,34 @@ fn stress_reports_one_algorithm_and_names_a_wrong_word() {
 }
 
 #[test]
+fn exercise_prints_the_same_instance_for_the_same_seed() {
+    let [first, again, other] =
+        ["1", "1", "2"].map(|seed| pages(&["exercise", "stamps", "3", seed]));
+    assert!(first.0 && first.1.contains("review/#x="), "{}", first.1);
+    assert_eq!(first, again);
+    assert_ne!(first, other);
+}
+
+#[test]
+fn solve_reads_a_file_however_it_was_saved_and_names_the_line_of_a_mistake() {
+    let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join("diagram.txt");
+    let solve = |bytes: &[u8]| {
+        fs::write(&file, bytes).unwrap();
+        pages(&["solve", "stamps", file.to_str().unwrap()])
+    };
+
+    let text = "\u{feff}A: s1 e r2\r\nB: r1 s2\r\n";
+    let utf16: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
+    for bytes in [text.as_bytes(), &utf16] {
+        let (is_success, json) = solve(bytes);
+        assert!(is_success && json.contains(r#""lamport":{"A":[1,2,4],"B":[2,3]}"#), "{json}");
+    }
+
+    let (is_success, says) = solve(b"A: s1\nB: r1 ?");
+    assert!(!is_success && says.contains("diagram.txt: Line 2"), "{says}");
+}
+
+#[test]
 fn search_names_an_unknown_experiment() {
     let (is_success, text) = pages(&["search", "17-byzantine-faults", "five"]);
     assert!(!is_success && text.contains("There is no search") && text.contains("four"), "{text}");
@@ -103,6 +131,9 @@ fn a_wrong_command_line_has_status_1_and_names_its_mistake() {
         (&[][..], "TRUNK_STAGING_DIR is not set"),
         (&["serach", "07-paxos"], "'search'"),
         (&["run", "07-paxos"], "<SCENARIO>"),
+        (&["exercise", "stamp", "1", "1"], "Did you mean “stamps”?"),
+        (&["exercise", "stamps", "4", "1"], "no level 4"),
+        (&["solve", "stamps", "absent.txt"], "absent.txt"),
         (&["run", "07-paxos", "any", "1.5"], "is not a number of seconds"),
         (&["picture", "07-paxos", "--into", "x"], "'--into'"),
         (&["stress", "07-paxos", "--events", "0"], "at least one"),

@@ -4,6 +4,7 @@
 pub mod checklist;
 pub mod demos;
 pub mod designs;
+pub mod exercises;
 pub mod home;
 pub mod outages;
 #[cfg(not(target_arch = "wasm32"))]

@@ -5,7 +5,7 @@ use crate::lessons::views::Views;
 use crate::sim::ExhibitKind;
 use crate::topics::Topic;
 use crate::ui::browser::{memory, page, renewal, worker};
-use crate::ui::pages::{demos, designs, puzzle, teach, workbench};
+use crate::ui::pages::{demos, designs, exercises, puzzle, teach, workbench};
 use crate::ui::pictures::diagram::{DIAGRAM, PAINTER, Painter};
 use crate::ui::pictures::exhibits::{DRAWERS, Drawer, Drawers, KINDS};
 use crate::ui::pictures::history;
@@ -77,6 +77,8 @@ pub struct Parts {
     pub checklist: Loader<Loader<()>>,
     /// The teacher's page, and its workers.
     pub teach: Loader<&'static teach::Table>,
+    /// The families of exercises, and their card.
+    pub exercises: Loader<&'static exercises::Table>,
 }
 
 /// Starts the program: runs the task in a worker, or mounts the UI on a page.
@@ -122,6 +124,12 @@ async fn mount_page(parts: &'static Parts) -> Result<(), String> {
             .await
             .ok_or(NOT_LOADED.into());
     }
+    if waits_for("exercises") {
+        let table = (parts.exercises)().await.ok_or(NOT_LOADED)?;
+        return (table.review)(parts).await.ok_or(NOT_LOADED.into());
+    }
+    exercises::invitation::listen(parts);
+
     // The checklist comes first, so that it misses nothing that the student does.
     let is_its_page = waits_for("checklist");
     let can_follow = page::named("checklist").is_some();

@@ -10,7 +10,7 @@ use yew::prelude::*;
 #[derive(Properties, PartialEq)]
 pub struct CopyRowProps {
     /// Id of its field.
-    pub id: &'static str,
+    pub id: AttrValue,
     /// The field's label.
     pub label: &'static str,
     /// The button's label.
@@ -42,9 +42,9 @@ pub fn CopyRow(props: &CopyRowProps) -> Html {
     };
     html! {
         <div>
-            <label class="label" for={props.id}>{ props.label }</label>
+            <label class="label" for={&props.id}>{ props.label }</label>
             <div class="share-row">
-                <input class="field" id={props.id} ref={field} readonly=true value={props.text.clone()}/>
+                <input class="field" id={&props.id} ref={field} readonly=true value={props.text.clone()}/>
                 <button class="btn btn-main" type="button" {onclick}>{ icon("#i-copy") }{ props.button }</button>
             </div>
             <div role="status">

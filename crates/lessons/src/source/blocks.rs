@@ -15,7 +15,7 @@ use super::outage;
 use super::picture::Picture;
 use super::script::{self, Script, exhibit};
 use super::search;
-use super::shape::{Claim, DIVE, SECOND_HALF, Shape};
+use super::shape::{Claim, DIVE, Place, SECOND_HALF, Shape};
 use crate::coaching::Coaching;
 use crate::demo::Demo;
 use crate::goal::Goal;
@@ -86,6 +86,11 @@ impl<'a> Writer<'a> {
             }
             Item::Picture { name, offset, parts } => {
                 let read = self.picture(name, *offset, parts);
+                let block = self.mistakes.keep(read);
+                self.add(block);
+            }
+            Item::Exercise { name, offset, parts } => {
+                let read = self.exercise(name, *offset, parts);
                 let block = self.mistakes.keep(read);
                 self.add(block);
             }
@@ -164,6 +169,26 @@ impl<'a> Writer<'a> {
         picture.said.push_str(&caption);
         let html = picture.figure(self.shape.pictures.len() + 1, &caption, (&scenario, &link));
         self.shape.pictures.push((self.blocks.len(), picture));
+        Ok(Block::Prose(html))
+    }
+
+    /// The invitation to a family of exercises. The page writer, which knows them, looks up its name.
+    fn exercise(
+        &mut self,
+        name: &str,
+        offset: usize,
+        parts: &[Part<'_>],
+    ) -> Result<Block, Mistake> {
+        let family = self.id(name, offset, "exercise", "an exercise")?;
+        let is_in_core = self.shape.core_minutes.is_some()
+            && self.shape.sections.last().is_none_or(|section| section.place == Place::Core);
+        if is_in_core && !self.shape.exercises.is_empty() {
+            let says = "a core has at most one exercise: move this one into a deep dive.";
+            return Err(self.source.mistake(offset, says));
+        }
+
+        let html = self.single(offset, parts)?;
+        self.shape.exercises.push((self.blocks.len(), family));
         Ok(Block::Prose(html))
     }
 

@@ -66,6 +66,8 @@ pub enum Piece<'a> {
 const PICTURE: &str = "picture";
 /// The word that begins a puzzle.
 const PUZZLE: &str = "puzzle";
+/// The word that begins the invitation to an exercise.
+const EXERCISE: &str = "exercise";
 
 /// The words that begin an outage's story, and one of its fixes.
 const STORY: &str = "story";
@@ -76,11 +78,12 @@ pub(super) enum Item<'a> {
     Piece(Piece<'a>),
     Picture { name: &'a str, offset: usize, parts: Vec<Part<'a>> },
     Puzzle { name: &'a str, offset: usize, parts: Vec<Part<'a>> },
+    Exercise { name: &'a str, offset: usize, parts: Vec<Part<'a>> },
     Story { offset: usize, parts: Vec<Part<'a>> },
     Fix { name: &'a str, offset: usize, parts: Vec<Part<'a>> },
 }
 
-/// Divides a file into its front matter and its pieces. Pictures, puzzles, stories, and fixes are left out.
+/// Divides a file into its front matter and its pieces. Blocks that have no [`Kind`] are left out.
 pub fn divide<'a>(
     source: Source<'a>,
     mistakes: &mut Mistakes,
@@ -125,11 +128,12 @@ pub(super) fn items<'a>(
         pieces.extend(prose.take().map(Piece::Prose).map(Item::Piece));
         let (word, name) = head.trim().split_once(' ').unwrap_or((head.trim(), ""));
         let (name, offset) = (name.trim(), line.offset);
-        if [PICTURE, PUZZLE, STORY, FIX].contains(&word) {
+        if [PICTURE, PUZZLE, EXERCISE, STORY, FIX].contains(&word) {
             let parts = block(source, line, &mut lines)?;
             pieces.push(match word {
                 PICTURE => Item::Picture { name, offset, parts },
                 PUZZLE => Item::Puzzle { name, offset, parts },
+                EXERCISE => Item::Exercise { name, offset, parts },
                 STORY => Item::Story { offset, parts },
                 _ => Item::Fix { name, offset, parts },
             });
@@ -139,7 +143,7 @@ pub(super) fn items<'a>(
             let known: Vec<&str> = KINDS
                 .iter()
                 .map(|(known, _)| *known)
-                .chain([PICTURE, PUZZLE, STORY, FIX])
+                .chain([PICTURE, PUZZLE, EXERCISE, STORY, FIX])
                 .collect();
             let says = if word.is_empty() {
                 "there is no open block for this line to close.".to_owned()

@@ -11,6 +11,8 @@ const WORDS_PER_MINUTE: usize = 200;
 const EXPERIMENT_S: usize = 90;
 const QUESTION_S: usize = 30;
 const PICTURE_S: usize = 30;
+/// To work out one instance, and read its feedback.
+const EXERCISE_MINUTES: u32 = 4;
 /// Elements that end no word.
 const INLINE: [&str; 10] = ["a", "cite", "code", "dfn", "em", "span", "sub", "sup", "svg", "use"];
 
@@ -26,6 +28,8 @@ pub struct Length {
     pub questions: usize,
     /// Pictures.
     pub pictures: usize,
+    /// Exercises.
+    pub exercises: u32,
 }
 
 impl Length {
@@ -36,6 +40,10 @@ impl Length {
             if let Some((_, picture)) = shape.pictures.iter().find(|(at, _)| *at == index) {
                 length.pictures += 1;
                 length.words += words(&picture.said);
+                continue;
+            }
+            if shape.exercise_at(index).is_some() {
+                length.exercises += 1;
                 continue;
             }
             length.words += match block {
@@ -71,11 +79,22 @@ impl Length {
         length
     }
 
+    /// The same without its exercises, as `core_minutes` counts.
+    pub fn without_exercises(self) -> Self {
+        Length { exercises: 0, ..self }
+    }
+
+    /// How many of its minutes are for exercises.
+    pub(super) fn exercise_minutes(self) -> u32 {
+        self.exercises * EXERCISE_MINUTES
+    }
+
     /// Its time, as the words that could be read in it.
     fn as_words(self) -> usize {
         let doing_s = self.experiments * EXPERIMENT_S
             + self.questions * QUESTION_S
-            + self.pictures * PICTURE_S;
+            + self.pictures * PICTURE_S
+            + self.exercise_minutes() as usize * 60;
         self.words + doing_s * WORDS_PER_MINUTE / 60
     }
 
@@ -98,7 +117,10 @@ impl fmt::Display for Length {
             (self.questions, "question"),
             (self.pictures, "picture"),
         ];
-        let parts = parts.map(|(number, thing)| count(number as u64, thing));
+        let mut parts = parts.map(|(number, thing)| count(number as u64, thing)).to_vec();
+        if self.exercises > 0 {
+            parts.push(count(self.exercises.into(), "exercise"));
+        }
         write!(f, "{} ({})", count(self.minutes().into(), "minute"), parts.join(", "))
     }
 }

@@ -363,8 +363,8 @@ fn draft(
         trials: front.trials,
         demos,
     };
-    if let Some(minutes) = shape.core_minutes {
-        lesson.minutes = minutes.saturating_add(shape.dive_minutes(&lesson));
+    if shape.core_minutes.is_some() {
+        lesson.minutes = shape.minutes(&lesson).saturating_add(shape.dive_minutes(&lesson));
     }
     if is_whole {
         let offset = front.core_minutes.map_or(0, |(_, offset)| offset);

@@ -21,9 +21,9 @@ pub(super) const DIVE: &str = "Deep dive:";
 pub(super) const SECOND_HALF: &str = "Second half:";
 /// The headings of a core's last sections, in order.
 const CLOSING: [&str; 3] = ["What to remember", "Which one, when", "Check yourself"];
-/// The most minutes that a core takes, or one half of it.
+/// The most minutes that a core takes, or one half of it, without its exercise.
 const MINUTES_MAX: u32 = 20;
-/// The most minutes that a core in two halves takes.
+/// The most minutes that a core in two halves takes, with its exercise.
 const HALVED_MINUTES_MAX: u32 = 35;
 /// How far `core_minutes` may lie above what is computed.
 const MINUTES_SLACK: u32 = 2;
@@ -63,7 +63,7 @@ pub struct Section {
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Shape {
-    /// The minutes of its core, if it has one.
+    /// The minutes of its core without its exercise, if it has a core.
     pub core_minutes: Option<u32>,
     /// The block with which the second half of its core begins, if that has two.
     pub(super) second_half: Option<usize>,
@@ -71,6 +71,8 @@ pub struct Shape {
     pub sections: Vec<Section>,
     /// Its pictures, each with its index among [`Lesson::blocks`].
     pub pictures: Vec<(usize, Picture)>,
+    /// The families of its exercises, each with its index among [`Lesson::blocks`].
+    pub exercises: Vec<(usize, String)>,
     /// Addresses that it no longer has, each with its successor.
     pub moved: Vec<(String, String)>,
     /// The addresses of its headings, experiments, questions, and pictures.
@@ -138,9 +140,20 @@ impl Shape {
         self.sections_in(Place::Core).filter(|section| CLOSING[..2].contains(&&*section.title))
     }
 
+    /// The family that the block of this index invites to, if it is an exercise.
+    pub fn exercise_at(&self, block: usize) -> Option<&str> {
+        self.exercises.iter().find(|(at, _)| *at == block).map(|(_, family)| family.as_str())
+    }
+
     /// The minutes that a reader is told first: the core's, or else the whole lesson's.
     pub fn minutes(&self, lesson: &Lesson) -> u32 {
-        self.core_minutes.unwrap_or(lesson.minutes)
+        let stated = self.core_minutes.unwrap_or(lesson.minutes);
+        stated.saturating_add(self.exercise_minutes(lesson))
+    }
+
+    /// What the core's exercise adds to the minutes in the front matter.
+    fn exercise_minutes(&self, lesson: &Lesson) -> u32 {
+        Length::of(lesson, self, self.core(lesson)).exercise_minutes()
     }
 
     /// The minutes of all deep dives.
@@ -219,9 +232,13 @@ impl Shape {
     /// What is too long, or else why `stated` is not the core's minutes.
     fn wrong_minutes(&self, lesson: &Lesson, stated: u32) -> Vec<String> {
         let halves = self.halves(lesson);
-        let limit = if halves.is_some() { HALVED_MINUTES_MAX } else { MINUTES_MAX };
+        let limit = if halves.is_some() {
+            HALVED_MINUTES_MAX - self.exercise_minutes(lesson)
+        } else {
+            MINUTES_MAX
+        };
         let too_long = |what: &str, blocks: Range<usize>, limit: u32| {
-            let length = Length::of(lesson, self, blocks);
+            let length = Length::of(lesson, self, blocks).without_exercises();
             (length.minutes() > limit).then(|| {
                 format!(
                     "{what} takes at most {limit} minutes; this one takes {length}. Cut {} words, or move a part into a deep dive.",
@@ -233,7 +250,7 @@ impl Shape {
         let halves = halves.into_iter().flatten();
         wrong.extend(halves.filter_map(|half| too_long("half of a core", half, MINUTES_MAX)));
 
-        let core = Length::of(lesson, self, self.core(lesson));
+        let core = Length::of(lesson, self, self.core(lesson)).without_exercises();
         let takes = core.minutes();
         let most = limit.min(takes + MINUTES_SLACK);
         if wrong.is_empty() && !(takes..=most).contains(&stated) {
@@ -260,6 +277,7 @@ impl Shape {
             let is_plain = |index| {
                 matches!(lesson.blocks.get(index), Some(Block::Prose(_)))
                     && self.pictures.iter().all(|(block, _)| *block != index)
+                    && self.exercise_at(index).is_none()
             };
             if !section.blocks.clone().all(is_plain) {
                 let says =

@@ -1,6 +1,7 @@
 //! The command line of `pages`, and what each command calls.
 
 mod drafts;
+mod exercises;
 mod outage_report;
 mod puzzle_report;
 mod run;
@@ -62,6 +63,22 @@ pub enum Command {
     Stress(stress::Request),
     /// List a lesson's puzzle with its pars, and play its solutions
     Puzzles(puzzle_report::Request),
+    /// Print an instance of an exercise, with its solution and its link
+    Exercise {
+        /// Its family, such as stamps
+        family: String,
+        /// From 1
+        level: u8,
+        /// Any whole number; the same one gives the same instance
+        seed: u64,
+    },
+    /// Solve an exercise that is written in its family's notation, and print JSON
+    Solve {
+        /// Its family, such as stamps
+        family: String,
+        /// A text file with the instance
+        file: PathBuf,
+    },
     /// Check an outage, and list its stations and fixes with the picture's verdicts
     Outage {
         /// Its folder, such as outages/aws-2025
@@ -115,6 +132,8 @@ impl Command {
             }
             Command::Stress(request) => return stress::command(Path::new("."), &request),
             Command::Puzzles(request) => return puzzle_report::command(lessons, &request),
+            Command::Exercise { family, level, seed } => exercises::exercise(&family, level, seed)?,
+            Command::Solve { family, file } => exercises::solve(&family, &file)?,
             Command::Outage { outage } => outage_report::report(lessons, &outage)?,
             Command::Words { lesson } => drafts::words(lessons, &lesson)?,
             Command::Picture { lesson, picture, to } => {

@@ -2,9 +2,9 @@
 //! in a [`Block`] is HTML that the Markdown renderer has written.
 
 use crate::html::{self, rendered};
-use crate::pages::demo;
 use crate::pages::icons::icon;
 use crate::pages::widgets::lesson_links;
+use crate::pages::{demo, exercises};
 use faultline::lessons::source::{Block, Lesson};
 use faultline::lessons::{Bet, Question, order, outage};
 use faultline::sim::capital;
@@ -24,6 +24,8 @@ pub struct Text<'a> {
     pub lessons: &'a BTreeMap<String, Lesson>,
     /// The first pictures of its experiments' controls, by the ids of their places.
     pub controls: &'a BTreeMap<String, String>,
+    /// The families of its exercises, each with the index of its block.
+    pub exercises: &'a [(usize, String)],
     /// Its Evidence section.
     pub evidence: &'a Markup,
 }
@@ -67,6 +69,11 @@ impl Text<'_> {
     /// The block that stands `at` this place among the lesson's.
     fn block(&self, at: usize, block: &Block) -> Result<Markup, String> {
         let lesson = self.lesson;
+        let exercise = self.exercises.iter().find(|(index, _)| *index == at);
+        if let (Some((_, family)), Block::Prose(text)) = (exercise, block) {
+            return exercises::invitation(family, &lesson.data.slug, text);
+        }
+
         Ok(match block {
             Block::Prose(text) | Block::Where(text) | Block::References(text) => rendered(text),
             Block::Simplification(text) => {

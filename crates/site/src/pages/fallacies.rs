@@ -36,7 +36,9 @@ pub fn page(
     };
     let data = page::data(&data).ok_or("The demonstrations' data cannot be written.")?;
     let evidence = &crate::pages::evidence::section(root, text)?;
-    let prose = Text { lesson: text, lessons, controls: &BTreeMap::new(), evidence }.unfolded()?;
+    let prose =
+        Text { lesson: text, lessons, controls: &BTreeMap::new(), exercises: &[], evidence }
+            .unfolded()?;
     let body = html! {
         main class="fallacies" id="main" {
             article class="prose" { (head(text)) (prose) }

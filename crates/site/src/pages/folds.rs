@@ -55,11 +55,14 @@ fn core(text: &Text<'_>, shape: &Shape) -> Result<Markup, String> {
 
 /// "4 min · 1 experiment".
 fn note(length: &Length) -> String {
-    let minutes = length.minutes();
-    match length.experiments {
-        0 => format!("{minutes} min"),
-        experiments => format!("{minutes} min · {}", count(experiments as u64, "experiment")),
+    let mut parts = vec![format!("{} min", length.minutes())];
+    if length.experiments > 0 {
+        parts.push(count(length.experiments as u64, "experiment"));
     }
+    if length.exercises > 0 {
+        parts.push(count(length.exercises.into(), "exercise"));
+    }
+    parts.join(" · ")
 }
 
 /// The Evidence section, folded.

@@ -169,7 +169,7 @@ fn progress(written: &Written<'_>) -> Markup {
             }
             div id="forgetting" role="group" aria-labelledby="forgetting-asks" hidden {
                 p id="forgetting-asks" {
-                    "Delete your reached goals, bets, answers, and puzzle scores from this browser? "
+                    "Delete your reached goals, bets, answers, puzzle scores, and practice schedule from this browser? "
                     "Your scripts and your work on assignments stay."
                 }
                 div class="progress-acts" {

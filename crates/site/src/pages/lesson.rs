@@ -35,7 +35,8 @@ pub fn page(
         .ok_or_else(|| format!("{slug}: the playground's data cannot be written."))?;
     let still = first_picture(&lesson.data, views)?;
     let evidence = &evidence::section(root, lesson)?;
-    let text = Text { lesson, lessons, controls: &still.controls, evidence };
+    let text =
+        Text { lesson, lessons, controls: &still.controls, exercises: &shape.exercises, evidence };
     let text = match shape.core_minutes {
         Some(_) => folds::text(&text, shape, puzzles)?,
         None => html::replace_starts(&text.unfolded()?, &[LINKS_TO_LESSONS]),

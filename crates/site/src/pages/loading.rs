@@ -16,12 +16,17 @@ pub const EDITOR: &str = "editor";
 pub const CATALOG: &str = "catalog";
 /// The style sheet of a student's checklist.
 pub const SHEET: &str = "sheet";
+/// The style sheet of exercises.
+pub const EXERCISE_SHEET: &str = "exercise-sheet";
 /// The list of every topic's files, for the workers that grade.
 pub const TOPICS: &str = "topics";
 
 /// Names of split points in `src/main.rs`, or of the files above. `topic` stands for the page's own
 /// topic, and `drawers` for what draws its kinds of exhibit.
 type Parts = &'static [&'static str];
+
+/// What a page with exercises loads on demand, besides their topics.
+const EXERCISES: Parts = &["exercises", EXERCISE_SHEET];
 
 struct Row {
     /// What the page waits for.
@@ -51,6 +56,7 @@ fn row(runs: Runs) -> Row {
         Runs::Judge      => row(&["judge"],                &[],                             &["judge"]),
         Runs::Assignment => row(&["checklist"],            &[CHECKLIST],                    &[]),
         Runs::Teach      => row(&["teach"],                &[GRADING],                      &[]),
+        Runs::Review     => row(&["exercises"],            &[],                             &[]),
     }
 }
 
@@ -95,13 +101,33 @@ pub fn on_body<'a>(runs: Runs, body: &Markup, program: &'a Program) -> Vec<(&'a 
         data.extend(numbered(number, program));
     }
 
-    for part in BTreeSet::from_iter([at_start, row.later.concat()].concat()) {
+    let later = [row.later.concat(), for_exercises(runs, body, program)].concat();
+    for part in BTreeSet::from_iter([at_start, later].concat()) {
         let files = files(part, runs, program);
         if !files.is_empty() {
             data.push((part, files.join(" ")));
         }
     }
     data
+}
+
+/// What the page's exercises load, if it has any. Their places name their topics in `data-topics`.
+fn for_exercises<'a>(runs: Runs, body: &Markup, program: &'a Program) -> Vec<&'a str> {
+    let tags = crate::html::pieces(&body.0).map(|(_, tag)| tag);
+    let lists: Vec<&str> =
+        tags.filter_map(|tag| crate::html::attribute(tag, "data-topics")).collect();
+    if lists.is_empty() {
+        return Vec::new();
+    }
+
+    let numbers = lists.iter().flat_map(|list| list.split(' ')).flat_map(str::parse);
+    let others: Vec<u8> = numbers.filter(|number| Some(*number) != runs.topic()).collect();
+    let is_needed = |part: &&str| {
+        let number = part.strip_prefix("topic_").and_then(|number| number.parse().ok());
+        number.is_some_and(|number| others.contains(&number))
+    };
+    let topics = program.parts.keys().map(String::as_str).filter(is_needed);
+    topics.chain(EXERCISES.iter().copied()).collect()
 }
 
 /// The parts whose names end in a topic's number, without it: the topic, and its algorithms' rules.

@@ -6,6 +6,7 @@ mod demo;
 pub mod designs;
 pub mod dives;
 mod evidence;
+pub mod exercises;
 pub mod fallacies;
 mod folds;
 pub mod glossary;

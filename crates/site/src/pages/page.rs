@@ -50,6 +50,8 @@ pub enum Runs {
     Assignment,
     /// The teacher's tools.
     Teach,
+    /// The exercises of all lessons.
+    Review,
 }
 
 impl Runs {
@@ -60,7 +62,12 @@ impl Runs {
             | Runs::Sandbox(number)
             | Runs::Demos(number)
             | Runs::Puzzle(number) => Some(number),
-            Runs::Design | Runs::Judge | Runs::Workbench | Runs::Assignment | Runs::Teach => None,
+            Runs::Design
+            | Runs::Judge
+            | Runs::Workbench
+            | Runs::Assignment
+            | Runs::Teach
+            | Runs::Review => None,
         }
     }
 }

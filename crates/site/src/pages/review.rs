@@ -1,11 +1,12 @@
-//! The review page: how every core ends, and the questions and bets that `assets/review.js` asks again.
+//! The review page: all exercises, how every core ends, and the questions and bets that
+//! `assets/review.js` asks again.
 
 use crate::html::{self, rendered};
 use crate::pages::blocks::{LINKS_TO_LESSONS, Quiz};
 use crate::pages::lesson::address;
-use crate::pages::page::Page;
-use crate::pages::routes;
+use crate::pages::page::{Page, Runs};
 use crate::pages::widgets::print_button;
+use crate::pages::{exercises, routes};
 use faultline::lessons::bet;
 use faultline::lessons::path::{self, Stop};
 use faultline::lessons::source::Lesson;
@@ -17,7 +18,7 @@ use std::collections::BTreeMap;
 
 /// What the page is, in one sentence.
 pub const DESCRIPTION: &str =
-    "What to remember of each lesson, and which option to choose when, on one page to print.";
+    "Exercises to work out, what to remember of each lesson, and which option to choose when.";
 
 /// The page.
 pub fn page(lessons: &BTreeMap<String, Lesson>, shapes: &BTreeMap<String, Shape>) -> Page {
@@ -32,10 +33,12 @@ pub fn page(lessons: &BTreeMap<String, Lesson>, shapes: &BTreeMap<String, Shape>
                 h1 { "Review" }
                 p {
                     (DESCRIPTION) " "
-                    span class="lesson-print" { (print_button("with", "Print it")) }
+                    span class="lesson-print" { (print_button("with", "Print the summaries")) }
                 }
                 p class="review-way" { "Missed questions and lost bets come again here." }
+                (exercises::list())
                 nav class="review-index" aria-label="Lessons" {
+                    h2 { "Summaries" }
                     ul {
                         @for (stop, ..) in with_core() {
                             li data-off-route=(routes::ids_without(stop.slug)) {
@@ -56,7 +59,7 @@ pub fn page(lessons: &BTreeMap<String, Lesson>, shapes: &BTreeMap<String, Shape>
             }
         }
     };
-    Page::new("review/", "Review", DESCRIPTION, body)
+    Page { runs: Some(Runs::Review), ..Page::new("review/", "Review", DESCRIPTION, body) }
 }
 
 fn summary(stop: &Stop, lesson: &Lesson, shape: &Shape) -> Markup {

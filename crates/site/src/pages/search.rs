@@ -1,5 +1,5 @@
-//! The files of the site's search: a record for each lesson, section, experiment, question, and
-//! term, and the script that searches them in the browser (`assets/search-index.js`).
+//! The files of the site's search: a record for each lesson, section, experiment, question,
+//! exercise, and term, and the script that searches them in the browser (`assets/search-index.js`).
 
 use crate::bundle::{minify, named};
 use crate::html;
@@ -7,6 +7,7 @@ use crate::pages::glossary::Glossary;
 use crate::pages::lesson::address;
 use crate::pages::listing::Listing;
 use crate::pages::{designs, outages, puzzles, review, teach};
+use faultline::exercises::FAMILIES;
 use faultline::lessons::outage;
 use faultline::lessons::source::{Block, Lesson};
 use faultline::workbench::{TASKS, link};
@@ -33,8 +34,13 @@ struct Record<'a> {
 
 /// The pages that are no lesson: title, address, description, and what each answers.
 const PAGES: [[&str; 4]; 8] = [
-    ["Review", "review/", review::DESCRIPTION, "cheat sheet, summary, revise"],
-    ["Puzzles", puzzles::FOLDER, puzzles::DESCRIPTION, "practice, exercises, games"],
+    [
+        "Review",
+        "review/",
+        review::DESCRIPTION,
+        "cheat sheet, summary, revise, practice problems, exercises, prepare for an exam",
+    ],
+    ["Puzzles", puzzles::FOLDER, puzzles::DESCRIPTION, "practice, games"],
     [
         designs::KIND,
         "puzzles/#design-it",
@@ -98,13 +104,21 @@ pub fn write<'a>(
         text: "Write it in Python, and get a run that breaks it.".to_owned(),
         ..Record::default()
     });
+    let exercises = FAMILIES.iter().map(|family| Record {
+        kind: "Exercise",
+        lesson: "Review",
+        title: format!("Work it out: {}", family.title),
+        address: format!("review/#practice={}", family.id),
+        text: format!("{} An exercise for practice, with its solution.", family.about),
+        ..Record::default()
+    });
 
     let mut all = Vec::new();
     for lesson in lessons {
         let listing = Listing::read(&repository.join("lessons"), &lesson.data.slug)?;
         all.extend(records(lesson, listing));
     }
-    all.extend(terms.chain(pages).chain(tasks));
+    all.extend(terms.chain(pages).chain(tasks).chain(exercises));
 
     let json = serde_json::to_vec(&all)
         .map_err(|error| format!("The search records cannot be written: {error}"))?;

@@ -21,7 +21,7 @@ const fetched = (file) => once(coming, file, async () => {
 const instantiated = (file) => once(modules, file, async () => WebAssembly.instantiate(await fetched(file).then(given.ownCopy), { __wasm_split: wasm }));
 const parts = new Proxy({}, {
   get: (_, name) => async (done, told) => {
-    // A page has one topic, whatever its number, and lists all its drawers together. Only a worker that grades has many topics.
+    // A page lists its own topic without its number, and all its drawers together. Topics for exercises and grading keep their numbers.
     const part = name.replace("__wasm_split_load_", "");
     const files = given[part] ?? given[part.replace(/_\d+$/, "").replace(/^drawer_.*/, "drawers")];
     const isHere = await Promise.all(files.split(" ").map(instantiated)).then(() => true, () => false);

@@ -1,0 +1,87 @@
+//! Where exercises stand before their code is loaded: the invitation in a lesson, and the list on
+//! Review. An element names the topics that it may load in `data-topics`, for [`super::loading`].
+
+use crate::bundle::{minify, named};
+use crate::html::rendered;
+use faultline::exercises::{FAMILIES, Family, family, practice};
+use faultline::lessons::path;
+use faultline::lessons::source::mistake::unknown;
+use maud::{Markup, html};
+use std::collections::BTreeSet;
+use std::path::Path;
+
+/// The files of `assets/styles` that are loaded with the first exercise.
+const SHEETS: [&str; 2] = ["exercises.css", "practice.css"];
+
+/// Writes the exercises' style sheet into `site`, and returns its address.
+pub fn write_sheet(repo: &Path, site: &Path) -> Result<String, String> {
+    let sheets = SHEETS.iter().map(|name| crate::read(&repo.join("assets/styles").join(name)));
+    let styles = minify(&sheets.collect::<Result<String, _>>()?, &["--loader=css"])?;
+    named("exercises", ".css", styles.as_bytes(), site)
+}
+
+/// The block `::: exercise id` of the lesson in the folder `slug`. `text` is its rendered body.
+pub fn invitation(id: &str, slug: &str, text: &str) -> Result<Markup, String> {
+    let Some(family) = family(id).filter(|family| family.lessons.contains(&slug)) else {
+        let own = FAMILIES.iter().filter(|family| family.lessons.contains(&slug));
+        let known: Vec<&str> = own.map(|family| family.id).collect();
+        let says = unknown("exercise of this lesson", id, &known);
+        return Err(format!("lessons/{slug}/lesson.md: {says}"));
+    };
+    let topics = practice::topics_for(family, &[slug.to_owned()]);
+
+    Ok(html! {
+        div class="exercise-place" id={ "exercise-" (id) } data-exercise=(id) data-lesson=(slug)
+            data-topics=(spaced(topics))
+        {
+            div class="invitation" {
+                p class="invitation-title" id={ "exercise-" (id) "-title" } { "Exercise · " (family.title) }
+                @if text.trim().is_empty() { p { (family.about) } } @else { (rendered(text)) }
+                p {
+                    button class="btn" type="button" aria-describedby={ "exercise-" (id) "-title" } { "Work it out" }
+                    " " span role="status" {}
+                }
+                (without_scripts())
+            }
+        }
+    })
+}
+
+/// Review's section with all families.
+pub fn list() -> Markup {
+    let topics = FAMILIES.iter().flat_map(|family| family.topics).copied();
+    html! {
+        section class="practice" id="practice" data-topics=(spaced(BTreeSet::from_iter(topics))) {
+            h2 { "Work it out" }
+            div id="practice-place" {
+                p class="practice-due" { "Choose any exercise. You answer first, and then it is checked." }
+            }
+            (without_scripts())
+            ul class="practice-list" {
+                @for family in FAMILIES {
+                    li {
+                        a href={ "#practice=" (family.id) } { (family.title) }
+                        small { (lessons_of(family)) span data-due=(family.id) {} }
+                    }
+                }
+            }
+        }
+    }
+}
+
+/// "Lesson 11", or "Lessons 6, 7, 8".
+fn lessons_of(family: &Family) -> String {
+    let stops =
+        family.lessons.iter().filter_map(|slug| path::lesson_of_dive(slug).or(path::stop_in(slug)));
+    let numbers: Vec<String> = stops.map(|stop| stop.number.to_string()).collect();
+    let noun = if numbers.len() == 1 { "Lesson" } else { "Lessons" };
+    format!("{noun} {}", numbers.join(", "))
+}
+
+fn without_scripts() -> Markup {
+    html! { noscript { p { "Exercises need scripts and WebAssembly." } } }
+}
+
+fn spaced(numbers: impl IntoIterator<Item = u8>) -> String {
+    numbers.into_iter().map(|number| number.to_string()).collect::<Vec<_>>().join(" ")
+}

@@ -1,0 +1,307 @@
+//! The frame around an exercise's card: it loads the topics, chooses the instances, and counts first
+//! tries. Its head has the level, Your own, and Share.
+
+use super::card::{Card, Try};
+use super::invitation::NOT_LOADED;
+use super::own::{Edit, OwnForm};
+use super::{loading, schedule};
+use crate::exercises::{Exercise, Family, Instance, practice};
+use crate::topics::Topic;
+use crate::ui::browser::page;
+use crate::ui::pages::start::Parts;
+use crate::ui::widgets::copy::CopyRow;
+use crate::ui::widgets::markup::{alert, button};
+use crate::ui::widgets::on_demand::waiting;
+use std::rc::Rc;
+use web_sys::{Element, HtmlSelectElement};
+use yew::html::Scope;
+use yew::prelude::*;
+
+const NOT_STORED: &str = "This browser could not store your try, so Review won't know of it.";
+
+/// Properties of [`Frame`]. For another family or link, give the frame another key.
+#[derive(Properties)]
+pub struct FrameProps {
+    pub parts: &'static Parts,
+    pub family: &'static Family,
+    /// The folders of the lessons that a family of several lessons keeps to. Empty for all.
+    #[prop_or_default]
+    pub lessons: Vec<String>,
+    /// The first instance, if a link has brought one.
+    #[prop_or_default]
+    pub linked: Option<Instance>,
+    /// What the title begins with.
+    #[prop_or(AttrValue::Static("Work it out"))]
+    pub label: AttrValue,
+    /// In a mixed set, the button that takes the place of Another.
+    #[prop_or_default]
+    pub onward: Option<Html>,
+    /// Hears whether a try that counted was right.
+    #[prop_or_default]
+    pub on_counted: Callback<bool>,
+}
+
+/// A frame is drawn again whenever its parent is.
+impl PartialEq for FrameProps {
+    fn eq(&self, _: &Self) -> bool {
+        false
+    }
+}
+
+pub enum Message {
+    Load,
+    Loaded(Option<Vec<&'static Topic>>),
+    Another,
+    Level(u8),
+    Tried(Try),
+    Toggle(Panel),
+    Edit(Edit),
+    PoseOwn,
+}
+
+/// What a button in the head opens.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Panel {
+    Own,
+    Share,
+}
+
+enum Content {
+    Loading,
+    NotLoaded,
+    /// Why the instance can't be posed.
+    Refused(String),
+    Posed(Posed),
+}
+
+struct Posed {
+    instance: Instance,
+    exercise: Rc<Exercise>,
+    /// Only a drawn instance counts: the reader may know the answer to any other.
+    counts: bool,
+}
+
+pub struct Frame {
+    root: NodeRef,
+    topics: Vec<&'static Topic>,
+    content: Content,
+    /// The level of the next instance.
+    level: u8,
+    /// The texts of all instances so far.
+    seen: Vec<String>,
+    panel: Option<Panel>,
+    own: OwnForm,
+    is_unstored: bool,
+    /// Whether the next rendering brings the frame into view.
+    wants_view: bool,
+}
+
+impl Component for Frame {
+    type Message = Message;
+    type Properties = FrameProps;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        let family = ctx.props().family;
+        ctx.link().send_message(Message::Load);
+        Frame {
+            root: NodeRef::default(),
+            topics: Vec::new(),
+            content: Content::Loading,
+            level: schedule::level(family),
+            seen: Vec::new(),
+            panel: None,
+            own: OwnForm::new(family, ctx.props().linked.as_ref()),
+            is_unstored: false,
+            wants_view: true,
+        }
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, message: Message) -> bool {
+        let props = ctx.props();
+        match message {
+            Message::Load => self.load(ctx),
+            Message::Loaded(None) => self.content = Content::NotLoaded,
+            Message::Loaded(Some(topics)) => {
+                self.topics = topics;
+                match props.linked.clone() {
+                    Some(instance) => self.show(self.pose(instance, false)),
+                    None => self.draw(props.family),
+                }
+            }
+            Message::Another => self.draw(props.family),
+            Message::Level(level) => {
+                self.level = level;
+                self.draw(props.family);
+                // The arrow keys may be on their way to a further level.
+                self.wants_view = false;
+            }
+            Message::Tried(attempt) => self.count(props, &attempt),
+            Message::Toggle(panel) => self.panel = (self.panel != Some(panel)).then_some(panel),
+            Message::Edit(edit) => self.own.apply(edit),
+            Message::PoseOwn => match self.pose(self.own.instance(props.family), false) {
+                Ok(posed) => self.show(Ok(posed)),
+                Err(why) => self.own.mistake = Some(why),
+            },
+        }
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let title = format!("{} · {}", ctx.props().label, ctx.props().family.title);
+        html! {
+            <section class="exercise" ref={&self.root} tabindex="-1" aria-label={title.clone()}>
+                <header class="exercise-head">
+                    <h3>{ title }</h3>
+                    if let Content::Posed(posed) = &self.content {
+                        { self.tools(ctx, posed) }
+                    }
+                </header>
+                { self.open_panel(ctx) }
+                // Hidden and not removed, so that the card keeps the reader's answers.
+                <div hidden={self.panel == Some(Panel::Own)}>{ self.body(ctx) }</div>
+                if self.is_unstored {
+                    <div class="practice-panel">{ alert(NOT_STORED) }</div>
+                }
+            </section>
+        }
+    }
+
+    fn rendered(&mut self, _: &Context<Self>, _: bool) {
+        if self.wants_view {
+            self.wants_view = false;
+            focus_at_top(&self.root);
+        }
+    }
+}
+
+impl Frame {
+    fn load(&mut self, ctx: &Context<Self>) {
+        let parts = ctx.props().parts;
+        let numbers = practice::topics_for(ctx.props().family, &ctx.props().lessons);
+        self.content = Content::Loading;
+        ctx.link()
+            .send_future(async move { Message::Loaded(loading::topics(parts, &numbers).await) });
+    }
+
+    fn draw(&mut self, family: &'static Family) {
+        let seed = getrandom::u64().unwrap_or_default();
+        let instance = practice::fresh(family, self.level, seed, &self.topics, &self.seen);
+        self.show(instance.and_then(|instance| self.pose(instance, true)));
+    }
+
+    fn pose(&self, instance: Instance, counts: bool) -> Result<Posed, String> {
+        let exercise = Rc::new(instance.pose(&self.topics)?);
+        Ok(Posed { instance, exercise, counts })
+    }
+
+    fn show(&mut self, posed: Result<Posed, String>) {
+        if let Ok(Posed { instance, .. }) = &posed {
+            self.seen.push(instance.text.clone());
+        }
+        self.content = posed.map_or_else(Content::Refused, Content::Posed);
+        self.panel = None;
+        self.own.mistake = None;
+        self.wants_view = true;
+    }
+
+    fn count(&mut self, props: &FrameProps, attempt: &Try) {
+        let Content::Posed(Posed { instance, counts: true, .. }) = &self.content else { return };
+        if !attempt.is_first {
+            return;
+        }
+
+        self.is_unstored = !schedule::record(props.family, instance.level, attempt.is_right);
+        if attempt.is_right {
+            self.level = schedule::level_after(props.family, instance.level);
+        }
+        props.on_counted.emit(attempt.is_right);
+    }
+
+    fn tools(&self, ctx: &Context<Self>, posed: &Posed) -> Html {
+        let family = ctx.props().family;
+        let toggle = |panel: Panel, words: &'static str| {
+            let onclick = ctx.link().callback(move |_| Message::Toggle(panel));
+            let is_open = (self.panel == Some(panel)).to_string();
+            html! { <button class="btn btn-quiet" type="button" aria-expanded={is_open} {onclick}>{ words }</button> }
+        };
+        html! {
+            <div class="practice-tools">
+                if family.levels > 1 {
+                    { levels(family, posed.instance.level, ctx.link()) }
+                }
+                if family.notation.is_some() && ctx.props().onward.is_none() {
+                    { toggle(Panel::Own, "Your own") }
+                }
+                { toggle(Panel::Share, "Share") }
+            </div>
+        }
+    }
+
+    fn open_panel(&self, ctx: &Context<Self>) -> Html {
+        let family = ctx.props().family;
+        match (self.panel, &self.content) {
+            (Some(Panel::Own), _) => {
+                let on_pose = ctx.link().callback(|_| Message::PoseOwn);
+                self.own.view(family, &ctx.link().callback(Message::Edit), on_pose)
+            }
+            (Some(Panel::Share), Content::Posed(posed)) => html! {
+                <div class="practice-panel">
+                    <CopyRow id={format!("share-{}", family.id)} button="Copy link"
+                        label="A link to this exercise, without your answers"
+                        text={format!("{}review/#x={}", page::root(), posed.instance.link())}/>
+                </div>
+            },
+            _ => Html::default(),
+        }
+    }
+
+    fn body(&self, ctx: &Context<Self>) -> Html {
+        let link = ctx.link();
+        let onward = ctx.props().onward.clone();
+        let another = || button("Another", link.callback(|_| Message::Another));
+        let trouble = |why: &str, buttons: Html| {
+            html! { <div class="practice-panel">{ alert(why.to_owned()) }<div class="share-row">{ buttons }</div></div> }
+        };
+
+        match &self.content {
+            Content::Loading => html! { <div class="practice-panel">{ waiting() }</div> },
+            Content::NotLoaded => {
+                let again = button("Try again", link.callback(|_| Message::Load));
+                trouble(NOT_LOADED, html! { <>{ again }{ for onward }</> })
+            }
+            Content::Refused(why) => trouble(why, onward.unwrap_or_else(another)),
+            Content::Posed(posed) => html! {
+                <Card key={self.seen.len()} exercise={Rc::clone(&posed.exercise)}
+                    on_try={link.callback(Message::Tried)}>
+                    { onward.unwrap_or_else(another) }
+                </Card>
+            },
+        }
+    }
+}
+
+/// The menu of levels. `shown` is that of the instance: 0 for a reader's own.
+fn levels(family: &Family, shown: u8, link: &Scope<Frame>) -> Html {
+    let onchange = link.batch_callback(|event: Event| {
+        let menu = event.target_unchecked_into::<HtmlSelectElement>();
+        menu.value().parse().ok().map(Message::Level)
+    });
+    // Once a reader has chosen an option, a browser ignores its `selected`. The keys make new ones.
+    let option = |level: u8| {
+        html! {
+            <option key={format!("{level}/{shown}")} value={level.to_string()} selected={level == shown} disabled={level == 0}>
+                if level == 0 { { "Level" } } else { { format!("Level {level} of {}", family.levels) } }
+            </option>
+        }
+    };
+    let options = (shown.min(1)..=family.levels).map(option);
+    html! { <select class="select" aria-label="Level" {onchange}>{ for options }</select> }
+}
+
+/// Gives an element the focus, and scrolls it to the top, where most of it is in view.
+pub fn focus_at_top(node: &NodeRef) {
+    if let Some(element) = node.cast::<Element>() {
+        page::focus(&element);
+        element.scroll_into_view();
+    }
+}
