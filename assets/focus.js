@@ -20,6 +20,13 @@
   };
   for (const type of ["keydown", "keyup"]) document.addEventListener(type, onSpace);
 
+  // What a task or an exercise points at is scrolled into the window, once a card that was pressed has been put back in its place.
+  customElements.define("in-sight", class extends HTMLElement {
+    connectedCallback() {
+      setTimeout(() => this.parentElement?.scrollIntoView({ block: "nearest", behavior: "instant" }), 0);
+    }
+  });
+
   if (!playground) return;
   const STOPS = "a[href], button:not([disabled]), input:not([disabled]), select, textarea, summary, [tabindex='0']";
   const isSeen = (element) => element.isConnected && element.checkVisibility();
@@ -108,13 +115,6 @@
       if (document.activeElement === document.body) Object.assign(body.querySelector(".experiment-goal"), { tabIndex: -1 }).focus({ preventScroll: true });
     }).observe(body, { childList: true, subtree: true });
   }, true);
-
-  // What the task needs is scrolled into the window, once a card that was pressed has been put back in its place.
-  customElements.define("in-sight", class extends HTMLElement {
-    connectedCallback() {
-      setTimeout(() => this.parentElement?.scrollIntoView({ block: "nearest", behavior: "instant" }), 0);
-    }
-  });
 
   const goOver = () => (playground.querySelector(".to-text") ?? dockOpener())?.focus();
   const goBack = () => {

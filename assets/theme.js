@@ -19,7 +19,7 @@
   // How much of the lab the panel gets, in percent (assets/divider.js writes it).
   const percent = Number(remembered(`faultline.panel-width.${location.pathname}`));
   if (percent >= 20 && percent <= 80) root.style.setProperty("--panel-width", `${percent}%`);
-  if (/^#(?:[aehsvw]=|play=|tour$)/.test(location.hash)) root.dataset.linked = "";
+  if (/^#(?:[aehsvw]=|play=|watch=|tour$)/.test(location.hash)) root.dataset.linked = "";
   for (const name of ["embed", "present"]) if (new URLSearchParams(location.search).has(name)) root.dataset[name] = "";
   // A reader who left the lab open gets it again, unless the address leads to the text or the tour. The page has drawn the lesson's view.
   const isForText = /^#(?![as]=)./.test(location.hash) || "embed" in root.dataset || "present" in root.dataset;

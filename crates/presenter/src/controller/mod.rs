@@ -69,6 +69,7 @@ type Done = Result<(), String>;
 struct OnceOpen {
     searches: bool,
     compares: Option<Difference>,
+    plays_until_us: Option<u64>,
 }
 
 /// The state of a playground.

@@ -1,11 +1,11 @@
 //! Opening a run, in the view that the lesson has for it.
 
 use crate::action::{Action, Comparing, Exploring, Look, Sight, Tab};
-use crate::controller::director::Director;
+use crate::controller::director::{Director, Rest};
 use crate::controller::experiment::Cause;
 use crate::controller::open_run::OpenRun;
 use crate::controller::player::{Impulse, Player};
-use engine::sim::NodeId;
+use engine::sim::{NodeId, Position};
 use lessons::goal;
 use lessons::outage::PLAY;
 use lessons::views::View;
@@ -43,12 +43,30 @@ impl Controller {
             self.open(OpenRun::of_algorithm(self.topic, index)?)
         } else if let Some(id) = fragment.strip_prefix(PLAY) {
             self.play_beat(id)
+        } else if let Some(link) = fragment.strip_prefix("#watch=") {
+            self.admit(&Action::OpenText(String::new(), Source::Link))?;
+            self.open_to_watch(link)
         } else if fragment == "#tour" {
             self.admit(&Action::Tour)?;
             self.begin_tour_at(self.last_station)
         } else {
             Ok(())
         }
+    }
+
+    /// Opens an exercise's run once its scene is set, and plays it up to the link's moment.
+    fn open_to_watch(&mut self, text: &str) -> Done {
+        let (scenario, sent) = link::decode_with(text, std::slice::from_ref(self.topic))
+            .map_err(|error| error.sentence(Source::Link))?;
+        let end_us = scenario.moment.at.time_us;
+        let moment = Bookmark { at: Position { time_us: 1, after: 0 }, fingerprint: None };
+        let run = OpenRun::new(Scenario { moment, ..scenario }, "Your exercise", "")?;
+
+        self.raise_dock();
+        self.put(OpenRun { sent: Rc::new(sent), ..run });
+        self.show_run();
+        self.once_open.plays_until_us = (!self.is_still).then_some(end_us);
+        self.replay()
     }
 
     /// The lesson's run and its moment, if the link is that of a picture in the text.
@@ -174,7 +192,7 @@ impl Controller {
         if self.run.opening.is_some() {
             return Ok(());
         }
-        let OnceOpen { searches, compares } = std::mem::take(&mut self.once_open);
+        let OnceOpen { searches, compares, plays_until_us } = std::mem::take(&mut self.once_open);
         let plays = self.player.note_open();
         // A page's first picture has buttons, which must not take the nodes for crashed.
         let first = self.lesson.scenarios.first().map(|first| &first.id);
@@ -191,6 +209,9 @@ impl Controller {
         let is_reached = self.attempt.as_ref().is_some_and(|attempt| attempt.is_reached());
         if plays && !(self.player.is_solution() && is_reached) {
             self.player.start(Impulse::Play);
+        }
+        if let Some(end_us) = plays_until_us {
+            self.player.start(Impulse::Deed(Rest::Never, end_us));
         }
         if searches {
             self.explore(Exploring::Start)?;

@@ -1,0 +1,140 @@
+//! What all notations share: rows such as `S3 (down): 1 1 2`, as people type and paste them.
+
+use crate::Result;
+use std::fmt::Display;
+use std::ops::RangeInclusive;
+
+const TEXT_CHARS_MAX: usize = 4_000;
+const NAME_CHARS_MAX: usize = 16;
+/// What may end a row that has another behind it on the same line.
+const ROW_ENDS: [char; 4] = [';', '.', ',', '|'];
+
+/// A text of bounded length, with plain signs for those of word processors and slides.
+pub fn cleaned(text: &str) -> Result<String> {
+    if text.chars().nth(TEXT_CHARS_MAX).is_some() {
+        return Err("This text is too long. Give at most 4,000 characters.".to_owned());
+    }
+    Ok(text.replace("\r\n", "\n").chars().filter_map(plain).collect())
+}
+
+fn plain(sign: char) -> Option<char> {
+    let shifted = |from: char, to: char| char::from_u32(sign as u32 - from as u32 + to as u32);
+    match sign {
+        '\u{feff}' | '\u{200b}' => None,
+        '\r' | '\n' => Some('\n'),
+        '−' | '–' | '—' => Some('-'),
+        '₀'..='₉' => shifted('₀', '0'),
+        '！'..='～' => shifted('！', '!'),
+        _ if sign.is_whitespace() => Some(' '),
+        _ => Some(sign),
+    }
+}
+
+/// `name (note): text`
+#[derive(Clone, Copy)]
+pub struct Row<'a> {
+    /// From 1.
+    pub line: usize,
+    pub name: &'a str,
+    pub note: &'a str,
+    pub text: &'a str,
+}
+
+/// The lines that say something, with their numbers. `#` begins a comment.
+pub fn lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
+    let bare = text.lines().map(|line| line.split('#').next().unwrap_or(line).trim());
+    (1..).zip(bare).filter(|(_, line)| !line.is_empty())
+}
+
+/// The rows of a text. No two have the same name.
+pub fn rows(text: &str) -> Result<Vec<Row<'_>>> {
+    let mut rows: Vec<Row<'_>> = Vec::new();
+    for (line, mut rest) in lines(text) {
+        while !rest.is_empty() {
+            let (row, behind) = first_row(line, rest)?;
+            if let Some(twin) = rows.iter().find(|other| other.is(row.name)) {
+                return Err(row.error(format!("line {} is called {} too.", twin.line, row.name)));
+            }
+            rows.push(row);
+            rest = behind;
+        }
+    }
+    Ok(rows)
+}
+
+fn first_row(line: usize, text: &str) -> Result<(Row<'_>, &str)> {
+    let unnamed = || format!("Line {line}: begin with a name and a colon, such as “A:”.");
+    let (head, body) = text.split_once(':').ok_or_else(unnamed)?;
+    let (name, note) = head.split_once('(').unwrap_or((head, ""));
+    let name = name.trim_start_matches(['-', '*', '•']).trim();
+    if name.is_empty() {
+        return Err(unnamed());
+    }
+    if name.chars().count() > NAME_CHARS_MAX {
+        return Err(format!("Line {line}: a name has at most {NAME_CHARS_MAX} characters."));
+    }
+
+    let mut row = Row { line, name, note: note.trim_matches([')', ' ']), text: body.trim() };
+    let Some((before_next, _)) = body.split_once(':') else { return Ok((row, "")) };
+    let end = before_next.rfind(ROW_ENDS);
+    let end = end.ok_or_else(|| row.error("it has two colons. Give each name its own line."))?;
+    row.text = body[..end].trim();
+    Ok((row, &body[end + 1..]))
+}
+
+/// The row with this name.
+pub fn named<'a>(rows: &[Row<'a>], name: &str) -> Result<Row<'a>> {
+    let row = rows.iter().find(|row| row.is(name));
+    row.copied().ok_or_else(|| format!("The line “{name}:” is missing."))
+}
+
+/// What stands between spaces, commas, and semicolons. Parentheses hold an item together.
+pub fn items(text: &str) -> Vec<&str> {
+    let mut is_inside = false;
+    let parts = text.trim_end_matches('.').split(|sign| {
+        is_inside = sign == '(' || (is_inside && sign != ')');
+        !is_inside && matches!(sign, ' ' | ',' | ';' | '|' | '[' | ']' | '→')
+    });
+    parts.filter(|item| !matches!(*item, "" | "->")).collect()
+}
+
+impl<'a> Row<'a> {
+    pub fn is(&self, name: &str) -> bool {
+        self.name.eq_ignore_ascii_case(name)
+    }
+
+    pub fn items(&self) -> Vec<&'a str> {
+        items(self.text)
+    }
+
+    /// `what` is a sentence that begins in lower case.
+    pub fn error(&self, what: impl Display) -> String {
+        format!("Line {}: {what}", self.line)
+    }
+
+    /// A part of this row, as a number.
+    pub fn parse(&self, item: &str, range: RangeInclusive<i64>) -> Result<i64> {
+        item.parse().ok().filter(|number| range.contains(number)).ok_or_else(|| {
+            self.error(format!("“{item}” is no number from {} to {}.", range.start(), range.end()))
+        })
+    }
+
+    /// The row's only item.
+    pub fn number(&self, range: RangeInclusive<i64>) -> Result<i64> {
+        self.parse(self.text, range)
+    }
+
+    /// All of the row's items, of which there must be `count`.
+    pub fn numbers(
+        &self,
+        count: RangeInclusive<usize>,
+        range: RangeInclusive<i64>,
+    ) -> Result<Vec<i64>> {
+        let items = self.items();
+        if !count.contains(&items.len()) {
+            let (least, most) = count.into_inner();
+            return Err(self.error(format!("give {least} to {most} numbers, not {}.", items.len())));
+        }
+        items.iter().map(|item| self.parse(item, range.clone())).collect()
+    }
+}
