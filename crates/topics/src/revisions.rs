@@ -39,7 +39,7 @@ const EVENTS_CHANGED: &[(&str, u16)] = &[
     ("pbft", 3),
     ("breaker", 7),
     ("service-chain", 7),
-    ("bloom", 4),
+    ("bloom", 7),
     ("summary-cache", 5),
     ("lsm", 6),
     ("sketches", 5),

@@ -72,6 +72,24 @@ fn a_filter_of_16_mbit_can_be_filled_rewound_and_filled_again() {
     assert_eq!(run.clock().fingerprint(), fingerprint);
 }
 
+#[test]
+fn sizing_by_target_fits_the_kind_of_filter_that_is_chosen() {
+    let percent = |text: &str| text.trim_end_matches('%').parse::<f64>().unwrap();
+    for kind in ["Bloom", "counting", "blocked", "cuckoo"] {
+        for target in ["10%", "3%", "1%", "0.1%", "0.01%"] {
+            let run = run("bloom").set("kind", kind).set("size_by", "target");
+            let run = run.set("target", target).set("asked", 5_000).play_s(12);
+
+            // A whole k costs up to 1%, and one more bit of a fingerprint halves the rate.
+            let expected = percent(&run.row("Measured", kind).cells[2].text) / percent(target);
+            assert!((0.45..1.011).contains(&expected), "{kind} for {target}: {expected} times");
+
+            let (low, _) = run.ghost::<Bloom>().last(NodeId(1)).unwrap().interval();
+            assert!(100.0 * low < 1.1 * percent(target), "{kind} for {target}: {low}");
+        }
+    }
+}
+
 /// The lesson has these numbers in a table.
 #[test]
 fn each_kind_of_filter_gets_its_own_best_k() {

@@ -18,6 +18,8 @@ const KICKS_MAX: u32 = 500;
 const COUNTER_BITS: u32 = 4;
 /// Bits of a fingerprint.
 const FINGERPRINT_BITS: (u32, u32) = (4, 24);
+/// The factor between two sizes that are tried for a target.
+const GROWTH: f64 = 1.02;
 /// Seeds of further functions of a cuckoo filter: for the fingerprint, for its other bucket, for
 /// which fingerprint to move.
 const FINGERPRINT_SEED: u64 = 0x0001_F16E;
@@ -55,6 +57,40 @@ impl Kind {
     pub fn deletes(self) -> bool {
         matches!(self, Kind::Counting | Kind::Cuckoo)
     }
+    /// The bits with which a filter of this kind has this false positive rate, by its own formula.
+    /// That may be more than [`BITS_MAX`].
+    pub(super) fn bits_for(self, keys: u64, rate: f64) -> u64 {
+        let plain = sizing::bits_for(keys as f64, rate) as u64;
+        match self {
+            Kind::Bloom => plain,
+            Kind::Counting => plain * u64::from(COUNTER_BITS),
+            Kind::Blocked => blocked_bits_for(keys as f64, rate),
+            Kind::Cuckoo => cuckoo_bits_for(keys, rate),
+        }
+    }
+}
+
+/// The formula has no inverse, so a plain filter's size grows until it is enough. Keeping that
+/// filter's k saves a search at each size, and the best k errs no more.
+fn blocked_bits_for(keys: f64, rate: f64) -> u64 {
+    let block = f64::from(BLOCK_BITS);
+    let in_blocks = |bits: f64| if bits < block { bits } else { libm::ceil(bits / block) * block };
+    let plain = sizing::bits_for(keys, rate);
+    let k = f64::from(sizing::best_k(keys, plain));
+
+    let mut bits = in_blocks(plain);
+    while sizing::blocked(keys, bits, k, block.min(bits)) > rate {
+        bits = in_blocks(libm::ceil(bits * GROWTH));
+    }
+    bits as u64
+}
+
+/// The keys decide the number of slots, and the rate the length of a fingerprint.
+fn cuckoo_bits_for(keys: u64, rate: f64) -> u64 {
+    let slots = Shape::of(Kind::Cuckoo, BITS_MAX, keys).cells;
+    let (shortest, longest) = FINGERPRINT_BITS;
+    let is_enough = |bits: &u32| sizing::cuckoo(keys as f64, slots.into(), *bits) <= rate;
+    u64::from(slots) * u64::from((shortest..longest).find(is_enough).unwrap_or(longest))
 }
 
 /// Kind and size of a filter.

@@ -2,7 +2,7 @@
 
 use crate::bloom_filters::filter::{KINDS, Kind, Rules, Shape};
 use crate::bloom_filters::hashing::Hashing;
-use crate::bloom_filters::sizing::{self, BITS_MAX, HASHES_MAX};
+use crate::bloom_filters::sizing::{BITS_MAX, HASHES_MAX};
 use engine::sim::{Params, params};
 
 /// The options of the param `keys`, except the last.
@@ -26,8 +26,8 @@ params! {
     /// How many cells a key sets, and how many must be set for a yes. A cuckoo filter ignores it.
     pub HASHES = hashes("Hash functions, k"): 1..=(HASHES_MAX as i64), default 7;
 
-    /// Set bits and functions yourself, or have them computed from the target. A computed k is the
-    /// best one for each kind of filter.
+    /// Set bits and functions yourself, or have them computed so that node 1's filter meets the
+    /// target, as far as 16 Mbit allow. A computed k is the best one for each kind of filter.
     SIZE_BY = size_by("Size by"): choice ["bits and functions", "target", "bits, with the best k"];
 
     /// The false positive rate to aim at: how many absent keys may get a “perhaps”.
@@ -101,7 +101,7 @@ pub fn target(params: &Params) -> f64 {
 
 pub fn memory_bits(params: &Params) -> u32 {
     let bits = match params.choice(SIZE_BY) {
-        1 => sizing::bits_for(planned(params) as f64, target(params)) as u64,
+        1 => kind(params, 1).bits_for(planned(params), target(params)),
         _ => planned(params) * u64::from(params.count(BITS_PER_KEY)),
     };
     u32::try_from(bits).unwrap_or(BITS_MAX).clamp(8, BITS_MAX)
@@ -121,9 +121,12 @@ pub fn hashing(params: &Params, shape: Shape) -> Hashing {
 
 /// The filter of a node other than the client.
 pub fn shape(params: &Params, node: u16) -> Shape {
+    Shape::of(kind(params, node), memory_bits(params), planned(params))
+}
+
+fn kind(params: &Params, node: u16) -> Kind {
     let at = params.choice(KIND) + usize::from(node.saturating_sub(1));
-    let kind = KINDS.get(at % KINDS.len()).copied().unwrap_or(Kind::Bloom);
-    Shape::of(kind, memory_bits(params), planned(params))
+    KINDS.get(at % KINDS.len()).copied().unwrap_or(Kind::Bloom)
 }
 
 pub fn rules(params: &Params) -> Rules {

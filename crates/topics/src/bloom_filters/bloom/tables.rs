@@ -122,7 +122,7 @@ pub fn sizes(params: &Params) -> Ledger {
     };
     Ledger::new(
         "Sizes",
-        "A Bloom filter solved both ways: from keys and target to memory, and from memory to what it can promise.",
+        "A plain Bloom filter solved both ways: from keys and target to memory, and from memory to what it can promise.",
     )
     .columns(["keys n", "bits m", "bits per key", "functions k", "false positives p"])
     .rows([
