@@ -1,9 +1,10 @@
 //! Where an option stands on the page, and how long it is, says little about whether it is right.
 
 use super::lessons;
-use faultline::lessons::source::Block;
 use faultline::lessons::source::length::plain;
-use faultline::lessons::{bet, order, path};
+use faultline::lessons::source::{self, Block, Lesson};
+use faultline::lessons::{bet, order};
+use std::path::Path;
 
 /// By how many percentage points a rule may beat chance.
 const POINTS_MAX: f64 = 10.0;
@@ -95,9 +96,9 @@ fn complaints(kind: &str, items: &[Item]) -> Vec<String> {
     complaints
 }
 
-fn questions() -> Vec<Item> {
+fn questions(lessons: &[&Lesson]) -> Vec<Item> {
     let mut items = Vec::new();
-    for lesson in lessons() {
+    for lesson in lessons {
         for block in &lesson.blocks {
             let Block::Question { index, options, .. } = block else { continue };
             let question = &lesson.data.questions[*index];
@@ -107,9 +108,9 @@ fn questions() -> Vec<Item> {
     items
 }
 
-fn bets() -> Vec<Item> {
+fn bets(lessons: &[&Lesson]) -> Vec<Item> {
     let mut items = Vec::new();
-    for lesson in lessons() {
+    for lesson in lessons {
         for experiment in &lesson.data.experiments {
             let Some(bet) = &experiment.bet else { continue };
             let right = bet::in_solution(bet, &lesson.scenarios[&experiment.solution]).unwrap();
@@ -122,11 +123,16 @@ fn bets() -> Vec<Item> {
 
 #[test]
 fn no_rule_of_position_or_length_beats_chance() {
-    // A few lessons have too few items for a share to mean anything.
-    if lessons().len() < path::PATH.iter().map(|part| part.stops.len()).sum() {
-        return;
-    }
-    let all = [complaints("questions", &questions()), complaints("bets", &bets())].concat();
+    // A share means something only over all lessons, so this reads those that a filter leaves out.
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("lessons");
+    let mut slugs = [source::folders(&root).unwrap(), source::inner_folders(&root)].concat();
+    slugs.retain(|slug| lessons().iter().all(|lesson| lesson.data.slug != *slug));
+    let others =
+        Vec::from_iter(slugs.iter().map(|slug| source::read_shaped(&root, slug).unwrap().0));
+    let every = Vec::from_iter(lessons().iter().chain(&others));
+
+    let all =
+        [complaints("questions", &questions(&every)), complaints("bets", &bets(&every))].concat();
     assert!(all.is_empty(), "\n{}", all.join("\n"));
 }
 
