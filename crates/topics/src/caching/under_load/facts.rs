@@ -1,7 +1,7 @@
 //! What captions and goals can wait for.
 
 use super::cache::capacity;
-use super::params::{KEYS, SIZE};
+use super::params::{KEYS, SIZE, WORK};
 use super::server::Second;
 use super::{CACHE, DATABASE, Message, SERVER, UnderLoad, Volatile, cache, line, server};
 use crate::caching::che;
@@ -69,6 +69,15 @@ pub const FACTS: &[Fact<UnderLoad>] = &[
         "measured",
         "With room for {size} of {keys} keys, {percent}% of {lookups} lookups hit. The formula says {predicted}%.",
         measured,
+    ),
+    Fact::detail(
+        "query-refused",
+        "The database refuses a query that it could have answered within {ms} ms.",
+        |seen| {
+            let (_, Message::Busy(_)) = seen.sent().next()? else { return None };
+            let ms = (line(seen).len() as u64 + 1) * seen.params().us(WORK) / 1_000;
+            Some(Bindings::node(DATABASE).with("ms", ms))
+        },
     ),
 ];
 

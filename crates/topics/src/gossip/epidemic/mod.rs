@@ -18,6 +18,7 @@ mod entry;
 pub(super) mod export;
 mod params;
 mod promises;
+mod repair;
 mod rules;
 mod scene;
 mod show;

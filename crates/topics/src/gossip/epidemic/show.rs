@@ -6,15 +6,15 @@ use super::params::{
     stop, topology, ways,
 };
 use super::story::Story;
-use super::{Epidemic, Message, Stable, Timer, Volatile, promises};
+use super::{Epidemic, Message, Stable, Timer, Volatile, promises, repair};
 use crate::common::text::percent;
 use crate::gossip::theory;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::series::number;
 use engine::sim::{
-    Assumption, Bindings, Cell, Choice, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind,
-    Invariant, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Params,
-    Point, Role, Scale, Series, Tone, Trace, Transition, list,
+    Assumption, Bindings, Cell, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind, Invariant,
+    Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Params, Point,
+    Role, Scale, Series, Tone, Trace, Transition, list,
 };
 
 type Seen<'a> = Observation<'a, Epidemic>;
@@ -115,7 +115,7 @@ const FACTS: &[Fact<Epidemic>] = &[
         "A round begins in a crowd. So far, {know} of {up} nodes know.",
         |seen| {
             let Story { know, up, spread, .. } = seen.ghost();
-            let begins = matches!(seen.step().choice, Choice::Fire(timer) if up.first() == Some(&timer.node));
+            let begins = seen.ghost().begins_round(seen.step().choice);
             let is_spreading = !spread.is_empty() && know.len() < up.len();
             (begins && is_spreading && Layout::is_crowd(seen.nodes())).then(|| {
                 Bindings::default()
@@ -173,6 +173,16 @@ const FACTS: &[Fact<Epidemic>] = &[
             (!parcel.is_intact() && seen.params().on(CHECKSUMS))
                 .then(|| Bindings::node(id.to).with("other", id.from))
         },
+    ),
+    Fact::detail(
+        "repair-round",
+        "Round {rounds} of the repair begins. Anti-entropy averages {calls} calls a round.",
+        |seen| seen.ghost().begins_round(seen.step().choice).then(|| repair::prices(seen))?,
+    ),
+    Fact::milestone(
+        "repaired",
+        "The dead rumor has reached every node, after {rounds} rounds at {calls} calls a round.",
+        |seen| (seen.ghost().know.len() == seen.ghost().up.len()).then(|| repair::prices(seen))?,
     ),
 ];
 
@@ -356,6 +366,11 @@ fn numbers(cluster: &Cluster<'_, Epidemic>, story: &Story) -> Ledger {
             "rounds by theory",
             "of push, until everybody knows: log n to the base f + 1, and ln n / f",
             number(theory::rounds_of_push(nodes, fanout)),
+        ),
+        row(
+            "calls a round",
+            "of anti-entropy, on average, even without news",
+            repair::calls_per_round(story, cluster.params()).to_string(),
         ),
     ])
 }

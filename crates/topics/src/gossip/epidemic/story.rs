@@ -3,6 +3,7 @@
 
 use super::entry::{Entry, Key, Version};
 use super::params::{DELETED_STAYS, NEWER_STAYS, ONLY_WRITTEN};
+use super::repair::{self, Repair};
 use super::rules::is_expired;
 use super::{Epidemic, Message, Stable, Volatile};
 use engine::sim::sorted::{SortedMap, SortedSet};
@@ -63,6 +64,7 @@ pub struct Story {
     pub know: SortedSet<NodeId>,
     /// Those of them that still spread it as a rumor.
     pub spread: SortedSet<NodeId>,
+    pub(super) repair: Option<Repair>,
 }
 
 impl Story {
@@ -89,12 +91,21 @@ impl Story {
             && self.latest.is_none_or(|(_, latest)| version > latest)
         {
             self.latest = Some((key, version));
+            self.repair = None;
             self.is_latest_a_value =
                 disk.database.get(&key).is_some_and(|kept| kept.entry.value.is_some());
             seen.ids().for_each(|id| self.count(id, seen.disk(id), seen.memory(id)));
         } else {
             self.count(node, Some(disk), seen.memory(node));
         }
+        if self.begins_round(choice) {
+            self.repair = repair::in_next_round(self, seen.params());
+        }
+    }
+
+    /// Rounds are counted by the timer of the first node that is up.
+    pub(super) fn begins_round(&self, choice: &Choice) -> bool {
+        matches!(choice, Choice::Fire(timer) if self.up.first() == Some(&timer.node))
     }
 
     /// Whether the node has just forgotten or refused a certificate that is still needed.
