@@ -5,6 +5,7 @@ use crate::every_lesson::{PATIENCE_MS, in_each_experiment, in_each_lesson};
 use crate::guidance::{same_answer_as_the_solution, set_up};
 use crate::in_motion::Seen;
 use crate::page::Page;
+use crate::timing::is_timed;
 use faultline::sim::scene::Knob;
 use faultline::sim::{Choice, Intervention, NodeId};
 use presenter::action::{Action, Cue, Menu, Selected};
@@ -130,11 +131,11 @@ fn in_the_proof_the_copy_is_lost_before_the_read_is_asked_for() {
     let copy = page.in_flight()[0];
     let seen = Seen::of(&mut page, PATIENCE_MS);
     assert!(seen.named[&copy] >= 900.0 && !page.look.playing);
-    assert_eq!(page.look.cue, Some(Cue::Knob(1)));
+    assert_eq!(page.look.cue, Some(Cue::Knob(2)));
 }
 
 #[test]
-fn after_the_first_move_a_reader_who_lets_each_play_out_needs_play_only_for_a_race() {
+fn after_the_first_move_a_reader_who_lets_each_play_out_needs_play_only_to_choose_a_moment() {
     in_each_experiment(|page, experiment| {
         if !set_up(page, experiment) {
             return Ok(());
@@ -151,7 +152,9 @@ fn after_the_first_move_a_reader_who_lets_each_play_out_needs_play_only_for_a_ra
                     return same_answer_as_the_solution(page, experiment);
                 }
                 Some(what) => page.intervene(what),
-                None if !has_moved || page.look.is_paused => page.act(Action::Play),
+                None if !has_moved || page.look.is_paused || is_timed(page) => {
+                    page.act(Action::Play)
+                }
                 None => break,
             }
             page.watch(PATIENCE_MS, |_| false);

@@ -190,7 +190,7 @@ fn the_network_stays_in_sight_until_another_run_opens() {
 fn the_harm_of_an_experiment_is_marked_where_it_is() {
     let cases = [
         ("01", "proof", &[(1, "read 1, should be 7")][..]),
-        ("01", "lost", &[(0, "confirmed write 2 is lost")]),
+        ("01", "lost", &[(0, "confirmed write 7 is lost")]),
         ("01", "minority", &[(0, "its client gave up"), (1, "its client gave up")]),
         ("01", "failed", &[(0, "its client gave up"), (1, "read 7, a “failed” write")]),
         ("02", "stale", &[(4, "read the old x = 0")]),
@@ -250,7 +250,7 @@ fn the_harm_of_an_experiment_is_marked_where_it_is() {
 fn the_two_buttons_finish_the_first_experiment() {
     let mut page = begin("01", "proof");
     page.intervene(Intervention::Do(Choice::Partition(vec![0, 1])));
-    for knob in scene(&page).knobs {
+    for knob in crate::buttons::shown(&page) {
         let Knob::Press(button) = knob else { panic!() };
         press(&mut page, &button, None);
         page.play(500.0);

@@ -34,11 +34,18 @@ fn only(name: &str, value: i64) -> Way {
 #[test]
 fn both_extremes_of_a_setting_lose_and_a_value_between_them_wins() {
     let queue = |places| vec![(0, set("burst", places)), (0, ask(1, "send 10"))];
+    let after_the_rumor = |rounds| vec![(2_540, set("backup_rounds", rounds))];
     let best_of = |servers| vec![(0, set("dispatch", 3)), (0, set("compared", servers))];
     check(&[
         ("13", "tune", only("margin_ms", 1_000), Some("more than 500 ms")),
         ("13", "drag-threshold", only("threshold", 4), None),
         ("13", "drag-threshold", only("threshold", 8), Some("more than 250 ms")),
+        ("14", "dead-rumor", after_the_rumor(1), Some("more than 250 calls")),
+        ("14", "dead-rumor", after_the_rumor(3), Some("more than 250 calls")),
+        ("14", "dead-rumor", after_the_rumor(4), None),
+        ("14", "dead-rumor", after_the_rumor(6), None),
+        ("14", "dead-rumor", after_the_rumor(15), Some("too rarely")),
+        ("14", "dead-rumor", after_the_rumor(100), Some("too rarely")),
         ("18", "meter-or-queue", queue(1), Some("could have served")),
         ("18", "meter-or-queue", queue(6), Some("could have served")),
         ("18", "meter-or-queue", queue(7), None),
@@ -58,6 +65,11 @@ fn both_extremes_of_a_setting_lose_and_a_value_between_them_wins() {
         ("21", "room", only("room", 1), Some("one customer in five")),
         ("21", "room", only("room", 8), None),
         ("21", "room", only("room", 30), Some("over two seconds")),
+        ("25", "short-line", only("room", 5), Some("too short")),
+        ("25", "short-line", only("room", 10), None),
+        ("25", "short-line", only("room", 15), None),
+        ("25", "short-line", only("room", 35), Some("without a failure")),
+        ("25", "short-line", only("room", 40), Some("without a failure")),
     ]);
 }
 

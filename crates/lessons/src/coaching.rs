@@ -49,6 +49,9 @@ pub struct Coaching {
     /// The rows of the algorithm's first table that a win shows, with and without the reader's part.
     #[serde(default)]
     pub compares: Vec<String>,
+    /// If the reader is to choose the moment: the time between two waits of the run, in virtual microseconds.
+    #[serde(default)]
+    pub waits_every_us: Option<u64>,
 }
 
 impl Coaching {

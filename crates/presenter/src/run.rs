@@ -1,6 +1,7 @@
 //! A run as components see it: shared, read-only, and equal only to itself at the same moment.
 
 use crate::action::Selected;
+use crate::stage::solution::Solution;
 use engine::sim::{CommandCall, Event, Intervention, MessageId, NodeId, Scope, Timeline};
 use judge::History;
 use lessons::puzzle::Rules;
@@ -31,6 +32,8 @@ pub struct Run {
     pub first: Rc<[String]>,
     /// The command that an experiment asks for now. Its form opens with these arguments.
     pub due: Option<CommandCall>,
+    /// The solution of the experiment under way, until its goal is reached.
+    pub solution: Option<Rc<Solution>>,
     /// Whether the reader is to find out what the scenario did to the network.
     pub hides_network: bool,
     /// The rules of the puzzle that it is.
@@ -49,6 +52,7 @@ impl PartialEq for Run {
         Rc::ptr_eq(&self.timeline, &other.timeline)
             && self.revision == other.revision
             && self.hides_network == other.hides_network
+            && self.solution.is_some() == other.solution.is_some()
             && self.featured.as_ref().map(Rc::as_ptr) == other.featured.as_ref().map(Rc::as_ptr)
     }
 }
@@ -75,6 +79,7 @@ impl Run {
             sent,
             first: Rc::default(),
             due: None,
+            solution: None,
             hides_network: false,
             rules: None,
             featured: None,

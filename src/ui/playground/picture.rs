@@ -66,6 +66,7 @@ pub fn view(
 ) -> Html {
     let mut run = state.run.handle();
     run.featured = state.featured();
+    run.solution = state.pending_solution();
     run.has_eyes = true;
     run.explains = state.can_ask();
     if let (Some(attempt), Some(_)) = (&state.attempt, state.look.menu)

@@ -126,6 +126,9 @@ fn alone(state: &Controller, attempt: &Attempt, act: &Callback<Action>) -> Task 
         Some(Trial::Failed) if is_spoiled => "Go back, and try something else.",
         Some(Trial::Failed) => "Try something else.",
         _ if state.look.playing => "",
+        _ if attempt.waits_every_us(&timeline).is_some() => {
+            "You pick the moment: move now, or press Play to go on a little."
+        }
         _ if attempt.due(&timeline).is_some() && has_asked => {
             "Your move, or press Play: your request is still waiting."
         }

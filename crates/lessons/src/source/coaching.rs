@@ -89,6 +89,7 @@ impl Reader<'_> {
         let judged = if coaching.outcome.is_empty() { goal } else { &coaching.outcome };
         coaching.missing = objective::missing(fields, judged)?;
         coaching.is_guided = fields.switch("guided")? == Some(true);
+        coaching.waits_every_us = waits_every_us(fields, &coaching)?;
         coaching.compares = compares::read(fields, self.start)?;
         if !coaching.outcome.is_empty() {
             coaching.aim = aim;
@@ -231,4 +232,15 @@ pub(super) fn sentence(fields: &mut Fields<'_>, key: &'static str) -> Result<Str
     fields
         .need(key, "\"Node {node} refuses.\"")?
         .parsed(&format!("at most {WORDS_MAX} words"), fits)
+}
+
+fn waits_every_us(fields: &mut Fields<'_>, coaching: &Coaching) -> Result<Option<u64>, Mistake> {
+    let Some(value) = fields.take("waits_every") else { return Ok(None) };
+    if !coaching.is_open() {
+        return Err(value.mistake("only an unguided experiment leaves the moment to the reader."));
+    }
+    match value.duration_us()? {
+        0 => Err(value.mistake("expected a time above zero, such as \"100 ms\".")),
+        every_us => Ok(Some(every_us)),
+    }
 }

@@ -57,13 +57,19 @@ pub fn choice(knob: &Knob, typed: Option<String>, world: &World) -> Result<Choic
     }
 }
 
-/// Whether the run's puzzle or challenge allows what a control does. Others are not shown.
+/// Whether the run's puzzle or challenge allows what a control does, and whether a button serves its
+/// experiment. Others are not shown.
 pub fn is_offered(knob: &Knob, run: &Run) -> bool {
-    let is_allowed = |choice: Choice| is_allowed(&Intervention::Do(choice), run);
+    let is_allowed = |choice: Choice| {
+        let what = Intervention::Do(choice);
+        let is_needed = run.solution.as_ref().is_none_or(|one| one.has_move_like(&what));
+        is_needed && is_allowed(&what, run)
+    };
     let can_press =
         |press: &Press| command(press, None, run.timeline().clock().world()).is_ok_and(is_allowed);
     match (knob, &run.rules) {
-        (_, None) if run.challenge().is_none() => true,
+        (_, None) if run.challenge().is_none() && run.solution.is_none() => true,
+        (Knob::Slider(_), None) if run.challenge().is_none() => true,
         (Knob::Press(press), _) => can_press(press),
         (Knob::Typing(typing), _) => typing.presses.iter().any(can_press),
         (Knob::Deed(_, choice), _) => is_allowed(choice.clone()),

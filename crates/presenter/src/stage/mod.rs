@@ -14,3 +14,4 @@ mod room;
 pub mod row;
 mod seating;
 mod shapes;
+pub mod solution;

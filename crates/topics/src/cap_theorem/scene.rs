@@ -36,10 +36,11 @@ pub fn scene(cluster: &Nodes<'_>, observed: &Observed, trace: &Trace) -> Scene {
     let given = cluster.operations().iter().flat_map(|asked| asked.call.arguments.iter());
     let writes = given.filter(|value| matches!(value, Argument::Number(FIRST_OFFERED..))).count();
     let (value, last) = (FIRST_OFFERED + (writes % 90) as i64, NodeId(cluster.nodes() - 1));
-    let write = asking(format!("Write {value} at node 0"), NodeId(0), "write").numbers([value]);
-    scene
-        .knobs
-        .extend([write, asking(format!("Read at node {last}"), last, "read")].map(Knob::Press));
+    let write =
+        |node| asking(format!("Write {value} at node {node}"), node, "write").numbers([value]);
+    let writers = cluster.ids().take(if cluster.nodes() == 2 { 2 } else { 1 });
+    let read = asking(format!("Read at node {last}"), last, "read");
+    scene.knobs.extend(writers.map(write).chain([read]).map(Knob::Press));
     scene
 }
 

@@ -58,7 +58,7 @@ impl Attempt {
     }
 
     /// A step has just come true. If the next one is a deed that works already, that deed is due now,
-    /// and not only when the solution does it. Returns whether it is.
+    /// and not only when the solution does it. Returns whether the run waits for it.
     pub(super) fn hand_over(&mut self, goal: &Goal, timeline: &Timeline) -> bool {
         let step = goal.steps.get(self.reached.done as usize);
         let Some(asked) = step.and_then(|step| Condition::of(step).deed()) else { return false };
@@ -67,7 +67,8 @@ impl Attempt {
         {
             self.next = Next::Move(what, due_us);
         }
-        self.due(timeline).is_some_and(|what| deed(what) == asked)
+        self.waits_every_us(timeline).is_none()
+            && self.due(timeline).is_some_and(|what| deed(what) == asked)
     }
 
     pub(super) fn rehearse(&mut self, timeline: &Timeline, cause: Cause) {
@@ -154,6 +155,9 @@ impl Attempt {
 
     /// The moment at which the run should wait for the reader's next move.
     pub fn stop_us(&self, timeline: &Timeline) -> Option<u64> {
+        if let Some(wait_us) = self.next_wait_us(timeline) {
+            return Some(wait_us);
+        }
         if let Some(Hint::Later(due_us)) = self.hint(timeline) {
             return due_us;
         }

@@ -2,6 +2,7 @@
 
 mod betting;
 mod guide;
+mod timing;
 mod tries;
 
 pub use tries::Trial;
@@ -11,6 +12,7 @@ use super::achievement::Achievement;
 use super::forecast::{Forecast, Prospect};
 use super::narrator::Sentence;
 use super::open_run::OpenRun;
+use crate::stage::solution::Solution;
 use engine::sim::timeline::Entry;
 use engine::sim::{Choice, Intervention, Params, Timeline};
 use lessons::coaching::Coaching;
@@ -29,6 +31,8 @@ pub struct Attempt {
     pub is_shown: bool,
     /// In the solution, the place in the journal of its first move.
     pub first_move: Option<usize>,
+    /// The moves of its solution.
+    pub solution: Rc<Solution>,
     /// What earns its goal.
     pub objective: Rc<Objective>,
     /// Where the run stands with that.
@@ -108,6 +112,7 @@ impl Attempt {
             index,
             is_shown: false,
             first_move: None,
+            solution: Rc::default(),
             coaching,
             is_prevented: false,
             misses: 0,

@@ -10,6 +10,7 @@ use crate::controller::walkthrough::{Subject, Walkthrough};
 use engine::sim::limits::TIME_US_MAX;
 use engine::sim::scene::Board;
 use engine::sim::{Layout, MessageId};
+use lessons::goal::deed;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -38,6 +39,13 @@ impl Controller {
         }
 
         let rest = match self.open_attempt() {
+            Some(attempt) if attempt.waits_every_us(&timeline).is_some() => {
+                // A setting only prepares a move, and uses up none of the time for it.
+                if deed(&timeline.journal().last()?.what) == "param" {
+                    return None;
+                }
+                Rest::Never
+            }
             Some(attempt) if attempt.has_next_move_due(&timeline) => {
                 let due_us = attempt.unhurried_us(&timeline)?;
                 return Some(Impulse::Deed(Rest::Never, due_us));

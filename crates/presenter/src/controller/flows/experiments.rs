@@ -4,6 +4,7 @@ use crate::action::SPEED_AUTO;
 use crate::controller::experiment::{Attempt, Cause};
 use crate::controller::open_run::{OpenRun, lesson_scenario};
 use crate::controller::search::Explore;
+use crate::stage::solution::Solution;
 use lessons::coaching::Coaching;
 use lessons::objective::Objective;
 use lessons::route::Next;
@@ -29,6 +30,26 @@ impl Controller {
         index.and_then(|index| self.views.coaching.get(index)).cloned().unwrap_or_default()
     }
 
+    /// `None` for a search or a history, which is solved without moves.
+    fn solution(&self, experiment: &Experiment) -> Option<Solution> {
+        let (_, start) = lesson_scenario(&self.lesson, self.topic, &experiment.scenario).ok()?;
+        let (_, solved) = lesson_scenario(&self.lesson, self.topic, &experiment.solution).ok()?;
+        let entries = solved.journal.into_iter().skip(start.journal.len());
+        Some(Solution {
+            moves: entries.map(|entry| entry.what).collect(),
+            is_guided: !self.coaching(&experiment.id).is_open(),
+        })
+    }
+
+    /// The solution that decides which buttons the picture has: that of a goal which is still open.
+    pub fn pending_solution(&self) -> Option<Rc<Solution>> {
+        let attempt = self.attempt.as_ref()?;
+        let is_pending = !attempt.is_reached() && !attempt.solution.moves.is_empty();
+        // An outage's buttons are the operator's options, and the wrong ones belong to the task.
+        let keeps_all = self.showing.is_lab || !self.beats().is_empty();
+        (is_pending && !keeps_all).then(|| Rc::clone(&attempt.solution))
+    }
+
     fn begin_experiment(
         &mut self,
         index: usize,
@@ -48,6 +69,7 @@ impl Controller {
         }
         let mut attempt = Attempt::new(index, &self.run, coaching, objective);
         (attempt.is_shown, attempt.misses) = (is_shown, misses);
+        attempt.solution = Rc::new(self.solution(experiment).unwrap_or_default());
         if is_shown {
             self.player.show_solution();
             let start = lesson_scenario(&self.lesson, self.topic, &experiment.scenario).ok();
