@@ -1,9 +1,12 @@
 //! The page of a "Design it" puzzle: drafts, scores, the replay of a failure, and grades.
 
 use crate::page::{Page, root};
-use design::check::check;
-use design::{Brief, Edit, Op, TOPIC, Then, source};
-use faultline::class::{Outcome, offers};
+use design::check::{REVISION, check};
+use design::{Brief, Edit, Op, Setting, TOPIC, Then, source};
+use faultline::class::{Catalog, Checklist, Gradebook, Outcome, hand_in, offers};
+use faultline::lessons::progress::Progress;
+use faultline::lessons::puzzle::Record;
+use faultline::lessons::work::Work;
 use faultline::sim::{Choice, Intervention, NodeId};
 use faultline::ui::pages::designs::studio::{Checking, Input, News, Studio};
 use faultline::ui::pages::designs::{grade, page};
@@ -38,6 +41,7 @@ pub fn playground(studio: &Studio) -> Page {
 }
 
 fn mend(studio: &mut Studio) {
+    studio.handle(Input::Toggle(Setting::ReadCommitted));
     studio.handle(Input::Edit(0, Edit::Set(1, studio.brief.solution.handlers[0].steps[1])));
 }
 
@@ -125,8 +129,65 @@ fn the_grader_checks_the_design_that_is_handed_in() {
     let brief = tickets().brief;
     let offer = offers::of_brief(&brief);
     let links = [brief.spec.link(&brief.solution), brief.spec.link(&brief.start), "cut".to_owned()];
-    let marks = links.map(|link| grade(offer.criteria[0].brief().unwrap(), &link).outcome);
+    let marks = links.map(|link| grade(offer.criteria[0].brief().unwrap(), &link, None).outcome);
     assert_eq!(marks, [Outcome::Credit, Outcome::Failed, Outcome::NeedsLook]);
+}
+
+/// What the teacher's page makes of a student's stored record.
+fn handed_in(brief: &Brief, record: &Record) -> Outcome {
+    let mut catalog = Catalog::default();
+    catalog.offers.push(offers::of_brief(brief));
+    let assignment = crate::assignments::assignment(&[&brief.slug()]);
+    let stored = serde_json::to_string(record).unwrap();
+    let mut progress = Progress::default();
+    let kept = progress.puzzles.get_or_insert_with(Record::key(&brief.id, 0), Record::default);
+    kept.absorb(&serde_json::from_str(&stored).unwrap());
+
+    let mut list = Checklist::new(&catalog, Work::new(assignment.encode())).unwrap();
+    list.rename("Ann Lee").unwrap();
+    list.gather(|_| progress.clone(), |_| Default::default());
+    let mut inbox = submissions::Inbox::default();
+    inbox.add("ann.json", hand_in::write(&list.work).as_bytes()).unwrap();
+
+    let (_, replay) = Gradebook::new(&catalog, assignment, &inbox.files).replays().remove(0);
+    grade(replay.criterion.brief().unwrap(), &replay.run, replay.revision).outcome
+}
+
+#[test]
+fn older_work_that_fails_only_a_new_rule_keeps_its_score_and_waits_for_the_teacher() {
+    let brief = studios().find(|studio| studio.brief.id == "design-pay-once").unwrap().brief;
+    let mut silent = brief.solution.clone();
+    silent.handlers[0].steps[0].otherwise = Then::Stop;
+    let silent = brief.spec.link(&silent);
+
+    let mut older = Record::default();
+    older.improve(3, silent.clone());
+    assert_eq!(handed_in(&brief, &older), Outcome::NeedsLook);
+
+    older.improve_at(REVISION, 5, brief.spec.link(&brief.solution));
+    assert_eq!((handed_in(&brief, &older), older.score), (Outcome::Credit, Some(3)));
+
+    let mut newer = Record::default();
+    newer.improve_at(REVISION, 3, silent);
+    assert_eq!(handed_in(&brief, &newer), Outcome::Failed);
+}
+
+#[test]
+fn a_pass_records_its_revision_and_plays_the_last_failure_to_a_good_end() {
+    let mut studio = tickets();
+    run_check(&mut studio);
+    mend(&mut studio);
+    run_check(&mut studio);
+    assert_eq!(studio.record.to_hand_in(), Some((&*studio.link(), Some(REVISION))));
+
+    let mut page = playground(&studio);
+    page.watch(90_000.0, |_| false);
+    assert_eq!((page.verdict().unwrap().state(), page.look.playing), ("holds", false));
+    let timeline = page.run.timeline.borrow();
+    assert_eq!(
+        timeline.clock().world().operations().iter().filter(|one| one.done.is_some()).count(),
+        3
+    );
 }
 
 #[test]

@@ -24,5 +24,6 @@ export async function showSolution(page) {
 /** Turns the start of `last-ticket` into a design that passes. */
 export async function mendTicket(page) {
   await step(page, 1, 2).getByRole('checkbox').check();
-  await step(page, 1, 2).getByLabel('If the transaction times out').selectOption('stop without a word');
+  await step(page, 1, 2).getByLabel('If the transaction times out').selectOption('say “error, try again”');
+  await page.getByText('Plain transactions', { exact: true }).click();
 }

@@ -17,6 +17,8 @@ readerTest('a lesson leads to a brief, whose failure is replayed with markers an
   await page.waitForURL(/design-last-ticket/);
   await live(page);
   assert.equal(await check(page), 'failed');
+  assert.match(await page.locator('.design-keys li').last().textContent(), /step 2: the database stores stock 0/);
+  assert.ok(await step(page, 1, 2).getByRole('img', { name: 'Key step e' }).isVisible());
 
   const places = new Set();
   await eventually('the broken promise', async () => {
@@ -30,7 +32,7 @@ readerTest('a lesson leads to a brief, whose failure is replayed with markers an
   await mendTicket(page);
   assert.equal(await promise(page), 'holds');
   assert.equal(await check(page), 'passed');
-  assert.match(await page.locator('.design-results').textContent(), /3 round trips.*That is par.*36,804 states.*read-modify-write/s);
+  assert.match(await page.locator('.design-results').textContent(), /read-modify-write.*3 round trips.*That is par.*65,739 states/s);
   await assertAccessible(page);
   await shoot(page, 'design-passed');
 
@@ -81,6 +83,8 @@ readerTest('a design travels in its link to a phone, where it is changed by touc
   await friend.page.locator('#step-1-4-up').tap();
   assert.equal(new URL(friend.page.url()).hash, '');
   assert.equal(await check(friend.page), 'failed');
+  assert.notEqual(await dock(friend.page), 'full');
+  await press(friend.page, 'Watch it');
   await eventuallyIs('the dock', () => dock(friend.page), 'full');
   assert.ok(await friend.page.locator('#pg-body').evaluate((body) => body.scrollHeight <= body.clientHeight + 1));
   await friend.close();

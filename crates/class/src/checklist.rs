@@ -161,8 +161,11 @@ impl Checklist {
                 }
                 Kind::Design => {
                     let record = progress.puzzles.get(&Record::key(id, 0));
-                    if let Some(solved) = record.filter(|record| record.score.is_some()) {
-                        attempt.run.clone_from(&solved.run);
+                    if let Some((run, revision)) = record.and_then(Record::to_hand_in)
+                        && revision >= attempt.revision
+                    {
+                        run.clone_into(&mut attempt.run);
+                        attempt.revision = revision;
                     }
                 }
                 Kind::Outage => {

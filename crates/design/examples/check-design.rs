@@ -47,6 +47,11 @@ fn report(name: &str, spec: &Spec, design: &Design) -> Result<(), Box<dyn Error>
 
 fn tell(failure: &Failure) -> Result<(), Box<dyn Error>> {
     println!("{}: {}", failure.phase.failure(), failure.says);
+    for step in &failure.key_steps {
+        println!("  * {}", step.says);
+    }
+
+    println!("The whole run:");
     let timeline = link::decode(&failure.run, std::slice::from_ref(&TOPIC))?.timeline()?;
     let story = Story::of_captions(&timeline, failure.fails_us, &design::captions(), design::owed)?;
     for line in story.lines {

@@ -6,7 +6,8 @@ use crate::machine::message::{Caller, Message, Reply, RequestId};
 use crate::machine::service::TIMEOUT_US;
 use crate::machine::user::{Asked, last_confirmed};
 use crate::machine::{Disk, Machine, rows};
-use crate::params::RUSH;
+use crate::params::{INSISTENT, RUSH};
+use crate::serving;
 use crate::step::Record;
 use crate::system::{Part, System, Trigger};
 use engine::sim::sorted::SortedMap;
@@ -35,8 +36,8 @@ pub const INVARIANTS: &[Invariant<Machine>] = &[
     },
     Invariant {
         name: "honest-replies",
-        sentence: "What is confirmed has been done, what is refused has not, and a refusal has a reason.",
-        check: |cluster, past| lie(cluster, past).map_or(Ok(()), Harm::broken),
+        sentence: "What is confirmed has been done, what is refused has not, and nobody is turned away without a reason.",
+        check: |cluster, past| wrong_reply(cluster, past).map_or(Ok(()), Harm::broken),
     },
 ];
 
@@ -48,8 +49,11 @@ pub const LIVENESS: &[Liveness] = &[
     Liveness::new(
         "work-ends",
         "The work on every request comes to an end.",
-        |_, _| RECOVERY_US,
-        |world| in_progress(&world.cluster()).next().is_none(),
+        |params, _| if params.on(INSISTENT) { serving::DEADLINE_US } else { RECOVERY_US },
+        |world| {
+            let cluster = world.cluster();
+            in_progress(&cluster).next().is_none() && serving::insisting(&cluster).is_none()
+        },
     ),
 ];
 
@@ -60,6 +64,8 @@ pub struct Past {
     floors: SortedMap<RequestId, i32>,
     /// Whether there was a fault, or any timer has fired.
     is_troubled: bool,
+    /// Whether anything has happened that [excuses](serving::is_excuse) an unserved request.
+    pub has_excuse: bool,
 }
 
 impl Past {
@@ -67,6 +73,7 @@ impl Past {
         let choice = seen.step().choice;
         self.is_troubled |=
             !matches!(choice, Choice::Deliver(_) | Choice::Command { .. } | Choice::Restart(_));
+        self.has_excuse |= seen.params().on(INSISTENT) && serving::is_excuse(seen);
 
         let Choice::Command { node, .. } = choice else { return };
         let last = seen.disk(*node).and_then(|disk| disk.requests.last());
@@ -82,7 +89,7 @@ pub struct Harm {
     pub user: NodeId,
     /// A few words for the picture.
     pub tag: String,
-    says: String,
+    pub says: String,
 }
 
 impl Harm {
@@ -195,10 +202,14 @@ fn not_once(cluster: &Cluster<'_>, asked: &Asked, (record, done): (Record, &str)
     Harm::of(asked, &tag, format!("Order {id} is {tag}{ending}."))
 }
 
+/// A reply that is untrue, or a request that is not served although nothing has failed.
+pub fn wrong_reply(cluster: &Cluster<'_>, past: &Past) -> Option<Harm> {
+    lie(cluster, past).or_else(|| serving::neglect(cluster, past))
+}
+
 /// A reply that the stores contradict, or a read that is refused for no reason.
-pub fn lie(cluster: &Cluster<'_>, past: &Past) -> Option<Harm> {
-    // The catalog's brief lets a design shed load.
-    let may_refuse = past.is_troubled || System::of(cluster.params()) == System::Catalog;
+fn lie(cluster: &Cluster<'_>, past: &Past) -> Option<Harm> {
+    let may_refuse = past.is_troubled || System::of(cluster.params()).may_shed();
     requests(cluster).find_map(|asked| {
         let reply = asked.reply?;
         let truth = match (asked.trigger, reply) {
@@ -269,6 +280,9 @@ pub fn unserved(cluster: &Cluster<'_>) -> Option<String> {
     if let Some(asked) = with(None).last() {
         return Some(format!("Request {} has no reply.", asked.id));
     }
+    if let Some(asked) = with(Some(Reply::Error)).last() {
+        return Some(format!("Request {} gets only an error.", asked.id));
+    }
 
     let id = with(Some(Reply::Refused)).next()?.id;
     let Some((Record::Stock, tickets)) = System::of(cluster.params()).shared() else {
@@ -290,5 +304,8 @@ fn unfinished(cluster: &Cluster<'_>) -> Option<String> {
 pub fn owed(world: &World) -> Option<String> {
     let cluster = world.cluster();
     let overload = overload(&cluster).map(|words| words + ".");
-    overload.or_else(|| unfinished(&cluster)).or_else(|| unserved(&cluster))
+    overload
+        .or_else(|| serving::overdue(&cluster))
+        .or_else(|| unfinished(&cluster))
+        .or_else(|| unserved(&cluster))
 }

@@ -103,6 +103,16 @@ pub struct Rush {
     /// Whether the cache restarts after a second.
     #[serde(default)]
     pub empties_cache: bool,
+    /// Further loads that the check tries, each as a rate and a number of items.
+    #[serde(default)]
+    pub other_loads: Vec<(u8, u8)>,
+}
+
+impl Rush {
+    /// Each rate with its number of items, the brief's own first.
+    pub(crate) fn loads(&self) -> impl Iterator<Item = (u8, u8)> {
+        [(self.rate, self.items)].into_iter().chain(self.other_loads.iter().copied())
+    }
 }
 
 impl Brief {
@@ -174,6 +184,19 @@ impl Spec {
             run.journal.push(entry(up_us, Choice::Restart(cache)));
             engine::sim::sorted::sort_by_key(&mut run.journal, |entry| entry.at);
         }
+        Some(run)
+    }
+
+    /// The rush with another rate and number of items.
+    pub(crate) fn rush_at(
+        &self,
+        design: &Design,
+        seed: u64,
+        (rate, items): (u8, u8),
+    ) -> Option<Scenario> {
+        let mut run = self.rush(design, seed)?;
+        run.params.set(RATE.index(), rate.into());
+        run.params.set(ITEMS.index(), items.into());
         Some(run)
     }
 

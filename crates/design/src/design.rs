@@ -1,7 +1,7 @@
 //! All that a reader decides: the steps of each handler, and the settings.
 
 use crate::handler::Handler;
-use crate::params::{self, LEASES, LIFETIME, PARAMS, SYSTEM};
+use crate::params::{self, LEASES, LIFETIME, PARAMS, READ_COMMITTED, SYSTEM};
 use crate::system::System;
 use engine::sim::{ParamSpec, Params, Switch};
 use serde::{Deserialize, Serialize};
@@ -27,15 +27,18 @@ pub enum Setting {
     Leases,
     /// Cached values expire.
     Lifetime,
+    /// Transactions run at read committed. Without it, they are serializable.
+    ReadCommitted,
 }
 
 impl Setting {
-    const ALL: [Setting; 2] = [Setting::Leases, Setting::Lifetime];
+    const ALL: [Setting; 3] = [Setting::Leases, Setting::Lifetime, Setting::ReadCommitted];
 
     fn switch(self) -> Switch {
         match self {
             Setting::Leases => LEASES,
             Setting::Lifetime => LIFETIME,
+            Setting::ReadCommitted => READ_COMMITTED,
         }
     }
 

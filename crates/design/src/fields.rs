@@ -85,6 +85,7 @@ impl Then {
             Then::StartOver => "start over",
             Then::Refuse => "refuse the request",
             Then::Stop => "stop without a word",
+            Then::Error => "say \u{201c}error, try again\u{201d}",
         }
     }
 }
@@ -96,8 +97,9 @@ pub fn fields(system: System, design: &Design, index: usize, at: usize) -> Vec<F
     let handler = &design.handlers[index];
     let step = handler.steps[at];
     let branch = |label, with: &dyn Fn(Then) -> Step| {
-        let all = [GoOn, Skip, Finish, Repeat, StartOver, Refuse, Stop].into_iter();
-        let possible = all.filter(|then| *then != Refuse || trigger.origin() == Part::User);
+        let all = [GoOn, Skip, Finish, Repeat, StartOver, Refuse, Error, Stop].into_iter();
+        let possible =
+            all.filter(|then| !matches!(then, Refuse | Error) || trigger.origin() == Part::User);
         Field { label, options: possible.map(|then| (then.words(trigger), with(then))).collect() }
     };
 

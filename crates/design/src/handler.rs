@@ -43,7 +43,7 @@ impl Handler {
         self.can_join(at) && self.steps[at].joined
     }
 
-    /// The steps that travel in one message with this one: its transaction, or the step alone.
+    /// A step's transaction, or the step alone.
     pub fn unit(&self, at: usize) -> Range<usize> {
         let above = (0..=at).rev().take_while(|step| self.is_joined(*step)).count();
         let below = (at + 1..).take_while(|step| self.is_joined(*step)).count();
@@ -59,7 +59,7 @@ impl Handler {
             Then::Finish => (unit.end..self.steps.len()).find(|at| self.steps[*at].is_finish())?,
             Then::Repeat => unit.start,
             Then::StartOver => 0,
-            Then::Refuse | Then::Stop => return None,
+            Then::Refuse | Then::Error | Then::Stop => return None,
         };
         (next < self.steps.len()).then_some(next)
     }

@@ -15,6 +15,7 @@ mod handler;
 mod machine;
 mod params;
 mod sense;
+mod serving;
 mod show;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod source;

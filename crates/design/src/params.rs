@@ -31,6 +31,13 @@ params! {
 
     /// How many different items the crowd reads.
     pub ITEMS = items("Items"): 1..=64;
+
+    /// They run at read committed, PostgreSQL's default, where only a write locks its row. With this
+    /// off, they are serializable.
+    pub READ_COMMITTED = read_committed("Plain transactions"): toggle;
+
+    /// Users ask until they have an answer, and the audit demands that they get one.
+    pub INSISTENT = insistent("Users insist"): toggle;
 }
 
 fn places(handler: usize) -> impl Iterator<Item = u16> {

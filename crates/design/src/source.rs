@@ -1,11 +1,11 @@
 //! Reads the briefs in `lessons/designs/`. Native only.
 
-use crate::brief::{Brief, Spec, users};
+use crate::brief::{Brief, Rush, Spec, users};
 use crate::check::price;
-use crate::design::Design;
+use crate::design::{Design, Setting};
 use crate::handler::STEPS_MAX;
 use crate::sense::mistakes;
-use crate::system::Part;
+use crate::system::{Part, System};
 use lessons::path;
 use lessons::source::markdown::{Names, Renderer};
 use lessons::source::mistake::{self, Mistake, Mistakes, Source, unknown};
@@ -40,7 +40,8 @@ fn read(root: &Path, name: &str, mistakes: &mut Mistakes) -> Result<Brief, Mista
     check_spec(&brief.spec).map_err(at("[spec]"))?;
     price_of(&brief.spec, &brief.start).map_err(at("[start]"))?;
     brief.par = price_of(&brief.spec, &brief.solution).map_err(at("[solution]"))?;
-    if let Some(rush) = brief.spec.rush(&brief.start, 0) {
+    let loads = brief.spec.rush.iter().flat_map(Rush::loads);
+    for rush in loads.filter_map(|load| brief.spec.rush_at(&brief.start, 0, load)) {
         rush.validate().map_err(|why| why.to_string()).map_err(at("rush ="))?;
     }
 
@@ -78,6 +79,9 @@ fn check_spec(spec: &Spec) -> Result<(), String> {
         }
     }
 
+    if spec.settings.contains(&Setting::ReadCommitted) && spec.system != System::Tickets {
+        return Err("read-committed is modeled only for tickets, which have one row.".to_owned());
+    }
     if spec.good_day.is_empty() || spec.search.is_empty() {
         return Err("good_day and search each need at least one request.".to_owned());
     }

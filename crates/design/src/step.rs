@@ -114,6 +114,8 @@ field! {
         Refuse,
         /// Nothing.
         Stop,
+        /// Nothing, after telling the user to try again. That says nothing about what was done.
+        Error,
     }
 }
 

@@ -167,6 +167,11 @@ impl System {
         }
     }
 
+    /// Whether a design may turn readers away although nothing has failed.
+    pub(crate) fn may_shed(self) -> bool {
+        self == System::Catalog
+    }
+
     pub(crate) fn part(self, node: NodeId) -> Part {
         self.parts().get(node.index()).copied().unwrap_or(Part::Crowd)
     }

@@ -29,10 +29,13 @@ const OF_EVERY_LESSON: [&str; 17] = [
 const LESSONS: &str = "05 08 16 outages/aws";
 
 /// Long searches, and sweeps over every algorithm.
-const LEFT_OUT: [&str; 6] = [
+const LEFT_OUT: [&str; 9] = [
     "a_change_of_view_loses_what_one_replica_has_committed",
+    "a_crowd_is_turned_away_only",
+    "a_reduced_search_finds_all",
     "no_assumption_ends_for_good",
     "no_reduction_loses_a_state_of_any_algorithm",
+    "one_more_load_with_50_prices",
     "promises::table::",
     "the_larger_models_have_the_states",
     "two_writes_through_one_replica_are_two",

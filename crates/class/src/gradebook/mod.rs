@@ -32,6 +32,9 @@ pub struct Replay {
     pub run: String,
     /// See [`Attempt::input`].
     pub input: String,
+    /// See [`Attempt::revision`].
+    #[serde(default)]
+    pub revision: Option<u32>,
 }
 
 /// A script to check.
@@ -129,7 +132,12 @@ impl Gradebook {
                 .criteria
                 .get(offer.variant_in(&student.work).unwrap_or(0))?
                 .at_revision(attempt.revision);
-            Some(Replay { criterion, run: attempt.run.clone(), input: attempt.input.clone() })
+            Some(Replay {
+                criterion,
+                run: attempt.run.clone(),
+                input: attempt.input.clone(),
+                revision: attempt.revision,
+            })
         })
     }
 

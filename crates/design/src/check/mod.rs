@@ -1,17 +1,27 @@
-//! The check of a design: a good day, the Explorer, the adversary, and the rush. It asks the audit,
-//! and never looks at the steps. The same design always gets the same verdict.
+//! The check of a design: a good day, the Explorer, the adversary, and the rush, and then whether
+//! everybody is served. It asks the audit, and
+//! never looks at the steps. The same design always gets the same verdict.
 
 mod attack;
+mod rematch;
+mod retries;
 mod search;
 mod timed;
 
 use crate::brief::Spec;
 use crate::design::Design;
+use crate::params::INSISTENT;
+use crate::show::key_steps;
 use engine::sim::Timeline;
 use scenario::{Scenario, link};
 use serde::{Deserialize, Serialize};
 
+pub use crate::show::key_steps::KeyStep;
+pub use rematch::rematch;
 pub use timed::price;
+
+/// The revision of the check, which new work records. It rises whenever a design that passed may fail.
+pub const REVISION: u32 = 1;
 
 /// A part of the check.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -25,6 +35,10 @@ pub enum Phase {
     Adversary,
     /// Seeded load.
     Rush,
+    /// Every order of events without a fault.
+    Race,
+    /// Faults on a good day, with users who ask until they have an answer.
+    Retry,
 }
 
 impl Phase {
@@ -35,6 +49,8 @@ impl Phase {
             Phase::Search => "Trying every order of events",
             Phase::Adversary => "Trying random faults",
             Phase::Rush => "Playing the rush",
+            Phase::Race => "Trying every race",
+            Phase::Retry => "Asking again after each fault",
         }
     }
 
@@ -45,6 +61,8 @@ impl Phase {
             Phase::Search => "The Explorer breaks it",
             Phase::Adversary => "The adversary breaks it",
             Phase::Rush => "It fails in the rush",
+            Phase::Race => "It fails in a race",
+            Phase::Retry => "It fails a user who asks again",
         }
     }
 }
@@ -71,6 +89,12 @@ pub struct Failure {
     pub run: String,
     /// When it goes wrong, in virtual microseconds.
     pub fails_us: u64,
+    /// The few events that lead there.
+    #[serde(default)]
+    pub key_steps: Vec<KeyStep>,
+    /// The first [`REVISION`] that the design fails.
+    #[serde(default)]
+    pub revision: u32,
 }
 
 /// Why a design has not passed.
@@ -117,7 +141,39 @@ pub fn check(spec: &Spec, design: &Design, tell: impl Fn(Phase)) -> Verdict {
         tell(Phase::Rush);
         bounds.push(timed::rushes(spec, rush, design)?);
     }
+
+    // The parts of a revision come after all earlier ones, so a failure tells which the design passes.
+    bounds.extend(serves_everybody(spec, design, tell).map_err(|why| match why {
+        NoPass::Failed(failure) => NoPass::Failed(Failure { revision: 1, ..failure }),
+        undecided => undecided,
+    })?);
     Ok(Pass { round_trips, bounds })
+}
+
+/// The parts of revision 1.
+fn serves_everybody(
+    spec: &Spec,
+    design: &Design,
+    tell: impl Fn(Phase),
+) -> Result<Vec<String>, NoPass> {
+    tell(Phase::Race);
+    let mut bounds = vec![search::races(spec, design)?];
+
+    if let Some(rush) = &spec.rush {
+        tell(Phase::Rush);
+        bounds.extend(timed::whole_crowds(spec, rush, design)?);
+        bounds.extend(timed::other_loads(spec, rush, design)?);
+    }
+
+    tell(Phase::Retry);
+    bounds.push(retries::after_faults(spec, design)?);
+    Ok(bounds)
+}
+
+/// The same run with users who insist on an answer.
+fn insistent(mut run: Scenario) -> Scenario {
+    run.params.set(INSISTENT.index(), 1);
+    run
 }
 
 /// Plays a run that is known to fail by a moment, as the page will, and says how it does.
@@ -130,5 +186,13 @@ fn fail<T>(phase: Phase, run: &Scenario, by_us: u64) -> Result<T, NoPass> {
         None => (crate::owed(timeline.clock().world()), by_us),
     };
     let says = says.unwrap_or_else(|| "Its work goes on for too long.".to_owned());
-    Err(NoPass::Failed(Failure { phase, says, run: link::encode(run)?, fails_us }))
+    let key_steps = key_steps::of(&timeline);
+    Err(NoPass::Failed(Failure {
+        phase,
+        says,
+        run: link::encode(run)?,
+        fails_us,
+        key_steps,
+        revision: 0,
+    }))
 }

@@ -14,6 +14,8 @@ pub struct Visit {
     pub began_us: i64,
     /// Whether it has got its value in time.
     pub is_served: bool,
+    /// The first one, however late.
+    pub reply: Option<Reply>,
 }
 
 pub fn wait_for_visitor(cx: &mut Cx<'_>) {
@@ -28,7 +30,7 @@ pub fn visit(node: &mut This<'_>, cx: &mut Cx<'_>) {
     let ticket = Ticket { request, handler: 0, attempt: 0 };
     let item = cx.choose(cx.params().count(ITEMS)) as u16;
 
-    node.stable.visits.push(Visit { began_us: cx.monotonic_us(), is_served: false });
+    node.stable.visits.push(Visit { began_us: cx.monotonic_us(), is_served: false, reply: None });
     send_to(Part::Service, Message::Request(Work { ticket, item, value: 0 }), cx);
     wait_for_visitor(cx);
 }
@@ -36,6 +38,7 @@ pub fn visit(node: &mut This<'_>, cx: &mut Cx<'_>) {
 pub fn hear(node: &mut This<'_>, ticket: Ticket, reply: Reply, cx: &mut Cx<'_>) {
     if let Some(visit) = node.stable.visits.get_mut(usize::from(ticket.request.index)) {
         let is_timely = cx.monotonic_us() - visit.began_us <= TIMELY_US;
-        visit.is_served |= is_timely && reply != Reply::Refused;
+        visit.is_served |= is_timely && reply.serves();
+        visit.reply.get_or_insert(reply);
     }
 }

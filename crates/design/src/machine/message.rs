@@ -80,6 +80,8 @@ pub enum Reply {
     Value(i32),
     Confirmed,
     Refused,
+    /// The request may or may not have taken effect.
+    Error,
 }
 
 /// What nodes send each other.
@@ -151,6 +153,13 @@ impl Call {
     }
 }
 
+impl Reply {
+    /// Whether the user has got what they asked for.
+    pub fn serves(self) -> bool {
+        matches!(self, Reply::Value(_) | Reply::Confirmed)
+    }
+}
+
 impl Ending {
     /// What the reader wants to follow.
     pub fn then(self, step: Step) -> Then {
@@ -213,6 +222,7 @@ impl fmt::Display for Reply {
             Reply::Value(value) => write!(f, "{value}"),
             Reply::Confirmed => f.write_str("confirmed"),
             Reply::Refused => f.write_str("refused"),
+            Reply::Error => f.write_str("error"),
         }
     }
 }

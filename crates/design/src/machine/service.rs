@@ -3,11 +3,12 @@
 use super::message::{Answer, Call, Caller, Ending, Message, Reply, Ticket, Work};
 use super::{Cx, This, Timer, send_to};
 use crate::handler::Handler;
-use crate::params;
+use crate::params::{self, READ_COMMITTED};
 use crate::sense::needs_value;
 use crate::step::{Op, Then};
 use crate::system::Trigger;
 use engine::sim::{NodeId, Params};
+use std::ops::Range;
 
 /// How long a step waits for its answer.
 pub const TIMEOUT_US: u64 = 1_000_000;
@@ -22,7 +23,7 @@ pub struct Job {
     pub work: Work,
     /// Who sent the work.
     pub origin: NodeId,
-    /// The index of its step. In a transaction, that of the first.
+    /// The index of its step. Of several in one call, that of the first.
     pub at: u8,
     /// Whether it has yet to take that step.
     pub is_paused: bool,
@@ -39,6 +40,14 @@ impl Job {
 
     pub fn handler(&self, params: &Params) -> Handler {
         params::handler(params, self.work.ticket.handler.into())
+    }
+
+    /// The steps that its call carries. At read committed, a read locks nothing, so it travels alone.
+    /// The first write locks the row, and nothing comes between that and the rest of the transaction.
+    pub fn called(&self, handler: &Handler, params: &Params) -> Range<usize> {
+        let at = usize::from(self.at);
+        let is_read = handler.steps.get(at).is_some_and(|step| step.looks());
+        if is_read && params.on(READ_COMMITTED) { at..at + 1 } else { at..handler.unit(at).end }
     }
 
     /// What follows if its step gets no answer.
@@ -62,9 +71,15 @@ pub fn take_answer(node: &mut This<'_>, answer: &Answer, cx: &mut Cx<'_>) {
     if matches!(answer.endings[..], [(_, Ending::Leased)]) {
         job.lease = Some(answer.caller);
     }
+
+    let last = usize::from(job.at) + answer.endings.len() - 1;
+    let unit = job.handler(cx.params()).unit(last);
     match answer.then() {
-        Then::Repeat => wait(node, Job { is_paused: true, ..job }, REPEAT_US, cx),
-        then => follow(node, job, usize::from(job.at) + answer.endings.len() - 1, then, cx),
+        Then::GoOn if last + 1 < unit.end => take_step(node, Job { at: last as u8 + 1, ..job }, cx),
+        Then::Repeat => {
+            wait(node, Job { at: unit.start as u8, is_paused: true, ..job }, REPEAT_US, cx)
+        }
+        then => follow(node, job, last, then, cx),
     }
 }
 
@@ -85,6 +100,7 @@ pub fn stop_waiting(node: &mut This<'_>, ticket: Ticket, cx: &mut Cx<'_>) {
 fn follow(node: &mut This<'_>, mut job: Job, from: usize, then: Then, cx: &mut Cx<'_>) {
     match then {
         Then::Refuse => cx.send(job.origin, Message::Reply(job.work.ticket, Reply::Refused)),
+        Then::Error => cx.send(job.origin, Message::Reply(job.work.ticket, Reply::Error)),
         Then::StartOver => job = Job { value: None, lease: None, ..job },
         _ => {}
     }
@@ -98,7 +114,7 @@ fn take_step(node: &mut This<'_>, mut job: Job, cx: &mut Cx<'_>) {
     let ticket = job.work.ticket;
     let duty = ticket.duty(cx.params());
     let handler = job.handler(cx.params());
-    let Some(steps @ &[step, ..]) = handler.steps.get(handler.unit(job.at.into())) else {
+    let Some(steps @ &[step, ..]) = handler.steps.get(job.called(&handler, cx.params())) else {
         return end(node, job, cx);
     };
     // A design plays while it is being edited, even with a step that makes no sense.

@@ -2,6 +2,7 @@
 
 use super::message::{Message, Reply, RequestId, Ticket, Work};
 use super::{Cx, Disk, This, Timer, send_to};
+use crate::params::INSISTENT;
 use crate::system::{Part, System, Trigger};
 use engine::sim::{CommandId, Commands, Outcome, Request};
 
@@ -73,28 +74,45 @@ pub fn ask(node: &mut This<'_>, command: CommandId, cx: &mut Cx<'_>) {
     send(node, Waiting { work: Work { ticket, item: 0, value }, command }, cx);
 }
 
-/// The first reply to any attempt at the open request counts.
+/// The first reply to any attempt at the open request counts. An error ends only a read that may be shed.
 pub fn hear(node: &mut This<'_>, ticket: Ticket, reply: Reply, cx: &mut Cx<'_>) {
+    if reply == Reply::Error && !System::of(cx.params()).may_shed() {
+        return note_error(node, ticket);
+    }
+
     let is_meant = |waiting: &mut Waiting| waiting.work.ticket.request == ticket.request;
     let Some(waiting) = node.volatile.waiting.take_if(is_meant) else { return };
     cx.cancel_timer(Timer::Patience);
-    if let Some(asked) = node.stable.requests.last_mut() {
-        asked.reply = Some(reply);
-    }
+    set_reply(node, Some(reply));
 
     let outcome = match reply {
         Reply::Value(value) => Outcome::Done(value.into()),
         Reply::Confirmed => Outcome::Done(CONFIRMED),
-        Reply::Refused => Outcome::Refused("The service says no."),
+        Reply::Refused | Reply::Error => Outcome::Refused("The service says no."),
     };
     cx.reply(waiting.command, outcome);
 }
 
+/// An error leaves the request open. One for an earlier attempt is of no interest.
+fn note_error(node: &mut This<'_>, ticket: Ticket) {
+    if node.volatile.waiting.is_some_and(|waiting| waiting.work.ticket == ticket) {
+        set_reply(node, Some(Reply::Error));
+    }
+}
+
+fn set_reply(node: &mut This<'_>, reply: Option<Reply>) {
+    if let Some(asked) = node.stable.requests.last_mut() {
+        asked.reply = reply;
+    }
+}
+
 pub fn lose_patience(node: &mut This<'_>, cx: &mut Cx<'_>) {
     let Some(mut waiting) = node.volatile.waiting.take() else { return };
-    waiting.work.ticket.attempt += 1;
-    if waiting.work.ticket.attempt < ATTEMPTS_MAX && cx.choose(2) == 0 {
+    let attempt = waiting.work.ticket.attempt.wrapping_add(1);
+    if cx.on(INSISTENT) || (attempt < ATTEMPTS_MAX && cx.choose(2) == 0) {
         cx.rule("ask again");
+        waiting.work.ticket.attempt = attempt;
+        set_reply(node, None);
         send(node, waiting, cx);
     }
 }

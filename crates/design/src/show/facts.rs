@@ -1,14 +1,15 @@
 //! What happens in a run, in sentences that hold for any design. They are its captions too, and the
 //! last milestones before a failure are what "Why?" tells.
 
+use super::key_steps::placed;
 use super::words;
-use crate::audit;
 use crate::machine::cache::Slot;
 use crate::machine::message::{Call, Message, Reply, Ticket};
 use crate::machine::{Machine, Memory, Timer};
 use crate::params::is_rush;
 use crate::step::{Op, Record, Then};
 use crate::system::{Part, System, Trigger};
+use crate::{audit, serving};
 use engine::sim::{Bindings, Choice, Fact, Observation, Observe, Timers, list};
 use scenario::words::count;
 use std::ops::Range;
@@ -21,17 +22,21 @@ pub const FACTS: &[Fact<Machine>] = &[
     Fact::detail("asked", "Node {node} wants to {wish}. This is request {request}.", asked),
     Fact::milestone(
         "asked-again",
-        "Node {node} has no reply yet, and asks again: {job}.",
+        "Node {node} has no result yet, and asks again: {job}.",
         |seen| {
             let Timer::Patience = fired(seen)? else { return None };
             Some(about(seen)?.with("job", after(seen)?.waiting?.work.ticket))
         },
     ),
-    Fact::milestone("gave-up", "Node {node} has no reply to {request}, and walks away.", |seen| {
-        let Timer::Patience = fired(seen)? else { return None };
-        let waiting = before(seen)?.waiting.filter(|_| seen.sent().next().is_none())?;
-        Some(about(seen)?.with("request", waiting.work.ticket.request))
-    }),
+    Fact::milestone(
+        "gave-up",
+        "Node {node} has no result for {request}, and walks away.",
+        |seen| {
+            let Timer::Patience = fired(seen)? else { return None };
+            let waiting = before(seen)?.waiting.filter(|_| seen.sent().next().is_none())?;
+            Some(about(seen)?.with("request", waiting.work.ticket.request))
+        },
+    ),
     Fact::detail("replied", "Node {node} gets the reply to {request}: {reply}.", replied),
     Fact::milestone(
         "replied-early",
@@ -42,7 +47,8 @@ pub const FACTS: &[Fact<Machine>] = &[
             else {
                 return None;
             };
-            Some(replied(seen)?.with("step", undone_step(seen, *ticket)? + 1))
+            let at = undone_step(seen, *ticket)?;
+            Some(placed(replied(seen)?, *ticket, at.into()).with("step", at + 1))
         },
     ),
     Fact::detail("cache-get", STEP, |seen| served(seen, &[Part::Cache]).filter(|_| is_get(seen))),
@@ -91,6 +97,11 @@ pub const FACTS: &[Fact<Machine>] = &[
         split,
     ),
     Fact::milestone("load", "{state}.", super::rush::report),
+    Fact::milestone(
+        "unserved",
+        "Request {job}, step {step}: the answer is \u{201c}{result}\u{201d}. The design says: {then}.",
+        unserved,
+    ),
 ];
 
 fn about(seen: &Seen<'_>) -> Option<Bindings> {
@@ -122,7 +133,7 @@ fn about_step(seen: &Seen<'_>, ticket: Ticket, steps: Range<usize>) -> Option<Bi
         1 => format!("step {}", steps.end),
         _ => format!("steps {} to {}", steps.start + 1, steps.end),
     };
-    Some(bindings.with("job", job).with("step", step))
+    Some(placed(bindings, ticket, steps.start).with("job", job).with("step", step))
 }
 
 fn asked(seen: &Seen<'_>) -> Option<Bindings> {
@@ -134,9 +145,10 @@ fn asked(seen: &Seen<'_>) -> Option<Bindings> {
 
 fn replied(seen: &Seen<'_>) -> Option<Bindings> {
     let (_, Message::Reply(ticket, reply)) = seen.delivered()? else { return None };
-    seen.changed(|_, memory| memory.waiting)?;
+    seen.changed(|disk, _| disk.requests.last().copied())?;
     let reply = match (reply, System::of(seen.params()).shared()) {
         (Reply::Value(value), Some((record, _))) => format!("{} {value}", record.noun()),
+        (Reply::Error, _) => "error, try again".to_owned(),
         _ => reply.to_string(),
     };
     Some(about(seen)?.with("request", ticket).with("reply", reply))
@@ -171,6 +183,9 @@ fn served(seen: &Seen<'_>, stores: &[Part]) -> Option<Bindings> {
             ". This call is late, and nobody waits for it any more"
         }
         Part::Replica if answer.value().is_some_and(is_old) => ". The newer one is not copied yet",
+        _ if call.job.handler(seen.params()).is_joined(at + call.steps.len()) => {
+            ". In a plain transaction, that locks nothing"
+        }
         _ => "",
     };
     Some(bindings.with("does", does + remark))
@@ -196,12 +211,41 @@ fn turned(seen: &Seen<'_>) -> Option<Bindings> {
     let ticket = answer.caller.ticket;
     let job = before(seen)?.jobs.get(&ticket).filter(|job| job.caller() == answer.caller)?;
     let trigger = ticket.duty(seen.params()).trigger;
-    if matches!((answer.then(), trigger), (Then::GoOn, _) | (Then::Finish, Trigger::Read)) {
+    if matches!((answer.then(), trigger), (Then::GoOn, _) | (Then::Finish, Trigger::Read))
+        || unserved(seen).is_some()
+    {
         return None;
     }
 
     let at = usize::from(job.at) + answer.endings.len() - 1;
     Some(about_step(seen, ticket, at..at + 1)?.with("then", answer.then().words(trigger)))
+}
+
+/// A store's answer ends a job that has not served its user.
+fn unserved(seen: &Seen<'_>) -> Option<Bindings> {
+    let (_, Message::Answer(answer)) = seen.delivered()? else { return None };
+    let ticket = answer.caller.ticket;
+    let job = before(seen)?.jobs.get(&ticket).filter(|job| job.origin == ticket.request.user)?;
+    if after(seen)?.jobs.get(&ticket).is_some() {
+        return None;
+    }
+
+    let serves = |(_, message): (_, &Message)| matches!(message, Message::Reply(to, reply) if *to == ticket && reply.serves());
+    let is_open = serving::replies(seen).any(|request| request == (ticket.request, None));
+    let at = usize::from(job.at) + answer.endings.len() - 1;
+    let steps = job.handler(seen.params()).steps;
+    // A reply above this step may have been sent, and lost.
+    let may_have_replied = steps.iter().take(at).any(|step| step.is_finish());
+    if !is_open || may_have_replied || seen.sent().any(serves) {
+        return None;
+    }
+
+    let mut then = answer.then().words(ticket.duty(seen.params()).trigger).to_owned();
+    if matches!(answer.then(), Then::GoOn | Then::Skip) {
+        then += ", which leads to no reply";
+    }
+    let bindings = placed(about(seen)?, ticket, at).with("job", ticket).with("step", at + 1);
+    Some(bindings.with("result", words::result(answer)).with("then", then))
 }
 
 fn handed(seen: &Seen<'_>) -> Option<Bindings> {
@@ -232,7 +276,11 @@ fn forgot(seen: &Seen<'_>) -> Option<Bindings> {
         1 | 2 => list(jobs, ""),
         jobs => count(jobs as u64, "request"),
     };
-    Some(Bindings::node(node).with("what", what))
+    let bindings = Bindings::node(node).with("what", what);
+    Some(match memory.jobs.values().next() {
+        Some(job) => placed(bindings, job.work.ticket, job.at.into()),
+        None => bindings,
+    })
 }
 
 fn split(seen: &Seen<'_>) -> Option<Bindings> {

@@ -1,6 +1,7 @@
 //! What a design's run shows: its nodes, their state, and where each job stands.
 
 mod facts;
+pub mod key_steps;
 mod rush;
 mod scene;
 pub mod words;

@@ -1,6 +1,7 @@
 //! How a rush stands, in words. Its requests are too many to tell, so the reports take turns: the
 //! database's line, who is in it, and what becomes of the answers.
 
+use super::key_steps::placed;
 use crate::audit::{self, LINE_MAX};
 use crate::machine::message::Call;
 use crate::machine::{Machine, cache};
@@ -34,7 +35,11 @@ pub fn report(seen: &Seen<'_>) -> Option<Bindings> {
         0 => calls + &senders(&line),
         _ => format!("{calls}, and serves {LINE_MAX} a second. A step waits only 1 s"),
     };
-    Some(Bindings::node(database).with("state", state))
+    let bindings = Bindings::node(database).with("state", state);
+    Some(match line.last().filter(|_| line.len() >= LINE_MAX) {
+        Some(call) => placed(bindings, call.job.work.ticket, call.job.at.into()),
+        None => bindings,
+    })
 }
 
 /// Tells a stampede, in which many requests want one row, from a storm of retries.

@@ -32,7 +32,7 @@ pub fn scene(cluster: &Cluster<'_>, past: &Past) -> Scene {
         }
     }
 
-    let harm = audit::breach(cluster, past).or_else(|| audit::lie(cluster, past));
+    let harm = audit::breach(cluster, past).or_else(|| audit::wrong_reply(cluster, past));
     scene.harms.extend(harm.map(|harm| (harm.user, harm.tag)));
 
     let system = System::of(cluster.params());
@@ -93,6 +93,7 @@ fn of_request(asked: &Asked) -> Piece {
         Some(Reply::Value(value)) => format!("got {value}"),
         Some(Reply::Confirmed) => "yes".to_owned(),
         Some(Reply::Refused) => "no".to_owned(),
+        Some(Reply::Error) => "error".to_owned(),
         None => "?".to_owned(),
     };
     let piece = Piece::new(asked.id.index, asked.id, tone(asked.id));

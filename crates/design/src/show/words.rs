@@ -1,6 +1,6 @@
 //! Requests, calls, and answers in words.
 
-use crate::machine::message::{Answer, Call, Ending};
+use crate::machine::message::{Answer, Call, Ending, Message};
 use crate::machine::user::Asked;
 use crate::step::{Key, Op, Record, Step, Then};
 use crate::system::{System, Trigger};
@@ -17,10 +17,14 @@ pub fn unit_label(steps: &[Step]) -> String {
 
 /// "A1: miss"
 pub fn answer_label(answer: &Answer) -> String {
-    let ticket = answer.caller.ticket;
+    format!("{}: {}", answer.caller.ticket, result(answer))
+}
+
+/// "miss"
+pub fn result(answer: &Answer) -> String {
     let what = match (&answer.endings[..], answer.value()) {
         ([.., (step, _)], Some(value)) if step.looks() => {
-            return format!("{ticket}: {} {value}", step.record.noun());
+            return format!("{} {value}", step.record.noun());
         }
         ([.., (step, Ending::Missed)], _) if !step.looks() => "conflict",
         ([.., (_, Ending::Missed)], _) => "miss",
@@ -30,7 +34,21 @@ pub fn answer_label(answer: &Answer) -> String {
         ([(_, Ending::Ignored)], _) => "no change",
         _ => "done",
     };
-    format!("{ticket}: {what}")
+    what.to_owned()
+}
+
+/// A message as the subject of a sentence.
+pub fn subject(message: &Message) -> String {
+    match message {
+        Message::Request(work) => format!("Request {}", work.ticket),
+        Message::Reply(ticket, reply) => format!("The reply \u{201c}{reply}\u{201d} to {ticket}"),
+        Message::Call(call) => format!("The call \u{201c}{}\u{201d}", call_label(call)),
+        Message::Answer(answer) => format!("The answer \u{201c}{}\u{201d}", answer_label(answer)),
+        Message::Deliver(work) => format!("The delivery of {}", work.ticket),
+        Message::Ack(work) => format!("The acknowledgment of {}", work.ticket),
+        Message::Copy(post) => format!("The copy of post {post}"),
+        Message::Copied(post) => format!("The acknowledgment of post {post}"),
+    }
 }
 
 /// What a user asks the service to do: "change the price to 11".

@@ -12,7 +12,11 @@ fn released_links_open_with_the_same_steps() {
         let [name, settings, link, steps] = line.splitn(4, ' ').collect::<Vec<_>>()[..] else {
             panic!("{line}")
         };
-        let named = [("leases", Setting::Leases), ("lifetime", Setting::Lifetime)];
+        let named = [
+            ("leases", Setting::Leases),
+            ("lifetime", Setting::Lifetime),
+            ("read-committed", Setting::ReadCommitted),
+        ];
         let on = named.iter().filter(|(word, _)| settings.contains(word));
         let on: Vec<Setting> = on.map(|(_, setting)| *setting).collect();
 
@@ -35,7 +39,12 @@ fn a_link_that_is_cut_or_of_another_brief_is_refused_with_its_cause() {
 #[test]
 fn a_link_with_what_the_editor_does_not_offer_is_refused() {
     let spec = &brief("parcel").spec;
-    let steps = ["write parcel", "= | publish timeout=refuse", "read order from=replica"];
+    let steps = [
+        "write parcel",
+        "= | publish timeout=refuse",
+        "= | publish timeout=error",
+        "read order from=replica",
+    ];
     let designs = steps.map(|steps| variant("parcel", steps));
     for design in designs.iter().chain([&with_settings(variant("parcel", "="), &[Setting::Leases])])
     {

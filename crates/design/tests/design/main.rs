@@ -7,6 +7,8 @@ mod editing;
 mod files;
 mod links;
 mod neighbors;
+mod reduction;
+mod telling;
 mod verdicts;
 
 use design::check::{NoPass, check};

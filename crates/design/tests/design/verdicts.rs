@@ -27,7 +27,7 @@ fn each_solution_passes_at_par_with_its_searches_exhausted() {
     BRIEFS.par_iter().for_each(|brief| {
         let said = verdict(brief, &brief.solution);
         assert!(said.starts_with(&format!("Passes at {}.", brief.par)), "{}: {said}", brief.id);
-        assert_eq!(said.matches("Every order of events").count(), 2, "{}: {said}", brief.id);
+        assert_eq!(said.matches("Every order of events").count(), 3, "{}: {said}", brief.id);
     });
 }
 
@@ -157,8 +157,58 @@ fn a_parcel_needs_an_outbox_and_an_inbox() {
     ]);
 }
 
+#[test]
+#[rustfmt::skip]
+fn without_a_fault_everybody_is_served_also_in_a_race() {
+    expect_all("my-post", &[
+        ("read post from=caught-up otherwise=stop; reply", "in a race. Request A2 is dropped"),
+        ("read post from=caught-up otherwise=error; reply", "in a race. Request A2 gets an error"),
+    ]);
+    let wasteful = "read stock otherwise=refuse; write-if-unchanged stock otherwise=skip; read stock found=finish otherwise=finish; read stock otherwise=refuse; write stock +; read stock found=start-over otherwise=refuse; reply";
+    expect_all("last-ticket", &[(wasteful, "only 1 of 2 tickets sold. Nothing has failed")]);
+}
+
+#[test]
+#[rustfmt::skip]
+fn a_crowd_is_turned_away_only_where_the_brief_allows_it() {
+    let reader = |busy| format!("cache-get price found=finish busy={busy}; read price; cache-set price; reply");
+    expect_all("old-price", &[
+        (&reader("stop"), "is dropped without a reply"),
+        (&reader("refuse"), "is refused. Nothing has failed"),
+    ]);
+    expect_all("cold-morning", &[(&reader("error"), "Passes")]);
+}
+
+#[test]
+#[rustfmt::skip]
+fn a_retry_may_get_an_error_for_a_while_but_not_forever() {
+    expect_all("pay-once", &[
+        ("insert order key=order otherwise=stop; insert to-do +; charge key=order; reply", "neither served nor refused"),
+        ("insert order key=order otherwise=error; insert to-do +; charge key=order; reply", "neither served nor refused"),
+        ("read order key=order found=finish; insert to-do key=order otherwise=error; charge key=order; insert order key=order; reply | charge key=order; insert order key=order; acknowledge", "Passes"),
+    ]);
+}
+
+#[test]
+fn a_plain_transaction_oversells_unless_its_write_is_guarded() {
+    let plain = |steps| with_settings(variant("last-ticket", steps), &[Setting::ReadCommitted]);
+    expect("last-ticket", &plain("="), "3 sales");
+
+    let guarded = "read stock otherwise=refuse; write-if-unchanged stock + otherwise=repeat; reply";
+    expect("last-ticket", &plain(guarded), "Passes at 3");
+}
+
+/// The brief's explanation names this limit.
+#[test]
+fn one_more_load_with_50_prices_is_too_much_for_leases() {
+    let mut brief = brief("cold-morning").clone();
+    brief.spec.rush.as_mut().unwrap().other_loads = vec![(40, 50)];
+    let said = verdict(&brief, &brief.solution);
+    assert!(said.contains("It fails in the rush. This one reads 50 items"), "{said}");
+}
+
 /// `tests/e2e/designs.test.mjs` expects the same number of the check in a browser.
 #[test]
 fn a_search_visits_the_same_states_on_every_platform() {
-    expect("last-ticket", &variant("last-ticket", "="), "36,804 states");
+    expect("last-ticket", &variant("last-ticket", "="), "65,739 states");
 }

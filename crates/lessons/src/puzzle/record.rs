@@ -17,6 +17,17 @@ pub struct Record {
     pub hints: usize,
     /// Whether they have seen the solution. No score counts after that.
     pub saw_solution: bool,
+    /// Kept beside `score` and `run`, which may come from a check that was more lenient.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    checked: Option<Checked>,
+}
+
+/// The best run among those that have passed the latest revision of a check.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+struct Checked {
+    revision: u32,
+    score: u64,
+    run: String,
 }
 
 impl Record {
@@ -32,6 +43,25 @@ impl Record {
         }
     }
 
+    /// Like [`improve`](Self::improve), for a run that has passed this revision of a check.
+    pub fn improve_at(&mut self, revision: u32, score: u64, run: String) {
+        self.improve(score, run.clone());
+        let beats = |best: &Checked| {
+            revision > best.revision || (revision == best.revision && score < best.score)
+        };
+        if self.checked.as_ref().is_none_or(beats) {
+            self.checked = Some(Checked { revision, score, run });
+        }
+    }
+
+    /// The best run that has passed the latest check, with that check's revision if it had one.
+    pub fn to_hand_in(&self) -> Option<(&str, Option<u32>)> {
+        match &self.checked {
+            Some(checked) => Some((&checked.run, Some(checked.revision))),
+            None => self.score.map(|_| (self.run.as_str(), None)),
+        }
+    }
+
     /// Notes that an innocent suspect was named.
     pub fn accuse(&mut self, suspect: usize) {
         if !self.accused.contains(&suspect) {
@@ -44,6 +74,9 @@ impl Record {
         let before = self.clone();
         if let Some(score) = other.score {
             self.improve(score, other.run.clone());
+        }
+        if let Some(checked) = &other.checked {
+            self.improve_at(checked.revision, checked.score, checked.run.clone());
         }
         other.accused.iter().for_each(|suspect| self.accuse(*suspect));
         self.hints = self.hints.max(other.hints);
@@ -63,7 +96,7 @@ mod tests {
             run: run.to_owned(),
             accused: accused.to_vec(),
             hints,
-            saw_solution: false,
+            ..Record::default()
         };
         let mut here = record(Some(4), "long", &[1], 2);
         let there = Record { saw_solution: true, ..record(Some(3), "short", &[0, 1], 0) };

@@ -19,16 +19,17 @@ pub const DESCRIPTION: &str =
     "Put the steps of a service in order, and we look for the run that breaks it.";
 
 /// What holds in every brief.
-const TERMS: [&str; 9] = [
+const TERMS: [&str; 10] = [
     "Each step is a message, which can be late or lost. After 1 s it times out. That cancels nothing: the step may have happened, or may still happen.",
     "Any node can crash between two steps. The service and the worker then forget their work, and the cache its contents. The other stores keep theirs.",
-    "A user who has no reply after 4 s asks again, or walks away. A1 is user A’s first request, and A1.2 the second attempt at it. The service works on for a user who has left. Each delivery of a to-do or a message is an attempt too.",
+    "A user who has no reply after 4 s, or only an error, asks again, or walks away. A1 is user A’s first request, and A1.2 the second attempt at it. The service works on for a user who has left. Each delivery of a to-do or a message is an attempt too.",
     "“Wait, and repeat it” waits 250 ms, except after a timeout. “Start over” doesn’t wait, and forgets what was read.",
-    "Neighboring database steps can be one transaction. Nothing comes between them. It commits if each step leads to “go on”, even after a conflict. Any other choice rolls it back.",
-    "Confirm only what has been done, and refuse only what won’t be. When nothing goes wrong, every request must be served, and all work must end.",
+    "Neighboring database steps can be one transaction. If it is serializable, nothing comes between them. It commits if each step leads to “go on”, even after a conflict. Any other choice rolls it back.",
+    "Confirm only what has been done, and refuse only what won’t be. “Error, try again” promises nothing, and serves nobody.",
+    "When nothing goes wrong, every request must be served, also in a race or a rush, unless the brief lets you turn readers away. After the last fault, a user who keeps asking must be served or refused within 15 s, and all work must end.",
     "In a rush, the database serves its line in order, even calls that have timed out. The crowd never asks again. Toward the end, 95% of reads must be served within 1 s, and the line must end shorter than 10.",
-    "The price is the number of round trips to the stores on a good day. Replies and acknowledgments are free. Par is our solution’s price, and is not proven to be the lowest.",
-    "Simplified: a transaction is a single message, disks never fail, and the network copies no message. A price or a post that arrives late never replaces a newer one in the database.",
+    "The price is the number of round trips to the stores on a good day. A transaction counts as one, and replies and acknowledgments are free. Par is our solution’s price, and is not proven to be the lowest.",
+    "Simplified: a serializable transaction is a single message, disks never fail, and the network copies no message. A price or a post that arrives late never replaces a newer one in the database.",
 ];
 
 /// The address of a brief's page, relative to the site's root.

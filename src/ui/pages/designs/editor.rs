@@ -23,11 +23,13 @@ pub fn view(studio: &Studio, tell: &Callback<Input>, edit: &Callback<Focused>) -
         switch(spec.label, spec.help, studio.design.has(setting), None, onset)
     };
     let settings = &studio.brief.spec.settings;
+    let store =
+        if settings.contains(&Setting::ReadCommitted) { "The database" } else { "The cache" };
     html! {
         <>
             { for (0..studio.design.handlers.len()).map(|index| handler(studio, index, edit)) }
             if !settings.is_empty() {
-                <section class="handler"><h2>{ "The cache" }</h2>{ for settings.iter().map(setting) }</section>
+                <section class="handler"><h2>{ store }</h2>{ for settings.iter().map(setting) }</section>
             }
         </>
     }
@@ -67,6 +69,8 @@ fn card(studio: &Studio, index: usize, at: usize, edit: &Callback<Focused>) -> H
     let id = step_id(index, at);
     let title = step.title(system.duties()[index].trigger);
     let mistake = studio.mistakes().into_iter().find(|one| one.handler == index && one.at == at);
+    let key_steps = studio.key_steps().filter(|(_, key)| key.place == Some((index, at)));
+    let level = if studio.design.has(Setting::ReadCommitted) { "plain" } else { "serializable" };
 
     let onset = edit.reform(move |step| (Input::Edit(index, Edit::Set(at, step)), String::new()));
     let choices = fields(system, &studio.design, index, at).into_iter();
@@ -90,7 +94,12 @@ fn card(studio: &Studio, index: usize, at: usize, edit: &Callback<Focused>) -> H
             data-transaction={(handler.unit(at).len() > 1).then_some("")}>
             <div class="design-step-head">
                 <span class="num">{ at + 1 }</span>
-                <b>{ &title }</b>
+                <b>
+                    { &title }
+                    { for key_steps.map(|(letter, key)| html! {
+                        <span class="design-key" role="img" title={key.says.clone()} aria-label={format!("Key step {letter}")}>{ letter }</span>
+                    }) }
+                </b>
                 { mover("up", "#i-up", at.checked_sub(1)) }
                 { mover("down", "#i-down", Some(at + 1).filter(|below| *below < handler.steps.len())) }
                 <button class="btn btn-quiet btn-icon" type="button" aria-label={format!("Remove: step {}, {title}", at + 1)} onclick={remove}>{ icon("#i-close") }</button>
@@ -98,7 +107,7 @@ fn card(studio: &Studio, index: usize, at: usize, edit: &Callback<Focused>) -> H
             if handler.can_join(at) {
                 <label class="design-join">
                     <input type="checkbox" checked={step.joined} onchange={onset.reform(move |_| toggled)}/>
-                    { format!("One transaction with step {at}") }
+                    { format!("One {level} transaction with step {at}") }
                 </label>
             }
             <div class="design-choices">{ for choices.map(|field| html! { <Choice key={field.label} field={field.clone()} {step} onset={&onset}/> }) }</div>

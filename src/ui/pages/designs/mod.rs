@@ -22,7 +22,7 @@ pub struct Checker {
     /// In a worker of a brief's page: checks a design.
     pub work: fn(),
     /// In a worker of the teacher's page: see [`grade`].
-    pub grade: fn(&[u8], &str) -> Mark,
+    pub grade: fn(&[u8], &str, Option<u32>) -> Mark,
 }
 
 /// Reach it only through its split point in `src/main.rs`.

@@ -38,6 +38,13 @@ pub fn at_first(brief: &Brief) -> (Html, PlaygroundProps) {
     DesignPage::new(Rc::new(brief.clone())).parts(&Callback::noop())
 }
 
+/// Whether the playground opens over the text. `designs.css` has the same width.
+fn is_narrow() -> bool {
+    let query =
+        page::window().and_then(|window| window.match_media("(max-width: 68.74rem)").ok()?);
+    query.is_some_and(|query| query.matches())
+}
+
 #[derive(Properties, PartialEq)]
 struct Props {
     brief: Rc<Brief>,
@@ -139,7 +146,7 @@ impl DesignPage {
     fn outcome_of(&self, input: &Input) -> Option<String> {
         match input {
             Input::Check => self.studio.mistakes().first().map(|one| step_id(one.handler, one.at)),
-            Input::Heard(News::Verdict(Ok(_))) => Some(results::PASS.to_owned()),
+            Input::Heard(News::Verdict(_)) => Some(results::VERDICT.to_owned()),
             Input::ShowDraft => Some(step_id(0, 0)),
             Input::Help if !self.studio.record.saw_solution => None,
             Input::Help | Input::ShowStart | Input::Resume(_) => Some(match self.studio.borrowed {
@@ -173,6 +180,7 @@ impl Component for DesignPage {
         let design = studio.design.clone();
         // An assignment may have been opened in another tab.
         studio.is_assigned = assigned::observer().is_some_and(|one| one.has(&self.lesson.slug));
+        studio.is_narrow = is_narrow();
         studio.handle(input.clone());
 
         // A reload must not bring a link's design back once the reader has left it.

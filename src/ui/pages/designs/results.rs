@@ -10,7 +10,7 @@ use std::cmp::Ordering;
 use yew::prelude::*;
 
 /// The ids of what the page brings into sight.
-pub const PASS: &str = "design-pass";
+pub const VERDICT: &str = "design-verdict";
 pub const BORROWED: &str = "design-borrowed";
 
 fn sends(tell: &Callback<Input>, input: Input) -> Callback<MouseEvent> {
@@ -43,13 +43,18 @@ pub fn bar(studio: &Studio, tell: &Callback<Input>) -> Html {
         Checking::Done(Ok(_)) => ("passed", "It passes.".to_owned()),
         Checking::Done(Err(why)) => ("failed", why.sentences()),
     };
+    let watch = match studio.checking {
+        Checking::Done(Err(NoPass::Failed(_))) => Some("Watch it"),
+        Checking::Done(Ok(_)) if studio.last_failure.is_some() => Some("Watch the same bad day"),
+        _ => None,
+    };
 
     html! {
         <div class="design-bar" data-state={state}>
             <p role="status">
                 { words }
-                if let Checking::Done(Err(NoPass::Failed(_))) = studio.checking {
-                    { " " }<button class="link-btn" type="button" onclick={sends(tell, Input::PlayFailure)}>{ "Watch it again" }</button>
+                if let Some(watch) = watch {
+                    { " " }<button class="link-btn" type="button" onclick={sends(tell, Input::PlayFailure)}>{ watch }</button>
                 }
             </p>
             <div class="design-row">
@@ -74,10 +79,11 @@ pub fn view(studio: &Studio, tell: &Callback<Input>) -> Html {
 
     html! {
         <div class="design-results">
+            { key_steps(studio) }
             { for pass.map(|pass| passed(studio, pass)) }
             if is_explained && !studio.hides_solution() {
                 <div class="hint">
-                    <p>{ "The usual answer is " }<b>{ &brief.pattern }</b>{ "." }</p>
+                    if pass.is_none() { { pattern(studio) } }
                     // The page writer has made this of the brief's Markdown.
                     { Html::from_html_unchecked(brief.explanation.clone().into()) }
                 </div>
@@ -92,6 +98,22 @@ pub fn view(studio: &Studio, tell: &Callback<Input>) -> Html {
             <CopyRow id="design-link" label="A link to this design" button="Copy" text={format!("{}#s={}", page::address(), studio.link())}/>
         </div>
     }
+}
+
+fn key_steps(studio: &Studio) -> Html {
+    html! {
+        if studio.key_steps().next().is_some() {
+            <ol class="design-keys" id={VERDICT} tabindex="-1" aria-label="The key steps of the failure">
+                { for studio.key_steps().map(|(letter, step)| html! {
+                    <li><span class="design-key">{ letter }</span>{ &step.says }</li>
+                }) }
+            </ol>
+        }
+    }
+}
+
+fn pattern(studio: &Studio) -> Html {
+    html! { <p>{ "The usual answer is " }<b>{ &studio.brief.pattern }</b>{ "." }</p> }
 }
 
 fn passed(studio: &Studio, pass: &Pass) -> Html {
@@ -109,11 +131,13 @@ fn passed(studio: &Studio, pass: &Pass) -> Html {
     let price = count(pass.round_trips, "round trip");
 
     html! {
-        <div class="happened" id={PASS} tabindex="-1">
-            <p class="happened-title">{ "It passes" }</p>
+        <div class="happened" id={VERDICT} tabindex="-1">
+            if !studio.hides_solution() { { pattern(studio) } }
             <p>{ format!("A good day takes {price} to the stores. {standing}{remark}") }</p>
-            <p>{ "This is what it has withstood. Beyond that, nothing is proven." }</p>
-            <ul>{ for pass.bounds.iter().map(|bound| html! { <li>{ bound }</li> }) }</ul>
+            <details class="design-terms">
+                <summary>{ "What it has withstood. Beyond that, nothing is proven." }</summary>
+                <ul>{ for pass.bounds.iter().map(|bound| html! { <li>{ bound }</li> }) }</ul>
+            </details>
         </div>
     }
 }

@@ -55,6 +55,12 @@ pub fn failing(failure: &Failure) -> Option<Hosted> {
     Some(Hosted { fails_us: Some(failure.fails_us), ..hosted(run, "A run that breaks it", "") })
 }
 
+pub fn rematch(failure: &Failure, design: &Design) -> Option<Hosted> {
+    let note =
+        "The requests and faults that broke your earlier design, as far as they apply to this one.";
+    Some(hosted(design::check::rematch(failure, design)?, "The same bad day", note))
+}
+
 fn hosted(scenario: Scenario, title: &'static str, note: &'static str) -> Hosted {
     Hosted {
         scenario,

@@ -3,7 +3,7 @@
 use super::staging;
 use crate::lessons::draft::Draft;
 use crate::lessons::puzzle::Record;
-use design::check::{NoPass, Phase, Verdict};
+use design::check::{Failure, KeyStep, NoPass, Phase, REVISION, Verdict};
 use design::{Brief, Design, Edit, Mistake, Setting};
 use presenter::controller::Hosted;
 use serde::{Deserialize, Serialize};
@@ -45,7 +45,7 @@ pub enum Input {
     PlayGoodDay,
     /// Plays the rush.
     PlayRush,
-    /// Plays the run that the check has found.
+    /// Plays the run that the check has found last, against the design on the screen.
     PlayFailure,
 }
 
@@ -74,6 +74,10 @@ pub struct Studio {
     pub record: Record,
     /// Whether the brief is part of the reader's assignment.
     pub is_assigned: bool,
+    /// Whether the playground would cover the verdict, so that its run waits until it is asked for.
+    pub is_narrow: bool,
+    /// The latest failure of any design on this page.
+    pub last_failure: Option<Failure>,
     /// See [`Checking`].
     pub checking: Checking,
     /// The playground's run.
@@ -95,6 +99,8 @@ impl Studio {
             draft,
             record,
             is_assigned: false,
+            is_narrow: false,
+            last_failure: None,
             checking: Checking::Idle,
             notice: None,
             before: Vec::new(),
@@ -106,6 +112,15 @@ impl Studio {
     /// The steps that make no sense.
     pub fn mistakes(&self) -> Vec<Mistake> {
         design::mistakes(self.brief.spec.system, &self.design)
+    }
+
+    /// What leads to the failure of the design on the screen, each with its letter.
+    pub fn key_steps(&self) -> impl Iterator<Item = (char, &KeyStep)> {
+        let steps = match &self.checking {
+            Checking::Done(Err(NoPass::Failed(failure))) => &failure.key_steps[..],
+            _ => &[],
+        };
+        ('a'..='z').zip(steps)
     }
 
     /// The text of the design's link.
@@ -237,19 +252,27 @@ impl Studio {
         if let News::Verdict(Ok(pass)) = &news
             && self.counts()
         {
-            self.record.improve(pass.round_trips, self.link());
+            self.record.improve_at(REVISION, pass.round_trips, self.link());
         }
 
         self.checking = match news {
             News::Phase(phase) => Checking::Running(phase),
             News::Verdict(verdict) => Checking::Done(verdict),
         };
-        self.play_failure();
+        if let Checking::Done(Err(NoPass::Failed(failure))) = &self.checking {
+            self.last_failure = Some(failure.clone());
+        }
+        if !self.is_narrow {
+            self.play_failure();
+        }
     }
 
     fn play_failure(&mut self) {
-        if let Checking::Done(Err(NoPass::Failed(failure))) = &self.checking {
-            self.play(staging::failing(failure));
+        let Some(failure) = &self.last_failure else { return };
+        match self.checking {
+            Checking::Done(Ok(_)) => self.play(staging::rematch(failure, &self.design)),
+            Checking::Done(Err(NoPass::Failed(_))) => self.play(staging::failing(failure)),
+            _ => {}
         }
     }
 

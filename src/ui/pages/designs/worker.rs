@@ -30,8 +30,9 @@ pub fn work() {
     worker::post(&packed(&News::Verdict(verdict)));
 }
 
-/// The grade for the design in a link. `spec` is the brief's, as the teacher's catalog has it.
-pub fn grade(spec: &[u8], link: &str) -> Mark {
+/// The grade for the design in a link. `spec` is the brief's, as the teacher's catalog has it, and
+/// `revision` that of the check in the student's browser.
+pub fn grade(spec: &[u8], link: &str, revision: Option<u32>) -> Mark {
     let Ok(spec) = postcard::from_bytes::<Spec>(spec) else {
         return Outcome::NeedsLook.because("The brief can't be read. Reload this page.");
     };
@@ -47,6 +48,12 @@ pub fn grade(spec: &[u8], link: &str) -> Mark {
         Ok(pass) => {
             let price = count(pass.round_trips, "round trip");
             Outcome::Credit.because(format!("The design was checked, and passes with {price}."))
+        }
+        Err(NoPass::Failed(failure)) if failure.revision > revision.unwrap_or(0) => {
+            Outcome::NeedsLook.because(format!(
+                "The design passes the check that the student had, and fails only a rule that was added later. {}",
+                NoPass::Failed(failure).sentences()
+            ))
         }
         Err(why @ NoPass::Failed(_)) => Outcome::Failed.because(why.sentences()),
         Err(why) => Outcome::NeedsLook.because(why.sentences()),

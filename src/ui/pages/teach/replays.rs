@@ -62,9 +62,12 @@ pub fn work(parts: &'static Parts) {
 }
 
 /// `None` if a part does not arrive.
-async fn judge(parts: &Parts, Replay { criterion, run, input, .. }: Replay) -> Option<Mark> {
+async fn judge(
+    parts: &Parts,
+    Replay { criterion, run, input, revision, .. }: Replay,
+) -> Option<Mark> {
     Some(match criterion.brief() {
-        Some(spec) => ((parts.checker)().await?.grade)(spec, &run),
+        Some(spec) => ((parts.checker)().await?.grade)(spec, &run, revision),
         None => criterion.judge(&(parts.topic)(criterion.topic()).await?.topic, &run, &input),
     })
 }
