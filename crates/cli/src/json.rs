@@ -50,6 +50,9 @@ impl Printer for Json<'_> {
                 };
                 object["says"] = json!(violation.says);
                 object["anomaly"] = json!(violation.name());
+                if let Some(advice) = violation.advice(&parsed.history) {
+                    object["advice"] = json!(advice);
+                }
                 object["steps"] = edges.chain(steps).collect();
                 object["operations"] = violation.operations.iter().map(operation).collect();
             }

@@ -75,6 +75,9 @@ impl<'a> Text<'a> {
         self.list(violation.operations.iter().map(|index| {
             format!("line {}: {}", parsed.lines[*index], operation(&parsed.history, *index))
         }));
+        if let Some(advice) = violation.advice(&parsed.history) {
+            self.output.line(&format!("  {advice}"));
+        }
         self.explained.push((promise, violation.clone()));
     }
 

@@ -413,3 +413,25 @@ fn a_note_that_withholds_every_pass_is_said_once() {
     assert_eq!(ran.status, 3);
     assert_eq!(ran.stdout.matches("No operation succeeded").count(), 1, "{}", ran.stdout);
 }
+
+#[test]
+fn where_a_failed_write_is_read_the_outcome_unknown_is_suggested() {
+    for (text, is_suggested) in [
+        ("A: write x 1 @ 0..1 failed; B: read x 1 @ 2..3", true),
+        (
+            "A: write x 1 @ 0..1; A: write x 2 @ 2..3; C: write x 1 @ 4..5 failed; B: read x 1 @ 6..7",
+            true,
+        ),
+        ("A: txn append x 1 @ 0..1 failed; B: txn read x [1] @ 2..3", true),
+        ("type: set; A: add x 1 @ 0..1 failed; B: read x [1] @ 2..3", true),
+        ("type: counter; A: add x 1 @ 0..1; C: add x 2 @ 0..1 failed; B: read x 3 @ 2..3", true),
+        ("A: enqueue x 1 @ 0..1 failed; B: dequeue x 1 @ 2..3", true),
+        ("type: counter; A: add x 1 @ 0..1; C: add x 2 @ 0..1 failed; B: read x 0 @ 2..3", false),
+        ("A: write x 1 @ 0..1; C: write x 2 @ 0..1 failed; B: read x 0 @ 2..3", false),
+    ] {
+        for options in ["", "--json"] {
+            let Ran { status, stdout, .. } = judge(options, &text.replace("; ", "\n"));
+            assert_eq!((status, stdout.contains(":info")), (1, is_suggested), "{text}: {stdout}");
+        }
+    }
+}

@@ -14,6 +14,7 @@
 //! assert!(matches!(report.verdict(Model::Sequential), Some(Verdict::Satisfied(_))));
 //! ```
 
+mod advice;
 mod agenda;
 mod anomaly;
 mod budget;

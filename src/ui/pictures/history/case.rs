@@ -15,7 +15,7 @@ pub const LISTED_MAX: usize = 40;
 pub const VIEWS_MAX: usize = 8;
 
 /// What the panel explains.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Finding {
     Model(Model),
     /// An index into [`Report::anomalies`].
@@ -44,6 +44,8 @@ pub struct Case {
     pub is_edited: bool,
     /// For a file as it was read: the strongest violated model, and the operation that cannot fit.
     pub culprit: Option<(Model, String)>,
+    /// For a file: the violations that may come from how it was recorded, and what to check.
+    pub advice: Vec<(Finding, String)>,
     /// The file in the order of its times, if that contradicts its lines and no operation was edited.
     /// It is empty if the file cannot be read that way.
     pub by_times: Option<Box<Case>>,
@@ -81,7 +83,16 @@ impl Case {
                 workloads.map(|one| (one, own.check_workload(&self.history, one))).collect();
             self.qualify_by(terms);
             self.culprit = if self.is_edited { None } else { self.find_culprit(terms) };
+            self.advice = self.find_advice();
         }
+    }
+
+    fn find_advice(&self) -> Vec<(Finding, String)> {
+        let models = self.models().iter().copied().map(Finding::Model);
+        let anomalies = (0..self.report.anomalies.len()).map(Finding::Anomaly);
+        let workloads = (0..self.workloads.len()).map(Finding::Workload);
+        let advise = |finding| Some((finding, self.violation(finding)?.advice(&self.history)?));
+        models.chain(anomalies).chain(workloads).filter_map(advise).collect()
     }
 
     fn find_culprit(&self, terms: &Terms) -> Option<(Model, String)> {
@@ -137,6 +148,7 @@ impl Case {
 
     pub fn forget_verdicts(&mut self) {
         (self.report, self.workloads, self.culprit, self.disputed) = Default::default();
+        self.advice.clear();
     }
 
     pub fn is_checked(&self) -> bool {
@@ -190,6 +202,7 @@ impl Case {
             workloads,
             is_edited: self.is_edited,
             culprit: self.culprit.clone(),
+            advice: self.advice.clone(),
             by_times: self.by_times.as_ref().filter(|_| total <= WHOLE_MAX).cloned(),
             disputed: self.disputed.clone(),
         }

@@ -52,6 +52,7 @@ pub fn view(panel: &HistoryPanel, link: &Scope<HistoryPanel>) -> Html {
         _ => String::new(),
     };
     let culprit = case.culprit.as_ref().filter(|(model, _)| *finding == Finding::Model(*model));
+    let advice = case.advice.iter().find(|(about, _)| about == finding);
     let details = match violation {
         Some(violation) => contradiction(panel, link, violation),
         None => orders(case, case.views(*finding)),
@@ -62,6 +63,7 @@ pub fn view(panel: &HistoryPanel, link: &Scope<HistoryPanel>) -> Html {
             <p>{ escape_marks(&says) }</p>
             if let Some((_, says)) = culprit { <p>{ escape_marks(says) }</p> }
             { details }
+            if let Some((_, says)) = advice { <p>{ escape_marks(says) }</p> }
         </div>
     }
 }
