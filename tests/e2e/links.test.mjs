@@ -1,7 +1,7 @@
 // What the page says to each kind of link that it cannot open, and to one that does not end as it did. Whatever it says, it
 // goes on working.
-import { eventually, eventuallyIs, readerTest } from './harness.mjs';
-import { follow, key, linkOf, notice, now, openLesson, picture, stepCount, steps } from './lesson.mjs';
+import { eventually, eventuallyIs, home, readerTest } from './harness.mjs';
+import { LESSON, follow, key, linkOf, live, notice, now, openLesson, picture, stepCount, steps } from './lesson.mjs';
 import { checksum, crash, linkText, seal, unseal } from './links.mjs';
 import { lessonTest } from './tests.mjs';
 
@@ -78,4 +78,27 @@ readerTest('a link opens at its moment, with what was done, and gives the same l
   // All but the last field: mine names no fingerprint.
   assert.deepEqual(theirs.slice(0, mine.length - 1), mine.slice(0, -1));
   assert.deepEqual(unseal(link).sum, checksum(theirs));
+});
+
+// The host first answers with its 404 page, which may not know where its own files are.
+readerTest('a link that mail has damaged leads where it was meant to', { expected: [/404/, /MIME type/] }, async (page) => {
+  const run = `${LESSON}#s=${GOOD}`;
+  for (const [damaged, meant] of [
+    [').', ''],
+    ['glossary).', 'glossary/'],
+    ['glossary/#quorum&utm_source=news', 'glossary/#quorum'],
+    [`${LESSON}).`, LESSON],
+    [`${LESSON}?present).`, `${LESSON}?present`],
+    [`${LESSON}?present?utm_source=news`, `${LESSON}?present&utm_source=news`],
+    [`${LESSON}?embed%23tour`, `${LESSON}?embed#tour`],
+    [`${run}?utm_source=news`, run],
+    [`${LESSON}%23s%3D${GOOD}).?utm_source=news`, run],
+  ]) {
+    await page.goto('robots.txt');
+    await page.evaluate((address) => location.assign(address), home() + damaged);
+    await eventuallyIs(damaged, () => page.url(), home() + meant);
+    await page.waitForLoadState();
+  }
+  await live(page);
+  await eventually('its moment', async () => (await now(page)) === 1_000_000);
 });

@@ -8,8 +8,10 @@ import { assertSpoken } from './spoken.mjs';
 import { distinctPages, isSandbox } from '../../scripts/dist.mjs';
 
 for (const path of distinctPages().filter((page) => !page.startsWith('lessons/'))) {
+  // The 404 page looks for one script in the folders above it (crates/site/src/pages/lost.rs).
+  const expected = path === '404.html' ? [/\/address-\w+\.js/] : [];
   // With reduced motion, nothing plays by itself.
-  readerTest(`${path} is accessible, and needs no scrolling sideways at 400%`, { reducedMotion: 'reduce' }, async (page) => {
+  readerTest(`${path} is accessible, and needs no scrolling sideways at 400%`, { reducedMotion: 'reduce', expected }, async (page) => {
     await page.goto(path.replace(/index\.html$/, ''));
     if (await isThere(page.locator('body[data-module]'))) await page.locator('[data-live]').first().waitFor({ state: 'attached' });
     await assertAccessible(page);

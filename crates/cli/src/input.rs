@@ -43,7 +43,7 @@ fn is_stdin(path: &Path) -> bool {
 
 pub fn name(path: &Path) -> String {
     let name = path.display().to_string();
-    match workbench::link::find(&name) {
+    match workbench::link::find(&submissions::clean_if_link(&name)) {
         _ if is_stdin(path) => "standard input".to_owned(),
         Some(fragment) => {
             format!("{}…", fragment.chars().take(LINK_CHARS_SHOWN).collect::<String>())

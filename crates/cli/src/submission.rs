@@ -3,7 +3,7 @@
 use crate::input::{self, Unreadable};
 use std::io::{self, Read as _, Seek as _, SeekFrom};
 use std::path::{Path, PathBuf};
-use submissions::{BYTES_MAX, Content, Inbox, Link, Stored, clean_link, shortlist};
+use submissions::{BYTES_MAX, Content, Inbox, Link, Stored, clean_if_link, clean_link, shortlist};
 use workbench::{Task, link};
 
 /// Standard input and a link have no name that says what they are.
@@ -30,7 +30,8 @@ pub fn collect(arguments: &[PathBuf]) -> Result<Inbox, String> {
             inbox.add_stored(&name, &file)?;
             continue;
         }
-        match link::find(&given).map_or_else(|| bytes(path), |link| Ok(clean_link(link).into())) {
+        let cleaned = clean_if_link(&given);
+        match link::find(&cleaned).map_or_else(|| bytes(path), |link| Ok(clean_link(link).into())) {
             Ok(bytes) if name != given => {
                 inbox.note(&name, Content::of(NAMELESS, &unzipped(&bytes)))?
             }

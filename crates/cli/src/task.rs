@@ -27,10 +27,10 @@ fn read(given: &str, path: &Path) -> Result<&'static Task, String> {
     }
     let text = match FILES.iter().find(|(name, _)| *name == given) {
         Some((_, source)) => (*source).to_owned(),
-        None if link::find(given).is_some() => given.to_owned(),
+        None if link::find(&submissions::clean_if_link(given)).is_some() => given.to_owned(),
         None => input::text(path, BYTES_MAX).map_err(|why| format!("{given}: {}", why.says))?,
     };
-    if let Some(fragment) = link::find(&text) {
+    if let Some(fragment) = link::find(&submissions::clean_if_link(&text)) {
         return link::decode(&submissions::clean_link(fragment)).map(|link| link.task);
     }
     let line = |Mistake { at, says }: &Mistake| {

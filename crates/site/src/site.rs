@@ -46,7 +46,7 @@ impl Site {
         program.parts.insert(loading::EDITOR.to_owned(), vec![assets.editor]);
         let catalog = teach::catalog::of(&content)?;
         others.extend(teach::write(&catalog, &repo, folder, &mut program)?);
-        others.push(lost::page());
+        others.push(lost::page(address.as_deref(), folder)?);
 
         let template = Template::new(&index, address.as_deref(), program)?;
         let mut site = Site {

@@ -3,11 +3,31 @@
 /// What wrapping and quoting put into a link besides white space, as typed and as a browser escapes it.
 const INSERTED: [&str; 9] =
     [">", "\u{200b}", "%3E", "%E2%80%8B", "%20", "%09", "%0A", "%0D", "%C2%A0"];
-const ESCAPED: [(&str, char); 3] = [("%3D", '='), ("%26", '&'), ("&amp;", '&')];
+const ESCAPED: [(&str, char); 5] =
+    [("%23", '#'), ("%3F", '?'), ("%3D", '='), ("%26", '&'), ("&amp;", '&')];
+/// The keys that may follow the first in a fragment.
+const LATER_KEYS: [&str; 2] = ["&s=", "&says="];
 
-/// A link of any kind, or its fragment, without line breaks and the punctuation that follows it.
+/// A link of any kind, or its fragment, without line breaks and the punctuation or query that follows it.
 /// Other damage stays, for the link's decoder to name.
 pub fn clean_link(text: &str) -> String {
+    let link = unwrapped(text);
+    match appended_query(&link) {
+        // The sentence's punctuation may stand before it.
+        Some(start) => unwrapped(&link[..start]),
+        None => link,
+    }
+}
+
+/// Where a query begins that stands behind the fragment.
+fn appended_query(link: &str) -> Option<usize> {
+    let fragment = link.find('#')?;
+    let is_foreign = |rest: &str| !LATER_KEYS.iter().any(|key| rest.starts_with(key));
+    let mut starts = link.match_indices(['?', '&']).map(|(at, _)| at);
+    starts.find(|at| *at > fragment && is_foreign(&link[*at..]))
+}
+
+fn unwrapped(text: &str) -> String {
     let mut link = String::new();
     let mut rest = text;
     // The length of the link up to the last character that can end one.
@@ -81,6 +101,16 @@ mod tests {
             }
         }
         assert_eq!(clean_link("#v%3D2&amp;s=Ab"), "#v=2&s=Ab");
+    }
+
+    #[test]
+    fn a_link_survives_an_escaped_hash_and_an_appended_query() {
+        for link in ["https://a.org/?embed&present#s=Ab", "#v=2&says=3&s=Ab", "#tour"] {
+            for end in ["", "?utm_source=news", "&fbclid=1", "%3Fa%3D1", ").?a=1&b=2", "?a=1)."] {
+                assert_eq!(clean_link(&format!("{link}{end}")), link);
+                assert_eq!(clean_link(&format!("{link}{end}").replace('#', "%23")), link);
+            }
+        }
     }
 
     #[test]

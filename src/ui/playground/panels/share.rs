@@ -279,7 +279,7 @@ fn Open(props: &OpenProps) -> Html {
                 <input class="field" id="share-open" ref={pasted} autocomplete="off" placeholder="paste a link"/>
                 <button class="btn" type="submit">{ icon("#i-open") }{ "Open" }</button>
                 <button class="btn" type="button" {onclick}>{ "Choose a file" }</button>
-                <input type="file" hidden=true ref={chooser} accept=".faultline,.txt,.gz,text/plain" aria-label="A scenario file" {onchange}/>
+                <input type="file" hidden=true ref={chooser} aria-label="A scenario file" {onchange}/>
             </div>
         </form>
     }

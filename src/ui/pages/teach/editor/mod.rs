@@ -188,6 +188,8 @@ fn own(ctx: &Context<Editor>, text: String) {
     let (link, parts) = (ctx.link(), ctx.props().site.parts);
     let is_link = |start: &str| {
         text.trim()
+            .replace("%23", "#")
+            .replace("%3D", "=")
             .split_once(start)
             .is_some_and(|(before, _)| !before.contains(char::is_whitespace))
     };
