@@ -271,6 +271,7 @@ fn grade_all(arguments: &Grade, output: &Output) -> Result<Status, String> {
         true => output.warn(line),
         false => output.line(line),
     };
+    sheet::without_work(&rows).iter().for_each(|says| output.warn(says));
     tell(&sheet::total(rows.iter().map(|row| row.status)));
 
     if let Some((roster, path)) = roster.zip(filled) {

@@ -8,7 +8,7 @@ pub enum System {
     Canvas,
     /// It writes `Ann Lee_123_assignsubmission_file`. The number holds for one assignment.
     Moodle,
-    /// It writes `Week 1_alee_attempt_2027-03-01-09-30-00_work.json`.
+    /// It writes `Week 1_alee_attempt_2027-03-01-09-30-00_work.json`, and translates `attempt`.
     Blackboard,
 }
 
@@ -96,8 +96,17 @@ fn of_blackboard(part: &str) -> Option<Account<'_>> {
         let time = text.split(['_', '.']).next().unwrap_or_default();
         time.split('-').all(is_number) && time.split('-').map(str::len).eq([4, 2, 2, 2, 2, 2])
     };
-    let (before, _) = splits(part).find(|(_, after)| begins_with_time(after))?;
-    let title_and_id = before.strip_suffix("_attempt")?;
+    let (before, from_time) = splits(part).find(|(_, after)| begins_with_time(after))?;
+    let (title_and_id, word) = before.rsplit_once('_')?;
+
+    // The name of the whole download ends in a time too, and a student's file in Canvas may have one.
+    let is_translated = !word.contains(char::is_numeric)
+        && (from_time.contains('_') || from_time.ends_with(".txt"))
+        && of_canvas(part).is_none_or(|account| account.is_doubtful);
+    if word != "attempt" && !is_translated {
+        return None;
+    }
+
     let (_, id) = title_and_id.rsplit_once('_')?;
     Some(Account { title_and_id, ..Account::new(System::Blackboard, id, id) })
 }

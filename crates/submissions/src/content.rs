@@ -1,7 +1,7 @@
 //! Tells what a file holds, from its bytes more than from its name.
 
 use crate::link::{self, Link};
-use crate::{markup, notebook};
+use crate::{Account, markup, notebook, prose};
 use judge::format::encoding;
 
 /// What a hand-in calls itself, in its field `kind`.
@@ -42,7 +42,7 @@ impl Content {
     /// handed in. `None` for any other, which has to be read.
     pub fn of_hidden(path: &str) -> Option<Content> {
         let is_hidden = |name: &str| {
-            (name.starts_with('.') && !name.trim_matches('.').is_empty())
+            is_dot_file(name)
                 || name.ends_with('~')
                 || ["__MACOSX", "Thumbs.db", "desktop.ini"].contains(&name)
                 || INSTALLED.contains(&name)
@@ -105,7 +105,7 @@ impl Content {
         };
         let names = |kind: &str| text.contains(&format!("\"{kind}\""));
         if has_function(&text) && ending != "md" {
-            Content::Script(text)
+            Content::Script(if ending == "py" { text } else { prose::blank_out(&text) })
         } else if names(HAND_IN) {
             Content::HandIn(without_greetings(&text).to_owned())
         } else if names(PROGRESS) {
@@ -143,6 +143,14 @@ impl Content {
             _ => Content::Other("This file holds no script, no link, and no hand-in.".to_owned()),
         }
     }
+}
+
+/// A student who has only one name is often enrolled with a dot for the other. macOS puts `._` before
+/// any name.
+fn is_dot_file(name: &str) -> bool {
+    let is_students =
+        || name.starts_with(". ") || (!name.starts_with("._") && Account::of(name).is_some());
+    name.starts_with('.') && !name.trim_matches('.').is_empty() && !is_students()
 }
 
 pub fn has_function(text: &str) -> bool {

@@ -22,6 +22,7 @@ mod listing;
 mod markup;
 mod notebook;
 pub mod person;
+mod prose;
 pub mod roster;
 pub mod same;
 pub mod sheet;

@@ -4,6 +4,8 @@ use html_escape::decode_html_entities;
 
 /// Elements that end a line.
 const BREAKS: [&str; 6] = ["br", "/p", "/div", "/pre", "/li", "/tr"];
+/// Elements that stand on lines of their own.
+const BLOCKS: [&str; 8] = ["p", "div", "pre", "h2", "h3", "h4", "h5", "h6"];
 
 /// Elements that are no part of an answer. Canvas heads each with the title and the student's name.
 const LEFT_OUT: [&str; 4] = ["head", "h1", "style", "script"];
@@ -39,6 +41,9 @@ pub fn text(markup: &str) -> String {
                 hidden = hidden.saturating_sub(1)
             }
             name if BREAKS.contains(&name) => text.push('\n'),
+            name if BLOCKS.contains(&name.trim_start_matches('/')) && !text.ends_with('\n') => {
+                text.push('\n')
+            }
             _ => {}
         }
     }

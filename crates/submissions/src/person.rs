@@ -11,9 +11,10 @@ fn words(name: &str) -> Vec<String> {
     words.map(letters).filter(|word| !word.is_empty()).collect()
 }
 
-/// The words of `name` that `other` has, however that is spaced, and what is then left of `other`.
-fn take_out(name: &str, other: &str) -> (Vec<String>, String) {
-    let mut rest = words(other).concat();
+/// The words of `name` that spell all of `other`, which may join them, as `leeann` does. Empty if a
+/// letter of `other` is left over.
+fn spelling(name: &str, other: &str) -> Vec<String> {
+    let mut rest = words(other).join(" ");
     let mut wanted = words(name);
     wanted.sort_by_key(|word| std::cmp::Reverse(word.len()));
 
@@ -24,22 +25,24 @@ fn take_out(name: &str, other: &str) -> (Vec<String>, String) {
             found.push(word);
         }
     }
-    (found, rest)
+    if rest.trim().is_empty() { found } else { Vec::new() }
 }
 
 /// Whether they differ only in case, accents, punctuation, spaces, and the order of their words.
 pub fn is_same(one: &str, other: &str) -> bool {
     [(one, other), (other, one)].into_iter().any(|(name, other)| {
-        let (found, rest) = take_out(name, other);
-        !found.is_empty() && found.len() == words(name).len() && rest.trim().is_empty()
+        let found = spelling(name, other);
+        !found.is_empty() && found.len() == words(name).len()
     })
 }
 
-/// Like [`is_same`], but one may lack a part of the other, such as a middle name.
+/// Like [`is_same`], but one may lack whole words of the other, such as a middle name.
 pub fn is_alike(one: &str, other: &str) -> bool {
-    [(one, other), (other, one)].into_iter().any(|(name, other)| {
-        let (found, rest) = take_out(name, other);
-        let has_more_than_initials = found.iter().any(|word| word.len() > 1);
-        has_more_than_initials && (found.len() == words(name).len() || rest.trim().is_empty())
-    })
+    shared_words(one, other) > 0
+}
+
+/// How many words, other than initials, two names share. 0 if each has a word that the other lacks.
+pub(crate) fn shared_words(one: &str, other: &str) -> usize {
+    let count = |found: Vec<String>| found.iter().filter(|word| word.len() > 1).count();
+    count(spelling(one, other)).max(count(spelling(other, one)))
 }

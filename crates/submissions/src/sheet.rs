@@ -2,6 +2,7 @@
 
 use crate::Account;
 use csv::{QuoteStyle, Terminator, WriterBuilder};
+use std::collections::BTreeSet;
 
 /// What became of a file.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default)]
@@ -37,6 +38,23 @@ pub fn total(files: impl Iterator<Item = Status> + Clone) -> String {
         1 => format!("1 file: {counts}."),
         all => format!("{all} files: {counts}."),
     }
+}
+
+/// A sentence that names the accounts whose files all count as not a submission, if there are any.
+pub fn without_work(rows: &[Row]) -> Option<String> {
+    let accounts = |is_work: bool| -> BTreeSet<String> {
+        let rows = rows.iter().filter(|row| (row.status != Status::NotSubmission) == is_work);
+        let all = rows.filter_map(|row| Account::of(&row.file));
+        // macOS leaves such a twin beside any file.
+        all.filter(|one| !one.name.starts_with("._")).map(|one| one.words()).collect()
+    };
+    let names: Vec<String> = accounts(false).difference(&accounts(true)).cloned().collect();
+    (!names.is_empty()).then(|| {
+        format!(
+            "No work was found in what these students sent, so look at their files: {}.",
+            names.join("; ")
+        )
+    })
 }
 
 /// One file's line.

@@ -11,7 +11,7 @@ pub struct Statement<'a> {
     lines: Vec<Vec<(&'a str, usize)>>,
 }
 
-fn is_of_name(sign: char) -> bool {
+pub fn is_of_name(sign: char) -> bool {
     sign.is_alphanumeric() || sign == '_'
 }
 
@@ -41,7 +41,7 @@ fn end_of_string(rest: &str, quote: &str) -> Option<usize> {
 }
 
 /// The text and the tokens of the logical line that `source` begins with.
-fn line(source: &str) -> (&str, Vec<(&str, usize)>) {
+pub fn line(source: &str) -> (&str, Vec<(&str, usize)>) {
     let mut tokens = Vec::new();
     let mut depth: usize = 0;
     let mut end = 0;

@@ -216,6 +216,12 @@ fn a_course_systems_account_is_read_from_the_path() {
         ("x.zip/शर्माराम_7_9001_a.py", Some(("शर्माराम", "7"))),
         ("x.zip/de_la_cruz_7_9001_a.py", Some(("de_la_cruz", "7"))),
         ("hw_1_2_alee_attempt_2027-03-01-09-30-00.txt", Some(("alee", "alee"))),
+        (
+            "gradebook_cs_hw_2027-03-02-08-00-00.zip/W 3_alee_poging_2027-03-01-09-30-00_a.py",
+            Some(("alee", "alee")),
+        ),
+        ("W_alee_尝试_2027-03-01-09-30-00.txt", Some(("alee", "alee"))),
+        ("leeann_101_9001_my_work_2027-03-01-09-30-00_a.py", Some(("leeann", "101"))),
         ("week_3_2027_submissions.zip/ann.py", None),
         ("week_1/task_2_final.py", None),
     ] {
@@ -299,8 +305,67 @@ fn a_person_is_the_same_in_any_spelling() {
         assert!(person::is_same(one, other), "{one}");
     }
     assert!(person::is_alike("Ann M. Lee", "leeann") && !person::is_same("Ann M. Lee", "leeann"));
-    for (one, other) in [("Amy Lee", "May Lee"), ("李 明", "李 华"), ("", "Ann"), ("A", "Ann")]
-    {
+    for (one, other) in [
+        ("Amy Lee", "May Lee"),
+        ("李 明", "李 华"),
+        ("", "Ann"),
+        ("A", "Ann"),
+        ("Dan Li", "collinsjordan"),
+        ("Ann Lee", "Leeds, Joanna"),
+        ("Li Nan", "Lin An"),
+    ] {
         assert!(!person::is_alike(one, other), "{one}");
     }
+}
+
+#[test]
+fn the_message_around_a_script_is_left_out() {
+    let script = format!("\"\"\"\nMy notes\n\"\"\"\na, b = (\n1, 2)\nN: int = 3\n{SCRIPT}");
+    let code = script.replace('<', "&lt;");
+    for (name, text) in [
+        ("a.html", format!("<p>Here is my answer:</p><pre>{code}</pre><p>Thanks!</p>")),
+        ("a.html", format!("<body>你好<pre>{code}</pre></body>")),
+        (
+            "a.txt",
+            format!("Hi,\n  here's mine (with n = 3\n```python\n{script}```\nBest,\n  Ann\n"),
+        ),
+        ("a.txt", format!("for Dr. Ode\n{script}\n--\nfrom Ann\nhttps://a.org/?id=1")),
+    ] {
+        let Content::Script(found) = Content::of(name, text.as_bytes()) else { panic!("{text}") };
+        assert_eq!(found.trim(), script.trim());
+    }
+}
+
+#[test]
+fn a_mistake_in_a_pasted_script_stays_on_its_line() {
+    for mistake in
+        ["return 1\n", "node.n += 1\n", "reply(a)\n", "Def f(node):\n    pass\n", "    oh no\n"]
+    {
+        let found = Content::of("a.txt", format!("Hello\n{SCRIPT}{mistake}").as_bytes());
+        assert_eq!(found, Content::Script(format!("\n{SCRIPT}{mistake}")));
+    }
+}
+
+#[test]
+fn a_dot_before_a_students_name_hides_nothing() {
+    for (path, is_hidden) in [
+        (". Suharto_74_assignsubmission_file/a.py", false),
+        (".NET_alee_attempt_2027-03-01-09-30-00_a.py", false),
+        (". Suharto - Week 3.json", false),
+        ("._Ann Lee_71_assignsubmission_file_a.py", true),
+        (". Suharto_74_assignsubmission_file/.git/a.py", true),
+    ] {
+        assert_eq!(Content::of_hidden(path).is_some(), is_hidden, "{path}");
+    }
+}
+
+#[test]
+fn a_student_whose_files_hold_no_work_is_named() {
+    let rows = [
+        Row::new("leeann_101_9001_a.py", Status::Graded),
+        Row::new("leeann_101_9002_a.pdf", Status::NotSubmission),
+        Row::new("odeben_104_9003_a.py.bak", Status::NotSubmission),
+    ];
+    assert!(sheet::without_work(&rows).unwrap().ends_with(": odeben, 104."));
+    assert_eq!(sheet::without_work(&rows[..2]), None);
 }

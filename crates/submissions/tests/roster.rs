@@ -2,7 +2,7 @@
 
 #![cfg(test)]
 
-use submissions::roster::{Choices, Points, Roster};
+use submissions::roster::{Choices, Plan, Points, Roster};
 use submissions::sheet::{Row, Status};
 
 const CANVAS: &str = include_str!("files/canvas.csv");
@@ -109,7 +109,7 @@ fn missing_duplicate_undecided_and_excused_work_changes_nothing() {
     let mut choices = last_column(&roster);
     let grades = roster.plan(&rows, &choices).unwrap().grades;
     for (index, words) in
-        ["several", "undecided", "unreadable", "excused", "No work"].iter().enumerate()
+        ["several", "undecided", "unreadable", "excused", "this student sent"].iter().enumerate()
     {
         assert!(grades[index].as_ref().unwrap_err().contains(words), "{grades:?}");
     }
@@ -145,7 +145,10 @@ fn any_match_but_the_accounts_waits_for_the_teacher() {
 fn a_sheet_or_a_scale_that_would_give_wrong_grades_is_refused() {
     for (sheet, words) in [
         ("", "lacks their columns"),
-        ("First name,Last name,Email address\nAnn,Lee,a@example.org", "grading worksheet"),
+        (
+            "First name,Last name,Email address\nAnn,Lee,a@example.org",
+            "turn on “Offline grading worksheet”",
+        ),
         ("PK\u{3}\u{4}", "workbook"),
         (CANVAS.lines().next().unwrap(), "no students"),
         (&CANVAS.replace("\"Lee, Ann\"", "Lee, Ann"), "Line 4 of the sheet has more cells"),
@@ -166,4 +169,78 @@ fn a_sheet_or_a_scale_that_would_give_wrong_grades_is_refused() {
             .unwrap_err()
             .contains("at most 100")
     );
+}
+
+fn planned(sheet: &str, row: Row) -> Plan {
+    let roster = Roster::read(sheet.as_bytes()).unwrap();
+    roster.plan(&[row], &last_column(&roster)).unwrap()
+}
+
+fn canvas(students: &str) -> String {
+    format!("Student,ID,Section,W (7)\nPoints Possible,,,3\n{students}")
+}
+
+#[test]
+fn a_name_that_could_be_another_students_waits_for_the_teacher() {
+    let sheet = canvas("Jordan Collins,1,A,\nAnn Marie Lee,2,A,\nAnn Lee,3,A,\nBen Tom Ode,4,A,\n");
+    for (account, signed, is_settled) in [
+        ("collinsjordan_1", "Dan Li", false),
+        ("collinsjordan_1", "Dan Collins", false),
+        ("collinsjordan_1", "Jordan", false),
+        ("collinsjordan_1", "Jordan B. Collins", true),
+        ("leeannmarie_2", "Ann Lee", false),
+        ("leeann_3", "Ann Marie Lee", false),
+        ("leeann_3", "Ann Lee", true),
+        ("odebentom_4", "Ben Ode", true),
+    ] {
+        let plan = planned(&sheet, row(&format!("{account}_9001_a.json"), signed));
+        assert_eq!(plan.matches[0].is_settled, is_settled, "{signed} in {account}");
+    }
+}
+
+#[test]
+fn whatever_a_grade_overwrites_is_listed() {
+    for (passes, same) in [(true, "3.00"), (false, "0.00")] {
+        for old in ["", "3.00", "0.00", "A-", "complete", "-1", "2.125", "优", "-"] {
+            let mut work = row(ANN_IN_CANVAS, "");
+            work.points = vec![Some(passes)];
+            let plan = planned(&canvas(&format!("Ann Lee,101,A,{old}\n")), work);
+            assert_eq!(plan.replaced[0].as_deref(), (!["", same].contains(&old)).then_some(old));
+        }
+    }
+}
+
+#[test]
+fn a_grade_that_canvas_withholds_names_its_cause() {
+    for (other, cause) in [("N/A", "anonymous grading"), ("", "Assign the work")] {
+        let sheet = canvas(&format!("Ann Lee,101,A,N/A\nBen Ode,102,A,{other}\n"));
+        let plan = planned(&sheet, row(ANN_IN_CANVAS, ""));
+        assert!(plan.grades[0].as_ref().unwrap_err().contains(cause));
+    }
+}
+
+#[test]
+fn a_translated_lock_is_kept_or_said_to_be_unread() {
+    for (cells, is_filled, is_warned) in [
+        ("Ja,-", true, false),
+        ("Nein,-", false, false),
+        ("Freigegeben,Nein", false, false),
+        ("Нет,-", false, false),
+        ("Hapana,-", true, true),
+    ] {
+        let sheet = format!("a,b,c,d,e,f,g\nTeilnehmer/in71,Ann Lee,Da,,10,{cells}\n");
+        let plan = planned(&sheet, row(ANN_IN_MOODLE, ""));
+        let warnings = Roster::read(sheet.as_bytes()).unwrap().warnings;
+        assert_eq!(
+            (plan.grades[0].is_ok(), !warnings.is_empty()),
+            (is_filled, is_warned),
+            "{cells}"
+        );
+    }
+}
+
+#[test]
+fn a_translated_total_is_not_offered_for_filling() {
+    let roster = Roster::read(BLACKBOARD.replace("up to", "maximaal").as_bytes()).unwrap();
+    assert_eq!(roster.columns.len(), 1);
 }

@@ -5,7 +5,7 @@ use crate::{Assignment, Offer, Outcome};
 use lessons::work::Attempt;
 use std::collections::BTreeSet;
 use submissions::sheet::{self, Status};
-use submissions::{Account, person, same};
+use submissions::{Account, System, person, same};
 
 /// One hand-in.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -91,6 +91,7 @@ impl Gradebook {
         let mut flags = Vec::from_iter(student.file_note.map(str::to_owned));
         if let Some(account) = Account::of(&student.file).filter(Account::has_full_name)
             && !person::is_alike(account.name, &student.name)
+            && !self.is_placeholder(&account)
         {
             flags.push(format!("It comes from an account with another name: {}.", account.words()));
         }
@@ -99,6 +100,14 @@ impl Gradebook {
             flags.push(format!("It is for another version with the same items, titled “{title}”."));
         }
         flags
+    }
+
+    /// In anonymous grading, Moodle calls every account "Participant", in the teacher's language.
+    fn is_placeholder(&self, account: &Account<'_>) -> bool {
+        let all = || self.students.iter().filter_map(|student| Account::of(&student.file));
+        account.system == System::Moodle
+            && all().all(|other| other.name == account.name)
+            && all().any(|other| other.id != account.id)
     }
 
     /// A student who has handed in twice is not flagged for agreeing with themselves.

@@ -1,7 +1,7 @@
 //! Where each system has its students and its grades. `docs/gradebooks.md` names the sources.
 
 use super::grid::Grid;
-use super::{Column, Points, Roster, Student};
+use super::{Column, Points, Roster, Student, locks};
 use crate::System;
 use crate::account::is_number;
 
@@ -32,12 +32,12 @@ pub fn system_of(grid: &Grid) -> Option<System> {
 }
 
 pub fn read(system: System, grid: Grid) -> Result<Roster, String> {
-    let students = students(system, &grid)?;
     let columns = match system {
         System::Canvas => canvas_columns(&grid),
         System::Moodle => moodle_columns(&grid),
         System::Blackboard => blackboard_columns(&grid),
     };
+    let mut students = students(system, &grid, &columns)?;
 
     let name = system.name();
     if students.is_empty() {
@@ -50,7 +50,16 @@ pub fn read(system: System, grid: Grid) -> Result<Roster, String> {
             "This sheet has no column that takes points. Have the assignment graded in points in {name}, and export it again."
         ));
     }
-    Ok(Roster { system, columns, students, warnings: warnings(system, &grid), grid })
+
+    let mut warnings = warnings(system, &grid);
+    if system == System::Moodle {
+        let locked = locks::read(&grid, &columns, &students);
+        warnings.extend(locked.contains(&None).then(|| locks::UNREAD.to_owned()));
+        for (student, is_locked) in students.iter_mut().zip(locked) {
+            student.is_locked = is_locked == Some(true);
+        }
+    }
+    Ok(Roster { system, columns, students, warnings, grid })
 }
 
 fn warnings(system: System, grid: &Grid) -> Vec<String> {
@@ -77,14 +86,18 @@ fn participant(identifier: &str) -> &str {
     &identifier[identifier.trim_end_matches(|sign: char| sign.is_ascii_digit()).len()..]
 }
 
-fn students(system: System, grid: &Grid) -> Result<Vec<Student>, String> {
+fn students(system: System, grid: &Grid, columns: &[Column]) -> Result<Vec<Student>, String> {
+    // Without names, Moodle has only the identifier and the status before the grade.
+    let is_anonymous = grid
+        .find("Status")
+        .map_or_else(|| columns.iter().all(|column| column.field == 2), |status| status == 1);
     let field = |title, usual| grid.find(title).unwrap_or(usual);
     let both_names = vec![field("Last Name", 0), field("First Name", 1)];
     let (id_field, name_fields) = match system {
         System::Canvas => {
             (field("ID", 1), grid.find("Student").map_or(both_names, |one| vec![one]))
         }
-        System::Moodle if grid.find("Status") == Some(1) => (0, vec![0]),
+        System::Moodle if is_anonymous => (0, vec![0]),
         System::Moodle => (field("Identifier", 0), vec![field("Full name", 1)]),
         System::Blackboard
             if grid.find("Last Name").is_some() && grid.find("Username").is_none() =>
@@ -108,7 +121,12 @@ fn students(system: System, grid: &Grid) -> Result<Vec<Student>, String> {
         let names: Vec<String> =
             name_fields.iter().map(|field| grid.cell(record, *field)).collect();
         let is_student = !id.is_empty() && cell != grid.cell(0, id_field);
-        is_student.then(|| Student { name: names.join(", "), id: id.to_owned(), record })
+        is_student.then(|| Student {
+            name: names.join(", "),
+            id: id.to_owned(),
+            record,
+            is_locked: false,
+        })
     };
     Ok((1..grid.records.len()).filter_map(student).collect())
 }
@@ -116,7 +134,9 @@ fn students(system: System, grid: &Grid) -> Result<Vec<Student>, String> {
 /// An assignment is "Week 1 (123)". A total has words in the row of the possible points.
 fn canvas_columns(grid: &Grid) -> Vec<Column> {
     let names = grid.find("Student").unwrap_or(0);
-    let possible = grid.column(names).position(|name| name.eq_ignore_ascii_case("Points Possible"));
+    let ids = grid.column(grid.find("ID").unwrap_or(1));
+    let possible =
+        grid.column(names).zip(ids).position(|(name, id)| !name.is_empty() && id.is_empty());
     let column = |(field, title): (usize, String)| {
         let (_, id) = title.strip_suffix(')')?.rsplit_once('(')?;
         let points = possible.map(|row| grid.cell(row + 1, field)).unwrap_or_default();
@@ -152,18 +172,17 @@ fn is_blackboards(title: &str) -> bool {
     title.rsplit_once('|').is_some_and(|(_, id)| is_number(id))
 }
 
-/// A calculated column has "up to" before its points.
+/// A calculated column has words, such as "up to", between the colon and its points.
 fn blackboard_columns(grid: &Grid) -> Vec<Column> {
     let column = |(field, title): (usize, String)| {
         let about = title.rsplit_once('[').map_or("", |(_, about)| about);
         let numbers: Vec<&str> =
             about.split([' ', ']']).filter(|word| word.starts_with(char::is_numeric)).collect();
         let out_of = numbers.concat().parse().ok();
-        (is_blackboards(&title) && !about.to_lowercase().contains("up to")).then_some(Column {
-            title,
-            out_of,
-            field,
-        })
+        let points = about.rsplit_once([':', '：']).map_or("", |(_, points)| points.trim_start());
+        let is_calculated =
+            points.starts_with(char::is_alphabetic) && points.contains(char::is_numeric);
+        (is_blackboards(&title) && !is_calculated).then_some(Column { title, out_of, field })
     };
     grid.titles().enumerate().filter_map(column).collect()
 }

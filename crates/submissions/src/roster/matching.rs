@@ -24,6 +24,11 @@ impl Roster {
         let owner = account.and_then(|account| self.owner(&account));
         let doubt = match (account, owner) {
             (None, _) => Some("Its path names no account."),
+            (Some(account), None)
+                if account.system == System::Canvas && !account.has_full_name() =>
+            {
+                Some("Anonymous grading hides its account.")
+            }
             (Some(_), None) => Some("Its account is not in this sheet."),
             (Some(account), Some(owner)) => {
                 self.contradiction(&account, &self.students[owner], &row.student)
@@ -34,7 +39,7 @@ impl Roster {
         Match { row: index, student: owner.or_else(by_name), is_settled: doubt.is_none(), doubt }
     }
 
-    fn owner(&self, account: &Account<'_>) -> Option<usize> {
+    pub(super) fn owner(&self, account: &Account<'_>) -> Option<usize> {
         let title_and_id = account.title_and_id.to_lowercase();
         let is_owner = |student: &Student| match account.system {
             system if system != self.system => false,
@@ -55,16 +60,27 @@ impl Roster {
     ) -> Option<&'static str> {
         let is_anonymous = self.system == System::Moodle
             && person::is_same(&account.words(), &self.grid.cell(owner.record, 0));
-        if is_anonymous || person::is_alike(signed, &owner.name) {
+        if is_anonymous || self.is_clearly(signed, owner) {
             None
-        } else if account.has_full_name() && !person::is_alike(account.name, &owner.name) {
+        } else if account.has_full_name() && !self.is_clearly(account.name, owner) {
             // Moodle puts a group's number where a participant's would be.
             Some("The sheet has another name for its account's number.")
-        } else if !signed.is_empty() && !person::is_same(signed, account.name) {
-            Some("The name in it is not its account's.")
-        } else {
+        } else if signed.is_empty() || person::is_same(signed, account.name) {
             None
+        } else if person::is_alike(signed, &owner.name) {
+            Some("The name in it fits its account's only in part, and could be somebody else's.")
+        } else {
+            Some("The name in it is not its account's.")
         }
+    }
+
+    /// A name that is not the student's whole name needs two of its words, and must fit nobody else.
+    fn is_clearly(&self, name: &str, student: &Student) -> bool {
+        let is_rival =
+            |other: &Student| other.id != student.id && person::is_alike(name, &other.name);
+        person::is_same(name, &student.name)
+            || (person::shared_words(name, &student.name) > 1
+                && !self.students.iter().any(is_rival))
     }
 
     /// The only student with this name, or else the only one with a name like it.

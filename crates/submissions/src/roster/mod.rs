@@ -15,6 +15,7 @@
 
 mod grid;
 mod layout;
+mod locks;
 mod matching;
 mod plan;
 mod points;
@@ -30,7 +31,7 @@ use grid::Grid;
 pub const BYTES_MAX: u64 = 10_000_000;
 /// Delimiters are tried on the start of a file, in which the header has to be.
 const HEADER_RECORDS_MAX: usize = 10;
-const UNKNOWN: &str = "This is not Canvas's gradebook export, Moodle's grading worksheet, or Blackboard's grade download: it lacks their columns. Export the sheet again, and use it unchanged.";
+const UNKNOWN: &str = "This is not Canvas's gradebook export, Moodle's grading worksheet, or Blackboard's grade download: it lacks their columns. In Moodle, the gradebook's export won't do: turn on “Offline grading worksheet” under “Feedback types” in the assignment's settings, then choose “Download grading worksheet” above its submissions. In Canvas or Blackboard, export the grades again, and keep all columns.";
 
 /// A row of the sheet.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -41,6 +42,7 @@ pub struct Student {
     /// What [`Account::id`](crate::Account::id) is compared with.
     pub id: String,
     record: usize,
+    is_locked: bool,
 }
 
 /// A column that takes grades.

@@ -4,7 +4,10 @@ use super::{Match, Points, Roster, Student};
 use crate::account::is_number;
 use crate::sheet::{Row, Status};
 use crate::{Account, System};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+
+/// What Canvas writes, in every language, for a grade that is hidden or not assigned.
+const WITHHELD: &str = "N/A";
 
 /// What the teacher has chosen.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -33,7 +36,7 @@ pub struct Plan {
     pub matches: Vec<Match>,
     /// For each student, the new cell, or why the old one stays.
     pub grades: Vec<Result<String, &'static str>>,
-    /// For each student, the different grade that the new one replaces.
+    /// For each student, what the new grade overwrites, unless that is nothing or the same number.
     pub replaced: Vec<Option<String>>,
     pub(super) field: usize,
 }
@@ -65,18 +68,26 @@ impl Roster {
 
         let matches = self.matches(rows, choices);
         let decimal = if self.has_decimal_comma() { "," } else { "." };
+        let senders: BTreeSet<usize> = rows
+            .iter()
+            .filter(|row| row.status == Status::NotSubmission)
+            .filter_map(|row| self.owner(&Account::of(&row.file)?))
+            .collect();
+        let is_hidden =
+            self.students.iter().all(|one| self.grid.cell(one.record, column.field) == WITHHELD);
+
         let mut grades = Vec::new();
         let mut replaced = Vec::new();
         for (index, student) in self.students.iter().enumerate() {
             let old = self.grid.cell(student.record, column.field);
             let own: Vec<&Match> =
                 matches.iter().filter(|one| one.student == Some(index)).collect();
-            let grade =
-                self.check_open(student, &old).and_then(|()| grade(&own, rows, choices.out_of));
+            let grade = self
+                .check_open(student, &old, is_hidden)
+                .and_then(|()| grade(&own, senders.contains(&index), rows, choices.out_of));
 
-            let differs =
-                grade.is_ok_and(|new| old.parse().ok() != new.to_string().parse::<Points>().ok());
-            replaced.push((differs && old.contains(char::is_numeric)).then_some(old));
+            let differs = grade.is_ok_and(|new| !old.is_empty() && !new.is_written_as(&old));
+            replaced.push(differs.then_some(old));
             grades.push(grade.map(|new| new.to_string().replace('.', decimal)));
         }
         Ok(Plan { matches, grades, replaced, field: column.field })
@@ -111,16 +122,23 @@ impl Roster {
         matches
     }
 
-    fn check_open(&self, student: &Student, cell: &str) -> Result<(), &'static str> {
-        let can_change = self
-            .grid
-            .find("Grade can be changed")
-            .map(|field| self.grid.cell(student.record, field));
+    fn check_open(
+        &self,
+        student: &Student,
+        cell: &str,
+        is_hidden: bool,
+    ) -> Result<(), &'static str> {
         if self.students.iter().filter(|other| other.id == student.id).count() > 1 {
             Err("The sheet has this account twice.")
         } else if ["ex", "exempt"].contains(&&*cell.to_lowercase()) {
             Err("The student is excused.")
-        } else if cell == "N/A" || can_change.is_some_and(|can| can.eq_ignore_ascii_case("no")) {
+        } else if self.system == System::Canvas && is_hidden {
+            Err(
+                "Canvas hides this column, as it does during anonymous grading. Post the assignment's grades, and export again.",
+            )
+        } else if self.system == System::Canvas && cell == WITHHELD {
+            Err("Canvas has N/A here. Assign the work to this student, and export again.")
+        } else if cell == WITHHELD || student.is_locked {
             Err("The sheet says that this grade can't be changed.")
         } else {
             Ok(())
@@ -137,8 +155,18 @@ impl Roster {
     }
 }
 
-fn grade(own: &[&Match], rows: &[Row], out_of: Points) -> Result<Points, &'static str> {
+fn grade(
+    own: &[&Match],
+    has_other_files: bool,
+    rows: &[Row],
+    out_of: Points,
+) -> Result<Points, &'static str> {
     let row = match own {
+        [] if has_other_files => {
+            return Err(
+                "No work was found in what this student sent. Look among the files that are not graded.",
+            );
+        }
         [] => return Err("No work was found."),
         [one] if one.is_settled => &rows[one.row],
         [_] => return Err("A match is not confirmed."),

@@ -15,6 +15,13 @@ impl Points {
     pub(super) fn share(self, earned: u64, all: u64) -> Points {
         Points { hundredths: (2 * self.hundredths * earned + all) / (2 * all) }
     }
+
+    /// Whether a cell holds this number, which may be 0.
+    pub(super) fn is_written_as(self, cell: &str) -> bool {
+        let (whole, fraction) = cell.split_once(['.', ',']).unwrap_or((cell, ""));
+        let is_zero = whole == "0" && fraction.bytes().all(|digit| digit == b'0');
+        if self.hundredths == 0 { is_zero } else { cell.parse() == Ok(self) }
+    }
 }
 
 impl FromStr for Points {

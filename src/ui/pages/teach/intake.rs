@@ -41,11 +41,11 @@ pub async fn read(mut inbox: Inbox, dropped: Vec<Dropped>) -> Result<Intake, Str
         if let Ok(Some(file)) = &file
             && may_be_export(&path)
         {
-            let read = Export::read(file).await;
-            if read.is_ok() || is_alone {
-                export = Some(read);
-                continue;
+            match Export::read(file).await {
+                Err(why) if !is_alone => inbox.note(&path, Content::Other(why))?,
+                read => export = Some(read),
             }
+            continue;
         }
         match load(&path, file).await {
             Ok(buffer) => inbox.add_stored(&path, &buffer)?,

@@ -4,8 +4,9 @@ use crate::class::catalog::Kind;
 use crate::class::gradebook::{Cell, Row, Stray, Table, Tally};
 use crate::class::{Offer, Outcome};
 use crate::ui::browser::page;
+use crate::ui::widgets::markup::alert;
 use std::rc::Rc;
-use submissions::Account;
+use submissions::{Account, sheet};
 use yew::prelude::*;
 
 /// The bets and questions that are shown.
@@ -64,6 +65,7 @@ pub fn Results(Props { table, open, act }: &Props) -> Html {
     let flagged = cells(table).filter(|(.., cell)| !cell.flags.is_empty()).map(about);
     html! {
         <div class="results">
+            { for sheet::without_work(&table.sheet_rows()).map(alert) }
             { section("Needs a look", "Neither a fail nor credit until you decide.", looks.collect(), true) }
             if !table.rows.is_empty() { { grades(table, *open, root, act) } }
             { section("Files that are not graded", "", table.strays.iter().map(stray).collect(), true) }

@@ -294,7 +294,7 @@ impl Component for Filling {
         html! {
             <section class="roster" id="roster" aria-labelledby="roster-head">
                 <h3 id="roster-head">{ "Fill in your gradebook" }</h3>
-                <p>{ "Drop a fresh export of Canvas's gradebook, Moodle's grading worksheet, or Blackboard's grades. You get it back with one column filled." }</p>
+                <p>{ "Drop a fresh export of Canvas's gradebook, Moodle's grading worksheet, or Blackboard's grades. You get it back with one column filled. In Moodle, first turn on “Offline grading worksheet” in the assignment's settings." }</p>
                 <button class="btn" type="button" onclick={|_| choose("roster-file")}>{ icon("#i-open") }{ "Choose the sheet" }</button>
                 <input type="file" id="roster-file" aria-label="Your gradebook's sheet" hidden=true {onchange}/>
                 { for self.export.iter().map(|export| self.choices(export, &tell)) }
