@@ -76,6 +76,16 @@ readerTest('progress goes to another browser as a file, and is added to what is 
   await other.close();
 });
 
+readerTest('the file carries the route, and a route that is followed here stays', async (page) => {
+  const saved = await readFile(new URL('../golden/progress-file-v1-route.json', import.meta.url), 'utf8');
+  await openHome(page, { [NAME]: STORED });
+  await load(page, saved);
+  await page.locator('html[data-route=storage]').waitFor();
+  await load(page, saved.replace('storage', 'interview'));
+  await news(page).getByText('It held nothing new.').waitFor();
+  assert.equal((await savedBy(page, 'Save it to a file')).route, 'storage');
+});
+
 readerTest('a file that is no progress is refused with a sentence, and nothing is lost', async (page) => {
   await openHome(page, { [NAME]: STORED });
   for (const [text, sentence] of [

@@ -134,13 +134,23 @@ pub struct Backup {
     /// The work on assignments, by their ids.
     #[serde(default, skip_serializing_if = "SortedMap::is_empty")]
     pub assignments: SortedMap<String, Work>,
+    /// The id of the short route that the reader follows.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub route: Option<String>,
 }
 
 impl Backup {
     /// A file of this.
     pub fn of(lessons: SortedMap<String, Progress>) -> Self {
         let (drafts, assignments) = Default::default();
-        Backup { kind: KIND.to_owned(), version: VERSION, lessons, drafts, assignments }
+        Backup {
+            kind: KIND.to_owned(),
+            version: VERSION,
+            lessons,
+            drafts,
+            assignments,
+            route: None,
+        }
     }
 
     /// Why it cannot be taken over, as a sentence for the reader who chose the file; `None` if it can.

@@ -17,6 +17,7 @@ pub fn of_all() -> Backup {
     let mut backup = Backup::of(memory::load_all());
     backup.drafts = memory::load_drafts();
     backup.assignments = memory::load_works();
+    backup.route = memory::route();
     backup
 }
 
@@ -44,9 +45,11 @@ pub fn take_in(backup: Backup) -> Result<String, String> {
 
     let works: Option<usize> =
         backup.assignments.iter().map(|(id, work)| take_over_work(id, work)).sum();
-    let count = || Some(works? + take_over_drafts(&backup)? + take_over(backup.lessons)?);
+    let route = take_over_route(&backup);
+    let count = || Some(works? + route? + take_over_drafts(&backup)? + take_over(backup.lessons)?);
     let told = match count().ok_or(NO_STORAGE)? {
         0 => "It held nothing new.".to_owned(),
+        1 => "Loaded: 1 thing was new. What was here is unchanged.".to_owned(),
         count => format!("Loaded: {count} things were new. What was here is unchanged."),
     };
     Ok(remarks.iter().fold(told, |told, remark| format!("{told} {remark}")))
@@ -100,6 +103,14 @@ fn take_over_drafts(backup: &Backup) -> Option<usize> {
         count += new;
     }
     Some(count)
+}
+
+/// The same for the route. One that the reader follows here stays.
+fn take_over_route(backup: &Backup) -> Option<usize> {
+    match &backup.route {
+        Some(id) if memory::route().is_none() => memory::choose_route(id).map(|()| 1),
+        _ => Some(0),
+    }
 }
 
 /// The same for the work on one assignment. If any is new, that is opened.

@@ -17,6 +17,8 @@ use web_sys::Storage;
 const LAST: &str = "faultline.last";
 /// `assets/theme.js` reads this one before the first paint.
 const LAB: &str = "faultline.lab";
+/// `assets/route.js` writes this one too.
+const ROUTE: &str = "faultline.route";
 const PROGRESS: &str = "faultline.progress.";
 /// Progress that the error banner has set aside (`assets/start.js`). A number and the lesson follow.
 const ASIDE: &str = "faultline.aside.";
@@ -224,7 +226,7 @@ pub fn forget_student() {
 
     forget_progress();
     for name in names().iter().filter(|name| !name.contains(".unread.")) {
-        if [DRAFT, WORK, ASSIGNED].iter().any(|start| name.starts_with(start)) {
+        if [DRAFT, WORK, ASSIGNED, ROUTE].iter().any(|start| name.starts_with(start)) {
             remove(name);
         }
     }
@@ -269,6 +271,17 @@ pub fn last() -> Option<String> {
 pub fn visit(slug: &str) {
     // Without storage there is no progress to resume, so ignore failures.
     let _ = storage().map(|storage| storage.set_item(LAST, slug));
+}
+
+/// The id of the short route that the reader follows.
+pub fn route() -> Option<String> {
+    stored(ROUTE)
+}
+
+/// Puts the reader on a route, on this page too. `None` if that cannot be stored.
+pub fn choose_route(id: &str) -> Option<()> {
+    storage()?.set_item(ROUTE, id).ok()?;
+    page::document()?.document_element()?.set_attribute("data-route", id).ok()
 }
 
 /// Notes whether lessons open with the lab.
