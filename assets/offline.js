@@ -45,6 +45,8 @@
       registration.active.postMessage(button.dataset.ask);
     });
     active.postMessage("visit");
+    // A page that has renewed itself is there before its worker.
+    workers.addEventListener("controllerchange", () => workers.controller?.postMessage("visit"));
   };
 
   const isForAnother = "embed" in document.documentElement.dataset;

@@ -1,9 +1,10 @@
 // Gets the site's new version: when the reader asks, and by itself, once, when the host no longer has a part of this page.
 // The program's side is src/ui/browser/renewal.rs.
 (() => {
-  /** How long a reload waits for a new version that is already here, and for one that has yet to arrive. */
-  const TAKE_OVER_MS_MAX = 5000;
-  const DOWNLOAD_MS_MAX = 60_000;
+  /** How long a reload waits for the service worker. */
+  const WAIT_MS_MAX = 5000;
+  /** How hosts answer for a file that they lack. S3 says 403 to those who may not list its files. */
+  const GONE = [403, 404, 410];
   const RENEWED = "faultline.renewed";
 
   const element = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
@@ -39,14 +40,35 @@
     }
   };
 
-  const renew = async (/** @type {number} */ waitMs) => {
-    const timeout = new Promise((done) => setTimeout(done, waitMs));
+  /** Lets this page come from the host, so that it need not wait until a new worker has fetched the whole site. */
+  const bypassWorker = async () => {
+    const registration = await navigator.serviceWorker.getRegistration();
+    if (!registration?.active) return;
+
+    const { active, waiting } = registration;
+    const { port1, port2 } = new MessageChannel();
+    const answer = new Promise((done) => (port1.onmessage = ({ data }) => done(data)));
+    active.postMessage("outdated", [port2]);
+    if (!(await answer)) {
+      await registration.unregister();
+    } else if (waiting) {
+      waiting.postMessage("take over");
+      await reaches(waiting, "activated");
+    }
+  };
+
+  const renew = async (/** @type {() => Promise<void>} */ prepare) => {
+    const timeout = new Promise((done) => setTimeout(done, WAIT_MS_MAX));
     // Where workers are blocked, a reload is all it takes.
-    await Promise.race([replaceWorker().catch(() => undefined), timeout]);
+    await Promise.race([prepare().catch(() => undefined), timeout]);
     // After a crash, the run may be what caused it.
     if (isBusy && banner.hidden) dispatchEvent(new Event("faultline:renewing"));
     location.reload();
   };
+
+  /** Some hosts send a page in place of any file that they lack. */
+  const isGone = (/** @type {Response | undefined} */ answer) =>
+    answer?.ok ? answer.headers.get("Content-Type")?.startsWith("text/html") : GONE.includes(answer?.status ?? 0);
 
   /** Asks for each of the page's files. Their names change with their content, so one that is gone means a new version. */
   const askHost = async () => {
@@ -55,7 +77,7 @@
     const files = [...words].filter((word) => /\.(js|json|wasm)$/.test(word));
     const ask = (/** @type {string} */ file) => fetch(file, { method: "HEAD", cache: "no-store" }).catch(() => undefined);
     const answers = await Promise.all(files.map(ask));
-    const gone = files.find((_, index) => [404, 410].includes(answers[index]?.status ?? 0));
+    const gone = files.find((_, index) => isGone(answers[index]));
     return { gone, isOffline: !answers.some(Boolean) };
   };
 
@@ -103,7 +125,7 @@
       say("This part needs the new version of the site. Your latest work is not stored, so save it to a file before you reload.");
     } else if (claimRenewal(gone)) {
       showNote("Getting the new version of the site…");
-      return renew(DOWNLOAD_MS_MAX);
+      return renew(bypassWorker);
     } else {
       say("A new version of the site is available. Reload the page to get it.");
     }
@@ -117,7 +139,7 @@
   });
   document.addEventListener("click", ({ target }) => {
     if (!(target instanceof Element)) return;
-    if (target.closest("[data-renew]")) renew(TAKE_OVER_MS_MAX);
+    if (target.closest("[data-renew]")) renew(replaceWorker);
     target.closest("[data-later]")?.parentElement?.setAttribute("hidden", "");
   });
 

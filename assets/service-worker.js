@@ -3,7 +3,8 @@
 //
 // It hands out one build, and no byte of another: a file is served only if it has the build's digest, whether it comes from a cache or
 // from the host. A new build is another worker. It fills a cache of its own, whole, before it takes over; and it takes over when no page
-// is open, when a page asks, or at once if the old pages cannot ask. Knows no lesson.
+// is open, when a page asks, or at once if the old pages cannot ask. Once a page has found that the host no longer has this build,
+// pages come from the host until the next build has taken over. Knows no lesson.
 
 const SCOPE = registration.scope;
 // Caches belong to an origin, which may have other sites.
@@ -14,6 +15,8 @@ const MINE = RENEWING + VERSION;
 /** Across builds: the pages whose programs the reader has, or wants all to have. */
 const WANTED = `${CACHES}wanted`;
 const EVERY_PAGE = `${SCOPE}?every-page`;
+/** In the cache of a build that the host no longer has. */
+const OUTDATED = `${SCOPE}?outdated`;
 /** Where the site is worked on, a page is asked of the server first. */
 const IS_WORKSHOP = ["localhost", "127.0.0.1", "[::1]"].includes(location.hostname);
 const LANES = 4;
@@ -60,6 +63,8 @@ async function fetched(path) {
 const olderNames = async () => (await caches.keys()).filter((name) => name.startsWith(CACHES) && name !== MINE && name !== WANTED);
 const olderPagesCanAsk = async () => (await olderNames()).every((name) => name.startsWith(RENEWING));
 
+const isOutdated = (/** @type {string} */ cacheName) => caches.match(OUTDATED, { cacheName }).then(Boolean, () => false);
+
 async function olderCaches() {
   const names = await olderNames();
   return Promise.all(names.map((name) => caches.open(name)));
@@ -97,7 +102,8 @@ async function install() {
     // Where there is no room for them beside the old ones, a new build still comes.
     if (error.name !== "QuotaExceededError") throw error;
   }
-  if (IS_WORKSHOP || !(await olderPagesCanAsk())) await skipWaiting();
+  const isAwaited = (await Promise.all((await olderNames()).map(isOutdated))).includes(true);
+  if (IS_WORKSHOP || isAwaited || !(await olderPagesCanAsk())) await skipWaiting();
 }
 
 /** Deletes the caches of older builds, unless a page of one may be open: then more than one is. */
@@ -110,6 +116,7 @@ async function tidy() {
 
 async function activate() {
   await clients.claim();
+  for (const name of [MINE, ...(await olderNames())]) await (await caches.open(name)).delete(OUTDATED);
   // A page that was taken over unasked still needs its files.
   if (await olderPagesCanAsk()) await tidy();
 }
@@ -127,11 +134,11 @@ async function file(event, path) {
 async function page(event, url) {
   const { request } = event;
   const path = pathOf(url);
-  if (IS_WORKSHOP) {
+  if (IS_WORKSHOP || (await isOutdated(MINE))) {
     try {
-      return await fetch(request);
+      return await fetch(request, { cache: "no-cache" });
     } catch {
-      // The server is not running.
+      // The host cannot be reached.
     }
   }
   // Without it, what the host has there now: a page of a newer build, which names its own files.
@@ -179,6 +186,14 @@ async function tell() {
 const ASKED = {
   state: tell,
   "take over": () => skipWaiting(),
+  /**
+   * A page misses a file. It hears whether a reload will now reach the host.
+   * @param {ExtendableMessageEvent} event
+   */
+  async outdated({ ports: [port] }) {
+    const noted = caches.open(MINE).then((cache) => cache.put(OUTDATED, new Response()));
+    port.postMessage(await noted.then(() => true, () => false));
+  },
   /** A page is open: what it runs is wanted. */
   async visit({ source }) {
     await tidy();

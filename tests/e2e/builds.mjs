@@ -65,6 +65,8 @@ export async function openHost(name, folders) {
   let server;
   const host = {
     url: undefined,
+    /** May answer a request in the host's place, and then returns true. */
+    intercept: undefined,
     /** From now on the host has this build, and no file of another. */
     show(letter) {
       rmSync(root, { force: true });
@@ -75,7 +77,7 @@ export async function openHost(name, folders) {
       server = undefined;
     },
     async start() {
-      server ??= await serve({ root, base: BASE, port: host.url ? Number(new URL(host.url).port) : 0 });
+      server ??= await serve({ root, base: BASE, intercept: (request, response) => host.intercept?.(request, response), port: host.url ? Number(new URL(host.url).port) : 0 });
       host.url ??= server.url.replace('127.0.0.1', name);
     },
   };

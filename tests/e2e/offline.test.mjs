@@ -2,8 +2,8 @@
 // Two builds are made of dist/ (builds.mjs). A stopped server is no connection.
 import { MARK, build, openHost, withEarlyCache } from './builds.mjs';
 import { TEST_MS_MAX, eventually, eventuallyIs, openProfile, shoot } from './harness.mjs';
-import { choose, key, live, node, now, openTool } from './lesson.mjs';
-import { paragraph, search } from './text.mjs';
+import { choose, key, leaders, live, node, now, openTool, task } from './lesson.mjs';
+import { paragraph, search, setUp } from './text.mjs';
 import { check, openTask } from './workbench.mjs';
 
 import assert from 'node:assert/strict';
@@ -207,6 +207,33 @@ for (const [name, address, works] of [
   });
 }
 
+offlineTest('after a release, the open page renews before the rest of the site, also where a missing file is forbidden', async (page, { host }) => {
+  await page.goto('judge/');
+  await says(page, /and 1 of \d+ playgrounds/);
+  const [old] = await versions(page);
+  const held = [];
+  host.show('B');
+  host.intercept = ({ url }, response) => {
+    if (url.endsWith('/glossary/')) return held.push(response);
+    // The hashes of build A begin with 41.
+    return /-41[0-9a-f]{8}/.test(url) && response.writeHead(403).end();
+  };
+  await page.goto(LESSON, { waitUntil: 'commit' });
+  await renewsItself(page);
+  await plays(page);
+  await eventually('the new worker still waits for a page', () => held.length > 0);
+
+  host.intercept = undefined;
+  held.forEach((response) => response.writeHead(503).end());
+  await eventually('the old version is gone', async () => !(await versions(page)).includes(old));
+  await says(page, /and 5 of \d+ playgrounds/);
+  assert.ok(!(await note(page).isVisible()));
+  await host.stop();
+  await page.reload();
+  await plays(page);
+  assert.equal(await servedOf(page), 'B');
+});
+
 offlineTest('grading works offline after a visit to the teacher’s page alone', async (page, { host }) => {
   await page.goto('teach/#grade');
   await says(page, /and [1-9]\d* of \d+ playgrounds/);
@@ -253,6 +280,19 @@ offlineTest('after a release, a missing panel renews the page, which keeps its r
   await live(page);
   await eventuallyIs('the node', () => node(page, 1).getAttribute('data-state'), 'down');
   assert.ok((await now(page)) >= moment);
+}, { serviceWorkers: 'block' });
+
+offlineTest('after a release, the renewed page goes on with its experiment', async (page, { host }) => {
+  await page.goto(LESSON);
+  await live(page);
+  await setUp(page, 'crash');
+  await choose(page, leaders(page), 'Crash');
+  host.show('B');
+  openTool(page, 'Share').catch(() => undefined);
+  await renewsItself(page);
+  await live(page);
+  await task(page).waitFor();
+  assert.equal(await page.locator('.node[data-state=down]').count(), 1);
 }, { serviceWorkers: 'block' });
 
 offlineTest('after a release that lacks a part, the page renews itself only once', async (page) => {

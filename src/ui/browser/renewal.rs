@@ -33,21 +33,33 @@ pub fn mark_unstored(has_unstored: bool) {
 
 /// Just before the page is renewed, puts the fragment that opens its run into the address.
 pub fn keep_run(fragment: impl Fn() -> Option<String> + 'static) -> Option<EventListener> {
+    keep_experiment(move || Some((fragment()?, None)))
+}
+
+/// Like [`keep_run`], with the id of the run's experiment, if it has one.
+pub fn keep_experiment(
+    run: impl Fn() -> Option<(String, Option<String>)> + 'static,
+) -> Option<EventListener> {
     let keep = move || {
         let window = page::window()?;
-        let fragment = fragment()?;
+        let (fragment, experiment) = run()?;
         let address = page::address() + &window.location().search().ok()? + &fragment;
-        window
-            .history()
-            .ok()?
-            .replace_state_with_url(&JsValue::from(fragment), "", Some(&address))
-            .ok()
+        let mark = fragment + &experiment.map(|id| format!(" {id}")).unwrap_or_default();
+        window.history().ok()?.replace_state_with_url(&JsValue::from(mark), "", Some(&address)).ok()
     };
     Some(EventListener::new(&page::window()?.into(), "faultline:renewing", move |_| _ = keep()))
 }
 
 /// Whether [`keep_run`] has put the run into this address. A copy of the address lacks that mark.
 pub fn has_kept_run() -> bool {
-    let mark = page::window().and_then(|window| window.history().ok()?.state().ok()?.as_string());
-    mark == Some(page::fragment())
+    mark() == Some(page::fragment())
+}
+
+/// The id that [`keep_experiment`] has noted for the run in this address.
+pub fn kept_experiment() -> Option<String> {
+    Some(mark()?.strip_prefix(&page::fragment())?.strip_prefix(' ')?.to_owned())
+}
+
+fn mark() -> Option<String> {
+    page::window()?.history().ok()?.state().ok()?.as_string()
 }

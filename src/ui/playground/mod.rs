@@ -144,7 +144,7 @@ impl Component for Playground {
         }));
         if host.is_none() {
             let link = ctx.link().clone();
-            listeners.extend(renewal::keep_run(move || link.get_component()?.fragment_of_run()));
+            listeners.extend(renewal::keep_experiment(move || link.get_component()?.run_to_keep()));
         }
         let Prepared { mut controller, hidden_body } = Prepared::take(ctx.props());
         if let Ok(controller) = &mut controller {
@@ -168,6 +168,8 @@ impl Component for Playground {
             _listeners: listeners,
         };
         let first = host.as_ref().map(|host| Input::Host(Rc::clone(&host.run)));
+        let first =
+            first.or_else(|| Some(Input::Resume(renewal::kept_experiment()?, page::fragment())));
         Component::update(
             &mut playground,
             ctx,
@@ -268,12 +270,13 @@ impl Component for Playground {
 }
 
 impl Playground {
-    /// The fragment that opens the run at this moment; `None` while a run is being opened.
-    fn fragment_of_run(&self) -> Option<String> {
+    /// The fragment that opens the run at this moment, and the id of the reader's experiment.
+    /// `None` while a run is being opened.
+    fn run_to_keep(&self) -> Option<(String, Option<String>)> {
         let controller = self.controller.as_ref().ok().filter(|it| it.run.opening.is_none())?;
         let run = controller.run.handle().at_step();
         let link = panels::share::Link::of_now(&run, run.sent.note.clone()).ok()?;
-        Some(link.fragment())
+        Some((link.fragment(), controller.own_experiment().map(str::to_owned)))
     }
 
     fn perform(&mut self, ctx: &Context<Self>, effect: Effect) {

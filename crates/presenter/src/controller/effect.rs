@@ -22,6 +22,8 @@ pub enum Input {
     Frame(f64),
     /// The page's address has this fragment now, with its `#`.
     Address(String),
+    /// The page has reloaded itself in the experiment with this id, whose run is in that fragment.
+    Resume(String, String),
     /// The reader has scrolled to the bet of the experiment with this id.
     BetInView(String),
     /// The reader has scrolled back above the first experiment.

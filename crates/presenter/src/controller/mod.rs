@@ -192,6 +192,7 @@ impl Controller {
             // A host reads its page's addresses itself.
             Input::Address(_) if self.hosted.is_some() => Ok(()),
             Input::Address(fragment) => self.open_address(&fragment),
+            Input::Resume(id, fragment) => self.resume(&id, &fragment),
             Input::BetInView(id) => self.show_scene_of_bet(&id),
             Input::AboveBets => self.leave_scene_of_bet(),
             Input::Presenting(is_on) => {

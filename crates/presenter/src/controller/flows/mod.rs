@@ -10,6 +10,7 @@ pub mod hosting;
 pub mod moves;
 mod opening;
 mod outage;
+mod resuming;
 mod search;
 mod telling;
 pub mod terms;
