@@ -49,7 +49,7 @@ impl Site {
         program.parts.insert(loading::EXERCISE_SHEET.to_owned(), vec![sheet]);
         let catalog = teach::catalog::of(&content)?;
         others.extend(teach::write(&catalog, &repo, folder, &mut program)?);
-        others.push(lost::page());
+        others.push(lost::page(address.as_deref(), folder)?);
 
         let template = Template::new(&index, address.as_deref(), program)?;
         let mut site = Site {
