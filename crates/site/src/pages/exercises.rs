@@ -69,13 +69,13 @@ pub fn list() -> Markup {
     }
 }
 
-/// "Lesson 11", or "Lessons 6, 7, 8".
+/// "Lesson 11", or the title of a lesson that shows no number, or "4 lessons".
 fn lessons_of(family: &Family) -> String {
-    let stops =
-        family.lessons.iter().filter_map(|slug| path::lesson_of_dive(slug).or(path::stop_in(slug)));
-    let numbers: Vec<String> = stops.map(|stop| stop.number.to_string()).collect();
-    let noun = if numbers.len() == 1 { "Lesson" } else { "Lessons" };
-    format!("{noun} {}", numbers.join(", "))
+    let [slug] = family.lessons else { return format!("{} lessons", family.lessons.len()) };
+    match path::lesson_of_dive(slug).or(path::stop_in(slug)) {
+        Some(stop) if path::find(stop.slug).is_some() => format!("Lesson {}", stop.number),
+        stop => stop.map_or("", |stop| stop.title).to_owned(),
+    }
 }
 
 fn without_scripts() -> Markup {
