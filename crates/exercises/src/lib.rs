@@ -14,6 +14,7 @@ mod dice;
 mod exercise;
 mod families;
 mod family;
+mod graph;
 mod instance;
 mod logs;
 mod notation;

@@ -138,3 +138,39 @@ impl<'a> Row<'a> {
         items.iter().map(|item| self.parse(item, range.clone())).collect()
     }
 }
+
+/// The unread rest of a line whose items need nothing between them: `r1(X)w2(X)`.
+pub struct Scanner<'a>(pub &'a str);
+
+impl<'a> Scanner<'a> {
+    /// Reads as many signs of a kind as there are.
+    pub fn take(&mut self, is_of_kind: impl Fn(char) -> bool) -> &'a str {
+        let end = self.0.find(|sign| !is_of_kind(sign)).unwrap_or(self.0.len());
+        let (taken, rest) = self.0.split_at(end);
+        self.0 = rest;
+        taken
+    }
+
+    /// Passes over these signs, and says whether there were any.
+    pub fn skip(&mut self, signs: &str) -> bool {
+        !self.take(|sign| signs.contains(sign)).is_empty()
+    }
+
+    /// Passes over the first of these words that comes next, in either letter case.
+    pub fn eat(&mut self, words: &[&str]) -> bool {
+        let mut splits =
+            words.iter().filter_map(|word| Some((word, self.0.split_at_checked(word.len())?)));
+        let found = splits.find(|(word, (next, _))| next.eq_ignore_ascii_case(word));
+        found.inspect(|(_, (_, rest))| self.0 = rest).is_some()
+    }
+
+    pub fn number(&mut self) -> Option<u32> {
+        self.take(|sign| sign.is_ascii_digit()).parse().ok()
+    }
+
+    /// Goes to the next item, and returns its first word, for an error.
+    pub fn next_item(&mut self) -> Option<&'a str> {
+        self.skip(" ,;.|→->");
+        self.0.split_whitespace().next()
+    }
+}

@@ -114,6 +114,12 @@ impl Cell {
 }
 
 impl Picture {
+    /// Named values, one in a row.
+    pub(crate) fn given<'a>(values: impl IntoIterator<Item = (&'a str, String)>) -> Self {
+        let row = |(name, value)| vec![Cell::text(name), Cell::Piece(value, Tone::Follower)];
+        Picture::Table(Table { head: Vec::new(), rows: values.into_iter().map(row).collect() })
+    }
+
     /// All that stands in it.
     pub fn cells(&self) -> Vec<&Cell> {
         match self {

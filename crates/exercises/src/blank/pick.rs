@@ -94,6 +94,11 @@ impl Blank {
         blank
     }
 
+    /// A question whose answer has this reason.
+    pub(crate) fn yes_or_no(label: impl Into<String>, is_yes: bool, why: &str) -> Self {
+        Blank::one(label, vec![Claim::new("Yes", is_yes, why), Claim::new("No", !is_yes, why)])
+    }
+
     /// All true claims are to be picked.
     pub(crate) fn many(label: impl Into<String>, claims: Vec<Claim>) -> Self {
         let right = (0..claims.len()).filter(|option| claims[*option].is_true);

@@ -6,7 +6,7 @@ use std::fmt;
 /// What a number counts.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Unit {
-    /// A count or an index, which is never rounded.
+    /// A count or an index.
     Whole,
     Plain,
     Percent,
@@ -32,7 +32,7 @@ const SIZES: Scales = &[
     ("k kb kbit kilobit", 1e3),
     ("kb kilobyte", 8e3),
     ("kb kib", 8_192.0),
-    ("m mb mbit megabit million", 1e6),
+    ("m mb mbit megabit", 1e6),
     ("mb megabyte", 8e6),
     ("mb mib", 8_388_608.0),
 ];
@@ -89,6 +89,7 @@ pub struct Quantity {
     unit: Unit,
     /// The share of the value by which an answer may be off.
     tolerance: f64,
+    has_sign: bool,
 }
 
 /// What a typed number may mean: `1,500` has two readings.
@@ -101,7 +102,7 @@ pub struct Reading {
 
 impl Quantity {
     pub fn new(value: f64, unit: Unit) -> Self {
-        Quantity { value, unit, tolerance: 1e-9 }
+        Quantity { value, unit, tolerance: 1e-9, has_sign: true }
     }
 
     pub fn whole(value: i64) -> Self {
@@ -111,6 +112,11 @@ impl Quantity {
     /// For a formula in which people round on the way.
     pub fn within_percent(self, percent: f64) -> Self {
         Quantity { tolerance: percent / 100.0, ..self }
+    }
+
+    /// For a distance, which courses count in either direction.
+    pub fn with_either_sign(self) -> Self {
+        Quantity { has_sign: false, ..self }
     }
 
     pub(super) fn with(self, value: f64) -> Self {
@@ -123,18 +129,23 @@ impl Quantity {
     }
 
     pub(super) fn is_among(self, readings: &[Reading]) -> bool {
+        // A whole number needs no rounding, so one that is off is another number.
+        let is_whole = self.value.fract() == 0.0;
         readings.iter().any(|reading| {
-            let error = (reading.value - self.value).abs();
-            let is_rounded = self.unit != Unit::Whole && error < 0.999 * reading.last_digit;
+            let value = if self.has_sign { reading.value } else { reading.value.abs() };
+            let error = (value - self.value).abs();
+            let is_rounded = !is_whole && error < 0.999 * reading.last_digit;
             is_rounded || error <= self.tolerance * self.value.abs()
         })
     }
 
     /// All that an answer may mean, in this quantity's unit.
     pub(super) fn read(self, answer: &str) -> Result<Vec<Reading>, String> {
-        let lower = answer.to_lowercase();
+        // People show their work: “q = 11”.
+        let lower = answer.rsplit('=').next().unwrap_or(answer).trim().to_lowercase();
+        let lower = lower.replace(" million", "e6");
         let bare = lower.trim_start_matches("+/-").trim_start_matches("+-");
-        let bare = bare.trim_start_matches(['±', '~', '≈', '=', '$', ' ']).trim_end_matches('.');
+        let bare = bare.trim_start_matches(['±', '~', '≈', '$', ' ']).trim_end_matches('.');
         let end = bare.rfind(|sign: char| sign.is_ascii_digit()).map_or(0, |last| last + 1);
         let words = bare[end..].trim();
 

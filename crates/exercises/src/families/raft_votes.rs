@@ -47,14 +47,17 @@ const DRAWS_PER_RUN: usize = 20;
 fn generate(level: u8, dice: &mut Dice, topics: Topics<'_>) -> Result<Generated> {
     let nodes = if level == 3 { 7 } else { 5 };
     let cast_roles = if level == 1 { nominate } else { crash_minority };
-    let is_trap = dice.one_of(&TRAPS);
 
     let servers = dice.until(|dice| {
         let servers = logs::random(topics, dice, nodes, 4)?;
         if servers.iter().any(|server| server.log.len() > GENERATED_ENTRIES_MAX) {
             return Ok(None);
         }
-        Ok((0..DRAWS_PER_RUN).find_map(|_| cast_roles(servers.clone(), is_trap, dice)))
+
+        // The first trap is the rarer one, so it gets every chance.
+        let traps = if dice.percent(40) { &TRAPS[..] } else { &TRAPS[..1] };
+        let mut draws = traps.iter().flat_map(|is_trap| [*is_trap; DRAWS_PER_RUN]);
+        Ok(draws.find_map(|is_trap| cast_roles(servers.clone(), is_trap, dice)))
     })?;
     Ok((if level == 1 { "voters" } else { "winners" }, logs::write(&servers)))
 }
@@ -107,7 +110,7 @@ fn elect(servers: &[Server], candidate: usize, topics: Topics<'_>) -> Result<Ele
     }
 
     let watch = run.watch(cast(servers.iter().map(|server| server.name.as_str())))?;
-    let watch = Watch { label: format!("Watch {} run", servers[candidate].name), ..watch };
+    let watch = Watch { label: format!("Watch {}", servers[candidate].name), ..watch };
     Ok(Election { voters, is_won: run.has_role(candidate, "leader"), watch })
 }
 
@@ -211,7 +214,9 @@ fn tally(servers: &[Server], candidate: usize, election: &Election) -> String {
     let nodes = servers.len();
     let count = format!("{votes}, from {voters}, and needs {} of all {nodes}", nodes / 2 + 1);
     if election.is_won {
-        return format!("{name} can win: it gets {count}. None of them has a more up-to-date log.");
+        return format!(
+            "{name} can win: it gets {count}. None of those voters has a more up-to-date log."
+        );
     }
 
     // The shortest log that refuses is the most surprising.

@@ -168,3 +168,33 @@ pub fn field(timeline: &Timeline, node: usize, name: &str) -> String {
     let view = world.algorithm().view(world, NodeId(node as u16));
     view.fields.into_iter().find(|field| field.name == name).unwrap().value
 }
+
+/// The numbers in the row of a generated text that has this name.
+pub fn given(instance: &Instance, name: &str) -> Vec<i64> {
+    let (_, words) = rows(&instance.text).into_iter().find(|row| row.0 == name).unwrap();
+    words.iter().map(|word| word.parse().unwrap()).collect()
+}
+
+pub fn yes_or_no(exercise: &Exercise, blank: usize, is_yes: bool) -> String {
+    pick(exercise, blank, [if is_yes { "Yes" } else { "No" }])
+}
+
+/// Every order of some things in which each `may_follow` those before it.
+pub fn orders(things: &[usize], may_follow: &dyn Fn(&[usize], usize) -> bool) -> Vec<Vec<usize>> {
+    let mut orders = vec![Vec::new()];
+    for _ in things {
+        let longer = |order: &Vec<usize>| {
+            let next =
+                things.iter().filter(|next| !order.contains(next) && may_follow(order, **next));
+            Vec::from_iter(next.map(|next| [&order[..], &[*next]].concat()))
+        };
+        orders = orders.iter().flat_map(longer).collect();
+    }
+    orders
+}
+
+/// The answer that picks the options with these indices.
+pub fn pick_at(options: &[usize]) -> String {
+    let picked = Vec::from_iter(options.iter().map(usize::to_string));
+    if picked.is_empty() { Picks::NOTHING.to_owned() } else { picked.join(" ") }
+}

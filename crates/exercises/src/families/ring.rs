@@ -1,0 +1,279 @@
+//! Who keeps a key, and which keys move. The lesson's circle finds each key's token.
+//!
+//! A text has `keys: 12 40`, and a row of tokens for each node: `D (joins): 35 80`.
+
+use crate::blank::{Blank, Claim, Order};
+use crate::dice::Dice;
+use crate::family::{Generated, unknown};
+use crate::notation::{self, named};
+use crate::picture::{Cell, Picture, Ring};
+use crate::run::node;
+use crate::words::{and, joined};
+use crate::{Exercise, Family, Result, Topics};
+use engine::sim::Tone;
+use topics::consistent_hashing::placement::circle::Spot;
+use topics::consistent_hashing::placement::{Method, Placement, Rules, equal_members};
+
+pub static FAMILY: Family = Family {
+    id: "ring",
+    title: "The hash ring",
+    about: "Find the owners of keys, their replicas, and the keys that move when a node joins or leaves.",
+    lessons: &["05-consistent-hashing"],
+    topics: &[],
+    levels: 3,
+    revision: 1,
+    notation: None,
+    generate,
+    pose,
+};
+
+const CONVENTIONS: &str = "Hashes run from 0 to 99, clockwise. Letters are the nodes’ tokens. A key goes by its hash, and belongs to the first token at or after it.";
+const COPIES: usize = 3;
+
+fn generate(level: u8, dice: &mut Dice, _: Topics<'_>) -> Result<Generated> {
+    let (question, tokens, keys): (_, &[usize], _) = match level {
+        1 => ("owners", &[1, 1, 1, 1], 2),
+        2 => ("moves", &[1, 1, 1, 1], 7),
+        _ if dice.percent(35) => ("replicas", &[3, 2, 2, 2], 1),
+        _ => ("moves", &[2, 2, 2], 7),
+    };
+    let change = if question == "moves" { dice.one_of(&[" (joins)", " (leaves)"]) } else { "" };
+
+    let text = dice.until(|dice| {
+        let mut places = dice.shuffled(0..100).into_iter();
+        let mut text = format!("keys: {}", joined(places.by_ref().take(keys), " "));
+        for (index, (name, count)) in ('A'..).zip(tokens).enumerate() {
+            let note = if index + 1 == tokens.len() { change } else { "" };
+            text += &format!("\n{name}{note}: {}", joined(places.by_ref().take(*count), " "));
+        }
+
+        let given = Given::read(&text)?;
+        let walk = given.clockwise(given.keys[0], None);
+        let is_wanted = match question {
+            "moves" => (2..=4)
+                .contains(&given.keys.iter().filter(|key| given.moves(**key).is_true).count()),
+            "replicas" => distinct(&walk)[..COPIES] != walk[..COPIES],
+            _ => walk[0] != given.clockwise(given.keys[1], None)[0],
+        };
+        Ok(is_wanted.then_some(text))
+    })?;
+    Ok((question, text))
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum Change {
+    Joins,
+    Leaves,
+}
+
+#[derive(Clone, PartialEq)]
+struct Token {
+    at: i64,
+    name: String,
+    tone: Tone,
+    change: Option<Change>,
+}
+
+impl std::fmt::Display for Token {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "{} at {}", self.name, self.at)
+    }
+}
+
+/// Both lists ascend.
+struct Given {
+    tokens: Vec<Token>,
+    keys: Vec<i64>,
+}
+
+impl Given {
+    fn read(text: &str) -> Result<Self> {
+        let rows = notation::rows(text)?;
+        let mut keys = named(&rows, "keys")?.numbers(1..=8, 0..=99)?;
+        let mut tokens = Vec::new();
+        for (row, series) in rows.iter().filter(|row| !row.is("keys")).zip((1..10).cycle()) {
+            let change = match row.note {
+                "joins" => Some(Change::Joins),
+                "leaves" => Some(Change::Leaves),
+                _ => None,
+            };
+            let token =
+                |at| Token { at, name: row.name.to_owned(), tone: Tone::Series(series), change };
+            tokens.extend(row.numbers(1..=3, 0..=99)?.into_iter().map(token));
+        }
+
+        if tokens.len() > 12 || tokens.iter().all(|token| token.change.is_some()) {
+            return Err("Give at most 12 tokens, and a node that stays.".to_owned());
+        }
+        keys.sort_unstable();
+        tokens.sort_by_key(|token| token.at);
+        Ok(Given { tokens, keys })
+    }
+
+    /// The tokens from a key's own on, without those of a node that is `absent`.
+    fn clockwise(&self, key: i64, absent: Option<Change>) -> Vec<&Token> {
+        let is_present = |token: &&Token| absent.is_none() || token.change != absent;
+        let mut tokens: Vec<&Token> = self.tokens.iter().filter(is_present).collect();
+
+        // The lesson's circle takes one chosen place for each member.
+        let spot =
+            |(index, token): (usize, &&Token)| Spot { at: token.at as u64, node: node(index) };
+        let spots = tokens.iter().enumerate().map(spot).collect();
+        let members = equal_members((0..tokens.len()).map(node));
+        let rules = Rules {
+            method: Method::Circle,
+            seed: 0,
+            tokens: 1,
+            table: 0,
+            epsilon_percent: 0,
+            keys: 0,
+            replicas: 1,
+            distinct: true,
+        };
+        let placement = Placement::with_chosen(rules, members, spots);
+
+        tokens.rotate_left(placement.circle().map_or(0, |circle| circle.first_at(key as u64)));
+        tokens
+    }
+
+    fn moves(&self, key: i64) -> Claim {
+        let before = self.clockwise(key, Some(Change::Joins))[0];
+        let after = self.clockwise(key, Some(Change::Leaves))[0];
+        let why = match before == after {
+            true => format!(
+                "Key {key} stays: its first token clockwise is {before}, both before and after."
+            ),
+            false => format!(
+                "Key {key} moves: its first token clockwise was {before}, and is now {after}."
+            ),
+        };
+        Claim::new(key, before != after, why)
+    }
+
+    /// `keys` are the cells of the keys that stand on the ring.
+    fn picture(&self, token: impl Fn(usize, &Token) -> Cell, keys: Vec<Cell>) -> Picture {
+        let keys = self.keys.iter().zip(keys).map(|(at, cell)| (*at, cell, String::new()));
+        let tokens = self.tokens.iter().enumerate();
+        let mut stops: Vec<_> = keys
+            .chain(tokens.map(|(index, one)| (one.at, token(index, one), one.at.to_string())))
+            .collect();
+        stops.sort_by_key(|(at, ..)| *at);
+
+        let stops = stops.into_iter().map(|(_, cell, note)| (cell, note)).collect();
+        Picture::Ring(Ring { stops, note: String::new() })
+    }
+}
+
+fn piece(_: usize, token: &Token) -> Cell {
+    Cell::piece(&token.name, token.tone)
+}
+
+/// The first token of each node.
+fn distinct<'a>(tokens: &[&'a Token]) -> Vec<&'a Token> {
+    let is_first =
+        |index: &usize| tokens[..*index].iter().all(|other| other.name != tokens[*index].name);
+    (0..tokens.len()).filter(is_first).map(|index| tokens[index]).collect()
+}
+
+fn pose(question: &str, text: &str, _: Topics<'_>) -> Result<Exercise> {
+    let given = Given::read(text)?;
+    match question {
+        "owners" => Ok(ask_for_owners(&given)),
+        "moves" => Ok(ask_for_moves(&given)),
+        "replicas" => Ok(ask_for_replicas(&given)),
+        _ => Err(unknown(question)),
+    }
+}
+
+fn ask_for_owners(given: &Given) -> Exercise {
+    let mut exercise = Exercise::new("Which node keeps each key?", CONVENTIONS);
+    exercise.pictures.push(given.picture(piece, Vec::new()));
+    for key in &given.keys {
+        let owner = given.clockwise(*key, None)[0];
+        let way = if owner.at < *key { ", on past 99 and 0," } else { "" };
+        let claim = |token: &Token| {
+            let why = match token == owner {
+                true => format!("The first token clockwise from {key}{way} is {token}."),
+                false => format!(
+                    "Go clockwise from {key}{way} and you meet another token before {token}."
+                ),
+            };
+            Claim::new(&token.name, token == owner, why)
+        };
+        let mut claims: Vec<Claim> = given.tokens.iter().map(claim).collect();
+        claims.sort_by(|one, other| one.label.cmp(&other.label));
+        exercise.ask(Blank::one(format!("Key {key}"), claims));
+    }
+    exercise
+}
+
+fn ask_for_moves(given: &Given) -> Exercise {
+    let nodes = distinct(&Vec::from_iter(&given.tokens));
+    let changes = nodes.iter().filter_map(|token| {
+        let verb = if token.change? == Change::Joins { "joins" } else { "leaves" };
+        Some(format!("Node {} {verb}", token.name))
+    });
+
+    let mut exercise = Exercise::new(format!("{}. Which keys move?", and(changes)), CONVENTIONS);
+    let claims = given.keys.iter().map(|key| given.moves(*key)).collect();
+    let blank = exercise.ask(Blank::many(&exercise.task, claims));
+    let keys = (0..given.keys.len()).map(|option| Cell::Option(blank, option)).collect();
+    exercise.pictures.push(given.picture(piece, keys));
+    exercise
+}
+
+fn ask_for_replicas(given: &Given) -> Exercise {
+    let key = given.keys[0];
+    let index = |token: &Token| given.tokens.iter().position(|other| other == token).unwrap_or(0);
+    let holders = distinct(&given.clockwise(key, None));
+    let right: Vec<usize> = holders.iter().take(COPIES).map(|token| index(token)).collect();
+    let step = |option: &usize| {
+        (
+            *option,
+            format!(
+                "{} is the first token clockwise from {key} whose node has no copy yet.",
+                given.tokens[*option]
+            ),
+        )
+    };
+    let options = given.tokens.iter().map(|token| token.name.clone()).collect();
+    let order = Order {
+        options,
+        solution: right.iter().map(step).collect(),
+        takes_all: false,
+        nothing: None,
+    };
+
+    let task = format!(
+        "Key {key} needs copies on {} nodes. Pick the tokens that take them, the owner first.",
+        right.len()
+    );
+    let tokens = given.tokens.clone();
+    let mut exercise = Exercise::new(&task, format!("{CONVENTIONS} Its copies follow clockwise."));
+    let blank = exercise.ask(Blank::order(task, order, move |picked| {
+        let place = (0..=right.len()).find(|place| picked.get(*place) != right.get(*place))?;
+        let says = match picked
+            .get(place)
+            .filter(|_| place < right.len())
+            .map(|option| &tokens[*option])
+        {
+            None => {
+                format!("The key has {} copies, and you have picked {}.", right.len(), picked.len())
+            }
+            Some(token)
+                if picked[..place].iter().any(|other| tokens[*other].name == token.name) =>
+            {
+                format!(
+                    "{token} is skipped: {} has a copy already, and one crash would lose both.",
+                    token.name
+                )
+            }
+            Some(token) => format!(
+                "Going clockwise from {key}, a token of a node without a copy comes before {token}."
+            ),
+        };
+        Some((picked.get(place).copied(), says))
+    }));
+    exercise.pictures.push(given.picture(|option, _| Cell::Option(blank, option), Vec::new()));
+    exercise
+}
