@@ -12,6 +12,8 @@ const STOP: &str =
     r#"stop(99, "99-quorum-systems", "Quorum systems", "Which sets of nodes must meet?"),"#;
 /// The lessons whose algorithms the lessons' tests use by name.
 const USED_BY_THE_TESTS: [&str; 3] = ["00-", "08-", "12-"];
+/// The exercises use the formulas of lessons that are left out.
+const NO_FAMILIES: &str = "/// None.\npub static FAMILIES: &[&crate::Family] = &[];\n";
 
 pub fn run(project: &Project) -> Result {
     // Always the same place, so that what was compiled for it once is not compiled again.
@@ -65,6 +67,8 @@ fn leave_out_the_rest(copy: &Path) -> Result {
         lines.retain(|line| *line != "#[doc(hidden)]" && !names_unused(line));
         lines.insert(0, "#![allow(unused)]");
     })?;
+    files::write(&copy.join("crates/exercises/src/families/mod.rs"), NO_FAMILIES)?;
+    edit(&copy.join("crates/exercises/src/lib.rs"), |lines| lines.insert(0, "#![allow(unused)]"))?;
     edit(&copy.join("src/lib.rs"), |lines| lines.retain(|line| *line != "pub mod ui;"))
 }
 
