@@ -5,7 +5,9 @@ use crate::Result;
 use crate::dice::Dice;
 use crate::notation::{self, Row};
 use crate::picture::{self, Arrow, Cell, Lanes};
+use crate::run::Run;
 use crate::words::joined;
+use engine::sim::Intervention;
 
 /// As many as the lesson's clocks run with.
 const PROCESSES_MAX: usize = 6;
@@ -38,30 +40,46 @@ pub enum Kind {
     Receive(String),
 }
 
+/// Finds the event that a message leaves from, among those that have a column so far.
+type Origin = fn(&Diagram, &str) -> Option<usize>;
+
+pub fn send_of(diagram: &Diagram, message: &str) -> Option<usize> {
+    diagram
+        .events
+        .iter()
+        .position(|event| matches!(&event.kind, Kind::Send(sent) if sent == message))
+}
+
 impl Diagram {
     pub fn read(text: &str) -> Result<Self> {
         Diagram::of_rows(&notation::rows(text)?)
     }
 
     pub fn of_rows(rows: &[Row<'_>]) -> Result<Self> {
+        let scripts = rows.iter().map(read_events).collect::<Result<Vec<_>>>()?;
+        check_messages(rows, &scripts)?;
+        Diagram::lay_out(rows, &scripts, send_of)
+    }
+
+    /// Puts each row's events into columns. Here a message may have several receivers.
+    pub fn lay_out(rows: &[Row<'_>], scripts: &[Vec<Kind>], origin: Origin) -> Result<Self> {
         if !(2..=PROCESSES_MAX).contains(&rows.len()) {
             let count = rows.len();
             return Err(format!(
                 "Give 2 to {PROCESSES_MAX} processes, one on a line, not {count}."
             ));
         }
-        let scripts = rows.iter().map(read_events).collect::<Result<Vec<_>>>()?;
         let count = scripts.iter().map(Vec::len).sum();
         if !(2..=EVENTS_MAX).contains(&count) {
             return Err(format!("Give 2 to {EVENTS_MAX} events, not {count}."));
         }
-        check_messages(rows, &scripts)?;
 
         let names = rows.iter().map(|row| row.name.to_owned()).collect();
         let mut diagram = Diagram { names, events: Vec::new() };
         for column in 0..count {
             let lanes = scripts.iter().enumerate();
-            let ready = lanes.filter_map(|(lane, script)| diagram.next_event(lane, script, column));
+            let ready =
+                lanes.filter_map(|(lane, script)| diagram.next_event(lane, script, column, origin));
             diagram.events.extend(Vec::from_iter(ready));
         }
 
@@ -76,14 +94,17 @@ impl Diagram {
     }
 
     /// The next event of a process, unless it has none or waits for a message.
-    fn next_event(&self, lane: usize, script: &[Kind], column: usize) -> Option<Event> {
+    fn next_event(
+        &self,
+        lane: usize,
+        script: &[Kind],
+        column: usize,
+        origin: Origin,
+    ) -> Option<Event> {
         let done = self.on(lane).count();
         let kind = script.get(done)?.clone();
         let sender = match &kind {
-            Kind::Receive(message) => {
-                let send = Kind::Send(message.clone());
-                Some(self.events.iter().position(|event| event.kind == send)?)
-            }
+            Kind::Receive(message) => Some(origin(self, message)?),
             _ => None,
         };
 
@@ -96,6 +117,26 @@ impl Diagram {
     /// The indices of a process's events.
     pub fn on(&self, lane: usize) -> impl Iterator<Item = usize> {
         (0..self.events.len()).filter(move |index| self.events[*index].lane == lane)
+    }
+
+    pub fn columns(&self) -> usize {
+        self.events.iter().map(|event| event.column + 1).max().unwrap_or(0)
+    }
+
+    /// The events of a column, with their indices.
+    pub fn at(&self, column: usize) -> impl Iterator<Item = (usize, &Event)> {
+        self.events.iter().enumerate().filter(move |(_, event)| event.column == column)
+    }
+
+    /// Times the message that a run has just sent for an event, so that it reaches a process in the
+    /// column of its receive. Without one it stays in flight.
+    pub fn time_arrival(&self, run: &mut Run, send: usize, to: usize) -> Result {
+        let Event { lane, column, .. } = self.events[send];
+        let message = run.newest(lane, to)?;
+        match self.events.iter().find(|event| event.sender == Some(send) && event.lane == to) {
+            Some(receive) => run.arrive_after(message, receive.column - column),
+            None => run.intervene(Intervention::Hold(message)),
+        }
     }
 
     /// The event that receives this one's message.
@@ -130,7 +171,7 @@ impl Diagram {
     }
 }
 
-fn read_events(row: &Row<'_>) -> Result<Vec<Kind>> {
+pub fn read_events(row: &Row<'_>) -> Result<Vec<Kind>> {
     let mut kinds = Vec::new();
     let mut items = row.items().into_iter();
     while let Some(item) = items.next() {
@@ -167,7 +208,7 @@ fn read_event(word: &str) -> Option<Kind> {
     message(&SENDS).map(Kind::Send).or_else(|| message(&RECEIVES).map(Kind::Receive))
 }
 
-fn check_messages(rows: &[Row<'_>], scripts: &[Vec<Kind>]) -> Result {
+pub fn check_messages(rows: &[Row<'_>], scripts: &[Vec<Kind>]) -> Result {
     let mut seen = Vec::new();
     for (row, script) in rows.iter().zip(scripts) {
         for kind in script {
@@ -213,7 +254,11 @@ pub fn random(dice: &mut Dice, processes: usize, messages: usize, locals: usize)
             }
         }
 
-        let rows = ('A'..).zip(&scripts).map(|(name, all)| format!("{name}: {}", all.join(" ")));
-        Ok(scripts.iter().all(|script| !script.is_empty()).then(|| joined(rows, "\n")))
+        Ok(scripts.iter().all(|script| !script.is_empty()).then(|| write(&scripts)))
     })
+}
+
+/// The text of processes A, B, and so on.
+pub fn write(scripts: &[Vec<String>]) -> String {
+    joined(('A'..).zip(scripts).map(|(name, all)| format!("{name}: {}", all.join(" "))), "\n")
 }

@@ -11,7 +11,7 @@ use engine::sim::{Argument, Choice, Tone};
 /// The sizes that the lesson's algorithm can load.
 const SERVERS_MAX: usize = 7;
 const ENTRIES_MAX: usize = 12;
-const TERM_MAX: i64 = 99;
+pub const TERM_MAX: i64 = 99;
 
 pub const ELECTION_TIMEOUT: &str = "election timeout";
 

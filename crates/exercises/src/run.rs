@@ -4,8 +4,8 @@
 
 use crate::{Result, Topics, Watch};
 use engine::sim::{
-    Argument, Choice, CommandCall, CommandId, Conditions, Intervention, Latency, MessageId, NodeId,
-    Timeline, TimerId, World,
+    Algorithm, Argument, Choice, CommandCall, CommandId, Conditions, Intervention, Latency,
+    MessageId, NodeId, Timeline, TimerId, World,
 };
 use lessons::path;
 use scenario::challenge::Extras;
@@ -36,9 +36,7 @@ impl Run {
         scenario.network = Conditions::faultless(Latency::Fixed(HOP_MS * 1_000));
         scenario.network.fifo = entry.network.fifo;
         for (name, value) in params {
-            let spec = (0..).zip(entry.algorithm.params()).find(|(_, spec)| spec.name == *name);
-            let (index, _) = spec.ok_or_else(|| missing("setting", name))?;
-            scenario.params.set(index, *value);
+            scenario.params.set(setting(entry.algorithm, name)?, *value);
         }
 
         let mut run = Run { timeline: scenario.timeline().map_err(sentence)?, scenario };
@@ -60,6 +58,11 @@ impl Run {
 
     pub fn choose(&mut self, choice: Choice) -> Result {
         self.intervene(Intervention::Do(choice))
+    }
+
+    /// Changes the setting with this name.
+    pub fn set(&mut self, name: &str, value: i64) -> Result {
+        self.choose(Choice::Param { index: setting(self.world().algorithm(), name)?, value })
     }
 
     /// A client gives a node the command with this name.
@@ -101,6 +104,42 @@ impl Run {
         }
     }
 
+    /// Stops all messages that are still moving, and returns them.
+    pub fn hold_all(&mut self) -> Result<Vec<MessageId>> {
+        let moving = self.world().in_flight().filter(|flight| flight.ends_us != u64::MAX);
+        let messages: Vec<MessageId> = moving.map(|flight| flight.id).collect();
+        for message in &messages {
+            self.intervene(Intervention::Hold(*message))?;
+        }
+        Ok(messages)
+    }
+
+    /// The name of the kind of a message in flight.
+    pub fn kind(&self, message: MessageId) -> Option<&'static str> {
+        let algorithm = self.world().algorithm();
+        let kind = algorithm.kind(&*self.world().flight(message)?.payload);
+        Some(algorithm.kinds().get(usize::from(kind))?.name)
+    }
+
+    /// How often the fact with this name has come true. Steps in a row count once.
+    pub fn count(&self, name: &str) -> Result<usize> {
+        let index = self.world().algorithm().facts().iter().position(|fact| fact.name == name);
+        let index = index.ok_or_else(|| missing("fact", name))?;
+        Ok(self.timeline.fired().iter().filter(|fired| usize::from(fired.fact) == index).count())
+    }
+
+    /// Whether the invariant with this name holds now.
+    pub fn keeps(&self, name: &str) -> Result<bool> {
+        let index = self.world().algorithm().invariants().iter().position(|one| one.name == name);
+        let index = index.ok_or_else(|| missing("invariant", name))?;
+        Ok(self.world().check_those(&|asked| asked == index).is_none())
+    }
+
+    /// The first number in a node's variable.
+    pub fn number(&self, at: usize, name: &str) -> Result<i64> {
+        self.numbers(at, name)?.first().copied().ok_or_else(|| missing("number in", name))
+    }
+
     /// A node's variable, as the Inspector shows it.
     pub fn field(&self, at: usize, name: &str) -> Result<String> {
         let view = self.world().algorithm().view(self.world(), node(at));
@@ -140,6 +179,11 @@ pub fn cast<'a>(names: impl IntoIterator<Item = &'a str>) -> String {
     let others = all.filter(|(index, name)| !name.eq_ignore_ascii_case(&format!("node {index}")));
     let pairs = crate::words::and(others.map(|(index, name)| format!("{name} is node {index}")));
     if pairs.is_empty() { pairs } else { pairs + "." }
+}
+
+fn setting(algorithm: &dyn Algorithm, name: &str) -> Result<u16> {
+    let spec = (0..).zip(algorithm.params()).find(|(_, spec)| spec.name == name);
+    spec.map(|(index, _)| index).ok_or_else(|| missing("setting", name))
 }
 
 fn missing(kind: &str, name: &str) -> String {

@@ -4,15 +4,23 @@
 
 mod altered;
 mod bloom;
+mod bucket;
+mod change;
+mod chord;
+mod cuts;
+mod delivery;
 mod generals;
 mod history;
 mod kit;
 mod merge;
 mod numbers;
 mod offset;
+mod paxos;
 mod queue;
 mod quorums;
+mod raft_log;
 mod raft_votes;
+mod recovery;
 mod ring;
 mod schedule;
 mod stamps;

@@ -1,0 +1,200 @@
+//! Raft's replication (§5.3, §5.4.2): logs after AppendEntries, the commit index, and Log Matching.
+//! The lesson's Raft starts from the given logs.
+
+mod append;
+mod commit;
+mod matching;
+
+use crate::dice::Dice;
+use crate::family::{Generated, unknown};
+use crate::logs::{self, Role, Server, TERM_MAX};
+use crate::notation::{self, Row, named};
+use crate::picture::{Cell, Table};
+use crate::run::{HOP_MS, Run, cast};
+use crate::{Exercise, Family, Notation, Result, Topics, Watch};
+use engine::sim::Argument;
+use serde_json::{Map, Value, json};
+
+pub static FAMILY: Family = Family {
+    id: "raft-log",
+    title: "Raft’s log",
+    about: "Apply AppendEntries, find the commit index, and spot a log that can’t exist.",
+    lessons: &["26-raft-log"],
+    topics: &[26],
+    levels: 3,
+    revision: 1,
+    notation: Some(Notation {
+        example: "S1 (leader): 1 1 3 3\nS2: 1 1 2\nS3: 1 1 3\nSend: 3 4",
+        help: "One log on a line: the term of each entry. The first leads, unless another is the (leader). “Send: 3 4” sends entries 3 to 4, and “Term: 5” sets the term. Up to 7 logs of 12 entries.",
+        questions: &[
+            ("append", "Logs after AppendEntries"),
+            ("commit", "The commit index"),
+            ("matching", "Log Matching"),
+        ],
+        solve,
+    }),
+    generate,
+    pose,
+};
+
+const BOXES: &str = "Each box is an entry, and shows its term.";
+/// With more, no field fits beside a log on a phone.
+const GENERATED_ENTRIES_MAX: usize = 7;
+
+fn generate(level: u8, dice: &mut Dice, topics: Topics<'_>) -> Result<Generated> {
+    let question = match level {
+        1 => "append",
+        2 => dice.one_of(&["commit", "commit", "matching"]),
+        _ => "round",
+    };
+    dice.until(|dice| {
+        // The most up-to-date log is that of the last leader.
+        let mut servers = logs::random(topics, dice, 5, 3)?;
+        servers.sort_by_key(|server| std::cmp::Reverse((server.last_term(), server.log.len())));
+        let mut leader = servers.remove(0);
+        leader.role = Role::Leader;
+        let length = leader.log.len() as i64;
+        let has_conflict = servers.iter().any(|server| !leader.log.starts_with(&server.log));
+
+        let mut servers = [vec![leader], dice.shuffled(servers)].concat();
+        let fits = servers.iter().all(|server| server.log.len() <= GENERATED_ENTRIES_MAX);
+        if !fits || length < 4 || !(has_conflict || dice.percent(35)) {
+            return Ok(None);
+        }
+        if level == 1 {
+            servers[1..].sort_by_key(|server| server.log.len() as i64 == length);
+            servers.truncate(3);
+        }
+        for (index, server) in servers.iter_mut().enumerate() {
+            server.name = format!("Node {index}");
+        }
+        if question == "matching" && !matching::spoil(&mut servers, dice) {
+            return Ok(None);
+        }
+
+        let mut text = logs::write(&servers);
+        if level != 2 {
+            let (first, last) = append::draw(&servers, dice);
+            text += &format!("\nSend: {first} {last}");
+        }
+        Ok(Some((question, text)))
+    })
+}
+
+struct Given {
+    servers: Vec<Server>,
+    leader: usize,
+    term: i64,
+    /// The indices of the first and the last entry that the leader sends, from 1.
+    first: usize,
+    last: usize,
+}
+
+impl Given {
+    /// Unless the text says otherwise, the leader has the lowest term that it can, and sends its last entry.
+    fn read(text: &str) -> Result<Self> {
+        let is_setting = |row: &Row<'_>| row.is("Send") || row.is("Term");
+        let (settings, rows): (Vec<_>, Vec<_>) =
+            notation::rows(text)?.into_iter().partition(is_setting);
+        let mut servers = logs::read(&rows)?;
+        let leader = servers.iter().position(|server| server.role == Role::Leader).unwrap_or(0);
+        if let Some(rival) = (leader + 1..rows.len()).find(|at| servers[*at].role == Role::Leader) {
+            return Err(rows[rival].error("mark only one server as the leader."));
+        }
+        if servers[leader].role == Role::Down || servers[leader].log.is_empty() {
+            return Err(rows[leader].error("the leader must be up, and have an entry."));
+        }
+        servers[leader].role = Role::Leader;
+
+        let log = &servers[leader].log;
+        let term_above =
+            |server: &Server| server.last_term() + i64::from(!log.starts_with(&server.log));
+        let lowest = servers.iter().map(term_above).max().unwrap_or(1);
+        if lowest >= TERM_MAX {
+            return Err(format!("The leader’s term must be below {TERM_MAX}."));
+        }
+        let term =
+            named(&settings, "Term").map_or(Ok(lowest), |row| row.number(lowest..=TERM_MAX))?;
+
+        let length = log.len() as i64;
+        let sent = named(&settings, "Send").map_or(Ok(vec![length]), |row| {
+            Row { text: &row.text.replace("to", " ").replace('-', " "), ..row }
+                .numbers(1..=2, 1..=length)
+        })?;
+        let first = sent[0].min(sent[sent.len() - 1]) as usize;
+        let last = sent[0].max(sent[sent.len() - 1]) as usize;
+
+        let given = Given { servers, leader, term, first, last };
+        given.followers().next().ok_or("At least one follower must be up.")?;
+        Ok(given)
+    }
+
+    fn log(&self) -> &[i64] {
+        &self.servers[self.leader].log
+    }
+
+    /// Those that are up.
+    fn followers(&self) -> impl Iterator<Item = usize> {
+        (0..self.servers.len())
+            .filter(|at| *at != self.leader && self.servers[*at].role != Role::Down)
+    }
+
+    /// Sends each follower `count` entries from an index on, and runs until the leader has the replies.
+    fn exchange(
+        &self,
+        count: usize,
+        firsts: impl IntoIterator<Item = (usize, usize)>,
+        topics: Topics<'_>,
+    ) -> Result<Run> {
+        let mut run = logs::load(topics, &self.servers, self.term, Some(self.leader))?;
+        run.set("batch_entries", count as i64)?;
+        for (follower, first) in firsts {
+            run.ask(self.leader, "send", &[first, follower].map(|it| Argument::Number(it as i64)))?;
+        }
+        run.wait_ms(2 * HOP_MS)?;
+        Ok(run)
+    }
+
+    fn table(&self) -> Table {
+        logs::table(&self.servers, |_, server| Cell::text(server.title()))
+    }
+
+    fn watch(&self, run: &Run) -> Result<Watch> {
+        run.watch(cast(self.servers.iter().map(|server| server.name.as_str())))
+    }
+}
+
+fn pose(question: &str, text: &str, topics: Topics<'_>) -> Result<Exercise> {
+    let given = Given::read(text)?;
+    match question {
+        "append" => append::pose(&given, &append::play(&given, topics)?),
+        "round" => {
+            let run = append::play(&given, topics)?;
+            let mut exercise = append::pose(&given, &run)?;
+            exercise.conventions +=
+                " The leader’s commitIndex is 0, and it gets only these replies.";
+            exercise.ask(commit::blank(&given, &run)?);
+            Ok(exercise)
+        }
+        "commit" => commit::pose(&given, topics),
+        "matching" => matching::pose(&given, topics),
+        _ => Err(unknown(question)),
+    }
+}
+
+fn solve(text: &str, topics: Topics<'_>) -> Result<Value> {
+    let given = Given::read(text)?;
+    let broken = given.servers.iter().filter(|one| logs::mismatch(given.log(), &one.log).is_some());
+    let broken = Vec::from_iter(broken.map(|server| &server.name));
+    if !broken.is_empty() {
+        return Ok(json!({ "breaks_log_matching": broken }));
+    }
+
+    let run = append::play(&given, topics)?;
+    let mut logs = Map::new();
+    for (index, server) in given.servers.iter().enumerate() {
+        logs.insert(server.name.clone(), run.numbers(index, "log")?.into());
+    }
+    let commit_index = commit::play(&given, topics)?.number(given.leader, "commitIndex")?;
+    Ok(json!({ "breaks_log_matching": broken, "commit_index": commit_index, "after_append": logs }))
+}
