@@ -82,7 +82,7 @@
   for (const type of savesData ? INPUT : [...INPUT, ...READING]) addEventListener(type, start, { once: true, passive: true });
   // The reader came for the playground if it is embedded, in presentation mode, or linked to by the URL. Likewise for an exercise.
   if ((playground ?? judge) && ["embed", "present", "linked"].some((name) => name in root.dataset)) start();
-  if (/^#(?:practice|x)=/.test(location.hash)) start();
+  if (/^#(?:practice|x|item|answers|t)=/.test(location.hash)) start();
   // These two pages are nothing without their program.
   if (["teach", "assignment"].some((name) => name in document.body.dataset)) start();
   // Safari has no idle callback. A timer set in a frame fires after that frame's paint.

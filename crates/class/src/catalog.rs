@@ -82,6 +82,8 @@ pub enum Kind {
     Gone,
     /// A brief of "Design it".
     Design,
+    /// A family of exercises at one level.
+    Exercise,
 }
 
 impl Kind {
@@ -95,6 +97,7 @@ impl Kind {
             Kind::Task => "Workbench",
             Kind::Challenge => "Challenge",
             Kind::Design => "Design it",
+            Kind::Exercise => "Exercise",
             Kind::Gone => "Not on this site",
         }
     }

@@ -6,7 +6,7 @@ use lessons::draft::Draft;
 use lessons::outage;
 use lessons::progress::Progress;
 use lessons::puzzle::Record;
-use lessons::work::{Attempt, Work};
+use lessons::work::{Answered, Attempt, Work};
 use scenario::challenge::plain;
 use submissions::{person, same};
 
@@ -178,7 +178,7 @@ impl Checklist {
                 Kind::Task if !attempt.passed => {
                     draft(id).source.into_iter().for_each(|source| attempt.script = source);
                 }
-                Kind::Task | Kind::Challenge | Kind::Gone => {}
+                Kind::Task | Kind::Challenge | Kind::Exercise | Kind::Gone => {}
             }
             attempt.loaded.take_if(|loaded| loaded.script == attempt.script);
         }
@@ -190,6 +190,17 @@ impl Checklist {
         for offer in self.offers.iter().filter(|offer| offer.is_task(task)) {
             let attempt = self.work.item(&offer.key);
             (attempt.script, attempt.passed) = (source.to_owned(), true);
+        }
+    }
+
+    /// Notes a try at the exercise with this key, if that is assigned. A wrong try replaces no right one.
+    pub fn answer(&mut self, key: &str, answered: &Answered) {
+        if self.assignment.position(key).is_none() {
+            return;
+        }
+        let attempt = self.work.item(key);
+        if answered.is_right || !attempt.is_worked_out() {
+            attempt.exercise = Some(answered.clone());
         }
     }
 
@@ -219,6 +230,7 @@ pub(crate) fn is_solved(offer: &Offer, attempt: &Attempt) -> bool {
             offer.poll.as_ref().is_some_and(|poll| attempt.answer == Some(poll.right))
         }
         Kind::Task => attempt.passed,
+        Kind::Exercise => attempt.is_worked_out(),
         Kind::Gone => false,
         Kind::Experiment | Kind::Puzzle | Kind::Design | Kind::Outage | Kind::Challenge => {
             (offer.criteria.is_empty() || !attempt.run.is_empty())

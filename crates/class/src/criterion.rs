@@ -45,6 +45,8 @@ pub(crate) enum Aim {
     Challenge,
     /// See [`Criterion::brief`].
     Design(Vec<u8>),
+    /// Right answers, which [`HandedIn`](crate::exercise::HandedIn) checks without a run.
+    Exercise,
 }
 
 fn look(says: impl Into<String>) -> Mark {

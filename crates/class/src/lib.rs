@@ -8,6 +8,7 @@ pub mod assignment;
 pub mod catalog;
 pub mod checklist;
 pub mod criterion;
+pub mod exercise;
 pub mod gradebook;
 pub mod hand_in;
 mod mark;

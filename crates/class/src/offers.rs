@@ -2,7 +2,9 @@
 
 use crate::catalog::{Kind, Offer, Poll, VARIANTS, place};
 use crate::criterion::{Aim, Criterion};
+use crate::exercise::{self, Problem};
 use design::Brief;
+use exercises::FAMILIES;
 use lessons::puzzle::Puzzle;
 use lessons::source::length::{Length, plain};
 use lessons::source::outage::Written;
@@ -15,6 +17,8 @@ use scenario::{Scenario, link};
 const PUZZLE_MINUTES: u32 = 10;
 /// An estimate, with a few failing runs to watch.
 const DESIGN_MINUTES: u32 = 15;
+/// An estimate for each level of an exercise.
+const LEVEL_MINUTES: u32 = 4;
 
 fn in_lesson(lesson: &Lesson, kind: Kind, id: &str) -> Offer {
     let slug = &lesson.data.slug;
@@ -143,6 +147,33 @@ pub fn of_brief(brief: &Brief) -> Offer {
         criteria: vec![criterion],
         ..Offer::default()
     }
+}
+
+/// Every level of the exercises whose first lesson is in this folder.
+pub fn of_exercises(slug: &str) -> Vec<Offer> {
+    let Some(stop) = path::stop_in(slug) else { return Vec::new() };
+    let criterion = Criterion {
+        topic: stop.number,
+        start: String::new(),
+        former_starts: Vec::new(),
+        aim: Aim::Exercise,
+    };
+    let offer = |problem: Problem| Offer {
+        key: problem.key(),
+        title: problem.title(),
+        place: place(stop),
+        page: exercise::PAGE.to_owned(),
+        fragment: format!("{}{}", exercise::ITEM_PREFIX, problem.key()),
+        minutes: LEVEL_MINUTES * u32::from(problem.level),
+        kind: Kind::Exercise,
+        criteria: vec![criterion.clone()],
+        ..Offer::default()
+    };
+
+    let families = FAMILIES.iter().copied().filter(|family| family.lessons.first() == Some(&slug));
+    let problems =
+        families.flat_map(|family| (1..=family.levels).map(move |level| Problem { family, level }));
+    problems.map(offer).collect()
 }
 
 /// An outage. Its run is that of "You are on call", if it has that section.

@@ -69,6 +69,32 @@ pub struct Attempt {
     /// Whether the student has deleted the sentence, so that no other assignment's comes back.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_sentence_deleted: bool,
+    /// For an exercise, the last right try, or else the last try.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub exercise: Option<Answered>,
+}
+
+/// An instance of an exercise, with a student's answers.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Answered {
+    /// The name that the instance was made for.
+    pub name: String,
+    /// The instance itself, as the text of its link.
+    pub instance: String,
+    /// The revision of the family that made it.
+    pub revision: u32,
+    /// One for each blank, or none before the first try.
+    pub answers: Vec<String>,
+    /// Whether they were right in the student's browser.
+    pub is_right: bool,
+}
+
+impl Answered {
+    /// An instance before the first try.
+    pub fn new(name: &str, instance: String, revision: u32) -> Self {
+        Answered { name: name.to_owned(), instance, revision, answers: Vec::new(), is_right: false }
+    }
 }
 
 /// A script from another browser. Scripts have no date, so only the student knows which is newer.
@@ -115,6 +141,11 @@ impl Work {
 }
 
 impl Attempt {
+    /// Whether a try at its exercise was right in the student's browser.
+    pub fn is_worked_out(&self) -> bool {
+        self.exercise.as_ref().is_some_and(|answered| answered.is_right)
+    }
+
     /// Keeps a file's script beside its own, for the student to choose.
     pub fn offer_script(&mut self, other: &Attempt) {
         if !other.script.is_empty() {
@@ -126,6 +157,9 @@ impl Attempt {
     /// anything was new.
     pub fn absorb(&mut self, other: &Attempt) -> bool {
         let (before, other) = (self.clone(), other.clone());
+        if self.exercise.is_none() || (other.is_worked_out() && !self.is_worked_out()) {
+            self.exercise = other.exercise;
+        }
         if self.run.is_empty() {
             (self.run, self.input, self.variant) = (other.run, other.input, other.variant);
             self.revision = other.revision;

@@ -1,6 +1,7 @@
 //! How the parts of a page tell a student's checklist what happens. Without an open assignment
 //! nothing listens, and the checklist's part is never loaded.
 
+use crate::lessons::work::Answered;
 use presenter::controller::Controller;
 use std::cell::OnceCell;
 use std::rc::Rc;
@@ -21,6 +22,10 @@ pub trait Observer {
     fn has(&self, slug: &str) -> bool;
     /// The index of the student's variant, if the puzzle of the lesson in this folder is assigned.
     fn variant(&self, slug: &str) -> Option<usize>;
+    /// The student's name and stored try, if the exercise with this key is assigned.
+    fn exercise(&self, key: &str) -> Option<(String, Option<Answered>)>;
+    /// The student has checked answers to the exercise with this key.
+    fn answered(&self, key: &str, answered: &Answered);
 }
 
 thread_local! {

@@ -124,10 +124,6 @@ async fn mount_page(parts: &'static Parts) -> Result<(), String> {
             .await
             .ok_or(NOT_LOADED.into());
     }
-    if waits_for("exercises") {
-        let table = (parts.exercises)().await.ok_or(NOT_LOADED)?;
-        return (table.review)(parts).await.ok_or(NOT_LOADED.into());
-    }
     exercises::invitation::listen(parts);
 
     // The checklist comes first, so that it misses nothing that the student does.
@@ -140,6 +136,10 @@ async fn mount_page(parts: &'static Parts) -> Result<(), String> {
     }
     match (page::playground(), page::topic()) {
         _ if is_its_page => Ok(()),
+        _ if waits_for("exercises") => {
+            let table = (parts.exercises)().await.ok_or(NOT_LOADED)?;
+            (table.mount)(parts).await.ok_or(NOT_LOADED.into())
+        }
         _ if waits_for("workbench") => mount_workbench(parts).await,
         _ if waits_for("designs") => (parts.designs)().await.ok_or(NOT_LOADED)?(),
         (root, Some(number)) => mount(parts, number, root).await,

@@ -43,7 +43,7 @@ impl Gradebook {
         let waiting = || Outcome::Waiting.because("This has not been checked yet.");
         let checked = check.as_ref().map(|id| self.marks.get(id).cloned().unwrap_or_else(waiting));
         let mut mark = mark(offer, attempt, checked);
-        if offer.kind != Kind::Task && check.is_some() {
+        if !matches!(offer.kind, Kind::Task | Kind::Exercise) && check.is_some() {
             mark.address = offer.address_of_run_at(offer.variant_in(&student.work), &attempt.run);
         }
         let id = format!(
@@ -124,8 +124,11 @@ fn mark(offer: &Offer, attempt: &Attempt, checked: Option<Mark>) -> Mark {
                 }
             }
         }
-        Kind::Experiment | Kind::Puzzle | Kind::Design | Kind::Task | Kind::Challenge => {
-            checked.unwrap_or_else(missing)
-        }
+        Kind::Experiment
+        | Kind::Puzzle
+        | Kind::Design
+        | Kind::Task
+        | Kind::Challenge
+        | Kind::Exercise => checked.unwrap_or_else(missing),
     }
 }

@@ -13,6 +13,7 @@ pub use table::{Row, Table};
 
 use crate::catalog::{Catalog, Kind, Offer};
 use crate::checklist::tidy_name;
+use crate::exercise::HandedIn;
 use crate::{Assignment, Criterion, Mark, hand_in};
 use engine::sim::hash::stable_hash;
 use engine::sim::sorted::SortedMap;
@@ -35,6 +36,9 @@ pub struct Replay {
     /// See [`Attempt::revision`].
     #[serde(default)]
     pub revision: Option<u32>,
+    /// For an exercise, what is judged in place of a run.
+    #[serde(default)]
+    pub exercise: Option<HandedIn>,
 }
 
 /// A script to check.
@@ -132,11 +136,18 @@ impl Gradebook {
                 .criteria
                 .get(offer.variant_in(&student.work).unwrap_or(0))?
                 .at_revision(attempt.revision);
+            let answered = attempt.exercise.clone().filter(|_| offer.kind == Kind::Exercise);
+            let handed_in = |answered| HandedIn {
+                key: offer.key.clone(),
+                name: student.name.clone(),
+                answered,
+            };
             Some(Replay {
                 criterion,
                 run: attempt.run.clone(),
                 input: attempt.input.clone(),
                 revision: attempt.revision,
+                exercise: answered.map(handed_in),
             })
         })
     }
@@ -184,6 +195,11 @@ fn tell_namesakes_apart(students: &mut [Student]) {
 
 /// `None` if there is nothing to replay or to check.
 fn check_id(offer: &Offer, work: &Work, attempt: &Attempt) -> Option<String> {
+    if offer.kind == Kind::Exercise {
+        let hash = stable_hash(&(&offer.key, &work.name, attempt.exercise.as_ref()?));
+        return Some(format!("{hash:016x}"));
+    }
+
     let evidence = match offer.kind {
         Kind::Task => &attempt.script,
         _ => offer.criteria.first().map(|_| &attempt.run)?,

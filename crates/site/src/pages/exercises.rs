@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 /// The files of `assets/styles` that are loaded with the first exercise.
-const SHEETS: [&str; 2] = ["exercises.css", "practice.css"];
+const SHEETS: [&str; 3] = ["exercises.css", "practice.css", "coursework.css"];
 
 /// Writes the exercises' style sheet into `site`, and returns its address.
 pub fn write_sheet(repo: &Path, site: &Path) -> Result<String, String> {
@@ -49,9 +49,8 @@ pub fn invitation(id: &str, slug: &str, text: &str) -> Result<Markup, String> {
 
 /// Review's section with all families.
 pub fn list() -> Markup {
-    let topics = FAMILIES.iter().flat_map(|family| family.topics).copied();
     html! {
-        section class="practice" id="practice" data-topics=(spaced(BTreeSet::from_iter(topics))) {
+        section class="practice" id="practice" data-topics=(all_topics()) {
             h2 { "Work it out" }
             div id="practice-place" {
                 p class="practice-due" { "Choose any exercise. You answer first, and then it is checked." }
@@ -78,7 +77,12 @@ fn lessons_of(family: &Family) -> String {
     }
 }
 
-fn without_scripts() -> Markup {
+/// The `data-topics` of a place that may show any family.
+pub fn all_topics() -> String {
+    spaced(BTreeSet::from_iter(FAMILIES.iter().flat_map(|family| family.topics).copied()))
+}
+
+pub fn without_scripts() -> Markup {
     html! { noscript { p { "Exercises need scripts and WebAssembly." } } }
 }
 

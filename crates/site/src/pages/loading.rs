@@ -41,7 +41,7 @@ struct Row {
 fn row(runs: Runs) -> Row {
     const PANELS: Parts = &["drawers", "diagram", "tools", "worker", "judge"];
     const CHECKLIST: Parts = &["checklist", CATALOG, SHEET];
-    const GRADING: Parts = &["workbench", "checker", CATALOG, TOPICS, "all-topics"];
+    const GRADING: Parts = &["workbench", "checker", "exercises", CATALOG, TOPICS, "all-topics"];
     const CHECKER: Parts = &["checker"];
     const SEARCH: Parts = &["topic", "worker"];
 
@@ -56,6 +56,7 @@ fn row(runs: Runs) -> Row {
         Runs::Judge      => row(&["judge"],                &[],                             &["judge"]),
         Runs::Assignment => row(&["checklist"],            &[CHECKLIST],                    &[]),
         Runs::Teach      => row(&["teach"],                &[GRADING],                      &[]),
+        Runs::Coursework => row(&["exercises"],            &[CHECKLIST],                    &[]),
         Runs::Review     => row(&["exercises"],            &[],                             &[]),
     }
 }

@@ -52,6 +52,8 @@ pub enum Runs {
     Teach,
     /// The exercises of all lessons.
     Review,
+    /// The exercises of an assignment.
+    Coursework,
 }
 
 impl Runs {
@@ -67,7 +69,8 @@ impl Runs {
             | Runs::Workbench
             | Runs::Assignment
             | Runs::Teach
-            | Runs::Review => None,
+            | Runs::Review
+            | Runs::Coursework => None,
         }
     }
 }

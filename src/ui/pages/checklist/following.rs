@@ -3,6 +3,7 @@
 use super::follower::Follower;
 use super::session::Session;
 use crate::class::Catalog;
+use crate::lessons::work::Answered;
 use crate::ui::browser::assigned::{self, Observer};
 use crate::ui::browser::{memory, page};
 use gloo::events::EventListener;
@@ -100,5 +101,13 @@ impl Observer for Following {
 
     fn variant(&self, slug: &str) -> Option<usize> {
         self.sessions().find_map(|session| session.variant(slug))
+    }
+
+    fn exercise(&self, key: &str) -> Option<(String, Option<Answered>)> {
+        self.sessions().find_map(|session| session.exercise(key))
+    }
+
+    fn answered(&self, key: &str, answered: &Answered) {
+        self.sessions().for_each(|session| session.answered(key, answered));
     }
 }

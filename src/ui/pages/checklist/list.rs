@@ -4,7 +4,7 @@ use super::scripts;
 use super::session::Session;
 use crate::class::catalog::Kind;
 use crate::class::checklist::{Line, SENTENCE_CHARS_MAX};
-use crate::class::{duration, hand_in};
+use crate::class::{duration, exercise, hand_in};
 use crate::ui::browser::{files, memory, page};
 use crate::ui::widgets::markup::alert;
 use crate::ui::widgets::svg::icon;
@@ -123,12 +123,16 @@ fn remark(session: &Session, line: &Line<'_>) -> Option<String> {
     let attempt = list.work.items.get(&offer.key).cloned().unwrap_or_default();
     let has_new_draft =
         || memory::load_draft(&offer.id).source.is_some_and(|draft| draft != attempt.script);
+    let is_renamed = match &attempt.exercise {
+        Some(answered) => answered.is_right && !exercise::is_for(answered, &list.work.name),
+        None => offer.variant_in(&list.work) != offer.variant(&list.work.name),
+    };
     let words = match offer.kind {
         Kind::Task if attempt.loaded.is_some() => return None,
         Kind::Task if attempt.passed && has_new_draft() => {
             "The script that passed is handed in. Your draft differs: check it to hand it in instead."
         }
-        Kind::Puzzle if offer.variant_in(&list.work) != offer.variant(&list.work.name) => {
+        _ if is_renamed => {
             "Solved before you changed your name. It counts, and your teacher sees a note."
         }
         _ if line.is_solved && line.asks.is_some() => {
@@ -139,6 +143,7 @@ fn remark(session: &Session, line: &Line<'_>) -> Option<String> {
             "You reached this goal outside the assignment. Do it once more, so that your run is recorded."
         }
         Kind::Question if attempt.answer.is_some() => "Not right yet. Try again.",
+        Kind::Exercise if attempt.exercise.is_some() => "Not right yet. Try again.",
         Kind::Task if !attempt.script.is_empty() => {
             "Your script has not passed the check yet. It is handed in as it is."
         }

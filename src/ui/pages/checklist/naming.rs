@@ -133,7 +133,7 @@ fn form(props: &Props, field: &NodeRef, tell: &Callback<Done>) -> Html {
             ("Start", "The earlier work is set aside until its owner gives their name here.")
         }
         _ if has_name => ("Keep this name", "Correcting it keeps all of your work."),
-        _ => ("Start", "It also chooses your variant of each puzzle."),
+        _ => ("Start", "It also chooses your variant of each puzzle and exercise."),
     };
 
     html! {

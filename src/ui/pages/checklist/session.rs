@@ -3,7 +3,7 @@
 use super::evidence;
 use crate::class::catalog::Kind;
 use crate::class::{Catalog, Checklist, Offer};
-use crate::lessons::work::Work;
+use crate::lessons::work::{Answered, Work};
 use crate::ui::browser::assigned::{self, Observer};
 use crate::ui::browser::{memory, page};
 use gloo::events::EventListener;
@@ -140,7 +140,7 @@ impl Session {
 impl Observer for Session {
     fn playground(&self, state: &Controller) {
         let found = |offer: &Offer| {
-            let is_open = !matches!(offer.kind, Kind::Puzzle | Kind::Design)
+            let is_open = !matches!(offer.kind, Kind::Puzzle | Kind::Design | Kind::Exercise)
                 && !self.recorded.borrow().contains(&offer.key);
             let criterion = offer.criteria.first().filter(|_| is_open)?;
             Some((offer.key.clone(), evidence::of(state, offer, criterion)?, criterion.revision()))
@@ -193,5 +193,17 @@ impl Observer for Session {
             .iter()
             .filter(|offer| offer.slug == slug)
             .find_map(|offer| offer.variant_in(&list.work))
+    }
+
+    fn exercise(&self, key: &str) -> Option<(String, Option<Answered>)> {
+        self.stored();
+        let list = self.list();
+        list.assignment.position(key)?;
+        let stored = list.work.items.get(key).and_then(|attempt| attempt.exercise.clone());
+        Some((list.work.name.clone(), stored))
+    }
+
+    fn answered(&self, key: &str, answered: &Answered) {
+        self.change(|list| list.answer(key, answered));
     }
 }

@@ -30,6 +30,9 @@ pub struct CardProps {
     pub exercise: Rc<Exercise>,
     /// Is told of every try.
     pub on_try: Callback<Try>,
+    /// An earlier try, which the card opens with.
+    #[prop_or_default]
+    pub answers: Vec<String>,
     /// Hides the solution and the run.
     #[prop_or_default]
     pub is_assigned: bool,
@@ -76,11 +79,18 @@ impl Component for Card {
     type Properties = CardProps;
 
     fn create(context: &Context<Self>) -> Self {
+        let CardProps { exercise, answers, .. } = context.props();
+        let has_tried = !answers.is_empty();
+        let phase =
+            if has_tried { Phase::Checked(exercise.check(answers)) } else { Phase::Answering };
+        let mut answers = answers.clone();
+        answers.resize(exercise.blanks.len(), String::new());
+
         Card {
-            answers: vec![String::new(); context.props().exercise.blanks.len()],
-            phase: Phase::Answering,
+            answers,
+            phase,
             mistake: None,
-            has_tried: false,
+            has_tried,
             will_focus: false,
             body: NodeRef::default(),
             width: 0.0,

@@ -2,17 +2,24 @@
 //! loads when the reader asks for one. Only [`invitation`] is in the main module.
 //!
 //! [`card`] poses one instance, `frame` chooses the instances, and `review` the families.
+//! `homework` and `worksheet` show the exercises of an assignment.
 
+mod addressed;
 pub mod card;
 mod frame;
+mod homework;
 pub mod invitation;
 pub mod loading;
 mod mixed;
 mod own;
 mod review;
 mod schedule;
+mod worksheet;
 
+use crate::class::Mark;
+use crate::class::exercise::HandedIn;
 use crate::exercises::family;
+use crate::ui::browser::page;
 use crate::ui::pages::start::Parts;
 use crate::ui::widgets::on_demand::Loading;
 use frame::{Frame, FrameProps};
@@ -22,15 +29,32 @@ use web_sys::Element;
 pub struct Table {
     /// Puts an exercise in the place of a lesson's invitation.
     pub open: fn(&'static Parts, Element) -> Loading<()>,
-    /// Makes the practice on Review work.
-    pub review: fn(&'static Parts) -> Loading<()>,
+    /// Makes Review, an assigned exercise, or a worksheet work, whichever the page is.
+    pub mount: fn(&'static Parts) -> Loading<()>,
+    /// In a worker of the teacher's page: checks a student's answers.
+    pub grade: fn(&'static Parts, HandedIn) -> Loading<Mark>,
 }
 
 /// Reach it only through its split point in `src/main.rs`.
 pub static TABLE: Table = Table {
     open: |parts, place| Box::pin(open(parts, place)),
-    review: |parts| Box::pin(review::mount(parts)),
+    mount: |parts| Box::pin(mount(parts)),
+    grade: |parts, answers| Box::pin(grade(parts, answers)),
 };
+
+async fn mount(parts: &'static Parts) -> Option<()> {
+    if let Some(root) = page::all("#homework").pop() {
+        addressed::mount(parts, root, |parts, at| Box::pin(homework::open(parts, at))).await
+    } else if let Some(root) = page::all("#worksheets").pop() {
+        addressed::mount(parts, root, |parts, at| Box::pin(worksheet::open(parts, at))).await
+    } else {
+        review::mount(parts).await
+    }
+}
+
+async fn grade(parts: &'static Parts, answers: HandedIn) -> Option<Mark> {
+    Some(answers.judge(&loading::topics(parts, answers.topics()).await?))
+}
 
 async fn open(parts: &'static Parts, place: Element) -> Option<()> {
     let family = family(&place.get_attribute("data-exercise")?)?;

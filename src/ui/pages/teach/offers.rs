@@ -33,7 +33,9 @@ fn place(offers: &[Offer], keys: &[String], edit: &Callback<Edit>) -> Html {
 
 fn line(offer: &Offer, checked: bool, has_core: bool, edit: &Callback<Edit>) -> Html {
     let key = offer.key.clone();
-    let is_deep = has_core && !offer.is_core && !matches!(offer.kind, Kind::Puzzle | Kind::Design);
+    let is_deep = has_core
+        && !offer.is_core
+        && !matches!(offer.kind, Kind::Puzzle | Kind::Design | Kind::Exercise);
     let about = format!(
         "{}{} \u{b7} {}",
         offer.kind.label(),

@@ -63,9 +63,12 @@ pub fn work(parts: &'static Parts) {
 
 /// `None` if a part does not arrive.
 async fn judge(
-    parts: &Parts,
-    Replay { criterion, run, input, revision, .. }: Replay,
+    parts: &'static Parts,
+    Replay { criterion, run, input, revision, exercise, .. }: Replay,
 ) -> Option<Mark> {
+    if let Some(exercise) = exercise {
+        return ((parts.exercises)().await?.grade)(parts, exercise).await;
+    }
     Some(match criterion.brief() {
         Some(spec) => ((parts.checker)().await?.grade)(spec, &run, revision),
         None => criterion.judge(&(parts.topic)(criterion.topic()).await?.topic, &run, &input),

@@ -120,7 +120,7 @@ fn grades(table: &Table, open: Option<usize>, root: &str, act: &Callback<Act>) -
         });
     html! {
         <>
-            <p class="grades-key">{ signs.concat() }{ "! marked. A cell opens the run or the script, and a name opens the reasons." }</p>
+            <p class="grades-key">{ signs.concat() }{ "! marked. A cell opens the run, the script, or the answers, and a name opens the reasons." }</p>
             <div class="grades-frame" role="region" aria-label="Grades" tabindex="0">
                 <table class="grades num">
                     <thead><tr><th scope="col">{ "Student" }</th><th scope="col">{ format!("Of {}", table.offers.len()) }</th>{ for numbered().map(head) }</tr></thead>
@@ -137,6 +137,7 @@ fn basis(offer: &Offer) -> &'static str {
     match offer.kind {
         Kind::Task => "proven: script",
         Kind::Design => "proven: design",
+        Kind::Exercise => "proven: answers",
         Kind::Gone => "not on this site",
         _ if offer.criteria.is_empty() => "self-reported",
         Kind::Outage => "proven: the recovery; self-reported: the rest",

@@ -87,6 +87,7 @@ impl Board<'_> {
         let how = match blank.form {
             _ if has_order => blank.in_words(self.answer(index)),
             Form::Many => "Pick all that apply.".to_owned(),
+            Form::Order if self.on_answer.is_none() => "Number them in order.".to_owned(),
             Form::Order => "Pick them in order. Pick one again to take it back.".to_owned(),
             _ => String::new(),
         };

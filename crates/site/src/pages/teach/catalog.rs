@@ -17,11 +17,15 @@ pub fn of(content: &Content) -> Result<Catalog, String> {
             .map(|puzzle| offers::of_puzzle(&lessons[*slug], puzzle, puzzles::address(slug)));
         let after_core = all.iter().filter(|offer| offer.is_core).count();
         let designs = briefs.iter().filter(|brief| brief.lessons[0] == *slug).map(offers::of_brief);
-        all.splice(after_core..after_core, puzzle.into_iter().chain(designs));
+        let exercises = offers::of_exercises(slug).into_iter();
+        all.splice(after_core..after_core, exercises.chain(puzzle).chain(designs));
         let own = dives.iter().filter(|dive| {
             path::lesson_of_dive(&dive.lesson.data.slug).is_some_and(|stop| stop.slug == *slug)
         });
-        all.extend(own.flat_map(|dive| offers::of_lesson(&dive.lesson, &dive.shape)));
+        for dive in own {
+            all.extend(offers::of_lesson(&dive.lesson, &dive.shape));
+            all.extend(offers::of_exercises(&dive.lesson.data.slug));
+        }
         all
     };
     let slugs: Vec<&str> =

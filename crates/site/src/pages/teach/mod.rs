@@ -1,6 +1,7 @@
 //! The teacher's page and the student's, and the files that their programs load.
 
 pub mod catalog;
+mod exercises;
 mod plans;
 
 use crate::bundle::{minify, named};
@@ -16,13 +17,13 @@ pub const FOLDER: &str = "teach/";
 /// What that page is, in one sentence.
 pub const DESCRIPTION: &str = "Teach a class with Faultline: present a lesson, embed a run in your course, assign homework with one link, and grade the hand-ins in your browser.";
 
-/// Writes the files into `site`, adds them to the `program`, and returns both pages.
+/// Writes the files into `site`, adds them to the `program`, and returns the pages.
 pub fn write(
     catalog: &Catalog,
     repo: &Path,
     site: &Path,
     program: &mut Program,
-) -> Result<[Page; 2], String> {
+) -> Result<[Page; 4], String> {
     let styles = minify(&crate::read(&repo.join("assets/styles/class.css"))?, &["--loader=css"])?;
     let sheet = named("class", ".css", styles.as_bytes(), site)?;
     let topics: Vec<_> =
@@ -32,7 +33,7 @@ pub fn write(
         program.parts.insert(name.to_owned(), vec![named(name, ".json", json.as_bytes(), site)?]);
     }
     program.parts.insert(SHEET.to_owned(), vec![sheet.clone()]);
-    Ok([teacher(&sheet), student(&sheet)])
+    Ok([teacher(&sheet), student(&sheet), exercises::homework(), exercises::worksheet()])
 }
 
 fn teacher(sheet: &str) -> Page {
@@ -79,7 +80,7 @@ fn ways() -> Markup {
             section {
                 h2 { "Assign" }
                 ol {
-                    li { "Tick experiments, puzzles, questions, outages, and tasks, and get one link." }
+                    li { "Tick experiments, exercises, puzzles, questions, outages, and tasks, and get one link. Exercises also print as a worksheet." }
                     li { "Students follow a checklist, and hand in one file." }
                     li { "Drop the files here. Every run is replayed, and you get a table, a CSV, and your gradebook’s sheet filled in." }
                 }
@@ -95,8 +96,8 @@ fn ways() -> Markup {
 fn what_counts() -> Markup {
     html! {
         dl class="counts" {
-            div { dt { "Proven" } dd { "Runs and scripts. Each is replayed or checked here, against your own assignment and never the copy in a hand-in." } }
-            div { dt { "Self-reported" } dd { "Bets, answers, and names. A question earns its point once it is answered correctly, and a lost bet costs nothing." } }
+            div { dt { "Proven" } dd { "Runs, scripts, and exercises. Each is replayed or checked here, against your own assignment and never the copy in a hand-in." } }
+            div { dt { "Self-reported" } dd { "Bets, answers to questions, and names. A question earns its point once it is answered correctly, and a lost bet costs nothing." } }
             div { dt { "Not an exam" } dd { "Solutions are hidden while an item is open, but they are public, and hints stay. This is homework: nothing shows who did the work." } }
         }
     }

@@ -2,6 +2,8 @@
 
 use super::{Edit, Editor};
 use crate::class::assignment::{ASKS, ASKS_CHARS_MAX, Item, PAGE, PREFIX};
+use crate::class::catalog::Kind;
+use crate::class::exercise::WORKSHEET_PAGE;
 use crate::class::hand_in::in_file_name;
 use crate::class::{Assignment, Catalog, Offer, catalog, duration};
 use crate::scenario::challenge::{NOTE_CHARS_MAX, TITLE_CHARS_MAX};
@@ -116,6 +118,7 @@ fn draft(state: &Editor, catalog: &Catalog, edit: &Callback<Edit>) -> Html {
                 <p class="draft-sum" role="status">{ sum }</p>
                 if state.replaced.is_some() { <button class="btn" id="plan-undo" type="button" onclick={edit.reform(|_| Edit::Undo)}>{ "Undo" }</button> }
                 if !offers.is_empty() { <button class="btn" type="button" onclick={edit.reform(|_| Edit::Replace(Assignment::default()))}>{ "Clear" }</button> }
+                if offers.iter().any(|offer| offer.kind == Kind::Exercise) { { worksheet(draft) } }
                 if state.link.is_none() { <button class="btn btn-main" id="make-link" type="button" onclick={edit.reform(|_| Edit::MakeLink)}>{ icon("#i-share") }{ "Make the link" }</button> }
             </div>
             if state.proposed.is_some() { { question(draft, edit) } }
@@ -123,6 +126,11 @@ fn draft(state: &Editor, catalog: &Catalog, edit: &Callback<Edit>) -> Html {
             { for state.link.as_deref().map(link) }
         </section>
     }
+}
+
+fn worksheet(draft: &Assignment) -> Html {
+    let href = format!("{}{WORKSHEET_PAGE}{PREFIX}{}", page::root(), draft.encode());
+    html! { <a class="btn" {href} target="_blank">{ "Print a worksheet" }</a> }
 }
 
 fn item(index: usize, item: &Item, offer: &Offer, edit: &Callback<Edit>) -> Html {

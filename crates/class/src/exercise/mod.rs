@@ -1,0 +1,98 @@
+//! Exercises as items of an assignment: each student's instance, its grade, and a worksheet's versions.
+//!
+//! A [`Problem`] links every family into the program, so the checklist and the gradebook use none.
+
+mod grading;
+
+pub use grading::{HandedIn, read_answers};
+
+use engine::sim::hash::stable_hash;
+use exercises::{Family, Instance, Topics, family, practice};
+use lessons::work::Answered;
+use submissions::same;
+
+/// The page on which a student does an exercise, relative to the site's root.
+pub const PAGE: &str = "assignment/exercise/";
+/// On that page, what comes before an item's key.
+pub const ITEM_PREFIX: &str = "#item=";
+/// On that page, what comes before a student's answers.
+pub const ANSWERS_PREFIX: &str = "#answers=";
+/// The page that prints the exercises of the assignment in its fragment.
+pub const WORKSHEET_PAGE: &str = "teach/worksheet/";
+
+/// A family at one of its levels.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Problem {
+    /// What makes its instances.
+    pub family: &'static Family,
+    /// From 1.
+    pub level: u8,
+}
+
+impl Problem {
+    /// `None` for the key of another kind of item, or of an exercise that the site does not have.
+    pub fn from_key(key: &str) -> Option<Self> {
+        let (id, level) = key.strip_prefix("exercises/")?.split_once('/')?;
+        let family = family(id)?;
+        let level = level.parse().ok().filter(|level| (1..=family.levels).contains(level))?;
+        Some(Problem { family, level })
+    }
+
+    /// Its name in assignments: `exercises/stamps/2`.
+    pub fn key(self) -> String {
+        format!("exercises/{}/{}", self.family.id, self.level)
+    }
+
+    /// "Logical clocks, level 2".
+    pub fn title(self) -> String {
+        match self.family.levels {
+            1 => self.family.title.to_owned(),
+            _ => format!("{}, level {}", self.family.title, self.level),
+        }
+    }
+
+    /// A name's instance in the family's present revision. Its seed must never change.
+    pub fn instance_for(self, name: &str, topics: Topics<'_>) -> Result<Instance, String> {
+        self.family.make(self.level, stable_hash(same::name(name).as_bytes()), topics)
+    }
+
+    /// What a student goes on with. A stored instance outlasts its generator, and once it is solved,
+    /// also a change of the name.
+    pub fn resume(
+        self,
+        name: &str,
+        stored: Option<Answered>,
+        topics: Topics<'_>,
+    ) -> Result<Answered, String> {
+        if let Some(kept) = stored.filter(|stored| stored.is_right || is_for(stored, name)) {
+            return Ok(kept);
+        }
+        let link = self.instance_for(name, topics)?.link();
+        Ok(Answered::new(name, link, self.family.revision))
+    }
+
+    /// An instance for each version of the worksheet with this title. They differ, as far as the family
+    /// has enough, and a further version changes none of the others.
+    pub fn versions(
+        self,
+        title: &str,
+        count: usize,
+        topics: Topics<'_>,
+    ) -> Result<Vec<Instance>, String> {
+        let mut instances = Vec::new();
+        let mut seen = Vec::new();
+        for version in 0..count {
+            let seed = stable_hash(&(title.as_bytes(), version));
+            let instance = practice::fresh(self.family, self.level, seed, topics, &seen)?;
+            seen.push(instance.text.clone());
+            instances.push(instance);
+        }
+        Ok(instances)
+    }
+}
+
+/// Whether an instance was made for this name, by the student's own account.
+pub fn is_for(answered: &Answered, name: &str) -> bool {
+    same::name(&answered.name) == same::name(name)
+}

@@ -1,0 +1,201 @@
+//! Exercises in an assignment, from a student's tries to the teacher's grades.
+
+#![cfg(test)]
+
+use class::assignment::What;
+use class::exercise::{ANSWERS_PREFIX, Problem, read_answers};
+use class::gradebook::Cell;
+use class::{Assignment, Catalog, Checklist, Gradebook, Outcome, hand_in, offers};
+use exercises::{FAMILIES, Instance};
+use lessons::path;
+use lessons::progress::Backup;
+use lessons::work::{Answered, Work};
+use std::collections::BTreeSet;
+use submissions::Inbox;
+use topics::Topic;
+
+const KEY: &str = "exercises/stamps/2";
+const ANN: &str = "Ann Lee";
+
+fn catalog() -> Catalog {
+    let mut catalog = Catalog::default();
+    let stops = path::lessons().chain(path::DIVES);
+    catalog.offers = stops.flat_map(|stop| offers::of_exercises(stop.slug)).collect();
+    catalog
+}
+
+fn load(numbers: &[u8]) -> Vec<&'static Topic> {
+    numbers.iter().map(|number| topics::topic(*number).unwrap()).collect()
+}
+
+fn resume(key: &str, name: &str, stored: Option<Answered>) -> Answered {
+    let problem = Problem::from_key(key).unwrap();
+    problem.resume(name, stored, &load(problem.family.topics)).unwrap()
+}
+
+fn right(key: &str, name: &str) -> Answered {
+    let mut answered = resume(key, name, None);
+    let instance = Instance::from_link(&answered.instance).unwrap();
+    answered.answers = instance.pose(&load(instance.family.topics)).unwrap().key();
+    answered.is_right = true;
+    answered
+}
+
+fn wrong(name: &str) -> Answered {
+    let mut answered = right(KEY, name);
+    answered.answers[0] = answered.answers[0].replace(|sign: char| sign.is_ascii_digit(), "9");
+    answered.is_right = false;
+    answered
+}
+
+/// Ann's checklist with one item, after these tries.
+fn after(key: &str, tries: &[Answered]) -> Checklist {
+    let mut assignment = Assignment::default();
+    assignment.add(What::Listed(key.to_owned())).unwrap();
+    let mut list = Checklist::new(&catalog(), Work::new(assignment.tidied().encode())).unwrap();
+    list.rename(ANN).unwrap();
+    tries.iter().for_each(|answered| list.answer(key, answered));
+    list
+}
+
+/// The cells of all rows, in the order of the names.
+fn grade(works: &[Work]) -> Vec<Cell> {
+    let mut inbox = Inbox::default();
+    for work in works {
+        inbox.add(&format!("{}.json", work.name), hand_in::write(work).as_bytes()).unwrap();
+    }
+    let assignment = Assignment::decode(&works[0].assignment).unwrap();
+    let mut book = Gradebook::new(&catalog(), assignment, &inbox.files);
+
+    for (id, replay) in book.replays() {
+        let exercise = replay.exercise.unwrap();
+        book.marks.insert(id, exercise.judge(&load(exercise.topics())));
+    }
+    book.table().rows.into_iter().flat_map(|row| row.cells).collect()
+}
+
+/// Ann's outcome after these tries, and how many flags it has.
+fn outcome(key: &str, tries: &[Answered]) -> (Outcome, usize) {
+    let cell = grade(&[after(key, tries).work]).remove(0);
+    (cell.outcome(), cell.flags.len())
+}
+
+fn golden(name: &str) -> String {
+    let path = format!("{}/../../tests/golden/{name}", env!("CARGO_MANIFEST_DIR"));
+    std::fs::read_to_string(path).unwrap()
+}
+
+#[test]
+fn every_level_of_every_family_can_be_assigned_and_earns_its_point() {
+    let offers = catalog().offers;
+    let levels: usize = FAMILIES.iter().map(|family| usize::from(family.levels)).sum();
+    assert_eq!(offers.len(), levels);
+    for key in offers.iter().map(|offer| &offer.key) {
+        assert_eq!(outcome(key, &[right(key, ANN)]), (Outcome::Credit, 0), "{key}");
+    }
+}
+
+#[test]
+fn each_name_gets_its_own_instance_in_any_case_and_order() {
+    let link = |name: &str| resume(KEY, name, None).instance;
+    assert_eq!(link("LEE, ann"), link(ANN));
+    let class: BTreeSet<_> = (0..20).map(|number| link(&format!("Student {number}"))).collect();
+    assert_eq!(class.len(), 20);
+}
+
+#[test]
+fn any_try_counts_also_from_another_browser() {
+    assert_eq!(outcome(KEY, &[]), (Outcome::Missing, 0));
+    assert_eq!(outcome(KEY, &[wrong(ANN)]), (Outcome::Failed, 0));
+    assert_eq!(outcome(KEY, &[wrong(ANN), right(KEY, ANN), wrong(ANN)]), (Outcome::Credit, 0));
+
+    let mut failed = after(KEY, &[wrong(ANN)]);
+    let mut solved = after(KEY, &[right(KEY, ANN)]);
+    assert_eq!((failed.done(), solved.work.absorb(&failed.work)), (0, 0));
+    failed.carry_over(&solved.work);
+    assert_eq!((failed.done(), failed.work), (1, solved.work));
+}
+
+#[test]
+fn a_claim_to_be_right_earns_nothing() {
+    let mut claimed = wrong(ANN);
+    claimed.is_right = true;
+    let mut damaged = right(KEY, ANN);
+    damaged.instance.truncate(20);
+    let mut newer = right(KEY, ANN);
+    newer.revision += 1;
+    for answered in [claimed, damaged, newer] {
+        assert_eq!(outcome(KEY, &[answered]), (Outcome::NeedsLook, 0));
+    }
+
+    for other in ["exercises/stamps/1", "exercises/raft-votes/2"] {
+        assert_eq!(outcome(KEY, &[right(other, ANN)]), (Outcome::Failed, 0), "{other}");
+    }
+}
+
+#[test]
+fn a_copy_is_marked_and_its_original_is_not() {
+    let original = after(KEY, &[right(KEY, ANN)]).work;
+    let mut renamed = original.clone();
+    renamed.name = "Ben".to_owned();
+    let mut edited = original.clone();
+    edited.name = "Cy".to_owned();
+    edited.item(KEY).exercise.as_mut().unwrap().name = "Cy".to_owned();
+
+    let cells = grade(&[original, renamed, edited]);
+    assert!(cells.iter().all(|cell| cell.outcome() == Outcome::Credit));
+    assert_eq!(cells.iter().map(|cell| cell.flags.len()).collect::<Vec<_>>(), [0, 1, 1]);
+}
+
+#[test]
+fn a_new_name_replaces_only_an_instance_that_is_not_solved() {
+    assert_eq!(resume(KEY, "Ben", Some(right(KEY, ANN))), right(KEY, ANN));
+    assert_eq!(resume(KEY, "Ben", Some(wrong(ANN))), resume(KEY, "Ben", None));
+}
+
+#[test]
+fn a_later_generator_changes_no_work_and_accuses_nobody() {
+    let earlier = |mut answered: Answered| {
+        answered.name = ANN.to_owned();
+        answered.revision -= 1;
+        answered
+    };
+    let begun = earlier(wrong("another seed"));
+    assert_eq!(resume(KEY, ANN, Some(begun.clone())), begun);
+    assert_eq!(outcome(KEY, &[earlier(right(KEY, "another seed"))]), (Outcome::Credit, 0));
+}
+
+#[test]
+fn a_cell_opens_the_instance_with_the_answers() {
+    let address = grade(&[after(KEY, &[wrong(ANN)]).work]).remove(0).mark.address;
+    let (_, link) = address.split_once(ANSWERS_PREFIX).unwrap();
+    let (name, instance, answers) = read_answers(link).unwrap();
+    assert_eq!((&*name, instance.link(), answers), (ANN, wrong(ANN).instance, wrong(ANN).answers));
+    assert!((0..link.len()).all(|end| read_answers(&link[..end]).is_err()));
+}
+
+#[test]
+fn the_versions_of_a_worksheet_differ_and_stay_when_more_are_added() {
+    for offer in catalog().offers {
+        let problem = Problem::from_key(&offer.key).unwrap();
+        let topics = load(problem.family.topics);
+        let eight = problem.versions("Quiz", 8, &topics).unwrap();
+        let links: BTreeSet<_> = eight.iter().map(Instance::link).collect();
+        assert_eq!(links.len(), 8, "{}", offer.key);
+        assert_eq!(problem.versions("Quiz", 2, &topics).unwrap(), eight[..2]);
+    }
+}
+
+#[test]
+fn a_released_assignment_hand_in_and_progress_file_keep_their_grades() {
+    let assignment = Assignment::decode(&golden("assignment-v1-exercises.txt")).unwrap();
+    let handed_in = hand_in::read(&golden("hand-in-v1-exercises.json")).unwrap();
+    let backup: Backup = serde_json::from_str(&golden("progress-file-v1-exercises.json")).unwrap();
+    assert_eq!(Assignment::decode(&handed_in.assignment).unwrap(), assignment);
+    assert_eq!(backup.assignments.get(&assignment.id()).unwrap().items, handed_in.items);
+
+    let cells = grade(&[handed_in]);
+    let outcomes: Vec<_> = cells.iter().map(Cell::outcome).collect();
+    assert_eq!(outcomes, [Outcome::Credit, Outcome::Failed, Outcome::Credit]);
+    assert!(cells.iter().all(|cell| cell.flags.is_empty()));
+}

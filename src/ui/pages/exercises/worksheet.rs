@@ -1,0 +1,150 @@
+//! The exercises of an assignment on paper: several versions, and then the key to each.
+
+use super::invitation::NOT_LOADED;
+use super::loading;
+use crate::class::Assignment;
+use crate::class::exercise::Problem;
+use crate::exercises::Exercise;
+use crate::topics::Topic;
+use crate::ui::browser::page;
+use crate::ui::pages::start::Parts;
+use crate::ui::pictures::exercise::{Board, Marks};
+use crate::ui::widgets::markup::alert;
+use web_sys::HtmlSelectElement;
+use yew::prelude::*;
+
+const VERSIONS: [char; 8] = ['A', 'B', 'C', 'D', 'E', 'F', 'G', 'H'];
+const VERSIONS_AT_FIRST: usize = 2;
+/// What fits between the margins of A4 and of Letter.
+const WIDTH_PX: f32 = 670.0;
+
+/// The error is a sentence.
+pub async fn open(parts: &'static Parts, fragment: String) -> Result<Html, String> {
+    let assignment =
+        if fragment.is_empty() { Assignment::default() } else { Assignment::decode(&fragment)? };
+    let mut problems = Vec::new();
+    for item in &assignment.items {
+        let Some(problem) = Problem::from_key(&item.what.key()) else { continue };
+        let topics = loading::topics(parts, problem.family.topics).await.ok_or(NOT_LOADED)?;
+        problems.push((problem, topics));
+    }
+
+    if problems.is_empty() {
+        let href = page::root() + "teach/#assign";
+        return Ok(html! {
+            <p><a {href}>{ "Tick some exercises" }</a>{ ", and then choose “Print a worksheet”." }</p>
+        });
+    }
+    Ok(html! { <Worksheet {assignment} {problems}/> })
+}
+
+#[derive(Properties)]
+struct Props {
+    assignment: Assignment,
+    /// Its exercises, each with the topics that it runs.
+    problems: Vec<(Problem, Vec<&'static Topic>)>,
+}
+
+impl PartialEq for Props {
+    fn eq(&self, other: &Self) -> bool {
+        self.assignment == other.assignment
+    }
+}
+
+#[component]
+fn Worksheet(props: &Props) -> Html {
+    let count = use_state_eq(|| VERSIONS_AT_FIRST);
+    let set_count = count.setter();
+    let onchange = move |event: Event| {
+        let menu = event.target_unchecked_into::<HtmlSelectElement>();
+        set_count.set(menu.selected_index().max(0) as usize + 1);
+    };
+    let option = |number: usize| html! { <option selected={number == *count}>{ number }</option> };
+    // If the browser refuses, its own menu still prints.
+    let onclick = |_: MouseEvent| _ = page::window().map(|window| window.print());
+
+    html! {
+        <>
+            <div class="worksheet-tools">
+                <label for="versions">{ "Versions" }</label>
+                <select class="select" id="versions" {onchange}>{ for (1..=VERSIONS.len()).map(option) }</select>
+                <button class="btn btn-main" type="button" {onclick}>{ "Print" }</button>
+                <p>
+                    { "Each version starts a page, and the keys come last." }
+                    if props.problems.len() < props.assignment.items.len() { { " Only exercises are printed." } }
+                </p>
+            </div>
+            { sheets(props, *count).unwrap_or_else(alert) }
+        </>
+    }
+}
+
+fn sheets(props: &Props, count: usize) -> Result<Html, String> {
+    let mut versions: Vec<Vec<(Problem, Exercise)>> = (0..count).map(|_| Vec::new()).collect();
+    for (problem, topics) in &props.problems {
+        let instances = problem.versions(&props.assignment.title, count, topics)?;
+        for (version, instance) in versions.iter_mut().zip(instances) {
+            version.push((*problem, instance.pose(topics)?));
+        }
+    }
+
+    let mut sheets = Vec::new();
+    for is_key in [false, true] {
+        for (letter, tasks) in VERSIONS.into_iter().zip(&versions) {
+            sheets.push(Sheet { assignment: &props.assignment, letter, is_key }.view(tasks));
+        }
+    }
+    Ok(sheets.into_iter().collect())
+}
+
+/// One version, or its key.
+struct Sheet<'a> {
+    assignment: &'a Assignment,
+    letter: char,
+    is_key: bool,
+}
+
+impl Sheet<'_> {
+    fn view(&self, tasks: &[(Problem, Exercise)]) -> Html {
+        let Assignment { title, note, .. } = self.assignment;
+        let kind = if self.is_key { "Key to version" } else { "Version" };
+        let tasks = tasks.iter().enumerate();
+        html! {
+            <section class="worksheet">
+                <h2><bdi>{ title }</bdi>{ format!(" · {kind} {}", self.letter) }</h2>
+                if self.is_key {
+                    <p>{ "Where several answers are right, as with some orders, this is one of them." }</p>
+                } else {
+                    <p class="worksheet-name">{ "Name" }</p>
+                    <p class="worksheet-note" dir="auto">{ note }</p>
+                    <p>{ "Fill in the empty boxes, and circle what you pick." }</p>
+                }
+                { for tasks.map(|(index, (problem, exercise))| self.task(index + 1, *problem, exercise)) }
+            </section>
+        }
+    }
+
+    /// Its heading names the version, so that a loose page finds its key.
+    fn task(&self, number: usize, problem: Problem, exercise: &Exercise) -> Html {
+        let answers = if self.is_key { exercise.key() } else { Vec::new() };
+        let board = Board {
+            exercise,
+            answers: &answers,
+            marks: Marks::None,
+            width: WIDTH_PX,
+            on_answer: None,
+        };
+        let asks = self.assignment.asks(&problem.key()).filter(|_| !self.is_key);
+        let lead = if self.is_key { "Key to " } else { "" };
+
+        html! {
+            <div class="ex-card">
+                <h3>{ format!("{lead}{}{number}. {}", self.letter, problem.family.title) }</h3>
+                <p class="ex-task">{ &exercise.task }</p>
+                <p class="ex-conventions">{ &exercise.conventions }</p>
+                { board.view() }
+                if let Some(asks) = asks { <p class="worksheet-asks" dir="auto">{ asks }</p> }
+            </div>
+        }
+    }
+}

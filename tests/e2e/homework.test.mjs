@@ -1,0 +1,82 @@
+// Exercises in an assignment, and on paper. crates/class/tests has the logic of instances and grades.
+import { LAPTOP, assertAccessible, eventuallyIs, readerTest } from './harness.mjs';
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+
+/** @typedef {import('playwright-core').Page} Page */
+
+const KEY = 'exercises/raft-votes/2';
+
+/** @type {(page: Page, name: string) => Promise<void>} */
+const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
+/** @type {(page: Page) => Promise<string[]>} */
+const picked = (page) => page.locator('.ex-option[aria-pressed=true]').allTextContents();
+
+/** @param {import('playwright-core').Locator} link */
+async function inNewTab(link) {
+  const [tab] = await Promise.all([link.page().context().waitForEvent('page'), link.click()]);
+  return tab;
+}
+
+/** @param {Page} teacher */
+async function tickExercise(teacher) {
+  await teacher.goto('teach/');
+  await teacher.locator(`.offers details:has([value="${KEY}"]) summary`).click();
+  await teacher.locator(`[value="${KEY}"]`).check();
+}
+
+/**
+ * @param {Page} student
+ * @param {Page} teacher
+ */
+async function handIn(student, teacher) {
+  await student.locator('#checklist-open').click();
+  const [download] = await Promise.all([student.waitForEvent('download'), press(student, 'Hand in')]);
+  const buffer = readFileSync(await download.path());
+  await teacher.locator('#grade-files').setInputFiles({ name: 'ann.json', mimeType: 'application/json', buffer });
+}
+
+readerTest('an assigned exercise hides its solution, and a second try earns the point', { viewport: LAPTOP }, async (teacher) => {
+  await tickExercise(teacher);
+  await press(teacher, 'Make the link');
+  const student = await inNewTab(teacher.getByRole('link', { name: 'Try it as a student' }));
+  await student.getByLabel('Your name').fill('Ann Lee');
+  await press(student, 'Start');
+  assert.equal(await student.locator('body[data-exercises]').count(), 0);
+
+  await student.locator('.checklist a').click();
+  await press(student, 'None of them');
+  await press(student, 'Check');
+  await student.reload();
+  await student.getByText('Not yet.').waitFor();
+  assert.deepEqual(await student.locator('.ex-buttons .btn').allTextContents(), ['Try again', 'Back to the assignment']);
+  await assertAccessible(student);
+
+  await handIn(student, teacher);
+  const answers = await inNewTab(teacher.getByRole('link', { name: 'no credit', exact: true }));
+  await answers.getByText('Not yet.').waitFor();
+  assert.deepEqual(await picked(answers), ['None of them']);
+  await press(answers, 'Solution');
+
+  await press(student, 'Close the checklist');
+  for (const server of await picked(answers)) await student.locator('.ex-option', { hasText: server }).click();
+  await press(student, 'Check');
+  await student.getByText('All items are done.').waitFor();
+  await handIn(student, teacher);
+  await teacher.getByRole('link', { name: 'credit', exact: true }).waitFor();
+});
+
+readerTest('a worksheet has different versions, and only their keys have answers', async (teacher) => {
+  await tickExercise(teacher);
+  const page = await inNewTab(teacher.getByRole('link', { name: 'Print a worksheet' }));
+  await page.getByLabel('Versions').selectOption('3');
+  await eventuallyIs('the sheets', () => page.locator('.worksheet').count(), 6);
+
+  const boards = await page.locator('.ex-board').allTextContents();
+  assert.equal(new Set(boards).size, 3);
+  assert.deepEqual(boards.slice(3), boards.slice(0, 3));
+  const answered = await page.locator('.worksheet:has([aria-pressed=true]) h2').allTextContents();
+  assert.deepEqual(answered, ['A', 'B', 'C'].map((letter) => `Assignment · Key to version ${letter}`));
+  await assertAccessible(page);
+});
