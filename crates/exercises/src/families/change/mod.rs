@@ -1,5 +1,5 @@
 //! One change to a protocol: is it harmless, is it unsafe, or can it get stuck? The verdicts are
-//! argued by hand. Where a setting makes the change, a scripted run shows it.
+//! written, each with its argument. Where a setting makes the change, a scripted run shows it.
 
 mod entries;
 
