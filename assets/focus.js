@@ -27,6 +27,27 @@
   const leavesText = () => getComputedStyle(playground).getPropertyValue("--text-stays") !== "";
   const coversPage = () => playground.dataset.dock === "full" && dockOpener()?.checkVisibility() && !leavesText();
 
+  // Arrow keys go along a row of controls, so that its far end is no more Tabs away than its start. Lists and sliders keep their own arrows.
+  const ROWS = [
+    { around: ".knobs", from: "button", to: "button" },
+    { around: ".stage", from: ".press", to: ".press" },
+    { around: ".experiment-settings", from: ".field, [role=switch]", to: ".field, [role=switch], select" },
+  ];
+  document.addEventListener("keydown", (event) => {
+    const { key, target } = event;
+    const step = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }[key];
+    if (!step || event.ctrlKey || event.altKey || event.metaKey || event.shiftKey) return;
+
+    const row = ROWS.find(({ around, from }) => target.matches(from) && target.closest(around));
+    // Left and right move a field's caret, and lead through a walkthrough.
+    const isTaken = /Left|Right/.test(key) && (target.matches(".field") || document.getElementById("tour-next"));
+    if (!row || isTaken) return;
+
+    event.preventDefault();
+    const controls = [...target.closest(row.around).querySelectorAll(row.to)];
+    controls.at((controls.indexOf(target) + step) % controls.length).focus();
+  });
+
   /** Finds where in the text the reader was last. */
   let place = () => undefined;
   /** What in the playground has the focus, and all that is around it, the innermost first. */

@@ -55,6 +55,7 @@ export const SAMPLES = {
   sandbox: ['any size of cluster'],
   stage: ['a message is held', 'a command asks'],
   still: ['what a reader does before'],
+  tabs: ['three Tabs: lessons/05-consistent-hashing/'],
   task: ['the bet comes before'],
   teach: ['a challenge made by keyboard'],
   translation: ['prose, cards, captions'],

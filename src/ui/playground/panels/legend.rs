@@ -11,10 +11,11 @@ use presenter::tone::tone_name;
 use yew::prelude::*;
 
 /// Keys, and what they do.
-const KEYS: [(&str, &str); 8] = [
+const KEYS: [(&str, &str); 9] = [
     ("Tab", "moves to the next part of the playground"),
     ("Space", "plays or pauses, on the stage, diagram, or scrubber"),
-    ("← →", "step from event to event, from node to node, from tab to tab"),
+    ("← →", "go to the next event, node, link, message, button of the picture, or tab"),
+    ("↑ ↓", "go from one of an experiment's switches or numbers to the next"),
     ("Home End", "go to the beginning and the end of the run"),
     ("Enter", "opens the menu of a node, a message or a link; selects an event in the diagram"),
     ("+ −", "zoom the diagram in and out"),

@@ -25,9 +25,6 @@ pub enum Sign {
     Down,
 }
 
-/// Up to this many nodes the keyboard reaches each by Tab.
-const TAB_STOPS_MAX: u16 = 14;
-
 /// A node.
 #[derive(Clone, PartialEq, Debug)]
 pub struct NodePicture {
@@ -181,7 +178,7 @@ fn paint_node(key: &Key, world: &World, id: NodeId, scene: &Scene) -> (NodePictu
         cued: key.cued == Some(Selected::Node(id)),
         dimmed: key.lit.dims(id),
         witness: false,
-        tab_stop: id.0 == 0 || world.nodes() <= TAB_STOPS_MAX,
+        tab_stop: id.0 == 0,
         words: words.into(),
     };
     (node, ring)
