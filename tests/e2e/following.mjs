@@ -43,9 +43,9 @@ function look(id) {
   return { ...seen, cue: { kind, tip: { x, y }, isOnIt } };
 }
 
-/** What the task asks a setting to become: "set “Timeout” to 200 ms." */
+/** What the task asks a setting to become: "Set “Timeout” to 200 ms." */
 function wantedValue(words) {
-  const value = /(?:set “.+”|under the picture|say) to (.+?)\.(?: |$)/.exec(words)?.[1];
+  const value = /(?:Set “.+”|under the picture|say) to (.+?)\.(?: |$)/.exec(words)?.[1];
   assert.ok(value, `the task names no value: ${words}`);
   return value;
 }
@@ -197,7 +197,7 @@ export async function followShowMe(page, id) {
         continue;
       }
 
-      // The card's settings cover the task on a phone, until one is changed.
+      // A long list of settings covers the task on a phone, until one is changed.
       if (seen.words !== checked && !(await isThere(page.locator('#panel')))) await assertWithinReach(page, seen.words);
       checked = seen.words;
       if (seen.isReached) return;

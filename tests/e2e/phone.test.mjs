@@ -103,11 +103,14 @@ phoneTest('every control of the transport is large enough for a finger', async (
   }
 });
 
-phoneTest('the switch that an experiment needs opens beside the stage, and no button covers a node', async (page) => {
+phoneTest('the switch that an experiment needs stands under the task, and no button covers a node', async (page) => {
   const card = await setUp(page, 'forget-vote');
+  await page.locator('.task-settings').getByRole('switch').tap();
+  assert.ok(!(await card.getByRole('switch').isChecked()));
+
   await control(page, 'Open card').tap();
   await page.locator('#panel').getByRole('switch').tap();
-  assert.ok(!(await card.getByRole('switch').isChecked()));
+  assert.ok(await card.getByRole('switch').isChecked());
   assert.equal(await page.locator('#panel').count(), 0, 'the task is in sight again');
   const boxes = (selector) => page.locator(selector).evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
   const cards = await boxes('.node-disc');

@@ -1,8 +1,9 @@
 // Puzzles, outages, designs, and the sandbox open with all that they need in view, in each window. hand.test.mjs does the lessons.
+import assert from 'node:assert/strict';
 import { isDesign, isOutage, isPuzzle, pages } from '../../scripts/dist.mjs';
 import { realFrames } from './frames.mjs';
 import { home, readerTest } from './harness.mjs';
-import { openLesson, opened } from './lesson.mjs';
+import { openLesson, openTool, opened } from './lesson.mjs';
 import { pointerOf } from './pointer.mjs';
 import { WINDOWS, assertWithinReach, inWindow } from './windows.mjs';
 
@@ -31,3 +32,13 @@ for (const [turn, window] of Object.keys(WINDOWS).entries()) {
     });
   }
 }
+
+readerTest('in a low window, a tool stands beside the picture', { viewport: { width: 1000, height: 400 } }, async (page) => {
+  await openLesson(page);
+  await page.locator('.dock-open').click();
+  await openTool(page, 'Inspector');
+
+  const picture = await page.locator('.picture-body').boundingBox();
+  const tool = await page.locator('.pg-tabs').boundingBox();
+  assert.ok(picture.x + picture.width <= tool.x + 1, `the tool begins at ${tool.x} px`);
+});

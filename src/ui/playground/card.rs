@@ -4,7 +4,8 @@
 use super::panels::settings;
 use super::{achievement, task};
 use crate::lessons::{Bet, Experiment, NetworkSetting, order};
-use crate::sim::Scope;
+use crate::sim::scene::Knob;
+use crate::sim::{Layout, Scope, Timeline};
 use crate::ui::browser::page;
 use crate::ui::pictures::stage::tools::cued;
 use crate::ui::widgets::markup::{emits, to_playground};
@@ -20,6 +21,9 @@ use yew::prelude::*;
 
 /// More settings than this are a list to pick from, in which a rule that is off is no alarm.
 const SETTINGS_FEW: usize = 3;
+
+/// More settings than this would leave the picture no room if they stood under the task.
+const SETTINGS_UNDER_TASK_MAX: usize = 4;
 
 /// The experiments of the lesson, each with its attempt if it is under way.
 fn experiments(state: &Controller) -> impl Iterator<Item = (&Experiment, Option<&Attempt>)> {
@@ -133,15 +137,57 @@ fn view_controls(
 
 /// A control for each setting that the experiment's solution changes.
 pub fn settings(state: &Controller, experiment: &Experiment, act: &Callback<Action>) -> Html {
-    let props = ControlsProps {
-        run: state.run.handle().at_step(),
-        params: experiment.controls.clone(),
-        network: experiment.network.clone(),
-        cue: cue(state, experiment),
-        act: act.clone(),
-    };
+    let props = ControlsProps::new(state, experiment, act);
     // What a rule's switch protects would tell how the bet ends.
     html! { <div data-undecided={state.is_bet_undecided().then_some("")}>{ part(props, controls) }</div> }
+}
+
+/// Whether the experiment's settings fit under its task.
+pub fn fits_under_task(experiment: &Experiment) -> bool {
+    experiment.controls.len() + experiment.network.len() <= SETTINGS_UNDER_TASK_MAX
+}
+
+/// The card's settings once more, for under the task. Style sheets show them where the card is out
+/// of sight.
+pub fn under_task(state: &Controller, experiment: &Experiment, act: &Callback<Action>) -> Html {
+    let settings = ControlsProps::new(state, experiment, act);
+    let has_stage = state.showing.picture().is_none();
+    html! { <TaskSettings key={format!("settings of {}", experiment.id)} {settings} {has_stage}/> }
+}
+
+#[derive(Properties, PartialEq)]
+struct TaskSettingsProps {
+    settings: ControlsProps,
+    has_stage: bool,
+}
+
+/// Leaves out the params for which the stage has a slider.
+#[component]
+fn TaskSettings(TaskSettingsProps { settings, has_stage }: &TaskSettingsProps) -> Html {
+    let sliders = use_memo((), |()| params_with_sliders(&settings.run.timeline()));
+    let mut settings = settings.clone();
+    settings.params.retain(|param| {
+        let is_on_stage = *has_stage && sliders.contains(param);
+        // The guide may ask for a value that is beyond the slider's end.
+        !is_on_stage || settings.cue == Some(Cue::Setting(*param))
+    });
+
+    let is_empty = settings.params.is_empty() && settings.network.is_empty();
+    html! { if !is_empty { <div class="task-settings">{ controls(&settings) }</div> } }
+}
+
+fn params_with_sliders(timeline: &Timeline) -> Vec<u16> {
+    let world = timeline.clock().world();
+    if Layout::is_crowd(world.nodes()) {
+        return Vec::new();
+    }
+
+    let scene = world.algorithm().scene(world, &timeline.record().trace, timeline.now_us());
+    let param = |knob: &Knob| match knob {
+        Knob::Slider(slider) => Some(slider.param),
+        _ => None,
+    };
+    scene.knobs.iter().filter_map(param).collect()
 }
 
 /// The mark on one of the card's controls. Where finding the right one is the task, it waits until
@@ -154,13 +200,25 @@ pub fn cue(state: &Controller, experiment: &Experiment) -> Option<Cue> {
     state.look.cue.filter(|cue| matches!(cue, Cue::Setting(_) | Cue::Network))
 }
 
-#[derive(PartialEq)]
+#[derive(Clone, PartialEq)]
 struct ControlsProps {
     run: Run,
     params: Vec<u16>,
     network: Vec<(Scope, NetworkSetting)>,
     cue: Option<Cue>,
     act: Callback<Action>,
+}
+
+impl ControlsProps {
+    fn new(state: &Controller, experiment: &Experiment, act: &Callback<Action>) -> Self {
+        ControlsProps {
+            run: state.run.handle().at_step(),
+            params: experiment.controls.clone(),
+            network: experiment.network.clone(),
+            cue: cue(state, experiment),
+            act: act.clone(),
+        }
+    }
 }
 
 fn controls(ControlsProps { run, params, network, cue, act }: &ControlsProps) -> Html {

@@ -9,14 +9,16 @@ const MARKED: [&str; 3] = [
     "#playground :is(button, .stage [tabindex]):has(.cue)",
     "#playground .bin:has(> .cue) .press",
 ];
-/// "Open card" shows only where the card is out of sight.
-const SETTINGS: [&str; 3] = [
+/// The task's own settings and "Open card" show only where the card is out of sight.
+const SETTINGS: [&str; 5] = [
+    ".task-settings .experiment-setting:has(.cue) :is(input, select)",
+    ".task-settings :is(input, select)",
     "#open-card",
     ".experiment-setting:has(.cue) :is(input, select)",
     ".experiment-setting :is(input, select)",
 ];
 /// The picture's first button stands in the middle of its controls: nodes, links, and messages come
-/// before it, and knobs after it.
+/// before it, with one Tab stop each, and knobs after it.
 const PICTURE: [&str; 3] =
     [".picture-body .stage-tools button", ".picture-body [tabindex='0']", ".picture-body button"];
 

@@ -87,6 +87,7 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
         let next = super::presenting::onward(state, attempt.index + 1, "Next experiment", act);
         task.buttons = html! { <>{ task.buttons }{ for next }</> };
     }
+    let mut settings = None;
     if experiment.has_settings()
         && !attempt.is_shown
         && matches!(task.state, "step" | "open" | "astray")
@@ -94,10 +95,12 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
         // Style sheets show it where the card is out of sight.
         let onclick = emits(act, Action::Tab(Tab::Card));
         let is_open = state.showing.tool() == Some(Tab::Card);
-        let is_cued = card::cue(state, experiment).is_some() && !is_open;
+        settings =
+            card::fits_under_task(experiment).then(|| card::under_task(state, experiment, act));
+        let is_cued = card::cue(state, experiment).is_some() && !is_open && settings.is_none();
         task.buttons = html! { <><button class="btn" id="open-card" type="button" {onclick}>{ "Open card" }{ cued(is_cued) }</button>{ task.buttons }</> };
     }
-    Some(task.view())
+    Some(html! { <key="task">{ task.view() }{ for settings }</> })
 }
 
 fn button(class: &'static str, words: &str, action: Action, act: &Callback<Action>) -> Html {
@@ -337,9 +340,9 @@ fn step(
         (Some(Intervention::Do(Choice::Param { index, value })), _) if is_asked_for => {
             let spec = timeline.setup().algorithm.params().get(usize::from(*index));
             let (label, value) = (param_label(*index, &timeline), value_in_words(spec, *value));
-            format!("In the experiment's card, set \u{201c}{label}\u{201d} to {value}.")
+            format!("Set \u{201c}{label}\u{201d} to {value}.")
         }
-        _ if is_choosing => "Use the settings in the experiment's card.".to_owned(),
+        _ if is_choosing => "Use the experiment's settings.".to_owned(),
         (Some(Intervention::Do(Choice::Param { index, .. })), _) if is_set_again(*index) => {
             format!(
                 "First try another value for \u{201c}{}\u{201d}.",
@@ -349,7 +352,7 @@ fn step(
         (Some(Intervention::Do(Choice::Param { index, .. })), _)
             if step_label(experiment, attempt).contains(param_label(*index, &timeline)) =>
         {
-            "The setting is in the experiment's card.".to_owned()
+            "The setting is marked.".to_owned()
         }
         // The step says what to do to the selection.
         _ if matches!(state.look.cue, Some(Cue::SelectAll | Cue::CrashMany)) => String::new(),
@@ -402,10 +405,10 @@ fn instruction(what: &Intervention, timeline: &Timeline) -> String {
     let entry = match what {
         Intervention::Do(Choice::Param { index, .. }) => {
             let label = param_label(*index, timeline);
-            return format!("Change \u{201c}{label}\u{201d} in the experiment's card.");
+            return format!("Change \u{201c}{label}\u{201d} in the experiment's settings.");
         }
         Intervention::Network { .. } => {
-            return "Change the network in the experiment's card.".to_owned();
+            return "Change the network in the experiment's settings.".to_owned();
         }
         Intervention::Do(Choice::Partition(groups)) => return partition(groups, world.names()),
         Intervention::Do(Choice::Heal) => return "Press Heal.".to_owned(),
