@@ -5,7 +5,7 @@ use faultline::scenario::Scenario;
 use faultline::sim::{
     Argument, Choice, CommandCall, Intervention, Layout, NodeId, Outcome, Timeline,
 };
-use faultline::topics::{TOPICS, Topic, cap_theorem, leader_election};
+use faultline::topics::{TOPICS, Topic, cap_theorem, chord, leader_election, raft_log};
 use presenter::action::{Action, Selected};
 use presenter::run::Run;
 use presenter::stage::arrangement::Arrangement;
@@ -103,6 +103,16 @@ fn the_usual_cluster_shows_its_state_on_a_laptop_and_its_names_on_a_phone() {
         let Arrangement { stage, card, .. } = &*played.arranged;
         if stage.right > 480.0 { card.lines > 0 } else { stage.bottom < 250.0 || card.has_name() }
     });
+}
+
+#[test]
+fn chords_identifiers_and_the_logs_terms_have_a_line_on_a_phone_and_at_200_percent() {
+    for topic in [&chord::TOPIC, &raft_log::TOPIC] {
+        for size in [(390.0, 412.0), (390.0, 370.0), (387.0, 291.0)] {
+            let played = Played::new(Scenario::new(topic, 0, 1).unwrap(), size);
+            assert!(played.arranged.card.lines > 0, "{} on {size:?}", topic.algorithms[0].id);
+        }
+    }
 }
 
 #[test]
@@ -347,16 +357,10 @@ fn a_crack_crosses_no_working_link_in_any_partition_of_up_to_five_nodes() {
 }
 
 #[test]
-fn nodes_keep_their_places_when_one_is_cut_off_unless_a_link_runs_through_it() {
+fn nodes_keep_their_places_when_one_is_cut_off() {
     always(true, |played| {
         let Arrangement { stage, staging, places, .. } = &*played.arranged;
-        // On the smallest stage, three nodes may stand in a row. The outer ones' link would seem cut.
-        let is_clear = |node: &NodeId| {
-            let middle = Area::around(played.arranged.place(*node), 12.0, 12.0);
-            let mut lines = played.arranged.links.iter().map(|(a, b)| played.arranged.line(*a, *b));
-            lines.all(|line| within(line, &middle).is_none())
-        };
-        played.arranged.nodes().filter(is_clear).all(|node| {
+        played.arranged.nodes().all(|node| {
             let mut timeline = played.timeline.borrow().fork();
             timeline.intervene(isolate(&[node], played.scenario.nodes, &[])).unwrap();
             let world = timeline.clock().world();

@@ -29,6 +29,10 @@ pub(super) const GAP: f32 = 8.0;
 const RING_HEIGHT_MIN: f32 = 130.0;
 /// What it costs if cards overlap or leave the stage.
 const UNFIT: f32 = 10_000.0;
+/// What it costs if a link passes through the middle of a node.
+const PIERCED: f32 = 70.0;
+/// Up to this many links, a reader can follow each one.
+const LINKS_FEW: f32 = 12.0;
 
 /// A cluster's positions on the stage. Compared by identity, since every change creates a new
 /// value.
@@ -305,26 +309,34 @@ impl Arrangement {
         let hidden = self.hidden_links() as f32;
         let links = self.links.len().max(1) as f32;
         // Among many links, some are bound to be short.
-        let least = least * if links > 12.0 { 0.4 } else { 0.9 };
+        let least = least * if links > LINKS_FEW { 0.4 } else { 0.9 };
         // A wide stage can afford large cards.
         let worth = self.card.worth * if self.stage.right < 560.0 { 1.0 } else { 1.5 };
-        // In a mesh of eight nodes or more, what the cards say matters more than each link.
-        let hiding = if links >= 28.0 {
-            100.0 * hidden / links
-        } else {
-            400.0 * hidden / links + 70.0 * hidden.min(1.0)
-        };
-        worth + 0.8 * sum / links + least - hiding
+        // The more links there are, the less anybody follows a single one.
+        let attention = (LINKS_FEW / links).min(1.0);
+        let hiding = 400.0 * hidden / links + 70.0 * hidden.min(1.0);
+        let piercing = if hidden > 0.0 && self.has_pierced_node() { PIERCED } else { 0.0 };
+        worth + 0.8 * sum / links + least - attention * (hiding + piercing)
     }
 
     /// How many links pass behind a node.
     fn hidden_links(&self) -> usize {
-        let is_hidden = |(a, b): &&(NodeId, NodeId)| {
+        self.links_through(|node| self.body(node).grown(4.0, 4.0))
+    }
+
+    /// Whether a link passes through the middle of a node, so that no crack could run between the two.
+    fn has_pierced_node(&self) -> bool {
+        self.links_through(|node| Area::around(self.place(node), 12.0, 12.0)) > 0
+    }
+
+    /// How many links pass through this part of a node that is not at one of their ends.
+    fn links_through(&self, part: impl Fn(NodeId) -> Area) -> usize {
+        let passes = |(a, b): &&(NodeId, NodeId)| {
             let line = self.line(*a, *b);
             let mut others = self.nodes().filter(|node| node != a && node != b);
-            others.any(|node| within(line, &self.body(node).grown(4.0, 4.0)).is_some())
+            others.any(|node| within(line, &part(node)).is_some())
         };
-        self.links.iter().filter(is_hidden).count()
+        self.links.iter().filter(passes).count()
     }
 }
 

@@ -9,6 +9,8 @@ pub const HEAD: f32 = 38.0;
 const PADDING: f32 = 7.0;
 /// The height that two labeled drawings ask for. In much less, they have no room for their labels.
 const TWO_DRAWINGS: f32 = 96.0;
+/// The smallest font size on the stage.
+const LETTERS_MIN: f32 = 12.0;
 
 /// One size of card. Lengths are CSS pixels.
 #[derive(Clone, Copy, PartialEq, Debug, Default)]
@@ -136,11 +138,12 @@ impl Card {
     pub fn on_lane(is_wide: bool, lane: f32) -> Card {
         let width = if is_wide { 84.0 } else { 62.0 };
         let height = (lane * 0.86).min(44.0);
-        // With a smaller name, a line of state still fits a lane that is a little too low.
-        if is_wide && height < 36.0 && lane >= 36.0 {
-            return size((width, 34.0), [0.0, 12.0, 12.0], 1, 0.0);
-        }
-        size((width, height), [0.0, 15.0, 12.0], u8::from(is_wide && height >= 36.0), 0.0)
+
+        // The name shrinks to leave room for a line of state, as long as it stays legible.
+        let title = (height - LETTERS_MIN * 1.2) / 1.25;
+        let has_state = title >= LETTERS_MIN;
+        let title = if has_state { title.min(15.0) } else { 15.0 };
+        size((width, height), [0.0, title, LETTERS_MIN], u8::from(has_state), 0.0)
     }
     /// The room for drawings in it, seen from its middle.
     pub fn inside(&self) -> Option<Area> {
