@@ -239,9 +239,10 @@ impl Canvas {
                         between(pin, nearest(&patch, pin), 8.0 / far),
                         nearest(&patch, pin),
                     );
-                    let crossed = self.taken.iter().filter(|taken| taken.meets(&leader)).count();
-                    let crossed =
-                        crossed + self.lines.iter().filter(|(line, _)| line.meets(&leader)).count();
+                    // A text that the line runs through looks struck out.
+                    let struck = self.taken.iter().filter(|taken| taken.meets(&leader)).count();
+                    let crossed = 3 * struck
+                        + self.lines.iter().filter(|(line, _)| line.meets(&leader)).count();
                     // A frame hides what is under it, so lines count double.
                     let cost = if_clear + crossed as f64 * 25.0 + hidden * 2.0;
                     // `best` adds what is hidden once more.

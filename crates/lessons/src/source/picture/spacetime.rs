@@ -182,7 +182,9 @@ impl<'a> Sheet<'a> {
             self.span.messages.iter().map(|one| self.arrow(&mut canvas, one)).collect();
         for (moment, y) in self.moments() {
             let text = time(moment.time_us);
-            let middle = (TIMES - 3.0 - canvas::width(&text) / 2.0, y);
+            let half = canvas::width(&text) / 2.0;
+            // A time that is too long for its column sticks out on the right, and stays on the sheet.
+            let middle = ((TIMES - 3.0 - half).max(half), y);
             let is_first =
                 self.moments().all(|(other, at)| other.time_us != moment.time_us || at >= y);
             if is_first && canvas.has_room(middle, &text) {
