@@ -5,7 +5,7 @@ use crate::page::Page;
 use faultline::scenario::Scenario;
 use faultline::sim::scene::{Drawing, Seat};
 use faultline::sim::{Choice, Intervention, NodeId, Timeline};
-use faultline::topics::TOPICS;
+use faultline::topics::{Entry, TOPICS};
 use presenter::action::{Action, Tab, Walking};
 use presenter::outlook::{Outlook, Senses};
 use presenter::stage::knobs;
@@ -13,8 +13,8 @@ use presenter::stage::knobs;
 const SERVICE: NodeId = NodeId(0);
 const SHOP: NodeId = NodeId(1);
 
-fn outlook(node: NodeId, run: &Timeline) -> Outlook {
-    Outlook::new(&Senses::new(node, run).unwrap(), run, None)
+fn outlook(entry: &Entry, node: NodeId, run: &Timeline) -> Outlook {
+    Outlook::new(&Senses::new(node, run).unwrap(), entry, run, None)
 }
 
 fn paused(lesson: &str, scenario: &str) -> Page {
@@ -69,15 +69,15 @@ fn in_every_algorithm_a_node_that_is_cut_off_sees_nothing_of_what_befalls_the_ot
 
                 let [calm, wrecked] = [calm, wrecked].map(|mut one| {
                     one.seek_time(run.now_us() + 300_000).unwrap();
-                    outlook(NodeId(node), &one)
+                    outlook(entry, NodeId(node), &one)
                 });
                 assert_eq!(calm, wrecked, "{}, node {node}", entry.id);
             }
 
-            let before = outlook(NodeId(0), &run);
+            let before = outlook(entry, NodeId(0), &run);
             run.intervene(Intervention::Do(Choice::ClockDrift { node: NodeId(0), ppm: 100_000 }))
                 .unwrap();
-            assert_eq!(outlook(NodeId(0), &run), before, "{} notices its drift", entry.id);
+            assert_eq!(outlook(entry, NodeId(0), &run), before, "{} notices its drift", entry.id);
         }
     }
 }
@@ -145,16 +145,16 @@ fn a_node_does_not_see_the_observers_word_for_its_trouble() {
     let world = run.clock().world();
 
     assert_eq!(world.algorithm().role(world, NodeId(1)).unwrap().label, "infected");
-    assert_eq!(outlook(NodeId(1), &run).role, "gossiping");
+    assert_eq!(outlook(page.run.scenario.entry().unwrap(), NodeId(1), &run).role, "gossiping");
 }
 
 #[test]
 fn a_node_sees_its_log_in_the_pieces_of_the_picture() {
     let topic = faultline::topics::topic(8).unwrap();
-    let mut run =
-        Scenario::new(topic, topic.by_id("raft").unwrap().0, 1).unwrap().timeline().unwrap();
+    let (index, entry) = topic.by_id("raft").unwrap();
+    let mut run = Scenario::new(topic, index, 1).unwrap().timeline().unwrap();
     run.seek_time(1_000_000).unwrap();
-    assert!(outlook(NodeId(0), &run).log.is_none());
+    assert!(outlook(entry, NodeId(0), &run).log.is_none());
 
     let scene_of = |run: &Timeline| {
         let world = run.clock().world();
@@ -168,5 +168,28 @@ fn a_node_sees_its_log_in_the_pieces_of_the_picture() {
     let Some(Drawing::Log(drawn)) = scene.at(Seat::Node(NodeId(0))).next() else {
         panic!("no log")
     };
-    assert_eq!(outlook(NodeId(0), &run).log.unwrap().pieces, drawn.pieces);
+    let seen = outlook(entry, NodeId(0), &run);
+    assert_eq!(seen.log.unwrap().pieces, drawn.pieces);
+    let names = Vec::from_iter(seen.fields.iter().map(|field| field.name));
+    assert_eq!(names[..3], ["term", "voted for", "entries committed"]);
+}
+
+#[test]
+fn no_field_on_record_is_shown_under_a_symbol_or_with_a_value_in_code() {
+    let entries = || TOPICS.iter().flat_map(|topic| topic.algorithms);
+    let mut raw = Vec::new();
+    for line in include_str!("../golden/nodes.txt").lines() {
+        let Some((id, field)) = line.split_once(" field ") else { continue };
+        let (name, form) = field.split_once(" =").unwrap();
+        let entry = entries().find(|entry| entry.id == id).unwrap();
+        let Some(shown) = entry.plain_name(name) else { continue };
+
+        let has_hump = |pair: &[u8]| pair[0].is_ascii_lowercase() && pair[1].is_ascii_uppercase();
+        let is_symbol = shown.len() == 1 || shown.as_bytes().windows(2).any(has_hump);
+        let is_code = form.split("#:").skip(1).any(|rest| !rest.starts_with(' '));
+        if is_symbol || is_code || form.contains('←') {
+            raw.push(line);
+        }
+    }
+    assert!(raw.is_empty(), "these need a line in plain_names.rs:\n{}", raw.join("\n"));
 }

@@ -32,6 +32,7 @@ pub mod github_2018;
 pub mod gossip;
 pub mod leader_election;
 pub mod paxos;
+mod plain_names;
 pub mod queueing_theory;
 pub mod raft_log;
 pub mod raft_store;

@@ -7,14 +7,9 @@ use presenter::outlook::{Heard, Outlook, Peer};
 use presenter::stage::geometry::{Area, Point};
 use yew::prelude::*;
 
-/// With more other nodes than this, there is room only for the names of their messages.
-const DETAILED_MAX: usize = 4;
-
 /// The picture. It is given no run, and so can show nothing that the node does not know.
 pub fn view(seen: &Outlook) -> Html {
-    let is_detailed = seen.peers.len() <= DETAILED_MAX;
     let has_role = !seen.title.to_lowercase().split(' ').any(|word| word == seen.role);
-    let has_shapes = seen.log.is_some() || !seen.items.is_empty();
     html! {
         <div class="outlook" id="outlook" role="group" aria-label="What it knows" tabindex="0">
             <div class="outlook-own">
@@ -25,14 +20,11 @@ pub fn view(seen: &Outlook) -> Html {
                 </div>
                 <div class="outlook-state">
                     { for seen.log.iter().map(log) }
-                    <details open={!has_shapes}>
-                        <summary>{ "Its variables" }</summary>
-                        <dl>{ for seen.fields.iter().filter(|one| !one.value.is_empty()).map(field) }</dl>
-                    </details>
+                    <dl>{ for seen.fields.iter().map(field) }</dl>
                 </div>
             </div>
             <ul class="outlook-peers" aria-label="What it last heard from the others">
-                { for seen.peers.iter().map(|one| peer(one, is_detailed)) }
+                { for seen.peers.iter().map(peer) }
             </ul>
         </div>
     }
@@ -60,14 +52,15 @@ fn field(field: &Field) -> Html {
     html! { <><dt title={field.help}>{ field.name }</dt><dd>{ &field.value }</dd></> }
 }
 
-fn peer(peer: &Peer, is_detailed: bool) -> Html {
+/// A message has its name on the stage. Only one that the node is about to act on is spelled out.
+fn peer(peer: &Peer) -> Html {
     let words = |heard: &Heard| {
         let is_new = heard.age_us.unwrap_or(0) == 0;
         html! {
             <>
-                <q data-new={is_new.then_some("")} title={heard.content.clone()}>{ &heard.label }</q>
+                <q data-new={is_new.then_some("")}>{ &heard.label }</q>
                 <span class="num">{ heard.age() }</span>
-                if is_detailed && !heard.content.eq_ignore_ascii_case(&heard.label) { <small>{ &heard.content }</small> }
+                if heard.age_us.is_none() && !heard.content.eq_ignore_ascii_case(&heard.label) { <small>{ &heard.content }</small> }
             </>
         }
     };

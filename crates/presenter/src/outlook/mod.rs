@@ -14,6 +14,7 @@ use engine::sim::{
     Choice, Field, Figure, Flight, Items, Layout, MessageId, NodeId, Status, Timeline, Trace,
     World, capital,
 };
+use topics::Entry;
 
 /// A node that was written to counts as silent after this long, in microseconds.
 const SILENT_US: u64 = 200_000;
@@ -33,7 +34,7 @@ pub struct Outlook {
     pub role: String,
     /// `data-role`.
     pub tone: &'static str,
-    /// Its disk and its memory.
+    /// Its disk and its memory, under plain names.
     pub fields: Vec<Field>,
     /// The small things that it holds.
     pub items: Vec<Items>,
@@ -92,7 +93,12 @@ impl Heard {
 
 impl Outlook {
     /// The outlook at the run's present moment. `arriving` is a message that its addressee reads next.
-    pub fn new(senses: &Senses, run: &Timeline, arriving: Option<MessageId>) -> Self {
+    pub fn new(
+        senses: &Senses,
+        entry: &Entry,
+        run: &Timeline,
+        arriving: Option<MessageId>,
+    ) -> Self {
         let node = senses.node;
         let world = run.clock().world();
         let algorithm = world.algorithm();
@@ -107,8 +113,7 @@ impl Outlook {
             figure: names.figure(node),
             role: note(world, node, &role),
             tone: tone_name(role.tone),
-            // The view's badge is the observer's summary, which may compare a clock with the true time.
-            fields: algorithm.view(&alone, node).fields,
+            fields: plain_fields(entry, &alone, node),
             items: algorithm.holds(&alone, node),
             log: own_log(&alone, node),
             clock_us: world.clock_us(node),
@@ -136,6 +141,14 @@ fn alone(world: &World, node: NodeId) -> World {
         let _ = alone.apply(&choice, &mut effects);
     }
     alone
+}
+
+/// The node's fields that mean something to a learner. The view's badge is left out: it is the
+/// observer's summary, which may compare a clock with the true time.
+fn plain_fields(entry: &Entry, alone: &World, node: NodeId) -> Vec<Field> {
+    let fields = alone.algorithm().view(alone, node).fields.into_iter();
+    let renamed = |field: Field| Some(Field { name: entry.plain_name(field.name)?, ..field });
+    fields.filter(|field| !field.value.is_empty()).filter_map(renamed).collect()
 }
 
 /// The node's log on the stage, without the observer's remarks on it.

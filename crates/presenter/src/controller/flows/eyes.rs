@@ -38,8 +38,10 @@ impl Controller {
     pub(crate) fn look_through(&mut self, node: Option<NodeId>) {
         let timeline = self.run.timeline.borrow();
         let senses = node.and_then(|node| Senses::new(node, &timeline).ok());
-        self.eyes =
-            senses.map(|senses| Eyes { outlook: Outlook::new(&senses, &timeline, None), senses });
+        self.eyes = senses.zip(self.run.scenario.entry().ok()).map(|(senses, entry)| Eyes {
+            outlook: Outlook::new(&senses, entry, &timeline, None),
+            senses,
+        });
     }
 
     /// The reader has asked for a node's view, or for everything.
@@ -57,7 +59,8 @@ impl Controller {
 
         let timeline = self.run.timeline.borrow();
         eyes.senses.follow(&timeline).map_err(told)?;
-        eyes.outlook = Outlook::new(&eyes.senses, &timeline, arriving);
+        let entry = self.run.scenario.entry().map_err(|invalid| invalid.to_string())?;
+        eyes.outlook = Outlook::new(&eyes.senses, entry, &timeline, arriving);
         Ok(())
     }
 
