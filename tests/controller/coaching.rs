@@ -100,19 +100,31 @@ fn with_the_rule_left_on_the_run_pauses_where_it_has_done_its_work() {
         if attempt(page).is_prevented {
             return Err("the rule is at work before anything has happened".to_owned());
         }
-        for entry in moves {
-            if entry.what != Intervention::Do(Choice::Param { index: rule.param, value: 0 }) {
-                page.act(Action::SeekTime(entry.at.time_us));
-                // The rule may do its work before the solution's last move.
-                if attempt(page).is_prevented {
-                    break;
-                }
-                page.intervene(entry.what);
-            }
+
+        let turns_off = Intervention::Do(Choice::Param { index: rule.param, value: 0 });
+        let mut moves = moves.into_iter().filter(|entry| entry.what != turns_off).peekable();
+        // A seek pauses the run by itself, so none may pass the moment at which the rule holds.
+        let holds_by = |page: &Page, time_us: u64| {
+            let mut ahead = page.run.timeline.borrow().fork();
+            ahead.seek_time(time_us).unwrap();
+            rule.at_work.progress(&ahead, page.run.opened_us()).reached_us.is_some()
+        };
+        while let Some(entry) = moves.next_if(|entry| !holds_by(page, entry.at.time_us)) {
+            page.act(Action::SeekTime(entry.at.time_us));
+            page.intervene(entry.what);
         }
-        match play_until(page, |page| attempt(page).is_prevented) && !page.look.playing {
+        if !play_until(page, |page| attempt(page).is_prevented) || page.look.playing {
+            return Err("the page does not pause to say what the rule prevented".to_owned());
+        }
+
+        for entry in moves {
+            page.act(Action::SeekTime(entry.at.time_us.max(page.run.now_us())));
+            page.intervene(entry.what);
+        }
+        page.play(IDLE_MS);
+        match attempt(page).is_prevented {
             true => Ok(()),
-            false => Err("the page does not say what the rule prevented".to_owned()),
+            false => Err("the rule's work is forgotten after the remaining moves".to_owned()),
         }
     });
 }

@@ -44,10 +44,16 @@ fn a_lesson_guides_only_its_first_experiment_and_its_core_explains_each_on_the_r
                 (index > 0 || lesson.data.slug.contains('/')) && !experiment.goal.is_empty();
             assert_eq!(coaching.is_open(), is_open, "`outcome` of {}", experiment.id);
 
-            // A search that finds nothing has no run to explain.
-            let has_run = experiment.search.as_ref().is_none_or(|search| search.finds);
-            let needs_why = index < count && has_run;
-            assert!(!coaching.why.is_empty() || !needs_why, "{} has no `why`", experiment.id);
+            // A search that finds nothing has no run to explain, so it has no place in a core.
+            // Elsewhere, its "Why?" leads to the card's explanation.
+            if experiment.search.as_ref().is_some_and(|search| !search.finds) {
+                let is_in_core = shape.core_minutes.is_some() && index < count;
+                assert!(!is_in_core, "{} has no run to explain", experiment.id);
+                assert!(coaching.why.is_empty(), "{} has `why`, but no run", experiment.id);
+                assert!(!coaching.moral.is_empty(), "{} has no explanation", experiment.id);
+                continue;
+            }
+            assert!(!coaching.why.is_empty() || index >= count, "{} has no `why`", experiment.id);
         }
     }
 }

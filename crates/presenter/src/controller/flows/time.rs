@@ -241,14 +241,20 @@ impl Controller {
         result.map_err(told).and(mirrored)
     }
 
-    /// Follows a deed, and sets the run going unless the deed has reached the goal.
+    /// Follows a deed, and sets the run going unless the deed has reached the goal, or the
+    /// experiment's rule has stopped it.
     fn play_out(&mut self) {
-        let is_reached = |state: &Self| state.attempt.as_ref().is_some_and(Attempt::is_reached);
-        let was_reached = is_reached(self);
+        let results = |state: &Self| {
+            let attempt = state.attempt.as_ref();
+            (attempt.is_some_and(Attempt::is_reached), attempt.is_some_and(|it| it.is_prevented))
+        };
+        let (was_reached, was_prevented) = results(self);
         self.changed(Cause::Deed);
+        let (is_reached, is_prevented) = results(self);
+        let has_new_result = (is_reached && !was_reached) || (is_prevented && !was_prevented);
 
         match self.impulse_of_deed() {
-            Some(impulse) if was_reached || !is_reached(self) => self.player.start(impulse),
+            Some(impulse) if !has_new_result => self.player.start(impulse),
             _ => self.player.stop(),
         }
     }
