@@ -65,8 +65,6 @@ pub enum Next {
 /// When a rehearsal makes its moves.
 #[derive(Clone, Copy, PartialEq)]
 enum Timing {
-    /// It makes none.
-    Never,
     /// The first at once, the others as the solution spaces them.
     AtOnce,
     /// All as the solution spaces them.
@@ -226,21 +224,33 @@ impl Route {
     }
 
     fn next_of_solution(&self, timeline: &Timeline) -> Next {
-        if self.objective.outcomes() == std::slice::from_ref(&self.goal) {
-            return self.next_to(&self.goal, timeline);
+        let alone = self.left_alone(timeline);
+        if alone == Next::Play {
+            return alone;
         }
 
-        let any_steps = Goal::default();
-        let has_acted = timeline.journal().len() > self.opening.1;
-        if has_acted
-            && self.rehearse(&any_steps, timeline, &[], Timing::Never, 0) == Some(Next::Play)
-        {
-            return Next::Play;
+        let mut next = self.next_to(&self.goal, timeline);
+        if next == Next::Lost && !self.is_judged_by_steps() {
+            next = self.next_to(&Goal::default(), timeline);
         }
-        match self.next_to(&self.goal, timeline) {
-            Next::Lost => self.next_to(&any_steps, timeline),
-            next => next,
+        if next == Next::Lost { alone } else { next }
+    }
+
+    /// Whether only the goal's own steps meet the objective.
+    fn is_judged_by_steps(&self) -> bool {
+        self.objective.outcomes() == std::slice::from_ref(&self.goal)
+    }
+
+    /// What comes of the run without a further move. The reader may have found a way of their own.
+    fn left_alone(&self, timeline: &Timeline) -> Next {
+        let reached = self.goal.progress(timeline, self.opening.0).done as usize;
+        let needs_deed = self.is_judged_by_steps()
+            && self.goal.steps.iter().skip(reached).any(|step| step.starts_with("do:"));
+        let is_untried = timeline.journal().len() <= self.opening.1 && !self.moves.is_empty();
+        if needs_deed || is_untried {
+            return Next::Lost;
         }
+        self.rehearse(&Goal::default(), timeline, &[], Timing::AtOnce, 0).unwrap_or(Next::Unknown)
     }
 
     /// When the solution would make the next move, after the reader's last, in virtual microseconds.
@@ -274,6 +284,13 @@ impl Route {
         left
     }
 
+    /// Whether the reader has made each move of the solution, if only with other values.
+    #[doc(hidden)]
+    pub fn has_made_all(&self, timeline: &Timeline) -> bool {
+        let done = timeline.journal().get(self.opening.1..).unwrap_or_default();
+        self.left_after(done, Likeness::AnyValue).is_empty()
+    }
+
     /// Whether a deed of the present instant stands for a move of the solution.
     pub fn has_just_moved(&self, timeline: &Timeline) -> bool {
         let done = timeline.journal().get(self.opening.1..).unwrap_or_default();
@@ -304,21 +321,15 @@ impl Route {
 
     /// Rehearses the moves that are `left` after those that the reader has `done`.
     fn next_of(&self, goal: &Goal, left: &[&Move], timeline: &Timeline, done: &[Entry]) -> Next {
-        let reached = goal.progress(timeline, self.opening.0).done as usize;
-        let needs_deed = goal.steps.iter().skip(reached).any(|step| step.starts_with("do:"));
-        let mut timings = Vec::new();
-        // The reader may have found a way of their own.
-        if !needs_deed && (!done.is_empty() || left.is_empty()) {
-            timings.push(Timing::Never);
+        if left.is_empty() {
+            return Next::Lost;
         }
-        if !left.is_empty() {
-            timings.extend([Timing::AtOnce, Timing::Spaced, Timing::Eager]);
-            timings.extend((!done.is_empty()).then_some(Timing::Punctual));
-        }
+        let mut timings = vec![Timing::AtOnce, Timing::Spaced, Timing::Eager];
+        timings.extend((!done.is_empty()).then_some(Timing::Punctual));
+
         let last_us = done.last().map_or(self.opening.0, |entry| entry.at.time_us);
         let mut verdict = Next::Lost;
         for timing in timings {
-            let left = if timing == Timing::Never { &[] } else { left };
             match self.rehearse(goal, timeline, left, timing, last_us) {
                 Some(Next::Lost) => {}
                 Some(next) => return next,
@@ -351,7 +362,7 @@ impl Route {
             let waits = match timing {
                 Timing::Spaced | Timing::Punctual | Timing::Apart => true,
                 Timing::Eager => index > 0 && step.kind.is_none(),
-                Timing::AtOnce | Timing::Never => index > 0,
+                Timing::AtOnce => index > 0,
             };
             if waits {
                 let due_us = match timing {
