@@ -14,6 +14,8 @@ use scenario::words::count;
 
 /// Of more moves than this, only the first and the latest are listed.
 const MOVES_MAX: usize = 6;
+/// What has happened this often before the opening goes on all the time, and never comes too early.
+const STEADY_TIMES_MIN: usize = 10;
 
 /// The moves of a run that has just met its goal, and the events that met it, in order.
 pub(super) fn of_success(
@@ -127,7 +129,10 @@ fn lack(attempt: &Attempt, experiment: &Experiment, timeline: &Timeline) -> Opti
     let needed = outcome.steps[..open].iter().filter(|step| *step == condition).count();
     let parsed = Condition::of(condition);
     let events = goal::occurrences(condition, timeline, attempt.since_us);
-    let has_happened = parsed.deed().is_none() && parsed.later_us() == 0 && events.len() > needed;
+    let is_steady =
+        goal::occurrences(condition, timeline, 0).len() >= events.len() + STEADY_TIMES_MIN;
+    let has_happened =
+        !is_steady && parsed.deed().is_none() && parsed.later_us() == 0 && events.len() > needed;
     let last = events.last().filter(|_| has_happened);
     let wanted = last
         .and_then(|event| Record::of_condition(condition, event, timeline).own_words(timeline))

@@ -51,6 +51,12 @@ impl Attempt {
         self.is_astray() || self.is_prevented || self.trial == Some(Trial::Failed)
     }
 
+    /// Whether the page says what the reader's own moves lack, even if a further move could still win.
+    pub fn has_fallen_short(&self, timeline: &Timeline) -> bool {
+        let has_tried = !self.is_guided(timeline) && !self.deeds(timeline).is_empty();
+        self.has_missed() || (has_tried && self.shortfall.is_some())
+    }
+
     /// Finds the next move, and counts the misses. Returns whether there is a new failure to tell.
     pub(super) fn coach(
         &mut self,
@@ -195,14 +201,17 @@ impl Attempt {
         forecast.look(&self.objective, self.since_us, timeline.now_us(), events)
     }
 
-    /// Whether the task is to find one setting, and the reader has picked one that the guide can't vouch for.
+    /// Whether all that is left to find is a setting, and the reader has picked one that the guide can't
+    /// vouch for.
     fn is_own_pick(&self, experiment: &Experiment, timeline: &Timeline) -> bool {
         let is_one_setting = self.coaching.guide.as_ref().is_some_and(Guide::is_one_setting);
+        let has_wrong_value = matches!(&self.next, Next::Move(what, _) if deed(what) == "param")
+            && self.route().is_some_and(|route| route.has_made_all(timeline));
         let has_choice = match self.coaching.is_open() {
             true => !self.is_guided(timeline),
             false => experiment.controls.len() > 1,
         };
-        is_one_setting
+        (is_one_setting || has_wrong_value)
             && has_choice
             && self.next != Next::Play
             && self.standing.excluded.is_none()

@@ -4,10 +4,11 @@ use crate::action::{Question, SPEED_AUTO};
 use crate::controller::experiment::{Attempt, Cause};
 use crate::controller::moment::Moment;
 use crate::controller::narrator::Sentence;
+use crate::controller::open_run::lesson_scenario;
 use crate::controller::player::Impulse;
 use crate::controller::promise::Verdict;
 use crate::controller::walkthrough::{Subject, Walkthrough};
-use crate::controller::why::{self, Authored, Case, Explanation, Finding, Kind};
+use crate::controller::why::{self, Authored, Case, Explanation, Finding, Kind, Miss};
 use engine::sim::{Layout, Timeline};
 use lessons::goal::{Condition, occurrences};
 use std::mem::swap;
@@ -64,7 +65,9 @@ impl Controller {
             Some(walk) => walk.is_found(),
             None => self.experiment().is_some_and(is_won),
         };
-        let is_decided = |attempt: &Attempt| attempt.is_reached() || attempt.has_missed();
+        let is_decided = |attempt: &Attempt| {
+            attempt.is_reached() || attempt.has_fallen_short(&self.run.timeline.borrow())
+        };
         let has_failed = |verdict: Verdict| {
             !matches!(verdict, Verdict::Holds(_) | Verdict::Beatable(_) | Verdict::NotPromised(_))
         };
@@ -154,8 +157,14 @@ impl Controller {
 
     /// Explains what has come instead of the goal, and ends with what the run lacks.
     fn explain_miss(&self) -> Option<Explanation> {
-        let attempt = self.attempt.as_ref().filter(|attempt| attempt.has_missed())?;
         let run = self.run.timeline.borrow();
+        let (experiment, attempt) =
+            self.experiment().filter(|(_, it)| it.has_fallen_short(&run))?;
+        let is_final = attempt.has_missed();
+        if !is_final && self.reported(&run).is_some_and(|finding| finding.is_wait()) {
+            return None;
+        }
+
         let opened_us = self.run.opened_us();
         let rule = attempt.coaching.rule.as_ref().filter(|_| attempt.is_prevented);
 
@@ -179,8 +188,10 @@ impl Controller {
             }
         };
         let finding = harm.unwrap_or_else(|| Finding::lasting(Kind::Miss, String::new(), &run));
-        let lacks = rule.map(|rule| rule.say.as_str()).or(attempt.shortfall.as_deref());
-        Case { lacks: Some(lacks?), ..self.case(finding, self.authored(None)) }.explain()
+        let lacks = rule.map(|rule| rule.say.as_str()).or(attempt.shortfall.as_deref())?;
+        let (_, solution) = lesson_scenario(&self.lesson, self.topic, &experiment.solution).ok()?;
+        let miss = Some(Miss { lacks, is_final, solution });
+        Case { miss, ..self.case(finding, self.authored(None)) }.explain()
     }
 
     fn authored(&self, reached_us: Option<u64>) -> Option<Authored<'_>> {
@@ -206,7 +217,7 @@ impl Controller {
             given: found.map_or(&self.run.scenario.journal, |story| &story.journal),
             has_amounts: self.showing.flows || Layout::is_crowd(self.run.scenario.nodes),
             hides_cure: (is_open && !self.is_search_reached()) || self.beat().is_some(),
-            lacks: None,
+            miss: None,
         }
     }
 

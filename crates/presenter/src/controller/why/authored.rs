@@ -54,16 +54,20 @@ impl Authored<'_> {
         (stops.len() > 1).then_some(stops)
     }
 
-    /// The stops that hold in a run that has missed the goal: those before the opening, which describe
-    /// the problem, and those that say what a setting does.
+    /// The stops that hold in a run that has missed the goal: those that say what a setting does, and
+    /// those before the first setting and the opening, which describe the problem.
     pub fn situation(&self, run: &Timeline) -> Vec<Sentence> {
         let Some((_, others)) = self.coaching.why.split_last() else { return Vec::new() };
-        let stop = |written: &coaching::Stop| {
-            let is_setting = condition(written).deed() == Some("param");
-            let until_us = if is_setting { run.now_us() } else { self.opened_us.checked_sub(1)? };
+        let is_setting = |written: &coaching::Stop| condition(written).deed() == Some("param");
+        let (problem, cure) = others.split_at(others.iter().position(is_setting).unwrap_or(0));
+        let stop = |written: &coaching::Stop, until_us: u64| {
             told(written, &last_event(written, run, (until_us, u64::MAX))?, until_us, run)
         };
-        let mut stops: Vec<Sentence> = others.iter().filter_map(stop).collect();
+
+        let problem = problem.iter().filter_map(|one| stop(one, self.opened_us.checked_sub(1)?));
+        let settings = cure.iter().filter(|one| is_setting(one));
+        let mut stops: Vec<Sentence> = problem.collect();
+        stops.extend(settings.filter_map(|one| stop(one, run.now_us())));
         sort_by_key(&mut stops, |stop| stop.moment().steps);
         stops
     }
@@ -122,7 +126,8 @@ fn set_at(step: u64, run: &Timeline) -> Option<&Entry> {
     setting(entry).map(|_| entry)
 }
 
-/// A stop at its event, held no later than `until_us`. One at a setting first names the reader's value.
+/// A stop at its event, held no later than `until_us`. One at a setting first names the reader's value,
+/// and one at a fact that a fault has made true at once first names the fault.
 fn told(
     written: &coaching::Stop,
     event: &Occurrence,
@@ -130,7 +135,13 @@ fn told(
     run: &Timeline,
 ) -> Option<Sentence> {
     let mut say = filled(&written.caption.say, &event.bindings, run)?;
-    if let Some(entry) = set_at(event.step, run) {
+    let is_unnamed = |entry: &Entry| {
+        let is_fault = matches!(&entry.what, Intervention::Do(choice) if choice.is_fault());
+        setting(entry).is_some() || (is_fault && condition(written).deed().is_none())
+    };
+    if let Some((_, entry)) =
+        deeds(run).find(|(step, entry)| *step == event.step && is_unnamed(entry))
+    {
         say = format!("{} {say}", deed_in_words(&entry.what, event.step, run)?);
     }
 

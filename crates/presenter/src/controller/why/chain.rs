@@ -63,6 +63,18 @@ pub fn by_stop<'a, 'b>(links: &'b [Link<'a>]) -> impl Iterator<Item = &'b [Link<
     groups.flat_map(|group| group.chunks(MOVES_PER_STOP))
 }
 
+/// Whether an event is the loss of a message in a way that this earlier fault brings about.
+fn can_lose(fault: &Move, one: &Happening) -> bool {
+    let Some((flight, loss)) = one.lost().zip(one.event.loss()) else { return false };
+    match fault.deed {
+        _ if fault.step > one.event.step => false,
+        "crash" => loss == Loss::ReceiverDown && fault.nodes.contains(&flight.id.to),
+        "cut" | "partition" => loss == Loss::Cut,
+        "network" => loss == Loss::Network,
+        _ => false,
+    }
+}
+
 /// All that is known of a finding.
 pub struct Inquiry<'a> {
     pub finding: &'a Finding,
@@ -153,7 +165,9 @@ impl<'a> Inquiry<'a> {
         );
         all.extend(self.events(&weights));
         all.retain(|(_, link)| link.place().0 < end_step);
-        if !self.is_amount {
+        if self.is_amount {
+            all.extend(self.first_loss().map(|link| (SCORE_CAUSE, link)));
+        } else {
             all.extend(self.loss(&weights, end_step));
             all.extend(self.delay(&weights));
         }
@@ -280,20 +294,20 @@ impl<'a> Inquiry<'a> {
         past.all[..end.event.step as usize].iter().filter(is_alike).max_by_key(likeness)
     }
 
+    /// The first message that is lost to a fault that mattered. In a flow, it stands for many.
+    pub fn first_loss(&self) -> Option<Link<'a>> {
+        let mut losses = self.past.all.iter().filter(|one| one.lost().is_some());
+        let first = losses.find(|one| self.needed().any(|fault| can_lose(fault, one)))?;
+        Some(Link::Lost(first, first.lost()?))
+    }
+
     /// The lost message that weighs most, with its sending. Losses to a fault that didn't matter don't count.
     fn loss(&self, weights: &[u32], end_step: u64) -> Option<(u32, Link<'a>)> {
         let scored = |one: &'a Happening| {
             let flight =
                 one.lost().filter(|flight| one.entry.is_none() && !self.past.has_copy(flight))?;
-            let loss = one.event.loss()?;
-            let is_to_blame = |fault: &&Move| match fault.deed {
-                _ if fault.step > one.event.step => false,
-                "crash" => loss == Loss::ReceiverDown && fault.nodes.contains(&flight.id.to),
-                "cut" | "partition" => loss == Loss::Cut,
-                "network" => loss == Loss::Network,
-                _ => false,
-            };
-            let mut faults = self.moves.iter().filter(is_to_blame).peekable();
+            one.event.loss()?;
+            let mut faults = self.moves.iter().filter(|fault| can_lose(fault, one)).peekable();
             if faults.peek().is_some() && faults.all(|fault| self.mattered.is_idle(fault)) {
                 return None;
             }

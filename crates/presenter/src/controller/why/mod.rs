@@ -6,6 +6,7 @@
 //!   asked      event   done      each       a difference worth a stop      sentences
 //! ```
 
+mod aftermath;
 mod authored;
 mod chain;
 mod finding;
@@ -30,6 +31,7 @@ use super::open_run::OpenRun;
 use super::story::{EVENTS_MAX, Story};
 use crate::action::Lit;
 use crate::words::thousands;
+use aftermath::Aftermath;
 use chain::Inquiry;
 use engine::sim::sorted::sort_by_key;
 use engine::sim::timeline::Entry;
@@ -38,6 +40,7 @@ use mattered::Mattered;
 use moves::Move;
 use past::Past;
 use replays::Replays;
+use scenario::Scenario;
 use words::STOP_CHARS;
 
 /// The most stops of an answer.
@@ -48,9 +51,23 @@ pub const MATTERED: &str = "What mattered.";
 pub const IN_GENERAL: &str = "In general.";
 /// What the last stop after a miss begins with.
 pub const MISSED: &str = "The goal is missed.";
+/// The same after a try that a further move could still bring to the goal.
+pub const NOT_YET: &str = "Not there yet.";
 const WITH_RULE: &str = "The same moment, with the rule on.";
 /// A flow with fewer events than this can still be followed message by message.
 const AMOUNT_EVENTS_MIN: usize = 1_000;
+
+/// The most stops that tell what followed a try.
+const AFTERMATH_STOPS_MAX: usize = 3;
+
+/// A try that has not reached its goal.
+pub(super) struct Miss<'a> {
+    /// What the run lacks, in words.
+    pub lacks: &'a str,
+    /// Whether the page has declared it a failure.
+    pub is_final: bool,
+    pub solution: Scenario,
+}
 
 /// A question in its circumstances.
 pub(super) struct Case<'a> {
@@ -65,8 +82,8 @@ pub(super) struct Case<'a> {
     pub has_amounts: bool,
     /// Whether the reader has yet to find which rule would help.
     pub hides_cure: bool,
-    /// What the run lacks, if the question is about a miss.
-    pub lacks: Option<&'a str>,
+    /// The miss, if the question is about one.
+    pub miss: Option<Miss<'a>>,
 }
 
 /// The answer to a question.
@@ -126,13 +143,13 @@ impl Case<'_> {
 
         let mut afterwords = Vec::new();
         // After a miss, the conclusion says which move went wrong.
-        if self.lacks.is_none() {
+        if self.miss.is_none() {
             let report = mattered.in_words(past.timeline.clock().is_manual());
             afterwords.extend(report.map(|say| (MATTERED, end, say)));
         }
         afterwords.extend(self.conclusion(&run, written.is_some()));
         let room = STOPS_MAX - afterwords.len() - usize::from(with_rule.is_some());
-        let mut stops = self.narrative(&inquiry, written, &run, room);
+        let mut stops = self.narrative(&inquiry, written, room);
         telling::shorten(&mut stops, room, &past);
 
         let lit = stops.last().map_or(Lit::default(), |last| last.lit);
@@ -162,7 +179,6 @@ impl Case<'_> {
         &self,
         inquiry: &Inquiry<'_>,
         written: Option<Vec<Sentence>>,
-        run: &Timeline,
         room: usize,
     ) -> Vec<Sentence> {
         let past = inquiry.past;
@@ -173,21 +189,50 @@ impl Case<'_> {
             {
                 last.means = amounts;
             }
+            if self.has_amounts && stops.len() < room {
+                stops.extend(inquiry.first_loss().map(|link| telling::of_links(&[link], past)));
+                sort_by_key(&mut stops, |stop| stop.moment().steps);
+            }
             own.retain(|one| one.is_fault_or_setting() && !inquiry.mattered.is_idle(one));
             return telling::with_moves(stops, &own, past);
         }
 
-        // A miss that no single event has brought about is told by the problem, and by what was tried.
-        if self.lacks.is_some() && inquiry.is_amount {
-            let situation = self.authored.iter().flat_map(|it| it.situation(run));
-            let before =
-                situation.filter(|stop| stop.moment().steps <= self.finding.record.moment.steps);
-            let mut stops = telling::with_moves(before.collect(), &own, past);
-            stops.extend(Some(telling::closing(inquiry)).filter(Sentence::has_words));
-            return stops;
+        if let Some(miss) = self.miss.as_ref().filter(|_| inquiry.is_amount) {
+            return self.try_and_aftermath(miss, inquiry, &own, room);
+        }
+        if self.miss.is_some() {
+            return telling::stops_of_try(inquiry, &own, room);
         }
         let summary = self.story.and_then(|story| story.summary(room));
         summary.unwrap_or_else(|| telling::stops(inquiry, room))
+    }
+
+    /// A miss that no single event has brought about: the problem, the reader's `own` moves, and what
+    /// the algorithm did with them.
+    fn try_and_aftermath(
+        &self,
+        miss: &Miss<'_>,
+        inquiry: &Inquiry<'_>,
+        own: &[&Move],
+        room: usize,
+    ) -> Vec<Sentence> {
+        let past = inquiry.past;
+        let situation = self.authored.iter().flat_map(|it| it.situation(&past.timeline));
+        let situation: Vec<Sentence> = situation.collect();
+        let closing = Some(telling::closing(inquiry)).filter(Sentence::has_words);
+        let aftermath = Aftermath::of(inquiry, own, &self.run.scenario, &miss.solution);
+
+        let with_events = |count: usize| {
+            let links = aftermath.iter().flat_map(|aftermath| aftermath.links(count));
+            let mut stops = situation.clone();
+            stops.extend(links.map(|link| telling::of_links(&[link], past)));
+            sort_by_key(&mut stops, |stop| stop.moment().steps);
+            let mut stops = telling::with_moves(stops, own, past);
+            stops.extend(closing.clone());
+            stops
+        };
+        let mut versions = (2..=AFTERMATH_STOPS_MAX).rev().map(with_events);
+        versions.find(|stops| stops.len() <= room).unwrap_or_else(|| with_events(1))
     }
 
     /// An experiment's last word: what a miss lacks, or the general case if no story `is_written`.
@@ -196,8 +241,9 @@ impl Case<'_> {
         run: &Timeline,
         is_written: bool,
     ) -> Option<(&'static str, Moment, String)> {
-        if let Some(lacks) = self.lacks {
-            return Some((MISSED, Moment::now(run), lacks.to_owned()));
+        if let Some(miss) = &self.miss {
+            let lead = if miss.is_final { MISSED } else { NOT_YET };
+            return Some((lead, Moment::now(run), miss.lacks.to_owned()));
         }
         let moral = &self.authored.as_ref()?.coaching.moral;
         (!is_written && !moral.is_empty())

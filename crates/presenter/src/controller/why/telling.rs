@@ -8,8 +8,8 @@ use super::words::{self, STOP_CHARS, delay_in_words, event_in_words, loss_in_wor
 use crate::controller::deed_words::{quoted, request};
 use crate::controller::moment::Moment;
 use crate::controller::narrator::{Record, Sentence};
-use engine::sim::capital;
 use engine::sim::sorted::sort_by_key;
+use engine::sim::{Outcome, capital};
 
 /// At most this many stops, of which the last shows the finding.
 pub fn stops(inquiry: &Inquiry<'_>, stops_max: usize) -> Vec<Sentence> {
@@ -41,6 +41,18 @@ pub fn with_moves(mut stops: Vec<Sentence>, moves: &[&Move], past: &Past) -> Vec
     stops
 }
 
+/// The same as [`stops`] for the harm of a try. One stop names the reader's last setting that didn't help.
+pub fn stops_of_try(inquiry: &Inquiry<'_>, own: &[&Move], stops_max: usize) -> Vec<Sentence> {
+    let idle = own.iter().rfind(|one| one.deed == "param" && inquiry.mattered.is_idle(one));
+    let Some(idle) = idle else { return stops(inquiry, stops_max) };
+
+    let mut stop = of_links(&[Link::Move(idle)], inquiry.past);
+    stop.means = "The result is the same without that change.".to_owned();
+    let mut all = stops(inquiry, stops_max - 1);
+    all.insert(all.partition_point(|other| other.moment().steps <= idle.step), stop);
+    all
+}
+
 /// Leaves out the earliest stops until `room` are left. The last stays, and those at deeds go last.
 pub fn shorten(stops: &mut Vec<Sentence>, room: usize, past: &Past) {
     let is_at_deed = |stop: &Sentence| {
@@ -59,10 +71,12 @@ pub fn amounts(past: &Past) -> Option<String> {
     Some(whole(&world.names().within(&world.algorithm().amounts(world)?)))
 }
 
-fn of_links(links: &[Link<'_>], past: &Past) -> Sentence {
+/// The stop of one event, or of moves that share one.
+pub fn of_links(links: &[Link<'_>], past: &Past) -> Sentence {
     match links[links.len() - 1] {
         Link::Event(one) => {
-            let means = words::news(one, past).or_else(|| answered(one, past)).unwrap_or_default();
+            let answer = || answered(one, past).or_else(|| refusal(one, past));
+            let means = words::news(one, past).or_else(answer).unwrap_or_default();
             let alone = event_in_words(one, past, "");
             let is_crowded = alone.len() + means.len() > STOP_CHARS && !one.event.said.is_empty();
             let stop =
@@ -99,6 +113,12 @@ fn of_moves(links: &[Link<'_>], last: &Happening, past: &Past) -> Sentence {
         let speaks = one.step == last.event.step && one.entries.len() == 1 && has_news;
         let mut sentence =
             if speaks { event_in_words(last, past, &say) } else { one.sentence.clone() };
+        if one.entries.len() == 1
+            && !speaks
+            && let Some(refusal) = refusal(past.at(one.step), past)
+        {
+            sentence = format!("{sentence} {refusal}");
+        }
         if before_us < one.time_us {
             sentence.get_mut(..1).into_iter().for_each(str::make_ascii_lowercase);
             sentence = format!("{} later, {sentence}", words::duration(one.time_us - before_us));
@@ -108,6 +128,16 @@ fn of_moves(links: &[Link<'_>], last: &Happening, past: &Past) -> Sentence {
         before_us = one.time_us;
     }
     Sentence::pointing(Record::of_step(&last.event, nodes), say.trim_start().to_owned())
+}
+
+/// Tells that a request was refused on the spot, and why.
+fn refusal(one: &Happening, past: &Past) -> Option<String> {
+    let world = past.world();
+    let operation = &world.operations()[one.answered?];
+    let is_refused = one.is_request()
+        && operation.invoked_us == one.event.time_us
+        && matches!(operation.done, Some((_, Outcome::Refused(_))));
+    is_refused.then(|| format!("That {}.", words::answer(operation, false, world)))
 }
 
 /// Tells of the answer to an earlier request.
