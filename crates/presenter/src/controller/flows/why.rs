@@ -107,8 +107,10 @@ impl Controller {
             return self.begin_replay(explanation, true);
         }
 
+        // A pause makes the guide weigh the try again, and the question is about what the reader saw.
+        let of_try = self.can_ask().then(|| self.explain_miss()).flatten();
         self.stop_to_ask()?;
-        let explanation = self.explain_miss().or_else(|| self.explain_promise()).ok_or(NOTHING)?;
+        let explanation = of_try.or_else(|| self.explain_promise()).ok_or(NOTHING)?;
         self.begin_replay(explanation, false)
     }
 
