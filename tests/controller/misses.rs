@@ -182,6 +182,13 @@ fn a_flow_that_fails_after_a_crash_is_led_back_to_the_requests_that_are_lost() {
 }
 
 #[test]
+fn a_setting_that_does_not_help_is_named_before_the_harm() {
+    let mut page = go("25", "one-refill", &vec![(0, set("size", 300))]);
+    outcome(&mut page).unwrap_err();
+    check(&mut page, Action::Why, &["set to 300. That doesn't prevent", "five queries", MISSED]);
+}
+
+#[test]
 fn a_request_to_the_wrong_node_is_told_with_its_refusal() {
     let mut page = go("25", "stampede", &vec![(0, ask(1, "flush"))]);
     assert!(play_until(&mut page, |page| attempt(page).shortfall.is_some()));

@@ -145,7 +145,9 @@ impl Attempt {
     ///
     /// `is_idle` says that the run plays although nothing is left to happen in it.
     fn weigh_try(&mut self, experiment: &Experiment, timeline: &Timeline, is_idle: bool) {
-        if self.next == Next::Unknown && self.standing.excluded.is_some() {
+        // A long route is not rehearsed while the run plays, so its last advice may be out of date.
+        let exclusion = self.standing.excluded.and_then(|(at, _)| self.coaching.unless.get(at));
+        if exclusion.is_some_and(|one| one.until.is_empty() || self.next == Next::Unknown) {
             self.next = Next::Lost;
         }
         let is_lost = self.next == Next::Lost;

@@ -94,14 +94,19 @@ impl<'a> Aftermath<'a> {
         chosen.into_iter().map(link).collect()
     }
 
+    /// Whether an event is told anyway: as the finding, or as a move other than a single request.
+    fn has_own_stop(&self, one: &Happening) -> bool {
+        let Inquiry { finding, moves, .. } = self.inquiry;
+        let made = one.entry.and_then(|at| moves.iter().find(|made| made.entries.contains(&at)));
+        made.is_some_and(|made| !made.is_request() || made.entries.len() > 1)
+            || (finding.name().is_some() && finding.record.moment == one.moment())
+    }
+
     /// How much an event has to say, times how much it has to do with the miss.
     fn score(&self, one: &Happening) -> u32 {
         let past = self.inquiry.past;
         let step = one.event.step;
-        // A fault or a burst has its own stop.
-        let is_single = |made: &Move| made.step == step && made.entries.len() == 1;
-        let is_request = one.is_request() && self.inquiry.moves.iter().any(is_single);
-        if (one.entry.is_some() && !is_request) || one.is_start() {
+        if one.is_start() || self.has_own_stop(one) {
             return 0;
         }
 

@@ -47,7 +47,7 @@ pub fn stops_of_try(inquiry: &Inquiry<'_>, own: &[&Move], stops_max: usize) -> V
     let Some(idle) = idle else { return stops(inquiry, stops_max) };
 
     let mut stop = of_links(&[Link::Move(idle)], inquiry.past);
-    stop.means = "The result is the same without that change.".to_owned();
+    stop.means = "That doesn't prevent what follows.".to_owned();
     let mut all = stops(inquiry, stops_max - 1);
     all.insert(all.partition_point(|other| other.moment().steps <= idle.step), stop);
     all
@@ -75,7 +75,10 @@ pub fn amounts(past: &Past) -> Option<String> {
 pub fn of_links(links: &[Link<'_>], past: &Past) -> Sentence {
     match links[links.len() - 1] {
         Link::Event(one) => {
-            let answer = || answered(one, past).or_else(|| refusal(one, past));
+            let answer = || {
+                answered(one, past)
+                    .or_else(|| refusal(one, past).filter(|_| one.event.said.is_empty()))
+            };
             let means = words::news(one, past).or_else(answer).unwrap_or_default();
             let alone = event_in_words(one, past, "");
             let is_crowded = alone.len() + means.len() > STOP_CHARS && !one.event.said.is_empty();
@@ -114,8 +117,7 @@ fn of_moves(links: &[Link<'_>], last: &Happening, past: &Past) -> Sentence {
         let mut sentence =
             if speaks { event_in_words(last, past, &say) } else { one.sentence.clone() };
         if one.entries.len() == 1
-            && !speaks
-            && let Some(refusal) = refusal(past.at(one.step), past)
+            && let Some(refusal) = refusal(past.at(one.step), past).filter(|_| !speaks)
         {
             sentence = format!("{sentence} {refusal}");
         }
