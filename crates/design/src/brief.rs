@@ -108,13 +108,6 @@ pub struct Rush {
     pub other_loads: Vec<(u8, u8)>,
 }
 
-impl Rush {
-    /// Each rate with its number of items, the brief's own first.
-    pub(crate) fn loads(&self) -> impl Iterator<Item = (u8, u8)> {
-        [(self.rate, self.items)].into_iter().chain(self.other_loads.iter().copied())
-    }
-}
-
 impl Brief {
     /// The folder of its page, relative to the site's root. Its progress is stored under this name.
     pub fn slug(&self) -> String {

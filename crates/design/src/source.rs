@@ -1,6 +1,6 @@
 //! Reads the briefs in `lessons/designs/`. Native only.
 
-use crate::brief::{Brief, Rush, Spec, users};
+use crate::brief::{Brief, Spec, users};
 use crate::check::price;
 use crate::design::{Design, Setting};
 use crate::handler::STEPS_MAX;
@@ -40,7 +40,11 @@ fn read(root: &Path, name: &str, mistakes: &mut Mistakes) -> Result<Brief, Mista
     check_spec(&brief.spec).map_err(at("[spec]"))?;
     price_of(&brief.spec, &brief.start).map_err(at("[start]"))?;
     brief.par = price_of(&brief.spec, &brief.solution).map_err(at("[solution]"))?;
-    let loads = brief.spec.rush.iter().flat_map(Rush::loads);
+    let loads = brief
+        .spec
+        .rush
+        .iter()
+        .flat_map(|rush| [&[(rush.rate, rush.items)][..], &rush.other_loads[..]].concat());
     for rush in loads.filter_map(|load| brief.spec.rush_at(&brief.start, 0, load)) {
         rush.validate().map_err(|why| why.to_string()).map_err(at("rush ="))?;
     }
