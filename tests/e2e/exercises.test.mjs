@@ -138,7 +138,7 @@ readerTest('an order is given by touch, in a card that is wholly in view', TOUCH
   const isInView = (/** @type {Element} */ card) => card.getBoundingClientRect().top >= 0 && card.getBoundingClientRect().bottom <= innerHeight;
   await eventually('the card is in view', () => page.locator('.exercise').evaluate(isInView));
 
-  for (const name of ['T2', 'T1', 'Check']) await button(page, name).first().tap();
+  for (const name of ['Yes', 'T2', 'T1', 'Check']) await button(page, name).tap();
   await feedbackIs(page, 'right');
 });
 
