@@ -276,9 +276,18 @@ fn an_incident_shows_its_faulty_link_only_in_the_lab() {
     let link = lossy(&page).unwrap();
     page.act(Action::Lab(false));
     assert_eq!(lossy(&page), None);
-    let mut menu = content(&page.run.timeline.borrow(), link, 0).unwrap();
-    conceal(&mut menu, &page.run.handle(), link);
-    assert_eq!(menu.words, [Run::HIDDEN_LINK]);
+    let concealed = |page: &Page, menu_page| {
+        let mut menu = content(&page.run.timeline.borrow(), link, menu_page).unwrap();
+        conceal(&mut menu, &page.run.handle(), link, menu_page);
+        assert!(menu.entries.iter().all(|entry| entry.label != "Back to normal"));
+        menu.words
+    };
+    assert_eq!(concealed(&page, 0), [Run::HIDDEN_LINK]);
+
+    let Selected::Link(from, to) = link else { panic!("only a link is lossy") };
+    page.intervene(Intervention::Do(Choice::Cut { from, to }));
+    assert!(concealed(&page, 1)[0].ends_with(": cut."));
+    assert_eq!(concealed(&page, 2), [Run::HIDDEN_LINK]);
 }
 
 #[test]

@@ -444,16 +444,31 @@ pub fn clock_choices(node: NodeId) -> Vec<(&'static str, String, Choice)> {
 
 // ---- links ----
 
-/// The entry that ends a link's own conditions.
-const BACK_TO_NORMAL: &str = "Back to normal";
-
 /// Takes out of a link's menu whatever tells its hidden conditions. A cut is never hidden.
-pub fn conceal(menu: &mut Content, run: &Run, about: Selected) {
+pub fn conceal(menu: &mut Content, run: &Run, about: Selected, page: u16) {
     let Selected::Link(a, b) = about else { return };
-    if run.hides_link(a, b) {
-        menu.words.retain(|words| words.contains(": cut"));
-        menu.words.push(Run::HIDDEN_LINK.to_owned());
-        menu.entries.retain(|entry| entry.label != BACK_TO_NORMAL);
+    if !run.hides_link(a, b) {
+        return;
+    }
+
+    let timeline = run.timeline();
+    let cut = |(from, to)| cut_words(timeline.clock().world(), from, to);
+    menu.words = directions(a, b, page).into_iter().filter_map(cut).collect();
+    menu.words.push(Run::HIDDEN_LINK.to_owned());
+    menu.entries.retain(|entry| !resets_conditions(entry));
+}
+
+fn resets_conditions(entry: &Entry) -> bool {
+    let Does::All(all) = &entry.does else { return false };
+    all.iter().any(|what| matches!(what, Intervention::Network { conditions: None, .. }))
+}
+
+/// The senders and receivers that a page of a link's menu is about.
+fn directions(a: NodeId, b: NodeId, page: u16) -> Vec<(NodeId, NodeId)> {
+    match page {
+        0 => vec![(a, b), (b, a)],
+        1 => vec![(a, b)],
+        _ => vec![(b, a)],
     }
 }
 
@@ -462,13 +477,14 @@ fn of_link(timeline: &Timeline, a: NodeId, b: NodeId, page: u16) -> Content {
     let (world, network) = (timeline.clock().world(), timeline.clock().network());
     let (names, way) = (world.names(), world.names().way(a, b));
     let back = names.way(b, a);
-    let (title, ends, next) = match page {
+    let ends = directions(a, b, page);
+    let (title, next) = match page {
         0 => {
             let both = format!("Link {} – {}", names.short(a), names.short(b));
-            (both, vec![(a, b), (b, a)], format!("Only {way}\u{2026}"))
+            (both, format!("Only {way}\u{2026}"))
         }
-        1 => (format!("Link {way}"), vec![(a, b)], format!("Only {back}\u{2026}")),
-        _ => (format!("Link {back}"), vec![(b, a)], "Both ways\u{2026}".to_owned()),
+        1 => (format!("Link {way}"), format!("Only {back}\u{2026}")),
+        _ => (format!("Link {back}"), "Both ways\u{2026}".to_owned()),
     };
     let words = ends
         .iter()
@@ -525,7 +541,7 @@ fn of_link(timeline: &Timeline, a: NodeId, b: NodeId, page: u16) -> Content {
     if ends.iter().any(|(from, to)| network.is_special(*from, *to)) {
         menu.add(entry(
             "reset",
-            BACK_TO_NORMAL,
+            "Back to normal",
             each(&|from, to| Intervention::Network {
                 scope: Scope::Link(from, to),
                 conditions: None,
@@ -548,14 +564,19 @@ fn slower(latency: Latency) -> Latency {
     }
 }
 
-fn state_words(world: &World, conditions: &Conditions, from: NodeId, to: NodeId) -> String {
+fn cut_words(world: &World, from: NodeId, to: NodeId) -> Option<String> {
     let way = world.names().way(from, to);
     if is_parted(world, from, to) {
-        return format!("{way}: cut by the partition.");
+        return Some(format!("{way}: cut by the partition."));
     }
-    if world.is_cut(from, to) {
-        return format!("{way}: cut.");
+    world.is_cut(from, to).then(|| format!("{way}: cut."))
+}
+
+fn state_words(world: &World, conditions: &Conditions, from: NodeId, to: NodeId) -> String {
+    if let Some(cut) = cut_words(world, from, to) {
+        return cut;
     }
+    let way = world.names().way(from, to);
     let latency = conditions_in_short(&Conditions { loss_ppm: 0, bytes_per_s: 0, ..*conditions });
     match (conditions.loss_ppm, conditions.bytes_per_s) {
         (0, 0) => format!("{way}: {latency}."),

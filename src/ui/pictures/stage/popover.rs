@@ -154,7 +154,12 @@ impl Component for Popover {
                 let Some(mut content) = content(&timeline, menu.about, self.page) else {
                     return Html::default();
                 };
-                presenter::stage::menu::conceal(&mut content, &ctx.props().run, menu.about);
+                presenter::stage::menu::conceal(
+                    &mut content,
+                    &ctx.props().run,
+                    menu.about,
+                    self.page,
+                );
                 lock(&mut content, &ctx.props().run, Some(menu.about));
                 if self.page == 0 {
                     content
