@@ -8,6 +8,7 @@ use crate::other_ways::go;
 use crate::page::Page;
 use faultline::sim::{Choice, Intervention};
 use presenter::action::Action;
+use presenter::controller::Input;
 use presenter::controller::promise::Verdict;
 use presenter::controller::why::{MATTERED, MISSED};
 
@@ -58,6 +59,27 @@ fn a_leader_of_two_is_not_said_to_have_had_a_majority() {
     let mut page = go("08", "two-writes", &[&writes[..], &[(200, crash(2)), (0, heal())]].concat());
     let said = captions(&mut page, 1_000);
     assert!(said.contains("node 0 step down") && !said.contains("its majority"), "{said}");
+}
+
+#[test]
+fn a_leader_with_one_follower_is_not_said_to_have_had_a_majority_in_free_play() {
+    // Nodes 0 and 1 are cut off, the new leader crashes, and the partition heals.
+    let link = "#s=Bee6icMIAAUBAAAH-5M3AAAEAAAAAAEAAAABAAEAAwcAjo0NAAAMBQAAAQEBAAEABAABAAABAAKOmT0AAAQAAgIAAQACz9wIAAAFAvLk1gQAAA38mukFAQEApPz5rY25sIBfAAA";
+    let mut page = Page::of("08");
+    page.tell(Input::Address(link.to_owned()));
+    let healed_us = page.run.scenario.journal.last().unwrap().at.time_us;
+    page.act(Action::SeekTime(healed_us));
+
+    let said = captions(&mut page, 1_000);
+    assert!(said.contains("node 0 step down") && !said.contains("its majority"), "{said}");
+}
+
+#[test]
+fn lost_orders_are_not_put_down_to_too_few_generals() {
+    let mut page = go("17", "one-lie", &vec![(0, partition(&[0, 1, 1]))]);
+    assert!(play_until(&mut page, |page| matches!(page.verdict(), Some(Verdict::Harm(..)))));
+    let Some(Verdict::Harm(_, why)) = page.verdict() else { panic!("the harm stays") };
+    assert!(why.contains("lost") && !why.contains("too few"), "{why}");
 }
 
 #[test]

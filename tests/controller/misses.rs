@@ -128,7 +128,9 @@ fn explain(page: &mut Page, title: &str) -> Result<(), String> {
         }
     };
     let is_owed = has_news && !is_spoiled_by_move;
-    if is_owed && !stops.iter().any(is_reaction) { Err(said) } else { Ok(()) }
+    let has_raw_field =
+        (said.contains("It sets ") && said.contains(" = ")) || said.contains("It changes “");
+    if has_raw_field || (is_owed && !stops.iter().any(is_reaction)) { Err(said) } else { Ok(()) }
 }
 
 #[test]
@@ -193,4 +195,21 @@ fn a_request_to_the_wrong_node_is_told_with_its_refusal() {
     let mut page = go("25", "stampede", &vec![(0, ask(1, "flush"))]);
     assert!(play_until(&mut page, |page| attempt(page).shortfall.is_some()));
     check(&mut page, Action::Why, &["is refused (“", NOT_YET, "still has its keys"]);
+}
+
+#[test]
+fn a_crash_that_sets_nothing_off_is_told_after_what_stands_in_the_way() {
+    for node in [0, 2] {
+        let mut page = go("07", "older-value", &vec![(0, crash(node))]);
+        outcome(&mut page).unwrap_err();
+        let phrases = ["promises now report B", "crashes", MISSED, "two promises", "within reach"];
+        check(&mut page, Action::Why, &phrases);
+    }
+}
+
+#[test]
+fn the_right_move_after_a_wrong_setting_is_not_blamed() {
+    let mut page = go("04", "keep-the-writes", &vec![(0, set("wait_for", 2)), (0, crash(0))]);
+    let lacks = outcome(&mut page).unwrap_err();
+    assert!(lacks.ends_with("crash of node 0, there was time to change a setting."), "{lacks}");
 }

@@ -94,22 +94,29 @@ pub(super) fn shortfall(
     timeline: &Timeline,
 ) -> Option<String> {
     let lack = lack(attempt, experiment, timeline)?;
-    Some(match wrong_move(attempt, timeline) {
-        Some(noun) => format!("{lack} Since your {noun}, the page knows no way to the goal."),
+    Some(match last_chance(attempt, timeline) {
+        Some(chance) => format!("{lack} {chance}"),
         None => lack,
     })
 }
 
-/// The move that has led to a miss, unless the goal rules it out, and so has a sentence for it.
-fn wrong_move(attempt: &Attempt, timeline: &Timeline) -> Option<String> {
-    let (step, entry) = goal::deeds(timeline).nth(attempt.wrong_move?)?;
+/// Up to which move the goal could be reached. A move that the goal rules out has its own sentence.
+fn last_chance(attempt: &Attempt, timeline: &Timeline) -> Option<String> {
+    let chance = attempt.last_chance?;
+    let (step, entry) = goal::deeds(timeline).nth(chance.entry)?;
     let is_ruled_out = attempt.standing.excluded.is_some_and(|(_, excluded)| excluded == step);
     let world = timeline.clock().world();
     let object = match Target::of(&entry.what) {
         Target::Node(node) => world.names().full(node),
         _ => "a message".to_owned(),
     };
-    (attempt.is_astray() && !is_ruled_out).then(|| deed_as_noun(&entry.what, &object, world))
+
+    let noun = deed_as_noun(&entry.what, &object, world);
+    let shown = match chance.needs_setting {
+        true => "there was time to change a setting",
+        false => "the goal was still within reach",
+    };
+    (attempt.is_astray() && !is_ruled_out).then(|| format!("Before your {noun}, {shown}."))
 }
 
 fn lack(attempt: &Attempt, experiment: &Experiment, timeline: &Timeline) -> Option<String> {

@@ -61,8 +61,8 @@ pub struct Attempt {
     pub misses: u32,
     /// When the last of those was counted, in virtual microseconds.
     missed_us: u64,
-    /// The place in the journal of the deed after which the guide has found no way to the goal.
-    pub(super) wrong_move: Option<usize>,
+    /// Set while the guide has found no way to the goal since one of the reader's deeds.
+    pub(super) last_chance: Option<tries::LastChance>,
     /// The length of the journal when the run last changed.
     made: usize,
     /// The length of the journal when the reader last asked to be shown the move.
@@ -117,7 +117,7 @@ impl Attempt {
             is_prevented: false,
             misses: 0,
             missed_us: 0,
-            wrong_move: None,
+            last_chance: None,
             made: run.scenario.journal.len(),
             asked_at: None,
             reached: Reached::default(),

@@ -30,6 +30,16 @@ pub enum Trial {
     Failed,
 }
 
+/// The last deed before which a rehearsal has reached the goal. The mistake may be an earlier one,
+/// which could still be mended then.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(in crate::controller) struct LastChance {
+    /// The deed's place in the journal.
+    pub entry: usize,
+    /// Whether that rehearsal began by changing a setting.
+    pub needs_setting: bool,
+}
+
 impl Attempt {
     /// Whether the page should offer to show the move.
     pub fn needs_help(&self) -> bool {
@@ -76,10 +86,10 @@ impl Attempt {
         let is_in_vain =
             has_moved && wanted == self.due(timeline).map(|what| (deed(what), Target::of(what)));
         self.weigh_try(experiment, timeline, is_quiet && cause == Cause::Frame);
-        if self.next != Next::Lost {
-            self.wrong_move = None;
-        } else if self.wrong_move.is_none() && made < self.made && cause == Cause::Deed {
-            self.wrong_move = self.was_open_before(made, timeline).then_some(made);
+        if self.next != Next::Lost || self.last_chance.is_some_and(|it| it.entry >= self.made) {
+            self.last_chance = None;
+        } else if self.last_chance.is_none() && made < self.made && cause == Cause::Deed {
+            self.last_chance = self.chance_before(made, timeline);
         }
 
         let is_miss = match self.has_missed() {
@@ -97,14 +107,22 @@ impl Attempt {
         (self.has_missed() && !had_missed) || (self.is_prevented && !was_prevented)
     }
 
-    /// Whether a rehearsal reaches the goal from just before this entry of the journal.
-    fn was_open_before(&self, entry: usize, timeline: &Timeline) -> bool {
+    /// Rehearses from just before this entry of the journal. `None` unless that reaches the goal.
+    fn chance_before(&self, entry: usize, timeline: &Timeline) -> Option<LastChance> {
         let is_short = timeline.step_count() <= REWOUND_EVENTS_MAX;
-        let Some(route) = self.route().filter(|_| is_short) else { return false };
+        let route = self.route().filter(|_| is_short)?;
         let mut before = timeline.fork();
-        before.seek_at(timeline.journal()[entry].at).is_ok()
-            && before.journal().len() == entry
-            && matches!(route.next(&before), Next::Move(..) | Next::Play)
+        before.seek_at(timeline.journal()[entry].at).ok()?;
+        if before.journal().len() != entry {
+            return None;
+        }
+
+        let needs_setting = match route.next(&before) {
+            Next::Move(what, _) => deed(&what) == "param",
+            Next::Play => false,
+            _ => return None,
+        };
+        Some(LastChance { entry, needs_setting })
     }
 
     /// Whether something has happened since the opening, and the run now waits for a move: it has no

@@ -10,6 +10,9 @@ use judge::Model;
 use lessons::coaching::{self, Coaching};
 use lessons::goal::{Condition, Goal, Occurrence, deeds, occurrences};
 
+/// A solution is played for this many events to find the stops that precede the opening.
+const SOLUTION_EVENTS_MAX: u64 = 2_000;
+
 /// What an experiment knows of the way to its goal.
 pub struct Authored<'a> {
     pub coaching: &'a Coaching,
@@ -60,16 +63,29 @@ impl Authored<'_> {
         let Some((_, others)) = self.coaching.why.split_last() else { return Vec::new() };
         let is_setting = |written: &coaching::Stop| condition(written).deed() == Some("param");
         let (problem, cure) = others.split_at(others.iter().position(is_setting).unwrap_or(0));
-        let stop = |written: &coaching::Stop, until_us: u64| {
-            told(written, &last_event(written, run, (until_us, u64::MAX))?, until_us, run)
-        };
 
-        let problem = problem.iter().filter_map(|one| stop(one, self.opened_us.checked_sub(1)?));
+        let problem =
+            problem.iter().filter_map(|one| told_by(one, self.opened_us.checked_sub(1)?, run));
         let settings = cure.iter().filter(|one| is_setting(one));
         let mut stops: Vec<Sentence> = problem.collect();
-        stops.extend(settings.filter_map(|one| stop(one, run.now_us())));
+        stops.extend(settings.filter_map(|one| told_by(one, run.now_us(), run)));
         sort_by_key(&mut stops, |stop| stop.moment().steps);
         stops
+    }
+
+    /// The stops that even the `solution` passes only before the opening. They say what the reader is up
+    /// against. A solution that is too long to tell has none.
+    pub fn background(&self, run: &Timeline, mut solution: Timeline) -> Vec<Sentence> {
+        while solution.step_count() < SOLUTION_EVENTS_MAX && solution.step().unwrap_or(false) {}
+        let is_ahead = |written: &coaching::Stop| {
+            !occurrences(&written.caption.when, &solution, self.opened_us).is_empty()
+        };
+        if !self.coaching.why.last().is_some_and(is_ahead) {
+            return Vec::new();
+        }
+
+        let given = self.coaching.why.iter().take_while(|written| !is_ahead(written));
+        given.filter_map(|one| told_by(one, self.opened_us.checked_sub(1)?, run)).collect()
     }
 
     /// Whether the goal that was reached, or its solution, names this deed or its setting. "The work is done although an
@@ -124,6 +140,11 @@ fn last_event(written: &coaching::Stop, run: &Timeline, end: (u64, u64)) -> Opti
 fn set_at(step: u64, run: &Timeline) -> Option<&Entry> {
     let (_, entry) = deeds(run).find(|(own, _)| *own == step)?;
     setting(entry).map(|_| entry)
+}
+
+/// A stop at its last event up to `until_us`.
+fn told_by(written: &coaching::Stop, until_us: u64, run: &Timeline) -> Option<Sentence> {
+    told(written, &last_event(written, run, (until_us, u64::MAX))?, until_us, run)
 }
 
 /// A stop at its event, held no later than `until_us`. One at a setting first names the reader's value,

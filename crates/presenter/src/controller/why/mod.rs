@@ -142,7 +142,7 @@ impl Case<'_> {
         };
 
         let mut afterwords = Vec::new();
-        // After a miss, the conclusion says which move went wrong.
+        // After a miss, the conclusion says up to which move the goal was within reach.
         if self.miss.is_none() {
             let report = mattered.in_words(past.timeline.clock().is_manual());
             afterwords.extend(report.map(|say| (MATTERED, end, say)));
@@ -218,9 +218,18 @@ impl Case<'_> {
     ) -> Vec<Sentence> {
         let past = inquiry.past;
         let situation = self.authored.iter().flat_map(|it| it.situation(&past.timeline));
-        let situation: Vec<Sentence> = situation.collect();
+        let mut situation: Vec<Sentence> = situation.collect();
         let closing = Some(telling::closing(inquiry)).filter(Sentence::has_words);
         let aftermath = Aftermath::of(inquiry, own, &self.run.scenario, &miss.solution);
+
+        // Where the moves have set nothing off, the reason lies in how things stood before them.
+        if situation.is_empty()
+            && aftermath.as_ref().is_some_and(|aftermath| aftermath.links(1).is_empty())
+            && let Some(authored) = &self.authored
+            && let Ok(solution) = miss.solution.timeline()
+        {
+            situation = authored.background(&past.timeline, solution);
+        }
 
         let with_events = |count: usize| {
             let links = aftermath.iter().flat_map(|aftermath| aftermath.links(count));

@@ -147,8 +147,8 @@ pub fn event_in_words(one: &Happening, past: &Past, beside: &str) -> String {
     if let Some(node) = event.actor.filter(|_| event.said.is_empty() || past.is_script)
         && let Some(after) = past.timeline.after(event.step)
     {
-        let tells_state =
-            event.role.is_some() && !one.is_start() && (past.is_script || beside.is_empty());
+        // Only a script's fields have names that the reader knows.
+        let tells_state = past.is_script && event.role.is_some() && !one.is_start();
         // A node passes the place of a rule even while that is turned off.
         let rule = event.rules.last().filter(|_| rule::ever_off(&past.timeline).is_empty());
         let first = match rule {
