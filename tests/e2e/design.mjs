@@ -25,5 +25,5 @@ export async function showSolution(page) {
 export async function mendTicket(page) {
   await step(page, 1, 2).getByRole('checkbox').check();
   await step(page, 1, 2).getByLabel('If the transaction times out').selectOption('say “error, try again”');
-  await page.getByText('Plain transactions', { exact: true }).click();
+  await page.locator('.handler label', { hasText: 'Plain transactions' }).click();
 }
