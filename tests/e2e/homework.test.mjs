@@ -49,13 +49,13 @@ readerTest('an assigned exercise hides its solution, and a second try earns the 
   await press(student, 'None of them');
   await press(student, 'Check');
   await student.reload();
-  await student.getByText('Not yet.').waitFor();
+  await student.locator('.ex-feedback [data-kind=wrong]').waitFor();
   assert.deepEqual(await student.locator('.ex-buttons .btn').allTextContents(), ['Try again', 'Back to the assignment']);
   await assertAccessible(student);
 
   await handIn(student, teacher);
   const answers = await inNewTab(teacher.getByRole('link', { name: 'no credit', exact: true }));
-  await answers.getByText('Not yet.').waitFor();
+  await answers.locator('.ex-feedback [data-kind=wrong]').waitFor();
   assert.deepEqual(await picked(answers), ['None of them']);
   await press(answers, 'Solution');
 

@@ -11,7 +11,6 @@ pub enum Unit {
     Plain,
     Percent,
     Milliseconds,
-    Seconds,
     PerSecond,
     Bits,
 }
@@ -43,7 +42,6 @@ impl Unit {
             Unit::Whole | Unit::Plain => "",
             Unit::Percent => "%",
             Unit::Milliseconds => "ms",
-            Unit::Seconds => "s",
             Unit::PerSecond => "per second",
             Unit::Bits => "bits",
         }
@@ -60,7 +58,6 @@ impl Unit {
             }
             (Unit::Plain, "%" | "percent") => vec![0.01],
             (Unit::Milliseconds, _) => scales(TIMES, words).map(|time| time * 1e3).collect(),
-            (Unit::Seconds, _) => scales(TIMES, words).collect(),
             (Unit::Bits, _) => scales(SIZES, words).collect(),
             (Unit::PerSecond, _) => {
                 let (_, time) = words.rsplit_once(['/', ' ']).unwrap_or_default();
@@ -146,10 +143,12 @@ impl Quantity {
         let lower = lower.replace(" million", "e6");
         let bare = lower.trim_start_matches("+/-").trim_start_matches("+-");
         let bare = bare.trim_start_matches(['±', '~', '≈', '$', ' ']).trim_end_matches('.');
+        // A node of a ring: “N24”.
+        let bare = bare.trim_start_matches("node ").trim_start_matches('n');
         let end = bare.rfind(|sign: char| sign.is_ascii_digit()).map_or(0, |last| last + 1);
         let words = bare[end..].trim();
 
-        let numbers = fraction(&bare[..end]);
+        let numbers = sum(&bare[..end]);
         if numbers.is_empty() {
             return Err(format!("“{answer}” can’t be read as one number. Type it in digits."));
         }
@@ -178,6 +177,17 @@ impl fmt::Display for Quantity {
             _ => f.write_str(text.trim_end_matches('0').trim_end_matches('.')),
         }
     }
+}
+
+/// A plus sign may also lead a number, or its exponent.
+fn sum(text: &str) -> Vec<Reading> {
+    let readings = fraction(text);
+    if !readings.is_empty() {
+        return readings;
+    }
+
+    let terms = text.split('+').map(|term| Some(fraction(term.trim()).first()?.value));
+    Vec::from_iter(terms.sum::<Option<f64>>().map(|value| Reading { value, last_digit: 0.0 }))
 }
 
 fn fraction(text: &str) -> Vec<Reading> {

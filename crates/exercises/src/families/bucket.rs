@@ -141,7 +141,7 @@ fn ask_who_passes(rows: &[Row<'_>], capacity: i64, topics: Topics<'_>) -> Result
     }
 
     let task = format!(
-        "A bucket holds {}, and gains one every {period} s. Which requests pass?",
+        "A bucket holds {}, and gains one every {period}\u{a0}s. Which requests pass?",
         tokens(capacity, 1)
     );
     let mut exercise =

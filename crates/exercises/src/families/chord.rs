@@ -24,7 +24,8 @@ pub static FAMILY: Family = Family {
 };
 
 const FINGERS: &str = "Finger i of node n is the successor of n + 2^(i − 1).";
-const ROUTES: &str = "Forwarding ends at the last node strictly before the key.";
+const ROUTES: &str =
+    "Forwarding ends at the last node strictly before the key. You may add the key’s owner.";
 
 fn generate(level: u8, dice: &mut Dice, topics: Topics<'_>) -> Result<Generated> {
     let (question, bits, nodes) = match level {
@@ -163,7 +164,7 @@ impl Lookup {
             nothing: None,
         };
         let ending = self.ending();
-        Ok(Blank::order("The route", order, move |picked| self.find_mistake(picked))
+        Ok(Blank::order("The route:", order, move |picked| self.find_mistake(picked))
             .because(ending))
     }
 }

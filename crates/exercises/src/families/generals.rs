@@ -148,7 +148,7 @@ fn ask_for_decisions(army: &Army<'_>, topics: Topics<'_>) -> Result<Exercise> {
     let loyal = army.orders.len();
     let mut exercise = Exercise::new(
         "What does each loyal lieutenant decide?",
-        "Each loyal lieutenant tells all others what the commander told it. Then it follows the majority of its order and all reports. A tie means retreat.",
+        "The commander may be a traitor too. Each loyal lieutenant tells all others what the commander told it. Then it follows the majority of its order and all reports. A tie means retreat.",
     );
 
     let mut table =

@@ -151,7 +151,7 @@ fn pose(question: &str, text: &str, _: Topics<'_>) -> Result<Exercise> {
     let (kind, blank): (_, fn(&str, &Replica) -> Blank) = match question {
         "counter" => ("a PN-Counter, which starts at 0", counter),
         "set" => ("an OR-Set, which starts empty. An add wins over a concurrent remove", set),
-        "register" => ("an LWW-Register. Their clocks differ", register),
+        "register" => ("an LWW-Register", register),
         _ => return Err(unknown(question)),
     };
     let rows = notation::rows(text)?;

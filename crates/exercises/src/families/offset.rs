@@ -148,7 +148,7 @@ fn with_choice(all: &[Exchange], best: Exchange) -> Exercise {
             "The delay of exchange {number} is {}. {rank}, and the delay bounds the error.",
             delay_in_words(*one)
         );
-        Claim::new(number, is_best, why)
+        Claim::new(format!("Use {number}"), is_best, why)
     };
     let task = "Pick the exchange with the smallest error bound. Estimate the offset from it alone, as NTP does.";
     let mut exercise = Exercise::new(task, CONVENTIONS);
@@ -197,7 +197,7 @@ fn offset(exchange: Exchange) -> [Blank; 2] {
     let worked = format!(
         "The server’s clock minus the client’s is (({t2} − {t1}) + ({t3} − {t4})) / 2 = {offset} ms."
     );
-    [Blank::one("Whose clock is ahead?", claims), amount.because(worked)]
+    [Blank::one("By that estimate, who is ahead?", claims), amount.because(worked)]
 }
 
 fn bound(exchange: Exchange) -> Blank {

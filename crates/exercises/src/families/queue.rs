@@ -138,9 +138,9 @@ fn find_service(queue: &Queue) -> [Blank; 2] {
     let count = count.because(format!("{rule} = {inside}."));
 
     let rule = format!(
-        "A request stays for one service time for each of the {inside} that it finds inside, and one for itself. Together these make {stay} ms"
+        "A request finds {inside} others inside on average, and is served after them. So the {stay} ms inside are {inside} + 1 service times"
     );
     let blank =
         Blank::number(SERVICE, amount(service, Unit::Milliseconds), Vec::new(), format!("{rule}."));
-    [count, blank.because(format!("{rule}, so one takes {service} ms."))]
+    [count, blank.because(format!("{rule}, and one takes {service} ms."))]
 }

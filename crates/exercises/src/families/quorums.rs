@@ -198,7 +198,7 @@ fn ask_for_sizes(rows: &[Row<'_>]) -> Result<Exercise> {
 
     let rule = format!("A read needs {read} of the {replicas}, and all others may be down");
     let blank = Blank::number(
-        "With how many down do reads still work?",
+        "The most that may be down for a read",
         Quantity::whole(replicas - read),
         Vec::new(),
         format!("{rule}."),

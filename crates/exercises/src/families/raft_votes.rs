@@ -144,7 +144,8 @@ fn ask_for_voters(servers: &[Server], topics: Topics<'_>) -> Result<Exercise> {
     };
     let claims = running(servers).filter(|index| *index != candidate).map(claim).collect();
 
-    let task = format!("{} asks for votes. Who grants one?", servers[candidate].name);
+    let task =
+        format!("{} asks for votes. Which of the others grant one?", servers[candidate].name);
     pick_among(task, servers, claims, Some(election.watch))
 }
 

@@ -130,7 +130,7 @@ fn reason(rows: &[Row<'_>], bank: &Row<'_>) -> String {
     };
     let Some(witness) = rows.iter().position(knows) else {
         return format!(
-            "{name} has voted yes, so it can’t decide alone. No node that it can reach knows the outcome, which could be either for all it can tell."
+            "{name} has voted yes, so it can’t decide alone. No node that it can reach knows the outcome, and it can’t read the log of one that is down or out of reach."
         );
     };
 
@@ -218,9 +218,9 @@ fn given(row: &Row<'_>) -> Vec<Cell> {
     };
     let record = match row.text {
         "empty" => Cell::text("none"),
-        "commit" => Cell::piece(row.text, Tone::Good),
-        "abort" => Cell::piece(row.text, Tone::Bad),
-        _ => Cell::piece(row.text, Tone::Pending),
+        "commit" => Cell::piece(row.text, Tone::Series(0)),
+        "abort" => Cell::piece(row.text, Tone::Series(3)),
+        _ => Cell::piece(row.text, Tone::Leader),
     };
     vec![Cell::text(name), record]
 }

@@ -27,7 +27,7 @@ pub static FAMILY: Family = Family {
     pose,
 };
 
-const CONVENTIONS: &str = "Hashes run from 0 to 99, clockwise. Letters are the nodes’ tokens. A key goes by its hash, and belongs to the first token at or after it.";
+const CONVENTIONS: &str = "Hashes run from 0 to 99, clockwise. A letter is a node’s token, with its hash beside it. A key is named by its hash, and belongs to the first token at or after it.";
 const COPIES: usize = 3;
 
 fn generate(level: u8, dice: &mut Dice, _: Topics<'_>) -> Result<Generated> {

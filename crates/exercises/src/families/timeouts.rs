@@ -55,7 +55,7 @@ fn pose(question: &str, text: &str, _: Topics<'_>) -> Result<Exercise> {
     let apart = (losses + 1) * period;
     let timeout = apart + slowest - fastest;
     let rule = format!(
-        "Two heartbeats that get through leave up to {apart} ms apart. The silence is longest if the first takes {fastest} ms, and the second {slowest}"
+        "With {losses} lost between them, two heartbeats are sent {apart} ms apart. The silence is longest if the first takes {fastest} ms, and the second {slowest}"
     );
     let slips = vec![(
         (apart + slowest) as f64,

@@ -10,6 +10,7 @@ mod chord;
 mod cuts;
 mod delivery;
 mod generals;
+mod golden;
 mod history;
 mod kit;
 mod merge;

@@ -25,7 +25,11 @@ fn check(exercise: &Exercise, blank: usize, [right, wrong, unreadable]: [&str; 3
 #[test]
 fn shares_and_rates_may_be_written_in_any_usual_way() {
     let exercise = pose("queue", "rate", "service: 30\nload: 50").unwrap();
-    check(&exercise, 0, ["50|50%|50 %|0.5|0,5|.5|1/2|５０", "0.5%|49|5", "|half|1/0|50 ms|1 2"]);
+    check(
+        &exercise,
+        0,
+        ["50|50%|50\u{a0}%|0.5|0,5|.5|1/2|５０", "0.5%|49|5", "|half|1/0|50 ms|1 2"],
+    );
     check(
         &exercise,
         1,
@@ -59,5 +63,5 @@ fn times_and_sizes_may_have_other_units() {
 #[test]
 fn a_count_is_never_rounded() {
     let exercise = pose("generals", "quorum", "n: 16\nf: 4").unwrap();
-    check(&exercise, 0, ["11|11.0|11 votes|q = 11", "10.5|10", "eleven"]);
+    check(&exercise, 0, ["11|11.0|11 votes|q = 11|5+6|N11|node 11", "10.5|10", "eleven"]);
 }

@@ -23,8 +23,11 @@ fn answer(instance: &Instance, exercise: &Exercise, sign: i64) -> Answers {
         rows.iter().map(|row| (row.0, possible(row.0))).min_by_key(|(_, all)| all.len()).unwrap();
     let middle = sign * offsets[offsets.len() / 2];
 
-    let first =
-        if rows.len() == 1 { (offsets.len() - 1).to_string() } else { pick(exercise, 0, [name]) };
+    let first = if rows.len() == 1 {
+        (offsets.len() - 1).to_string()
+    } else {
+        pick(exercise, 0, [format!("Use {name}")])
+    };
     let mut answers = vec![
         first,
         pick(exercise, 1, [if middle > 0 { "Server" } else { "Client" }]),

@@ -1,7 +1,7 @@
 //! One exercise, from the first answer to the worked solution. Knows neither where its instance
 //! comes from, nor what a try counts for.
 
-use crate::exercises::{Exercise, Step, Verdict, Watch};
+use crate::exercises::{Exercise, Picks, Place, Step, Verdict, Watch};
 use crate::ui::browser::measure::SizeWatch;
 use crate::ui::browser::page;
 use crate::ui::pictures::exercise::{Board, Marks};
@@ -141,6 +141,7 @@ impl Component for Card {
             }
         }
 
+        let speaks = self.mistake.is_some() || !matches!(self.phase, Phase::Answering);
         let onsubmit = context.link().callback(|event: SubmitEvent| {
             event.prevent_default();
             Input::GoOn
@@ -152,7 +153,7 @@ impl Component for Card {
                     <p class="ex-conventions">{ &exercise.conventions }</p>
                     { board.view() }
                 </div>
-                <div class="ex-foot">
+                <div class="ex-foot" data-speaks={speaks.then_some("")}>
                     <div class="ex-feedback" role="status">{ self.feedback(exercise) }</div>
                     { self.buttons(context) }
                 </div>
@@ -215,6 +216,19 @@ impl Card {
         }
     }
 
+    /// What stands before the reason for a mistake.
+    fn lead(&self, exercise: &Exercise, place: Place) -> &'static str {
+        let picks = Picks::read(&self.answers[place.blank]).options;
+        let has_other_picks = place.option.is_some() && picks.len() > 1;
+        match place.option {
+            Some(option) if !picks.contains(&option) => "You have left one out.",
+            _ if has_other_picks || place.blank + 1 < exercise.blanks.len() => {
+                "Checked up to the first mistake."
+            }
+            _ => "Not yet.",
+        }
+    }
+
     fn feedback(&self, exercise: &Exercise) -> Html {
         let said = |kind: &'static str, lead: &str, says: &str| {
             html! { <p data-kind={kind}><b>{ lead }</b>{ " " }{ says }</p> }
@@ -224,7 +238,9 @@ impl Card {
                 [only] => said("right", "Right.", &only.says),
                 _ => said("right", "Right.", ""),
             },
-            (Phase::Checked(Verdict::Wrong(step)), _) => said("wrong", "Not yet.", &step.says),
+            (Phase::Checked(Verdict::Wrong(step)), _) => {
+                said("wrong", self.lead(exercise, step.place), &step.says)
+            }
             (Phase::Checked(Verdict::Unreadable(step)), _) => said("unread", "", &step.says),
             (Phase::Explaining(step), _) => {
                 let steps = exercise.steps();

@@ -52,6 +52,8 @@ impl Board<'_> {
     fn field(&self, blank: usize, width: usize, unit: &'static str) -> Html {
         let mark = self.marks.on_field(blank);
         let label = format!("{} {unit}", self.exercise.blanks[blank].label).trim().to_owned();
+        let has_own_unit =
+            self.answer(blank).ends_with(|sign: char| sign.is_alphabetic() || sign == '%');
         let oninput = self.on_answer.as_ref().map(|on_answer| {
             on_answer.reform(move |event: InputEvent| {
                 (blank, event.target_unchecked_into::<HtmlInputElement>().value())
@@ -64,7 +66,7 @@ impl Board<'_> {
                     aria-label={label} aria-invalid={(mark == Some("wrong")).then_some("true")}
                     autocomplete="off" autocapitalize="off" spellcheck="false"
                     readonly={oninput.is_none()} {oninput}/>
-                if !unit.is_empty() { <span>{ unit }</span> }
+                if !unit.is_empty() && !has_own_unit { <span>{ unit }</span> }
                 { in_sight(mark) }
             </label>
         }

@@ -91,7 +91,10 @@ pub fn draw(lanes: &Lanes, board: &Board<'_>) -> Html {
     let events = || lanes.events.iter().zip(&areas);
 
     let note = |(event, area): (&Event, &Area)| {
-        sized_text("ex-note", [area.left, area.top - 3.0, NOTE_SIZE], event.note.clone())
+        // Where time runs down, the lane passes through the middle above a cell.
+        let beside_lane = area.middle().x - text_width(&event.note, NOTE_SIZE) - BAR_GAP;
+        let left = if grid.runs_down { area.left.min(beside_lane).max(0.0) } else { area.left };
+        sized_text("ex-note", [left, area.top - 3.0, NOTE_SIZE], event.note.clone())
     };
     let lines = html! {
         <>

@@ -89,10 +89,11 @@ impl Board<'_> {
             Form::Many => "Pick all that apply.".to_owned(),
             Form::Order if self.on_answer.is_none() => "Number them in order.".to_owned(),
             Form::Order => "Pick them in order. Pick one again to take it back.".to_owned(),
+            Form::One if blank.label == self.exercise.task => "Pick one.".to_owned(),
             _ => String::new(),
         };
         html! {
-            <div class="ex-question">
+            <div class="ex-question" data-order={(blank.form == Form::Order).then_some("")}>
                 <p>
                     if blank.label != self.exercise.task { <b>{ &blank.label }</b>{ " " } }
                     <span class="ex-how">{ how }</span>

@@ -13,8 +13,8 @@ const NOTE_SIZE: f32 = 14.0;
 
 pub fn draw(ring: &Ring, board: &Board<'_>) -> Html {
     let widest = ring.stops.iter().map(|(cell, _)| board.width_of(cell)).fold(HEIGHT, f32::max);
-    let radius =
-        (ring.stops.len() as f32 * (widest + MARGIN) / std::f32::consts::TAU).max(RADIUS_MIN);
+    let radius = (ring.stops.len() as f32 * libm::hypotf(widest, HEIGHT) / std::f32::consts::TAU)
+        .max(RADIUS_MIN);
     let middle = Point::new(radius + widest / 2.0 + MARGIN, radius + HEIGHT / 2.0 + MARGIN);
     let place =
         |index: usize| turned(middle, radius, (index as f64 + 0.5) / ring.stops.len() as f64);

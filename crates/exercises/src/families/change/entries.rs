@@ -159,7 +159,7 @@ const PAXOS: &[Change] = &[
         id: "half-accept",
         says: "among four acceptors, a proposer still needs three promises, but two acceptances choose a value.",
         effect: Harmless,
-        argument: "Any three of the four include one of any two. So every later ballot still hears of a chosen value, which is all that safety needs.",
+        argument: "Since 3 + 2 > 4, those who promise include one who has accepted. So every later ballot still hears of a chosen value, which is all that safety needs.",
         demo: Some(Demo { setting: ("phase_2", 2), nodes: 4, moves: &[WaitMs(60)] }),
     },
     Change {

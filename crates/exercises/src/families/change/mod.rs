@@ -110,7 +110,7 @@ fn pose(question: &str, text: &str, topics: Topics<'_>) -> Result<Exercise> {
     let run = play(protocol, demo, topics)?;
     let watch = match change.effect {
         Effect::Harmless => Watch {
-            label: "Try it".to_owned(),
+            label: "Try to break it".to_owned(),
             ..run.watch("The change is made. Try to break it.")?
         },
         _ => run.watch("The change is made.")?,

@@ -237,8 +237,7 @@ fn ask_what_is_in_flight(text: &str, topics: Topics<'_>) -> Result<Exercise> {
     let mut exercise = Exercise::new(&task, CONVENTIONS);
     exercise
         .ask(Blank::many(task, sends.iter().map(|send| cut.in_flight(&diagram, *send)).collect()));
-    let verdicts = vec![Claim::new("Yes", is_true, &why), Claim::new("No", !is_true, &why)];
-    exercise.ask(Blank::one("Is the cut consistent?", verdicts));
+    exercise.ask(Blank::yes_or_no("Is the cut consistent?", is_true, &why));
     Ok(Exercise { pictures: vec![picture(&diagram, &cuts, &sends)], watch, ..exercise })
 }
 

@@ -236,7 +236,7 @@ fn chosen(arrivals: &[Arrival]) -> [Blank; 2] {
 fn ask_for_replies(playback: &Playback) -> Result<Exercise> {
     let mut exercise = Exercise::new(
         "Nodes 0, 1, and 2 want A, B, and C. Only these requests arrive, in this order. Give each reply: “OK A” is a promise that reports A.",
-        "Ballot 2.1 is node 1’s. In the step of its Prepare, a proposer promises too, and accepts what it proposes. To accept is to promise. Replies are instant.",
+        "A ballot is round.node, compared in that order. A proposer is an acceptor too: it promises its own ballot, and accepts its own proposal, at once. Accepting also promises. Replies are instant.",
     );
 
     let mut table = Table::default();
@@ -247,7 +247,7 @@ fn ask_for_replies(playback: &Playback) -> Result<Exercise> {
     for (index, arrival) in playback.arrivals.iter().enumerate() {
         let Request { kind, from, to } = arrival.request;
         ask(
-            format!("{}. {kind} {} to node {to}", index + 1, arrival.ballot),
+            format!("{}. {kind}\u{a0}{} to\u{a0}node\u{a0}{to}", index + 1, arrival.ballot),
             reply(arrival, &playback.arrivals[..index]),
         );
         if arrival.starts_ballot {

@@ -32,7 +32,7 @@ pub fn blank(given: &Given, run: &Run) -> Result<Blank> {
 
     let older = (1..).zip(given.log()).filter(|(index, own)| *index > right && **own != term);
     let slips = older.map(|(index, own)| {
-        (index as f64, format!("Entry {index} is from term {own}. Counting copies commits only entries of the leader’s own term, {term}. Older ones are committed along with those."))
+        (index as f64, format!("Entry {index} is from term {own}. A majority is enough only for an entry of the leader’s own term, {term}. Older ones are committed along with those."))
     });
     let worked = match right {
         0 => format!("{rule} There is none, so commitIndex stays 0."),

@@ -168,7 +168,7 @@ fn ask_for_stamps(stamped: Stamped, asked: Asked) -> Exercise {
     let task = match clock {
         Clock::Lamport => format!("Give {whom} its Lamport timestamp."),
         Clock::Vector => {
-            format!("Give {whom} its vector, in the order {}.", diagram.names.join(", "))
+            format!("Give {whom} its vector, as [{}].", diagram.names.join(","))
         }
     };
 
