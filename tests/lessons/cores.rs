@@ -50,7 +50,9 @@ fn a_lesson_guides_only_its_first_experiment_and_its_core_explains_each_on_the_r
                 let is_in_core = shape.core_minutes.is_some() && index < count;
                 assert!(!is_in_core, "{} has no run to explain", experiment.id);
                 assert!(coaching.why.is_empty(), "{} has `why`, but no run", experiment.id);
-                assert!(!coaching.moral.is_empty(), "{} has no explanation", experiment.id);
+                // The attack on an outage's fix has no card: the fix's own text explains it.
+                let has_card = !lesson.data.slug.starts_with("outages/");
+                assert_eq!(!coaching.moral.is_empty(), has_card, "the moral of {}", experiment.id);
                 continue;
             }
             assert!(!coaching.why.is_empty() || index >= count, "{} has no `why`", experiment.id);
