@@ -46,7 +46,7 @@
     });
     active.postMessage("visit");
     // A page that has renewed itself is there before its worker.
-    workers.addEventListener("controllerchange", () => workers.controller?.postMessage("visit"));
+    workers.addEventListener("controllerchange", () => workers.controller?.postMessage("keep page"));
   };
 
   const isForAnother = "embed" in document.documentElement.dataset;

@@ -194,9 +194,16 @@ const ASKED = {
     const noted = caches.open(MINE).then((cache) => cache.put(OUTDATED, new Response()));
     port.postMessage(await noted.then(() => true, () => false));
   },
-  /** A page is open: what it runs is wanted. */
-  async visit({ source }) {
+  /**
+   * A page has loaded, so it needs no older build.
+   * @param {ExtendableMessageEvent} event
+   */
+  async visit(event) {
     await tidy();
+    await ASKED["keep page"](event);
+  },
+  /** A page is open: what it runs is wanted. */
+  async "keep page"({ source }) {
     const page = pathOf(new URL(source.url)).replace(/index\.html$/, "");
     if (Object.hasOwn(PROGRAMS, page)) {
       await (await caches.open(WANTED)).put(SCOPE + page, new Response());
