@@ -40,7 +40,8 @@ readerTest('by keyboard, arrows answer nothing, a bet leads to the move, and eac
   await second.getByRole('button', { name: 'Set it up' }).press('Enter');
   const goal = await task(page).locator('b').textContent();
   await partitionByKeyboard(page);
-  await page.locator('.knobs button').first().press('Enter');
+  await node(page, 0).press('Enter');
+  await menu(page).getByRole('button', { name: 'Read', exact: true }).press('Enter');
   assert.equal(await task(page).locator('b').textContent(), goal);
   assert.equal((await heard.all()).filter((words) => words.includes(goal)).length, 1);
 });
