@@ -127,7 +127,8 @@ phoneTest('the sentence stands under the picture, and a menu leaves the stage fr
   assert.ok(box.y >= (await share(page, stage(page))).bottom - 1 && box.bottom <= PHONE.height);
 });
 
-readerTest('a page that is not there does not scroll sideways on a phone either', { ...TOUCH, missing: 'nothing' }, async (page) => {
+// The 404 page looks for one script in the folders above it (crates/site/src/pages/lost.rs).
+readerTest('a page that is not there does not scroll sideways on a phone either', { ...TOUCH, missing: 'nothing', expected: [/\/address-\w+\.js/] }, async (page) => {
   await page.goto('nothing');
   assert.ok((await overflow(page)) <= 0, `${await overflow(page)} px too wide`);
 });
