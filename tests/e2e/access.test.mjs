@@ -8,7 +8,8 @@ import { paragraph } from './text.mjs';
 import assert from 'node:assert/strict';
 
 // At the site's root; deeper, it needs the site's address, which only what is published has.
-readerTest('the page that is not there leads back', { missing: 'nothing' }, async (page) => {
+// The 404 page looks for one script in the folders above it (crates/site/src/pages/lost.rs).
+readerTest('the page that is not there leads back', { missing: 'nothing', expected: [/\/address-\w+\.js/] }, async (page) => {
   await page.goto('nothing');
   await page.getByRole('link', { name: 'To the path' }).click();
   await page.locator('#path').waitFor();
