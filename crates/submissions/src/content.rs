@@ -105,7 +105,8 @@ impl Content {
         };
         let names = |kind: &str| text.contains(&format!("\"{kind}\""));
         if has_function(&text) && ending != "md" {
-            Content::Script(if ending == "py" { text } else { prose::blank_out(&text) })
+            let blank_out = if ending == "py" { prose::blank_greeting } else { prose::blank_out };
+            Content::Script(blank_out(&text))
         } else if names(HAND_IN) {
             Content::HandIn(without_greetings(&text).to_owned())
         } else if names(PROGRESS) {

@@ -19,6 +19,12 @@ pub fn blank_out(mut text: &str) -> String {
     script
 }
 
+/// The text without what stands above its code. Lines keep their numbers.
+pub fn blank_greeting(text: &str) -> String {
+    let greeting = leading_prose(text);
+    "\n".repeat(greeting.matches('\n').count()) + &text[greeting.len()..]
+}
+
 fn leading_prose(text: &str) -> &str {
     let lines = text.split_inclusive('\n').take_while(|line| !is_code(line.trim()));
     &text[..lines.map(str::len).sum()]
@@ -43,6 +49,7 @@ fn is_code(line: &str) -> bool {
             opens_block || rest.contains(['=', '('])
         }
         "" if ["#", "@", "\"\"\"", "'''"].iter().any(|start| line.starts_with(start)) => true,
+        "r" | "R" | "u" | "f" if rest.starts_with(['"', '\'']) => true,
         _ => is_assignment(line) || is_call(line),
     }
 }

@@ -337,6 +337,13 @@ fn the_message_around_a_script_is_left_out() {
 }
 
 #[test]
+fn a_python_file_loses_only_its_greeting() {
+    let script = format!("r\"\"\"\nMy notes\n\"\"\"\n{SCRIPT}oh no\n");
+    let found = Content::of("a.py", format!("Dear Dr. Ode,\nhere it is.\n{script}").as_bytes());
+    assert_eq!(found, Content::Script(format!("\n\n{script}")));
+}
+
+#[test]
 fn a_mistake_in_a_pasted_script_stays_on_its_line() {
     for mistake in
         ["return 1\n", "node.n += 1\n", "reply(a)\n", "Def f(node):\n    pass\n", "    oh no\n"]
