@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -64,6 +65,23 @@ test('--copy writes the whole site, and updates an earlier copy', () => {
   assert.equal(run('--copy', copied).status, 0);
   assert.deepEqual(readFileSync(join(copied, 'index.html')), readFileSync(join(repo, 'dist/index.html')));
   assert.equal(readFileSync(join(copied, 'CNAME'), 'utf8'), 'mine');
+});
+
+test('--site gives previews their whole addresses, and the service worker still knows each page', () => {
+  const site = (process.env.FAULTLINE_SITE || 'https://example.org/course').replace(/\/$/, '');
+  assert.equal(run('--copy', 'shared', '--site', site).status, 0);
+  const read = (file) => readFileSync(join(home, 'shared', file), 'utf8');
+  const preview = (page) => /"og:image" content="([^"]*)"/.exec(read(page))[1];
+  assert.equal(preview('index.html'), `${site}/icons/preview.png`);
+  assert.equal(preview('lessons/08-leader-election/index.html'), `${site}/lessons/08-leader-election/preview.png`);
+
+  const listed = JSON.parse(/const FILES = (.*);/.exec(read('service-worker.js'))[1]);
+  for (const page of listing(join(home, 'shared')).filter((file) => file.endsWith('.html'))) {
+    assert.equal(listed[page][1], `sha256-${createHash('sha256').update(read(page)).digest('base64')}`, page);
+  }
+
+  assertRefused(['--copy', 'out', '--site', 'example.org'], /must begin with https:/);
+  assertRefused(['--site', 'https://example.org'], /give --copy too/);
 });
 
 test("--copy leaves another site's files alone", () => {
