@@ -2,6 +2,7 @@
 
 use crate::bundle::named;
 use crate::pages::icons;
+use crate::pages::offline::digest;
 use crate::pages::page::Page;
 use maud::html;
 use std::path::Path;
@@ -16,6 +17,8 @@ const DEPTH_MAX: usize = 3;
 pub fn page(site: Option<&str>, folder: &Path) -> Result<Page, String> {
     let mender = site.is_none().then(|| named("address", ".js", MENDER.as_bytes(), folder));
     let mender = mender.transpose()?;
+    // A folder above the site may be somebody else's.
+    let integrity = digest(MENDER.as_bytes());
 
     let body = html! {
         main class="lost" id="main" {
@@ -28,7 +31,7 @@ pub fn page(site: Option<&str>, folder: &Path) -> Result<Page, String> {
             a class="btn btn-main" href="./" { "To the path" }
             @if let Some(file) = &mender {
                 @for depth in 1..=DEPTH_MAX {
-                    script src=(file.replacen("./", &"../".repeat(depth), 1)) defer {}
+                    script src=(file.replacen("./", &"../".repeat(depth), 1)) integrity=(integrity) defer {}
                 }
             }
         }

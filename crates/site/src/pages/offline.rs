@@ -51,17 +51,15 @@ fn read(site: &Path, folder: &str, files: &mut BTreeMap<String, Vec<u8>>) -> Res
     Ok(())
 }
 
+/// A file's digest, as `integrity` takes it.
+pub fn digest(bytes: &[u8]) -> String {
+    format!("sha256-{}", STANDARD.encode(Sha256::digest(bytes)))
+}
+
 /// The text of the worker for these files.
 fn worker(files: &BTreeMap<String, Vec<u8>>) -> String {
-    let list: BTreeMap<&String, Value> = files
-        .iter()
-        .map(|(path, bytes)| {
-            (
-                path,
-                json!([bytes.len(), format!("sha256-{}", STANDARD.encode(Sha256::digest(bytes)))]),
-            )
-        })
-        .collect();
+    let list: BTreeMap<&String, Value> =
+        files.iter().map(|(path, bytes)| (path, json!([bytes.len(), digest(bytes)]))).collect();
     let lists =
         format!("const FILES = {};\nconst PROGRAMS = {};\n", json!(list), json!(programs(files)));
     format!(
