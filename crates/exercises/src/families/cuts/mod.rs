@@ -178,9 +178,11 @@ impl Cut {
             ),
             (None, None) => format!("Cut {name} is consistent: no message crosses it."),
         };
-        let watch = Some(
-            run.watch(format!("Cut {name}. {}", cast(diagram.names.iter().map(String::as_str))))?,
+        let cast = cast(diagram.names.iter().map(String::as_str));
+        let note = format!(
+            "Messages are payments, and each node records its balance at cut {name}. An inconsistent cut counts a payment twice. {cast}"
         );
+        let watch = Some(run.watch(note)?);
         Ok(Claim { watch, ..Claim::new(name, run.keeps("consistent-cut")?, why) })
     }
 

@@ -172,7 +172,7 @@ fn ask_for_value(playback: &Playback) -> Result<Exercise> {
     ));
     Ok(Exercise {
         pictures: vec![Picture::Table(table)],
-        watch: Some(playback.run.watch("")?),
+        watch: Some(playback.watch()?),
         ..exercise
     })
 }
@@ -261,7 +261,7 @@ fn ask_for_replies(playback: &Playback) -> Result<Exercise> {
     exercise.blanks.extend(chosen(&playback.arrivals));
     Ok(Exercise {
         pictures: vec![Picture::Table(table)],
-        watch: Some(playback.run.watch("")?),
+        watch: Some(playback.watch()?),
         ..exercise
     })
 }

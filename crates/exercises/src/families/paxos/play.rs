@@ -3,7 +3,7 @@
 
 use crate::run::{HOP_MS, Run};
 use crate::words::joined;
-use crate::{Result, Topics, notation};
+use crate::{Result, Topics, Watch, notation};
 use engine::sim::{Argument, Intervention, MessageId};
 
 pub const PREPARE: &str = "Prepare";
@@ -79,6 +79,10 @@ impl Playback {
     pub fn text(&self) -> String {
         let rows = (1..).zip(&self.arrivals);
         joined(rows.map(|(step, arrival)| format!("{step}: {}", written(arrival.request))), "\n")
+    }
+
+    pub fn watch(&self) -> Result<Watch> {
+        self.run.watch("Each request is held until its turn. Those that the exercise leaves out stay held, and you can release them.")
     }
 
     /// Whether a proposer's random backoff has ended within the run.
