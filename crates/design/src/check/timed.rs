@@ -91,7 +91,7 @@ pub fn rushes(spec: &Spec, rush: &Rush, design: &Design) -> Result<String, NoPas
     }
 
     Ok(format!(
-        "{SEEDS} rushes of {rate} reads a second. After {seconds} s, at least {SERVED_PERCENT_MIN}% were served within 1 s, and the database kept up."
+        "{SEEDS} rushes of {rate} reads a second, each {seconds} s long. In their last seconds, at least {SERVED_PERCENT_MIN}% were served within 1 s, and the database kept up."
     ))
 }
 
