@@ -58,12 +58,13 @@ impl Floor {
             self.across * self.rows
         }
     }
-    /// The ground under the head of the line, how many wait, and how many once did.
-    fn signs(&self, waiting: usize, longest: usize) -> Html {
+    /// The ground under the head of the line, how many wait, and how many once did. The count
+    /// stands clear of the `places` that are drawn, taken or not.
+    fn signs(&self, waiting: usize, longest: usize, places: usize) -> Html {
         let y = self.place(0).bottom + 2.0;
         let ground =
             path("rail", polyline([self.area.left, self.area.right].map(|x| Point::new(x, y))));
-        let last = self.place(longest.clamp(1, self.room().max(1)) - 1);
+        let last = self.place(places.clamp(1, self.room().max(1)) - 1);
         let earlier =
             if longest > waiting { format!(", earlier {longest}") } else { String::new() };
         let count = match (self.rows, waiting) {
@@ -118,14 +119,13 @@ pub fn draw(lines: &Lines, area: Area, pen: &Pen<'_>) -> Html {
     for (line, room, floor) in &queues {
         let present = line.iter().take_while(|one| one.fill != Fill::Empty).count();
         waiting += present;
-        parts.push(floor.signs(present, line.len()));
+        let room = room.filter(|room| *room <= floor.room());
+        let places = room.unwrap_or(line.len().min(floor.room()));
+        parts.push(floor.signs(present, line.len(), places.max(present)));
 
         let shown = line.iter().take(present.min(floor.room()));
         people.extend(shown.enumerate().map(|(at, one)| (one, floor.place(at))));
-        let room = room.filter(|room| *room <= floor.room());
-        free.extend(
-            (present..room.unwrap_or(line.len().min(floor.room()))).map(|at| floor.place(at)),
-        );
+        free.extend((present..places).map(|at| floor.place(at)));
     }
 
     parts.push(sources(lines, Area { bottom: hall.bottom, ..area }, is_narrow, pen));
