@@ -217,9 +217,13 @@ pub fn scale() -> f64 {
 
 /// Whether the reader wants as little motion as possible.
 pub fn reduced_motion() -> bool {
-    let query = window()
-        .and_then(|window| window.match_media("(prefers-reduced-motion: reduce)").ok().flatten());
-    query.is_some_and(|query| query.matches())
+    matches_media("(prefers-reduced-motion: reduce)")
+}
+
+/// Whether a media query holds now.
+pub fn matches_media(query: &str) -> bool {
+    let list = window().and_then(|window| window.match_media(query).ok()?);
+    list.is_some_and(|list| list.matches())
 }
 
 /// Selects the elements that accept typed characters.

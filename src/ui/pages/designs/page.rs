@@ -40,9 +40,7 @@ pub fn at_first(brief: &Brief) -> (Html, PlaygroundProps) {
 
 /// Whether the playground opens over the text. `designs.css` has the same width.
 fn is_narrow() -> bool {
-    let query =
-        page::window().and_then(|window| window.match_media("(max-width: 68.74rem)").ok()?);
-    query.is_some_and(|query| query.matches())
+    page::matches_media("(max-width: 68.74rem)")
 }
 
 #[derive(Properties, PartialEq)]

@@ -4,6 +4,7 @@
 //! microseconds next to minutes. So the axis is to scale only if the times are small and round.
 
 use super::case::Case;
+use crate::ui::browser::page;
 use judge::Operation;
 
 /// The time between two stops of an axis that is to scale.
@@ -15,6 +16,8 @@ const GAP_MAX: u64 = 100;
 /// With more operations than this, labels are abbreviated: on the judge's page, and in a lesson.
 const SPELLED_OUT_MAX: usize = 12;
 const SPELLED_OUT_NARROW_MAX: usize = 8;
+/// In such a window, a lesson's lanes have no room for even four labels that are spelled out.
+const SMALL_WINDOW: &str = "(max-width: 44rem)";
 /// The average width of a label's characters.
 const CHARACTER_PX: usize = 6;
 /// The least and the most room for a stop. Between them, the labels decide.
@@ -37,7 +40,9 @@ fn times<'a>(case: &'a Case, shown: &'a [usize]) -> impl Iterator<Item = u64> + 
 impl Axis {
     pub fn new(case: &Case, shown: &[usize], is_narrow: bool) -> Self {
         let most = if is_narrow { SPELLED_OUT_NARROW_MAX } else { SPELLED_OUT_MAX };
-        let is_compact = shown.len() > most || case.history.data_type.is_transactional();
+        let is_cramped = is_narrow && page::matches_media(SMALL_WINDOW);
+        let is_compact =
+            is_cramped || shown.len() > most || case.history.data_type.is_transactional();
         let mut axis = Axis { stops: Vec::new(), stop_px: STOP_PX.0, is_compact };
         times(case, shown).for_each(|time| axis.insert(time));
         let used = axis.stops.clone();
