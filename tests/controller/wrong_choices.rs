@@ -1,6 +1,6 @@
 //! Where an experiment leaves a choice, a wrong one loses, and the page says what was wrong with it.
 
-use crate::acts::{ask, set};
+use crate::acts::{ask, jump, set};
 use crate::coaching::{attempt, play_until};
 use crate::misleading::outcome;
 use crate::other_ways::go;
@@ -58,4 +58,21 @@ fn only_a_key_just_behind_a_node_takes_it_three_hops() {
     wins(looking_up(13));
     wins(looking_up(20));
     misses(looking_up(21), "three hops");
+}
+
+#[test]
+fn only_the_monotonic_clock_times_a_lookup_across_a_jump() {
+    let with =
+        |rule| go("10", "time-through-a-jump", &vec![(0, set(rule, 1)), (0, jump(1, -1_000_000))]);
+    misses(with("forget"), "No lookup has been timed right");
+    wins(with("monotonic"));
+}
+
+#[test]
+fn a_hybrid_clock_misorders_two_writes_only_if_the_fast_one_goes_first() {
+    let at = |first, second| {
+        go("10", "phone-call", &vec![(0, ask(first, "write 1")), (20, ask(second, "write 2"))])
+    };
+    misses(at(1, 0), "in order so far");
+    wins(at(0, 1));
 }
