@@ -27,7 +27,7 @@ readerTest('the reader decides as a voter, hears what the rule prevented, is sho
   assert.match(await task(page).textContent(), /^The rule held/);
 
   await control(page, 'Show me').click();
-  assert.match(await task(page).textContent(), /Set “Voters compare logs” to off/);
+  assert.match(await task(page).textContent(), /^Next step\s*Set “Voters compare logs” to off/);
   await card.getByRole('switch', { name: 'Voters compare logs' }).click();
   await page.locator('.stage').getByRole('img', { name: 'Voters compare logs: off' }).waitFor();
   await playUntil(page, 'the next move', async () => /Your move/.test(await task(page).textContent()));

@@ -88,7 +88,7 @@ function uses(page, hand) {
     },
 
     async typed(tip, words) {
-      await hand.fill(await hand.find(page.locator('.knob .field')), /Type (.+) under the picture/.exec(words)[1]);
+      await hand.fill(await hand.find(page.locator('.knob .field')), /Type “(.+)” under the picture/.exec(words)[1]);
       await hand.tap(tip);
     },
 

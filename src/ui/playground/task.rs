@@ -327,6 +327,18 @@ fn step(
     };
     let due = attempt.due(&timeline).filter(|_| state.showing.picture().is_none());
     let control = due.and_then(|what| knobs::making(what, &timeline));
+
+    // The step's own words would only say the same again.
+    if is_asked_for
+        && control.is_none()
+        && let Some(&Intervention::Do(Choice::Param { index, value })) = attempt.due(&timeline)
+    {
+        let setting = param_label(index, &timeline);
+        let value =
+            value_in_words(timeline.setup().algorithm.params().get(usize::from(index)), value);
+        return Task::new("step", label, format!("Set \u{201c}{setting}\u{201d} to {value}."));
+    }
+
     // Where the card offers a choice, finding the right setting is the task.
     let is_choosing = !is_asked_for
         && control.is_none()
@@ -337,11 +349,6 @@ fn step(
             "Drag an operation in the history, or select one to edit it.".to_owned()
         }
         _ if let Some((_, words)) = control => words,
-        (Some(Intervention::Do(Choice::Param { index, value })), _) if is_asked_for => {
-            let spec = timeline.setup().algorithm.params().get(usize::from(*index));
-            let (label, value) = (param_label(*index, &timeline), value_in_words(spec, *value));
-            format!("Set \u{201c}{label}\u{201d} to {value}.")
-        }
         _ if is_choosing => "Use the experiment's settings.".to_owned(),
         (Some(Intervention::Do(Choice::Param { index, .. })), _) if is_set_again(*index) => {
             format!(

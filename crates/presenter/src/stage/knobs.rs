@@ -119,8 +119,9 @@ fn use_of(place: usize, knob: &Knob, wanted: &Choice, world: &World) -> Option<(
             let button = typing.presses.iter().position(is_it)?;
 
             let label = &typing.presses[button].label;
-            let words =
-                format!("Type {typed} under the picture, and press \u{201c}{label}\u{201d}.");
+            let words = format!(
+                "Type \u{201c}{typed}\u{201d} under the picture, and press \u{201c}{label}\u{201d}."
+            );
             Some((Cue::Typed(place, button), words))
         }
         (Knob::Slider(slider), &Choice::Param { index, value }) => {
