@@ -1,7 +1,7 @@
 //! The changes, by lesson. Stored work names them by their ids.
 
 use super::Effect::{Harmless, Stuck, Unsafe};
-use super::Move::{Crash, Cut, Elect, Heal, Load, Propose, Restart, WaitMs, Write};
+use super::Move::{Crash, Cut, Elect, Heal, Load, Propose, Restart, TurnOff, WaitMs, Write};
 use super::{Change, Demo, Protocol};
 
 pub static PROTOCOLS: [Protocol; 4] = [
@@ -278,6 +278,29 @@ const LOG: &[Change] = &[
                 WaitMs(25),
                 Elect(2),
                 WaitMs(50),
+            ],
+        }),
+    },
+    Change {
+        id: "count-old-entries",
+        says: "a leader commits an entry of an earlier term as soon as a majority stores it.",
+        effect: Unsafe,
+        argument: "A node without that entry may end its log with a later term. Voters then find it more up to date, so it can still win, and overwrite the entry. This is figure 8 of the Raft paper.",
+        demo: Some(Demo {
+            setting: ("commit_only_current_term", 0),
+            nodes: 3,
+            moves: &[
+                TurnOff("noop_on_election"),
+                Load("1 2; 1; 1 3"),
+                Cut(0, 2),
+                WaitMs(5),
+                Elect(0),
+                WaitMs(70),
+                Crash(0),
+                Elect(2),
+                WaitMs(25),
+                Elect(2),
+                WaitMs(70),
             ],
         }),
     },

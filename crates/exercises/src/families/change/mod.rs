@@ -18,7 +18,7 @@ pub static FAMILY: Family = Family {
     lessons: &["06-distributed-transactions", "07-paxos", "08-leader-election", "26-raft-log"],
     topics: &[6, 7, 8, 26],
     levels: 1,
-    revision: 1,
+    revision: 2,
     notation: None,
     generate,
     pose,
@@ -72,6 +72,8 @@ enum Move {
     Propose(usize, &'static str),
     Elect(usize),
     Write(usize),
+    /// Turns off a setting that would hide the change.
+    TurnOff(&'static str),
     /// Gives all nodes their logs.
     Load(&'static str),
 }
@@ -136,6 +138,7 @@ fn play(protocol: &Protocol, demo: &Demo, topics: Topics<'_>) -> Result<Run> {
             }
             Move::Elect(at) => run.fire(at, logs::ELECTION_TIMEOUT)?,
             Move::Write(at) => run.ask(at, "write", &[]).map(drop)?,
+            Move::TurnOff(setting) => run.set(setting, 0)?,
             Move::Load(logs) => {
                 let given =
                     [Argument::Number(0), Argument::Number(-1), Argument::Text(logs.to_owned())];
