@@ -162,7 +162,19 @@ fn a_later_generator_changes_no_work_and_accuses_nobody() {
     };
     let begun = earlier(wrong("another seed"));
     assert_eq!(resume(KEY, ANN, Some(begun.clone())), begun);
-    assert_eq!(outcome(KEY, &[earlier(right(KEY, "another seed"))]), (Outcome::Credit, 0));
+
+    let revised = "exercises/change/1";
+    let solved = earlier(right(revised, "another seed"));
+    assert_ne!(solved.instance, right(revised, ANN).instance);
+    assert_eq!(outcome(revised, &[solved]), (Outcome::Credit, 0));
+}
+
+#[test]
+fn a_revision_that_never_was_hides_no_copy() {
+    let mut copy = right(KEY, "Ben");
+    copy.name = ANN.to_owned();
+    copy.revision = 0;
+    assert_eq!(outcome(KEY, &[copy]), (Outcome::Credit, 1));
 }
 
 #[test]

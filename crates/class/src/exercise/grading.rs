@@ -61,7 +61,7 @@ impl HandedIn {
             let other = tidy_name(&self.answered.name);
             mark.flags
                 .push(format!("The instance was made for another name or spelling, “{other}”."));
-        } else if *revision < problem.family.revision {
+        } else if (1..problem.family.revision).contains(revision) {
             mark.says += OLDER;
         } else if instance != problem.instance_for(&self.name, topics)? {
             mark.flags.push("The instance is not the one that this name gets.".to_owned());
