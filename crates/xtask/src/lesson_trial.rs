@@ -14,6 +14,8 @@ const STOP: &str =
 const USED_BY_THE_TESTS: [&str; 3] = ["00-", "08-", "12-"];
 /// The exercises use the formulas of lessons that are left out.
 const NO_FAMILIES: &str = "/// None.\npub static FAMILIES: &[&crate::Family] = &[];\n";
+/// Tests of all lessons together, or of their exercises. The copy has neither.
+const OF_THE_WHOLE_PATH: [&str; 2] = ["guessing::", "practice::"];
 
 pub fn run(project: &Project) -> Result {
     // Always the same place, so that what was compiled for it once is not compiled again.
@@ -40,7 +42,9 @@ fn try_in(project: &Project, copy: &Path) -> Result {
     let mut test = project.line("cargo test --locked --workspace --test lessons");
     // With other settings than the repository's, Cargo keeps the two builds of the topics apart.
     test.arg("--config=profile.dev.package.topics.opt-level=0");
-    test.arg("--target-dir").arg(&project.target).args(["--", "--quiet"]).current_dir(copy).run()
+    test.arg("--target-dir").arg(&project.target).args(["--", "--quiet"]);
+    test.args(OF_THE_WHOLE_PATH.iter().flat_map(|name| ["--skip", name]));
+    test.current_dir(copy).run()
 }
 
 /// Removes the other lessons, their algorithms, and the front end, which take minutes to compile
