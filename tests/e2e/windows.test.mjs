@@ -43,11 +43,12 @@ readerTest('in a low window, a tool stands beside the picture', { viewport: { wi
   assert.ok(picture.x + picture.width <= tool.x + 1, `the tool begins at ${tool.x} px`);
 });
 
-readerTest('on a phone, all four operations that lesson 2 asks to drag are in view', inWindow('phone', home()), async (page) => {
+readerTest('on a phone, lesson 2’s history has its goal and all four operations in view', inWindow('phone', home()), async (page) => {
   await openLesson(page, '', 'lessons/02-consistency-models/');
   await page.locator('#experiment-drag :is(.bet .choice, .experiment-acts .btn-main)').first().click();
 
   const last = await page.locator('.picture-body .call-bar').nth(3).boundingBox();
   const lanes = await page.locator('.picture-body .history-scroll').boundingBox();
   assert.ok(last.x + last.width <= lanes.x + lanes.width, `the last one ends at ${last.x + last.width} px`);
+  assert.match(await page.locator('.task').textContent(), /sequentially consistent, but not linearizable/);
 });

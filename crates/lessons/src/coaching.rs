@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 pub struct Coaching {
     /// What must happen, by whichever moves. If this is empty, the experiment's steps are its goal.
     pub outcome: Goal,
-    /// The goal in plain words, if it has an outcome.
+    /// The goal in plain words, if it is an outcome, a search, or a history.
     pub aim: String,
     /// The rule whose absence the experiment shows.
     pub rule: Option<Rule>,

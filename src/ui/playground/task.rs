@@ -236,7 +236,7 @@ fn search(
     }
     let search = Action::Explore(Exploring::Goal(experiment.id.clone()));
     let buttons = html! { if !state.explore.is_running() { { button("btn btn-main", "Start the search", search, act) } } };
-    Task { buttons, ..Task::new("step", "Your task", &experiment.title) }
+    Task { buttons, ..Task::new("step", "Your task", step_label(experiment, attempt)) }
 }
 
 fn reached(
@@ -274,9 +274,10 @@ fn reached(
     Task { how: how.to_owned(), figures, buttons, ..Task::new("reached", "Goal reached", words) }
 }
 
-fn step_label<'a>(experiment: &'a Experiment, attempt: &Attempt) -> &'a str {
+fn step_label<'a>(experiment: &'a Experiment, attempt: &'a Attempt) -> &'a str {
     let step = experiment.steps.get(attempt.reached.done as usize).or(experiment.steps.last());
-    step.unwrap_or(&experiment.title)
+    let aim = Some(&attempt.coaching.aim).filter(|aim| !aim.is_empty());
+    step.or(aim).unwrap_or(&experiment.title)
 }
 
 fn astray(

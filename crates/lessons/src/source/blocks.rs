@@ -353,7 +353,8 @@ impl<'a> Writer<'a> {
         let mut reader = Reader { start, mistakes: &mut self.mistakes };
         let mut coaching = if goal.is_empty() {
             let replayed = history.as_ref().map_or(Replayed::Found, Replayed::History);
-            reader.with_why(Coaching::default(), &mut fields, replayed)?
+            let coaching = Coaching { aim: length::plain(&aim), ..Coaching::default() };
+            reader.with_why(coaching, &mut fields, replayed)?
         } else {
             reader.coaching(&mut fields, &goal, length::plain(&aim))?
         };
