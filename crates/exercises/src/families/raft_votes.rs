@@ -18,7 +18,7 @@ pub static FAMILY: Family = Family {
     lessons: &["08-leader-election"],
     topics: &[26],
     levels: 3,
-    revision: 1,
+    revision: 2,
     notation: Some(Notation {
         example: "S1 (candidate): 1 1 2\nS2: 1 1\nS3 (down): 1 1 2 2",
         help: "One log on a line: the term of each entry, from index 1. A server may be (down), or the (candidate). Up to 7 logs of 12 entries.",
@@ -55,7 +55,7 @@ fn generate(level: u8, dice: &mut Dice, topics: Topics<'_>) -> Result<Generated>
         }
 
         // The first trap is the rarer one, so it gets every chance.
-        let traps = if dice.percent(40) { &TRAPS[..] } else { &TRAPS[..1] };
+        let traps = if dice.percent(25) { &TRAPS[..] } else { &TRAPS[..1] };
         let mut draws = traps.iter().flat_map(|is_trap| [*is_trap; DRAWS_PER_RUN]);
         Ok(draws.find_map(|is_trap| cast_roles(servers.clone(), is_trap, dice)))
     })?;
