@@ -221,7 +221,7 @@ pub fn note(world: &World, id: NodeId, role: &Role) -> String {
     match world.status(id) {
         Status::Up => role.label.to_string(),
         Status::Paused => "paused".to_owned(),
-        Status::Down if is_yet_to_start(world, id) => "about to start".to_owned(),
+        Status::Down if is_yet_to_start(world, id) => "starting".to_owned(),
         Status::Down => "crashed".to_owned(),
     }
 }
