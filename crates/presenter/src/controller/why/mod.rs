@@ -13,6 +13,7 @@ mod finding;
 mod mattered;
 mod menu;
 mod moves;
+mod outline;
 mod past;
 mod replays;
 mod rule;
@@ -305,10 +306,13 @@ impl Case<'_> {
         }
     }
 
-    /// Only an author's stops need no replay.
+    /// An author's stops need no replay, and neither does the outline of a miss.
     fn beyond_bounds(&self, run: &Timeline) -> Explanation {
         let Finding { record, says, .. } = &self.finding;
-        let mut stops = self.written(run).unwrap_or_default();
+        let mut stops = match self.miss {
+            Some(_) => outline::stops(run, self.given.len(), record.moment),
+            None => self.written(run).unwrap_or_default(),
+        };
         let say = format!(
             "{says} That is {} events into the run, and the page can trace and replay only {}.",
             thousands(record.moment.steps),
