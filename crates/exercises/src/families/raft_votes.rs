@@ -43,19 +43,22 @@ const TRAPS: [Trap; 2] = [
 
 /// Logs take a run to make, so each set gets this many chances.
 const DRAWS_PER_RUN: usize = 20;
+/// The first trap is the rarer one, so only it counts in this many runs.
+const RUNS_FOR_RARE_TRAP: usize = 4;
 
 fn generate(level: u8, dice: &mut Dice, topics: Topics<'_>) -> Result<Generated> {
     let nodes = if level == 3 { 7 } else { 5 };
     let cast_roles = if level == 1 { nominate } else { crash_minority };
 
+    let mut runs = 0;
     let servers = dice.until(|dice| {
+        runs += 1;
         let servers = logs::random(topics, dice, nodes, 4)?;
         if servers.iter().any(|server| server.log.len() > GENERATED_ENTRIES_MAX) {
             return Ok(None);
         }
 
-        // The first trap is the rarer one, so it gets every chance.
-        let traps = if dice.percent(25) { &TRAPS[..] } else { &TRAPS[..1] };
+        let traps = if runs > RUNS_FOR_RARE_TRAP { &TRAPS[..] } else { &TRAPS[..1] };
         let mut draws = traps.iter().flat_map(|is_trap| [*is_trap; DRAWS_PER_RUN]);
         Ok(draws.find_map(|is_trap| cast_roles(servers.clone(), is_trap, dice)))
     })?;
