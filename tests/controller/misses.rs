@@ -2,7 +2,7 @@
 //!
 //! `FAULTLINE_TRANSCRIPT=1` prints every answer.
 
-use crate::acts::{ask, crash, restart, set};
+use crate::acts::{ask, crash, pause, restart, resume, set};
 use crate::asking::check;
 use crate::coaching::{attempt, begin, play_until};
 use crate::every_lesson::in_each_lesson;
@@ -212,4 +212,15 @@ fn the_right_move_after_a_wrong_setting_is_not_blamed() {
     let mut page = go("04", "keep-the-writes", &vec![(0, set("wait_for", 2)), (0, crash(0))]);
     let lacks = outcome(&mut page).unwrap_err();
     assert!(lacks.ends_with("crash of node 0, there was time to change a setting."), "{lacks}");
+}
+
+#[test]
+fn a_miss_that_is_too_long_to_trace_keeps_its_first_fault_and_its_amounts() {
+    let load = |rate| set("requests_per_s", rate);
+    let way = vec![(0, pause(1)), (3_000, resume(1)), (35_000, load(50)), (60_000, load(210))];
+    let mut page = go("19", "three-seconds", &way);
+    assert!(play_until(&mut page, |page| attempt(page).shortfall.is_some()));
+
+    let phrases = ["3 s later", "resumes", "set to 210", "in its queue", "can trace"];
+    check(&mut page, Action::Why, &phrases);
 }

@@ -20,6 +20,8 @@ const UNSOLVED: &str = "\u{201c}Why?\u{201d} is locked until you have solved the
 pub const NOT_LOADED: &str =
     "\u{201c}Why?\u{201d} could not be loaded. Check the connection, and try again.";
 const NOTHING: &str = "There is nothing to explain at this moment of the run.";
+/// A longer way to the next stop would keep the reader waiting for more than three seconds.
+const WAY_EVENTS_MAX: u64 = 60_000;
 
 /// The code that answers "Why?". Playing needs none of it, so the page loads it at the first question.
 pub struct Explainer(fn(&mut Controller, Option<Question>) -> Done);
@@ -248,7 +250,7 @@ impl Controller {
         Ok(Some(end.time_us))
     }
 
-    /// Goes to a stop, playing up to it if `shows_way` and jumping there otherwise.
+    /// Goes to a stop, playing up to it if `shows_way` and that way is short, and jumping there otherwise.
     pub(crate) fn replay_to(&mut self, index: usize, shows_way: bool) -> Done {
         let Some(why) = self.player.walkthrough_mut() else { return Ok(()) };
         let showed_rule = why.shows_rule();
@@ -260,8 +262,10 @@ impl Controller {
         }
         let Some(stop) = why.stop() else { return Ok(()) };
         let way_us = stop.time_us().saturating_sub(self.run.now_us());
+        let way_events =
+            stop.moment().steps.saturating_sub(self.run.timeline.borrow().step_count());
         (self.look.menu, self.look.selected) = (None, None);
-        if shows_way && way_us > 0 && !self.is_still {
+        if shows_way && way_us > 0 && way_events <= WAY_EVENTS_MAX && !self.is_still {
             self.player.start(Impulse::Play);
         } else {
             self.player.stop();

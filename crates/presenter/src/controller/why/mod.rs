@@ -185,7 +185,7 @@ impl Case<'_> {
         let past = inquiry.past;
         let mut own: Vec<&Move> = inquiry.moves.iter().filter(|one| one.is_readers).collect();
         if let Some(mut stops) = written {
-            if let Some((last, amounts)) = stops.last_mut().zip(telling::amounts(past))
+            if let Some((last, amounts)) = stops.last_mut().zip(telling::amounts(&past.timeline))
                 && last.say.len() + amounts.len() < STOP_CHARS
             {
                 last.means = amounts;
@@ -308,13 +308,16 @@ impl Case<'_> {
 
     /// An author's stops need no replay, and neither does the outline of a miss.
     fn beyond_bounds(&self, run: &Timeline) -> Explanation {
-        let Finding { record, says, .. } = &self.finding;
+        let Finding { record, says, kind, .. } = &self.finding;
         let mut stops = match self.miss {
             Some(_) => outline::stops(run, self.given.len(), record.moment),
             None => self.written(run).unwrap_or_default(),
         };
+
+        let amounts = telling::amounts(run).filter(|_| matches!(kind, Kind::Miss));
         let say = format!(
-            "{says} That is {} events into the run, and the page can trace and replay only {}.",
+            "{} That is {} events into the run, and the page can trace and replay only {}.",
+            amounts.as_ref().unwrap_or(says),
             thousands(record.moment.steps),
             thousands(EVENTS_MAX)
         );

@@ -1,39 +1,54 @@
 //! What can be told of a run that is too long to trace. It needs only the journal and the facts.
 
-use super::words::whole;
+use super::words::{later, whole};
 use crate::controller::moment::Moment;
 use crate::controller::narrator::{Record, Sentence};
 use engine::sim::sorted::sort_by_key;
 use engine::sim::{Fired, Timeline};
 use lessons::goal::deeds;
+use std::ops::Range;
 
-const MOVES_MAX: usize = 2;
 const FACTS_MAX: usize = 2;
 
-/// The reader's last moves before `end`, and the latest news since the first of all their moves. The
-/// first `given` deeds are not the reader's.
+/// How the reader's moves before `end` began and ended, and the latest news since the first of them.
+/// The first `given` deeds are not the reader's.
 pub fn stops(run: &Timeline, given: usize, end: Moment) -> Vec<Sentence> {
-    let own = Vec::from_iter(deeds(run).skip(given).filter(|(step, _)| *step < end.steps));
-    let first_step = own.first().map_or(0, |(step, _)| *step);
+    let own = deeds(run).skip(given).filter(|(step, _)| *step < end.steps);
+    let moves = Vec::from_iter(own.filter_map(|deed| Record::of_deeds(&[deed])));
+    let first_step = moves.first().map_or(0, Record::step);
 
-    let moves = own.iter().rev().filter_map(|deed| Record::of_deeds(&[*deed])?.captioned(run, &[]));
-    let mut stops = Vec::from_iter(moves.take(MOVES_MAX));
+    let told = |one: &Record| one.clone().captioned(run, &[]);
+    let (opening, rest) = moves.split_at(moves.len().min(2));
+    let closing = &rest[rest.len().saturating_sub(2)..];
+    let pairs = [opening, closing].map(|pair| pair.iter().filter_map(told).reduce(joined));
 
-    let since = run.fired().iter().filter(|fired| (first_step..end.steps).contains(&fired.step));
-    let mut news: Vec<&Fired> = Vec::new();
-    for fired in since.rev() {
-        if news.iter().all(|later| later.fact != fired.fact) {
-            news.push(fired);
-        }
-    }
-    stops.extend(news.into_iter().filter_map(|fired| told(fired, run)).take(FACTS_MAX));
-
+    let mut stops = Vec::from_iter(pairs.into_iter().flatten());
+    stops.extend(latest_news(run, first_step..end.steps));
     sort_by_key(&mut stops, |stop| stop.moment().steps);
     stops
 }
 
-fn told(fired: &Fired, run: &Timeline) -> Option<Sentence> {
-    let record = Record::of_fact(fired);
-    let say = whole(&record.own_words(run)?);
-    Some(Sentence::pointing(record, say))
+/// Two moves in one stop, which holds at the second.
+fn joined(first: Sentence, second: Sentence) -> Sentence {
+    let sequel = match second.time_us() - first.time_us() {
+        0 => second.say,
+        wait_us => later(wait_us, second.say),
+    };
+    Sentence { say: format!("{} {sequel}", first.say), ..second }
+}
+
+/// The last facts of different kinds within these steps.
+fn latest_news(run: &Timeline, steps: Range<u64>) -> Vec<Sentence> {
+    let mut news: Vec<&Fired> = Vec::new();
+    for fired in run.fired().iter().rev().filter(|fired| steps.contains(&fired.step)) {
+        if news.iter().all(|newer| newer.fact != fired.fact) {
+            news.push(fired);
+        }
+    }
+
+    let told = news.into_iter().map(Record::of_fact).filter_map(|record| {
+        let say = whole(&record.own_words(run)?);
+        Some(Sentence::pointing(record, say))
+    });
+    told.take(FACTS_MAX).collect()
 }

@@ -9,7 +9,7 @@ use crate::controller::deed_words::{quoted, request};
 use crate::controller::moment::Moment;
 use crate::controller::narrator::{Record, Sentence};
 use engine::sim::sorted::sort_by_key;
-use engine::sim::{Outcome, capital};
+use engine::sim::{Outcome, Timeline, capital};
 
 /// At most this many stops, of which the last shows the finding.
 pub fn stops(inquiry: &Inquiry<'_>, stops_max: usize) -> Vec<Sentence> {
@@ -66,8 +66,8 @@ pub fn shorten(stops: &mut Vec<Sentence>, room: usize, past: &Past) {
 }
 
 /// What the algorithm says of the amounts that decide its flow.
-pub fn amounts(past: &Past) -> Option<String> {
-    let world = past.world();
+pub fn amounts(run: &Timeline) -> Option<String> {
+    let world = run.clock().world();
     Some(whole(&world.names().within(&world.algorithm().amounts(world)?)))
 }
 
@@ -122,8 +122,7 @@ fn of_moves(links: &[Link<'_>], last: &Happening, past: &Past) -> Sentence {
             sentence = format!("{sentence} {refusal}");
         }
         if before_us < one.time_us {
-            sentence.get_mut(..1).into_iter().for_each(str::make_ascii_lowercase);
-            sentence = format!("{} later, {sentence}", words::duration(one.time_us - before_us));
+            sentence = words::later(one.time_us - before_us, sentence);
         }
         say = format!("{say} {sentence}");
         nodes.extend(&one.nodes);
@@ -157,7 +156,7 @@ pub fn closing(inquiry: &Inquiry<'_>) -> Sentence {
     let mut stop = Sentence::pointing(finding.record.clone(), String::new());
     stop.means = whole(&finding.says);
     if inquiry.is_amount {
-        stop.say = amounts(past).unwrap_or_default();
+        stop.say = amounts(&past.timeline).unwrap_or_default();
         return stop;
     }
     let Some(end) = inquiry.end() else { return stop };

@@ -24,6 +24,12 @@ pub fn duration(time_us: u64) -> String {
     format!("{} {unit}", number.trim_end_matches('0').trim_end_matches('.'))
 }
 
+/// "3 s later, node 1 resumes."
+pub fn later(wait_us: u64, mut sentence: String) -> String {
+    sentence.get_mut(..1).into_iter().for_each(str::make_ascii_lowercase);
+    format!("{} later, {sentence}", duration(wait_us))
+}
+
 /// "a, b, and c".
 pub fn listed(things: &[String], conjunction: &str) -> String {
     match things {
