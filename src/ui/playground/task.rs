@@ -357,11 +357,6 @@ fn step(
                 param_label(*index, &timeline)
             )
         }
-        (Some(Intervention::Do(Choice::Param { index, .. })), _)
-            if step_label(experiment, attempt).contains(param_label(*index, &timeline)) =>
-        {
-            "The setting is marked.".to_owned()
-        }
         // The step says what to do to the selection.
         _ if matches!(state.look.cue, Some(Cue::SelectAll | Cue::CrashMany)) => String::new(),
         // An exhibit has neither nodes nor the stage's buttons, and the step says what to do in it.
@@ -411,10 +406,7 @@ fn instruction(what: &Intervention, timeline: &Timeline) -> String {
     let world = timeline.clock().world();
     let algorithm = world.algorithm();
     let entry = match what {
-        Intervention::Do(Choice::Param { index, .. }) => {
-            let label = param_label(*index, timeline);
-            return format!("Change \u{201c}{label}\u{201d} in the experiment's settings.");
-        }
+        Intervention::Do(Choice::Param { .. }) => return "Use the marked setting.".to_owned(),
         Intervention::Network { .. } => {
             return "Change the network in the experiment's settings.".to_owned();
         }
