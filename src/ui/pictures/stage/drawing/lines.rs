@@ -1,5 +1,6 @@
 //! People in lines: they come from the left, wait in rows that wind upward, and are served at the right.
-//! In a narrow area they come from above. Empty pieces at the end of a line show how long it once was.
+//! In a narrow area they come from above, if that leaves the desks room for their names. Empty pieces at
+//! the end of a line show how long it once was.
 
 use super::piece::{self, Form};
 use super::{LINE, Pen, TEXT, described, handle, label, label_from};
@@ -85,13 +86,19 @@ impl Floor {
 }
 
 pub fn draw(lines: &Lines, area: Area, pen: &Pen<'_>) -> Html {
-    let (is_narrow, count) = (area.width() < 460.0, lines.lines.len().max(1));
-    let desk = if count > 2 { 138.0 } else { 104.0 };
+    let count = lines.lines.len().max(1);
+    let hall_bottom = area.bottom - LINE - 6.0;
+    let below_sources = area.top + SOURCE.1 + ARROW;
+    let is_narrow = area.width() < 460.0;
+    let is_cramped = is_narrow && hall_bottom - below_sources < count as f32 * LINE;
+    let is_from_above = is_narrow && !is_cramped;
+
+    let desk = if count > 2 && !is_cramped { 138.0 } else { 104.0 };
     let hall = Area {
-        left: area.left + if is_narrow { 0.0 } else { SOURCE.0 + ARROW },
-        top: area.top + if is_narrow { SOURCE.1 + ARROW } else { 0.0 },
+        left: area.left + if is_from_above { 0.0 } else { SOURCE.0 + ARROW },
+        top: if is_from_above { below_sources } else { area.top },
         right: area.right - desk - 8.0,
-        bottom: area.bottom - LINE - 6.0,
+        bottom: hall_bottom,
     };
     let pitch = hall.height() / count as f32;
     let row = |at: usize| Area {
@@ -128,15 +135,16 @@ pub fn draw(lines: &Lines, area: Area, pen: &Pen<'_>) -> Html {
         free.extend((present..places).map(|at| floor.place(at)));
     }
 
-    parts.push(sources(lines, Area { bottom: hall.bottom, ..area }, is_narrow, pen));
-    let taken = if is_narrow { lines.sources.len() as f32 * (SOURCE.0 + ARROW) } else { 0.0 };
+    parts.push(sources(lines, Area { bottom: hall.bottom, ..area }, is_from_above, pen));
+    let taken = if is_from_above { lines.sources.len() as f32 * (SOURCE.0 + ARROW) } else { 0.0 };
     parts.push(turned_away(lines, Point::new(area.left + taken, area.top)));
     let places: Vec<Piece> =
         (FREE..).zip(&free).map(|(id, _)| Piece::default().id(id).fill(Fill::Empty)).collect();
     let crowd =
         [piece::all(places.iter().zip(free), Form::Person), piece::all(people, Form::Person)];
     parts.push(described("people", format!("{waiting} waiting. {}", lines.turned_away.1), crowd));
-    parts.push(legend(lines, Point::new(hall.left, area.bottom - LINE / 2.0)));
+    let legend_left = if is_narrow { area.left } else { hall.left };
+    parts.push(legend(lines, Point::new(legend_left, area.bottom - LINE / 2.0)));
     layer("waiting-lines", parts)
 }
 

@@ -36,7 +36,9 @@ pub fn share(area: Area, (least_width, least_height): (f32, f32)) -> (Area, Area
 
 pub fn draw(ring: &Ring, area: Area, pen: &Pen<'_>) -> Html {
     let (area, note) = with_footer(area, &ring.note);
-    let (middle, radius) = (area.middle(), area.width().min(area.height()) / 2.0 - 19.0);
+    let is_named = ring.places.len() <= NAMED_MAX;
+    let margin = if is_named { 19.0 } else { 7.0 };
+    let (middle, radius) = (area.middle(), area.width().min(area.height()) / 2.0 - margin);
     let starts = ring
         .places
         .last()
@@ -55,7 +57,6 @@ pub fn draw(ring: &Ring, area: Area, pen: &Pen<'_>) -> Html {
     let arcs = arcs
         .into_iter()
         .map(|(tone, data)| html! { <g data-tone={tone}>{ path("ring-band", data) }</g> });
-    let is_named = ring.places.len() <= NAMED_MAX;
     let names = pen.picture.key.arranged.names;
     let marked = if ring.places.len() <= MARKED_MAX { &ring.places[..] } else { &[] };
     let marks = spread(
