@@ -1,11 +1,12 @@
 // What a reader does to compare: two runs side by side with one difference, and one run beside a thousand. tests/controller has the logic.
 import assert from 'node:assert/strict';
-import { PHONE, assertAccessible, eventuallyIs, shoot } from './harness.mjs';
+import { assertAccessible, eventuallyIs, shoot } from './harness.mjs';
 import {
   assertFocused, choose, control, follow, linkOf, menu, message, now, openTool, playUntil, raiseDock, scrubber, setSpeed, steps,
 } from './lesson.mjs';
-import { lessonTest, phoneTest } from './tests.mjs';
+import { lessonTest, lessonTests } from './tests.mjs';
 import { openRun } from './text.mjs';
+import { WINDOWS } from './windows.mjs';
 
 const here = (page) => page.locator('.pg-picture svg.stage');
 const there = (page) => page.locator('.there svg.stage');
@@ -123,15 +124,17 @@ lessonTest('runs that never come to it are counted in words, and the counting ca
   assert.equal(await page.locator('.spread').count(), 0);
 });
 
-phoneTest('on a phone both stages are in sight at once', async (page) => {
+lessonTests(WINDOWS.phone)('on a phone both stages and Play are in sight at once', async (page) => {
   await raiseDock(page);
   await openTool(page, 'Compare');
   await begin(page).tap();
   await page.locator('#close-tab').tap();
   await there(page).waitFor();
+  const play = await page.locator('#play').boundingBox();
+  assert.ok(play.y + play.height <= page.viewportSize().height, `Play is at ${play.y}`);
   for (const svg of [here(page), there(page)]) {
     const { y, height } = await svg.boundingBox();
-    assert.ok(y > 0 && y + height <= PHONE.height && height > 120, `not in sight: ${y} to ${y + height}`);
+    assert.ok(y > 0 && y + height <= play.y && height > 120, `not in sight: ${y} to ${y + height}`);
   }
   assert.equal(await overflow(page), 0);
   await assertAccessible(page, '#playground');
