@@ -110,11 +110,15 @@ fn pose(question: &str, text: &str, topics: Topics<'_>) -> Result<Exercise> {
 
     let Some(demo) = &change.demo else { return Ok(exercise) };
     let run = play(protocol, demo, topics)?;
+    let needs_more = demo.moves.iter().any(|step| matches!(step, Move::TurnOff(_)));
     let watch = match change.effect {
         Effect::Harmless => Watch {
             label: "Try to break it".to_owned(),
             ..run.watch("The change is made. Try to break it.")?
         },
+        _ if needs_more => {
+            run.watch("The change is made. A second setting is off, because it would hide the harm in this run.")?
+        }
         _ => run.watch("The change is made.")?,
     };
     Ok(Exercise { watch: Some(watch), ..exercise })
