@@ -15,7 +15,13 @@ const USED_BY_THE_TESTS: [&str; 3] = ["00-", "08-", "12-"];
 /// The exercises use the formulas of lessons that are left out.
 const NO_FAMILIES: &str = "/// None.\npub static FAMILIES: &[&crate::Family] = &[];\n";
 /// Tests of all lessons together, or of their exercises. The copy has neither.
-const OF_THE_WHOLE_PATH: [&str; 2] = ["guessing::", "practice::"];
+const OF_THE_WHOLE_PATH: [&str; 5] = [
+    "guessing::no_rule_of_position",
+    "practice::a_family_of_several_lessons",
+    "practice::a_wrong_answer",
+    "practice::right_answers",
+    "practice::what_is_overdue",
+];
 
 pub fn run(project: &Project) -> Result {
     // Always the same place, so that what was compiled for it once is not compiled again.
