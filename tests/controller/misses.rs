@@ -222,5 +222,6 @@ fn a_miss_that_is_too_long_to_trace_keeps_its_first_fault_and_its_amounts() {
     assert!(play_until(&mut page, |page| attempt(page).shortfall.is_some()));
 
     let phrases = ["3 s later", "resumes", "set to 210", "in its queue", "can trace"];
-    check(&mut page, Action::Why, &phrases);
+    let said = check(&mut page, Action::Why, &phrases);
+    assert_eq!(said.matches("30 seconds hardly any").count(), 1, "{said}");
 }

@@ -37,11 +37,12 @@ fn joined(first: Sentence, second: Sentence) -> Sentence {
     Sentence { say: format!("{} {sequel}", first.say), ..second }
 }
 
-/// The last facts of different kinds within these steps.
+/// The last facts of different kinds within these steps. Those of one step tend to say the same, so
+/// only one of them is told.
 fn latest_news(run: &Timeline, steps: Range<u64>) -> Vec<Sentence> {
     let mut news: Vec<&Fired> = Vec::new();
     for fired in run.fired().iter().rev().filter(|fired| steps.contains(&fired.step)) {
-        if news.iter().all(|newer| newer.fact != fired.fact) {
+        if news.iter().all(|newer| newer.fact != fired.fact && newer.step != fired.step) {
             news.push(fired);
         }
     }
