@@ -137,5 +137,13 @@ lessonTests(WINDOWS.phone)('on a phone both stages and Play are in sight at once
     assert.ok(y > 0 && y + height <= play.y && height > 120, `not in sight: ${y} to ${y + height}`);
   }
   assert.equal(await overflow(page), 0);
+
+  // What follows the stages scrolls out from under Play.
+  const end = page.getByRole('button', { name: 'End the comparison' });
+  await end.focus();
+  const { y, height } = await end.boundingBox();
+  assert.ok(y + height <= play.y, `End has the focus, and is under Play: ${y}`);
   await assertAccessible(page, '#playground');
+  await end.tap();
+  await there(page).waitFor({ state: 'detached' });
 });
