@@ -38,7 +38,8 @@ pub fn draw(ring: &Ring, area: Area, pen: &Pen<'_>) -> Html {
     let (area, note) = with_footer(area, &ring.note);
     let is_named = ring.places.len() <= NAMED_MAX;
     let margin = if is_named { 19.0 } else { 7.0 };
-    let (middle, radius) = (area.middle(), area.width().min(area.height()) / 2.0 - margin);
+    let middle = area.middle();
+    let radius = area.width().min(area.height()) / 2.0 - margin;
     let starts = ring
         .places
         .last()
