@@ -59,3 +59,26 @@ fn the_setting_that_is_compared_cannot_be_changed() {
     );
     assert_eq!(page.steps(), steps);
 }
+
+/// The sentences of the reader's run and of the other.
+fn sentences(page: &Page) -> [Option<String>; 2] {
+    let other = page.comparison.split(&page.run).unwrap().said;
+    [page.run.said.clone(), other].map(|said| Some(said?.say))
+}
+
+#[test]
+fn runs_that_are_alike_have_the_same_sentence() {
+    for lesson in ["02", "08", "15", "21"] {
+        let mut page = Page::of(lesson);
+        let seed = page.run.scenario.seed;
+        page.act(Action::Compare(Comparing::Begin(Difference::Seed(seed))));
+        page.play(8_000.0);
+        let [own, other] = sentences(&page);
+        assert_eq!(own, other, "lesson {lesson}");
+
+        page.intervene(Intervention::Do(Choice::Crash(NodeId(1))));
+        let [own, other] = sentences(&page);
+        assert!(own.is_some(), "lesson {lesson} says nothing of the crash");
+        assert_eq!(own, other, "lesson {lesson}, after a crash");
+    }
+}

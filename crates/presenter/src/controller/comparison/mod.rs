@@ -9,11 +9,10 @@ pub use choice::{Compare, first_difference, last_value};
 pub use split::SplitView;
 pub use thousand::Asked;
 
-use super::caption;
+use super::narrator::Sentence;
 use super::open_run::OpenRun;
 use crate::action::{Look, Selected, Side};
 use engine::sim::{Error, Intervention};
-use lessons::Caption;
 use other_run::OtherRun;
 use scenario::compare::Difference;
 use scenario::compare::pair::Pair;
@@ -138,9 +137,9 @@ impl Comparison {
     }
 
     /// Updates the other run's caption.
-    pub fn say(&mut self, captions: &[Caption]) {
+    pub fn say(&mut self, said: Option<Sentence>) {
         if let Some(other) = &mut self.other {
-            other.loaded.said = caption::latest(&other.loaded.timeline.borrow(), captions);
+            other.loaded.said = said;
         }
     }
 

@@ -2,6 +2,7 @@
 
 use crate::action::{Action, Comparing, Tab};
 use crate::controller::comparison::in_both;
+use crate::controller::experiment::Cause;
 use crate::controller::open_run::OpenRun;
 use scenario::search::task::TaskUpdate;
 use std::rc::Rc;
@@ -25,7 +26,7 @@ impl Controller {
             Comparing::Begin(difference) => {
                 self.effects.push(Effect::ScrollToTop);
                 self.comparison.begin(&self.run, difference)?;
-                self.comparison.say(&self.lesson.captions);
+                self.tell(Cause::Deed);
             }
             Comparing::End => _ = self.comparison.end(),
             Comparing::Panels(side) => self.comparison.show(side),

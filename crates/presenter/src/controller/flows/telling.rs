@@ -5,6 +5,7 @@ use crate::controller::Controller;
 use crate::controller::caption;
 use crate::controller::experiment::Cause;
 use crate::controller::narrator::Sentence;
+use engine::sim::Timeline;
 
 impl Controller {
     /// The key moments of the run, as far as it has been played. A node knows of none.
@@ -26,15 +27,18 @@ impl Controller {
     /// Updates the sentence. A directed run goes from one key moment to the next. A reader who steps, seeks,
     /// or chooses the speed gets the latest news.
     pub(crate) fn tell(&mut self, cause: Cause) {
-        self.comparison.say(&self.lesson.captions);
+        self.tell_of_other();
         if cause != Cause::Frame || !self.player.is_playing() {
             self.look_back();
         }
 
+        // The director knows only the reader's run. Its words would make two equal runs read differently.
+        let is_alone = self.comparison.difference().is_none();
         let steps = self.run.timeline.borrow().step_count();
         let key = self.director.moments(steps).last().cloned();
         let standing_step = self.run.said.as_ref().map(|said| said.record.step());
-        let is_directed = cause == Cause::Frame
+        let is_directed = is_alone
+            && cause == Cause::Frame
             && self.look.speed == SPEED_AUTO
             && standing_step < Some(steps)
             && self.walkthrough().is_none();
@@ -53,8 +57,9 @@ impl Controller {
         }
 
         let is_key = key.is_some() && self.walkthrough().is_none();
-        let said = key.or_else(|| self.latest_news());
-        let said = if self.is_secret() { said.map(caption::without_cause) } else { said };
+        let said =
+            key.filter(|_| is_alone).or_else(|| self.latest_news(&self.run.timeline.borrow()));
+        let said = said.map(|said| self.without_secret(said));
         if let Some(new) = said.as_ref().filter(|_| said != self.run.said) {
             if is_key {
                 self.director.allow_reading(&new.say);
@@ -70,6 +75,17 @@ impl Controller {
         self.run.said = said;
     }
 
+    /// Updates the sentence of the other run in a comparison.
+    pub(crate) fn tell_of_other(&mut self) {
+        let Some(split) = self.comparison.split(&self.run) else { return };
+        let said = self.latest_news(&split.there.timeline());
+        self.comparison.say(said.map(|said| self.without_secret(said)));
+    }
+
+    fn without_secret(&self, said: Sentence) -> Sentence {
+        if self.is_secret() { caption::without_cause(said) } else { said }
+    }
+
     /// Whether the sentence tells of a state that is over, and has had its time to be read.
     fn is_sentence_spent(&self) -> bool {
         let timeline = self.run.timeline.borrow();
@@ -77,14 +93,13 @@ impl Controller {
             && !(self.player.is_playing() && self.director.is_reading())
     }
 
-    fn latest_news(&self) -> Option<Sentence> {
-        let timeline = self.run.timeline.borrow();
+    fn latest_news(&self, timeline: &Timeline) -> Option<Sentence> {
         let said = match self.beats() {
-            [] => caption::latest(&timeline, &self.lesson.captions),
+            [] => caption::latest(timeline, &self.lesson.captions),
             // In an outage the promise is already broken, and what matters is what happens next.
-            _ => caption::news(&timeline, &self.lesson.captions),
+            _ => caption::news(timeline, &self.lesson.captions),
         };
         let given = self.run.given_deeds(said.is_some(), self.showing.hides_network);
-        caption::unless_outdated(said, &timeline, given)
+        caption::unless_outdated(said, timeline, given)
     }
 }

@@ -103,7 +103,7 @@ impl Controller {
         }
         if self.comparison.is_catching_up() {
             let caught = self.comparison.catch_up(&self.run);
-            self.comparison.say(&self.lesson.captions);
+            self.tell_of_other();
             return caught;
         }
         if !self.player.is_playing() {
