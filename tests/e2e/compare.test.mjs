@@ -1,15 +1,17 @@
 // What a reader does to compare: two runs side by side with one difference, and one run beside a thousand. tests/controller has the logic.
 import assert from 'node:assert/strict';
-import { assertAccessible, eventuallyIs, shoot } from './harness.mjs';
+import { realFrames } from './frames.mjs';
+import { assertAccessible, eventuallyIs, home, readerTest, shoot } from './harness.mjs';
 import {
-  assertFocused, choose, control, follow, linkOf, menu, message, now, openTool, playUntil, raiseDock, scrubber, setSpeed, steps,
+  assertFocused, choose, control, follow, linkOf, menu, message, now, openLesson, openTool, playUntil, scrubber, setSpeed, steps,
 } from './lesson.mjs';
-import { lessonTest, lessonTests } from './tests.mjs';
+import { pointerOf } from './pointer.mjs';
+import { lessonTest } from './tests.mjs';
 import { openRun } from './text.mjs';
-import { WINDOWS } from './windows.mjs';
+import { WINDOWS, assertWithinReach, inWindow } from './windows.mjs';
 
-const here = (page) => page.locator('.pg-picture svg.stage');
-const there = (page) => page.locator('.there svg.stage');
+const here = (page) => page.locator('.pg-picture svg.stage').first();
+const there = (page) => page.locator('.pg-picture svg.stage').nth(1);
 const head = (page, side) => page.locator(`.half-head[data-side=${side}]`);
 const parting = (page) => page.locator('.parting [data-says]');
 const begin = (page) => page.locator('#compare-go');
@@ -47,6 +49,8 @@ lessonTest('a rule switched off in one of two runs: they part, only one breaks, 
 
   // It is marked where it is: on both diagrams, and over the scrubber.
   await openTool(page, 'Compare');
+  await assertAccessible(page, '#playground');
+  await openTool(page, 'Timeline');
   await control(page, 'Go there').click();
   assert.equal(await now(page), 1_700_000);
   assert.equal(await page.locator('.parting-mark').count(), 2);
@@ -124,26 +128,36 @@ lessonTest('runs that never come to it are counted in words, and the counting ca
   assert.equal(await page.locator('.spread').count(), 0);
 });
 
-lessonTests(WINDOWS.phone)('on a phone both stages and Play are in sight at once', async (page) => {
-  await raiseDock(page);
-  await openTool(page, 'Compare');
-  await begin(page).tap();
-  await page.locator('#close-tab').tap();
-  await there(page).waitFor();
-  const play = await page.locator('#play').boundingBox();
-  assert.ok(play.y + play.height <= page.viewportSize().height, `Play is at ${play.y}`);
-  for (const svg of [here(page), there(page)]) {
-    const { y, height } = await svg.boundingBox();
-    assert.ok(y > 0 && y + height <= play.y && height > 120, `not in sight: ${y} to ${y + height}`);
-  }
-  assert.equal(await overflow(page), 0);
+/** The nodes that lie under a button of their stage, or beyond its upper edge. */
+const hiddenNodes = (page) => page.locator('.pg-stage .node:visible').evaluateAll((nodes) => nodes.filter((node) => {
+  const { x, y, width, height } = node.getBoundingClientRect();
+  return !node.closest('svg').contains(document.elementFromPoint(x + width / 2, y + height / 2));
+}).map((node) => node.ariaLabel));
 
-  // What follows the stages scrolls out from under Play.
-  const end = page.getByRole('button', { name: 'End the comparison' });
-  await end.focus();
-  const { y, height } = await end.boundingBox();
-  assert.ok(y + height <= play.y, `End has the focus, and is under Play: ${y}`);
-  await assertAccessible(page, '#playground');
-  await end.tap();
-  await there(page).waitFor({ state: 'detached' });
-});
+// Lesson 21's stage needs the most height: it has gauges and a slider under its nodes.
+for (const window of Object.keys(WINDOWS)) {
+  readerTest(`on a ${window}, each compared run is within reach, and so is End`, inWindow(window, home()), async (page) => {
+    await openLesson(page, '', 'lessons/21-queueing-theory/');
+    const pointer = await pointerOf(page);
+    const opener = page.locator('.dock-open[aria-expanded=false]');
+    if (await opener.isVisible()) await pointer.press(opener);
+    await openTool(page, 'Compare');
+    await pointer.press(begin(page));
+    await pointer.press(page.locator('#close-tab'));
+    await assertAccessible(page, '#playground');
+
+    const hasRoomForBoth = !['phone', 'laptop at 200%'].includes(window);
+    for (const [side, chosen, other] of [['there', there, here], ['here', here, there]]) {
+      await pointer.press(head(page, side).getByRole('button'));
+      await realFrames(page, 2);
+      await assertWithinReach(page, side);
+      assert.ok(await chosen(page).isVisible());
+      assert.equal(await other(page).isVisible(), hasRoomForBoth);
+      assert.deepEqual(await hiddenNodes(page), []);
+      assert.equal(await overflow(page), 0);
+    }
+
+    await pointer.press(control(page, 'End the comparison'));
+    await there(page).waitFor({ state: 'detached' });
+  });
+}

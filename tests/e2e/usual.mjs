@@ -8,7 +8,7 @@ export const SAMPLES = {
   cards: ['a card has the switch'],
   class: ['an assignment is made', 'homework: at a shared computer'],
   coaching: ['the reader decides'],
-  compare: ['a rule switched off', 'a thousand runs'],
+  compare: ['a rule switched off', 'a thousand runs', 'on a phone'],
   complete: [],
   cores: ['a link or print', 'the review asks', 'the last goal of a core'],
   crowd: ['30% of a crowd'],

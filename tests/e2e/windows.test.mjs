@@ -5,6 +5,7 @@ import { realFrames } from './frames.mjs';
 import { home, readerTest } from './harness.mjs';
 import { openLesson, openTool, opened } from './lesson.mjs';
 import { pointerOf } from './pointer.mjs';
+import { setUp } from './text.mjs';
 import { WINDOWS, assertWithinReach, inWindow } from './windows.mjs';
 
 const KINDS = {
@@ -51,4 +52,32 @@ readerTest('on a phone, lesson 2’s history has its goal and all four operation
   const lanes = await page.locator('.picture-body .history-scroll').boundingBox();
   assert.ok(last.x + last.width <= lanes.x + lanes.width, `the last one ends at ${last.x + last.width} px`);
   assert.match(await page.locator('.task').textContent(), /sequentially consistent, but not linearizable/);
+});
+
+for (const window of ['phone', 'laptop at 200%']) {
+  readerTest(`on a ${window}, a long list of settings leaves the picture and the task in view`, inWindow(window, home()), async (page) => {
+    await openLesson(page, '', 'lessons/24-the-order-that-got-lost/');
+    await setUp(page, 'never-shipped');
+    const task = await page.locator('.task-words b').textContent();
+    await page.locator('#open-card').click();
+    await page.locator('#panel').getByRole('switch').last().scrollIntoViewIfNeeded();
+
+    const picture = await page.locator('.picture-body').boundingBox();
+    const tool = await page.locator('.pg-tabs').boundingBox();
+    assert.ok(picture.x + picture.width <= tool.x + 1 || picture.y + picture.height <= tool.y + 1, `the list begins at ${tool.y} px`);
+    const repeated = await page.locator('.pg-tabs').getByText(task).boundingBox();
+    assert.ok(repeated.y >= tool.y, 'the task has scrolled away');
+  });
+}
+
+readerTest('on a small laptop, the text keeps its place while a tool opens and closes', inWindow('small laptop', home()), async (page) => {
+  await openLesson(page);
+  await page.evaluate(() => scrollTo({ top: 900, behavior: 'instant' }));
+
+  for (const selector of ['#tools', '.tools .tool', '#close-tab']) {
+    const { x, y, width, height } = await page.locator(selector).first().boundingBox();
+    await page.mouse.click(x + width / 2, y + height / 2);
+    await realFrames(page, 10);
+    assert.equal(await page.evaluate(() => scrollY), 900, `after ${selector}`);
+  }
 });

@@ -5,6 +5,7 @@ use super::caption::{self, CaptionStripProps};
 use super::panels::PanelsProps;
 use super::start::HiddenBody;
 use super::transport;
+use super::wires::Wires;
 use super::{Host, eyes, picture, split_view, tabs, task, title, walkthrough};
 use crate::ui::widgets::markup::emits;
 use crate::ui::widgets::part::keyed;
@@ -15,14 +16,6 @@ use presenter::controller::caption::last_event;
 use presenter::controller::comparison::SplitView;
 use std::rc::Rc;
 use yew::prelude::*;
-
-/// Where actions go.
-pub struct Wires {
-    /// From the reader's run.
-    pub act: Callback<Action>,
-    /// From the other run of a comparison.
-    pub on_other: Callback<Action>,
-}
 
 /// The whole playground. A host may supply some of its parts.
 pub fn view(
@@ -46,7 +39,7 @@ fn body(state: &Controller, wires: &Wires, host: Option<&Host>) -> Html {
     let shows_all = state.eyes().is_none();
     let split = state.comparison.split(&state.run).filter(|_| shows_all);
     html! {
-        <div class="pg-body" id="pg-body" data-pair={split.is_some().then_some("")} data-copy={state.is_trying().then_some("")} data-eyes={state.eyes().map(|_| "")}
+        <div class="pg-body" id="pg-body" data-pair={split.as_ref().map(|split| split_view::key(split.shown))} data-copy={state.is_trying().then_some("")} data-eyes={state.eyes().map(|_| "")}
             data-tool={state.showing.tool().filter(|_| shows_all).map(|_| "")}
             data-tour={state.leader().map(|walk| if walk.is_why() { "why" } else { "" })}>
             { title::view(state, act) }
@@ -115,30 +108,34 @@ fn run(state: &Controller, split: Option<SplitView>, wires: &Wires, host: Option
     let panels = panels(state, split.as_ref(), wires);
     let diagram = || picture::own_diagram(state, act);
     let shown = state.showing.picture().filter(|_| split.is_none());
-    let picture = picture::view(state, shown, &panels, act);
-    let caption = walkthrough::view(state, act)
-        .unwrap_or_else(|| keyed("caption", caption_props(state), caption::strip));
+    let other_stage = split.as_ref().map(|split| {
+        picture::stage(split.there.clone(), split.look_of_other(look), &wires.on_other)
+    });
+    let walkthrough = walkthrough::view(state, act);
+    let caption =
+        walkthrough.is_none().then(|| keyed("caption", caption_props(state), caption::strip));
 
-    let mut parts =
-        vec![keyed("banner", BannerProps { run: run.at_step(), act: act.clone() }, banner::view)];
+    let mut parts = vec![
+        keyed("banner", BannerProps { run: run.at_step(), act: act.clone() }, banner::view),
+        picture::view(state, shown, other_stage, &panels, act),
+    ];
     let mut words = Vec::new();
     if let Some(split) = &split {
-        let own = [picture, caption, diagram()];
-        parts.extend(split_view::side_by_side(split, own, look, (act, &wires.on_other)));
+        words.push(split_view::words(split, caption, act));
     } else {
-        parts.push(picture);
         let own = host.and_then(|host| host.below).filter(|_| !state.showing.is_lab);
         parts.extend(own.map(|draw| draw(&run)).or_else(|| picture::below(state, &panels)));
-        words.push(caption);
+        words.extend(caption);
     }
 
+    words.extend(walkthrough);
     words.extend(state.notice.as_ref().map(|words| notice(words, act)));
     let task = host.and_then(|host| host.task.as_ref()).filter(|_| state.why().is_none());
     words.extend(task.cloned().or_else(|| task::view(state, act)));
     parts.push(html! { <div class="pg-words" key="words">{ for words }</div> });
     parts.push(transport::view(state, act));
     parts.extend((state.showing.is_lab && split.is_none()).then(diagram));
-    parts.extend(tabs::view(state, &panels, act));
+    parts.extend(tabs::view(state, &panels, wires));
     parts.into_iter().collect()
 }
 

@@ -27,6 +27,7 @@ pub mod task;
 mod title;
 pub mod transport;
 mod walkthrough;
+mod wires;
 
 use crate::lessons::LessonData;
 use crate::lessons::views::Views;
@@ -37,7 +38,6 @@ use crate::ui::browser::{assigned, memory, page, renewal};
 use crate::ui::pictures::history;
 use crate::ui::widgets::markup::alert;
 use crate::ui::widgets::on_demand;
-use frame::Wires;
 use gloo::events::EventListener;
 use gloo::render::{AnimationFrame, request_animation_frame};
 use panels::tools::TOOLS;
@@ -46,6 +46,7 @@ use presenter::controller::{Controller, Effect, Hosted, Input, NOT_LOADED, Worke
 use presenter::run::Run;
 use start::{HiddenBody, Prepared};
 use std::rc::Rc;
+use wires::Wires;
 use yew::prelude::*;
 
 /// Properties of [`Playground`].

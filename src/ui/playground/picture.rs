@@ -35,7 +35,7 @@ pub fn diagram(
 
 /// The diagram of the reader's run.
 pub fn own_diagram(state: &Controller, act: &Callback<Action>) -> Html {
-    diagram(state.run.handle(), state.look, (Side::Mine, state.comparison.parted_us()), act)
+    diagram(state.run.handle(), state.look, (Side::Mine, None), act)
 }
 
 /// A panel that no tab leads to.
@@ -57,15 +57,19 @@ pub fn below(state: &Controller, panels: &PanelsProps) -> Option<Html> {
     })
 }
 
-/// The picture `shown`, which is the stage if `None`.
+/// The picture `shown`, which is the stage if `None`. In a comparison, `other_stage` stands beside it.
 pub fn view(
     state: &Controller,
     shown: Option<Tab>,
+    other_stage: Option<Html>,
     panels: &PanelsProps,
     act: &Callback<Action>,
 ) -> Html {
     let mut run = state.run.handle();
-    run.featured = state.featured();
+    // The director features messages of this run alone, which would make equal runs look different.
+    if other_stage.is_none() {
+        run.featured = state.featured();
+    }
     run.solution = state.pending_solution();
     run.has_eyes = true;
     run.explains = state.can_ask();
@@ -97,7 +101,7 @@ pub fn view(
                 }
                 { promise::with_question(state, act) }
             </div>
-            <div class="picture-body" data-picture="">{ drawing }</div>
+            <div class="picture-body" data-picture="">{ drawing }<key="other">{ for other_stage }</></div>
         </div>
     }
 }

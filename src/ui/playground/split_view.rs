@@ -1,8 +1,8 @@
-//! The frame around two side-by-side runs: their names and costs, the other run's caption, and
-//! where they diverge.
+//! The parts of two compared runs: their names, costs, captions, and diagrams, and where they diverge.
 
 use super::caption::{self, CaptionStripProps};
 use super::picture;
+use super::wires::Wires;
 use crate::scenario::compare::Difference;
 use crate::scenario::compare::pair::Parting;
 use crate::scenario::export::value_in_words;
@@ -40,38 +40,48 @@ pub fn cost(timeline: &Timeline) -> (u64, u64) {
         .fold((0, 0), |(messages, bytes), tally| (messages + tally.sent, bytes + tally.bytes))
 }
 
-/// Puts the other run beside the stage, caption, and diagram of the reader's own.
-pub fn side_by_side(
-    split: &SplitView,
-    own: [Html; 3],
-    look: Look,
-    (act, act_on_other): (&Callback<Action>, &Callback<Action>),
-) -> Vec<Html> {
-    let [own_stage, own_caption, own_diagram] = own;
-    let (look, side) = (split.look_of_other(look), (Side::Other, split.parted_us()));
-    vec![
-        head(split, Side::Mine, act),
-        own_stage,
-        own_caption,
-        head(split, Side::Other, act),
-        place("there there-stage", picture::stage(split.there.clone(), look, act_on_other)),
-        place("there there-caption", caption(split)),
-        strip(split, act),
-        own_diagram,
-        place(
-            "there there-diagram",
-            picture::diagram(split.there.clone(), look, side, act_on_other),
-        ),
-    ]
+/// What stands under the two stages: each run's name and caption, and where the runs diverge.
+pub fn words(split: &SplitView, own_caption: Option<Html>, act: &Callback<Action>) -> Html {
+    let other_caption = own_caption.is_some().then(|| caption(split));
+    html! {
+        <div class="halves" key="halves">
+            <div class="half">{ head(split, Side::Mine, act) }{ for own_caption }</div>
+            <div class="half">{ head(split, Side::Other, act) }{ for other_caption }</div>
+            { strip(split, act) }
+        </div>
+    }
+}
+
+/// The diagrams of both runs, one above the other.
+pub fn diagrams(split: &SplitView, look: Look, wires: &Wires) -> Html {
+    let diagram = |side, run: &Run, look, act| {
+        html! {
+            <div class="half-diagram">
+                <h3>{ format!("{} · {}", title(side), name(split.difference, run)) }</h3>
+                { picture::diagram(run.clone(), look, (side, split.parted_us()), act) }
+            </div>
+        }
+    };
+    html! {
+        <>
+            { diagram(Side::Mine, &split.here, look, &wires.act) }
+            { diagram(Side::Other, &split.there, split.look_of_other(look), &wires.on_other) }
+        </>
+    }
+}
+
+/// What style sheets call a side.
+pub fn key(side: Side) -> &'static str {
+    if side == Side::Other { "there" } else { "here" }
+}
+
+fn title(side: Side) -> &'static str {
+    if side == Side::Other { "The other" } else { "This run" }
 }
 
 /// The header of one side.
 fn head(split: &SplitView, side: Side, act: &Callback<Action>) -> Html {
-    let (words, key, run) = if side == Side::Other {
-        ("The other", "there", &split.there)
-    } else {
-        ("This run", "here", &split.here)
-    };
+    let run = if side == Side::Other { &split.there } else { &split.here };
     let timeline = run.timeline();
     let (messages, bytes) = cost(&timeline);
     let broken = timeline.violations().len() as u64;
@@ -83,13 +93,11 @@ fn head(split: &SplitView, side: Side, act: &Callback<Action>) -> Html {
     let costs =
         format!("{} · {} · ", words::count(messages, "message"), words::count(bytes, "byte"));
     html! {
-        <div class="half-head" key={words} data-side={key}>
-            <h3 class="half-name">
-                <button class="half-side" type="button" aria-pressed={(split.shown == side).to_string()} title="Show it in the panels"
-                    onclick={emits(act, Action::Compare(Comparing::Panels(side)))}>{ words }</button>
-                { format!(" {}", name(split.difference, run)) }
-            </h3>
-            <p class="half-cost">{ costs }<span class={(broken > 0).then_some("half-broken")}>{ holds }</span></p>
+        <div class="half-head" data-side={key(side)}>
+            <button class="half-side" type="button" aria-pressed={(split.shown == side).to_string()} title="Show this one"
+                onclick={emits(act, Action::Compare(Comparing::Panels(side)))}>{ title(side) }</button>
+            { " " }<h3 class="half-name">{ name(split.difference, run) }</h3>
+            <p class="half-cost"><span class="half-sent">{ costs }</span><span class={(broken > 0).then_some("half-broken")}>{ holds }</span></p>
         </div>
     }
 }
@@ -120,8 +128,8 @@ fn strip(split: &SplitView, act: &Callback<Action>) -> Html {
     };
     let now_us = split.here.timeline().now_us();
     html! {
-        <div class="parting" key="parting">
-            <p data-says="">{ says }</p>
+        <div class="parting">
+            <p data-says="" tabindex="0">{ says }</p>
             if let Some(parting) = &split.parting {
                 // Use `aria-disabled`, so that the button keeps the focus.
                 <button class="btn" type="button" aria-disabled={(parting.time_us == now_us).then_some("true")}
@@ -132,23 +140,13 @@ fn strip(split: &SplitView, act: &Callback<Action>) -> Html {
     }
 }
 
-/// Wraps a part of the other run's view in a container with this class.
-fn place(class: &'static str, part: Html) -> Html {
-    html! { <div {class} key={class}>{ part }</div> }
-}
-
-/// The other run's caption.
+/// The other run's caption. The scenario's note describes only the reader's run.
 fn caption(split: &SplitView) -> Html {
-    match &split.said {
-        Some(said) => part(
-            CaptionStripProps {
-                said: Some(said.clone()),
-                note: Rc::from(""),
-                step: AttrValue::default(),
-                speaks: true,
-            },
-            caption::strip,
-        ),
-        None => html! { <p class="caption">{ "Nothing has happened yet." }</p> },
-    }
+    let props = CaptionStripProps {
+        said: split.said.clone(),
+        note: Rc::from(""),
+        step: AttrValue::default(),
+        speaks: true,
+    };
+    part(props, caption::strip)
 }

@@ -1,7 +1,8 @@
 //! The open tool, with a tab for each panel of its group. The lab always has one open.
 
 use super::panels::{self, PanelsProps};
-use super::{card, picture};
+use super::wires::Wires;
+use super::{card, picture, split_view, task};
 use crate::ui::widgets::markup::emits;
 use crate::ui::widgets::part::part;
 use crate::ui::widgets::svg::icon;
@@ -50,7 +51,8 @@ pub fn groups(state: &Controller, open: Option<Tab>, act: &Callback<Action>) -> 
 }
 
 /// The tabs and the open panel; `None` if no tool is open.
-pub fn view(state: &Controller, panels: &PanelsProps, act: &Callback<Action>) -> Option<Html> {
+pub fn view(state: &Controller, panels: &PanelsProps, wires: &Wires) -> Option<Html> {
+    let act = &wires.act;
     let is_lab = state.showing.is_lab;
     let asked = state.showing.tool().or(is_lab.then_some(state.look.tab))?;
     let mut tabs = match asked.group() {
@@ -65,6 +67,9 @@ pub fn view(state: &Controller, panels: &PanelsProps, act: &Callback<Action>) ->
     let heads: Vec<Head> = tabs.iter().map(|(tab, title)| head(*tab, title, panels)).collect();
     let open = heads.iter().find(|head| head.tab == asked).or(heads.first())?.tab;
     let (class, content) = match open {
+        Tab::Timeline if let Some(split) = state.comparison.split(&state.run) => {
+            ("panel panel-halves", split_view::diagrams(&split, state.look, wires))
+        }
         Tab::Timeline => ("panel panel-diagram", picture::own_diagram(state, act)),
         Tab::Card => ("panel", card::settings(state, state.experiment()?.0, act)),
         _ => ("panel", panels::content(open, panels)),
@@ -80,6 +85,7 @@ pub fn view(state: &Controller, panels: &PanelsProps, act: &Callback<Action>) ->
                 <div class="tool-groups">{ groups(state, Some(open), act) }</div>
             }
             { part(ListProps { heads, open, can_close: !is_lab, act: act.clone() }, tab_list) }
+            if open == Tab::Card { { for task::reminder(state, act) } }
             { panel }
         </div>
     })

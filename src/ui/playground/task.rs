@@ -61,21 +61,7 @@ impl Task {
 /// The strip; `None` outside an experiment.
 pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
     let (experiment, attempt) = state.experiment().filter(|_| state.walkthrough().is_none())?;
-    let is_guided = attempt.is_guided(&state.run.timeline.borrow());
-    let mut task = match (&experiment.bet, state.decision()) {
-        (Some(bet), _) if state.waits_for_bet(experiment) => ask(experiment, bet, act),
-        (_, Some(decision)) => super::decision::task(state, decision, act),
-        _ if experiment.search.is_some() => search(state, experiment, attempt, act),
-        _ if attempt.is_reached() => reached(state, experiment, attempt, act),
-        _ if attempt.is_shown => Task::new("step", "The solution", step_label(experiment, attempt)),
-        _ if !is_guided => alone(state, attempt, act),
-        _ if attempt.is_astray() => astray(state, experiment, attempt, act),
-        _ if attempt.trial == Some(Trial::Failed) => Task {
-            how: "Try something else, or press Reset.".to_owned(),
-            ..Task::new("astray", "Not solved", attempt.shortfall.clone().unwrap_or_default())
-        },
-        _ => step(state, experiment, attempt, act),
-    };
+    let mut task = current(state, experiment, attempt, act);
     if attempt.is_race() && state.look.is_paused && matches!(task.state, "step" | "open") {
         task.how = format!("{RACE} {}", task.how);
     }
@@ -101,6 +87,38 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
         task.buttons = html! { <><button class="btn" id="open-card" type="button" {onclick}>{ "Open card" }{ cued(is_cued) }</button>{ task.buttons }</> };
     }
     Some(html! { <key="task">{ task.view() }{ for settings }</> })
+}
+
+/// The task in short, for a panel that lies over the strip.
+pub fn reminder(state: &Controller, act: &Callback<Action>) -> Option<Html> {
+    let (experiment, attempt) = state.experiment()?;
+    let task = current(state, experiment, attempt, act);
+    Some(
+        html! { <p class="task-reminder"><span class="task-label">{ task.label }</span>{ " " }{ task.words }</p> },
+    )
+}
+
+fn current(
+    state: &Controller,
+    experiment: &Experiment,
+    attempt: &Attempt,
+    act: &Callback<Action>,
+) -> Task {
+    let is_guided = attempt.is_guided(&state.run.timeline.borrow());
+    match (&experiment.bet, state.decision()) {
+        (Some(bet), _) if state.waits_for_bet(experiment) => ask(experiment, bet, act),
+        (_, Some(decision)) => super::decision::task(state, decision, act),
+        _ if experiment.search.is_some() => search(state, experiment, attempt, act),
+        _ if attempt.is_reached() => reached(state, experiment, attempt, act),
+        _ if attempt.is_shown => Task::new("step", "The solution", step_label(experiment, attempt)),
+        _ if !is_guided => alone(state, attempt, act),
+        _ if attempt.is_astray() => astray(state, experiment, attempt, act),
+        _ if attempt.trial == Some(Trial::Failed) => Task {
+            how: "Try something else, or press Reset.".to_owned(),
+            ..Task::new("astray", "Not solved", attempt.shortfall.clone().unwrap_or_default())
+        },
+        _ => step(state, experiment, attempt, act),
+    }
 }
 
 fn button(class: &'static str, words: &str, action: Action, act: &Callback<Action>) -> Html {

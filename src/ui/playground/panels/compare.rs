@@ -20,7 +20,8 @@ const SEED_MAX: i64 = 1_000;
 const LEFT_OUT_NAMED: usize = 3;
 
 const OTHER: &str = "The other run has the same seed and the same actions, with one difference. Whatever you do next happens in both.";
-const SIDES: &str = "Use the buttons above the stages to choose which run the panels show.";
+const SIDES: &str =
+    "The buttons under the picture choose which run the panels show. The Timeline shows both.";
 
 /// The panel.
 pub fn view(props: &PanelsProps) -> Html {

@@ -27,7 +27,7 @@ pub struct SplitView {
     pub refused: u32,
     /// Whether the other is still being played up to the present.
     pub is_behind: bool,
-    /// Which of them the panels show.
+    /// Which of them the panels show. A small window shows only its stage.
     pub shown: Side,
     /// What just happened in the other.
     pub said: Option<Sentence>,

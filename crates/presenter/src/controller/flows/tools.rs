@@ -11,7 +11,7 @@ impl Controller {
         let other = split.as_ref().filter(|split| split.shown == Side::Other);
         let titles = other.map_or(&self.run.exhibits, |split| &split.exhibits);
         let is_useful = |tab| match tab {
-            Tab::Timeline if self.showing.is_lab || split.is_some() => false,
+            Tab::Timeline if self.showing.is_lab && split.is_none() => false,
             // Searches and settings apply only to the reader's own run.
             Tab::Explore | Tab::Settings if other.is_some() => false,
             _ => split.is_some() || !self.showing.has_place_for(tab),
