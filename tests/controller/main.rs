@@ -16,6 +16,7 @@ mod comparing;
 mod decisions;
 mod demos;
 mod designs;
+mod endings;
 mod every_lesson;
 mod experiments;
 mod eyes;

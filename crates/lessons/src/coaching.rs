@@ -1,6 +1,7 @@
 //! How the page accompanies an experiment: whether it leaves the move to the reader, what it asks on
 //! the way, and how it explains the result on the reader's own run.
 
+use crate::ending::{Ending, Trigger, Turn};
 use crate::goal::Goal;
 use crate::route::Guide;
 use crate::{BetOption, Caption};
@@ -52,9 +53,32 @@ pub struct Coaching {
     /// If the reader is to choose the moment: the time between two waits of the run, in virtual microseconds.
     #[serde(default)]
     pub waits_every_us: Option<u64>,
+    /// Where the run waits for the next move. Without the list, it waits as the solution does.
+    #[serde(default)]
+    pub waits: Option<Vec<Trigger>>,
+    /// Whether the card says that several moves must share an instant.
+    #[serde(default)]
+    pub is_race: bool,
+    /// The ways in which a try fails.
+    #[serde(default)]
+    pub endings: Vec<Ending>,
+    /// The card's hint, in plain words.
+    #[serde(default)]
+    pub hint: String,
 }
 
 impl Coaching {
+    /// The conditions at which the run stops: those of its waits and its endings.
+    pub fn triggers(&self) -> impl Iterator<Item = &Trigger> {
+        self.waits.iter().flatten().chain(self.endings.iter().map(|ending| &ending.trigger))
+    }
+
+    /// When a turn has first come to a wait or an ending after `from_us`, in virtual microseconds.
+    pub fn stop_us(&self, turn: &Turn<'_>, from_us: u64) -> Option<u64> {
+        let stops_us = self.triggers().filter_map(|trigger| trigger.time_us(turn));
+        stops_us.filter(|stop_us| *stop_us > from_us).min()
+    }
+
     /// Whether the reader is to find the moves.
     pub fn is_open(&self) -> bool {
         !self.outcome.is_empty() && !self.is_guided

@@ -10,6 +10,7 @@ pub mod bet;
 pub mod coaching;
 pub mod demo;
 pub mod draft;
+pub mod ending;
 pub mod history;
 #[doc(hidden)]
 pub mod look_ahead;

@@ -1,5 +1,5 @@
 //! The look-ahead: a copy of a run that plays on before the reader does, within a budget of events.
-//! The guide, the forecast of a try, a decision's other choices, and the director all look with it.
+//! The guide, a decision's other choices, and the director all look with it.
 //!
 //! Internal to the workspace.
 

@@ -92,8 +92,8 @@ pub enum Action {
     Notice(Option<String>),
     /// Set up an experiment of the lesson.
     SetUp(String),
-    /// Go back to the last moment from which the experiment's goal could be reached.
-    GoBack,
+    /// Take back the reader's last move in an experiment.
+    Undo,
     /// Point at the next move of an experiment that leaves it to the reader.
     ShowMe,
     /// Pick what a node should do, by the index of the option, or go on with the experiment.

@@ -157,6 +157,7 @@ impl DemoRun {
 
     fn brief(&self) -> Brief {
         Brief {
+            card: None,
             captions: Rc::clone(&self.captions),
             objective: None,
             answers_faults: false,

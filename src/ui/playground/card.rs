@@ -130,9 +130,6 @@ fn view_controls(
             if state.has_unseen_result(experiment) && state.walkthrough().is_none() {
                 <p>{ task::to_result(state, experiment, act) }</p>
             }
-            if shown.is_some_and(Attempt::is_astray) {
-                <p><button class="btn" type="button" onclick={emits(act, Action::GoBack)}>{ "Go back to the last chance" }</button></p>
-            }
             { to_playground() }
         </>
     }
@@ -286,11 +283,7 @@ fn status(state: &Controller, experiment: &Experiment, attempt: Option<&Attempt>
         (Some(time), true, _) => format!("The solution reached the goal at {time}. Your turn."),
         (Some(time), false, _) => format!("Reached at {time}."),
         (None, true, _) => "The solution is playing.".to_owned(),
-        _ if let Some(verdict) = task::verdict(attempt)
-            && (attempt.has_missed() || attempt.coaching.is_open()) =>
-        {
-            verdict
-        }
+        _ if let Some(miss) = attempt.state.miss() => miss.says.clone(),
         _ if attempt.coaching.is_open() => format!("Under way{again}."),
         (.., Some(spec)) if done + 1 == steps && done > 0 => {
             format!("Almost: the goal needs a different value for \u{201c}{}\u{201d}.", spec.label)

@@ -14,6 +14,7 @@ mod focus;
 mod following;
 mod frame;
 mod keys;
+mod miss;
 mod offer;
 mod outage;
 pub mod panels;

@@ -1,7 +1,7 @@
 //! The experiment's task, under the caption: first the bet, then the goal or the current step, then
 //! how it ended.
 
-use super::{achievement, card, finish};
+use super::{achievement, card, finish, miss};
 use crate::lessons::goal::Condition;
 use crate::lessons::route::{Hint, Next};
 use crate::lessons::{Bet, Experiment, order};
@@ -14,7 +14,7 @@ use crate::ui::widgets::markup::emits;
 use presenter::action::{Action, Cue, Dock, Exploring, Tab};
 use presenter::controller::Controller;
 use presenter::controller::account::smaller_side;
-use presenter::controller::experiment::{Attempt, Trial};
+use presenter::controller::experiment::{Attempt, Try};
 use presenter::controller::search::Asked;
 use presenter::stage::{knobs, menu};
 use yew::prelude::*;
@@ -54,7 +54,7 @@ impl Task {
                     { self.figures }
                 </p>
                 <div class="task-acts">{ self.buttons }</div>
-                if self.state == "open" { { flag("#pg-body", "data-unguided") } }
+                if matches!(self.state, "open" | "short") { { flag("#pg-body", "data-unguided") } }
             </section>
         }
     }
@@ -78,7 +78,7 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
     let mut settings = None;
     if experiment.has_settings()
         && !attempt.is_shown
-        && matches!(task.state, "step" | "open" | "astray")
+        && matches!(task.state, "step" | "open" | "short")
     {
         // Style sheets show it where the card is out of sight.
         let onclick = emits(act, Action::Tab(Tab::Card));
@@ -113,17 +113,18 @@ fn current(
         _ if experiment.search.is_some() => search(state, experiment, attempt, act),
         _ if attempt.is_reached() => reached(state, experiment, attempt, act),
         _ if attempt.is_shown => Task::new("step", "The solution", step_label(experiment, attempt)),
+        _ if let Some(task) = miss::task(state, experiment, attempt, act) => task,
         _ if !is_guided => alone(state, attempt, act),
-        _ if attempt.is_astray() => astray(state, experiment, attempt, act),
-        _ if attempt.trial == Some(Trial::Failed) => Task {
-            how: "Try something else, or press Reset.".to_owned(),
-            ..Task::new("astray", "Not solved", attempt.shortfall.clone().unwrap_or_default())
-        },
         _ => step(state, experiment, attempt, act),
     }
 }
 
-fn button(class: &'static str, words: &str, action: Action, act: &Callback<Action>) -> Html {
+pub(super) fn button(
+    class: &'static str,
+    words: &str,
+    action: Action,
+    act: &Callback<Action>,
+) -> Html {
     html! { <button {class} type="button" onclick={emits(act, action)}>{ words }</button> }
 }
 
@@ -136,58 +137,26 @@ fn ask(experiment: &Experiment, bet: &Bet, act: &Callback<Action>) -> Task {
     Task { buttons, ..Task::new("bet", "Your bet", capital(&bet.question)) }
 }
 
-/// The goal of an experiment whose moves the reader is to find, and what has come of their last try.
+/// The goal of an experiment whose moves the reader is to find.
 fn alone(state: &Controller, attempt: &Attempt, act: &Callback<Action>) -> Task {
     let timeline = state.run.timeline.borrow();
-    let rule = attempt.coaching.rule.as_ref().filter(|_| attempt.is_prevented);
-    let last = timeline.clock().world().operations().last();
-    let has_asked = last.is_some_and(|it| it.done.is_none() && it.invoked_us == timeline.now_us());
-    let verdict = verdict(attempt).filter(|_| rule.is_none()).unwrap_or_default();
-    let is_spoiled = attempt.has_missed() && attempt.next == Next::Lost && rule.is_none();
-    let how = match attempt.trial {
-        _ if rule.is_some() || attempt.is_astray() => "",
-        Some(Trial::Failed) if is_spoiled => "Go back, and try something else.",
-        Some(Trial::Failed) => "Try something else.",
+    let is_untouched = attempt.deeds(&timeline).is_empty();
+    let how = match attempt.state {
         _ if state.look.playing => "",
         _ if attempt.waits_every_us(&timeline).is_some() => {
             "You pick the moment: move now, or press Play to go on a little."
         }
-        _ if attempt.due(&timeline).is_some() && has_asked => {
-            "Your move, or press Play: your request is still waiting."
-        }
-        _ if attempt.due(&timeline).is_some() => "Your move.",
-        _ if matches!(attempt.next, Next::Move(..)) && attempt.trial.is_none() => {
+        Try::Waiting => "Your move.",
+        _ if timeline.clock().is_manual() => "Your move.",
+        _ if is_untouched && attempt.due(&timeline).is_some() => "Your move.",
+        _ if is_untouched && attempt.next_wait_us(&timeline).is_some() => {
             "Press Play. The run will wait for you."
         }
-        _ if attempt.next == Next::Unknown && attempt.hint(&timeline).is_none() => "",
-        _ => "Press Play, and see what follows.",
+        _ => "Make a move, or press Play.",
     };
-    let is_stuck = attempt.needs_help() && (attempt.has_missed() || !attempt.is_on_the_way());
-    let (class, offer) = match is_stuck {
-        // A phone has room for the verdict or the offer, but not for both.
-        true if !verdict.is_empty() => ("btn btn-main", ""),
-        true => ("btn btn-main", "Stuck? \u{201c}Show me\u{201d} points at the next move."),
-        false => ("btn btn-quiet", ""),
-    };
-    let buttons = html! {
-        <>
-            if attempt.is_astray() || is_spoiled { { button("btn", "Go back", Action::GoBack, act) } }
-            { button(class, "Show me", Action::ShowMe, act) }
-        </>
-    };
-    let (label, words) = match rule {
-        Some(rule) => ("The rule held", &rule.say),
-        None => ("Your goal", &attempt.coaching.aim),
-    };
-    let how = [&verdict, how, offer].into_iter().filter(|part| !part.is_empty());
-    Task { how: how.collect::<Vec<_>>().join(" "), buttons, ..Task::new("open", label, words) }
-}
-
-/// That a try has failed and why, or else what a run at rest is missing.
-pub fn verdict(attempt: &Attempt) -> Option<String> {
-    let shortfall = attempt.shortfall.as_ref()?;
-    let lead = if attempt.has_missed() { "That didn't get there. " } else { "" };
-    Some(format!("{lead}{shortfall}"))
+    let class = if attempt.needs_help() { "btn btn-main" } else { "btn btn-quiet" };
+    let buttons = button(class, "Show me", Action::ShowMe, act);
+    Task { how: how.to_owned(), buttons, ..Task::new("open", "Your goal", &attempt.coaching.aim) }
 }
 
 /// The replay, or else a link to the explanation. On a phone the playground collapses to reveal that.
@@ -300,25 +269,6 @@ fn step_label<'a>(experiment: &'a Experiment, attempt: &'a Attempt) -> &'a str {
     step.or(aim).unwrap_or(&experiment.title)
 }
 
-fn astray(
-    state: &Controller,
-    experiment: &Experiment,
-    attempt: &Attempt,
-    act: &Callback<Action>,
-) -> Task {
-    let early = attempt.early_step(&experiment.goal, &state.run.timeline.borrow());
-    let early = early.filter(|_| attempt.standing.excluded.is_none());
-    let buttons = button("btn btn-main", "Go back", Action::GoBack, act);
-    if let Some(step) = early.and_then(|step| experiment.steps.get(step)) {
-        let how = format!("\u{201c}{step}\u{201d} comes after this step.");
-        let words = sentence(step_label(experiment, attempt));
-        return Task { how, buttons, ..Task::new("astray", "Too early", words) };
-    }
-
-    let words = attempt.shortfall.clone().unwrap_or_default();
-    Task { buttons, ..Task::new("astray", "Missed", words) }
-}
-
 fn step(
     state: &Controller,
     experiment: &Experiment,
@@ -337,7 +287,7 @@ fn step(
     };
     let hint = attempt.hint(&timeline);
     let waits = matches!(attempt.next, Next::Move(..)) || matches!(hint, Some(Hint::Later(_)));
-    let only_plays = attempt.is_on_the_way() || matches!(hint, Some(Hint::Play));
+    let only_plays = attempt.next == Next::Play || matches!(hint, Some(Hint::Play));
     let is_set_again = |index: u16| {
         attempt.last_setting(&timeline).is_some_and(|(last, _)| last == index)
             && experiment

@@ -381,6 +381,8 @@ impl<'a> Writer<'a> {
         fields.finish(&mut self.mistakes);
         let body = self.renderer.render(*body, &mut self.mistakes);
         let happened = self.renderer.render(*happened, &mut self.mistakes);
+        let hint = self.inline(&hint, hint_at);
+        coaching.hint = length::plain(&hint);
         coaching.moral = opening_sentences(&happened);
         self.shape.coaching.push(coaching);
         let index = self.experiments.len();
@@ -399,7 +401,7 @@ impl<'a> Writer<'a> {
             solution,
             lasts_us,
         });
-        Ok(Block::Experiment { index, body, aim, hint: self.inline(&hint, hint_at), happened })
+        Ok(Block::Experiment { index, body, aim, hint, happened })
     }
 
     /// An exhibit of a scenario's algorithm, by its title.

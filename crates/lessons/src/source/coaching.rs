@@ -96,6 +96,7 @@ impl Reader<'_> {
         }
 
         coaching.rule = fields.table("rule", "[rule]")?.map(|rule| self.rule(rule)).transpose()?;
+        self.tries(fields, &mut coaching)?;
         let decision = fields.table("decision", "[decision]")?;
         coaching.decision = decision.map(|decision| self.decision(decision)).transpose()?;
         let end = coaching.outcome.steps.last().or(goal.steps.last()).cloned().unwrap_or_default();

@@ -11,6 +11,7 @@ mod coaching;
 mod compares;
 mod demo;
 pub mod document;
+mod ending;
 pub mod evidence;
 mod fields;
 pub mod figure;

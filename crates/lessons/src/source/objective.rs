@@ -37,14 +37,15 @@ impl Reader<'_> {
         Ok(coaching)
     }
 
-    fn some_conditions(&mut self, value: Value<'_>) -> Result<Vec<String>, Mistake> {
+    /// One condition, or a list that is not empty.
+    pub fn some_conditions(&mut self, value: Value<'_>) -> Result<Vec<String>, Mistake> {
         let empty = value.mistake("expected at least one condition.");
         let steps = self.conditions(value)?.steps;
         if steps.is_empty() { Err(empty) } else { Ok(steps) }
     }
 }
 
-fn list<'a>(
+pub(super) fn list<'a>(
     fields: &mut Fields<'a>,
     key: &'static str,
     what: &str,

@@ -1,6 +1,5 @@
 //! An experiment's result in words, read from the run itself: how it met the goal, or what it lacks.
 
-use super::deed_words::deed_as_noun;
 use super::experiment::Attempt;
 use super::narrator::{Record, Sentence};
 use engine::sim::sorted::sort_by_key;
@@ -8,7 +7,6 @@ use engine::sim::timeline::Entry;
 use engine::sim::{Choice, Intervention, Names, NodeId, Timeline, capital};
 use lessons::Experiment;
 use lessons::goal::{self, Condition, Goal};
-use scenario::deed::Target;
 use scenario::export::{groups_in_words, value_in_words};
 use scenario::words::count;
 
@@ -87,39 +85,8 @@ pub fn smaller_side(groups: &[u8], names: Names) -> Option<String> {
     (is_in_two && matches!(named.len(), 1 | 2)).then(|| named.join(" and "))
 }
 
-/// Why the run has not met its goal by now. `None` if the goal is a search or a history.
-pub(super) fn shortfall(
-    attempt: &Attempt,
-    experiment: &Experiment,
-    timeline: &Timeline,
-) -> Option<String> {
-    let lack = lack(attempt, experiment, timeline)?;
-    Some(match last_chance(attempt, timeline) {
-        Some(chance) => format!("{lack} {chance}"),
-        None => lack,
-    })
-}
-
-/// Up to which move the goal could be reached. A move that the goal rules out has its own sentence.
-fn last_chance(attempt: &Attempt, timeline: &Timeline) -> Option<String> {
-    let chance = attempt.last_chance?;
-    let (step, entry) = goal::deeds(timeline).nth(chance.entry)?;
-    let is_ruled_out = attempt.standing.excluded.is_some_and(|(_, excluded)| excluded == step);
-    let world = timeline.clock().world();
-    let object = match Target::of(&entry.what) {
-        Target::Node(node) => world.names().full(node),
-        _ => "a message".to_owned(),
-    };
-
-    let noun = deed_as_noun(&entry.what, &object, world);
-    let shown = match chance.needs_setting {
-        true => "there was time to change a setting",
-        false => "the goal was still within reach",
-    };
-    (attempt.is_astray() && !is_ruled_out).then(|| format!("Before your {noun}, {shown}."))
-}
-
-fn lack(attempt: &Attempt, experiment: &Experiment, timeline: &Timeline) -> Option<String> {
+/// What the goal still needs. `None` if it is a search or a history.
+pub fn lack(attempt: &Attempt, experiment: &Experiment, timeline: &Timeline) -> Option<String> {
     let names = timeline.clock().world().names();
     if let Some((index, _)) = attempt.standing.excluded {
         return Some(names.within(&attempt.coaching.unless.get(index)?.say));
@@ -151,7 +118,7 @@ fn lack(attempt: &Attempt, experiment: &Experiment, timeline: &Timeline) -> Opti
             format!("Still to do: \u{201c}{step}\u{201d}.")
         }
         _ if has_happened => {
-            format!("This came too early, and has to happen again: \u{201c}{wanted}\u{201d}")
+            format!("This has to happen once more: \u{201c}{wanted}\u{201d}")
         }
         _ => format!("Still missing: \u{201c}{wanted}\u{201d}"),
     }))

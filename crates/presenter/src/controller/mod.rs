@@ -15,7 +15,6 @@ mod effect;
 mod encore;
 pub mod experiment;
 mod flows;
-mod forecast;
 pub mod moment;
 pub mod narrator;
 pub mod open_run;
@@ -224,7 +223,7 @@ impl Controller {
         self.point();
         self.direct();
         self.look.playing = self.player.is_playing();
-        self.look.is_paused = self.player.is_paused;
+        self.look.is_paused = self.player.is_paused();
         std::mem::take(&mut self.effects)
     }
 
@@ -378,7 +377,7 @@ impl Controller {
         match action {
             Action::TogglePlay if self.player.is_playing() => self.act(Action::Pause)?,
             Action::Pause => {
-                self.player.is_paused = true;
+                self.player.pause();
                 self.interrupt();
             }
             Action::Interrupt => self.interrupt(),
@@ -442,7 +441,7 @@ impl Controller {
             Action::Notice(notice) => self.notice = notice,
             Action::SetUp(id) => self.start_experiment(&id)?,
             Action::Solution(id) => self.play_solution(&id)?,
-            Action::GoBack => self.go_back()?,
+            Action::Undo => self.undo()?,
             Action::SkipBet(id) => self.skip_bet(id),
             Action::Bet(_, option) if self.beat().is_some() => self.bet_on_story(option)?,
             Action::Bet(id, option) => self.place_bet(id, option)?,

@@ -50,8 +50,7 @@ enum Motion {
 pub struct Player {
     driver: Driver,
     motion: Motion,
-    /// Whether the reader has stopped time, so that their deeds share one instant.
-    pub is_paused: bool,
+    is_paused: bool,
 }
 
 impl Player {
@@ -108,6 +107,21 @@ impl Player {
     /// Returns from the copy to the reader's own run.
     pub fn leave_copy(&mut self) {
         self.driver = Driver::Reader;
+    }
+
+    /// Whether time is stopped on purpose, so that the reader's deeds share one instant.
+    pub fn is_paused(&self) -> bool {
+        self.is_paused
+    }
+
+    /// Keeps deeds from setting the run going.
+    pub fn pause(&mut self) {
+        self.is_paused = true;
+    }
+
+    /// Lets each deed play out again.
+    pub fn unpause(&mut self) {
+        self.is_paused = false;
     }
 
     /// Whether time passes.

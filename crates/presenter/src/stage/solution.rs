@@ -8,6 +8,8 @@ use lessons::goal::deed;
 pub struct Solution {
     /// Its moves, in order.
     pub moves: Vec<Intervention>,
+    /// For each, how long it waits for the next, in virtual microseconds. The last has `None`.
+    pub gaps_us: Vec<Option<u64>>,
     /// Whether the page names them. If not, the buttons must not tell which node is the right one.
     pub is_guided: bool,
 }

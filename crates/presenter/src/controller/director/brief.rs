@@ -1,7 +1,9 @@
-//! What the director is told about a run. It knows nothing of experiments, tours, or puzzles.
+//! What the director is told about a run. It knows nothing of tours or puzzles.
 
-use engine::sim::MessageId;
+use engine::sim::{MessageId, Timeline};
 use lessons::Caption;
+use lessons::coaching::Coaching;
+use lessons::ending::Turn;
 use lessons::goal::Goal;
 use lessons::objective::Objective;
 use std::rc::Rc;
@@ -50,6 +52,8 @@ pub struct Brief {
     pub captions: Rc<[Caption]>,
     /// What ends the run once it is met.
     pub objective: Option<Rc<Objective>>,
+    /// In a reader's try: its waits and endings, and how many of the journal's entries came before it.
+    pub card: Option<(Rc<Coaching>, usize)>,
     /// The steps on the way there, each of which is a key moment.
     pub steps: Goal,
     /// From when both count, in virtual microseconds.
@@ -70,4 +74,12 @@ pub struct Brief {
     pub shows_moves: bool,
     /// If a walkthrough speaks in place of the key moments: the times of its stops, in order.
     pub stops_us: Option<Vec<u64>>,
+}
+
+impl Brief {
+    /// When a run has first come to a written wait or an ending after `from_us`.
+    pub fn written_stop_us(&self, run: &Timeline, from_us: u64) -> Option<u64> {
+        let (coaching, given) = self.card.as_ref()?;
+        coaching.stop_us(Turn::all(run, self.since_us, *given).last()?, from_us)
+    }
 }

@@ -149,16 +149,27 @@ impl Planner {
         let rests = matches!(rest, Rest::WhenQuiet | Rest::WhenDone) && self.is_quiet;
         let quiet_us = if rests { self.last_us() } else { None };
 
-        let objective = self.brief.objective.as_ref();
-        let goal_us =
-            objective.and_then(|one| one.standing(&self.ahead, self.brief.since_us).reached_us);
+        let written_us = self.brief.written_stop_us(&self.ahead, self.from_us);
+        let result_us = self.decided_us().into_iter().chain(written_us).min();
         let harm = self.ahead.violations().iter().find(|harm| harm.step >= self.ahead.first_step());
         let harm_us = harm.filter(|_| stops_at_harm).map(|harm| harm.time_us);
         let limit_us = Some(limit_us).filter(|limit_us| self.ahead.now_us() >= *limit_us);
 
-        // A goal may come true a while after the last event.
-        let first_us = [goal_us.or(quiet_us), harm_us, limit_us].into_iter().flatten().min();
+        // A result may come a while after the last event.
+        let first_us = [result_us.or(quiet_us), harm_us, limit_us].into_iter().flatten().min();
         first_us.map(|time_us| time_us.max(self.from_us))
+    }
+
+    /// When the goal is reached, or ruled out within this passage of a reader's try.
+    fn decided_us(&self) -> Option<u64> {
+        let objective = self.brief.objective.as_ref()?;
+        let standing = objective.standing(&self.ahead, self.brief.since_us);
+        match standing.excluded {
+            Some((_, step)) if self.brief.card.is_some() && objective.is_barred(&standing) => {
+                self.events().find(|event| event.step == step).map(|event| event.time_us)
+            }
+            _ => standing.reached_us,
+        }
     }
 
     fn plan(

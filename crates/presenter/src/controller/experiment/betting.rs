@@ -10,7 +10,7 @@ impl Attempt {
     /// says nothing about its bet, and neither does the mere passing of time before the goal.
     pub fn answer(&self, experiment: &Experiment) -> Option<u8> {
         let option = experiment.bet.as_ref()?.options.get(usize::from(self.settled?))?;
-        let is_on_course = self.next != Next::Lost && self.trial.is_none();
+        let is_on_course = self.next != Next::Lost && self.state.miss().is_none();
         let has_begun = self.reached.done > 0 || !self.coaching.is_open();
         let is_shown = self.is_reached() || (is_on_course && has_begun && !option.when.is_empty());
         self.settled.filter(|_| is_shown)

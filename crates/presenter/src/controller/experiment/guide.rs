@@ -3,8 +3,7 @@
 use super::{Attempt, Cause};
 use crate::action::Cue;
 use crate::controller::cue;
-use crate::controller::open_run::OpenRun;
-use engine::sim::{Error, Intervention, MessageId, Timeline};
+use engine::sim::{Intervention, MessageId, Timeline};
 use lessons::goal::{Condition, Goal, deed};
 use lessons::route::{Guide, Hint, Next, Route};
 use scenario::deed::Target;
@@ -30,45 +29,54 @@ impl Attempt {
         self.asked_at.is_some_and(|at| timeline.journal().len() <= at)
     }
 
+    /// Whether the last move was shown, or the next one is. A move that was shown plays out to the next,
+    /// so that Show me leads through.
+    pub(super) fn is_led(&self, timeline: &Timeline) -> bool {
+        self.asked_at.is_some_and(|at| timeline.journal().len() <= at + 1)
+    }
+
+    /// Whether the run waits where the guide has its next move. After a move of the reader's own
+    /// choosing, that would tell whether it was right.
+    fn sets_pace(&self, timeline: &Timeline) -> bool {
+        let is_unwritten = !self.coaching.is_open() && self.coaching.waits.is_none();
+        let is_untouched =
+            self.deeds(timeline).is_empty() && self.coaching.waits_every_us.is_none();
+        self.is_being_tried() && (self.is_led(timeline) || is_unwritten || is_untouched)
+    }
+
+    /// Whether the guide knows no way on from here.
+    pub fn is_lost(&self) -> bool {
+        let is_barred = self.next == Next::Unknown && self.objective.is_barred(&self.standing);
+        self.next == Next::Lost || is_barred || self.state.miss().is_some_and(|miss| miss.is_over)
+    }
+
     /// Guides the reader until their next deed.
     pub fn point(&mut self, timeline: &Timeline) {
-        (self.asked_at, self.paused_at, self.misses) = (Some(timeline.journal().len()), None, 0);
-        self.trial = None;
+        self.asked_at = Some(self.given + self.deeds(timeline).len());
+        self.paused_at = None;
+        self.misses = 0;
     }
 
     /// What to do in an experiment that is not rehearsed.
     pub fn hint(&self, timeline: &Timeline) -> Option<Hint<'_>> {
         let Some(Guide::Outline(outline)) = &self.coaching.guide else { return None };
-        if self.is_shown || self.is_reached() || self.next == Next::Lost {
-            None
-        } else if self.is_on_the_way() {
-            Some(Hint::Play)
-        } else {
-            outline.hint(self.reached.done as usize, self.deeds(timeline), timeline)
+        if !self.is_being_tried() || self.is_lost() {
+            return None;
         }
-    }
-
-    /// The later step of the goal that the reader's last deed was meant for, if it came too early.
-    pub fn early_step(&self, goal: &Goal, timeline: &Timeline) -> Option<usize> {
-        let last = self.deeds(timeline).last()?;
-        let setup = timeline.setup();
-        let is_met =
-            |step: &String| Condition::of(step).is_met_by(&last.what, setup.algorithm, setup.nodes);
-        goal.steps.iter().position(is_met).filter(|step| *step > self.reached.done as usize)
+        outline.hint(self.reached.done as usize, self.deeds(timeline), timeline)
     }
 
     /// A step has just come true. If the next one is a deed that works already, that deed is due now,
     /// and not only when the solution does it. Returns whether the run waits for it.
     pub(super) fn hand_over(&mut self, goal: &Goal, timeline: &Timeline) -> bool {
-        let step = goal.steps.get(self.reached.done as usize);
+        let step = goal.steps.get(self.reached.done as usize).filter(|_| self.sets_pace(timeline));
         let Some(asked) = step.and_then(|step| Condition::of(step).deed()) else { return false };
         if let Some(Next::Move(what, due_us)) = self.route().map(|route| route.next(timeline))
             && deed(&what) == asked
         {
             self.next = Next::Move(what, due_us);
         }
-        self.waits_every_us(timeline).is_none()
-            && self.due(timeline).is_some_and(|what| deed(what) == asked)
+        self.due(timeline).is_some_and(|what| deed(what) == asked)
     }
 
     pub(super) fn rehearse(&mut self, timeline: &Timeline, cause: Cause) {
@@ -99,8 +107,7 @@ impl Attempt {
             Target::Message(id) => timeline.clock().world().flight(id).is_some(),
             _ => true,
         };
-        let is_wanted = !self.is_reached() && self.trial.is_none();
-        (is_wanted && is_there && *due_us <= timeline.now_us()).then_some(what)
+        (!self.is_reached() && is_there && *due_us <= timeline.now_us()).then_some(what)
     }
 
     /// What to click now.
@@ -109,11 +116,6 @@ impl Attempt {
             return Some(if deed(what) == "crash" { Cue::CrashMany } else { Cue::SelectAll });
         }
         cue::of(self.due(timeline)?, timeline)
-    }
-
-    /// Whether the reader needs several moves at one instant, so that the run begins paused.
-    pub fn is_race(&self) -> bool {
-        !self.is_shown && self.coaching.guide.as_ref().is_some_and(Guide::is_race)
     }
 
     /// How much of the run the solution takes, in virtual microseconds, if it is rehearsed.
@@ -127,70 +129,22 @@ impl Attempt {
         if let Target::Message(id) = Target::of(what) { Some(id) } else { None }
     }
 
-    /// Whether the reader has just made one move, and could make the next at once.
-    pub fn has_next_move_due(&self, timeline: &Timeline) -> bool {
-        self.due(timeline).is_some()
-            && self.route().is_none_or(|route| route.has_just_moved(timeline))
-    }
-
-    /// Whether the reader has only changed settings so far, and not those of the solution. They still
-    /// need their chance to act, so that a wrong setting fails for its own reason.
-    pub fn is_preparing(&self, timeline: &Timeline) -> bool {
-        let guide = self.coaching.guide.as_ref();
-        (self.next == Next::Lost || self.due(timeline).is_some())
-            && self.deeds(timeline).iter().all(|entry| deed(&entry.what) == "param")
-            && guide.is_some_and(|guide| guide.has_action_after(timeline.now_us()))
-    }
-
-    /// How long that next move can wait while the last one plays out; `None` if it can't.
-    pub fn unhurried_us(&self, timeline: &Timeline) -> Option<u64> {
-        self.route()?.unhurried_us(timeline).filter(|due_us| *due_us > timeline.now_us())
-    }
-
-    /// Whether playing on leads to the goal, to the next move, or to the end of a try.
-    pub fn has_more_to_show(&self, timeline: &Timeline) -> bool {
-        let is_outlined = matches!(self.hint(timeline), Some(Hint::Later(_) | Hint::Play));
-        self.is_on_the_way() || is_outlined || self.stop_us(timeline).is_some()
-    }
-
-    /// The moment at which the run should wait for the reader's next move.
-    pub fn stop_us(&self, timeline: &Timeline) -> Option<u64> {
-        if let Some(wait_us) = self.next_wait_us(timeline) {
-            return Some(wait_us);
+    /// The moment at which the guide has the run wait for the next move.
+    pub(super) fn guides_stop_us(&self, timeline: &Timeline) -> Option<u64> {
+        if !self.sets_pace(timeline) {
+            return None;
         }
         if let Some(Hint::Later(due_us)) = self.hint(timeline) {
             return due_us;
         }
         let Next::Move(_, due_us) = self.next else { return None };
         let is_new = self.paused_at != Some(timeline.journal().len());
-        (is_new && !self.is_reached() && self.trial.is_none() && due_us > timeline.now_us())
-            .then_some(due_us)
+        (is_new && due_us > timeline.now_us()).then_some(due_us)
     }
 
     /// Notes that the run has waited for this move, or that the reader plays on without making it.
     /// If no move is due, the run will wait for the next chance.
     pub fn let_pass(&mut self, timeline: &Timeline) {
         self.paused_at = self.due(timeline).map(|_| timeline.journal().len());
-    }
-
-    /// Takes the run back to the last moment from which the goal could be reached. What the reader
-    /// did after it stays behind, on the old branch.
-    pub fn go_back(&mut self, run: &mut OpenRun) -> Result<(), Error> {
-        (self.paused_at, self.missed_us) = (None, 0);
-        run.change(|timeline| {
-            if let Some((_, step)) = self.standing.excluded {
-                timeline.seek_step(step)?;
-            }
-            if let Some(route) = self.route().filter(|route| route.next(timeline) == Next::Lost) {
-                let steps = route.last_chance(timeline)?;
-                timeline.seek_step(steps)?;
-            }
-            let mut at = timeline.at();
-            if at.time_us < self.since_us {
-                (at.time_us, at.after) = (self.since_us, 0);
-            }
-            let journal = timeline.journal().to_vec();
-            timeline.graft(journal, at)
-        })
     }
 }

@@ -5,16 +5,15 @@ mod guide;
 mod timing;
 mod tries;
 
-pub use tries::Trial;
+pub use tries::{Miss, Try};
 
 use super::account;
 use super::achievement::Achievement;
-use super::forecast::{Forecast, Prospect};
 use super::narrator::Sentence;
 use super::open_run::OpenRun;
 use crate::stage::solution::Solution;
 use engine::sim::timeline::Entry;
-use engine::sim::{Choice, Intervention, Params, Timeline};
+use engine::sim::{Choice, Intervention, Timeline};
 use lessons::coaching::Coaching;
 use lessons::goal::{Goal, Progress as Reached};
 use lessons::objective::{Objective, Standing};
@@ -45,39 +44,26 @@ pub struct Attempt {
     pub result: Vec<Sentence>,
     /// What that has achieved, in figures.
     pub achievement: Achievement,
-    /// What the run lacks, once a try has failed or the run has come to rest.
-    pub shortfall: Option<String>,
+    /// Where the try stands.
+    pub state: Try,
     /// The right answer of the bet, once the run has decided.
     pub settled: Option<u8>,
     /// What leads to the goal from here.
     pub next: Next,
     /// Whether the goal was reached without the move that the bet is about.
     pub is_bet_void: bool,
-    /// How the reader's pick of a setting fares, if it is a wrong one.
-    pub trial: Option<Trial>,
     /// How the page accompanies it.
-    pub coaching: Coaching,
-    /// Whether the run shows the experiment's rule at work, because the reader has left it on.
-    pub is_prevented: bool,
+    pub coaching: Rc<Coaching>,
     /// How often the reader has tried something that did not help.
     pub misses: u32,
-    /// When the last of those was counted, in virtual microseconds.
-    missed_us: u64,
-    /// Set while the guide has found no way to the goal since one of the reader's deeds.
-    pub(super) last_chance: Option<tries::LastChance>,
-    /// The length of the journal when the run last changed.
-    made: usize,
     /// The length of the journal when the reader last asked to be shown the move.
     asked_at: Option<usize>,
     /// The time from which events count toward the goal, in virtual microseconds.
     pub(super) since_us: u64,
     /// The entries of the journal that are not the reader's.
-    given: usize,
-    /// The settings at the opening moment.
-    params: Option<Params>,
-    forecast: Option<Forecast>,
-    /// What playing on leads to. It is looked into only while the guide is in doubt.
-    prospect: Prospect,
+    pub(super) given: usize,
+    /// The run's time when it last changed, in virtual microseconds.
+    watched_us: u64,
     frames: u32,
     /// The length of the journal when the run last paused for a move. It pauses once for each.
     paused_at: Option<usize>,
@@ -116,12 +102,8 @@ impl Attempt {
             is_preview: false,
             first_move: None,
             solution: Rc::default(),
-            coaching,
-            is_prevented: false,
+            coaching: Rc::new(coaching),
             misses: 0,
-            missed_us: 0,
-            last_chance: None,
-            made: run.scenario.journal.len(),
             asked_at: None,
             reached: Reached::default(),
             settled: None,
@@ -131,13 +113,10 @@ impl Attempt {
             standing: Standing::default(),
             result: Vec::new(),
             achievement: Achievement::default(),
-            shortfall: None,
-            forecast: None,
-            prospect: Prospect::Unknown,
-            trial: None,
+            state: Try::Running,
             since_us: run.opened_us(),
             given: run.scenario.journal.len(),
-            params: None,
+            watched_us: 0,
             frames: 0,
             paused_at: None,
         }
@@ -171,32 +150,30 @@ impl Attempt {
         let was_reached = self.is_reached();
         let was_settled = self.settled.is_some();
         let done = self.reached.done;
+        let watched_us = std::mem::replace(&mut self.watched_us, run.now_us());
         let is_quiet = run.timeline.borrow_mut().next_us().is_none();
 
         self.judge(experiment, run);
         let timeline = run.timeline.borrow();
-        self.params.get_or_insert_with(|| timeline.clock().world().params().clone());
         if let Some(bet) = &experiment.bet {
             self.settle(bet, &timeline, was_reached);
         }
 
-        if self.is_shown || self.is_reached() {
-            self.trial = None;
-            self.is_prevented = false;
-            self.prospect = Prospect::Unknown;
-            self.forecast = None;
-            self.shortfall = None;
-            return self.is_reached() && (!was_reached || (self.settled.is_some() && !was_settled));
+        if !self.is_shown && !self.is_reached() {
+            self.rehearse(&timeline, cause);
         }
+        let is_at_rest = cause != Cause::Frame && self.is_at_rest(experiment, &timeline, is_quiet);
+        let state = self.weigh(experiment, &timeline, is_at_rest);
+        let is_new = state != self.state;
+        self.misses += u32::from(is_new && cause != Cause::Seek && state.shortfall().is_some());
+        self.state = state;
 
-        let is_told = self.coach(experiment, &timeline, cause, is_quiet);
         let has_new_step = cause == Cause::Frame && self.reached.done > done;
-        let is_readers_turn = has_new_step && self.hand_over(&experiment.goal, &timeline);
-        self.shortfall = None;
-        if self.has_missed() || self.is_at_rest(experiment, &timeline, is_quiet) {
-            self.shortfall = account::shortfall(self, experiment, &timeline);
+        match self.state {
+            Try::Won => is_new || (self.settled.is_some() && !was_settled),
+            Try::Missed(ref miss) => is_new && miss.time_us >= watched_us,
+            _ => has_new_step && self.hand_over(&experiment.goal, &timeline),
         }
-        is_told || is_readers_turn
     }
 
     /// Asks the objective where the run stands, and tells the result when that has changed.

@@ -95,7 +95,7 @@ impl Controller {
         };
         if attempt.is_preview {
             self.attempt = None;
-            self.player.is_paused = false;
+            self.player.unpause();
         } else {
             self.skipped_bets.push(experiment.id.clone());
         }

@@ -3,7 +3,7 @@
 use crate::action::{Action, Selected};
 use crate::controller::alternative::Rehearsed;
 use crate::controller::decision::{Deciding, Phase};
-use crate::controller::experiment::{Attempt, Cause};
+use crate::controller::experiment::{Attempt, Cause, Try};
 use crate::controller::moment::Moment;
 use crate::controller::player::Impulse;
 use crate::controller::{Controller, Done, Effect};
@@ -60,7 +60,9 @@ impl Controller {
     fn go_on(&mut self) -> Done {
         self.end_decision();
         let waits = |attempt: &Attempt| {
-            attempt.is_reached() || attempt.due(&self.run.timeline.borrow()).is_some()
+            let timeline = self.run.timeline.borrow();
+            let is_pointed_at = attempt.is_guided(&timeline) && attempt.due(&timeline).is_some();
+            is_pointed_at || matches!(attempt.state, Try::Won | Try::Waiting | Try::Missed(_))
         };
         if self.attempt.as_ref().is_none_or(waits) { Ok(()) } else { self.play() }
     }
@@ -86,7 +88,7 @@ impl Controller {
             return self.travel(|timeline| timeline.seek_time(end_us));
         }
         self.changed(Cause::Seek);
-        self.player.is_paused = false;
+        self.player.unpause();
         self.player.start(Impulse::Play);
         Ok(())
     }

@@ -10,7 +10,7 @@ use crate::controller::walkthrough::{Subject, Walkthrough};
 use engine::sim::limits::TIME_US_MAX;
 use engine::sim::scene::Board;
 use engine::sim::{Layout, MessageId};
-use lessons::goal::deed;
+use lessons::Experiment;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -33,27 +33,15 @@ impl Controller {
     /// How a deed that was just done plays out; `None` if the run waits where it is.
     pub(crate) fn impulse_of_deed(&self) -> Option<Impulse> {
         let timeline = self.run.timeline.borrow();
-        if self.player.is_paused || timeline.clock().is_manual() || self.decision().is_some() {
+        if self.player.is_paused() || timeline.clock().is_manual() || self.decision().is_some() {
             return None;
         }
         if self.terms().is_some() {
             return self.ending().is_none().then_some(Impulse::Deed(Rest::OnceSent, TIME_US_MAX));
         }
 
-        let rest = match self.open_attempt() {
-            Some(attempt) if attempt.waits_every_us(&timeline).is_some() => {
-                // A setting only prepares a move, and uses up none of the time for it.
-                if deed(&timeline.journal().last()?.what) == "param" {
-                    return None;
-                }
-                Rest::Never
-            }
-            Some(attempt) if attempt.has_next_move_due(&timeline) => {
-                let due_us = attempt.unhurried_us(&timeline)?;
-                return Some(Impulse::Deed(Rest::Never, due_us));
-            }
-            Some(attempt) if attempt.is_preparing(&timeline) => return None,
-            Some(attempt) if attempt.has_more_to_show(&timeline) => Rest::Never,
+        let rest = match self.own_try() {
+            Some(_) => Rest::WhenQuiet,
             _ if self.showing.flows && !self.is_still => Rest::WhenQuiet,
             _ => Rest::AfterNews,
         };
@@ -62,6 +50,12 @@ impl Controller {
 
     fn open_attempt(&self) -> Option<&Attempt> {
         self.attempt.as_ref().filter(|attempt| !attempt.is_reached() && !self.is_trying())
+    }
+
+    /// The experiment whose goal the reader is trying to reach in the open run.
+    pub(crate) fn own_try(&self) -> Option<(&Experiment, &Attempt)> {
+        let is_own_run = !self.is_trying() && self.walkthrough().is_none();
+        self.experiment().filter(|(_, attempt)| is_own_run && attempt.is_being_tried())
     }
 
     /// Whether a solution drives, and has yet to reach the goal.
@@ -84,33 +78,35 @@ impl Controller {
         }
 
         let timeline = self.run.timeline.borrow();
-        let move_us = self.attempt.as_ref().and_then(|attempt| attempt.stop_us(&timeline));
+        if let Some((experiment, attempt)) = self.own_try() {
+            let (limit_us, rest) = match attempt.next_wait_us(&timeline) {
+                Some(wait_us) => (wait_us, Rest::Never),
+                None => (attempt.give_up_us(experiment, &timeline), Rest::WhenQuiet),
+            };
+            return Extent { limit_us: limit_us.min(TIME_US_MAX), rest, stops_at_harm: false };
+        }
+
         let story_us =
             self.story().map(|story| story.end_us()).filter(|end_us| *end_us > timeline.now_us());
         let deadline_us = self.terms().map(|terms| terms.rules.until_us);
-        let is_on_the_way = move_us.is_some()
-            || self.is_showing_solution()
-            || self.open_attempt().is_some_and(Attempt::is_on_the_way);
+        let is_solution = self.is_showing_solution();
         let is_shown = self.hosted.as_ref().is_some_and(|hosted| hosted.plays);
         let plays_to_deadline =
             self.terms().is_some_and(|terms| is_shown || !terms.rules.settings.is_empty());
 
         let (rest, own_limit_us) = match self.player.impulse() {
             Impulse::Deed(rest, limit_us) => (rest, limit_us),
-            _ if is_on_the_way || plays_to_deadline || story_us.is_some() => {
+            _ if is_solution || plays_to_deadline || story_us.is_some() => {
                 (Rest::Never, TIME_US_MAX)
             }
             _ if self.is_on_opening() => (Rest::WhenDone, TIME_US_MAX),
             Impulse::Play | Impulse::Next => (Rest::WhenQuiet, TIME_US_MAX),
         };
         Extent {
-            limit_us: [move_us, story_us, deadline_us]
-                .into_iter()
-                .flatten()
-                .fold(own_limit_us, u64::min),
+            limit_us: [story_us, deadline_us].into_iter().flatten().fold(own_limit_us, u64::min),
             rest,
             // A puzzle has an ending of its own, and a node does not notice a broken promise.
-            stops_at_harm: !is_on_the_way
+            stops_at_harm: !is_solution
                 && deadline_us.is_none()
                 && self.eyes.is_none()
                 && rest != Rest::AtLimit,
@@ -146,6 +142,7 @@ impl Controller {
         Brief {
             captions: self.lesson.captions.as_slice().into(),
             objective: self.open_attempt().map(|attempt| Rc::clone(&attempt.objective)),
+            card: self.own_try().map(|(_, attempt)| (Rc::clone(&attempt.coaching), attempt.given)),
             steps: self
                 .experiment()
                 .map(|(experiment, _)| experiment.goal.clone())

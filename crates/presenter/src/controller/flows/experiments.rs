@@ -7,7 +7,7 @@ use crate::controller::search::Explore;
 use crate::stage::solution::Solution;
 use lessons::coaching::Coaching;
 use lessons::objective::Objective;
-use lessons::route::Next;
+use lessons::route::Hint;
 use lessons::{Experiment, LessonData, SearchGoal};
 use scenario::search::Search;
 use std::rc::Rc;
@@ -34,9 +34,11 @@ impl Controller {
     fn solution(&self, experiment: &Experiment) -> Option<Solution> {
         let (_, start) = lesson_scenario(&self.lesson, self.topic, &experiment.scenario).ok()?;
         let (_, solved) = lesson_scenario(&self.lesson, self.topic, &experiment.solution).ok()?;
-        let entries = solved.journal.into_iter().skip(start.journal.len());
+        let entries = solved.journal.get(start.journal.len()..).unwrap_or_default();
+        let gaps_us = entries.windows(2).map(|pair| Some(pair[1].at.time_us - pair[0].at.time_us));
         Some(Solution {
-            moves: entries.map(|entry| entry.what).collect(),
+            moves: entries.iter().map(|entry| entry.what.clone()).collect(),
+            gaps_us: gaps_us.chain([None]).collect(),
             is_guided: !self.coaching(&experiment.id).is_open(),
         })
     }
@@ -125,22 +127,36 @@ impl Controller {
         self.replay()
     }
 
-    /// Points at the next move, from the last moment at which there was one.
+    /// Points at the next move. If there is none, it takes the last move back, or else starts over.
     pub(crate) fn show_me(&mut self) -> Done {
         self.end_decision();
         self.player.stop();
         self.watch_goals(Cause::Deed);
-        if self.attempt.as_ref().is_some_and(|attempt| attempt.next == Next::Lost) {
-            self.go_back()?;
+        if self.is_dead_end() {
+            self.undo()?;
+        }
+        if let Some((experiment, _)) = self.experiment().filter(|_| self.is_dead_end()) {
+            self.set_up(&experiment.id.clone(), None)?;
         }
         self.attempt.iter_mut().for_each(|attempt| attempt.point(&self.run.timeline.borrow()));
         self.effects.push(Effect::FocusMove);
         Ok(())
     }
 
-    pub(crate) fn go_back(&mut self) -> Done {
+    /// An outline takes any value for the solution's, so after a miss it may have nothing to point at.
+    fn is_dead_end(&self) -> bool {
+        self.attempt.as_ref().is_some_and(|attempt| {
+            let is_spent = matches!(attempt.hint(&self.run.timeline.borrow()), Some(Hint::Play));
+            attempt.is_lost() || (is_spent && attempt.state.shortfall().is_some())
+        })
+    }
+
+    pub(crate) fn undo(&mut self) -> Done {
         let Some(attempt) = &mut self.attempt else { return Ok(()) };
-        let went = attempt.go_back(&mut self.run);
+        let went = attempt.undo(&mut self.run);
+        if attempt.is_race() {
+            self.player.pause();
+        }
         let followed = self.comparison.follow(&self.run);
         self.arrive(went)?;
         self.changed(Cause::Deed);

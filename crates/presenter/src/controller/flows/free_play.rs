@@ -67,7 +67,7 @@ impl Controller {
         }
 
         // Most readers pause only to take aim. In the lab, or in a run from the text, they may want a race.
-        if self.player.is_paused && (self.showing.is_lab || self.run.is_chosen) {
+        if self.player.is_paused() && (self.showing.is_lab || self.run.is_chosen) {
             return Ok(None);
         }
         // A reader who has chosen to schedule a run by hand keeps it in hand.
@@ -75,7 +75,7 @@ impl Controller {
             return Ok(None);
         }
 
-        self.player.is_paused = false;
+        self.player.unpause();
         let encore = Encore::after_fault(&self.run.timeline.borrow()).map_err(told)?;
         self.run.add(encore.entries).map_err(told)?;
         // It rests just after the answer, so that the next deed has an instant of its own.

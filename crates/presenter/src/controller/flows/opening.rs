@@ -195,8 +195,8 @@ impl Controller {
         }
 
         self.director = Director::after(self.scene_steps());
-        if let Some(attempt) = &self.attempt {
-            self.player.is_paused = attempt.is_race();
+        if self.attempt.as_ref().is_some_and(|attempt| attempt.is_race()) {
+            self.player.pause();
         }
         self.changed(Cause::Deed);
         self.run.recap = self.sum_up();

@@ -129,7 +129,7 @@ impl Controller {
         let start = self.run.own_moves().iter().map(|entry| entry.at).fold(opening, Position::min);
 
         self.travel(|timeline| timeline.seek_at(start))?;
-        self.player.is_paused = false;
+        self.player.unpause();
         self.player.start(Impulse::Deed(Rest::AtLimit, end.time_us));
         Ok(())
     }

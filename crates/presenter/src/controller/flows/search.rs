@@ -137,7 +137,7 @@ impl Controller {
 
     /// Plays a story from its beginning. With reduced motion, it waits for the reader.
     pub(super) fn play_story(&mut self) {
-        self.player.is_paused = false;
+        self.player.unpause();
         if self.is_still {
             self.player.stop();
         } else {

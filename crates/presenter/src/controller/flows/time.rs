@@ -1,9 +1,9 @@
 //! Playing, seeking, and intervening.
 
 use super::free_play::is_request;
-use crate::action::{Menu, Walking};
+use crate::action::{Menu, SPEED_AUTO, Walking};
 use crate::controller::director::Advance;
-use crate::controller::experiment::{Attempt, Cause};
+use crate::controller::experiment::{Attempt, Cause, Try};
 use crate::controller::moment::Moment;
 use crate::controller::player::Impulse;
 use crate::controller::{Controller, Done, told};
@@ -11,7 +11,6 @@ use crate::stage::picture::is_yet_to_start;
 use engine::check::explorer::replay::PACE_US;
 use engine::sim::limits::TIME_US_MAX;
 use engine::sim::{Choice, Error, Intervention, NodeId, Timeline};
-use lessons::route::Next;
 use scenario::compare::pair::Played;
 
 /// The most events in a frame. The rest wait for the next.
@@ -20,7 +19,7 @@ const CHANGED_PAST: &str = "You changed the past. The original run is in the bra
 
 impl Controller {
     pub(crate) fn play(&mut self) -> Done {
-        self.player.is_paused = false;
+        self.player.unpause();
         self.set_going(Impulse::Play)
     }
 
@@ -119,10 +118,12 @@ impl Controller {
         }
         let before = self.run.timeline.borrow().step_count();
         let was_open = self.ending().is_none();
+        let from_us = self.run.now_us();
         let played = self.pass(now_ms);
         if played != Ok(true) {
             self.player.stop();
         }
+        self.hold_at_written_stop(from_us)?;
         self.hold_at_ending(was_open)?;
         if !self.player.is_playing() {
             self.director.drop_course();
@@ -138,10 +139,8 @@ impl Controller {
         } else if self.has_untold_news() {
             self.tell(Cause::Frame);
         }
-        // The next move may have become another one, or come too late, while the run played.
-        let awaits_move =
-            |attempt: &Attempt| attempt.trial.is_none() && matches!(attempt.next, Next::Move(..));
-        if played == Ok(false) && self.attempt.as_ref().is_some_and(awaits_move) {
+        // The try may have played out, and the guide's next move may have become another one.
+        if !self.player.is_playing() && self.own_try().is_some() && self.decision().is_none() {
             self.watch_goals(Cause::Deed);
         }
         played.map_err(told)?;
@@ -152,6 +151,20 @@ impl Controller {
             }
             false => Ok(()),
         }
+    }
+
+    /// At a fixed speed nobody plans ahead, so a frame may have gone past a wait or an ending.
+    fn hold_at_written_stop(&mut self, from_us: u64) -> Done {
+        if self.look.speed == SPEED_AUTO || self.own_try().is_none() {
+            return Ok(());
+        }
+        let stop_us = self.brief().written_stop_us(&self.run.timeline.borrow(), from_us);
+        let Some(stop_us) = stop_us else { return Ok(()) };
+
+        self.player.stop();
+        self.run.change(|timeline| timeline.seek_time(stop_us)).map_err(told)?;
+        self.run.change(Timeline::forget_future);
+        self.comparison.follow(&self.run)
     }
 
     /// Lets a frame's time pass. Returns whether the run plays on.
@@ -181,7 +194,7 @@ impl Controller {
 
     pub(crate) fn step(&mut self, is_back: bool) -> Done {
         self.pass_over_bet();
-        self.player.is_paused = true;
+        self.player.pause();
         let both = self.comparison.with_both(&self.run, |pair| {
             if is_back { pair.step_back() } else { pair.step().map(|_| ()) }
         });
@@ -259,17 +272,15 @@ impl Controller {
         result.map_err(told).and(mirrored)
     }
 
-    /// Follows a deed, and sets the run going unless the deed has reached the goal, or the
-    /// experiment's rule has stopped it.
+    /// Follows a deed, and sets the run going unless the deed itself has won or missed.
     fn play_out(&mut self) {
-        let results = |state: &Self| {
-            let attempt = state.attempt.as_ref();
-            (attempt.is_some_and(Attempt::is_reached), attempt.is_some_and(|it| it.is_prevented))
-        };
-        let (was_reached, was_prevented) = results(self);
+        let before = self.attempt.as_ref().map(|attempt| attempt.state.clone());
         self.changed(Cause::Deed);
-        let (is_reached, is_prevented) = results(self);
-        let has_new_result = (is_reached && !was_reached) || (is_prevented && !was_prevented);
+        let state = self.attempt.as_ref().map(|attempt| &attempt.state);
+        let has_new_result = match state.filter(|_| state != before.as_ref()) {
+            Some(Try::Missed(miss)) => miss.time_us == self.run.now_us(),
+            state => state == Some(&Try::Won),
+        };
 
         match self.impulse_of_deed() {
             Some(impulse) if !has_new_result => self.player.start(impulse),

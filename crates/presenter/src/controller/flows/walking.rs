@@ -79,12 +79,14 @@ impl Controller {
         }
 
         let look = self.look;
-        let is_paused = self.player.is_paused;
+        let is_paused = self.player.is_paused();
         if let Some(run) = self.run.without_future() {
             self.put(run?);
         }
         self.look = look;
-        self.player.is_paused = is_paused;
+        if is_paused {
+            self.player.pause();
+        }
         self.show_run();
         self.replay()
     }

@@ -4,13 +4,11 @@ use crate::action::{Question, SPEED_AUTO};
 use crate::controller::experiment::{Attempt, Cause};
 use crate::controller::moment::Moment;
 use crate::controller::narrator::Sentence;
-use crate::controller::open_run::lesson_scenario;
 use crate::controller::player::Impulse;
 use crate::controller::promise::Verdict;
 use crate::controller::walkthrough::{Subject, Walkthrough};
-use crate::controller::why::{self, Authored, Case, Explanation, Finding, Kind, Miss};
+use crate::controller::why::{self, Authored, Case, Explanation, Finding};
 use engine::sim::{Layout, Timeline};
-use lessons::goal::{Condition, occurrences};
 use std::mem::swap;
 
 use crate::controller::{Controller, Done, Effect, told};
@@ -67,16 +65,14 @@ impl Controller {
             Some(walk) => walk.is_found(),
             None => self.experiment().is_some_and(is_won),
         };
-        let is_decided = |attempt: &Attempt| {
-            attempt.is_reached() || attempt.has_fallen_short(&self.run.timeline.borrow())
-        };
         let has_failed = |verdict: Verdict| {
             !matches!(verdict, Verdict::Holds(_) | Verdict::Beatable(_) | Verdict::NotPromised(_))
         };
         self.can_ask()
             && self.eyes.is_none()
             && !is_in_strip
-            && (self.attempt.as_ref().is_some_and(is_decided)
+            && self.own_try().is_none_or(|(_, attempt)| attempt.is_preview)
+            && (self.attempt.as_ref().is_some_and(Attempt::is_reached)
                 || self.verdict().is_some_and(has_failed))
     }
 
@@ -100,7 +96,7 @@ impl Controller {
         self.begin_replay(explanation, false)
     }
 
-    /// Explains the result in front of the reader: a goal, a miss, or what the promise reports.
+    /// Explains the result in front of the reader: a goal, or what the promise reports.
     fn begin_why(&mut self) -> Done {
         self.leave_why()?;
         let found_us = self.go_to_found()?;
@@ -109,10 +105,8 @@ impl Controller {
             return self.begin_replay(explanation, true);
         }
 
-        // A pause makes the guide weigh the try again, and the question is about what the reader saw.
-        let of_try = self.can_ask().then(|| self.explain_miss()).flatten();
         self.stop_to_ask()?;
-        let explanation = of_try.or_else(|| self.explain_promise()).ok_or(NOTHING)?;
+        let explanation = self.explain_promise().ok_or(NOTHING)?;
         self.begin_replay(explanation, false)
     }
 
@@ -157,45 +151,6 @@ impl Controller {
             Finding::of_goal(&authored.goal.steps, (authored.opened_us, reached_us), &run)?
         };
         self.case(finding, Some(authored)).explain()
-    }
-
-    /// Explains what has come instead of the goal, and ends with what the run lacks.
-    fn explain_miss(&self) -> Option<Explanation> {
-        let run = self.run.timeline.borrow();
-        let (experiment, attempt) =
-            self.experiment().filter(|(_, it)| it.has_fallen_short(&run))?;
-        let is_final = attempt.has_missed();
-        if !is_final && self.reported(&run).is_some_and(|finding| finding.is_wait()) {
-            return None;
-        }
-
-        let opened_us = self.run.opened_us();
-        let rule = attempt.coaching.rule.as_ref().filter(|_| attempt.is_prevented);
-
-        let harm = match (rule, attempt.standing.excluded) {
-            (Some(rule), _) => {
-                Finding::of_goal(&rule.at_work.steps, (opened_us, run.now_us()), &run)
-            }
-            (None, Some((index, step))) => {
-                let conditions = attempt.coaching.unless.get(index)?.when.iter();
-                let mut facts = conditions.filter(|one| Condition::of(one).deed().is_none());
-                facts.find_map(|fact| {
-                    let mut events = occurrences(fact, &run, opened_us).into_iter();
-                    let time_us = events.find(|event| event.step == step)?.time_us;
-                    Finding::of_event(fact, (opened_us, time_us), &run)
-                })
-            }
-            (None, None) => {
-                let moved_us = attempt.deeds(&run).last().map_or(opened_us, |last| last.at.time_us);
-                self.reported(&run)
-                    .filter(|it| !it.is_wait() && it.record.moment.time_us >= moved_us)
-            }
-        };
-        let finding = harm.unwrap_or_else(|| Finding::lasting(Kind::Miss, String::new(), &run));
-        let lacks = rule.map(|rule| rule.say.as_str()).or(attempt.shortfall.as_deref())?;
-        let (_, solution) = lesson_scenario(&self.lesson, self.topic, &experiment.solution).ok()?;
-        let miss = Some(Miss { lacks, is_final, solution });
-        Case { miss, ..self.case(finding, self.authored(None)) }.explain()
     }
 
     fn authored(&self, reached_us: Option<u64>) -> Option<Authored<'_>> {
