@@ -82,7 +82,9 @@ class Member {
       const etcdctl = new Program(command.split(' '), { env: { ETCDCTL_ENDPOINTS: this.clientUrl } });
       await etcdctl.status;
       // Before an error, etcdctl logs the same error as a long line of JSON.
-      return etcdctl.output.replace(/^\{"level".*\n/gm, '').trim();
+      const reply = etcdctl.output.replace(/^\{"level".*\n/gm, '').trim();
+      // Client and server share a deadline. If the server notices it first, gRPC wraps the same words.
+      return reply.replace(/rpc error: code = \w+ desc = (?=context deadline exceeded)/, '');
     });
   }
 
