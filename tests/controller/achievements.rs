@@ -2,9 +2,9 @@
 
 use crate::acts::{Act, ask, partition, set};
 use crate::checked::Checked;
+use crate::coaching::go;
 use crate::coaching::{attempt, begin, play_until};
 use crate::every_lesson::{PATIENCE_MS, in_each_experiment};
-use crate::other_ways::go;
 use crate::page::Page;
 use faultline::scenario::measure::named_cell;
 use presenter::action::Action;

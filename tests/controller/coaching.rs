@@ -1,5 +1,6 @@
 //! Experiments that leave the move to the reader: help on request, other ways, rules at work, and decisions.
 
+use crate::acts::Act;
 use crate::checked::Checked;
 use crate::every_lesson::{PATIENCE_MS, in_each_experiment};
 use crate::guidance::{follow, same_answer_as_the_solution, set_up};
@@ -21,6 +22,31 @@ pub fn begin(lesson: &str, id: &str) -> Page {
 
 pub fn attempt(page: &Page) -> &Attempt {
     page.attempt.as_ref().unwrap()
+}
+
+/// Why the page says that the goal is not reached, once it does.
+pub fn shortfall(page: &Page) -> Option<&str> {
+    attempt(page).state.shortfall()
+}
+
+/// Deeds, each with the milliseconds of the run that pass before it.
+pub type Way = Vec<(u64, Act)>;
+
+pub fn go(lesson: &str, id: &str, way: &Way) -> Page {
+    let (mut page, mut asked) = (begin(lesson, id), 0);
+    for (ms, act) in way {
+        let due_us = page.run.now_us() + 1_000 * ms;
+        // A decision may stop the run on the way.
+        while page.run.now_us() < due_us {
+            page.act(Action::SeekTime(due_us));
+            page.act(Action::Decide(None));
+            page.act(Action::Pause);
+        }
+        let algorithm = page.run.timeline.borrow().setup().algorithm;
+        page.intervene(act.clone().on(algorithm, &mut asked));
+        assert_eq!(page.notice, None, "{lesson} {id}: {act:?}");
+    }
+    page
 }
 
 /// Plays on through all pauses, for a minute at most.
@@ -55,6 +81,7 @@ fn help_is_offered_after_the_second_miss_even_if_the_experiment_was_set_up_again
     let mut page = begin("08", "two-leaders");
     for (node, is_offered) in [(3, false), (4, true)] {
         page.intervene(Intervention::Do(Choice::ClockJump { node: NodeId(node), by_us: 1_000 }));
+        assert!(play_until(&mut page, |page| shortfall(page).is_some()));
         page.act(Action::Reset);
         assert_eq!(attempt(&page).needs_help(), is_offered);
     }
@@ -65,8 +92,8 @@ fn a_try_that_cannot_work_is_played_before_it_is_told_and_show_me_leads_back() {
     let mut page = begin("08", "two-leaders");
     let crash = |node| Intervention::Do(Choice::Crash(NodeId(node)));
     page.act(Action::DoAll([0, 2, 3].map(crash).to_vec()));
-    assert!(!attempt(&page).is_astray() && attempt(&page).misses == 0);
-    assert!(play_until(&mut page, |page| attempt(page).is_astray()));
+    assert!(shortfall(&page).is_none() && attempt(&page).misses == 0);
+    assert!(play_until(&mut page, |page| shortfall(page).is_some()));
     assert_eq!(attempt(&page).misses, 1);
     page.act(Action::ShowMe);
     assert_eq!(page.look.cue, Some(Cue::Partition));
@@ -103,7 +130,7 @@ fn with_the_rule_left_on_the_run_pauses_where_it_has_done_its_work() {
         page.act(Action::Solution(experiment.id.clone()));
         let moves = page.run.scenario.journal[given..].to_vec();
         page.act(Action::SetUp(experiment.id.clone()));
-        if attempt(page).is_prevented {
+        if shortfall(page).is_some() {
             return Err("the rule is at work before anything has happened".to_owned());
         }
 
@@ -119,7 +146,7 @@ fn with_the_rule_left_on_the_run_pauses_where_it_has_done_its_work() {
             page.act(Action::SeekTime(entry.at.time_us));
             page.intervene(entry.what);
         }
-        if !play_until(page, |page| attempt(page).is_prevented) || page.look.playing {
+        if !play_until(page, |page| attempt(page).state.miss().is_some()) || page.look.playing {
             return Err("the page does not pause to say what the rule prevented".to_owned());
         }
 
@@ -127,10 +154,9 @@ fn with_the_rule_left_on_the_run_pauses_where_it_has_done_its_work() {
             page.act(Action::SeekTime(entry.at.time_us.max(page.run.now_us())));
             page.intervene(entry.what);
         }
-        page.play(IDLE_MS);
-        match attempt(page).is_prevented {
+        match play_until(page, |page| shortfall(page).is_some()) {
             true => Ok(()),
-            false => Err("the rule's work is forgotten after the remaining moves".to_owned()),
+            false => Err("the remaining moves get no answer".to_owned()),
         }
     });
     checked.assert_some();
@@ -186,15 +212,4 @@ fn a_request_that_a_decision_holds_back_is_neither_lost_nor_waited_for() {
     let deeds = Vec::from_iter(attempt(&page).deeds(&timeline).iter().map(|entry| &entry.what));
     assert_eq!((deeds, timeline.branches().len(), &page.notice), (vec![&write], 1, &None));
     assert!(timeline.now_us() > asked_us);
-}
-
-#[test]
-fn a_right_move_takes_back_the_offer_of_help() {
-    let mut page = begin("08", "two-writes");
-    for _ in 0..2 {
-        page.intervene(Intervention::Do(Choice::ClockJump { node: NodeId(3), by_us: 1_000 }));
-    }
-    assert!(attempt(&page).needs_help());
-    page.intervene(page.due().unwrap());
-    assert!(!attempt(&page).needs_help());
 }

@@ -3,10 +3,10 @@
 
 use crate::acts::ask;
 use crate::checked::Checked;
+use crate::coaching::go;
 use crate::coaching::{attempt, begin};
 use crate::every_lesson::{PATIENCE_MS, in_each_experiment};
 use crate::guidance::set_up;
-use crate::other_ways::go;
 use crate::page::Page;
 use faultline::lessons::views::Verdict;
 use faultline::sim::{Choice, Intervention, NodeId};

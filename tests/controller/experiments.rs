@@ -6,7 +6,7 @@ use faultline::lessons::route::Next;
 use faultline::sim::{Argument, Choice, Intervention, NodeId};
 use presenter::action::{Action, Cue, Exploring, Selected, Tab};
 use presenter::controller::Effect;
-use presenter::controller::experiment::Trial;
+use presenter::controller::experiment::Try;
 use presenter::controller::promise::Verdict;
 
 const LATE: &str = "late-receipt";
@@ -101,8 +101,8 @@ fn a_missed_moment_is_said_and_can_be_had_again() {
     let receipt = page.in_flight()[0];
     assert!(page.play(30_000.0) < 2_000.0, "it pauses when the receipt has arrived");
     let attempt = page.attempt.as_ref().unwrap();
-    assert!(attempt.is_astray());
-    page.act(Action::GoBack);
+    assert!(attempt.state.miss().is_some());
+    page.act(Action::ShowMe);
     assert_eq!(page.due(), Some(Intervention::Hold(receipt)));
     page.intervene(Intervention::Hold(receipt));
     play_past_the_decision(&mut page);
@@ -249,10 +249,10 @@ fn a_wrong_pick_among_settings_is_told_only_after_the_run_has_shown_it() {
     let mut page = set_up("24", "never-shipped");
     set(&mut page, "two_copies", 1);
     let attempt = page.attempt.as_ref().unwrap();
-    assert!(attempt.is_on_the_way() && !attempt.is_astray());
+    assert_eq!(attempt.state, Try::Running);
     page.play(30_000.0);
     assert!(!page.look.playing);
-    assert_eq!(page.attempt.as_ref().unwrap().trial, Some(Trial::Failed));
+    assert!(page.attempt.as_ref().unwrap().state.miss().is_some());
     set(&mut page, "two_copies", 0);
     page.intervene(page.due().unwrap());
     assert!(matches!(page.verdict(), Some(Verdict::Broken(_))));

@@ -32,7 +32,7 @@ pub fn follow(
         if attempt.is_reached() {
             return Ok(());
         }
-        if attempt.is_astray() {
+        if attempt.is_lost() {
             let done = attempt.reached.done;
             return Err(format!("led astray at {} µs, after {done} steps", page.run.now_us()));
         }
@@ -94,9 +94,8 @@ fn a_reader_who_obeys_late_gets_what_the_explanation_says() {
             checked.note();
             page.play(DAWDLE_MS);
             page.act(Action::Pause);
-            let attempt = page.attempt.as_ref().unwrap();
-            if attempt.is_astray() || (attempt.next == Next::Lost && !attempt.is_reached()) {
-                page.act(Action::GoBack);
+            if !page.attempt.as_ref().unwrap().is_reached() && page.due().is_none() {
+                page.act(Action::ShowMe);
             }
         })
     });

@@ -112,6 +112,8 @@ fn apart<R: Send>(work: impl FnOnce() -> R + Send) -> R {
 pub struct Page {
     pub controller: Controller,
     pub effects: Vec<Effect>,
+    /// The time between two of its frames, in milliseconds.
+    pub frame_ms: f64,
     now_ms: f64,
 }
 
@@ -137,7 +139,7 @@ impl Page {
     }
 
     pub fn around(controller: Controller) -> Page {
-        let mut page = Page { controller, effects: Vec::new(), now_ms: 0.0 };
+        let mut page = Page { controller, effects: Vec::new(), frame_ms: FRAME_MS, now_ms: 0.0 };
         page.settle();
         page
     }
@@ -163,7 +165,7 @@ impl Page {
     }
 
     pub fn frame(&mut self) {
-        self.now_ms += FRAME_MS;
+        self.now_ms += self.frame_ms;
         self.effects.extend(self.controller.handle(Input::Frame(self.now_ms)));
     }
 

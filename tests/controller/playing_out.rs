@@ -6,7 +6,7 @@ use crate::every_lesson::{PATIENCE_MS, in_each_experiment, in_each_lesson};
 use crate::guidance::{same_answer_as_the_solution, set_up};
 use crate::in_motion::Seen;
 use crate::page::Page;
-use crate::timing::is_timed;
+use crate::waits::is_timed;
 use faultline::sim::scene::Knob;
 use faultline::sim::{Choice, Intervention, NodeId};
 use presenter::action::{Action, Cue, Menu, Selected};

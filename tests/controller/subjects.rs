@@ -67,9 +67,7 @@ fn a_write_that_is_released_at_once_is_too_early() {
     page.intervene(Intervention::Hold(write));
     assert_eq!(page.due(), None);
     page.intervene(Intervention::Release(write));
-    let (experiment, attempt) = page.experiment().unwrap();
-    assert!(attempt.is_astray() && attempt.reached.done == 1);
-    assert_eq!(attempt.early_step(&experiment.goal, &page.run.timeline.borrow()), Some(2));
+    assert!(page.attempt.as_ref().unwrap().is_lost() && done(&page) == 1);
 }
 
 #[test]

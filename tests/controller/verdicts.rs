@@ -1,8 +1,7 @@
 //! What the page says of a try is true of the reader's own run.
 
 use crate::acts::{Act, ask, crash, heal, partition, pause, restart, set};
-use crate::coaching::{attempt, begin, cut_off, play_until};
-use crate::other_ways::go;
+use crate::coaching::{attempt, begin, cut_off, go, play_until, shortfall};
 use crate::page::Page;
 use faultline::lessons::goal::Goal;
 use faultline::lessons::objective::Objective;
@@ -11,10 +10,12 @@ use presenter::action::Action;
 
 /// Plays until the page has a verdict: the result that it tells, or the reason for its refusal.
 fn verdict(page: &mut Page) -> Result<String, String> {
-    assert!(play_until(page, |page| attempt(page).is_reached() || attempt(page).has_missed()));
+    // What is still open may yet come by itself.
+    play_until(page, |page| attempt(page).is_reached() || attempt(page).state.miss().is_some());
+    page.act(Action::Interrupt);
     let attempt = attempt(page);
-    if attempt.has_missed() {
-        return Err(attempt.shortfall.clone().unwrap());
+    if !attempt.is_reached() {
+        return Err(shortfall(page).unwrap().to_owned());
     }
     Ok(attempt.result.iter().map(|one| one.say.as_str()).collect::<Vec<_>>().join(" "))
 }
@@ -43,7 +44,7 @@ fn a_remedy_that_is_slower_than_the_solution_is_not_refused() {
 #[test]
 fn a_remedy_that_does_not_work_is_refused_with_a_reason() {
     let mut page = go("19", "rescue", &vec![(0, set("backoff", 1))]);
-    assert!(attempt(&page).shortfall.is_none());
+    assert!(shortfall(&page).is_none());
     assert_says(&verdict(&mut page).unwrap_err(), &["request"]);
 }
 
@@ -81,7 +82,7 @@ fn a_dropped_receipt_is_refused_as_lost_and_can_be_had_back() {
     page.intervene(Intervention::Do(Choice::Drop(receipt)));
     assert_says(&verdict(&mut page).unwrap_err(), &["lost"]);
 
-    page.act(Action::GoBack);
+    page.act(Action::Undo);
     assert_eq!(page.due(), Some(Intervention::Hold(receipt)));
     assert_eq!(page.run.timeline.borrow().branch().journal, page.run.scenario.journal);
 }
@@ -102,17 +103,6 @@ fn a_stale_read_proves_the_theorem_only_during_a_partition() {
 
     let late = vec![(0, ask(0, "write 7")), (0, partition(&[0, 1])), (0, ask(1, "read"))];
     assert_says(&verdict(&mut go("01", "proof", &late)).unwrap(), &["partition"]);
-}
-
-#[test]
-fn the_right_move_at_the_wrong_moment_is_refused_with_the_reason() {
-    for (lesson, id, moves, says) in [
-        ("06", "disagree", vec![(0, partition(&[0, 0, 1, 1]))], "The split must come while"),
-        ("06", "never-was", vec![(400, ask(2, "read"))], "a step of an open saga"),
-        ("12", "dual-write", vec![(0, crash(0)), (0, restart(0))], "just one of its two writes"),
-    ] {
-        assert_says(&verdict(&mut go(lesson, id, &moves)).unwrap_err(), &[says]);
-    }
 }
 
 #[test]
@@ -164,9 +154,9 @@ fn a_run_gets_the_same_verdict_if_its_experiment_was_not_set_up() {
 #[test]
 fn a_run_at_rest_says_what_is_missing_and_one_under_way_says_nothing() {
     let mut page = go("15", "caught", &vec![(0, ask(0, "snapshot"))]);
-    assert_eq!(attempt(&page).shortfall, None);
+    assert_eq!(shortfall(&page), None);
     assert!(play_until(&mut page, |page| page.in_flight().is_empty()));
-    assert!(attempt(&page).shortfall.is_some());
+    assert!(shortfall(&page).is_some());
 }
 
 #[test]

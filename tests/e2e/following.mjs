@@ -45,7 +45,7 @@ function look(id) {
 
 /** What the task asks a setting to become: "Set “Timeout” to 200 ms." */
 function wantedValue(words) {
-  const value = /(?:Set “.+”|under the picture|say) to (.+?)\.(?: |$)/.exec(words)?.[1];
+  const value = /(?:Set “.+”|under the picture) to (.+?)\.(?: |$)/.exec(words)?.[1];
   assert.ok(value, `the task names no value: ${words}`);
   return value;
 }
@@ -169,7 +169,7 @@ export async function followShowMe(page, id) {
   /** Does the one thing that the page asks for now. */
   async function turn({ state, words, buttons, cue, isPlaying }) {
     const offered = ['Show me', 'Go on', 'Back to my run', 'Start the search', 'Watch it'].find((one) => buttons.includes(one));
-    assert.ok(state !== 'astray' && !buttons.includes('Go back'), `the guide has led astray: ${words}`);
+    assert.ok(!buttons.includes('Start over'), `the guide has led astray: ${words}`);
 
     if (state === 'bet') return hand.press(page.locator('.task .btn').first());
     if (offered) return hand.press(button(offered));

@@ -63,13 +63,18 @@ readerTest('the bet comes before the goal, the move is marked, a missed one can 
   const breathing = (await animations(page)).find(({ name }) => name === 'breathe');
   assert.ok(breathing.lastsMs <= 5_000, 'the mark never keeps still');
 
-  for (const back of [control(page, 'Go back'), card.getByRole('button', { name: 'Go back to the last chance' })]) {
-    await playToPause(page);
-    assert.equal(await state(page), 'astray');
-    assert.match(await status(card).textContent(), /^That didn't get there\. \S/);
-    await back.click();
-    assert.deepEqual([await state(page), await marked(page).getAttribute('data-id')], ['step', receipt]);
-  }
+  await playToPause(page);
+  assert.equal(await status(card).textContent(), await task(page).locator('b').textContent(), 'the card repeats the reason');
+  await assertAccessible(page, '.task');
+  await control(page, 'Start over').click();
+  assert.deepEqual([await state(page), await marked(page).getAttribute('data-id')], ['step', receipt]);
+
+  await point(page, marked(page));
+  await menu(page).locator('.menu-item', { hasText: 'Drop' }).click();
+  await eventually('the miss', async () => (await state(page)) === 'missed');
+  await control(page, 'Undo my move').click();
+  await assertFocused(page, 'after the undo');
+  assert.deepEqual([await state(page), await marked(page).getAttribute('data-id')], ['step', receipt]);
 
   await point(page, marked(page));
   assert.match(await menu(page).locator('[data-wanted]').textContent(), /^Hold/);

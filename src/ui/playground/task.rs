@@ -7,7 +7,7 @@ use crate::lessons::route::{Hint, Next};
 use crate::lessons::{Bet, Experiment, order};
 use crate::scenario::deed::{Deed, Target};
 use crate::scenario::export::value_in_words;
-use crate::sim::{Choice, Intervention, Names, Timeline, capital};
+use crate::sim::{Choice, Intervention, Latency, Names, Timeline, capital};
 use crate::ui::pictures::stage::tools::cued;
 use crate::ui::widgets::flag::flag;
 use crate::ui::widgets::markup::emits;
@@ -308,6 +308,19 @@ fn step(
         let value =
             value_in_words(timeline.setup().algorithm.params().get(usize::from(index)), value);
         return Task::new("step", label, format!("Set \u{201c}{setting}\u{201d} to {value}."));
+    }
+
+    if is_asked_for
+        && let Some(Intervention::Network { scope, conditions: Some(wanted) }) =
+            attempt.due(&timeline)
+        && let Latency::Fixed(latency_us) = wanted.latency
+        && wanted.latency != timeline.clock().network().at(*scope).latency
+    {
+        return Task::new(
+            "step",
+            label,
+            format!("Set \u{201c}Latency\u{201d} to {} ms.", latency_us / 1_000),
+        );
     }
 
     // Where the card offers a choice, finding the right setting is the task.

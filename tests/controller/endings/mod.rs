@@ -17,6 +17,8 @@ use std::fs;
 
 /// How long a reader watches at Auto for the result of their last move, in real milliseconds.
 const WATCH_MS: f64 = 20_000.0;
+/// A run takes as long to watch with fewer frames, and the sweep is quicker.
+const LONG_FRAME_MS: f64 = 100.0;
 /// The most waits that they play through on the way.
 const WAITS_MAX: usize = 16;
 
@@ -29,6 +31,7 @@ fn attempt(page: &Page) -> &Attempt {
 
 fn begin(slug: &str, experiment: &Experiment) -> Page {
     let mut page = Page::of(slug);
+    page.frame_ms = LONG_FRAME_MS;
     page.act(Action::SkipBet(experiment.id.clone()));
     page.act(Action::SetUp(experiment.id.clone()));
     page

@@ -36,7 +36,7 @@ const PAIRS: u64 = 4;
 /// The usual tier makes one try in this many.
 const SAMPLE: u64 = 60;
 /// The page is watched to the end, and its run graded, in one try in this many. In every other try that
-/// earns the goal, it is watched until it sees the goal coming.
+/// earns the goal, it is watched, but not graded.
 const WATCHED: u64 = 23;
 
 /// An experiment that is set up, and what its solution takes.
@@ -204,33 +204,32 @@ impl Sweep {
     }
 
     /// Puts the run on the page, and checks what the page says while it plays on.
-    fn watch(&mut self, run: Timeline, earns: bool, to_end: bool) -> Result<(), String> {
+    fn watch(&mut self, run: Timeline, earns: bool, is_graded: bool) -> Result<(), String> {
         let from_step = run.step_count();
         self.page.run.timeline.replace(run);
-        for look in 0..=LOOKS {
+        for _ in 0..=LOOKS {
             let state = &mut self.page.controller;
             let attempt = state.attempt.as_mut().unwrap();
-            attempt.watch(
-                &self.experiment,
-                &state.run,
-                if look == 0 { Cause::Deed } else { Cause::Frame },
-            );
+            // No verdict rests on the guide, so it need not rehearse.
+            attempt.next = Next::Unknown;
+            attempt.watch(&self.experiment, &state.run, Cause::Frame);
 
-            match (attempt.is_reached(), attempt.has_missed(), &attempt.shortfall) {
+            match (attempt.is_reached(), attempt.state.miss().filter(|miss| miss.is_over)) {
                 (true, ..) if !earns => return Err("the page alone gives credit".to_owned()),
                 (true, ..) if attempt.result.is_empty() => {
                     return Err("no result is told".to_owned());
                 }
-                (true, ..) if to_end => {
+                (true, ..) if is_graded => {
                     return judged(&self.page, offer(&self.page, &self.experiment.id).unwrap());
                 }
                 (true, ..) => return Ok(()),
-                (_, true, None) => return Err("it is refused without a reason".to_owned()),
-                (_, true, Some(why)) if earns => {
-                    return Err(format!("it is refused, and reaches the goal: {why}"));
+                (_, Some(miss)) if earns => {
+                    return Err(format!(
+                        "“{}” says that it is over, and it reaches the goal",
+                        miss.id
+                    ));
                 }
-                (_, true, _) => return Ok(()),
-                _ if attempt.next == Next::Play && !to_end => return Ok(()),
+                (_, Some(_)) => return Ok(()),
                 _ => {}
             }
             self.play_on(&mut self.page.run.timeline.borrow_mut(), from_step);

@@ -72,7 +72,10 @@ impl Attempt {
         }
 
         let turns = Turn::all(run, self.since_us, self.given);
-        let is_waiting = turns.last().is_some_and(|turn| self.is_at_wait(turn, run));
+        // Even waits go on forever, and must not keep the page from saying what is open.
+        let is_waited_out = is_at_rest && self.waits_every_us(run).is_some();
+        let is_waiting =
+            !is_waited_out && turns.last().is_some_and(|turn| self.is_at_wait(turn, run));
         let miss = match (self.ending(&turns), self.exclusion(run)) {
             (Some(ending), Some(exclusion))
                 if ending.is_over || ending.time_us >= exclusion.time_us =>

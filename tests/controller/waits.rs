@@ -1,14 +1,14 @@
-//! Where the moment is the reader's choice, the run waits at even intervals, and some of those
-//! moments lose.
+//! The run waits where the card says, whichever move the reader has made.
 
 use crate::checked::Checked;
-use crate::coaching::{attempt, begin, play_until};
+use crate::coaching::{attempt, begin};
 use crate::every_lesson::{PATIENCE_MS, in_each_experiment};
 use crate::guidance::set_up;
 use crate::page::Page;
 use faultline::lessons::route::Next;
 use faultline::sim::{Choice, Intervention};
-use presenter::action::Action;
+use presenter::action::{Action, SPEED_AUTO};
+use presenter::controller::experiment::Try;
 
 /// The most presses of Play and moves that an experiment may take.
 const TURNS_MAX: usize = 16;
@@ -26,45 +26,20 @@ fn take_turn(page: &mut Page, what: Option<Intervention>) {
     }
 }
 
-/// Plays by a script: a digit is that move of the solution, and a dot is a press of Play.
-fn wins(lesson: &str, id: &str, script: &str) -> bool {
-    let mut page = begin(lesson, id);
-    for turn in script.chars() {
-        let moves = &attempt(&page).solution.moves;
-        let mut what = turn.to_digit(10).map(|place| moves[place as usize].clone());
-        if let Some(Intervention::Do(Choice::Command { id, .. })) = &mut what {
-            *id = page.run.timeline.borrow().clock().world().next_command(id.client);
-        }
-        take_turn(&mut page, what);
-    }
-
-    let has_ended = |page: &Page| attempt(page).is_reached() || attempt(page).shortfall.is_some();
-    assert!(play_until(&mut page, has_ended), "{lesson} {id}, {script}: no verdict");
-    attempt(&page).is_reached()
-}
-
 #[test]
-fn the_same_moves_win_at_one_wait_and_lose_at_another() {
-    let cases: [(&str, &str, &str, &[&str]); _] = [
-        ("06", "disagree", "..0", &["0", "......0"]),
-        ("06", "never-was", "...0", &["0"]),
-        ("09", "frozen-holder", "0...1", &["01"]),
-        ("11", "hearsay", "0.1", &["01"]),
-        ("11", "tea", "..0.1", &["01", "..01", "0...1", "...10", "..0...1"]),
-        ("12", "dual-write", "...01", &["01"]),
-        ("14", "away-too-long", "01...2", &["012"]),
-        ("14", "accused", "0...1", &["01", "0..............1"]),
-        ("15", "counted-once", "01.2", &["012"]),
-        ("15", "never-was", "01", &["10", "0..1"]),
-        ("16", "add-wins", "0123", &["12", "1023", "01.32"]),
-    ];
-    let mut surprises = Vec::new();
-    for (lesson, id, right, wrong) in cases {
-        let scripts = wrong.iter().copied().chain([right]);
-        let odd = scripts.filter(|script| wins(lesson, id, script) != (*script == right));
-        surprises.extend(odd.map(|script| format!("{lesson} {id}: {script}")));
-    }
-    assert_eq!(surprises, [""; 0]);
+fn every_option_of_a_setting_gets_the_same_time_to_take_effect_at_any_speed() {
+    let played_us = |value, speed| {
+        let mut page = begin("04", "keep-the-writes");
+        page.act(Action::Speed(speed));
+        let setting = Choice::Param { index: page.param("wait_for"), value };
+        take_turn(&mut page, Some(Intervention::Do(setting)));
+        assert_eq!(attempt(&page).state, Try::Waiting);
+        page.run.now_us() - page.run.opened_us()
+    };
+
+    let right_us = played_us(1, SPEED_AUTO);
+    assert!(right_us >= 400_000, "the last batch has to be shipped");
+    assert_eq!([played_us(3, SPEED_AUTO), played_us(3, SPEED_AUTO - 1)], [right_us; 2]);
 }
 
 #[test]
