@@ -41,7 +41,7 @@ pub fn create(root: &Path, slug: Option<&str>) -> Result<String> {
     let lesson = root.join("lessons").join(slug);
     let scenarios = files::list(&template.join("scenarios"))?;
     let scenarios = scenarios.iter().map(|file| format!("scenarios/{}", files::name(file)));
-    for file in scenarios.chain(["lesson.md".to_owned()]) {
+    for file in scenarios.chain(["lesson.md", "tries.toml"].map(str::to_owned)) {
         files::write(&lesson.join(&file), &files::read(&template.join(&file))?)?;
     }
 
@@ -63,7 +63,7 @@ To see it: scripts/dev {slug}
 To test it: cargo test --test lessons
 What is left to do:
   - {first}
-  - lesson.md and scenarios/: replace the template's text, runs, experiments, and numbers with the lesson's own (docs/lesson-format.md).
+  - lesson.md, tries.toml, and scenarios/: replace the template's text, runs, experiments, and numbers with the lesson's own (docs/first-experiment.md).
   - Add a line to CHANGELOG.md, and update README.md, which counts the lessons."
     ))
 }
