@@ -48,10 +48,11 @@ fn every_form_that_writes_offers_three_different_values_and_the_same_key() {
 }
 
 #[test]
-fn a_button_writes_a_new_value_unless_it_names_one() {
-    let twice = |label: &str| {
+fn a_button_writes_a_new_value_if_its_scene_says_so() {
+    let twice = |is_new: bool| {
         let mut page = Page::of("01");
-        let press = Press::default().label(label).node(NodeId(0)).command("write").numbers([7]);
+        let press =
+            Press::default().writes_anew(is_new).node(NodeId(0)).command("write").numbers([7]);
         [(); 2].map(|()| {
             let choice = command(&press, None, page.run.timeline.borrow().clock().world()).unwrap();
             page.intervene(Intervention::Do(choice));
@@ -59,6 +60,6 @@ fn a_button_writes_a_new_value_unless_it_names_one() {
             timeline.clock().world().operations().last().unwrap().call.arguments[0].to_string()
         })
     };
-    assert_eq!(twice("Write"), ["7", "8"]);
-    assert_eq!(twice("Write 7"), ["7", "7"]);
+    assert_eq!(twice(true), ["7", "8"]);
+    assert_eq!(twice(false), ["7", "7"]);
 }

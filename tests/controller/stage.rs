@@ -38,6 +38,13 @@ impl Played {
     fn first_of(topic: Topic) -> Self {
         Played::new(Scenario::new(Box::leak(Box::new(topic)), 0, 1).unwrap(), SIZES[0])
     }
+    fn named(lesson: &'static str, name: &str, size: (f32, f32), time_us: u64) -> Self {
+        let mut page = Page::of(lesson);
+        page.act(Action::OpenNamed(name.to_owned()));
+        let played = Played::new((*page.run.scenario).clone(), size);
+        played.timeline.borrow_mut().seek_time(time_us).unwrap();
+        played
+    }
     fn picture(&self) -> Picture {
         let run = Run::new(&self.timeline, &self.scenario, 0, None, &Rc::default());
         let arranged = Rc::clone(&self.arranged);
@@ -158,6 +165,42 @@ fn a_live_message_never_lies_on_a_dropped_one_and_routine_losses_are_one_count()
 }
 
 #[test]
+fn a_harm_is_not_crowded_by_what_a_crashed_node_has_missed() {
+    let picture = Played::named("08", "stale-leader", SIZES[0], 2_520_000).picture();
+    assert!(!picture.scene.harms.is_empty());
+    assert_eq!(picture.losses, []);
+    assert_eq!(picture.lost, None);
+}
+
+#[test]
+fn a_pile_of_waiting_messages_has_a_count() {
+    let pile = |time_us| Played::named("03", "timeout-tuned", SIZES[0], time_us).picture().pile;
+    assert_eq!(pile(5_000), None);
+    assert_eq!(pile(608_000).unwrap().lines.join(" "), "5 messages wait");
+}
+
+#[test]
+fn the_end_of_a_duel_says_that_proposals_have_failed() {
+    let picture = Played::named("07", "duel-ended", SIZES[0], 484_000).picture();
+    let tags = picture.tags(&picture.scene);
+    assert!(tags.iter().any(|tag| tag.lines.join(" ").ends_with("failed proposals")), "{tags:?}");
+}
+
+#[test]
+fn a_phone_names_fewer_messages_among_rows_than_a_laptop() {
+    let names = |size| {
+        let played = Played::named("26", "steady", size, 650_000);
+        assert!((0..50).any(|_| played.step() && played.picture().in_flight > 0));
+        let id = played.picture().messages[0].mark.id;
+        (0..6).for_each(|_| played.choose(Choice::Duplicate(id)));
+        let now_us = played.timeline.borrow().now_us();
+        played.picture().spots(now_us).iter().filter(|spot| !spot.is_dot).count()
+    };
+    assert_eq!(names((390.0, 412.0)), 4);
+    assert!(names(SIZES[3]) > 4);
+}
+
+#[test]
 fn no_label_of_a_message_covers_a_node_or_another_label() {
     let labels = std::cell::Cell::new(0);
     always(true, |played| {
@@ -242,10 +285,7 @@ fn the_messages_of_a_burst_lie_side_by_side() {
 
 #[test]
 fn clients_that_ask_by_themselves_are_drawn_only_when_they_get_no_answer() {
-    let mut page = Page::of("01");
-    page.act(Action::OpenNamed("five".to_owned()));
-    let played = Played::new((*page.run.scenario).clone(), SIZES[0]);
-    played.timeline.borrow_mut().seek_time(2_000_000).unwrap();
+    let played = Played::named("01", "five", SIZES[0], 2_000_000);
     assert!(played.timeline.borrow().clock().world().operations().is_empty());
     assert_eq!(played.picture().calls, []);
 

@@ -130,3 +130,12 @@ fn a_write_that_was_read_and_replaced_before_its_client_gave_up_stays_in_the_his
     let run = run.at(1_518, ask(0, "read")).at(1_590, restart(2)).play_s(3);
     assert_eq!(standing(&run, "linearizable"), "holds");
 }
+
+#[test]
+fn a_missed_write_names_its_reader_and_its_writer() {
+    let run = run("replicated-register").nodes(3).set("asks", "nobody").set("clients_ms", 0);
+    let run = run.at(100, ask(1, "write 7")).at(105, ask(2, "read")).play_s(1);
+    let missed = run.fired("write-missed");
+    let values = ["node", "other", "value", "newer"].map(|name| missed[0].bindings.value(name));
+    assert_eq!(values, ["2", "1", "0", "7"].map(Some));
+}

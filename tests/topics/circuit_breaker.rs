@@ -214,3 +214,11 @@ fn a_call_that_timed_out_says_so() {
     let Some(Outcome::Done(status)) = run.outcomes()[0] else { panic!("the call has not ended") };
     assert_eq!(run.world().algorithm().answer(status).as_deref(), Some("timeout"));
 }
+
+#[test]
+fn an_outage_is_measured_once_a_second() {
+    let slowed = five_services().at(1_000, ask(5, "speed 1"));
+    let measured = |ms| slowed.play_ms(ms).fired("outage-measured").len();
+    assert_eq!(measured(2_500), 0);
+    assert_eq!(measured(23_500) - measured(20_500), 3);
+}

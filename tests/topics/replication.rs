@@ -239,3 +239,13 @@ fn a_replica_that_returns_with_another_number_of_keys_ends_the_promise_of_repair
     let standing = standing(&run.at(400, restart(1)).play_s(1), "copies-converge");
     assert!(standing.starts_with("the number of keys changed"), "{standing}");
 }
+
+#[test]
+fn only_an_item_that_was_in_the_basket_can_come_back() {
+    for (removal, comes_back) in [("remove milk", true), ("remove eggs", false)] {
+        let run = run("multi-leader").nodes(2).at(100, ask(0, "add milk"));
+        let run = run.at(500, partition(&[0, 1])).at(600, ask(1, "add eggs"));
+        let run = run.at(700, ask(0, removal)).at(900, heal()).play_s(3);
+        assert_eq!(run.has("item-returned"), comes_back, "{removal}");
+    }
+}

@@ -6,7 +6,8 @@ mod promised;
 use crate::kit::played::bound;
 use crate::kit::{Inspect as _, Played, Run, Search, ask, run};
 use faultline::check::explorer::Timers;
-use faultline::sim::Choice;
+use faultline::sim::scene::{Drawing, Fill, Seat};
+use faultline::sim::{Choice, Conditions, Latency, NodeId};
 
 /// Timers fire only after all messages have arrived, as fail-stop protocols assume.
 pub fn in_time(mut search: Search) -> Search {
@@ -116,4 +117,22 @@ fn an_acceptor_does_not_overwrite_a_newer_ballot_with_votes_from_its_memory() {
     run.fire(1, "patience");
     deliver_newest(&mut run, &[(1, 2), (2, 1), (1, 2), (2, 1)]);
     run.breaks(&[]).never("votes-adopted");
+}
+
+#[test]
+fn the_orchestrator_shows_a_step_as_done_only_once_it_has_the_answer() {
+    let fills = |ms: u64| {
+        let network = Conditions::faultless(Latency::Fixed(30_000));
+        let played = run("saga").nodes(3).network(network).play_ms(ms);
+        let world = played.0.clock().world();
+        let scene = world.algorithm().scene(world, &played.0.record().trace, played.0.now_us());
+        let Some(Drawing::Slots(steps)) = scene.at(Seat::Node(NodeId(0))).next() else {
+            panic!("{scene:?}")
+        };
+        Vec::from_iter(steps.pieces.iter().map(|step| step.fill))
+    };
+
+    // Bank A pays at 30 ms, and its answer arrives at 60 ms.
+    assert_eq!(fills(50), [Fill::Outline, Fill::Empty]);
+    assert_eq!(fills(70), [Fill::Solid, Fill::Outline]);
 }

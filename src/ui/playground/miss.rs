@@ -3,11 +3,9 @@
 use super::task::{Task, button};
 use crate::lessons::Experiment;
 use presenter::action::Action;
-use presenter::controller::Controller;
 use presenter::controller::experiment::{Attempt, Try};
+use presenter::controller::{Controller, account};
 use yew::prelude::*;
-
-const OFF_THE_STEPS: &str = "The remaining steps don't lead to the goal from here.";
 
 /// `None` while the try is under way, or the guide has a move to name.
 pub fn task(
@@ -33,9 +31,10 @@ pub fn task(
         Try::Open(lack) if !is_guided || attempt.due(&timeline).is_none() => {
             (Task::new("short", "Still open", lack), Some(hint()))
         }
-        _ if is_guided && attempt.is_lost() => {
-            (Task::new("short", "Still open", OFF_THE_STEPS), Some(hint()))
-        }
+        _ if is_guided && attempt.is_lost() => (
+            Task::new("short", "Still open", account::lack(attempt, experiment, &timeline)?),
+            Some(hint()),
+        ),
         _ => return None,
     };
 

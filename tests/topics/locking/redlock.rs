@@ -4,6 +4,7 @@ use super::{PROMPT, SCHEDULES, SEARCH_MAX, crashes, freezes};
 use crate::kit::{
     Inspect, Played, Run, ask, crash, cut, hold, jump, restart, run, runs_until, wipe,
 };
+use faultline::sim::NodeId;
 
 /// Three masters, the storage, two clients.
 const NODES: u16 = 6;
@@ -67,4 +68,18 @@ fn a_master_with_a_new_disk_stays_silent_like_one_that_crashed() {
         let run = run.at(1_100, crash(1)).at(1_110, wipe(1)).at(1_120, restart(1)).play_s(10);
         assert_eq!(run.never("two-holders").breaks(&[]).field(STORAGE, "counter"), "11");
     }
+}
+
+#[test]
+fn a_master_names_no_holder_once_its_clock_has_jumped_past_the_key() {
+    let badge = |by_us: i64| {
+        let run = run("redlock").nodes(NODES).network(PROMPT).set("repeat", true);
+        let run = run.set("ttl_ms", 5_000).set("work_min_ms", 3_000).set("work_max_ms", 3_000);
+        let played = run.at(600, jump(0, by_us)).play_ms(601);
+        let world = played.0.clock().world();
+        world.algorithm().view(world, NodeId(0)).badge
+    };
+
+    assert!(badge(50_000).starts_with("by "));
+    assert_eq!(badge(5_000_000), "now expired");
 }

@@ -120,7 +120,7 @@ pub trait Commands: Data {
         request.parse(call)
     }
     /// What is asked for, in words that follow "is asked to" or "can't": "pay 30 to node 0". Without
-    /// them, the page uses the command's label.
+    /// them, the page uses the command's name.
     fn in_words(&self) -> Option<String> {
         None
     }

@@ -66,6 +66,8 @@ impl Reader<'_> {
         let mut names = vec!["node", "other"];
         names.extend(facts.flat_map(|fact| in_braces(fact.sentence)));
         names.extend(algorithm.params().iter().map(|spec| spec.name));
+        names.sort_unstable();
+        names.dedup();
         names
     }
 

@@ -37,9 +37,8 @@ pub fn command(press: &Press, typed: Option<String>, world: &World) -> Result<Ch
         typed.into_iter().chain(press.numbers.iter().map(i64::to_string)).collect();
     texts.extend(defaults.skip(texts.len()));
 
-    // A button that doesn't name what it writes is free to write something new.
-    for (text, (name, kind)) in texts.iter_mut().zip(spec.arguments).skip(typed_count) {
-        if !press.label.contains(text.as_str()) {
+    if press.writes_anew {
+        for (text, (name, kind)) in texts.iter_mut().zip(spec.arguments).skip(typed_count) {
             *text = forms::unused(name, *kind, text.clone(), world);
         }
     }

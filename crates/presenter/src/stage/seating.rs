@@ -189,6 +189,11 @@ impl Arrangement {
         self.has_lanes() && !self.hung.is_empty()
     }
 
+    /// Whether the rows begin so near to the cards that the names of messages stand between them.
+    pub(super) fn has_narrow_rows(&self) -> bool {
+        self.has_rows() && self.floor.right < WIDE
+    }
+
     /// The line above the rows, which numbers their columns.
     pub fn ruler(&self) -> Option<Area> {
         let seat = self.hung.first().filter(|_| self.has_rows())?;

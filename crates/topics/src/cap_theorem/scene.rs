@@ -144,7 +144,12 @@ fn wronged(cluster: &Nodes<'_>, requests: &Requests, node: NodeId) -> Option<Str
     let (last, _) = requests.at(node).last()?;
     let value = last.read()?;
     if let Some(newer) = requests.newer_than(last) {
-        return Some(format!("read {value}, should be {newer}"));
+        // Readers take the higher number for the newer one, unless they are told.
+        return Some(if newer < value {
+            format!("read {value}, but {newer} is newer")
+        } else {
+            format!("read {value}, should be {newer}")
+        });
     }
 
     let write = cluster

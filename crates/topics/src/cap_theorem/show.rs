@@ -13,8 +13,8 @@ use crate::common::text::{plural, whole_ms};
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
-    Acted, Actor, Assumption, Bindings, Cast, Choice, Cluster, Commands as _, EventMark, Exhibit,
-    Fact, Figure, HistoryView, Invariant, Layout, Liveness, MessageKind, Messages, NodeId,
+    Access, Acted, Actor, Assumption, Bindings, Cast, Choice, Cluster, Commands as _, EventMark,
+    Exhibit, Fact, Figure, HistoryView, Invariant, Layout, Liveness, MessageKind, Messages, NodeId,
     NodeView, Observation, Observe, Operation, Outcome, Params, Role, Room, Tone, Trace,
     Transition, list,
 };
@@ -263,7 +263,7 @@ const FACTS: &[Fact<ReplicatedRegister>] = &[
     ),
     Fact::milestone(
         "some-answered",
-        "Clients of {silent} get no answer. Those of {answering} got their last one.",
+        "Clients of {silent} have given up waiting. So far, those of {answering} haven't.",
         |seen| {
             let (answering, silent) = clients(seen)?;
             (!answering.is_empty() && !silent.is_empty()).then(|| {
@@ -281,7 +281,25 @@ const FACTS: &[Fact<ReplicatedRegister>] = &[
         let (_, silent) = clients(seen)?;
         silent.is_empty().then(Bindings::default)
     }),
+    Fact::detail(
+        "write-missed",
+        "Node {node} reads x = {value}, although node {other} had since written {newer}.",
+        write_missed,
+    ),
 ];
+
+/// A stale read of any client, and the replica that took the newer write.
+fn write_missed(seen: &Seen<'_>) -> Option<Bindings> {
+    let requests = &seen.ghost().requests;
+    let read = requests.latest()?;
+    let newer = requests.newer_than(read)?;
+
+    let has_written =
+        |id: &NodeId| requests.at(*id).any(|(call, _)| call.access == Access::Write(newer));
+    let (node, other) = (NodeId(read.process), seen.ids().find(has_written)?);
+    let about = Bindings::nodes([node, other]).with("node", node).with("other", other);
+    Some(about.with("value", read.read()?).with("newer", newer))
+}
 
 /// The write or read of the reader, or of a scenario, that was answered in this step, and where.
 fn answered(seen: &Seen<'_>, is_write: bool) -> Option<(Bindings, NodeId)> {

@@ -65,7 +65,6 @@ pub fn scene(cluster: &Cluster<'_, Queueing>, trace: &Trace) -> Scene {
     scene.put(Seat::Board, lines);
     scene.put(Seat::Board, measured_wait(desk(cluster), params));
     if has_short_limit(params) {
-        scene.put(Seat::Board, turned_away(desk(cluster)));
         scene.knobs.push(Knob::Slider(limit(params)));
     } else {
         scene.put(Seat::Board, comparison(cluster, servers));
@@ -124,16 +123,6 @@ fn waits(cluster: &Cluster<'_, Queueing>, trace: &Trace) -> Lanes {
 /// Whether the queue is so short that its limit, and not the load, decides the wait.
 fn has_short_limit(params: &Params) -> bool {
     params.on(REFUSE) && (1..=SHORT_LIMIT).contains(&params.count(ROOM))
-}
-
-/// The price of a short queue.
-fn turned_away(desk: Option<&Desk>) -> Level {
-    let percent = desk.map_or(0, |desk| desk.meter.refused_percent());
-    Level::default()
-        .label("turned away so far")
-        .says(format!("{percent}%"))
-        .share(percent as f64 / 100.0)
-        .tone(Tone::Leader)
 }
 
 fn limit(params: &Params) -> Slider {

@@ -17,7 +17,7 @@ pub fn knobs(cluster: &Cluster<'_, RaftLog>, leader: Option<Up<'_>>) -> Vec<Knob
     let Some(leader @ (node, ..)) = leader else {
         return cluster.ids().filter_map(|node| standing(cluster, node)).collect();
     };
-    let write = Knob::Press(asking("Write", node, "write"));
+    let write = Knob::Press(asking("Write", node, "write").writes_anew(true));
 
     if has_outsiders(cluster) {
         let presses = [asking("Add", node, "add"), asking("Remove", node, "remove")];

@@ -203,6 +203,13 @@ fn step(seen: &Observation<'_, TwoRows>, wanted: fn(Effect) -> bool) -> Option<B
     )
 }
 
+/// The database as it was before this step, if the step has started a new round.
+fn replaced_round<'a>(seen: &Observation<'a, TwoRows>) -> Option<&'a Database> {
+    let acted = seen.acted()?;
+    let Volatile::Database(before) = acted.before.volatile.as_ref()? else { return None };
+    (database(seen)?.round > before.round).then_some(before)
+}
+
 const FACTS: &[Fact<TwoRows>] = &[
     Fact::detail("statement", "{transaction} {does}.", |seen| step(seen, |_| true)),
     Fact::detail("waits", "{transaction} waits for a lock.", |seen| {
@@ -225,6 +232,16 @@ const FACTS: &[Fact<TwoRows>] = &[
         let [x, y] = Row::ALL.map(|row| newest(&database.schedule.committed(row)));
         let about = Bindings::node(DATABASE).with("x", x).with("y", y);
         Some(about.with("level", database.level.name()))
+    }),
+    Fact::detail("round-begun", "The database resets its rows for round {round}.", |seen| {
+        replaced_round(seen)?;
+        let round = database(seen)?.round;
+        Some(Bindings::node(DATABASE).with("round", round))
+    }),
+    Fact::detail("round-abandoned", "The database gives up on round {round}.", |seen| {
+        let before = replaced_round(seen).filter(|before| before.round > 0)?;
+        let is_open = seen.ids().skip(1).any(|client| !before.schedule.has_ended(client));
+        is_open.then(|| Bindings::node(DATABASE).with("round", before.round))
     }),
 ];
 

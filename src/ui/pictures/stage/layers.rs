@@ -70,7 +70,7 @@ fn network(pen: &Pen<'_>, spots: &[Spot], moving: &Moving) -> Html {
             <g class="layer-messages" ref={moving.messages.clone()}>{ for messages(pen, spots) }</g>
             <g class="layer-nodes" ref={moving.nodes.clone()}>{ for nodes }</g>
             { drawing::at_nodes(pen) }
-            { tag::view(picture.tags(pen.scene).iter().chain(&picture.lost).chain(&picture.setting)) }
+            { tag::view(picture.tags(pen.scene).iter().chain(&picture.lost).chain(&picture.pile).chain(&picture.setting)) }
             { layer("layer-calls", picture.calls.iter().map(call::call_mark)) }
         </>
     }

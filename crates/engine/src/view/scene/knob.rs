@@ -52,6 +52,8 @@ described! {
         command: &'static str,
         /// Its first arguments. The others have their defaults.
         numbers: Vec<i64>,
+        /// Whether it goes on to another value once a request has written its own.
+        writes_anew: bool,
     }
 }
 

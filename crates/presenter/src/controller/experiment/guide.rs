@@ -38,7 +38,8 @@ impl Attempt {
     /// Whether the run waits where the guide has its next move. After a move of the reader's own
     /// choosing, that would tell whether it was right.
     fn sets_pace(&self, timeline: &Timeline) -> bool {
-        let is_unwritten = !self.coaching.is_open() && self.coaching.waits.is_none();
+        let lacks_waits = self.solution.moves.len() > 1 && self.coaching.waits.is_none();
+        let is_unwritten = lacks_waits && !self.coaching.is_open();
         let is_untouched =
             self.deeds(timeline).is_empty() && self.coaching.waits_every_us.is_none();
         self.is_being_tried() && (self.is_led(timeline) || is_unwritten || is_untouched)

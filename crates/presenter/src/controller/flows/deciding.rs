@@ -61,8 +61,13 @@ impl Controller {
         self.end_decision();
         let waits = |attempt: &Attempt| {
             let timeline = self.run.timeline.borrow();
-            let is_pointed_at = attempt.is_guided(&timeline) && attempt.due(&timeline).is_some();
-            is_pointed_at || matches!(attempt.state, Try::Won | Try::Waiting | Try::Missed(_))
+            match &attempt.state {
+                Try::Won | Try::Waiting => true,
+                Try::Missed(miss) => miss.is_over || miss.time_us == timeline.now_us(),
+                Try::Running | Try::Open(_) => {
+                    attempt.is_guided(&timeline) && attempt.due(&timeline).is_some()
+                }
+            }
         };
         if self.attempt.as_ref().is_none_or(waits) { Ok(()) } else { self.play() }
     }

@@ -7,6 +7,7 @@ use crate::stage::geometry::Point;
 use crate::stage::lanes::Field;
 use crate::stage::room::Room;
 use crate::words::thousands;
+use engine::sim::scene::Scene;
 use engine::sim::{Choice, Event, Flight, Status, Timeline};
 
 /// How many marks there are at most.
@@ -39,6 +40,7 @@ impl LossPicture {
 pub(super) fn paint_losses(
     key: &Key,
     timeline: &Timeline,
+    scene: &Scene,
     lanes: Option<&Field>,
     room: &mut Room,
 ) -> (Vec<LossPicture>, Option<Tag>) {
@@ -55,6 +57,12 @@ pub(super) fn paint_losses(
     let mut marks = Vec::new();
     let mut unmarked = Vec::new();
     for (event, flight) in dropped.chain(lost).filter_map(loss) {
+        let is_for_crashed = !event.by_hand && world.status(flight.id.to) == Status::Down;
+        // That a crashed node hears nothing is no news, and would draw the eye from a harm.
+        if is_for_crashed && !scene.harms.is_empty() {
+            continue;
+        }
+
         let is_asked_for =
             timeline.record().trace.event(flight.cause).is_some_and(|cause| cause.by_hand);
         let matters = event.by_hand || is_asked_for || total <= MARKS_MAX as u64;
@@ -64,8 +72,7 @@ pub(super) fn paint_losses(
         }
 
         let mark = mark(&key.arranged, lanes, world, flight);
-        let has_arrived =
-            !event.by_hand && !flight.will_be_lost && world.status(flight.id.to) == Status::Down;
+        let has_arrived = is_for_crashed && !flight.will_be_lost;
         let end =
             mark.way.at(if has_arrived { 0.85 } else { key.arranged.place_of_loss(&mark.way) });
         let size = (mark.pill.width.max(50.0), mark.pill.height + LossPicture::WORD);

@@ -60,6 +60,8 @@ pub struct Picture {
     pub losses: Vec<LossPicture>,
     /// The count of all that never arrived, while routine ones are being lost.
     pub lost: Option<Tag>,
+    /// The count of the largest pile of messages that wait at a node.
+    pub pile: Option<Tag>,
     /// The setting that the reader has changed last.
     pub setting: Option<Tag>,
     /// What clients have asked, and what they were told.
@@ -129,7 +131,8 @@ pub fn paint(key: Key, timeline: &Timeline, before: Option<&Picture>) -> Picture
     let mut room = Room::new(&key.arranged, &scene);
     let tags = tags::place_tags(&key.arranged, &scene, &links, &mut room);
     let calls = calls::paint_calls(&key, timeline, &mut room);
-    let (losses, lost) = losses::paint_losses(&key, timeline, lanes.as_ref(), &mut room);
+    let (losses, lost) = losses::paint_losses(&key, timeline, &scene, lanes.as_ref(), &mut room);
+    let pile = tags::pile(&key.arranged, world, &mut room);
     let setting = tags::setting(&key, timeline, &mut room);
 
     Picture {
@@ -138,6 +141,7 @@ pub fn paint(key: Key, timeline: &Timeline, before: Option<&Picture>) -> Picture
         links,
         losses,
         lost,
+        pile,
         setting,
         calls,
         tags,

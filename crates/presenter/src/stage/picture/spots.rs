@@ -8,8 +8,10 @@ use crate::stage::geometry::{Area, Point};
 pub const DOT: f32 = 11.0;
 /// More labels than this nobody could read.
 const PILLS_MAX: usize = 12;
+/// More moving labels than this would bury the rows that they stand between.
+const PILLS_AMONG_ROWS_MAX: usize = 4;
 /// More messages than this that wait to be read are a pile of dots.
-const WAITING_MAX: usize = 2;
+pub(super) const WAITING_MAX: usize = 2;
 /// The height of what rides on a message.
 const CARGO: f32 = 18.0;
 /// More dots than this may lie on each other.
@@ -70,7 +72,8 @@ impl Picture {
             [self.key.selected, self.key.cued].contains(&Some(Selected::Message(message.mark.id)))
         };
         let waits = |message: &MessagePicture| message.motion.going == Going::Waiting;
-        let has_pile = self.messages.iter().filter(|message| waits(message)).count() > WAITING_MAX;
+        let waiting = self.messages.iter().filter(|message| waits(message)).count();
+        let has_pile = waiting > WAITING_MAX;
         let is_named = |message: &MessagePicture| {
             message.has_element
                 && !(has_pile && waits(message))
@@ -84,9 +87,14 @@ impl Picture {
             Vec::from_iter(candidates.map(|(index, message)| (message.flight.cause, index)));
         turns.sort_unstable();
 
+        let most = match self.key.arranged.has_narrow_rows() {
+            true if has_pile => PILLS_AMONG_ROWS_MAX,
+            true => PILLS_AMONG_ROWS_MAX + waiting,
+            false => PILLS_MAX,
+        };
         let order = turns.into_iter().map(|(_, index)| index).enumerate();
         order
-            .filter(|(turn, index)| *turn < PILLS_MAX || is_chosen(&self.messages[*index]))
+            .filter(|(turn, index)| *turn < most || is_chosen(&self.messages[*index]))
             .map(|(_, index)| index)
             .collect()
     }

@@ -1,13 +1,17 @@
-//! Words that stand by themselves: harms, a changed setting, and the labels of regions and unusual links.
+//! Words that stand by themselves: harms, a changed setting, and the labels of regions, unusual links,
+//! and a pile of messages.
 
+use super::messages::is_waiting;
+use super::spots::{DOT, WAITING_MAX};
 use super::{Key, LinkPicture};
 use crate::stage::arrangement::Arrangement;
 use crate::stage::card::{text_width, wrapped};
 use crate::stage::geometry::{Area, Point};
 use crate::stage::room::{Room, Size};
 use crate::tone::tone_name;
+use crate::words::thousands;
 use engine::sim::scene::{Region, Scene};
-use engine::sim::{Choice, Intervention, NodeId, Timeline, Tone};
+use engine::sim::{Choice, Intervention, NodeId, Timeline, Tone, World};
 use scenario::export::value_in_words;
 
 /// How often the same note is shown. The style of the line says it for further links.
@@ -94,6 +98,22 @@ pub(super) fn setting(key: &Key, timeline: &Timeline, room: &mut Room) -> Option
     let words = format!("{}: {}", spec.label, value_in_words(Some(spec), value));
     let width = key.arranged.floor.right;
     Tag::new("link-note", &words, width / 4.0, |size| room.take_near(Point::default(), size, width))
+}
+
+/// Says what the dots are, at the node where the most messages wait.
+pub(super) fn pile(arranged: &Arrangement, world: &World, room: &mut Room) -> Option<Tag> {
+    let mut counts = vec![0_usize; arranged.places.len()];
+    for flight in world.in_flight_unordered().filter(|flight| is_waiting(world, flight)) {
+        *counts.get_mut(flight.id.to.index())? += 1;
+    }
+
+    let piles = arranged.nodes().zip(counts).filter(|(_, count)| *count > WAITING_MAX);
+    let (node, count) = piles.max_by_key(|(_, count)| *count)?;
+    let body = arranged.taken(arranged.place(node));
+    let words = format!("{} messages wait", thousands(count as u64));
+    Tag::new("link-note", &words, arranged.stage.right / 5.0, |size| {
+        room.take_beside(body, size, DOT)
+    })
 }
 
 fn harm(arranged: &Arrangement, node: NodeId, words: &str, room: &mut Room) -> Option<Tag> {

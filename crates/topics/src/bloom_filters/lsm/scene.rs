@@ -1,15 +1,12 @@
 //! The way of the last lookup through the files, and how many reads the lookups of absent keys cost.
 
-use super::params::{BITS_PER_KEY, FILTERS};
+use super::params::{BITS_PER_KEY, FILTERS, bits_asked};
 use super::seen::{Seen, filter_bytes, last};
 use super::{Lsm, STORE, Visit};
 use crate::common::text::several;
 use engine::sim::scene::{Fill, Knob, Level, Piece, Scene, Seat, Slider, Slots};
 use engine::sim::series::number;
 use engine::sim::{Cluster, Tone};
-
-/// How many settings are compared.
-const SAMPLES_SHOWN: usize = 2;
 
 pub fn scene(cluster: &Cluster<'_, Lsm>, seen: &Seen) -> Scene {
     let mut scene = Scene::default();
@@ -29,14 +26,18 @@ pub fn scene(cluster: &Cluster<'_, Lsm>, seen: &Seen) -> Scene {
         Slots::default().pieces(Vec::from_iter(files)).label(label.unwrap_or_default()),
     );
 
-    for sample in seen.samples.iter().rev().take(SAMPLES_SHOWN).rev() {
-        let reads = sample.reads_each();
-        let label = match sample.bits_per_key {
-            0 => "an absent key, without filters".to_owned(),
-            bits => format!("an absent key, {} per key", several(bits as usize, "bit")),
-        };
-        let level = Level::default().label(label).says(format!("{reads:.2} reads")).tone(Tone::Bad);
-        scene.put(Seat::Board, level.share(reads / f64::from(cluster.nodes() - 1)));
+    let unfiltered = f64::from(cluster.nodes() - 1);
+    let level = |filters: &str, reads: f64| {
+        let level = Level::default().label(format!("an absent key, {filters}")).tone(Tone::Bad);
+        level.says(format!("{reads:.2} reads")).share(reads / unfiltered)
+    };
+    scene.put(Seat::Board, level("without filters", unfiltered));
+
+    let bits = bits_asked(cluster.params());
+    let sample = seen.samples.iter().find(|sample| sample.bits_per_key == bits);
+    if let Some(sample) = sample.filter(|_| bits > 0) {
+        let filters = format!("{} per key", several(bits as usize, "bit"));
+        scene.put(Seat::Board, level(&filters, sample.reads_each()));
     }
 
     scene.harms.extend(

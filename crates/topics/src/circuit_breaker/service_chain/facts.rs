@@ -177,6 +177,11 @@ impl Observe for Chain {
                 })
             },
         ),
+        Fact::detail(
+            "outage-measured",
+            "{percent}% of requests succeed. Node {node} gets {calls} calls a second, and has {queued} in its queue.",
+            outage_measured,
+        ),
     ];
 
     fn observe(audit: &mut Audit, seen: &Transition<'_, Self>) {
@@ -299,6 +304,25 @@ fn long_down(seen: &Seen<'_>) -> Option<Bindings> {
     let Health::Down(since) = health(seen)? else { return None };
     let now = seen.memory(USERS)?.meter.second;
     (now - since >= LONG_OUTAGE_S).then(|| Bindings::node(USERS))
+}
+
+/// How things stand at the first service, after each second of an outage.
+fn outage_measured(seen: &Seen<'_>) -> Option<Bindings> {
+    let acted = seen.acted().filter(|acted| acted.node == USERS)?;
+    let before = &acted.before.volatile.as_ref()?.meter;
+    let meter = &acted.after.volatile.as_ref()?.meter;
+    if meter.second == before.second || !matches!(meter.health, Health::Down(_)) {
+        return None;
+    }
+
+    let first = NodeId(USERS.0 + 1);
+    let service = seen.memory(first).filter(|_| seen.status(first) == Status::Up)?;
+    Some(
+        Bindings::node(first)
+            .with("percent", meter.recent().good_percent()?)
+            .with("calls", service.meter.recent().came as usize / SECONDS)
+            .with("queued", service.queue.len()),
+    )
 }
 
 /// In this step a breaker changed to that state.

@@ -115,7 +115,7 @@ pub fn measure(
     cx.say(|| {
         let (offset, delay) = (signed_ms(offset_us), ms(exchange.delay_us()));
         format!(
-            "Node {from} is at {offset} from my oscillator. The messages took {delay} together."
+            "Node {from}'s clock seems {offset} off my uncorrected one. The round trip took {delay}."
         )
     });
     if params::method(cx.params()) != Method::Berkeley {

@@ -87,7 +87,7 @@ fn buttons(cluster: &Cluster<'_, Store>, calls: &[Call]) -> Vec<Knob> {
     for (client, name) in clients.take(FEW_CLIENTS.into()) {
         let Some(Stable::Client(session)) = cluster.disk(client) else { continue };
         if !has_sessions || (!is_written && client.0 == REPLICAS) {
-            presses.push(asking(format!("{name} writes x"), client, "write"));
+            presses.push(asking(format!("{name} writes x"), client, "write").writes_anew(true));
         }
         presses.push(asking(format!("{name} reads x"), client, "read"));
         if has_sessions {

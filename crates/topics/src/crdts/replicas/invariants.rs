@@ -149,12 +149,12 @@ pub fn difference(one: &Data, other: &Data) -> String {
     let (a, b) = (&one.small, &other.small);
     let kinds = [
         ("the text is", format!("“{}”", one.text.shown()), format!("“{}”", other.text.shown())),
+        ("the G-Counter shows", a.g_counter.value().to_string(), b.g_counter.value().to_string()),
         (
             "the PN-Counter shows",
             a.pn_counter.value().to_string(),
             b.pn_counter.value().to_string(),
         ),
-        ("the G-Counter shows", a.g_counter.value().to_string(), b.g_counter.value().to_string()),
         ("the OR-Set holds", list(a.or_set.value()), list(b.or_set.value())),
         ("the ORSWOT holds", list(a.orswot.value()), list(b.orswot.value())),
         ("the 2P-Set holds", list(a.two_phase_set.value()), list(b.two_phase_set.value())),

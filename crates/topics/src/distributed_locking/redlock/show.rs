@@ -135,8 +135,12 @@ impl Observe for Locked<Redlock> {
 }
 
 fn master_view(master: &Master, clock_us: i64, names: Names) -> NodeView {
-    let badge =
-        master.key.map_or_else(String::new, |key| format!("by {}", names.short(key.client)));
+    let badge = match master.key {
+        // After a jump of the clock, the key stays in memory until a request or its timer removes it.
+        Some(key) if key.expires_us <= clock_us => "now expired".to_owned(),
+        Some(key) => format!("by {}", names.short(key.client)),
+        None => String::new(),
+    };
     let (value, until) = match master.key {
         Some(Key { client, request, expires_us }) => {
             (format!("{request} of node {client}"), whole_ms(expires_us))

@@ -2,7 +2,7 @@
 
 use super::past::Past;
 use super::show::abandoned;
-use super::{FIRST, STARTER, Saga, StepState};
+use super::{FIRST, Phase, STARTER, Saga, StepState};
 use crate::common::scene::asking;
 use crate::distributed_transactions::atomic::banks;
 use engine::sim::scene::{Fill, Knob, Piece, Pile, Scene, Seat, Slots};
@@ -15,6 +15,8 @@ const COINS: usize = 14;
 pub fn scene(cluster: &Cluster<'_, Saga>, past: &Past) -> Scene {
     let mut scene = Scene::default();
     let last = cluster.disk(STARTER).map(|disk| disk.last);
+    let progress = cluster.disk(STARTER).and_then(|disk| disk.sagas.get(&disk.last));
+    let phase = progress.map(|progress| progress.phase);
     let stranded = abandoned(cluster).unwrap_or_default().nodes;
     let mut steps = Vec::new();
     for (bank, disk) in banks(cluster.nodes()).filter_map(|bank| Some((bank, cluster.disk(bank)?)))
@@ -30,6 +32,9 @@ pub fn scene(cluster: &Cluster<'_, Saga>, past: &Past) -> Scene {
         );
         let step = Piece::new(bank.0, cluster.names().short(bank), Tone::Good);
         steps.push(match last.and_then(|last| disk.steps.get(&last)).map(|step| step.state) {
+            // Until the answer arrives, the orchestrator doesn't know what the bank has done.
+            _ if phase == Some(Phase::Forward(bank)) => step.under("asked").fill(Fill::Outline),
+            _ if phase == Some(Phase::Back(bank)) => step.under("undoing").fill(Fill::Outline),
             None => step.fill(Fill::Empty),
             Some(StepState::Done) => step.under("done"),
             Some(StepState::Refused) => step.under("refused").tone(Tone::Bad),

@@ -38,7 +38,10 @@ pub fn act(node: &mut This<'_>, id: Id, change: i32, cx: &mut Cx<'_>) -> Result 
     }
     node.stable.balance += change;
     node.stable.steps.insert(id, Step { state: StepState::Done, net: net + change });
-    cx.say(|| format!("My step of {id} is done and committed: {change}."));
+    cx.say(|| {
+        let verb = if change < 0 { "pay" } else { "receive" };
+        format!("I {verb} ${}, and commit that as my step of {id}.", change.abs())
+    });
     Result::Done
 }
 

@@ -8,7 +8,7 @@ use super::{BROKER, Item, Message, Record, Stable, Transactions, Volatile};
 use engine::sim::{Bindings, Fact};
 
 pub const FACTS: &[Fact<Transactions>] = &[
-    Fact::detail("begun", "Node {node} begins a transaction (transfers: {transfers}).", |seen| {
+    Fact::detail("begun", "Node {node} begins a transaction for transfer {transfers}.", |seen| {
         let acted = seen.acted()?;
         let work = acted.after.volatile.as_ref()?.work.as_ref()?;
         let before = acted.before.volatile.as_ref()?.work.as_ref();

@@ -100,7 +100,7 @@ pub fn handle_request_vote(
         Verdict::AlreadyVoted(other)
     } else if !may_lead(node, last_log_index, last_log_term, cx) {
         let (index, last_term) = (node.stable.log.last_index(), node.stable.log.last_term());
-        cx.say(|| format!("no: my log ends at {index}/{last_term}, which is more up to date than {last_log_index}/{last_log_term}"));
+        cx.say(|| format!("no: my log ends with entry {index} of term {last_term}, and node {from}'s is less up to date"));
         Verdict::StaleLog
     } else {
         cx.say(|| format!("yes: node {from} has my vote in term {term}"));

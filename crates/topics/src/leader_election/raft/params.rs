@@ -56,7 +56,7 @@ params! {
         rule protects "leader-completeness";
 
     /// A leader counts copies only of entries from its own term; older ones are committed along
-    /// with them. Without this rule a committed entry can be overwritten, as in figure 8.
+    /// with them. Without this rule a committed entry can be overwritten by a later leader.
     pub COMMIT_ONLY_CURRENT_TERM = commit_only_current_term("Count only this term's entries"):
         rule protects "leader-completeness";
 

@@ -69,14 +69,16 @@ fn knobs(cluster: &Cluster<'_, Raft>) -> Vec<Knob> {
         [(node, disk, _)] => {
             let value = i64::from(disk.log.last_index() % 1_000);
             vec![
-                Knob::Press(asking("Write", node, "write").numbers([value])),
+                Knob::Press(asking("Write", node, "write").numbers([value]).writes_anew(true)),
                 crashing(cluster, node),
             ]
         }
         [(one, ..), (other, ..), ..] => {
             let write = |node| {
                 Knob::Press(
-                    asking(format!("Write to node {node}"), node, "write").numbers([RIVAL_VALUE]),
+                    asking(format!("Write to node {node}"), node, "write")
+                        .numbers([RIVAL_VALUE])
+                        .writes_anew(true),
                 )
             };
             vec![write(one), write(other)]

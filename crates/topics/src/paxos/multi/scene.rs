@@ -40,8 +40,9 @@ pub fn scene(cluster: &Cluster<'_, Multi>) -> Scene {
                 needed(cluster)
             )),
             Some(Phase::Leading(_)) => {
-                scene.knobs =
-                    vec![Knob::Press(asking(format!("Append at node {node}"), node, "append"))];
+                scene.knobs = vec![Knob::Press(
+                    asking(format!("Append at node {node}"), node, "append").writes_anew(true),
+                )];
                 None
             }
             None => None,

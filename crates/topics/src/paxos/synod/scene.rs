@@ -11,6 +11,9 @@ use crate::paxos::tally::Tally;
 use engine::sim::scene::{Drawing, Knob, Piece, Region, Scene, Slots};
 use engine::sim::{Cluster, NodeId, Tone};
 
+/// This many proposals that were not chosen are a duel, and worth a mention.
+const DUEL_MIN: usize = 3;
+
 pub fn scene(cluster: &Cluster<'_, Synod>, tally: &Tally<Letter>) -> Scene {
     let mut scene = Scene::default();
     for node in cluster.ids() {
@@ -24,7 +27,12 @@ pub fn scene(cluster: &Cluster<'_, Synod>, tally: &Tally<Letter>) -> Scene {
     let verb = if is_known || other.is_some() { "chose" } else { "accepted" };
     for chosen in first.into_iter().chain(other) {
         let nodes = Vec::from_iter(cluster.ids().filter(|node| chosen.is_accepted_by(*node)));
-        let label = format!("{} of {} {verb} {}", nodes.len(), cluster.nodes(), chosen.value);
+        let mut label = format!("{} of {} {verb} {}", nodes.len(), cluster.nodes(), chosen.value);
+        let earlier = tally.proposals().iter().filter(|proposal| proposal.ballot < chosen.ballot);
+        let failed = earlier.filter(|proposal| !proposal.is_chosen).count();
+        if failed >= DUEL_MIN {
+            label = format!("{label}, after {failed} failed proposals");
+        }
         scene.regions.push(Region::default().nodes(nodes).tone(tone(chosen.value)).label(label));
     }
     if let (Some(first), Some(other)) = (first, other) {

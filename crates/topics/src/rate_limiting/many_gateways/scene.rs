@@ -2,7 +2,7 @@
 
 use super::message::Message;
 use super::params::{Counting, counting, limit};
-use super::show::{lacks_expiry, long_refusal_us, store};
+use super::show::{lacks_expiry, long_refusal_us, store, undecided};
 use super::tally::Tally;
 use super::{STORE, Shared, Volatile};
 use crate::common::scene::{asking, crashing, hue, latest};
@@ -24,7 +24,9 @@ pub fn scene(cluster: &Cluster<'_, Shared>, tally: &Tally) -> Scene {
         let label = format!("{label} in the last {}", seconds(limit.window_us));
         Level::default().label(label).says(count.to_string()).share(count as f64 / full)
     };
-    scene.put(Seat::Board, level("arrived", tally.arrived.len()).tone(Tone::Candidate));
+    let arrived = tally.arrived.len();
+    let says = format!("{arrived}; {} undecided", undecided(cluster));
+    scene.put(Seat::Board, level("arrived", arrived).says(says).tone(Tone::Candidate));
 
     let passed = tally.passed.len();
     let tone = if tally.is_flooded(cluster.params()) {

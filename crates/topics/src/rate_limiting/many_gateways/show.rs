@@ -38,11 +38,11 @@ const FACTS: &[Fact<Shared>] = &[
     ),
     Fact::milestone(
         "limit-gone",
-        "Nine of ten requests go through. There is no limit left.",
+        "Few requests are refused, if any. There is no limit left.",
         |seen| {
             let (limit, tally) = (params::limit(seen.params()), seen.ghost());
             // Those about which a gateway still asks may go through yet.
-            let decided = tally.arrived.len().saturating_sub(asking(seen));
+            let decided = tally.arrived.len().saturating_sub(undecided(seen));
             let passed = tally.passed.len();
             let is_whole = seen.time_us() >= limit.window_us.unsigned_abs();
             // No limiter that works lets more than twice the limit through.
@@ -158,7 +158,7 @@ pub(super) fn store<'a>(cluster: &Cluster<'a, Shared>) -> Option<&'a Store> {
 }
 
 /// Requests about which gateways wait for the store.
-fn asking(cluster: &Cluster<'_, Shared>) -> usize {
+pub(super) fn undecided(cluster: &Cluster<'_, Shared>) -> usize {
     let open = |volatile: &Volatile| match volatile {
         Volatile::Store(_) => 0,
         Volatile::Gateway(gateway) => gateway.open.len(),

@@ -15,6 +15,8 @@ type Changes = SortedSet<Stamp>;
 pub struct Ghost {
     /// Items that some client removed and nobody has added since.
     pub removed: Items,
+    /// The items that each node shows. Removing any other there takes nothing out.
+    shown: Vec<(NodeId, Items)>,
     /// For each version, what had reached its node by then, itself included.
     pasts: SortedMap<Stamp, Changes>,
     /// What has reached each node.
@@ -44,14 +46,19 @@ impl Ghost {
             }
             _ => {}
         }
+
+        let shown =
+            replicas(seen).map(|(node, replica)| (node, replica.shown(node, seen.params())));
+        self.shown = shown.filter(|(_, items)| !items.is_empty()).collect();
     }
 
     /// A change is based on a version that has reached its node if it keeps all other items of it.
     fn change(&mut self, node: NodeId, change: &Change, new: Option<&Basket>) {
         let (Change::Add(item) | Change::Remove(item)) = change;
+        let was_shown = self.shown.iter().any(|(at, items)| *at == node && items.contains(item));
         match change {
             Change::Add(_) => self.removed.remove(item),
-            Change::Remove(_) => self.removed.insert(item.clone()),
+            Change::Remove(_) => was_shown && self.removed.insert(item.clone()),
         };
         let Some(new) = new else {
             self.ignored = Some(node);

@@ -41,10 +41,8 @@ pub fn scene(cluster: &Cluster<'_, MultiLeader>, ghost: &Ghost) -> Scene {
         scene.harms.push((node, harm));
     }
 
-    let presses = [
-        asking("Add at node 1", NodeId(1), "add"),
-        asking("Remove at node 0", NodeId(0), "remove"),
-    ];
+    let presses = [asking("Add at node 1", NodeId(1), "add")];
+    scene.knobs.push(Knob::Press(asking("Remove milk at node 0", NodeId(0), "remove")));
     scene.knobs.push(Knob::Typing(Typing::default().label("An item").presses(presses)));
     scene
 }

@@ -56,7 +56,10 @@ pub fn scene(cluster: &Cluster<'_, SingleLeader>, ghost: &Ghost) -> Scene {
         meaning(color, Fill::Outline, "not yet"),
     ];
     if let Some((node, ..)) = leader {
-        scene.knobs.extend([Knob::Press(asking("Write", node, "write")), crashing(cluster, node)]);
+        scene.knobs.extend([
+            Knob::Press(asking("Write", node, "write").writes_anew(true)),
+            crashing(cluster, node),
+        ]);
     }
     scene
 }

@@ -123,7 +123,11 @@ fn read_what_is_due(stable: &mut Stable, cx: &mut Cx<'_>) {
 
 fn read(stable: &mut Stable, post: Post, cx: &mut Cx<'_>) {
     cx.rule("read a post");
-    cx.say(|| format!("I read “{}”.", post.text));
+    if post.id.author == cx.me() {
+        cx.say(|| "My own post now counts as read here.".to_owned());
+    } else {
+        cx.say(|| format!("I read “{}”.", post.text));
+    }
     stable.counts.raise(post.id.author, post.id.k);
     stable.read.push(post);
 }

@@ -198,6 +198,12 @@ const FACTS: &[Fact<Broadcast>] = &[
             is_alike.then(|| Bindings::default().with("count", count))
         },
     ),
+    Fact::detail("post-arrived", "“{text}” reaches node {node}, from node {other}.", |seen| {
+        let (id, message) = seen.delivered()?;
+        let post = message.post()?;
+        let about = Bindings::nodes([id.to, id.from]).with("node", id.to).with("other", id.from);
+        Some(about.with("text", &post.text))
+    }),
 ];
 
 /// In this step a node read a post too early.
