@@ -5,6 +5,7 @@ use faultline::scenario::Scenario;
 use faultline::sim::{Choice, Intervention, NodeId};
 use faultline::topics;
 use presenter::action::{Action, Question, Walking};
+use presenter::controller::why::MATTERED;
 use presenter::controller::{Controller, EXPLAINER, Input};
 use std::rc::Rc;
 
@@ -37,6 +38,6 @@ pub fn playground() -> Controller {
 pub fn ask(page: &mut Controller) {
     page.handle(Input::Act(Action::Ask(Question::Role(NodeId(0)))));
     let stops = &page.why().expect("there is an answer").stops;
-    assert!(stops.iter().all(|stop| !stop.say.contains("long to test")));
+    assert!(stops.iter().any(|stop| stop.lead == MATTERED), "every action is replayed");
     page.handle(Input::Act(Action::Walk(Walking::Leave)));
 }

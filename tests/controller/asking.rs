@@ -3,10 +3,10 @@
 use crate::acts::{Act, ask, crash, cut, partition, pause, set};
 use crate::checked::Checked;
 use crate::coaching::{attempt, begin, play_until};
-use crate::every_lesson::in_each_lesson;
+use crate::every_lesson::{PATIENCE_MS, in_each_experiment, in_each_lesson};
 use crate::page::Page;
-use crate::why::walk;
-use faultline::sim::NodeId;
+use crate::why::{replay, walk};
+use faultline::sim::{Choice, Intervention, NodeId};
 use presenter::action::{Action, Question, Selected, Walking};
 use presenter::controller::why::{IN_GENERAL, MATTERED, questions};
 use presenter::stage::menu::Does;
@@ -85,6 +85,24 @@ fn two_actions_may_each_be_enough_for_a_wait() {
     let both = "Your pause of the payment service and your partition are each enough.";
     let said = check(&mut page, purchase, &["never reaches", "still unanswered", both]);
     assert!(!said.contains("also happens"), "{said}");
+}
+
+#[test]
+fn outside_an_experiment_a_cause_is_told_from_an_accident() {
+    let mut page = scene("08", "crash");
+    make(&mut page, crash(0), 2_000);
+    make(&mut page, crash(2), 10);
+    let phrases =
+        [MATTERED, "also happens without your crash of node 2", "Without your crash of node 0"];
+    check(&mut page, role_of(1), &phrases);
+}
+
+#[test]
+fn a_request_to_the_wrong_node_is_told_with_its_refusal() {
+    let mut page = scene("25", "stampede");
+    make(&mut page, ask(1, "flush"), 0);
+    let flush = last_answer(&page);
+    check(&mut page, flush, &["is asked to", "is refused (“"]);
 }
 
 #[test]
@@ -167,7 +185,8 @@ fn an_amount_is_told_by_a_comparison_and_a_run_beyond_the_bounds_says_so() {
 
     let mut page = scene("08", "two-leaders");
     page.act(Action::SeekStep(61_000));
-    check(&mut page, role_of(0), &["61,000 events", "only 60,000"]);
+    page.act(role_of(0));
+    assert!(page.why().is_none() && page.notice.as_ref().unwrap().contains("too long"));
 }
 
 #[test]
@@ -215,6 +234,44 @@ fn every_question_on_offer_is_answered_in_every_algorithm_and_leaves_the_run_as_
             }
         }
         complaints
+    });
+    checked.assert_some();
+}
+
+#[test]
+fn in_free_play_each_solutions_harm_is_told_plainly_and_as_earlier_than_a_later_setting() {
+    let checked = Checked::default();
+    in_each_experiment(|page, experiment| {
+        page.controller.is_still = true;
+        page.act(Action::Solution(experiment.id.clone()));
+        page.watch(PATIENCE_MS, |_| false);
+        let end_us = page.run.now_us();
+        page.act(Action::OpenNamed(experiment.solution.clone()));
+        page.act(Action::SeekTime(end_us));
+        if !page.is_why_on_picture() {
+            return Ok(());
+        }
+        let is_marked = |stop: &String| stop.starts_with("Before your last change.");
+        assert!(!replay(page)?.iter().any(is_marked), "{}: nothing was changed", experiment.id);
+        page.act(Action::Walk(Walking::Leave));
+
+        let Some(rule) = page.coaching(&experiment.id).rule else { return Ok(()) };
+        let cure_step = page.steps();
+        page.intervene(Intervention::Do(Choice::Param { index: rule.param, value: 1 }));
+        if !page.is_why_on_picture() {
+            return Ok(());
+        }
+        let said = replay(page)?;
+        let own_stops = page.why().unwrap().stops.iter().rev().skip(page.shows_rule().into());
+        if own_stops.map(|stop| stop.moment().steps).max() > Some(cure_step) {
+            return Ok(());
+        }
+        checked.note();
+        if is_marked(&said[0]) {
+            Ok(())
+        } else {
+            Err(format!("it seems to follow the cure: {said:?}"))
+        }
     });
     checked.assert_some();
 }

@@ -32,7 +32,6 @@ mod legible;
 mod menus;
 mod meters;
 mod misleading;
-mod misses;
 mod moves;
 mod off_path;
 mod outages;

@@ -2,20 +2,22 @@
 
 use crate::acts::{ask, crash, heal, partition, restart, set};
 use crate::asking::{check, make, role_of};
-use crate::coaching::{attempt, begin, play_until};
+use crate::coaching::{attempt, begin, go, play_until, shortfall};
 use crate::guidance::follow;
-use crate::other_ways::go;
 use crate::page::Page;
 use faultline::sim::{Choice, Intervention};
 use presenter::action::Action;
 use presenter::controller::Input;
 use presenter::controller::promise::Verdict;
-use presenter::controller::why::{MATTERED, MISSED};
 
-/// Plays until the goal is reached or missed, and returns what a miss lacks.
-pub fn outcome(page: &mut Page) -> Result<(), String> {
-    assert!(play_until(page, |page| attempt(page).is_reached() || attempt(page).has_missed()));
-    if attempt(page).is_reached() { Ok(()) } else { Err(attempt(page).shortfall.clone().unwrap()) }
+/// Plays until the goal is reached, or the page says why it isn't.
+fn outcome(page: &mut Page) -> Result<(), String> {
+    assert!(play_until(page, |page| attempt(page).is_reached() || shortfall(page).is_some()));
+    shortfall(page).map_or(Ok(()), |says| Err(says.to_owned()))
+}
+
+fn is_over(page: &Page) -> bool {
+    attempt(page).state.miss().is_some_and(|miss| miss.is_over)
 }
 
 fn caption(page: &Page) -> String {
@@ -44,13 +46,18 @@ fn picture(page: &Page) -> String {
 #[test]
 fn a_crash_before_the_followers_have_caught_up_is_a_miss_once_the_writes_are_lost() {
     let mut page = go("04", "keep-the-writes", &vec![(0, set("wait_for", 2)), (0, crash(0))]);
-    let lacks = outcome(&mut page).unwrap_err();
-    assert!(lacks.contains("lacks writes") && lacks.contains("your crash of node 0"), "{lacks}");
+    outcome(&mut page).unwrap_err();
+    assert!(is_over(&page) && !page.is_why_on_picture());
+}
 
-    assert!(page.is_why_on_picture());
-    check(&mut page, Action::Why, &["Node 0 crashes", "had been acknowledged", MISSED, &lacks]);
-    let setting = page.param("wait_for");
-    assert_eq!(page.run.timeline.borrow().clock().world().params().value(setting), 2);
+#[test]
+fn the_right_moves_with_a_wrong_value_play_out_to_a_verdict_and_another_value_still_wins() {
+    let mut page = go("04", "keep-the-writes", &vec![(0, set("wait_for", 2)), (500, crash(0))]);
+    page.play(60_000.0);
+    assert!(shortfall(&page).is_some() && !page.look.playing, "{:?}", attempt(&page).state);
+
+    make(&mut page, set("wait_for", 1), 0);
+    outcome(&mut page).unwrap();
 }
 
 #[test]
@@ -95,7 +102,7 @@ fn two_payments_that_count_twice_are_both_accounted_for() {
 #[test]
 fn a_master_that_restarts_and_keeps_quiet_does_not_meet_the_printed_goal() {
     let mut page = go("09", "clock-jump", &vec![(0, crash(2)), (0, restart(2))]);
-    assert!(outcome(&mut page).unwrap_err().contains("your crash of master 2"));
+    outcome(&mut page).unwrap_err();
     assert!(attempt(&page).coaching.aim.contains("key expire"));
 }
 
@@ -111,14 +118,13 @@ fn a_bet_that_beer_settles_names_no_eggs() {
 }
 
 #[test]
-fn a_commander_who_is_cut_off_is_the_reason_for_the_harm_and_for_the_miss() {
+fn a_commander_who_is_cut_off_is_the_reason_for_the_harm() {
     let mut page = begin("17", "one-lie");
     page.act(Action::Pause);
     page.intervene(page.due().unwrap());
     make(&mut page, partition(&[0, 1, 1]), 0);
 
-    let lacks = outcome(&mut page).unwrap_err();
-    assert!(lacks.contains("your partition"), "{lacks}");
+    outcome(&mut page).unwrap_err();
     let verdict = page.verdict();
     assert!(matches!(verdict, Some(Verdict::Harm(_, why)) if why.contains("lost")), "{verdict:?}");
 }
@@ -131,9 +137,8 @@ fn lieutenants_who_agree_are_not_said_to_differ_while_a_third_is_down() {
     make(&mut page, crash(3), 0);
 
     assert!(play_until(&mut page, |page| caption(page).contains("decides")));
-    assert!(play_until(&mut page, |page| attempt(page).shortfall.is_some()));
-    let lacks = attempt(&page).shortfall.clone().unwrap();
-    assert!(lacks.contains("no decision yet"), "{lacks}");
+    let lacks = outcome(&mut page).unwrap_err();
+    assert!(!lacks.contains("differ") && !lacks.contains("disagree"), "{lacks}");
 }
 
 #[test]
@@ -157,7 +162,7 @@ fn gateways_that_fail_closed_are_not_said_to_have_no_limit() {
     let moves = vec![(0, crash(0)), (1_500, set("without_store", 1))];
     let said = captions(&mut go("18", "open-or-closed", &moves), 1_000);
     let (_, later) = said.split_once("refuses the request").unwrap();
-    assert!(!later.contains("no limit left"), "{said}");
+    assert!(!later.contains("limit is gone"), "{said}");
 }
 
 #[test]
@@ -165,8 +170,8 @@ fn a_safeguard_that_is_turned_on_and_off_again_is_no_cause() {
     let keys = |value| (100, set("idempotency_keys", value));
     let mut page = go("24", "never-shipped", &vec![keys(1), keys(0), (100, set("outbox", 1))]);
     outcome(&mut page).unwrap();
-    let accident = "This also happens without your change to “Check idempotency keys”";
-    check(&mut page, Action::Why, &["outbox” is now set to on", MATTERED, accident]);
+    let said = check(&mut page, Action::Why, &["outbox” is now set to on"]);
+    assert!(!said.contains("Check idempotency keys"), "{said}");
 }
 
 #[test]
@@ -174,7 +179,7 @@ fn a_run_that_one_more_move_would_win_is_no_miss() {
     let moves = vec![(0, partition(&[0, 1, 0])), (0, ask(0, "delete x"))];
     let mut page = go("14", "away-too-long", &moves);
     assert!(play_until(&mut page, |page| page.due() == Some(Intervention::Do(Choice::Heal))));
-    assert!(!attempt(&page).has_missed());
+    assert!(!is_over(&page));
 
     make(&mut page, heal(), 0);
     outcome(&mut page).unwrap();
@@ -185,42 +190,33 @@ fn a_run_that_one_more_move_would_win_is_no_miss() {
 fn the_moves_of_a_solution_in_another_order_are_no_miss() {
     let mut page = go("17", "two-traitors", &vec![(0, ask(3, "tell 2 retreat"))]);
     page.watch(5_000.0, |_| false);
-    assert!(!attempt(&page).has_missed() && page.due().is_some());
+    assert!(!is_over(&page) && page.due().is_some());
 
     make(&mut page, ask(0, "tell 2 retreat"), 0);
     outcome(&mut page).unwrap();
 }
 
 #[test]
-fn the_setting_that_wins_is_not_said_to_make_no_difference() {
+fn the_setting_that_wins_is_told() {
     let mut page = go("17", "how-many-votes", &vec![(0, set("quorum", 3))]);
     outcome(&mut page).unwrap();
-    let said = check(&mut page, Action::Why, &["Quorum"]);
-    assert!(!said.contains("also happens"), "{said}");
+    check(&mut page, Action::Why, &["Quorum"]);
 }
 
 #[test]
 fn a_setting_that_has_spoiled_the_run_can_be_taken_back() {
     let mut page = go("17", "how-many-votes", &vec![(0, set("quorum", 4))]);
     outcome(&mut page).unwrap_err();
-    page.act(Action::GoBack);
+    page.act(Action::Undo);
     make(&mut page, set("quorum", 3), 0);
     outcome(&mut page).unwrap();
 }
 
 #[test]
 fn a_wrong_setting_leaves_time_for_the_move_that_it_was_to_prepare() {
-    let page = go("16", "count-once", &vec![(0, set("causal", 1))]);
-    assert!(!page.look.playing && !attempt(&page).has_missed());
-}
-
-#[test]
-fn no_node_is_said_to_follow_a_rule_that_is_off() {
-    let mut page = begin("12", "charge-once");
-    let request = page.in_flight()[0];
-    page.intervene(Intervention::Do(Choice::Duplicate(request)));
-    outcome(&mut page).unwrap_err();
-    assert!(!check(&mut page, Action::Why, &[MISSED]).contains("follows the rule"));
+    let mut page = go("16", "count-once", &vec![(0, set("causal", 1))]);
+    page.watch(5_000.0, |_| false);
+    assert!(!page.look.playing && !is_over(&page) && !page.in_flight().is_empty());
 }
 
 #[test]
@@ -230,7 +226,6 @@ fn a_move_after_the_goal_does_not_stand_in_for_one_before_it() {
     let before = check(&mut page, Action::Why, &["All nodes keep 2"]);
     make(&mut page, ask(1, "write 2"), 500);
     assert_eq!(check(&mut page, Action::Why, &[]), before);
-    assert!(!before.contains("also happens"), "{before}");
 }
 
 #[test]
@@ -245,15 +240,14 @@ fn a_server_that_turns_customers_away_is_not_said_to_be_always_busy() {
     let mut page = go("21", "room", &vec![(0, set("room", 1))]);
     page.play(1_000.0);
     let drawn = picture(&page);
-    assert!(drawn.contains("turned away so far") && !drawn.contains("spare capacity"));
+    assert!(drawn.contains("turned away") && !drawn.contains("spare capacity"));
 }
 
 #[test]
 fn a_move_that_the_goal_names_is_no_accident() {
     let mut page = begin("06", "pay-once");
     follow(&mut page, Page::intervene).unwrap();
-    let said = check(&mut page, Action::Why, &["at most once” is now set to on", "answer is lost"]);
-    assert!(!said.contains(MATTERED), "{said}");
+    check(&mut page, Action::Why, &["at most once” is now set to on", "answer is lost"]);
 }
 
 #[test]
@@ -274,4 +268,26 @@ fn a_role_that_is_no_noun_is_told_in_english() {
     let mut page = begin("01", "minority");
     follow(&mut page, Page::intervene).unwrap();
     check(&mut page, role_of(0), &["has the role “can't answer”"]);
+}
+
+#[test]
+fn a_flow_that_fails_after_a_crash_is_led_back_to_the_requests_that_are_lost() {
+    let mut page = go("25", "stampede", &vec![(0, crash(0)), (2_000, restart(0))]);
+    outcome(&mut page).unwrap();
+    let phrases = ["The cache crashes", "never reaches the cache: the cache is down"];
+    let said = check(&mut page, Action::Why, &phrases);
+    assert!(said.contains("sends its own query"), "{said}");
+}
+
+#[test]
+fn what_an_author_or_a_fact_tells_in_other_words_is_told_once() {
+    let mut page = begin("09", "clock-jump");
+    follow(&mut page, Page::intervene).unwrap();
+    let said = check(&mut page, Action::Why, &[]);
+    assert_eq!(said.matches("jumps").count(), 1, "{said}");
+
+    let mut page = begin("08", "crash");
+    follow(&mut page, Page::intervene).unwrap();
+    let said = check(&mut page, role_of(1), &["I have a majority"]);
+    assert!(!said.contains("has a majority"), "{said}");
 }

@@ -2,7 +2,7 @@
 //! and a setting that is changed in mid-run.
 
 use crate::checked::Checked;
-use crate::coaching::{attempt, play_until};
+use crate::coaching::{attempt, play_until, shortfall};
 use crate::every_lesson::in_each_experiment;
 use crate::guidance::set_up;
 use crate::page::Page;
@@ -11,7 +11,6 @@ use faultline::lessons::Experiment;
 use faultline::sim::{Choice, Intervention, NodeId, ParamKind, Timeline, TimerId};
 use presenter::action::{Action, Walking};
 use presenter::controller::narrator::Record;
-use presenter::controller::why::MISSED;
 use presenter::stage::menu::CLIENT;
 
 /// What a timer cannot know when the reader has fired it.
@@ -26,7 +25,9 @@ const MOVES_MAX: usize = 12;
 
 /// Makes the moves that the guide asks for with `make`, and plays, until the goal is reached or missed.
 fn play_out(page: &mut Page, mut make: impl FnMut(&mut Page, Intervention)) {
-    let is_over = |page: &Page| attempt(page).is_reached() || attempt(page).has_missed();
+    let is_over = |page: &Page| {
+        attempt(page).is_reached() || (shortfall(page).is_some() && page.due().is_none())
+    };
     for _ in 0..MOVES_MAX {
         if !play_until(page, |page| is_over(page) || page.due().is_some()) || is_over(page) {
             return;
@@ -35,24 +36,20 @@ fn play_out(page: &mut Page, mut make: impl FnMut(&mut Page, Intervention)) {
     }
 }
 
-/// Asks "Why?" if the try has an outcome. The answer must be about that outcome, and leave the run as it was.
+/// Asks "Why?" if the goal is reached. The answer must leave the run as it was.
 fn explained(page: &mut Page, checked: &Checked) -> Result<Vec<String>, String> {
-    let has_missed = attempt(page).has_missed();
-    if !(has_missed || attempt(page).is_reached()) || page.decision().is_some() {
+    if page.is_why_on_picture() {
+        return Err("the picture offers a “Why?” beside the try's own result".to_owned());
+    }
+    if !attempt(page).is_reached() || page.decision().is_some() {
         return Ok(Vec::new());
     }
     checked.note();
-    if page.is_why_on_picture() != has_missed {
-        return Err("there is not exactly one “Why?”".to_owned());
-    }
 
     let fingerprint = |page: &Page| page.run.timeline.borrow().clock().fingerprint();
     let before = fingerprint(page);
     let said = replay(page)?;
     page.act(Action::Walk(Walking::Leave));
-    if said.iter().any(|stop| stop.starts_with(MISSED)) != has_missed {
-        return Err(format!("it is about another result: {said:?}"));
-    }
     if fingerprint(page) == before { Ok(said) } else { Err("the run has changed".to_owned()) }
 }
 
@@ -62,7 +59,7 @@ fn again(what: Intervention, run: &Timeline) -> Intervention {
 }
 
 #[test]
-fn with_each_move_made_twice_the_goal_keeps_its_story_and_a_miss_is_explained() {
+fn with_each_move_made_twice_the_goal_keeps_its_story() {
     let checked = Checked::default();
     in_each_experiment(|page, experiment| {
         if !set_up(page, experiment) {
@@ -133,7 +130,7 @@ fn flip_in_mid_run(
 }
 
 #[test]
-fn a_setting_that_is_flipped_in_mid_run_ends_the_caption_and_the_outcome_is_explained() {
+fn a_setting_that_is_flipped_in_mid_run_ends_the_caption_and_a_win_is_explained() {
     let checked = Checked::default();
     let most = if std::env::var_os("FAULTLINE_FEWER_SEEDS").is_some() { 1 } else { usize::MAX };
     in_each_experiment(|page, experiment| {

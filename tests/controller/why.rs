@@ -1,4 +1,4 @@
-//! "Why?" replays the reader's own run.
+//! "Why?" replays the reader's own run. With `--nocapture`, the tests print every answer.
 
 use crate::coaching::{attempt, begin, cut_off, play_until};
 use crate::every_lesson::in_each_experiment;
@@ -7,7 +7,37 @@ use crate::page::Page;
 use faultline::lessons::goal::{Condition, occurrences};
 use faultline::sim::{Choice, Intervention, NodeId};
 use presenter::action::{Action, Exploring, Lit, Walking};
-use presenter::controller::why::{IN_GENERAL, STOPS_MAX};
+use presenter::controller::why::{IN_GENERAL, MATTERED, STOPS_MAX};
+
+/// What gives away a stop that reads like a program's log.
+const LOG_WORDS: &[&str] =
+    &["timer “", "the request “", "follows the rule", "events into the run", "too long to test"];
+
+/// Whether a sentence says again what the one before it has said: "A crashes. A crashes, and…".
+fn is_doubled(stop: &str) -> bool {
+    let sentences = Vec::from_iter(stop.split(". "));
+    sentences.windows(2).any(|pair| pair[1].starts_with(pair[0]))
+}
+
+/// Whether it lists a request's arguments: "(to: 2, amount: 40)".
+fn has_raw_arguments(stop: &str) -> bool {
+    let mut first_words = stop.split('(').skip(1).filter_map(|rest| rest.split(' ').next());
+    first_words.any(|word| word.ends_with(':') && !word.contains(')'))
+}
+
+/// What makes a stop unfit for a lesson.
+fn flaw(stop: &str, page: &Page) -> Option<&'static str> {
+    let has_field = stop.contains("It sets ") && stop.contains(" = ") || stop.contains("changes “");
+    if has_field || has_raw_arguments(stop) || LOG_WORDS.iter().any(|raw| stop.contains(raw)) {
+        Some("reads like a log")
+    } else if is_doubled(stop) {
+        Some("says a thing twice")
+    } else if page.attempt.is_some() && stop.starts_with(MATTERED) {
+        Some("weighs the moves of an experiment")
+    } else {
+        None
+    }
+}
 
 /// Goes through the replay up to its last stop, and returns the sentences.
 pub fn replay(page: &mut Page) -> Result<Vec<String>, String> {
@@ -32,8 +62,12 @@ pub fn walk(page: &mut Page) -> Result<Vec<String>, String> {
         if words.is_empty() || said.len() == STOPS_MAX {
             return Err(format!("an empty stop, or one too many, follows {said:?}"));
         }
+        if let Some(flaw) = flaw(&words, page).filter(|_| page.hosted.is_none()) {
+            return Err(format!("a stop {flaw}: {words}"));
+        }
         said.push(words);
         if why.is_at_end() {
+            println!("Lesson {}, {}\n  {}", page.lesson.number, page.run.title, said.join("\n  "));
             return Ok(said);
         }
         page.act(Action::Walk(Walking::Next));
@@ -93,11 +127,8 @@ fn a_way_of_the_readers_own_is_replayed_with_its_own_nodes() {
     page.intervene(Intervention::Do(Choice::Crash(NodeId(2))));
     cut_off(&mut page, 0);
     assert!(play_until(&mut page, |page| attempt(page).is_reached()));
-    let mut said = replay(&mut page).unwrap();
-    let mattered = said.pop().unwrap();
+    let said = replay(&mut page).unwrap();
     assert!(said.len() >= 2 && !said.concat().contains("ode 2"), "{said:?}");
-    assert!(mattered.contains("Without your cut, this doesn't happen."), "{mattered}");
-    assert!(mattered.contains("also happens without your crash of node 2"), "{mattered}");
     assert!(page.look.lit.dims(NodeId(2)) && !page.look.lit.dims(NodeId(0)));
 }
 

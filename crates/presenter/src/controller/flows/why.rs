@@ -6,6 +6,7 @@ use crate::controller::moment::Moment;
 use crate::controller::narrator::Sentence;
 use crate::controller::player::Impulse;
 use crate::controller::promise::Verdict;
+use crate::controller::story::EVENTS_MAX;
 use crate::controller::walkthrough::{Subject, Walkthrough};
 use crate::controller::why::{self, Authored, Case, Explanation, Finding};
 use engine::sim::{Layout, Timeline};
@@ -18,6 +19,8 @@ const UNSOLVED: &str = "\u{201c}Why?\u{201d} is locked until you have solved the
 pub const NOT_LOADED: &str =
     "\u{201c}Why?\u{201d} could not be loaded. Check the connection, and try again.";
 const NOTHING: &str = "There is nothing to explain at this moment of the run.";
+const TOO_LONG: &str =
+    "This run has gone on too long to explain. Go back to an earlier moment, and ask again.";
 /// A longer way to the next stop would keep the reader waiting for more than three seconds.
 const WAY_EVENTS_MAX: u64 = 60_000;
 
@@ -55,7 +58,8 @@ impl Controller {
     }
 
     /// Whether the one "Why?" stands beside the promise. It does wherever there is a result to explain,
-    /// except at the reader's goal and under a run that was found, where the strip below has it.
+    /// except at the reader's goal and under a run that was found, where the strip below has it,
+    /// and during a try, whose ending gives the reason.
     pub fn is_why_on_picture(&self) -> bool {
         let is_won = |(experiment, attempt): (_, &Attempt)| {
             (!attempt.is_shown && (attempt.is_reached() || self.is_search_reached()))
@@ -90,9 +94,13 @@ impl Controller {
         Ok(())
     }
 
+    fn refusal_to_explain(&self) -> &'static str {
+        if self.run.timeline.borrow().step_count() > EVENTS_MAX { TOO_LONG } else { NOTHING }
+    }
+
     fn ask_why(&mut self, question: Question) -> Done {
         self.stop_to_ask()?;
-        let explanation = self.explain_question(question).ok_or(NOTHING)?;
+        let explanation = self.explain_question(question).ok_or(self.refusal_to_explain())?;
         self.begin_replay(explanation, false)
     }
 
@@ -106,7 +114,7 @@ impl Controller {
         }
 
         self.stop_to_ask()?;
-        let explanation = self.explain_promise().ok_or(NOTHING)?;
+        let explanation = self.explain_promise().ok_or(self.refusal_to_explain())?;
         self.begin_replay(explanation, false)
     }
 
@@ -144,24 +152,18 @@ impl Controller {
             return Some(Explanation { stops, other: None });
         }
 
-        let authored = self.authored(Some(reached_us))?;
-        let finding = if authored.goal.is_empty() || self.is_search_reached() {
-            Finding::of_ending(&run)?
-        } else {
-            Finding::of_goal(&authored.goal.steps, (authored.opened_us, reached_us), &run)?
-        };
-        self.case(finding, Some(authored)).explain()
-    }
-
-    fn authored(&self, reached_us: Option<u64>) -> Option<Authored<'_>> {
-        let (experiment, attempt) = self.experiment()?;
-        Some(Authored {
+        let authored = Authored {
             coaching: &attempt.coaching,
             goal: attempt.goal(experiment),
             controls: &experiment.controls,
-            opened_us: self.run.opened_us(),
             reached_us,
-        })
+        };
+        let finding = if authored.goal.is_empty() || self.is_search_reached() {
+            Finding::of_ending(&run)?
+        } else {
+            Finding::of_goal(&authored.goal.steps, (self.run.opened_us(), reached_us), &run)?
+        };
+        self.case(finding, Some(authored)).explain()
     }
 
     fn case<'a>(&'a self, finding: Finding, authored: Option<Authored<'a>>) -> Case<'a> {
@@ -176,7 +178,7 @@ impl Controller {
             given: found.map_or(&self.run.scenario.journal, |story| &story.journal),
             has_amounts: self.showing.flows || Layout::is_crowd(self.run.scenario.nodes),
             hides_cure: (is_open && !self.is_search_reached()) || self.beat().is_some(),
-            miss: None,
+            is_in_experiment: self.attempt.is_some(),
         }
     }
 

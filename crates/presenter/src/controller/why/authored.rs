@@ -8,22 +8,17 @@ use engine::sim::timeline::Entry;
 use engine::sim::{Choice, Intervention, NodeId, Setup, Timeline};
 use judge::Model;
 use lessons::coaching::{self, Coaching};
-use lessons::goal::{Condition, Goal, Occurrence, deeds, occurrences};
-
-/// A solution is played for this many events to find the stops that precede the opening.
-const SOLUTION_EVENTS_MAX: u64 = 2_000;
+use lessons::goal::{Condition, Goal, Occurrence, deed, deeds, occurrences};
 
 /// What an experiment knows of the way to its goal.
 pub struct Authored<'a> {
     pub coaching: &'a Coaching,
-    /// The outcome that the run has met, or else the one that the solution meets.
+    /// The outcome that the run has met.
     pub goal: &'a Goal,
     /// The params that its card offers, by index.
     pub controls: &'a [u16],
-    /// When it opens, in virtual microseconds.
-    pub opened_us: u64,
-    /// When the goal was reached; `None` after a miss.
-    pub reached_us: Option<u64>,
+    /// When the goal was reached, in virtual microseconds.
+    pub reached_us: u64,
 }
 
 impl Authored<'_> {
@@ -31,7 +26,7 @@ impl Authored<'_> {
     /// run has passed. Each sentence holds wherever its condition does, but only under the settings that
     /// the card offers. `own` are the reader's deeds.
     pub fn story(&self, run: &Timeline, own: &[Entry]) -> Option<Vec<Sentence>> {
-        let reached_us = self.reached_us?;
+        let reached_us = self.reached_us;
         let before_goal = own.iter().filter(|entry| entry.at.time_us <= reached_us);
         if before_goal.filter_map(setting).any(|index| !self.controls.contains(&index)) {
             return None;
@@ -57,37 +52,6 @@ impl Authored<'_> {
         (stops.len() > 1).then_some(stops)
     }
 
-    /// The stops that hold in a run that has missed the goal: those that say what a setting does, and
-    /// those before the first setting and the opening, which describe the problem.
-    pub fn situation(&self, run: &Timeline) -> Vec<Sentence> {
-        let Some((_, others)) = self.coaching.why.split_last() else { return Vec::new() };
-        let is_setting = |written: &coaching::Stop| condition(written).deed() == Some("param");
-        let (problem, cure) = others.split_at(others.iter().position(is_setting).unwrap_or(0));
-
-        let problem =
-            problem.iter().filter_map(|one| told_by(one, self.opened_us.checked_sub(1)?, run));
-        let settings = cure.iter().filter(|one| is_setting(one));
-        let mut stops: Vec<Sentence> = problem.collect();
-        stops.extend(settings.filter_map(|one| told_by(one, run.now_us(), run)));
-        sort_by_key(&mut stops, |stop| stop.moment().steps);
-        stops
-    }
-
-    /// The stops that even the `solution` passes only before the opening. They say what the reader is up
-    /// against. A solution that is too long to tell has none.
-    pub fn background(&self, run: &Timeline, mut solution: Timeline) -> Vec<Sentence> {
-        while solution.step_count() < SOLUTION_EVENTS_MAX && solution.step().unwrap_or(false) {}
-        let is_ahead = |written: &coaching::Stop| {
-            !occurrences(&written.caption.when, &solution, self.opened_us).is_empty()
-        };
-        if !self.coaching.why.last().is_some_and(is_ahead) {
-            return Vec::new();
-        }
-
-        let given = self.coaching.why.iter().take_while(|written| !is_ahead(written));
-        given.filter_map(|one| told_by(one, self.opened_us.checked_sub(1)?, run)).collect()
-    }
-
     /// Whether the goal that was reached, or its solution, names this deed or its setting. "The work is done although an
     /// answer was lost" is another result than "the work is done", so such a deed is no accident.
     pub fn presupposes(&self, entry: &Entry, run: &Timeline) -> bool {
@@ -98,8 +62,7 @@ impl Authored<'_> {
             self.goal.params.iter().any(|(own, _)| own == name)
                 || self.coaching.guide.as_ref().is_some_and(|guide| guide.sets(index))
         };
-        self.reached_us.is_some()
-            && (self.goal.steps.iter().any(is_step) || setting(entry).is_some_and(is_param))
+        self.goal.steps.iter().any(is_step) || setting(entry).is_some_and(is_param)
     }
 
     /// The steps before `end` at which the goal's conditions and the author's stops last came true.
@@ -142,13 +105,8 @@ fn set_at(step: u64, run: &Timeline) -> Option<&Entry> {
     setting(entry).map(|_| entry)
 }
 
-/// A stop at its last event up to `until_us`.
-fn told_by(written: &coaching::Stop, until_us: u64, run: &Timeline) -> Option<Sentence> {
-    told(written, &last_event(written, run, (until_us, u64::MAX))?, until_us, run)
-}
-
 /// A stop at its event, held no later than `until_us`. One at a setting first names the reader's value,
-/// and one at a fact that a fault has made true at once first names the fault.
+/// and one at a fact that a fault has made true at once first names the fault, unless its author does.
 fn told(
     written: &coaching::Stop,
     event: &Occurrence,
@@ -158,7 +116,8 @@ fn told(
     let mut say = filled(&written.caption.say, &event.bindings, run)?;
     let is_unnamed = |entry: &Entry| {
         let is_fault = matches!(&entry.what, Intervention::Do(choice) if choice.is_fault());
-        setting(entry).is_some() || (is_fault && condition(written).deed().is_none())
+        let is_named = condition(written).deed().is_some() || begins_by_naming(&say, &entry.what);
+        setting(entry).is_some() || (is_fault && !is_named)
     };
     if let Some((_, entry)) =
         deeds(run).find(|(step, entry)| *step == event.step && is_unnamed(entry))
@@ -170,6 +129,18 @@ fn told(
     record.moment.time_us = until_us.min(event.time_us + condition(written).later_us());
     record.nodes.extend(written.look.iter().copied().map(NodeId));
     Some(Sentence { role: written.role.clone(), ..Sentence::pointing(record, say) })
+}
+
+/// Whether the first sentence of a stop has a word for this fault.
+fn begins_by_naming(say: &str, fault: &Intervention) -> bool {
+    let first = say.split(". ").next().unwrap_or(say);
+    let synonym = match deed(fault) {
+        "pause" => "freezes",
+        "resume" => "wakes",
+        "drop" => "is lost",
+        name => name,
+    };
+    first.contains(deed(fault)) || first.contains(synonym)
 }
 
 /// The stops of an edited history: the run stays at `now`, and each explains a model.

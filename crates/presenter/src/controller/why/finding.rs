@@ -14,8 +14,6 @@ use lessons::views::{Failure, Promise, failure};
 pub enum Kind {
     /// A condition has come true, at `since_us` or later, and after the `earlier` ones.
     Event { condition: String, since_us: u64, earlier: Vec<String> },
-    /// A try has not reached its goal, and nothing else has gone wrong.
-    Miss,
     /// The promise of progress of this name is overdue.
     Overdue(&'static str),
     /// A measurement is missing its target.
@@ -39,11 +37,7 @@ pub struct Finding {
 
 impl Finding {
     /// The last time up to `until_us` that a condition came true.
-    pub fn of_event(
-        condition: &str,
-        (since_us, until_us): (u64, u64),
-        run: &Timeline,
-    ) -> Option<Self> {
+    fn of_event(condition: &str, (since_us, until_us): (u64, u64), run: &Timeline) -> Option<Self> {
         let algorithm = run.setup().algorithm;
         let parsed = Condition::of(condition);
         let all = occurrences(condition, run, since_us);
@@ -77,7 +71,7 @@ impl Finding {
     }
 
     /// Something that is so at present, and is about no node in particular.
-    pub fn lasting(kind: Kind, says: String, run: &Timeline) -> Self {
+    fn lasting(kind: Kind, says: String, run: &Timeline) -> Self {
         Finding { kind, record: Record::of_state(Moment::now(run), Vec::new()), says }
     }
 
@@ -174,7 +168,7 @@ impl Finding {
             Kind::Overdue(_) | Kind::Wait(_) => true,
             Kind::Answer { operation, .. } => operation.done.is_none(),
             Kind::Event { condition, .. } => condition.starts_with("stuck:"),
-            Kind::Role(..) | Kind::Shortfall | Kind::Miss => false,
+            Kind::Role(..) | Kind::Shortfall => false,
         }
     }
 
@@ -233,7 +227,6 @@ impl Finding {
     pub fn difference(&self, other: &Timeline) -> Option<String> {
         let world = other.clock().world();
         match &self.kind {
-            Kind::Miss => None,
             Kind::Event { .. } if self.occurs_in(other) => None,
             Kind::Event { .. } if self.is_violation() => {
                 Some("this promise isn't broken".to_owned())

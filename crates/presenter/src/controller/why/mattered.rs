@@ -3,7 +3,6 @@
 use super::moves::Move;
 use super::replays::Replays;
 use super::words::{STOP_CHARS, duration, fitting, listed};
-use crate::words::count;
 use engine::sim::sorted::sort_by_key;
 use engine::sim::{Timeline, capital};
 
@@ -76,6 +75,7 @@ impl<'a> Mattered<'a> {
 
     /// What a stop says of it; `None` unless it tells a cause from an accident. It does if a move of the
     /// reader's made no difference, or if moves stand in for each other. Requests go without saying.
+    /// A report that would lack some moves is left out.
     ///
     /// In a run that `is_manual`, a replay takes only the steps that are listed, and are still possible.
     pub fn in_words(&self, is_manual: bool) -> Option<String> {
@@ -84,6 +84,9 @@ impl<'a> Mattered<'a> {
         // The reader's moves come first, and if one of them mattered, the scenario's go without saying.
         let is_readers = causes.first().is_some_and(|cause| cause.moves[0].is_readers);
         causes.retain(|cause| cause.moves[0].is_readers == is_readers);
+        if self.untried.iter().any(|one| one.is_readers || !is_readers) {
+            return None;
+        }
         let spared_us = causes.iter().filter_map(|cause| cause.spared_us).min();
 
         let mut idle = self.idle.clone();
@@ -103,12 +106,10 @@ impl<'a> Mattered<'a> {
             sentences.insert(0, accident);
         }
 
-        let untried = self.untried.iter().filter(|one| one.is_readers || !is_readers).count();
-        let limit = match (untried as u64, spared_us) {
-            (0, _) if is_manual => " (Replayed with the same steps.)".to_owned(),
-            (0, None) => String::new(),
-            (0, Some(until_us)) => format!(" (Replayed to {}.)", duration(until_us)),
-            (untried, _) => format!(" The run is too long to test {}.", count(untried, "action")),
+        let limit = match spared_us {
+            _ if is_manual => " (Tried with the same steps.)".to_owned(),
+            Some(until_us) => format!(" (Tried for the run's first {}.)", duration(until_us)),
+            None => String::new(),
         };
         Some(fitting(sentences, STOP_CHARS - limit.len()) + &limit)
     }

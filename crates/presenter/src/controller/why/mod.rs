@@ -6,14 +6,12 @@
 //!   asked      event   done      each       a difference worth a stop      sentences
 //! ```
 
-mod aftermath;
 mod authored;
 mod chain;
 mod finding;
 mod mattered;
 mod menu;
 mod moves;
-mod outline;
 mod past;
 mod replays;
 mod rule;
@@ -22,7 +20,7 @@ mod weights;
 mod words;
 
 pub(super) use authored::{Authored, of_history};
-pub(super) use finding::{Finding, Kind};
+pub(super) use finding::Finding;
 pub use menu::questions;
 pub(super) use words::own_words;
 
@@ -31,17 +29,16 @@ use super::narrator::Sentence;
 use super::open_run::OpenRun;
 use super::story::{EVENTS_MAX, Story};
 use crate::action::Lit;
-use crate::words::thousands;
-use aftermath::Aftermath;
 use chain::Inquiry;
 use engine::sim::sorted::sort_by_key;
 use engine::sim::timeline::Entry;
 use engine::sim::{NodeId, Status, Timeline};
+use finding::Kind;
+use lessons::goal::{deed, deeds};
 use mattered::Mattered;
 use moves::Move;
 use past::Past;
 use replays::Replays;
-use scenario::Scenario;
 use words::STOP_CHARS;
 
 /// The most stops of an answer.
@@ -50,25 +47,10 @@ pub const STOPS_MAX: usize = 6;
 pub const MATTERED: &str = "What mattered.";
 /// What the card's explanation begins with, where it stands in for the author's stops.
 pub const IN_GENERAL: &str = "In general.";
-/// What the last stop after a miss begins with.
-pub const MISSED: &str = "The goal is missed.";
-/// The same after a try that a further move could still bring to the goal.
-pub const NOT_YET: &str = "Not there yet.";
+const BEFORE_CHANGE: &str = "Before your last change.";
 const WITH_RULE: &str = "The same moment, with the rule on.";
 /// A flow with fewer events than this can still be followed message by message.
 const AMOUNT_EVENTS_MIN: usize = 1_000;
-
-/// The most stops that tell what followed a try.
-const AFTERMATH_STOPS_MAX: usize = 3;
-
-/// A try that has not reached its goal.
-pub(super) struct Miss<'a> {
-    /// What the run lacks, in words.
-    pub lacks: &'a str,
-    /// Whether the page has declared it a failure.
-    pub is_final: bool,
-    pub solution: Scenario,
-}
 
 /// A question in its circumstances.
 pub(super) struct Case<'a> {
@@ -83,8 +65,8 @@ pub(super) struct Case<'a> {
     pub has_amounts: bool,
     /// Whether the reader has yet to find which rule would help.
     pub hides_cure: bool,
-    /// The miss, if the question is about one.
-    pub miss: Option<Miss<'a>>,
+    /// Whether an experiment is set up. Its card says what matters there, so no stop weighs the moves.
+    pub is_in_experiment: bool,
 }
 
 /// The answer to a question.
@@ -99,7 +81,7 @@ impl Case<'_> {
         let run = self.run.timeline.borrow();
         let finding = &self.finding;
         if finding.record.moment.steps > EVENTS_MAX {
-            return Some(self.beyond_bounds(&run));
+            return Some(Explanation { stops: self.untraced(&run)?, other: None });
         }
         let past = Past::of(&run, finding.record.moment)?;
         let mut moves = moves::of(&past, self.given);
@@ -107,11 +89,7 @@ impl Case<'_> {
         let from_us = moves.iter().map(|one| one.time_us).min().unwrap_or(0);
         // What was done after the moment in question has no part in it.
         let mut replays = Replays::new(&past.timeline, finding, from_us);
-        let can_compare = match finding.kind {
-            Kind::Event { .. } => true,
-            Kind::Miss => false,
-            _ => !finding.is_fleeting(&run),
-        };
+        let can_compare = matches!(finding.kind, Kind::Event { .. }) || !finding.is_fleeting(&run);
 
         let written = self.written(&run);
         let end = written.iter().flatten().last().map_or(finding.record.moment, Sentence::moment);
@@ -143,23 +121,32 @@ impl Case<'_> {
         };
 
         let mut afterwords = Vec::new();
-        // After a miss, the conclusion says up to which move the goal was within reach.
-        if self.miss.is_none() {
+        if !self.is_in_experiment {
             let report = mattered.in_words(past.timeline.clock().is_manual());
-            afterwords.extend(report.map(|say| (MATTERED, end, say)));
+            afterwords.extend(report.map(|say| afterword(MATTERED, end, say)));
         }
-        afterwords.extend(self.conclusion(&run, written.is_some()));
+        afterwords.extend(self.general_case().filter(|_| written.is_none()));
         let room = STOPS_MAX - afterwords.len() - usize::from(with_rule.is_some());
         let mut stops = self.narrative(&inquiry, written, room);
         telling::shorten(&mut stops, room, &past);
+        if self.precedes_setting(&run) {
+            stops.iter_mut().for_each(|stop| stop.lead = BEFORE_CHANGE);
+        }
 
+        if let Some(found) = &with_rule {
+            let moment = Moment::now(&found.run.timeline.borrow());
+            afterwords.push(afterword(WITH_RULE, moment, found.says.clone()));
+        }
         let lit = stops.last().map_or(Lit::default(), |last| last.lit);
-        let after = |(lead, moment, say)| Sentence { lead, lit, ..Sentence::remark(moment, say) };
-        stops.extend(afterwords.into_iter().map(after));
-        let Some(found) = with_rule else { return Some(Explanation { stops, other: None }) };
+        stops.extend(afterwords.into_iter().map(|stop| Sentence { lit, ..stop }));
+        Some(Explanation { stops, other: with_rule.map(|found| Box::new(found.run)) })
+    }
 
-        stops.push(after((WITH_RULE, Moment::now(&found.run.timeline.borrow()), found.says)));
-        Some(Explanation { stops, other: Some(Box::new(found.run)) })
+    /// Whether the reader has changed a setting since the finding, and could take old harm for its result.
+    fn precedes_setting(&self, run: &Timeline) -> bool {
+        let mut later = deeds(run).filter(|(step, _)| *step >= self.finding.record.moment.steps);
+        self.authored.is_none()
+            && later.any(|(_, entry)| deed(&entry.what) == "param" && !self.given.contains(entry))
     }
 
     /// The reader's moves that are part of the goal itself.
@@ -182,82 +169,32 @@ impl Case<'_> {
         written: Option<Vec<Sentence>>,
         room: usize,
     ) -> Vec<Sentence> {
-        let past = inquiry.past;
-        let mut own: Vec<&Move> = inquiry.moves.iter().filter(|one| one.is_readers).collect();
-        if let Some(mut stops) = written {
-            if let Some((last, amounts)) = stops.last_mut().zip(telling::amounts(&past.timeline))
-                && last.say.len() + amounts.len() < STOP_CHARS
-            {
-                last.means = amounts;
-            }
-            if self.has_amounts && stops.len() < room {
-                stops.extend(inquiry.first_loss().map(|link| telling::of_links(&[link], past)));
-                sort_by_key(&mut stops, |stop| stop.moment().steps);
-            }
-            own.retain(|one| one.is_fault_or_setting() && !inquiry.mattered.is_idle(one));
-            return telling::with_moves(stops, &own, past);
-        }
-
-        if let Some(miss) = self.miss.as_ref().filter(|_| inquiry.is_amount) {
-            return self.try_and_aftermath(miss, inquiry, &own, room);
-        }
-        if self.miss.is_some() {
-            return telling::stops_of_try(inquiry, &own, room);
-        }
-        let summary = self.story.and_then(|story| story.summary(room));
-        summary.unwrap_or_else(|| telling::stops(inquiry, room))
-    }
-
-    /// A miss that no single event has brought about: the problem, the reader's `own` moves, and what
-    /// the algorithm did with them.
-    fn try_and_aftermath(
-        &self,
-        miss: &Miss<'_>,
-        inquiry: &Inquiry<'_>,
-        own: &[&Move],
-        room: usize,
-    ) -> Vec<Sentence> {
-        let past = inquiry.past;
-        let situation = self.authored.iter().flat_map(|it| it.situation(&past.timeline));
-        let mut situation: Vec<Sentence> = situation.collect();
-        let closing = Some(telling::closing(inquiry)).filter(Sentence::has_words);
-        let aftermath = Aftermath::of(inquiry, own, &self.run.scenario, &miss.solution);
-
-        // Where the moves have set nothing off, the reason lies in how things stood before them.
-        if situation.is_empty()
-            && aftermath.as_ref().is_some_and(|aftermath| aftermath.links(1).is_empty())
-            && let Some(authored) = &self.authored
-            && let Ok(solution) = miss.solution.timeline()
-        {
-            situation = authored.background(&past.timeline, solution);
-        }
-
-        let with_events = |count: usize| {
-            let links = aftermath.iter().flat_map(|aftermath| aftermath.links(count));
-            let mut stops = situation.clone();
-            stops.extend(links.map(|link| telling::of_links(&[link], past)));
-            sort_by_key(&mut stops, |stop| stop.moment().steps);
-            let mut stops = telling::with_moves(stops, own, past);
-            stops.extend(closing.clone());
-            stops
+        let Some(mut stops) = written else {
+            let summary = self.story.and_then(|story| story.summary(room));
+            return summary.unwrap_or_else(|| telling::stops(inquiry, room));
         };
-        let mut versions = (2..=AFTERMATH_STOPS_MAX).rev().map(with_events);
-        versions.find(|stops| stops.len() <= room).unwrap_or_else(|| with_events(1))
+
+        let past = inquiry.past;
+        if let Some((last, amounts)) = stops.last_mut().zip(telling::amounts(&past.timeline))
+            && last.say.len() + amounts.len() < STOP_CHARS
+        {
+            last.means = amounts;
+        }
+        if self.has_amounts && stops.len() < room {
+            stops.extend(inquiry.first_loss().map(|link| telling::of_links(&[link], past)));
+            sort_by_key(&mut stops, |stop| stop.moment().steps);
+        }
+
+        let mut own: Vec<&Move> = inquiry.moves.iter().filter(|one| one.is_readers).collect();
+        own.retain(|one| one.is_fault_or_setting() && !inquiry.mattered.is_idle(one));
+        telling::with_moves(stops, &own, past)
     }
 
-    /// An experiment's last word: what a miss lacks, or the general case if no story `is_written`.
-    fn conclusion(
-        &self,
-        run: &Timeline,
-        is_written: bool,
-    ) -> Option<(&'static str, Moment, String)> {
-        if let Some(miss) = &self.miss {
-            let lead = if miss.is_final { MISSED } else { NOT_YET };
-            return Some((lead, Moment::now(run), miss.lacks.to_owned()));
-        }
+    /// The card's explanation, for a goal that the author's story doesn't fit.
+    fn general_case(&self) -> Option<Sentence> {
         let moral = &self.authored.as_ref()?.coaching.moral;
-        (!is_written && !moral.is_empty())
-            .then(|| (IN_GENERAL, self.finding.record.moment, moral.clone()))
+        (!moral.is_empty())
+            .then(|| afterword(IN_GENERAL, self.finding.record.moment, moral.clone()))
     }
 
     /// The rules to try, the most likely first.
@@ -288,7 +225,7 @@ impl Case<'_> {
         let world = past.world();
         let is_long = past.all.len() >= AMOUNT_EVENTS_MIN;
         match &self.finding.kind {
-            Kind::Shortfall | Kind::Miss => true,
+            Kind::Shortfall => true,
             Kind::Event { .. } => {
                 let is_sum = match self.finding.record.nodes.len() {
                     0 => is_long || self.authored.is_some(),
@@ -306,31 +243,17 @@ impl Case<'_> {
         }
     }
 
-    /// An author's stops need no replay, and neither does the outline of a miss.
-    fn beyond_bounds(&self, run: &Timeline) -> Explanation {
-        let Finding { record, says, kind, .. } = &self.finding;
-        let mut stops = match self.miss {
-            Some(_) => outline::stops(run, self.given.len(), record.moment),
-            None => self.written(run).unwrap_or_default(),
-        };
-
-        let amounts = telling::amounts(run).filter(|_| matches!(kind, Kind::Miss));
-        let say = format!(
-            "{} That is {} events into the run, and the page can trace and replay only {}.",
-            amounts.as_ref().unwrap_or(says),
-            thousands(record.moment.steps),
-            thousands(EVENTS_MAX)
-        );
-        let ending = Sentence::pointing(record.clone(), say.trim_start().to_owned());
-        let lit = ending.lit;
-        let conclusion = self.conclusion(run, !stops.is_empty());
-        stops.drain(..stops.len().saturating_sub(STOPS_MAX - 1));
-        stops.push(ending);
-        stops.extend(conclusion.map(|(lead, at, say)| Sentence {
-            lead,
-            lit,
-            ..Sentence::remark(at, say)
-        }));
-        Explanation { stops, other: None }
+    /// What can be told of a run that is too long to trace: an author's words, or the present amounts.
+    fn untraced(&self, run: &Timeline) -> Option<Vec<Sentence>> {
+        let Finding { record, says, kind } = &self.finding;
+        if let Kind::Shortfall = kind {
+            let stop = Sentence::pointing(record.clone(), telling::amounts(run)?);
+            return Some(vec![Sentence { means: says.clone(), ..stop }]);
+        }
+        self.written(run).or_else(|| Some(vec![self.general_case()?]))
     }
+}
+
+fn afterword(lead: &'static str, moment: Moment, say: String) -> Sentence {
+    Sentence { lead, ..Sentence::remark(moment, say) }
 }

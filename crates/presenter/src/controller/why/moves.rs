@@ -225,6 +225,7 @@ fn sentence(one: &Move, past: &Past) -> String {
             format!("on {links}, {}.", listed(&parts, "and"))
         }
         ("network", _) => format!("the network is back to normal on {links}."),
+        ("timeout", _) => format!("a timer runs out at {nodes}."),
         _ if count == 1 => last(),
         ("crash" | "restart" | "pause" | "resume", _) => format!("{nodes} {}.", one.deed),
         ("command", _) => format!("{count} requests reach {nodes} at once."),

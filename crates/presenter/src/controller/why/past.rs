@@ -160,7 +160,7 @@ impl Past {
 }
 
 /// The shape of the run's last event: what set it off, which rules and facts it met, and what it sent.
-pub fn shape(event: &Event, run: &Timeline) -> u64 {
+fn shape(event: &Event, run: &Timeline) -> u64 {
     let kind = |flight: &Flight| run.setup().algorithm.kind(&*flight.payload);
     let occasion = (event.choice().map(std::mem::discriminant), event.message.as_ref().map(kind));
     let fired = run.fired().iter().rev().take_while(|fired| fired.step == event.step);

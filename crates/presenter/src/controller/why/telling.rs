@@ -16,6 +16,7 @@ pub fn stops(inquiry: &Inquiry<'_>, stops_max: usize) -> Vec<Sentence> {
     let links = inquiry.links(stops_max - 1);
     let mut stops: Vec<Sentence> =
         by_stop(&links).map(|links| of_links(links, inquiry.past)).collect();
+    stops.retain(Sentence::has_words);
     stops.dedup_by(|a, b| a.say == b.say && a.means == b.means);
     stops.push(closing(inquiry));
     stops
@@ -39,18 +40,6 @@ pub fn with_moves(mut stops: Vec<Sentence>, moves: &[&Move], past: &Past) -> Vec
     stops.append(&mut added);
     sort_by_key(&mut stops, |stop| stop.moment().steps);
     stops
-}
-
-/// The same as [`stops`] for the harm of a try. One stop names the reader's last setting that didn't help.
-pub fn stops_of_try(inquiry: &Inquiry<'_>, own: &[&Move], stops_max: usize) -> Vec<Sentence> {
-    let idle = own.iter().rfind(|one| one.deed == "param" && inquiry.mattered.is_idle(one));
-    let Some(idle) = idle else { return stops(inquiry, stops_max) };
-
-    let mut stop = of_links(&[Link::Move(idle)], inquiry.past);
-    stop.means = "That doesn't prevent what follows.".to_owned();
-    let mut all = stops(inquiry, stops_max - 1);
-    all.insert(all.partition_point(|other| other.moment().steps <= idle.step), stop);
-    all
 }
 
 /// Leaves out the earliest stops until `room` are left. The last stays, and those at deeds go last.
@@ -121,6 +110,9 @@ fn of_moves(links: &[Link<'_>], last: &Happening, past: &Past) -> Sentence {
         {
             sentence = format!("{sentence} {refusal}");
         }
+        if say.ends_with(&sentence) {
+            "The same happens again.".clone_into(&mut sentence);
+        }
         if before_us < one.time_us {
             sentence = words::later(one.time_us - before_us, sentence);
         }
@@ -151,7 +143,7 @@ fn answered(one: &Happening, past: &Past) -> Option<String> {
 }
 
 /// The stop that shows the finding.
-pub fn closing(inquiry: &Inquiry<'_>) -> Sentence {
+fn closing(inquiry: &Inquiry<'_>) -> Sentence {
     let Inquiry { finding, past, .. } = inquiry;
     let mut stop = Sentence::pointing(finding.record.clone(), String::new());
     stop.means = whole(&finding.says);
@@ -184,7 +176,11 @@ pub fn closing(inquiry: &Inquiry<'_>) -> Sentence {
         return stop;
     }
 
-    let say = event_in_words(end, past, &stop.means);
+    let say = if finding.record.fact().is_some() && words::restates(&stop.means, end, past) {
+        words::occasion(end, past).filter(|_| end.entry.is_none()).unwrap_or_default()
+    } else {
+        event_in_words(end, past, &stop.means)
+    };
     stop.record.nodes.extend(nodes_of(&end.event.what));
     Sentence { means: stop.means, ..Sentence::pointing(stop.record, say) }
 }

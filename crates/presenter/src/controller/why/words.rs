@@ -1,12 +1,12 @@
 //! Events in sentences, made from what the trace holds and what the nodes said.
 
 use super::past::{Happening, Past};
-use super::rule;
-use crate::controller::deed_words::{deed_in_words, quoted, request};
+use crate::controller::deed_words::{deed_in_words, quoted};
 use crate::controller::narrator::Record;
 use crate::time::format_time;
 use engine::sim::{
-    Choice, Clock, Flight, Loss, MessageId, NodeId, Operation, Outcome, Status, World, capital,
+    Choice, Clock, Flight, Loss, MessageId, NodeId, Operation, Outcome, Status, TimerId, World,
+    capital,
 };
 use scenario::export::returns_value;
 use std::borrow::Cow;
@@ -140,64 +140,88 @@ pub fn news(one: &Happening, past: &Past) -> Option<String> {
         return None;
     }
     Some(whole(&Record::of_fact(best).own_words(&past.timeline)?))
+        .filter(|news| !restates(news, one, past))
+}
+
+/// Whether a fact's sentence is about the event's own node, whose words or request tell the same.
+pub fn restates(sentence: &str, one: &Happening, past: &Past) -> bool {
+    let subject = one.event.actor.map(|node| capital(&past.world().names().full(node)) + " ");
+    let is_told = one.is_request() || !one.event.said.is_empty();
+    is_told && subject.is_some_and(|subject| sentence.starts_with(&subject))
 }
 
 /// What reached a node, and what the node made of it. It leaves room for the words `beside` it.
 pub fn event_in_words(one: &Happening, past: &Past, beside: &str) -> String {
-    let event = &one.event;
     let chars_max = STOP_CHARS.saturating_sub(beside.len() / 2);
-    let mut sentences = vec![occasion(one, past)];
-    let room = chars_max.saturating_sub(sentences[0].len());
-    sentences.extend(own_words(&event.said, room));
+    let occasion = occasion(one, past);
+    let Some(node) = one.event.actor else { return occasion.unwrap_or_default() };
 
-    if let Some(node) = event.actor.filter(|_| event.said.is_empty() || past.is_script)
-        && let Some(after) = past.timeline.after(event.step)
-    {
-        // Only a script's fields have names that the reader knows.
-        let tells_state = past.is_script && event.role.is_some() && !one.is_start();
-        // A node passes the place of a rule even while that is turned off.
-        let rule = event.rules.last().filter(|_| rule::ever_off(&past.timeline).is_empty());
-        let first = match rule {
-            Some(rule) if beside.is_empty() => Some(format!("follows the rule {}", quoted(rule))),
-            _ => changes(node, &after).filter(|_| tells_state),
-        };
-        let deeds: Vec<String> = first.into_iter().chain(sends(&after)).collect();
-        if !deeds.is_empty() {
-            let all = format!("It {}.", deeds.join(", and "));
-            sentences.push(if all.len() < room { all } else { format!("It {}.", deeds[0]) });
-        }
-    }
+    let name = capital(&past.world().names().full(node));
+    let room = chars_max.saturating_sub(occasion.as_ref().unwrap_or(&name).len());
+    let said = own_words(&one.event.said, room);
+    let deeds = reaction(node, one, past, room);
+    let Some(occasion) = occasion else {
+        let said = said.map(|said| format!("{name}: {said}"));
+        return said.or(deeds.map(|deeds| format!("{name} {deeds}."))).unwrap_or_default();
+    };
+
+    let mut sentences = vec![occasion];
+    sentences.extend(said);
+    sentences.extend(deeds.map(|deeds| format!("It {deeds}.")));
     fitting(sentences, chars_max)
 }
 
-fn occasion(one: &Happening, past: &Past) -> String {
+/// What a node did in an event, unless it has said so itself: "sends “vote” to node 1".
+fn reaction(node: NodeId, one: &Happening, past: &Past, chars_max: usize) -> Option<String> {
+    let event = &one.event;
+    if !event.said.is_empty() && !past.is_script {
+        return None;
+    }
+
+    // Only a script's fields have names that the reader knows.
+    let tells_state = past.is_script && event.role.is_some() && !one.is_start();
+    let after = past.timeline.after(event.step)?;
+    let changed = changes(node, &after).filter(|_| tells_state);
+    let deeds: Vec<String> = changed.into_iter().chain(sends(&after)).collect();
+    let first = deeds.first()?;
+    let all = deeds.join(", and ");
+    Some(if all.len() + "It .".len() < chars_max { all } else { first.clone() })
+}
+
+/// What set an event off; `None` if that was only the passing of time.
+pub fn occasion(one: &Happening, past: &Past) -> Option<String> {
     let world = past.world();
     let event = &one.event;
     let name = |node: NodeId| world.names().full(node);
-    whole(&match (event.choice(), one.delivered()) {
+    Some(whole(&match (event.choice(), one.delivered()) {
         (_, Some(flight)) => {
             let MessageId { from, to, copy, .. } = flight.id;
             let copy = if copy > 0 { "a copy of " } else { "" };
             let sender = if from == to { "itself".to_owned() } else { name(from) };
             format!("{} gets {copy}{} from {sender}", name(to), label(flight, world))
         }
-        (Some(Choice::Fire(id)), _) => {
-            let timer = world.algorithm().timer(id.code).map_or("", |info| info.name);
-            let timer = timer.trim_start_matches("timer ").trim_end_matches(" timer");
-            let timer = quoted(&world.names().within(timer));
-            match silence(one, past).filter(|_| is_timeout(one, past)) {
-                Some(silence) => {
-                    format!("{} {silence}, and its timer {timer} fires", name(id.node))
-                }
-                None => format!("{}'s timer {timer} fires", name(id.node)),
-            }
-        }
-        (Some(Choice::Command { node, call, .. }), _) => {
-            format!("{} gets the request {}", name(*node), quoted(&request(call, world)))
-        }
+        (Some(Choice::Fire(id)), _) => firing(*id, one, past)?,
         (Some(Choice::Restart(node)), _) if one.is_start() => format!("{} starts", name(*node)),
-        _ => deed_in_words(&event.what, event.step, &past.timeline).unwrap_or_default(),
-    })
+        _ => deed_in_words(&event.what, event.step, &past.timeline)?,
+    }))
+}
+
+/// Why a timer fired. Only a script's timers have names that the reader knows.
+fn firing(id: TimerId, one: &Happening, past: &Past) -> Option<String> {
+    let world = past.world();
+    let node = world.names().full(id.node);
+    let silence = silence(one, past).filter(|_| is_timeout(one, past));
+    let timer = world.algorithm().timer(id.code).filter(|_| past.is_script);
+    let timer = timer.map(|info| quoted(info.name.trim_start_matches("timer ")));
+
+    match (silence, timer) {
+        (Some(silence), Some(timer)) => {
+            Some(format!("{node} {silence}, and its timer {timer} fires"))
+        }
+        (Some(silence), None) => Some(format!("{node} {silence}")),
+        (None, Some(timer)) => Some(format!("{node}'s timer {timer} fires")),
+        (None, None) => one.event.by_hand.then(|| format!("{node} stops waiting")),
+    }
 }
 
 /// Whether silence can be why a timer fired. One that has followed a message without any fault only
