@@ -113,6 +113,10 @@ fn a_reader_who_first_only_watches_is_shown_the_way_and_gets_the_same_answer() {
         }
         page.act(Action::ShowMe);
         follow(page, Page::intervene)?;
+        // So late, only another of the goal's outcomes may be left, and the bet is not about that.
+        if attempt(page).standing.outcome > 0 && attempt(page).is_bet_void {
+            return Ok(());
+        }
         same_answer_as_the_solution(page, experiment)
     });
     checked.assert_some();

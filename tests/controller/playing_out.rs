@@ -6,10 +6,10 @@ use crate::every_lesson::{PATIENCE_MS, in_each_experiment, in_each_lesson};
 use crate::guidance::{same_answer_as_the_solution, set_up};
 use crate::in_motion::Seen;
 use crate::page::Page;
-use crate::waits::is_timed;
 use faultline::sim::scene::Knob;
 use faultline::sim::{Choice, Intervention, NodeId};
 use presenter::action::{Action, Cue, Menu, Selected};
+use presenter::controller::experiment::Try;
 use presenter::stage::knobs::choice;
 
 const CRASH: Intervention = Intervention::Do(Choice::Crash(NodeId(0)));
@@ -139,7 +139,7 @@ fn in_the_proof_the_copy_is_lost_before_the_read_is_asked_for() {
 }
 
 #[test]
-fn after_the_first_move_a_reader_who_lets_each_play_out_needs_play_only_to_choose_a_moment() {
+fn after_the_first_move_a_reader_who_lets_each_play_out_needs_play_only_at_a_wait() {
     let checked = Checked::default();
     in_each_experiment(|page, experiment| {
         if !set_up(page, experiment) {
@@ -158,7 +158,10 @@ fn after_the_first_move_a_reader_who_lets_each_play_out_needs_play_only_to_choos
                     return same_answer_as_the_solution(page, experiment);
                 }
                 Some(what) => page.intervene(what),
-                None if !has_moved || page.look.is_paused || is_timed(page) => {
+                None if !has_moved
+                    || page.look.is_paused
+                    || attempt(page).state == Try::Waiting =>
+                {
                     page.act(Action::Play)
                 }
                 None => break,

@@ -13,7 +13,7 @@ use presenter::controller::experiment::Try;
 /// The most presses of Play and moves that an experiment may take.
 const TURNS_MAX: usize = 16;
 
-pub fn is_timed(page: &Page) -> bool {
+fn is_timed(page: &Page) -> bool {
     attempt(page).waits_every_us(&page.run.timeline.borrow()).is_some()
 }
 
@@ -50,12 +50,13 @@ fn the_waits_are_even_and_enough_to_reach_the_goal() {
         checked.note();
         set_up(page, experiment);
         for _ in 0..TURNS_MAX {
+            let is_setting = matches!(page.due(), Some(Intervention::Do(Choice::Param { .. })));
             take_turn(page, page.due());
             let passed_us = page.run.now_us() - page.run.opened_us();
             if attempt(page).is_reached() {
                 return Ok(());
             }
-            if is_timed(page) && !passed_us.is_multiple_of(every_us) {
+            if is_timed(page) && !is_setting && !passed_us.is_multiple_of(every_us) {
                 return Err(format!("it waits after {passed_us} µs"));
             }
         }

@@ -312,6 +312,12 @@ fn a_mistake_in_a_lesson_is_named_with_its_line() {
             "lesson.md:28: there is no condition “leader-crashd”.",
         ),
         (("aim = ", "missing = []\naim = "), "`missing` needs one sentence for each condition"),
+        (
+            ("aim = ", "endings = [{ id = 'x', say = '{term}' }]\naim = "),
+            "there is no value “term”",
+        ),
+        (("aim = ", "waits = [{ with = 'persist=7' }]\naim = "), "`persist` expects on or off"),
+        (("aim = ", "waits = [{ when = 'split-vote(later=5ms)' }]\naim = "), "write `after"),
         (("aim = ", "or = [[]]\naim = "), "expected at least one condition"),
         (("aim = ", "unless = [{ when = \"do:drop\" }]\naim = "), "an exclusion needs `say`"),
         (("aim = ", "formerly = [{ goal = [\"gone\"] }]\naim = "), "there is no condition “gone”"),

@@ -146,7 +146,7 @@ fn alone(state: &Controller, attempt: &Attempt, act: &Callback<Action>) -> Task 
         _ if attempt.waits_every_us(&timeline).is_some() => {
             "You pick the moment: move now, or press Play to go on a little."
         }
-        Try::Waiting => "Your move.",
+        Try::Waiting => "Your move, or press Play to go on.",
         _ if timeline.clock().is_manual() => "Your move.",
         _ if is_untouched && attempt.due(&timeline).is_some() => "Your move.",
         _ if is_untouched && attempt.next_wait_us(&timeline).is_some() => {

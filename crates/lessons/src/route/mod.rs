@@ -284,13 +284,6 @@ impl Route {
         left
     }
 
-    /// Whether the reader has made each move of the solution, if only with other values.
-    #[doc(hidden)]
-    pub fn has_made_all(&self, timeline: &Timeline) -> bool {
-        let done = timeline.journal().get(self.opening.1..).unwrap_or_default();
-        self.left_after(done, Likeness::AnyValue).is_empty()
-    }
-
     /// Whether a deed of the present instant stands for a move of the solution.
     pub fn has_just_moved(&self, timeline: &Timeline) -> bool {
         let done = timeline.journal().get(self.opening.1..).unwrap_or_default();
