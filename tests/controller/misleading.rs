@@ -238,9 +238,8 @@ fn the_first_window_has_no_old_one_before_it() {
 #[test]
 fn a_server_that_turns_customers_away_is_not_said_to_be_always_busy() {
     let mut page = go("21", "room", &vec![(0, set("room", 1))]);
-    page.play(1_000.0);
-    let drawn = picture(&page);
-    assert!(drawn.contains("turned away") && !drawn.contains("spare capacity"));
+    assert!(play_until(&mut page, |page| picture(page).contains("turned away")));
+    assert!(!picture(&page).contains("spare capacity"));
 }
 
 #[test]

@@ -252,7 +252,9 @@ fn silence(timer: &Happening, past: &Past) -> Option<String> {
 
 /// As much of what a node said as there is room for, from the end, as a quotation.
 pub fn own_words(said: &[String], chars_max: usize) -> Option<String> {
-    let from = |first: usize| Vec::from_iter(said[first..].iter().map(|one| whole(one))).join(" ");
+    let mut said = Vec::from_iter(said.iter().map(|one| whole(one)));
+    said.dedup();
+    let from = |first: usize| said[first..].join(" ");
     let words = (0..said.len()).map(from).find(|words| words.chars().count() + 3 < chars_max)?;
     Some(quoted(&words))
 }
