@@ -1,7 +1,7 @@
 // An experiment that leaves the move to the reader: help on request, a decision, the rule at work, and the replay. tests/controller has its logic.
 import assert from 'node:assert/strict';
 import { assertAccessible, eventually, eventuallyIs, readerTest } from './harness.mjs';
-import { assertFocused, control, freeze, isThere, menu, node, openLesson, pick, playUntil, point, promise, task } from './lesson.mjs';
+import { assertFocused, control, isThere, menu, node, openLesson, pick, playUntil, point, promise, task } from './lesson.mjs';
 import { progress, search, setUp } from './text.mjs';
 
 const STILL = { reducedMotion: 'reduce' };
@@ -130,22 +130,18 @@ readerTest('outside an experiment, a node’s role and a wait can be asked about
   assert.match(await says(page), /^The coordinator crashes\./);
 });
 
-readerTest('after Why?, a list in the card shows the value of the run', STILL, async (page) => {
-  await openLesson(page, '', 'lessons/04-replication/');
-  const card = await setUp(page, 'keep-the-writes');
+readerTest('after Undo, a list in the card shows the value of the run', STILL, async (page) => {
+  await openLesson(page, '', 'lessons/18-rate-limiting/');
+  const card = await setUp(page, 'hold-the-limit');
   const list = card.getByRole('combobox');
   const chosen = () => list.evaluate((one) => one.selectedOptions[0].text);
   const atFirst = await chosen();
 
-  await freeze(page);
-  await list.selectOption({ label: 'all: synchronous' });
-  await point(page, node(page, 0));
-  await pick(page, 'Crash');
-  await playUntil(page, 'the harm', async () => ['broken', 'harm'].includes(await promise(page)));
-  await control(page, 'Why?').click();
-  await page.getByRole('region', { name: 'Why it happened' }).waitFor();
-  assert.equal(await chosen(), atFirst, 'the first stop is before the change');
+  await list.selectOption({ label: 'token bucket' });
+  await eventually('the ending', () => isThere(control(page, 'Undo my move')));
+  await assertAccessible(page, '.task');
+  assert.equal(await chosen(), 'token bucket');
 
-  await control(page, 'Close').click();
-  assert.equal(await chosen(), 'all: synchronous');
+  await control(page, 'Undo my move').click();
+  assert.equal(await chosen(), atFirst);
 });
