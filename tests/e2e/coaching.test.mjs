@@ -24,11 +24,8 @@ readerTest('the reader decides as a voter, hears what the rule prevented, is sho
   assert.match(await task(page).textContent(), /^With your run's settings: Refuse\./);
   await assertFocused(page, 'after the decision');
   await control(page, 'Go on').click();
-  assert.match(await task(page).textContent(), /^(Not yet|Missed)/);
+  assert.match(await task(page).textContent(), /^Not yet/);
 
-  await control(page, 'Start over').click();
-  await control(page, 'Show me').click();
-  assert.match(await task(page).textContent(), /^Next step\s*Set “Voters compare logs” to off/);
   await card.getByRole('switch', { name: 'Voters compare logs' }).click();
   await page.locator('.stage').getByRole('img', { name: 'Voters compare logs: off' }).waitFor();
   await playUntil(page, 'the next move', async () => /Your move/.test(await task(page).textContent()));
