@@ -316,7 +316,7 @@ fn a_mistake_in_a_lesson_is_named_with_its_line() {
             ("aim = ", "endings = [{ id = 'x', say = '{term}' }]\naim = "),
             "there is no value “term”",
         ),
-        (("aim = ", "waits = [{ with = 'persist=7' }]\naim = "), "`persist` expects on or off"),
+        (("aim = ", "waits = [{ with = 'pre_vote=7' }]\naim = "), "`pre_vote` expects on or off"),
         (("aim = ", "waits = [{ when = 'split-vote(later=5ms)' }]\naim = "), "write `after"),
         (("aim = ", "or = [[]]\naim = "), "expected at least one condition"),
         (("aim = ", "unless = [{ when = \"do:drop\" }]\naim = "), "an exclusion needs `say`"),
