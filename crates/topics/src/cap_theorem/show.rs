@@ -296,7 +296,8 @@ fn write_missed(seen: &Seen<'_>) -> Option<Bindings> {
 
     let has_written =
         |id: &NodeId| requests.at(*id).any(|(call, _)| call.access == Access::Write(newer));
-    let (node, other) = (NodeId(read.process), seen.ids().find(has_written)?);
+    let node = NodeId(read.process);
+    let other = seen.ids().find(has_written)?;
     let about = Bindings::nodes([node, other]).with("node", node).with("other", other);
     Some(about.with("value", read.read()?).with("newer", newer))
 }
