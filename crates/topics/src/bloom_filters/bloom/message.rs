@@ -105,6 +105,7 @@ impl Messages for Message {
 fn range_name((from, count): Range) -> String {
     match count {
         1 => name(from),
+        _ if names::is_absent(from) => format!("{count} absent keys"),
         _ => format!("{count} keys from {}", name(from)),
     }
 }

@@ -37,13 +37,9 @@ pub fn label(key: u64) -> String {
     format!("“{}”", rests.map_while(sign).collect::<String>())
 }
 
-/// `key 7`, `key “milk”`, or `absent key 3`.
+/// `key 7`, `key “milk”`, or `an absent key`, whose number is random and would tell a reader nothing.
 pub fn name(key: u64) -> String {
-    if is_absent(key) {
-        format!("absent key {}", key - ABSENT)
-    } else {
-        format!("key {}", label(key))
-    }
+    if is_absent(key) { "an absent key".to_owned() } else { format!("key {}", label(key)) }
 }
 
 #[cfg(test)]
