@@ -8,6 +8,7 @@ use crate::checked::Checked;
 use crate::every_lesson::in_each_lesson;
 use crate::page::{Page, root};
 use faultline::lessons::Experiment;
+use faultline::lessons::look_ahead::LookAhead;
 use faultline::lessons::route::Next;
 use faultline::sim::Intervention;
 use presenter::action::Action;
@@ -21,6 +22,9 @@ const WATCH_MS: f64 = 20_000.0;
 const LONG_FRAME_MS: f64 = 100.0;
 /// The most waits that they play through on the way.
 const WAITS_MAX: usize = 16;
+/// A reader who hopes for luck goes on for ten times as long as the page would let their try play, in
+/// at most this many events.
+const HOPING_EVENTS_MAX: u32 = 10_000;
 
 /// For each way to play an experiment, what it comes to.
 type Rows = BTreeMap<String, String>;
@@ -64,18 +68,36 @@ fn take(page: &mut Page, step: &str) -> Result<f64, String> {
     Ok(watched_ms)
 }
 
+/// Whether the run comes to the goal without a further move.
+fn wins_by_waiting(page: &Page) -> bool {
+    let (experiment, attempt) = page.experiment().unwrap();
+    let run = page.run.timeline.borrow();
+    let opened_us = page.run.opened_us();
+    let hoping_us = 10 * (attempt.give_up_us(experiment, &run) - opened_us);
+
+    let mut ahead = LookAhead::without_script(&run);
+    ahead.allow(HOPING_EVENTS_MAX);
+    // A run that meets one of the engine's limits is judged as far as it got.
+    _ = ahead.play_to(run.now_us() + hoping_us);
+    attempt.objective.standing(&ahead, opened_us).reached_us.is_some()
+}
+
 /// Plays a row to its result, and writes down where each step has led.
 fn play(page: &mut Page, row: &str, transcript: &mut String) -> Result<(), String> {
     let mut steps = row.split(';').map(str::trim).peekable();
     let mut watched_ms = 0.0;
     for _ in 0..row.split(';').count() + WAITS_MAX {
-        if steps.peek().is_some() {
-            watched_ms = 0.0;
-        } else if result(page) != "waits" || page.look.playing {
+        let is_waiting = result(page) == "waits";
+        if steps.peek().is_none() && (!is_waiting || page.look.playing) {
             break;
         }
+
         let was_over = attempt(page).state.miss().is_some_and(|miss| miss.is_over);
         let step = steps.next().unwrap_or("play");
+        // A reader who plays on at a wait is still watching for the result of their last move.
+        if step != "play" || !is_waiting {
+            watched_ms = 0.0;
+        }
         watched_ms += take(page, step)?;
         if was_over && attempt(page).is_reached() {
             return Err("it wins after it was said to be over".to_owned());
@@ -100,7 +122,7 @@ fn play(page: &mut Page, row: &str, transcript: &mut String) -> Result<(), Strin
     match attempt.next {
         _ if watched_ms > WATCH_MS => Err(format!("it takes {watched_ms} ms to watch")),
         _ if attempt.is_reached() => Ok(()),
-        Next::Play => Err("playing on would win".to_owned()),
+        _ if wins_by_waiting(page) => Err("playing on would win".to_owned()),
         Next::Move(..) if is_over => Err("it is said to be over, and the guide can win".to_owned()),
         _ => Ok(()),
     }

@@ -77,10 +77,12 @@ fn deeds(page: &Page, step: &str) -> Result<Vec<Intervention>, String> {
             node: NodeId(number(node)?),
             call: acts::call(algorithm, &request.join(" ")),
         }),
-        (["partition", side], _) => {
-            let side = nodes(side)?;
-            let groups = (0..world.nodes()).map(|node| u8::from(side.contains(&node)));
-            Intervention::Do(Choice::Partition(groups.collect()))
+        (["partition", sides @ ..], _) => {
+            let mut groups = vec![0; world.nodes().into()];
+            for (group, side) in (1..).zip(sides) {
+                nodes(side)?.into_iter().for_each(|node| groups[usize::from(node)] = group);
+            }
+            Intervention::Do(Choice::Partition(groups))
         }
         (["clock", node, ms], _) => {
             acts::jump(number(node)?, 1_000 * number::<i64>(ms)?).on(algorithm, &mut 0)
