@@ -56,7 +56,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::answers(|_, _| ANSWER_US)
     })];
 
 /// How many replicas a request needs.
-fn needed(params: &Params, nodes: u16) -> u16 {
+pub(super) fn needed(params: &Params, nodes: u16) -> u16 {
     let (reads, writes) = quorums(params, nodes);
     if Asks::of(params) == Asks::Quorum { reads.max(writes) } else { 1 }
 }

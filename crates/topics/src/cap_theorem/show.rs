@@ -286,7 +286,34 @@ const FACTS: &[Fact<ReplicatedRegister>] = &[
         "Node {node} reads x = {value}, although node {other} had since written {newer}.",
         write_missed,
     ),
+    Fact::detail(
+        "only-majority-serves",
+        "The clients of {answering} are served. Those of {silent} have given up: {count} of the replicas can't reach a quorum.",
+        only_majority_serves,
+    ),
 ];
+
+/// A partition has shown its whole effect: each replica serves its client if it can reach a quorum, and
+/// only then. Before that, a client that hasn't given up may just not have asked yet.
+fn only_majority_serves(seen: &Seen<'_>) -> Option<Bindings> {
+    let (answering, silent) = clients(seen)?;
+    if answering.is_empty() || silent.is_empty() {
+        return None;
+    }
+
+    let world = seen.world();
+    let needed = usize::from(promises::needed(seen.params(), seen.nodes()));
+    let has_quorum = |node: &NodeId| {
+        let is_linked = |other| !world.is_cut(*node, other) && !world.is_cut(other, *node);
+        seen.up().filter(|(other, ..)| is_linked(*other)).count() >= needed
+    };
+    if !answering.iter().all(has_quorum) || silent.iter().any(has_quorum) {
+        return None;
+    }
+
+    let about = Bindings::nodes(silent.iter().copied()).with("count", silent.len());
+    Some(about.with("silent", named(&silent)).with("answering", named(&answering)))
+}
 
 /// A stale read of any client, and the replica that took the newer write.
 fn write_missed(seen: &Seen<'_>) -> Option<Bindings> {
