@@ -3,7 +3,7 @@
 
 use super::log::{Entry, Index, Log, Term};
 use super::message::{Appended, Message, Verdict};
-use super::params::Command;
+use super::params::{Command, election_timeout_us};
 use super::state::{Stable, Standing, Volatile, quorum};
 use super::{Raft, RunsRaft};
 use crate::common::roles;
@@ -210,6 +210,15 @@ pub const ALL: &[Fact<Raft>] = &[
         "committed-entry-lost",
         "Node {node} deletes entry {index} of term {term}, which was committed.",
         |seen| entry_deleted(seen, true),
+    ),
+    Fact::detail(
+        "elected-with-spread",
+        "Node {node} is elected, with timeouts that differ by up to {spread} ms.",
+        |seen| {
+            let about = roles::leader_elected(seen)?;
+            let (least_us, most_us) = election_timeout_us(seen.params());
+            Some(about.with("spread", (most_us - least_us) / 1_000))
+        },
     ),
 ];
 
