@@ -142,3 +142,19 @@ readerTest('after Undo, a list in the card shows the value of the run', STILL, a
   await control(page, 'Undo my move').click();
   assert.equal(await chosen(), atFirst);
 });
+
+readerTest('Undo takes back one move after another', STILL, async (page) => {
+  await openLesson(page, '', 'lessons/17-byzantine-faults/');
+  const card = await setUp(page, 'outvote');
+  const signing = card.getByRole('switch').first();
+  await signing.click();
+  await eventually('the next move', async () => /Your move/.test(await task(page).textContent()));
+  await control(page, 'Commander lies to 2').click();
+  await eventually('the ending', () => isThere(control(page, 'Undo my move')));
+
+  await control(page, 'Undo my move').click();
+  assert.ok(await signing.isChecked());
+  await control(page, 'Undo').click();
+  await assertFocused(page, 'after the last undo');
+  assert.deepEqual([await signing.isChecked(), await isThere(control(page, 'Undo'))], [false, false]);
+});

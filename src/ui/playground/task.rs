@@ -155,7 +155,14 @@ fn alone(state: &Controller, attempt: &Attempt, act: &Callback<Action>) -> Task 
         _ => "Make a move, or press Play.",
     };
     let class = if attempt.needs_help() { "btn btn-main" } else { "btn btn-quiet" };
-    let buttons = button(class, "Show me", Action::ShowMe, act);
+    // The mistake behind a miss may lie further back than the move that the reader has just undone.
+    let offers_undo = attempt.misses > 0 && !is_untouched;
+    let buttons = html! {
+        <>
+            if offers_undo { { button("btn btn-quiet", "Undo", Action::Undo, act) } }
+            { button(class, "Show me", Action::ShowMe, act) }
+        </>
+    };
     Task { how: how.to_owned(), buttons, ..Task::new("open", "Your goal", &attempt.coaching.aim) }
 }
 
