@@ -24,6 +24,19 @@ const OF_THE_WHOLE_PATH: [&str; 6] = [
     "practice::what_is_overdue",
 ];
 
+/// The part of `tests/controller` that plays a lesson's solutions, tour, and tries. It needs no page.
+const PLAYING_TESTS: &str = r#"//! Plays the lesson.
+#![allow(unused)]
+#[path = "../kit/acts.rs"]
+mod acts;
+mod checked;
+mod endings;
+mod every_lesson;
+mod page;
+#[path = "../kit/parallel.rs"]
+mod parallel;
+"#;
+
 pub fn run(project: &Project) -> Result {
     // Always the same place, so that what was compiled for it once is not compiled again.
     let copy = project.target.join("new-lesson");
@@ -46,7 +59,7 @@ fn try_in(project: &Project, copy: &Path) -> Result {
     project.line("cargo fmt --check --package topics").current_dir(copy).run()?;
 
     leave_out_the_rest(copy)?;
-    let mut test = project.line("cargo test --locked --workspace --test lessons");
+    let mut test = project.line("cargo test --locked --workspace --test lessons --test controller");
     // With other settings than the repository's, Cargo keeps the two builds of the topics apart.
     test.arg("--config=profile.dev.package.topics.opt-level=0");
     test.arg("--target-dir").arg(&project.target).args(["--", "--quiet"]);
@@ -80,6 +93,10 @@ fn leave_out_the_rest(copy: &Path) -> Result {
     })?;
     files::write(&copy.join("crates/exercises/src/families/mod.rs"), NO_FAMILIES)?;
     edit(&copy.join("crates/exercises/src/lib.rs"), |lines| lines.insert(0, "#![allow(unused)]"))?;
+    files::write(&copy.join("tests/controller/main.rs"), PLAYING_TESTS)?;
+    edit(&copy.join("tests/controller/page.rs"), |lines| {
+        lines.retain(|line| !line.contains("install_drawers"));
+    })?;
     edit(&copy.join("src/lib.rs"), |lines| lines.retain(|line| *line != "pub mod ui;"))
 }
 
