@@ -88,5 +88,6 @@ mod tests {
     #[test]
     fn a_stable_name_becomes_a_title() {
         assert_eq!([title("election-safety"), title("")], ["Election safety", ""]);
+        assert_eq!([title("ic1"), title("phase-1")], ["IC1", "Phase 1"]);
     }
 }

@@ -15,9 +15,10 @@ pub fn thousands(number: u64) -> String {
     text
 }
 
-/// Turns `election-safety` into `Election safety`.
+/// Turns `election-safety` into `Election safety`, and a paper's label such as `ic1` into `IC1`.
 pub fn title(name: &str) -> String {
-    capital(&name.replace(['-', '_'], " "))
+    let is_label = name.len() <= 3 && name.ends_with(|last: char| last.is_ascii_digit());
+    if is_label { name.to_uppercase() } else { capital(&name.replace(['-', '_'], " ")) }
 }
 
 /// How many: `1 node`, `5 nodes`.
