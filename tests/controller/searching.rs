@@ -1,7 +1,9 @@
 //! Searches: what counts as an experiment's goal, and what becomes of a result.
 
+use crate::checked::Checked;
+use crate::every_lesson::in_each_lesson;
 use crate::page::Page;
-use faultline::sim::{Choice, Intervention};
+use faultline::sim::{Choice, Intervention, NodeId};
 use presenter::action::{Action, Exploring};
 
 const DOUBLE_VOTE: &str = "search-double-vote";
@@ -77,6 +79,55 @@ fn a_search_of_one_lie_does_not_win_the_experiment_about_every_lie() {
     search(&mut page, "four");
     let says = page.search_miss(page.experiment().unwrap().0).unwrap();
     assert!(says.ends_with("This experiment needs it set to anything."), "{says}");
+}
+
+#[test]
+fn finding_nothing_counts_only_from_where_the_experiment_opens() {
+    let crash = Action::Do(Intervention::Do(Choice::Crash(NodeId(1))));
+    let changes =
+        [(crash, "your moves before it"), (Action::SeekTime(1_000), "another starting point")];
+
+    for (change, used) in changes {
+        let mut page = Page::of("17");
+        page.act(Action::SetUp("four".to_owned()));
+        page.act(change);
+        page.act(Action::Explore(Exploring::FromHere(true)));
+        page.act(Action::Explore(Exploring::Start));
+        page.work();
+        page.see_result();
+
+        assert!(page.progress.reached.is_empty(), "{used}");
+        let says = page.search_miss(page.experiment().unwrap().0).unwrap();
+        assert!(says.starts_with(&format!("With {used}, the search has found nothing.")), "{says}");
+
+        search(&mut page, "four");
+        page.see_result();
+        assert!(page.progress.reached.contains_key("four"), "{used}");
+    }
+}
+
+#[test]
+#[ignore = "slow: long searches"]
+fn every_exhausted_search_wins_as_the_page_sets_it_up() {
+    let checked = Checked::default();
+    in_each_lesson(|slug| {
+        let lesson = Page::of(slug).lesson.clone();
+        let mut complaints = Vec::new();
+        for experiment in &lesson.experiments {
+            if experiment.search.as_ref().is_none_or(|goal| goal.finds) {
+                continue;
+            }
+
+            checked.note();
+            let mut page = Page::of(slug);
+            search(&mut page, &experiment.id);
+            if !page.is_search_reached() {
+                complaints.push(format!("{}: {:?}", experiment.id, page.search_miss(experiment)));
+            }
+        }
+        complaints
+    });
+    checked.assert_some();
 }
 
 #[test]

@@ -5,7 +5,7 @@
 
 use crate::{Mark, Outcome};
 use engine::check::explorer::Limits;
-use engine::sim::{Choice, Intervention, Timeline};
+use engine::sim::Timeline;
 use judge::format::lines;
 use lessons::objective::Objective;
 use lessons::puzzle::Rules;
@@ -216,12 +216,7 @@ fn search(objective: &Objective, began: &Scenario, input: &str) -> Result<Mark, 
         .ok_or_else(|| look("The search can't be read by this version of the site."))?;
     search.limits.memory_bytes_max =
         search.limits.memory_bytes_max.min(Limits::default().memory_bytes_max);
-    let mut params = began.params.clone();
-    for entry in began.journal.iter().filter(|entry| entry.at <= began.moment.at) {
-        if let Intervention::Do(Choice::Param { index, value }) = entry.what {
-            params.set(index, value);
-        }
-    }
+    let params = began.opening_params();
     let mut inquiry = Inquiry::new(began, &search).map_err(unplayable)?;
     for _ in 0..SLICES_MAX {
         let report = inquiry.go_on(SLICE_STEPS).map_err(unplayable)?;

@@ -284,6 +284,17 @@ impl Scenario {
             .map_err(|error| Invalid::Param(error.to_string()))
     }
 
+    /// The params at the moment where it opens.
+    pub fn opening_params(&self) -> Params {
+        let mut params = self.params.clone();
+        for entry in self.journal.iter().filter(|entry| entry.at <= self.moment.at) {
+            if let Intervention::Do(Choice::Param { index, value }) = entry.what {
+                params.set(index, value);
+            }
+        }
+        params
+    }
+
     /// An imported run of this scenario's algorithm, opened at its end.
     pub fn with_import(&self, run: ImportedRun) -> Scenario {
         let moment = Bookmark { at: Position { time_us: run.end_us, after: 0 }, fingerprint: None };

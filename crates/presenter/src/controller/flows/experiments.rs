@@ -211,7 +211,7 @@ impl Controller {
     /// history, or a search whose result the reader has seen.
     pub fn is_met(&self, experiment: &Experiment) -> bool {
         self.objective(experiment).is_some_and(|objective| {
-            (self.explore.is_seen() && self.explore.reaches(objective))
+            (self.explore.is_seen() && self.search_reaches(objective))
                 || experiment::standing(objective, &self.run).reached_us.is_some()
         })
     }

@@ -6,7 +6,8 @@ use crate::controller::player::Impulse;
 use crate::controller::search::Asked;
 use crate::controller::story::Story;
 use crate::controller::walkthrough::Walkthrough;
-use engine::sim::Layout;
+use engine::sim::{Choice, Intervention, Layout};
+use lessons::objective::Objective;
 use lessons::{Experiment, SearchGoal};
 use scenario::export::value_in_words;
 use scenario::search::task::{Task, TaskUpdate};
@@ -62,7 +63,17 @@ impl Controller {
 
     /// Whether the experiment under way has a search for its goal, and that has reached it.
     pub fn is_search_reached(&self) -> bool {
-        self.attempt.as_ref().is_some_and(|attempt| self.explore.reaches(&attempt.objective))
+        self.attempt.as_ref().is_some_and(|attempt| self.search_reaches(&attempt.objective))
+    }
+
+    /// Whether the last search has reached an objective.
+    ///
+    /// It is easy to find nothing in a changed run, so that counts only in the run as it was written.
+    /// The grader does not ask for this, since stored work need not meet it.
+    pub(crate) fn search_reaches(&self, objective: &Objective) -> bool {
+        let Objective::Search(goal) = objective else { return false };
+        let Some(asked) = &self.explore.asked else { return false };
+        self.explore.reaches(objective) && (goal.finds || self.other_run(goal, asked).is_none())
     }
 
     /// Whether the last search will earn an experiment's goal once its result is played or read.
@@ -74,7 +85,7 @@ impl Controller {
         is_its_run
             && !self.explore.is_seen()
             && !self.explore.is_running()
-            && self.objective(experiment).is_some_and(|objective| self.explore.reaches(objective))
+            && self.objective(experiment).is_some_and(|objective| self.search_reaches(objective))
     }
 
     /// What to say of a search that has ended, but was not the one that the experiment asks for.
@@ -86,18 +97,38 @@ impl Controller {
             return None;
         }
 
-        let (used, needed) =
-            self.other_setting(goal, asked).or_else(|| other_bounds(goal, asked))?;
+        let (used, needed) = self.other_run(goal, asked).or_else(|| other_bounds(goal, asked))?;
         let found = if report.witness.is_some() { "a run" } else { "nothing" };
         Some(format!("With {used}, the search has found {found}. This experiment needs {needed}."))
     }
 
+    /// How a search's run differs from the goal's, and what the goal needs, in words.
+    fn other_run(&self, goal: &SearchGoal, asked: &Asked) -> Option<(String, String)> {
+        self.other_setting(goal, asked).or_else(|| self.other_start(asked))
+    }
+
+    /// What put a search's start elsewhere than where the experiment opens, in words.
+    fn other_start(&self, asked: &Asked) -> Option<(String, String)> {
+        let began = asked.began.as_ref()?;
+        let written = self.run.written.as_ref()?;
+
+        let is_own_move = |what: &Intervention| {
+            let is_setting = matches!(what, Intervention::Do(Choice::Param { .. }));
+            !is_setting && written.journal.iter().all(|entry| entry.what != *what)
+        };
+        let used = if began.journal.iter().any(|entry| is_own_move(&entry.what)) {
+            "your moves before it"
+        } else if began.moment.at.time_us != written.moment.at.time_us {
+            "another starting point"
+        } else {
+            return None;
+        };
+        Some((used.to_owned(), "a search from where it opens".to_owned()))
+    }
+
     /// The first setting that a search had wrong, and what that should be, in words.
     fn other_setting(&self, goal: &SearchGoal, asked: &Asked) -> Option<(String, String)> {
-        let mut wanted = self.run.written.as_ref()?.params.clone();
-        for (index, value) in &goal.params {
-            wanted.set(*index, *value);
-        }
+        let wanted = goal.start(self.run.written.as_ref()?).opening_params();
         let specs = self.run.timeline.borrow().setup().algorithm.params();
         let (index, spec) = (0..)
             .zip(specs)
