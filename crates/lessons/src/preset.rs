@@ -23,6 +23,9 @@ pub struct Preset {
     pub section: String,
     /// The params, by index, whose values tell it from the algorithm's other presets.
     pub settings: Vec<(u16, i64)>,
+    /// The names of the numbers that Settings opens on; empty if they are the algorithm's usual ones.
+    #[serde(default)]
+    pub numbers: Vec<String>,
 }
 
 impl Preset {
@@ -35,6 +38,7 @@ impl Preset {
             scenario: None,
             section: String::new(),
             settings: Vec::new(),
+            numbers: Vec::new(),
         }
     }
 

@@ -256,6 +256,10 @@ pub trait Algorithm: Sync {
     fn next_work(&self, _world: &World) -> Work {
         Work::Ongoing
     }
+    /// How a reader sets it up.
+    fn tuning(&self) -> super::Tuning {
+        super::Tuning::new(&[super::tuning::SIZE])
+    }
     /// Its promises of progress.
     fn liveness(&self) -> &'static [super::Liveness] {
         &[]

@@ -14,6 +14,7 @@
 //! - [`trace`]: what happened. [`timeline`]: rewind, branches, marks.
 //! - [`promise`]: what is assumed, and whether a promise is in force.
 //! - [`free_play`]: what came of a fault, in the algorithm's words.
+//! - [`tuning`]: how a reader sets an algorithm up.
 //! - [`erased`]: why the engine is compiled once for all algorithms.
 //!
 //! A build optimized for size may not inline even one-line functions. Those on every event's path
@@ -45,6 +46,7 @@ pub mod script;
 pub mod sorted;
 pub mod timeline;
 pub mod trace;
+pub mod tuning;
 pub mod world;
 
 pub use choice::{
@@ -67,6 +69,7 @@ pub use promise::{Assumption, Liveness, PromiseState, Standing};
 pub use protocol::{Commands, Context, Messages, Never, Node, Protocol, TimerArgument, Timers};
 pub use timeline::{Position, Timeline};
 pub use trace::{Event, EventMark, Fired, Loss, Mark, MarkKind, Record, Trace, Violation};
+pub use tuning::Tuning;
 pub use world::{Flight, Status, Step, TimerSlot, World};
 
 // An algorithm imports what it does and what it shows from one place.

@@ -109,6 +109,8 @@ pub trait Observe: Protocol {
     /// What came of a reader's fault, and more work for it to meet. The algorithm that a lesson opens
     /// with has this.
     const FREE_PLAY: Option<FreePlay<Self>> = None;
+    /// How a reader sets it up: its main numbers, and what may change while it runs.
+    const TUNING: super::Tuning = super::Tuning::new(&[super::tuning::SIZE]);
 
     /// What the invariants and the promises of progress take for granted.
     const ASSUMPTIONS: &'static [super::Assumption] = &[];

@@ -7,6 +7,7 @@ use super::markdown::slug;
 use super::mistake::{Mistake, unknown};
 use super::{Block, section_run};
 use crate::preset::Preset;
+use engine::sim::tuning::SIZE;
 
 /// A longer name does not fit the closed list.
 const NAME_CHARS_MAX: usize = 26;
@@ -44,6 +45,15 @@ pub(super) fn read(
         };
         settings.push((index, script.params().value(index)));
     }
+
+    let named = fields.take("numbers").map(|list| list.texts("names of params")).transpose()?;
+    let mut numbers = Vec::new();
+    for (name, offset) in named.unwrap_or_default() {
+        if name != SIZE && !known.contains(&name.as_str()) {
+            return Err(source.mistake(offset, unknown("param", &name, &known)));
+        }
+        numbers.push(name);
+    }
     fields.finish(&mut writer.mistakes);
 
     let preset = Preset {
@@ -53,6 +63,7 @@ pub(super) fn read(
         scenario: Some(scenario),
         section: writer.renderer.contents.last().map(|(id, _)| id.clone()).unwrap_or_default(),
         settings,
+        numbers,
     };
     let anchor = preset.address().replace('#', "");
     if !writer.renderer.claim(&anchor) {

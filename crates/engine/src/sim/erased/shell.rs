@@ -352,6 +352,10 @@ impl<P: Observe> Algorithm for Erased<P> {
         }
     }
 
+    fn tuning(&self) -> crate::sim::Tuning {
+        P::TUNING
+    }
+
     fn assumptions(&self) -> &'static [crate::sim::Assumption] {
         P::ASSUMPTIONS
     }
