@@ -131,7 +131,8 @@ fn dropped_news(after: &After<'_>) -> Option<String> {
             values(held)
         )),
         Message::Compare(_) => Some(format!(
-            "No harm: node {from} only asked for writes that it missed, and node {to} has none for it."
+            "No harm: node {from} only asked for writes that it missed, and node {to} has none \
+             for it."
         )),
         Message::Push(copy) if !lacks(&after.at_fault(), to, copy) => {
             Some(format!("No harm: node {to} had already seen x = {}.", values(copy)))
@@ -211,7 +212,13 @@ fn too_slow(after: &After<'_>) -> Option<String> {
     let gives_up = after.event().rules.contains(&"give up waiting") && has_ended_round(after);
     let all_have_quorum = after.up().all(|(replica, ..)| has_quorum(after, replica));
     let is_involved = after.dropped().is_none_or(|(id, _)| [id.from, id.to].contains(&node));
-    (is_recent && gives_up && all_have_quorum && is_involved).then(|| format!("Node {node}'s client gives up: a quorum of {} is in reach, but doesn't answer in time.", needed(after)))
+    (is_recent && gives_up && all_have_quorum && is_involved).then(|| {
+        format!(
+            "Node {node}'s client gives up: a quorum of {} is in reach, but doesn't answer in \
+             time.",
+            needed(after)
+        )
+    })
 }
 
 fn quorum_answers(after: &After<'_>) -> Option<String> {
@@ -222,7 +229,10 @@ fn quorum_answers(after: &After<'_>) -> Option<String> {
         return (message.round(id).0 == node).then(|| {
             let label = dropped.label();
             if present(after.world(), node, 0..after.nodes()) == needed(after) {
-                return format!("Node {node} {served} despite the dropped “{label}”: it keeps asking until {quorum} have answered.");
+                return format!(
+                    "Node {node} {served} despite the dropped “{label}”: it keeps asking until \
+                     {quorum} have answered."
+                );
             }
             format!(
                 "Node {node} {served} despite the dropped “{label}”: any {quorum} are a quorum."

@@ -62,7 +62,8 @@ fn slower(after: &After<'_>, down: NodeId) -> Option<String> {
     let Block { id, height, .. } = new_block(after)?;
     let left = after.up().map(|(node, ..)| share(after.params(), after.nodes(), node)).sum();
     Some(format!(
-        "Node {} adds block {height} without node {down}. Mining needs no quorum: it only slows down, to {} of its usual pace.",
+        "Node {} adds block {height} without node {down}. Mining needs no quorum: it only slows \
+         down, to {} of its usual pace.",
         id.miner,
         percent(left)
     ))
@@ -81,7 +82,8 @@ fn forked(after: &After<'_>) -> Option<String> {
     let (node, other) = separated(after)
         .find(|(node, other)| lacks_tip(*node, *other) && lacks_tip(*other, *node))?;
     Some(format!(
-        "Both sides keep mining, so the chain forks: node {node}'s branch is at block {}, and node {other}'s at block {}.",
+        "Both sides keep mining, so the chain forks: node {node}'s branch is at block {}, and \
+         node {other}'s at block {}.",
         tip(after, node).height,
         tip(after, other).height
     ))
@@ -95,7 +97,8 @@ fn left_behind(after: &After<'_>) -> Option<String> {
     };
     Some(match separated(after).find_map(lag) {
         Some((node, lag)) => format!(
-            "Node {node} is {} behind the other side of the cut, and wastes its work on an old chain.",
+            "Node {node} is {} behind the other side of the cut, and wastes its work on an old \
+             chain.",
             several(lag as usize, "block")
         ),
         None => "Despite the cut, the running miners' chains have grown equally long.".to_owned(),
@@ -109,18 +112,26 @@ fn missed(after: &After<'_>, node: NodeId, block: Block) -> Option<String> {
     }
     if after.disk(node)?.blocks.contains_key(&block.id) {
         return Some(format!(
-            "Node {node} gets block {height} after all: when a block's parent is unknown, it asks the sender for the chain."
+            "Node {node} gets block {height} after all: when a block's parent is unknown, it asks \
+             the sender for the chain."
         ));
     }
     (growth(after, node) > 0 && tip(after, node).height >= height).then(|| {
-        format!("Node {node} missed block {height}, and builds on another block of that height: the chain has forked.")
+        format!(
+            "Node {node} missed block {height}, and builds on another block of that height: the \
+             chain has forked."
+        )
     })
 }
 
 fn gave_up(after: &After<'_>, node: NodeId) -> Option<String> {
     let undone = after.disk(node)?.undone.checked_sub(after.at_fault().disk(node)?.undone)?;
     (undone > 0).then(|| {
-        format!("The longer branch wins: node {node} gives up {}, and payments that were only on its branch are undone.", several(undone as usize, "block"))
+        format!(
+            "The longer branch wins: node {node} gives up {}, and payments that were only on its \
+             branch are undone.",
+            several(undone as usize, "block")
+        )
     })
 }
 
@@ -136,13 +147,24 @@ fn rejoined(after: &After<'_>, node: NodeId) -> Option<String> {
     if reached.iter().any(|other| tip(after, *other) != own) {
         let knows_longer = after.disk(node)?.blocks.values().any(|block| block.height > own.height);
         let is_split = knows_longer && !after.params().on(LONGEST_CHAIN);
-        return is_split.then(|| format!("Node {node} knows of a longer chain, but stays on its own: “Build on the longest chain” is off."));
+        return is_split.then(|| {
+            format!(
+                "Node {node} knows of a longer chain, but stays on its own: “Build on the longest \
+                 chain” is off."
+            )
+        });
     }
 
     let height = own.height;
     gave_up(after, node).or_else(|| match growth(after, node) {
         0 => None,
-        1 => Some(format!("Node {node} had missed nothing, and builds on block {height} like the miners around it.")),
-        _ => Some(format!("Node {node} gets the blocks that it lacked from another miner, and now builds on block {height}.")),
+        1 => Some(format!(
+            "Node {node} had missed nothing, and builds on block {height} like the miners around \
+             it."
+        )),
+        _ => Some(format!(
+            "Node {node} gets the blocks that it lacked from another miner, and now builds on \
+             block {height}."
+        )),
     })
 }

@@ -132,7 +132,8 @@ fn broken_link(after: &After<'_>, caller: NodeId) -> Option<String> {
         let is_optional = caller.0 + 2 == after.nodes() && after.params().count(LAST_PERCENT) < 100;
         let victims = if is_optional { "Even unrelated" } else { "New" };
         return Some(format!(
-            "{absent}, so {waiting} of node {caller}'s {threads} threads wait for it. {victims} requests must queue."
+            "{absent}, so {waiting} of node {caller}'s {threads} threads wait for it. {victims} \
+             requests must queue."
         ));
     }
 
@@ -164,7 +165,8 @@ fn new_answer(after: &After<'_>) -> Option<String> {
     if let Message::Failed(_) = answer {
         let (failing, ..) = after.up().find(|(_, disk, _)| disk.percent == Some(0))?;
         return Some(format!(
-            "The chain is whole again, but a new call fails: node {failing} still answers with errors."
+            "The chain is whole again, but a new call fails: node {failing} still answers with \
+             errors."
         ));
     }
 
@@ -183,6 +185,9 @@ fn backlog(after: &After<'_>) -> Option<String> {
     let queued = queued(after);
     (queued > 0).then(|| {
         let calls = several(queued, "call");
-        format!("The chain is whole again, but a new request still times out: the queues hold a backlog of {calls}.")
+        format!(
+            "The chain is whole again, but a new request still times out: the queues hold a \
+             backlog of {calls}."
+        )
     })
 }

@@ -13,10 +13,19 @@ type After<'a> = Aftermath<'a, Ptp>;
 
 pub fn consequence(after: &After<'_>) -> Option<String> {
     match after.fault() {
-        Fault::Crash(MASTER) => Some("No more Syncs leave the master, so nothing checks the other clocks. Real PTP would now elect another master.".to_owned()),
-        Fault::Crash(SWITCH) => Some("Every packet has to pass through the switch, so while it is down no clock can begin a new measurement.".to_owned()),
+        Fault::Crash(MASTER) => Some(
+            "No more Syncs leave the master, so nothing checks the other clocks. Real PTP would \
+             now elect another master."
+                .to_owned(),
+        ),
+        Fault::Crash(SWITCH) => Some(
+            "Every packet has to pass through the switch, so while it is down no clock can begin \
+             a new measurement."
+                .to_owned(),
+        ),
         Fault::Crash(node) => Some(format!(
-            "Node {node} keeps no correction on disk, so it will restart {}. No other clock depends on it.",
+            "Node {node} keeps no correction on disk, so it will restart {}. No other clock \
+             depends on it.",
             uncorrected(after, node)
         )),
         Fault::Drop(_) => lost_anyway(after).or_else(|| dropped(after)),
@@ -39,10 +48,13 @@ fn dropped(after: &After<'_>) -> Option<String> {
         ));
     }
 
-    (slave(after, node)?.last?.number > packet.number).then(|| format!(
-        "Without “{}”, node {node} never had all four timestamps. Nothing is resent: it measures with a later Sync.",
-        packet.label()
-    ))
+    (slave(after, node)?.last?.number > packet.number).then(|| {
+        format!(
+            "Without “{}”, node {node} never had all four timestamps. Nothing is resent: it \
+             measures with a later Sync.",
+            packet.label()
+        )
+    })
 }
 
 fn cut(after: &After<'_>) -> Option<String> {
@@ -61,7 +73,12 @@ fn cut(after: &After<'_>) -> Option<String> {
             "The cut changes nothing yet: a crash has already left {who} without Syncs."
         ));
     }
-    after.lost().map(|_| format!("Cut off from the master, {who} can't measure an offset, so any drift would go uncorrected."))
+    after.lost().map(|_| {
+        format!(
+            "Cut off from the master, {who} can't measure an offset, so any drift would go \
+             uncorrected."
+        )
+    })
 }
 
 fn restarted(after: &After<'_>, node: NodeId) -> Option<String> {

@@ -14,8 +14,16 @@ const ROUNDS_US: u64 = 1_500_000;
 
 pub fn consequence(after: &After<'_>) -> Option<String> {
     match after.fault() {
-        Fault::Crash(VISITOR) => Some("With the visitor down, no new queries come, and the server times its resolvers only when it has a query.".to_owned()),
-        Fault::Crash(SERVER) => Some("The DNS server's averages were only in memory, and are gone. No new query is answered while it is down.".to_owned()),
+        Fault::Crash(VISITOR) => Some(
+            "With the visitor down, no new queries come, and the server times its resolvers only \
+             when it has a query."
+                .to_owned(),
+        ),
+        Fault::Crash(SERVER) => Some(
+            "The DNS server's averages were only in memory, and are gone. No new query is \
+             answered while it is down."
+                .to_owned(),
+        ),
         Fault::Drop(_) => lost_anyway(after).or_else(|| dropped(after)),
         Fault::Cut if after.elapsed_us() < ROUNDS_US && !after.is_down(VISITOR) => None,
         Fault::Crash(_) | Fault::Cut => match obstacle(after) {
@@ -23,7 +31,9 @@ pub fn consequence(after: &After<'_>) -> Option<String> {
             None => chosen_in_vain(after),
         },
         _ => match obstacle(after) {
-            Some(obstacle) => Some(format!("This repair isn't enough to answer a query: {obstacle}.")),
+            Some(obstacle) => {
+                Some(format!("This repair isn't enough to answer a query: {obstacle}."))
+            }
             None => timed_again(after),
         },
     }
@@ -36,16 +46,20 @@ pub fn next_work(_: &Cluster<'_, UpstreamTiming>, _: &Truth) -> Work {
 fn dropped(after: &After<'_>) -> Option<String> {
     Some(match after.dropped()?.1 {
         Message::Query { query, .. } => format!(
-            "The server never sees query {query}, so it times nothing for it. The visitor goes on to its next queries."
+            "The server never sees query {query}, so it times nothing for it. The visitor goes on \
+             to its next queries."
         ),
         Message::Lookup { query } | Message::Found { query } => format!(
-            "The lookup for query {query} never returns, so it isn't timed: the loss doesn't count against the resolver's average."
+            "The lookup for query {query} never returns, so it isn't timed: the loss doesn't \
+             count against the resolver's average."
         ),
         Message::Answer { query } => format!(
-            "The visitor misses the address for query {query}. The server had already timed that lookup, and notices nothing."
+            "The visitor misses the address for query {query}. The server had already timed that \
+             lookup, and notices nothing."
         ),
         Message::Failure { query, .. } => format!(
-            "The visitor never learns that query {query} failed, so it doesn't try that query again."
+            "The visitor never learns that query {query} failed, so it doesn't try that query \
+             again."
         ),
     })
 }
@@ -55,7 +69,12 @@ fn chosen_in_vain(after: &After<'_>) -> Option<String> {
     let resolver = id.from.max(id.to);
     let absence = absent(after.world(), SERVER, [resolver])?;
     let is_news = after.fault() == Fault::Cut || after.fault() == Fault::Crash(resolver);
-    is_news.then(|| format!("{absence}, but the server keeps choosing it: a lost lookup isn't timed, so its average stays."))
+    is_news.then(|| {
+        format!(
+            "{absence}, but the server keeps choosing it: a lost lookup isn't timed, so its \
+             average stays."
+        )
+    })
 }
 
 fn timed_again(after: &After<'_>) -> Option<String> {
@@ -65,15 +84,21 @@ fn timed_again(after: &After<'_>) -> Option<String> {
 
     match after.fault() {
         Fault::Restart(SERVER) => Some(format!(
-            "The server starts without averages, and takes its first timing of node {resolver}: {took}."
+            "The server starts without averages, and takes its first timing of node {resolver}: \
+             {took}."
         )),
         Fault::Restart(node) if node != VISITOR && node != resolver => {
             absent(after.world(), SERVER, [node])
                 .map(|absence| format!("{absence}, so the server can't tell that it is back."))
         }
-        Fault::Heal => has_timed_all(after).then(|| "Queries get through, and the server has a new timing of every resolver in reach. Lost queries aren't sent again.".to_owned()),
+        Fault::Heal => has_timed_all(after).then(|| {
+            "Queries get through, and the server has a new timing of every resolver in reach. Lost \
+             queries aren't sent again."
+                .to_owned()
+        }),
         _ => Some(format!(
-            "Queries get through, and the server times node {resolver} at {took}. Lost queries aren't sent again."
+            "Queries get through, and the server times node {resolver} at {took}. Lost queries \
+             aren't sent again."
         )),
     }
 }

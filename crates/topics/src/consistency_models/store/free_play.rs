@@ -179,7 +179,8 @@ fn needless_message(after: &After<'_>) -> Option<String> {
         format!("“{label}” was part of a request that node {replica} forgot when it crashed.")
     } else {
         format!(
-            "No harm: node {replica} needs only {NEEDED} of {REPLICAS} answers, and had already moved on."
+            "No harm: node {replica} needs only {NEEDED} of {REPLICAS} answers, and had already \
+             moved on."
         )
     })
 }
@@ -189,11 +190,15 @@ fn orphaned_write(after: &After<'_>) -> Option<String> {
     let request = open_request(after.forgotten()?)?;
     let Command::Write { key, value } = command(after, request)? else { return None };
     let holders = replicas().filter(|replica| {
-        matches!(after.disk(*replica), Some(Stable::Replica(copies)) if copies.register(key).value == value)
+        matches!(after.disk(*replica), Some(Stable::Replica(copies))
+            if copies.register(key).value == value)
     });
     (holders.count() >= usize::from(NEEDED)).then(|| {
         let key = key_name(key);
-        format!("Node {client} will never know, but its write took effect: a majority holds {key} = {value}.")
+        format!(
+            "Node {client} will never know, but its write took effect: a majority holds {key} = \
+             {value}."
+        )
     })
 }
 
@@ -216,7 +221,8 @@ fn stalled(after: &After<'_>, client: NodeId) -> Option<String> {
     let why = match dropped {
         Some(Message::Wrote { .. }) => {
             return Some(format!(
-                "The write took effect, but node {client} can't know: it waits for “Done” until it times out."
+                "The write took effect, but node {client} can't know: it waits for “Done” until \
+                 it times out."
             ));
         }
         Some(Message::Value { .. }) => {
@@ -257,7 +263,10 @@ fn timed_out(after: &After<'_>) -> Option<String> {
     let client = after.event().actor?;
     let is_hit = dropped_for(after, client).is_some() || !can_be_served(after, client);
     (is_hit && !has_failed(&after.at_fault(), client)).then(|| {
-        format!("Node {client} times out without an answer, and can't know whether its request took effect.")
+        format!(
+            "Node {client} times out without an answer, and can't know whether its request took \
+             effect."
+        )
     })
 }
 
@@ -277,7 +286,8 @@ fn succeeded(after: &After<'_>) -> Option<String> {
 
     if is_freed(after, client) {
         return Some(format!(
-            "Node {client}, which had been left without an answer, now {done} through node {replica}."
+            "Node {client}, which had been left without an answer, now {done} through node \
+             {replica}."
         ));
     }
     if clients(after).any(|other| is_freed(after, other)) {
@@ -305,13 +315,19 @@ fn succeeded(after: &After<'_>) -> Option<String> {
             .then(|| format!("Node {client} is back, and {done}: the replicas kept the data.")),
         (_, Some(absent)) => Some(format!("{absent}, but node {client} {done}: {enough}.")),
         (_, None) if kind != StoreKind::Quorum => {
-            Some(spread::lagging(after).unwrap_or_else(|| format!("Node {client} {done}, and node {replica} can exchange writes with both other replicas.")))
+            Some(spread::lagging(after).unwrap_or_else(|| {
+                format!(
+                    "Node {client} {done}, and node {replica} can exchange writes with both other \
+                     replicas."
+                )
+            }))
         }
         (Fault::Cut, None) => {
             Some(format!("Node {client} {done}: the cut doesn't keep it from a majority."))
         }
         (_, None) => Some(format!(
-            "Node {client} {done}: all {REPLICAS} replicas are within reach, and any {NEEDED} will do."
+            "Node {client} {done}: all {REPLICAS} replicas are within reach, and any {NEEDED} \
+             will do."
         )),
     }
 }

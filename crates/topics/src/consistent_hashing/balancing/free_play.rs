@@ -33,11 +33,13 @@ fn no_balancer(after: &After<'_>) -> String {
 fn dropped(after: &After<'_>) -> Option<String> {
     Some(match after.dropped()? {
         (id, Message::Request(_, key)) => format!(
-            "That one request for key {key} fails: the balancer doesn't retry. It counts toward node {}'s load until it times out.",
+            "That one request for key {key} fails: the balancer doesn't retry. It counts toward \
+             node {}'s load until it times out.",
             id.to
         ),
         (id, Message::Response(_, key, _)) => format!(
-            "Node {} did the work for key {key}, but that one client gets no answer: the balancer doesn't retry.",
+            "Node {} did the work for key {key}, but that one client gets no answer: the balancer \
+             doesn't retry.",
             id.from
         ),
     })
@@ -54,7 +56,8 @@ fn repaired(after: &After<'_>) -> Option<String> {
 
     match after.fault() {
         Fault::Restart(BALANCER) if is_hit => Some(format!(
-            "The balancer needs no saved table: hashing leads it to node {server}, which has key {key} cached."
+            "The balancer needs no saved table: hashing leads it to node {server}, which has key \
+             {key} cached."
         )),
         Fault::Restart(back) if back == server && !is_hit => Some(format!(
             "Node {server} answers again, but its cache is cold: key {key} had to be fetched."
@@ -65,7 +68,12 @@ fn repaired(after: &After<'_>) -> Option<String> {
             let oldest = lost.find(|open| after.can_talk(BALANCER, open.server));
             let Volatile::Server(memory) = after.memory(server)? else { return None };
             let keys = several(memory.cache.len(), "key");
-            oldest.is_none_or(|open| open.server == server).then(|| format!("Node {server}'s answers get through. Unlike a crash, a cut empties no cache: it has {keys}."))
+            oldest.is_none_or(|open| open.server == server).then(|| {
+                format!(
+                    "Node {server}'s answers get through. Unlike a crash, a cut empties no cache: \
+                     it has {keys}."
+                )
+            })
         }
         _ => None,
     }
@@ -110,7 +118,10 @@ fn without_server(after: &After<'_>, desk: &Desk) -> Option<String> {
         ));
     }
     (after.elapsed_us() >= PILE_UP_US).then(|| {
-let open = several(silent.iter().map(|node| desk.held(*node)).sum(), "request");
-format!("{absent}, with {open} unanswered. Without a health check, the balancer keeps sending more.")
-})
+        let open = several(silent.iter().map(|node| desk.held(*node)).sum(), "request");
+        format!(
+            "{absent}, with {open} unanswered. Without a health check, the balancer keeps sending \
+             more."
+        )
+    })
 }

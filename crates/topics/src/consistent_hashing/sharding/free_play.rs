@@ -100,7 +100,8 @@ fn dropped(after: &After<'_>, view: &View) -> Option<String> {
             Some(format!("View {} isn't lost for good: node {to} {how}.", sent.version))
         }
         Message::Moved(_) if membership(after)?.moved.contains(&from) => Some(format!(
-            "No harm: node {from} reports “Moved” whenever it is asked, and another report has arrived."
+            "No harm: node {from} reports “Moved” whenever it is asked, and another report has \
+             arrived."
         )),
         _ => None,
     }
@@ -115,13 +116,15 @@ fn resent(after: &After<'_>) -> Option<String> {
     let is_repeat = (from, to) == (lost.from, lost.to) && message == dropped;
     match (dropped, message) {
         (_, Message::HandOff { records, .. }) if is_repeat => Some(format!(
-            "Key {} reaches node {to} after all: node {from} keeps and resends it until it is acknowledged.",
+            "Key {} reaches node {to} after all: node {from} keeps and resends it until it is \
+             acknowledged.",
             records.first()?.0
         )),
         (Message::Taken { keys, .. }, Message::HandOff { records, .. }) if to == lost.from => {
             let (key, _) = records.iter().find(|(key, _)| keys.contains(key))?;
             Some(format!(
-                "Without an acknowledgement, node {from} sends key {key} again. No harm: node {to} stores it only once."
+                "Without an acknowledgement, node {from} sends key {key} again. No harm: node \
+                 {to} stores it only once."
             ))
         }
         (Message::Stored { id: unconfirmed, .. }, Message::Replicate { id, key, .. })
@@ -147,7 +150,11 @@ fn crashed_holder(after: &After<'_>, view: &View) -> Option<String> {
     }
 
     if node == MEMBERSHIP {
-        return Some("Without the membership service, the move can't finish, and nobody can declare an unreachable node dead.".to_owned());
+        return Some(
+            "Without the membership service, the move can't finish, and nobody can declare an \
+             unreachable node dead."
+                .to_owned(),
+        );
     }
 
     let is_elsewhere =
@@ -184,7 +191,8 @@ fn stalled_move(after: &After<'_>, view: &View) -> Option<String> {
         let awaited = membership(after).filter(|_| !after.is_down(MEMBERSHIP))?.missing(view);
         let absent = absent(after.world(), MEMBERSHIP, awaited)?;
         Some(format!(
-            "The move can't finish: the membership service needs every node's report, but {absent}."
+            "The move can't finish: the membership service needs every node's report, but \
+             {absent}."
         ))
     })
 }
@@ -215,7 +223,10 @@ fn unreachable_key(after: &After<'_>, view: &View) -> Option<String> {
                     && disk.view.as_ref().is_some_and(|own| own.version == view.version)
             });
             have_moved.then(|| {
-                format!("The nodes have moved the keys by themselves, but {absent}, so nobody else can join or leave.")
+                format!(
+                    "The nodes have moved the keys by themselves, but {absent}, so nobody else \
+                     can join or leave."
+                )
             })
         }
         _ => None,
@@ -289,16 +300,22 @@ fn served(after: &After<'_>, view: &View) -> Option<String> {
 
     if let Some(absent) = absent(after.world(), owner, [MEMBERSHIP]) {
         return Some(format!(
-            "{absent}, but node {owner} still answers: each node works out a key's owner by itself."
+            "{absent}, but node {owner} still answers: each node works out a key's owner by \
+             itself."
         ));
     }
     if !is_settled(after) {
         return None;
     }
     match absent(after.world(), owner, after.ids()) {
-        Some(absent) => Some(format!("{absent}, but spares own no keys, so node {owner} answers as usual.")),
+        Some(absent) => {
+            Some(format!("{absent}, but spares own no keys, so node {owner} answers as usual."))
+        }
         None => (after.fault() == Fault::Heal).then(|| {
-            format!("Node {owner} gets the request and answers. A cut changes no key's owner, so nothing has to move.")
+            format!(
+                "Node {owner} gets the request and answers. A cut changes no key's owner, so \
+                 nothing has to move."
+            )
         }),
     }
 }

@@ -84,7 +84,8 @@ fn dropped(after: &After<'_>) -> Option<String> {
     };
     if !lacks_some(&after.at_fault()) {
         return Some(format!(
-            "Node {to} already has every update in that message, so merging it would have added nothing."
+            "Node {to} already has every update in that message, so merging it would have added \
+             nothing."
         ));
     }
     if lacks_some(after) {
@@ -95,11 +96,13 @@ fn dropped(after: &After<'_>) -> Option<String> {
     let content = content(after, to)?;
     Some(if teller == from {
         format!(
-            "Node {from} got no confirmation and sent again, so node {to} catches up: it has {content}."
+            "Node {from} got no confirmation and sent again, so node {to} catches up: it has \
+             {content}."
         )
     } else {
         format!(
-            "Node {to} gets the update through node {teller} instead, and has {content}: any replica can pass it on."
+            "Node {to} gets the update through node {teller} instead, and has {content}: any \
+             replica can pass it on."
         )
     })
 }
@@ -119,7 +122,8 @@ fn confirmation_lost(after: &After<'_>, MessageId { from, to, .. }: MessageId) -
             after.actor_before()?.stable.get(way)?.data == after.disk(from)?.get(way)?.data;
         return Some(if is_same {
             format!(
-                "With no confirmation, node {to} sent again. Node {from} gets the same updates twice, which changes nothing."
+                "With no confirmation, node {to} sent again. Node {from} gets the same updates \
+                 twice, which changes nothing."
             )
         } else {
             format!(
@@ -159,7 +163,10 @@ fn awaits_author(after: &After<'_>) -> Option<String> {
     stamps(after).find_map(|stamp| {
         let author = Some(NodeId(stamp.replica)).filter(|author| after.is_down(*author))?;
         let node = replicas(after).find(|node| !has(after, *node, stamp))?;
-        Some(format!("Node {node} accepts edits, but lacks an operation that only its author resends, and node {author} is down."))
+        Some(format!(
+            "Node {node} accepts edits, but lacks an operation that only its author resends, and \
+             node {author} is down."
+        ))
     })
 }
 
@@ -185,7 +192,8 @@ fn apart(after: &After<'_>) -> Option<String> {
     let there = content(after, to)?;
     Some(if here == there {
         format!(
-            "The cut keeps node {from}'s update from reaching node {to}, but both still accept edits."
+            "The cut keeps node {from}'s update from reaching node {to}, but both still accept \
+             edits."
         )
     } else {
         format!(
@@ -216,7 +224,8 @@ fn healed(after: &After<'_>) -> Option<String> {
         format!("There is nothing to merge: every running replica already has {content}.")
     } else {
         format!(
-            "The running replicas merge what they missed, with no coordinator, and each has {content}."
+            "The running replicas merge what they missed, with no coordinator, and each has \
+             {content}."
         )
     })
 }
@@ -231,15 +240,18 @@ fn restarted(after: &After<'_>, node: NodeId) -> Option<String> {
     let before = after.at_fault();
     Some(if peers().next().is_none() {
         format!(
-            "Node {node} is back with {content} and accepts edits, but has no replica to sync with."
+            "Node {node} is back with {content} and accepts edits, but has no replica to sync \
+             with."
         )
     } else if peers().all(|peer| are_alike(&before, node, peer)) {
         format!(
-            "Node {node} is back with {content}, like the replicas it reaches, so there is nothing to merge."
+            "Node {node} is back with {content}, like the replicas it reaches, so there is \
+             nothing to merge."
         )
     } else {
         format!(
-            "Node {node} merges its copy from disk with the replicas it reaches, and each has {content}."
+            "Node {node} merges its copy from disk with the replicas it reaches, and each has \
+             {content}."
         )
     })
 }

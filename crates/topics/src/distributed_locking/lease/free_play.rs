@@ -55,11 +55,26 @@ fn dropped(after: &After<'_>) -> Option<String> {
     let asks_again =
         after.sent().any(|(id, sent)| id.from == client && matches!(sent, Lock(Acquire { .. })));
     match *message {
-        Lock(Acquire { .. }) => asks_again.then(|| format!("Node {client} gets no answer, so its retry timer makes it ask for the lock again.")),
-        Lock(Busy { .. }) => asks_again.then(|| format!("Node {client} never heard “Busy”, but didn't need to: it asks again on a timer either way.")),
+        Lock(Acquire { .. }) => asks_again.then(|| {
+            format!(
+                "Node {client} gets no answer, so its retry timer makes it ask for the lock again."
+            )
+        }),
+        Lock(Busy { .. }) => asks_again.then(|| {
+            format!(
+                "Node {client} never heard “Busy”, but didn't need to: it asks again on a timer \
+                 either way."
+            )
+        }),
         Lock(Granted { token, .. }) => {
-            let has_it = subject(after, "lock-acquired")? == client && job(after, client)?.token == token;
-            has_it.then(|| format!("Node {client} had the lock without knowing it. It asked again, and gets the same token {token}."))
+            let has_it =
+                subject(after, "lock-acquired")? == client && job(after, client)?.token == token;
+            has_it.then(|| {
+                format!(
+                    "Node {client} had the lock without knowing it. It asked again, and gets the \
+                     same token {token}."
+                )
+            })
         }
         Lock(Renew { .. } | Renewed { .. }) => renewal_lost(after, client),
         Lock(Release { request }) => release_lost(after, client, request),
@@ -76,7 +91,8 @@ fn renewal_lost(after: &After<'_>, client: NodeId) -> Option<String> {
     }
     if subject(after, "gave-up") == Some(client) {
         return Some(format!(
-            "Without the renewal, node {client} can't rely on its lease, and gives up without writing."
+            "Without the renewal, node {client} can't rely on its lease, and gives up without \
+             writing."
         ));
     }
 
@@ -118,29 +134,49 @@ fn release_lost(after: &After<'_>, client: NodeId, request: Request) -> Option<S
 fn client_not_missed(after: &After<'_>, crashed: NodeId) -> Option<String> {
     let Attempt { client, value, .. } = write_taken(after)?;
     let holder = holding(after).map(|holding| holding.client);
-    (client != crashed && !after.is_down(client) && holder != Some(crashed)).then(|| format!("Node {crashed} doesn't hold the lock, so its crash blocks nobody: node {client} writes {value}."))
+    (client != crashed && !after.is_down(client) && holder != Some(crashed)).then(|| {
+        format!(
+            "Node {crashed} doesn't hold the lock, so its crash blocks nobody: node {client} \
+             writes {value}."
+        )
+    })
 }
 
 fn harmless_cut(after: &After<'_>) -> Option<String> {
     let Attempt { client, value, .. } = write_taken(after)?;
-    running_clients(after).all(|client| reaches_both(after, client)).then(|| format!("Running clients still reach the lock service and the storage, so node {client} writes {value}."))
+    running_clients(after).all(|client| reaches_both(after, client)).then(|| {
+        format!(
+            "Running clients still reach the lock service and the storage, so node {client} \
+             writes {value}."
+        )
+    })
 }
 
 fn healed(after: &After<'_>) -> Option<String> {
     if let Some(Attempt { client, value, token, .. }) = write_taken(after) {
-        return (reaches_both(after, client) && shows_heal(after, client)).then(|| format!("With the links back, node {client} uses token {token} and takes the counter to {value}."));
+        return (reaches_both(after, client) && shows_heal(after, client)).then(|| {
+            format!(
+                "With the links back, node {client} uses token {token} and takes the counter to \
+                 {value}."
+            )
+        });
     }
 
     if let Some((id, Lock(Busy { .. }))) = after.delivered() {
         let holder = holding(after)?.client;
         return (shows_heal(after, id.to) && !shows_heal(after, holder)).then(|| {
-            format!("Node {} reaches the lock service again, and hears that it is node {holder}'s turn.", id.to)
+            format!(
+                "Node {} reaches the lock service again, and hears that it is node {holder}'s \
+                 turn.",
+                id.to
+            )
         });
     }
 
     let client = subject(after, "lease-expired").filter(|client| reaches_both(after, *client))?;
     Some(format!(
-        "Healing didn't free the lock: no release came from node {client}, so its lease had to run out."
+        "Healing didn't free the lock: no release came from node {client}, so its lease had to \
+         run out."
     ))
 }
 
@@ -151,16 +187,20 @@ fn service_back(after: &After<'_>) -> Option<String> {
 
     Some(match answer {
         Granted { .. } if !after.params().on(PERSISTED) => format!(
-            "The lock service has forgotten its leases and tokens, so node {client} gets token {token}."
+            "The lock service has forgotten its leases and tokens, so node {client} gets token \
+             {token}."
         ),
         Granted { .. } => format!(
-            "The lock service carries on from the table on its disk: node {client} gets token {token}."
+            "The lock service carries on from the table on its disk: node {client} gets token \
+             {token}."
         ),
         Busy { .. } if is_old_lease && id.to == client => format!(
-            "The lock service found node {client}'s old lease on disk, and grants no new one until that ends."
+            "The lock service found node {client}'s old lease on disk, and grants no new one \
+             until that ends."
         ),
         Busy { .. } if is_old_lease => format!(
-            "The lock service found node {client}'s lease on disk and honors it, so node {} must wait.",
+            "The lock service found node {client}'s lease on disk and honors it, so node {} must \
+             wait.",
             id.to
         ),
         Renewed { .. } if is_old_lease => {
@@ -179,7 +219,8 @@ fn client_back(after: &After<'_>, client: NodeId) -> Option<String> {
             "Node {client} starts over: it asks for the lock, and is granted token {token}."
         ),
         Busy { .. } if holder == client => format!(
-            "Node {client} forgot its lease in the crash, and is now locked out by that very lease."
+            "Node {client} forgot its lease in the crash, and is now locked out by that very \
+             lease."
         ),
         Busy { .. } => format!(
             "Node {client} starts over and asks for the lock, but must wait: node {holder} has it."
@@ -191,17 +232,24 @@ fn client_back(after: &After<'_>, client: NodeId) -> Option<String> {
 fn holder_gone(after: &After<'_>) -> Option<String> {
     if let Some(client) = subject(after, "locked-forever") {
         return Some(format!(
-            "Node {client} will never release the lock, and leases don't run out, so nobody gets it again."
+            "Node {client} will never release the lock, and leases don't run out, so nobody gets \
+             it again."
         ));
     }
 
     let client = subject(after, "lease-expired")?;
     if after.is_down(client) {
         return Some(format!(
-            "Node {client} is down and can't release the lock, so it stayed taken until the lease ran out."
+            "Node {client} is down and can't release the lock, so it stayed taken until the lease \
+             ran out."
         ));
     }
-    (!after.can_talk(client, SERVICE)).then(|| format!("Node {client} is cut off from the lock service, so its lease runs out and the lock is taken back."))
+    (!after.can_talk(client, SERVICE)).then(|| {
+        format!(
+            "Node {client} is cut off from the lock service, so its lease runs out and the lock \
+             is taken back."
+        )
+    })
 }
 
 fn no_storage(after: &After<'_>) -> Option<String> {
@@ -215,7 +263,8 @@ fn no_storage(after: &After<'_>) -> Option<String> {
     let state = if after.is_down(STORAGE) { "down" } else { "out of reach" };
     Some(if job(after, client)?.has_lock() {
         format!(
-            "The storage is {state}, so node {client} can't finish. It keeps renewing its lease, which locks everyone else out."
+            "The storage is {state}, so node {client} can't finish. It keeps renewing its lease, \
+             which locks everyone else out."
         )
     } else {
         format!("The storage is {state}, so node {client} gives up the lock without writing.")
@@ -232,7 +281,8 @@ fn no_service(after: &After<'_>) -> Option<String> {
     }
     if after.is_down(SERVICE) {
         return Some(format!(
-            "Only the lock service can grant a lease, so while it is down node {client} asks in vain."
+            "Only the lock service can grant a lease, so while it is down node {client} asks in \
+             vain."
         ));
     }
 
@@ -248,7 +298,12 @@ fn no_service(after: &After<'_>) -> Option<String> {
         after.is_down(holding.client) || after.world().is_cut(holding.client, SERVICE)
     };
     let will_expire = after.params().on(EXPIRY) && holding(after).is_some_and(is_silent);
-    (!will_expire).then(|| format!("Node {client} is cut off from the lock service, so it gets no lock and can't touch the counter."))
+    (!will_expire).then(|| {
+        format!(
+            "Node {client} is cut off from the lock service, so it gets no lock and can't touch \
+             the counter."
+        )
+    })
 }
 
 fn no_clients(after: &After<'_>) -> Option<String> {

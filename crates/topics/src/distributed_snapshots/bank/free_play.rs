@@ -83,7 +83,11 @@ fn count_unmet(after: &After<'_>) -> Option<String> {
     after.ids().find_map(|node| {
         let channels = &after.disk(node)?.recording(number)?.channels;
         let from = channels.iter().position(|channel| channel.is_open && channel.due.is_some())?;
-        Some(format!("{}snapshot {number} is stuck: node {node} still expects the lost payment from node {from}.", repaired(after, "but")))
+        Some(format!(
+            "{}snapshot {number} is stuck: node {node} still expects the lost payment from node \
+             {from}.",
+            repaired(after, "but")
+        ))
     })
 }
 
@@ -114,20 +118,24 @@ fn completed(after: &After<'_>) -> Option<String> {
     Some(match after.fault() {
         Fault::Drop(_) => return None,
         Fault::Crash(node) => format!(
-            "Node {node} had recorded its balance before it crashed, so snapshot {number} still completes, with {total}."
+            "Node {node} had recorded its balance before it crashed, so snapshot {number} still \
+             completes, with {total}."
         ),
         Fault::Cut => format!(
-            "Snapshot {number} needed nothing more from across the partition, so it still completes, with {total}."
+            "Snapshot {number} needed nothing more from across the partition, so it still \
+             completes, with {total}."
         ),
         _ if total == money => {
             format!("Every node takes part, so snapshot {number} completes, and finds all {money}.")
         }
         _ if total == money_left(after) && total < money => format!(
-            "Snapshot {number} reaches every node, but finds only {total} of {money}: the lost {} doesn't come back.",
+            "Snapshot {number} reaches every node, but finds only {total} of {money}: the lost {} \
+             doesn't come back.",
             money.abs_diff(total)
         ),
         _ => format!(
-            "Snapshot {number} reaches every node, but money moved meanwhile: it finds {total}, and the bank has {}.",
+            "Snapshot {number} reaches every node, but money moved meanwhile: it finds {total}, \
+             and the bank has {}.",
             money_left(after)
         ),
     })
@@ -137,7 +145,8 @@ fn not_needed(after: &After<'_>) -> Option<String> {
     let (id, number) =
         after.losses().find_map(|(id, message)| Some((id, snapshot_of(message)?)))?;
     Some(format!(
-        "Node {} has recorded its balance for snapshot {number}, so it didn't need node {}'s lost message.",
+        "Node {} has recorded its balance for snapshot {number}, so it didn't need node {}'s lost \
+         message.",
         id.to, id.from
     ))
 }

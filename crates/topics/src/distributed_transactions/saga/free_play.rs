@@ -58,7 +58,12 @@ fn event_lost(after: &After<'_>) -> Option<String> {
         _ => return None,
     };
     (!after.disk(lost.from)?.outbox.contains_key(&id)).then(|| {
-if lost.to == STARTER { return format!("{id} has ended at the banks, but without an outbox, node {STARTER} and its client never hear that."); }
+        if lost.to == STARTER {
+            return format!(
+                "{id} has ended at the banks, but without an outbox, node {STARTER} and its \
+                 client never hear that."
+            );
+        }
         format!(
             "Node {} misses “{}”, and without an outbox nobody resends it. {id} stops, and {}.",
             lost.to,
@@ -77,7 +82,8 @@ fn asked_again(after: &After<'_>) -> Option<String> {
         "has no answer"
     };
     Some(format!(
-        "Node {} {why}, and asks again. Node {} has done its step already, and moves no more money.",
+        "Node {} {why}, and asks again. Node {} has done its step already, and moves no more \
+         money.",
         request.from, request.to
     ))
 }
@@ -86,7 +92,12 @@ fn paid_twice(after: &After<'_>, id: Id, amount: i32) -> Option<String> {
     banks(after.nodes()).find_map(|bank| {
         let moved = after.disk(bank)?.steps.get(&id)?.net.abs();
         let due = change(bank, amount, after.nodes()).abs();
-        (moved > due).then(|| format!("Node {bank} took a retry for a new request, so {id} has moved ${moved} there instead of ${due}."))
+        (moved > due).then(|| {
+            format!(
+                "Node {bank} took a retry for a new request, so {id} has moved ${moved} there \
+                 instead of ${due}."
+            )
+        })
     })
 }
 
@@ -132,7 +143,8 @@ fn ending(after: &After<'_>, id: Id, phase: Phase) -> Option<String> {
             _ if !was_open => format!("Nobody was waiting for the lost “{label}”, and {end}."),
             Message::Do { .. } | Message::Done(_) if is_given_up => {
                 format!(
-                    "Without “{label}”, node {STARTER} runs out of tries. It undoes {id}, including the unanswered step."
+                    "Without “{label}”, node {STARTER} runs out of tries. It undoes {id}, \
+                     including the unanswered step."
                 )
             }
             _ => format!("A retry makes up for the lost “{label}”, and {end}."),

@@ -43,7 +43,11 @@ pub fn is_blocked(cluster: &Nodes<'_>, node: NodeId, tx: Tx) -> bool {
 fn asks_in_vain(after: &After<'_>) -> Option<String> {
     let (id, Message::Ask(tx)) = after.sent().next()? else { return None };
     is_blocked(after, id.from, *tx).then(|| {
-        format!("Node {} was down, so it may only ask about {tx}. It reaches nobody who knows the outcome, and has to wait.", id.from)
+        format!(
+            "Node {} was down, so it may only ask about {tx}. It reaches nobody who knows the \
+             outcome, and has to wait.",
+            id.from
+        )
     })
 }
 
@@ -60,7 +64,8 @@ fn two_outcomes(after: &After<'_>, tx: Tx) -> Option<String> {
     let committer = after.ghost().committed(tx).next()?;
     let aborter = after.ghost().aborted(tx).next()?;
     Some(format!(
-        "Node {committer} has committed {tx}, and node {aborter} has aborted it: deciding after a timeout gave one transfer two outcomes."
+        "Node {committer} has committed {tx}, and node {aborter} has aborted it: deciding after a \
+         timeout gave one transfer two outcomes."
     ))
 }
 
@@ -95,18 +100,21 @@ fn by_the_banks(after: &After<'_>, tx: Tx, state: State) -> Option<String> {
     }
     if each_decides_alone(after.params()) && teller.is_none() {
         return Some(format!(
-            "Node {last} hears no decision, and decides alone. It {has} pre-commit, so {tx} is {outcome}."
+            "Node {last} hears no decision, and decides alone. It {has} pre-commit, so {tx} is \
+             {outcome}."
         ));
     }
 
     let backup = fired_for(after, "backup-took-over", tx);
     if teller.is_none() || backup.is_some_and(|about| about.nodes.contains(&decider)) {
         return Some(format!(
-            "Node {decider} hears no decision, and takes over as the backup. It {has} pre-commit, so {tx} is {outcome} without blocking."
+            "Node {decider} hears no decision, and takes over as the backup. It {has} pre-commit, \
+             so {tx} is {outcome} without blocking."
         ));
     }
     Some(format!(
-        "Node {last} hears no decision from the coordinator, and learns from node {decider} that {tx} is {outcome}."
+        "Node {last} hears no decision from the coordinator, and learns from node {decider} that \
+         {tx} is {outcome}."
     ))
 }
 
@@ -119,12 +127,14 @@ fn by_the_coordinator(after: &After<'_>, tx: Tx, outcome: State) -> Option<Strin
     let who = named(after.world(), &silent);
     if outcome == State::Aborted {
         return Some(format!(
-            "No yes came from {who}, and a commit needs every vote, so the coordinator aborts {tx}."
+            "No yes came from {who}, and a commit needs every vote, so the coordinator aborts \
+             {tx}."
         ));
     }
     if !silent.is_empty() {
         return Some(format!(
-            "No confirmation of the pre-commit came from {who}. The coordinator takes silence for a crash, and commits {tx} anyway."
+            "No confirmation of the pre-commit came from {who}. The coordinator takes silence for \
+             a crash, and commits {tx} anyway."
         ));
     }
 

@@ -28,7 +28,8 @@ fn record_known(after: &After<'_>) -> Option<String> {
     after.fired("record-known")?;
     let (id, Message::Produce(record)) = after.delivered()? else { return None };
     Some(format!(
-        "Node {} resends the {} of transfer {}. The broker knows its sequence number, and confirms it without storing it twice.",
+        "Node {} resends the {} of transfer {}. The broker knows its sequence number, and \
+         confirms it without storing it twice.",
         id.from, record.side, record.transfer
     ))
 }
@@ -37,7 +38,11 @@ fn fenced(after: &After<'_>) -> Option<String> {
     let (id, Message::Fenced(epoch)) = after.sent().next()? else { return None };
     let owner = after.disk(BROKER)?.owner;
     (id.to != owner).then(|| {
-        format!("Node {} is a zombie: it still writes in epoch {epoch}, but node {owner} has taken over. The broker fences it.", id.to)
+        format!(
+            "Node {} is a zombie: it still writes in epoch {epoch}, but node {owner} has taken \
+             over. The broker fences it.",
+            id.to
+        )
     })
 }
 
@@ -77,19 +82,23 @@ fn committed(after: &After<'_>) -> Option<String> {
     Some(match after.fault() {
         Fault::Drop(_) => match after.dropped()?.1 {
             Message::Produce(record) => format!(
-                "Node {worker} resends the lost {}, and {commits} only once the broker has both halves.",
+                "Node {worker} resends the lost {}, and {commits} only once the broker has both \
+                 halves.",
                 record.side
             ),
             Message::End(..) => format!(
-                "The transaction stayed open until node {worker} sent “Commit” again. That {commits}, once."
+                "The transaction stayed open until node {worker} sent “Commit” again. That \
+                 {commits}, once."
             ),
             lost => format!(
-                "Despite the lost “{}”, node {worker} keeps the work, and {commits}. Readers see nothing twice.",
+                "Despite the lost “{}”, node {worker} keeps the work, and {commits}. Readers see \
+                 nothing twice.",
                 lost.label()
             ),
         },
         Fault::Restart(BROKER) => format!(
-            "The broker finds its log, epoch, and offset on disk, so node {worker} carries on, and {commits}."
+            "The broker finds its log, epoch, and offset on disk, so node {worker} carries on, \
+             and {commits}."
         ),
         Fault::Restart(node) if node != worker => {
             format!("Node {node} is back, on standby. Node {worker} keeps the work, and {commits}.")
@@ -134,11 +143,13 @@ fn at_rest(after: &After<'_>) -> Option<String> {
     }
     if after.is_down(BROKER) {
         return Some(format!(
-            "{start}nothing can commit while the only broker is down. Its disk keeps the log, with {done}."
+            "{start}nothing can commit while the only broker is down. Its disk keeps the log, \
+             with {done}."
         ));
     }
     after.fired_since("handed-over").filter(|_| !has_worker(after.world()))?;
     Some(format!(
-        "{start}the broker reaches no worker, so handing the work over doesn't help. The log stays at {done}."
+        "{start}the broker reaches no worker, so handing the work over doesn't help. The log \
+         stays at {done}."
     ))
 }

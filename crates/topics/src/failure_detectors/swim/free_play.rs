@@ -41,22 +41,30 @@ fn dropped(after: &After<'_>) -> Option<String> {
     };
     if probe(&after.at_fault()).is_none_or(|probe| probe.answer.is_some()) {
         return Some(format!(
-            "Node {asker}'s probe of node {target} was already over, so nobody misses this message."
+            "Node {asker}'s probe of node {target} was already over, so nobody misses this \
+             message."
         ));
     }
 
     let Some(probe) = probe(after) else {
         let verdict = if after.is_down(target) { "rightly" } else { "wrongly" };
-        return suspects(after, asker, target).then(|| format!("No answer came by any route before the period ended, so node {asker} {verdict} suspects node {target}."));
+        return suspects(after, asker, target).then(|| {
+            format!(
+                "No answer came by any route before the period ended, so node {asker} {verdict} \
+                 suspects node {target}."
+            )
+        });
     };
     let helper = probe.answer?.by;
     Some(if helper == target {
         format!(
-            "Node {target}'s direct answer reaches node {asker} after all, so the loss causes no suspicion."
+            "Node {target}'s direct answer reaches node {asker} after all, so the loss causes no \
+             suspicion."
         )
     } else {
         format!(
-            "Node {asker} asked for help, and node {helper} reached node {target}: the indirect probe makes up for the loss."
+            "Node {asker} asked for help, and node {helper} reached node {target}: the indirect \
+             probe makes up for the loss."
         )
     })
 }
@@ -65,7 +73,12 @@ fn crashed(after: &After<'_>, node: NodeId) -> Option<String> {
     let all_suspect = watchers(after).all(|watcher| suspects(after, watcher, node));
     let Some((prober, _)) = about(after, "crash-noticed").filter(|(_, target)| *target == node)
     else {
-        return all_suspect.then(|| format!("Every running node already suspected node {node}, so its crash changes nobody's mind."));
+        return all_suspect.then(|| {
+            format!(
+                "Every running node already suspected node {node}, so its crash changes nobody's \
+                 mind."
+            )
+        });
     };
 
     let others = if all_suspect {
@@ -74,7 +87,8 @@ fn crashed(after: &After<'_>, node: NodeId) -> Option<String> {
         "Here, each node must find out for itself"
     };
     Some(format!(
-        "Node {prober}'s probe gets no answer by any route, so it rightly suspects node {node}. {others}."
+        "Node {prober}'s probe gets no answer by any route, so it rightly suspects node {node}. \
+         {others}."
     ))
 }
 
@@ -82,18 +96,24 @@ fn cut(after: &After<'_>) -> Option<String> {
     let is_split = |(node, other): &(NodeId, NodeId)| !after.can_talk(*node, *other);
     if let Some((node, target)) = about(after, "rescued").filter(is_split) {
         return Some(format!(
-            "Node {node} can't probe node {target} directly, but a helper can: the indirect probe goes around the cut."
+            "Node {node} can't probe node {target} directly, but a helper can: the indirect probe \
+             goes around the cut."
         ));
     }
     if let Some((node, target)) = about(after, "suspected-live").filter(is_split) {
         return Some(format!(
-            "No answer gets around the cut, so node {node} wrongly suspects node {target}: a partition looks just like a crash."
+            "No answer gets around the cut, so node {node} wrongly suspects node {target}: a \
+             partition looks just like a crash."
         ));
     }
 
     let is_old_news =
         pairs(after).filter(is_split).all(|(node, other)| suspects(after, node, other));
-    is_old_news.then(|| "The cut separates no running nodes that still trusted each other, so it causes no new suspicion.".to_owned())
+    is_old_news.then(|| {
+        "The cut separates no running nodes that still trusted each other, so it causes no new \
+         suspicion."
+            .to_owned()
+    })
 }
 
 /// `is_back` picks the nodes that the repair may have brought back into reach.
@@ -102,7 +122,8 @@ fn repaired(after: &After<'_>, is_back: impl Fn(NodeId) -> bool) -> Option<Strin
         about(after, "trusted-again").filter(|(_, target)| is_back(*target))
     {
         return Some(format!(
-            "Node {node} gets around to probing node {target} again, hears an answer, and takes back its suspicion."
+            "Node {node} gets around to probing node {target} again, hears an answer, and takes \
+             back its suspicion."
         ));
     }
 
@@ -117,8 +138,11 @@ fn repaired(after: &After<'_>, is_back: impl Fn(NodeId) -> bool) -> Option<Strin
 
     // A probe from before the repair can still fail, until its period ends.
     let is_settled = after.elapsed_us() > after.params().us(PERIOD);
-    (is_settled && !linked().any(|(node, target)| suspects(after, node, target)))
-        .then(|| "The repair came before any probe had failed on these links, so there is no suspicion to take back.".to_owned())
+    (is_settled && !linked().any(|(node, target)| suspects(after, node, target))).then(|| {
+        "The repair came before any probe had failed on these links, so there is no suspicion to \
+         take back."
+            .to_owned()
+    })
 }
 
 /// The prober and the target of a fact that this step has made true.

@@ -70,17 +70,22 @@ fn lost_heartbeat(after: &After<'_>) -> Option<String> {
     let sender = lost.from;
     if after.is_down(sender) {
         return Some(format!(
-            "Node {sender} is down, so that heartbeat could only have put off node {node}'s suspicion of it."
+            "Node {sender} is down, so that heartbeat could only have put off node {node}'s \
+             suspicion of it."
         ));
     }
     if after.memory(node)?.suspects(sender) {
         return Some(format!(
-            "Without that heartbeat, node {node} suspects node {sender}. A suspicion only makes it skip that node's rounds."
+            "Without that heartbeat, node {node} suspects node {sender}. A suspicion only makes \
+             it skip that node's rounds."
         ));
     }
     let (next, Message::Alive) = after.delivered()? else { return None };
     (next.from == sender && next.to == node).then(|| {
-        format!("Node {sender}'s next heartbeat arrives before the timeout, so node {node} doesn't suspect it.")
+        format!(
+            "Node {sender}'s next heartbeat arrives before the timeout, so node {node} doesn't \
+             suspect it."
+        )
     })
 }
 
@@ -96,12 +101,14 @@ fn decided(after: &After<'_>) -> Option<String> {
 
     if after.fault().is_repair() {
         return Some(format!(
-            "The delayed messages get through, and node {node} decides {value}, the proposal of round {round}."
+            "The delayed messages get through, and node {node} decides {value}, the proposal of \
+             round {round}."
         ));
     }
     if let Some((_, message)) = after.dropped() {
         return Some(format!(
-            "Despite the lost “{}”, node {node} decides {value}: enough other messages arrived, and round {round} succeeded.",
+            "Despite the lost “{}”, node {node} decides {value}: enough other messages arrived, \
+             and round {round} succeeded.",
             message.label()
         ));
     }
@@ -110,7 +117,8 @@ fn decided(after: &After<'_>) -> Option<String> {
     let replaced = absent(after.world(), node, previous).filter(|_| after.can_talk(node, leader));
     if let Some(absent) = replaced {
         return Some(format!(
-            "{absent}, but coordinators take turns: node {leader} leads round {round}, which decides {value}."
+            "{absent}, but coordinators take turns: node {leader} leads round {round}, which \
+             decides {value}."
         ));
     }
     let fault = absent(after.world(), node, after.ids()).unwrap_or("A link is cut".to_owned());
@@ -148,7 +156,10 @@ fn rounds_fail(after: &After<'_>) -> Option<String> {
     let node = after.event().actor?;
     let rounds = round(after, node).saturating_sub(round(&after.at_fault(), node));
     (rounds >= 2 * u32::from(after.nodes())).then(|| {
-        format!("After {rounds} more rounds, node {node} is still undecided: coordinators are suspected before their proposals arrive.")
+        format!(
+            "After {rounds} more rounds, node {node} is still undecided: coordinators are \
+             suspected before their proposals arrive."
+        )
     })
 }
 
@@ -163,9 +174,13 @@ fn awaits_reader(after: &After<'_>) -> Option<String> {
         let leader = coordinator(round(after, node), after.nodes());
         let absent = absent(world, node, [leader])?;
         let silence = Timer::Silence(leader).code();
-        let timer = world.slot(node)?.timers().find(|timer| timer.armed && timer.code == silence)?;
+        let timer =
+            world.slot(node)?.timers().find(|timer| timer.armed && timer.code == silence)?;
         (timer.due_us == u64::MAX && has_majority(after, node)).then(|| {
-            format!("{absent}, but node {node} still trusts that coordinator. To make it move on, fire its timeout.")
+            format!(
+                "{absent}, but node {node} still trusts that coordinator. To make it move on, \
+                 fire its timeout."
+            )
         })
     })
 }

@@ -43,7 +43,8 @@ fn dropped(after: &After<'_>) -> Option<String> {
     };
     if !waits(&after.at_fault()) {
         return Some(format!(
-            "Node {asker} isn't waiting for that answer from node {target}, so the drop raises no suspicion."
+            "Node {asker} isn't waiting for that answer from node {target}, so the drop raises no \
+             suspicion."
         ));
     }
     if waits(after) {
@@ -53,15 +54,18 @@ fn dropped(after: &After<'_>) -> Option<String> {
     // The wait ends with an answer, or with the period.
     Some(match after.delivered().map(|(id, _)| id.from) {
         Some(helper) if helper != target => format!(
-            "The drop raises no suspicion: node {asker} asked others to ping node {target}, and node {helper} brings the answer."
+            "The drop raises no suspicion: node {asker} asked others to ping node {target}, and \
+             node {helper} brings the answer."
         ),
         Some(_) => format!(
-            "The drop raises no suspicion: node {target}'s own answer reaches node {asker} in time."
+            "The drop raises no suspicion: node {target}'s own answer reaches node {asker} in \
+             time."
         ),
         None => {
             let state = if is_dead_to(after, asker, target) { "dead" } else { "suspected" };
             format!(
-                "No answer reaches node {asker} within the period, and it lists node {target} as {state}."
+                "No answer reaches node {asker} within the period, and it lists node {target} as \
+                 {state}."
             )
         }
     })
@@ -76,7 +80,8 @@ fn crashed(after: &After<'_>, crashed: NodeId) -> Option<String> {
             "No list changes: every running member had already declared node {crashed} dead."
         ),
         elapsed_us => format!(
-            "Node {crashed} answers no ping and refutes nothing. After {}, every running member lists it as dead.",
+            "Node {crashed} answers no ping and refutes nothing. After {}, every running member \
+             lists it as dead.",
             seconds(elapsed_us.cast_signed())
         ),
     })
@@ -87,7 +92,10 @@ fn around_the_cut(after: &After<'_>) -> Option<String> {
     let (id, &Message::Ack { member, asker, .. }) = after.delivered()? else { return None };
     let helper = id.from;
     (!after.can_talk(asker, member) && after.can_talk(helper, member)).then(|| {
-        format!("Node {asker} gets no direct answer from node {member}, but node {helper} pings it instead, around the cut.")
+        format!(
+            "Node {asker} gets no direct answer from node {member}, but node {helper} pings it \
+             instead, around the cut."
+        )
     })
 }
 
@@ -106,7 +114,8 @@ fn split(after: &After<'_>) -> Option<String> {
 
     let (node, other) = parted.into_iter().find(|&(node, other)| is_dead_to(after, node, other))?;
     Some(format!(
-        "Node {node} declares node {other} dead, although it is up: across a cut, it is as silent as a crashed member."
+        "Node {node} declares node {other} dead, although it is up: across a cut, it is as silent \
+         as a crashed member."
     ))
 }
 
@@ -114,7 +123,8 @@ fn healed(after: &After<'_>) -> Option<String> {
     let pairs = pairs(after);
     if let Some((node, other)) = pairs.iter().find(|(node, other)| is_final(after, *node, *other)) {
         return Some(format!(
-            "The repair comes too late: node {node} has declared node {other} dead, and in SWIM that is final."
+            "The repair comes too late: node {node} has declared node {other} dead, and in SWIM \
+             that is final."
         ));
     }
 
@@ -126,7 +136,8 @@ fn healed(after: &After<'_>) -> Option<String> {
     }
     Some(match after.fired_since("refuted").and_then(|refuted| refuted.value("node")) {
         Some(node) => format!(
-            "Node {node} has cleared its name with a higher incarnation, and all running members list each other as alive."
+            "Node {node} has cleared its name with a higher incarnation, and all running members \
+             list each other as alive."
         ),
         None => {
             "The repair comes in time: no running member is suspected or listed as dead.".to_owned()
@@ -142,14 +153,18 @@ fn restarted(after: &After<'_>, node: NodeId) -> Option<String> {
     }
     if let Some(peer) = peers.iter().find(|peer| is_final(after, **peer, node)) {
         return Some(format!(
-            "Node {node} is back too late: node {peer} has declared it dead, and no incarnation overrides that."
+            "Node {node} is back too late: node {peer} has declared it dead, and no incarnation \
+             overrides that."
         ));
     }
 
     let incarnation = after.disk(node)?.incarnation;
     let is_told = |peer| opinion(after, peer, node) == News { state: State::Alive, incarnation };
     peers.into_iter().all(is_told).then(|| {
-        format!("Node {node} announces incarnation {incarnation}, which overrides older news: every member that it reaches lists it as alive.")
+        format!(
+            "Node {node} announces incarnation {incarnation}, which overrides older news: every \
+             member that it reaches lists it as alive."
+        )
     })
 }
 

@@ -62,19 +62,23 @@ fn dropped(after: &After<'_>) -> Option<String> {
 
     Some(match (message, heard) {
         (Message::Write { .. } | Message::Written { .. }, _) => format!(
-            "Node {node} gets no answer from the store, so it can't tell whether its write was taken."
+            "Node {node} gets no answer from the store, so it can't tell whether its write was \
+             taken."
         ),
         (Message::Request { what: Operation::Close, .. }, _) => format!(
             "The service never hears that node {node} resigned, so that session has to time out."
         ),
         (_, Some(Message::Expired { .. })) => format!(
-            "After the dropped “{label}”, node {node} learns that its session has expired, and starts over."
+            "After the dropped “{label}”, node {node} learns that its session has expired, and \
+             starts over."
         ),
         (Message::Ping { .. } | Message::Pong { .. }, Some(Message::Pong { .. })) => format!(
-            "One lost “{label}” ends no session: another of node {node}'s pings gets through before the timeout."
+            "One lost “{label}” ends no session: another of node {node}'s pings gets through \
+             before the timeout."
         ),
         (Message::Event { znode }, Some(Message::Pong { gone: Some(_), .. })) => format!(
-            "Node {node} missed the notice, but its next ping repeats the watch, so it learns that n_{znode} is gone."
+            "Node {node} missed the notice, but its next ping repeats the watch, so it learns \
+             that n_{znode} is gone."
         ),
         (
             Message::Ping { .. }
@@ -87,7 +91,8 @@ fn dropped(after: &After<'_>) -> Option<String> {
             if znode_of(after, node) == Some(*znode) =>
         {
             format!(
-                "Node {node} never heard its number. It lists the znodes and finds its own n_{znode}, so it creates no second one."
+                "Node {node} never heard its number. It lists the znodes and finds its own \
+                 n_{znode}, so it creates no second one."
             )
         }
         _ => format!(
@@ -107,7 +112,8 @@ fn elected(after: &After<'_>) -> Option<String> {
         && after.fired_since("session-expired").is_some()
     {
         return Some(format!(
-            "Node {}'s session expired, which deleted its n_{first}. Now node {node} has the lowest znode, n_{znode}, and leads.",
+            "Node {}'s session expired, which deleted its n_{first}. Now node {node} has the \
+             lowest znode, n_{znode}, and leads.",
             old.owner
         ));
     }
@@ -152,10 +158,12 @@ fn sessions_kept(after: &After<'_>) -> Option<String> {
 
     Some(match after.fault() {
         Fault::Restart(SERVICE) => format!(
-            "The service found its sessions and znodes on disk, so the line stands, and node {leader} leads."
+            "The service found its sessions and znodes on disk, so the line stands, and node \
+             {leader} leads."
         ),
         _ => format!(
-            "The links came back before a running client's session expired, so each keeps its znode, and node {leader} leads."
+            "The links came back before a running client's session expired, so each keeps its \
+             znode, and node {leader} leads."
         ),
     })
 }
@@ -168,14 +176,22 @@ fn no_service(after: &After<'_>) -> Option<String> {
 
     if let Some(stopped) = after.fired("stepped-down") {
         return Some(format!(
-            "The service is {state}, so node {} can't renew its session, and stops leading. Nobody can take over.",
+            "The service is {state}, so node {} can't renew its session, and stops leading. \
+             Nobody can take over.",
             stopped.nodes.first()?
         ));
     }
     after.lost()?;
     match clients(after).find(|(_, client)| client.leads()) {
-        Some((node, _)) => (after.elapsed_us() > after.params().us(SESSION_TIMEOUT)).then(|| format!("The service is {state}, yet node {node} goes on leading, with a session that it can't renew.")),
-        None => Some(format!("Nobody leads: only the service can say whose znode is the lowest, and it is {state}.")),
+        Some((node, _)) => (after.elapsed_us() > after.params().us(SESSION_TIMEOUT)).then(|| {
+            format!(
+                "The service is {state}, yet node {node} goes on leading, with a session that it \
+                 can't renew."
+            )
+        }),
+        None => Some(format!(
+            "Nobody leads: only the service can say whose znode is the lowest, and it is {state}."
+        )),
     }
 }
 

@@ -96,7 +96,8 @@ fn won_election<P: RunsRaft>(after: &Aftermath<'_, P>) -> Option<String> {
         && after.world().is_cut(old, node)
     {
         return Some(format!(
-            "Node {node} is back, but can't hear leader {old}, so it calls an election, and wins term {term}."
+            "Node {node} is back, but can't hear leader {old}, so it calls an election, and wins \
+             term {term}."
         ));
     }
     if after.fault().is_repair() {
@@ -144,7 +145,10 @@ fn stands_in_vain<P: RunsRaft>(after: &Aftermath<'_, P>) -> Option<String> {
     let is_its_fault = [Fault::Cut, Fault::Restart(node)].contains(&after.fault());
     let is_cut_off = !has_majority(after, node) && after.world().is_cut(node, leader);
     (is_its_fault && is_cut_off).then(|| {
-        format!("Node {node}, cut off, calls an election that it can't win: the majority is on leader {leader}'s side.")
+        format!(
+            "Node {node}, cut off, calls an election that it can't win: the majority is on leader \
+             {leader}'s side."
+        )
     })
 }
 
@@ -184,8 +188,12 @@ fn made_up_for<P: RunsRaft>(after: &Aftermath<'_, P>) -> Option<String> {
     let dropped = P::raft_message(dropped);
     if let Message::RequestVote { term, .. } | Message::Vote { term, .. } = dropped {
         let leader = leader(after)?;
-        return (after.disk(leader)?.current_term == *term)
-            .then(|| format!("No harm: node {leader} had already won term {term}, so one more vote changes nothing."));
+        return (after.disk(leader)?.current_term == *term).then(|| {
+            format!(
+                "No harm: node {leader} had already won term {term}, so one more vote changes \
+                 nothing."
+            )
+        });
     }
 
     let (id, arrived) = after.delivered()?;
@@ -200,15 +208,20 @@ fn made_up_for<P: RunsRaft>(after: &Aftermath<'_, P>) -> Option<String> {
         (Message::AppendEntries { prev_log_index, entries, .. }, Message::AppendEntries { .. }) => {
             let Some((index, entry)) = (prev_log_index + 1..).zip(entries).last() else {
                 return Some(format!(
-                    "One lost heartbeat starts no election: node {to} hears from leader {from} again before it times out."
+                    "One lost heartbeat starts no election: node {to} hears from leader {from} \
+                     again before it times out."
                 ));
             };
             disk.log.holds(index, entry.term).then(|| {
-                format!("Node {to} has entry {index} anyway: the leader resends an entry until the follower confirms it.")
+                format!(
+                    "Node {to} has entry {index} anyway: the leader resends an entry until the \
+                     follower confirms it."
+                )
             })
         }
         (_, Message::AppendReply { appended: Appended::Matches(_), .. }) => Some(format!(
-            "No harm: node {from} answers every heartbeat, and its next “OK” replaces the lost reply."
+            "No harm: node {from} answers every heartbeat, and its next “OK” replaces the lost \
+             reply."
         )),
         _ => None,
     }
@@ -231,7 +244,10 @@ fn rejoined(after: &Aftermath<'_, Raft>) -> Option<String> {
         ));
     }
     (after.fault() == Fault::Restart(node) && now.leader == Some(leader)).then(|| {
-        format!("Node {node} hears leader {leader}'s heartbeat, and rejoins term {term} as a follower, without an election.")
+        format!(
+            "Node {node} hears leader {leader}'s heartbeat, and rejoins term {term} as a \
+             follower, without an election."
+        )
     })
 }
 
@@ -266,7 +282,8 @@ fn keeps_leading(after: &Aftermath<'_, Raft>) -> Option<String> {
     let reached = present(after.world(), leader, 0..nodes);
     Some(match absent {
         Some(_) if after.fault() == Fault::Heal => format!(
-            "Every running node now hears node {leader}, which keeps leading: {reached} of {nodes} nodes are a majority."
+            "Every running node now hears node {leader}, which keeps leading: {reached} of \
+             {nodes} nodes are a majority."
         ),
         Some(absent) => format!(
             "{absent}, but node {leader} keeps leading: {reached} of {nodes} nodes are a majority."
@@ -280,7 +297,12 @@ fn keeps_leading(after: &Aftermath<'_, Raft>) -> Option<String> {
 fn keeps_splitting(after: &Aftermath<'_, Raft>) -> Option<String> {
     let node = *after.fired("split-vote")?.nodes.first()?;
     let term = after.disk(node)?.current_term;
-    is_in_lockstep(after.world()).then(|| format!("That doesn't break the tie: with equal timeouts, candidates start together and vote for themselves, so nobody wins term {term}."))
+    is_in_lockstep(after.world()).then(|| {
+        format!(
+            "That doesn't break the tie: with equal timeouts, candidates start together and vote \
+             for themselves, so nobody wins term {term}."
+        )
+    })
 }
 
 /// The fault has met a leader that was already replaced, and doesn't know it.
@@ -290,11 +312,13 @@ fn old_leader_stays(after: &Aftermath<'_, Raft>) -> Option<String> {
         after.up().find(|(old, _, memory)| memory.is_leader() && !has_majority(after, *old))?;
     match after.fault() {
         Fault::Restart(node) if after.memory(node)?.leader == Some(old) => Some(format!(
-            "Node {node} follows the old leader, node {old}: it hasn't heard that the majority has elected node {new}."
+            "Node {node} follows the old leader, node {old}: it hasn't heard that the majority \
+             has elected node {new}."
         )),
         // By then, any node that the cut has left without a leader has timed out.
         Fault::Cut if after.elapsed_us() > election_timeout_us(after.params()).1 => Some(format!(
-            "Node {old}, cut off, still thinks it leads, but only node {new} has a majority and can commit."
+            "Node {old}, cut off, still thinks it leads, but only node {new} has a majority and \
+             can commit."
         )),
         _ => None,
     }

@@ -98,7 +98,8 @@ fn ballot_won(after: &After<'_>) -> Option<String> {
             format!("Node {node} reaches a quorum, and learns that its value, {value}, is chosen.")
         } else {
             format!(
-                "Node {node} wanted {own}, but its ballot finds {value} already accepted, so {value} wins."
+                "Node {node} wanted {own}, but its ballot finds {value} already accepted, so \
+                 {value} wins."
             )
         });
     }
@@ -136,7 +137,10 @@ fn duel(after: &After<'_>) -> Option<String> {
     let has_lasted = last_round(after) >= last_round(&after.at_fault()) + DUEL_ROUNDS;
     (has_lasted && is_duel(after)).then(|| {
         let rivals = named(after.world(), &proposers(after));
-        format!("That doesn't end the duel: {rivals} still retry at once, and spoil each other's ballots.")
+        format!(
+            "That doesn't end the duel: {rivals} still retry at once, and spoil each other's \
+             ballots."
+        )
     })
 }
 
@@ -152,12 +156,17 @@ fn at_rest(after: &After<'_>) -> Option<String> {
     }
 
     let Some(value) = after.ghost().chosen().next().map(|chosen| chosen.value) else {
-        return Some("Agreement stalls: no proposer is running, and acceptors only answer, so nothing is chosen.".to_owned());
+        return Some(
+            "Agreement stalls: no proposer is running, and acceptors only answer, so nothing is \
+             chosen."
+                .to_owned(),
+        );
     };
     if !unaware.is_empty() {
         let unaware = named(after.world(), &unaware);
         return Some(format!(
-            "{value} is chosen, but {unaware} never heard so, and won't find out without a new ballot."
+            "{value} is chosen, but {unaware} never heard so, and won't find out without a new \
+             ballot."
         ));
     }
 

@@ -73,13 +73,15 @@ fn dropped(after: &After<'_>) -> Option<String> {
         }
         Message::Report { added: 0, .. } => {
             return Some(format!(
-                "That report had nothing to add, so node {gateway} only misses one update of the total."
+                "That report had nothing to add, so node {gateway} only misses one update of the \
+                 total."
             ));
         }
         Message::Report { added, .. } => {
             let requests = several(added as usize, "request");
             return Some(format!(
-                "Reports aren't repeated, so the store's total misses {requests} that node {gateway} let through."
+                "Reports aren't repeated, so the store's total misses {requests} that node \
+                 {gateway} let through."
             ));
         }
         Message::Total { .. } => {
@@ -139,7 +141,8 @@ fn lasting_harm(after: &After<'_>) -> Option<String> {
     }
     let wait = seconds(long_refusal_us(after)?);
     Some(format!(
-        "A wrong clock has pushed the store's schedule ahead: by its own time, no request fits for {wait}."
+        "A wrong clock has pushed the store's schedule ahead: by its own time, no request fits \
+         for {wait}."
     ))
 }
 
@@ -179,10 +182,23 @@ fn without_store(after: &After<'_>, stranded: &[NodeId]) -> Option<String> {
 fn counted(after: &After<'_>) -> Option<String> {
     after.delivered().filter(|(id, _)| id.from == STORE)?;
     Some(match after.fault() {
-        Fault::Crash(node) => format!("The count is in the store, so it survives node {node}, and the whole limit is left to {}.", named(after.world(), &Vec::from_iter(gateways(after)))),
-        Fault::Restart(STORE) => "The gateways share one count again. The store restarted from zero, so it forgot what it had counted before.".to_owned(),
-        Fault::Restart(node) => format!("Node {node} takes requests again. Its restart didn't reset the shared count, which is in the store."),
-        Fault::Heal => "Every running gateway reaches the store again, so their requests count toward one limit.".to_owned(),
-        _ => "The cut does no harm: gateways talk only to the store, and every running one still reaches it.".to_owned(),
+        Fault::Crash(node) => format!(
+            "The count is in the store, so it survives node {node}, and the whole limit is left \
+             to {}.",
+            named(after.world(), &Vec::from_iter(gateways(after)))
+        ),
+        Fault::Restart(STORE) => "The gateways share one count again. The store restarted from \
+                                  zero, so it forgot what it had counted before."
+            .to_owned(),
+        Fault::Restart(node) => format!(
+            "Node {node} takes requests again. Its restart didn't reset the shared count, which \
+             is in the store."
+        ),
+        Fault::Heal => "Every running gateway reaches the store again, so their requests count \
+                        toward one limit."
+            .to_owned(),
+        _ => "The cut does no harm: gateways talk only to the store, and every running one still \
+              reaches it."
+            .to_owned(),
     })
 }

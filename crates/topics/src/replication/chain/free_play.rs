@@ -19,7 +19,8 @@ pub fn consequence(after: &After<'_>) -> Option<String> {
     let own = match after.fault() {
         Fault::Drop(_) => lost_anyway(after).or_else(|| made_up_for(after)),
         Fault::Restart(node) if node != master(after.nodes()) => Some(format!(
-            "Node {node} runs again, but takes no part: it may have missed writes, and this master never adds a server."
+            "Node {node} runs again, but takes no part: it may have missed writes, and this \
+             master never adds a server."
         )),
         Fault::Heal | Fault::Restart(_) => in_touch_again(after),
         _ => None,
@@ -44,7 +45,8 @@ pub fn next_work(cluster: &Nodes<'_>, _: &Ghost) -> Work {
 fn stalled(after: &After<'_>) -> Option<String> {
     if let Some((from, to)) = cut_link(after) {
         return Some(format!(
-            "Writes can't pass from node {from} to node {to}. Both still reach the master, so it takes neither out."
+            "Writes can't pass from node {from} to node {to}. Both still reach the master, so it \
+             takes neither out."
         ));
     }
     if !reporting(after).is_empty() {
@@ -67,7 +69,8 @@ fn stalled(after: &After<'_>) -> Option<String> {
     }
     (!after.memory(*last)?.has_lease).then(|| {
         format!(
-            "Node {last}'s lease has run out, so it refuses reads: {no_master}, and can't renew it."
+            "Node {last}'s lease has run out, so it refuses reads: {no_master}, and can't renew \
+             it."
         )
     })
 }
@@ -110,7 +113,8 @@ fn in_touch_again(after: &After<'_>) -> Option<String> {
     let length = several(order.len(), "server");
     if !order.contains(&node) {
         return Some(format!(
-            "Node {node} reaches the master again, and learns that it was taken out. The chain has {length} left."
+            "Node {node} reaches the master again, and learns that it was taken out. The chain \
+             has {length} left."
         ));
     }
 
@@ -122,7 +126,8 @@ fn in_touch_again(after: &After<'_>) -> Option<String> {
     let is_whole = *order == reporting(after) && !after.ids().any(is_unaware);
     (is_whole && memory.is_tail(node) && memory.has_lease).then(|| {
         format!(
-            "The master renews node {node}'s lease, so it can answer reads as the tail of {length}."
+            "The master renews node {node}'s lease, so it can answer reads as the tail of \
+             {length}."
         )
     })
 }
@@ -130,26 +135,38 @@ fn in_touch_again(after: &After<'_>) -> Option<String> {
 fn made_up_for(after: &After<'_>) -> Option<String> {
     let (MessageId { from, to, .. }, message) = after.dropped()?;
     match message {
-        Message::Forward { .. } if !after.params().on(RESEND) => {
-            Some(format!("Node {from} sends each write only once, so node {to} never gets this one."))
-        }
+        Message::Forward { .. } if !after.params().on(RESEND) => Some(format!(
+            "Node {from} sends each write only once, so node {to} never gets this one."
+        )),
         Message::Forward { after: before, updates, .. } => {
             let value = updates.last()?.value;
-            let has = |nodes: &Nodes<'_>| Some(end(&nodes.disk(to)?.history) >= before + end(updates));
+            let has =
+                |nodes: &Nodes<'_>| Some(end(&nodes.disk(to)?.history) >= before + end(updates));
             if has(&after.at_fault())? {
-                return Some(format!("No harm: that was a repeat, and node {to} already has {value}."));
+                return Some(format!(
+                    "No harm: that was a repeat, and node {to} already has {value}."
+                ));
             }
             has(after)?.then(|| {
-                format!("Node {to} gets {value} after all: a server resends each write until it hears that the tail has it.")
+                format!(
+                    "Node {to} gets {value} after all: a server resends each write until it hears \
+                     that the tail has it."
+                )
             })
         }
         Message::Ack(position) => (after.disk(to)?.complete >= *position).then(|| {
-            format!("The tail had already answered the client. Node {to} knows from another acknowledgment that write {position} is complete.")
+            format!(
+                "The tail had already answered the client. Node {to} knows from another \
+                 acknowledgment that write {position} is complete."
+            )
         }),
         Message::Ask(read) | Message::Complete(read, _) => {
             let asked = after.operations().iter().rfind(|asked| asked.id == *read)?;
             asked.done.is_some().then(|| {
-                format!("The read still has its answer: node {} asks the tail until it replies.", asked.node)
+                format!(
+                    "The read still has its answer: node {} asks the tail until it replies.",
+                    asked.node
+                )
             })
         }
         Message::Alive(_) | Message::Configure(..) => {
@@ -157,7 +174,10 @@ fn made_up_for(after: &After<'_>) -> Option<String> {
             let server = id.to;
             let place = if chain.order.contains(&server) { "still" } else { "no longer" };
             [from, to].contains(&server).then(|| {
-                format!("The master answers node {server}'s next sign of life: it is {place} in the chain.")
+                format!(
+                    "The master answers node {server}'s next sign of life: it is {place} in the \
+                     chain."
+                )
             })
         }
     }

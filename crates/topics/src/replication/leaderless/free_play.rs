@@ -49,7 +49,8 @@ fn crashed(after: &After<'_>, node: NodeId) -> Option<String> {
     if let Some(open) = requests.find(|request| !request.is_answered && request.client.is_some()) {
         let kind = kind(open);
         return Some(format!(
-            "Node {node} was coordinating a {kind}. No other node takes it over, so that one client never learns the outcome."
+            "Node {node} was coordinating a {kind}. No other node takes it over, so that one \
+             client never learns the outcome."
         ));
     }
     if node.0 < quorums(after).n {
@@ -58,7 +59,8 @@ fn crashed(after: &After<'_>, node: NodeId) -> Option<String> {
 
     Some(match after.disk(node)?.hints.keys().next() {
         Some(home) => format!(
-            "Node {node} keeps a hint for node {home} on disk, and can hand it over only after a restart."
+            "Node {node} keeps a hint for node {home} on disk, and can hand it over only after a \
+             restart."
         ),
         None => {
             format!("Node {node} isn't a home node and keeps no hint, so its crash costs no copy.")
@@ -97,7 +99,8 @@ fn served(after: &After<'_>, node: NodeId) -> Option<String> {
         let old = stale.value("value")?;
         let newer = stale.value("newer")?;
         return Some(format!(
-            "Node {node}'s read gets its quorum, but returns {old}, although {newer} was acknowledged."
+            "Node {node}'s read gets its quorum, but returns {old}, although {newer} was \
+             acknowledged."
         ));
     }
 
@@ -111,7 +114,8 @@ fn served(after: &After<'_>, node: NodeId) -> Option<String> {
 
     Some(match absent(after.world(), node, homes(after)) {
         None => format!(
-            "Node {node} reaches every home node, so it {deed} with a quorum of {symbol} = {needed}."
+            "Node {node} reaches every home node, so it {deed} with a quorum of {symbol} = \
+             {needed}."
         ),
         Some(absent) if reached < needed => {
             format!("{absent}, but node {node} {deed}: stand-ins count toward {symbol} = {needed}.")
@@ -131,7 +135,8 @@ fn dropped(after: &After<'_>) -> Option<String> {
         }
         Message::Repair(record) | Message::Handoff(record) => caught_up(after, id.to, Some(record)),
         Message::Taken(record) => Some(format!(
-            "Only a confirmation is lost: node {} has received {}, and a second handoff would change nothing.",
+            "Only a confirmation is lost: node {} has received {}, and a second handoff would \
+             change nothing.",
             id.from, record.value
         )),
         Message::Compare(sent) => {
@@ -149,7 +154,8 @@ fn dropped(after: &After<'_>) -> Option<String> {
 fn one_short(after: &After<'_>, node: NodeId, replica: NodeId, number: u32) -> Option<String> {
     let Some(request) = open_request(&after.at_fault(), node, number) else {
         return Some(format!(
-            "Node {node} no longer waits for node {replica}'s answer, so the drop delays no client."
+            "Node {node} no longer waits for node {replica}'s answer, so the drop delays no \
+             client."
         ));
     };
     if open_request(after, node, number).is_some() {
@@ -160,7 +166,10 @@ fn one_short(after: &After<'_>, node: NodeId, replica: NodeId, number: u32) -> O
     let quorum = if request.writes.is_some() { format!("W = {w}") } else { format!("R = {r}") };
     let kind = kind(request);
     gave_up(after, node).or_else(|| {
-        Some(format!("Node {node} completes the {kind} without node {replica}'s answer: the others are enough for {quorum}."))
+        Some(format!(
+            "Node {node} completes the {kind} without node {replica}'s answer: the others are \
+             enough for {quorum}."
+        ))
     })
 }
 
@@ -178,7 +187,8 @@ fn repaired(after: &After<'_>) -> Option<String> {
 
     match after.fault() {
         Fault::Restart(node) if node.0 >= quorums(after).n => Some(format!(
-            "Node {node} takes requests again. It isn't a home node, so it has no copy to bring up to date."
+            "Node {node} takes requests again. It isn't a home node, so it has no copy to bring \
+             up to date."
         )),
         _ => next_outcome(after),
     }

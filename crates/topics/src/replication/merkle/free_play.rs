@@ -42,7 +42,10 @@ fn broken_off(after: &After<'_>) -> Option<String> {
     let count = differing(after, &[from, to]);
     let keys = several(count, "key");
     (count > 0).then(|| {
-        format!("{absent}, so node {from}'s comparison gets no answer, and their copies still differ in {keys}.")
+        format!(
+            "{absent}, so node {from}'s comparison gets no answer, and their copies still differ \
+             in {keys}."
+        )
     })
 }
 
@@ -54,7 +57,8 @@ fn made_up_for(after: &After<'_>, MessageId { from, to, .. }: MessageId) -> Opti
         0 => "No harm: the two copies are the same, so that comparison had nothing to repair."
             .to_owned(),
         count => format!(
-            "Nobody resends the lost message. Another comparison finds {} that differed, and the two copies agree.",
+            "Nobody resends the lost message. Another comparison finds {} that differed, and the \
+             two copies agree.",
             several(count, "key")
         ),
     })
@@ -72,10 +76,12 @@ fn repaired(after: &After<'_>, node: NodeId) -> Option<String> {
 
     Some(match differing(&after.at_fault(), &group) {
         0 => format!(
-            "There is nothing to repair: node {node} has the same copy as the nodes that it reaches."
+            "There is nothing to repair: node {node} has the same copy as the nodes that it \
+             reaches."
         ),
         count => format!(
-            "Comparisons get through again, and repair {} that differed. Nobody had to remember what was missed.",
+            "Comparisons get through again, and repair {} that differed. Nobody had to remember \
+             what was missed.",
             several(count, "key")
         ),
     })

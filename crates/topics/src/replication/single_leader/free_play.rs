@@ -71,13 +71,15 @@ fn failed_over(after: &After<'_>) -> Option<String> {
             format!("Node {node} can collect enough logs to take over, so writes resume.")
         }
         0 if is_asynchronous => format!(
-            "Node {node} takes over, and is lucky: every write that node {old_leader} acknowledged had been copied in time."
+            "Node {node} takes over, and is lucky: every write that node {old_leader} \
+             acknowledged had been copied in time."
         ),
         0 => {
             format!("Node {node} takes over with every write that node {old_leader} acknowledged.")
         }
         _ if is_asynchronous => format!(
-            "Node {node} takes over, losing {writes}: node {old_leader} had answered without waiting for a copy."
+            "Node {node} takes over, losing {writes}: node {old_leader} had answered without \
+             waiting for a copy."
         ),
         _ => format!("Node {node} takes over, losing {writes} of node {old_leader}."),
     })
@@ -93,7 +95,8 @@ fn leaderless(after: &After<'_>) -> Option<String> {
     if after.fired("leader-resigned").is_some() {
         let node = after.event().actor?;
         return Some(format!(
-            "Writes stop: node {node} hears from no follower and resigns, and nobody can take over."
+            "Writes stop: node {node} hears from no follower and resigns, and nobody can take \
+             over."
         ));
     }
     let Some((node, ..)) = after.up().next() else {
@@ -132,9 +135,12 @@ fn goes_on(after: &After<'_>) -> Option<String> {
         acknowledged.checked_sub(after.at_fault().memory(leader)?.leading()?.acknowledged)?;
     (more >= WRITES_TO_SHOW).then(|| match absent {
         Some(absent) => format!(
-            "{absent}, but node {leader} has acknowledged {more} more writes: it waits for {awaited}."
+            "{absent}, but node {leader} has acknowledged {more} more writes: it waits for \
+             {awaited}."
         ),
-        None => format!("No harm: followers get their copies from node {leader}, which still reaches them all."),
+        None => format!(
+            "No harm: followers get their copies from node {leader}, which still reaches them all."
+        ),
     })
 }
 
@@ -157,7 +163,10 @@ fn made_up_for(after: &After<'_>) -> Option<String> {
             }
             let last = before + end(entries);
             (end(&after.disk(to)?.history.log) >= last).then(|| {
-                format!("Node {to} gets write #{last} with the next copy: the leader resends whatever a follower hasn't confirmed.")
+                format!(
+                    "Node {to} gets write #{last} with the next copy: the leader resends whatever \
+                     a follower hasn't confirmed."
+                )
             })
         }
         (Message::Ack(..) | Message::Missing(..), Message::Ack(_, position)) if is_next => {
@@ -216,7 +225,8 @@ fn rejoined(after: &After<'_>) -> Option<String> {
     Some(if discarded > 0 {
         let writes = several(discarded, "write");
         format!(
-            "Node {node} returns as a follower, and discards {writes} that the new leader never got."
+            "Node {node} returns as a follower, and discards {writes} that the new leader never \
+             got."
         )
     } else if gained > 0 {
         let writes = several(gained, "write");
@@ -225,7 +235,8 @@ fn rejoined(after: &After<'_>) -> Option<String> {
         )
     } else {
         format!(
-            "Node {node} hears from the leader, node {leader}, and follows it with the log that it had."
+            "Node {node} hears from the leader, node {leader}, and follows it with the log that \
+             it had."
         )
     })
 }

@@ -21,14 +21,18 @@ pub fn consequence(after: &After<'_>) -> Option<String> {
         Fault::Crash(node) if lost?.to == node => missed(after),
         Fault::Cut if after.world().is_cut(lost?.from, lost?.to) => missed(after),
         Fault::Restart(node) => Some(format!(
-            "Node {node} kept its vector on disk, and counts on from {}. Nothing that it missed is replayed.",
+            "Node {node} kept its vector on disk, and counts on from {}. Nothing that it missed \
+             is replayed.",
             after.disk(node)?.vector
         )),
         Fault::Heal if after.up().count() == 1 => missed(after),
-        Fault::Heal => after.delivered().map(|(id, _)| format!(
-            "Node {}'s vector reaches node {}, with all that its sender knew. Lost messages aren't replayed.",
-            id.from, id.to
-        )),
+        Fault::Heal => after.delivered().map(|(id, _)| {
+            format!(
+                "Node {}'s vector reaches node {}, with all that its sender knew. Lost messages \
+                 aren't replayed.",
+                id.from, id.to
+            )
+        }),
         _ => None,
     }
 }

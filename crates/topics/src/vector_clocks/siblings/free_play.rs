@@ -16,7 +16,8 @@ pub fn consequence(after: &After<'_>) -> Option<String> {
     let lost = after.lost().map(|(id, _)| id);
     match after.fault() {
         Fault::Crash(node) if !is_server(node) => Some(format!(
-            "Node {node} stops writing, and no server waits for it: the vectors have an entry for each server, and none for clients."
+            "Node {node} stops writing, and no server waits for it: the vectors have an entry for \
+             each server, and none for clients."
         )),
         Fault::Drop(_) => lost_anyway(after).or_else(|| missed(after)),
         _ if clients(after).next().is_none() => Some(
@@ -53,7 +54,8 @@ fn missed(after: &After<'_>) -> Option<String> {
 
     Some(match message {
         Message::Write { value, .. } => format!(
-            "{misses} node {sender}'s write of {value}. It never becomes a version: clients don't retry."
+            "{misses} node {sender}'s write of {value}. It never becomes a version: clients don't \
+             retry."
         ),
         Message::Read { .. } => {
             format!("{misses} node {sender}'s read, so that client's vector stays as it was.")
@@ -62,7 +64,8 @@ fn missed(after: &After<'_>) -> Option<String> {
             "{misses} the reply, so its vector doesn't count the versions that were new in it."
         ),
         Message::Sync(_) => format!(
-            "{misses} node {sender}'s versions. The write still counts: each server accepts writes alone."
+            "{misses} node {sender}'s versions. The write still counts: each server accepts \
+             writes alone."
         ),
     })
 }
@@ -96,10 +99,13 @@ fn repaired(after: &After<'_>) -> Option<String> {
     let siblings = &after.disk(server)?.siblings;
     let agree =
         servers().all(|other| after.disk(other).is_some_and(|disk| disk.siblings == *siblings));
-    agree.then(|| format!(
-        "Writes of {who} get through, and the servers merge by their vectors: both keep the same {}.",
-        several(siblings.versions.len(), "version")
-    ))
+    agree.then(|| {
+        format!(
+            "Writes of {who} get through, and the servers merge by their vectors: both keep the \
+             same {}.",
+            several(siblings.versions.len(), "version")
+        )
+    })
 }
 
 fn clients(cluster: &Nodes<'_>) -> impl Iterator<Item = NodeId> {

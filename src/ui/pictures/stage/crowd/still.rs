@@ -17,13 +17,19 @@ pub(super) fn view(crowd: &Crowd, world: &World) -> Html {
     let whole = |at: Point| Point::new(at.x.round(), at.y.round());
     let algorithm = world.algorithm();
     let streaks = (0..).zip(algorithm.kinds()).map(|(index, kind)| {
-let flights = world.in_flight().take(STREAKS_MAX);
-let mut streaks = String::new();
-for flight in flights.filter(|flight| algorithm.kind(&*flight.payload) == index) {
-let [tail, control, head] = shapes::streak(field, flight, world.now_us(), 0.3).map(whole);
-shapes::push(&mut streaks, 'M', &[tail]);
-shapes::push(&mut streaks, 'Q', &[control, head]); }
-html! { <path class="crowd-sign" data-tone={tone_name(kind.tone)} fill-opacity="0" opacity=".6" d={streaks}/> } });
+        let flights = world.in_flight().take(STREAKS_MAX);
+        let mut streaks = String::new();
+        for flight in flights.filter(|flight| algorithm.kind(&*flight.payload) == index) {
+            let [tail, control, head] =
+                shapes::streak(field, flight, world.now_us(), 0.3).map(whole);
+            shapes::push(&mut streaks, 'M', &[tail]);
+            shapes::push(&mut streaks, 'Q', &[control, head]);
+        }
+        html! {
+            <path class="crowd-sign" data-tone={tone_name(kind.tone)}
+                fill-opacity="0" opacity=".6" d={streaks}/>
+        }
+    });
     let classes = crowd.census.counts().into_iter().map(|(index, class, _)| {
         let members = crowd.census.members(index);
         let mut places: Vec<Point> = members.map(|node| whole(field.place(node.index()))).collect();
@@ -36,9 +42,12 @@ html! { <path class="crowd-sign" data-tone={tone_name(kind.tone)} fill-opacity="
         let sign = format!("M0 0{}", shapes::outline(class.sign, shapes::radius(field)));
         html! {
             <>
-                <marker id={format!("crowd-{index}")} overflow="visible" data-tone={class.tone}>{ path("crowd-sign", sign) }</marker>
+                <marker id={format!("crowd-{index}")} overflow="visible" data-tone={class.tone}>
+                    { path("crowd-sign", sign) }
+                </marker>
                 // The renderer of link previews leaves out the markers of a path without a fill.
-                <path fill-opacity="0" marker-mid={format!("url(#crowd-{index})")} d={format!("m0 0{through} 1 1")}/>
+                <path fill-opacity="0" marker-mid={format!("url(#crowd-{index})")}
+                    d={format!("m0 0{through} 1 1")}/>
             </>
         }
     });
