@@ -167,4 +167,6 @@ fn main() {
 }
 
 #[cfg(not(target_arch = "wasm32"))]
-fn main() {}
+fn main() {
+    println!("Faultline is a web site. To build it and get its address, run: cargo xtask serve");
+}

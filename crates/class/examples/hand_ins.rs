@@ -3,6 +3,10 @@
 //!
 //! Its arguments are the folder of the lessons, the folder to write to, and the number of students.
 
+// Empty in WebAssembly, for which the wasm tests build every package.
+#![cfg_attr(target_arch = "wasm32", no_main)]
+#![cfg(not(target_arch = "wasm32"))]
+
 use class::assignment::What;
 use class::catalog::Kind;
 use class::{Assignment, hand_in, offers};

@@ -1,6 +1,7 @@
 //! Exercises in an assignment, from a student's tries to the teacher's grades.
 
 #![cfg(test)]
+#![cfg(not(target_arch = "wasm32"))]
 
 use class::assignment::What;
 use class::exercise::{ANSWERS_PREFIX, Problem, read_answers};

@@ -1,6 +1,10 @@
 //! The `faultline` command. It adds files, flags, a clock, and exit statuses to the libraries `judge`,
 //! `workbench`, and `submissions`.
 
+// Empty in WebAssembly, for which the wasm tests build every package.
+#![cfg_attr(target_arch = "wasm32", no_main)]
+#![cfg(not(target_arch = "wasm32"))]
+
 mod arguments;
 mod check;
 mod convert;

@@ -1,6 +1,7 @@
 //! `faultline grade` on what course systems and students save, and with a gradebook's sheet.
 
 #![cfg(test)]
+#![cfg(not(target_arch = "wasm32"))]
 
 use std::fs;
 use std::process::Command;

@@ -1,6 +1,7 @@
 //! Runs the `faultline` program as a CI job would.
 
 #![cfg(test)]
+#![cfg(not(target_arch = "wasm32"))]
 
 use serde_json::{Value, json};
 use std::fs;

@@ -1,6 +1,7 @@
 //! `faultline grade` and `faultline export`, as a teacher runs them. The exports run under `python3`.
 
 #![cfg(test)]
+#![cfg(not(target_arch = "wasm32"))]
 
 use serde_json::Value;
 use std::fs;

@@ -1,6 +1,7 @@
 //! `faultline task` gives an address only for a task that works.
 
 #![cfg(test)]
+#![cfg(not(target_arch = "wasm32"))]
 
 use std::process::Command;
 use workbench::Task;

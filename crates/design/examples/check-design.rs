@@ -5,6 +5,10 @@
 //! cargo run --example check-design old-price [design.toml…]
 //! ```
 
+// Empty in WebAssembly, for which the wasm tests build every package.
+#![cfg_attr(target_arch = "wasm32", no_main)]
+#![cfg(not(target_arch = "wasm32"))]
+
 use design::check::{Failure, NoPass, check};
 use design::{Design, Spec, TOPIC, mistakes, source};
 use presenter::controller::story::Story;

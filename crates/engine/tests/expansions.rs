@@ -1,6 +1,7 @@
 //! The macros declare exactly what the same algorithm would declare by hand.
 
 #![cfg(test)]
+#![cfg(not(target_arch = "wasm32"))]
 
 use engine::sim::{
     MessageKind, Messages, NodeId, ParamSpec, Params, Protects, TimerInfo, Timers, Tone, params,

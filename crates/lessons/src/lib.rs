@@ -6,6 +6,9 @@
 //! the prose to HTML, and puts what the playground needs into the page as one [`LessonData`]. So no
 //! prose and no parser is in the wasm module.
 
+// Unit tests run only natively, so the wasm tests need not compile this package twice.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 pub mod bet;
 pub mod coaching;
 pub mod demo;

@@ -3,6 +3,9 @@
 //!
 //! This package is internal to the page, like `faultline::ui`, and may change in any release.
 
+// Unit tests run only natively, so the wasm tests need not compile this package twice.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 pub mod action;
 pub mod controller;
 pub mod demo;

@@ -2,6 +2,7 @@
 //! `FAULTLINE_FUZZ` sets their number, and `FAULTLINE_FUZZ_FROM` the seed of the first.
 
 #![cfg(test)]
+#![cfg(not(target_arch = "wasm32"))]
 
 #[expect(dead_code, reason = "only the programs are needed")]
 #[path = "cpython/golden.rs"]

@@ -1,6 +1,7 @@
 //! Runaway scripts end in a mistake at their line, soon, and on a small stack.
 
 #![cfg(test)]
+#![cfg(not(target_arch = "wasm32"))]
 
 mod support;
 

@@ -1,6 +1,7 @@
 //! What a beginner is told, and where; and source as different editors save it.
 
 #![cfg(test)]
+#![cfg(not(target_arch = "wasm32"))]
 
 mod support;
 

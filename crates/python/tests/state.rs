@@ -1,6 +1,7 @@
 //! What a node keeps from one call to the next.
 
 #![cfg(test)]
+#![cfg(not(target_arch = "wasm32"))]
 
 use python::{Call, NoHost, Node, Program, Value};
 use std::sync::Arc;

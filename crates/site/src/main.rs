@@ -5,6 +5,10 @@
 //! With `FAULTLINE_SITE` set to the address at which the site will be served, pages name their own
 //! address, and there is a map of the site. Its commands for authors are in [`commands`].
 
+// Empty in WebAssembly, for which the wasm tests build every package.
+#![cfg_attr(target_arch = "wasm32", no_main)]
+#![cfg(not(target_arch = "wasm32"))]
+
 mod bundle;
 mod colors;
 mod commands;

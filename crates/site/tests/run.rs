@@ -1,6 +1,7 @@
 //! The commands of `pages`, as an author calls them.
 
 #![cfg(test)]
+#![cfg(not(target_arch = "wasm32"))]
 
 use std::fs;
 use std::path::Path;

@@ -1,6 +1,7 @@
 //! Files as students and course systems save them, and the table that is made of them.
 
 #![cfg(test)]
+#![cfg(not(target_arch = "wasm32"))]
 
 use std::io::{Cursor, Write as _};
 use submissions::sheet::{self, Row, Status};

@@ -1,6 +1,7 @@
 //! A course system's sheet comes back with one column filled, and with no grade that is a guess.
 
 #![cfg(test)]
+#![cfg(not(target_arch = "wasm32"))]
 
 use submissions::roster::{Choices, Plan, Points, Roster};
 use submissions::sheet::{Row, Status};

@@ -8,6 +8,9 @@
 //! On the site each topic is a file of its own, and a page loads the one of its lesson. So the page
 //! is handed the topic it needs; only tests and the page writer look topics up here.
 
+// Unit tests run only natively, so the wasm tests need not compile this package twice.
+#![cfg(not(all(test, target_arch = "wasm32")))]
+
 pub mod aws_2025;
 pub mod bloom_filters;
 pub mod byzantine_faults;

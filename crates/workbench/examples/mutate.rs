@@ -10,6 +10,10 @@
 //! It can be stopped at any time, and goes on where it was. To grade a mutant again, delete its line.
 //! The status is 1 if one passes and `tasks/harmless.txt` doesn't say why that is right.
 
+// Empty in WebAssembly, for which the wasm tests build every package.
+#![cfg_attr(target_arch = "wasm32", no_main)]
+#![cfg(not(target_arch = "wasm32"))]
+
 #[path = "../tests/workbench/mutation.rs"]
 mod mutation;
 

@@ -1,6 +1,10 @@
 //! `cargo xtask`: installs the tools, and builds, serves, and tests the site. The files in
 //! `scripts/` only start it. It links nothing of the product, so it compiles in seconds.
 
+// Empty in WebAssembly, for which the wasm tests build every package.
+#![cfg_attr(target_arch = "wasm32", no_main)]
+#![cfg(not(target_arch = "wasm32"))]
+
 mod api;
 mod bless;
 mod browsers;

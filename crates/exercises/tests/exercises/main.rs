@@ -1,6 +1,7 @@
 //! The exercises: each family against a solver of its own, and what holds of all of them.
 
 #![cfg(test)]
+#![cfg(not(target_arch = "wasm32"))]
 
 mod altered;
 mod bloom;

@@ -1,6 +1,7 @@
 //! Tests the checkers against brute force, against each other, and on known examples.
 
 #![cfg(test)]
+#![cfg(not(target_arch = "wasm32"))]
 
 mod brute_force;
 mod completions;

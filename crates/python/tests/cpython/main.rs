@@ -2,6 +2,7 @@
 //! `generate.py` to check.
 
 #![cfg(test)]
+#![cfg(not(target_arch = "wasm32"))]
 
 mod golden;
 

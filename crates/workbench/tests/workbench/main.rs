@@ -1,6 +1,7 @@
 //! Scripts on the engine: what loads, what the check says, and links.
 
 #![cfg(test)]
+#![cfg(not(target_arch = "wasm32"))]
 
 mod adversary;
 mod api;
