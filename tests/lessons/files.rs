@@ -3,7 +3,6 @@
 use faultline::lessons::source::read_scripts;
 use std::fs;
 use std::path::Path;
-use std::process::Command;
 
 #[test]
 fn a_gzipped_scenario_is_read_unless_the_plain_one_is_there_too() {
@@ -11,14 +10,11 @@ fn a_gzipped_scenario_is_read_unless_the_plain_one_is_there_too() {
     let folder = root.join("08-leader-election/scenarios");
     let _ = fs::remove_dir_all(&folder);
     fs::create_dir_all(&folder).unwrap();
-    let (plain, text) =
-        (folder.join("calm.toml"), "title = \"Calm\"\nnote = \"Calm.\"\nalgorithm = \"raft\"\n");
-    fs::write(&plain, text).unwrap();
-    assert!(Command::new("gzip").arg(&plain).status().unwrap().success());
+    fs::write(folder.join("calm.toml.gz"), include_bytes!("calm.toml.gz")).unwrap();
     let (scripts, _) = read_scripts(&root, "08-leader-election").ok().unwrap();
     assert_eq!(scripts["calm"].title, "Calm");
 
-    fs::write(&plain, text).unwrap();
+    fs::write(folder.join("calm.toml"), "").unwrap();
     let wrong = read_scripts(&root, "08-leader-election").err().unwrap().to_string();
     assert!(wrong.contains("has both calm.toml and calm.toml.gz"), "{wrong}");
 }

@@ -98,10 +98,16 @@ pub fn shifted(span: Range<usize>, base: usize) -> Range<usize> {
     span.start + base..span.end + base
 }
 
+/// How a mistake names a file: relative to `root`, with forward slashes on every system.
+pub(super) fn file_name(root: &Path, path: &Path) -> String {
+    let relative = path.strip_prefix(root).unwrap_or(path);
+    relative.to_string_lossy().replace(std::path::MAIN_SEPARATOR, "/")
+}
+
 /// Reads a text file in any usual encoding, compressed with gzip or not, with LF for every line
 /// ending. Its path relative to `root` is what mistakes name.
 pub fn read(root: &Path, path: &Path) -> Result<(String, String), Mistake> {
-    let file = path.strip_prefix(root).unwrap_or(path).display().to_string();
+    let file = file_name(root, path);
     let text = std::fs::read(path).map_err(|error| error.to_string()).and_then(|bytes| {
         let bytes = gunzip(&bytes, FILE_MEGABYTES_MAX << 20)?;
         if bytes.len() > FILE_MEGABYTES_MAX << 20 {

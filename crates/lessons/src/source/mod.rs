@@ -234,7 +234,7 @@ pub fn read_scripts(
 
 /// The TOML files of a folder: name without ending, path, text.
 fn files(repo: &Path, folder: &Path) -> Result<Vec<(String, String, String)>, Mistake> {
-    let place = folder.strip_prefix(repo).unwrap_or(folder).display().to_string();
+    let place = mistake::file_name(repo, folder);
     let fail = |says: String| Mistake { file: place.clone(), line: 0, says };
     let listing =
         std::fs::read_dir(folder).map_err(|error| fail(format!("cannot be read: {error}")))?;

@@ -9,7 +9,7 @@ pub(super) mod printed;
 
 use self::conditions::Scope;
 use super::fields::{Fields, Value};
-use super::mistake::{Mistake, Mistakes, Source, read};
+use super::mistake::{Mistake, Mistakes, Source, file_name, read};
 use crate::rules::{Condition, Function, Line, Part, Premise, Pseudocode, Rule, Rules};
 use engine::sim::ParamSpec;
 use std::collections::BTreeSet;
@@ -259,7 +259,7 @@ impl Reader<'_> {
 
     /// Finds what the code names and no file describes.
     fn find_missing(&mut self, path: &Path) {
-        let file = path.strip_prefix(self.root).unwrap_or(path).display();
+        let file = file_name(self.root, path);
         let described = |name: &str| self.described.iter().any(|known| known == name);
         for Code { file: code, text } in &self.code {
             for name in names(text).filter(|name| !described(name)) {
