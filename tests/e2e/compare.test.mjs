@@ -29,7 +29,7 @@ async function compareWith(page, label) {
   await there(page).waitFor();
 }
 
-lessonTest.slow('a rule switched off in one of two runs: they part, only one breaks, and either can be shared', async (page) => {
+lessonTest.release('a rule switched off in one of two runs: they part, only one breaks, and either can be shared', async (page) => {
   await openRun(page, 'vote-forgotten');
   await compareWith(page, 'Votes are on disk: on');
   await eventuallyIs('they are alike', () => parting(page).textContent(), 'No difference so far.');

@@ -27,7 +27,8 @@ const shift = Number(process.env.FAULTLINE_WINDOW ?? 0);
 
 for (const [turn, { lesson, id }] of experiments.entries()) {
   const window = windows[(turn + shift) % windows.length];
-  readerTest.slow(`by hand: ${lesson.slice(8, 10)} ${id}, on a ${window}`, inWindow(window, home()), async (page) => {
+  const test = turn === 0 ? readerTest.release : readerTest.slow;
+  test(`by hand: ${lesson.slice(8, 10)} ${id}, on a ${window}`, inWindow(window, home()), async (page) => {
     await openLesson(page, '', lesson);
     await followShowMe(page, id);
   });

@@ -69,7 +69,7 @@ readerTest.slow('a page that is opened at a broken link says so, and works', asy
   assert.equal(await notice(page).count(), 0, 'it has left with the next action');
 });
 
-readerTest.slow('a link opens at its moment, with what was done, and gives the same link back', async (page) => {
+readerTest.release('a link opens at its moment, with what was done, and gives the same link back', async (page) => {
   await openLesson(page, `#s=${GOOD}`);
   await eventually('its moment', async () => (await now(page)) === 1_000_000);
   assert.equal(await page.locator('.node[data-state=down]').count(), 2);

@@ -70,7 +70,7 @@ async function visit(page, link) {
   await live(page);
 }
 
-readerTest.slow('a challenge made by keyboard is met in another browser, within its rules, and the answer is sent back', async (page) => {
+readerTest.release('a challenge made by keyboard is met in another browser, within its rules, and the answer is sent back', async (page) => {
   const link = (made = await makeChallenge(page));
   const moment = await now(page);
   const reader = await openReader();

@@ -1,7 +1,7 @@
 // Lets a test say when it runs. `scripts/test --all` and `scripts/test e2e` run all three kinds:
 //
 //   readerTest(…)           in `scripts/test`, on the draft
-//   readerTest.release(…)   in `scripts/test --release`: the release is optimized and split in its own way
+//   readerTest.release(…)   in `scripts/test --release`: what differs in the release, and one journey of a slow file
 //   readerTest.slow(…)      in neither
 
 import { test as nodeTest } from 'node:test';

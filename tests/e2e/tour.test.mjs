@@ -8,7 +8,8 @@ const tour = (page) => page.locator('#playground').getByRole('region', { name: '
 const press = (page, name) => tour(page).getByRole('button', { name }).click();
 
 for (const [where, viewport, link, rest] of [['shown to a room', {}, '.pg-tour', '?present'], ['on a phone', { viewport: PHONE }, '.prose a[href="#tour"]']]) {
-  readerTest.slow(`the tour leads from station to station and hands the run over, ${where}`, viewport, async (page) => {
+  const test = where === 'on a phone' ? readerTest.release : readerTest.slow;
+  test(`the tour leads from station to station and hands the run over, ${where}`, viewport, async (page) => {
     await openLesson(page, rest);
     await page.locator(link).first().click();
     const says = tour(page).locator('.tour-say');

@@ -155,7 +155,7 @@ readerTest.slow('prose, cards, captions, and buttons are translated, and code, v
   await assertVerbatim('td.cell');
 });
 
-readerTest.slow('a translation that is replaced by another one still follows the run', async (page) => {
+readerTest.release('a translation that is replaced by another one still follows the run', async (page) => {
   await openLesson(page);
   const bar = page.locator('.dock-open .dock-words');
   const before = await bar.textContent();

@@ -21,7 +21,8 @@ for (const [turn, window] of Object.keys(WINDOWS).entries()) {
     const all = pages().filter(isOfKind);
     const address = all[Math.floor((turn * all.length) / Object.keys(WINDOWS).length)].replace('index.html', '');
 
-    readerTest.slow(`on a ${window}, ${kind} is within reach: ${address}`, inWindow(window, home()), async (page) => {
+    const test = kind === 'a lesson' && window === 'phone' ? readerTest.release : readerTest.slow;
+    test(`on a ${window}, ${kind} is within reach: ${address}`, inWindow(window, home()), async (page) => {
       await openLesson(page, '', address);
       const opener = page.locator('.dock-open[aria-expanded=false]');
       if (await opener.isVisible()) await (await pointerOf(page)).press(opener);

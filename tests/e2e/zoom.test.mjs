@@ -23,7 +23,7 @@ async function walk(page, stops, keyName = 'Tab') {
   }
 }
 
-readerTest.slow('at 400% the docked playground leaves room for the text, and Escape or the way back gives it all', ENLARGED, async (page) => {
+readerTest.release('at 400% the docked playground leaves room for the text, and Escape or the way back gives it all', ENLARGED, async (page) => {
   await openLesson(page);
   const height = ENLARGED.viewport.height;
   assert.ok((await top(page.locator('#playground'))) > height * 0.7, 'the bar is one line');

@@ -9,13 +9,22 @@ use std::process::Command;
 /// Makes random tests try all their seeds.
 pub const ALL_SEEDS: &str = "FAULTLINE_ALL_SEEDS";
 
-/// The modules whose slow tests CI has time for, each with its test program.
-const CLAIMS: [(&str, &str); 4] = [
-    ("controller", "endings"),
-    ("controller", "free_play"),
-    ("controller", "solutions"),
-    ("lessons", "numbers"),
+/// The slow tests that CI has time for: a test program, and a module or the start of a name in it.
+const CLAIMS: [(&str, &str); 10] = [
+    ("controller", "endings::"),
+    ("controller", "free_play::"),
+    ("controller", "solutions::"),
+    ("determinism", "every_change_of_events_is_declared"),
+    ("lessons", "numbers::"),
+    ("stress", "no_promise_fails"),
+    ("stress", "every_picture_agrees_with_the_witness"),
+    ("workbench", "every_solution_passes"),
+    ("workbench", "the_solutions_pass_and_the_starters_fail"),
+    ("workbench", "every_wrong_solution_breaks_the_promise"),
 ];
+/// This one repeats long searches, so CI has time for only a few lessons.
+const EVIDENCE: (&str, &str) = ("lessons", "every_trial_and_search_comes_out_as_recorded");
+const EVIDENCE_LESSONS: &str = "05 08 16 outages/aws";
 
 pub fn quick(project: &Project, tally: &mut Tally) -> Result {
     // The unit tests of the topics compile them all a second time, so they have a step of their own.
@@ -28,9 +37,21 @@ pub fn all(project: &Project, tally: &mut Tally) -> Result {
 }
 
 pub fn claims(project: &Project, tally: &mut Tally) -> Result {
-    let programs = CLAIMS.map(|(program, _)| format!("--test {program}")).join(" ");
-    let mut cargo = cargo_test(project, &format!("{programs} -- --ignored"));
-    run(cargo.args(CLAIMS.map(|(_, module)| format!("{module}::"))), tally)
+    let mut results = Vec::new();
+    for claim @ (program, name) in CLAIMS.into_iter().chain([EVIDENCE]) {
+        let mut cargo = cargo_test(project, &format!("--test {program} -- --ignored {name}"));
+        if claim == EVIDENCE {
+            cargo.env("FAULTLINE_LESSONS", EVIDENCE_LESSONS);
+        }
+
+        let passed_before = tally.passed;
+        results.push(with_progress(&format!("Testing {name}"), || tally.run(&mut cargo)));
+        // Cargo takes a name that matches no test for a success.
+        if tally.passed == passed_before {
+            results.push(Err(format!("No slow test of {program} matches {name}.")));
+        }
+    }
+    results.into_iter().collect()
 }
 
 /// If only some lessons have changed, their tests, with the slow ones. Otherwise a plain `cargo test`.
@@ -68,19 +89,4 @@ fn test_programs(project: &Project) -> Result<Vec<String>> {
     let mut all = files::list(&project.root.join("tests"))?;
     all.retain(|path| files::name(path).ends_with(".rs") || path.join("main.rs").is_file());
     Ok(all.iter().map(|path| files::name(path).trim_end_matches(".rs").to_owned()).collect())
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    /// Cargo takes a name that matches no test for a success.
-    #[test]
-    fn every_module_of_the_claims_exists() {
-        let tests = Project::find().unwrap().root.join("tests");
-        for (program, module) in CLAIMS {
-            let main = files::read(&tests.join(program).join("main.rs")).unwrap();
-            assert!(main.contains(&format!("mod {module};")), "{module}");
-        }
-    }
 }
