@@ -10,6 +10,7 @@ import { serveSomewhere } from './serve.mjs';
 
 const USAGE = `Usage:
   faultline-site [--port N]   serve Faultline to this computer, on port N or the first free one from 8080
+      [--host ADDRESS]        listen on this IP address; 0.0.0.0 lets in other machines
   faultline-site --copy DIR   write the site into DIR, for any static host
       [--site URL]            where it will be served, so that links to it get their previews
   faultline-site --version`;
@@ -69,6 +70,7 @@ function optionsOf(args) {
       args,
       options: {
         port: { type: 'string' },
+        host: { type: 'string' },
         copy: { type: 'string' },
         site: { type: 'string' },
         help: { type: 'boolean', short: 'h' },
@@ -87,7 +89,8 @@ async function main(args) {
   if (options.version) return console.log(JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8')).version);
   if (!holdsTheSite(DIST)) throw new Error(`There is no site in ${DIST}: install the package from a release, or run scripts/build in a clone.`);
   if (options.copy === undefined && options.site !== undefined) throw new Error('--site says where a copy will be served: give --copy too.');
-  if (options.copy === undefined) return serveSomewhere(options.port, '--port ');
+  if (options.copy === undefined) return serveSomewhere(options.port, '--port ', undefined, { host: options.host });
+  if (options.host !== undefined) throw new Error('--copy starts no server: give either --copy or --host.');
   if (options.port !== undefined) throw new Error('--copy starts no server: give either --copy or --port.');
   if (options.copy === '') throw new Error('--copy needs the name of a folder.');
   return copy(resolve(options.copy), options.site === undefined ? undefined : siteAddress(options.site));

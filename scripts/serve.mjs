@@ -4,11 +4,16 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
+import { isIP, isIPv6 } from 'node:net';
+import { networkInterfaces } from 'node:os';
 import { extname, join, normalize, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { DIST } from './dist.mjs';
 
+const LOOPBACK = '127.0.0.1';
+/** A server listens on these to answer at every address of the machine. */
+const WILDCARDS = ['0.0.0.0', '::'];
 const FIRST_PORT = 8080;
 const PORTS_TRIED = 20;
 const PORT_MAX = 65_535;
@@ -44,11 +49,27 @@ export async function read(path) {
 }
 
 /**
- * Serves `root` under the path `base` ("/" or "/somewhere/") on 127.0.0.1. Port 0 takes any free one.
+ * How a URL on this machine names a server.
+ * @param {string} host the IP address on which it listens
+ */
+function hostInUrl(host) {
+  if (WILDCARDS.includes(host)) return LOOPBACK;
+  return isIPv6(host) ? `[${host}]` : host;
+}
+
+/** @param {number} port */
+function printNetworkAddresses(port) {
+  for (const { address, family, internal } of Object.values(networkInterfaces()).flat()) {
+    if (family === 'IPv4' && !internal) console.log(`Anyone in your network can open it at http://${address}:${port}/`);
+  }
+}
+
+/**
+ * Serves `root` under the path `base` ("/" or "/somewhere/") on the IP address `host`. Port 0 takes any free one.
  * `load(path)` reads a file. `intercept(request, response)` may answer a request itself, and then returns true.
  * Resolves to { url, close }; rejects with code EADDRINUSE when the port is taken.
  */
-export function serve({ root = DIST, base = '/', port = 0, load = read, intercept } = {}) {
+export function serve({ root = DIST, base = '/', host = LOOPBACK, port = 0, load = read, intercept } = {}) {
   const compressed = new Map(); // etag -> gzipped body
 
   async function answer(request, response) {
@@ -102,9 +123,9 @@ export function serve({ root = DIST, base = '/', port = 0, load = read, intercep
   });
   return new Promise((resolve, reject) => {
     server.once('error', reject);
-    server.listen(port, '127.0.0.1', () => {
+    server.listen(port, host, () => {
       resolve({
-        url: `http://127.0.0.1:${server.address().port}${base}`,
+        url: `http://${hostInUrl(host)}:${server.address().port}${base}`,
         close: () =>
           new Promise((closed) => {
             server.close(closed);
@@ -120,13 +141,19 @@ export async function serveSomewhere(asked, option, firstPort = FIRST_PORT, serv
   if (asked !== undefined && !(/^\d+$/.test(asked) && Number(asked) >= 1 && Number(asked) <= PORT_MAX)) {
     throw new Error(`${option}${asked} is not a port: choose one from 1 to ${PORT_MAX}.`);
   }
+  const host = serverOptions.host ?? (process.env.FAULTLINE_HOST || LOOPBACK);
+  const noSuchHost = `--host ${host} is not an IP address of this machine: 0.0.0.0 stands for all of them.`;
+  if (!isIP(host)) throw new Error(noSuchHost);
+
   const ports = asked ? [Number(asked)] : Array.from({ length: PORTS_TRIED }, (_, k) => firstPort + k);
   for (const port of ports) {
     try {
-      const { url } = await serve({ ...serverOptions, port });
+      const { url } = await serve({ ...serverOptions, host, port });
       console.log(`Faultline is at ${url} (Ctrl-C stops it).`);
+      if (WILDCARDS.includes(host)) printNetworkAddresses(port);
       return url;
     } catch (error) {
+      if (error.code === 'EADDRNOTAVAIL') throw new Error(noSuchHost);
       if (error.code === 'EACCES') throw new Error(`Port ${port} needs rights that you do not have: choose another with ${option}….`);
       if (error.code !== 'EADDRINUSE') throw error;
     }

@@ -94,6 +94,7 @@ test("--copy leaves another site's files alone", () => {
 test('a folder that cannot be written, and a wrong option, each get a sentence', () => {
   writeFileSync(join(home, 'notes.txt'), '');
   assertRefused(['--copy', 'notes.txt/site'], /cannot be written to .*: a file is where a folder should be/);
+  assertRefused(['--host', 'phone'], /^--host phone is not an IP address/);
   assertRefused(['--port', 'eighty'], /^--port eighty is not a port/);
   assertRefused(['--copy', 'out', '--port', '8080'], /either --copy or --port/);
   assertRefused(['--prot', '8080'], /--prot[^]*Usage:/);

@@ -26,14 +26,14 @@ jobs:
       - uses: ./.github/actions/setup
       - uses: taiki-e/install-action@v2
         with:
-          tool: cargo-deny@0.20.2
+          tool: cargo-deny@0.20.2,wasm-pack@0.14.0
       - run: sudo apt-get update -qq && sudo apt-get install -y -qq --no-install-recommends webkit2gtk-driver xvfb xauth
       # The step `real` starts servers of its own, so the packages' services are stopped.
       - run: |
           sudo apt-get install -y -qq --no-install-recommends etcd-server etcd-client nginx postgresql redis-server
           sudo systemctl stop etcd nginx postgresql redis-server
       # The steps that could be skipped are named, so that none is. The draft only has to build.
-      - run: scripts/test --all scripts deny api real firefox webkit draft
+      - run: scripts/test --all scripts deny api real wasm-pack firefox webkit draft
         env:
           FAULTLINE_SITE: ${{ inputs.site }}
       - uses: actions/upload-artifact@v7

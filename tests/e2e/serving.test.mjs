@@ -36,12 +36,12 @@ function built(name) {
 }
 
 /** Starts the server on a free port. The builder prints what is given to `say`, and `shows` waits for the terminal. */
-async function start(context) {
-  const { url, close } = await serve();
+async function start(context, host) {
+  const { url, close } = await serve({ host });
   await close();
   const lines = join(mkdtempSync(join(scratch, 'builder-')), 'lines');
   writeFileSync(lines, '');
-  const server = spawn(process.execPath, [SERVER, process.execPath, '-e', BUILDER, lines], { env: { ...process.env, PORT: new URL(url).port } });
+  const server = spawn(process.execPath, [SERVER, process.execPath, '-e', BUILDER, lines], { env: { ...process.env, FAULTLINE_HOST: host, PORT: new URL(url).port } });
   context.after(() => server.kill());
 
   let terminal = '';
@@ -69,6 +69,15 @@ test('the address shows the phase, then the draft, and from the next load on the
   assert.equal(await page.evaluate(async () => (await fetch('part-of-draft.js')).text()), 'draft');
   await page.reload();
   assert.equal(await page.getByRole('heading').textContent(), 'release');
+});
+
+// Only Linux has a second loopback address without any setup.
+test('the server listens on 127.0.0.1 alone, unless it is given a host', { skip: process.platform !== 'linux' }, async (context) => {
+  const usual = await start(context);
+  await assert.rejects(fetch(usual.url.replace('127.0.0.1', '127.0.0.2')));
+
+  const { port } = new URL((await start(context, '127.0.0.2')).url);
+  assert.equal((await fetch(`http://127.0.0.2:${port}/`)).status, 503);
 });
 
 test('a build that fails before there is a site ends the command', async (context) => {

@@ -22,7 +22,7 @@ pub struct Tool<'a> {
     pub name: &'a str,
     /// What is taken from the archive.
     pub programs: &'a [&'a str],
-    version: &'a str,
+    pub version: &'a str,
     /// The address of an archive on the host, up to its ending in `archives`.
     address: &'a str,
     /// Rust's names for the system and the processor, the address's ending, and the SHA-256.

@@ -50,12 +50,19 @@ enum Task {
     /// Serves the site on http://127.0.0.1:8080/: first a draft, and the release once it is built.
     ///
     /// With --draft, no release is built. PORT chooses another port.
-    Serve(BuildOptions),
+    Serve {
+        #[command(flatten)]
+        build: BuildOptions,
+        #[command(flatten)]
+        server: serve::Options,
+    },
     /// Serves a draft on http://127.0.0.1:3000/, and reloads the open page after each edit.
     Dev {
         /// Only these lessons, such as 08-leader-election, which is faster after an edit to Rust.
         #[arg(value_name = "LESSON")]
         lessons: Vec<String>,
+        #[command(flatten)]
+        server: serve::Options,
     },
     /// Runs the checks.
     Test(plan::Request),
@@ -117,9 +124,9 @@ fn main() -> ExitCode {
 fn perform(project: &Project, task: Task) -> Result {
     match task {
         Task::Build(options) => Site::in_dist(project, options.draft).build(),
-        Task::Serve(options) => serve::start(project, options.draft.as_deref()),
+        Task::Serve { build, server } => serve::start(project, build.draft.as_deref(), &server),
         Task::Sites(options) => serve::build_sites(project, options.draft),
-        Task::Dev { lessons } => site::watch(project, &lessons),
+        Task::Dev { lessons, server } => site::watch(project, &lessons, &server),
         Task::Test(request) => suite::run(project, &request.plan(&project.root)?),
         Task::Bless(request) => bless::run(project, &request),
         Task::Real(request) => real::run(project, &request, &mut Tally::default())

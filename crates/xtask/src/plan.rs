@@ -74,8 +74,11 @@ impl Plan {
 
     /// Whether the browser tests take the draft, and not the site in `dist/`.
     pub fn is_on_draft(&self) -> bool {
-        let has = |name| self.steps.iter().any(|step| step.name == name);
-        has("draft") && !has("site")
+        self.has_any(&["draft"]) && !self.has_any(&["site"])
+    }
+
+    pub fn has_any(&self, names: &[&str]) -> bool {
+        self.steps.iter().any(|step| names.contains(&step.name))
     }
 }
 
@@ -102,7 +105,8 @@ mod tests {
         assert_eq!(steps("--release"), "format scripts lint deny api topics site size e2e");
         assert_eq!(
             steps("--all"),
-            "format scripts lint deny api site size package lesson peers real web firefox webkit native e2e lighthouse"
+            "format scripts lint deny api site size package lesson peers real web cargo-wasm \
+             wasm-pack firefox webkit native e2e lighthouse"
         );
     }
 

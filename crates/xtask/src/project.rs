@@ -29,6 +29,13 @@ impl Project {
         Ok(Project { target: grandparent(&this_program()?)?, root, tools, path })
     }
 
+    /// A project in whose `bin/` a test can put stand-ins for the system's programs.
+    #[cfg(all(test, unix))]
+    pub fn in_folder(root: &Path) -> Project {
+        let path = format!("{}/bin:/usr/bin:/bin", root.display()).into();
+        Project { root: root.into(), target: root.join("target"), tools: root.join("tools"), path }
+    }
+
     /// Finds a program by its name or its path.
     pub fn program(&self, name: impl AsRef<OsStr>) -> Option<PathBuf> {
         which::which_in(name, Some(&self.path), &self.root).ok()

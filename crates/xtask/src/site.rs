@@ -5,7 +5,7 @@
 use crate::process::{Run, hand_over, with_progress};
 use crate::project::{Project, this_program, variable};
 use crate::stamp::Stamp;
-use crate::{Result, compile, files, tools};
+use crate::{Result, compile, files, serve, tools};
 use std::path::PathBuf;
 use std::process::Command;
 
@@ -123,7 +123,7 @@ impl<'a> Site<'a> {
 }
 
 /// Serves a draft from `target/dev`, and updates it after each edit.
-pub fn watch(project: &Project, lessons: &[String]) -> Result {
+pub fn watch(project: &Project, lessons: &[String], server: &serve::Options) -> Result {
     check_lessons(project, lessons)?;
     need_tools(project, true)?;
     tools::need_trunk(project)?;
@@ -133,7 +133,7 @@ pub fn watch(project: &Project, lessons: &[String]) -> Result {
     let mut watcher = for_trunk(project.line("node scripts/watch/main.mjs"), Some(lessons));
     watcher.arg(project.target.join("dev")).arg(compile::page_writer(project)).arg(this_program()?);
     watcher.arg(trunk.get_program()).args(trunk.get_args()).args(TRUNK_DRAFT);
-    hand_over(watcher.env(WATCHING, "true"))
+    hand_over(watcher.env(WATCHING, "true").envs(server.variable()))
 }
 
 /// Trunk's first hook.

@@ -40,7 +40,7 @@ impl From<String> for Problem {
 
 type Outcome = std::result::Result<(), Problem>;
 
-pub const STEPS: [Step; 20] = {
+pub const STEPS: [Step; 22] = {
     use Tier::{All, Fast, Release, Usual};
     const LINTS: &[Tier] = &[Fast, Release, All];
     [
@@ -58,10 +58,12 @@ pub const STEPS: [Step; 20] = {
         step("peers", &[All], "The benchmark beside a peer, which must build", peers),
         step("real", &[All], "The lessons' transcripts, on real servers", real),
         step("web", &[Usual, All], "WebAssembly tests, in Chromium", web),
+        step("cargo-wasm", &[All], "The same, by a plain `cargo test --target`", cargo_wasm),
+        step("wasm-pack", &[All], "The same, by a plain `wasm-pack test`", wasm_pack),
         step("firefox", &[All], "WebAssembly tests and the main way, in Firefox", firefox),
         step("webkit", &[All], "The main way through the site, in WebKitGTK", webkit),
         step("native", &[Fast, Usual, All], "Native tests", native),
-        step("claims", &[], "The lessons' tries, free-play answers, guides, and numbers", claims),
+        step("claims", &[], "The slow tests of what lessons and algorithms claim", claims),
         step("e2e", &[Usual, Release, All], "End-to-end tests, in Chromium", e2e),
         step("lighthouse", &[All], "Lighthouse", lighthouse),
     ]
@@ -96,6 +98,17 @@ const PYTHON: Package = Package {
     winget: "Python.Python.3.13",
 };
 
+/// Gets the browser of the planned steps, so that a missing one is known before the long compilation.
+pub fn need_browser(project: &Project, plan: &Plan) -> Result {
+    if plan.has_any(&["web", "cargo-wasm", "wasm-pack"]) {
+        let [(_, browser), (_, driver), _] = browsers::chromium_with_driver(project)?;
+        println!("The browser is {}, with {}.", browser.display(), driver.display());
+    } else if plan.has_any(&["e2e", "lighthouse"]) {
+        println!("The browser is {}.", browsers::chromium(project)?.display());
+    }
+    Ok(())
+}
+
 fn format(project: &Project, _: &Plan, _: &mut Tally) -> Outcome {
     tools::need_subcommand(project, "fmt", "rustfmt")?;
     Ok(project.line("cargo fmt --all --check").run()?)
@@ -120,7 +133,7 @@ fn lint(project: &Project, _: &Plan, _: &mut Tally) -> Outcome {
     let clippy =
         |what: &str| project.line(&format!("cargo clippy --locked {what} -- -D warnings")).run();
     clippy("--workspace --all-targets")?;
-    Ok(clippy("-p faultline --target wasm32-unknown-unknown --lib --bins --test web --bench web")?)
+    Ok(clippy("--target wasm32-unknown-unknown --lib --bins --tests --examples --bench web")?)
 }
 
 /// cargo-deny is slow to compile, so it is never installed unasked.
@@ -177,23 +190,33 @@ fn real(project: &Project, _: &Plan, tally: &mut Tally) -> Outcome {
 }
 
 fn web(project: &Project, plan: &Plan, tally: &mut Tally) -> Outcome {
-    let browser = browsers::chromium(project)?;
+    let browser = browsers::chromium_with_driver(project)?;
     Ok(tally.run(&mut wasm_tests(project, plan, &browser)?)?)
+}
+
+fn cargo_wasm(project: &Project, _: &Plan, tally: &mut Tally) -> Outcome {
+    tools::need_wasm_target(project)?;
+    Ok(tally.run(&mut project.line("cargo test --target wasm32-unknown-unknown"))?)
+}
+
+/// Nothing else needs wasm-pack, so it is never installed unasked.
+fn wasm_pack(project: &Project, _: &Plan, tally: &mut Tally) -> Outcome {
+    if project.program("wasm-pack").is_none() {
+        let advice = "wasm-pack is missing: `cargo install wasm-pack --locked` gets it.";
+        return Err(Problem::LacksOptionalTool(advice.to_owned()));
+    }
+    // wasm-pack finds this on PATH, and would otherwise get its own.
+    tools::need_wasm_bindgen_with_runner(project)?;
+
+    let [_, (_, driver), settings] = browsers::chromium_with_driver(project)?;
+    let mut test = project.line("wasm-pack test --headless --chrome --chromedriver");
+    Ok(tally.run(test.arg(driver).env_remove("GECKODRIVER").envs([settings]))?)
 }
 
 fn firefox(project: &Project, plan: &Plan, tally: &mut Tally) -> Outcome {
     let browser = browsers::firefox(project).map_err(Problem::LacksOptionalTool)?;
     let mut walk = in_browser(project, "--test --test-reporter=spec tests/e2e/firefox.mjs")?;
-    let [(_, binary), _] = &browser;
-    let settings = project.target.join("firefox.json");
-    let options = serde_json::json!({
-        "timeouts": { "script": 600_000 },
-        "moz:firefoxOptions": { "binary": binary.to_string_lossy() },
-    });
-    files::write(&settings, &options.to_string())?;
-    tally.run(
-        wasm_tests(project, plan, &browser)?.env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", settings),
-    )?;
+    tally.run(&mut wasm_tests(project, plan, &browser)?)?;
     Ok(tally.run(walk.envs(browser))?)
 }
 
@@ -203,12 +226,14 @@ fn webkit(project: &Project, _: &Plan, tally: &mut Tally) -> Outcome {
 }
 
 fn native(project: &Project, plan: &Plan, tally: &mut Tally) -> Outcome {
-    // The exports for Maelstrom are tried as real processes.
-    PYTHON.need(project, || project.program("python3"))?;
     let tests = match plan.tier {
         Some(Tier::Fast) => native::of_changes,
         Some(Tier::Usual) => native::quick,
-        Some(Tier::Release | Tier::All) | None => native::all,
+        Some(Tier::Release | Tier::All) | None => {
+            // A slow test runs the exports for Maelstrom as real processes.
+            PYTHON.need(project, || project.program("python3"))?;
+            native::all
+        }
     };
     Ok(tests(project, tally)?)
 }
@@ -237,11 +262,13 @@ fn e2e(project: &Project, plan: &Plan, tally: &mut Tally) -> Outcome {
         let all = files::list(&project.root.join("tests/e2e"))?;
         tests.args(all.iter().filter(|file| files::name(file).ends_with(".test.mjs")));
     }
-    Ok(tally.run(tests.args(&plan.e2e_files).envs(browsers::chromium(project)?))?)
+    Ok(tally.run(tests.args(&plan.e2e_files).env("CHROMIUM", browsers::chromium(project)?))?)
 }
 
 fn lighthouse(project: &Project, _: &Plan, _: &mut Tally) -> Outcome {
-    Ok(in_browser(project, "tests/e2e/lighthouse.mjs")?.envs(browsers::chromium(project)?).run()?)
+    Ok(in_browser(project, "tests/e2e/lighthouse.mjs")?
+        .env("CHROMIUM", browsers::chromium(project)?)
+        .run()?)
 }
 
 /// Node with these words, for a check of the site in `dist/`, or in the folder that the user names.

@@ -5,12 +5,15 @@
 use crate::Result;
 use crate::plan::Plan;
 use crate::project::Project;
-use crate::steps::Problem;
+use crate::steps::{self, Problem};
 use crate::tally::Tally;
 use std::time::Instant;
 
 pub fn run(project: &Project, plan: &Plan) -> Result {
     let began = Instant::now();
+    steps::need_browser(project, plan)
+        .map_err(|why| format!("{why}\nNo test has run. `cargo test` needs no browser."))?;
+
     let mut skipped = Vec::new();
     let mut failed = Vec::new();
     let mut total = Tally::default();

@@ -1,9 +1,10 @@
 //! Packages of the operating system. They are installed only with apt-get, and only where that
 //! needs no password. Everywhere else, the error has the command to run.
 
-use crate::Result;
 use crate::process::{Run, with_progress};
 use crate::project::Project;
+use crate::{Result, files};
+use std::path::Path;
 
 /// Something to install, under its names in each package manager. An empty name means none.
 pub struct Package {
@@ -21,7 +22,7 @@ impl Package {
         if let Some(found) = find() {
             return Ok(found);
         }
-        self.install(project)?;
+        apt_get(project, "install", &Vec::from_iter(self.apt.split(' ')), &self.missing(project))?;
         find().ok_or(format!("{} is still not on PATH after installing {}.", self.what, self.apt))
     }
 
@@ -45,25 +46,28 @@ impl Package {
             None => format!("{} is missing: install it and put it on PATH.", self.what),
         }
     }
+}
 
-    fn install(&self, project: &Project) -> Result {
-        let as_root = way_to_root(project).filter(|_| project.program("apt-get").is_some());
-        let as_root = as_root.ok_or_else(|| self.missing(project))?;
-        let apt_get = |words: &str| {
-            project
-                .line(&format!("{as_root}env DEBIAN_FRONTEND=noninteractive apt-get {words}"))
-                .read()
-        };
-        with_progress(&format!("Installing {} with {as_root}apt-get", self.apt), || {
-            // One source that is down fails the update, while the others may have the package.
-            if let Err(why) = apt_get("update") {
-                eprintln!("{why}");
-            }
-            apt_get(&format!("install -y --no-install-recommends {}", self.apt))
-        })
-        .map(drop)
-        .map_err(|why| format!("{why}\n{}", self.missing(project)))
-    }
+/// Installs the Debian packages that a file lists, one dependency to a line.
+pub fn satisfy(project: &Project, list: &Path) -> Result {
+    let needed = Vec::from_iter(files::read(list)?.lines()).join(", ");
+    let advice = format!("`sudo apt-get satisfy '{needed}'` gets what it needs.");
+    apt_get(project, "satisfy", &[&needed], &advice)
+}
+
+/// The `advice` is for a user who has to do it by hand.
+fn apt_get(project: &Project, verb: &str, packages: &[&str], advice: &str) -> Result {
+    let as_root = project.program("apt-get").and_then(|_| way_to_root(project)).ok_or(advice)?;
+    let command = || project.line(&format!("{as_root}env DEBIAN_FRONTEND=noninteractive apt-get"));
+    with_progress(&format!("Installing {} with {as_root}apt-get", packages.join(" ")), || {
+        // One source that is down fails the update, while the others may have the package.
+        if let Err(why) = command().arg("update").read() {
+            eprintln!("{why}");
+        }
+        command().args([verb, "-y", "--no-install-recommends"]).args(packages).read()
+    })
+    .map(drop)
+    .map_err(|why| format!("{why}\n{advice}"))
 }
 
 /// What to put before a command to run it as root without a question.

@@ -1,4 +1,4 @@
-//! Gets each tool at the version that `Cargo.toml`, `Trunk.toml`, or a `package-lock.json` pins.
+//! Gets each tool at the version that `Cargo.toml`, `Trunk.toml`, `download.rs`, or a lock file pins.
 //! A tool on `PATH` that has this version is used as it is. Commands that run at once take turns.
 
 use crate::process::{Run, with_progress};
@@ -126,14 +126,14 @@ fn trunk_cache() -> Option<PathBuf> {
 
 pub fn need_trunk(project: &Project) -> Result {
     let _turn = take_turn(project)?;
-    let version = project.pinned("Trunk.toml", &["trunk-version"])?;
-    if from_makers(project, &download::TRUNK, &version)
-        || prebuilt(project, "trunk", "trunk", &version)
+    let version = download::TRUNK.version;
+    if from_makers(project, &download::TRUNK, version)
+        || prebuilt(project, "trunk", "trunk", version)
     {
         return Ok(());
     }
     // The default features download Trunk's tools, which it finds on PATH here.
-    compile(project, "trunk", &version, &["--locked", "--no-default-features"])
+    compile(project, "trunk", version, &["--locked", "--no-default-features"])
 }
 
 pub fn need_geckodriver(project: &Project) -> Result {
@@ -189,7 +189,7 @@ pub fn need_packages(project: &Project, folder: &Path) -> Result {
     install_packages(project, folder)
 }
 
-fn take_turn(project: &Project) -> Result<std::fs::File> {
+pub fn take_turn(project: &Project) -> Result<std::fs::File> {
     files::lock(&project.tools.join("lock"), "another command, which is getting tools")
 }
 
@@ -215,10 +215,9 @@ fn stamp(folder: &Path) -> PathBuf {
 }
 
 fn npm(project: &Project, words: &str, folder: &Path) -> Result {
-    project
-        .line(&format!("npm {words} --ignore-scripts --no-fund --no-audit --prefix"))
-        .arg(folder)
-        .run()
+    // npm rejects the lock file if the path in `--prefix` leads through a link.
+    let line = format!("npm {words} --ignore-scripts --no-fund --no-audit --prefix .");
+    project.line(&line).current_dir(folder).run()
 }
 
 fn is_installed(project: &Project, program: &str, version: &str) -> bool {
@@ -299,4 +298,24 @@ fn launcher(project: &Project, name: &str, words: &[&Path]) -> Result {
     std::fs::set_permissions(&file, std::os::unix::fs::PermissionsExt::from_mode(0o755))
         .map_err(files::cannot("made executable", &file))?;
     Ok(())
+}
+
+#[cfg(test)]
+#[cfg(unix)]
+mod tests {
+    use super::*;
+
+    #[test]
+    #[ignore = "slow: starts npm"]
+    fn packages_are_installed_behind_a_link() {
+        let scratch = tempfile::tempdir().unwrap();
+        let real = scratch.path().join("real");
+        files::write(&real.join("assets/package.json"), "{}").unwrap();
+        let lock = r#"{"lockfileVersion": 3, "packages": {"": {}}}"#;
+        files::write(&real.join("assets/package-lock.json"), lock).unwrap();
+        let link = scratch.path().join("link");
+        std::os::unix::fs::symlink(&real, &link).unwrap();
+
+        assert_eq!(install_packages(&Project::find().unwrap(), &link.join("assets")), Ok(()));
+    }
 }

@@ -5,16 +5,34 @@ use crate::project::{Project, variable};
 use crate::{Result, browsers, tools};
 use std::ffi::OsString;
 
-/// The variables by which a user chooses a browser. Each also has a form that ends in `_REMOTE`.
-const DRIVERS: [&str; 4] = ["CHROMEDRIVER", "GECKODRIVER", "MSEDGEDRIVER", "SAFARIDRIVER"];
+/// The variables by which a user chooses a browser that we don't look for.
+const OTHER_DRIVERS: [&str; 7] = [
+    "CHROMEDRIVER_REMOTE",
+    "GECKODRIVER",
+    "GECKODRIVER_REMOTE",
+    "MSEDGEDRIVER",
+    "MSEDGEDRIVER_REMOTE",
+    "SAFARIDRIVER",
+    "SAFARIDRIVER_REMOTE",
+];
+/// How the names of the exported tests and benches begin.
+const EXPORTS: [&[u8]; 2] = [b"__wbgt_", b"__wbgb_"];
 
 pub fn run(project: &Project, arguments: &[OsString]) -> Result {
     tools::need_wasm_bindgen_with_runner(project)?;
     let mut runner = project.command("wasm-bindgen-test-runner");
 
-    let is_set = |name: &str| variable(name).is_some();
-    if !DRIVERS.iter().any(|driver| is_set(driver) || is_set(&format!("{driver}_REMOTE"))) {
-        runner.envs(browsers::chromium(project)?);
+    let is_set = |name| variable(name).is_some();
+    let has_own_driver =
+        OTHER_DRIVERS.into_iter().any(is_set) || (is_set("CHROMEDRIVER") && !is_set("CHROMIUM"));
+    if !has_own_driver && arguments.first().is_some_and(has_tests) {
+        runner.envs(browsers::chromium_with_driver(project)?);
     }
     hand_over(runner.args(arguments))
+}
+
+/// Cargo hands over dozens of programs whose tests are all native. No browser is started for those.
+fn has_tests(module: &OsString) -> bool {
+    let bytes = std::fs::read(module).unwrap_or_default();
+    bytes.windows(EXPORTS[0].len()).any(|name| EXPORTS.contains(&name))
 }
