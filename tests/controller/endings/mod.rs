@@ -131,7 +131,7 @@ fn play(page: &mut Page, row: &Row, transcript: &mut String) -> Result<(), Strin
     if let Some(says) = attempt.state.shortfall() {
         let label = match attempt.next {
             _ if is_over => "Over",
-            Next::Lost => "Not over, but the guide is lost",
+            Next::Lost => "Not over, though the rest of the solution no longer wins",
             _ => "Not over",
         };
         *transcript += &format!("\n      {label}: {says}");
