@@ -6,10 +6,14 @@ mod token_ring;
 
 use super::{Entry, Topic};
 use engine::sim::free_play::FreePlay;
-use engine::sim::{Conditions, Erased, Latency};
+use engine::sim::tuning::SIZE;
+use engine::sim::{Conditions, Erased, Latency, Tuning};
 use token_ring::TokenRing;
 
 static TOKEN_RING: Erased<TokenRing> = Erased::new();
+
+/// The numbers that Settings opens on. Add the names of your main params (docs/algorithms.md).
+const TUNING: Tuning = Tuning::new(&[SIZE]);
 
 /// The algorithms of the lesson. Links name them by index: before you share one, put the lesson's
 /// own algorithms here.

@@ -65,7 +65,7 @@ const EXPERIMENTS = {
     await over();
     await playUntil(/Your move/);
     await hand.toText();
-    await hand.raise(card.getByRole('slider', { name: 'Longest election timeout', exact: true }));
+    await hand.raise(card.getByRole('slider', { name: 'Max election timeout', exact: true }));
     await over();
     await playToGoal();
   },

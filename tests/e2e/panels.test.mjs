@@ -66,7 +66,7 @@ labTest.slow('a number can be typed: it replaces what stands there, and one out 
   assert.equal(await slider.inputValue(), '70');
   await number.fill('5');
   await number.press('Enter');
-  await page.getByText(/^Enter a number from \d+ to [\d,]+ in steps of 10\.$/).waitFor();
+  await page.getByText(/^Enter a number from \d+ to [\d,]+\.$/).waitFor();
   assert.equal(await number.inputValue(), '5');
   await stepsAre(page, before + 1);
 });

@@ -145,7 +145,7 @@ fn a_mistake_in_a_scenario_is_named_with_its_line() {
         ),
         (
             ("seed = 1", "params = { heartbeat_ms = 5 }"),
-            "`heartbeat_ms` expects a number from 10 to 20000 in steps of 10 ms, found 5.",
+            "`heartbeat_ms` expects a number from 10 to 20000 ms, found 5.",
         ),
         (("seed = 1", "params = { pre_vote = 1 }"), "`pre_vote` expects true or false, found 1."),
         (

@@ -89,7 +89,7 @@ fn a_setting_is_locked_alone_or_with_all_others() {
     assert_eq!(one.refuses(&timeline, &[param(0, 200)]), None);
     assert_eq!(
         one.refuses(&timeline, &[param(1, 900)]).as_deref(),
-        Some("\u{201c}Longest election timeout\u{201d} is locked in this challenge.")
+        Some("\u{201c}Max election timeout\u{201d} is locked in this challenge.")
     );
     let (all, _, timeline) =
         begun(Challenge { tools: all_but("param"), ..challenge("leader-elected") });

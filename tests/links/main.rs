@@ -468,7 +468,7 @@ fn each_kind_of_broken_link_gets_its_own_sentence() {
         (
             "a setting out of its range",
             unchecked(|s| assert!(s.params.set(0, -5))),
-            "This link cannot be played here. -5 is not a value of \u{201c}Shortest election timeout\u{201d}.",
+            "This link cannot be played here. -5 is not a value of \u{201c}Min election timeout\u{201d}.",
         ),
         (
             "a network that cannot be",

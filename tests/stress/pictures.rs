@@ -11,7 +11,10 @@ use faultline::lessons::views::{Promise, Verdict, verdict};
 use faultline::scenario::Scenario;
 use faultline::sim::Intervention::Do;
 use faultline::sim::timeline::Entry;
-use faultline::sim::{Choice, CommandCall, MessageId, NodeId, Position, RoleKind, Setup, Timeline};
+use faultline::sim::{
+    Choice, CommandCall, Conditions, Latency, MessageId, NodeId, Position, RoleKind, Setup,
+    Timeline,
+};
 use faultline::topics;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -323,6 +326,22 @@ impl Picture {
         (complaints, stops)
     }
 
+    /// A network that is far too slow for the usual timeouts, and one that loses most messages.
+    fn on_bad_networks(&self) -> Vec<String> {
+        let Run { setup, steps, .. } = &self.calm;
+        let span = (1, self.end_us(setup, steps, 1));
+        let Some(calm) = self.watch(setup, steps, span) else { return Vec::new() };
+
+        let slow = Conditions { latency: Latency::Uniform(700_000, 900_000), ..setup.network };
+        let lossy = Conditions { loss_ppm: 700_000, ..setup.network };
+        let complaint = |(name, network)| {
+            let tried = self.watch(&Setup { network, ..setup.clone() }, steps, span)?;
+            let sign = tried.seen.stopped(&calm.seen, self.entry).filter(|_| tried.is_green())?;
+            Some(format!("{}, {name}: green, but {sign}", self.name))
+        };
+        [("slow", slow), ("lossy", lossy)].into_iter().filter_map(complaint).collect()
+    }
+
     /// The adversary's runs, each cut short halfway through its steps, so that its faults last.
     fn under_attack(&self) -> Vec<String> {
         let topics::Entry { algorithm, nodes, network, .. } = *self.entry;
@@ -372,5 +391,12 @@ fn no_picture_is_green_while_the_adversary_has_stopped_the_system() {
     let mut pictures = pictures();
     pictures.retain(|picture| picture.name.ends_with("sandbox"));
     let complaints = parallel::all(&pictures, Picture::under_attack).concat();
+    assert!(complaints.is_empty(), "\n{}\n", complaints.join("\n"));
+}
+
+#[test]
+#[ignore = "slow: plays every algorithm"]
+fn no_picture_is_green_while_a_bad_network_has_stopped_the_system() {
+    let complaints = parallel::all(&pictures(), Picture::on_bad_networks).concat();
     assert!(complaints.is_empty(), "\n{}\n", complaints.join("\n"));
 }

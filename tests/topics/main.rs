@@ -49,6 +49,7 @@ mod shown;
 mod snapshots;
 mod transaction_isolation;
 mod transactions;
+mod tuning;
 mod vector_clocks;
 mod web_shop;
 mod wipes;

@@ -6,10 +6,11 @@ use std::path::Path;
 
 pub const PATH: &str = "crates/lessons/src/path.rs";
 pub const TOPICS: &str = "crates/topics/src/lib.rs";
-/// Where the example gets the answers to faults that an algorithm of the path needs.
+/// Where the example gets the answers to faults and the main numbers that an algorithm of the path needs.
 const OBSERVE: &str = "impl Observe for TokenRing {\n";
 const FREE_PLAY: &str =
     "    const FREE_PLAY: Option<super::FreePlay<Self>> = Some(super::free_play::ANSWERS);\n";
+const TUNING: &str = "    const TUNING: super::Tuning = super::TUNING;\n";
 
 /// A line of the path: `stop(8, "08-leader-election", "Leader election", …)`.
 pub struct Stop<'a> {
@@ -106,7 +107,7 @@ fn start_topic(root: &Path, stop: &Stop, topics: &str) -> Result {
     // The example ends with a run, which a topic does not need.
     let example = files::read(&root.join("crates/engine/examples/token_ring.rs"))?;
     let algorithm = example.split("\n/// Plays ").next().unwrap_or_default();
-    let algorithm = algorithm.replace(OBSERVE, &format!("{OBSERVE}{FREE_PLAY}"));
+    let algorithm = algorithm.replace(OBSERVE, &format!("{OBSERVE}{FREE_PLAY}{TUNING}"));
     files::write(&folder.join("token_ring.rs"), &algorithm)?;
     files::write(&folder.join("free_play.rs"), &filled("free_play.rs")?)?;
     files::write(&root.join(TOPICS), &with_topic(topics, stop.number, &module)?)

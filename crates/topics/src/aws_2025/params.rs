@@ -2,14 +2,14 @@
 
 use super::Plan;
 use super::promises::HAS_ADDRESS;
-use engine::sim::{ArgumentKind, Commands, Request, params};
+use engine::sim::{ArgumentKind, Commands, Request, Tuning, params};
 
 params! {
     /// How often the Planner makes a plan. 0: only when you ask it to.
-    pub PLAN_EVERY = plan_ms("Time between plans"): 0..=5_000 ms, step 1_000, default 1_000;
+    pub PLAN_EVERY = plan_ms("Time between plans"): 0..=5_000 ms, step 50, default 1_000;
 
     /// How often the client looks the name up. 0: never.
-    pub LOOKUP_EVERY = lookup_ms("Time between lookups"): 0..=5_000 ms, step 500, default 1_000;
+    pub LOOKUP_EVERY = lookup_ms("Time between lookups"): 0..=5_000 ms, step 50, default 1_000;
 
     /// A cleanup deletes the plans that are more than this many behind the one just applied.
     pub KEEP = keep("Old plans to keep"): 0..=9, default 2;
@@ -25,6 +25,13 @@ params! {
     /// deletes an old plan that has gone live, which only “Write only newer plans” prevents.
     pub SPARE_LIVE = spare_live("Never delete the live plan"): rule protects HAS_ADDRESS;
 }
+
+pub(super) const TUNING: Tuning = Tuning::new(&["plan_ms", "lookup_ms", "keep"]).with_live(&[
+    "plan_ms",
+    "lookup_ms",
+    "keep",
+    "check_again",
+]);
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Command {

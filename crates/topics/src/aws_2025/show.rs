@@ -7,11 +7,12 @@ use super::{
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, Cluster, Exhibit, Fact, Figure, Invariant, Layout, Ledger,
-    LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Role, Tone, Trace, list,
+    LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Role, Tone, Trace, Tuning, list,
 };
 use std::ops::Range;
 
 impl Observe for DnsPlans {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = promises::INVARIANTS;
     const ASSUMPTIONS: &'static [Assumption] = promises::ASSUMPTIONS;
     const LIVENESS: &'static [Liveness] = promises::LIVENESS;

@@ -1,8 +1,10 @@
 //! What the reader may set.
 
+use crate::common::fit::{is_among, keep_at_most, keep_quorums_possible, refuse_if};
 use crate::common::quorum::{SIZES, quorum};
 use crate::common::quorum_register;
-use engine::sim::{Params, params};
+use engine::sim::tuning::{Changed, SIZE, Settings};
+use engine::sim::{Params, Tuning, params};
 
 /// What a replica does before it answers.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -27,19 +29,19 @@ params! {
 
     /// How many copies a read has to see before it returns the latest of them, its own replica
     /// included.
-    pub READS = reads("Quorum: replicas that a read asks (R)"): choice SIZES;
+    pub READS = reads("Read quorum (R)"): choice SIZES;
 
     /// How many replicas have to store a value before its client is told that it is written, its
     /// own replica included.
-    pub WRITES = writes("Quorum: replicas that must store a write (W)"): choice SIZES;
+    pub WRITES = writes("Write quorum (W)"): choice SIZES;
 
     /// A client that has no answer after this long gives up.
-    pub PATIENCE = patience_ms("Timeout of clients"): 50..=20_000 ms, step 50, default 1_000;
+    pub PATIENCE = patience_ms("Client timeout"): 50..=20_000 ms, default 1_000;
 
     /// Each replica has a client that writes and reads in turn, on average this often. With 0 there
     /// are only your own requests.
-    pub CLIENTS = clients_ms("Time between requests of a client"):
-        0..=10_000 ms, step 100, default 1_000;
+    pub CLIENTS = clients_ms("Time between requests"):
+        0..=10_000 ms, step 50, default 1_000;
 
     /// The load balancer sends no clients to this many replicas, from node 0 on. Their clients ask
     /// the others.
@@ -50,8 +52,8 @@ params! {
 
     /// How often a replica that asks nobody before answering fetches missing writes from another
     /// (anti-entropy).
-    pub COMPARE = compare_ms("Time between comparisons of copies"):
-        100..=10_000 ms, step 100, default 1_000;
+    pub COMPARE = compare_ms("Anti-entropy interval"):
+        100..=10_000 ms, default 1_000;
 
     /// A majority is more than half of all replicas, whether they answer or not. Without this rule
     /// a replica soon writes off those that are silent, and both sides of a partition go on without
@@ -81,6 +83,25 @@ params! {
     /// the way is never sent again.
     pub ANTI_ENTROPY = anti_entropy("Without a quorum: compare copies now and then"):
         rule against "apart-for-good";
+}
+
+pub(super) const TUNING: Tuning =
+    Tuning::new(&[SIZE, "reads", "writes", "patience_ms", "clients_ms"])
+        .counting("replica", "replicas", 0)
+        .with_live(&["asks", "patience_ms", "clients_ms", "compare_ms"])
+        .with_fit(fit);
+
+fn fit(settings: &mut Settings, changed: Changed) -> Result<(), String> {
+    let has_quorums = Asks::of(&settings.params) == Asks::Quorum;
+    refuse_if(
+        is_among(changed, &[READS.index(), WRITES.index()]) && !has_quorums,
+        "These replicas ask nobody. Let them ask a quorum first.",
+    )?;
+    keep_quorums_possible(settings, changed, &[READS, WRITES], "replicas")?;
+
+    let most = settings.nodes.saturating_sub(1);
+    let why = "One replica has to serve the clients. Add replicas first.";
+    keep_at_most(settings, changed, WITHOUT_CLIENTS.index(), most, why)
 }
 
 /// R and W: how many copies a read has to see, and how many replicas have to store a write.

@@ -16,7 +16,7 @@ use engine::sim::{
     Access, Acted, Actor, Assumption, Bindings, Cast, Choice, Cluster, Commands as _, EventMark,
     Exhibit, Fact, Figure, HistoryView, Invariant, Layout, Liveness, MessageKind, Messages, NodeId,
     NodeView, Observation, Observe, Operation, Outcome, Params, Role, Room, Tone, Trace,
-    Transition, list,
+    Transition, Tuning, list,
 };
 
 type Seen<'a> = Observation<'a, ReplicatedRegister>;
@@ -73,6 +73,7 @@ pub(super) fn values(copy: &Versions) -> String {
 }
 
 impl Observe for ReplicatedRegister {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[
         Invariant {
             name: "linearizable",

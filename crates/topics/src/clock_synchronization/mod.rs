@@ -43,7 +43,7 @@ pub const TOPIC: Topic = Topic {
             summary: "A node asks others for the time, allows for the delay of the answer, and corrects its clock little by little.",
             algorithm: &SYNCHRONIZATION,
             workload: None,
-            nodes: (2, 5, 8),
+            nodes: (2, 5, synchronization::NODES_MAX),
             network: ACROSS_TOWN,
         },
         Entry {

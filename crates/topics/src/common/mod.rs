@@ -1,6 +1,7 @@
 //! What several topics share.
 
 pub(crate) mod absence;
+pub(crate) mod fit;
 pub(crate) mod history_lanes;
 pub(crate) mod letter;
 pub mod quorum;

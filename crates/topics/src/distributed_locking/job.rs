@@ -13,6 +13,8 @@
 use super::protocol::{Cx, Lock, storage_at};
 use super::storage::{Request, StoreMessage, Token};
 use super::token_params::RENEW;
+use crate::common::fit::keep_ordered;
+use engine::sim::tuning::{Changed, Settings};
 use engine::sim::{self, ArgumentKind, CommandId, Commands, Outcome, Timers, params};
 
 /// Time from the check of the lock to the departure of the write, in microseconds.
@@ -24,13 +26,13 @@ const RENEWALS: u64 = 3;
 params! {
     /// A lock that is neither renewed nor released for this long runs out, and another client may
     /// get it.
-    pub TTL = ttl_ms("Time to live of a lock"): 200..=10_000 ms, step 50, default 1_500;
+    pub TTL = ttl_ms("Time to live (TTL)"): 200..=60_000 ms, default 1_500;
 
     /// The least time between reading and writing.
-    WORK_MIN = work_min_ms("Shortest work"): 0..=10_000 ms, step 50, default 400;
+    WORK_MIN = work_min_ms("Shortest work"): 0..=60_000 ms, default 400;
 
     /// The most time between reading and writing.
-    WORK_MAX = work_max_ms("Longest work"): 0..=10_000 ms, step 50, default 400;
+    WORK_MAX = work_max_ms("Longest work"): 0..=60_000 ms, default 400;
 
     /// A client that got no lock, or no answer, asks again after about this long: half to one and a
     /// half times, at random.
@@ -42,6 +44,12 @@ params! {
     /// A client gives up once its lock has run out by its own clock, counted from when it asked.
     /// Without this rule it writes however late it is, and only a fence can stop it.
     pub VALIDITY_CHECK = validity_check("Clients watch their own time"): rule protects "no-lost-update";
+}
+
+/// What every lock asks of its settings.
+pub fn fit(settings: &mut Settings, changed: Changed) -> Result<(), String> {
+    keep_ordered(settings, changed, WORK_MIN, WORK_MAX);
+    Ok(())
 }
 
 /// What a client may be told to do.

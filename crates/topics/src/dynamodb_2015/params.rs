@@ -1,19 +1,20 @@
 //! What the reader may set, and what an operator may ask.
 
-use engine::sim::{Commands, Request, params};
+use engine::sim::tuning::SIZE;
+use engine::sim::{Commands, Request, Tuning, params};
 
 /// The fact that the service has long been working for nobody.
 pub const STORM: &str = "storm";
 
 params! {
     /// How long the metadata service works on one answer, before any capacity is added.
-    pub WORK = work_ms("Work for one answer"): 25..=300 ms, step 25, default 150;
+    pub WORK = work_ms("Work for one answer"): 25..=300 ms, default 150;
 
     /// How long a storage server waits for an answer before it stops serving and asks again.
-    pub TIMEOUT = timeout_ms("Timeout"): 100..=3_000 ms, step 50, default 250;
+    pub TIMEOUT = timeout_ms("Timeout"): 100..=3_000 ms, default 250;
 
     /// How long after an answer a storage server asks again.
-    pub RENEW = renew_ms("Time between renewals"): 600..=5_000 ms, step 100, default 1_200;
+    pub RENEW = renew_ms("Time between renewals"): 600..=5_000 ms, default 1_200;
 
     /// After a timeout, a server waits for a random time that doubles with each try, up to 4 s.
     /// Without this rule it asks again at once, and the retries can keep the service overloaded.
@@ -25,6 +26,10 @@ params! {
     /// No storage server sends a request, so none can renew its membership.
     pub PAUSED = requests_paused("Pause requests"): toggle;
 }
+
+pub(super) const TUNING: Tuning = Tuning::new(&[SIZE, "work_ms", "timeout_ms", "renew_ms"])
+    .counting("storage server", "storage servers", 1)
+    .with_live(&["work_ms", "timeout_ms", "renew_ms", "skip_expired", "requests_paused"]);
 
 /// What an operator asks of the metadata service.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

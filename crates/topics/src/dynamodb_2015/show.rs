@@ -8,12 +8,13 @@ use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Bindings, Cast, Cell, Cluster, Exhibit, Fact, Figure, Invariant, Layout,
     Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Params, Role, Tone, Trace,
-    Transition,
+    Transition, Tuning,
 };
 
 type Seen<'a> = Observation<'a, Renewal>;
 
 impl Observe for Renewal {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = promises::INVARIANTS;
     const ASSUMPTIONS: &'static [Assumption] = promises::ASSUMPTIONS;
     const LIVENESS: &'static [Liveness] = promises::LIVENESS;

@@ -15,7 +15,7 @@ use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Choice, Cluster, Context, Duration, Env, Exhibit,
     Fact, Figure, Invariant, Layout, Liveness, Messages, Never, Node, NodeId, NodeView,
     Observation, Observe, ParamSpec, Params, Protocol, Role, Timers, Tone, Trace, Transition,
-    params, yes_no,
+    Tuning, params, yes_no,
 };
 use std::ops::Range;
 
@@ -30,23 +30,28 @@ const PINGS_IN_LIMIT: u64 = 3;
 
 params! {
     /// After this long without traffic the gateway forgets a connection and frees its memory.
-    IDLE = idle_ms("Idle limit (administrator A)"): 800..=10_000 ms, step 100, default 3_000;
+    /// Administrator A sets this.
+    IDLE = idle_ms("Gateway's idle limit"): 800..=10_000 ms, default 3_000;
 
     /// How often the application shows that it is still there. Fewer pings save power.
-    PING_EVERY = ping_ms("Time between pings (administrator B)"):
-        300..=10_000 ms, step 100, default 1_000;
+    /// Administrator B sets this.
+    PING_EVERY = ping_ms("Time between pings"):
+        300..=10_000 ms, default 1_000;
 
     /// How often the application queries the database.
-    QUERY_EVERY = query_ms("Time between queries"): 500..=10_000 ms, step 100, default 1_700;
+    QUERY_EVERY = query_ms("Time between queries"): 500..=10_000 ms, default 1_700;
 
     /// How long the application waits before it assumes that the connection is broken and opens
     /// another.
-    WAIT = wait_ms("Wait for an answer"): 600..=5_000 ms, step 100, default 800;
+    WAIT = wait_ms("Wait for an answer"): 600..=5_000 ms, default 800;
 
     /// The gateway states its limit in Opened and Pong, and the application pings three times
     /// within it. Without this rule each side goes by its own number.
     AGREE = agree("Announce the idle limit"): rule protects "not-forgotten";
 }
+
+const TUNING: Tuning = Tuning::new(&["idle_ms", "ping_ms", "query_ms", "wait_ms"])
+    .with_live(&["idle_ms", "ping_ms", "query_ms", "wait_ms"]);
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Volatile {
@@ -259,6 +264,7 @@ const KEPT_OPEN: &[&str] = &["not-forgotten"];
 const HOLD_TIME: &str = "RFC 4271, section 6.5: a session ends unless keepalives arrive in time";
 
 impl Observe for Administrators {
+    const TUNING: Tuning = TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
         name: "not-forgotten",
         sentence: "No query reaches a gateway that has forgotten its connection.",

@@ -18,7 +18,7 @@ use engine::sim::hash::stable_hash;
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Choice, Cluster, Context, Env, Exhibit, Fact,
     Figure, Invariant, Layout, Liveness, Messages, Never, Node, NodeId, NodeView, Observe,
-    ParamSpec, Params, Protocol, Role, Timers, Tone, Trace, Transition, list, params,
+    ParamSpec, Params, Protocol, Role, Timers, Tone, Trace, Transition, Tuning, list, params,
 };
 use std::ops::Range;
 
@@ -37,7 +37,7 @@ const REPLAY_US: u64 = 350_000;
 
 params! {
     /// How often the customer sends an order.
-    EVERY = every_ms("Time between orders"): 200..=5_000 ms, step 100, default 800;
+    EVERY = every_ms("Time between orders"): 200..=5_000 ms, default 800;
 
     /// The router replaces the payee with its own account, or flips the bits where the payee must
     /// be. 0 is never.
@@ -54,6 +54,9 @@ params! {
     /// is paid as often as someone sends it.
     ONCE = number("Accept each number once"): rule protects "paid-once";
 }
+
+const TUNING: Tuning =
+    Tuning::new(&["every_ms", "alter", "replay"]).with_live(&["every_ms", "alter", "replay"]);
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 struct Order {
@@ -273,6 +276,7 @@ fn carry_out(stable: &mut Stable, refused: &mut u32, message: &Message, cx: &mut
 }
 
 impl Observe for Courier {
+    const TUNING: Tuning = TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[
         Invariant {
             name: "as-written",

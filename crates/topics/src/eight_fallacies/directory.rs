@@ -13,10 +13,11 @@
 use super::{SAME_TIMING, SYNCHRONY, Trouble, figure, figures, trouble};
 use crate::common::sources::{FIXED_SETTING, PLAYGROUND_LIMIT};
 use engine::sim::sorted::SortedMap;
+use engine::sim::tuning::SIZE;
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Cluster, Context, Env, Exhibit, Fact, Figure,
     Invariant, Layout, Liveness, Messages, Never, Node, NodeId, NodeView, Observe, ParamSpec,
-    Params, Protocol, Role, Timers, Tone, Trace, Transition, params, yes_no,
+    Params, Protocol, Role, Timers, Tone, Trace, Transition, Tuning, params, yes_no,
 };
 use std::ops::Range;
 
@@ -35,18 +36,22 @@ const STOP_AGAIN_US: u64 = 500_000;
 
 params! {
     /// How often the client sends a request, unless one is still under way.
-    EVERY = every_ms("Time between requests"): 200..=5_000 ms, step 100, default 500;
+    EVERY = every_ms("Time between requests"): 200..=5_000 ms, default 500;
 
     /// How often the service moves to the next host.
-    MOVE_EVERY = move_ms("Time between moves"): 500..=20_000 ms, step 100, default 2_000;
+    MOVE_EVERY = move_ms("Time between moves"): 500..=20_000 ms, default 2_000;
 
     /// How long the client waits before it assumes that its request was lost.
-    WAIT = wait_ms("Wait for an answer"): 200..=5_000 ms, step 100, default 400;
+    WAIT = wait_ms("Wait for an answer"): 200..=5_000 ms, default 400;
 
     /// A client that gets no answer asks the registry where the service is, and goes there. Without
     /// this rule it keeps its hard-coded address.
     LOOK_UP = look_up("Look up the address"): rule protects "found";
 }
+
+const TUNING: Tuning = Tuning::new(&[SIZE, "every_ms", "move_ms", "wait_ms"])
+    .counting("host", "hosts", 2)
+    .with_live(&["every_ms"]);
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Stable {
@@ -310,6 +315,7 @@ impl Client {
 const FOUND: &[&str] = &["found"];
 
 impl Observe for Directory {
+    const TUNING: Tuning = TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
         name: "found",
         sentence: "The client gives up on no request.",

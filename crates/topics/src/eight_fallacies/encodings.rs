@@ -13,7 +13,7 @@ use crate::common::sources::FIXED_SETTING;
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Cluster, Context, Env, Exhibit, Fact, Figure,
     Invariant, Item, ItemKind, Items, Liveness, Messages, Never, Node, NodeId, NodeView, Observe,
-    ParamSpec, Params, Protocol, Role, Timers, Tone, Trace, Transition, params,
+    ParamSpec, Params, Protocol, Role, Timers, Tone, Trace, Transition, Tuning, params,
 };
 use std::ops::Range;
 
@@ -28,18 +28,20 @@ const WAITING_MAX: usize = 4;
 
 params! {
     /// How often the shop sends an order.
-    EVERY = every_ms("Time between orders"): 20..=2_000 ms, step 20, default 160;
+    EVERY = every_ms("Time between orders"): 20..=2_000 ms, default 160;
 
     /// How fast a processor decodes and encodes, in slow motion.
-    CODING_SPEED = coding_speed("Coding speed"): 200..=100_000 "bytes/s", step 200, default 1_000;
+    CODING_SPEED = coding_speed("Coding speed"): 200..=100_000 "bytes/s", default 1_000;
 
     /// How long an order keeps a service busy excluding coding.
-    WORK = work_ms("Work for an order"): 0..=500 ms, step 10, default 50;
+    WORK = work_ms("Work for an order"): 0..=500 ms, default 50;
 
     /// An order is numbers and lengths in a fixed order. Without this rule it is text, with the
     /// name of every field.
     COMPACT = compact("Compact encoding"): rule protects "room-for-all";
 }
+
+const TUNING: Tuning = Tuning::new(&["every_ms", "coding_speed", "work_ms"]);
 
 #[derive(Clone, PartialEq, Eq, Debug)]
 struct Order {
@@ -267,6 +269,7 @@ const ROOM: &[&str] = &["room-for-all"];
 const COMPACT_BYTES_MAX: u64 = 30;
 
 impl Observe for Encodings {
+    const TUNING: Tuning = TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
         name: "room-for-all",
         sentence: "No order is turned away.",

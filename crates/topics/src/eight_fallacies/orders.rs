@@ -10,10 +10,11 @@
 //! order.
 
 use super::{KEPT_MAX, figure, figures, follow, make_room, trouble};
+use engine::sim::tuning::SIZE;
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Choice, Cluster, Context, Env, Exhibit, Fact,
     Figure, Invariant, Layout, Liveness, Messages, Never, Node, NodeId, NodeView, Observe,
-    ParamSpec, Params, Protocol, Role, Timers, Tone, Trace, Transition, params,
+    ParamSpec, Params, Protocol, Role, Timers, Tone, Trace, Transition, Tuning, params,
 };
 use std::ops::Range;
 
@@ -28,10 +29,10 @@ const STRIPE: &str = "Stripe, Idempotent requests: keys are stored, and pruned a
 
 params! {
     /// How often a shop places an order, unless one is still under way.
-    EVERY = every_ms("Time between orders"): 200..=5_000 ms, step 100, default 700;
+    EVERY = every_ms("Time between orders"): 200..=5_000 ms, default 700;
 
     /// How long a shop waits before it assumes that its message, or the answer, was lost.
-    WAIT = wait_ms("Wait for a receipt"): 100..=5_000 ms, step 50, default 400;
+    WAIT = wait_ms("Wait for a receipt"): 100..=5_000 ms, default 400;
 
     /// A shop without a receipt sends the order again, up to six times in all. Off: it gives up at
     /// once.
@@ -41,6 +42,10 @@ params! {
     /// alone. Without this rule a retry is a second charge.
     KEY = key("Charge each key once"): rule protects "charged-once";
 }
+
+const TUNING: Tuning = Tuning::new(&[SIZE, "every_ms", "wait_ms"])
+    .counting("shop", "shops", 1)
+    .with_live(&["every_ms", "wait_ms", "retry"]);
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Stable {
@@ -157,6 +162,7 @@ fn charge(stable: &mut Stable, key: (NodeId, u32), cx: &mut Cx<'_>) {
 }
 
 impl Observe for Orders {
+    const TUNING: Tuning = TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
         name: "charged-once",
         sentence: "No order is charged twice.",

@@ -8,10 +8,12 @@
 use super::{SAME_TIMING, SYNCHRONY, Trouble, figure, figures, follow, trouble};
 use crate::common::sources::{FIXED_SETTING, PLAYGROUND_LIMIT};
 use crate::common::text::whole_ms;
+use engine::sim::tuning::SIZE;
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Choice, Cluster, Context, Env, Exhibit, Fact,
     Figure, Invariant, Layout, Liveness, Messages, Never, Node, NodeId, NodeView, Observation,
-    Observe, ParamSpec, Params, Protocol, Role, Timers, Tone, Trace, Transition, capital, params,
+    Observe, ParamSpec, Params, Protocol, Role, Timers, Tone, Trace, Transition, Tuning, capital,
+    params,
 };
 use std::hash::{Hash, Hasher};
 use std::ops::Range;
@@ -28,13 +30,13 @@ const LOST_US: u64 = 10_000_000;
 
 params! {
     /// Pictures, style sheets, rows of a table.
-    PARTS = parts("Parts of a page"): 1..=60, default 12;
+    PARTS = parts("Parts of a page"): 1..=100, default 12;
 
     /// The original size, before anyone asked what a screen needs.
-    BYTES = bytes("Size of a part"): 500..=200_000 bytes, step 500, default 2_000;
+    BYTES = bytes("Size of a part"): 500..=200_000 bytes, default 2_000;
 
     /// How long a reader is happy to wait for a page.
-    PATIENCE = patience_ms("Patience"): 100..=20_000 ms, step 100, default 1_000;
+    PATIENCE = patience_ms("Patience"): 100..=20_000 ms, default 1_000;
 
     /// The time from a page load to the next click.
     PAUSE = pause_ms("Time between pages"): 100..=5_000 ms, step 100, default 500;
@@ -46,6 +48,10 @@ params! {
     /// which a narrow link cannot carry in time.
     FIT = fit("Send what the screen needs"): rule protects "in-time";
 }
+
+const TUNING: Tuning = Tuning::new(&[SIZE, "parts", "bytes", "patience_ms"])
+    .counting("browser", "browsers", 1)
+    .with_live(&["pause_ms"]);
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Volatile {
@@ -223,6 +229,7 @@ impl Browser {
 const IN_TIME: &[&str] = &["in-time"];
 
 impl Observe for Page {
+    const TUNING: Tuning = TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
         name: "in-time",
         sentence: "No reader loses patience with a page.",

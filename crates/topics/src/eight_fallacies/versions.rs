@@ -10,10 +10,11 @@
 //! field that it does not know.
 
 use super::{Trouble, figure, figures, trouble};
+use engine::sim::tuning::SIZE;
 use engine::sim::{
     Bindings, Broken, Cluster, Context, Env, Exhibit, Fact, Invariant, MessageKind, Messages,
     Never, Node, NodeId, NodeView, Observe, ParamSpec, Protocol, Role, Timers, Tone, Trace,
-    Transition, capital, list, params,
+    Transition, Tuning, capital, list, params,
 };
 
 /// The protocol.
@@ -21,7 +22,7 @@ pub struct Versions;
 
 params! {
     /// How often each node sends a sale to another, on average.
-    EVERY = every_ms("Time between sales"): 200..=5_000 ms, step 100, default 1_000;
+    EVERY = every_ms("Time between sales"): 200..=5_000 ms, default 1_000;
 
     /// The new version puts new data into a new field. Without this rule it gives an old field a
     /// new meaning.
@@ -31,6 +32,8 @@ params! {
     /// the whole message.
     SKIP = skip("Skip unknown fields"): rule protects "all-read";
 }
+
+const TUNING: Tuning = Tuning::new(&[SIZE, "every_ms"]).with_live(&["every_ms"]);
 
 /// A sale as its writer means it.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
@@ -169,6 +172,7 @@ fn read(message: &Message, is_new: bool, cx: &Cx<'_>) -> Option<(u32, u32)> {
 }
 
 impl Observe for Versions {
+    const TUNING: Tuning = TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[
         Invariant {
             name: "same-amount",

@@ -37,8 +37,7 @@ pub const INPUTS: ParamSpec = ParamSpec::choice(
     "inputs",
     "Inputs of the nodes",
     PATTERNS,
-    "What each node proposes at the start: the first digit is node A's. With more than three nodes the pattern repeats. Read at the \
-     start of a run.",
+    "What each node proposes at the start: the first digit is node A's. With more than three nodes the pattern repeats.",
 )
 .with_default(2);
 

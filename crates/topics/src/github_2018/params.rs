@@ -1,15 +1,15 @@
 //! What the reader may set, and what the engineer on call may do.
 
 use super::promises::WRITES_KEPT;
-use engine::sim::{Commands, Request, params};
+use engine::sim::{Commands, Request, Tuning, params};
 
 params! {
     /// How long the primary may be silent before Orchestrator promotes the replica.
-    pub PATIENCE = patience_ms("Orchestrator's patience"): 1_000..=5_000 ms, step 500, default 1_500;
+    pub PATIENCE = patience_ms("Orchestrator's patience"): 1_000..=5_000 ms, default 1_500;
 
     /// How long the primary waits for the replica's copy before it confirms a write anyway. 0: it
     /// confirms at once.
-    pub WAIT = wait_ms("Wait for the copy"): 0..=1_000 ms, step 100;
+    pub WAIT = wait_ms("Wait for the copy"): 0..=1_000 ms;
 
     /// A primary that hears nothing from Orchestrator for 1 s takes no writes until it does.
     pub RESIGN = resign("A cut-off primary resigns"): toggle;
@@ -21,6 +21,13 @@ params! {
     /// A rebuild begins by saving the database's log. Without this rule, somebody has to remember to.
     pub SAVE_FIRST = save_first("Save the log before a rebuild"): rule protects WRITES_KEPT;
 }
+
+pub(super) const TUNING: Tuning = Tuning::new(&["patience_ms", "wait_ms"]).with_live(&[
+    "patience_ms",
+    "wait_ms",
+    "resign",
+    "same_region",
+]);
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Command {

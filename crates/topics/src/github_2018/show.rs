@@ -6,10 +6,11 @@ use crate::common::text::{several, whole_ms};
 use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, Cluster, Exhibit, Fact, Figure, Invariant, Layout, Ledger,
-    LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Role, Tone, Trace, Transition,
+    LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Role, Tone, Trace, Transition, Tuning,
 };
 
 impl Observe for Failover {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = promises::INVARIANTS;
     const ASSUMPTIONS: &'static [Assumption] = promises::ASSUMPTIONS;
     const LIVENESS: &'static [Liveness] = promises::LIVENESS;

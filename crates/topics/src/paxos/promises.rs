@@ -140,7 +140,7 @@ pub const MULTI_PROGRESS: Liveness = Liveness::new(
         return Some(NO_QUORUM);
     }
     (params.us(PATIENCE) < params.us(HEARTBEAT) + 4 * latency_us(world, LATENCY_US_MAX))
-        .then_some("the patience is too short for a leader to stay")
+        .then_some("the timeout is too short for a leader to stay")
 });
 
 fn is_executed(world: &World) -> bool {

@@ -33,14 +33,14 @@ pub const PERSIST: ParamSpec = ParamSpec::rule(
 /// The size of a quorum of phase 1.
 pub const PHASE_1: ParamSpec = ParamSpec::choice(
     "phase_1",
-    "Promises needed (phase 1)",
+    "Phase 1 quorum",
     SIZES,
     "How many acceptors must promise before a proposer may go on, itself included.",
 );
 /// The size of a quorum of phase 2.
 pub const PHASE_2: ParamSpec = ParamSpec::choice(
     "phase_2",
-    "Acceptances needed (phase 2)",
+    "Phase 2 quorum",
     SIZES,
     "How many acceptors must accept a proposal before its value is chosen. Safe if this plus phase 1 exceeds the number of nodes.",
 );

@@ -1,7 +1,9 @@
 //! What the reader may set, and the settings of Raft that follow from it.
 
+use crate::common::fit::keep_at_most;
 use crate::leader_election::raft::params as raft;
-use engine::sim::{ParamSpec, Params, params};
+use engine::sim::tuning::{Changed, SIZE, Settings};
+use engine::sim::{ParamSpec, Params, Tuning, params};
 
 params! {
     /// A leader sends a heartbeat every 20 s, and a follower waits 40 to 80 s for one, so little
@@ -33,6 +35,21 @@ params! {
     /// rule a change that an earlier leader left unfinished can compete with its own.
     pub OWN_TERM_FIRST = own_term_first("Commit in this term before a change"):
         rule protects "leader-completeness";
+}
+
+pub(super) const TUNING: Tuning = Tuning::new(&[SIZE, "spares", "batch_entries"])
+    .with_live(&["slow_timers", "batch_entries", "backtrack", "noop_on_election"])
+    .with_fit(fit);
+
+fn fit(settings: &mut Settings, changed: Changed) -> Result<(), String> {
+    let most = settings.nodes.saturating_sub(1);
+    keep_at_most(
+        settings,
+        changed,
+        SPARES.index(),
+        most,
+        "Node 0 can't be a spare. Add nodes first.",
+    )
 }
 
 /// The heartbeat and the range of election timeouts, with [`SLOW_TIMERS`].

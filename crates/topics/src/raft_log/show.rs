@@ -12,13 +12,14 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Board, Scene, Seats, Staging};
 use engine::sim::{
     Assumption, Cell, Cluster, Exhibit, Fact, Invariant, Ledger, LedgerRow, Liveness, NodeId,
-    NodeView, Observe, Params, Role, Trace, Transition, list,
+    NodeView, Observe, Params, Role, Trace, Transition, Tuning, list,
 };
 
 /// The most indices that are shown, counted back from the end of the longest log.
 const COLUMNS_MAX: Index = 24;
 
 impl Observe for RaftLog {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &invariants::all();
     const FACTS: &'static [Fact<Self>] = facts::ALL;
     const FREE_PLAY: Option<FreePlay<Self>> =

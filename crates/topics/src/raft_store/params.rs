@@ -1,7 +1,8 @@
 //! What the reader may set: how reads are answered, and the rules that keep them right.
 
 use crate::leader_election::raft::{self, Raft};
-use engine::sim::{Params, Protocol, params};
+use engine::sim::tuning::{Changed, Settings};
+use engine::sim::{Params, Protocol, Tuning, params};
 
 params! {
     /// What a leader does before it answers a read: nothing, look at its lease, ask a majority
@@ -11,7 +12,7 @@ params! {
 
     /// How long a leader answers reads on its own after a majority has confirmed it. Followers
     /// promise not to vote for 300 ms, so keep it well below that.
-    pub LEASE = lease_ms("Lease"): 50..=2_000 ms, step 10, default 250;
+    pub LEASE = lease_ms("Lease"): 50..=2_000 ms, default 250;
 
     /// A leader that has not heard from a majority for 600 ms steps down at its next check.
     pub CHECK_QUORUM = check_quorum("Leader checks its quorum"): toggle;
@@ -33,6 +34,16 @@ params! {
     /// A follower that grants a lease neither votes nor stands for election for 300 ms. Without
     /// this rule a new leader can be elected while the lease lasts.
     pub WITHHOLD_VOTES = withhold_votes("No votes during a lease"): rule protects "linearizable";
+}
+
+pub(super) const TUNING: Tuning =
+    Tuning::new(&["reads", "lease_ms"]).with_live(&["reads", "check_quorum"]).with_fit(fit);
+
+fn fit(settings: &mut Settings, changed: Changed) -> Result<(), String> {
+    if changed == Changed::Param(LEASE.index()) {
+        settings.params.set(READS.index(), Reads::Lease as i64);
+    }
+    Ok(())
 }
 
 /// The options of [`READS`].

@@ -10,11 +10,13 @@ use crate::leader_election::raft::Raft;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cluster, Exhibit, Fact, Figure, Invariant, Layout, Liveness, NodeId,
-    NodeView, Observe, Params, Role, RoleKind, Shape, Tone, Trace, Transition, list, yes_no,
+    NodeView, Observe, Params, Role, RoleKind, Shape, Tone, Trace, Transition, Tuning, list,
+    yes_no,
 };
 use std::ops::Range;
 
 impl Observe for Store {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
         name: "linearizable",
         sentence: "Each request seems to take effect once, at one moment between its call and its answer.",

@@ -52,7 +52,7 @@ pub const TOPIC: Topic = Topic {
             summary: "A write needs W of N copies, a read R of them, and old copies are repaired later.",
             algorithm: &LEADERLESS,
             workload: Some(Workload::Clients(&leaderless::export::CLIENTS)),
-            nodes: (3, 5, 7),
+            nodes: (3, 5, leaderless::NODES_MAX),
             network: ACROSS_TOWN,
         },
         Entry {

@@ -1,6 +1,7 @@
 //! What the reader may set, and what the reader may ask of a node.
 
-use engine::sim::{Commands, Request, params};
+use engine::sim::tuning::SIZE;
+use engine::sim::{Commands, Request, Tuning, params};
 
 pub const REQUESTS_GET_TURNS: &str = "requests-get-turns";
 pub const DAMAGE_BELIEVED: &str = "damage-believed";
@@ -9,10 +10,10 @@ pub const USUAL_MS: i64 = 500;
 
 params! {
     /// How often a customer's request arrives at each server.
-    pub ARRIVAL = request_ms("Time between requests"): 200..=2_000 ms, step 100, default USUAL_MS;
+    pub ARRIVAL = request_ms("Time between requests"): 200..=2_000 ms, default USUAL_MS;
 
     /// How long a server needs for one job: a request, or gossip.
-    pub TURN = turn_ms("Length of a turn"): 100..=400 ms, step 20, default 200;
+    pub TURN = turn_ms("Length of a turn"): 100..=400 ms, default 200;
 
     /// Servers talk to each other. While this is off they send and accept no reports, and serve no
     /// requests, since each request begins with gossip.
@@ -26,6 +27,10 @@ params! {
     /// stays fresh takes all of its time.
     pub LIMIT = limit("Limit gossip to every other turn"): rule protects REQUESTS_GET_TURNS;
 }
+
+pub(super) const TUNING: Tuning = Tuning::new(&[SIZE, "request_ms", "turn_ms"])
+    .counting("server", "servers", 1)
+    .with_live(&["request_ms", "turn_ms", "gossip"]);
 
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Command {

@@ -9,12 +9,13 @@ use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Bindings, Cast, Cell, Choice, Cluster, Commands, Exhibit, Fact, Figure,
     Invariant, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Params,
-    Role, Tone, Trace, Transition,
+    Role, Tone, Trace, Transition, Tuning,
 };
 
 type Seen<'a> = Observation<'a, StateGossip>;
 
 impl Observe for StateGossip {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = promises::INVARIANTS;
     const FACTS: &'static [Fact<Self>] = FACTS;
     const ASSUMPTIONS: &'static [Assumption] = promises::ASSUMPTIONS;

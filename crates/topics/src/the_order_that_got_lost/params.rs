@@ -1,6 +1,6 @@
 //! The safeguards, the workload, and the one command.
 
-use engine::sim::{Commands, Params, Request, params};
+use engine::sim::{Commands, Params, Request, Tuning, params};
 
 // The page says beside each switch what it guards against. Anything more specific than these two
 // facts would give the answers away.
@@ -62,7 +62,7 @@ params! {
     pub CRAWL_RATE = crawler("Crawler traffic"): 0..=50 "pages/s";
 
     /// Service 2 always takes 80 ms.
-    pub RENDER = render_ms("Time per page on service 3"): 20..=1_000 ms, step 20, default 80;
+    pub RENDER = render_ms("Page time on service 3"): 20..=1_000 ms, default 80;
 
     /// A write takes effect on both replicas and in the queue, or nowhere. So does a purchase by
     /// gift card.
@@ -81,6 +81,9 @@ params! {
     /// Once for each coupon, service 3 stalls between reading the balance and writing it.
     pub PAUSE = pause_ms("Pause on service 3"): 0..=300 ms, step 50, default 0;
 }
+
+pub(super) const TUNING: Tuning = Tuning::new(&["errand", "every_ms", "crawler", "render_ms"])
+    .with_live(&["errand", "every_ms", "crawler", "render_ms", "pause_ms"]);
 
 pub fn has_all_safeguards(params: &Params) -> bool {
     (0..).zip(PARAMS).all(|(index, spec)| spec.protects().is_none() || params.value(index) != 0)

@@ -18,7 +18,7 @@ use engine::sim::scene::{Gauge, Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, Choice, EventMark, Exhibit, Fact, Figure, Invariant, Item,
     ItemKind, Items, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe,
-    Params, Role, Tone, Trace, list,
+    Params, Role, Tone, Trace, Tuning, list,
 };
 use std::ops::Range;
 
@@ -39,6 +39,7 @@ fn requests(accounts: Vec<Account>) -> Vec<Items> {
 }
 
 impl Observe for Shop {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = audit::INVARIANTS;
     const FACTS: &'static [Fact<Self>] = audit::FACTS;
     const ASSUMPTIONS: &'static [Assumption] = audit::ASSUMPTIONS;

@@ -1,6 +1,7 @@
 //! The isolation level, the workload, and the rules that the reader may turn off.
 
-use engine::sim::{Params, params};
+use engine::sim::tuning::SIZE;
+use engine::sim::{Params, Tuning, params};
 use judge::Model;
 
 pub const LEVEL_KEPT: &str = "isolation-level";
@@ -52,6 +53,10 @@ params! {
     /// value from before those writes.
     pub OWN_WRITES = own_writes("Show a transaction its own writes"): rule protects LEVEL_KEPT;
 }
+
+pub(super) const TUNING: Tuning = Tuning::new(&[SIZE, "level", "workload"])
+    .counting("client", "clients", 1)
+    .with_live(&["level", "workload"]);
 
 /// In the order of [`LEVELS`].
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

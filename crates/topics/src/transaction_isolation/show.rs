@@ -13,7 +13,7 @@ use engine::sim::scene::{Board, Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Cell, Cluster, EventMark, Exhibit, Fact, Figure,
     Invariant, Layout, Ledger, LedgerRow, Liveness, MessageKind, Messages, NodeId, NodeView,
-    Observation, Observe, Params, Role, Tone, Trace, Transition, World, list,
+    Observation, Observe, Params, Role, Tone, Trace, Transition, Tuning, World, list,
 };
 use judge::{Anomaly, History, Violation};
 use std::ops::Range;
@@ -246,6 +246,7 @@ const FACTS: &[Fact<TwoRows>] = &[
 ];
 
 impl Observe for TwoRows {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
         name: LEVEL_KEPT,
         sentence: "No round has an anomaly that its isolation level forbids.",

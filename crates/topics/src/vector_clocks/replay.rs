@@ -13,11 +13,12 @@ use super::shiviz;
 use super::vector::Vector;
 use engine::sim::free_play::FreePlay;
 use engine::sim::sorted::SortedMap;
+use engine::sim::tuning::SIZE;
 use engine::sim::{
     Argument, ArgumentKind, Assumption, Bindings, Broken, Cluster, CommandCall, CommandId,
     Commands, Context, Env, EventMark, Exhibit, Fact, Import, Invariant, Never, Node, NodeId,
     NodeView, Observation, Observe, Outcome, ParamSpec, Protocol, Request, Role, Room, Tone, Trace,
-    Transition, list, params,
+    Transition, Tuning, list, params,
 };
 
 type Cx<'a> = Context<'a, Replay>;
@@ -26,6 +27,8 @@ type This<'a> = Node<'a, Replay>;
 params! {
     MERGE_VECTORS: Switch = MERGE_RULE;
 }
+
+const TUNING: Tuning = Tuning::new(&[SIZE]).counting("host", "hosts", 0);
 
 /// The protocol.
 pub struct Replay;
@@ -164,6 +167,7 @@ fn logged(seen: &Observation<'_, Replay>) -> Option<(NodeId, u32)> {
 }
 
 impl Observe for Replay {
+    const TUNING: Tuning = TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
         name: VECTORS_EXACT,
         sentence: "An event's vector counts exactly the events that led to it.",

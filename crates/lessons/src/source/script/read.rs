@@ -374,13 +374,11 @@ pub fn params(entry: &Entry, mut table: Fields<'_>, mistakes: &mut Mistakes) -> 
 /// options.
 fn param(spec: &ParamSpec, value: &Value<'_>) -> Result<i64, Mistake> {
     let (number, expected) = match spec.kind {
-        ParamKind::Range { min, max, step, unit } => (
-            value.as_number(),
-            format!(
-                "a number from {min} to {max} in steps of {step}{}{unit}",
-                if unit.is_empty() { "" } else { " " }
-            ),
-        ),
+        ParamKind::Range { min, max, step, unit } => {
+            let steps = if step > 1 { format!(" in steps of {step}") } else { String::new() };
+            let expected = format!("a number from {min} to {max}{steps} {unit}");
+            (value.as_number(), expected.trim_end().to_owned())
+        }
         ParamKind::Toggle | ParamKind::Rule(_) => {
             (value.as_bool().map(i64::from), "true or false".to_owned())
         }

@@ -1,18 +1,19 @@
 //! What the reader may set.
 
-use engine::sim::{NodeId, Params, params};
+use engine::sim::tuning::SIZE;
+use engine::sim::{NodeId, Params, Tuning, params};
 
 params! {
     /// On average, for all miners together. Bitcoin takes ten minutes.
-    pub INTERVAL = interval_ms("Time between blocks"): 500..=5_000 ms, step 500, default 2_000;
+    pub INTERVAL = interval_ms("Time between blocks"): 500..=5_000 ms, default 2_000;
 
-    /// The others share the rest evenly.
-    SHARE = share_percent("The last node's share of the work"): 5..=60 "%", default 10;
+    /// Its share of all the work. The others share the rest evenly.
+    SHARE = share_percent("Last miner's hash rate"): 5..=60 "%", default 10;
 
     /// To take a payment back, it waits for the goods, and then publishes a longer chain in which
     /// it never paid. If it hides its blocks, the others waste their work on a chain that is too
     /// short already.
-    LAST_NODE = last_node("What the last node does"):
+    LAST_NODE = last_node("The last miner"):
         choice ["mines like the others", "takes payments back", "hides its blocks"];
 
     /// The merchant delivers once this many blocks have been built since the payment, the one with
@@ -23,6 +24,11 @@ params! {
     /// branch that it heard of first.
     pub LONGEST_CHAIN = longest_chain("Build on the longest chain"): rule against "split-for-good";
 }
+
+pub(super) const TUNING: Tuning =
+    Tuning::new(&[SIZE, "share_percent", "last_node", "confirmations", "interval_ms"])
+        .counting("miner", "miners", 0)
+        .with_live(&["last_node"]);
 
 /// The last node's share of the work, in percent.
 pub fn share_percent(params: &Params) -> u32 {

@@ -15,7 +15,7 @@ use engine::sim::{
     Acted, Actor, Assumption, Bindings, Broken, Cast, Cell, Cluster, Curve, Drawn, Exhibit, Fact,
     Figure, Guide, GuideKind, Invariant, Item, ItemKind, Items, Ledger, LedgerRow, Liveness,
     NodeId, NodeView, Observation, Observe, Params, Point, Role, Scale, Series, Tone, Trace, Tree,
-    TreeEdge, TreeNode,
+    TreeEdge, TreeNode, Tuning,
 };
 
 type Seen<'a> = Observation<'a, Chain>;
@@ -42,6 +42,7 @@ fn item(block: &Block) -> Item {
 }
 
 impl Observe for Chain {
+    const TUNING: Tuning = params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
         name: "no-gap",
         sentence: "Every miner knows the parent of its last block, whose height is one lower.",

@@ -1,7 +1,8 @@
 //! What the reader may set, and what a traitor can be told to say.
 
 use super::{COMMANDER, Order};
-use engine::sim::{ArgumentKind, Commands, NodeId, Params, Request, params};
+use engine::sim::tuning::SIZE;
+use engine::sim::{ArgumentKind, Commands, NodeId, Params, Request, Tuning, params};
 
 params! {
     /// What a loyal commander tells all lieutenants.
@@ -36,6 +37,9 @@ params! {
     /// few they are, if there is a round of relays for each traitor.
     pub SIGNED = signed("Sign messages"): toggle;
 }
+
+pub(super) const TUNING: Tuning =
+    Tuning::new(&[SIZE, "traitors", "relays", "lies"]).counting("general", "generals", 0);
 
 /// What the commander wants.
 pub fn order(params: &Params) -> Order {

@@ -11,7 +11,7 @@ use engine::sim::{
     Acted, Actor, Assumption, Bindings, Broken, Cast, Cell, Cluster, EventMark, Exhibit, Fact,
     Figure, Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow, Liveness, MessageId,
     MessageKind, Messages, NodeId, NodeView, Observation, Observe, Params, Role, Shape, Tone,
-    Trace, capital, list, yes_no,
+    Trace, Tuning, capital, list, yes_no,
 };
 
 type Seen<'a> = Observation<'a, Oral>;
@@ -71,6 +71,7 @@ fn item(order: Option<Order>) -> Item {
 }
 
 impl Observe for Oral {
+    const TUNING: Tuning = params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[
         Invariant {
             name: "ic1",

@@ -1,8 +1,10 @@
 //! What the reader may set, and what a client may ask.
 
 use crate::byzantine_faults::theory;
+use crate::common::fit::keep_quorums_possible;
 use crate::common::letter::Letter;
-use engine::sim::{ArgumentKind, Commands, NodeId, Params, Request, params};
+use engine::sim::tuning::{Changed, SIZE, Settings};
+use engine::sim::{ArgumentKind, Commands, NodeId, Params, Request, Tuning, params};
 
 /// The invariant that the rules protect.
 pub const AGREEMENT: &str = "agreement";
@@ -23,7 +25,7 @@ params! {
 
     /// How long a replica waits for a request to be executed before it asks for another primary.
     /// Doubles with each view change.
-    pub PATIENCE = patience_ms("Timeout"): 50..=10_000 ms, step 50, default 500;
+    pub PATIENCE = patience_ms("Timeout"): 50..=10_000 ms, default 500;
 
     /// After this many requests the replicas compare their states and forget how they got there.
     pub CHECKPOINT_EVERY = checkpoint_every("Requests between checkpoints"): 1..=100, default 8;
@@ -45,6 +47,22 @@ params! {
     /// If nobody has prepared anything for a number, the new view gives it to a request that does
     /// nothing. Without this rule nothing after it can be executed.
     pub NULL_REQUESTS = null_requests("Fill gaps with null requests"): rule against "gap-left";
+}
+
+pub(super) const TUNING: Tuning = Tuning::new(&[SIZE, "liar", "quorum", "patience_ms"])
+    .counting("replica", "replicas", 0)
+    .with_fit(fit);
+
+fn fit(settings: &mut Settings, changed: Changed) -> Result<(), String> {
+    // The first option is "nobody".
+    let needed = settings.params.choice(LIAR);
+    if needed > usize::from(settings.nodes) {
+        let liar = needed - 1;
+        return Err(format!(
+            "For replica {liar} to lie, there must be at least {needed} replicas."
+        ));
+    }
+    keep_quorums_possible(settings, changed, &[QUORUM], "replicas")
 }
 
 /// Whether that node is the liar.

@@ -15,7 +15,7 @@ use engine::sim::scene::{Board, Scene, Seats, Staging};
 use engine::sim::{
     Acted, Actor, Assumption, Bindings, Cast, Cell, Cluster, EventMark, Exhibit, Fact, Figure,
     Invariant, Item, ItemKind, Items, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation,
-    Observe, Params, Role, Tone, Trace, Transition, list,
+    Observe, Params, Role, Tone, Trace, Transition, Tuning, list,
 };
 
 type Seen<'a> = Observation<'a, Pbft>;
@@ -47,6 +47,7 @@ fn item(request: Request) -> Item {
 }
 
 impl Observe for Pbft {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
         name: AGREEMENT,
         sentence: "No two correct replicas commit different requests with the same number.",

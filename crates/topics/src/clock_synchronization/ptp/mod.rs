@@ -19,7 +19,8 @@ mod show;
 
 use super::discipline::Correction;
 use engine::sim::sorted::SortedMap;
-use engine::sim::{Context, Env, Never, Node, NodeId, ParamSpec, Protocol, Timers, params};
+use engine::sim::tuning::SIZE;
+use engine::sim::{Context, Env, Never, Node, NodeId, ParamSpec, Protocol, Timers, Tuning, params};
 
 type Cx<'a> = Context<'a, Ptp>;
 
@@ -37,13 +38,13 @@ const ONLY_LINKS: &str = "only-links-mislead";
 
 params! {
     /// How often the master sends a Sync.
-    pub INTERVAL = interval_ms("Sync interval"): 100..=10_000 ms, step 100, default 500;
+    pub INTERVAL = interval_ms("Sync interval"): 100..=10_000 ms, default 500;
 
     /// A packet waits in the switch for a random time, at most this long, while others are sent.
-    pub QUEUE = queue_ms("Longest wait in the switch"): 0..=100 ms, default 10;
+    pub QUEUE = queue_ms("Max switch delay"): 0..=100 ms, default 10;
 
     /// How long a packet may take between the network card and the program that reads the clock.
-    STACK = stack_ms("Longest way through the software"): 0..=100 ms, default 5;
+    STACK = stack_ms("Max software delay"): 0..=100 ms, default 5;
 
     /// The switch adds to each packet how long it held it, and the slave subtracts that. Without
     /// this rule the wait counts as distance.
@@ -53,6 +54,10 @@ params! {
     /// early or too late.
     HARDWARE = hardware("Take timestamps in hardware"): rule protects ONLY_LINKS;
 }
+
+const TUNING: Tuning = Tuning::new(&[SIZE, "interval_ms", "queue_ms", "stack_ms"])
+    .counting("clock", "clocks", FIRST_SLAVE)
+    .with_live(&["interval_ms", "queue_ms", "stack_ms"]);
 
 /// What a node has in memory.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

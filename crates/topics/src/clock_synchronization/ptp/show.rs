@@ -12,7 +12,7 @@ use engine::sim::sorted::{SortedMap, SortedSet};
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Cell, Cluster, Exhibit, Fact, Figure, Invariant,
     Layout, Ledger, LedgerRow, Liveness, MessageKind, Messages, NodeId, NodeView, Observe, Params,
-    Role, Tone, Trace, Transition, list,
+    Role, Tone, Trace, Transition, Tuning, list,
 };
 
 const SYNC: MessageKind =
@@ -152,6 +152,7 @@ fn measured(seen: &Transition<'_, Ptp>) -> Option<(NodeId, Measured)> {
 }
 
 impl Observe for Ptp {
+    const TUNING: Tuning = super::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
         name: ONLY_LINKS,
         sentence: "An offset is measured wrong only if the link delays differ in the two directions.",

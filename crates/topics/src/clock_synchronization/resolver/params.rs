@@ -1,7 +1,8 @@
 //! What the reader may set.
 
 use super::promises::{NO_QUERY_FAILS, NOT_OVERSTATED};
-use engine::sim::params;
+use engine::sim::tuning::SIZE;
+use engine::sim::{Tuning, params};
 
 params! {
     /// How much of a resolver's average each new timing replaces.
@@ -18,3 +19,7 @@ params! {
     /// wall clock, and a jump counts as part of the lookup.
     pub MONOTONIC = monotonic("Time with the monotonic clock"): rule protects NOT_OVERSTATED;
 }
+
+pub(super) const TUNING: Tuning = Tuning::new(&[SIZE, "weight", "retries"])
+    .counting("resolver", "resolvers", 2)
+    .with_live(&["weight", "retries"]);

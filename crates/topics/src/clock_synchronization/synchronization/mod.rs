@@ -32,6 +32,9 @@ use engine::sim::{
 type Cx<'a> = Context<'a, Synchronization>;
 type This<'a> = Node<'a, Synchronization>;
 
+/// The most servers and clients together.
+pub(super) const NODES_MAX: u16 = 8;
+
 /// The protocol.
 pub struct Synchronization;
 

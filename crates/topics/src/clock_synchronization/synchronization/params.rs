@@ -1,6 +1,9 @@
 //! What the reader may set.
 
-use engine::sim::{NodeId, Params, params};
+use super::NODES_MAX;
+use crate::common::fit::{is_among, refuse_if};
+use engine::sim::tuning::{Changed, SIZE, Settings};
+use engine::sim::{NodeId, Params, Tuning, params};
 use std::ops::Range;
 
 /// A measurement is as good as it says.
@@ -19,7 +22,7 @@ params! {
     pub SERVERS = servers("Time servers"): 1..=5, default 3;
 
     /// How often a node asks for the time. NTP does so every 64 to 1,024 s.
-    pub POLL = poll_ms("Poll interval"): 100..=64_000 ms, step 100, default 1_000;
+    pub POLL = poll_ms("Poll interval"): 100..=64_000 ms, default 1_000;
 
     /// NTP keeps the last eight exchanges with each server and trusts the one with the smallest
     /// delay.
@@ -32,11 +35,11 @@ params! {
 
     /// How much a node expects its own oscillator to drift. Its reported error grows at this rate
     /// between polls. NTP's 15 ppm is for what remains after it has corrected the steady drift.
-    pub DRIFT = drift_ppm("Assumed drift"): 15..=1_000 ppm, step 5;
+    pub DRIFT = drift_ppm("Assumed drift"): 15..=1_000 ppm;
 
-    /// Clocks that differ by more than this from the largest group don't count in the average. The
-    /// paper calls it γ.
-    pub APART = apart_ms("Berkeley: largest difference"): 10..=1_000 ms, step 10, default 200;
+    /// Clocks that differ by more than this from the largest group don't count in the average. For
+    /// Berkeley only.
+    pub APART = apart_ms("Outlier limit (γ)"): 10..=1_000 ms, default 200;
 
     /// An answer is old when it arrives. The client assumes that it took half of the delay. Without
     /// this rule it takes the answer as it is.
@@ -65,6 +68,38 @@ params! {
     /// Each answer says how wrong the server itself may be. Without this rule a client treats every
     /// server as a perfect clock.
     pub ROOT_DISTANCE = root_distance("Add the server's own error"): rule protects TRUE_TIME_INSIDE;
+}
+
+pub(super) const TUNING: Tuning = Tuning::new(&[SIZE, "servers", "poll_ms", "jitter_ms"])
+    .with_live(&["poll_ms", "jitter_ms", "apart_ms"])
+    .with_fit(fit);
+
+fn fit(settings: &mut Settings, changed: Changed) -> Result<(), String> {
+    let params = &mut settings.params;
+    refuse_if(
+        changed == Changed::Param(APART.index()) && method(params) != Method::Berkeley,
+        "Only Berkeley averages clocks. Choose that method first.",
+    )?;
+    let is_about_servers = is_among(changed, &[SERVERS.index(), SECONDARIES.index()]);
+    if method(params) != Method::Ntp {
+        return refuse_if(
+            is_about_servers,
+            "Only NTP asks several servers. Choose that method first.",
+        );
+    }
+
+    if is_about_servers {
+        let with_client = (params.count(SERVERS) + params.count(SECONDARIES) + 1) as u16;
+        refuse_if(
+            with_client > NODES_MAX,
+            &format!("There is room for {} servers in both strata together.", NODES_MAX - 1),
+        )?;
+        settings.nodes = settings.nodes.max(with_client);
+    } else {
+        params.set(SERVERS.index(), servers(params, settings.nodes).into());
+        params.set(SECONDARIES.index(), secondaries(params, settings.nodes).len() as i64);
+    }
+    Ok(())
 }
 
 /// Who asks whom, and what becomes of the answers.

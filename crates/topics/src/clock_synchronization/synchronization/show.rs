@@ -16,7 +16,7 @@ use engine::sim::scene::{Gauge, Scene, Staging};
 use engine::sim::{
     Acted, Actor, Assumption, Bindings, Broken, Cast, Cell, Cluster, EventMark, Exhibit, Fact,
     Figure, Invariant, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe,
-    Params, Role, Tone, Trace, Transition, list,
+    Params, Role, Tone, Trace, Transition, Tuning, list,
 };
 
 type Nodes<'a> = Cluster<'a, Synchronization>;
@@ -51,6 +51,7 @@ pub(super) fn is_server(cluster: &Nodes<'_>, node: NodeId) -> bool {
 }
 
 impl Observe for Synchronization {
+    const TUNING: Tuning = params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[
         Invariant {
             name: ERROR_BOUNDED,

@@ -1,6 +1,8 @@
 //! What the reader may set, and what a client may ask.
 
-use engine::sim::{ArgumentKind, Commands, Params, Request, params};
+use crate::common::fit::refuse_if;
+use engine::sim::tuning::{Changed, SIZE, Settings};
+use engine::sim::{ArgumentKind, Commands, Params, Request, Tuning, params};
 
 /// Real time is respected.
 pub const EXTERNAL_ORDER: &str = "external-order";
@@ -13,11 +15,11 @@ params! {
     SOURCE = source("Timestamps"): choice ["wall clock", "TrueTime", "hybrid logical clock"];
 
     /// For TrueTime: how far a clock may be from the true time. Nothing checks that it is true.
-    pub EPSILON = epsilon_ms("ε"): 1..=500 ms, default 50;
+    pub EPSILON = epsilon_ms("Uncertainty (ε)"): 1..=500 ms, default 50;
 
     /// For hybrid logical clocks: how far ahead of its own clock a node lets a timestamp be. 500 ms
     /// in CockroachDB.
-    pub OFFSET = offset_ms("Largest offset"): 10..=10_000 ms, step 10, default 500;
+    pub OFFSET = offset_ms("Largest offset"): 10..=10_000 ms, default 500;
 
     /// For TrueTime: a write is shown to nobody until its timestamp has certainly passed.
     pub COMMIT_WAIT = commit_wait("Commit wait"): rule protects EXTERNAL_ORDER;
@@ -37,6 +39,20 @@ params! {
     /// this rule one wrong clock moves all.
     pub REFUSE_FUTURE = refuse_future("Refuse timestamps from the future"):
         rule against "clock-poisoned";
+}
+
+pub(super) const TUNING: Tuning = Tuning::new(&[SIZE, "source"]).with_fit(fit);
+
+fn fit(settings: &mut Settings, changed: Changed) -> Result<(), String> {
+    let source = source(&settings.params);
+    refuse_if(
+        changed == Changed::Param(EPSILON.index()) && source != Source::TrueTime,
+        "Only TrueTime has an ε. Choose those timestamps first.",
+    )?;
+    refuse_if(
+        changed == Changed::Param(OFFSET.index()) && source != Source::Hybrid,
+        "Only a hybrid logical clock checks the offset. Choose those timestamps first.",
+    )
 }
 
 /// Where timestamps come from.

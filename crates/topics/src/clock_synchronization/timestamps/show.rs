@@ -11,7 +11,7 @@ use engine::sim::sorted::SortedMap;
 use engine::sim::{
     Acted, Actor, Assumption, Bindings, Broken, Cast, Cell, Choice, Cluster, CommandId, EventMark,
     Exhibit, Fact, Figure, Invariant, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation,
-    Observe, Outcome, Params, Role, Tone, Trace, Transition, list,
+    Observe, Outcome, Params, Role, Tone, Trace, Transition, Tuning, list,
 };
 
 /// What happened in true order, which no node knows.
@@ -115,6 +115,7 @@ fn order(wrong: Option<(Write, Write)>, because: &str) -> Result<(), Broken> {
 }
 
 impl Observe for Timestamps {
+    const TUNING: Tuning = params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[
         Invariant {
             name: EXTERNAL_ORDER,

@@ -1,7 +1,8 @@
 //! What the reader may set.
 
 use crate::common::quorum_register;
-use engine::sim::{Params, params};
+use engine::sim::tuning::SIZE;
+use engine::sim::{Params, Tuning, params};
 use judge::Model;
 
 /// How the copies are kept.
@@ -57,11 +58,11 @@ params! {
 
     /// How often a replica asks another for writes that it lacks. With sessions this is how far
     /// replicas lag; elsewhere it only makes up for lost messages.
-    pub SYNC = sync_ms("Time between rounds of anti-entropy"):
-        50..=10_000 ms, step 50, default 1_000;
+    pub SYNC = sync_ms("Anti-entropy interval"):
+        50..=10_000 ms, default 1_000;
 
     /// A client that has no answer by then goes on. Its request may still take effect.
-    pub PATIENCE = patience_ms("Timeout of clients"): 100..=20_000 ms, step 100, default 3_000;
+    pub PATIENCE = patience_ms("Client timeout"): 100..=20_000 ms, default 3_000;
 
     /// Local reads keep their promise only as long as they come from one copy. Without this rule a
     /// client may move to a replica that lags behind. The quorum register and sessions tolerate
@@ -116,3 +117,7 @@ params! {
     pub WRITES_FOLLOW_READS = writes_follow_reads("Sessions: writes follow reads"):
         rule protects "writes-follow-reads";
 }
+
+pub(super) const TUNING: Tuning = Tuning::new(&[SIZE, "sync_ms", "patience_ms"])
+    .counting("client", "clients", super::REPLICAS)
+    .with_live(&["patience_ms"]);

@@ -11,7 +11,8 @@ use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Bindings, Cast, Cell, Cluster, Commands, Exhibit, Fact, Figure, HistoryView,
     Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow, Liveness, MessageKind, Messages,
-    NodeId, NodeView, Observation, Observe, Params, Role, Room, Tone, Trace, Transition, list,
+    NodeId, NodeView, Observation, Observe, Params, Role, Room, Tone, Trace, Transition, Tuning,
+    list,
 };
 use judge::Model;
 use std::ops::Range;
@@ -149,6 +150,7 @@ fn assignments(writes: &[Write]) -> String {
 }
 
 impl Observe for Store {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[
         Invariant {
             name: "linearizable",

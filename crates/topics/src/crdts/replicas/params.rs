@@ -4,7 +4,8 @@ use super::data::Update;
 use super::message::quoted;
 use super::{ELEMENT_LETTERS_MAX, TEXT_LETTERS_MAX};
 use crate::common::text::several;
-use engine::sim::{ArgumentKind, Arguments, Commands, Params, Request, limits, params};
+use engine::sim::tuning::SIZE;
+use engine::sim::{ArgumentKind, Arguments, Commands, Params, Request, Tuning, limits, params};
 
 const CONVERGENCE: &str = "strong-eventual-consistency";
 const JOIN: &str = "merge-is-a-join";
@@ -16,7 +17,7 @@ params! {
     pub(super) SPREAD = spread("What is sent"): choice ["states", "operations", "deltas", "all three"];
 
     /// How often a replica sends what others have not confirmed. An operation is also sent at once.
-    pub(super) ROUND = sync_ms("Time between rounds"): 50..=2_000 ms, step 50, default 200;
+    pub(super) ROUND = sync_ms("Time between rounds"): 50..=2_000 ms, default 200;
 
     /// For states and deltas. Without this rule counts are added up, and a state that arrives twice
     /// counts twice.
@@ -52,6 +53,10 @@ params! {
     /// the one after it, and words that are typed at the same place mix.
     FOLLOW = follow("A letter hangs on the one that it follows"): rule protects "words-stay-whole";
 }
+
+pub(super) const TUNING: Tuning = Tuning::new(&[SIZE, "sync_ms", "spread"])
+    .counting("replica", "replicas", 0)
+    .with_live(&["sync_ms"]);
 
 /// A way to tell the others about updates.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

@@ -13,7 +13,7 @@ use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, Choice, Cluster, Commands as _, Document, Documents, Exhibit,
     Fact, Figure, Invariant, Item, ItemKind, Items, Ledger, LedgerRow, Liveness, NodeId, NodeView,
-    Observe, Offer, Params, Role, Stretch, Tone, Trace, Transition, list,
+    Observe, Offer, Params, Role, Stretch, Tone, Trace, Transition, Tuning, list,
 };
 
 /// How many letters of a text fit under a node.
@@ -27,6 +27,7 @@ fn item(element: &str) -> Item {
 }
 
 impl Observe for Replicas {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = invariants::INVARIANTS;
     const FACTS: &'static [Fact<Self>] = facts::FACTS;
     const FREE_PLAY: Option<FreePlay<Self>> =

@@ -22,7 +22,8 @@ mod show;
 use super::job::{self, JobTimer, Phase, TTL};
 use super::protocol::{self, Lock};
 use super::{storage, token_params};
-use engine::sim::{NodeId, ParamSpec, TimerInfo, Timers, params};
+use engine::sim::tuning::SIZE;
+use engine::sim::{NodeId, ParamSpec, TimerInfo, Timers, Tuning, params};
 use message::Message;
 use service::{Lending, Service};
 use storage::Request;
@@ -55,6 +56,11 @@ params! {
     /// Without this rule it lends the lock again, with a token that it has used before.
     PERSISTED = persisted("The lock table is on disk"): rule protects "lease-honoured";
 }
+
+const TUNING: Tuning = Tuning::new(&[SIZE, "ttl_ms", "work_min_ms", "work_max_ms"])
+    .counting("client", "clients", 2)
+    .with_live(&["work_min_ms", "work_max_ms", "repeat", "renew"])
+    .with_fit(job::fit);
 
 /// What nodes wait for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -15,7 +15,7 @@ use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Bindings, Cast, Choice, Cluster, Exhibit, Fact, Figure, Invariant, ItemKind,
     Items, Layout, Liveness, MessageId, NodeId, NodeView, Observation, Observe, Params, Role,
-    Timers as _, Trace, Transition, yes_no,
+    Timers as _, Trace, Transition, Tuning, yes_no,
 };
 use std::ops::Range;
 
@@ -124,6 +124,7 @@ fn locked_forever(seen: &Seen<'_>) -> Option<Bindings> {
 }
 
 impl Observe for Locked<Lease> {
+    const TUNING: Tuning = super::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[
         show::no_lost_update(),
         show::token_order(),

@@ -26,7 +26,8 @@ mod show;
 use super::job::{self, JobTimer};
 use super::protocol::{self, Lock};
 use client::Asking;
-use engine::sim::{NodeId, ParamSpec, TimerInfo, Timers, params};
+use engine::sim::tuning::SIZE;
+use engine::sim::{NodeId, ParamSpec, TimerInfo, Timers, Tuning, params};
 use master::{Key, Master};
 use message::Message;
 
@@ -79,6 +80,12 @@ params! {
     /// it can be part of two majorities.
     DELAYED_RESTART = delayed_restart("Stay silent after a crash"): rule protects "no-lost-update";
 }
+
+const TUNING: Tuning =
+    Tuning::new(&[SIZE, "ttl_ms", "work_min_ms", "work_max_ms", "drift_percent"])
+        .counting("master", "masters", CLIENTS + 1)
+        .with_live(&["work_min_ms", "work_max_ms", "repeat"])
+        .with_fit(job::fit);
 
 /// What nodes wait for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

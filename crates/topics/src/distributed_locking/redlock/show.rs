@@ -14,7 +14,7 @@ use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Bindings, Cast, Choice, Cluster, Exhibit, Fact, Figure, Invariant, Item,
     ItemKind, Items, Layout, Liveness, Names, NodeId, NodeView, Observation, Observe, Params, Role,
-    Tone, Trace, Transition, yes_no,
+    Tone, Trace, Transition, Tuning, yes_no,
 };
 use std::ops::Range;
 
@@ -64,6 +64,7 @@ fn key_forgotten(seen: &Seen<'_>) -> Option<Bindings> {
 }
 
 impl Observe for Locked<Redlock> {
+    const TUNING: Tuning = super::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[show::no_lost_update()];
     const FACTS: &'static [Fact<Self>] = &FACTS;
     const FREE_PLAY: Option<FreePlay<Self>> = Some(FreePlay::new(consequence, next_work));

@@ -20,7 +20,8 @@ use super::protocol::{self, Lock};
 use super::token_params;
 use crate::leader_election::raft::Raft;
 use client::Asking;
-use engine::sim::{NodeId, ParamSpec, Protocol, TimerInfo, Timers};
+use engine::sim::tuning::SIZE;
+use engine::sim::{NodeId, ParamSpec, Protocol, TimerInfo, Timers, Tuning};
 use message::Message;
 use server::Server;
 
@@ -40,6 +41,11 @@ const SERVERS: u16 = 3;
 
 /// Timer codes below this are Raft's.
 const JOB_CODES: u32 = 16;
+
+const TUNING: Tuning = Tuning::new(&[SIZE, "ttl_ms", "work_min_ms", "work_max_ms"])
+    .counting("client", "clients", SERVERS + 1)
+    .with_live(&["work_min_ms", "work_max_ms", "repeat", "renew"])
+    .with_fit(job::fit);
 
 /// What nodes wait for.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

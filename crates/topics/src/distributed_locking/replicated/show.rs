@@ -16,7 +16,7 @@ use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Choice, Cluster, Exhibit, Fact, Figure, Invariant,
     ItemKind, Items, Layout, Liveness, NodeId, NodeView, Observation, Observe, Params, Role,
-    Timers as _, Tone, Trace, Transition, list,
+    Timers as _, Tone, Trace, Transition, Tuning, list,
 };
 use std::ops::Range;
 
@@ -83,6 +83,7 @@ fn one_table(cluster: &Cluster<'_, Locked<Replicated>>) -> Result<(), Broken> {
 }
 
 impl Observe for Locked<Replicated> {
+    const TUNING: Tuning = super::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[
         show::no_lost_update(),
         show::token_order(),

@@ -1,6 +1,7 @@
 //! What the reader may set, and what a client may ask.
 
-use engine::sim::{ArgumentKind, Commands, NodeId, Params, Request, params};
+use engine::sim::tuning::SIZE;
+use engine::sim::{ArgumentKind, Commands, NodeId, Params, Request, Tuning, params};
 
 /// The invariant on the sum.
 pub const MONEY: &str = "money-conserved";
@@ -15,8 +16,7 @@ params! {
     pub METHOD = method("How a snapshot is taken"):
         choice ["markers", "colors", "ask every node", "by hand"];
 
-    /// How often each node pays another, on average. With 0, only when you ask. Read at the start
-    /// and after each payment.
+    /// How often each node pays another, on average. With 0, only when you ask.
     pub EVERY = every_ms("Time between payments"): 0..=2_000 ms, step 10, default 200;
 
     /// A node sends its markers in the same step in which it records. Without this rule they leave
@@ -39,6 +39,9 @@ params! {
     /// this rule it waits until it is told.
     pub RECORD_FIRST = record_first("Record before a later transfer"): rule protects CONSISTENT;
 }
+
+pub(super) const TUNING: Tuning =
+    Tuning::new(&[SIZE, "every_ms", "method"]).with_live(&["every_ms"]);
 
 /// How a snapshot is taken.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

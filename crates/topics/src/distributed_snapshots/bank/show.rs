@@ -10,7 +10,7 @@ use engine::sim::scene::{Board, Scene, Seats, Staging};
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Cell, Cluster, Cuts, EventMark, Exhibit, Fact,
     Figure, Invariant, Item, ItemKind, Items, Ledger, LedgerRow, Liveness, NodeId, NodeView,
-    Observation, Observe, Params, Role, Room, Tone, Trace, Transition, list,
+    Observation, Observe, Params, Role, Room, Tone, Trace, Transition, Tuning, list,
 };
 
 type Seen<'a> = Observation<'a, Bank>;
@@ -22,6 +22,7 @@ const PAYMENT: ItemKind = ItemKind::new(
 );
 
 impl Observe for Bank {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[
         Invariant {
             name: MONEY,

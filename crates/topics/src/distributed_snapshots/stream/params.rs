@@ -1,6 +1,6 @@
 //! What the reader may set.
 
-use engine::sim::{Params, params};
+use engine::sim::{Params, Tuning, params};
 
 /// The invariant that all rules protect.
 pub const EXACTLY_ONCE: &str = "exactly-once";
@@ -11,12 +11,12 @@ params! {
     BARRIERS = barriers("Barriers"): choice ["aligned", "unaligned"];
 
     /// How often each source sends a record.
-    pub EVERY = every_ms("Time between records"): 10..=2_000 ms, step 10, default 100;
+    pub EVERY = every_ms("Time between records"): 10..=2_000 ms, default 100;
 
     /// How often the coordinator asks for a checkpoint. It skips one while the last is still under
     /// way.
-    pub CHECKPOINT = checkpoint_ms("Time between checkpoints"):
-        100..=20_000 ms, step 100, default 1_000;
+    pub CHECKPOINT = checkpoint_ms("Checkpoint interval"):
+        100..=60_000 ms, default 1_000;
 
     /// With aligned barriers. Without this rule, records behind the first barrier get into the
     /// checkpoint, and are counted again after a crash.
@@ -31,6 +31,9 @@ params! {
     pub COMPLETE_ONLY = complete_only("Return to a complete checkpoint"):
         rule protects EXACTLY_ONCE;
 }
+
+pub(super) const TUNING: Tuning = Tuning::new(&["every_ms", "checkpoint_ms", "barriers"])
+    .with_live(&["every_ms", "checkpoint_ms"]);
 
 /// Whether the counter records its state at the last barrier, and not at the first.
 pub fn is_aligned(params: &Params) -> bool {

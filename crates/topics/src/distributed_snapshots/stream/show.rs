@@ -13,7 +13,7 @@ use engine::sim::scene::{Board, Scene, Seats, Staging};
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Cell, Cluster, Cuts, EventMark, Exhibit, Fact,
     Figure, Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow, Liveness, NodeId,
-    NodeView, Observation, Observe, Params, Role, Tone, Trace, Transition, list,
+    NodeView, Observation, Observe, Params, Role, Tone, Trace, Transition, Tuning, list,
 };
 
 type Seen<'a> = Observation<'a, Stream>;
@@ -33,6 +33,7 @@ fn counter(memory: Option<&Memory>) -> Option<&Counter> {
 }
 
 impl Observe for Stream {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
         name: EXACTLY_ONCE,
         sentence: "Each record counts exactly once in the state.",

@@ -33,7 +33,7 @@ use engine::sim::scene::Slots;
 use engine::sim::sorted::SortedMap;
 use engine::sim::{
     Assumption, Cluster, CommandId, Context, Env, Fact, Layout, Messages, Node, NodeId, Outcome,
-    ParamSpec, Params, Protocol, Shape, TimerArgument, Timers, Trace, World,
+    ParamSpec, Params, Protocol, Shape, TimerArgument, Timers, Trace, Tuning, World,
 };
 use log::Entry;
 use params::Request;
@@ -120,6 +120,7 @@ pub trait Commit: Sized + 'static {
     const NAME: &'static str;
     /// They begin with [`params::PARAMS`].
     const PARAMS: &'static [ParamSpec];
+    const TUNING: Tuning;
     /// They begin with [`show::facts`].
     const FACTS: &'static [Fact<Atomic<Self>>];
     const ASSUMPTIONS: &'static [Assumption];

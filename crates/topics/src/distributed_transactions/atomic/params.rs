@@ -1,6 +1,8 @@
 //! What the reader may set whatever the protocol, and what a client may ask.
 
-use engine::sim::{self, ArgumentKind, Commands, params};
+use crate::common::letter::Letter;
+use engine::sim::tuning::{Changed, Settings};
+use engine::sim::{self, ArgumentKind, Choices, Commands, params};
 
 /// The invariant that all atomic commit is about.
 pub const AGREEMENT: &str = "agreement";
@@ -9,16 +11,16 @@ pub const AMOUNT: i32 = 10;
 
 // The params of every protocol begin with these.
 params! {
-    /// The coordinator starts a transfer of 10 as soon as it runs. Read at the start of a run.
+    /// The coordinator starts a transfer of 10 as soon as it runs.
     pub AT_ONCE = at_once("Begin with a transfer"): toggle, default on;
 
-    /// The bank with this account votes no on every transfer.
-    pub REFUSES = refuses("Frozen account"):
+    /// This bank's account is frozen, so it votes no on every transfer.
+    pub REFUSES = refuses("Who votes no"):
         choice ["none", "node 1", "node 2", "node 3", "node 4", "node 5"];
 
     /// A node that waits this long for a vote, a decision, or an acknowledgment does something
     /// about it.
-    pub PATIENCE = patience_ms("Timeout"): 50..=10_000 ms, step 50, default 300;
+    pub PATIENCE = patience_ms("Timeout"): 50..=10_000 ms, default 300;
 
     /// Votes and commits are on disk before anybody hears of them. Without this rule a crash loses
     /// them, and the node breaks its word.
@@ -31,6 +33,30 @@ params! {
     /// after voting, and may promise the same money twice.
     pub HOLD_LOCKS = hold_locks("Hold locks until the outcome is known"):
         rule protects "no-overdraft";
+}
+
+/// What the commit protocols ask of their settings.
+pub fn fit(settings: &mut Settings, changed: Changed) -> Result<(), String> {
+    check_frozen_bank(settings, changed, REFUSES)
+}
+
+/// Refuses settings in which the bank with the frozen account takes no part.
+pub fn check_frozen_bank(
+    settings: &Settings,
+    changed: Changed,
+    frozen: Choices,
+) -> Result<(), String> {
+    let place = settings.params.choice(frozen);
+    if place < usize::from(settings.nodes) {
+        return Ok(());
+    }
+
+    let bank = Letter::nth(place as u32 - 1);
+    Err(if changed == Changed::Size {
+        format!("Bank {bank} has the frozen account. Choose another bank, or none, first.")
+    } else {
+        format!("There is no bank {bank}. Raise the participants to {place} first.")
+    })
 }
 
 /// What clients ask, of this lesson's atomic commits and sagas alike.

@@ -16,7 +16,7 @@ use engine::sim::{
     Acted, Actor, Assumption, Bindings, Broken, Cast, Cell, Choice, Cluster, EventMark, Exhibit,
     Fact, Figure, Invariant, Layout, Ledger, LedgerRow, Liveness, Machine, MachineState, NodeId,
     NodeView, Observation, Observe, Outcome, Params, Role, RoleKind, Status, Tone, Trace,
-    Transition, list,
+    Transition, Tuning, list,
 };
 
 type Seen<'a, C> = Observation<'a, Atomic<C>>;
@@ -242,6 +242,7 @@ fn no_overdraft<C: Commit>(cluster: &Cluster<'_, Atomic<C>>) -> Result<(), Broke
 }
 
 impl<C: Commit> Observe for Atomic<C> {
+    const TUNING: Tuning = C::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[
         Invariant {
             name: AGREEMENT,

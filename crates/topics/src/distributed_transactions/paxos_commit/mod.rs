@@ -27,12 +27,15 @@ use super::LATENCY_US_MAX;
 use super::atomic::free_play::{next_work, undecided};
 use super::atomic::{Atomic, COORDINATOR, Commit, Cx, This, Tx, params, promises, show};
 use super::joined;
+use crate::common::fit::keep_majority_correct;
 use crate::common::timing::{down, latency_us};
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::Slots;
 use engine::sim::sorted::SortedMap;
+use engine::sim::tuning::{Changed, SIZE, Settings};
 use engine::sim::{
-    Assumption, Choice, Cluster, Fact, NodeId, ParamSpec, Params, Step, Trace, World, params,
+    Assumption, Choice, Cluster, Fact, NodeId, ParamSpec, Params, Step, Trace, Tuning, World,
+    params,
 };
 use message::Message;
 
@@ -86,7 +89,7 @@ pub struct Leading {
 params! {
     ..params::PARAMS;
 
-    /// There are 2F + 1 acceptors, given enough nodes. With 0 this is two-phase commit.
+    /// There are 2F + 1 acceptors, each on a node of its own. With 0 this is two-phase commit.
     FAILURES = failures("Failures to survive (F)"): 0..=2, default 1;
 
     /// A vote counts once a majority has accepted it. Without this rule one acceptor is enough.
@@ -96,6 +99,16 @@ params! {
     /// A vote that was accepted may have been counted already. Without this rule a new leader
     /// treats it as missing, and aborts.
     pub ADOPT = adopt("A new leader adopts accepted votes"): rule protects params::AGREEMENT;
+}
+
+const TUNING: Tuning = Tuning::new(&[SIZE, "failures", "refuses", "patience_ms"])
+    .counting("participant", "participants", 1)
+    .with_live(&["patience_ms"])
+    .with_fit(fit);
+
+fn fit(settings: &mut Settings, changed: Changed) -> Result<(), String> {
+    keep_majority_correct(settings, changed, FAILURES.index());
+    params::fit(settings, changed)
 }
 
 /// How many failures the acceptors of a cluster survive.
@@ -150,6 +163,7 @@ impl Commit for PaxosCommit {
 
     const NAME: &'static str = "Paxos Commit";
     const PARAMS: &'static [ParamSpec] = PARAMS;
+    const TUNING: Tuning = TUNING;
     const FACTS: &'static [Fact<Atomic<Self>>] = &FACTS;
     const ASSUMPTIONS: &'static [Assumption] =
         &[promises::DISKS, SAME_ACCEPTORS, promises::TIMERS_FIT];

@@ -1,6 +1,9 @@
 //! What the reader may set, and what a client may ask.
 
-use engine::sim::{self, ArgumentKind, Commands, Params, params};
+use crate::common::fit::refuse_if;
+use crate::distributed_transactions::atomic::params::check_frozen_bank;
+use engine::sim::tuning::{Changed, SIZE, Settings};
+use engine::sim::{self, ArgumentKind, Commands, Params, Tuning, params};
 
 /// The invariant that all sagas are about.
 pub const ALL_OR_NOTHING: &str = "all-or-nothing";
@@ -8,18 +11,18 @@ pub const ALL_OR_NOTHING: &str = "all-or-nothing";
 pub const AMOUNT: i32 = 10;
 
 params! {
-    /// Node 0 starts a transfer of 10 as soon as it runs. Read at the start of a run.
+    /// Node 0 starts a transfer of 10 as soon as it runs.
     pub AT_ONCE = at_once("Begin with a transfer"): toggle, default on;
 
-    /// The bank with this account refuses every transfer.
-    pub REFUSES = refuses("Frozen account"):
+    /// This bank's account is frozen, so it refuses every transfer.
+    pub REFUSES = refuses("Whose step fails"):
         choice ["none", "node 1", "node 2", "node 3", "node 4", "node 5"];
 
     /// A node that waits this long for an answer asks again.
-    pub PATIENCE = patience_ms("Timeout"): 50..=10_000 ms, step 50, default 300;
+    pub PATIENCE = patience_ms("Timeout"): 50..=10_000 ms, default 300;
 
     /// An orchestrator tells each bank in turn what to do. In a choreography each bank reacts to
-    /// the one before. Read when a saga starts.
+    /// the one before.
     LED_BY = led_by("Who leads"): choice ["an orchestrator", "nobody: each bank tells the next"];
 
     /// An orchestrator that has asked a bank this often without an answer undoes the saga.
@@ -40,6 +43,19 @@ params! {
     /// A bank stores its event together with its step. Without this rule it sends the event once,
     /// and if that is lost the saga stops.
     pub OUTBOX = outbox("Send an event until it is acknowledged"): rule against "abandoned";
+}
+
+pub(super) const TUNING: Tuning = Tuning::new(&[SIZE, "refuses", "patience_ms", "tries"])
+    .counting("participant", "participants", 1)
+    .with_live(&["patience_ms"])
+    .with_fit(fit);
+
+fn fit(settings: &mut Settings, changed: Changed) -> Result<(), String> {
+    refuse_if(
+        changed == Changed::Param(TRIES.index()) && is_choreographed(&settings.params),
+        "Only an orchestrator gives up. Let one lead first.",
+    )?;
+    check_frozen_bank(settings, changed, REFUSES)
 }
 
 /// Whether new sagas have no orchestrator.

@@ -15,7 +15,7 @@ use engine::sim::{
     Acted, Actor, Assumption, Bindings, Broken, Cast, Cell, Choice, Cluster, Commands as _,
     EventMark, Exhibit, Fact, Figure, Invariant, Layout, Ledger, LedgerRow, Liveness, NodeId,
     NodeView, Observation, Observe, Operation, Outcome, Params, Role, Tone, Trace, Transition,
-    list,
+    Tuning, list,
 };
 
 type Seen<'a> = Observation<'a, Saga>;
@@ -188,6 +188,7 @@ const FACTS: &[Fact<Saga>] = &[
 ];
 
 impl Observe for Saga {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[
         Invariant {
             name: ALL_OR_NOTHING,

@@ -26,8 +26,9 @@ use crate::common::sources::FIXED_SETTING;
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::Slots;
 use engine::sim::sorted::SortedMap;
+use engine::sim::tuning::SIZE;
 use engine::sim::{
-    Assumption, Cluster, Fact, NodeId, ParamSpec, Params, Status, Trace, World, params,
+    Assumption, Cluster, Fact, NodeId, ParamSpec, Params, Status, Trace, Tuning, World, params,
 };
 use message::Message;
 
@@ -65,6 +66,10 @@ params! {
     pub ALIGN = align("A backup first brings all to its own state"):
         rule protects params::AGREEMENT;
 }
+
+const TUNING: Tuning = Tuning::new(&[SIZE, "refuses", "patience_ms"])
+    .counting("participant", "participants", 1)
+    .with_fit(params::fit);
 
 /// Whether each bank decides by its own timer, which is not Skeen's protocol.
 pub fn each_decides_alone(params: &Params) -> bool {
@@ -133,6 +138,7 @@ impl Commit for ThreePhase {
 
     const NAME: &'static str = "Three-phase commit";
     const PARAMS: &'static [ParamSpec] = PARAMS;
+    const TUNING: Tuning = TUNING;
     const FACTS: &'static [Fact<Atomic<Self>>] = &FACTS;
     const ASSUMPTIONS: &'static [Assumption] = ASSUMPTIONS;
     const FREE_PLAY: FreePlay<Atomic<Self>> = FreePlay::new(free_play::consequence, next_work);

@@ -20,7 +20,8 @@ use super::atomic::{Atomic, COORDINATOR, Commit, Cx, This, Tx, params, promises,
 use super::joined;
 use engine::sim::free_play::FreePlay;
 use engine::sim::sorted::SortedMap;
-use engine::sim::{Assumption, Cluster, Fact, NodeId, ParamSpec, Status, World, params};
+use engine::sim::tuning::SIZE;
+use engine::sim::{Assumption, Cluster, Fact, NodeId, ParamSpec, Status, Tuning, World, params};
 use message::Message;
 
 /// The protocol's own part.
@@ -51,6 +52,11 @@ params! {
     pub ASK_BANKS = ask_banks("Banks ask each other"): toggle, default on;
 }
 
+const TUNING: Tuning = Tuning::new(&[SIZE, "refuses", "patience_ms"])
+    .counting("participant", "participants", 1)
+    .with_live(&["patience_ms", "ask_banks"])
+    .with_fit(params::fit);
+
 const FACTS: [Fact<Atomic<TwoPhase>>; 16] = joined(&[
     &show::facts(),
     &[
@@ -80,6 +86,7 @@ impl Commit for TwoPhase {
 
     const NAME: &'static str = "Two-phase commit";
     const PARAMS: &'static [ParamSpec] = PARAMS;
+    const TUNING: Tuning = TUNING;
     const FACTS: &'static [Fact<Atomic<Self>>] = &FACTS;
     const ASSUMPTIONS: &'static [Assumption] = &[promises::DISKS, promises::TIMERS_FIT];
     const FREE_PLAY: FreePlay<Atomic<Self>> =

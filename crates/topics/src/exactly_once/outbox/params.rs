@@ -1,6 +1,6 @@
 //! What the reader may set, and what a client may ask.
 
-use engine::sim::{Commands, Params, Request, params};
+use engine::sim::{Commands, Params, Request, Tuning, params};
 
 pub const CHARGED_ONCE: &str = "charged-once";
 pub const NOBODY_FORGOTTEN: &str = "nobody-forgotten";
@@ -8,14 +8,14 @@ pub const MAILED_ONCE: &str = "mailed-once";
 
 params! {
     /// How often somebody orders. 0: only when you ask for it.
-    pub EVERY = every_ms("Time between orders"): 0..=5_000 ms, step 100, default 1_000;
+    pub EVERY = every_ms("Time between orders"): 0..=5_000 ms, step 50, default 1_000;
 
     /// Each step of a transaction takes a random time, at most this long. So a transaction that
     /// began later may commit first.
-    pub COMMIT = commit_ms("Longest step of a transaction"): 0..=2_000 ms, step 10, default 60;
+    pub COMMIT = commit_ms("Max transaction step"): 0..=2_000 ms, default 60;
 
     /// How long relay, topic, and billing service wait for an answer before they send again.
-    pub RETRY = retry_ms("Timeout"): 50..=5_000 ms, step 50, default 200;
+    pub RETRY = retry_ms("Timeout"): 50..=5_000 ms, default 200;
 
     /// When the billing service emails the customer. The mail service is outside any transaction.
     WHEN_TO_MAIL = mail("Mail to the customer"):
@@ -47,6 +47,12 @@ params! {
     /// is a new email.
     pub PASS_KEY_ON = pass_key_on("Pass the key on"): rule protects MAILED_ONCE;
 }
+
+pub(super) const TUNING: Tuning = Tuning::new(&["every_ms", "retry_ms", "commit_ms"]).with_live(&[
+    "every_ms",
+    "commit_ms",
+    "retry_ms",
+]);
 
 /// When the billing service has the customer written to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -14,7 +14,7 @@ use engine::sim::sorted::{SortedMap, SortedSet};
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Cell, Cluster, EventMark, Exhibit, Fact, Figure,
     Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView,
-    Observation, Observe, Params, Role, Shape, Tone, Trace, Transition, list,
+    Observation, Observe, Params, Role, Shape, Tone, Trace, Transition, Tuning, list,
 };
 
 type Seen<'a> = Observation<'a, Outbox>;
@@ -40,6 +40,7 @@ fn each_time(counts: &SortedMap<Number, u32>) -> Items {
 }
 
 impl Observe for Outbox {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[
         Invariant {
             name: CHARGED_ONCE,

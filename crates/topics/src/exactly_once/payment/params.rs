@@ -1,6 +1,7 @@
 //! What the reader may set, and what a client may ask.
 
-use engine::sim::{ArgumentKind, Commands, Request, params};
+use engine::sim::tuning::SIZE;
+use engine::sim::{ArgumentKind, Commands, Request, Tuning, params};
 
 /// Nobody pays twice.
 pub const CHARGED_ONCE: &str = "charged-once";
@@ -10,17 +11,17 @@ pub const RECEIPT_IS_TRUE: &str = "receipt-is-true";
 params! {
     /// How often a shop places an order by itself, unless one is still open. 0: it orders only when
     /// you ask it to.
-    pub EVERY = every_ms("Time between orders"): 0..=5_000 ms, step 100, default 1_000;
+    pub EVERY = every_ms("Time between orders"): 0..=5_000 ms, step 50, default 1_000;
 
     /// The most times a shop sends a request. 1 is at-most-once delivery. 0 is unlimited, which is
     /// at-least-once.
     pub TRIES = tries("Tries"): 0..=20;
 
     /// How long a shop waits for an answer before it tries again.
-    pub WAIT = wait_ms("Timeout"): 50..=5_000 ms, step 50, default 300;
+    pub WAIT = wait_ms("Timeout"): 50..=5_000 ms, default 300;
 
     /// How long the service takes from reading a request to committing the charge.
-    pub WORK = work_ms("Work on a charge"): 0..=2_000 ms, step 10, default 40;
+    pub WORK = work_ms("Work on a charge"): 0..=2_000 ms, default 40;
 
     /// How long keys are kept if they expire.
     pub WINDOW = window_s("Window"): 1..=600 s, default 5;
@@ -60,6 +61,10 @@ params! {
     /// begins, and a crash makes it a lie.
     pub ANSWER_LAST = answer_last("Commit before answering"): rule protects RECEIPT_IS_TRUE;
 }
+
+pub(super) const TUNING: Tuning = Tuning::new(&[SIZE, "every_ms", "wait_ms", "tries", "work_ms"])
+    .counting("shop", "shops", 1)
+    .with_live(&["every_ms", "wait_ms", "work_ms"]);
 
 /// What a client asks of a shop.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

@@ -13,7 +13,7 @@ use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Cell, Cluster, EventMark, Exhibit, Fact, Figure,
     Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView,
-    Observation, Observe, Params, Role, Tone, Trace, Transition, capital, list,
+    Observation, Observe, Params, Role, Tone, Trace, Transition, Tuning, capital, list,
 };
 use std::ops::Range;
 
@@ -45,6 +45,7 @@ fn charge_item((order, time): (u32, u32)) -> Item {
 }
 
 impl Observe for Payment {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[
         Invariant {
             name: CHARGED_ONCE,

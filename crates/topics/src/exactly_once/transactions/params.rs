@@ -1,6 +1,7 @@
 //! What the reader may set.
 
-use engine::sim::params;
+use engine::sim::tuning::SIZE;
+use engine::sim::{Tuning, params};
 
 pub const ONCE: &str = "transferred-once";
 pub const ALL_OR_NOTHING: &str = "all-or-nothing";
@@ -11,17 +12,17 @@ params! {
     pub TRANSFERS = transfers("Transfers"): 1..=200, default 100;
 
     /// How many transfers a worker commits together. Readers see none until then.
-    pub BATCH = batch("Transfers in a transaction"): 1..=20;
+    pub BATCH = batch("Batch size"): 1..=20;
 
     /// How long a worker takes for each transfer before it writes.
-    pub WORK = work_ms("Work on a transfer"): 0..=500 ms, step 10;
+    pub WORK = work_ms("Work on a transfer"): 0..=500 ms;
 
     /// How long a worker waits for an answer before it sends again.
     pub RETRY = retry_ms("Timeout"): 50..=5_000 ms, step 50, default 150;
 
     /// A worker that is silent for this long loses its work to the next one, and its open
     /// transaction is aborted.
-    pub SESSION = session_ms("Session timeout"): 100..=10_000 ms, step 100, default 400;
+    pub SESSION = session_ms("Session timeout"): 100..=10_000 ms, default 400;
 
     /// The broker appends a record only if it doesn't have one with that sequence number. Without
     /// this rule a retry is another record.
@@ -55,3 +56,8 @@ params! {
     /// How long a transaction stays open that nobody ends. Kafka's transaction.timeout.ms is 60 s.
     pub TIMEOUT = timeout_s("Transaction timeout"): 1..=900 s, default 60;
 }
+
+pub(super) const TUNING: Tuning =
+    Tuning::new(&[SIZE, "transfers", "batch", "work_ms", "session_ms"])
+        .counting("worker", "workers", 1)
+        .with_live(&["batch", "work_ms", "retry_ms", "session_ms"]);

@@ -14,7 +14,7 @@ use engine::sim::scene::{Board, Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cluster, EventMark, Exhibit, Fact, Figure, Invariant, ItemKind, Items,
     Layout, Liveness, NodeId, NodeView, Observation, Observe, Params, Role, RoleKind, Tone, Trace,
-    Transition,
+    Transition, Tuning,
 };
 
 pub type Seen<'a> = Observation<'a, Transactions>;
@@ -44,6 +44,7 @@ fn item(record: Record, fate: Option<Item>) -> engine::sim::Item {
 }
 
 impl Observe for Transactions {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = INVARIANTS;
     const ASSUMPTIONS: &'static [Assumption] = promises::ASSUMPTIONS;
     const LIVENESS: &'static [Liveness] = promises::LIVENESS;

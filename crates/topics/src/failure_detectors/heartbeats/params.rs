@@ -1,7 +1,9 @@
 //! What the reader may set.
 
+use crate::common::fit::{is_among, refuse_if};
 use crate::failure_detectors::accrual::Gaps;
-use engine::sim::{Params, params};
+use engine::sim::tuning::{Changed, SIZE, Settings};
+use engine::sim::{Params, Tuning, params};
 
 params! {
     /// How a node decides that another has been silent for too long. Akka uses the logistic formula
@@ -10,10 +12,10 @@ params! {
         choice ["timeout", "Chen et al.", "φ, normal", "φ, logistic", "φ, exponential"];
 
     /// How often a node tells all others that it is alive.
-    pub INTERVAL = interval_ms("Heartbeat every"): 10..=2_000 ms, step 10, default 100;
+    pub INTERVAL = interval_ms("Heartbeat every"): 10..=10_000 ms, default 100;
 
     /// For the “timeout” detector: how long a node may be silent.
-    pub TIMEOUT = timeout_ms("Timeout"): 10..=5_000 ms, step 10, default 250;
+    pub TIMEOUT = timeout_ms("Timeout"): 10..=60_000 ms, step 10, default 250;
 
     /// For the “timeout” detector: how much a mistake adds to the timeout for that node.
     pub STEP = step_ms("Longer timeout after a mistake"): 10..=1_000 ms, step 10, default 50;
@@ -26,7 +28,7 @@ params! {
 
     /// For the φ detectors: if the gaps between heartbeats vary less than this, they are assumed to
     /// vary this much.
-    pub DEVIATION = deviation_ms("Least standard deviation"): 10..=500 ms, step 10, default 20;
+    pub DEVIATION = deviation_ms("Least standard deviation"): 10..=500 ms, default 20;
 
     /// Means and deviations are taken over this many heartbeats.
     pub WINDOW = window("Heartbeats remembered"): 10..=1_000, step 10, default 100;
@@ -43,6 +45,36 @@ params! {
     /// long outage makes a node slow to suspect for a long time.
     pub SKIP_OUTAGES = skip_outages("Leave outages out of the statistics"):
         rule against "slow-to-notice";
+}
+
+pub(super) const TUNING: Tuning = Tuning::new(&[SIZE, "interval_ms", "timeout_ms"])
+    .with_live(&[
+        "detector",
+        "interval_ms",
+        "timeout_ms",
+        "step_ms",
+        "margin_ms",
+        "threshold",
+        "deviation_ms",
+    ])
+    .with_fit(fit);
+
+fn fit(settings: &mut Settings, changed: Changed) -> Result<(), String> {
+    let detector = detector(&settings.params);
+    refuse_if(
+        is_among(changed, &[TIMEOUT.index(), STEP.index()])
+            && !matches!(detector, Detector::Timeout),
+        "This detector has no fixed timeout. Choose the “timeout” detector first.",
+    )?;
+    refuse_if(
+        changed == Changed::Param(MARGIN.index()) && !matches!(detector, Detector::Chen),
+        "This detector has no safety margin. Choose “Chen et al.” first.",
+    )?;
+    refuse_if(
+        is_among(changed, &[THRESHOLD.index(), DEVIATION.index()])
+            && !matches!(detector, Detector::Phi(_)),
+        "This detector computes no φ. Choose a φ detector first.",
+    )
 }
 
 /// How a node decides that another has been silent for too long.

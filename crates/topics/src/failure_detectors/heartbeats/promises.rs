@@ -3,11 +3,13 @@
 use super::params::{
     DEVIATION, Detector, INTERVAL, MARGIN, STEP, THRESHOLD, TIMEOUT, WINDOW, detector,
 };
-use super::{Heartbeats, Watch};
+use super::{Heartbeats, Timer, Watch};
 use crate::failure_detectors::accrual::Gaps;
 use crate::failure_detectors::classes::{self, Suspects as _, Wronged, is_alive};
 use engine::sim::sorted::{SortedMap, SortedSet};
-use engine::sim::{Assumption, Broken, Liveness, NodeId, Params, Status, Transition, World};
+use engine::sim::{
+    Assumption, Broken, Liveness, NodeId, Params, Status, Timers as _, Transition, World,
+};
 
 const CHEN: &str = "Chen, Toueg and Aguilera 2002, NFD-E";
 const STALE: &[&str] = &["stale-ignored"];
@@ -23,7 +25,7 @@ pub const ASSUMPTIONS: &[Assumption] = &[
     Assumption::right_clocks(CHEN).only(STALE),
 ];
 
-/// Time for the network, and for a heartbeat whose timer was set under the longest interval.
+/// Time for the network, and for a heartbeat whose timer was set under an interval of up to 2 s.
 const SLACK_US: u64 = 2_500_000;
 
 pub const LIVENESS: &[Liveness] = &[
@@ -63,8 +65,19 @@ pub const LIVENESS: &[Liveness] = &[
         let drifts = slots.any(|slot| slot.clock.drift_ppm() != 0);
         (drifts && detector(world.params()) == Detector::Chen)
             .then_some("a drifting clock makes every heartbeat look late")
+            .or_else(|| {
+                has_old_heartbeat(world).then_some("a heartbeat still waits out the old interval")
+            })
     }),
 ];
+
+/// Whether a heartbeat's timer was set under a longer interval than the present one.
+fn has_old_heartbeat(world: &World) -> bool {
+    let slots = (0..world.nodes()).filter_map(|node| world.slot(NodeId(node)));
+    slots.flat_map(|slot| slot.timers()).any(|timer| {
+        timer.code == Timer::Heartbeat.code() && timer.between_us.1 > world.params().us(INTERVAL)
+    })
+}
 
 /// The most silence that a detector allows after a few mistakes on a quiet network.
 fn patience_us(params: &Params) -> u64 {

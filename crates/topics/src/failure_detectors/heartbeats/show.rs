@@ -14,12 +14,13 @@ use engine::sim::series::number;
 use engine::sim::{
     Assumption, Bindings, Cell, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind, Invariant,
     Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Params, Point, Role,
-    Scale, Series, Tone, Trace, Transition,
+    Scale, Series, Tone, Trace, Transition, Tuning,
 };
 
 type Seen<'a> = Observation<'a, Heartbeats>;
 
 impl Observe for Heartbeats {
+    const TUNING: Tuning = params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
         name: "stale-ignored",
         sentence: "A crashed node is not trusted again because of a heartbeat that is slower than all before it by an interval plus the safety margin.",

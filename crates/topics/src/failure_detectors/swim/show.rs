@@ -12,12 +12,13 @@ use engine::sim::series::number;
 use engine::sim::{
     Assumption, Bindings, Cell, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind, Invariant,
     Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Params, Point, Role,
-    Scale, Series, Tone, Trace, Transition, list,
+    Scale, Series, Tone, Trace, Transition, Tuning, list,
 };
 
 type Seen<'a> = Observation<'a, Swim>;
 
 impl Observe for Swim {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[
         Invariant {
             name: "answers-fresh",

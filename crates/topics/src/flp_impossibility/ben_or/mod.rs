@@ -26,7 +26,9 @@ mod show;
 
 use super::consensus::{self, Bit, Consensus};
 use super::past::Past;
-use engine::sim::{Context, Env, Never, Node, NodeId, ParamSpec, Params, Protocol, params};
+use crate::common::fit::keep_majority_correct;
+use engine::sim::tuning::{Changed, SIZE, Settings};
+use engine::sim::{Context, Env, Never, Node, NodeId, ParamSpec, Params, Protocol, Tuning, params};
 
 /// The protocol.
 pub struct BenOr;
@@ -104,8 +106,8 @@ pub enum Message {
 params! {
     INPUTS: Choices = consensus::INPUTS;
 
-    /// A node proceeds once it has the votes of all but t nodes, its own included. The value of t
-    /// is capped below half of the nodes.
+    /// A node proceeds once it has the votes of all but t nodes, its own included. That takes at
+    /// least 2t + 1 nodes.
     TOLERATED = tolerated("Crashes tolerated (t)"): 1..=3;
 
     /// Sooner or later a random value breaks every tie. Without this rule a node takes the value of
@@ -125,6 +127,13 @@ params! {
     /// Out of more than t proposals every node sees at least one, whichever votes it waits
     /// for. Without this rule a single proposal is enough.
     MORE_THAN_T = more_than_t("Decide on more than t proposals"): rule protects "agreement";
+}
+
+const TUNING: Tuning = Tuning::new(&[SIZE, "tolerated", "inputs"]).with_fit(fit);
+
+fn fit(settings: &mut Settings, changed: Changed) -> Result<(), String> {
+    keep_majority_correct(settings, changed, TOLERATED.index());
+    Ok(())
 }
 
 impl Consensus for BenOr {

@@ -9,7 +9,7 @@ use engine::sim::scene::{Board, Scene, Seats, Staging};
 use engine::sim::{
     Assumption, Bindings, Cast, Cell, Cluster, Exhibit, Fact, Invariant, Item, ItemKind, Items,
     Ledger, LedgerRow, Liveness, MessageKind, Messages, NodeId, NodeView, Observation, Observe,
-    Params, Role, Tone, Trace, Transition, list,
+    Params, Role, Tone, Trace, Transition, Tuning, list,
 };
 
 // A kind for each value, so that the moving marks show it.
@@ -80,6 +80,7 @@ fn item(value: Option<Bit>) -> Item {
 }
 
 impl Observe for BenOr {
+    const TUNING: Tuning = super::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &consensus::invariants();
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, free_play::next_work));

@@ -28,8 +28,9 @@ mod show;
 use super::consensus::{self, Bit, Consensus};
 use super::past::Past;
 pub use detector::Detector;
+use engine::sim::tuning::SIZE;
 use engine::sim::{
-    Context, Env, Never, Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers, params,
+    Context, Env, Never, Node, NodeId, ParamSpec, Protocol, TimerInfo, Timers, Tuning, params,
 };
 
 /// The protocol.
@@ -165,7 +166,7 @@ params! {
     INPUTS: Choices = consensus::INPUTS;
 
     /// How often a node tells all others that it is alive.
-    HEARTBEAT = heartbeat_ms("Heartbeat every"): 10..=1_000 ms, step 10, default 100;
+    HEARTBEAT = heartbeat_ms("Heartbeat every"): 10..=1_000 ms, default 100;
 
     /// A node that has been silent for this long is suspected of having crashed.
     PATIENCE = patience_ms("Timeout (Δ)"): 10..=5_000 ms, step 10, default 250;
@@ -193,6 +194,12 @@ params! {
     /// rule a single crash of a coordinator holds all of them up forever.
     SUSPECT = suspect("Give up a coordinator that is suspected"): rule against "held-up";
 }
+
+const TUNING: Tuning = Tuning::new(&[SIZE, "patience_ms", "heartbeat_ms", "inputs"]).with_live(&[
+    "heartbeat_ms",
+    "patience_ms",
+    "patience_step_ms",
+]);
 
 impl Consensus for ChandraToueg {
     fn input(stable: &Stable) -> Bit {

@@ -11,7 +11,7 @@ use engine::sim::scene::{Gauge, Scene, Seats, Staging};
 use engine::sim::{
     Assumption, Cast, Cell, Cluster, Exhibit, Fact, Invariant, Item, ItemKind, Items, Ledger,
     LedgerRow, Liveness, MessageKind, Messages, NodeId, NodeView, Observe, Params, Role, Tone,
-    Trace, Transition, list,
+    Trace, Transition, Tuning, list,
 };
 
 // A kind for each value, so that the moving marks show it.
@@ -108,6 +108,7 @@ fn item(value: Bit) -> Item {
 }
 
 impl Observe for ChandraToueg {
+    const TUNING: Tuning = super::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &consensus::invariants();
     const ASSUMPTIONS: &'static [Assumption] = &promises::ASSUMPTIONS;
     const LIVENESS: &'static [Liveness] = &[promises::PROGRESS];

@@ -3,8 +3,10 @@
 use super::entry::{Entry, Key, Version};
 use super::topology::Topology;
 use super::{Kept, Stable};
+use crate::common::fit::{is_among, refuse_if};
 use engine::sim::sorted::SortedMap;
-use engine::sim::{ArgumentKind, Commands, NodeId, Params, Request, params};
+use engine::sim::tuning::{Changed, SIZE, Settings};
+use engine::sim::{ArgumentKind, Commands, NodeId, Params, Request, Tuning, params};
 
 /// A node never goes back to an older value.
 pub const NEWER_STAYS: &str = "newer-stays";
@@ -22,10 +24,10 @@ params! {
     SPREADS = spreads("What it spreads"): choice ["everything it has", "hot rumors"];
 
     /// How many random others a node contacts in each round.
-    pub FANOUT = fanout("Fan-out"): 1..=5 nodes;
+    pub FANOUT = fanout("Fan-out"): 1..=10 nodes;
 
     /// How often each node gossips.
-    pub INTERVAL = interval_ms("A round takes"): 100..=10_000 ms, step 100, default 100;
+    pub INTERVAL = interval_ms("A round takes"): 100..=10_000 ms, default 100;
 
     /// For hot rumors. Demers et al. call these feedback with a counter, feedback with a coin,
     /// blind with a counter, and blind with a coin.
@@ -71,6 +73,18 @@ params! {
     /// A node throws away a message whose checksum is wrong. Without this rule a flipped bit
     /// spreads like any other news.
     pub CHECKSUMS = checksums("Verify checksums"): rule protects ONLY_WRITTEN;
+}
+
+pub(super) const TUNING: Tuning = Tuning::new(&[SIZE, "fanout", "method", "interval_ms"])
+    .with_live(&["fanout", "method", "k", "backup_rounds"])
+    .with_fit(fit);
+
+fn fit(settings: &mut Settings, changed: Changed) -> Result<(), String> {
+    let of_rumors = [STOPS_AFTER.index(), K.index(), IN_A_ROW.index(), BACKUP_ROUNDS.index()];
+    refuse_if(
+        is_among(changed, &of_rumors) && !spreads_rumors(&settings.params),
+        "This applies only to rumors. Let the nodes spread “hot rumors” first.",
+    )
 }
 
 /// Whether nodes push, and whether they pull.

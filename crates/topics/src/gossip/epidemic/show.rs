@@ -15,7 +15,7 @@ use engine::sim::series::number;
 use engine::sim::{
     Assumption, Bindings, Cell, Cluster, Curve, Drawn, Exhibit, Fact, Guide, GuideKind, Invariant,
     Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Params, Point,
-    Role, Scale, Series, Tone, Trace, Transition, list,
+    Role, Scale, Series, Tone, Trace, Transition, Tuning, list,
 };
 
 type Seen<'a> = Observation<'a, Epidemic>;
@@ -26,6 +26,7 @@ pub fn in_words(key: Key, entry: &Entry) -> String {
 }
 
 impl Observe for Epidemic {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[
         Invariant {
             name: NEWER_STAYS,

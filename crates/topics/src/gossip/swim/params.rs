@@ -1,6 +1,8 @@
 //! What the reader may set.
 
-use engine::sim::params;
+use crate::common::fit::{is_among, keep_at_most, refuse_if};
+use engine::sim::tuning::{Changed, SIZE, Settings};
+use engine::sim::{Tuning, params};
 
 /// Nobody speaks of an incarnation that the member has not reached.
 pub const OWN_INCARNATION: &str = "own-incarnation";
@@ -11,16 +13,16 @@ pub const EVICTED_ALIVE: &str = "evicted-alive";
 
 params! {
     /// How often a member pings another one.
-    pub PERIOD = period_ms("Period"): 200..=5_000 ms, step 50, default 300;
+    pub PERIOD = period_ms("Period"): 200..=5_000 ms, default 300;
 
     /// If a ping has no answer after this long, the member asks others to try.
-    pub ANSWER = answer_ms("Wait for an answer"): 50..=2_000 ms, step 10, default 100;
+    pub ANSWER = answer_ms("Ping timeout"): 50..=2_000 ms, default 100;
 
     /// How many others are asked to ping a member that does not answer. The paper calls it k.
     pub HELPERS = helpers("Helpers"): 0..=5 members, default 2;
 
     /// A suspected member that has not refuted it by then is declared dead.
-    pub SUSPICION = suspicion_ms("Suspect for"): 100..=20_000 ms, step 100, default 2_000;
+    pub SUSPICION = suspicion_ms("Suspect for"): 100..=20_000 ms, default 2_000;
 
     /// A member passes each update on this many times for each digit of the number of members. The
     /// paper calls it λ.
@@ -46,4 +48,26 @@ params! {
     /// News is ordered by incarnation, and then alive, suspected, dead. Without this rule, whatever
     /// arrives last counts.
     pub NEWER = newer_counts("The newer news counts"): rule protects NEWER_COUNTS;
+}
+
+pub(super) const TUNING: Tuning =
+    Tuning::new(&[SIZE, "period_ms", "answer_ms", "helpers", "suspicion_ms"])
+        .counting("member", "members", 0)
+        .with_live(&["answer_ms", "helpers", "multiplier", "dead_may_return"])
+        .with_fit(fit);
+
+fn fit(settings: &mut Settings, changed: Changed) -> Result<(), String> {
+    let is_about_times = is_among(changed, &[PERIOD.index(), ANSWER.index()]);
+    refuse_if(
+        is_about_times && settings.params.us(ANSWER) >= settings.params.us(PERIOD),
+        "The ping timeout must be shorter than the period, or no helper is ever asked.",
+    )?;
+
+    // Neither the member that probes nor its target can help.
+    if changed == Changed::Param(HELPERS.index()) || changed == Changed::Size {
+        let most = settings.nodes.saturating_sub(2);
+        let why = format!("Only {most} of the members can help with a probe. Add members first.");
+        keep_at_most(settings, changed, HELPERS.index(), most, &why)?;
+    }
+    Ok(())
 }

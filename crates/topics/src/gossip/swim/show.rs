@@ -10,12 +10,14 @@ use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::series::number;
 use engine::sim::{
     Assumption, Bindings, Broken, Cell, Cluster, Exhibit, Fact, Invariant, Ledger, LedgerRow,
-    Liveness, NodeId, NodeView, Observation, Observe, Params, Role, Tone, Trace, Transition, list,
+    Liveness, NodeId, NodeView, Observation, Observe, Params, Role, Tone, Trace, Transition,
+    Tuning, list,
 };
 
 type Seen<'a> = Observation<'a, Swim>;
 
 impl Observe for Swim {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[
         Invariant {
             name: OWN_INCARNATION,

@@ -18,8 +18,10 @@ mod promises;
 mod scene;
 mod show;
 
+use engine::sim::tuning::SIZE;
 use engine::sim::{
-    CommandId, Commands, Context, Env, Node, NodeId, ParamSpec, Protocol, Request, Timers, params,
+    CommandId, Commands, Context, Env, Node, NodeId, ParamSpec, Protocol, Request, Timers, Tuning,
+    params,
 };
 
 /// The protocol. Nodes are ranked by their numbers.
@@ -192,13 +194,13 @@ const ONE_COORDINATOR: &str = "one-coordinator";
 params! {
     /// A node that has not answered by then counts as down. The algorithm is correct only if no
     /// answer ever takes longer.
-    CALL_LIMIT = call_limit_ms("Time limit T of a call"): 20..=1_000 ms, step 10, default 100;
+    CALL_LIMIT = call_limit_ms("Call timeout (T)"): 20..=5_000 ms, default 100;
 
     /// How often the coordinator asks all nodes whether they are normal.
-    CHECK = check_ms("Time between checks"): 100..=5_000 ms, step 10, default 300;
+    CHECK = check_ms("Time between checks"): 100..=5_000 ms, default 300;
 
     /// A node that has not heard from its coordinator for this long asks whether it is up.
-    SILENCE = silence_ms("Coordinator timeout"): 200..=10_000 ms, step 10, default 800;
+    SILENCE = silence_ms("Coordinator timeout"): 200..=10_000 ms, default 800;
 
     /// A node takes over only if no higher node answers. Without this rule a lower node takes over
     /// while the coordinator is alive.
@@ -219,6 +221,8 @@ params! {
     REMEMBER_HALTER = remember_halter("Follow only the node that halted last"):
         rule protects ONE_COORDINATOR;
 }
+
+const TUNING: Tuning = Tuning::new(&[SIZE, "call_limit_ms", "check_ms", "silence_ms"]);
 
 impl Protocol for Bully {
     type Stable = Stable;

@@ -10,7 +10,8 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Assumption, Broken, Cell, Cluster, Exhibit, Fact, Invariant, Ledger, LedgerRow, Liveness,
-    MessageKind, Messages, NodeId, NodeView, Observe, Params, Role, RoleKind, Tone, Trace, list,
+    MessageKind, Messages, NodeId, NodeView, Observe, Params, Role, RoleKind, Tone, Trace, Tuning,
+    list,
 };
 
 const ARE_YOU_THERE: MessageKind = MessageKind::request(
@@ -95,6 +96,7 @@ impl Messages for Message {
 }
 
 impl Observe for Bully {
+    const TUNING: Tuning = super::TUNING;
     /// The paper's assertion 1, in its two parts.
     const INVARIANTS: &'static [Invariant<Self>] = &[
         Invariant {

@@ -24,9 +24,10 @@ mod service;
 mod show;
 mod state;
 
+use engine::sim::tuning::SIZE;
 use engine::sim::{
     ArgumentKind, CommandId, Commands, Context, Env, Node, NodeId, ParamSpec, Protocol, Request,
-    params,
+    Tuning, params,
 };
 use message::Message;
 use state::{ClientDisk, ServiceDisk, Stable, Timer, Writes};
@@ -86,13 +87,13 @@ impl Commands for Command {
 params! {
     /// A session that is silent for this long expires, and its znode is deleted. A client counts
     /// itself as disconnected after two thirds of it.
-    SESSION_TIMEOUT = session_timeout_ms("Session timeout"): 300..=9_000 ms, step 50, default 1_500;
+    SESSION_TIMEOUT = session_timeout_ms("Session timeout"): 300..=40_000 ms, default 1_500;
 
     /// How often a client shows that it is alive.
-    PING = ping_ms("Time between pings"): 50..=3_000 ms, step 50, default 400;
+    PING = ping_ms("Time between pings"): 50..=3_000 ms, default 400;
 
     /// After this long without an answer a client tries again.
-    RETRY = retry_ms("Request timeout"): 50..=3_000 ms, step 50, default 300;
+    RETRY = retry_ms("Request timeout"): 50..=3_000 ms, default 300;
 
     /// When a znode is deleted, one client wakes up. Without this rule all clients watch the lowest
     /// znode and wake up at once: the herd effect. It costs messages, not safety.
@@ -113,6 +114,10 @@ params! {
     /// Without this rule a frozen leader that wakes up overwrites its successor's work.
     FENCE = fence_writes("Refuse writes of earlier leaders"): rule protects "no-stale-write";
 }
+
+const TUNING: Tuning = Tuning::new(&[SIZE, "session_timeout_ms", "ping_ms", "retry_ms"])
+    .counting("client", "clients", 1)
+    .with_live(&["ping_ms", "retry_ms"]);
 
 impl Protocol for Ephemeral {
     type Stable = Stable;

@@ -9,7 +9,7 @@ use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Cell, Choice, Cluster, Exhibit, Fact, Figure,
     Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView,
-    Observe, Params, Role, RoleKind, Timers as _, Tone, Trace, Transition, list, yes_no,
+    Observe, Params, Role, RoleKind, Timers as _, Tone, Trace, Transition, Tuning, list, yes_no,
 };
 
 pub(super) fn service<'a>(cluster: &Cluster<'a, Ephemeral>) -> Option<&'a ServiceDisk> {
@@ -37,6 +37,7 @@ const ZNODE: ItemKind = ItemKind::new(
 );
 
 impl Observe for Ephemeral {
+    const TUNING: Tuning = super::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[
         Invariant {
             name: "lowest-leads",

@@ -1,20 +1,22 @@
 //! What the reader may set, and what a client may ask.
 
 use super::log::{Entry, Index, Op, Term};
-use engine::sim::{ArgumentKind, Commands, Params, Request, params};
+use crate::common::fit::keep_ordered;
+use engine::sim::tuning::{Changed, SIZE, Settings};
+use engine::sim::{ArgumentKind, Commands, Params, Request, Tuning, params};
 
 params! {
     /// A follower that hears from no leader for a random time, at least this long, starts an
     /// election.
-    pub ELECTION_TIMEOUT_MIN = election_timeout_min_ms("Shortest election timeout"):
-        10..=20_000 ms, step 10, default 300;
+    pub ELECTION_TIMEOUT_MIN = election_timeout_min_ms("Min election timeout"):
+        10..=20_000 ms, default 300;
 
     /// The random time is at most this long. The wider the range, the rarer the split votes.
-    pub ELECTION_TIMEOUT_MAX = election_timeout_max_ms("Longest election timeout"):
-        10..=20_000 ms, step 10, default 600;
+    pub ELECTION_TIMEOUT_MAX = election_timeout_max_ms("Max election timeout"):
+        10..=20_000 ms, default 600;
 
     /// How often a leader sends to each follower. Keep it well below the election timeout.
-    pub HEARTBEAT = heartbeat_ms("Heartbeat"): 10..=20_000 ms, step 10, default 100;
+    pub HEARTBEAT = heartbeat_ms("Heartbeat"): 10..=20_000 ms, default 100;
 
     /// The most entries that one AppendEntries carries.
     pub BATCH_ENTRIES = batch_entries("Entries in a message"): 1..=64 entries, default 8;
@@ -63,6 +65,29 @@ params! {
     /// A vote is written to disk before it is sent. Without this rule a node forgets its vote in a
     /// crash and may vote again in the same term, so two candidates can win it.
     pub VOTES_PERSISTED = votes_persisted("Votes are on disk"): rule protects "election-safety";
+}
+
+pub(super) const TUNING: Tuning =
+    Tuning::new(&[SIZE, "election_timeout_min_ms", "election_timeout_max_ms", "heartbeat_ms"])
+        .with_live(&[
+            "election_timeout_min_ms",
+            "election_timeout_max_ms",
+            "heartbeat_ms",
+            "batch_entries",
+            "compact_after",
+            "pre_vote",
+            "check_quorum",
+            "backtrack",
+            "noop_on_election",
+        ])
+        .with_fit(fit);
+
+fn fit(settings: &mut Settings, changed: Changed) -> Result<(), String> {
+    keep_ordered(settings, changed, ELECTION_TIMEOUT_MIN, ELECTION_TIMEOUT_MAX);
+    if changed == Changed::Param(START.index()) && settings.params.choice(START) == START_FIGURE_7 {
+        settings.nodes = FIGURE_7.len() as u16;
+    }
+    Ok(())
 }
 
 const BACKTRACK_BY_TERM: usize = 1;

@@ -12,7 +12,7 @@ use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Assumption, Cell, Cluster, EventMark, Exhibit, Fact, Invariant, Item, ItemKind, Items, Ledger,
     LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Params, Role, Tone, Trace,
-    Transition, list, yes_no,
+    Transition, Tuning, list, yes_no,
 };
 
 /// The most entries that the ledger shows; older ones are summed up in the first column.
@@ -28,6 +28,7 @@ const ENTRY: ItemKind = ItemKind::new(
 );
 
 impl Observe for Raft {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &invariants::all();
     const FACTS: &'static [Fact<Self>] = facts::ALL;
     const FREE_PLAY: Option<FreePlay<Self>> =

@@ -19,10 +19,12 @@ mod scene;
 mod show;
 mod tokens;
 
+use crate::common::fit::refuse_if;
 pub use arrangement::number_of;
+use engine::sim::tuning::{Changed, SIZE, Settings};
 use engine::sim::{
     CommandId, Commands, Context, Env, Node, NodeId, ParamSpec, Protocol, Request, TimerInfo,
-    Timers, params,
+    Timers, Tuning, params,
 };
 use tokens::Tokens;
 
@@ -138,12 +140,11 @@ const PERMUTATION_MAX: i64 = 479_001_599;
 
 params! {
     /// How the processes' numbers are arranged in the direction of the messages. It decides the
-    /// cost. Read at the start of a run.
+    /// cost.
     ARRANGEMENT = arrangement("Numbers along the ring"):
         choice ["rising (best case)", "falling (worst case)", "shuffled"], default "shuffled";
 
-    /// Which of the n! arrangements to use, if the numbers are shuffled. Read at the start of a
-    /// run.
+    /// Which of the n! arrangements to use, if the numbers are shuffled.
     PERMUTATION = permutation("Shuffle"): 0..=PERMUTATION_MAX, default 1_979;
 
     /// The processes that start an election on their own. You can tell any of them to start at any
@@ -164,6 +165,23 @@ params! {
 
     /// How long to wait for an acknowledgement, if dead successors are skipped.
     ACK_LIMIT = ack_limit_ms("Patience with a successor"): 20..=1_000 ms, step 10, default 100;
+}
+
+/// The place of this option of [`ARRANGEMENT`].
+const SHUFFLED: usize = 2;
+
+const TUNING: Tuning = Tuning::new(&[SIZE, "arrangement", "initiators"]).with_fit(fit);
+
+fn fit(settings: &mut Settings, changed: Changed) -> Result<(), String> {
+    let params = &settings.params;
+    refuse_if(
+        changed == Changed::Param(PERMUTATION.index()) && params.choice(ARRANGEMENT) != SHUFFLED,
+        "The numbers are in order. Choose “shuffled” first.",
+    )?;
+    refuse_if(
+        changed == Changed::Param(ACK_LIMIT.index()) && !params.on(SKIP_DEAD),
+        "Nobody waits for a successor. Turn on “Skip dead successors” first.",
+    )
 }
 
 impl Protocol for Ring {

@@ -12,7 +12,7 @@ use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Assumption, Bindings, Cell, Cluster, Exhibit, Fact, Invariant, Layout, Ledger, LedgerRow,
     Liveness, MessageKind, Messages, NodeId, NodeView, Observation, Observe, Params, Role,
-    RoleKind, Tone, Trace, Transition, list, yes_no,
+    RoleKind, Tone, Trace, Transition, Tuning, list, yes_no,
 };
 
 const ELECTION: MessageKind = MessageKind::request(
@@ -70,6 +70,7 @@ impl Messages for Message {
 }
 
 impl Observe for Ring {
+    const TUNING: Tuning = super::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
         name: "largest-elected",
         sentence: "No process is elected if one with a larger number was up all the time that the winner's number took to come around.",

@@ -1,15 +1,17 @@
 //! What the reader may set, and what a client may ask.
 
+use crate::common::fit::keep_quorums_possible;
 use crate::common::letter::Letter;
 use crate::paxos::rules;
-use engine::sim::{ArgumentKind, Commands, Request, params};
+use engine::sim::tuning::{Changed, SIZE, Settings};
+use engine::sim::{ArgumentKind, Commands, Request, Tuning, params};
 
 params! {
     /// A node that hears from no leader for this long, or up to twice as long, stands for election.
-    pub PATIENCE = patience_ms("Patience"): 10..=20_000 ms, step 10, default 400;
+    pub PATIENCE = patience_ms("Election timeout"): 10..=20_000 ms, default 400;
 
     /// How often the leader says that it still leads.
-    pub HEARTBEAT = heartbeat_ms("Heartbeat"): 10..=5_000 ms, step 10, default 100;
+    pub HEARTBEAT = heartbeat_ms("Heartbeat"): 10..=5_000 ms, default 100;
 
     /// How many commands a leader may propose before the oldest of them is chosen. The paper calls
     /// it α.
@@ -28,6 +30,16 @@ params! {
     /// A new leader proposes a no-op in every slot that nobody reports a value for. Without this
     /// rule a gap stays, and nothing after it is ever executed.
     pub FILL_GAPS = fill_gaps("Fill gaps with no-ops"): rule against "stuck";
+}
+
+pub(super) const TUNING: Tuning =
+    Tuning::new(&[SIZE, "phase_1", "phase_2", "patience_ms", "heartbeat_ms"])
+        .counting("acceptor", "acceptors", 0)
+        .with_live(&["patience_ms", "heartbeat_ms", "window"])
+        .with_fit(fit);
+
+fn fit(settings: &mut Settings, changed: Changed) -> Result<(), String> {
+    keep_quorums_possible(settings, changed, &[PHASE_1, PHASE_2], "acceptors")
 }
 
 /// What a client asks: append this letter to the text.

@@ -17,7 +17,7 @@ use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Acted, Assumption, Bindings, Broken, Cell, Cluster, Commands as _, EventMark, Exhibit, Fact,
     Invariant, Item, ItemKind, Items, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation,
-    Observe, Params, Role, Tone, Trace, Transition, list,
+    Observe, Params, Role, Tone, Trace, Transition, Tuning, list,
 };
 
 type Seen<'a> = Observation<'a, Multi>;
@@ -40,6 +40,7 @@ fn item(value: Value) -> Item {
 }
 
 impl Observe for Multi {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[
         Invariant {
             name: ONE_VALUE,

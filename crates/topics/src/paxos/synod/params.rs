@@ -1,20 +1,22 @@
 //! What the reader may set, and what a client may ask.
 
+use crate::common::fit::keep_quorums_possible;
 use crate::common::letter::Letter;
 use crate::paxos::rules;
-use engine::sim::{ArgumentKind, Commands, NodeId, Params, Request, params};
+use engine::sim::tuning::{Changed, SIZE, Settings};
+use engine::sim::{ArgumentKind, Commands, NodeId, Params, Request, Tuning, params};
 
 params! {
-    /// Node 0 proposes A, node 1 proposes B, and node 2 proposes C. Read at the start of a run.
-    PROPOSERS = proposers("Who proposes at the start"):
+    /// Node 0 proposes A, node 1 proposes B, and node 2 proposes C.
+    PROPOSERS = proposers("Proposers"):
         choice ["nobody", "node 0", "nodes 0 and 1", "nodes 0, 1, and 2"], default "nodes 0 and 1";
 
     /// A proposer that has no quorum after this long starts a new ballot.
-    pub PATIENCE = patience_ms("Timeout"): 10..=5_000 ms, step 10, default 500;
+    pub PATIENCE = patience_ms("Timeout"): 10..=5_000 ms, default 500;
 
     /// A proposer that was refused waits a random time, at most this long, before it starts a new
     /// ballot.
-    pub BACKOFF = backoff_ms("Longest backoff"): 0..=1_000 ms, step 10, default 200;
+    pub BACKOFF = backoff_ms("Longest backoff"): 0..=1_000 ms, default 200;
 
     pub PHASE_1: Choices = rules::PHASE_1;
     pub PHASE_2: Choices = rules::PHASE_2;
@@ -42,6 +44,16 @@ params! {
     /// A proposer that was refused gives the other one time to finish. Without this rule it starts
     /// a higher ballot at once, and so does the other.
     pub BACK_OFF = back_off("Wait after a refusal"): rule against "ballot-10";
+}
+
+pub(super) const TUNING: Tuning =
+    Tuning::new(&[SIZE, "proposers", "phase_1", "phase_2", "patience_ms"])
+        .counting("acceptor", "acceptors", 0)
+        .with_live(&["patience_ms", "backoff_ms"])
+        .with_fit(fit);
+
+fn fit(settings: &mut Settings, changed: Changed) -> Result<(), String> {
+    keep_quorums_possible(settings, changed, &[PHASE_1, PHASE_2], "acceptors")
 }
 
 /// How many nodes propose at the start, from node 0 on.

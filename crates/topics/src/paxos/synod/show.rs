@@ -15,7 +15,7 @@ use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Acted, Assumption, Bindings, Broken, Cell, Cluster, EventMark, Exhibit, Fact, Invariant, Item,
     ItemKind, Items, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Params,
-    Role, Tone, Trace, Transition, list,
+    Role, Tone, Trace, Transition, Tuning, list,
 };
 
 type Seen<'a> = Observation<'a, Synod>;
@@ -40,6 +40,7 @@ fn item(value: Letter) -> Item {
 }
 
 impl Observe for Synod {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[
         Invariant {
             name: ONE_VALUE,

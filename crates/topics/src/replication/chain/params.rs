@@ -1,7 +1,8 @@
 //! What the reader may set, and what a client may ask.
 
 use crate::replication::commands::commands;
-use engine::sim::params;
+use engine::sim::tuning::SIZE;
+use engine::sim::{Tuning, params};
 
 /// Each server has everything that the servers behind it have.
 pub const PREFIX: &str = "prefix";
@@ -10,10 +11,10 @@ pub const FORWARD: &str = "reads-go-forward";
 
 params! {
     /// The master takes a server out of the chain if it hears nothing from it for this long.
-    pub PATIENCE = patience_ms("Timeout of the master"): 100..=20_000 ms, step 100, default 500;
+    pub PATIENCE = patience_ms("Failure timeout"): 100..=20_000 ms, default 500;
 
     /// How often each server tells the master that it is there.
-    pub ALIVE = alive_ms("Sign of life"): 20..=5_000 ms, step 20, default 100;
+    pub ALIVE = alive_ms("Heartbeat"): 20..=5_000 ms, default 100;
 
     /// CRAQ: a server whose last update is complete answers by itself, and otherwise asks the tail
     /// first. Turned off, only the tail answers.
@@ -31,6 +32,10 @@ params! {
     /// answering reads. Without this rule an old tail goes on, with old answers.
     pub LEASE = lease("Answer only while the master answers"): rule protects FORWARD;
 }
+
+pub(super) const TUNING: Tuning = Tuning::new(&[SIZE, "patience_ms", "alive_ms"])
+    .counting("server", "servers", 1)
+    .with_live(&["any_reads"]);
 
 commands! {
     write: "Asks the head to add this letter. The tail answers, once the letter has gone through the whole chain.",

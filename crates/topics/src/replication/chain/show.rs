@@ -11,7 +11,7 @@ use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Acted, Actor, Assumption, Bindings, Cast, Cell, Cluster, CommandId, EventMark, Exhibit, Fact,
     Figure, Invariant, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe,
-    Params, Role, Status, Tone, Trace, Transition, yes_no,
+    Params, Role, Status, Tone, Trace, Transition, Tuning, yes_no,
 };
 
 type Seen<'a> = Observation<'a, Chain>;
@@ -36,6 +36,7 @@ pub fn order(servers: &[NodeId]) -> String {
 }
 
 impl Observe for Chain {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = ghost::INVARIANTS;
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, free_play::next_work));

@@ -37,6 +37,9 @@ use params::Command;
 type Cx<'a> = Context<'a, Leaderless>;
 type This<'a> = Node<'a, Leaderless>;
 
+/// The most nodes, and so the most copies.
+pub(super) const NODES_MAX: u16 = 7;
+
 /// The protocol.
 pub struct Leaderless;
 

@@ -1,7 +1,10 @@
 //! What the reader may set, and what a client may ask.
 
+use super::NODES_MAX;
+use crate::common::fit::{keep_at_most, refuse_if};
 use crate::replication::commands::commands;
-use engine::sim::{Params, params};
+use engine::sim::tuning::{Changed, SIZE, Settings};
+use engine::sim::{Params, Tuning, params};
 
 /// A read sees every write that was acknowledged before it began, or a later one.
 pub const FRESH: &str = "reads-see-writes";
@@ -10,24 +13,24 @@ pub const BEHIND: &str = "left-behind";
 
 params! {
     /// How many nodes should keep the value: its home nodes, from node 0 on.
-    pub N = n("N: copies"): 1..=5, default 3;
+    pub N = n("Replicas (N)"): 1..=7, default 3;
 
     /// A write is acknowledged once this many nodes have it.
-    pub W = w("W: needed to write"): 1..=5, default 2;
+    pub W = w("Write quorum (W)"): 1..=7, default 2;
 
     /// A read is answered once this many nodes have sent their copies. The newest wins.
-    pub R = r("R: needed to read"): 1..=5, default 2;
+    pub R = r("Read quorum (R)"): 1..=7, default 2;
 
     /// How long the node that serves a client waits for the others, before it asks stand-ins or
     /// gives up.
-    pub PATIENCE = patience_ms("Timeout of a coordinator"): 50..=5_000 ms, step 50, default 200;
+    pub PATIENCE = patience_ms("Coordinator timeout"): 50..=5_000 ms, default 200;
 
     /// How often a node tries to hand over what it keeps for others, and compares its copy with
     /// that of another home node.
     pub REPAIR = repair_ms("Time between repairs"): 100..=20_000 ms, step 100, default 1_000;
 
     /// The last node keeps writing, and reads again within 100 ms after each write. It must not be
-    /// a home node. The Staleness tab shows the result. Read at the start of a run.
+    /// a home node. The Staleness tab shows the result.
     pub MEASURE = measure("Measure staleness"): toggle;
 
     /// W and R are counted among the N home nodes. Without this rule stand-ins count where home
@@ -45,6 +48,31 @@ params! {
     /// Home nodes compare their copies from time to time, even if nobody reads. Without this rule a
     /// copy may stay old until somebody does.
     pub ANTI_ENTROPY = anti_entropy("Compare copies in the background"): rule against BEHIND;
+}
+
+pub(super) const TUNING: Tuning =
+    Tuning::new(&["n", "w", "r", SIZE, "patience_ms"]).with_live(&["patience_ms"]).with_fit(fit);
+
+fn fit(settings: &mut Settings, changed: Changed) -> Result<(), String> {
+    // The node that measures staleness is not a home node.
+    let meters = u16::from(settings.params.on(MEASURE));
+    let mut copies = u16::try_from(settings.params.count(N)).unwrap_or(NODES_MAX);
+    if changed == Changed::Size {
+        copies = copies.min(settings.nodes.saturating_sub(meters));
+        settings.params.set(N.index(), copies.into());
+    } else {
+        refuse_if(
+            copies + meters > NODES_MAX,
+            &format!(
+                "Measuring staleness takes a node without a copy, so N must be below {NODES_MAX}."
+            ),
+        )?;
+        settings.nodes = settings.nodes.max(copies + meters);
+    }
+
+    let why = format!("A quorum can't exceed N, which is {copies}. Raise N first.");
+    keep_at_most(settings, changed, W.index(), copies, &why)?;
+    keep_at_most(settings, changed, R.index(), copies, &why)
 }
 
 /// Sizes of the quorums.

@@ -16,7 +16,7 @@ use engine::sim::{
     Acted, Actor, Assumption, Bindings, Cast, Cell, Choice, Cluster, Curve, Drawn, EventMark,
     Exhibit, Fact, Figure, Guide, GuideKind, Invariant, Ledger, LedgerRow, Liveness, NodeId,
     NodeView, Observation, Observe, Params, Point, Role, Scale, Series, Tone, Trace, Transition,
-    list,
+    Tuning, list,
 };
 
 type Seen<'a> = Observation<'a, Leaderless>;
@@ -30,6 +30,7 @@ const MEASURED: u32 = 1_000;
 const LATER: u32 = 2;
 
 impl Observe for Leaderless {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
         name: FRESH,
         sentence: "A read returns no value that an acknowledged write had replaced before the read began.",

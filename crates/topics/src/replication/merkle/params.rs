@@ -1,21 +1,23 @@
 //! What the reader may set, and what a client may ask.
 
 use engine::sim::hash::{finish, fold};
-use engine::sim::{ArgumentKind, CommandCall, Commands, Params, Request, params};
+use engine::sim::tuning::SIZE;
+use engine::sim::{ArgumentKind, CommandCall, Commands, Params, Request, Tuning, params};
 
 /// The newest version of a key is never lost.
 pub const KEPT: &str = "newest-kept";
 const KEYS: &[&str] = &["1,024", "256", "64", "16"];
 
 params! {
-    /// How many keys each copy has. Read at the start of a run.
+    /// How many keys each copy has.
     COUNT = keys("Keys"): choice KEYS;
 
-    /// Node 0 has a newer version of this many keys. Read at the start of a run.
-    WRONG = wrong("Keys that differ at the start"): 0..=50, default 1;
+    /// At the start, only node 0 has this many writes. Their keys are random, so two may hit the
+    /// same key.
+    WRONG = wrong("Missed writes"): 0..=50, default 1;
 
     /// How often each node compares its copy with the next node's.
-    pub COMPARE = compare_ms("Time between comparisons"): 100..=20_000 ms, step 100, default 1_000;
+    pub COMPARE = compare_ms("Anti-entropy interval"): 100..=20_000 ms, default 1_000;
 
     /// Two nodes compare the root first, and then only what is below hashes that differ. Turned
     /// off, they send each other every key.
@@ -25,6 +27,9 @@ params! {
     /// whatever it is sent.
     pub NEWER = newer("Keep the newer version"): rule protects KEPT;
 }
+
+pub(super) const TUNING: Tuning =
+    Tuning::new(&[SIZE, "keys", "wrong", "compare_ms"]).counting("replica", "replicas", 0);
 
 /// How many keys there are: a power of two.
 pub fn keys(params: &Params) -> u32 {

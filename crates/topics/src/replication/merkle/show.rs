@@ -10,13 +10,14 @@ use engine::sim::sorted::SortedMap;
 use engine::sim::{
     Acted, Actor, Assumption, Bindings, Broken, Cast, Cell, Cluster, Exhibit, Fact, Figure,
     Invariant, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Role, Tone, Trace,
-    Transition,
+    Transition, Tuning,
 };
 
 /// The most hashes of a level that the page shows.
 const SHOWN_MAX: usize = 20;
 
 impl Observe for Merkle {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
         name: KEPT,
         sentence: "Some node always has the newest version of each key that was written.",

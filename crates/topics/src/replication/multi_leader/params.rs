@@ -1,6 +1,7 @@
 //! What the reader may set, and what a client may ask.
 
-use engine::sim::{ArgumentKind, Commands, Request, params};
+use engine::sim::tuning::SIZE;
+use engine::sim::{ArgumentKind, Commands, Request, Tuning, params};
 
 /// A write is gone only if a later one replaced it.
 pub const KEPT: &str = "no-silent-loss";
@@ -13,12 +14,12 @@ const ITEM_MAX: usize = 12;
 params! {
     /// Two leaders may change the basket at the same time, without knowing of each other. This
     /// decides what a client sees of the two versions. Its next change replaces both.
-    pub HANDLER = handler("When versions conflict, show"):
+    pub HANDLER = handler("On a conflict, show"):
         choice ["the union", "the latest version", "what all versions share"];
 
     /// Each leader sends every change at once, and repeats its basket this often, in case a message
     /// was lost.
-    pub REPEAT = repeat_ms("Time between repeats"): 100..=20_000 ms, step 100, default 1_000;
+    pub REPEAT = repeat_ms("Time between repeats"): 100..=20_000 ms, default 1_000;
 
     /// A version replaces only those that it has seen, and coexists with the others. Without this
     /// rule a node keeps only the version with the latest timestamp.
@@ -28,6 +29,9 @@ params! {
     /// version that it took itself.
     pub SAME = same("Merge the same way everywhere"): rule protects CONVERGE;
 }
+
+pub(super) const TUNING: Tuning =
+    Tuning::new(&[SIZE, "repeat_ms", "handler"]).counting("leader", "leaders", 0);
 
 /// What clients ask.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]

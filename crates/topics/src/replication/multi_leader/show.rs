@@ -11,7 +11,7 @@ use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Acted, Actor, Assumption, Bindings, Cast, Cell, Cluster, Exhibit, Fact, Figure, Invariant,
     Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Role, Tone, Trace, Transition,
-    capital, list,
+    Tuning, capital, list,
 };
 
 /// "{eggs, milk}".
@@ -20,6 +20,7 @@ pub fn words(items: &Items) -> String {
 }
 
 impl Observe for MultiLeader {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[
         Invariant {
             name: KEPT,

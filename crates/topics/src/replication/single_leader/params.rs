@@ -1,24 +1,26 @@
 //! What the reader may set, and what a client may ask.
 
 use super::ghost::{KEPT, MATCH};
+use crate::common::fit::refuse_if;
 use crate::replication::commands::commands;
-use engine::sim::{Params, params};
+use engine::sim::tuning::{Changed, SIZE, Settings};
+use engine::sim::{Params, Tuning, params};
 
 params! {
-    /// The leader answers the client only then. The more followers it waits for, the more nodes may
-    /// fail without losing the write, and the more often a slow or dead follower holds up
-    /// everybody.
-    pub WAIT_FOR = wait_for("A write is acknowledged once this many followers have it"):
+    /// The leader acknowledges a write once this many followers have it. The more followers it
+    /// waits for, the more nodes may fail without losing the write, and the more often a slow or
+    /// dead follower holds up everybody.
+    pub WAIT_FOR = wait_for("Followers to wait for"):
         choice ["none: asynchronous", "one: semi-synchronous", "two", "all: synchronous"],
         default "one: semi-synchronous";
 
     /// A follower that hears nothing from the leader for this long, or up to twice as long, takes
     /// over.
-    pub PATIENCE = patience_ms("Timeout of followers"): 100..=20_000 ms, step 100, default 600;
+    pub PATIENCE = patience_ms("Failover timeout"): 100..=20_000 ms, default 600;
 
     /// How often the leader says that it is there, and repeats what may be lost. If it waits for no
     /// follower, it sends new writes only then.
-    pub HEARTBEAT = heartbeat_ms("Heartbeat"): 20..=5_000 ms, step 20, default 100;
+    pub HEARTBEAT = heartbeat_ms("Heartbeat"): 20..=5_000 ms, default 100;
 
     /// How long the leader waits for followers before it answers without them. Only used with “Wait
     /// for as long as it takes” turned off. MySQL's default is 10 s.
@@ -26,7 +28,7 @@ params! {
 
     /// The leader takes this many writes a second in addition to yours. The stream ends after
     /// 1,000.
-    pub WRITES = writes_per_s("Writes of other clients"): 0..=100 "per s";
+    pub WRITES = writes_per_s("Background writes"): 0..=1_000 "per s";
 
     /// A follower that says it has a write still has it after a crash. Without this rule the write
     /// may only be in its memory.
@@ -51,6 +53,17 @@ params! {
     /// A node that follows a new leader cuts its log back to where both agree. Without this rule it
     /// keeps its own writes, and the logs differ from then on.
     pub CUT_BACK = cut_back("Drop what the new leader lacks"): rule protects MATCH;
+}
+
+pub(super) const TUNING: Tuning =
+    Tuning::new(&[SIZE, "wait_for", "writes_per_s", "patience_ms", "heartbeat_ms"])
+        .counting("replica", "replicas", 0)
+        .with_live(&["writes_per_s", "give_up_ms"])
+        .with_fit(fit);
+
+fn fit(settings: &mut Settings, _: Changed) -> Result<(), String> {
+    let lacks_followers = settings.params.choice(WAIT_FOR) == 2 && settings.nodes < 3;
+    refuse_if(lacks_followers, "To wait for two followers, there must be at least 3 replicas.")
 }
 
 /// How many followers must have a write before it counts.

@@ -16,7 +16,7 @@ use engine::sim::{
     Acted, Actor, Assumption, Bindings, Cast, Cell, Choice, Cluster, Curve, Drawn, EventMark,
     Exhibit, Fact, Figure, Invariant, Ledger, LedgerRow, Liveness, MessageKind, Messages, NodeId,
     NodeView, Observation, Observe, Params, Point, Role, Scale, Series, Tone, Trace, Transition,
-    list,
+    Tuning, list,
 };
 
 type Seen<'a> = Observation<'a, SingleLeader>;
@@ -117,6 +117,7 @@ fn text(log: &[Entry]) -> String {
 }
 
 impl Observe for SingleLeader {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[
         Invariant {
             name: KEPT,

@@ -1,6 +1,7 @@
 //! What the reader may set, and what a client may ask.
 
-use engine::sim::{ArgumentKind, Commands, Params, Request, params};
+use engine::sim::tuning::SIZE;
+use engine::sim::{ArgumentKind, Commands, Params, Request, Tuning, params};
 
 /// The posts of one author are read in the order in which they were written.
 pub const FIFO_ORDER: &str = "fifo-order";
@@ -39,7 +40,7 @@ impl Order {
 }
 
 params! {
-    /// When a node may read a post that has arrived. Read at the start of a run.
+    /// When a node may read a post that has arrived.
     ORDER = order("Order of posts"):
         choice ["at once", "FIFO", "causal", "total, by a sequencer", "total, by acknowledgements"],
         default "causal";
@@ -67,6 +68,8 @@ params! {
     pub HEAR_FROM_ALL = hear_from_all("Wait until all have acknowledged"):
         rule protects TOTAL_ORDER;
 }
+
+pub(super) const TUNING: Tuning = Tuning::new(&[SIZE, "order"]).with_live(&["answers"]);
 
 /// The order that the reader has chosen.
 pub fn order(params: &Params) -> Order {

@@ -9,7 +9,7 @@ use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Acted, Assumption, Bindings, Broken, Cell, Cluster, EventMark, Exhibit, Fact, Invariant,
     Ledger, LedgerRow, Liveness, MessageKind, Messages, NodeId, NodeView, Observation, Observe,
-    Params, Role, Room, Tone, Trace, Transition, list,
+    Params, Role, Room, Tone, Trace, Transition, Tuning, list,
 };
 
 type Seen<'a> = Observation<'a, Broadcast>;
@@ -68,6 +68,7 @@ impl Messages for Message {
 }
 
 impl Observe for Broadcast {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[
         Invariant {
             name: FIFO_ORDER,

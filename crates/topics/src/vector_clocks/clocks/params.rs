@@ -1,6 +1,7 @@
 //! What the reader may set, and what a client may ask.
 
-use engine::sim::{ArgumentKind, Commands, NodeId, ParamSpec, Protects, Request, params};
+use engine::sim::tuning::SIZE;
+use engine::sim::{ArgumentKind, Commands, NodeId, ParamSpec, Protects, Request, Tuning, params};
 
 /// If an event happened before another, its Lamport stamp is lower.
 pub const CLOCK_CONDITION: &str = "clock-condition";
@@ -17,16 +18,15 @@ pub const MERGE_RULE: ParamSpec = ParamSpec::rule(
 );
 
 params! {
-    /// How many events each node generates on its own, the messages it sends included. Read at the
-    /// start of a run.
+    /// How many events each node generates on its own, the messages it sends included.
     pub EVENTS = events("Events of each node"): 0..=200 events, default 4;
 
     /// How long a node waits until its next event, on average.
-    pub PAUSE = pause_ms("Pause between events"): 10..=1_000 ms, step 10, default 100;
+    pub PAUSE = pause_ms("Pause between events"): 10..=1_000 ms, default 100;
 
     /// How many of a node's own events send a message to some other node. The rest stay inside the
     /// node.
-    pub SEND_PERCENT = send_percent("Events that send a message"): 0..=100 "%", step 10, default 50;
+    pub SEND_PERCENT = send_percent("Events that send"): 0..=100 "%", step 10, default 50;
 
     /// A node that receives a message sets its Lamport clock at least to the stamp of the message.
     /// Without this rule a message can arrive before it was sent, by the stamps.
@@ -41,6 +41,9 @@ params! {
     /// Nodes always keep both clocks. With this off, the picture shows only Lamport timestamps.
     pub SHOW_VECTORS = show_vectors("Show the vectors"): toggle, default on;
 }
+
+pub(super) const TUNING: Tuning = Tuning::new(&[SIZE, "events", "send_percent", "pause_ms"])
+    .with_live(&["pause_ms", "send_percent", "show_vectors"]);
 
 /// What a client tells a node to do.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

@@ -11,7 +11,7 @@ use engine::sim::sorted::sort_by_key;
 use engine::sim::{
     Acted, Assumption, Bindings, Cell, Cluster, EventMark, Exhibit, Fact, Invariant, Ledger,
     LedgerRow, NodeId, NodeView, Observation, Observe, Params, Role, Room, Tone, Trace, Transition,
-    list,
+    Tuning, list,
 };
 
 /// The most events of a node that a table shows: the last ones.
@@ -20,6 +20,7 @@ const EVENTS_MAX: usize = 12;
 const PAIRS_MAX: usize = 10;
 
 impl Observe for Clocks {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[
         Invariant {
             name: CLOCK_CONDITION,

@@ -1,20 +1,21 @@
 //! What the reader may set, and what a client may ask.
 
-use engine::sim::{Commands, Request, params};
+use engine::sim::tuning::SIZE;
+use engine::sim::{Commands, Request, Tuning, params};
 
 /// At most one node has the resource.
 pub const MUTUAL_EXCLUSION: &str = "mutual-exclusion";
 
 params! {
     /// How long a node keeps the resource.
-    pub WORK = work_ms("Work"): 10..=5_000 ms, step 10, default 100;
+    pub WORK = work_ms("Work"): 10..=5_000 ms, default 100;
 
     /// Each node asks for the resource again and again. You can tell any of them to ask at any
     /// time.
     pub ASKS = asks("Nodes ask on their own"): toggle, default on;
 
     /// How long a node goes without the resource, on average, if it asks on its own.
-    pub PAUSE = pause_ms("Pause between requests"): 10..=5_000 ms, step 10, default 400;
+    pub PAUSE = pause_ms("Pause between requests"): 10..=5_000 ms, default 400;
 
     /// Messages are numbered, and one that overtook another waits for it. Without this rule an
     /// acknowledgement can overtake the request that its sender made earlier.
@@ -30,6 +31,9 @@ params! {
     /// are first.
     pub BREAK_TIES = break_ties("Break ties by node"): rule protects MUTUAL_EXCLUSION;
 }
+
+pub(super) const TUNING: Tuning =
+    Tuning::new(&[SIZE, "work_ms", "pause_ms"]).with_live(&["work_ms", "asks", "pause_ms"]);
 
 /// What a client asks: work once with the resource.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

@@ -12,7 +12,7 @@ use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Acted, Assumption, Bindings, Broken, Cell, Cluster, EventMark, Exhibit, Fact, Invariant,
     Ledger, LedgerRow, Liveness, MessageKind, Messages, NodeId, NodeView, Observation, Observe,
-    Params, Role, RoleKind, Room, Status, Tone, Trace, Transition, list,
+    Params, Role, RoleKind, Room, Status, Tone, Trace, Transition, Tuning, list,
 };
 
 const REQUEST: MessageKind =
@@ -49,6 +49,7 @@ impl Messages for Message {
 }
 
 impl Observe for Mutex {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[
         Invariant {
             name: MUTUAL_EXCLUSION,

@@ -2,7 +2,8 @@
 
 use super::SERVERS;
 use super::versions::Rules;
-use engine::sim::{ArgumentKind, Commands, NodeId, Params, Request, params};
+use engine::sim::tuning::SIZE;
+use engine::sim::{ArgumentKind, Commands, NodeId, Params, Request, Tuning, params};
 
 /// No version goes that nobody replaced.
 pub const NO_LOST_WRITE: &str = "no-lost-write";
@@ -10,11 +11,11 @@ pub const NO_LOST_WRITE: &str = "no-lost-write";
 pub const NO_FALSE_SIBLING: &str = "no-false-sibling";
 
 params! {
-    /// How often each client writes on its own. The clients take turns. Read at the start of a run.
+    /// How often each client writes on its own. The clients take turns.
     pub WRITES = writes("Writes of each client"): 0..=50 writes, default 5;
 
     /// How long a client waits after a write of its own until the next.
-    pub EVERY = every_ms("Time between a client's writes"): 100..=5_000 ms, step 100, default 400;
+    pub EVERY = every_ms("Time between writes"): 100..=5_000 ms, default 400;
 
     /// Every other client reads and writes at node 1. Otherwise all of them use node 0.
     SPREAD = spread("Clients use both servers"): toggle;
@@ -27,6 +28,10 @@ params! {
     /// vector, and the server cannot tell which of them a client had read.
     DOTS = dots("Give each version a dot"): rule protects NO_FALSE_SIBLING;
 }
+
+pub(super) const TUNING: Tuning = Tuning::new(&[SIZE, "writes", "every_ms"])
+    .counting("client", "clients", super::SERVERS)
+    .with_live(&["every_ms"]);
 
 /// The rules that are on.
 pub fn rules(params: &Params) -> Rules {

@@ -11,7 +11,7 @@ use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
     Acted, Actor, Assumption, Bindings, Cast, Cell, Cluster, EventMark, Exhibit, Fact, Figure,
     Invariant, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Params,
-    Role, Tone, Trace, Transition, list,
+    Role, Tone, Trace, Transition, Tuning, list,
 };
 use std::ops::Range;
 
@@ -22,6 +22,7 @@ pub fn values(versions: &[Version]) -> String {
 }
 
 impl Observe for Store {
+    const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[
         Invariant {
             name: NO_LOST_WRITE,
