@@ -2,6 +2,7 @@
 
 use super::circle::Id;
 use super::promises::STAYS_LINKED;
+use engine::sim::tuning::{Changed, SIZE, Settings, Tuning};
 use engine::sim::{ArgumentKind, Commands, Params, Request, params};
 
 /// The upper end of [`SPARE`].
@@ -11,15 +12,14 @@ const LISTED: usize = 0;
 
 params! {
     /// How often each node stabilizes, on average. With 0, it does so only when you ask it to.
-    pub STABILIZE = stabilize_ms("Time between stabilizations"):
-        0..=5_000 ms, step 200, default 1_000;
+    pub STABILIZE = stabilize_ms("Stabilize every"): 0..=5_000 ms, step 50, default 1_000;
 
     /// How often each node looks up one of its fingers again, on average. With 0, it never does.
     pub FIX_FINGERS = fix_fingers_ms("Time between finger refreshes"):
-        0..=5_000 ms, step 200, default 2_000;
+        0..=5_000 ms, step 50, default 2_000;
 
     /// How many random keys other clients look up each second, at all nodes together.
-    pub TRAFFIC = lookups_per_s("Lookups of other clients"): 0..=200 "per s", step 10;
+    pub TRAFFIC = lookups_per_s("Lookups"): 0..=1_000 "per s";
 
     /// A lookup jumps to the finger that comes closest before its key. Turned off, it goes from
     /// successor to successor.
@@ -29,56 +29,86 @@ params! {
     /// the two. Without this rule it adopts any, and the ring falls apart.
     pub CLOSER = closer_successor("Adopt only a closer successor"): rule protects STAYS_LINKED;
 
-    /// The ring has 2 to the power of this many identifiers, and at least one for each node. Read
-    /// at the start of a run.
-    pub BITS = bits("Bits of an identifier"): 3..=16, default 6;
+    /// The ring has 2 to the power of this many identifiers, and at least one for each node.
+    pub BITS = bits("Identifier bits, m"): 3..=16, default 6;
 
-    /// The nodes with the last identifiers of the list wait until you let them join. Read at the
-    /// start of a run.
+    /// The nodes with the last identifiers of the list wait until you let them join.
     pub SPARE = spare("Spare nodes"): 0..=11 nodes, default 1;
 
     /// Each node takes one identifier from the list, modulo the size of the ring, or the next free
-    /// one. Nodes beyond the list get hashes. Read at the start of a run.
+    /// one. Nodes beyond the list get hashes.
     IDENTIFIERS = identifiers("Identifiers"): choice ["listed below", "hashed"];
 
-    /// Another seed puts every hashed node elsewhere. Read at the start of a run.
+    /// Another seed puts every hashed node elsewhere.
     pub HASH_SEED = hash_seed("Seed of the hash function"): 0..=999;
 
-    /// The first identifier of the list. Read at the start of a run.
+    /// The first identifier of the list.
     ID_1 = id_1("Identifier 1"): 0..=1_023, default 6;
 
-    /// The second identifier of the list. Read at the start of a run.
+    /// The second identifier of the list.
     ID_2 = id_2("Identifier 2"): 0..=1_023, default 12;
 
-    /// The third identifier of the list. Read at the start of a run.
+    /// The third identifier of the list.
     ID_3 = id_3("Identifier 3"): 0..=1_023, default 20;
 
-    /// The fourth identifier of the list. Read at the start of a run.
+    /// The fourth identifier of the list.
     ID_4 = id_4("Identifier 4"): 0..=1_023, default 29;
 
-    /// The fifth identifier of the list. Read at the start of a run.
+    /// The fifth identifier of the list.
     ID_5 = id_5("Identifier 5"): 0..=1_023, default 38;
 
-    /// The sixth identifier of the list. Read at the start of a run.
+    /// The sixth identifier of the list.
     ID_6 = id_6("Identifier 6"): 0..=1_023, default 53;
 
-    /// The seventh identifier of the list. Read at the start of a run.
+    /// The seventh identifier of the list.
     ID_7 = id_7("Identifier 7"): 0..=1_023, default 62;
 
-    /// The eighth identifier of the list. Read at the start of a run.
+    /// The eighth identifier of the list.
     ID_8 = id_8("Identifier 8"): 0..=1_023, default 45;
 
-    /// The ninth identifier of the list. Read at the start of a run.
+    /// The ninth identifier of the list.
     ID_9 = id_9("Identifier 9"): 0..=1_023, default 2;
 
-    /// The tenth identifier of the list. Read at the start of a run.
+    /// The tenth identifier of the list.
     ID_10 = id_10("Identifier 10"): 0..=1_023, default 25;
 
-    /// The eleventh identifier of the list. Read at the start of a run.
+    /// The eleventh identifier of the list.
     ID_11 = id_11("Identifier 11"): 0..=1_023, default 34;
 
-    /// The twelfth identifier of the list. Read at the start of a run.
+    /// The twelfth identifier of the list.
     ID_12 = id_12("Identifier 12"): 0..=1_023, default 57;
+}
+
+/// Identifiers and spare nodes are those of the opening ring, so they are not live.
+pub(super) const TUNING: Tuning = Tuning::new(&[SIZE, "bits", "lookups_per_s", "stabilize_ms"])
+    .with_live(&["stabilize_ms", "fix_fingers_ms", "lookups_per_s", "fingers"])
+    .with_fit(fit);
+
+/// Each node needs an identifier, and one node must be on the ring from the start.
+fn fit(settings: &mut Settings, changed: Changed) -> Result<(), String> {
+    let nodes = settings.nodes;
+    let params = &mut settings.params;
+
+    let bits_min = Id::from(nodes).next_power_of_two().ilog2();
+    if params.count(BITS) < bits_min {
+        if changed == Changed::Param(BITS.index()) {
+            return Err(format!("{nodes} nodes need identifiers of at least {bits_min} bits."));
+        }
+        params.set(BITS.index(), bits_min.into());
+    }
+
+    if params.count(SPARE) >= nodes.into() {
+        if changed == Changed::Param(SPARE.index()) {
+            return Err(format!("At least one of the {nodes} nodes must be on the ring."));
+        }
+        params.set(SPARE.index(), i64::from(nodes) - 1);
+    }
+
+    // A lookup of the script names a node of the old ring, so other clients give the new one work.
+    if changed == Changed::Size && params.count(TRAFFIC) == 0 {
+        params.set(TRAFFIC.index(), 10);
+    }
+    Ok(())
 }
 
 /// The identifier at this place of the list, unless that node's identifier is a hash.

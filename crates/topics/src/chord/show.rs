@@ -7,7 +7,7 @@ use crate::common::scene::hue;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, Cluster, Exhibit, Fact, Figure, Invariant, Ledger, LedgerRow,
-    Liveness, NodeId, NodeView, Observe, Params, Role, Tone, Trace, Transition, list,
+    Liveness, NodeId, NodeView, Observe, Params, Role, Tone, Trace, Transition, Tuning, list,
 };
 
 /// How many nodes the table lists.
@@ -17,6 +17,7 @@ impl Observe for Chord {
     const INVARIANTS: &'static [Invariant<Self>] = promises::INVARIANTS;
     const ASSUMPTIONS: &'static [Assumption] = promises::ASSUMPTIONS;
     const LIVENESS: &'static [Liveness] = promises::LIVENESS;
+    const TUNING: Tuning = super::params::TUNING;
     const FACTS: &'static [Fact<Self>] = facts::FACTS;
 
     fn observe(linked: &mut Linked, seen: &Transition<'_, Self>) {

@@ -30,7 +30,7 @@ pub const TOPIC: Topic = Topic {
                 sharding::OBJECT,
                 "The clients' reads and writes.",
             ))),
-            nodes: (2, 6, 11),
+            nodes: (2, 6, 18),
             network: QUIET,
         },
         Entry {

@@ -35,11 +35,13 @@ fn send(clients: &mut Clients, cx: &mut Cx<'_>) {
 
 fn expect_next(clients: &mut Clients, cx: &mut Cx<'_>) {
     cx.rule("draw the next gap");
-    let mean_us = 60_000_000 / u64::from(cx.params().count(ARRIVALS_PER_MIN));
+    let exact_us = 60e6 / f64::from(cx.params().count(ARRIVALS_PER_MIN));
+    // Stored runs rest on whole microseconds, which would add up to 0.5% to a high rate.
+    let mean_us = if params::is_high_rate(cx.params()) { exact_us } else { libm::floor(exact_us) };
     let gap_us = match params::arrivals(cx.params()) {
-        Arrivals::Poisson => (exponential(&mut unit(cx)) * mean_us as f64 + 0.5) as u64,
-        Arrivals::Even => mean_us,
-        Arrivals::Bursts => gap_in_bursts(clients, mean_us as f64, cx),
+        Arrivals::Poisson => (exponential(&mut unit(cx)) * mean_us + 0.5) as u64,
+        Arrivals::Even => (mean_us + 0.5) as u64,
+        Arrivals::Bursts => gap_in_bursts(clients, mean_us, cx),
     };
     cx.set_timer(Timer::Arrival, gap_us);
 }

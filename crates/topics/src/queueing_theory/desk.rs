@@ -16,6 +16,9 @@ use engine::sim::{NodeId, Params};
 const ERROR_PENALTY_US: i64 = 1_000_000;
 /// The dispatcher gives up on a silent server after this many mean service times.
 const TIMEOUT_SERVICES: u64 = 300;
+/// The most customers inside at a high rate. A recorded run copies a queue at each step, so an
+/// overload would bring the page to a halt within seconds.
+pub const INSIDE_MAX: u32 = 2_000;
 
 /// How long a server that has customers may be silent, in microseconds.
 pub fn timeout_us(params: &Params) -> u64 {
@@ -86,6 +89,13 @@ pub fn handle_arrival(desk: &mut Desk, number: u32, cx: &mut Cx<'_>) {
     expire_errors(desk, cx);
     let now_us = cx.monotonic_us();
     desk.meter.came(now_us);
+    if desk.meter.inside > INSIDE_MAX && params::is_high_rate(cx.params()) {
+        cx.say(|| format!("The playground is full, so customer {number} is turned away."));
+        desk.meter.has_overflowed = true;
+        desk.meter.refused += 1;
+        return desk.meter.gone(1, now_us);
+    }
+
     desk.came = desk.came.wrapping_add(1);
     let customer =
         Customer { number, came_us: now_us, joined_us: now_us, order: desk.came, waited_us: 0 };

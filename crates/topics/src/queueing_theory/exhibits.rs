@@ -4,7 +4,7 @@ use super::facts::{desk, stations};
 use super::sizing::{self, Demand};
 use super::state::{Desk, FIRST_SERVER};
 use super::theory::{Kind, Model, Theory, Wait};
-use super::{Queueing, params};
+use super::{Queueing, params, response, round_trip};
 use crate::common::text::{percent, seconds_as_ms};
 use engine::check::statistics::{Estimate, Settled, wilson};
 use engine::sim::series::number;
@@ -44,23 +44,17 @@ struct Findings<'a> {
 pub fn all(cluster: &Cluster<'_, Queueing>) -> Vec<Exhibit> {
     let servers = u32::from(cluster.nodes().saturating_sub(FIRST_SERVER));
     let (share, share_name, target_s) = params::target(cluster.params());
-    let plain = params::model(cluster.params(), servers, 0.0);
+    let model = round_trip::model(cluster);
     let demand = Demand {
-        arrivals_per_s: plain.arrivals_per_s,
-        service_s: plain.service_s,
-        variability: plain.law.variability(),
+        arrivals_per_s: model.arrivals_per_s,
+        service_s: model.service_s + model.handover_s,
+        variability: model.law.variability(),
         share,
         target_s,
     };
     // While the dispatcher is down nobody measures.
     let blank = Desk::default();
     let desk = desk(cluster).unwrap_or(&blank);
-    let handover_s = if desk.handovers.0 > 0 {
-        desk.handovers.1 as f64 / desk.handovers.0 as f64 / 1e6
-    } else {
-        0.0
-    };
-    let model = Model { handover_s, ..plain };
     let all_alike = stations(cluster)
         .filter(|(id, _)| {
             cluster.disk(*id).is_some_and(|stable| stable.percent == 100 && !stable.is_failing)
@@ -83,7 +77,7 @@ pub fn all(cluster: &Cluster<'_, Queueing>) -> Vec<Exhibit> {
         Exhibit::Series(findings.waits()),
         Exhibit::Series(findings.over_load()),
         findings.table().into(),
-        sizing::ledger(&demand, cluster.params(), share_name).into(),
+        sizing::ledger(&demand, cluster.params(), share_name, model.handover_s).into(),
     ]
 }
 
@@ -96,9 +90,11 @@ impl Findings<'_> {
         self.settled.quantile(self.share).map(|estimate| estimate.scaled(1e-6))
     }
     fn busy(&self) -> f64 {
-        self.desk.meter.busy_us as f64
+        let meter = &self.desk.meter;
+        let handovers_us = if self.model.handover_s > 0.0 { self.desk.handovers.1 } else { 0 };
+        (meter.busy_us + handovers_us) as f64
             / 1e6
-            / self.desk.meter.elapsed_s()
+            / meter.elapsed_s()
             / f64::from(self.model.servers.max(1))
     }
     fn theory_name(&self) -> Option<String> {
@@ -167,8 +163,16 @@ impl Findings<'_> {
         let sure = theory.filter(|theory| theory.is_wait_sure);
         let predicted = sure.and_then(|theory| theory.wait.quantile_s(self.share));
         let once_arrived = |share: f64| (meter.arrived > 0).then(|| percent(share));
-        Ledger::new(
-            "Theory and run",
+        let response = response::measured_s(meter, self.share);
+        let load_note = if self.model.handover_s > 0.0 {
+            format!(
+                "includes a round trip of {} per customer",
+                seconds_as_ms(self.model.handover_s)
+            )
+        } else {
+            "the share of time that a server works".to_owned()
+        };
+        Ledger::new("Theory and run",
             "Theory uses the load that you set, not the measured load. The 95% interval comes from batch means, and is too narrow in a short run near full load.",
         )
         .columns(["theory at set load", "measured", "interval"])
@@ -179,8 +183,7 @@ impl Findings<'_> {
                 [theory.map(|theory| theory.name.clone()), None, None],
             ),
             row(
-                "load ρ",
-                "the share of time that a server works",
+                "load ρ", &load_note,
                 [
                     Some(percent(self.model.load() * kept)),
                     once_served(self.busy()).map(percent),
@@ -205,8 +208,12 @@ impl Findings<'_> {
                     band(quantile),
                 ],
             ),
-            row(
-                "turned away",
+            row(&format!("{} with service", self.share_name), "the response time: wait and service", [
+response::predicted_s(&self.model, self.share).map(seconds_as_ms),
+response.map(|response| seconds_as_ms(response.value)),
+band(response),
+]),
+row("turned away",
                 "found no room",
                 [
                     theory.map(|theory| percent(theory.refused)),

@@ -14,7 +14,7 @@ use engine::sim::scene::{Gauge, Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Cluster, Exhibit, Fact, Figure, Invariant, Item,
     ItemKind, Items, Layout, Liveness, NodeId, NodeView, Observation, Observe, Params, Role, Tone,
-    Trace, Transition, list,
+    Trace, Transition, Tuning, list,
 };
 use std::ops::Range;
 
@@ -128,6 +128,7 @@ impl Observe for Queueing {
     .behind_when(why_behind)];
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, free_play::next_work));
+    const TUNING: Tuning = super::params::TUNING;
     const FACTS: &'static [Fact<Self>] = &[
         Fact::detail("measured-100", MEASURED, measured::<100>),
         Fact::milestone("measured-1000", MEASURED, measured::<1_000>),

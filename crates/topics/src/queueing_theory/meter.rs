@@ -25,6 +25,10 @@ pub struct Meter {
     pub served: u64,
     /// Waits before service, in microseconds.
     pub waits: Batches,
+    /// Waits and services together, in microseconds.
+    pub(super) responses: Batches,
+    /// Whether customers were turned away because the playground holds no more.
+    pub(super) has_overflowed: bool,
     /// Time that served and failed customers spent inside, messages included, in microseconds.
     pub inside_us: u64,
     /// Time in service, in microseconds.
@@ -83,6 +87,7 @@ impl Meter {
         }
         self.served += 1;
         self.waits.record(visit.waited_us);
+        self.responses.record(visit.waited_us + visit.served_us);
         self.busy_us += visit.served_us;
         self.inside_us += u64::try_from(now_us - visit.came_us).unwrap_or(0);
     }

@@ -20,6 +20,8 @@ mod free_play;
 pub mod law;
 pub mod meter;
 pub mod params;
+mod response;
+mod round_trip;
 mod scene;
 mod sizing;
 mod state;

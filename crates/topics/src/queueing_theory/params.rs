@@ -1,7 +1,9 @@
 //! What a reader may set: who comes, who serves, who decides. Knows no run.
 
 use super::law::{LAWS, Law, NAMES};
+use super::state::FIRST_SERVER;
 use super::theory::Model;
+use engine::sim::tuning::{Changed, SIZE, Settings, Tuning};
 use engine::sim::{ParamKind, Params, params};
 
 /// Where the dispatcher sends a customer.
@@ -51,12 +53,13 @@ pub(super) const ARRIVALS_RANGE: (i64, i64) = match PARAMS[ARRIVALS_PER_MIN.inde
 };
 
 params! {
-    /// How many customers arrive on average. Divide by 60 for λ: 480 a minute are 8 a second.
+    /// How many customers arrive on average, λ. Above 200 a second, the playground holds at most
+    /// 2,000 at once.
     pub(super) ARRIVALS_PER_MIN = arrivals_per_min("Arrivals"):
-        6..=12_000 "a minute", default 1_920;
+        6..=300_000 "a minute", default 1_920;
 
     /// How long a customer keeps a server busy on average, S.
-    pub(super) SERVICE = service_ms("Mean service time"): 5..=1_000 ms, default 100;
+    pub(super) SERVICE = service_ms("Mean service time"): 1..=10_000 ms, default 100;
 
     /// How much they vary around their mean. C² is the variance over the square of the mean.
     LAW = service("Service times are"): choice NAMES;
@@ -71,8 +74,8 @@ params! {
         "a shared queue",
     ];
 
-    /// How many servers, picked at random, the dispatcher compares.
-    pub(super) COMPARED = compared("Best of d: servers compared"): 2..=8 servers;
+    /// How many servers, picked at random, the dispatcher compares for the best of d.
+    pub(super) COMPARED = compared("Compared, d"): 2..=8 servers;
 
     /// How many customers may be at a server, the one in service included; with a shared queue, in
     /// all. 0 means no limit.
@@ -87,7 +90,7 @@ params! {
         2..=20 "times as often", default 4;
 
     /// How long a burst lasts on average.
-    pub(super) BURST = burst_ms("Length of a burst"): 100..=20_000 ms, step 100, default 2_000;
+    pub(super) BURST = burst_ms("Length of a burst"): 100..=20_000 ms, default 2_000;
 
     /// It compares how many customers the servers have. Without this rule it sends customers to any
     /// server.
@@ -98,7 +101,7 @@ params! {
     pub(super) FRESH = fresh("Keep counts up to date"): rule protects "shortest-queue";
 
     /// Without the rule above, how often the dispatcher updates its counts.
-    pub(super) STALE = stale_ms("Age that counts may reach"): 50..=5_000 ms, step 50, default 500;
+    pub(super) STALE = stale_ms("Age that counts may reach"): 50..=5_000 ms, default 500;
 
     /// A server takes the customer that has waited longest. Without this rule it takes the one that
     /// came last.
@@ -109,7 +112,7 @@ params! {
     pub(super) REFUSE = refuse("Refuse customers when full"): rule protects "room-kept";
 
     /// How long the chosen share of customers may wait before their service begins.
-    pub(super) TARGET = target_ms("Target: wait of at most"): 50..=60_000 ms, step 50, default 1_000;
+    pub(super) TARGET = target_ms("Target: wait of at most"): 1..=60_000 ms, default 1_000;
 
     /// How many customers must meet the target: p99 lets one in a hundred miss it.
     TARGET_SHARE = target_share("Target: which share"):
@@ -119,6 +122,39 @@ params! {
     /// fast looks idle, and attracts customers.
     pub(super) COUNT_ERRORS = count_errors("Count errors as open requests"):
         rule against "sinkhole";
+}
+
+/// The choice of server is not live: customers would be left in queues that it does not have.
+pub(super) const TUNING: Tuning = Tuning::new(&[SIZE, "arrivals_per_min", "service_ms", "room"])
+    .counting("server", "servers", 2)
+    .with_live(&[
+        "arrivals_per_min",
+        "service_ms",
+        "service",
+        "compared",
+        "room",
+        "arrivals",
+        "burst_times",
+        "burst_ms",
+        "stale_ms",
+        "target_ms",
+        "target_share",
+    ])
+    .with_fit(fit);
+
+/// The best of d needs d servers.
+fn fit(settings: &mut Settings, changed: Changed) -> Result<(), String> {
+    let compared = settings.params.count(COMPARED) as u16;
+    if changed == Changed::Param(COMPARED.index()) && dispatch(&settings.params) == Dispatch::BestOf
+    {
+        settings.nodes = settings.nodes.max(FIRST_SERVER + compared);
+    }
+    Ok(())
+}
+
+/// Whether more than 200 customers arrive in a second.
+pub(super) fn is_high_rate(params: &Params) -> bool {
+    params.count(ARRIVALS_PER_MIN) > 12_000
 }
 
 /// The values on which a measurement depends: all but the target.

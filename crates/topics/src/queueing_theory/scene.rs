@@ -1,16 +1,17 @@
 //! The queues as people in line, colored by how long they have waited.
 
-use super::Queueing;
 use super::facts::{desk, stations};
 use super::params::{
     self, ARRIVALS_PER_MIN, COMPARED, Dispatch, FRESH, IN_ORDER, REFUSE, ROOM, SERVICE,
 };
+use super::round_trip::{self, round_trip_us};
 use super::state::{CLIENTS, Customer, DISPATCHER, Desk, FIRST_SERVER, Message};
 use super::target::measured_wait_us;
-use super::theory::Model;
+use super::theory::{Kind, Model};
+use super::{Queueing, response};
 use crate::common::text::{ms_or_seconds, percent};
 use engine::sim::scene::{
-    Board, Fill, Knob, Lanes, Level, Line, Lines, Piece, Pin, Scene, Seat, Slider, Staging,
+    Board, Drawing, Fill, Knob, Lanes, Level, Line, Lines, Piece, Pin, Scene, Seat, Slider, Staging,
 };
 use engine::sim::series::number;
 use engine::sim::{Cluster, NodeId, Params, Status, Tone, Trace, list};
@@ -51,7 +52,7 @@ pub fn scene(cluster: &Cluster<'_, Queueing>, trace: &Trace) -> Scene {
     add_footprints(&mut shared, cluster);
     let per_s = f64::from(params.count(ARRIVALS_PER_MIN)) / 60.0;
     let lines = Lines::default()
-        .sources([(CLIENTS, format!("{per_s:.1} a second")), (DISPATCHER, policy(params, servers))])
+        .sources([(CLIENTS, rate(per_s)), (DISPATCHER, policy(params, servers))])
         .lines(Vec::from_iter(
             (FIRST_SERVER..cluster.nodes()).map(|node| line(cluster, NodeId(node))),
         ))
@@ -68,7 +69,13 @@ pub fn scene(cluster: &Cluster<'_, Queueing>, trace: &Trace) -> Scene {
     if has_short_limit(params) {
         scene.knobs.push(Knob::Slider(limit(params)));
     } else {
-        scene.put(Seat::Board, comparison(cluster, servers));
+        let comparison = Drawing::from(comparison(cluster, servers));
+        match predicted_wait(cluster) {
+            Some(wait) => {
+                scene.put(Seat::Board, Drawing::Row(vec![(2, wait.into()), (1, comparison)]))
+            }
+            None => scene.put(Seat::Board, comparison),
+        }
         let picks = params::dispatch(params) == Dispatch::BestOf && servers > 2;
         let slider = if picks { compared(params, servers) } else { load(cluster, servers) };
         scene.knobs.push(Knob::Slider(slider));
@@ -78,6 +85,14 @@ pub fn scene(cluster: &Cluster<'_, Queueing>, trace: &Trace) -> Scene {
         (format!("The longest waits over the last {span}"), waits(cluster, trace).into())
     });
     scene
+}
+
+fn rate(per_s: f64) -> String {
+    if per_s < 100.0 {
+        format!("{per_s:.1} a second")
+    } else {
+        format!("{} a second", number(per_s))
+    }
 }
 
 fn period_us(params: &Params) -> u64 {
@@ -153,7 +168,7 @@ fn line(cluster: &Cluster<'_, Queueing>, node: NodeId) -> Line {
         Status::Up if !params.on(IN_ORDER) => "last one first".to_owned(),
         Status::Up if speed == 100 && is_picked(cluster, node) => "picked".to_owned(),
         Status::Up if speed == 100 && cluster.nodes() > FIRST_SERVER + 1 => String::new(),
-        Status::Up => format!("{:.1} a second", f64::from(speed) * 1e4 / params.us(SERVICE) as f64),
+        Status::Up => rate(f64::from(speed) * 1e4 / params.us(SERVICE) as f64),
     };
     let line = Line::default().node(node).note(note);
     let Some((_, station)) = stations(cluster).find(|(id, _)| *id == node) else { return line };
@@ -221,15 +236,41 @@ fn policy(params: &Params, servers: u16) -> String {
 
 /// The wait of those who were served, against its target.
 fn measured_wait(desk: Option<&Desk>, params: &Params) -> Level {
-    let (_, name, target_s) = params::target(params);
+    let (share, name, target_s) = params::target(params);
+    let response = desk.and_then(|desk| response::measured_s(&desk.meter, share));
     let wait_us = desk.and_then(|desk| measured_wait_us(desk, params));
+    let says = wait_us.zip(response).map(|(us, response)| both_times(us / 1e6, response.value));
     let of_target = wait_us.unwrap_or(0.0) / 1e6 / target_s;
     Level::default()
         .label(format!("{name} wait so far; target {}", ms_or_seconds(target_s * 1e6)))
-        .says(wait_us.map(ms_or_seconds).unwrap_or_default())
+        .says(says.unwrap_or_default())
         .share(of_target * TARGET_AT)
         .threshold(TARGET_AT)
         .tone(if of_target > 1.0 { Tone::Bad } else { Tone::Good })
+}
+
+/// What the formula of M/M/c says of that wait, where it is exact.
+fn predicted_wait(cluster: &Cluster<'_, Queueing>) -> Option<Level> {
+    let model = round_trip::model(cluster);
+    let is_usual = |node| {
+        cluster.status(node) == Status::Up
+            && cluster.disk(node).is_some_and(|disk| disk.percent == 100 && !disk.is_failing)
+    };
+    if model.dispatch != Dispatch::Shared || model.handover_s > 0.0 || !cluster.ids().all(is_usual)
+    {
+        return None;
+    }
+
+    let (share, _, target_s) = params::target(cluster.params());
+    let theory = model.theory().ok().filter(|theory| theory.kind == Kind::Exact)?;
+    let wait_s = theory.wait.quantile_s(share)?;
+    let says = both_times(wait_s, response::predicted_s(&model, share)?);
+    let level = Level::default().label("in theory").says(says);
+    Some(level.share(wait_s / target_s * TARGET_AT).threshold(TARGET_AT))
+}
+
+fn both_times(wait_s: f64, response_s: f64) -> String {
+    format!("{}; with service {}", ms_or_seconds(wait_s * 1e6), ms_or_seconds(response_s * 1e6))
 }
 
 /// Whether the dispatcher's last comparison went to this server.
@@ -255,30 +296,50 @@ fn comparison(cluster: &Cluster<'_, Queueing>, servers: u16) -> Level {
             .share(wait_s / target_s * TARGET_AT)
             .threshold(TARGET_AT);
     }
-    let capacity = running_percents(cluster);
-    if capacity == 0 {
+    let capacity = running_capacity_per_s(cluster);
+    if capacity == 0.0 {
         return Level::default().label("capacity").says("none").tone(Tone::Bad);
     }
-    let spare = 1.0 - model.offered() * 100.0 / f64::from(capacity);
+    // Rounded, so that a load of exactly 100% leaves no speck of a sum of fractions.
+    let spare = ((1.0 - model.arrivals_per_s / capacity) * 1e9).round() / 1e9;
+    let level = |name: &str| Level::default().label(format!("{name}{}", with_round_trip(cluster)));
     if spare < 0.0 {
-        return Level::default().label("overload").says(percent(-spare)).tone(Tone::Bad);
+        return level("overload").says(percent(-spare)).tone(Tone::Bad);
     }
-    Level::default().label("spare capacity").says(percent(spare)).share(spare).tone(Tone::Follower)
+    level("spare capacity").says(percent(spare)).share(spare).tone(Tone::Follower)
 }
 
-/// The speeds of the servers that are up, together. One at its usual speed has 100.
-fn running_percents(cluster: &Cluster<'_, Queueing>) -> u32 {
+/// How many customers these servers can serve in a second, at their present speeds.
+fn capacity_per_s(cluster: &Cluster<'_, Queueing>, servers: impl Iterator<Item = NodeId>) -> f64 {
+    let service_us = cluster.params().us(SERVICE) as f64;
+    let round_trip_us = round_trip_us(cluster);
+    let disks = servers.filter_map(|node| cluster.disk(node));
+    disks.map(|disk| 1e6 / (service_us * 100.0 / f64::from(disk.percent) + round_trip_us)).sum()
+}
+
+fn running_capacity_per_s(cluster: &Cluster<'_, Queueing>) -> f64 {
     let servers = (FIRST_SERVER..cluster.nodes()).map(NodeId);
-    let running = servers.filter(|node| cluster.status(*node) == Status::Up);
-    running.filter_map(|node| cluster.disk(node)).map(|disk| disk.percent).sum()
+    capacity_per_s(cluster, servers.filter(|node| cluster.status(*node) == Status::Up))
+}
+
+/// The clause that names a latency which takes capacity away; empty if there is none.
+fn with_round_trip(cluster: &Cluster<'_, Queueing>) -> String {
+    let us = round_trip_us(cluster);
+    if us == 0.0 {
+        return String::new();
+    }
+    format!(", as latency adds {} to each service", ms_or_seconds(us))
 }
 
 /// The arrivals beside what the servers can do.
 pub fn amounts(cluster: &Cluster<'_, Queueing>) -> String {
     let params = cluster.params();
     let arrivals = number(f64::from(params.count(ARRIVALS_PER_MIN)) / 60.0);
-    let capacity = number(1e4 * f64::from(running_percents(cluster)) / params.us(SERVICE) as f64);
-    format!("On average, {arrivals} customers arrive each second, and {capacity} can be served.")
+    let capacity = number(running_capacity_per_s(cluster));
+    let cause = with_round_trip(cluster);
+    format!(
+        "On average, {arrivals} customers arrive each second, and {capacity} can be served{cause}."
+    )
 }
 
 /// The arrivals, as a share of what the servers can do at their present speeds.
@@ -289,9 +350,7 @@ fn load(cluster: &Cluster<'_, Queueing>, servers: u16) -> Slider {
     let step = ((capacity / 100.0).round() as i64).max(1);
     let ends = [LOADS.0, LOADS.1].map(|load| (load * step).clamp(least, most));
     let arrivals = params.count(ARRIVALS_PER_MIN);
-    let disks = (FIRST_SERVER..cluster.nodes()).filter_map(|node| cluster.disk(NodeId(node)));
-    let percents: u32 = disks.map(|disk| disk.percent).sum();
-    let capacity = 60e4 * f64::from(percents.max(1)) / params.us(SERVICE) as f64;
+    let capacity = 60.0 * capacity_per_s(cluster, (FIRST_SERVER..cluster.nodes()).map(NodeId));
     let per_second = number(f64::from(arrivals) / 60.0);
     Slider::default()
         .label("Load")

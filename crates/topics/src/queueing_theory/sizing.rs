@@ -93,8 +93,9 @@ pub fn servers_needed(demand: &Demand) -> Vec<Plan> {
     plans
 }
 
-/// The calculation as a table, with its answer in words. `average` takes arrivals to be independent.
-pub fn ledger(average: &Demand, params: &Params, share_name: &str) -> Ledger {
+/// The calculation as a table, with its answer in words. `average` takes arrivals to be independent,
+/// and its service time includes the round trip.
+pub fn ledger(average: &Demand, params: &Params, share_name: &str, round_trip_s: f64) -> Ledger {
     let (times, evenness, given) = match params::arrivals(params) {
         Arrivals::Poisson => (1, 0.0, "given"),
         Arrivals::Even => (1, 1.0, "given, arriving evenly"),
@@ -110,9 +111,14 @@ pub fn ledger(average: &Demand, params: &Params, share_name: &str) -> Ledger {
         if seconds.is_finite() { seconds_as_ms(seconds) } else { "∞".to_owned() }
     };
     let cell = |corner: &str, text: String, hint: &str| Cell::new(text).corner(corner).hint(hint);
+    let included = if round_trip_s > 0.0 {
+        format!(" with a round trip of {}", ms(round_trip_s))
+    } else {
+        String::new()
+    };
     let given = LedgerRow::new(given)
         .note(format!(
-            "λ = {} a second, S = {}",
+            "λ = {} a second, S = {}{included}",
             number(demand.arrivals_per_s),
             ms(demand.service_s)
         ))

@@ -2,10 +2,12 @@
 //! served alone looks best when the servers are dead.
 
 use super::Queueing;
+use super::desk::INSIDE_MAX;
 use super::facts::{desk, stations};
 use super::params::{self, Dispatch, SERVICE, TARGET};
 use super::state::{CLIENTS, Customer, DISPATCHER, Desk, FIRST_SERVER, Message};
 use crate::common::text::seconds_as_ms;
+use engine::sim::series::number;
 use engine::sim::{Bindings, Cluster, NodeId, Observation, Params, Status, Transition, World};
 
 /// The target is judged each time that this many more customers have been served.
@@ -58,6 +60,11 @@ pub fn measured_wait_us(desk: &Desk, params: &Params) -> Option<f64> {
 
 /// Says so if that wait is over the target now. The next judgment may be minutes away.
 pub fn shortfall(cluster: &Cluster<'_, Queueing>) -> Option<String> {
+    if desk(cluster)?.meter.has_overflowed {
+        let most = number(INSIDE_MAX.into());
+        return Some(format!("The queue outgrew the playground's {most} places"));
+    }
+
     let (_, name, target_s) = params::target(cluster.params());
     let wait_s = measured_wait_us(desk(cluster)?, cluster.params())? / 1e6;
     (wait_s > target_s).then(|| format!("The {name} wait so far is over the target"))
@@ -122,6 +129,10 @@ fn overdue(cluster: &Cluster<'_, Queueing>, desk: &Desk) -> u64 {
 pub fn judged(seen: &Observation<'_, Queueing>, is_met: bool) -> Option<Bindings> {
     let (_, Message::Done { .. }) = seen.delivered()? else { return None };
     let desk = desk(seen).filter(|desk| desk.meter.served.is_multiple_of(JUDGED))?;
+    // The playground's own bound keeps the waits short, which is no merit of the servers.
+    if is_met && desk.meter.has_overflowed {
+        return None;
+    }
     let (share, name, target_s) = params::target(seen.params());
     let (served, waits) = (desk.meter.served, desk.meter.waits.settled());
     let wait_s = |share| waits.quantile(share).map(|wait| wait.value / 1e6);

@@ -5,6 +5,7 @@ use super::Queueing;
 use super::desk::position;
 use super::facts::{desk, stations};
 use super::params::{self, COMPARED, Dispatch, ROOM};
+use super::round_trip::RoundTrips;
 use super::state::{DISPATCHER, FIRST_SERVER, Message, server};
 use super::target::Unserved;
 use engine::sim::{NodeId, Status, Transition};
@@ -22,6 +23,7 @@ pub struct Watch {
     /// between two rounds.
     pub(super) round: u32,
     pub(super) unserved: Unserved,
+    pub(super) round_trips: RoundTrips,
 }
 
 /// What went wrong in the last step.
@@ -40,6 +42,7 @@ type Step<'a> = Transition<'a, Queueing>;
 impl Watch {
     pub(super) fn observe(&mut self, seen: &Step<'_>) {
         self.breach = None;
+        self.round_trips.observe(seen);
         self.lines.resize(seen.nodes().into(), VecDeque::new());
         self.open.resize(seen.nodes().saturating_sub(FIRST_SERVER).into(), 0);
         if let Some((id, _)) = seen.dropped().filter(|(_, lost)| **lost != Message::Ready) {

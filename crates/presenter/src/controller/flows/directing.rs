@@ -9,7 +9,7 @@ use crate::controller::player::Impulse;
 use crate::controller::walkthrough::{Subject, Walkthrough};
 use engine::sim::limits::TIME_US_MAX;
 use engine::sim::scene::Board;
-use engine::sim::{Layout, MessageId};
+use engine::sim::{Layout, MessageId, ParamKind, ParamSpec};
 use lessons::Experiment;
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -28,6 +28,9 @@ const STATION: Detail = Detail { reach: 4, routine_ms: 4_000.0 };
 const REPLAY: Detail = Detail { reach: 1, routine_ms: 1_500.0 };
 /// For the fix of an outage, which plays the whole story again.
 const FIX: Detail = Detail { reach: 1, routine_ms: 10_000.0 };
+
+/// The span of an [`AMOUNT`] that passes in real time, in virtual microseconds.
+const REAL_TIME_SPAN_US: u64 = 12_000_000;
 
 impl Controller {
     /// How a deed that was just done plays out; `None` if the run waits where it is.
@@ -65,7 +68,24 @@ impl Controller {
 
     /// Whether the point of the run is an amount, and no chain of events.
     fn is_amount(&self) -> bool {
-        self.showing.lasts_us.is_some() || Layout::is_crowd(self.run.scenario.nodes)
+        self.lasts_us().is_some() || Layout::is_crowd(self.run.scenario.nodes)
+    }
+
+    /// How long the run takes to make its point. With a rate above the usual, that is an amount in
+    /// any run: message by message, one second of it would take minutes.
+    fn lasts_us(&self) -> Option<u64> {
+        let timeline = self.run.timeline.borrow();
+        let world = timeline.clock().world();
+        let is_raised = |(spec, value): (&ParamSpec, &i64)| {
+            let is_rate = matches!(
+                spec.kind,
+                ParamKind::Range { unit: "a second" | "a minute" | "per s", .. }
+            );
+            is_rate && *value > spec.default
+        };
+        let is_loaded =
+            world.algorithm().params().iter().zip(world.params().values()).any(is_raised);
+        self.showing.lasts_us.or((is_loaded && self.is_free_play()).then_some(REAL_TIME_SPAN_US))
     }
 
     /// How far the run plays from here.
@@ -208,7 +228,7 @@ impl Controller {
             _ if matches!(self.player.impulse(), Impulse::Deed(Rest::AfterNews, _)) => (None, DEED),
             (Some(_), _) => (stated_us, AMOUNT),
             (None, Some(_)) => (takes_us, if self.is_amount() { AMOUNT } else { CHAIN }),
-            (None, None) if self.is_amount() => (self.showing.lasts_us, AMOUNT),
+            (None, None) if self.is_amount() => (self.lasts_us(), AMOUNT),
             (None, None) => (None, CHAIN),
         }
     }

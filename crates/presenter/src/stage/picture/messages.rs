@@ -2,6 +2,7 @@
 
 use super::motion::{Going, Motion, start};
 use super::{Key, Picture};
+use crate::action::Selected;
 use crate::stage::arrangement::Arrangement;
 use crate::stage::card::{shortened, text_width};
 use crate::stage::geometry::{Area, Point, Track, between, degrees};
@@ -105,11 +106,18 @@ pub(super) fn paint_messages(
     world: &World,
     before: Option<&Picture>,
 ) -> (Vec<MessagePicture>, usize) {
-    let mut flights = world.in_flight();
-    let drawn = flights.by_ref().take(MESSAGES_DRAWN_MAX);
+    // Of too many, an even sample is drawn. The first ones would all be of one sender.
+    let in_flight = world.in_flight_unordered().count();
+    let stride = in_flight.div_ceil(MESSAGES_DRAWN_MAX).next_power_of_two();
+    let is_drawn = |flight: &&Flight| {
+        let id = flight.id;
+        (id.k as usize + id.from.index() + id.to.index()).is_multiple_of(stride)
+            || key.singles_out(Selected::Message(id))
+    };
+
+    let drawn = world.in_flight().filter(is_drawn).take(MESSAGES_DRAWN_MAX);
     let messages: Vec<_> =
         drawn.map(|flight| paint_message(key, lanes, world, flight, before)).collect();
-    let in_flight = messages.len() + flights.count();
     (messages, in_flight)
 }
 

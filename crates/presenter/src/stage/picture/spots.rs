@@ -3,6 +3,7 @@
 use super::{Going, MessagePicture, Picture};
 use crate::action::Selected;
 use crate::stage::geometry::{Area, Point};
+use engine::sim::MessageId;
 
 /// The diameter of a message without its label.
 pub const DOT: f32 = 11.0;
@@ -12,6 +13,8 @@ const PILLS_MAX: usize = 12;
 const PILLS_AMONG_ROWS_MAX: usize = 4;
 /// More messages than this that wait to be read are a pile of dots.
 pub(super) const WAITING_MAX: usize = 2;
+/// More messages than this that fly between two nodes are a stream of dots, without labels.
+const ON_LINK_MAX: usize = 10;
 /// The height of what rides on a message.
 const CARGO: f32 = 18.0;
 /// More dots than this may lie on each other.
@@ -49,11 +52,12 @@ impl Picture {
         }
 
         let mut spots = Vec::new();
-        for (MessagePicture { mark, motion, .. }, pill) in self.messages.iter().zip(pills) {
+        for (message, pill) in self.messages.iter().zip(pills) {
+            let MessagePicture { mark, motion, .. } = message;
             let wanted = mark.way.at(motion.progress(now_us));
             let is_singled_out = self.key.singles_out(Selected::Message(mark.id));
             let mut area = pill;
-            if area.is_none() && self.in_flight <= DOTS_APART_MAX {
+            if area.is_none() && self.in_flight <= DOTS_APART_MAX && !self.is_in_stream(message) {
                 area = room.take_near(wanted, (DOT, DOT), DOT_DETOUR_MAX);
             }
 
@@ -64,6 +68,19 @@ impl Picture {
             spots.push(Spot { at, is_dot: pill.is_none() && !is_singled_out });
         }
         spots
+    }
+
+    /// Whether a message is one of many that follow each other on a link. A burst counts once.
+    fn is_in_stream(&self, message: &MessagePicture) -> bool {
+        if self.in_flight <= ON_LINK_MAX || message.motion.going != Going::Flying {
+            return false;
+        }
+        let link = |id: MessageId| (id.from.min(id.to), id.from.max(id.to));
+        let flying = self.messages.iter().filter(|other| other.motion.going == Going::Flying);
+        let beside = flying.filter(|other| link(other.mark.id) == link(message.mark.id));
+        let mut sent_us = Vec::from_iter(beside.map(|other| other.flight.sent_us));
+        sent_us.dedup();
+        sent_us.len() > ON_LINK_MAX
     }
 
     /// The positions of the messages that get a label, in the order in which they choose their places.
@@ -79,6 +96,7 @@ impl Picture {
                 && !(has_pile && waits(message))
                 && self.key.arranged.card.has_name()
                 && !self.key.run.is_routine(message.mark.id)
+                && !self.is_in_stream(message)
         };
 
         let candidates =

@@ -1,6 +1,7 @@
 //! What a fault does to a filter: its bits are in memory, its keys are on disk, and lookups change neither.
 
-use super::params::{REBUILD_ON_RESTART, shape};
+use super::params::{REBUILD_ON_RESTART, inserted, shape};
+use super::scene::is_small;
 use super::show::{percent_in_use, store};
 use super::{Bloom, CLIENT, Message, Seen, names};
 use crate::bloom_filters::filter::Kind;
@@ -36,6 +37,12 @@ pub fn next_work(cluster: &Cluster<'_, Bloom>, _: &Seen) -> Work {
         .last()
         .is_some_and(|last| !last.call.arguments.iter().any(is_stock_word))
     {
+        return Work::Ongoing;
+    }
+
+    // An empty filter waits for the reader's keys, and a large one is about its rate.
+    let params = cluster.params();
+    if inserted(params, cluster.nodes()) == 0 || !is_small(cluster.nodes(), params) {
         return Work::Ongoing;
     }
 

@@ -129,7 +129,7 @@ fn send_batch(client: &mut Client, cx: &mut Cx<'_>) {
     let size = total.div_ceil(BATCHES);
     let stores = usize::from(cx.nodes().saturating_sub(1));
     client.held.resize(stores, Keys::default());
-    if client.waiting.is_empty() && (client.next < total || cx.on(EXPIRE)) {
+    if total > 0 && client.waiting.is_empty() && (client.next < total || cx.on(EXPIRE)) {
         let count = if client.next < total { size.min(total - client.next) } else { size };
         client.batch = (client.next, count);
         client.next += count;

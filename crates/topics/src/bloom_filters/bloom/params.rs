@@ -1,8 +1,10 @@
 //! What the reader may set, and what follows from it for the filters.
 
+use super::scene::CELLS_MAX;
 use crate::bloom_filters::filter::{KINDS, Kind, Rules, Shape};
 use crate::bloom_filters::hashing::Hashing;
 use crate::bloom_filters::sizing::{BITS_MAX, HASHES_MAX};
+use engine::sim::tuning::{Changed, Settings, Tuning};
 use engine::sim::{Params, params};
 
 /// The options of the param `keys`, except the last.
@@ -11,6 +13,8 @@ const KEYS: [u64; 7] = [6, 100, 1_000, 10_000, 15_000, 100_000, 1_000_000];
 const TARGETS: [f64; 5] = [0.1, 0.03, 0.01, 0.001, 0.000_1];
 /// Keys in all filters together: a filter has to be rebuilt in a moment.
 const INSERTED_MAX: u64 = 1_200_000;
+
+const BITS_MIN: u32 = 8;
 
 const DENIED: &str = "no-false-negative";
 
@@ -35,7 +39,7 @@ params! {
 
     /// In percent of the planned keys; above 100% a filter is overfilled. All filters together hold
     /// 1.2 million keys at most.
-    INSERTED = inserted("Keys inserted"): 10..=500 "%", step 10, default 100;
+    INSERTED = inserted("Keys inserted"): 0..=500 "%", default 100;
 
     /// The nodes after it have the other kinds, in this order, in the same memory.
     KIND = kind("Filter at node 1"): choice ["Bloom", "counting", "blocked", "cuckoo"];
@@ -75,23 +79,63 @@ params! {
     /// a disk full of keys.
     pub REBUILD_ON_RESTART = rebuild_on_restart("Rebuild after a crash"): rule protects DENIED;
 
-    /// Used when Planned keys is set to custom.
-    CUSTOM_KEYS = custom_keys("Custom number of keys"): 1..=100_000, default 17;
+    /// The planned keys, if those are set to custom. With 0 the filter starts empty.
+    CUSTOM_KEYS = custom_keys("Keys, n"): 0..=1_000_000, default 17;
 
     /// Derives all k functions from two hashes. That saves time, but small filters get more false
     /// positives.
     DOUBLE_HASHING = double_hashing("Double hashing"): toggle;
+
+    /// The memory of a filter. With 0 it follows from the planned keys.
+    pub BITS = bits("Bits, m"): 0..=(BITS_MAX as i64);
+}
+
+/// Other functions are live, because the rule `rebuild` is about them.
+pub(super) const TUNING: Tuning = Tuning::new(&["keys", "bits_per_key", "hashes", "inserted"])
+    .counting("filter", "filters", 1)
+    .with_live(&["hashes", "target", "expire", "asked", "hash_seed", "double_hashing"])
+    .with_fit(fit);
+
+/// Of the ways to give a size, the one that was just used counts.
+fn fit(settings: &mut Settings, changed: Changed) -> Result<(), String> {
+    let Changed::Param(index) = changed else { return Ok(()) };
+    let params = &mut settings.params;
+    if (1..BITS_MIN).contains(&params.count(BITS)) {
+        return Err(format!("A filter has at least {BITS_MIN} bits."));
+    }
+
+    if index == CUSTOM_KEYS.index() {
+        params.set(PLANNED.index(), KEYS.len() as i64);
+    } else if [PLANNED.index(), BITS_PER_KEY.index(), SIZE_BY.index()].contains(&index) {
+        params.set(BITS.index(), 0);
+    } else if index == HASHES.index() {
+        params.set(SIZE_BY.index(), 0);
+    }
+
+    // One question at a time suits a filter that is drawn bit by bit, but measures no rate.
+    let sizes = [BITS.index(), BITS_PER_KEY.index(), PLANNED.index(), CUSTOM_KEYS.index()];
+    if sizes.contains(&index) && shape(params, 1).cells > CELLS_MAX && params.count(ASKED) == 1 {
+        params.set(ASKED.index(), PARAMS[usize::from(ASKED.index())].default);
+    }
+    Ok(())
 }
 
 /// How many keys a filter is made for.
 pub fn planned(params: &Params) -> u64 {
+    given_keys(params).max(1)
+}
+
+fn given_keys(params: &Params) -> u64 {
     KEYS.get(params.choice(PLANNED)).copied().unwrap_or_else(|| params.count(CUSTOM_KEYS).into())
 }
 
 /// How many keys are inserted into each filter of a run with this many nodes.
 pub fn inserted(params: &Params, nodes: u16) -> u64 {
     let most = INSERTED_MAX / u64::from(nodes.saturating_sub(1).max(1));
-    (planned(params) * u64::from(params.count(INSERTED)) / 100).clamp(1, most)
+    match given_keys(params) * u64::from(params.count(INSERTED)) {
+        0 => 0,
+        hundredths => (hundredths / 100).clamp(1, most),
+    }
 }
 
 /// The false positive rate to aim at.
@@ -101,10 +145,11 @@ pub fn target(params: &Params) -> f64 {
 
 pub fn memory_bits(params: &Params) -> u32 {
     let bits = match params.choice(SIZE_BY) {
+        _ if params.count(BITS) > 0 => params.count(BITS).into(),
         1 => kind(params, 1).bits_for(planned(params), target(params)),
         _ => planned(params) * u64::from(params.count(BITS_PER_KEY)),
     };
-    u32::try_from(bits).unwrap_or(BITS_MAX).clamp(8, BITS_MAX)
+    u32::try_from(bits).unwrap_or(BITS_MAX).clamp(BITS_MIN, BITS_MAX)
 }
 
 pub fn hashing(params: &Params, shape: Shape) -> Hashing {

@@ -17,11 +17,11 @@ use engine::sim::series::number;
 use engine::sim::{Cluster, Params, Tone, Trace};
 
 /// With more cells than this, lines to them can't be told apart.
-const CELLS_MAX: u32 = 64;
+pub const CELLS_MAX: u32 = 64;
 /// How many of the keys on disk are drawn: the last ones.
 const KEYS_SHOWN: usize = 10;
 
-fn is_small(nodes: u16, params: &Params) -> bool {
+pub fn is_small(nodes: u16, params: &Params) -> bool {
     nodes == 2 && params::shape(params, 1).cells <= CELLS_MAX
 }
 
@@ -37,6 +37,9 @@ pub fn scene(cluster: &Cluster<'_, Bloom>, seen: &Seen, trace: &Trace) -> Scene 
     match staging(cluster.nodes(), cluster.params()).board {
         Board::Whole => small(cluster, seen, trace),
         _ if is_small(cluster.nodes(), cluster.params()) => buckets(cluster, seen),
+        _ if cluster.nodes() == 2 && cluster.params().count(params::BITS) > 0 => {
+            by_size(cluster, seen)
+        }
         _ => large(cluster, seen),
     }
 }
@@ -74,6 +77,28 @@ fn large(cluster: &Cluster<'_, Bloom>, seen: &Seen) -> Scene {
     scene.knobs.push(Knob::Slider(
         slider.says(cluster.params().value(params::HASHES.index()).to_string()),
     ));
+    scene
+}
+
+/// A large filter of a given size, with its measured rate above that of the formula.
+fn by_size(cluster: &Cluster<'_, Bloom>, seen: &Seen) -> Scene {
+    let mut scene = with_key_field();
+    scene.harms.extend(seen.denied.map(|(node, _)| (node, "denied a stored key".to_owned())));
+    let Some((node, store, keys)) = stores(cluster).next() else { return scene };
+    scene.put(Seat::Board, fullness(&store.filter));
+
+    let all_keys = keys.max(params::inserted(cluster.params(), cluster.nodes()));
+    let expected = store.filter.shape().expected_rate(all_keys as f64, store.hashing.k);
+    let sample = seen.last(node);
+    let most = 1.25 * sample.map_or(0.0, Sample::measured).max(expected).max(f64::EPSILON);
+    let level = |label: &str, keys: u64, rate: f64| {
+        let label = format!("{label}, at n = {}", number(keys as f64));
+        Level::default().label(label).says(percent(rate)).share(rate / most).tone(Tone::Follower)
+    };
+    if let Some(sample) = sample {
+        scene.put(Seat::Board, level("false positives measured", sample.keys, sample.measured()));
+    }
+    scene.put(Seat::Board, level("false positives in theory", all_keys, expected));
     scene
 }
 

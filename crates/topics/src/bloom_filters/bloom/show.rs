@@ -15,7 +15,7 @@ use engine::sim::scene::{Scene, Staging};
 use engine::sim::series::number;
 use engine::sim::{
     Actor, Cast, Cells, Cluster, Exhibit, Fact, Figure, Invariant, Layout, Liveness, NodeId,
-    NodeView, Observe, Params, Probe, Role, Room, Tone, Trace, Transition, yes_no,
+    NodeView, Observe, Params, Probe, Role, Room, Tone, Trace, Transition, Tuning, yes_no,
 };
 use std::ops::Range;
 
@@ -40,6 +40,7 @@ impl Observe for Bloom {
     })];
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, free_play::next_work));
+    const TUNING: Tuning = super::params::TUNING;
     const FACTS: &'static [Fact<Self>] = FACTS;
 
     fn layout(nodes: u16, _: &Params) -> Layout {

@@ -1,6 +1,7 @@
 //! What the reader may set and ask.
 
 use super::Get;
+use engine::sim::tuning::{SIZE, Tuning};
 use engine::sim::{ArgumentKind, Commands, Params, Request, params};
 
 params! {
@@ -12,18 +13,16 @@ params! {
     pub BITS_PER_KEY = bits_per_key("Bits per key"): 1..=20 bits, default 10;
 
     /// How many lookups there are per second.
-    pub RATE = rate("Lookups"): 1..=200 "a second", default 50;
+    pub RATE = rate("Lookups"): 1..=1_000 "a second", default 50;
 
     /// The share of lookups whose key is in no file.
-    pub ABSENT_PERCENT = absent_percent("Lookups of absent keys"): 0..=100 "%", step 5, default 80;
+    pub ABSENT_PERCENT = absent_percent("Lookups of absent keys"): 0..=100 "%", default 80;
 
     /// Each file has some of the keys 0, 1, 2, and so on up to this number. Keys beyond are absent.
-    /// Read at the start of a run.
     pub KEYS = keys("Keys"): 4..=2_000 keys, default 1_000;
 
-    /// The share of all keys that each file has, chosen by a hash function. Read at the start of a
-    /// run.
-    pub SHARE_PERCENT = share_percent("Keys of a file"): 5..=100 "%", step 5, default 25;
+    /// The share of all keys that each file has, chosen by a hash function.
+    pub SHARE_PERCENT = share_percent("Keys of a file"): 5..=100 "%", default 25;
 
     /// A key may be in several files, and the newest of them has its latest value. Without this
     /// rule the store reads the oldest first.
@@ -34,6 +33,11 @@ params! {
     pub PERHAPS_UNTIL_LOADED = perhaps_until_loaded("No filter means perhaps"):
         rule protects "no-false-negative";
 }
+
+/// Files never change, but the store can load other filters for them.
+pub(super) const TUNING: Tuning = Tuning::new(&[SIZE, "bits_per_key", "rate", "absent_percent"])
+    .counting("file", "files", 1)
+    .with_live(&["filters", "bits_per_key", "rate", "absent_percent"]);
 
 /// Bits per key of the filters that the store asks; 0 if it asks none.
 pub fn bits_asked(params: &Params) -> u64 {

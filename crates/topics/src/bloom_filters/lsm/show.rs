@@ -14,7 +14,7 @@ use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Cell, Cells, Cluster, Curve, Drawn, Exhibit, Fact,
     Figure, Guide, GuideKind, Invariant, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView,
     Observation, Observe, Packed, Params, Point, Probe, Role, Scale, Series, Tone, Trace,
-    Transition, list,
+    Transition, Tuning, list,
 };
 
 /// The reads are announced each time that this many absent keys have been looked up under one
@@ -75,6 +75,7 @@ impl Observe for Lsm {
     })];
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, |_, _| Work::Ongoing));
+    const TUNING: Tuning = super::params::TUNING;
     const FACTS: &'static [Fact<Self>] = &[
         Fact::detail(
             "nothing-read",

@@ -3,6 +3,7 @@
 use super::count_min::CountMin;
 use super::hyperloglog::HyperLogLog;
 use super::{Ask, Shape};
+use engine::sim::tuning::Tuning;
 use engine::sim::{ArgumentKind, Commands, NodeId, Params, Request, params};
 
 /// The options of the param `events`.
@@ -17,32 +18,33 @@ params! {
     EVENTS = events("Events per stream"):
         choice ["400", "4,000", "20,000", "60,000"], default "20,000";
 
-    /// Low numbers are more common: key i in proportion to 1/(i + 1). A change restarts the
-    /// streams.
+    /// Low numbers are more common: key i in proportion to 1/(i + 1).
     KEYS = keys("Possible keys"): choice ["100", "1,000", "10,000"], default "10,000";
 
-    /// w of the count–min sketch. An estimate is rarely too high by more than e/w of all events. A
-    /// change restarts the streams.
-    WIDTH = width("Counters per row"): 8..=2_048 counters, step 8, default 256;
+    /// w of the count–min sketch. An estimate is rarely too high by more than e/w of all events.
+    WIDTH = width("Counters per row"): 8..=2_048 counters, default 256;
 
-    /// d of the count–min sketch: “rarely” means for at most e^−d of all keys. A change restarts
-    /// the streams.
+    /// d of the count–min sketch: “rarely” means for at most e^−d of all keys.
     DEPTH = depth("Rows"): 1..=8 rows, default 4;
 
-    /// HyperLogLog has 2^b registers of six bits. A change restarts the streams.
+    /// HyperLogLog has 2^b registers of six bits.
     PRECISION = precision("Precision, b"): 4..=14, default 10;
 
     /// How often each station sends its sketches to the collector.
-    pub REPORT_EVERY = report_ms("Time between reports"): 100..=5_000 ms, step 100, default 500;
+    pub REPORT_EVERY = report_ms("Time between reports"): 100..=5_000 ms, default 500;
 
-    /// Another seed gives other functions of the same kind: other keys collide, but as many. A
-    /// change restarts the streams.
+    /// Another seed gives other functions of the same kind: other keys collide, but as many.
     HASH_SEED = hash_seed("Seed of the hash functions"): 0..=99;
 
     /// Without this rule each station has its own hash functions, and the collector adds up
     /// counters of different keys.
     SAME_FUNCTIONS = same_functions("The same functions everywhere"): rule protects "never-too-low";
 }
+
+/// Counters are of one stream and one shape, so only the reports are live.
+pub(super) const TUNING: Tuning = Tuning::new(&["precision", "width", "depth", "events", "keys"])
+    .counting("station", "stations", 1)
+    .with_live(&["report_ms"]);
 
 /// Events of each stream.
 pub fn events(params: &Params) -> u64 {

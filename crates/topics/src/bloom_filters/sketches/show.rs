@@ -14,7 +14,7 @@ use engine::sim::series::number;
 use engine::sim::{
     Actor, Bindings, Broken, Cast, Cell, Cells, Choice, Cluster, Curve, Drawn, Exhibit, Fact,
     Figure, Guide, GuideKind, Invariant, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView,
-    Observation, Observe, Params, Point, Role, Scale, Series, Tone, Trace, Transition,
+    Observation, Observe, Params, Point, Role, Scale, Series, Tone, Trace, Transition, Tuning,
 };
 
 /// The chart of counts draws this many of the most frequent keys, and as many of the others.
@@ -58,6 +58,7 @@ impl Observe for Sketches {
     })];
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, |_, _| Work::Ongoing));
+    const TUNING: Tuning = params::TUNING;
     const FACTS: &'static [Fact<Self>] = &[
         Fact::milestone(
             "all-counted",

@@ -9,7 +9,7 @@ use engine::sim::scene::{Board, Scene, Staging};
 use engine::sim::{
     Actor, Bindings, Broken, Cast, Cell, Cells, Cluster, Exhibit, Fact, Figure, Invariant, Item,
     ItemKind, Items, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Probe, Role,
-    Tone, Trace, Transition,
+    Tone, Trace, Transition, Tuning,
 };
 
 /// With fewer questions their share says little.
@@ -62,6 +62,7 @@ impl Observe for SummaryCache {
     })];
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, |_, _| Work::Ongoing));
+    const TUNING: Tuning = super::params::TUNING;
     const FACTS: &'static [Fact<Self>] = &[
         Fact::detail(
             "remote-hit",

@@ -1,12 +1,13 @@
 //! What the reader may set, and what a client may ask.
 
 use super::promises::FRESH_READS;
+use engine::sim::tuning::{SIZE, Tuning};
 use engine::sim::{Commands, Request, params};
 
 params! {
     /// How long the cache keeps a price, counted from the refill. 0 is forever. A price that is
     /// already cached keeps its TTL.
-    pub LIFETIME = lifetime_s("TTL"): 0..=10 s;
+    pub LIFETIME = lifetime_s("TTL"): 0..=300 s;
 
     /// A miss comes with a lease, a delete voids it, and a refill needs a valid one. Without this
     /// rule a slow reader can store an old price.
@@ -21,8 +22,13 @@ params! {
     pub AWAIT_DELETE = await_delete("Wait for the delete"): rule protects FRESH_READS;
 
     /// How many other customers read the price each second, at the last server.
-    pub TRAFFIC = reads_per_s("Reads of other customers"): 0..=5 "per s";
+    pub TRAFFIC = reads_per_s("Other reads"): 0..=100 "per s";
 }
+
+/// A cached price keeps its TTL, so both numbers are live.
+pub(super) const TUNING: Tuning = Tuning::new(&[SIZE, "lifetime_s", "reads_per_s"])
+    .counting("server", "servers", 2)
+    .with_live(&["lifetime_s", "reads_per_s"]);
 
 /// What a client asks of a server.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

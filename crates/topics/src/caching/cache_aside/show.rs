@@ -9,7 +9,8 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Gauge, Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, Cluster, Exhibit, Fact, Figure, Invariant, Layout, Ledger,
-    LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Role, Tone, Trace, Transition, list,
+    LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Role, Tone, Trace, Transition, Tuning,
+    list,
 };
 use std::ops::Range;
 
@@ -19,6 +20,7 @@ impl Observe for CacheAside {
     const LIVENESS: &'static [Liveness] = promises::LIVENESS;
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, free_play::next_work));
+    const TUNING: Tuning = super::params::TUNING;
     const FACTS: &'static [Fact<Self>] = facts::FACTS;
 
     fn observe(audit: &mut Audit, seen: &Transition<'_, Self>) {

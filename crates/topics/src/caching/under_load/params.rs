@@ -1,31 +1,38 @@
 //! What the reader may set, and what a client may ask.
 
 use super::promises::ONE_REFILL;
+use engine::sim::tuning::Tuning;
 use engine::sim::{Commands, Request, params};
 
 params! {
     /// How many requests arrive in a second, on average. They keep coming however slow the answers are.
-    pub RATE = requests_per_s("Requests a second"): 0..=200, step 10, default 100;
+    pub RATE = requests_per_s("Requests a second"): 0..=2_000, default 100;
 
     /// How many keys there are. Key n is requested 1/n as often as key 1.
-    pub KEYS = keys("Keys"): 10..=1_000, step 10, default 20;
+    pub KEYS = keys("Keys"): 10..=1_000, default 20;
 
     /// How many keys the cache can hold.
-    pub SIZE = size("Cache size"): 10..=500, step 10, default 100;
+    pub SIZE = size("Cache size"): 10..=1_000, default 100;
 
     /// How long the database works on one query.
     pub WORK = query_ms("Time for a query"): 1..=200 ms, default 100;
 
     /// How many queries the database holds, including the one that it works on. It refuses any more.
-    pub ROOM = room("Queue limit"): 5..=40, step 5, default 40;
+    pub ROOM = room("Queue limit"): 5..=40, default 40;
 
     /// How long a request may take. After that it fails, and refills nothing.
-    pub TIMEOUT = timeout_ms("Timeout"): 200..=5_000 ms, step 200, default 2_000;
+    pub TIMEOUT = timeout_ms("Timeout"): 50..=5_000 ms, default 2_000;
 
     /// The first request that misses a key gets its lease, and the others wait. Without this rule
     /// every miss goes to the database.
     pub ONE_LEASE = one_lease("One refill for each key"): rule protects ONE_REFILL;
 }
+
+/// There is always one cache, one database, and one server.
+pub(super) const TUNING: Tuning =
+    Tuning::new(&["requests_per_s", "keys", "size", "query_ms", "timeout_ms"])
+        .sized_by_params()
+        .with_live(&["requests_per_s", "size", "query_ms", "timeout_ms"]);
 
 /// What a client asks.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

@@ -6,13 +6,14 @@ use crate::common::text::several;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cluster, Exhibit, Fact, Figure, Invariant, Layout, Liveness, NodeId,
-    NodeView, Observe, Params, Role, Tone, Trace,
+    NodeView, Observe, Params, Role, Tone, Trace, Tuning,
 };
 
 impl Observe for UnderLoad {
     const INVARIANTS: &'static [Invariant<Self>] = promises::INVARIANTS;
     const ASSUMPTIONS: &'static [Assumption] = promises::ASSUMPTIONS;
     const LIVENESS: &'static [Liveness] = promises::LIVENESS;
+    const TUNING: Tuning = super::params::TUNING;
     const FACTS: &'static [Fact<Self>] = facts::FACTS;
 
     fn layout(nodes: u16, _: &Params) -> Layout {

@@ -1,6 +1,7 @@
 //! What the reader may set: how the service is, and how the breakers are configured.
 
 use crate::circuit_breaker::breaker::{Settings, Window};
+use engine::sim::tuning::Tuning;
 use engine::sim::{Params, params};
 
 /// How the service is.
@@ -26,34 +27,33 @@ params! {
     pub SERVICE = service("The service is"):
         choice ["healthy", "slow", "failing", "silent", "unpredictable"];
 
-    /// How often each caller calls on average. 0 means only when you ask. Read when a caller
-    /// starts, and at each call.
-    pub CALLS_PER_S = calls_per_s("Calls"): 0..=50 "a second", default 4;
+    /// How often each caller calls on average. 0 means only when you ask.
+    pub CALLS_PER_S = calls_per_s("Calls"): 0..=2_000 "a second", default 4;
 
     /// A caller gives up on a call after this long, and counts it as failed.
-    pub TIMEOUT = timeout_ms("Timeout"): 100..=10_000 ms, step 100, default 1_000;
+    pub TIMEOUT = timeout_ms("Timeout"): 10..=10_000 ms, default 1_000;
 
     /// Which results count while the breaker is closed.
     WINDOW = window("The breaker looks at"): choice ["the last calls", "the last seconds"];
 
     /// The size of the window, in calls or in seconds.
-    SIZE = size("How many of them"): 1..=100, default 10;
+    SIZE = size("Window size"): 1..=100, default 10;
 
     /// With fewer results than this in its window, the breaker stays closed.
     MINIMUM = minimum("Calls needed"): 1..=100 calls, default 5;
 
     /// The breaker opens when at least this share of the calls in its window has failed.
-    FAILED_PERCENT = failed_percent("Open at failures of"): 1..=100 "%", default 50;
+    FAILED_PERCENT = failed_percent("Failure threshold"): 1..=100 "%", default 50;
 
     /// Calls that take at least this long count as slow, whether they succeed or not.
-    pub SLOW = slow_ms("A call is slow from"): 50..=10_000 ms, step 50, default 500;
+    pub SLOW = slow_ms("A call is slow from"): 50..=10_000 ms, default 500;
 
-    /// The breaker opens when at least this share of the calls in its window was slow. 101 means
-    /// never.
-    SLOW_PERCENT = slow_percent("Open at slow calls of"): 1..=101 "%", default 100;
+    /// The breaker opens when at least this share of the calls in its window was slow. Above 100%,
+    /// slow calls never open it.
+    SLOW_PERCENT = slow_percent("Slow call threshold"): 1..=101 "%", default 100;
 
     /// How long an open breaker refuses everything before it tries again.
-    pub WAIT = wait_ms("Wait while open"): 100..=60_000 ms, step 100, default 3_000;
+    pub WAIT = wait_ms("Wait while open"): 100..=60_000 ms, default 3_000;
 
     /// How many calls a half-open breaker lets through.
     pub TRIALS = trials("Trial calls"): 1..=20 calls, default 2;
@@ -77,6 +77,20 @@ params! {
     /// the breaker may stay half-open forever.
     RETURN_PERMITS = return_permits("Give back unused permits"): rule against "stuck-half-open";
 }
+
+/// A window and its permits hold earlier calls, so their sizes are not live.
+pub(super) const TUNING: Tuning =
+    Tuning::new(&["service", "calls_per_s", "failed_percent", "size", "wait_ms"])
+        .counting("caller", "callers", 1)
+        .with_live(&[
+            "service",
+            "calls_per_s",
+            "timeout_ms",
+            "failed_percent",
+            "slow_ms",
+            "slow_percent",
+            "wait_ms",
+        ]);
 
 /// How the service is.
 pub fn health(params: &Params) -> Health {

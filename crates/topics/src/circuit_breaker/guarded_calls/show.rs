@@ -11,7 +11,7 @@ use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Cell, Cluster, Exhibit, Fact, Figure, Invariant,
     Item, ItemKind, Items, Layout, Ledger, LedgerRow, Liveness, Machine, MachineState, MessageKind,
     Messages, NodeId, NodeView, Observation, Observe, Params, Role, RoleKind, Tone, Trace,
-    Transition,
+    Transition, Tuning,
 };
 use std::ops::Range;
 
@@ -190,6 +190,7 @@ impl Observe for Calls {
     })];
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, free_play::next_work));
+    const TUNING: Tuning = params::TUNING;
     const FACTS: &'static [Fact<Self>] = &[
         Fact::milestone(
             "breaker-opened",

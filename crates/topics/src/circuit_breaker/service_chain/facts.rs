@@ -12,7 +12,7 @@ use engine::sim::scene::{Gauge, Scene, Staging};
 use engine::sim::{
     Actor, Bindings, Cast, Cluster, Exhibit, Fact, Figure, Invariant, Item, ItemKind, Items,
     Layout, Liveness, NodeId, NodeView, Observation, Observe, Params, Role, Shape, Status, Tone,
-    Trace, Transition, World,
+    Trace, Transition, Tuning, World,
 };
 use std::ops::Range;
 
@@ -66,6 +66,7 @@ impl Observe for Chain {
     .behind_when(why_broken)];
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, free_play::next_work));
+    const TUNING: Tuning = super::params::TUNING;
     const FACTS: &'static [Fact<Self>] = &[
         Fact::milestone("down", "Hardly any request has succeeded for five seconds.", |seen| {
             matches!(health(seen)?, Health::Down(_)).then(|| Bindings::node(USERS))

@@ -1,19 +1,19 @@
 //! What the reader may set: the load, the services, and what callers do about failures.
 
 use crate::circuit_breaker::backoff::{BACKOFFS, Backoff};
+use engine::sim::tuning::{SIZE, Tuning};
 use engine::sim::{Params, params};
 
 params! {
-    /// How many requests the users send on average. 0 means only when you ask. Read at the start,
-    /// and at each request.
-    pub REQUESTS_PER_S = requests_per_s("Requests"): 0..=400 "a second", default 80;
+    /// How many requests the users send on average. 0 means only when you ask.
+    pub REQUESTS_PER_S = requests_per_s("Requests"): 0..=2_000 "a second", default 80;
 
     /// How long each service works on a request itself, on average.
-    pub WORK = work_ms("Work on a request"): 1..=200 ms, default 20;
+    pub WORK = work_ms("Work on a request"): 1..=1_000 ms, default 20;
 
     /// How many requests a service works on at once. A thread that waits for the next service is
     /// taken.
-    pub THREADS = threads("Threads of a service"): 1..=64 threads, default 20;
+    pub THREADS = threads("Threads of a service"): 1..=200 threads, default 20;
 
     /// How many requests may wait for a thread. The service rejects all others at once.
     pub ROOM = room("Room in the queue"): 0..=1_000 requests, default 1_000;
@@ -22,7 +22,7 @@ params! {
     pub LAST_PERCENT = last_percent("Requests that need the last service"): 0..=100 "%", default 25;
 
     /// A caller gives up on a call after this long.
-    pub TIMEOUT = timeout_ms("Timeout"): 10..=5_000 ms, step 10, default 1_000;
+    pub TIMEOUT = timeout_ms("Timeout"): 10..=5_000 ms, default 1_000;
 
     /// The maximum number of attempts, including the first.
     pub ATTEMPTS = attempts("Attempts"): 1..=10 attempts, default 3;
@@ -36,7 +36,7 @@ params! {
         default "full jitter";
 
     /// The base of the backoff. Later pauses grow from it, to at most a hundred times as much.
-    pub FIRST_PAUSE = first_pause_ms("First pause"): 10..=5_000 ms, step 10, default 100;
+    pub FIRST_PAUSE = first_pause_ms("First pause"): 10..=5_000 ms, default 100;
 
     /// How many threads may wait for the last service. Further requests that need it fail at once.
     /// 0 means no limit.
@@ -61,6 +61,25 @@ params! {
     /// rule every failed call is tried again.
     pub RETRY_BUDGET = retry_budget("Retry budget"): rule against "retry-storm";
 }
+
+/// Threads are not live: busy ones cannot be taken away.
+pub(super) const TUNING: Tuning =
+    Tuning::new(&[SIZE, "requests_per_s", "work_ms", "threads", "timeout_ms"])
+        .counting("service", "services", 1)
+        .with_live(&[
+            "requests_per_s",
+            "work_ms",
+            "last_percent",
+            "timeout_ms",
+            "attempts",
+            "retried_by",
+            "backoff",
+            "first_pause_ms",
+            "room",
+            "bulkhead",
+            "breaker",
+            "newest_first",
+        ]);
 
 /// Whether services try again too, and not only the users' clients.
 pub fn all_retry(params: &Params) -> bool {

@@ -16,7 +16,7 @@ use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Cell, Choice, Cluster, Curve, Drawn, Exhibit, Fact,
     Figure, Guide, GuideKind, Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow, NodeId,
     NodeView, Observation, Observe, Params, Point, Role, Scale, Series, Tone, Trace, Transition,
-    list,
+    Tuning, list,
 };
 
 /// Caches are warm if at least this many of the recent answers come from them.
@@ -52,6 +52,7 @@ impl Observe for Balancing {
     )];
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, |_, _| Work::Ongoing));
+    const TUNING: Tuning = params::TUNING;
     const FACTS: &'static [Fact<Self>] = &[
         Fact::milestone("overloaded", "Node {node} has 20 requests or more.", |seen| {
             let desk = desk(seen)?;

@@ -2,7 +2,7 @@
 
 use super::ghost::{Ghost, disk, disks, membership};
 use super::message::{Message, op_in_words};
-use super::params::RETRY;
+use super::params::{MEMBERS, RETRY};
 use super::promises::why_unanswered;
 use super::state::{View, Volatile};
 use super::{MEMBERSHIP, Store};
@@ -56,7 +56,11 @@ pub fn next_work(cluster: &Nodes<'_>, ghost: &Ghost) -> Work {
     let (asker, key, _) = hardest.unwrap_or((NodeId(1), 0, NodeId(1)));
     let mut asks = vec![Ask::new(PAUSE_MS, asker, "read").number(key)];
 
-    if is_settled(cluster) && absent(world, MEMBERSHIP, cluster.ids()).is_none() {
+    // The first view settles during the pauses, and a founder that was told to leave stays out.
+    let is_ready = is_settled(cluster) || world.now_us() == 0;
+    let founders = (1..cluster.nodes() - 1).take(cluster.params().count(MEMBERS) as usize);
+    let has_founders = founders.map(NodeId).all(|node| view.now.has(node));
+    if is_ready && has_founders && absent(world, MEMBERSHIP, cluster.ids()).is_none() {
         asks.push(match cluster.ids().skip(1).find(|node| !view.now.has(*node)) {
             Some(spare) => Ask::new(PAUSE_MS, MEMBERSHIP, "join").number(spare.0).number(1),
             None => Ask::new(PAUSE_MS, MEMBERSHIP, "leave").number(cluster.nodes() - 1),

@@ -29,7 +29,7 @@ pub enum Ask {
     Write(u16),
 }
 
-const NODE: (&str, ArgumentKind) = ("member", ArgumentKind::Number { min: 1, max: 10, default: 5 });
+const NODE: (&str, ArgumentKind) = ("member", ArgumentKind::Number { min: 1, max: 17, default: 5 });
 const KEY: (&str, ArgumentKind) = ("key", ArgumentKind::Number { min: 0, max: 999, default: 0 });
 
 impl Commands for Command {

@@ -13,7 +13,7 @@ use engine::sim::scene::{Board, Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, Cluster, Exhibit, Fact, Figure, Invariant, Item, ItemKind,
     Items, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Ring, RingKey,
-    RingOwner, RingPlace, Role, Room, Tone, Trace, Transition, list,
+    RingOwner, RingPlace, Role, Room, Tone, Trace, Transition, Tuning, list,
 };
 
 /// Entries of Maglev's table in a row.
@@ -33,6 +33,7 @@ impl Observe for Store {
     const LIVENESS: &'static [Liveness] = promises::LIVENESS;
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, free_play::next_work));
+    const TUNING: Tuning = super::params::TUNING;
     const FACTS: &'static [Fact<Self>] = facts::FACTS;
 
     const ITEMS: &'static [ItemKind] = &[KEY];

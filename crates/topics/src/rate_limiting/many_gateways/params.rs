@@ -2,6 +2,7 @@
 
 use crate::common::text::several;
 use crate::rate_limiting::limits::Limit;
+use engine::sim::tuning::{SIZE, Tuning};
 use engine::sim::{ArgumentKind, Commands, NodeId, Params, Request, params};
 
 /// The invariant of the counter in the store.
@@ -19,19 +20,19 @@ params! {
     ];
 
     /// How many requests all gateways together may let through in a window.
-    pub LIMIT = limit("Limit"): 1..=1_000 requests, default 20;
+    pub LIMIT = limit("Limit"): 1..=5_000 requests, default 20;
 
     /// How long a window is.
-    pub WINDOW = window_ms("Window"): 100..=60_000 ms, step 100, default 1_000;
+    pub WINDOW = window_ms("Window"): 100..=60_000 ms, default 1_000;
 
     /// How many requests arrive at all gateways together.
-    pub RATE_PER_S = rate_per_s("Requests"): 0..=2_000 "a second", default 40;
+    pub RATE_PER_S = rate_per_s("Requests"): 0..=5_000 "a second", default 40;
 
     /// Node 1 gets 70% of the requests, and the other gateways share the rest.
     UNEVEN = uneven("Uneven load"): toggle;
 
     /// A gateway that has no answer after this long decides by itself.
-    pub PATIENCE = patience_ms("Wait for the store"): 10..=2_000 ms, step 10, default 100;
+    pub PATIENCE = patience_ms("Wait for the store"): 1..=2_000 ms, default 100;
 
     /// What a gateway does if the store doesn't answer: fail open, or fail closed.
     WITHOUT_STORE = without_store("Without an answer"):
@@ -39,7 +40,7 @@ params! {
 
     /// Gateways that count for themselves tell the store how many requests they let through, and
     /// get the total back.
-    pub REPORT = report_ms("Time between reports"): 10..=10_000 ms, step 10, default 100;
+    pub REPORT = report_ms("Time between reports"): 10..=10_000 ms, default 100;
 
     /// The store takes a new count only if the old one is still what the gateway read
     /// (compare-and-set). Without this rule two gateways that read the same count both write the
@@ -55,6 +56,12 @@ params! {
     /// that asks, and one wrong clock affects all.
     pub STORE_CLOCK = store_clock("Go by the store's clock"): rule against "shut-for-long";
 }
+
+/// Counts and window numbers mean nothing under another limit, so the limit is not live.
+pub(super) const TUNING: Tuning =
+    Tuning::new(&[SIZE, "rate_per_s", "limit", "window_ms", "counting"])
+        .counting("gateway", "gateways", 1)
+        .with_live(&["rate_per_s", "uneven", "patience_ms", "without_store", "report_ms"]);
 
 /// Who counts, and how.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

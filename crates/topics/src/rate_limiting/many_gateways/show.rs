@@ -16,7 +16,8 @@ use engine::sim::series::number;
 use engine::sim::{
     Acted, Actor, Assumption, Bindings, Cast, Cell, Cluster, Curve, Drawn, Exhibit, Fact, Figure,
     Guide, GuideKind, Invariant, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView,
-    Observation, Observe, Params, Point, Role, Scale, Series, Tone, Trace, Transition, yes_no,
+    Observation, Observe, Params, Point, Role, Scale, Series, Tone, Trace, Transition, Tuning,
+    yes_no,
 };
 
 type Seen<'a> = Observation<'a, Shared>;
@@ -243,6 +244,7 @@ impl Observe for Shared {
     })];
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, free_play::next_work));
+    const TUNING: Tuning = params::TUNING;
     const FACTS: &'static [Fact<Self>] = FACTS;
 
     fn layout(nodes: u16, _: &Params) -> Layout {

@@ -13,6 +13,7 @@ mod params;
 mod record;
 mod scene;
 mod show;
+mod slices;
 
 use super::limits::{Answer, Limit, Limiter, State};
 use crate::common::text::seconds;

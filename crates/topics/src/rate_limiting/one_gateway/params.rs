@@ -2,6 +2,8 @@
 
 use crate::common::text::several;
 use crate::rate_limiting::limits::{Limit, Limiter};
+use engine::sim::series::number;
+use engine::sim::tuning::{Changed, Settings, Tuning};
 use engine::sim::{ArgumentKind, Commands, Params, Request, params};
 
 /// The invariant that a limiter lets through no more than its theory says.
@@ -13,18 +15,18 @@ params! {
     /// How the gateway counts. A change starts all counts over.
     LIMITER = limiter("Limiter"): choice Limiter::NAMES;
 
-    /// How many requests each client may send in a window.
-    LIMIT = limit("Limit"): 1..=1_000 requests, default 10;
+    /// How many requests each client may send in a window. A bucket refills at that rate.
+    LIMIT = limit("Limit"): 1..=5_000 requests, default 10;
 
     /// How long a window is.
     WINDOW = window_s("Window"): 1..=600 s, default 10;
 
     /// Capacity of a bucket, and places in a queue. At 0 it is as large as the limit.
-    pub BURST = burst("Burst"): 0..=1_000 requests;
+    pub BURST = burst("Burst"): 0..=5_000 requests;
 
     /// How many requests a client sends by itself. At 0 it sends only what you tell it to.
     pub RATE_PER_MIN = rate_per_min("Each client sends"):
-        0..=6_000 "requests a minute", step 10, default 120;
+        0..=300_000 "a minute", default 120;
 
     /// The gateway says how soon a request would fit (Retry-After). The random wait is added to
     /// that, and is at most a window.
@@ -46,6 +48,35 @@ params! {
     /// If its clock jumps back, the gateway waits until it has caught up. Without this rule a
     /// bucket is filled twice for the same time.
     pub STEADY_CLOCK = steady_clock("Never turn time back"): rule protects BOUND;
+}
+
+/// Another limit starts all counts over, so only the clients change in a running system.
+pub(super) const TUNING: Tuning =
+    Tuning::new(&["limiter", "rate_per_min", "limit", "window_s", "burst"])
+        .counting("client", "clients", 1)
+        .with_live(&["rate_per_min", "retry"])
+        .with_fit(fit);
+
+/// Each request in a queue has a timer, and so has each that waits for its retry. These bound them.
+const PLACES_MAX: u32 = 1_000;
+const RETRYING_PER_S_MAX: u32 = 100;
+
+fn fit(settings: &mut Settings, changed: Changed) -> Result<(), String> {
+    let params = &mut settings.params;
+    if retry(params) != Retry::Never && params.count(RATE_PER_MIN) > 60 * RETRYING_PER_S_MAX {
+        return Err(format!(
+            "A client that retries can send at most {RETRYING_PER_S_MAX} requests a second here. \
+             Lower the rate, or let a refused client give up."
+        ));
+    }
+
+    if limiter(params) == Limiter::Queue && limit(params).burst > PLACES_MAX {
+        if changed == Changed::Param(BURST.index()) {
+            return Err(format!("Give the queue 1 to {} places.", number(PLACES_MAX.into())));
+        }
+        params.set(BURST.index(), PLACES_MAX.into());
+    }
+    Ok(())
 }
 
 /// How the gateway counts.

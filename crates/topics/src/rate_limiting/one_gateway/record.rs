@@ -1,8 +1,9 @@
 //! What an observer writes down of one gateway: who asked when, and what passed. It reads the gateway's
 //! clock itself, and never goes back. A search knows that clock too: there it changes when it jumps.
 
+use super::slices::Slices;
 use super::{GATEWAY, Gateway, Message, OneGateway, Volatile, params};
-use crate::rate_limiting::limits::{Limit, Limiter};
+use crate::rate_limiting::limits::{Answer, Limit, Limiter, State};
 use engine::sim::{Broken, Choice, Cluster, NodeId, Transition};
 use std::collections::VecDeque;
 
@@ -18,6 +19,8 @@ pub struct Record {
     pub rule: Option<(Limiter, Limit)>,
     /// Requests as they arrived: when, and whose.
     pub arrivals: VecDeque<(i64, NodeId)>,
+    /// Where the requests before those would have left each limiter, in the order of [`Limiter::ALL`].
+    earlier: [States; Limiter::ALL.len()],
     pub accounts: Vec<Account>,
     /// A client that was refused although it had not sent more than it may send at once.
     pub blamed: Option<NodeId>,
@@ -32,10 +35,27 @@ pub struct Record {
     inherited: Vec<(NodeId, u32)>,
 }
 
+/// What one limiter remembers of each client.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+struct States(Vec<(NodeId, State)>);
+
+impl States {
+    fn ask(&mut self, limiter: Limiter, limit: &Limit, (now_us, client): (i64, NodeId)) -> Answer {
+        if let Some((_, state)) = self.0.iter_mut().find(|(of, _)| *of == client) {
+            return state.ask(now_us, limit);
+        }
+        let mut state = State::new(limiter, now_us, limit);
+        let answer = state.ask(now_us, limit);
+        self.0.push((client, state));
+        answer
+    }
+}
+
 /// What became of a client's requests.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Account {
     pub client: NodeId,
+    pub slices: Slices,
     /// When requests passed.
     pub passed: VecDeque<i64>,
     /// The most that passed in any window, and when the last of these did.
@@ -99,12 +119,17 @@ impl Record {
                 let inherited = in_line_before(seen);
                 *self = Record { rule, now_us, was_set_back, inherited, ..Record::default() };
             }
-            if self.arrivals.len() >= KEPT_MAX {
-                self.arrivals.pop_front();
+            if self.is_full()
+                && let Some(oldest) = self.arrivals.pop_front()
+            {
+                for (limiter, states) in Limiter::ALL.into_iter().zip(&mut self.earlier) {
+                    states.ask(limiter, &limit, oldest);
+                }
             }
             self.arrivals.push_back((now_us, client));
             let account = self.account(client);
             account.arrived += 1;
+            account.slices.at(now_us, limit.window_us).arrived += 1;
             let (count, last_us) = account.recent;
             // A client whose refused requests count may be in debt for any time.
             let is_rested = limit.forgives_refused && now_us - last_us >= 2 * limit.window_us;
@@ -128,6 +153,7 @@ impl Record {
         if known.is_none() {
             self.accounts.push(Account {
                 client,
+                slices: Slices::default(),
                 passed: VecDeque::new(),
                 most: (0, 0),
                 arrived: 0,
@@ -141,11 +167,23 @@ impl Record {
 
     fn refuse(&mut self, client: NodeId, now_us: i64, limit: &Limit) {
         let account = self.account(client);
+        account.slices.at(now_us, limit.window_us).refused += 1;
         let since_us = *account.refused_since.get_or_insert(now_us);
         account.is_locked_out |= now_us - since_us >= LOCKED_OUT_WINDOWS * limit.window_us;
         if account.recent.0 <= limit.requests.min(limit.burst) {
             self.blamed = Some(client);
         }
+    }
+
+    /// Whether each new request pushes an old one out of `arrivals`.
+    pub fn is_full(&self) -> bool {
+        self.arrivals.len() >= KEPT_MAX
+    }
+
+    /// What a limiter would have made of the requests in `arrivals`, after all earlier ones.
+    pub fn replay(&self, limiter: Limiter, limit: &Limit) -> Vec<Answer> {
+        let mut states = self.earlier[limiter as usize].clone();
+        self.arrivals.iter().map(|arrival| states.ask(limiter, limit, *arrival)).collect()
     }
 
     /// The client with the fullest window.
@@ -181,6 +219,7 @@ impl Account {
             self.passed.pop_front();
         }
         self.passed.push_back(at_us);
+        self.slices.at(at_us, limit.window_us).passed += 1;
         self.refused_since = None;
     }
 }

@@ -1,13 +1,19 @@
-//! What the first client may still send, above its requests in a sliding window.
+//! What the first client may still send, above its requests in a sliding window. Too many requests
+//! to draw are counted.
 
 use super::params;
 use super::record::{Record, gateway};
 use super::show::left;
+use super::slices::Counts;
 use super::{GATEWAY, OneGateway};
 use crate::common::scene::{asking, clock_at};
-use crate::common::text::{seconds, several};
+use crate::common::text::{percent_of, seconds, several};
 use crate::rate_limiting::limits::Limiter;
-use engine::sim::scene::{Band, Fill, Knob, Lanes, Piece, Pile, Pin, Scene, Seat, Slider};
+use engine::sim::scene::{
+    Band, Board, Drawing, Fill, Knob, Lanes, Level, Piece, Pile, Pin, Scene, Seat, Seats, Slider,
+    Staging,
+};
+use engine::sim::series::number;
 use engine::sim::{Cluster, NodeId, Params, Tone};
 
 /// The client whose requests are drawn.
@@ -20,15 +26,45 @@ const PINS_MAX: usize = 48;
 const APART: f64 = 0.017;
 /// Where the slider of a short queue ends.
 const PLACES_MAX: i64 = 12;
+/// With more nodes than this, their cards are too small for a bucket.
+const SEATED_MAX: u16 = 4;
+
+pub fn staging(nodes: u16, params: &Params) -> Staging {
+    let seats = if is_seated(nodes, params) { Seats::Inside(120, 46) } else { Seats::None };
+    Staging::default().seats(seats).board(Board::Below(104)).grows(true).has_knobs(true)
+}
+
+/// Whether the bucket stands in the gateway. A low stage then has no board, which a high rate needs.
+fn is_seated(nodes: u16, params: &Params) -> bool {
+    has_bucket(params) && nodes <= SEATED_MAX && !is_high_rate(params)
+}
+
+/// Whether a client sends more by itself than the lanes can show.
+fn is_high_rate(params: &Params) -> bool {
+    let per_window =
+        params.number(params::RATE_PER_MIN) * params::limit(params).window_us / 60_000_000;
+    (per_window as f64 * WINDOWS) as usize > PINS_MAX
+}
 
 pub fn scene(cluster: &Cluster<'_, OneGateway>, record: &Record, now_us: u64) -> Scene {
     let now_us = clock_at(cluster, GATEWAY, now_us);
     let mut scene = Scene::default();
     scene.flows = true;
-    if has_bucket(cluster.params()) {
-        scene.put(Seat::Node(GATEWAY), bucket(cluster, now_us));
+
+    let mut bucket = has_bucket(cluster.params()).then(|| bucket(cluster, now_us));
+    if let Some(bucket) = bucket.take_if(|_| is_seated(cluster.nodes(), cluster.params())) {
+        scene.put(Seat::Node(GATEWAY), bucket);
     }
-    scene.put(Seat::Board, window(cluster, record, now_us));
+
+    let counts = last_window(record, now_us);
+    if is_high_rate(cluster.params()) || counts.arrived as usize > PINS_MAX {
+        put_counts(&mut scene, counts, bucket, cluster.params());
+    } else if let Some(bucket) = bucket {
+        let lanes = window(cluster, record, now_us);
+        scene.put(Seat::Board, Drawing::Row(vec![(3, lanes.into()), (1, bucket.into())]));
+    } else {
+        scene.put(Seat::Board, window(cluster, record, now_us));
+    }
 
     let locked_out = record.accounts.iter().filter(|account| account.is_locked_out);
     scene.harms.extend(locked_out.map(|account| (account.client, "was locked out".to_owned())));
@@ -42,14 +78,16 @@ pub fn scene(cluster: &Cluster<'_, OneGateway>, record: &Record, now_us: u64) ->
 }
 
 /// A sliding window has none. Its idea is on the lanes, which a low stage would drop in favor of a bucket.
-pub fn has_bucket(params: &Params) -> bool {
+fn has_bucket(params: &Params) -> bool {
     !matches!(params::limiter(params), Limiter::SlidingLog | Limiter::SlidingCounter)
 }
 
 fn bucket(cluster: &Cluster<'_, OneGateway>, now_us: i64) -> Pile {
     let gateway = gateway(cluster);
-    let pile =
-        Pile::default().most(params::limit(cluster.params()).burst as usize).has_bucket(true);
+    let limit = params::limit(cluster.params());
+    let is_window = params::limiter(cluster.params()) == Limiter::FixedWindow;
+    let most = if is_window { limit.requests } else { limit.burst };
+    let pile = Pile::default().most(most as usize).has_bucket(true);
     if params::limiter(cluster.params()) == Limiter::Queue {
         let count = gateway.map_or(0, |gateway| gateway.waiting.len());
         pile.count(count).tone(Tone::Candidate).label(format!("{count} waiting"))
@@ -58,6 +96,38 @@ fn bucket(cluster: &Cluster<'_, OneGateway>, now_us: i64) -> Pile {
         pile.count(count as usize).tone(Tone::Leader).label(format!("{count} left for client A"))
     } else {
         pile
+    }
+}
+
+fn last_window(record: &Record, now_us: i64) -> Counts {
+    let account = record.accounts.iter().find(|account| account.client == CLIENT);
+    let Some((account, (_, limit))) = account.zip(record.rule) else { return Counts::default() };
+    account.slices.last_window(now_us, limit.window_us)
+}
+
+/// What arrived in the last window beside the bucket, and below them what passed and what didn't.
+fn put_counts(scene: &mut Scene, counts: Counts, bucket: Option<Pile>, params: &Params) {
+    let limit = params::limit(params);
+    let full = f64::from(counts.arrived.max(counts.passed).max(limit.requests));
+    let level = |label: &str, count: u32, tone: Tone| {
+        let level = Level::default().label(label).says(number(count.into()));
+        level.share(f64::from(count) / full).tone(tone)
+    };
+
+    let label = format!("arrived in the last {}", seconds(limit.window_us));
+    let arrived = level(&label, counts.arrived, Tone::Candidate);
+    let passed =
+        level("passed", counts.passed, Tone::Good).threshold(f64::from(limit.requests) / full);
+    let refused = level("refused", counts.refused, Tone::Bad);
+    let says = format!("{} ({})", refused.says, percent_of(counts.refused, counts.arrived.max(1)));
+    let bucket = bucket.map(|pile| {
+        let share = pile.count as f64 / pile.most as f64;
+        Level::default().label(pile.label).share(share).tone(pile.tone)
+    });
+
+    for row in [[Some(arrived), bucket], [Some(passed), Some(refused.says(says))]] {
+        let parts = row.into_iter().flatten().map(|level| (1, level.into()));
+        scene.put(Seat::Board, Drawing::Row(parts.collect()));
     }
 }
 

@@ -8,12 +8,12 @@ use crate::common::reach::running;
 use crate::common::text::seconds;
 use crate::rate_limiting::limits::{Answer, Limit, Limiter, State, busiest_window};
 use engine::sim::free_play::FreePlay;
-use engine::sim::scene::{Board, Gauge, Scene, Seats, Staging};
+use engine::sim::scene::{Gauge, Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Cell, Cells, Choice, Cluster, Curve, Drawn, Exhibit,
     Fact, Figure, Guide, GuideKind, Invariant, Item, ItemKind, Items, Layout, Ledger, LedgerRow,
     Liveness, NodeId, NodeView, Observation, Observe, Packed, Params, Point, Role, Scale, Series,
-    Tone, Trace, Transition, list,
+    Tone, Trace, Transition, Tuning, list,
 };
 use std::ops::Range;
 
@@ -170,25 +170,10 @@ fn compared(seen: &Seen<'_>, agree: bool) -> Option<Bindings> {
     let arrived: u32 = record.accounts.iter().map(|account| account.arrived).sum();
     let (_, limit) = record.rule.filter(|_| arrived > 0 && arrived.is_multiple_of(COMPARED))?;
     let [tokens, water, tat] = [Limiter::TokenBucket, Limiter::LeakyBucket, Limiter::Gcra]
-        .map(|limiter| replay(limiter, &limit, record));
+        .map(|limiter| record.replay(limiter, &limit));
     let count = record.arrivals.len();
     ((tokens == water && water == tat) == agree)
         .then(|| Bindings::node(GATEWAY).with("count", count))
-}
-
-/// What a limiter would have made of the requests that arrived.
-fn replay(limiter: Limiter, limit: &Limit, record: &Record) -> Vec<Answer> {
-    let mut states: Vec<(NodeId, State)> = Vec::new();
-    let decide = |(now_us, client): &(i64, NodeId)| {
-        if let Some((_, state)) = states.iter_mut().find(|(of, _)| of == client) {
-            return state.ask(*now_us, limit);
-        }
-        let mut state = State::new(limiter, *now_us, limit);
-        let answer = state.ask(*now_us, limit);
-        states.push((*client, state));
-        answer
-    };
-    record.arrivals.iter().map(decide).collect()
 }
 
 impl Observe for OneGateway {
@@ -261,6 +246,7 @@ impl Observe for OneGateway {
     })];
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, free_play::next_work));
+    const TUNING: Tuning = params::TUNING;
     const FACTS: &'static [Fact<Self>] = FACTS;
 
     fn layout(nodes: u16, _: &Params) -> Layout {
@@ -355,13 +341,8 @@ impl Observe for OneGateway {
     fn gauges(_: &Cluster<'_, Self>, _: &Self::Ghost) -> Vec<Gauge> {
         vec![Gauge::new("burst-drained", "ms", "longest wait").unit(" ms")]
     }
-    fn staging(_: u16, params: &Params) -> Staging {
-        let has_bucket = super::scene::has_bucket(params);
-        Staging::default()
-            .seats(if has_bucket { Seats::Inside(120, 46) } else { Seats::None })
-            .board(Board::Below(104))
-            .grows(true)
-            .has_knobs(true)
+    fn staging(nodes: u16, params: &Params) -> Staging {
+        super::scene::staging(nodes, params)
     }
     fn scene(cluster: &Cluster<'_, Self>, record: &Record, _: &Trace, now_us: u64) -> Scene {
         super::scene::scene(cluster, record, now_us)
@@ -427,6 +408,23 @@ fn in_window(times: impl Iterator<Item = i64>, window_us: i64, now_us: i64) -> V
     counts.into_iter().map(|(at, count)| Point::new(at as f64 / 1e6, f64::from(count))).collect()
 }
 
+/// Those curves for the busiest client: request by request while all are remembered, then by slices.
+fn sent_and_passed(record: &Record, window_us: i64, now_us: i64) -> (Vec<Point>, Vec<Point>) {
+    let account = record.busiest();
+    if let Some(account) = account.filter(|_| record.is_full()) {
+        let point = |us: i64, count: u32| Point::new(us as f64 / 1e6, count.into());
+        let history = account.slices.history(now_us, window_us).into_iter();
+        return history
+            .map(|(us, counts)| (point(us, counts.arrived), point(us, counts.passed)))
+            .unzip();
+    }
+
+    let client = account.map(|account| account.client);
+    let sent = record.arrivals.iter().filter(|(_, of)| Some(*of) == client).map(|(at, _)| *at);
+    let passed = account.into_iter().flat_map(|account| account.passed.iter().copied());
+    (in_window(sent, window_us, now_us), in_window(passed, window_us, now_us))
+}
+
 /// What a client sent and what passed, in the window that ends at each moment.
 fn any_window(
     cluster: &Cluster<'_, OneGateway>,
@@ -435,9 +433,7 @@ fn any_window(
     now_us: i64,
 ) -> Series {
     let account = record.busiest();
-    let client = account.map(|account| account.client);
-    let sent = record.arrivals.iter().filter(|(_, of)| Some(*of) == client).map(|(at, _)| *at);
-    let passed = account.into_iter().flat_map(|account| account.passed.iter().copied());
+    let (sent, passed) = sent_and_passed(record, limit.window_us, now_us);
     let curve = |label: &str, tone, points| Curve {
         label: label.to_owned(),
         drawn: Drawn::Steps,
@@ -450,8 +446,10 @@ fn any_window(
         kind: GuideKind::Level,
     }];
     // The chart begins when the requests do.
-    let begins_s = record.arrivals.front().map_or(now_us, |(at, _)| *at) as f64 / 1e6;
-    let fullest = account.filter(|account| account.most.0 > limit.requests);
+    let begins_s = sent.first().map_or(0.0, |first| first.x);
+    let fullest = account.filter(|account| {
+        account.most.0 > limit.requests && account.most.1 as f64 / 1e6 >= begins_s
+    });
     guides.extend(fullest.map(|Account { most: (most, last_us), .. }| Guide {
         label: format!("fullest window: {most}"),
         at: *last_us as f64 / 1e6,
@@ -480,8 +478,8 @@ fn any_window(
             ..Scale::default()
         },
         curves: vec![
-            curve("sent", Tone::Neutral, in_window(sent, limit.window_us, now_us)),
-            curve("went through", Tone::Series(0), in_window(passed, limit.window_us, now_us)),
+            curve("sent", Tone::Neutral, sent),
+            curve("went through", Tone::Series(0), passed),
         ],
         guides,
     }
@@ -491,7 +489,7 @@ fn any_window(
 fn side_by_side(cluster: &Cluster<'_, OneGateway>, record: &Record, limit: &Limit) -> Ledger {
     let now = record.rule.map_or_else(|| params::limiter(cluster.params()), |(limiter, _)| limiter);
     let row = |label: &str, limiter: Limiter| {
-        let answers = replay(limiter, limit, record);
+        let answers = record.replay(limiter, limit);
         let passed = |client: NodeId| -> Vec<i64> {
             let of_client =
                 record.arrivals.iter().zip(&answers).filter(|((_, of), _)| *of == client);
@@ -526,8 +524,8 @@ fn side_by_side(cluster: &Cluster<'_, OneGateway>, record: &Record, limit: &Limi
     let own = row("this gateway", now).note(now.name());
     Ledger::new(
         "Side by side",
-        "What each limiter would have made of the same requests, the last 1,000 at most. The first column is the fullest window of any client.",
-    )
+        "What each limiter would have made of the same requests, the last 1,000 at most. The first column is the fullest window of any client, among those.",
+)
     .columns(["fullest window", "can reach", "went through", "refused", "longest wait", "numbers kept"])
     .rows(std::iter::once(own).chain(Limiter::ALL.map(|limiter| row(limiter.name(), limiter))))
 }

@@ -15,6 +15,9 @@ const FREE: u64 = 1 << 40;
 /// The size of a node that people come from, and the length of the arrow behind it.
 const SOURCE: (f32, f32) = (92.0, 36.0);
 const ARROW: f32 = 10.0;
+/// The least distance of two desks below each other, and the most desks beside each other.
+const DESK_HEIGHT_MIN: f32 = 15.0;
+const COLUMNS_MAX: usize = 3;
 
 /// The floor on which one line stands.
 struct Floor {
@@ -70,6 +73,8 @@ impl Floor {
             if longest > waiting { format!(", earlier {longest}") } else { String::new() };
         let count = match (self.rows, waiting) {
             (1, 0) => Html::default(),
+            // Counts of such low rows would cover each other, so only a line that is cut short has one.
+            (1, _) if self.area.height() < TEXT - 2.0 && waiting <= self.room() => Html::default(),
             (1, _) => sized_text(
                 "note note-end",
                 [last.left - 5.0, last.middle().y + 4.0, TEXT],
@@ -101,6 +106,8 @@ pub fn draw(lines: &Lines, area: Area, pen: &Pen<'_>) -> Html {
         bottom: hall_bottom,
     };
     let pitch = hall.height() / count as f32;
+    // Desks that would be lower than their names are staggered, each still at the end of its row.
+    let columns = ((DESK_HEIGHT_MIN / pitch).ceil() as usize).clamp(1, COLUMNS_MAX).min(count);
     let row = |at: usize| Area {
         top: hall.top + at as f32 * pitch,
         bottom: hall.top + (at + 1) as f32 * pitch,
@@ -112,8 +119,13 @@ pub fn draw(lines: &Lines, area: Area, pen: &Pen<'_>) -> Html {
     for (at, line) in lines.lines.iter().enumerate() {
         let height = (pitch - (pitch * 0.14).min(6.0)).min(104.0);
         let bottom = if count == 1 { hall.bottom } else { row(at).middle().y + height / 2.0 };
-        let body =
-            Area { left: area.right - desk, right: area.right, top: bottom - height, bottom };
+        let body = if columns == 1 {
+            Area { left: area.right - desk, right: area.right, top: bottom - height, bottom }
+        } else {
+            let width = desk / columns as f32;
+            let x = area.right - desk + ((at % columns) as f32 + 0.5) * width;
+            Area::around(Point::new(x, row(at).middle().y), width - 2.0, DESK_HEIGHT_MIN - 1.0)
+        };
         let (face, seat) = desk_face(line, body, pen);
         parts.push(handle::node(line.node, body, None, face, pen));
         people.extend(line.served.iter().map(|served| (served, seat)));
@@ -159,8 +171,9 @@ fn desk_face(line: &Line, body: Area, pen: &Pen<'_>) -> (Html, Area) {
         return (html! { <>{ name }{ note }</> }, Area::around(middle, side, side));
     }
     let side = (body.height() - 6.0).min(18.0);
-    let seat = Area::around(Point::new(body.left + 7.0 + side / 2.0, middle.y), side, side);
-    let (left, both) = (body.left + side + 12.0, format!("{name}: {}", line.note));
+    let margin = (body.width() / 10.0).min(7.0);
+    let seat = Area::around(Point::new(body.left + margin + side / 2.0, middle.y), side, side);
+    let (left, both) = (seat.right + margin.min(5.0), format!("{name}: {}", line.note));
     let room = body.right - left - 2.0;
     if body.height() >= 2.0 * LINE - 4.0
         && !line.note.is_empty()

@@ -14,6 +14,8 @@ pub fn draw(pile: &Pile, area: Area) -> Html {
     let (area, footer) = with_footer(area, &pile.label);
     let inside = if pile.has_bucket { area.grown(-8.0, -3.0) } else { area };
     let most = pile.most.max(pile.count).clamp(1, COINS_MAX);
+    // In a larger pile, a coin stands for several.
+    let count = (pile.count * most).div_ceil(pile.most.max(pile.count).max(1));
     let side = |columns: usize| {
         (inside.width() / columns as f32)
             .min(inside.height() / most.div_ceil(columns) as f32)
@@ -39,7 +41,7 @@ pub fn draw(pile: &Pile, area: Area) -> Html {
     });
     // A coin that is taken keeps its element, so that it can be seen to leave.
     let coins = placed.enumerate().map(|(at, coin)| {
-        html! { <g class="coin" data-gone={(at >= pile.count).then_some("")}>{ piece::all([coin], Form::Round) }</g> }
+        html! { <g class="coin" data-gone={(at >= count).then_some("")}>{ piece::all([coin], Form::Round) }</g> }
     });
     let wall = heap.grown(3.0, 3.0);
     let corners = [
