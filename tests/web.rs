@@ -412,6 +412,8 @@ async fn every_panel_opens_on_every_algorithm() {
                 assert!(!page.text("[role=tabpanel]").trim().is_empty(), "{title} shows nothing");
             }
         }
+        page.click("#settings").await;
+        assert!(page.text("[role=tabpanel]").contains("Messages lost"), "{algorithm}");
     }
     // The lab is remembered, and other tests share this page.
     page.tell(Input::Act(Action::Lab(false))).await;

@@ -29,12 +29,14 @@ mod hand_ins;
 mod hints;
 mod in_motion;
 mod legible;
+mod main_numbers;
 mod menus;
 mod meters;
 mod misleading;
 mod moves;
 mod off_path;
 mod outages;
+mod own_setup;
 mod page;
 #[path = "../kit/parallel.rs"]
 mod parallel;

@@ -141,6 +141,20 @@ impl Page {
         Page::with(lesson.clone(), views.clone())
     }
 
+    /// The sandbox's page for that lesson.
+    pub fn of_sandbox(start: &str) -> Page {
+        let (lesson, views, ..) = read(start);
+        let mut lesson = LessonData { experiments: Vec::new(), tour: Vec::new(), ..lesson.clone() };
+        let presets = &views.presets;
+        lesson
+            .scenarios
+            .retain(|run| presets.iter().any(|preset| preset.scenario.as_ref() == Some(&run.id)));
+
+        let mut page = Page::with(lesson, views.without_lesson());
+        page.controller.set_lab(true);
+        page
+    }
+
     pub fn with(lesson: LessonData, views: Views) -> Page {
         let topic = topic(lesson.number).unwrap();
         install_drawers(topic);

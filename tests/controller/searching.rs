@@ -4,7 +4,7 @@ use crate::checked::Checked;
 use crate::every_lesson::in_each_lesson;
 use crate::page::Page;
 use faultline::sim::{Choice, Intervention, NodeId};
-use presenter::action::{Action, Exploring};
+use presenter::action::{Action, Exploring, Setting};
 
 const DOUBLE_VOTE: &str = "search-double-vote";
 
@@ -165,6 +165,6 @@ fn a_search_that_is_too_large_is_decided_with_the_smaller_bounds_on_offer() {
     assert!(is_too_large(&mut page));
     let labels: Vec<String> = large.smaller().into_iter().map(|(label, _)| label).collect();
     assert_eq!(labels, ["1 timeout"]);
-    page.act(Action::Nodes(large.fewer_nodes(page.run.scenario.nodes, 1).unwrap()));
+    page.act(Action::Set(Setting::Nodes(large.fewer_nodes(page.run.scenario.nodes, 1).unwrap())));
     assert!(page.explore.search == large && !is_too_large(&mut page));
 }

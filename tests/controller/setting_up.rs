@@ -7,7 +7,7 @@ use crate::guidance::{follow, set_up};
 use crate::page::Page;
 use faultline::lessons::route::{Guide, Next};
 use faultline::scenario::link;
-use presenter::action::Action;
+use presenter::action::{Action, Setting};
 use presenter::controller::{Controller, Input};
 use std::cell::Cell;
 use std::rc::Rc;
@@ -88,7 +88,7 @@ fn a_renewal_resumes_no_solution_and_no_experiment_that_has_changed() {
     page.act(Action::Solution(id.clone()));
     assert_eq!(page.own_experiment(), None);
 
-    page.act(Action::Seed(987));
+    page.act(Action::Set(Setting::Seed(987)));
     let page = renewed(&page, &id);
     assert!(page.attempt.is_none() && page.run.scenario.seed == 987);
     assert!(page.notice.as_ref().unwrap().contains("start the experiment again"));

@@ -53,3 +53,23 @@ impl Preset {
             && self.settings.iter().all(|(index, value)| params.value(*index) == *value)
     }
 }
+
+/// The algorithms of one lesson, as the sandbox lists them.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct Shelf {
+    /// What the list calls the lesson.
+    pub title: String,
+    /// Its page in the sandbox, from the site's root and without the last slash.
+    pub page: String,
+    /// Each algorithm's name, and its address from the site's root.
+    pub entries: Vec<(String, String)>,
+}
+
+impl Shelf {
+    /// The list of a page with these presets.
+    pub fn new(title: String, page: String, presets: &[Preset]) -> Self {
+        let entry = |preset: &Preset| (preset.name.clone(), format!("{page}/{}", preset.address()));
+        Shelf { title, entries: presets.iter().map(entry).collect(), page }
+    }
+}

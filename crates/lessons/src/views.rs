@@ -5,7 +5,7 @@ mod verdict;
 
 use crate::coaching::Coaching;
 use crate::outage::Beat;
-use crate::preset::Preset;
+use crate::preset::{Preset, Shelf};
 use crate::progress::Outline;
 use serde::{Deserialize, Serialize};
 use topics::Topic;
@@ -117,6 +117,9 @@ pub struct Views {
     /// Whether the page has the lesson's runs without its text.
     #[serde(default)]
     pub is_sandbox: bool,
+    /// In the sandbox, the algorithms of every lesson.
+    #[serde(default)]
+    pub shelves: Vec<Shelf>,
 }
 
 impl Views {

@@ -2,7 +2,7 @@
 //! alone carries them out.
 
 use crate::controller::teach::Teaching;
-use engine::sim::{Intervention, MessageId, NodeId};
+use engine::sim::{Conditions, Intervention, MessageId, NodeId, Scope};
 use judge::{History, Model};
 use scenario::Scenario;
 use scenario::compare::Difference;
@@ -42,20 +42,22 @@ pub enum Action {
     DoAll(Vec<Intervention>),
     /// Switch to the end of another branch.
     Branch(u32),
-    /// Restart the scenario, discarding the reader's interventions.
+    /// Restart the scenario, without the reader's faults and requests. In free play, their settings stay.
     Reset,
+    /// Restart the scenario as it was given, without the reader's settings.
+    RestorePreset,
     /// Plays the opening once more, with the reader's crashes and cuts in place.
     RunAgain,
     /// Plays a run that was sent, up to its link's moment.
     WatchFromStart,
-    /// Brings back the reader's own run, which the text has replaced.
+    /// Brings back the reader's own run, which the text or a setting has replaced.
     BackToOwnRun,
     /// Restart with the entry of the list of algorithms that has this id.
     Algorithm(String),
-    /// Restart with another number of nodes.
-    Nodes(u16),
-    /// Restart with another seed.
-    Seed(u64),
+    /// Change a setting, as part of the setup or as a move.
+    Set(Setting),
+    /// Let the clients make extra requests in free play, or stop them.
+    AskAgain(bool),
     /// Open a scenario; the text is its title.
     Open(Box<Scenario>, String),
     /// Open one of the lesson's scenarios by its name.
@@ -74,6 +76,8 @@ pub enum Action {
     Tab(Tab),
     /// Close the open tool.
     CloseTab,
+    /// Give the open tool the full height, or its usual one.
+    TallTool(bool),
     /// Show the stage in place of the lesson's picture, or the picture again.
     SwapPicture,
     /// Show the network in place of a drawing that takes the whole stage, or the drawing again.
@@ -132,6 +136,19 @@ pub enum Action {
     OnOther(Box<Action>),
 }
 
+/// A new value from the Settings panel.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Setting {
+    /// The number of all nodes, the supporting ones included.
+    Nodes(u16),
+    /// The seed.
+    Seed(u64),
+    /// The param with this index.
+    Param(u16, i64),
+    /// The network's conditions somewhere; `None` for those of the wider scope.
+    Network(Scope, Option<Conditions>),
+}
+
 /// What a reader can ask "Why?" of, in any run.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Question {
@@ -168,6 +185,7 @@ impl Action {
                 | Action::Select(_)
                 | Action::Menu(None)
                 | Action::Tools(_)
+                | Action::TallTool(_)
                 | Action::Dock(_)
                 | Action::Notice(_)
                 | Action::Answer(..)
@@ -421,20 +439,19 @@ impl Tab {
     ];
 
     /// The entries of the list of tools.
-    pub const GROUPS: [&str; 6] =
-        ["Charts and tables", "This run", "Inspect", "Algorithm", "Other runs", "Settings"];
+    pub const GROUPS: [&str; 5] =
+        ["Charts and tables", "This run", "Inspect", "Algorithm", "Other runs"];
 
     /// Its entry in the list of tools; `None` if it has a button of its own.
     pub fn group(self) -> Option<&'static str> {
-        let [exhibits, run, inspect, algorithm, other_runs, settings] = Tab::GROUPS;
+        let [exhibits, run, inspect, algorithm, other_runs] = Tab::GROUPS;
         match self {
             Tab::Exhibit(_) | Tab::Cost => Some(exhibits),
             Tab::Timeline | Tab::Log | Tab::Steps => Some(run),
             Tab::Inspector | Tab::Legend => Some(inspect),
             Tab::Rules | Tab::Invariants => Some(algorithm),
             Tab::Explore | Tab::Compare => Some(other_runs),
-            Tab::Settings => Some(settings),
-            Tab::Share | Tab::Card => None,
+            Tab::Settings | Tab::Share | Tab::Card => None,
         }
     }
 

@@ -17,4 +17,5 @@ pub mod scrubber;
 pub mod stage;
 pub mod time;
 pub mod tone;
+pub mod units;
 pub mod words;

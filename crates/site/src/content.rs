@@ -110,13 +110,14 @@ impl Content {
     pub fn pages_of(&self, root: &Path, text: &Lesson) -> Result<Vec<Page>, String> {
         let slug = &text.data.slug;
         let lessons = &self.lessons;
+        let shelves = sandbox::shelves(self.in_sandbox(), &self.views);
         let mut pages = Vec::new();
 
         if let Some(views) = self.views.get(slug) {
             let puzzle = self.puzzles.get(slug);
             let teasers = puzzles::teasers(slug, puzzle, &self.briefs);
             pages.push(lesson::page(root, text, &self.shapes[slug], views, teasers, lessons)?);
-            pages.push(sandbox::page(text, views)?);
+            pages.push(sandbox::page(text, views, shelves)?);
             pages.extend(puzzle.map(|puzzle| puzzles::page(text, puzzle, lessons)).transpose()?);
         } else if let Some(dive) = self.dives.iter().find(|dive| dive.lesson.data.slug == *slug) {
             pages.push(lesson::page(
@@ -127,31 +128,33 @@ impl Content {
                 Markup::default(),
                 lessons,
             )?);
-            pages.push(sandbox::page(text, &dive.views)?);
+            pages.push(sandbox::page(text, &dive.views, shelves)?);
         } else if let Some(read) = self.outages.iter().find(|read| read.lesson.data.slug == *slug) {
             pages.push(outages::page(root, read, lessons)?);
             if read.outage.has_own_topic() {
-                pages.push(sandbox::page(text, &read.views)?);
+                pages.push(sandbox::page(text, &read.views, shelves)?);
             }
         } else {
             let views =
                 read_views(root, text, &Shape::default()).map_err(|wrong| wrong.to_string())?;
             pages.push(fallacies::page(root, text, lessons)?);
-            pages.push(sandbox::page(text, &views)?);
+            pages.push(sandbox::page(text, &views, shelves)?);
         }
         Ok(pages)
     }
 
-    /// The pages that list or quote many lessons.
-    pub fn overviews(&self) -> Result<Vec<Page>, String> {
+    /// The texts that have algorithms of their own.
+    fn in_sandbox(&self) -> impl Iterator<Item = &Lesson> + Clone {
         let with_topic = self.outages.iter().filter(|read| read.outage.has_own_topic());
-        let in_sandbox = self
-            .lessons
+        self.lessons
             .values()
             .chain(&self.fallacies)
             .chain(self.dives.iter().map(|dive| &dive.lesson))
-            .chain(with_topic.map(|read| &read.lesson));
+            .chain(with_topic.map(|read| &read.lesson))
+    }
 
+    /// The pages that list or quote many lessons.
+    pub fn overviews(&self) -> Result<Vec<Page>, String> {
         Ok(vec![
             home::page(
                 &self.lessons,
@@ -161,7 +164,7 @@ impl Content {
                 &self.outages,
                 self.fallacies.as_ref(),
             )?,
-            sandbox::list(in_sandbox, &self.views)?,
+            sandbox::list(self.in_sandbox(), &self.views)?,
             puzzles::list(&self.puzzles, &self.briefs)?,
             outages::list(&self.outages),
             self.glossary.page(),

@@ -3,6 +3,7 @@
 use crate::ui::widgets::svg;
 use presenter::controller::narrator::Sentence;
 use presenter::time::format_time;
+use presenter::words::count;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -20,6 +21,8 @@ pub struct CaptionStripProps {
     pub speaks: bool,
     /// Describes the latest step for screen readers; empty during playback.
     pub step: AttrValue,
+    /// How many requests that nobody asked for have led to it.
+    pub extra_requests: u64,
 }
 
 /// The caption strip under the stage. Screen readers announce it if `speaks` is set.
@@ -40,6 +43,11 @@ pub fn strip(props: &CaptionStripProps) -> Html {
                 // Keyed by its text, so that a new caption plays its entrance.
                 <span key={text.to_string()} data-fresh="">{ text.clone() }</span>
             </span>
+            if props.extra_requests > 0 {
+                <small class="caption-extra" title="The clients have asked again. Settings can turn that off.">
+                    { format!("with {}", count(props.extra_requests, "extra request")) }
+                </small>
+            }
             if let Some(said) = &props.said {
                 <span class="caption-time num">{ format_time(said.time_us()) }</span>
             }

@@ -2,7 +2,7 @@
 
 use super::banner::{self, BannerProps};
 use super::caption::{self, CaptionStripProps};
-use super::panels::PanelsProps;
+use super::panels::{PanelsProps, settings};
 use super::start::HiddenBody;
 use super::transport;
 use super::wires::Wires;
@@ -11,7 +11,7 @@ use crate::ui::widgets::flag::flag;
 use crate::ui::widgets::markup::emits;
 use crate::ui::widgets::part::keyed;
 use crate::ui::widgets::svg::icon;
-use presenter::action::{Action, Dock, Look, Side};
+use presenter::action::{Action, Dock, Look, Side, Tab};
 use presenter::controller::Controller;
 use presenter::controller::caption::last_event;
 use presenter::controller::comparison::SplitView;
@@ -51,10 +51,15 @@ fn body(state: &Controller, wires: &Wires, host: Option<&Host>) -> Html {
     let split = state.comparison.split(&state.run).filter(|_| shows_all);
     let pair = split.as_ref().map(|split| split_view::key(split.shown));
     let Parts { html, evidence, has_task } = run(state, split, wires, host);
+    let tool_room = match state.open_tool().filter(|_| shows_all) {
+        Some(Tab::Settings) => Some("settings"),
+        Some(_) if state.showing.is_tool_tall => Some("tall"),
+        _ => None,
+    };
     html! {
         <div class="pg-body" id="pg-body" data-evidence={evidence} data-words={if has_task { "task" } else { "caption" }}
             data-pair={pair} data-copy={state.is_trying().then_some("")} data-eyes={state.eyes().map(|_| "")}
-            data-tool={state.showing.tool().filter(|_| shows_all).map(|_| "")}
+            data-tool={state.showing.tool().filter(|_| shows_all).map(|_| "")} data-tool-room={tool_room}
             data-tour={state.leader().map(|walk| if walk.is_why() { "why" } else { "" })}>
             { title::view(state, act) }
             { html }
@@ -180,6 +185,7 @@ fn caption_props(state: &Controller) -> CaptionStripProps {
         note: Rc::clone(&run.note),
         step: step.into(),
         speaks: true,
+        extra_requests: state.extra_requests(),
     }
 }
 
@@ -198,6 +204,7 @@ fn panels(state: &Controller, split: Option<&SplitView>, wires: &Wires) -> Panel
         teach: Rc::clone(&state.teach),
         compare: Rc::clone(&state.comparison.chosen),
         split: split.map(SplitView::at_step),
+        settings: settings::Offer::of(state),
         lesson: Rc::clone(&state.lesson),
         act: act.clone(),
     }

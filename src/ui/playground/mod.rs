@@ -2,6 +2,7 @@
 //! performs its effects.
 
 mod achievement;
+mod algorithms;
 pub mod banner;
 pub mod caption;
 pub mod card;

@@ -38,7 +38,7 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
                 <button class="btn" type="button" onclick={emits(act, action)}>{ icon("#i-reset") }{ label }</button>
             }
             if offers_own_run {
-                <button class="link-btn" id="own-run" type="button" onclick={emits(act, Action::BackToOwnRun)}>{ "Back to my run" }</button>
+                <button class="link-btn" id="own-run" type="button" onclick={emits(act, Action::BackToOwnRun)}>{ state.way_back() }</button>
             }
         </div>
     })

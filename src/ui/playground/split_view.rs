@@ -143,6 +143,7 @@ fn strip(split: &SplitView, act: &Callback<Action>) -> Html {
 /// The other run's caption. The scenario's note describes only the reader's run.
 fn caption(split: &SplitView) -> Html {
     let props = CaptionStripProps {
+        extra_requests: 0,
         said: split.said.clone(),
         note: Rc::from(""),
         step: AttrValue::default(),

@@ -26,6 +26,8 @@ struct ListProps {
     open: Tab,
     /// Whether the reader can close it.
     can_close: bool,
+    /// Whether it has the full height; `None` if the reader has no choice.
+    is_tall: Option<bool>,
     act: Callback<Action>,
 }
 
@@ -35,11 +37,7 @@ pub fn groups(state: &Controller, open: Option<Tab>, act: &Callback<Action>) -> 
         let tools = state.tools_in(group);
         let (first, _) = *tools.first()?;
         let titles: Vec<&str> = tools.iter().map(|(_, title)| *title).collect();
-        let about = if first == Tab::Settings {
-            "nodes, rules, network".to_owned()
-        } else {
-            titles.join(" \u{b7} ")
-        };
+        let about = titles.join(" \u{b7} ");
         let is_open = open.and_then(Tab::group) == Some(group);
         Some(html! {
             <button class="tool" type="button" aria-current={is_open.then_some("true")} onclick={emits(act, Action::Tab(first))}>
@@ -54,7 +52,7 @@ pub fn groups(state: &Controller, open: Option<Tab>, act: &Callback<Action>) -> 
 pub fn view(state: &Controller, panels: &PanelsProps, wires: &Wires) -> Option<Html> {
     let act = &wires.act;
     let is_lab = state.showing.is_lab;
-    let asked = state.showing.tool().or(is_lab.then_some(state.look.tab))?;
+    let asked = state.open_tool()?;
     let mut tabs = match asked.group() {
         Some(group) => state.tools_in(group),
         None => vec![(asked, asked.title(&[])?)],
@@ -86,6 +84,9 @@ pub fn view(state: &Controller, panels: &PanelsProps, wires: &Wires) -> Option<H
     };
     // Keyed, so that each panel starts at its own top.
     let panel = html! { <div {class} role="tabpanel" id="panel" tabindex="0" key={open.id()} aria-labelledby={open.id()}>{ content }</div> };
+    let can_close = !is_lab || open == Tab::Settings;
+    let is_tall =
+        (!matches!(open, Tab::Settings | Tab::Card)).then_some(state.showing.is_tool_tall);
     Some(html! {
         <div class="pg-tabs" key="tabs">
             if is_lab {
@@ -94,7 +95,7 @@ pub fn view(state: &Controller, panels: &PanelsProps, wires: &Wires) -> Option<H
                     aria-valuemin="20" aria-valuemax="80" aria-valuenow="40"></div>
                 <div class="tool-groups">{ groups(state, Some(open), act) }</div>
             }
-            { part(ListProps { heads, open, can_close: !is_lab, act: act.clone() }, tab_list) }
+            { part(ListProps { heads, open, can_close, is_tall, act: act.clone() }, tab_list) }
             if open == Tab::Card { { for task::reminder(state, act) } }
             { panel }
         </div>
@@ -115,7 +116,7 @@ fn head(tab: Tab, words: &'static str, panels: &PanelsProps) -> Head {
     Head { tab, words, count, is_alarming: tab == Tab::Invariants && broken > 0 }
 }
 
-fn tab_list(ListProps { heads, open, can_close, act }: &ListProps) -> Html {
+fn tab_list(ListProps { heads, open, can_close, is_tall, act }: &ListProps) -> Html {
     let (order, to): (Vec<Tab>, _) = (heads.iter().map(|head| head.tab).collect(), act.clone());
     let at = order.iter().position(|tab| tab == open).unwrap_or(0);
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
@@ -135,6 +136,12 @@ fn tab_list(ListProps { heads, open, can_close, act }: &ListProps) -> Html {
             <div class="tablist" role="tablist" aria-label="What to look at" {onkeydown}>
                 { for heads.iter().map(|head| tab(head, head.tab == *open, act)) }
             </div>
+            if let Some(is_tall) = *is_tall {
+                <button class="btn btn-quiet btn-icon" id="tall-tool" type="button" aria-label="Full height" title="Full height"
+                    aria-pressed={is_tall.to_string()} onclick={emits(act, Action::TallTool(!is_tall))}>
+                    { icon("#i-tall") }
+                </button>
+            }
             if *can_close {
                 <button class="btn btn-quiet btn-icon" id="close-tab" type="button" aria-label="Close this tool" title="Close this tool" onclick={emits(act, Action::CloseTab)}>
                     { icon("#i-close") }

@@ -1,7 +1,7 @@
-//! The title bar: the algorithm, Share, Reset, and the list of tools.
+//! The title bar: the algorithm and its setup, Settings, Share, Reset, and the list of tools.
 
 use super::panels::share::Link;
-use super::tabs;
+use super::{algorithms, tabs};
 use crate::sim::Intervention;
 use crate::ui::browser::page;
 use crate::ui::pictures::stage::tools::cued;
@@ -20,12 +20,10 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Html {
     // Build the link on click, since the position changes every frame.
     let leave = Callback::from(move |event: MouseEvent| link_to_now(&here, &event));
     let shows_all = state.eyes().is_none();
-    // A scenario's title may describe a state that the reader has since changed.
-    let is_changed = run.timeline().journal().len() > run.scenario.journal.len();
     html! {
         <div class="pg-title">
-            { algorithms(state, act) }
-            <span class="pg-scenario" data-changed={is_changed.then_some("")}>if shows_all { { AttrValue::from(Rc::clone(&state.run.title)) } }</span>
+            { algorithms::list(state, act) }
+            { scenario(state) }
             if shows_all && state.terms().is_none() { { rules_off(state, act) } }
             if shows_all && run.timeline().clock().is_manual() && state.story().is_none() {
                 <button class="btn btn-quiet pg-manual" type="button" aria-disabled={run.locks(&Intervention::Manual(false)).map(|_| "true")}
@@ -36,6 +34,7 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Html {
             if !state.lesson.tour.is_empty() && state.tour().is_none() {
                 <a class="btn btn-quiet pg-tour" href="#tour">{ icon("#i-play") }{ "Tour" }</a>
             }
+            if state.offers(Tab::Settings) { { settings(state, act) } }
             if state.offers(Tab::Share) {
                 <button class="btn btn-quiet" id="share" type="button" onclick={emits(act, Action::Tab(Tab::Share))}>{ "Share" }</button>
             }
@@ -54,35 +53,42 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Html {
     }
 }
 
-/// The list of algorithms. Under settings that no entry has, it shows the catalog's name.
-fn algorithms(state: &Controller, act: &Callback<Action>) -> Html {
-    let onchange = act.reform(|event: Event| {
-        let select: web_sys::HtmlSelectElement = event.target_unchecked_into();
-        Action::Algorithm(select.value())
-    });
-    let running = state.preset();
-    let unlisted = state.run.scenario.entry().ok().filter(|_| running.is_none());
-    let options = state.presets().into_iter().map(|preset| {
-        let selected = running.as_ref() == Some(&preset);
-        // An option that was once picked by hand ignores its attribute, so it is replaced.
-        let key = format!("{} {selected}", preset.id);
-        html! { <option {key} value={preset.id} {selected}>{ preset.name }</option> }
-    });
+/// The reader's setup, or else the scenario's title. A node's view shows neither.
+fn scenario(state: &Controller) -> Html {
+    if state.eyes().is_some() {
+        return html! { <span class="pg-scenario"/> };
+    }
+    if let Some(setup) = state.setup_title() {
+        return html! { <span class="pg-scenario" data-setup="" title={setup.clone()}>{ setup }</span> };
+    }
+
+    // A scenario's title may describe a state that the reader has since changed.
+    let run = &state.run;
+    let is_changed = run.timeline.borrow().journal().len() > run.scenario.journal.len();
+    html! { <span class="pg-scenario" data-changed={is_changed.then_some("")}>{ AttrValue::from(Rc::clone(&run.title)) }</span> }
+}
+
+fn settings(state: &Controller, act: &Callback<Action>) -> Html {
+    let is_open = state.open_tool() == Some(Tab::Settings);
+    let action = if is_open { Action::CloseTab } else { Action::Tab(Tab::Settings) };
     html! {
-        <>
-            <label class="sr-only" for="algorithm">{ "Algorithm" }</label>
-            <select class="select" id="algorithm" disabled={state.run.sent.challenge.is_some()} {onchange}>
-                { Html::from_iter(options) }
-                if let Some(entry) = unlisted { <option selected=true disabled=true>{ entry.name }</option> }
-            </select>
-        </>
+        <button class="btn btn-quiet" id="settings" type="button" aria-label="Settings" aria-expanded={is_open.to_string()} onclick={emits(act, action)}>
+            { icon("#i-settings") }<span>{ "Settings" }</span>
+        </button>
     }
 }
 
 /// How many safety rules the reader has turned off. Those that the scenario turns off are its subject.
 fn rules_off(state: &Controller, act: &Callback<Action>) -> Html {
     let timeline = state.run.timeline.borrow();
-    let (now, given) = (timeline.clock().world().params(), &state.run.scenario.params);
+    let now = timeline.clock().world().params();
+    // A search may start from other rules than its scenario has.
+    let start = if state.is_readers_to_set() {
+        state.run.as_given()
+    } else {
+        Rc::clone(&state.run.scenario)
+    };
+    let given = &start.params;
     let specs = (0u16..).zip(timeline.setup().algorithm.params());
     let is_own = state.run.name.is_some() && !state.showing.is_lab;
     let off = specs.filter(|(index, spec)| {

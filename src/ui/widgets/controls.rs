@@ -4,42 +4,10 @@
 //! A control's label is its accessible name, and its help text is its description. A single
 //! wrapping label would be read out in full, including a slider's value.
 
-use presenter::words;
+use presenter::units::{Reads, unit_of};
 use std::cell::Cell;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
-
-/// How a slider's value is formatted.
-#[derive(Clone, Copy, PartialEq, Default)]
-pub enum Reads {
-    /// As a plain number.
-    #[default]
-    Number,
-    /// In percent; the value is in parts per million.
-    Percent,
-}
-
-impl Reads {
-    fn text(self, value: i64) -> String {
-        match self {
-            Reads::Number => value.to_string(),
-            Reads::Percent => words::percent(u32::try_from(value).unwrap_or(0)),
-        }
-    }
-
-    /// The value of what was typed: `1,200`, `12.5%`.
-    fn value(self, typed: &str) -> Option<i64> {
-        let text = typed.trim().trim_end_matches('%').trim_end().replace(',', "");
-        match self {
-            Reads::Number => text.parse().ok(),
-            Reads::Percent => {
-                let (whole, part) = text.split_once('.').unwrap_or((&text, ""));
-                // Four digits behind the point are parts per million.
-                format!("{whole}{part:0<4}").parse().ok().filter(|_| part.len() <= 4)
-            }
-        }
-    }
-}
 
 /// Text in a number field that has not been applied.
 #[derive(Clone, PartialEq)]
@@ -66,6 +34,9 @@ pub struct SliderProps {
     pub max: i64,
     /// Distance of neighboring values.
     pub step: i64,
+    /// The slider's own end and step, if it offers fewer values than can be typed.
+    #[prop_or_default]
+    pub track: Option<(i64, i64)>,
     /// How the value reads.
     #[prop_or_default]
     pub reads: Reads,
@@ -80,12 +51,14 @@ impl SliderProps {
     /// Parses typed text. The error describes the valid values.
     fn read(&self, typed: &str) -> Result<i64, String> {
         let SliderProps { min, max, reads, .. } = *self;
-        // A share may lie between the slider's steps.
-        let step = if reads == Reads::Percent { 1 } else { self.step.max(1) };
-        let value = reads.value(typed).filter(|value| (min..=max).contains(value));
+        let step = self.step.max(1);
+        let number = typed.trim().trim_end_matches(self.unit.as_str()).trim_end();
+        let value = reads.value(number).filter(|value| (min..=max).contains(value));
         value.filter(|value| (value - min) % step == 0).ok_or_else(|| {
-            let steps = if step > 1 { format!(" in steps of {step}") } else { String::new() };
-            format!("Enter a number from {} to {}{steps}.", reads.text(min), reads.text(max))
+            let [least, most, apart] = [min, max, step].map(|value| reads.in_words(value));
+            let has_steps = step > 1 || (number.contains('.') && reads.value(number).is_none());
+            let steps = if has_steps { format!(" in steps of {apart}") } else { String::new() };
+            format!("Enter a number from {least} to {most}{steps}.")
         })
     }
 }
@@ -117,17 +90,23 @@ pub fn Slider(props: &SliderProps) -> Html {
         })
     };
     let key_down = use_mut_ref(|| Cell::new(false));
+    let has_moved = use_mut_ref(|| false);
     let oninput = {
         let moving = moving.clone();
+        let has_moved = has_moved.clone();
         Callback::from(move |event: InputEvent| {
+            has_moved.replace(true);
             moving.set(value_of(&event.target_unchecked_into()))
         })
     };
     let report = {
         let (moving, onset, value) = (moving.clone(), props.onset.clone(), props.value);
+        let has_moved = has_moved.clone();
         Callback::from(move |input: HtmlInputElement| {
             moving.set(None);
-            if let Some(set) = value_of(&input).filter(|set| *set != value) {
+            // The thumb rounds a typed value to its own steps, which is no reason to change that.
+            let was_moved = has_moved.replace(false);
+            if let Some(set) = value_of(&input).filter(|set| was_moved && *set != value) {
                 onset.emit(set);
             }
         })
@@ -162,19 +141,21 @@ pub fn Slider(props: &SliderProps) -> Html {
     let typed = typed.as_ref().filter(|typed| moving.is_none() && typed.over == props.value);
     let refused = typed.filter(|typed| typed.is_refused);
     let text = typed.map_or(words, |typed| typed.text.clone());
+    let (track_max, track_step) = props.track.unwrap_or((props.max, props.step));
+    let keys = if props.reads == Reads::Number { "numeric" } else { "decimal" };
     html! {
         <label class="setting">
             { &props.label }
             <span class="setting-value">
-                <input class="field" inputmode="numeric" autocomplete="off" size={props.reads.text(props.max).len().to_string()} aria-label={&props.label}
+                <input class="field" inputmode={keys} autocomplete="off" size={props.reads.text(track_max).len().to_string()} aria-label={&props.label}
                     aria-invalid={refused.map(|_| "true")} value={text} oninput={onwrite} onchange={onwritten}/>
-                { &props.unit }
+                { unit_of(shown, &props.unit) }
             </span>
             if let Some(why) = refused.and_then(|refused| props.read(&refused.text).err()) {
                 <small class="setting-refused" role="alert">{ why }</small>
             }
             if !props.help.is_empty() { <small>{ &props.help }</small> }
-            <input class="range" type="range" aria-label={&props.label} aria-description={(!props.help.is_empty()).then(|| props.help.clone())} min={props.min.to_string()} max={props.max.to_string()} step={props.step.to_string()}
+            <input class="range" type="range" aria-label={&props.label} aria-description={(!props.help.is_empty()).then(|| props.help.clone())} min={props.min.to_string()} max={track_max.to_string()} step={track_step.to_string()}
                 value={shown.to_string()} aria-valuetext={said} {oninput} {onchange} {onkeydown} {onkeyup} {onblur}/>
         </label>
     }

@@ -6,7 +6,7 @@ use crate::page::Page;
 use faultline::lessons::path;
 use faultline::lessons::preset::Preset;
 use faultline::sim::{Choice, Intervention, NodeId, Status};
-use presenter::action::Action;
+use presenter::action::{Action, Setting};
 use presenter::controller::{Effect, Input};
 
 fn flaw(slug: &str, preset: &Preset) -> Option<&'static str> {
@@ -77,7 +77,7 @@ fn the_list_names_what_the_settings_have_made_of_a_run() {
 fn a_preset_with_more_nodes_still_has_clients_at_work() {
     let mut page = Page::of("17");
     page.act(Action::Algorithm("pbft".to_owned()));
-    page.act(Action::Nodes(7));
+    page.act(Action::Set(Setting::Nodes(7)));
     page.act(Action::Play);
     page.watch(5_000.0, |page| !page.in_flight().is_empty());
     assert!(!page.in_flight().is_empty());

@@ -1,6 +1,6 @@
 //! What a challenge does not let the reader ask for.
 
-use crate::action::{Action, Comparing};
+use crate::action::{Action, Comparing, Setting};
 use engine::sim::Timeline;
 use scenario::challenge::Challenge;
 use std::slice;
@@ -16,8 +16,8 @@ pub fn refuses(challenge: &Challenge, timeline: &Timeline, action: &Action) -> O
         Action::Do(what) => challenge.refuses(timeline, slice::from_ref(what)),
         Action::DoAll(what) => challenge.refuses(timeline, what),
         Action::Algorithm(_)
-        | Action::Nodes(_)
-        | Action::Seed(_)
+        | Action::Set(Setting::Nodes(_) | Setting::Seed(_))
+        | Action::RestorePreset
         | Action::Open(..)
         | Action::OpenNamed(_)
         | Action::OpenText(..)

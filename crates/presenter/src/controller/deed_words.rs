@@ -1,13 +1,15 @@
 //! A deed as a sentence, for a lesson that has no caption of its own for it.
 
+use super::setup_words::network_change;
+use crate::units::{Reads, param_in_words};
 use engine::sim::free_play::Refusal;
 use engine::sim::{
-    Argument, Choice, CommandCall, Intervention, MessageId, Names, NodeId, Status, Timeline, World,
-    capital,
+    Argument, Choice, CommandCall, Intervention, MessageId, Names, NodeId, ParamKind, ParamSpec,
+    Status, Timeline, World, capital,
 };
 use lessons::goal::deed;
 use scenario::deed::Target;
-use scenario::export::{choice_in_words, value_in_words};
+use scenario::export::choice_in_words;
 use scenario::words::thousands;
 use std::collections::BTreeMap;
 
@@ -15,7 +17,9 @@ use std::collections::BTreeMap;
 pub fn deed_in_words(what: &Intervention, step: u64, timeline: &Timeline) -> Option<String> {
     let words = match (what, Target::of(what)) {
         (_, Target::Message(id)) => format!("{} {}", message(id, step, timeline), fate(what)),
-        (Intervention::Network { .. }, _) => "the network has changed".to_owned(),
+        (Intervention::Network { scope, conditions }, _) => {
+            network_change(*scope, *conditions, step, timeline)
+        }
         (Intervention::Do(choice) | Intervention::Scripted(choice, _), _) => {
             other(choice, timeline)
         }
@@ -80,7 +84,7 @@ fn other(choice: &Choice, timeline: &Timeline) -> String {
         Choice::Param { index, value } => {
             let spec = world.algorithm().params().get(usize::from(*index));
             let label = spec.map_or("", |spec| spec.label);
-            let value = value_in_words(spec, *value);
+            let value = spec.map_or_else(|| value.to_string(), |spec| in_both_units(spec, *value));
             match label.ends_with(" is") {
                 true => format!("{label} now {value}"),
                 false => format!("\u{201c}{label}\u{201d} is now set to {value}"),
@@ -98,6 +102,16 @@ fn other(choice: &Choice, timeline: &Timeline) -> String {
             format!("the timer \u{201c}{name}\u{201d} of {} fires", world.names().full(timer.node))
         }
         choice => choice_in_words(world, choice, ""),
+    }
+}
+
+/// Settings shows a rate by the second, and an experiment's card by the minute.
+fn in_both_units(spec: &ParamSpec, value: i64) -> String {
+    match spec.kind {
+        ParamKind::Range { unit, .. } if Reads::of_unit(unit).0 == Reads::PerSecond => {
+            format!("{} ({} {unit})", param_in_words(spec, value), Reads::Number.in_words(value))
+        }
+        _ => param_in_words(spec, value),
     }
 }
 

@@ -6,11 +6,62 @@ use engine::check::explorer::replay::PACE_US;
 use engine::sim::free_play::{Ask, Fault, Work};
 use engine::sim::timeline::Entry;
 use engine::sim::{Choice, CommandCall, Error, Intervention, Position, Timeline};
+use scenario::Scenario;
 
 /// New requests wait for the messages in flight, but no longer than this, in virtual microseconds.
 const SETTLE_US: u64 = 1_000_000;
 /// The most messages that the page delivers after a fault, in a run that is scheduled by hand.
 const DELIVERIES_MAX: usize = 24;
+
+/// The client of the extra requests. It marks them in a link too, and no lesson's script uses it.
+const EXTRA_CLIENT: u16 = 99;
+/// The commands by which a store takes a value, and those by which it loses one.
+const STORING: [&str; 3] = ["write", "set", "add"];
+const OVERWRITING: [&str; 3] = ["write", "set", "remove"];
+
+/// Which extra requests the clients make.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum Clients {
+    /// All that the algorithm asks for.
+    Busy,
+    /// None that could replace a value which the reader has stored.
+    Careful,
+    /// None at all.
+    Silent,
+}
+
+impl Clients {
+    /// How they behave after these moves of the reader.
+    pub fn after(moves: &[Entry], run: &Timeline) -> Self {
+        let commands = run.setup().algorithm.commands();
+        let stores = |entry: &Entry| match &entry.what {
+            Intervention::Do(Choice::Command { call, .. }) => {
+                let spec = commands.get(usize::from(call.command));
+                !call.arguments.is_empty() && spec.is_some_and(|spec| STORING.contains(&spec.name))
+            }
+            _ => false,
+        };
+        if moves.iter().any(stores) { Clients::Careful } else { Clients::Busy }
+    }
+
+    fn make(self, ask: &Ask) -> bool {
+        match self {
+            Clients::Busy => true,
+            Clients::Careful => !OVERWRITING.contains(&ask.command),
+            Clients::Silent => false,
+        }
+    }
+}
+
+/// Whether an entry is a request that the page has added.
+pub fn is_extra(entry: &Entry) -> bool {
+    is_extra_request(&entry.what)
+}
+
+/// The same of a deed.
+pub fn is_extra_request(what: &Intervention) -> bool {
+    matches!(what, Intervention::Do(Choice::Command { id, .. }) if id.client == EXTRA_CLIENT)
+}
 
 /// What a run has to do before its latest fault is answered.
 pub struct Encore {
@@ -22,14 +73,14 @@ pub struct Encore {
 
 impl Encore {
     /// Plays a copy of a run that has just had a fault. Work is added only if the script brings no answer.
-    pub fn after_fault(run: &Timeline) -> Result<Self, Error> {
+    pub fn after_fault(run: &Timeline, clients: Clients) -> Result<Self, Error> {
         let mut copy = run.fork_with_script();
         let rounds = if run.clock().is_manual() { DELIVERIES_MAX } else { 1 };
         let mut entries = Vec::new();
         for _ in 0..rounds {
             settle(&mut copy, Timeline::awaits_consequence)?;
             if copy.awaits_consequence() {
-                let round = round(&copy);
+                let round = round(&copy, clients);
                 copy.schedule(round.clone())?;
                 entries.extend(round);
             }
@@ -47,13 +98,26 @@ pub fn is_fault(what: &Intervention) -> bool {
 }
 
 /// One more round of work for a run whose script has run out.
-pub fn next_round(run: &Timeline) -> Result<Vec<Entry>, Error> {
+pub fn next_round(run: &Timeline, clients: Clients) -> Result<Vec<Entry>, Error> {
     if !run.clock().is_manual() && !matches!(next_work(run), Work::Requests(_)) {
         return Ok(Vec::new());
     }
     let mut copy = run.fork();
     settle(&mut copy, |_| true)?;
-    Ok(round(&copy))
+    Ok(round(&copy, clients))
+}
+
+/// A script for a scenario that has none. `None` if it needs none, or can't be played.
+pub fn first_round(scenario: &Scenario) -> Option<Vec<Entry>> {
+    let mut run = scenario.timeline().ok()?;
+    run.seek_time(0).ok()?;
+    if next_work(&run) == Work::Ongoing {
+        return None;
+    }
+
+    settle(&mut run, |_| true).ok()?;
+    let Work::Requests(asks) = next_work(&run) else { return None };
+    Some(requests(asks, CLIENT, Clients::Busy, &run))
 }
 
 /// What the algorithm would have the run do next.
@@ -74,12 +138,12 @@ fn settle(run: &mut Timeline, goes_on: fn(&Timeline) -> bool) -> Result<(), Erro
     Ok(())
 }
 
-fn round(run: &Timeline) -> Vec<Entry> {
+fn round(run: &Timeline, clients: Clients) -> Vec<Entry> {
     if run.clock().is_manual() {
         return oldest_delivery(run).into_iter().collect();
     }
     match next_work(run) {
-        Work::Requests(asks) => requests(asks, run),
+        Work::Requests(asks) => requests(asks, EXTRA_CLIENT, clients, run),
         _ => Vec::new(),
     }
 }
@@ -92,11 +156,11 @@ fn oldest_delivery(run: &Timeline) -> Option<Entry> {
     Some(entry(run.now_us() + PACE_US, Choice::Deliver(oldest.id)))
 }
 
-fn requests(asks: Vec<Ask>, run: &Timeline) -> Vec<Entry> {
+fn requests(asks: Vec<Ask>, client: u16, clients: Clients, run: &Timeline) -> Vec<Entry> {
     let world = run.clock().world();
     let commands = world.algorithm().commands();
 
-    let mut id = world.next_command(CLIENT);
+    let mut id = world.next_command(client);
     let mut time_us = run.now_us();
     let mut entries = Vec::new();
     for ask in asks {
@@ -106,6 +170,9 @@ fn requests(asks: Vec<Ask>, run: &Timeline) -> Vec<Entry> {
 
         // Each request has an instant of its own, and so a sentence of its own.
         time_us += u64::from(ask.wait_ms.max(1)) * 1_000;
+        if !clients.make(&ask) {
+            continue;
+        }
         let call = CommandCall { command, arguments: ask.arguments };
         entries.push(entry(time_us, Choice::Command { id, node: ask.node, call }));
         id.k = id.k.saturating_add(1);

@@ -12,7 +12,7 @@ pub mod decision;
 mod deed_words;
 pub mod director;
 mod effect;
-mod encore;
+pub mod encore;
 pub mod experiment;
 mod flows;
 pub mod moment;
@@ -22,6 +22,8 @@ mod player;
 pub mod promise;
 mod replay;
 pub mod search;
+mod setup;
+mod setup_words;
 pub mod showing;
 pub mod story;
 pub mod teach;
@@ -90,6 +92,8 @@ pub struct Controller {
     audience_bets: Option<BTreeMap<String, u8>>,
     /// Whether the reader wants as little motion as possible.
     pub is_still: bool,
+    /// Whether the clients make extra requests in free play.
+    pub asks_again: bool,
     /// What a replay is sliced by. Until the page sets it, each is done in one piece.
     pub stopwatch: Stopwatch,
     /// The open run.
@@ -131,7 +135,7 @@ pub struct Controller {
     is_preset_addressed: bool,
     /// The passage to which the reader has scrolled while the run was playing.
     waiting_passage: Option<Passage>,
-    /// The last run of the reader's that the text has replaced.
+    /// The last run of the reader's that the text or a setting has replaced.
     set_aside: Option<Box<OwnRun>>,
     effects: Vec<Effect>,
 }
@@ -159,6 +163,7 @@ impl Controller {
             decided_bets: Vec::new(),
             audience_bets: None,
             is_still: false,
+            asks_again: true,
             stopwatch: || 0.0,
             run,
             look: Look { speed: SPEED_AUTO, ..Look::default() },
@@ -195,8 +200,7 @@ impl Controller {
     /// Takes in what has happened, and returns what the page has to do besides drawing the state.
     pub fn handle(&mut self, input: Input) -> Vec<Effect> {
         let done = match input {
-            Input::Act(action) if self.chooses(&action) => Ok(()),
-            Input::Act(action) => self.admit(&action).and_then(|()| self.act(action)),
+            Input::Act(action) => self.take(action),
             Input::Frame(now_ms) => self.frame(now_ms).and_then(|()| self.catch_up_with_text()),
             // A host reads its page's addresses itself.
             Input::Address(_) if self.hosted.is_some() => Ok(()),
@@ -334,6 +338,15 @@ impl Controller {
         (story.branch == branch.id && story.journal.len() == branch.journal.len()).then_some(story)
     }
 
+    /// Carries out an action, unless it is the host's business or forbidden.
+    fn take(&mut self, action: Action) -> Done {
+        if self.chooses(&action) {
+            return Ok(());
+        }
+        self.admit(&action)?;
+        self.act(action)
+    }
+
     /// Refuses what the run's puzzle or challenge forbids.
     fn admit(&mut self, action: &Action) -> Done {
         let challenge = self.run.sent.challenge.as_ref();
@@ -358,12 +371,7 @@ impl Controller {
         }
         if matches!(
             action,
-            Action::Explore(_)
-                | Action::Compare(_)
-                | Action::History(_)
-                | Action::Reset
-                | Action::Nodes(_)
-                | Action::Seed(_)
+            Action::Explore(_) | Action::Compare(_) | Action::History(_) | Action::Reset
         ) {
             self.end_why();
         }
@@ -405,12 +413,9 @@ impl Controller {
             Action::WatchFromStart => self.watch_from_start()?,
             Action::BackToOwnRun => self.return_to_own_run(),
             Action::Algorithm(id) => self.choose_preset(&id)?,
-            Action::Nodes(nodes) => {
-                self.open_variant(self.run.with_setup(|setup| setup.nodes = nodes)?)?
-            }
-            Action::Seed(seed) => {
-                self.open_variant(self.run.with_setup(|setup| setup.seed = seed)?)?
-            }
+            Action::Set(setting) => self.set(setting)?,
+            Action::RestorePreset => self.restore_preset()?,
+            Action::AskAgain(asks_again) => self.asks_again = asks_again,
             Action::Open(scenario, title) => {
                 self.open_variant(OpenRun::new(*scenario, &title, "")?)?
             }
@@ -428,6 +433,7 @@ impl Controller {
             Action::Cone(step) => self.look.cone = step,
             Action::Tab(tab) => self.open_tab(tab),
             Action::CloseTab => self.close_tool(),
+            Action::TallTool(is_tall) => self.showing.is_tool_tall = is_tall,
             Action::SwapPicture => self.look.tab = self.showing.swap(),
             Action::Sight(sight) => self.look.sight = sight,
             Action::Eyes(node) => self.switch_eyes(node),

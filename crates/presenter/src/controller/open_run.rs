@@ -1,6 +1,7 @@
 //! The run that the playground has open.
 
 use super::Recap;
+use super::encore::is_extra;
 use super::narrator::Sentence;
 use super::replay::{Opening, Stopwatch, notice};
 use crate::run::Run;
@@ -11,16 +12,16 @@ use engine::sim::{Error, Exhibit, Intervention, Position, Timeline};
 use judge::History;
 use lessons::puzzle::Rules;
 use lessons::{LessonData, ScenarioData};
+use scenario::Scenario;
 use scenario::challenge::Extras;
 use scenario::link::{self, Origin, Source};
-use scenario::{Bookmark, Scenario};
 use std::cell::RefCell;
 use std::rc::Rc;
 use std::slice;
 use topics::Topic;
 
 /// Seed of the runs that no scenario names.
-const SEED_USUAL: u64 = 1;
+pub(super) const SEED_USUAL: u64 = 1;
 
 /// An open run. Errors of the functions that make one are sentences for the reader.
 pub struct OpenRun {
@@ -201,17 +202,6 @@ impl OpenRun {
         })
     }
 
-    /// A new run of the same algorithm and settings, with a changed setup and an empty journal.
-    pub fn with_setup(&self, change: impl FnOnce(&mut Scenario)) -> Result<Self, String> {
-        let params = self.timeline.borrow().clock().world().params().clone();
-        let (journal, moment) = (Vec::new(), Bookmark::default());
-        let mut scenario = Scenario { params, journal, moment, ..(*self.scenario).clone() };
-        change(&mut scenario);
-        let run = Self::new(scenario, "", "A new run. Press play.")?;
-        // The view stays, and with it the promise that a link's recipient should see.
-        Ok(OpenRun { origin: self.origin.clone(), ..run })
-    }
-
     /// The run as it stands, without what its journal has yet to do; `None` if that is nothing.
     pub fn without_future(&self) -> Option<Result<Self, String>> {
         let timeline = self.timeline.borrow();
@@ -324,7 +314,11 @@ impl OpenRun {
 
     /// Whether it is one of the lesson's runs, and the reader has neither chosen nor changed it.
     pub fn is_untouched(&self) -> bool {
-        self.name.is_some() && !self.is_chosen && self.edited.is_none() && self.is_as_opened()
+        self.name.is_some()
+            && !self.has_own_setup()
+            && !self.is_chosen
+            && self.edited.is_none()
+            && self.is_as_opened()
     }
 
     /// Whether a sent run's script can be told from its sender's moves.
@@ -346,6 +340,13 @@ impl OpenRun {
         let shared = journal.iter().zip(script).take_while(|(a, b)| is_same(a, b)).count();
         let is_own = |entry: &&Entry| !script[shared..].iter().any(|step| is_same(step, entry));
         journal[shared..].iter().filter(is_own).cloned().collect()
+    }
+
+    /// Its own moves without the page's extra requests and deliveries.
+    pub fn readers_moves(&self) -> Vec<Entry> {
+        let mut moves = self.own_moves();
+        moves.retain(|entry| !is_extra(entry) && !self.added.contains(entry));
+        moves
     }
 
     /// How many of its first deeds don't end a caption, or its note if it has no caption. A

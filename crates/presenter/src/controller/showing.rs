@@ -32,6 +32,8 @@ pub struct Showing {
     pub flows: bool,
     /// Whether everything is shown at once.
     pub is_lab: bool,
+    /// Whether the reader has given the open tool the full height.
+    pub is_tool_tall: bool,
     /// Whether the list of tools is open.
     pub is_listing: bool,
 }

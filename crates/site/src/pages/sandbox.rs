@@ -7,7 +7,7 @@ use crate::pages::lesson::first_picture;
 use crate::pages::page::{self, Page, Runs};
 use crate::pages::widgets::{Opening, playground};
 use faultline::lessons::path::{self, EPILOGUE, FALLACIES};
-use faultline::lessons::preset::Preset;
+use faultline::lessons::preset::{Preset, Shelf};
 use faultline::lessons::source::Lesson;
 use faultline::lessons::views::Views;
 use faultline::lessons::{LessonData, outage};
@@ -26,9 +26,11 @@ pub fn list<'a>(
     lessons: impl Iterator<Item = &'a Lesson> + Clone,
     views: &BTreeMap<String, Views>,
 ) -> Result<Page, String> {
+    let shelves = shelves(lessons.clone(), views);
     // A draft may not have it.
     let first = lessons.clone().find(|lesson| lesson.data.slug == FIRST).zip(views.get(FIRST));
-    let (cluster, data) = first.map(|(lesson, views)| lab(lesson, views)).transpose()?.unzip();
+    let (cluster, data) =
+        first.map(|(lesson, views)| lab(lesson, views, shelves)).transpose()?.unzip();
     let runs = first.map(|(lesson, _)| Runs::Sandbox(lesson.data.number));
 
     let body = html! {
@@ -51,12 +53,28 @@ pub fn list<'a>(
     Ok(Page { data, runs, ..Page::new("sandbox/", "Sandbox", ABOUT, body) })
 }
 
-/// The algorithms of one lesson.
-fn stratum(lesson: &Lesson, views: Option<&Views>) -> Markup {
-    let topic = topic(lesson.data.number);
+/// The list in the title bar of every page of the sandbox.
+pub fn shelves<'a>(
+    lessons: impl Iterator<Item = &'a Lesson>,
+    views: &BTreeMap<String, Views>,
+) -> Vec<Shelf> {
+    let shelf = |lesson: &Lesson| {
+        let LessonData { number, slug, title, .. } = &lesson.data;
+        let title = path::find(slug).map_or(title.clone(), |_| format!("{number}. {title}"));
+        Shelf::new(title, path::sandbox(slug), &presets(lesson, views.get(slug)))
+    };
+    lessons.map(shelf).collect()
+}
+
+fn presets(lesson: &Lesson, views: Option<&Views>) -> Vec<Preset> {
     // The page of the fallacies has no views.
     let plain = Views::default();
-    let presets = topic.map(|topic| views.unwrap_or(&plain).listed(topic)).unwrap_or_default();
+    topic(lesson.data.number).map(|topic| views.unwrap_or(&plain).listed(topic)).unwrap_or_default()
+}
+
+/// The algorithms of one lesson.
+fn stratum(lesson: &Lesson, views: Option<&Views>) -> Markup {
+    let presets = presets(lesson, views);
     let slug = &lesson.data.slug;
     let (label, read, address) = text(lesson);
     let part = crate::pages::part_of(slug);
@@ -124,7 +142,7 @@ fn item(slug: &str, entry: &Entry, presets: &[&Preset]) -> Markup {
 }
 
 /// A playground with a lesson's algorithms, and the data for its program.
-fn lab(lesson: &Lesson, views: &Views) -> Result<(Markup, String), String> {
+fn lab(lesson: &Lesson, views: &Views, shelves: Vec<Shelf>) -> Result<(Markup, String), String> {
     let LessonData { number, slug, title, captions, .. } = &lesson.data;
     let run_of = |preset: &Preset| {
         lesson.data.scenarios.iter().find(|run| preset.scenario.as_ref() == Some(&run.id)).cloned()
@@ -137,7 +155,8 @@ fn lab(lesson: &Lesson, views: &Views) -> Result<(Markup, String), String> {
         captions: captions.clone(),
         ..LessonData::default()
     };
-    let views = views.without_lesson();
+    let mut views = views.without_lesson();
+    views.shelves = shelves;
     let still = first_picture(&data, &views)?;
     let data = page::data(&(&data, views))
         .ok_or_else(|| format!("{slug}: the sandbox's data cannot be written."))?;
@@ -145,10 +164,10 @@ fn lab(lesson: &Lesson, views: &Views) -> Result<(Markup, String), String> {
 }
 
 /// The page on which the algorithms of a lesson run by themselves.
-pub fn page(lesson: &Lesson, views: &Views) -> Result<Page, String> {
+pub fn page(lesson: &Lesson, views: &Views, shelves: Vec<Shelf>) -> Result<Page, String> {
     let (_, read, address) = text(lesson);
     let LessonData { number, slug, title, .. } = &lesson.data;
-    let (cluster, data) = lab(lesson, views)?;
+    let (cluster, data) = lab(lesson, views, shelves)?;
     let description = format!(
         "The algorithms of {read} \u{201c}{title}\u{201d} on a cluster of your own making, with no lesson around them."
     );

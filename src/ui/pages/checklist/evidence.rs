@@ -33,8 +33,7 @@ pub fn of(state: &Controller, offer: &Offer, criterion: &Criterion) -> Option<(S
         }
         // The page gives credit in the experiment's run even if it was not set up.
         None => {
-            run.name.as_ref() == Some(&wanted.scenario)
-                && state.progress.reached.contains_key(&wanted.id)
+            run.is_scenario(&wanted.scenario) && state.progress.reached.contains_key(&wanted.id)
         }
     };
     // A walkthrough shows other runs than the student's, but leaves their search as it is.

@@ -26,7 +26,13 @@ pub fn demo(demo: &Demo, ctx: &Context<Demo>) -> Html {
         .or_else(|| settings.get(demo.chosen).map(|setting| setting.note.clone().into()));
     let said = demo.run.as_ref().and_then(|run| run.said.clone()).filter(|_| demo.notice.is_none());
     let note = Rc::from(note.as_deref().unwrap_or_default());
-    let caption = CaptionStripProps { said, note, step: AttrValue::default(), speaks: demo.used };
+    let caption = CaptionStripProps {
+        said,
+        note,
+        step: AttrValue::default(),
+        speaks: demo.used,
+        extra_requests: 0,
+    };
     html! {
         <>
             <div class="demo-stage" ref={demo.stage.clone()} onclick={ctx.link().callback(|_: MouseEvent| Msg::Touch)}>

@@ -13,7 +13,7 @@ use crate::sim::{
 use crate::ui::pictures::exhibits::tree::TreeChart;
 use crate::ui::widgets::controls::pick;
 use crate::ui::widgets::svg::icon;
-use presenter::action::{Action, Exploring};
+use presenter::action::{Action, Exploring, Setting};
 use presenter::controller::search::{Asked, Explore};
 use presenter::time::format_time;
 use presenter::words;
@@ -369,7 +369,7 @@ fn smaller(search: &Search, scenario: &Scenario, act: &Callback<Action>) -> Html
     let fewest = scenario.entry().map_or(scenario.nodes, |entry| entry.nodes.0);
     let nodes = search
         .fewer_nodes(scenario.nodes, fewest)
-        .map(|nodes| (words::count(nodes.into(), "node"), Action::Nodes(nodes)));
+        .map(|nodes| (words::count(nodes.into(), "node"), Action::Set(Setting::Nodes(nodes))));
     let bounds = search
         .smaller()
         .into_iter()

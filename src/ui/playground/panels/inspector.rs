@@ -9,6 +9,7 @@ use crate::sim::{
 use crate::ui::widgets::part::part;
 use crate::ui::widgets::svg::icon;
 use presenter::action::{Action, Look, Selected};
+use presenter::controller::encore::is_extra_request;
 use presenter::run::Run;
 use presenter::time::format_time;
 use presenter::tone::sign_name;
@@ -370,7 +371,7 @@ fn view_link(run: &Run, a: NodeId, b: NodeId, act: &Callback<Action>) -> Html {
             <p class="exhibit-note">
                 { "Its menu on the stage cuts and heals it. Its latency and losses are set under " }
                 <button class="link-btn" type="button" onclick={act.reform(|_: MouseEvent| Action::Tab(presenter::action::Tab::Settings))}>{ "Settings" }</button>
-                { ", where it can be chosen now." }
+                { ", in \u{201c}More of the network\u{201d}." }
             </p>
         </>
     }
@@ -433,7 +434,7 @@ fn event_body(run: &Run, event: &Rc<Event>, act: &Callback<Action>) -> Html {
             <p><b>{ sentence(timeline, event) }</b></p>
             { for event.said.iter().map(|why| html! { <p>{ why }</p> }) }
             { rules::links(event, act) }
-            if event.by_hand { <p class="exhibit-note">{ if run.is_scripted(event) { "Scripted: a step of this run's scenario." } else { "Done by hand, not by the cluster." } }</p> }
+            if event.by_hand { <p class="exhibit-note">{ if is_extra_request(&event.what) { "An extra request of the clients." } else if run.is_scripted(event) { "Scripted: a step of this run's scenario." } else { "Done by hand, not by the cluster." } }</p> }
             if event.sent > 0 { <p class="exhibit-note">{ format!("It sent {}.", words::count(u64::from(event.sent), "message")) }</p> }
             { match chain.first() {
                 None if event.cause.is_some() => html! { <p class="exhibit-note">{ "Its causes are too far back to show." }</p> },

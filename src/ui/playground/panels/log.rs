@@ -6,6 +6,7 @@ use crate::sim::sorted::SortedSet;
 use crate::sim::{Choice, Event, Intervention, MarkKind, NodeId, Timeline, World};
 use crate::ui::widgets::part::keyed;
 use presenter::action::Action;
+use presenter::controller::encore::is_extra_request;
 use presenter::run::Run;
 use presenter::time::format_time;
 use presenter::tone::deed_name;
@@ -178,7 +179,7 @@ fn row(props: &RowProps) -> Html {
                     <span class="log-why">{ words::conditions(conditions).into_iter().map(|(name, value)| format!("{name}: {value}")).collect::<Vec<_>>().join(", ") }</span>
                 }
                 { rules::links(event, &props.act) }
-                if event.by_hand { <span class="log-why">{ if props.run.is_scripted(event) { "scripted" } else { "by hand" } }</span> }
+                if event.by_hand { <span class="log-why">{ if is_extra_request(&event.what) { "extra request" } else if props.run.is_scripted(event) { "scripted" } else { "by hand" } }</span> }
                 if let Some(broken) = &props.broken { <span class="log-why">{ "breaks a safety property: " }{ broken }</span> }
             </span>
         </li>

@@ -47,6 +47,8 @@ pub struct PanelsProps {
     pub compare: Rc<Compare>,
     /// Both runs, if there are two; the run is one of them.
     pub split: Option<SplitView>,
+    /// What Settings offers.
+    pub settings: settings::Offer,
     /// The lesson around it.
     pub lesson: Rc<LessonData>,
     /// Where actions go.
@@ -58,6 +60,7 @@ impl PartialEq for PanelsProps {
     fn eq(&self, other: &Self) -> bool {
         self.run == other.run
             && self.look == other.look
+            && self.settings == other.settings
             && self.split == other.split
             && self.story.as_ref().map(Rc::as_ptr) == other.story.as_ref().map(Rc::as_ptr)
             && Rc::ptr_eq(&self.explore, &other.explore)

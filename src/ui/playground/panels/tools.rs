@@ -32,7 +32,7 @@ fn draw(panel: &PanelsProps) -> Html {
         Tab::Legend => legend::panel(panel),
         Tab::Explore => explore::view(panel),
         Tab::Compare => compare::view(panel),
-        Tab::Settings => settings::panel(panel),
+        Tab::Settings => html! { <settings::SettingsPanel ..panel.clone()/> },
         Tab::Share => html! { <share::Share ..panel.clone()/> },
         Tab::Exhibit(_) | Tab::Timeline | Tab::Card => Html::default(),
     }

@@ -147,7 +147,7 @@ impl Controller {
             {
                 return Ok(Action::Decide(None));
             }
-            Action::Do(_) | Action::DoAll(_) => {
+            Action::Do(_) | Action::DoAll(_) | Action::Set(_) => {
                 self.look.menu = None;
                 // A new revision makes edited controls revert to their actual values.
                 self.run.edits += 1;

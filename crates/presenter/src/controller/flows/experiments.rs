@@ -225,7 +225,7 @@ impl Controller {
             Some(attempt) => attempt.index == *index,
             // What the page has asked for earns the reader nothing.
             None if !self.run.added.is_empty() => false,
-            None => self.run.name.as_ref() == Some(&experiment.scenario),
+            None => self.run.is_scenario(&experiment.scenario),
         };
         lesson
             .experiments

@@ -1,7 +1,7 @@
 //! Free play: the reader breaks a run without a task. The world goes on, and each fault gets its answer.
 
 use crate::controller::director::Rest;
-use crate::controller::encore::{self, Encore, is_fault};
+use crate::controller::encore::{self, Clients, Encore, is_fault};
 use crate::controller::open_run::OpenRun;
 use crate::controller::player::Impulse;
 use crate::controller::{Controller, Done, told};
@@ -10,21 +10,17 @@ use engine::sim::timeline::Entry;
 use engine::sim::{Choice, Intervention, NodeId, Status, Timeline};
 
 const STANDSTILL: &str = "Nothing more can happen in this run. Repair it, or press Reset.";
+const IDLE: &str = "Nothing more happens by itself. Press a node, and make a request.";
 
 impl Controller {
     /// Whether nothing but the reader leads the run: no experiment, walkthrough, outage, host, challenge,
     /// or comparison.
     pub(crate) fn is_free_play(&self) -> bool {
-        self.attempt.is_none()
-            && self.walkthrough().is_none()
-            && self.beats().is_empty()
-            && self.hosted.is_none()
-            && self.run.sent.challenge.is_none()
-            && self.comparison.difference().is_none()
+        self.is_readers_to_set() && self.comparison.difference().is_none()
     }
 
     /// Whether this is free play on the run that the lesson or a preset opens with, also with another
-    /// seed or number of nodes.
+    /// setup.
     pub(crate) fn is_on_opening(&self) -> bool {
         let names = self.lesson.scenarios.first().zip(self.run.origin.as_ref());
         let is_first = names.is_some_and(|(first, origin)| first.id == origin.scenario);
@@ -40,7 +36,9 @@ impl Controller {
         let stands_still = self.is_free_play()
             && self.run.is_of_section
             && self.run.timeline.borrow_mut().next_us().is_none();
-        self.has_run_out() && (self.is_on_opening() || stands_still)
+        // No text describes a run with the reader's setup, or with the algorithm's defaults.
+        let is_undescribed = self.is_free_play() && self.run.title.is_empty();
+        self.has_run_out() && (self.is_on_opening() || stands_still || is_undescribed)
     }
 
     /// Whether captions tell what came of faults. A scenario's own faults have its author's captions.
@@ -57,7 +55,9 @@ impl Controller {
         }
 
         let survives = |entry: &&Entry| {
-            let is_setting = matches!(entry.what, Intervention::Do(Choice::Param { .. }));
+            // The script must not undo what the reader sets.
+            let is_setting = param_of(&entry.what)
+                .is_some_and(|index| deeds.iter().all(|deed| param_of(deed) != Some(index)));
             (is_setting || is_request(&entry.what)) && self.run.scenario.journal.contains(entry)
         };
         self.run.timeline.borrow().script().iter().filter(survives).cloned().collect()
@@ -88,7 +88,8 @@ impl Controller {
         }
 
         self.player.unpause();
-        let encore = Encore::after_fault(&self.run.timeline.borrow()).map_err(told)?;
+        let encore =
+            Encore::after_fault(&self.run.timeline.borrow(), self.clients()).map_err(told)?;
         self.run.add(encore.entries).map_err(told)?;
         // It rests just after the answer, so that the next deed has an instant of its own.
         Ok(encore.answer_us.map(|time_us| Impulse::Deed(Rest::AtLimit, time_us + 1)))
@@ -96,11 +97,20 @@ impl Controller {
 
     /// Sees to it that Play has something to show in an opening that has run out.
     pub(crate) fn find_work(&mut self) -> Done {
-        let round = encore::next_round(&self.run.timeline.borrow()).map_err(told)?;
+        let round =
+            encore::next_round(&self.run.timeline.borrow(), self.clients()).map_err(told)?;
         self.run.add(round).map_err(told)?;
         self.director.drop_course();
         let next_us = self.run.timeline.borrow_mut().next_us();
-        next_us.map(drop).ok_or_else(|| STANDSTILL.to_owned())
+        let why = if self.clients() == Clients::Busy { STANDSTILL } else { IDLE };
+        next_us.map(drop).ok_or_else(|| why.to_owned())
+    }
+
+    fn clients(&self) -> Clients {
+        if !self.asks_again {
+            return Clients::Silent;
+        }
+        Clients::after(&self.run.readers_moves(), &self.run.timeline.borrow())
     }
 
     /// Whether the run is at its end, and its script has nothing left to do.
@@ -132,14 +142,23 @@ impl Controller {
         })
     }
 
+    /// Play, in a run that is over. It starts again only if that loses nothing of the reader's.
+    pub(crate) fn play_again(&mut self) -> Done {
+        if self.run.readers_moves().is_empty() {
+            return self.run_again();
+        }
+        let button = self.offer_to_run_again().unwrap_or("Reset");
+        Err(format!("This run is over. For a new one, press \u{201c}{button}\u{201d}."))
+    }
+
     /// Plays the run from its start, with the nodes down and the links cut that are so now.
     pub(crate) fn run_again(&mut self) -> Done {
         let run = match self.run.origin.as_ref().filter(|_| self.run.written.is_some()) {
+            _ if self.run.has_own_settings() => self.run.with_setup(self.run.own_setup())?,
             Some(origin) => self.named(&origin.scenario, &|scenario| scenario)?,
             None => self.run.reset()?,
         };
         let faults = standing_faults(&self.run.timeline.borrow());
-        let params = self.run.timeline.borrow().clock().world().params().clone();
 
         let look = self.look;
         self.open_variant(OpenRun { is_of_section: self.run.is_of_section, ..run })?;
@@ -148,13 +167,8 @@ impl Controller {
         }
         self.look = look;
 
-        let written = self.run.timeline.borrow().clock().world().params().clone();
-        let values = (0..).zip(params.values().iter().copied());
-        let changed = values.filter(|(index, value)| written.value(*index) != *value);
-        let settings = changed.map(|(index, value)| Choice::Param { index, value });
-        let deeds = Vec::from_iter(settings.chain(faults).map(Intervention::Do));
-        if !deeds.is_empty() {
-            return self.intervene(deeds);
+        if !faults.is_empty() {
+            return self.intervene(faults.into_iter().map(Intervention::Do).collect());
         }
         if self.has_run_out() {
             self.find_work()?;
@@ -166,6 +180,10 @@ impl Controller {
 
 pub(super) fn is_request(what: &Intervention) -> bool {
     matches!(what, Intervention::Do(Choice::Command { .. }))
+}
+
+fn param_of(what: &Intervention) -> Option<u16> {
+    if let Intervention::Do(Choice::Param { index, .. }) = what { Some(*index) } else { None }
 }
 
 /// The cuts and crashes that have not been repaired.

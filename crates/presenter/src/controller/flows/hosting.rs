@@ -45,7 +45,7 @@ pub struct Hosted {
 impl Controller {
     pub(crate) fn host(&mut self, hosted: Rc<Hosted>) -> Done {
         let was_playing = self.player.is_playing() && self.story.is_none();
-        let tab = self.showing.tool().or(self.showing.is_lab.then_some(self.look.tab));
+        let tab = self.open_tool();
         self.topic = hosted.scenario.topic;
         self.hosted = Some(Rc::clone(&hosted));
         self.put(OpenRun::new(hosted.scenario.clone(), hosted.title, hosted.note)?);

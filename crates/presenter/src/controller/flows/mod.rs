@@ -19,6 +19,7 @@ pub mod receiving;
 mod resuming;
 mod scrubbing;
 mod search;
+mod setting;
 mod telling;
 pub mod terms;
 mod time;

@@ -127,7 +127,7 @@ impl Controller {
         {
             Some((id, false)) if self.comparison.difference().is_none() => self.set_up(&id, None),
             Some((id, true)) => self.play_solution(&id),
-            _ => self.open_variant(self.run.reset()?),
+            _ => self.open_variant(self.run_with_own_settings()?),
         }
     }
 

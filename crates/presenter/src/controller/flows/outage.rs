@@ -36,7 +36,7 @@ impl Controller {
     /// A fix that is known to be beatable is never green, for as long as the reader keeps its settings.
     pub(crate) fn qualified(&self, verdict: Verdict) -> Verdict {
         let mut beatable = self.beats().iter().flat_map(|beat| &beat.beatable);
-        let has_fix = beatable.any(|name| Some(name) == self.run.name.as_ref());
+        let has_fix = beatable.any(|name| self.run.is_scenario(name));
         let is_changed = || {
             self.run.timeline.borrow().journal().iter().any(|entry| {
                 deed(&entry.what) == "param" && !self.run.scenario.journal.contains(entry)

@@ -1,4 +1,5 @@
-//! The reader's own run is set aside when the picture follows the text, and one press brings it back.
+//! The reader's own run is set aside when the picture follows the text or a setting starts a new run, and
+//! one press brings it back.
 
 use super::eyes::Eyes;
 use crate::action::Look;
@@ -9,14 +10,22 @@ use crate::controller::experiment::Attempt;
 use crate::controller::open_run::OpenRun;
 use crate::controller::player::Player;
 use crate::controller::search::Explore;
+use crate::controller::setup::is_setting;
 use crate::controller::showing::Showing;
 use crate::controller::story::Story;
 use crate::controller::{Controller, Done, Effect};
 use std::mem::{replace, take};
 use std::rc::Rc;
 
+#[derive(Clone, Copy, PartialEq)]
+enum ReplacedBy {
+    Text,
+    Setting,
+}
+
 /// A run, with all that opening another one drops.
 pub(crate) struct OwnRun {
+    replaced_by: ReplacedBy,
     run: OpenRun,
     look: Look,
     showing: Showing,
@@ -31,19 +40,33 @@ pub(crate) struct OwnRun {
 }
 
 impl Controller {
-    /// Whether a run is set aside, and the reader would lose nothing by going back to it.
+    /// Whether a run is set aside, and the reader would lose no move by going back to it.
     pub fn offers_own_run(&self) -> bool {
-        self.set_aside.is_some()
-            && !self.has_own_run()
-            && self.begun_attempt().is_none()
-            && self.walkthrough().is_none()
-            && !self.showing.is_lab
-            && !self.is_presenting()
+        let Some(own) = &self.set_aside else { return false };
+        let is_free = match own.replaced_by {
+            ReplacedBy::Text => {
+                !self.has_own_run() && !self.showing.is_lab && !self.is_presenting()
+            }
+            ReplacedBy::Setting => {
+                own.run.scenario.algorithm == self.run.scenario.algorithm
+                    && self.run.readers_moves().iter().all(|entry| is_setting(&entry.what))
+            }
+        };
+        is_free && self.begun_attempt().is_none() && self.walkthrough().is_none()
+    }
+
+    /// The label of the button that brings it back.
+    pub fn way_back(&self) -> &'static str {
+        match self.set_aside.as_ref().map(|own| own.replaced_by) {
+            Some(ReplacedBy::Setting) => "Back to the previous run",
+            _ => "Back to my run",
+        }
     }
 
     /// Whether the open run has something that no link of the text would bring back.
     pub(crate) fn has_own_run(&self) -> bool {
         self.run.name.is_none()
+            || (self.attempt.is_none() && self.run.has_own_setup())
             || self.run.edited.is_some()
             || !self.run.is_as_opened()
             || self.begun_attempt().is_some_and(|attempt| !attempt.is_shown)
@@ -53,10 +76,15 @@ impl Controller {
 
     /// Keeps the open run if it is the reader's own. The caller opens another.
     pub(crate) fn set_own_run_aside(&mut self) -> Done {
-        if !self.has_own_run() {
-            return Ok(());
-        }
+        if self.has_own_run() { self.put_aside(ReplacedBy::Text) } else { Ok(()) }
+    }
 
+    /// Keeps the open run, which a setting is about to replace.
+    pub(crate) fn keep_previous_run(&mut self) -> Done {
+        self.put_aside(ReplacedBy::Setting)
+    }
+
+    fn put_aside(&mut self, replaced_by: ReplacedBy) -> Done {
         let stand_in = self.run.reset()?;
         self.interrupt();
         // Opening another run ends the search's worker.
@@ -68,6 +96,7 @@ impl Controller {
         self.comparison.chosen = Rc::clone(&comparison.chosen);
 
         self.set_aside = Some(Box::new(OwnRun {
+            replaced_by,
             run: replace(&mut self.run, stand_in),
             look: self.look,
             showing: self.showing.clone(),
@@ -90,6 +119,7 @@ impl Controller {
         self.put(own.run);
         own.comparison.chosen = Rc::clone(&self.comparison.chosen);
         self.look = Look { dock: self.look.dock, menu: None, ..own.look };
+        own.showing.is_lab = self.showing.is_lab;
         self.showing = own.showing;
         self.attempt = own.attempt;
         self.deciding = own.deciding;

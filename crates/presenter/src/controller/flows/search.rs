@@ -80,7 +80,7 @@ impl Controller {
     pub fn has_unseen_result(&self, experiment: &Experiment) -> bool {
         let is_its_run = match self.experiment() {
             Some((set_up, _)) => set_up.id == experiment.id,
-            None => self.run.name.as_ref() == Some(&experiment.scenario),
+            None => self.run.is_scenario(&experiment.scenario),
         };
         is_its_run
             && !self.explore.is_seen()

@@ -3,10 +3,12 @@
 use crate::action::SPEED_AUTO;
 use crate::controller::Controller;
 use crate::controller::caption;
+use crate::controller::encore::{is_extra, is_fault};
 use crate::controller::experiment::Cause;
 use crate::controller::moment::Moment;
 use crate::controller::narrator::{Record, Sentence};
 use engine::sim::Timeline;
+use engine::sim::timeline::Entry;
 
 impl Controller {
     /// The key moments of the run, as far as it has been played. A node knows of none.
@@ -15,6 +17,18 @@ impl Controller {
             return &[];
         }
         self.director.moments(Moment::end(&self.run.timeline.borrow()))
+    }
+
+    /// How many extra requests the clients have made between the reader's last fault and the sentence.
+    pub fn extra_requests(&self) -> u64 {
+        let Some(said) = &self.run.said else { return 0 };
+        let timeline = self.run.timeline.borrow();
+        let journal = timeline.journal();
+        let last_fault = journal.iter().rposition(|entry| is_fault(&entry.what));
+        let since = last_fault.map_or(&[][..], |place| &journal[place..]);
+
+        let is_told = |entry: &&Entry| is_extra(entry) && entry.at.time_us <= said.time_us();
+        since.iter().filter(is_told).count() as u64
     }
 
     /// Lets the director choose the key moments of what has happened without a plan.

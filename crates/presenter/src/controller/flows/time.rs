@@ -6,11 +6,12 @@ use crate::controller::director::Advance;
 use crate::controller::experiment::{Attempt, Cause, Try};
 use crate::controller::moment::Moment;
 use crate::controller::player::Impulse;
+use crate::controller::setup::is_setting;
 use crate::controller::{Controller, Done, told};
 use crate::stage::picture::is_yet_to_start;
 use engine::check::explorer::replay::PACE_US;
 use engine::sim::limits::TIME_US_MAX;
-use engine::sim::{Choice, Error, Intervention, NodeId, Timeline};
+use engine::sim::{Error, Intervention, NodeId, Timeline};
 use scenario::compare::pair::Played;
 
 /// The most events in a frame. The rest wait for the next.
@@ -90,7 +91,7 @@ impl Controller {
         self.pass_over_bet();
         if self.needs_work() {
             if self.is_over() {
-                return self.run_again();
+                return self.play_again();
             }
             self.find_work()?;
         }
@@ -238,7 +239,7 @@ impl Controller {
             return Ok(());
         }
         self.pass_over_bet();
-        if !interventions.iter().all(is_setting) {
+        if !interventions.iter().all(sets_conditions) {
             self.start_nodes()?;
         }
         self.space_requests(&interventions)?;
@@ -333,11 +334,6 @@ impl Controller {
 }
 
 /// Whether a deed sets the conditions of a run, which it may do before the nodes have started.
-fn is_setting(what: &Intervention) -> bool {
-    matches!(
-        what,
-        Intervention::Do(Choice::Param { .. })
-            | Intervention::Network { .. }
-            | Intervention::Manual(_)
-    )
+fn sets_conditions(what: &Intervention) -> bool {
+    is_setting(what) || matches!(what, Intervention::Manual(_))
 }

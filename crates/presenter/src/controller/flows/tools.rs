@@ -12,8 +12,8 @@ impl Controller {
         let titles = other.map_or(&self.run.exhibits, |split| &split.exhibits);
         let is_useful = |tab| match tab {
             Tab::Timeline if self.showing.is_lab && split.is_none() => false,
-            // Searches and settings apply only to the reader's own run.
-            Tab::Explore | Tab::Settings if other.is_some() => false,
+            // Searches apply only to the reader's own run.
+            Tab::Explore if other.is_some() => false,
             _ => split.is_some() || !self.showing.has_place_for(tab),
         };
 
@@ -39,7 +39,16 @@ impl Controller {
         }
     }
 
+    /// The panel that is open as a tool. The lab always has one.
+    pub fn open_tool(&self) -> Option<Tab> {
+        self.showing.tool().or(self.showing.is_lab.then_some(self.look.tab))
+    }
+
     pub(crate) fn open_tab(&mut self, tab: Tab) {
+        // Settings apply only to the reader's own run.
+        if tab == Tab::Settings {
+            self.comparison.show(Side::Mine);
+        }
         // Two runs side by side leave no place for the lesson's panels.
         if self.comparison.difference().is_some() || !self.showing.has_place_for(tab) {
             self.look.tab = self.showing.open(tab);
@@ -58,6 +67,7 @@ impl Controller {
     pub(crate) fn close_tool(&mut self) {
         let opener = match self.look.tab {
             Tab::Share => "share",
+            Tab::Settings => "settings",
             Tab::Card => "open-card",
             _ => "tools",
         };

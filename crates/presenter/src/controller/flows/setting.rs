@@ -1,0 +1,192 @@
+//! A setting is either part of the setup, or a move. "Settings" in `docs/playground.md` has the rule.
+
+use crate::action::{Action, Look, Setting};
+use crate::controller::open_run::OpenRun;
+use crate::controller::setup::fold_in;
+use crate::controller::{Controller, Done, setup_words};
+use engine::sim::tuning::{Changed, SIZE, Settings};
+use engine::sim::{Choice, Intervention};
+use scenario::Scenario;
+
+impl Controller {
+    /// The numbers that Settings opens on.
+    pub fn main_numbers(&self) -> Vec<Changed> {
+        let Ok(entry) = self.run.scenario.entry() else { return Vec::new() };
+        let tuning = entry.algorithm.tuning();
+        // A number must not go away because its new value is that of no preset.
+        let began_as = || self.views.presets.iter().find(|preset| self.began_as(preset)).cloned();
+        let own = self.preset().or_else(began_as).map(|preset| preset.numbers).unwrap_or_default();
+        let mut names = Vec::from_iter(own.iter().map(String::as_str));
+        if names.is_empty() {
+            names.extend(tuning.main);
+        }
+
+        let has_size = tuning.size.is_some() && entry.nodes.0 < entry.nodes.2;
+        let find = |name: &str| {
+            if name == SIZE {
+                return has_size.then_some(Changed::Size);
+            }
+            let mut specs = (0..).zip(entry.algorithm.params());
+            specs.find(|(_, spec)| spec.name == name).map(|(index, _)| Changed::Param(index))
+        };
+        names.into_iter().filter_map(find).collect()
+    }
+
+    /// Whether the setup is up to the reader. Where a task or a story leads, params and the network
+    /// change only by moves.
+    pub fn is_readers_to_set(&self) -> bool {
+        self.attempt.is_none()
+            && self.walkthrough().is_none()
+            && self.beats().is_empty()
+            && self.hosted.is_none()
+            && self.run.sent.challenge.is_none()
+    }
+
+    pub(crate) fn set(&mut self, setting: Setting) -> Done {
+        // A new revision makes a control revert if its value is refused.
+        self.run.edits += 1;
+        if self.tour().is_some() || self.why().is_some() {
+            self.take_over()?;
+        }
+        if let Some(deed) = setting.as_move().filter(|_| !self.is_readers_to_set()) {
+            return self.take(Action::Do(deed));
+        }
+
+        let followers = self.followers_of(setting)?;
+        let notice = self.followers_in_words(&followers);
+        let changes = [vec![setting], followers].concat();
+
+        let before = self.run.own_setup();
+        let setup = changes.iter().fold(before.clone(), with);
+        let is_live = changes.iter().all(|change| self.is_live(*change));
+        // Only a move can take back what the scenario's script has set.
+        let undoes_script = setup == before && setting.as_move().is_some();
+        if undoes_script || (is_live && self.run.has_been_played()) {
+            self.intervene(changes.into_iter().filter_map(Setting::as_move).collect())?;
+        } else {
+            self.start_anew(self.run.with_setup(setup)?)?;
+        }
+        self.notice = notice.or(self.notice.take());
+        Ok(())
+    }
+
+    /// The settings that have to change with this one. The error says why it is refused.
+    fn followers_of(&self, setting: Setting) -> Result<Vec<Setting>, String> {
+        let timeline = self.run.timeline.borrow();
+        let world = timeline.clock().world();
+        let mut typed = Settings::new(world.nodes(), world.params().clone());
+        let changed = match setting {
+            Setting::Nodes(nodes) => {
+                typed.nodes = nodes;
+                Changed::Size
+            }
+            Setting::Param(index, value) => {
+                typed.params.set(index, value);
+                Changed::Param(index)
+            }
+            Setting::Seed(_) | Setting::Network(..) => return Ok(Vec::new()),
+        };
+
+        let mut fitted = typed.clone();
+        (world.algorithm().tuning().fit)(&mut fitted, changed)?;
+
+        let nodes = (fitted.nodes != typed.nodes).then_some(Setting::Nodes(fitted.nodes));
+        let values = (0..).zip(fitted.params.values().iter().copied());
+        let params = values.filter(|(index, value)| typed.params.value(*index) != *value);
+        Ok(nodes
+            .into_iter()
+            .chain(params.map(|(index, value)| Setting::Param(index, value)))
+            .collect())
+    }
+
+    fn followers_in_words(&self, followers: &[Setting]) -> Option<String> {
+        let algorithm = self.run.timeline.borrow().setup().algorithm;
+        let in_words = |follower: &Setting| match *follower {
+            Setting::Nodes(nodes) => Some(setup_words::cluster(algorithm.tuning().size?, nodes)),
+            Setting::Param(index, value) => {
+                Some(setup_words::param(algorithm.params().get(usize::from(index))?, value))
+            }
+            Setting::Seed(_) | Setting::Network(..) => None,
+        };
+        let parts = Vec::from_iter(followers.iter().filter_map(in_words));
+        (!parts.is_empty()).then(|| format!("Also changed, to fit: {}.", parts.join("; ")))
+    }
+
+    fn is_live(&self, setting: Setting) -> bool {
+        let algorithm = self.run.timeline.borrow().setup().algorithm;
+        match setting {
+            Setting::Nodes(_) | Setting::Seed(_) => false,
+            Setting::Network(..) => true,
+            Setting::Param(index, _) => {
+                let spec = algorithm.params().get(usize::from(index));
+                spec.is_some_and(|spec| algorithm.tuning().is_live(spec))
+            }
+        }
+    }
+
+    /// The run without the reader's faults and requests, but with their settings.
+    pub(crate) fn run_with_own_settings(&self) -> Result<OpenRun, String> {
+        // A link's settings are its sender's, and the link is what Reset goes back to.
+        let sent = &self.run.scenario.journal;
+        let has_set = self.run.own_settings().iter().any(|entry| !sent.contains(entry));
+        if has_set && self.is_readers_to_set() {
+            self.run.with_setup(self.run.own_setup())
+        } else {
+            self.run.reset()
+        }
+    }
+
+    /// Goes back to the run as the lesson or the catalog gives it.
+    pub(crate) fn restore_preset(&mut self) -> Done {
+        let run = match self.run.origin.as_ref().filter(|_| self.run.written.is_some()) {
+            Some(origin) => self.named(&origin.scenario, &|scenario| scenario)?,
+            None => OpenRun::of_algorithm(self.topic, self.run.scenario.algorithm)?,
+        };
+        self.start_anew(OpenRun { is_of_section: self.run.is_of_section, ..run })
+    }
+
+    /// Opens a run at rest in the present view, and keeps the old one if it has been played.
+    fn start_anew(&mut self, mut run: OpenRun) -> Done {
+        let Look { sight, selected, .. } = self.look;
+        let is_same_cluster = run.scenario.nodes == self.run.scenario.nodes;
+        let compares = self.comparison.difference();
+        run.first = self.run.first.clone();
+
+        if self.run.has_been_played() && self.hosted.is_none() {
+            self.keep_previous_run()?;
+        }
+        self.put(run);
+        self.look.sight = sight;
+        self.look.selected = selected.filter(|_| is_same_cluster);
+        self.once_open.compares = compares;
+        self.replay()
+    }
+}
+
+impl Setting {
+    /// The deed that makes it in a running system, if there is one.
+    pub fn as_move(self) -> Option<Intervention> {
+        match self {
+            Setting::Nodes(_) | Setting::Seed(_) => None,
+            Setting::Param(index, value) => Some(Intervention::Do(Choice::Param { index, value })),
+            Setting::Network(scope, conditions) => {
+                Some(Intervention::Network { scope, conditions })
+            }
+        }
+    }
+}
+
+/// A setup with one more setting.
+fn with(mut setup: Scenario, setting: &Setting) -> Scenario {
+    match (*setting, setting.as_move()) {
+        (_, Some(deed)) => fold_in(&mut setup, &deed),
+        (Setting::Seed(seed), _) => setup.seed = seed,
+        (Setting::Nodes(nodes), _) => {
+            setup.nodes = nodes;
+            // The conditions of single links name nodes that may be gone.
+            setup.journal.clear();
+        }
+        _ => {}
+    }
+    setup
+}

@@ -1,0 +1,145 @@
+//! A run's setup: the nodes, seed, params, and network that it starts from. A reader's own setup keeps as
+//! much of the lesson's script as still applies.
+
+use super::encore;
+use super::open_run::{OpenRun, SEED_USUAL};
+use engine::sim::timeline::Entry;
+use engine::sim::{Choice, Intervention, Position, Scope};
+use lessons::goal::deed;
+use scenario::{Bookmark, Scenario};
+use std::rc::Rc;
+
+const NOTE: &str = "A new run, with your settings. Press Play.";
+
+/// Whether a deed sets a param or the network's conditions.
+pub fn is_setting(what: &Intervention) -> bool {
+    matches!(what, Intervention::Do(Choice::Param { .. }) | Intervention::Network { .. })
+}
+
+fn start_alike(a: &Scenario, b: &Scenario) -> bool {
+    (a.nodes, a.seed, &a.params, a.network) == (b.nodes, b.seed, &b.params, b.network)
+}
+
+/// Makes a setting part of a setup. The conditions of one node or link can only stand in its journal.
+pub fn fold_in(setup: &mut Scenario, setting: &Intervention) {
+    match *setting {
+        Intervention::Do(Choice::Param { index, value }) => _ = setup.params.set(index, value),
+        Intervention::Network { scope: Scope::Everywhere, conditions } => {
+            setup.network = conditions.unwrap_or_default();
+        }
+        Intervention::Network { scope, .. } => {
+            setup.journal.retain(|entry| scope_of(&entry.what) != Some(scope));
+            setup.journal.push(Entry { at: Position::default(), what: setting.clone() });
+        }
+        _ => {}
+    }
+}
+
+fn scope_of(what: &Intervention) -> Option<Scope> {
+    if let Intervention::Network { scope, .. } = what { Some(*scope) } else { None }
+}
+
+/// Whether a step of the `written` script makes sense under another setup.
+fn still_applies(step: &Intervention, written: &Scenario, setup: &Scenario) -> bool {
+    match step {
+        // It would undo what the reader has set.
+        Intervention::Do(Choice::Param { index, .. }) => {
+            setup.params.value(*index) == written.params.value(*index)
+        }
+        Intervention::Network { scope: Scope::Everywhere, .. } => setup.network == written.network,
+        Intervention::Do(choice) if deed(step) == "clock" => {
+            choice.actor().is_some_and(|node| node.0 < setup.nodes)
+        }
+        // In a cluster of another size, a node's number may belong to another role.
+        _ => setup.nodes == written.nodes,
+    }
+}
+
+/// Puts entries into a journal, each after those of its moment.
+fn merge(journal: &mut Vec<Entry>, entries: Vec<Entry>) {
+    for entry in entries {
+        journal.insert(journal.partition_point(|earlier| earlier.at <= entry.at), entry);
+    }
+}
+
+impl OpenRun {
+    /// A lesson's scenario with the nodes, seed, params, and network of `setup`. If any of them differs,
+    /// it opens at its beginning.
+    pub fn scripted(written: &Scenario, setup: &Scenario) -> Scenario {
+        if start_alike(written, setup) {
+            return written.clone();
+        }
+
+        let bare = Scenario { journal: Vec::new(), moment: Bookmark::default(), ..setup.clone() };
+        let mut journal = written.journal.clone();
+        journal.retain(|step| still_applies(&step.what, written, setup));
+        if setup.nodes != written.nodes && !written.journal.is_empty() {
+            merge(&mut journal, encore::first_round(&bare).unwrap_or_default());
+        }
+        Scenario { journal, ..bare }
+    }
+
+    /// What it would be without the reader: the lesson's scenario, or else the algorithm's defaults.
+    pub fn as_given(&self) -> Rc<Scenario> {
+        let Scenario { topic, algorithm, .. } = *self.scenario;
+        let defaults = || Scenario::new(topic, algorithm, SEED_USUAL).ok().map(Rc::new);
+        self.written.clone().or_else(defaults).unwrap_or_else(|| Rc::clone(&self.scenario))
+    }
+
+    /// Whether it starts from other nodes, params, network, or seed than it was given with.
+    pub fn has_own_setup(&self) -> bool {
+        !start_alike(&self.scenario, &self.as_given())
+    }
+
+    /// Whether it starts as the lesson's scenario of this name does.
+    pub fn is_scenario(&self, name: &str) -> bool {
+        self.name.as_deref() == Some(name) && !self.has_own_setup()
+    }
+
+    /// The settings that the reader has made as moves, up to the present.
+    pub(super) fn own_settings(&self) -> Vec<Entry> {
+        let now = self.timeline.borrow().at();
+        let mut moves = self.own_moves();
+        moves.retain(|entry| entry.at < now && is_setting(&entry.what));
+        moves
+    }
+
+    /// Whether the reader has set anything, at the start or as a move.
+    pub fn has_own_settings(&self) -> bool {
+        self.has_own_setup() || !self.own_settings().is_empty()
+    }
+
+    /// Its setup, with each of the reader's settings [folded in](fold_in).
+    pub(super) fn own_setup(&self) -> Scenario {
+        let mut setup = Scenario { journal: Vec::new(), ..(*self.scenario).clone() };
+        for entry in self.own_settings() {
+            fold_in(&mut setup, &entry.what);
+        }
+        setup
+    }
+
+    /// Whether time has passed since it began, or the reader has done more than set it up.
+    pub fn has_been_played(&self) -> bool {
+        let start_us = if self.name.is_some() { self.opened_us() } else { 0 };
+        let (_, end_us) = self.timeline.borrow().end();
+        end_us > start_us || self.own_moves().iter().any(|entry| !is_setting(&entry.what))
+    }
+
+    /// A new run from a setup, whose journal has only the conditions of single nodes and links.
+    pub(super) fn with_setup(&self, setup: Scenario) -> Result<Self, String> {
+        let scenario = Self::scripted(&self.as_given(), &setup);
+        let mut with_links = scenario.clone();
+        merge(&mut with_links.journal, setup.journal);
+
+        let origin = self.origin.clone().unwrap_or_default();
+        Ok(OpenRun {
+            scenario: Rc::new(scenario),
+            name: self.written.as_ref().map(|_| origin.scenario.clone()),
+            origin: Some(origin),
+            written: self.written.clone(),
+            is_chosen: self.is_chosen,
+            is_of_section: self.is_of_section,
+            ..Self::new(with_links, "", NOTE)?
+        })
+    }
+}

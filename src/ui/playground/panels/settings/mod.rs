@@ -1,0 +1,195 @@
+//! What a reader may set: the main numbers, loss, and latency, with everything else folded below.
+
+mod network;
+mod seed;
+
+pub use network::network_control;
+
+use super::PanelsProps;
+use crate::lessons::goal;
+use crate::sim::tuning::Changed;
+use crate::sim::{Choice, Intervention, ParamKind, Protects, Scope, World, capital};
+use crate::ui::widgets::controls::{Slider, pick, switch};
+use crate::ui::widgets::markup::emits;
+use crate::ui::widgets::svg::icon;
+use presenter::action::{Action, Setting, Tab};
+use presenter::controller::Controller;
+use presenter::run::Run;
+use presenter::units::Reads;
+use presenter::words;
+use seed::Seed;
+use yew::prelude::*;
+
+const RULE: &str = "Until you play, every setting is part of the setup. Later, load, network, \
+    timeouts, and rules change the running system, and anything else starts a new run. \
+    Reset keeps your settings.";
+const ASKS_AGAIN: &str = "After a fault, or when the run has nothing left to do, the clients ask \
+    once more. They never overwrite a value that you wrote.";
+
+/// What the panel shows of the controller, besides the run.
+#[derive(Clone, PartialEq, Default)]
+pub struct Offer {
+    main: Vec<Changed>,
+    /// Whether the setup is the reader's, and not that of a task.
+    is_free: bool,
+    has_own_settings: bool,
+    asks_again: bool,
+}
+
+impl Offer {
+    /// Empty while the panel is closed, since this is called in every frame.
+    pub fn of(state: &Controller) -> Self {
+        if state.open_tool() != Some(Tab::Settings) && !state.showing.has_place_for(Tab::Settings) {
+            return Offer::default();
+        }
+        Offer {
+            main: state.main_numbers(),
+            is_free: state.is_readers_to_set(),
+            has_own_settings: state.run.has_own_settings(),
+            asks_again: state.asks_again,
+        }
+    }
+}
+
+/// All settings.
+#[component]
+pub fn SettingsPanel(props: &PanelsProps) -> Html {
+    let PanelsProps { run, look, settings: offer, act, .. } = props;
+    let shows_help = use_state(|| false);
+    let toggle_help = {
+        let shows_help = shows_help.clone();
+        move |_| shows_help.set(!*shows_help)
+    };
+
+    let mut rules = Vec::new();
+    let mut others = vec![Changed::Size];
+    for (index, spec) in (0..).zip(run.timeline().setup().algorithm.params()) {
+        let list = if spec.protects().is_some() { &mut rules } else { &mut others };
+        list.push(Changed::Param(index));
+    }
+    rules.retain(|rule| !offer.main.contains(rule));
+    others.retain(|other| !offer.main.contains(other));
+
+    let rows =
+        |list: &[Changed]| Html::from_iter(list.iter().map(|setting| row(run, *setting, act)));
+    let network = run.locks(&Intervention::Network { scope: Scope::Everywhere, conditions: None });
+    let details =
+        html! { <network::Details run={run.clone()} selected={look.selected} act={act.clone()}/> };
+    let seed = html! { <Seed seed={run.scenario.seed} onset={act.reform(|seed| Action::Set(Setting::Seed(seed)))}/> };
+    html! {
+        <div class="settings" data-help={shows_help.then_some("")}>
+            <div class="settings-main">{ rows(&offer.main) }</div>
+            <div class="settings-main">{ lockable(network.clone(), network::loss_and_latency(run, Scope::Everywhere, act)) }</div>
+            <div class="settings-acts">
+                <button class="link-btn" type="button" onclick={toggle_help}>{ if *shows_help { "Hide help" } else { "Show help" } }</button>
+                if offer.is_free && offer.has_own_settings {
+                    <button class="link-btn" type="button" onclick={emits(act, Action::RestorePreset)}>{ "Back to the preset" }</button>
+                }
+            </div>
+            if *shows_help && offer.is_free { <p class="exhibit-note">{ RULE }</p> }
+            if !rules.is_empty() {
+                <details><summary>{ "Rules" }</summary>{ rows(&rules) }</details>
+            }
+            <details>
+                <summary>{ "More settings" }</summary>
+                if offer.is_free {
+                    { switch("Clients make extra requests", ASKS_AGAIN, offer.asks_again, None, act.reform(Action::AskAgain)) }
+                }
+                { rows(&others) }
+                { lockable(cluster_lock(run), seed) }
+            </details>
+            <details><summary>{ "More of the network" }</summary>{ lockable(network, details) }</details>
+        </div>
+    }
+}
+
+fn row(run: &Run, setting: Changed, act: &Callback<Action>) -> Html {
+    match setting {
+        Changed::Param(index) => param(run, index, Reads::of_unit, act),
+        _ => size(run, act).unwrap_or_default(),
+    }
+}
+
+/// The control of one param outside this panel. It keeps the stored unit, which lessons speak of.
+pub fn control(run: &Run, index: u16, act: &Callback<Action>) -> Html {
+    param(run, index, |unit| (Reads::Number, unit), act)
+}
+
+/// Disables controls that a challenge locks, and shows the reason.
+fn lockable(locked: Option<String>, controls: Html) -> Html {
+    match locked {
+        None => controls,
+        Some(why) => html! {
+            <fieldset class="locked" disabled=true>
+                <p class="locked-why">{ icon("#i-lock") }{ why }</p>
+                { controls }
+            </fieldset>
+        },
+    }
+}
+
+fn cluster_lock(run: &Run) -> Option<String> {
+    run.challenge().map(|_| "The cluster and its seed are locked in this challenge.".to_owned())
+}
+
+fn param(
+    run: &Run,
+    index: u16,
+    shown_as: fn(&'static str) -> (Reads, &'static str),
+    act: &Callback<Action>,
+) -> Html {
+    let timeline = run.timeline();
+    let world = timeline.clock().world();
+    let Some(spec) = world.algorithm().params().get(usize::from(index)) else {
+        return Html::default();
+    };
+
+    let value = world.params().value(index);
+    let onset: Callback<i64> = act.reform(move |value| Action::Set(Setting::Param(index, value)));
+    let control = match spec.kind {
+        ParamKind::Range { min, max, step, unit } => {
+            let (reads, unit) = shown_as(unit);
+            html! { <Slider key={spec.name} label={spec.label} help={spec.help} {value} {min} {max} {step} {reads} {unit} {onset}/> }
+        }
+        ParamKind::Choice(options) => {
+            let options: Vec<AttrValue> =
+                options.iter().map(|words| AttrValue::Static(words)).collect();
+            let onset = onset.reform(|chosen| i64::try_from(chosen).unwrap_or(0));
+            pick(spec.label, spec.help, &options, usize::try_from(value).unwrap_or(0), onset)
+        }
+        ParamKind::Toggle | ParamKind::Rule(_) => switch(
+            spec.label,
+            spec.help,
+            value != 0,
+            spec.protects().map(|protects| purpose(protects, world)),
+            onset.reform(i64::from),
+        ),
+    };
+    lockable(run.locks(&Intervention::Do(Choice::Param { index, value: 0 })), control)
+}
+
+/// What a rule protects: an invariant by its name, or what can happen without the rule.
+fn purpose(protects: Protects, world: &World) -> String {
+    match protects {
+        Protects::Invariant(name) => format!("Protects the invariant “{}”.", words::title(name)),
+        Protects::Against(name) => {
+            format!("Guards against this: “{}”", goal::in_words(name, world.algorithm()).1)
+        }
+    }
+}
+
+/// The cluster's size as the field counts it; `None` if the reader has no say in it.
+fn size(run: &Run, act: &Callback<Action>) -> Option<Html> {
+    let entry = run.scenario.entry().ok()?;
+    let (fewest, _, most) = entry.nodes;
+    let size = entry.algorithm.tuning().size.filter(|_| fewest < most)?;
+
+    let counted = |nodes: u16| i64::from(nodes.saturating_sub(size.supporting));
+    let onset = act.reform(move |count: i64| {
+        Action::Set(Setting::Nodes(u16::try_from(count).unwrap_or(0) + size.supporting))
+    });
+    let slider = html! {
+        <Slider key="size" label={capital(size.many)} value={counted(run.scenario.nodes)} min={counted(fewest)} max={counted(most)} step={1} {onset}/>
+    };
+    Some(lockable(cluster_lock(run), slider))
+}
