@@ -3,7 +3,7 @@ import { yesOrNo } from './eventually.mjs';
 import { assertSeen } from './hands.mjs';
 import { eventually, eventuallyIs, readerTest } from './harness.mjs';
 import {
-  assertFocused, control, follow, idOf, key, leaders, menu, node, notice, now, openLesson, openTool, opened, picture, scrubber, sides, stage, stepCount, steps, time,
+  assertFocused, control, follow, idOf, key, leaders, menu, node, notice, now, openLesson, openAllSettings, openTool, opened, picture, scrubber, sides, stage, stepCount, steps, time,
 } from './lesson.mjs';
 import { lessonTest } from './tests.mjs';
 import { openRun, playSolution, scenario, unfolded } from './text.mjs';
@@ -199,8 +199,8 @@ lessonTest.slow('a button that goes with what it did leaves the focus in the pla
   await control(page, 'Your turn').press('Enter');
   await opened(page);
   assert.ok(await isFocused(card.getByRole('switch')), 'unless the next move is a setting in the card');
-  await openTool(page, 'Settings');
-  await page.locator('#panel').getByRole('slider', { name: 'Lost', exact: true }).press('PageUp');
+  await openAllSettings(page);
+  await page.locator('#panel').getByRole('slider', { name: 'Messages lost', exact: true }).press('PageUp');
   await press(control(page, 'Restore the network'));
   await press(page.locator('#close-tab'));
 });

@@ -74,6 +74,7 @@ export const pickTool = (page, title) =>
     const isTitled = (one) => one.firstChild.textContent.trim() === wanted;
     const isListed = (one) => one.lastChild.textContent.split(' · ').includes(wanted);
     if (find('.picture-title, .pg-below > h3', isTitled)) return;
+    if (wanted === 'Settings') return document.querySelector('#settings[aria-expanded=false]')?.click();
 
     if (!find('[role=tab], #share', isTitled)) {
       document.getElementById('tools').click();
@@ -88,6 +89,11 @@ export const pickTool = (page, title) =>
 export async function openTool(page, title) {
   await pickTool(page, title);
   await loaded(page);
+}
+
+export async function openAllSettings(page) {
+  await openTool(page, 'Settings');
+  await page.locator('.settings details').evaluateAll((folds) => folds.forEach((fold) => (fold.open = true)));
 }
 
 export async function openDownloads(page) {

@@ -1,7 +1,7 @@
 // What a reader does in the panels: goes through the tabs, turns knobs, takes a run along and opens one. Knows one lesson.
 import { WAIT_MS_MAX } from './eventually.mjs';
 import { eventually, readerTest } from './harness.mjs';
-import { control, isThere, key, openDownloads, openLab, openLesson, openTool, pick, playUntil, setSpeed, stepCount, steps } from './lesson.mjs';
+import { control, isThere, key, openDownloads, openLab, openLesson, openAllSettings, openTool, pick, playUntil, setSpeed, stepCount, steps } from './lesson.mjs';
 import { labTest, lessonTest } from './tests.mjs';
 import { openRun } from './text.mjs';
 
@@ -73,7 +73,7 @@ labTest.slow('a number can be typed: it replaces what stands there, and one out 
 
 labTest.slow('a rule that is switched off says so, and the log says who did it', async (page) => {
   await advance(page, 6);
-  await openTool(page, 'Settings');
+  await openAllSettings(page);
   await page.locator('.switch-rule input').first().click();
   await page.getByText('1 rule off').waitFor();
   await openTool(page, 'Events');

@@ -17,7 +17,7 @@ readerTest.slow('the sandbox lists every algorithm, and those that no lesson has
   assert.equal(new Set(links.map(([, name]) => name)).size, links.length, 'no two have the same name');
   for (const path of pages().filter(isSandbox)) {
     const options = /id="algorithm"[^]*?<\/select>/.exec(readFileSync(join(DIST, path), 'utf8'))[0].match(/<option/g);
-    assert.equal(links.filter(([address]) => address.includes(path.replace(/index\.html$/, ''))).length, options.length, path);
+    assert.equal(options.length, links.length, path);
   }
   // lessons.test.mjs steps through the algorithms of each lesson.
   for (const [address, name] of links.filter(([address]) => address.includes('/00-'))) {

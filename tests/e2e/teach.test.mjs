@@ -150,7 +150,7 @@ readerTest.slow('in a challenge nothing that is locked can be changed in any oth
   await openTool(page, 'Settings');
   assert.ok(await page.locator('#seed').isDisabled());
   assert.ok(await page.locator('#algorithm').isDisabled());
-  await page.getByText('The cluster and its seed are locked in this challenge.').waitFor();
+  await page.getByText('The cluster and its seed are locked in this challenge.').first().waitFor();
   await openTool(page, 'Explore');
   await page.getByText('The Explorer is off during a challenge').waitFor();
   // More than is admitted.

@@ -21,13 +21,13 @@ const share = (page) =>
   });
 const isNear = (page, percent) => eventually(`about ${percent}%`, async () => Math.abs((await share(page)) - percent) <= 1);
 
-lessonTest.slow('Tools has every panel in eight entries, and one opens over the text while the stage stays', async (page) => {
+lessonTest.slow('Tools has every panel in seven entries, and one opens over the text while the stage stays', async (page) => {
   const before = await stage(page).boundingBox();
   assert.deepEqual(await tabs(page), []);
   await page.locator('#tools').click();
   const entries = await page.locator('.tools .tool').allTextContents();
-  assert.equal(entries.length, 8);
-  for (const title of ['Logs', 'Timeline', 'Rules', 'Invariants', 'Events', 'Inspector', 'Explore', 'Compare', 'Cost', 'Settings', 'Legend']) assert.ok(entries.join().includes(title), title);
+  assert.equal(entries.length, 7);
+  for (const title of ['Logs', 'Timeline', 'Rules', 'Invariants', 'Events', 'Inspector', 'Explore', 'Compare', 'Cost', 'Legend']) assert.ok(entries.join().includes(title), title);
   await assertAccessible(page, '.pg-title');
 
   await tool(page, 'This run').click();

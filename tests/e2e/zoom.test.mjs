@@ -3,7 +3,7 @@
 import { playFrames, withFramesHeld } from './frames.mjs';
 import { assertSeen } from './hands.mjs';
 import { eventually, readerTest, shoot } from './harness.mjs';
-import { control, dock, key, leaders, menu, node, now, openLesson, openTool, pause, setSpeed, stepUntil, steps } from './lesson.mjs';
+import { control, dock, key, leaders, menu, node, now, openLesson, openAllSettings, openTool, pause, setSpeed, stepUntil, steps } from './lesson.mjs';
 import { labTest } from './tests.mjs';
 import { experiment, openRun, setUpButton } from './text.mjs';
 
@@ -153,7 +153,7 @@ for (const colorScheme of ['light', 'dark']) {
     await menu(page).getByRole('radio', { name: 'Node 4 in group B' }).check();
     await control(page, 'Cut').click();
     await steps(page, 4);
-    await openTool(page, 'Settings');
+    await openAllSettings(page);
     const found = await contrasts(page, DRAWN);
     const faint = Object.entries(found).filter(([, ratio]) => !(ratio >= 3));
     assert.deepEqual(faint, []);
@@ -172,7 +172,7 @@ readerTest.slow('with forced colours nodes, messages, switches and what has the 
   await openTool(page, 'Rules');
   const ground = (selector, of) => page.locator(selector).first().evaluate((one, of) => getComputedStyle(one, of).backgroundColor, of);
   assert.notEqual(await ground('.tab[aria-selected=true]'), await ground('.tab[aria-selected=false]'), 'which tab is open');
-  await openTool(page, 'Settings');
+  await openAllSettings(page);
   const [on, off] = await Promise.all([':checked', ':not(:checked)'].map((state) => ground(`.switch input${state}`, '::before')));
   assert.notEqual(on, off, 'which switches are on');
   for (const lever of [on, off]) assert.notEqual(lever, await ground('.switch input'), 'a lever stands out from its switch');

@@ -1,0 +1,74 @@
+// A reader who brings numbers of their own. The rules are tested in tests/controller/own_setup.rs.
+import assert from 'node:assert/strict';
+import { eventuallyIs } from './eventually.mjs';
+import { TOUCH, readerTest } from './harness.mjs';
+import { control, live, openLesson, openTool } from './lesson.mjs';
+
+const LAPTOP = { viewport: { width: 1366, height: 650 } };
+const PHONE = { ...TOUCH, viewport: { width: 390, height: 664 } };
+const SANDBOX = 'sandbox/08-leader-election/';
+
+const field = (page, name) => page.locator('#panel').getByRole('textbox', { name, exact: true });
+const titleIs = (page, words) => eventuallyIs('the title', () => page.locator('.pg-scenario').textContent(), words);
+
+async function type(page, name, text) {
+  await field(page, name).fill(text);
+  await field(page, name).press('Enter');
+}
+
+async function assertInView(page, selector) {
+  const seen = await page.locator(selector).evaluateAll((all) => all.map((element) => {
+    const { x, y, width, height } = element.getBoundingClientRect();
+    return element.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+  }));
+  assert.ok(seen.length > 0 && !seen.includes(false), `${selector}: ${seen}`);
+}
+
+readerTest('the main numbers are in view, are taken as typed, and outlast Reset', LAPTOP, async (page) => {
+  await openLesson(page, '', SANDBOX);
+  await openTool(page, 'Settings');
+  await assertInView(page, '.settings-main .field');
+
+  await type(page, 'Nodes', '5');
+  await type(page, 'Messages lost', '12.5%');
+  await page.keyboard.press('Tab');
+  await type(page, 'Latency, at least', '700');
+  await type(page, 'Latency, at most', '900 ms');
+  await type(page, 'Messages lost', '0,5');
+  await page.getByText('Enter a number from 0 to 100.').waitFor();
+
+  await control(page, 'Reset').click();
+  await titleIs(page, '5 nodes · 12.5% loss · 700 to 900 ms latency');
+  await control(page, 'Back to the preset').click();
+  await eventuallyIs('the nodes', () => field(page, 'Nodes').inputValue(), '3');
+});
+
+readerTest.slow('the sandbox lists the algorithms of other lessons, and a tool can take the full height', LAPTOP, async (page) => {
+  await openLesson(page, '', SANDBOX);
+  await page.locator('#algorithm').selectOption({ label: 'Token bucket' });
+  await page.waitForURL(/18-rate-limiting/);
+  await live(page);
+  await eventuallyIs('the algorithm', () => page.locator('#algorithm option:checked').textContent(), 'Token bucket');
+
+  const height = async () => (await page.locator('#panel').boundingBox()).height;
+  const before = await height();
+  await control(page, 'Full height').click();
+  assert.ok((await height()) > before + 100);
+});
+
+readerTest.slow('on a phone, Settings leaves the picture and Play in view', PHONE, async (page) => {
+  for (const address of [SANDBOX, 'lessons/08-leader-election/']) {
+    await openLesson(page, '#a=raft', address);
+    await control(page, 'Settings').tap();
+    await type(page, 'Nodes', '5');
+    await titleIs(page, '5 nodes');
+    await assertInView(page, '#playground .node, #play, #settings');
+  }
+});
+
+readerTest.slow('on a phone, nothing covers a menu of the sandbox, and its node stays in view', PHONE, async (page) => {
+  await openLesson(page, '', SANDBOX);
+  await page.locator('#playground .node').first().tap();
+  await page.locator('.menu').waitFor();
+  await assertInView(page, '.menu-item, #playground .node');
+});
