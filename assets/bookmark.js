@@ -7,7 +7,8 @@
   // The program has added nothing yet, so an index means the same in every visit.
   const blocks = [...text.querySelectorAll(":scope > :not(.contents), .fold, :is(.fold-body, .experiment, .happened, .pseudocode, .quiz) > *")];
   const folds = [...text.querySelectorAll("details")].filter((fold) => !fold.matches(".contents"));
-  const key = () => `faultline.place ${location.pathname}${location.hash}`;
+  // The fragment changes with the reader's run, and the visit does not (assets/keeping.js).
+  const key = () => `faultline.place ${location.pathname} ${history.state?.visit ?? location.hash}`;
   const topOf = (/** @type {Element} */ element) => element.getBoundingClientRect().top;
 
   /** @typedef {{ count: number, block: number, top: number, open: boolean[] }} Place */
@@ -61,5 +62,5 @@
   const preset = document.getElementById(hash.slice(1))?.closest(".preset");
   const sources = preset ? [preset] : [...text.querySelectorAll("a")].filter((link) => link.hash === hash);
   const isNear = (/** @type {Element} */ source) => source.checkVisibility() && topOf(source) > 0 && topOf(source) < innerHeight;
-  if (sources.length > 0 && !sources.some(isNear)) history.replaceState(null, "", location.pathname + location.search);
+  if (sources.length > 0 && !sources.some(isNear)) history.replaceState(history.state, "", location.pathname + location.search);
 })();

@@ -113,8 +113,18 @@
     }, true);
   }
 
-  /** The line of the preset that the address names. */
-  const addressed = () => document.getElementById(location.hash.slice(1))?.closest(".preset")?.querySelector(".section-run");
+  /** The line of the preset with this address. @param {string} hash */
+  const lineOf = (hash) => document.getElementById(hash.slice(1))?.closest(".preset")?.querySelector(".section-run");
+  const addressed = () => lineOf(location.hash);
+
+  /** @param {Element | null | undefined} line of a preset */
+  const bringUp = (line) => {
+    if (!line) return workAt(passageInView());
+
+    askFor(line);
+    line.closest("details")?.setAttribute("open", "");
+    line.parentElement?.scrollIntoView();
+  };
 
   const followAddress = () => {
     const line = addressed();
@@ -123,10 +133,11 @@
     else if (!location.hash) asked = undefined;
   };
   addEventListener("hashchange", followAddress);
-  addEventListener("preset-chosen", () => {
-    followAddress();
-    addressed()?.closest("details")?.setAttribute("open", "");
-    addressed()?.parentElement?.scrollIntoView();
+  addEventListener("preset-chosen", () => bringUp(addressed()));
+  addEventListener("preset-received", (event) => {
+    // A reader who has a place in the text keeps it.
+    const isAtTop = scrollY === 0 && document.documentElement.dataset.place === "text";
+    if (isAtTop) bringUp(lineOf(/** @type {CustomEvent<string>} */ (event).detail));
   });
 
   text.addEventListener("click", ({ target }) => {

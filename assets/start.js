@@ -44,6 +44,7 @@
       localStorage.removeItem("faultline.lab");
     } catch { /* this browser stores nothing, so there is nothing to set aside */ }
     // A run in the address may be what broke it.
+    dispatchEvent(new Event("faultline:forget"));
     location.hash = "";
     location.reload();
   });

@@ -1,9 +1,12 @@
 //! Two runs side by side.
 
+use crate::keeping::{received, reloaded};
 use crate::page::Page;
 use faultline::scenario::compare::Difference;
 use faultline::sim::{Choice, Intervention, NodeId, Status, Timeline};
-use presenter::action::{Action, Comparing};
+use presenter::action::{Action, Comparing, Tab};
+use presenter::controller::comparison::table::{self, Row};
+use presenter::time::format_time;
 
 /// A node forgets its vote, beside the same run with votes on disk. Also returns that param.
 fn forgetful_beside_careful() -> (Page, u16) {
@@ -80,5 +83,43 @@ fn runs_that_are_alike_have_the_same_sentence() {
         let [own, other] = sentences(&page);
         assert!(own.is_some(), "lesson {lesson} says nothing of the crash");
         assert_eq!(own, other, "lesson {lesson}, after a crash");
+    }
+}
+
+/// A rumor that has spread in both runs, in the other with a fan-out of 3.
+fn two_rumors() -> Page {
+    let mut page = Page::of("14");
+    let index = page.param("fanout");
+    page.act(Action::Compare(Comparing::Begin(Difference::Param { index, value: 3 })));
+    page.act(Action::SeekTime(5_000_000));
+    page
+}
+
+fn rows(page: &Page) -> Vec<Row> {
+    let split = page.comparison.split(&page.run).unwrap();
+    table::rows(&split.here.timeline(), &split.there.timeline())
+}
+
+#[test]
+fn the_table_says_when_everyone_knows_and_begins_with_what_differs() {
+    let page = two_rumors();
+    let split = page.comparison.split(&page.run).unwrap();
+    let times_us = [split.here, split.there].map(|run| {
+        faultline::scenario::goal::occurrences("everyone-knows", &run.timeline(), 0)[0].time_us
+    });
+    assert!(times_us[1] < times_us[0]);
+
+    let rows = rows(&page);
+    let row = rows.iter().find(|row| row.name == "Everyone knows").unwrap();
+    assert_eq!(row.values, times_us.map(|time_us| format!("at {}", format_time(time_us))));
+    assert!(rows.is_sorted_by_key(|row| !row.differs()));
+}
+
+#[test]
+fn a_link_and_a_reload_open_both_runs_and_their_table() {
+    let sender = two_rumors();
+    for page in [received(&sender), reloaded(&sender)] {
+        assert_eq!(rows(&page), rows(&sender));
+        assert_eq!(page.showing.tool(), Some(Tab::Compare));
     }
 }

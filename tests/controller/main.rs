@@ -28,6 +28,7 @@ mod guidance;
 mod hand_ins;
 mod hints;
 mod in_motion;
+mod keeping;
 mod legible;
 mod main_numbers;
 mod menus;

@@ -126,20 +126,23 @@ fn why_is_locked_until_the_puzzle_is_solved() {
 }
 
 #[test]
-fn an_attempt_that_is_kept_across_a_renewal_still_earns_its_score() {
+fn an_attempt_that_is_kept_across_a_reload_still_earns_its_score() {
     for slug in [BREAK, SAVE, FIND] {
         let mut before = Table::of(slug).unwrap();
         before.solve();
 
         let mut after = Table::of(slug).unwrap();
-        after.open(before.desk.attempt(&before.page.run.handle()).unwrap());
-        after.tell(Input::Resume);
+        assert_eq!(after.desk.attempt(&after.page.run.handle()), None);
+        let attempt = before.desk.attempt(&before.page.run.handle()).unwrap();
+        after.tell(Input::Resume(attempt.to_string()));
+        assert_eq!(after.page.steps(), before.page.steps(), "{slug}");
         after.play_out();
         after.tell(Input::Accuse(after.desk.variant().rules.culprit));
         assert_eq!(after.desk.record().score, Some(after.desk.variant().par), "{slug}");
         assert_eq!(after.desk.proof(), before.desk.proof());
 
-        after.tell(Input::Again);
+        after.act(Action::Reset);
+        after.play_out();
         assert_eq!(after.desk.standing.actions, 0);
     }
 }

@@ -28,8 +28,9 @@ readerTest('an experiment asks for a bet, sees its goal reached, says who won, a
   assert.match(await card.locator('.experiment-result').innerText(), /^In your run.*Node \d crashes\..*leads term 2/is);
   assert.equal(await card.locator('.bet-verdict').textContent(), 'You lost this bet.');
 
-  await page.reload();
-  await live(page);
+  // A reload would bring the run back too.
+  await page.goto('glossary/');
+  await openLesson(page);
   assert.equal(await progress(card), 'reached');
   assert.ok(await isPlaced(option(card, 0)));
   assert.equal(await status(card).textContent(), 'You have reached this goal.');

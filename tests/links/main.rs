@@ -8,6 +8,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod challenges;
+mod comparisons;
 mod events;
 mod extras;
 mod origins;
@@ -432,8 +433,8 @@ fn each_kind_of_broken_link_gets_its_own_sentence() {
         ),
         (
             "newer",
-            sealed(7, &body()),
-            "This link was made by a newer version of the page (format 7). Reload the page to get that version.",
+            sealed(8, &body()),
+            "This link was made by a newer version of the page (format 8). Reload the page to get that version.",
         ),
         (
             "version 0",

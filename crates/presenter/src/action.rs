@@ -64,6 +64,8 @@ pub enum Action {
     OpenNamed(String),
     /// Open the run encoded in a link or a file.
     OpenText(String, Source),
+    /// Give up on the run that is being replayed, and open the page's first run.
+    StopReplay,
     /// Set or clear the selection.
     Select(Option<Selected>),
     /// The pointer has come to rest on a message, or has left it. The run slows while it rests.

@@ -5,9 +5,10 @@ use crate::stage::solution::Solution;
 use engine::sim::{CommandCall, Event, Intervention, MessageId, NodeId, Scope, Timeline};
 use judge::History;
 use lessons::puzzle::Rules;
-use scenario::Scenario;
 use scenario::challenge::{Challenge, Extras};
-use scenario::link::Origin;
+use scenario::compare::Difference;
+use scenario::link::{self, Origin};
+use scenario::{Invalid, Scenario};
 use std::cell::{Ref, RefCell};
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -96,6 +97,13 @@ impl Run {
     /// Whether a message is background traffic, which is drawn without its name.
     pub fn is_routine(&self, id: MessageId) -> bool {
         self.featured.as_ref().is_some_and(|featured| !featured.contains(&id))
+    }
+
+    /// The link to its present moment, after `#s=`. A second run with that `difference` opens beside it.
+    pub fn link(&self, note: String, difference: Option<Difference>) -> Result<String, Invalid> {
+        let scenario = self.scenario.share(&self.timeline());
+        let extras = Extras { note, challenge: self.challenge().cloned() };
+        link::encode_compared(&scenario, &extras, self.origin.as_ref(), difference)
     }
 
     /// The challenge that it is in.

@@ -6,10 +6,11 @@
 //!   versions 3 and 4: as 1 and 2, with postcard(Vec<Repeat>) right after the scenario
 //!   version 5   as 3, then a bool: whether postcard(RawExtras) follows
 //!   version 6   as 5, with postcard(RawOrigin) before that bool
+//!   version 7   as 5, with postcard(Option<RawOrigin>) · postcard(RawDifference) before that bool
 //! ```
 //!
-//! A run with an [`Origin`] is written as version 6, and else one with a fingerprint of its events as
-//! version 5. Any other is written in the
+//! A comparison is written as version 7, a run with an [`Origin`] as version 6, and else one with a
+//! fingerprint of its events as version 5. Any other is written in the
 //! lowest version that fits it: 2 if it has extras, 3 or 4 if an action was applied to many nodes
 //! at once.
 //!
@@ -17,6 +18,7 @@
 //! untrusted input: the length is checked before parsing, counts are bounded by the remaining
 //! bytes, and every failure has a readable message.
 
+mod difference;
 mod origin;
 mod repeats;
 
@@ -25,8 +27,10 @@ pub use origin::Origin;
 use super::challenge::{
     Challenge, Extras, NAME_BYTES_MAX, NOTE_CHARS_MAX, STEPS_MAX, TITLE_CHARS_MAX, plain,
 };
+use super::compare::Difference;
 use super::goal::Goal;
 use super::{Bookmark, Invalid, Scenario, base64};
+use difference::RawDifference;
 use engine::sim::hash::stable_hash;
 use engine::sim::timeline::Entry;
 use engine::sim::{Conditions, Intervention, Params, Position};
@@ -45,6 +49,8 @@ const PACKED: u8 = 2;
 const VERSION_EVENTS: u8 = 5;
 /// The format version for a run with its origin.
 const VERSION_ORIGIN: u8 = 6;
+/// The format version for two runs side by side.
+const VERSION_COMPARED: u8 = 7;
 /// The maximum input length that the decoder accepts.
 pub const LINK_CHARS_MAX: usize = 65_536;
 /// Links up to this length survive email, chat, and address bars. Longer runs should be shared as
@@ -191,15 +197,29 @@ pub fn encode_from(
     extras: &Extras,
     origin: Option<&Origin>,
 ) -> Result<String, Invalid> {
+    encode_compared(scenario, extras, origin, None)
+}
+
+/// Like [`encode_from`], with the difference of a second run that opens beside the first.
+pub fn encode_compared(
+    scenario: &Scenario,
+    extras: &Extras,
+    origin: Option<&Origin>,
+    difference: Option<Difference>,
+) -> Result<String, Invalid> {
     let mut raw = lower(scenario)?;
     let repeats = repeats::pack(&mut raw.journal);
     let mut version = if extras.is_empty() { VERSION_RUN } else { VERSION_EXTRAS };
     // Writing into memory cannot fail: every type here has a definite length.
     let mut body = postcard::to_allocvec(&raw).unwrap_or_default();
-    if scenario.moment.is_of_events() || origin.is_some() {
+    if scenario.moment.is_of_events() || origin.is_some() || difference.is_some() {
         version = VERSION_EVENTS;
         body.extend(postcard::to_allocvec(&repeats).unwrap_or_default());
-        if let Some(origin) = origin {
+        if let Some(difference) = difference {
+            version = VERSION_COMPARED;
+            let compared = (origin.map(RawOrigin::of), RawDifference::of(difference));
+            body.extend(postcard::to_allocvec(&compared).unwrap_or_default());
+        } else if let Some(origin) = origin {
             version = VERSION_ORIGIN;
             body.extend(postcard::to_allocvec(&RawOrigin::of(origin)).unwrap_or_default());
         }
@@ -311,6 +331,14 @@ pub fn origin(text: &str) -> Option<Origin> {
     parsed.origin.map(RawOrigin::into_origin)
 }
 
+/// How the second run of a comparison's link differs; `None` for any other text. [`decode`] checks
+/// that it fits the first run.
+pub fn difference(text: &str) -> Option<Difference> {
+    let sealed = Sealed::of(text).ok()?;
+    let parsed = parse(&sealed, Some(|bytes| postcard::take_from_bytes(bytes))).ok()?;
+    parsed.difference.map(RawDifference::into_difference)
+}
+
 /// A link that is base64-decoded but not yet parsed.
 struct Sealed {
     /// Without [`PACKED`].
@@ -360,7 +388,7 @@ impl Sealed {
                 let version = if is_packed { written - PACKED } else { written };
                 Ok(Sealed { version, is_packed, bytes, has_trailing })
             }
-            version @ (VERSION_EVENTS | VERSION_ORIGIN) => {
+            version @ VERSION_EVENTS..=VERSION_COMPARED => {
                 Ok(Sealed { version, is_packed: true, bytes, has_trailing })
             }
             newer => Err(LinkError::Newer(newer)),
@@ -377,8 +405,12 @@ fn unseal<'a>(
     reads: Option<Reads>,
     topics: &'static [Topic],
 ) -> Result<(Scenario, RawExtras<'a>), LinkError> {
-    let Parsed { raw, said, .. } = parse(sealed, reads)?;
-    Ok((from_raw(raw, topics).map_err(LinkError::Invalid)?, said))
+    let Parsed { raw, said, difference, .. } = parse(sealed, reads)?;
+    let scenario = from_raw(raw, topics).map_err(LinkError::Invalid)?;
+    if let Some(difference) = difference {
+        difference.validate(&scenario).map_err(LinkError::Invalid)?;
+    }
+    Ok((scenario, said))
 }
 
 /// The parts of a link, none of them validated yet.
@@ -386,6 +418,7 @@ struct Parsed<'a> {
     raw: RawScenario,
     said: RawExtras<'a>,
     origin: Option<RawOrigin<'a>>,
+    difference: Option<RawDifference>,
 }
 
 fn parse(sealed: &Sealed, reads: Option<Reads>) -> Result<Parsed<'_>, LinkError> {
@@ -404,14 +437,19 @@ fn parse(sealed: &Sealed, reads: Option<Reads>) -> Result<Parsed<'_>, LinkError>
     } else {
         (Vec::new(), rest)
     };
-    let (origin, rest) = if sealed.version == VERSION_ORIGIN {
-        let (origin, rest) = postcard::take_from_bytes(rest).map_err(refuse)?;
-        (Some(origin), rest)
-    } else {
-        (None, rest)
+    let (origin, difference, rest) = match sealed.version {
+        VERSION_ORIGIN => {
+            let (origin, rest) = postcard::take_from_bytes(rest).map_err(refuse)?;
+            (Some(origin), None, rest)
+        }
+        VERSION_COMPARED => {
+            let ((origin, difference), rest) = postcard::take_from_bytes(rest).map_err(refuse)?;
+            (origin, Some(difference), rest)
+        }
+        _ => (None, None, rest),
     };
     let (has_extras, rest) = match sealed.version {
-        VERSION_EVENTS | VERSION_ORIGIN => postcard::take_from_bytes(rest).map_err(refuse)?,
+        VERSION_EVENTS..=VERSION_COMPARED => postcard::take_from_bytes(rest).map_err(refuse)?,
         version => (version == VERSION_EXTRAS, rest),
     };
     let (said, rest) = if has_extras {
@@ -427,7 +465,7 @@ fn parse(sealed: &Sealed, reads: Option<Reads>) -> Result<Parsed<'_>, LinkError>
         return Err(LinkError::Damaged);
     }
     repeats::unpack(&mut raw.journal, &repeats).ok_or(LinkError::Damaged)?;
-    Ok(Parsed { raw, said, origin })
+    Ok(Parsed { raw, said, origin, difference })
 }
 
 fn elevate_extras(said: &RawExtras<'_>, scenario: &Scenario) -> Result<Extras, Invalid> {

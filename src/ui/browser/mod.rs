@@ -5,6 +5,7 @@ pub mod backup;
 pub mod chooser;
 pub mod files;
 pub mod folders;
+pub mod keeping;
 pub mod measure;
 pub mod memory;
 pub mod page;

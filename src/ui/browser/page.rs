@@ -28,6 +28,15 @@ pub fn document() -> Option<Document> {
     window()?.document()
 }
 
+/// Sends the page's scripts an event with this `detail`. Returns it once they have handled it.
+pub fn announce(kind: &str, detail: &str) -> Option<web_sys::Event> {
+    let window = window()?;
+    let event = web_sys::Event::new(kind).ok()?;
+    js_sys::Reflect::set(&event, &"detail".into(), &detail.into()).ok()?;
+    window.dispatch_event(&event).ok()?;
+    Some(event)
+}
+
 /// The playground's root element.
 pub fn playground() -> Option<Element> {
     document()?.get_element_by_id("playground")
@@ -170,9 +179,8 @@ pub fn follow_cleaned_anchor() {
 pub fn forget_fragment() {
     let history = window().and_then(|window| window.history().ok());
     // If the browser refuses, a reload follows the fragment again.
-    let _ = history.map(|history| {
-        history.replace_state_with_url(&wasm_bindgen::JsValue::NULL, "", Some(&address()))
-    });
+    let _ = history
+        .map(|history| history.replace_state_with_url(&history.state()?, "", Some(&address())));
 }
 
 /// Whether the page opens with the lab (`assets/theme.js`).

@@ -1,10 +1,9 @@
 //! Hears from `assets/following.js` which passage the reader has scrolled to, and serves "Show this".
 
 use crate::lessons::preset;
-use crate::ui::browser::page;
+use crate::ui::browser::{keeping, page};
 use gloo::events::EventListener;
 use presenter::controller::{Controller, Input, OwnPassage, Passage};
-use wasm_bindgen::JsValue;
 use yew::Callback;
 
 /// Tells of the passage in view, now and whenever there is another, and of each "Show this".
@@ -30,15 +29,13 @@ pub fn listen(tell: Callback<Input>) -> Vec<EventListener> {
 /// Makes a choice from the list a step that Back undoes, and has `assets/following.js` bring up its section.
 /// Setting the fragment would do both, but would also take the focus from the list.
 pub fn go_to_preset(id: &str) {
-    let Some(window) = page::window() else { return };
-    let query = window.location().search().unwrap_or_default();
-    let address = format!("{}{query}{}{id}", page::address(), preset::ADDRESS);
+    keeping::push(&format!("{}{id}", preset::ADDRESS));
+    page::announce("preset-chosen", "");
+}
 
-    // A sandboxed frame may refuse, and has no text to bring up.
-    let _ = window
-        .history()
-        .and_then(|history| history.push_state_with_url(&JsValue::NULL, "", Some(&address)))
-        .and_then(|()| window.dispatch_event(&web_sys::Event::new("preset-chosen")?));
+/// Has `assets/following.js` bring up the section of a run that was sent.
+pub fn go_to_section(preset_id: &str) {
+    page::announce("preset-received", &format!("{}{preset_id}", preset::ADDRESS));
 }
 
 fn marked_passage() -> Option<Passage> {

@@ -126,7 +126,14 @@ fn notice(notice: &str, act: &Callback<Action>) -> Html {
 fn run(state: &Controller, split: Option<SplitView>, wires: &Wires, host: Option<&Host>) -> Parts {
     if let Some(opening) = &state.run.opening {
         let percent = opening.percent(&state.run.timeline.borrow());
-        let html = html! { <p class="pg-wait">{ format!("Replaying the run: {percent}%") }</p> };
+        let html = html! {
+            <div class="pg-wait">
+                <p>{ format!("Replaying the run: {percent}%") }</p>
+                if host.is_none() {
+                    <button class="btn" type="button" onclick={emits(&wires.act, Action::StopReplay)}>{ "Start a new run instead" }</button>
+                }
+            </div>
+        };
         return Parts { html, ..Parts::default() };
     }
     if let Some(seen) = state.eyes() {

@@ -2,6 +2,7 @@
 //! performs its effects.
 
 mod achievement;
+mod address;
 mod algorithms;
 pub mod banner;
 pub mod caption;
@@ -38,7 +39,7 @@ use crate::lessons::views::Views;
 use crate::scenario::search::task::TaskUpdate;
 use crate::topics::Topic;
 use crate::ui::browser::worker::Job;
-use crate::ui::browser::{assigned, memory, page, renewal};
+use crate::ui::browser::{assigned, keeping, memory, page};
 use crate::ui::pictures::history;
 use crate::ui::widgets::markup::alert;
 use crate::ui::widgets::on_demand;
@@ -120,6 +121,7 @@ pub struct Playground {
     /// The rules that are lit in the text.
     lit_rules: Vec<printed_rules::Lit>,
     embed: embed::Watch,
+    address: address::Watch,
     /// Kept for as long as the playground lives.
     _listeners: Vec<EventListener>,
 }
@@ -145,15 +147,9 @@ impl Component for Playground {
         listeners.extend(keys::listen(act.clone()));
         listeners.extend(following::listen(ctx.link().callback(|input: Input| input)));
         listeners.extend(presenting::listen(ctx.link().callback(Input::Presenting)));
-        let link = ctx.link().clone();
-        listeners.extend(page::window().map(|window| {
-            EventListener::new(&window, "hashchange", move |_| {
-                link.send_message(Input::Address(page::fragment()))
-            })
-        }));
+        // A host reads its page's addresses itself.
         if host.is_none() {
-            let link = ctx.link().clone();
-            listeners.extend(renewal::keep_experiment(move || link.get_component()?.run_to_keep()));
+            listeners.extend(address::listen(ctx.link()));
         }
         let Prepared { mut controller, hidden_body } = Prepared::take(ctx.props());
         if let Ok(controller) = &mut controller {
@@ -175,22 +171,21 @@ impl Component for Playground {
             followed: None,
             lit_rules: Vec::new(),
             embed: embed::Watch::default(),
+            address: address::Watch::default(),
             _listeners: listeners,
         };
         let first = host.as_ref().map(|host| Input::Host(Rc::clone(&host.run)));
-        let first =
-            first.or_else(|| Some(Input::Resume(renewal::kept_experiment()?, page::fragment())));
-        Component::update(
-            &mut playground,
-            ctx,
-            first.unwrap_or_else(|| Input::Address(page::fragment())),
-        );
+        let first = first.or_else(address::input);
+        let is_resumed = matches!(&first, Some(Input::Resume(kept, _)) if kept.open.is_some());
+        if let Some(first) = first {
+            Component::update(&mut playground, ctx, first);
+        }
         // An outage opens with the healthy system at work, and so does the sandbox's first page.
         let is_in_sight = hidden_body.is_none() && page::fragment().is_empty();
         let plays = playground.controller.as_ref().is_ok_and(|state| {
             !state.is_still && (!state.beats().is_empty() || !page::all("[data-plays]").is_empty())
         });
-        if plays && is_in_sight {
+        if plays && is_in_sight && !is_resumed {
             Component::update(&mut playground, ctx, Input::Act(Action::Play));
         }
         playground.hidden_body =
@@ -221,7 +216,9 @@ impl Component for Playground {
             }
             input => input,
         };
+        let is_frame = matches!(input, Input::Frame(_));
         let effects = controller.handle(input);
+        self.address.follow(is_frame && controller.wants_frames());
         if !controller.shows_rule() && !controller.is_trying() {
             self.embed.follow(controller);
             assigned::observer().inspect(|observer| observer.playground(controller));
@@ -282,15 +279,6 @@ impl Component for Playground {
 }
 
 impl Playground {
-    /// The fragment that opens the run at this moment, and the id of the reader's experiment.
-    /// `None` while a run is being opened.
-    fn run_to_keep(&self) -> Option<(String, Option<String>)> {
-        let controller = self.controller.as_ref().ok().filter(|it| it.run.opening.is_none())?;
-        let run = controller.run.handle().at_step();
-        let link = panels::share::Link::of_now(&run, run.sent.note.clone()).ok()?;
-        Some((link.fragment(), controller.own_experiment().map(str::to_owned)))
-    }
-
     fn perform(&mut self, ctx: &Context<Self>, effect: Effect) {
         let Ok(controller) = &mut self.controller else { return };
         let slug = &controller.lesson.slug;
@@ -309,6 +297,8 @@ impl Playground {
             }
             Effect::RememberLab(is_lab) => memory::remember_lab(is_lab),
             Effect::ShowPreset(id) => following::go_to_preset(&id),
+            Effect::ShowSection(id) => following::go_to_section(&id),
+            Effect::ForgetAddress => keeping::forget(),
             Effect::Start(worker, order) => {
                 let tell = ctx
                     .link()

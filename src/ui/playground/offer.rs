@@ -11,11 +11,13 @@ use yew::prelude::*;
 pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
     let recap = state.recap();
     let replay = match recap {
+        // A setup that was sent before it was played has nothing to watch again.
+        Some(_) if state.run.opened_us() == 0 && state.run.own_moves().is_empty() => None,
         Some(_) => Some(("Watch from the start", Action::WatchFromStart)),
         None => state.offer_to_run_again().map(|label| (label, Action::RunAgain)),
     };
     let offers_own_run = state.offers_own_run();
-    if replay.is_none() && !offers_own_run {
+    if recap.is_none() && replay.is_none() && !offers_own_run {
         return None;
     }
 
@@ -23,7 +25,8 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
         <div class="pg-offer" key="offer">
             if let Some(recap) = recap {
                 <p>
-                    <b>{ recap.lead }</b>{ " " }{ &recap.words }
+                    if let Some(setup) = &recap.setup { <b>{ "Setup:" }</b>{ format!(" {setup}. ") } }
+                    if !recap.words.is_empty() { <b>{ recap.lead }</b>{ " " }{ &recap.words } }
                     if recap.all_moves.is_some() {
                         { " " }<button class="link-btn" type="button" popovertarget="all-moves">{ "List every move" }</button>
                     }

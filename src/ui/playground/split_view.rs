@@ -6,11 +6,11 @@ use super::wires::Wires;
 use crate::scenario::compare::Difference;
 use crate::scenario::compare::pair::Parting;
 use crate::scenario::export::value_in_words;
-use crate::sim::Timeline;
 use crate::ui::widgets::markup::emits;
 use crate::ui::widgets::part::part;
 use presenter::action::{Action, Comparing, Look, Side};
 use presenter::controller::comparison::SplitView;
+use presenter::controller::comparison::table::cost;
 use presenter::run::Run;
 use presenter::time::format_time;
 use presenter::words;
@@ -29,15 +29,6 @@ pub fn name(difference: Difference, run: &Run) -> String {
         Difference::Algorithm(_) => run.scenario.entry().map_or("", |entry| entry.name).to_owned(),
         Difference::Seed(_) => format!("seed {}", run.scenario.seed),
     }
-}
-
-/// Messages and bytes sent so far.
-pub fn cost(timeline: &Timeline) -> (u64, u64) {
-    timeline
-        .clock()
-        .tallies()
-        .iter()
-        .fold((0, 0), |(messages, bytes), tally| (messages + tally.sent, bytes + tally.bytes))
 }
 
 /// What stands under the two stages: each run's name and caption, and where the runs diverge.

@@ -2,6 +2,7 @@
 
 use super::panels::share::Link;
 use super::{algorithms, tabs};
+use crate::scenario::compare::Difference;
 use crate::sim::Intervention;
 use crate::ui::browser::page;
 use crate::ui::pictures::stage::tools::cued;
@@ -17,8 +18,9 @@ use yew::prelude::*;
 pub fn view(state: &Controller, act: &Callback<Action>) -> Html {
     let (run, is_listing) = (state.run.handle(), state.showing.is_listing);
     let here = run.clone();
+    let difference = state.comparison.difference();
     // Build the link on click, since the position changes every frame.
-    let leave = Callback::from(move |event: MouseEvent| link_to_now(&here, &event));
+    let leave = Callback::from(move |event: MouseEvent| link_to_now(&here, difference, &event));
     let shows_all = state.eyes().is_none();
     html! {
         <div class="pg-title">
@@ -133,11 +135,13 @@ fn tools(state: &Controller, act: &Callback<Action>) -> Html {
 }
 
 /// Points the clicked link at the run's current moment.
-fn link_to_now(here: &Run, event: &MouseEvent) {
+fn link_to_now(here: &Run, difference: Option<Difference>, event: &MouseEvent) {
     let link = event
         .target_dyn_into::<web_sys::Element>()
         .and_then(|element| element.closest("a").ok().flatten());
-    if let (Some(link), Ok(address)) = (link, Link::of_now(here, here.sent.note.clone())) {
+    if let (Some(link), Ok(address)) =
+        (link, Link::of_compared(here, here.sent.note.clone(), difference))
+    {
         // The attribute name is a valid one.
         let _ = link.set_attribute("href", &address.address());
     }

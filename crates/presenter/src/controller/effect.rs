@@ -1,6 +1,6 @@
 //! What the controller hears, and what it asks the page to do.
 
-use super::{Hosted, OwnPassage, Passage};
+use super::{Hosted, Kept, OwnPassage, Passage};
 use crate::action::Action;
 use scenario::search::task::TaskUpdate;
 use std::rc::Rc;
@@ -22,8 +22,8 @@ pub enum Input {
     Frame(f64),
     /// The page's address has this fragment now, with its `#`.
     Address(String),
-    /// The page has reloaded itself in the experiment with this id, whose run is in that fragment.
-    Resume(String, String),
+    /// The reader has come back to this work, at an address with that fragment.
+    Resume(Box<Kept>, String),
     /// The reader has scrolled to this passage of the text.
     InView(Passage, OwnPassage),
     /// The reader asks for the scenario with this id, which a section names.
@@ -55,6 +55,10 @@ pub enum Effect {
     Choose(u16, i64),
     /// Put the preset with this id into the address, and bring up its section.
     ShowPreset(String),
+    /// Bring up the section of the preset with this id, unless the reader has a place in the text.
+    ShowSection(String),
+    /// Take the run out of the address.
+    ForgetAddress,
     /// Once drawn, focus the element with this id.
     Focus(String),
     /// Once drawn, take a reader who uses the keyboard to where their next move is made.

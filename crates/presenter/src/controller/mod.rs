@@ -15,6 +15,7 @@ mod effect;
 pub mod encore;
 pub mod experiment;
 mod flows;
+mod kept;
 pub mod moment;
 pub mod narrator;
 pub mod open_run;
@@ -37,6 +38,7 @@ pub use flows::moves::MovePlace;
 pub use flows::receiving::Recap;
 pub use flows::terms::Terms;
 pub use flows::why::{EXPLAINER, Explainer, NOT_LOADED};
+pub use kept::{Kept, KeptRun};
 pub use lessons::bet;
 
 use crate::action::{Action, Cue, Dock, Lit, Look, SPEED_AUTO, Sight};
@@ -47,6 +49,8 @@ use engine::sim::Error;
 use experiment::{Attempt, Cause};
 use flows::eyes::Eyes;
 use flows::own_run::OwnRun;
+use flows::resuming::Resuming;
+use kept::Aside;
 use lessons::objective::Objective;
 use lessons::progress::Progress;
 use lessons::views::Views;
@@ -55,6 +59,7 @@ use open_run::OpenRun;
 use player::Player;
 use promise::Verdict;
 use replay::Stopwatch;
+use scenario::Scenario;
 use scenario::compare::Difference;
 use search::Explore;
 use showing::Showing;
@@ -74,6 +79,8 @@ struct OnceOpen {
     searches: bool,
     compares: Option<Difference>,
     plays_until_us: Option<u64>,
+    shows_section: bool,
+    resumes: Option<Box<Resuming>>,
 }
 
 /// The state of a playground.
@@ -133,10 +140,14 @@ pub struct Controller {
     is_visited: bool,
     /// Whether the page's address names a preset.
     is_preset_addressed: bool,
+    /// What the page's address has opened: a run, and the difference of the one beside it.
+    addressed: (Rc<Scenario>, Option<Difference>),
     /// The passage to which the reader has scrolled while the run was playing.
     waiting_passage: Option<Passage>,
     /// The last run of the reader's that the text or a setting has replaced.
-    set_aside: Option<Box<OwnRun>>,
+    aside: Option<Aside>,
+    /// That run itself. After a reload it is gone, and is replayed on request.
+    aside_run: Option<Box<OwnRun>>,
     effects: Vec<Effect>,
 }
 
@@ -165,6 +176,7 @@ impl Controller {
             is_still: false,
             asks_again: true,
             stopwatch: || 0.0,
+            addressed: (Rc::clone(&run.scenario), None),
             run,
             look: Look { speed: SPEED_AUTO, ..Look::default() },
             showing: Showing::default(),
@@ -188,7 +200,8 @@ impl Controller {
             once_open: OnceOpen::default(),
             is_preset_addressed: false,
             waiting_passage: None,
-            set_aside: None,
+            aside: None,
+            aside_run: None,
             effects: Vec::new(),
         };
         controller.show_run();
@@ -202,10 +215,8 @@ impl Controller {
         let done = match input {
             Input::Act(action) => self.take(action),
             Input::Frame(now_ms) => self.frame(now_ms).and_then(|()| self.catch_up_with_text()),
-            // A host reads its page's addresses itself.
-            Input::Address(_) if self.hosted.is_some() => Ok(()),
-            Input::Address(fragment) => self.open_address(&fragment),
-            Input::Resume(id, fragment) => self.resume(&id, &fragment),
+            Input::Address(fragment) => self.follow_address(&fragment),
+            Input::Resume(kept, fragment) => self.resume(*kept, &fragment),
             Input::InView(passage, own) => self.follow_text(passage, own),
             Input::ShowThis(name) => self.resume_following(&name),
             Input::Presenting(is_on) => {
@@ -411,7 +422,7 @@ impl Controller {
                 self.run_again()?;
             }
             Action::WatchFromStart => self.watch_from_start()?,
-            Action::BackToOwnRun => self.return_to_own_run(),
+            Action::BackToOwnRun => self.return_to_own_run()?,
             Action::Algorithm(id) => self.choose_preset(&id)?,
             Action::Set(setting) => self.set(setting)?,
             Action::RestorePreset => self.restore_preset()?,
@@ -421,6 +432,7 @@ impl Controller {
             }
             Action::OpenNamed(name) => self.open_named(&name)?,
             Action::OpenText(text, source) => self.open_text(&text, source)?,
+            Action::StopReplay => self.stop_replay()?,
             Action::Select(selected) => {
                 self.look.selected = selected;
                 self.comparison

@@ -15,7 +15,7 @@ use lessons::{LessonData, ScenarioData};
 use scenario::Scenario;
 use scenario::challenge::Extras;
 use scenario::link::{self, Origin, Source};
-use std::cell::RefCell;
+use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 use std::slice;
 use topics::Topic;
@@ -73,6 +73,8 @@ pub struct OpenRun {
     pub opened_at: Option<Position>,
     /// Where its moments stand on the scrubber.
     pub(crate) scale: Scale,
+    /// The script under its sender's setup, which takes a rehearsal to find.
+    pub(crate) senders_script: OnceCell<Vec<Entry>>,
 }
 
 /// One of a lesson's scenarios, by its name.
@@ -121,6 +123,7 @@ impl OpenRun {
             opening: None,
             opened_at: None,
             scale: Scale::default(),
+            senders_script: OnceCell::new(),
         })
     }
 
@@ -330,7 +333,9 @@ impl OpenRun {
     pub fn own_moves(&self) -> Vec<Entry> {
         let script: &[Entry] = match &self.written {
             _ if !self.is_sent || self.sent.challenge.is_some() => &self.scenario.journal,
-            Some(written) => &written.journal,
+            Some(written) => {
+                self.senders_script.get_or_init(|| Self::scripted(written, &self.scenario).journal)
+            }
             None => &[],
         };
         let timeline = self.timeline.borrow();

@@ -16,7 +16,7 @@ pub fn is_setting(what: &Intervention) -> bool {
     matches!(what, Intervention::Do(Choice::Param { .. }) | Intervention::Network { .. })
 }
 
-fn start_alike(a: &Scenario, b: &Scenario) -> bool {
+pub(super) fn start_alike(a: &Scenario, b: &Scenario) -> bool {
     (a.nodes, a.seed, &a.params, a.network) == (b.nodes, b.seed, &b.params, b.network)
 }
 

@@ -18,8 +18,8 @@ const NOT_OF_PUZZLE: &str =
 pub enum Input {
     /// The address has this fragment now.
     Address(String),
-    /// The address's run is the reader's own attempt, from before the page was renewed.
-    Resume,
+    /// The reader has come back to an attempt, as [`Desk::attempt`] gave it.
+    Resume(String),
     /// The playground's run has changed.
     Stepped(Run),
     /// The reader sets a param, by its index. The nearest value on offer counts.
@@ -101,7 +101,7 @@ fn hosting(variant: &Variant, scenario: Scenario, player: Player) -> Rc<Hosted> 
         owner: Box::new(()),
         plays: player != Player::Reader,
         lacks: &[],
-        terms: Some(Terms { rules, view, is_solved: false.into() }),
+        terms: Some(Terms { rules, view, is_solved: false.into(), attempt: None.into() }),
     })
 }
 
@@ -230,20 +230,25 @@ impl Desk {
                 self.run_of(&self.variant().solution).map(|run| self.host(run, Player::Par))
             }
             Input::Again => self.again(),
-            Input::Resume => self.resume(),
+            Input::Resume(attempt) => self.resume(&attempt),
         };
         self.notice = done.err().or(self.notice.take());
         true
     }
 
-    /// The link that plays the reader's own attempt so far.
+    /// The reader's own attempt at its present moment; `None` if they have done nothing.
     pub fn attempt(&self, run: &Run) -> Option<Address> {
-        let text = self.link_of(run).filter(|_| self.player == Player::Reader)?;
         let start = self.run_of(&self.variant().start).ok()?;
-        let is_untouched = link::encode(&start).is_ok_and(|start| start == text);
+        let attempt = self.hosted.scenario.share(&run.timeline());
+        let is_untouched = attempt.journal == start.journal && attempt.params == start.params;
+        if is_untouched || self.player != Player::Reader {
+            return None;
+        }
+
         let mut address = Address::of(self.index);
-        address.run = Some(text);
-        (!is_untouched).then_some(address)
+        address.claim = self.claim;
+        address.run = Some(link::encode(&attempt).ok()?);
+        Some(address)
     }
 
     fn link_of(&self, run: &Run) -> Option<String> {
@@ -269,15 +274,16 @@ impl Desk {
         Ok(Scenario { params, ..self.run_of(&self.variant().start)? })
     }
 
-    /// Goes on from the reader's last move.
-    fn resume(&mut self) -> Result<(), String> {
-        let given = self.own_start()?.journal.len();
-        let mut run = self.hosted.scenario.clone();
-        if let Some(last) = run.journal.last().filter(|_| run.journal.len() > given) {
-            run.moment.at = last.at;
-            run.moment.fingerprint = None;
+    /// Checks the attempt as it would a link, and then makes it the reader's.
+    fn resume(&mut self, attempt: &str) -> Result<(), String> {
+        self.open(attempt)?;
+        let address = Address::read(attempt, self.puzzle.variants.len()).and_then(Result::ok);
+        let Some(text) = address.and_then(|address| address.run) else { return Ok(()) };
+
+        self.host(self.own_start()?, Player::Reader);
+        if let Some(terms) = &self.hosted.terms {
+            terms.attempt.set(Some(self.run_of(&text)?));
         }
-        self.host(run, Player::Reader);
         Ok(())
     }
 

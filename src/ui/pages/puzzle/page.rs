@@ -7,7 +7,8 @@ use crate::lessons::progress::Progress;
 use crate::lessons::puzzle::Puzzle;
 use crate::lessons::views::Views;
 use crate::topics::Topic;
-use crate::ui::browser::{assigned, memory, page, renewal};
+use crate::ui::browser::keeping::{self, Arrival, Work};
+use crate::ui::browser::{assigned, memory, page};
 use crate::ui::playground::{Host, Playground, PlaygroundProps, embed, start};
 use crate::ui::widgets::markup::alert;
 use gloo::events::EventListener;
@@ -58,6 +59,15 @@ pub fn parts(
     (card::view(desk, &format!("../../lessons/{}/", lesson.slug), tell), playground)
 }
 
+/// What the present address asks of the desk.
+fn addressed() -> Option<Input> {
+    match keeping::arrival() {
+        Arrival::New => Some(Input::Address(page::fragment())),
+        Arrival::Kept(attempt) => Some(Input::Resume(attempt)),
+        Arrival::Same => None,
+    }
+}
+
 #[derive(Properties)]
 struct Props {
     lesson: Rc<LessonData>,
@@ -95,9 +105,8 @@ impl Component for PuzzlePage {
         if let Ok(desk) = &mut desk {
             desk.assigned =
                 assigned::observer().and_then(|observer| observer.variant(&lesson.slug));
-            desk.handle(Input::Address(page::fragment()));
-            if renewal::has_kept_run() {
-                desk.handle(Input::Resume);
+            if let Some(input) = addressed() {
+                desk.handle(input);
             }
         }
         // The first picture makes way for the playground.
@@ -105,14 +114,18 @@ impl Component for PuzzlePage {
         let link = ctx.link().clone();
         let listener = page::window().map(|window| {
             EventListener::new(&window, "hashchange", move |_| {
-                link.send_message(Input::Address(page::fragment()));
+                if let Some(input) = addressed() {
+                    link.send_message(input);
+                }
             })
         });
         let link = ctx.link().clone();
-        let keeper = renewal::keep_run(move || {
+        let keeper = keeping::serve(move || {
             let page = link.get_component()?;
-            let attempt = page.desk.as_ref().ok()?.attempt(page.run.as_ref()?)?;
-            Some(attempt.to_string())
+            let attempt = page.desk.as_ref().ok()?.attempt(page.run.as_ref()?);
+            let text = attempt.map(|attempt| attempt.to_string()).unwrap_or_default();
+            // The address stays that of the puzzle, since a copy of it must give no move away.
+            Some(Work { is_open: !text.is_empty(), text, fragment: None })
         });
         PuzzlePage { desk, stored, run: None, _listeners: [listener, keeper] }
     }

@@ -177,7 +177,11 @@ impl Wired {
             Effect::ClearAddress => {
                 let history = page::window().and_then(|window| window.history().ok());
                 let _ = history.map(|history| {
-                    history.replace_state_with_url(&JsValue::NULL, "", Some(&self.bench.address()))
+                    history.replace_state_with_url(
+                        &history.state()?,
+                        "",
+                        Some(&self.bench.address()),
+                    )
                 });
             }
             Effect::Reopen(fragment) => {
@@ -262,7 +266,7 @@ impl Component for Workbench {
         let link = ctx.link().clone();
         let fragment = move || link.get_component()?.0.as_ref()?.bench.link_of_changed_run();
         match &mut wired {
-            Some(wired) => wired._listeners.extend(renewal::keep_run(fragment)),
+            Some(wired) => wired._listeners.extend(renewal::reopen_at(fragment)),
             None => page::show_panic(page::OTHER_VERSION),
         }
         Workbench(wired)

@@ -8,7 +8,7 @@ use crate::ui::playground::split_view;
 use crate::ui::widgets::controls::{Slider, pick};
 use crate::ui::widgets::markup::{button, emits, note};
 use presenter::action::{Action, Comparing};
-use presenter::controller::comparison::{SplitView, first_difference, last_value};
+use presenter::controller::comparison::{SplitView, first_difference, last_value, table};
 use presenter::run::Run;
 use presenter::time::format_time;
 use presenter::words;
@@ -165,8 +165,9 @@ fn other_run(split: &SplitView, act: &Callback<Action>) -> Html {
     let head = |side: &'static str, run: &Run| {
         html! { <th class="n" scope="col">{ side }<small>{ split_view::name(split.difference, run) }</small></th> }
     };
-    let rows = rows(&here, &there).into_iter().map(|(name, [here, there])| {
-        let class = (here != there).then_some("differs");
+    let rows = table::rows(&here, &there).into_iter().map(|row| {
+        let class = row.differs().then_some("differs");
+        let table::Row { name, values: [here, there] } = row;
         html! { <tr {class}><th scope="row">{ name }</th><td class="n">{ here }</td><td class="n">{ there }</td></tr> }
     });
     html! {
@@ -204,47 +205,4 @@ fn left_out(split: &SplitView, here: &Timeline) -> Html {
     };
     let things = words::count(all, "thing");
     html! { <p class="notice">{ format!("{things} done here could not be done there.{some}") }</p> }
-}
-
-/// The comparison table's rows: costs, fact counts, and violations.
-fn rows(here: &Timeline, there: &Timeline) -> Vec<(String, [String; 2])> {
-    let split = [here, there];
-    let costs = split.map(split_view::cost);
-    let mut rows = vec![
-        ("Messages".to_owned(), costs.map(|(messages, _)| words::thousands(messages))),
-        ("Bytes".to_owned(), costs.map(|(_, bytes)| words::thousands(bytes))),
-    ];
-    let mut add = |name: &str, values: [Option<String>; 2], otherwise: &str| {
-        let name = words::title(name);
-        if values.iter().any(Option::is_some) && !rows.iter().any(|(known, _)| *known == name) {
-            rows.push((name, values.map(|value| value.unwrap_or_else(|| otherwise.to_owned()))));
-        }
-    };
-    for timeline in split {
-        for info in timeline.setup().algorithm.facts() {
-            add(info.name, split.map(|timeline| times(timeline, info.name)), "never");
-        }
-        for info in timeline.setup().algorithm.invariants() {
-            add(info.name, split.map(|timeline| broken(timeline, info.name)), "holds");
-        }
-    }
-    rows
-}
-
-/// How often a fact came true so far.
-fn times(timeline: &Timeline, name: &str) -> Option<String> {
-    let fact = timeline.setup().algorithm.facts().iter().position(|info| info.name == name)?;
-    let count = timeline.fired().iter().filter(|fired| usize::from(fired.fact) == fact).count();
-    (count > 0).then(|| words::count(count as u64, "time"))
-}
-
-/// When an invariant broke.
-fn broken(timeline: &Timeline, name: &str) -> Option<String> {
-    let invariant =
-        timeline.setup().algorithm.invariants().iter().position(|info| info.name == name)?;
-    let violation = timeline
-        .violations()
-        .iter()
-        .find(|violation| usize::from(violation.invariant) == invariant)?;
-    Some(format!("broken at {}", format_time(violation.time_us)))
 }

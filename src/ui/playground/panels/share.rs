@@ -2,6 +2,7 @@
 
 use super::{PanelsProps, picture, teach};
 use crate::scenario::challenge::Extras;
+use crate::scenario::compare::Difference;
 use crate::scenario::link::{self, Source};
 use crate::scenario::{Invalid, Scenario, export};
 use crate::topics::Topic;
@@ -55,18 +56,19 @@ impl Link {
     }
     /// The link for a run's current moment, including any challenge.
     pub fn of_now(run: &Run, note: String) -> Result<Self, Invalid> {
-        let scenario = run.scenario.share(&run.timeline());
-        let extras = Extras { note, challenge: run.challenge().cloned() };
-        let text = link::encode_from(&scenario, &extras, run.origin.as_ref())?;
-        Ok(Link { text, page: page::address() })
+        Self::of_compared(run, note, None)
+    }
+    /// The same, with the second run of a comparison.
+    pub fn of_compared(
+        run: &Run,
+        note: String,
+        difference: Option<Difference>,
+    ) -> Result<Self, Invalid> {
+        Ok(Link { text: run.link(note, difference)?, page: page::address() })
     }
     /// Its address.
     pub fn address(&self) -> String {
-        self.page.clone() + &self.fragment()
-    }
-    /// Its address from `#` on.
-    pub fn fragment(&self) -> String {
-        format!("#s={}", self.text)
+        format!("{}#s={}", self.page, self.text)
     }
     /// The address of the teacher's page that adds it to an assignment.
     pub fn to_assign(&self) -> String {
@@ -91,22 +93,25 @@ pub fn Share(props: &PanelsProps) -> Html {
         return html! { <CopyRow id="share-link" label="A link to this puzzle" button="Copy link" {text}/> };
     }
 
-    let link = match Link::of_now(&props.run, props.teach.plain_note()) {
+    let link = match link_of(props, props.teach.plain_note()) {
         Ok(link) => link,
         Err(error) => {
             return html! { <p class="notice" data-tone="fault">{ error.to_string() }</p> };
         }
     };
     let deeds = props.run.timeline().branch().journal.len() as u64;
+    let runs = if props.split.is_some() { "both runs" } else { "this run" };
     let length = link.address().len();
     html! {
         <>
             <CopyRow id="share-link" label="A link to this moment" button="Copy link" text={link.address()}/>
             <p class="exhibit-note">
-                { format!("{} characters. It contains the seed, the settings, and {}. Everyone who opens it sees this run, step for step.",
+                { format!("{} characters. It contains the seed, the settings, and {}. Everyone who opens it sees {runs}, step for step.",
                     words::thousands(length as u64), words::count(deeds, "action")) }
             </p>
-            if length > link::LINK_CHARS_COMFORTABLE {
+            if length > link::LINK_CHARS_MAX {
+                <p class="notice" data-tone="fault">{ "This run is too long to open from a link or a file. You can still download its events." }</p>
+            } else if length > link::LINK_CHARS_COMFORTABLE {
                 <p class="notice">{ "This link may be too long for email or chat. Download it as a file instead." }</p>
             }
             { teach::note(&props.teach, &props.act) }
@@ -137,7 +142,7 @@ type Make = fn(&PanelsProps) -> Result<String, String>;
 
 /// The files on offer: button, name, type, and how to make it.
 const FILES: &[(&str, &str, &str, Make)] = &[
-    ("Scenario file", "run.faultline", "text/plain", |panel| scenario_file(&panel.run)),
+    ("Scenario file", "run.faultline", "text/plain", scenario_file),
     ("Events as JSON", "run.json", "application/json", |panel| {
         exported(&panel.run).map(|export| export::json(&export))
     }),
@@ -193,8 +198,16 @@ fn histories(run: &Run, said: &UseStateHandle<Shared>) -> Html {
     }
 }
 
-fn scenario_file(run: &Run) -> Result<String, String> {
-    let link = Link::of_now(run, String::new()).map_err(|error| error.to_string())?;
+/// The link of the run, or of both runs of a comparison, whichever of them the panels show.
+fn link_of(panel: &PanelsProps, note: String) -> Result<Link, Invalid> {
+    match &panel.split {
+        Some(split) => Link::of_compared(&split.here, note, Some(split.difference)),
+        None => Link::of_now(&panel.run, note),
+    }
+}
+
+fn scenario_file(panel: &PanelsProps) -> Result<String, String> {
+    let link = link_of(panel, String::new()).map_err(|error| error.to_string())?;
     Ok(format!("{}{}\n", link::FILE_PREFIX, link.text))
 }
 

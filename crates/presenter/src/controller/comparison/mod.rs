@@ -3,6 +3,7 @@
 mod choice;
 mod other_run;
 mod split;
+pub mod table;
 mod thousand;
 
 pub use choice::{Compare, first_difference, last_value};

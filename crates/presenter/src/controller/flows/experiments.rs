@@ -15,7 +15,7 @@ use std::rc::Rc;
 use crate::controller::{Controller, Done, Effect, experiment};
 
 impl Controller {
-    fn find_experiment(&self, id: &str) -> Option<(usize, Experiment)> {
+    pub(super) fn find_experiment(&self, id: &str) -> Option<(usize, Experiment)> {
         self.lesson
             .experiments
             .iter()
@@ -52,7 +52,7 @@ impl Controller {
         (is_pending && !keeps_all).then(|| Rc::clone(&attempt.solution))
     }
 
-    fn begin_experiment(
+    pub(super) fn begin_experiment(
         &mut self,
         index: usize,
         experiment: &Experiment,
@@ -93,6 +93,11 @@ impl Controller {
             None => scenario,
         })?;
         self.begin_experiment(index, &experiment, run, false);
+        self.prepare_search(goal);
+        self.replay()
+    }
+
+    pub(super) fn prepare_search(&mut self, goal: Option<&SearchGoal>) {
         if let Some(search) = goal.and_then(|goal| Search::from_text(&goal.search)) {
             self.explore = Rc::new(Explore {
                 from_here: self.run.opened_us() > 0,
@@ -100,7 +105,6 @@ impl Controller {
             });
             self.show_search();
         }
-        self.replay()
     }
 
     /// Sets an experiment up because the reader asks for it.

@@ -88,6 +88,7 @@ impl Controller {
         let is_unwatched = self.run.is_sent && !self.run.has_moved && self.run.is_as_opened();
         has_one_subject
             || is_unwatched
+            || self.once_open.resumes.is_some()
             || self.is_presenting()
             || self.showing.is_lab
             || self.run.sent.challenge.is_some()

@@ -37,7 +37,9 @@ impl Controller {
             && self.run.is_of_section
             && self.run.timeline.borrow_mut().next_us().is_none();
         // No text describes a run with the reader's setup, or with the algorithm's defaults.
-        let is_undescribed = self.is_free_play() && self.run.title.is_empty();
+        let is_senders_setup =
+            self.run.is_sent && self.run.written.is_some() && self.run.has_own_setup();
+        let is_undescribed = self.is_free_play() && (self.run.title.is_empty() || is_senders_setup);
         self.has_run_out() && (self.is_on_opening() || stands_still || is_undescribed)
     }
 

@@ -100,6 +100,7 @@ impl Controller {
         if plays {
             self.player.start_once_open();
         }
-        self.replay()
+        self.replay()?;
+        terms.attempt.take().map_or(Ok(()), |attempt| self.resume_attempt(&attempt))
     }
 }

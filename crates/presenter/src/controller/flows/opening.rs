@@ -17,7 +17,16 @@ use crate::controller::{Controller, Done, Effect, OnceOpen, Worker};
 
 impl Controller {
     /// Opens what an address asks for. Following a link does not count as working on the lesson.
-    pub(crate) fn open_address(&mut self, fragment: &str) -> Done {
+    pub(crate) fn follow_address(&mut self, fragment: &str) -> Done {
+        let before = Rc::clone(&self.run.scenario);
+        self.open_address(fragment)?;
+        if !Rc::ptr_eq(&before, &self.run.scenario) {
+            self.note_addressed();
+        }
+        Ok(())
+    }
+
+    fn open_address(&mut self, fragment: &str) -> Done {
         let was_preset = std::mem::take(&mut self.is_preset_addressed);
         if let Some(link) = fragment.strip_prefix("#s=") {
             self.admit(&Action::OpenText(String::new(), Source::Link))?;
@@ -187,7 +196,15 @@ impl Controller {
         if self.run.opening.is_some() {
             return Ok(());
         }
-        let OnceOpen { searches, compares, plays_until_us } = std::mem::take(&mut self.once_open);
+        let OnceOpen { searches, compares, plays_until_us, shows_section, resumes } =
+            std::mem::take(&mut self.once_open);
+        if let Some(resuming) = resumes {
+            return self.resume_next_branch(resuming);
+        }
+        if shows_section {
+            self.show_section();
+        }
+
         let plays = self.player.note_open();
         // A picture that waits for the reader has buttons, which must not take the nodes for crashed.
         let first = self.lesson.scenarios.first().map(|first| &first.id);

@@ -7,6 +7,7 @@ use crate::controller::comparison::Comparison;
 use crate::controller::decision::Deciding;
 use crate::controller::director::Director;
 use crate::controller::experiment::Attempt;
+use crate::controller::kept::{Aside, ReplacedBy};
 use crate::controller::open_run::OpenRun;
 use crate::controller::player::Player;
 use crate::controller::search::Explore;
@@ -17,15 +18,8 @@ use crate::controller::{Controller, Done, Effect};
 use std::mem::{replace, take};
 use std::rc::Rc;
 
-#[derive(Clone, Copy, PartialEq)]
-enum ReplacedBy {
-    Text,
-    Setting,
-}
-
 /// A run, with all that opening another one drops.
 pub(crate) struct OwnRun {
-    replaced_by: ReplacedBy,
     run: OpenRun,
     look: Look,
     showing: Showing,
@@ -42,13 +36,13 @@ pub(crate) struct OwnRun {
 impl Controller {
     /// Whether a run is set aside, and the reader would lose no move by going back to it.
     pub fn offers_own_run(&self) -> bool {
-        let Some(own) = &self.set_aside else { return false };
+        let Some(own) = &self.aside else { return false };
         let is_free = match own.replaced_by {
             ReplacedBy::Text => {
                 !self.has_own_run() && !self.showing.is_lab && !self.is_presenting()
             }
             ReplacedBy::Setting => {
-                own.run.scenario.algorithm == self.run.scenario.algorithm
+                own.algorithm == self.run.scenario.algorithm
                     && self.run.readers_moves().iter().all(|entry| is_setting(&entry.what))
             }
         };
@@ -57,7 +51,7 @@ impl Controller {
 
     /// The label of the button that brings it back.
     pub fn way_back(&self) -> &'static str {
-        match self.set_aside.as_ref().map(|own| own.replaced_by) {
+        match self.aside.as_ref().map(|own| own.replaced_by) {
             Some(ReplacedBy::Setting) => "Back to the previous run",
             _ => "Back to my run",
         }
@@ -86,6 +80,9 @@ impl Controller {
 
     fn put_aside(&mut self, replaced_by: ReplacedBy) -> Done {
         let stand_in = self.run.reset()?;
+        // The page has already said so if the run is too long to keep.
+        let kept = self.keep_run().unwrap_or_default();
+        self.aside = Some(Aside { replaced_by, algorithm: self.run.scenario.algorithm, kept });
         self.interrupt();
         // Opening another run ends the search's worker.
         if self.explore.is_running() {
@@ -95,8 +92,7 @@ impl Controller {
         let comparison = take(&mut self.comparison);
         self.comparison.chosen = Rc::clone(&comparison.chosen);
 
-        self.set_aside = Some(Box::new(OwnRun {
-            replaced_by,
+        self.aside_run = Some(Box::new(OwnRun {
             run: replace(&mut self.run, stand_in),
             look: self.look,
             showing: self.showing.clone(),
@@ -112,9 +108,16 @@ impl Controller {
         Ok(())
     }
 
-    pub(crate) fn return_to_own_run(&mut self) {
-        let is_offered = self.offers_own_run();
-        let Some(mut own) = self.set_aside.take_if(|_| is_offered) else { return };
+    pub(crate) fn return_to_own_run(&mut self) -> Done {
+        if !self.offers_own_run() {
+            return Ok(());
+        }
+
+        self.effects.push(Effect::Focus("play".to_owned()));
+        let kept = self.aside.take().and_then(|aside| aside.kept);
+        let Some(mut own) = self.aside_run.take() else {
+            return kept.map_or(Ok(()), |kept| self.resume_run(kept));
+        };
 
         self.put(own.run);
         own.comparison.chosen = Rc::clone(&self.comparison.chosen);
@@ -129,6 +132,6 @@ impl Controller {
         self.eyes = own.eyes;
         self.player = own.player;
         self.story = own.story;
-        self.effects.push(Effect::Focus("play".to_owned()));
+        Ok(())
     }
 }

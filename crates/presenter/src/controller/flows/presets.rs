@@ -37,6 +37,7 @@ impl Controller {
     /// A choice from the list, which the page's address and text follow.
     pub(crate) fn choose_preset(&mut self, id: &str) -> Done {
         self.open_preset(id)?;
+        self.note_addressed();
         self.effects.push(Effect::ShowPreset(id.to_owned()));
         Ok(())
     }

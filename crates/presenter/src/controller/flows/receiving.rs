@@ -1,17 +1,19 @@
 //! A run that came as a link: its sender's verdict, what was done to it, and what came of that.
 
 use super::free_play::is_request;
+use crate::action::Tab;
 use crate::controller::deed_words::together_in_words;
 use crate::controller::director::Rest;
 use crate::controller::open_run::{OpenRun, lesson_scenario};
 use crate::controller::player::Impulse;
 use crate::controller::promise::Verdict;
-use crate::controller::{Controller, Done};
+use crate::controller::setup::{is_setting, start_alike};
+use crate::controller::{Controller, Done, Effect};
 use engine::sim::Position;
 use lessons::goal;
 use lessons::views::Promise;
 use scenario::Scenario;
-use scenario::link::Source;
+use scenario::link::{self, Source};
 use scenario::words::count;
 use std::rc::Rc;
 
@@ -21,6 +23,8 @@ const MOVES_MAX: usize = 2;
 /// One line on a run that was sent.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Recap {
+    /// The setup as it ended, if the sender has set anything: "5 nodes, 30% loss".
+    pub setup: Option<String>,
     /// Whose moves they are, if the link says so.
     pub lead: &'static str,
     /// The moves, and what came of them.
@@ -32,23 +36,48 @@ pub struct Recap {
 impl Controller {
     pub(crate) fn open_text(&mut self, text: &str, source: Source) -> Done {
         let mut run = OpenRun::shared(self.topic, text, source)?;
-        let named = run.origin.as_ref().and_then(|origin| self.start_of(&origin.scenario, &run));
+        let named = run.origin.as_ref().and_then(|origin| self.written_for(&origin.scenario, &run));
         run.written = named.map(Rc::new);
-        let promise = self.senders_promise(&run);
 
         self.raise_dock();
         self.put(run);
-        self.show_run();
-        self.showing.promise = promise.or(self.showing.promise.take());
+        self.show_as_at_origin();
+        self.once_open.shows_section = self.run.origin.is_some();
+
+        if let Some(difference) = link::difference(text) {
+            self.once_open.compares = Some(difference);
+            self.look.tab = self.showing.open(Tab::Compare);
+        }
         self.replay()
     }
 
-    /// The lesson's scenario of this name, if the run starts as it does.
-    fn start_of(&self, name: &str, run: &OpenRun) -> Option<Scenario> {
+    /// Shows the run in the view of the scenario that it began as, with the promise that it had there.
+    pub(super) fn show_as_at_origin(&mut self) {
+        let views = Rc::clone(&self.views);
+        let origin = self.run.origin.as_ref().filter(|_| self.run.written.is_some());
+        let name = origin.map(|origin| origin.scenario.as_str());
+
+        self.show(views.of_run(self.run.scenario.algorithm, name));
+        self.look_through(None);
+        self.showing.promise = self.senders_promise(&self.run).or(self.showing.promise.take());
+    }
+
+    /// Takes the text to the section on the run's algorithm.
+    pub(super) fn show_section(&mut self) {
+        let algorithm = self.run.scenario.algorithm;
+        let related = || self.presets().into_iter().find(|preset| preset.algorithm == algorithm);
+        let preset = self.preset().or_else(related);
+        self.effects.extend(preset.map(|preset| Effect::ShowSection(preset.id)));
+    }
+
+    /// The lesson's scenario of this name, if it has the run's algorithm. A link may name anything.
+    fn written_for(&self, name: &str, run: &OpenRun) -> Option<Scenario> {
         let (_, written) = lesson_scenario(&self.lesson, self.topic, name).ok()?;
-        let journal = written.journal.clone();
-        let same = Scenario { journal, moment: written.moment, ..(*run.scenario).clone() };
-        (same == written).then_some(written)
+        (written.algorithm == run.scenario.algorithm).then_some(written)
+    }
+
+    fn starts_as(&self, name: &str, run: &OpenRun) -> bool {
+        self.written_for(name, run).is_some_and(|written| start_alike(&written, &run.scenario))
     }
 
     /// The promise that stood on the sender's picture. A link that names no scenario gets that of the
@@ -57,15 +86,11 @@ impl Controller {
         let algorithm = run.scenario.algorithm;
         let Some(origin) = &run.origin else {
             let mut all = self.lesson.scenarios.iter();
-            let alike = all.find(|data| self.start_of(&data.id, run).is_some())?;
+            let alike = all.find(|data| self.starts_as(&data.id, run))?;
             return self.views.of_run(algorithm, Some(&alike.id))?.promise.clone();
         };
 
-        // A link may name anything, and a promise fits only its own algorithm.
-        let (_, named) = lesson_scenario(&self.lesson, self.topic, &origin.scenario).ok()?;
-        if named.algorithm != algorithm {
-            return None;
-        }
+        self.written_for(&origin.scenario, run)?;
         let experiment = self.lesson.experiments.iter().position(|experiment| {
             experiment.id == origin.experiment
                 && [&experiment.scenario, &experiment.solution].contains(&&origin.scenario)
@@ -85,13 +110,20 @@ impl Controller {
     /// Sums up a run that has just been replayed to its link's moment.
     pub(crate) fn sum_up(&self) -> Option<Recap> {
         let timeline = self.run.timeline.borrow();
-        if !self.run.is_sent || (timeline.now_us() == 0 && timeline.journal().is_empty()) {
+        if !self.run.is_sent {
+            return None;
+        }
+
+        let setup = self.senders_setup();
+        if timeline.now_us() == 0 && timeline.journal().is_empty() && setup.is_none() {
             return None;
         }
 
         // The page makes requests and deliveries too, so those are nobody's moves.
         let mut own = self.run.own_moves();
         own.retain(|entry| !is_request(&entry.what) && goal::deed(&entry.what) != "deliver");
+        // The setup has the last value of each setting.
+        own.retain(|entry| setup.is_none() || !is_setting(&entry.what));
         let deeds = Vec::from_iter(goal::deeds(&timeline).filter(|(_, entry)| own.contains(entry)));
         let moves = Vec::from_iter(deeds.chunk_by(|(_, a), (_, b)| a.at.time_us == b.at.time_us));
 
@@ -111,7 +143,14 @@ impl Controller {
         let is_attributed = !moves.is_empty() && self.run.knows_its_script();
         let lead = if is_attributed { "The sender\u{2019}s moves:" } else { "In this run:" };
         let all_moves = (moves.len() > MOVES_MAX).then_some(all_moves);
-        (!sentences.is_empty()).then(|| Recap { lead, words: sentences.join(" "), all_moves })
+        let has_news = setup.is_some() || !sentences.is_empty();
+        has_news.then(|| Recap { setup, lead, words: sentences.join(" "), all_moves })
+    }
+
+    /// Without a known script, there is no telling what the sender has set.
+    fn senders_setup(&self) -> Option<String> {
+        let has_set = self.run.knows_its_script() && self.run.has_own_settings();
+        has_set.then(|| self.setup_in_words().join(", ")).filter(|words| !words.is_empty())
     }
 
     /// A broken promise, or else the answer to the move of that step, or else how the promise stands.
@@ -129,7 +168,11 @@ impl Controller {
     /// Rewinds to where the sender began, and plays up to the link's moment.
     pub(crate) fn watch_from_start(&mut self) -> Done {
         let end = self.run.scenario.moment.at;
-        let opening = self.run.written.as_ref().map(|written| written.moment.at);
+        let opening = self
+            .run
+            .written
+            .as_ref()
+            .map(|written| OpenRun::scripted(written, &self.run.scenario).moment.at);
         let opening = opening.filter(|at| at.time_us < end.time_us).unwrap_or_default();
         let start = self.run.own_moves().iter().map(|entry| entry.at).fold(opening, Position::min);
 

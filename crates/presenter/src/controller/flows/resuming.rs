@@ -1,64 +1,215 @@
-//! Going on with an experiment after the page has reloaded itself for a new version of the site.
+//! Going on with the reader's work after a reload or Back, from what `keeping` wrote down.
+//!
+//! First the run's branches are replayed, one by one and in slices. Then its start is opened as it once
+//! was, and is given that timeline. So Reset, goals, and captions tell script from moves as before.
 
+use crate::action::Tab;
 use crate::controller::decision::{Deciding, Phase};
 use crate::controller::experiment::Cause;
+use crate::controller::kept::{Kept, KeptRun};
 use crate::controller::open_run::{OpenRun, lesson_scenario};
-use crate::controller::{Controller, Done};
+use crate::controller::replay::{Opening, notice};
+use crate::controller::{Controller, Done, Effect, told};
+use engine::sim::{Error, Timeline};
 use scenario::Scenario;
-use scenario::link::Source;
+use scenario::link::{self, Source};
+use scenario::search::Search;
+use std::rc::Rc;
+use std::slice;
 
-const CHANGED: &str = "The site has been updated, and your experiment has changed. This is your run so far. To reach the goal, start the experiment again.";
+const CHANGED: &str = "The site has been updated, and your experiment has changed. This is your \
+                       run so far. To reach the goal, start the experiment again.";
+const UNREADABLE: &str = "Your run could not be brought back, so this is a new one.";
+
+/// A kept run that is being replayed.
+pub(crate) struct Resuming {
+    kept: KeptRun,
+    /// The run as it began.
+    start: OpenRun,
+    /// The run at the moment when it was kept.
+    present: Scenario,
+    /// A scenario for each of the kept branches.
+    branches: Vec<Scenario>,
+}
 
 impl Controller {
-    /// The id of the experiment under way, if the run on the page is the reader's own.
-    pub fn own_experiment(&self) -> Option<&str> {
-        let (experiment, attempt) = self.experiment()?;
-        let is_own = !attempt.is_shown && !self.is_trying() && !self.shows_rule();
-        is_own.then_some(experiment.id.as_str())
+    /// Brings the work back. Without a run of the reader's, the address's `fragment` says what opens.
+    pub(crate) fn resume(&mut self, kept: Kept, fragment: &str) -> Done {
+        self.aside_run = None;
+        self.aside = kept.aside;
+        self.asks_again = !kept.are_clients_silent;
+        Rc::make_mut(&mut self.teach).note = kept.note;
+
+        match kept.open {
+            Some(run) => self.resume_run(run),
+            None => self.follow_address(fragment),
+        }
     }
 
-    /// Sets the experiment up, and puts the run of the link in place of its own.
-    pub(crate) fn resume(&mut self, id: &str, link: &str) -> Done {
-        let mut kept = OpenRun::shared(self.topic, link, Source::Link)?;
-        if !self.is_run_of(id, &kept.scenario) {
-            self.open_text(link, Source::Link)?;
-            return Err(CHANGED.to_owned());
-        }
+    pub(crate) fn resume_run(&mut self, kept: KeptRun) -> Done {
+        let resuming = self.read_kept(kept).ok_or(UNREADABLE)?;
+        let oldest = resuming.branches.first().ok_or(UNREADABLE)?;
+        let run = OpenRun::new(oldest.clone(), &resuming.kept.title, "")?;
 
-        self.set_up(id, None)?;
-        while self.run.opening.is_some() {
-            self.replay()?;
-        }
-        while kept.opening.is_some() {
-            self.notice = kept.replay(self.stopwatch);
-        }
+        self.put(run);
+        self.show_run();
+        self.once_open.resumes = Some(Box::new(resuming));
+        self.replay()
+    }
 
-        if kept.scenario.journal != self.run.scenario.journal {
-            self.pass_over_bet();
-        }
-        self.run.change(|timeline| std::mem::swap(timeline, &mut kept.timeline.borrow_mut()));
-        self.skip_past_decision(id);
+    /// Puts the reader's moves into the puzzle that was just posed. A puzzle's time is short.
+    pub(super) fn resume_attempt(&mut self, attempt: &Scenario) -> Done {
+        self.finish_replay()?;
+
+        let mut replayed = attempt.timeline().map_err(|why| why.to_string())?;
+        replayed.seek_at(attempt.moment.at).map_err(told)?;
+        self.run.change(|timeline| *timeline = replayed);
         self.changed(Cause::Deed);
         Ok(())
     }
 
-    /// Whether a run starts as the experiment does in this version.
-    fn is_run_of(&self, id: &str, run: &Scenario) -> bool {
-        let Some(experiment) = self.lesson.experiment(id) else { return false };
-        let Ok((_, mut start)) = lesson_scenario(&self.lesson, self.topic, &experiment.scenario)
-        else {
-            return false;
+    /// Gives up on a run that takes too long to replay.
+    pub(crate) fn stop_replay(&mut self) -> Done {
+        self.effects.extend([Effect::ForgetAddress, Effect::Focus("play".to_owned())]);
+        self.open(OpenRun::first(&self.lesson, self.topic)?)?;
+        self.note_addressed();
+        Ok(())
+    }
+
+    fn read_kept(&self, kept: KeptRun) -> Option<Resuming> {
+        let decode = |text: &str| link::decode(text, slice::from_ref(self.topic)).ok();
+        let mut start = OpenRun {
+            origin: link::origin(&kept.link),
+            title: kept.title.as_str().into(),
+            note: kept.note.as_str().into(),
+            is_sent: kept.is_sent,
+            is_chosen: kept.is_chosen,
+            is_of_section: kept.is_of_section,
+            ..OpenRun::shared(self.topic, &kept.start, Source::Link).ok()?
         };
-        if let Some(search) = &experiment.search {
-            start = search.start(&start);
+
+        // If an update has changed the scenario, the run is no longer the lesson's.
+        if let Some(origin) = &start.origin
+            && let Ok((_, written)) = lesson_scenario(&self.lesson, self.topic, &origin.scenario)
+            && kept.written.as_deref().and_then(decode).as_ref() == Some(&written)
+        {
+            start.name.clone_from(&kept.name);
+            start.written = Some(Rc::new(written));
         }
-        *run == Scenario { journal: run.journal.clone(), moment: run.moment, ..start }
+
+        let mut branches = Vec::new();
+        for branch in &kept.branches {
+            let scenario = decode(&branch.link)?;
+            let added = branch.added.iter().filter_map(|place| scenario.journal.get(*place));
+            start.added.extend(added.cloned());
+            branches.push(scenario);
+        }
+        Some(Resuming { present: decode(&kept.link)?, kept, start, branches })
+    }
+
+    /// Goes on once a branch has been replayed to its last instant.
+    pub(crate) fn resume_next_branch(&mut self, resuming: Box<Resuming>) -> Done {
+        let done = self.run.timeline.borrow().branches().len();
+        let steps = resuming.kept.branches.get(done - 1).ok_or(UNREADABLE)?.steps;
+        if self.run.timeline.borrow().step_count() < steps {
+            self.run.change(|timeline| timeline.seek_step(steps)).map_err(told)?;
+        }
+
+        let Some(next) = resuming.branches.get(done) else {
+            return self.finish_resuming(*resuming);
+        };
+        let parent = resuming.kept.branches[done].parent.ok_or(UNREADABLE)?;
+        self.run.change(|timeline| fork(timeline, parent, next)).map_err(told)?;
+        self.run.opening = Opening::new(next);
+        self.once_open.resumes = Some(resuming);
+        self.replay()
+    }
+
+    fn finish_resuming(&mut self, resuming: Resuming) -> Done {
+        let Resuming { kept, start, present, .. } = resuming;
+        let replayed = Rc::clone(&self.run.timeline);
+        switch(&mut replayed.borrow_mut(), kept.branch).map_err(told)?;
+        replayed.borrow_mut().seek_at(present.moment.at).map_err(told)?;
+
+        self.open_start(start, kept.experiment.as_deref())?;
+        self.notice = notice(&present, &replayed.borrow());
+        self.run.change(|timeline| std::mem::swap(timeline, &mut replayed.borrow_mut()));
+
+        if !kept.is_bet_open {
+            self.pass_over_bet();
+        }
+        if kept.is_paused {
+            self.player.pause();
+        } else {
+            self.player.unpause();
+        }
+        if let Some(search) = Search::from_text(&kept.search) {
+            Rc::make_mut(&mut self.explore).search = search;
+        }
+        self.effects.extend(kept.history.map(Effect::ReadHistory));
+        self.skip_past_decision();
+
+        if let Some(difference) = link::difference(&kept.link) {
+            self.comparison.begin(&self.run, difference)?;
+            self.look.tab = self.showing.open(Tab::Compare);
+        }
+        self.changed(Cause::Deed);
+
+        if kept.experiment.is_some() && self.attempt.is_none() {
+            return Err(CHANGED.to_owned());
+        }
+        Ok(())
+    }
+
+    /// Opens a run as it began, in the experiment with this id if that still begins so.
+    fn open_start(&mut self, mut start: OpenRun, experiment: Option<&str>) -> Done {
+        let experiment = experiment
+            .and_then(|id| self.find_experiment(id))
+            .filter(|(_, experiment)| start.name.as_ref() == Some(&experiment.scenario));
+        // Only a lesson's scene is sure to be short enough to replay in one piece.
+        if start.name.is_none() {
+            start.opening = None;
+            start.opened_at = Some(start.scenario.moment.at);
+        }
+
+        let dock = self.look.dock;
+        if let Some((index, experiment)) = experiment {
+            self.begin_experiment(index, &experiment, start, false);
+            self.prepare_search(experiment.search.as_ref());
+        } else {
+            self.put(start);
+            self.show_as_at_origin();
+        }
+        self.look.dock = dock;
+
+        self.replay()?;
+        self.finish_replay()
+    }
+
+    fn finish_replay(&mut self) -> Done {
+        while self.run.opening.is_some() {
+            self.replay()?;
+        }
+        Ok(())
     }
 
     /// Asking for a choice that lies behind the reader would take their later moves back.
-    fn skip_past_decision(&mut self, id: &str) {
-        let Some(decision) = self.coaching(id).decision else { return };
-        let made = Deciding::find(&decision, &self.run.timeline.borrow(), self.run.opened_us());
+    fn skip_past_decision(&mut self) {
+        let Some(attempt) = &self.attempt else { return };
+        let Some(decision) = &attempt.coaching.decision else { return };
+        let made = Deciding::find(decision, &self.run.timeline.borrow(), self.run.opened_us());
         self.deciding = made.map(|made| Deciding { phase: Phase::Over, ..made });
     }
+}
+
+/// Adds the branch of a scenario's journal, at a step of its parent.
+fn fork(run: &mut Timeline, (parent, step): (u32, u64), branch: &Scenario) -> Result<(), Error> {
+    switch(run, parent)?;
+    run.seek_step(step)?;
+    run.graft(branch.journal.clone(), run.at())
+}
+
+/// Switching replays a part of the run, which the active branch can do without.
+fn switch(run: &mut Timeline, branch: u32) -> Result<(), Error> {
+    if run.branch().id == branch { Ok(()) } else { run.switch(branch) }
 }

@@ -6,6 +6,7 @@ use crate::run::LOCKED;
 use engine::sim::{Choice, Intervention};
 use lessons::puzzle::{Ending, Rules};
 use lessons::views::{Panel, View};
+use scenario::Scenario;
 use std::cell::Cell;
 use std::rc::Rc;
 
@@ -23,6 +24,8 @@ pub struct Terms {
     pub view: View,
     /// Whether the reader has solved it, or seen its solution. The host sets this while the run is open.
     pub is_solved: Cell<bool>,
+    /// The attempt that the reader has come back to. The playground takes it, so Reset starts over.
+    pub attempt: Cell<Option<Scenario>>,
 }
 
 impl Terms {

@@ -1,0 +1,93 @@
+//! What a browser's tab remembers of the reader's work, beyond what a link holds.
+//!
+//! A reload may bring a new version of the site. So runs are stored as links, and a field that is missing
+//! has its default.
+
+use serde::{Deserialize, Serialize};
+
+/// The reader's work in one playground.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct Kept {
+    /// The open run, unless the page's address or text would bring it back.
+    pub open: Option<KeptRun>,
+    /// The run that "Back to my run" leads to.
+    pub(crate) aside: Option<Aside>,
+    /// The note in the Share panel, as it was typed.
+    pub(crate) note: String,
+    /// Whether the reader has switched the clients' extra requests off.
+    pub(crate) are_clients_silent: bool,
+}
+
+impl Kept {
+    /// What the page's address should have from `#` on; `None` if the reader has not changed the run.
+    pub fn fragment(&self) -> Option<String> {
+        let changed = self.open.as_ref().filter(|run| run.is_changed)?;
+        Some(format!("#s={}", changed.link))
+    }
+}
+
+/// What has taken the place of the reader's run.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(crate) enum ReplacedBy {
+    Text,
+    Setting,
+}
+
+/// A run that is set aside.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(crate) struct Aside {
+    pub replaced_by: ReplacedBy,
+    /// The index of its algorithm in the topic.
+    pub algorithm: u8,
+    /// `None` if it has nothing of the reader's, or is too long.
+    pub kept: Option<KeptRun>,
+}
+
+/// A run. Fields without a comment are those of [`OpenRun`](super::open_run::OpenRun).
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub struct KeptRun {
+    /// The link to the present moment, with the run's origin and its comparison.
+    pub(crate) link: String,
+    /// The link of what Reset goes back to, with the extras that the run came with.
+    pub(crate) start: String,
+    /// The link of the lesson's scenario that it began as, in the version that kept it.
+    pub(crate) written: Option<String>,
+    /// All of its branches, the oldest first.
+    pub(crate) branches: Vec<KeptBranch>,
+    /// The id of the branch that it is on.
+    pub(crate) branch: u32,
+    /// The id of the reader's experiment.
+    pub(crate) experiment: Option<String>,
+    /// What the Explorer is asked, as text.
+    pub(crate) search: String,
+    /// The reader's copy of its history, in the line format.
+    pub(crate) history: Option<String>,
+    pub(crate) name: Option<String>,
+    pub(crate) title: String,
+    pub(crate) note: String,
+    pub(crate) is_sent: bool,
+    pub(crate) is_chosen: bool,
+    pub(crate) is_of_section: bool,
+    /// Whether only its own link leads to it.
+    pub(crate) is_changed: bool,
+    /// Whether the reader has stopped time.
+    pub(crate) is_paused: bool,
+    /// Whether its experiment still waits for a bet.
+    pub(crate) is_bet_open: bool,
+}
+
+/// One way in which a run went.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct KeptBranch {
+    /// The link of its journal, which opens at the last instant that was played.
+    pub link: String,
+    /// How many steps were played.
+    pub steps: u64,
+    /// The branch from which it forked, and the step at which it did.
+    pub parent: Option<(u32, u64)>,
+    /// The places in its journal of the work that the page has added.
+    pub added: Vec<usize>,
+}

@@ -1,0 +1,69 @@
+//! The program's side of `assets/keeping.js`, which keeps the reader's work in the tab and their run
+//! in the address. Each side puts its answer on the other's event.
+
+use crate::ui::browser::page;
+use gloo::events::EventListener;
+use js_sys::Reflect;
+use wasm_bindgen::JsValue;
+use web_sys::Event;
+
+/// The reader's work on this page.
+#[derive(Default)]
+pub struct Work {
+    /// What [`arrival`] gives back; empty if there is nothing to keep.
+    pub text: String,
+    /// Whether the open run is a part of it.
+    pub is_open: bool,
+    /// What the address should have from `#` on; `None` for what the reader came by.
+    pub fragment: Option<String>,
+}
+
+/// What the address that the page has come to means for its run.
+pub enum Arrival {
+    /// The address says what opens.
+    New,
+    /// The reader has been here, and left the work with this text.
+    Kept(String),
+    /// The reader has only gone to another place in the text, and their run stays.
+    Same,
+}
+
+/// Hands over the work whenever the script asks. With `None`, what was kept before stays.
+pub fn serve(work: impl Fn() -> Option<Work> + 'static) -> Option<EventListener> {
+    let answer = move |event: &Event| {
+        let Some(Work { text, is_open, fragment }) = work() else { return };
+        let fields: [(&str, JsValue); 3] =
+            [("text", text.into()), ("isOpen", is_open.into()), ("fragment", fragment.into())];
+        for (name, value) in fields {
+            // An event takes any field.
+            let _ = Reflect::set(event, &name.into(), &value);
+        }
+    };
+    Some(EventListener::new(&page::window()?.into(), "faultline:keep", answer))
+}
+
+/// Says that the work may have changed. The script asks for it in a later task.
+pub fn note_change() {
+    page::announce("faultline:changed", "");
+}
+
+/// Takes the run out of the address and out of the tab's memory.
+pub fn forget() {
+    page::announce("faultline:forget", "");
+}
+
+/// Adds a step to the browser's history, for a run that the page has just opened.
+pub fn push(fragment: &str) {
+    page::announce("faultline:push", fragment);
+}
+
+/// Call this once at the start, and once for each change of the address.
+pub fn arrival() -> Arrival {
+    let answered = page::announce("faultline:arrive", "");
+    let field = |name: &str| Reflect::get(answered.as_ref()?, &name.into()).ok();
+
+    if field("isSame").is_some_and(|is_same| is_same.is_truthy()) {
+        return Arrival::Same;
+    }
+    field("text").and_then(|text| text.as_string()).map_or(Arrival::New, Arrival::Kept)
+}

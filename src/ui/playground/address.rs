@@ -1,0 +1,84 @@
+//! Ties a playground to the page's address, and to the work that the tab keeps for that address.
+
+use super::Playground;
+use crate::ui::browser::keeping::{self, Arrival, Work};
+use crate::ui::browser::{memory, page};
+use gloo::events::EventListener;
+use presenter::action::Action;
+use presenter::controller::{Controller, Input, Kept};
+use std::cell::Cell;
+use yew::html::Scope;
+
+/// How often the address follows a run that plays. Browsers list each address among the pages visited.
+const PLAYING_EVERY_MS: f64 = 5_000.0;
+
+/// What the present address asks of the playground.
+pub fn input() -> Option<Input> {
+    let kept = match keeping::arrival() {
+        Arrival::Same => return None,
+        Arrival::Kept(text) => memory::from_json(&text),
+        Arrival::New => None,
+    };
+    Some(match kept {
+        Some(kept) => Input::Resume(Box::new(kept), page::fragment()),
+        None => Input::Address(page::fragment()),
+    })
+}
+
+/// Follows the address, and hands the reader's work to the tab.
+pub fn listen(playground: &Scope<Playground>) -> impl Iterator<Item = EventListener> + use<> {
+    let link = playground.clone();
+    let follower = page::window().map(|window| {
+        EventListener::new(&window, "hashchange", move |_| {
+            if let Some(input) = input() {
+                link.send_message(input);
+            }
+        })
+    });
+
+    let link = playground.clone();
+    let has_warned = Cell::new(false);
+    let keeper = keeping::serve(move || {
+        let kept = link.get_component()?.controller.as_ref().ok().and_then(keep)?;
+        let is_news = !has_warned.replace(kept.is_err());
+        match kept {
+            Ok(kept) => work(&kept),
+            Err(why) => {
+                if is_news {
+                    link.send_message(Input::Act(Action::Notice(Some(why))));
+                }
+                Some(Work::default())
+            }
+        }
+    });
+    follower.into_iter().chain(keeper)
+}
+
+fn keep(state: &Controller) -> Option<Result<Kept, String>> {
+    state.can_keep().then(|| state.keep())
+}
+
+fn work(kept: &Kept) -> Option<Work> {
+    if *kept == Kept::default() {
+        return Some(Work::default());
+    }
+    let text = memory::to_json(kept)?;
+    Some(Work { text, is_open: kept.open.is_some(), fragment: kept.fragment() })
+}
+
+/// Tells the tab when the work is worth keeping again.
+#[derive(Default)]
+pub struct Watch {
+    told_ms: f64,
+}
+
+impl Watch {
+    /// Call this after each input. `is_in_passing` says that it was a frame, and that more follow.
+    pub fn follow(&mut self, is_in_passing: bool) {
+        let now_ms = page::now_ms();
+        if !is_in_passing || now_ms - self.told_ms >= PLAYING_EVERY_MS {
+            self.told_ms = now_ms;
+            keeping::note_change();
+        }
+    }
+}

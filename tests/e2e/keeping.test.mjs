@@ -1,0 +1,193 @@
+// The reader's own run: in the address, after Reload and Back, and for somebody who gets its link.
+
+import assert from 'node:assert/strict';
+import { LAPTOP, TOUCH, eventually, eventuallyIs, readerTest } from './harness.mjs';
+import { LESSON, choose, control, dock, freeze, leaders, linkOf, live, node, now, openLesson, openTool, pause, playUntil, steps, task } from './lesson.mjs';
+import { experiment, progress, setUp } from './text.mjs';
+
+/** @typedef {import('playwright-core').Page} Page */
+
+const DESK = { viewport: LAPTOP };
+
+const entries = (/** @type {Page} */ page) => page.evaluate(() => history.length);
+const listed = (/** @type {Page} */ page) => page.locator('#algorithm option:checked').textContent();
+const hasLink = (/** @type {Page} */ page) => eventuallyIs('the address', () => page.url(), /#s=/);
+const isSent = (/** @type {Page} */ page) => control(page, 'Watch from the start').isVisible();
+
+/** @type {(page: Page, count: number) => Promise<unknown>} */
+const hasDown = (page, count) => eventuallyIs('the crashed nodes', () => page.locator('#playground .node[data-state=down]').count(), count);
+
+/** @type {(page: Page, state: string) => Promise<unknown>} */
+const dockIs = (page, state) =>
+  eventually(`the dock and its entry are ${state}`, async () => {
+    const hasEntry = await page.evaluate(() => Boolean(history.state?.isDock));
+    return (await dock(page)) === state && hasEntry === (state === 'full');
+  });
+
+/** @param {Page} page @param {number} id */
+async function crash(page, id) {
+  await choose(page, node(page, id), 'Crash');
+  await pause(page);
+}
+
+/** @param {Page} page */
+async function reload(page) {
+  await page.reload();
+  await live(page);
+}
+
+readerTest('a changed run is in the address, a reload keeps it with its note, and a copy opens at its section', DESK, async (page, { newPage }) => {
+  await openLesson(page, '#a=bully');
+  const before = await entries(page);
+  await crash(page, 1);
+  await hasLink(page);
+  const copied = page.url();
+  const moment = await now(page);
+  await openTool(page, 'Share');
+  await page.locator('#teach-note').fill('Who leads?');
+
+  await reload(page);
+  await hasDown(page, 1);
+  assert.deepEqual([await now(page), await isSent(page), await entries(page)], [moment, false, before]);
+  await openTool(page, 'Share');
+  assert.equal(await page.locator('#teach-note').inputValue(), 'Who leads?');
+
+  await page.locator('#teach-note').fill('');
+  await control(page, 'Reset').click();
+  await eventuallyIs('the address', () => page.url(), /#a=bully$/);
+
+  const recipient = await newPage();
+  await recipient.goto(copied);
+  await hasDown(recipient, 1);
+  assert.ok(await isSent(recipient));
+  await eventually('its section', () =>
+    recipient.locator('[id="a=bully"]').evaluate((section) => section.checkVisibility() && Math.abs(section.getBoundingClientRect().top) < innerHeight / 2));
+});
+
+readerTest.slow('an experiment goes on after a jump to a section, a reload, and Back from another page', DESK, async (page) => {
+  await openLesson(page);
+  await setUp(page, 'crash');
+  await freeze(page);
+  await choose(page, leaders(page), 'Crash');
+  await page.evaluate(() => { location.hash = '#terms-and-one-vote-in-each'; });
+  await hasLink(page);
+
+  for (const comeBack of [() => page.reload(), () => page.goto('glossary/').then(() => page.goBack()), () => page.goBack()]) {
+    await comeBack();
+    await live(page);
+    await task(page).waitFor();
+    await hasDown(page, 1);
+  }
+  const card = await experiment(page, 'crash');
+  await playUntil(page, 'the goal', async () => (await progress(card)) === 'reached');
+});
+
+readerTest.slow('Back and Forward lead to the reader’s run of each algorithm', DESK, async (page) => {
+  await openLesson(page);
+  await crash(page, 1);
+  await page.locator('#algorithm').selectOption({ label: 'Bully' });
+  await crash(page, 0);
+  await crash(page, 2);
+
+  await page.goBack();
+  await hasDown(page, 1);
+  assert.deepEqual([await listed(page), await isSent(page)], ['Raft', false]);
+  await page.goForward();
+  await hasDown(page, 2);
+  assert.deepEqual([await listed(page), await isSent(page)], ['Bully', false]);
+});
+
+readerTest.slow('a run that the text has replaced is on offer after a reload', DESK, async (page) => {
+  await openLesson(page);
+  await crash(page, 1);
+  await page.evaluate(() => { location.hash = '#bully'; });
+  await control(page, 'Back to my run').waitFor();
+
+  await reload(page);
+  await control(page, 'Back to my run').click();
+  await hasDown(page, 1);
+});
+
+readerTest.slow('the address changes less often than Safari allows', DESK, async (page) => {
+  await openLesson(page);
+  await crash(page, 1);
+  const writesMs = await page.evaluateHandle(() => {
+    /** @type {number[]} */
+    const times = [];
+    const replace = history.replaceState.bind(history);
+    history.replaceState = (...given) => {
+      times.push(performance.now());
+      replace(...given);
+    };
+    return times;
+  });
+
+  await eventually('five changes', async () => {
+    await steps(page, 10);
+    return (await writesMs.jsonValue()).length >= 5;
+  });
+  const times = await writesMs.jsonValue();
+  assert.ok((times[4] - times[0]) / 4 > 30_000 / 100, times.join());
+});
+
+readerTest('on a phone, the playground has one entry in the history, so Back closes it and keeps the run', TOUCH, async (page) => {
+  await page.goto('glossary/');
+  await openLesson(page);
+  const before = await entries(page);
+  for (const state of ['full', 'bar', 'full']) {
+    await page.locator('#dock-open').tap();
+    await dockIs(page, state);
+  }
+  assert.equal(await entries(page), before + 1);
+
+  await crash(page, 1);
+  await hasLink(page);
+  await reload(page);
+  await dockIs(page, 'full');
+  await page.goBack();
+  await dockIs(page, 'bar');
+  await hasDown(page, 1);
+  assert.ok(page.url().includes(`${LESSON}#s=`));
+
+  await page.goBack();
+  await page.waitForURL(/glossary/);
+});
+
+readerTest.slow('a reload keeps the moves in a puzzle, and its address gives none away', DESK, async (page) => {
+  await openLesson(page, '#v=1', 'puzzles/08-leader-election/');
+  await freeze(page);
+  await crash(page, 1);
+
+  await reload(page);
+  await hasDown(page, 1);
+  assert.match(page.url(), /#v=1$/);
+  await control(page, 'Reset').click();
+  await hasDown(page, 0);
+});
+
+readerTest.slow('a comparison’s link opens both runs and their table, whichever run the panels show', DESK, async (page, { newPage }) => {
+  await openLesson(page);
+  await steps(page, 20);
+  await openTool(page, 'Compare');
+  await page.locator('#compare-go').click();
+  const table = await page.locator('.compare table').textContent();
+  await control(page, 'The other').click();
+  const link = await linkOf(page);
+
+  const recipient = await newPage();
+  await recipient.goto(link);
+  await eventuallyIs('the table', () => recipient.locator('.compare table').textContent(), table);
+  assert.equal(await recipient.locator('#playground svg.stage').count(), 2);
+});
+
+readerTest.slow('when the program stops, the banner offers a page without the run', DESK, async (page) => {
+  await openLesson(page);
+  await crash(page, 1);
+  await hasLink(page);
+  await page.evaluate(() => dispatchEvent(new ErrorEvent('error', { error: new WebAssembly.RuntimeError('unreachable') })));
+
+  await Promise.all([page.waitForEvent('load'), page.getByRole('button', { name: 'Reload without this run' }).click()]);
+  await live(page);
+  await hasDown(page, 0);
+  assert.ok(page.url().endsWith(LESSON));
+});
