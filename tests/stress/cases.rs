@@ -8,7 +8,9 @@ use faultline::lessons::source::{read_scripts, script};
 use faultline::lessons::views::{Promise, Verdict, verdict};
 use faultline::scenario::Scenario;
 use faultline::sim::Choice::{Crash, Heal, Partition, Pause, Restart, Resume};
-use faultline::sim::{Choice, Intervention, NodeId, Outcome, Standing, Timeline};
+use faultline::sim::{
+    Choice, Conditions, Intervention, Latency, NodeId, Outcome, Scope, Standing, Timeline,
+};
 use faultline::topics;
 use std::path::Path;
 
@@ -79,6 +81,12 @@ impl Picture {
         let (index, _) = specs.find(|(_, spec)| spec.name == name).unwrap();
         self.then(Choice::Param { index, value })
     }
+    fn with_latency(&mut self, least_ms: u64, most_ms: u64) -> &mut Self {
+        let latency = Latency::Uniform(least_ms * 1_000, most_ms * 1_000);
+        let conditions = Some(Conditions { latency, ..self.run.setup().network });
+        self.run.intervene(Intervention::Network { scope: Scope::Everywhere, conditions }).unwrap();
+        self
+    }
     fn verdict(&self) -> Verdict {
         verdict(self.promise.as_ref(), &self.run).unwrap()
     }
@@ -131,6 +139,45 @@ fn consensus_goes_on_with_a_majority_and_waits_without_one() {
         assert_eq!(picture.then(Heal).state(), "waiting", "the repair alone does no work");
         assert_eq!(picture.at(40_000).state(), "holds");
     }
+}
+
+#[test]
+fn raft_waits_for_as_long_as_it_has_no_leader() {
+    for (lesson, name) in [(8, "raft"), (26, "raft-log")] {
+        let mut picture = Picture::of(lesson, name);
+        assert_eq!(picture.at(10).with_latency(700, 900).state(), "holds", "it is starting up");
+        for ms in [1_500, 4_000, 8_000] {
+            assert_eq!(picture.at(ms).line(), "waiting: There is no leader.", "{name}, {ms} ms");
+        }
+        assert_eq!(picture.with_latency(20, 40).at(15_000).state(), "holds", "{name}");
+    }
+
+    let mut picture = Picture::of(8, "three-elect");
+    assert_eq!(picture.at(2_000).then(Crash(NodeId(0))).line(), "waiting: There is no leader.");
+    assert_eq!(picture.at(5_000).state(), "holds");
+}
+
+#[test]
+fn a_slow_network_that_stalls_an_algorithm_makes_it_wait_within_seconds() {
+    let mut green = Vec::new();
+    for (lesson, name, ms) in [
+        (4, "stream", 3_000),
+        (6, "paxos-transfer", 4_000),
+        (7, "alone-of-three", 3_000),
+        (7, "three-commands", 3_000),
+        (9, "raft-turns", 3_000),
+        (12, "kafka-transfers", 3_000),
+        (17, "two-requests", 5_000),
+    ] {
+        let mut picture = Picture::of(lesson, name);
+        let mut setup = picture.run.setup().clone();
+        setup.network.latency = Latency::Uniform(700_000, 900_000);
+        picture.run = Timeline::new(setup, picture.run.script().to_vec()).unwrap();
+        if picture.at(ms).state() != "waiting" {
+            green.push(name);
+        }
+    }
+    assert!(green.is_empty(), "{green:?}");
 }
 
 #[test]

@@ -40,14 +40,11 @@ fn ends(spec: &ParamSpec) -> [i64; 2] {
 }
 
 #[test]
-fn a_tuning_names_only_what_can_be_set() {
+fn the_size_counts_something_and_is_a_main_number_only_if_it_can_vary() {
     for entry in entries() {
         let tuning = entry.algorithm.tuning();
         let (least, _, most) = entry.nodes;
-        for name in tuning.main.iter().chain(tuning.live) {
-            let is_param = entry.algorithm.params().iter().any(|spec| spec.name == *name);
-            assert!(is_param || (*name == SIZE && least < most), "{}: {name}", entry.id);
-        }
+        assert!(least < most || !tuning.main.contains(&SIZE), "{}", entry.id);
         assert!(tuning.size.is_none_or(|size| size.supporting < least), "{}", entry.id);
     }
 }

@@ -1,7 +1,9 @@
 //! What the automation promises, and what it takes for granted.
 
+use super::rules::REST_US;
 use super::{DnsPlans, PLANNER, ROUTE_53};
 use crate::common::sources::PLAYGROUND_LIMIT;
+use crate::common::timing::latency_us;
 use engine::sim::{Assumption, Broken, Invariant, Liveness};
 
 pub const HAS_ADDRESS: &str = "has-address";
@@ -30,4 +32,8 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
         let disks = cluster.disk(PLANNER).zip(cluster.disk(ROUTE_53));
         disks.is_none_or(|(planner, dns)| planner.newest <= dns.record.live + 1)
     },
-)];
+)
+.stuck_when(|world| {
+    (2 * latency_us(world, 0) >= REST_US)
+        .then_some("the Enactors start over before a reply arrives")
+})];

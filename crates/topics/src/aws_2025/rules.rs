@@ -12,7 +12,7 @@ const WORK_US: u64 = 200_000;
 const CLEANUP_US: u64 = 600_000;
 /// How long an Enactor rests, or waits for a reply, before it fetches the newest plan. On the usual
 /// network, a round then takes two seconds.
-const REST_US: u64 = 900_000;
+pub const REST_US: u64 = 900_000;
 /// Enactor n first fetches a plan n times this long after its start, so that the two take turns.
 const STAGGER_US: u64 = 1_050_000;
 

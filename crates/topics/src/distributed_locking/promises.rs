@@ -46,7 +46,7 @@ fn what_is_down<L: Lock>(world: &World) -> Option<&'static str> {
 }
 
 /// Why no client could do its work, even if none wants to at present, or why one that wants to can't.
-fn why_unable<L: Lock>(world: &World) -> Option<&'static str> {
+pub fn why_unable<L: Lock>(world: &World) -> Option<&'static str> {
     let keepers = L::keepers(world.nodes());
     let NodeId(storage) = storage_at::<L>(world.nodes());
     let clients = storage + 1..world.nodes();

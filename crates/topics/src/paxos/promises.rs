@@ -24,6 +24,8 @@ const FIXED: [&str; 3] = [
     "a quorum size changed, so new quorums may miss old ones",
 ];
 pub const DUEL: &str = "the proposers keep interrupting each other";
+/// Rival proposers often take this many ballots on a healthy network.
+const BALLOTS_USUAL: u32 = 3;
 const NO_QUORUM: &str = "too few nodes are up for a quorum";
 
 /// The sizes of the quorums of phase 1 and phase 2.
@@ -71,7 +73,14 @@ pub const SYNOD_PROGRESS: Liveness = Liveness::new(
     let [_, to_accept] = synod_sizes(world.params(), world.nodes());
     let is_open = world.ghost::<Synod>()?.chosen().next().is_none();
     let no_quorum = why_no_quorum(world, world.nodes(), to_accept).filter(|_| is_open);
-    no_quorum.or_else(|| why_stalled(&world.cluster()))
+    let cluster = world.cluster::<Synod>();
+    let keeps_trying = cluster
+        .up()
+        .any(|(_, disk, memory)| memory.proposer.is_some() && disk.highest > BALLOTS_USUAL);
+    let is_failing = keeps_trying && cluster.up().all(|(_, disk, _)| disk.learned.is_none());
+    no_quorum
+        .or_else(|| why_stalled(&cluster))
+        .or(is_failing.then_some("one ballot after another fails"))
 })
 .stuck_when(|world| {
     use synod::params::{BACK_OFF, BACKOFF, PATIENCE};
@@ -83,7 +92,7 @@ pub const SYNOD_PROGRESS: Liveness = Liveness::new(
     if down(world, world.nodes()) > spare(synod_sizes(params, world.nodes()), world.nodes()) {
         Some(NO_QUORUM)
     } else if params.us(PATIENCE) <= 4 * latency_us {
-        Some("the patience is shorter than a ballot's two round trips")
+        Some("the timeout is shorter than a ballot's two round trips")
     } else {
         is_duel.then_some(DUEL)
     }
@@ -130,8 +139,10 @@ pub const MULTI_PROGRESS: Liveness = Liveness::new(
         return None;
     }
     let [to_promise, to_accept] = multi_sizes(world.params(), world.nodes());
+    // The first election is part of starting up.
+    let has_started = cluster.up().any(|(_, disk, _)| disk.highest > 1);
     why_no_quorum(world, world.nodes(), to_promise.max(to_accept))
-        .or(is_election_far_off(&cluster).then_some("no node leads"))
+        .or((has_started || is_election_far_off(&cluster)).then_some("no node leads"))
 })
 .stuck_when(|world| {
     use multi::params::{HEARTBEAT, PATIENCE};

@@ -7,7 +7,9 @@ use super::params::{SPARES, of_raft};
 use crate::common::sources::{FIXED_SETTING, PLAYGROUND_LIMIT};
 use crate::common::timing::TIMERS_FIT;
 use crate::leader_election::raft::Log;
-use crate::leader_election::raft::promises::{bad_timing, leader_is_done, within_us};
+use crate::leader_election::raft::promises::{
+    bad_timing, leader_is_done, why_leaderless, within_us,
+};
 use engine::sim::{
     Assumption, Choice, Commands, Liveness, NodeId, Operation, Outcome, Status, Step, World,
 };
@@ -55,7 +57,11 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
 .despite_down(|_, nodes| nodes / 2)
 .as_long_as(can_do_alone)
 .despite_cut()
-.behind_when(why_no_majority)
+.behind_when(|world| {
+    let cluster = world.cluster::<RaftLog>();
+    let servers = cluster.up().map(|(_, disk, memory)| (disk, memory));
+    why_no_majority(world).or_else(|| why_leaderless(servers))
+})
 .stuck_when(|world| {
     why_no_majority(world).or_else(|| bad_timing(world, &of_raft(world.params())))
 })];

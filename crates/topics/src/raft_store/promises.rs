@@ -5,6 +5,7 @@ use super::{SERVERS, Store};
 use crate::common::quorum::majority;
 use crate::common::reach::{can_ask, why_no_quorum};
 use crate::common::timing::{PROMPT, is_prompt};
+use crate::leader_election::raft::promises::why_leaderless;
 use engine::sim::{Assumption, Liveness, Params, World};
 
 const READS: &str = "Ongaro 2014, section 6.4";
@@ -83,6 +84,12 @@ fn is_served(world: &World) -> bool {
 fn why_unable(world: &World) -> Option<&'static str> {
     // It is not enough that a client reaches a majority.
     let can_agree = can_ask(world, 0..SERVERS, &(0..SERVERS), majority(SERVERS));
+    let cluster = world.cluster::<Store>();
+    let servers = cluster
+        .up()
+        .filter_map(|(_, disk, memory)| Some((&disk.server()?.raft, &memory.server()?.raft)));
+
     why_no_quorum(world, SERVERS, majority(SERVERS))
         .or((!can_agree).then_some("the servers can't reach each other"))
+        .or_else(|| why_leaderless(servers))
 }

@@ -78,6 +78,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     let is_blocked = blocked_change(world.cluster()).is_some();
     why_no_quorum(world, world.nodes(), needed)
         .or(is_blocked.then_some("too few replicas take part in the view change"))
+        .or_else(|| has_failed_views(world).then_some("one view after another times out"))
 })
 .stuck_when(|world| {
     // A view that fails may cost half of the time, and the one before it a quarter. A hang makes the
@@ -156,6 +157,13 @@ pub fn blocked_change(cluster: Cluster<'_, Pbft>) -> Option<NodeId> {
     let (waiting, _) = running().find(|(_, disk)| disk.is_changing)?;
     let needed = quorum(cluster.params(), cluster.nodes());
     running().all(|(node, _)| voters(cluster, node) < needed).then_some(waiting)
+}
+
+/// Whether a request is still open although a correct replica has given up on two views in a row.
+fn has_failed_views(world: &World) -> bool {
+    let cluster = world.cluster::<Pbft>();
+    let mut memories = correct(cluster).filter_map(|(node, _)| cluster.memory(node));
+    memories.any(|memory| memory.attempts >= 2) && !are_executed(world)
 }
 
 fn are_executed(world: &World) -> bool {

@@ -8,15 +8,16 @@ use crate::common::sources::FIXED_SETTING;
 use crate::common::timing::{PROMPT, is_prompt};
 use crate::distributed_locking::free_play::next_work;
 use crate::distributed_locking::job::{RETRY, TTL};
-use crate::distributed_locking::promises::{WORK_BEGINS, fixed_times, work_begins};
+use crate::distributed_locking::promises::{WORK_BEGINS, fixed_times, why_unable, work_begins};
 use crate::distributed_locking::protocol::{Disk, Ghost, Locked, Memory};
 use crate::distributed_locking::{joined, show};
+use crate::leader_election::raft::promises::why_leaderless;
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Choice, Cluster, Exhibit, Fact, Figure, Invariant,
     ItemKind, Items, Layout, Liveness, NodeId, NodeView, Observation, Observe, Params, Role,
-    Timers as _, Tone, Trace, Transition, Tuning, list,
+    Timers as _, Tone, Trace, Transition, Tuning, World, list,
 };
 use std::ops::Range;
 
@@ -82,6 +83,13 @@ fn one_table(cluster: &Cluster<'_, Locked<Replicated>>) -> Result<(), Broken> {
     Ok(())
 }
 
+fn why_behind(world: &World) -> Option<&'static str> {
+    let cluster = world.cluster::<Locked<Replicated>>();
+    let servers =
+        cluster.up().filter_map(|(_, disk, memory)| Some((disk.keeper()?, &memory.keeper()?.raft)));
+    why_unable::<Replicated>(world).or_else(|| why_leaderless(servers))
+}
+
 impl Observe for Locked<Replicated> {
     const TUNING: Tuning = super::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[
@@ -107,7 +115,8 @@ impl Observe for Locked<Replicated> {
     ];
     const LIVENESS: &'static [Liveness] = &[work_begins::<Replicated>(|params, _| {
         3 * params.us(TTL) + 10 * params.us(RETRY) + ELECTIONS_US
-    })];
+    })
+    .behind_when(why_behind)];
 
     fn layout(nodes: u16, _: &Params) -> Layout {
         // In a column, the servers would leave no room for Raft's messages.

@@ -15,7 +15,17 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     |params, _| 3 * params.us(CHECKPOINT) + 2 * TIMEOUT_US,
     |world| is_saved(world) || has_older_timer(world),
 )
-.behind_when(|world| (!is_connected(world)).then_some("a checkpoint needs every node"))];
+.behind_when(why_behind)];
+
+fn why_behind(world: &World) -> Option<&'static str> {
+    if !is_connected(world) {
+        return Some("a checkpoint needs every node");
+    }
+
+    let cluster = world.cluster::<Stream>();
+    let Memory::Coordinator(coordinator) = cluster.memory(COORDINATOR)? else { return None };
+    coordinator.is_restoring.then_some("the job is going back to its last checkpoint")
+}
 
 /// Whether all nodes run, and every link that a checkpoint uses is whole.
 pub fn is_connected(world: &World) -> bool {

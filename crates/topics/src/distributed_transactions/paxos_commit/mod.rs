@@ -215,7 +215,14 @@ impl Commit for PaxosCommit {
 
     fn why_blocked(cluster: &Cluster<'_, Atomic<Self>>) -> Option<&'static str> {
         let is_blocked = |(node, _)| free_play::is_blocked(cluster, node);
-        undecided(cluster).into_iter().any(is_blocked).then_some("a node reaches too few acceptors")
+        if undecided(cluster).into_iter().any(is_blocked) {
+            return Some("a node reaches too few acceptors");
+        }
+
+        // Each further try adds the number of nodes to a ballot.
+        let third_try = 3 * Ballot::from(cluster.nodes());
+        let mut led = cluster.up().flat_map(|(.., memory)| memory.own.leading.values());
+        led.any(|leading| leading.ballot >= third_try).then_some("one ballot after another fails")
     }
 
     fn why_stuck(world: &World) -> Option<&'static str> {

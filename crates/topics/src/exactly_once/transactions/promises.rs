@@ -39,16 +39,23 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     if is_blocked(world) {
         return Some("an abandoned transaction holds readers up");
     }
-    (!is_finished(world) && !has_worker(world)).then_some("no worker reaches the broker")
+    if is_finished(world) {
+        return None;
+    }
+    (!has_worker(world)).then_some("no worker reaches the broker").or_else(|| why_too_slow(world))
 })
 .stuck_when(|world| {
     if is_blocked(world) {
         return Some("an abandoned transaction holds readers up until it times out");
     }
+    why_too_slow(world)
+})];
+
+fn why_too_slow(world: &World) -> Option<&'static str> {
     let (params, pace) = (world.params(), world.ghost::<Transactions>()?);
     let silent_us = params.us(WORK) * u64::from(params.count(BATCH)) + 2 * pace.slowest_us;
     (silent_us >= params.us(SESSION)).then_some("sessions time out before a worker can write")
-})];
+}
 
 /// Whether every transfer counts as read.
 pub fn is_finished(world: &World) -> bool {

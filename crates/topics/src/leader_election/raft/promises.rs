@@ -2,6 +2,7 @@
 
 use super::Raft;
 use super::params::{HEARTBEAT, election_timeout_us};
+use super::state::{Stable, Volatile};
 use crate::common::quorum::majority;
 use crate::common::reach::why_no_quorum;
 use engine::sim::{Assumption, Liveness, NodeId, Params, Status, World};
@@ -24,6 +25,9 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
 .behind_when(|world| {
     why_no_quorum(world, world.nodes(), majority(world.nodes()))
         .or_else(|| is_in_lockstep(world).then_some("equal timeouts split the vote"))
+        .or_else(|| {
+            why_leaderless(world.cluster::<Raft>().up().map(|(_, disk, memory)| (disk, memory)))
+        })
 })
 .stuck_when(|world| deaf_leader(world).or_else(|| bad_timing(world, world.params())))];
 
@@ -45,6 +49,20 @@ pub fn leader_is_done(world: &World) -> bool {
     // With a rule off, another node may have won the same term.
     is_done(first)
         || (world.status(first) != Status::Up && (0..world.nodes()).map(NodeId).any(is_done))
+}
+
+/// Takes the servers that are up. While they hold their first election, they are only starting up.
+pub fn why_leaderless<'a>(
+    servers: impl Iterator<Item = (&'a Stable, &'a Volatile)>,
+) -> Option<&'static str> {
+    let mut has_started = false;
+    for (disk, memory) in servers {
+        if memory.is_leader() {
+            return None;
+        }
+        has_started |= disk.current_term > 1 || memory.leader.is_some();
+    }
+    has_started.then_some("there is no leader")
 }
 
 /// Whether rival candidates have no leader, and no chance to tell their timeouts apart.

@@ -64,7 +64,10 @@ fn why_behind(world: &World) -> Option<&'static str> {
             .then_some("the leader can't make enough copies");
     }
     let logs = needed_to_take_over(world.params(), nodes);
-    why_no_quorum(world, nodes, logs).map(|_| "too few nodes are there to replace the leader")
+    Some(match why_no_quorum(world, nodes, logs) {
+        Some(_) => "too few nodes are there to replace the leader",
+        None => "there is no leader",
+    })
 }
 
 fn why_stuck(world: &World) -> Option<&'static str> {
