@@ -58,6 +58,7 @@ mod verbs;
 mod verdicts;
 mod views;
 mod waits;
+mod what_if;
 mod why;
 mod workbench;
 mod wrong_moves;

@@ -12,11 +12,13 @@ use scenario::Scenario;
 const SETTLE_US: u64 = 1_000_000;
 /// The most messages that the page delivers after a fault, in a run that is scheduled by hand.
 const DELIVERIES_MAX: usize = 24;
+/// How long the first requests wait for a new cluster to get ready.
+const STARTUP_STEPS: u64 = 200;
 
 /// The client of the extra requests. It marks them in a link too, and no lesson's script uses it.
 const EXTRA_CLIENT: u16 = 99;
-/// The commands by which a store takes a value, and those by which it loses one.
-const STORING: [&str; 3] = ["write", "set", "add"];
+/// The commands by which a store takes a value or a tombstone, and those by which it loses one.
+const STORING: [&str; 4] = ["write", "set", "add", "delete"];
 const OVERWRITING: [&str; 3] = ["write", "set", "remove"];
 
 /// Which extra requests the clients make.
@@ -108,9 +110,15 @@ pub fn next_round(run: &Timeline, clients: Clients) -> Result<Vec<Entry>, Error>
 }
 
 /// A script for a scenario that has none. `None` if it needs none, or can't be played.
-pub fn first_round(scenario: &Scenario) -> Option<Vec<Entry>> {
+pub fn first_round(scenario: &Scenario, has_clients: bool) -> Option<Vec<Entry>> {
     let mut run = scenario.timeline().ok()?;
     run.seek_time(0).ok()?;
+    // Clients may have nobody to ask until a leader is elected.
+    while has_clients
+        && run.step_count() < STARTUP_STEPS
+        && next_work(&run) == Work::Ongoing
+        && run.step().ok()?
+    {}
     if next_work(&run) == Work::Ongoing {
         return None;
     }

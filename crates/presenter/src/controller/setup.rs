@@ -74,7 +74,11 @@ impl OpenRun {
         let mut journal = written.journal.clone();
         journal.retain(|step| still_applies(&step.what, written, setup));
         if setup.nodes != written.nodes && !written.journal.is_empty() {
-            merge(&mut journal, encore::first_round(&bare).unwrap_or_default());
+            let has_clients = written
+                .journal
+                .iter()
+                .any(|step| matches!(step.what, Intervention::Do(Choice::Command { .. })));
+            merge(&mut journal, encore::first_round(&bare, has_clients).unwrap_or_default());
         }
         Scenario { journal, ..bare }
     }

@@ -25,7 +25,7 @@ impl Controller {
             let value = world.params().value(index);
             let differs = value != given.params.value(index) || value != opening.value(index);
             if differs && !in_name.contains(&(index, value)) {
-                parts.push(param(spec, value));
+                parts.push(world.names().within(&param(spec, value)));
             }
         }
 

@@ -11,6 +11,7 @@ use engine::sim::{Choice, Intervention, NodeId, Status, Timeline};
 
 const STANDSTILL: &str = "Nothing more can happen in this run. Repair it, or press Reset.";
 const IDLE: &str = "Nothing more happens by itself. Press a node, and make a request.";
+const SPARED: &str = "The clients leave your value alone. Write again to see what this changes.";
 
 impl Controller {
     /// Whether nothing but the reader leads the run: no experiment, walkthrough, outage, host, challenge,
@@ -93,6 +94,11 @@ impl Controller {
         let encore =
             Encore::after_fault(&self.run.timeline.borrow(), self.clients()).map_err(told)?;
         self.run.add(encore.entries).map_err(told)?;
+        let wants_requests =
+            matches!(encore::next_work(&self.run.timeline.borrow()), Work::Requests(_));
+        if encore.answer_us.is_none() && wants_requests && self.clients() == Clients::Careful {
+            self.notice = Some(SPARED.to_owned());
+        }
         // It rests just after the answer, so that the next deed has an instant of its own.
         Ok(encore.answer_us.map(|time_us| Impulse::Deed(Rest::AtLimit, time_us + 1)))
     }

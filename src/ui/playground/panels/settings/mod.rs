@@ -153,7 +153,7 @@ fn param(
         }
         ParamKind::Choice(options) => {
             let options: Vec<AttrValue> =
-                options.iter().map(|words| AttrValue::Static(words)).collect();
+                options.iter().map(|words| world.names().within(words).into()).collect();
             let onset = onset.reform(|chosen| i64::try_from(chosen).unwrap_or(0));
             pick(spec.label, spec.help, &options, usize::try_from(value).unwrap_or(0), onset)
         }
