@@ -24,6 +24,11 @@
   const newVisit = () => Math.random().toString(36).slice(2);
   const keyOf = (/** @type {string} */ visit) => `faultline.work ${visit}`;
 
+  /** A student who takes over this browser must not inherit the last one's run (src/ui/browser/students.rs). */
+  const turn = (() => {
+    try { return localStorage.getItem("faultline.turn"); } catch { return null; }
+  })();
+
   /** @type {Entry} The present entry, and its fragment. By `popstate`, the browser has forgotten both. */
   let entry = history.state?.visit ? history.state : { visit: newVisit() };
   let fragment = location.hash;
@@ -47,7 +52,9 @@
   /** @returns {Work} */
   const stored = () => {
     try {
-      return JSON.parse(sessionStorage.getItem(keyOf(entry.visit)) ?? "{}") ?? {};
+      const record = JSON.parse(sessionStorage.getItem(keyOf(entry.visit)) ?? "null");
+      if (!record) return {};
+      return record.turn === turn ? record : { text: "" };
     } catch {
       return {};
     }
@@ -65,7 +72,7 @@
     try {
       // If storage is full, the address is newer than what it holds.
       sessionStorage.removeItem(keyOf(shownVisit));
-      if (work.text || entry.cameBy !== undefined) sessionStorage.setItem(keyOf(shownVisit), JSON.stringify(work));
+      if (work.text || entry.cameBy !== undefined) sessionStorage.setItem(keyOf(shownVisit), JSON.stringify({ ...work, turn }));
     } catch { /* without storage, the address has to do */ }
     return true;
   };
@@ -173,7 +180,7 @@
 
     shownVisit = entry.visit;
     work = stored();
-    // The address lags behind a Reset that came just before the page was left.
+    // The address may have the run of another student, or from just before a Reset.
     const isStale = work.text !== undefined && !work.fragment;
     if (isStale && entry.cameBy !== undefined) write("replaceState", { ...entry, cameBy: undefined }, entry.cameBy);
     Object.assign(event, { text: work.text || undefined });

@@ -180,6 +180,17 @@ readerTest.slow('a comparison’s link opens both runs and their table, whicheve
   assert.equal(await recipient.locator('#playground svg.stage').count(), 2);
 });
 
+readerTest.slow('the next student at this browser does not get the last one’s run', DESK, async (page) => {
+  await openLesson(page);
+  await crash(page, 1);
+  await hasLink(page);
+  await page.evaluate(() => localStorage.setItem('faultline.turn', '1'));
+
+  await reload(page);
+  await hasDown(page, 0);
+  assert.ok(page.url().endsWith(LESSON));
+});
+
 readerTest.slow('when the program stops, the banner offers a page without the run', DESK, async (page) => {
   await openLesson(page);
   await crash(page, 1);
