@@ -1,7 +1,7 @@
 //! The automatic speed, what stops and resumes a run, and the captions on the way.
 
 use crate::page::{Page, slugs};
-use presenter::action::{Action, SPEED_AUTO, Walking};
+use presenter::action::{Action, SPEED_AUTO, Setting, Walking};
 use presenter::scrubber::POSITIONS;
 
 /// Lesson 12, playing, with the retry just sent.
@@ -114,4 +114,14 @@ fn the_thumb_moves_on_from_station_to_station() {
     let first = thumb(&page);
     page.act(Action::Walk(Walking::Next));
     assert!(thumb(&page) > first + 100.0, "{first}, {}", thumb(&page));
+}
+
+#[test]
+fn a_raised_rate_gets_through_a_window_of_ten_seconds_within_a_minute() {
+    let mut page = Page::of("18");
+    let rate = Setting::Param(page.param("rate_per_min"), 60_000);
+    page.act(Action::Set(rate));
+    page.act(Action::Play);
+    page.watch(60_000.0, |page| page.run.now_us() >= 10_000_000);
+    assert!(page.run.now_us() >= 10_000_000, "it is at {} µs", page.run.now_us());
 }

@@ -186,6 +186,21 @@ fn a_harm_is_not_crowded_by_what_a_crashed_node_has_missed() {
 }
 
 #[test]
+fn a_stream_of_requests_is_dots_in_both_directions() {
+    let index = Page::of("18").param("rate_per_min");
+    for per_s in [75, 2_000] {
+        let played = Played::named("18", "token-bucket", SIZES[0], 1_000_000);
+        played.choose(Choice::Param { index, value: 60 * per_s });
+        played.timeline.borrow_mut().seek_time(3_000_000).unwrap();
+
+        let picture = played.picture();
+        assert!(picture.spots(3_000_000).iter().all(|spot| spot.is_dot));
+        let replies = picture.messages.iter().filter(|message| message.mark.reply).count();
+        assert!((40..60).contains(&(100 * replies / picture.messages.len())), "{replies}");
+    }
+}
+
+#[test]
 fn a_pile_of_waiting_messages_has_a_count() {
     let pile = |time_us| Played::named("03", "timeout-tuned", SIZES[0], time_us).picture().pile;
     assert_eq!(pile(5_000), None);
