@@ -160,8 +160,20 @@
     }
   });
 
+  // The browser centers a menu that opens below the window's edge, which would scroll its node away.
+  document.addEventListener("focusin", ({ target }) => {
+    const menu = target.closest(".sandbox .menu");
+    const picture = menu?.closest(".pg-picture");
+    if (!picture) return;
+    requestAnimationFrame(() => {
+      const hidden = -picture.getBoundingClientRect().top;
+      const spare = innerHeight - menu.getBoundingClientRect().bottom;
+      scrollBy({ top: -Math.max(0, Math.min(hidden, spare)), behavior: "instant" });
+    });
+  });
+
   // What is typed into a field replaces what was suggested there. A click would put the caret into it instead.
-  const SUGGESTED = ".menu-field .field, input[inputmode=numeric]";
+  const SUGGESTED = ".menu-field .field, input[inputmode=numeric], .setting .field";
   let entered;
   document.addEventListener("focusin", ({ target }) => {
     entered = target.matches(SUGGESTED) ? target : undefined;

@@ -63,9 +63,10 @@ fn body(state: &Controller, wires: &Wires, host: Option<&Host>) -> Html {
             data-tour={state.leader().map(|walk| if walk.is_why() { "why" } else { "" })}>
             { title::view(state, act) }
             { html }
-            // Both ask the page for more room.
+            // These ask the page for more room.
             if evidence.is_some() { { flag(":root", "data-tall-dock") } }
             if pair.is_some() { { flag(".sandbox", "data-comparing") } }
+            if tool_room == Some("settings") { { flag(".sandbox", "data-setting-up") } }
         </div>
     }
 }

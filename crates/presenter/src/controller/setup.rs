@@ -9,7 +9,7 @@ use lessons::goal::deed;
 use scenario::{Bookmark, Scenario};
 use std::rc::Rc;
 
-const NOTE: &str = "A new run, with your settings. Press Play.";
+const NOTE: &str = "A new run, with your settings.";
 
 /// Whether a deed sets a param or the network's conditions.
 pub fn is_setting(what: &Intervention) -> bool {

@@ -61,9 +61,13 @@ pub(super) fn cluster(size: Size, nodes: u16) -> String {
     format!("{} {}", thousands(count.into()), if count == 1 { size.one } else { size.many })
 }
 
-/// "mean service time 10 ms".
+/// "mean service time 10 ms", or "N = 5" for a label that ends with its symbol.
 pub(super) fn param(spec: &ParamSpec, value: i64) -> String {
     let words = param_in_words(spec, value);
+    let bracketed = spec.label.strip_suffix(')').and_then(|label| label.rsplit('(').next());
+    if let Some(symbol) = bracketed.filter(|text| text.chars().count() == 1) {
+        return format!("{symbol} = {words}");
+    }
     match spec.kind {
         ParamKind::Range { .. } => format!("{} {words}", within_sentence(spec.label)),
         ParamKind::Choice(_) => format!("{}: {words}", within_sentence(spec.label)),
