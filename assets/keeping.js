@@ -39,6 +39,8 @@
   /** @type {"dock" | "text" | undefined} What the coming `hashchange` is about, unless it is a run. */
   let step;
   let isLeavingDock = false;
+  /** Whether the reader has come back to this entry, and has done nothing since. */
+  let hasComeBack = Boolean(history.state?.visit);
 
   /** @type {(method: "pushState" | "replaceState", next: Entry, hash: string) => void} */
   const write = (method, next, hash) => {
@@ -118,6 +120,9 @@
 
     fragment = location.hash;
     if (!entry.isDock && coversText()) {
+      // Only the address has opened it, and a new entry would cut off the way forward.
+      if (hasComeBack) return setDock(false);
+
       // The text may move behind the dock, and Back must leave it there.
       history.scrollRestoration = "manual";
       write("pushState", { ...entry, isDock: true }, fragment);
@@ -163,13 +168,17 @@
   addEventListener("popstate", ({ state }) => {
     store();
     step = undefined;
+    // A link to the present address keeps its entry.
+    const hasMoved = location.hash !== fragment || state?.visit !== entry.visit;
     if (state?.visit) enterAgain(state);
     else enterNew();
 
+    hasComeBack = Boolean(state?.visit) && hasMoved && !isLeavingDock;
     isLeavingDock = false;
     followDockSoon();
     keepSoon();
   });
+  for (const type of ["click", "keydown", "change", "drop"]) addEventListener(type, () => { hasComeBack = false; }, true);
   addEventListener("hashchange", (event) => {
     if (step === "dock") event.stopImmediatePropagation();
     setTimeout(() => { step = undefined; });

@@ -153,16 +153,32 @@ readerTest('on a phone, the playground has one entry in the history, so Back clo
   await page.waitForURL(/glossary/);
 });
 
+readerTest.slow('on a phone, Back to another algorithm leaves the way forward to the reader’s run', TOUCH, async (page) => {
+  await openLesson(page, '#a=bully');
+  await dockIs(page, 'full');
+  await page.locator('#algorithm').selectOption({ label: 'Raft' });
+  await crash(page, 1);
+  await page.goBack();
+  await dockIs(page, 'bar');
+
+  await page.goBack();
+  await eventuallyIs('the algorithm', () => listed(page), 'Bully');
+  await dockIs(page, 'bar');
+  await page.goForward();
+  await hasDown(page, 1);
+});
+
 readerTest.slow('a reload keeps the moves in a puzzle, and its address gives none away', DESK, async (page) => {
   await openLesson(page, '#v=1', 'puzzles/08-leader-election/');
+  const downAtFirst = await page.locator('#playground .node[data-state=down]').count();
   await freeze(page);
-  await crash(page, 1);
+  await choose(page, page.locator('#playground .node[data-state=up]').first(), 'Crash');
 
   await reload(page);
-  await hasDown(page, 1);
+  await hasDown(page, downAtFirst + 1);
   assert.match(page.url(), /#v=1$/);
   await control(page, 'Reset').click();
-  await hasDown(page, 0);
+  await hasDown(page, downAtFirst);
 });
 
 readerTest.slow('a comparison’s link opens both runs and their table, whichever run the panels show', DESK, async (page, { newPage }) => {

@@ -5,7 +5,6 @@ use super::picture;
 use super::wires::Wires;
 use crate::scenario::compare::Difference;
 use crate::scenario::compare::pair::Parting;
-use crate::scenario::export::value_in_words;
 use crate::ui::widgets::markup::emits;
 use crate::ui::widgets::part::part;
 use presenter::action::{Action, Comparing, Look, Side};
@@ -13,6 +12,7 @@ use presenter::controller::comparison::SplitView;
 use presenter::controller::comparison::table::cost;
 use presenter::run::Run;
 use presenter::time::format_time;
+use presenter::units::param_in_words;
 use presenter::words;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -24,7 +24,8 @@ pub fn name(difference: Difference, run: &Run) -> String {
             let timeline = run.timeline();
             let spec = timeline.setup().algorithm.params().get(usize::from(index));
             let value = timeline.clock().world().params().value(index);
-            format!("{}: {}", spec.map_or("", |spec| spec.label), value_in_words(spec, value))
+            spec.map(|spec| format!("{}: {}", spec.label, param_in_words(spec, value)))
+                .unwrap_or_default()
         }
         Difference::Algorithm(_) => run.scenario.entry().map_or("", |entry| entry.name).to_owned(),
         Difference::Seed(_) => format!("seed {}", run.scenario.seed),

@@ -11,6 +11,7 @@ use presenter::action::{Action, Comparing};
 use presenter::controller::comparison::{SplitView, first_difference, last_value, table};
 use presenter::run::Run;
 use presenter::time::format_time;
+use presenter::units::Reads;
 use presenter::words;
 use yew::prelude::*;
 
@@ -156,7 +157,8 @@ fn value(props: &PanelsProps, difference: Difference) -> Html {
         Some(ParamKind::Rule(_) | ParamKind::Toggle) => return Html::default(),
         None => (1, SEED_MAX.max(value), 1, ""),
     };
-    html! { <Slider label="In the other run" {value} {min} {max} {step} {unit} {onset}/> }
+    let (reads, unit) = Reads::of_unit(unit);
+    html! { <Slider label="In the other run" {value} {min} {max} {step} {reads} {unit} {onset}/> }
 }
 
 /// The results of both runs.
@@ -173,6 +175,7 @@ fn other_run(split: &SplitView, act: &Callback<Action>) -> Html {
     html! {
         <>
             { left_out(split, &here) }
+            if split.is_behind { { note("The other run is catching up, so its numbers are still changing.") } }
             <table>
                 <caption class="sr-only">{ format!("Both runs up to {}", format_time(here.now_us())) }</caption>
                 <thead><tr><td/>{ head("This run", &split.here) }{ head("The other", &split.there) }</tr></thead>

@@ -4,6 +4,7 @@ use crate::action::{Action, Comparing, Tab};
 use crate::controller::comparison::in_both;
 use crate::controller::experiment::Cause;
 use crate::controller::open_run::OpenRun;
+use scenario::compare::Difference;
 use scenario::search::task::TaskUpdate;
 use std::rc::Rc;
 
@@ -23,11 +24,7 @@ impl Controller {
             }
             Comparing::Figure(figure) => Rc::make_mut(&mut self.comparison.chosen).figure = figure,
             Comparing::Begin(_) | Comparing::Measure(..) if self.run.opening.is_some() => {}
-            Comparing::Begin(difference) => {
-                self.effects.push(Effect::ScrollToTop);
-                self.comparison.begin(&self.run, difference)?;
-                self.tell(Cause::Deed);
-            }
+            Comparing::Begin(difference) => self.begin_comparison(difference)?,
             Comparing::End => _ = self.comparison.end(),
             Comparing::Panels(side) => self.comparison.show(side),
             Comparing::GoToParting => {
@@ -66,6 +63,13 @@ impl Controller {
                 }
             }
         }
+        Ok(())
+    }
+
+    pub(super) fn begin_comparison(&mut self, difference: Difference) -> Done {
+        self.effects.push(Effect::ScrollToTop);
+        self.comparison.begin(&self.run, difference)?;
+        self.tell(Cause::Deed);
         Ok(())
     }
 

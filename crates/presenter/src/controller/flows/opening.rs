@@ -1,6 +1,6 @@
 //! Opening a run, in the view that the lesson has for it.
 
-use crate::action::{Action, Comparing, Exploring, Look, Sight, Tab};
+use crate::action::{Action, Exploring, Look, Sight, Tab};
 use crate::controller::director::{Director, Rest};
 use crate::controller::experiment::Cause;
 use crate::controller::open_run::OpenRun;
@@ -230,6 +230,6 @@ impl Controller {
         if searches {
             self.explore(Exploring::Start)?;
         }
-        compares.map_or(Ok(()), |difference| self.compare(Comparing::Begin(difference)))
+        compares.map_or(Ok(()), |difference| self.begin_comparison(difference))
     }
 }
