@@ -81,7 +81,7 @@ params! {
 
 /// Identifiers and spare nodes are those of the opening ring, so they are not live.
 pub(super) const TUNING: Tuning = Tuning::new(&[SIZE, "bits", "lookups_per_s", "stabilize_ms"])
-    .with_live(&["stabilize_ms", "fix_fingers_ms", "lookups_per_s", "fingers"])
+    .with_live(&["fix_fingers_ms", "lookups_per_s", "fingers"])
     .with_fit(fit);
 
 /// Each node needs an identifier, and one node must be on the ring from the start.

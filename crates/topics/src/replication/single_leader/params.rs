@@ -28,7 +28,7 @@ params! {
 
     /// The leader takes this many writes a second in addition to yours. The stream ends after
     /// 1,000.
-    pub WRITES = writes_per_s("Background writes"): 0..=1_000 "per s";
+    pub WRITES = writes_per_s("Background writes"): 0..=100 "per s";
 
     /// A follower that says it has a write still has it after a crash. Without this rule the write
     /// may only be in its memory.
