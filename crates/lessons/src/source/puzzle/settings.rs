@@ -36,7 +36,7 @@ pub fn read(
             return Err(value.mistake(unknown("param", &name, &known)));
         };
         let mut offer = value.table("a setting")?;
-        let setting = Setting { index, values: values(spec, &mut offer)? };
+        let setting = Setting { index, values: values(spec, start, &mut offer)? };
         let given = start.params.value(index);
         if setting.price(given).is_none() {
             return Err(offer.mistake(format!(
@@ -56,9 +56,23 @@ pub fn read(
     }
 }
 
-fn values(spec: &ParamSpec, offer: &mut Fields<'_>) -> Result<Vec<(i64, u64)>, Mistake> {
+/// The least value, the greatest, and the step that `usual-ranges.txt` has for a param.
+fn usual_range(start: &Scenario, param: &str) -> Option<(i64, i64, i64)> {
+    let key = format!("{} {} {param} ", start.topic.number, start.entry().ok()?.id);
+    let line = include_str!("usual-ranges.txt").lines().find_map(|line| line.strip_prefix(&key))?;
+    let mut numbers = line.split(' ').filter_map(|number| number.parse().ok());
+    Some((numbers.next()?, numbers.next()?, numbers.next()?))
+}
+
+fn values(
+    spec: &ParamSpec,
+    start: &Scenario,
+    offer: &mut Fields<'_>,
+) -> Result<Vec<(i64, u64)>, Mistake> {
     let (min, max, step) = match spec.kind {
-        ParamKind::Range { min, max, step, .. } => (min, max, step),
+        ParamKind::Range { min, max, step, .. } => {
+            usual_range(start, spec.name).unwrap_or((min, max, step))
+        }
         ParamKind::Toggle | ParamKind::Rule(_) => (0, 1, 1),
         ParamKind::Choice(options) => (0, i64::try_from(options.len()).unwrap_or(0) - 1, 1),
     };
@@ -87,4 +101,28 @@ fn values(spec: &ParamSpec, offer: &mut Fields<'_>) -> Result<Vec<(i64, u64)>, M
         .zip(prices)
         .map(|(value, price)| Ok((value, price.number("a price")?)))
         .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_usual_range_is_of_a_param_that_takes_all_its_values() {
+        let mut found = 0;
+        for topic in topics::TOPICS {
+            for (index, entry) in (0..).zip(topic.algorithms) {
+                let start = Scenario::new(topic, index, 1).unwrap();
+                for spec in entry.algorithm.params() {
+                    let Some((from, to, step)) = usual_range(&start, spec.name) else { continue };
+                    let mut values = (from..=to).step_by(step.try_into().unwrap());
+                    assert!(values.all(|value| spec.admits(value)), "{} {}", entry.id, spec.name);
+                    found += 1;
+                }
+            }
+        }
+
+        let lines = include_str!("usual-ranges.txt").lines();
+        assert_eq!(found, lines.filter(|line| !line.starts_with('#')).count());
+    }
 }
