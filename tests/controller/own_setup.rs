@@ -154,3 +154,15 @@ fn extra_requests_are_told_spare_the_readers_value_and_can_be_turned_off() {
     assert_eq!(extras(&after_crash(&write)), ["read"]);
     assert!(extras(&after_crash(&|page| page.act(Action::AskAgain(false)))).is_empty());
 }
+
+#[test]
+fn with_more_time_servers_it_is_still_the_client_whose_clock_is_wrong() {
+    let mut page = sandbox("10", "clock-sync");
+    page.act(Action::Set(Setting::Param(page.param("servers"), 3)));
+
+    let jump = &page.run.scenario.journal[0].what;
+    assert!(
+        matches!(jump, Intervention::Do(Choice::ClockJump { node: NodeId(3), .. })),
+        "{jump:?}"
+    );
+}

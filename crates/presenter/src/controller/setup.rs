@@ -4,8 +4,7 @@
 use super::encore;
 use super::open_run::{OpenRun, SEED_USUAL};
 use engine::sim::timeline::Entry;
-use engine::sim::{Choice, Intervention, Position, Scope};
-use lessons::goal::deed;
+use engine::sim::{Choice, Intervention, NodeId, Position, Scope};
 use scenario::{Bookmark, Scenario};
 use std::rc::Rc;
 
@@ -39,20 +38,39 @@ fn scope_of(what: &Intervention) -> Option<Scope> {
     if let Intervention::Network { scope, .. } = what { Some(*scope) } else { None }
 }
 
-/// Whether a step of the `written` script makes sense under another setup.
-fn still_applies(step: &Intervention, written: &Scenario, setup: &Scenario) -> bool {
-    match step {
+/// A step of the `written` script under another setup; `None` if it makes no sense there.
+fn adapted(step: &Entry, written: &Scenario, setup: &Scenario) -> Option<Entry> {
+    let mut step = step.clone();
+    let applies = match &mut step.what {
         // It would undo what the reader has set.
         Intervention::Do(Choice::Param { index, .. }) => {
             setup.params.value(*index) == written.params.value(*index)
         }
         Intervention::Network { scope: Scope::Everywhere, .. } => setup.network == written.network,
-        Intervention::Do(choice) if deed(step) == "clock" => {
-            choice.actor().is_some_and(|node| node.0 < setup.nodes)
+        Intervention::Do(Choice::ClockJump { node, .. } | Choice::ClockDrift { node, .. }) => {
+            *node = counterpart(*node, written, setup)?;
+            true
         }
         // In a cluster of another size, a node's number may belong to another role.
         _ => setup.nodes == written.nodes,
+    };
+    applies.then_some(step)
+}
+
+/// The node of `setup` that is, say, the second client, if `node` is that in `written`. If its kind
+/// is gone, the node with its number.
+fn counterpart(node: NodeId, written: &Scenario, setup: &Scenario) -> Option<NodeId> {
+    let before = written.timeline().ok()?.clock().world().names();
+    let now = setup.timeline().ok()?.clock().world().names();
+
+    let kind = before.noun(node);
+    let is_gone = (0..setup.nodes).all(|other| now.noun(NodeId(other)) != kind);
+    if is_gone {
+        return (node.0 < setup.nodes).then_some(node);
     }
+
+    let rank = (0..node.0).filter(|earlier| before.noun(NodeId(*earlier)) == kind).count();
+    (0..setup.nodes).map(NodeId).filter(|other| now.noun(*other) == kind).nth(rank)
 }
 
 /// Puts entries into a journal, each after those of its moment.
@@ -71,8 +89,8 @@ impl OpenRun {
         }
 
         let bare = Scenario { journal: Vec::new(), moment: Bookmark::default(), ..setup.clone() };
-        let mut journal = written.journal.clone();
-        journal.retain(|step| still_applies(&step.what, written, setup));
+        let steps = written.journal.iter().filter_map(|step| adapted(step, written, &bare));
+        let mut journal = Vec::from_iter(steps);
         if setup.nodes != written.nodes && !written.journal.is_empty() {
             let has_clients = written
                 .journal

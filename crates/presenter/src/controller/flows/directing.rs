@@ -71,20 +71,21 @@ impl Controller {
         self.lasts_us().is_some() || Layout::is_crowd(self.run.scenario.nodes)
     }
 
-    /// How long the run takes to make its point. With a rate above the usual, that is an amount in
-    /// any run: message by message, one second of it would take minutes.
+    /// How long the run takes to make its point. Once the reader has raised a rate, that is an amount
+    /// in any run: message by message, one second of it would take minutes.
     fn lasts_us(&self) -> Option<u64> {
         let timeline = self.run.timeline.borrow();
         let world = timeline.clock().world();
-        let is_raised = |(spec, value): (&ParamSpec, &i64)| {
+        let given = self.run.as_given();
+        let is_raised = |(index, spec): (u16, &ParamSpec)| {
             let is_rate = matches!(
                 spec.kind,
                 ParamKind::Range { unit: "a second" | "a minute" | "per s", .. }
             );
-            is_rate && *value > spec.default
+            is_rate && world.params().value(index) > given.params.value(index)
         };
         let is_loaded =
-            world.algorithm().params().iter().zip(world.params().values()).any(is_raised);
+            (0..).zip(world.algorithm().params()).any(is_raised) && self.run.has_own_settings();
         self.showing.lasts_us.or((is_loaded && self.is_free_play()).then_some(REAL_TIME_SPAN_US))
     }
 
