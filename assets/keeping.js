@@ -110,8 +110,10 @@
   const setDock = (isOpen) => {
     if (isOpen === isDockOpen()) return;
 
-    if ("live" in playground.dataset) document.getElementById("dock-open")?.click();
-    else for (const element of [playground, root]) element.dataset.dock = isOpen ? "full" : "bar";
+    const button = /** @type {HTMLElement | null} */ (document.querySelector(`[data-live] #dock-open[aria-expanded="${!isOpen}"]`));
+    button?.click();
+    // The program may draw only in a later task, or have yet to start.
+    for (const element of [playground, root]) element.dataset.dock = isOpen ? "full" : "bar";
   };
 
   /** Gives the open dock an entry of its own, and takes that back when it closes. */

@@ -4,7 +4,7 @@ use crate::keeping::{received, reloaded};
 use crate::page::Page;
 use faultline::scenario::compare::Difference;
 use faultline::sim::{Choice, Intervention, NodeId, Status, Timeline};
-use presenter::action::{Action, Comparing, Tab};
+use presenter::action::{Action, Comparing, Setting, Tab};
 use presenter::controller::comparison::table::{self, Row};
 use presenter::time::format_time;
 
@@ -89,6 +89,7 @@ fn runs_that_are_alike_have_the_same_sentence() {
 /// A rumor that has spread in both runs, in the other with a fan-out of 3.
 fn two_rumors() -> Page {
     let mut page = Page::of("14");
+    page.act(Action::Set(Setting::Nodes(50)));
     let index = page.param("fanout");
     page.act(Action::Compare(Comparing::Begin(Difference::Param { index, value: 3 })));
     page.act(Action::SeekTime(5_000_000));

@@ -142,8 +142,8 @@ fn an_attempt_that_is_kept_across_a_reload_still_earns_its_score() {
         assert_eq!(after.desk.proof(), before.desk.proof());
 
         after.act(Action::Reset);
-        after.play_out();
-        assert_eq!(after.desk.standing.actions, 0);
+        let start = link::decode(&after.desk.variant().start, TOPICS).unwrap();
+        assert_eq!(after.page.run.timeline.borrow().branch().journal, start.journal, "{slug}");
     }
 }
 

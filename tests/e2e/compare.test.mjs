@@ -29,7 +29,7 @@ async function compareWith(page, label) {
   await there(page).waitFor();
 }
 
-lessonTest.release('a rule switched off in one of two runs: they part, only one breaks, and either can be shared', async (page) => {
+lessonTest.release('a rule switched off in one of two runs: they part, only one breaks, and one link has both', async (page) => {
   await openRun(page, 'vote-forgotten');
   await compareWith(page, 'Votes are on disk: on');
   await eventuallyIs('they are alike', () => parting(page).textContent(), 'No difference so far.');
@@ -40,11 +40,10 @@ lessonTest.release('a rule switched off in one of two runs: they part, only one 
   await playUntil(page, 'one breaks', async () => /invariants? broken/.test(await head(page, 'here').textContent()));
   assert.match(await parting(page).textContent(), /^The runs diverge at 1\.700 s \(node 3 restarts from its disk\)\. This run: .+\. The other: no such effect\.$/);
   assert.match(await head(page, 'there').textContent(), /The other.*Votes are on disk: on.*all invariants hold/);
-  const [broken, mine, whole] = [await now(page), await linkOf(page), await states(there(page))];
+  const [broken, both, whole] = [await now(page), await linkOf(page), await states(there(page))];
   assert.notDeepEqual(await states(here(page)), whole);
   await head(page, 'there').getByRole('button', { name: 'The other' }).click();
-  const theirs = await linkOf(page);
-  assert.notEqual(mine, theirs);
+  assert.equal(await linkOf(page), both);
   await head(page, 'here').getByRole('button', { name: 'This run' }).click();
 
   // It is marked where it is: on both diagrams, and over the scrubber.
@@ -62,9 +61,9 @@ lessonTest.release('a rule switched off in one of two runs: they part, only one 
   assert.equal(await now(page), broken);
   await control(page, 'End the comparison').first().click();
   assert.equal(await there(page).count(), 0);
-  assert.equal(await linkOf(page), mine);
-  await follow(page, new URL(theirs).hash);
-  assert.deepEqual(await states(here(page)), whole);
+  assert.notEqual(await linkOf(page), both);
+  await follow(page, new URL(both).hash);
+  await eventuallyIs('the other run', () => states(there(page)), whole);
 });
 
 lessonTest.slow('another algorithm beside this one gets what it understands, the rest is said, and it opens alone', async (page) => {
