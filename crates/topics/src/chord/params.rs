@@ -30,7 +30,7 @@ params! {
     pub CLOSER = closer_successor("Adopt only a closer successor"): rule protects STAYS_LINKED;
 
     /// The ring has 2 to the power of this many identifiers, and at least one for each node.
-    pub BITS = bits("Identifier bits, m"): 3..=16, default 6;
+    pub BITS = bits("Identifier bits (m)"): 3..=16, default 6;
 
     /// The nodes with the last identifiers of the list wait until you let them join.
     pub SPARE = spare("Spare nodes"): 0..=11 nodes, default 1;

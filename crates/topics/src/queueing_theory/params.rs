@@ -75,7 +75,7 @@ params! {
     ];
 
     /// How many servers, picked at random, the dispatcher compares for the best of d.
-    pub(super) COMPARED = compared("Compared, d"): 2..=8 servers;
+    pub(super) COMPARED = compared("Compared (d)"): 2..=8 servers;
 
     /// How many customers may be at a server, the one in service included; with a shared queue, in
     /// all. 0 means no limit.

@@ -28,7 +28,7 @@ params! {
     BITS_PER_KEY = bits_per_key("Bits per key"): 1..=32 bits, default 10;
 
     /// How many cells a key sets, and how many must be set for a yes. A cuckoo filter ignores it.
-    pub HASHES = hashes("Hash functions, k"): 1..=(HASHES_MAX as i64), default 7;
+    pub HASHES = hashes("Hash functions (k)"): 1..=(HASHES_MAX as i64), default 7;
 
     /// Set bits and functions yourself, or have them computed so that node 1's filter meets the
     /// target, as far as 16 Mbit allow. A computed k is the best one for each kind of filter.
@@ -80,14 +80,14 @@ params! {
     pub REBUILD_ON_RESTART = rebuild_on_restart("Rebuild after a crash"): rule protects DENIED;
 
     /// The planned keys, if those are set to custom. With 0 the filter starts empty.
-    CUSTOM_KEYS = custom_keys("Keys, n"): 0..=1_000_000, default 17;
+    CUSTOM_KEYS = custom_keys("Keys (n)"): 0..=1_000_000, default 17;
 
     /// Derives all k functions from two hashes. That saves time, but small filters get more false
     /// positives.
     DOUBLE_HASHING = double_hashing("Double hashing"): toggle;
 
     /// The memory of a filter. With 0 it follows from the planned keys.
-    pub BITS = bits("Bits, m"): 0..=(BITS_MAX as i64);
+    pub BITS = bits("Bits (m)"): 0..=(BITS_MAX as i64);
 }
 
 /// Other functions are live, because the rule `rebuild` is about them.

@@ -28,7 +28,7 @@ params! {
     DEPTH = depth("Rows"): 1..=8 rows, default 4;
 
     /// HyperLogLog has 2^b registers of six bits.
-    PRECISION = precision("Precision, b"): 4..=14, default 10;
+    PRECISION = precision("Precision (b)"): 4..=14, default 10;
 
     /// How often each station sends its sketches to the collector.
     pub REPORT_EVERY = report_ms("Time between reports"): 100..=5_000 ms, default 500;

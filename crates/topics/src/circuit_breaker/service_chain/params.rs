@@ -13,7 +13,7 @@ params! {
 
     /// How many requests a service works on at once. A thread that waits for the next service is
     /// taken.
-    pub THREADS = threads("Threads of a service"): 1..=200 threads, default 20;
+    pub THREADS = threads("Pool of a service"): 1..=200 threads, default 20;
 
     /// How many requests may wait for a thread. The service rejects all others at once.
     pub ROOM = room("Room in the queue"): 0..=1_000 requests, default 1_000;

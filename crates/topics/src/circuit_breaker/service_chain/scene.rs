@@ -135,8 +135,14 @@ fn threads(memory: &Volatile, count: usize, piece: &dyn Fn(u64, &Request, Tone) 
     let busy = jobs
         .map(|job| (&job.request, WAITS))
         .chain(memory.working.iter().map(|request| (request, Tone::Good)));
-    let pieces =
-        (0..).zip(busy).take(THREADS_MAX).map(|(id, (request, tone))| piece(id, request, tone));
-    places(pieces, count.min(THREADS_MAX))
+
+    // In a large pool, a place stands for several threads.
+    let stride = count.div_ceil(THREADS_MAX).max(1);
+    let pieces = (0..)
+        .zip(busy)
+        .step_by(stride)
+        .take(THREADS_MAX)
+        .map(|(id, (request, tone))| piece(id, request, tone));
+    places(pieces, count.div_ceil(stride))
         .label(format!("{} busy", several(memory.busy() as usize, "thread")))
 }

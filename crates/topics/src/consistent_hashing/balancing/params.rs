@@ -25,7 +25,7 @@ params! {
     pub HOT = hot_percent("Hot key's share"): 0..=100 "%";
 
     /// How many keys requests are for.
-    pub KEYS = keys("Keys"): 1..=1_000 keys, default 120;
+    pub KEYS = keys("Working set"): 1..=1_000 keys, default 120;
 
     /// Keys that a server remembers. The least recently used one goes first.
     pub CACHE = cache("Cache size"): 1..=1_000 keys, default 60;

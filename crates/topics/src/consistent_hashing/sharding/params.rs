@@ -12,16 +12,16 @@ params! {
     METHOD = method("Placement"): choice METHODS, default 1;
 
     /// Keys 0, 1, 2 … that are there when the run begins.
-    pub KEYS = keys("Keys"): 1..=1_000 keys, default 60;
+    pub KEYS = keys("Data"): 1..=1_000 keys, default 60;
 
     /// Nodes 1, 2 … store keys when the run begins; the others are spare.
-    pub MEMBERS = members("Storage nodes"): 1..=16 nodes, default 4;
+    pub MEMBERS = members("Ring size"): 1..=16 nodes, default 4;
 
     /// Places on the ring for a node of weight 1.
     TOKENS = tokens("Virtual nodes"): 1..=256 "a node", default 16;
 
     /// Length of a key's preference list.
-    REPLICAS = replicas("Copies of a key"): 1..=3 copies;
+    REPLICAS = replicas("Replication"): 1..=3 copies;
 
     /// Keys that travel in one message. With 1, each key that moves is a message of its own.
     pub BATCH = batch("Keys in a hand-off"): 1..=50 keys;
