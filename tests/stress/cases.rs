@@ -360,8 +360,12 @@ fn the_verdict_counts_members_and_not_machines() {
         };
         let mut two_members = struck(&[0, 3, 4]);
         let mut one_member = struck(&[1, 2]);
-        for ms in [600, 2_000, 12_000] {
+        // The leader is among them, so the other two first have to elect one.
+        assert!(!two_members.at(600).line().contains("Too few"));
+        for ms in [2_000, 12_000] {
             assert_eq!(two_members.at(ms).state(), "holds");
+        }
+        for ms in [600, 2_000, 12_000] {
             assert_eq!(one_member.at(ms).line(), "waiting: Too few members can reach each other.");
         }
         assert_eq!(two_members.standing("leader-commits"), Standing::Holds);

@@ -141,10 +141,19 @@ impl Seen {
             let alike = all.filter(|((to, of), _)| names.noun(*to) == noun && *of == kind);
             alike.map(|(_, (_, late))| late).sum()
         };
+        // Loss thins the requests out, so a system that still replies may have none left to refuse.
+        let kinds = world.algorithm().kinds();
+        let is_thinned = |noun: &str, kind: &str| {
+            self.run.setup().network.loss_ppm > calm.run.setup().network.loss_ppm
+                && kinds.iter().any(|own| own.name == kind && own.tone == Tone::Bad)
+                && kinds.iter().any(|other| late(self, noun, other.name) > 0)
+        };
         calm.got.messages.keys().find_map(|(to, kind)| {
             let noun = names.noun(*to);
-            (late(calm, noun, kind) >= STEADY && late(self, noun, kind) == 0)
-                .then(|| format!("no {noun} gets a {kind} any more"))
+            (late(calm, noun, kind) >= STEADY
+                && late(self, noun, kind) == 0
+                && !is_thinned(noun, kind))
+            .then(|| format!("no {noun} gets a {kind} any more"))
         })
     }
 

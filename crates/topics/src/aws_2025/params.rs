@@ -6,7 +6,7 @@ use engine::sim::{ArgumentKind, Commands, Request, Tuning, params};
 
 params! {
     /// How often the Planner makes a plan. 0: only when you ask it to.
-    pub PLAN_EVERY = plan_ms("Time between plans"): 0..=5_000 ms, step 50, default 1_000;
+    pub PLAN_EVERY = plan_ms("Time between plans"): 0..=5_000 ms, step 1_000, default 1_000;
 
     /// How often the client looks the name up. 0: never.
     pub LOOKUP_EVERY = lookup_ms("Time between lookups"): 0..=5_000 ms, step 50, default 1_000;

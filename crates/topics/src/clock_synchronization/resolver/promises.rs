@@ -1,8 +1,10 @@
 //! What the server promises, judged against the true time that no node knows.
 
+use super::rules::{QUERIES_AT_ONCE, QUERIES_EVERY_US};
 use super::show::{duration, server, visitor};
 use super::{Message, SERVER, UpstreamTiming, VISITOR};
-use engine::sim::{Broken, Invariant, NodeId, Transition};
+use crate::common::timing::latency_us;
+use engine::sim::{Broken, Invariant, Liveness, NodeId, Transition};
 
 pub const NO_QUERY_FAILS: &str = "no-query-fails";
 pub const NOT_OVERSTATED: &str = "timings-not-overstated";
@@ -82,3 +84,19 @@ pub const INVARIANTS: &[Invariant<UpstreamTiming>] = &[
         },
     },
 ];
+
+pub const LIVENESS: &[Liveness] = &[Liveness::new(
+    "queries-end",
+    "The visitor has had a reply to one of its last five rounds of queries.",
+    |_, _| 10 * QUERIES_EVERY_US,
+    |world| {
+        visitor(&world.cluster()).is_none_or(|visitor| {
+            let newest = visitor.ended.iter().max().copied().unwrap_or(0);
+            visitor.asked.saturating_sub(newest) < 5 * QUERIES_AT_ONCE
+        })
+    },
+)
+.stuck_when(|world| {
+    // A query takes four messages, and so four rounds at this latency.
+    (latency_us(world, 0) >= QUERIES_EVERY_US).then_some("replies lag far behind the queries")
+})];

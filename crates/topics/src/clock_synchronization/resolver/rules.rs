@@ -10,7 +10,7 @@ use engine::sim::NodeId;
 
 /// More than there are resolvers by default, so that one of them has several lookups under way.
 pub const QUERIES_AT_ONCE: u32 = 3;
-const QUERIES_EVERY_US: u64 = 400_000;
+pub const QUERIES_EVERY_US: u64 = 400_000;
 const ENDED_KEPT: usize = 6;
 const TIMINGS_KEPT: usize = 3;
 /// Beyond this many open lookups, the server abandons the oldest.

@@ -10,8 +10,8 @@ use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Bindings, Cast, Cell, Cluster, Exhibit, Fact, Figure, Invariant, Layout, Ledger,
-    LedgerRow, NodeId, NodeView, Observation, Observe, Params, Role, Tone, Trace, Transition,
-    Tuning, list,
+    LedgerRow, Liveness, NodeId, NodeView, Observation, Observe, Params, Role, Tone, Trace,
+    Transition, Tuning, list,
 };
 use std::ops::Range;
 
@@ -76,6 +76,7 @@ fn visitor_step(seen: &Seen<'_>, is_wanted: fn(&Visitor, &Visitor) -> bool) -> O
 impl Observe for UpstreamTiming {
     const TUNING: Tuning = super::params::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = promises::INVARIANTS;
+    const LIVENESS: &'static [Liveness] = promises::LIVENESS;
     const FREE_PLAY: Option<FreePlay<Self>> =
         Some(FreePlay::new(free_play::consequence, free_play::next_work));
     const FACTS: &'static [Fact<Self>] = &[
