@@ -123,11 +123,15 @@ impl Controller {
             _ if self.is_on_opening() => (Rest::WhenDone, TIME_US_MAX),
             Impulse::Play | Impulse::Next => (Rest::WhenQuiet, TIME_US_MAX),
         };
+        // The answer to a reader's own numbers is an amount, which a harm at the start must not cut off.
+        let is_measuring =
+            self.is_free_play() && self.run.has_own_setup() && self.lasts_us().is_some();
         Extent {
             limit_us: [story_us, deadline_us].into_iter().flatten().fold(own_limit_us, u64::min),
             rest,
             // A puzzle has an ending of its own, and a node does not notice a broken promise.
             stops_at_harm: !is_solution
+                && !is_measuring
                 && deadline_us.is_none()
                 && self.eyes.is_none()
                 && rest != Rest::AtLimit,

@@ -13,9 +13,10 @@ impl Controller {
     pub fn main_numbers(&self) -> Vec<Changed> {
         let Ok(entry) = self.run.scenario.entry() else { return Vec::new() };
         let tuning = entry.algorithm.tuning();
-        // A number must not go away because its new value is that of no preset.
-        let began_as = || self.views.presets.iter().find(|preset| self.began_as(preset)).cloned();
-        let own = self.preset().or_else(began_as).map(|preset| preset.numbers).unwrap_or_default();
+        // A preset's numbers may have no effect in the lesson's other scenarios.
+        let began_as = self.views.presets.iter().find(|preset| self.began_as(preset));
+        let preset = began_as.map(|began_as| self.preset().unwrap_or_else(|| began_as.clone()));
+        let own = preset.map(|preset| preset.numbers).unwrap_or_default();
         let mut names = Vec::from_iter(own.iter().map(String::as_str));
         if names.is_empty() {
             names.extend(tuning.main);
