@@ -13,7 +13,7 @@ const PILLS_MAX: usize = 12;
 const PILLS_AMONG_ROWS_MAX: usize = 4;
 /// More messages than this that wait to be read are a pile of dots.
 pub(super) const WAITING_MAX: usize = 2;
-/// More messages than this that fly between two nodes are a stream of dots, without labels.
+/// More messages than this that fly between two nodes are a procession of dots, without labels.
 const ON_LINK_MAX: usize = 10;
 /// The height of what rides on a message.
 const CARGO: f32 = 18.0;
@@ -57,7 +57,8 @@ impl Picture {
             let wanted = mark.way.at(motion.progress(now_us));
             let is_singled_out = self.key.singles_out(Selected::Message(mark.id));
             let mut area = pill;
-            if area.is_none() && self.in_flight <= DOTS_APART_MAX && !self.is_in_stream(message) {
+            if area.is_none() && self.in_flight <= DOTS_APART_MAX && !self.is_in_procession(message)
+            {
                 area = room.take_near(wanted, (DOT, DOT), DOT_DETOUR_MAX);
             }
 
@@ -71,7 +72,7 @@ impl Picture {
     }
 
     /// Whether a message is one of many that follow each other on a link. A burst counts once.
-    fn is_in_stream(&self, message: &MessagePicture) -> bool {
+    fn is_in_procession(&self, message: &MessagePicture) -> bool {
         if self.in_flight <= ON_LINK_MAX || message.motion.going != Going::Flying {
             return false;
         }
@@ -96,7 +97,7 @@ impl Picture {
                 && !(has_pile && waits(message))
                 && self.key.arranged.card.has_name()
                 && !self.key.run.is_routine(message.mark.id)
-                && !self.is_in_stream(message)
+                && !self.is_in_procession(message)
         };
 
         let candidates =
