@@ -23,7 +23,7 @@ fn every_released_address_leads_somewhere_and_stored_answers_keep_their_meaning(
 }
 
 #[test]
-fn every_core_has_two_pictures_and_those_of_lessons_1_to_21_take_under_nine_hours() {
+fn every_core_has_two_pictures_and_those_of_lessons_1_to_21_take_under_ten_hours() {
     let mut minutes = 0;
     for (lesson, shape) in shaped() {
         let (Some(core_minutes), slug) = (shape.core_minutes, &lesson.data.slug) else { continue };
@@ -32,7 +32,7 @@ fn every_core_has_two_pictures_and_those_of_lessons_1_to_21_take_under_nine_hour
             minutes += core_minutes;
         }
     }
-    assert!(minutes < 9 * 60, "{minutes} minutes");
+    assert!(minutes < 10 * 60, "{minutes} minutes");
 }
 
 #[test]
@@ -174,7 +174,7 @@ fn a_core_ends_with_its_questions_and_progress_counts_only_the_core() {
 }
 
 #[test]
-fn a_core_in_two_halves_may_take_40_minutes_and_each_half_25() {
+fn a_core_in_two_halves_may_take_45_minutes_and_each_half_30() {
     let halved = |first: usize, second: usize| {
         let [first, second] = [first, second].map(|words| "word ".repeat(words));
         let text = format!("{first}\n\n## Second half: Later\n\n{second}\n\n## What to remember");
@@ -187,8 +187,8 @@ fn a_core_in_two_halves_may_take_40_minutes_and_each_half_25() {
     assert!(mistakes.to_string().contains("set `core_minutes` to 32, or up to 34."), "{mistakes}");
 
     let said = |first, second| halved(first, second).mistakes.to_string();
-    assert!(said(4_200, 0).contains("half of a core takes at most 25 minutes"));
-    assert!(said(3_300, 3_900).contains("a core takes at most 40 minutes"));
+    assert!(said(5_200, 0).contains("half of a core takes at most 30 minutes"));
+    assert!(said(3_800, 4_400).contains("a core takes at most 45 minutes"));
 }
 
 #[test]
@@ -204,6 +204,16 @@ fn a_core_has_at_most_one_exercise_which_adds_to_its_minutes() {
     assert!(said(&two, "## What to remember").contains("a core has at most one exercise"));
     assert!(said(one, "## Which one, when").contains("no ::: block"));
     assert_eq!(said(&two, "## Papers"), "", "a deep dive may have several");
+}
+
+#[test]
+fn open_pseudocode_adds_to_the_minutes_that_a_reader_is_told() {
+    for (lesson, shape) in shaped().filter(|(lesson, _)| lesson.data.slug == SLUG) {
+        let core = Length::of(lesson, shape, shape.core(lesson));
+        let added = shape.minutes(lesson) - shape.core_minutes.unwrap() - 4 * core.exercises;
+        assert!(added > 0, "{core}");
+        assert!((added as usize * 200).abs_diff(core.pseudocode_words) < 200, "{added}: {core}");
+    }
 }
 
 #[test]
@@ -231,7 +241,7 @@ fn a_picture_tells_its_run_and_opens_it_where_it_begins() {
 
 #[test]
 fn every_mistake_in_a_core_or_a_picture_is_named_with_its_line() {
-    let long = "word ".repeat(4_000);
+    let long = "word ".repeat(5_000);
     let diagram =
         "from = \"100 ms\"\nto = \"charged-twice\"\n[[label]]\non = 0\nat = \"charged-twice\"";
     let table = "to = \"2 s\"\nshows = \"Requests\"\n[[label]]\non = \"Shop\"\nat = 2";

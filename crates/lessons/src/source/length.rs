@@ -13,6 +13,8 @@ const QUESTION_S: usize = 30;
 const PICTURE_S: usize = 30;
 /// To work out one instance, and read its feedback.
 const EXERCISE_MINUTES: u32 = 4;
+/// What a block of printed pseudocode begins with.
+const PSEUDOCODE: &str = "<figure class=\"pseudocode\"";
 /// Elements that end no word.
 const INLINE: [&str; 10] = ["a", "cite", "code", "dfn", "em", "span", "sub", "sup", "svg", "use"];
 
@@ -20,8 +22,10 @@ const INLINE: [&str; 10] = ["a", "cite", "code", "dfn", "em", "span", "sub", "su
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
 #[non_exhaustive]
 pub struct Length {
-    /// All words but those of hints and of "Why?".
+    /// All words but those of hints, of "Why?", and of pseudocode.
     pub words: usize,
+    /// The words of pseudocode that show before the reader unfolds anything.
+    pub pseudocode_words: usize,
     /// Experiments.
     pub experiments: usize,
     /// Questions.
@@ -48,6 +52,12 @@ impl Length {
             }
             if let Some((_, lines)) = shape.transcripts.iter().find(|(at, _)| *at == index) {
                 length.words += plain_words(lines);
+                continue;
+            }
+            if let Block::Prose(html) = block
+                && html.starts_with(PSEUDOCODE)
+            {
+                length.pseudocode_words += unfolded_words(html);
                 continue;
             }
             if shape.runs.iter().any(|(at, _)| *at == index) {
@@ -86,9 +96,9 @@ impl Length {
         length
     }
 
-    /// The same without its exercises, as `core_minutes` counts.
+    /// The same without its exercises and its pseudocode, as `core_minutes` counts.
     pub fn without_exercises(self) -> Self {
-        Length { exercises: 0, ..self }
+        Length { exercises: 0, pseudocode_words: 0, ..self }
     }
 
     /// How many of its minutes are for exercises.
@@ -102,7 +112,7 @@ impl Length {
             + self.questions * QUESTION_S
             + self.pictures * PICTURE_S
             + self.exercise_minutes() as usize * 60;
-        self.words + doing_s * WORDS_PER_MINUTE / 60
+        self.words + self.pseudocode_words + doing_s * WORDS_PER_MINUTE / 60
     }
 
     /// Its minutes, rounded up.
@@ -127,6 +137,9 @@ impl fmt::Display for Length {
         let mut parts = parts.map(|(number, thing)| count(number as u64, thing)).to_vec();
         if self.exercises > 0 {
             parts.push(count(self.exercises.into(), "exercise"));
+        }
+        if self.pseudocode_words > 0 {
+            parts.push(format!("{} of pseudocode", count(self.pseudocode_words as u64, "word")));
         }
         write!(f, "{} ({})", count(self.minutes().into(), "minute"), parts.join(", "))
     }
@@ -172,6 +185,36 @@ fn words(html: &str) -> usize {
     plain_words(&text(html))
 }
 
+/// The words outside any closed `<details>`.
+fn unfolded_words(html: &str) -> usize {
+    let mut unfolded = String::new();
+    // For each `<details>` around the current piece, whether it is open.
+    let mut folds = Vec::new();
+    for piece in html.split_inclusive('>') {
+        if !folds.contains(&false) {
+            unfolded.push_str(piece);
+        }
+        if let Some((_, attributes)) = piece.split_once("<details") {
+            folds.push(attributes.split([' ', '>']).any(|attribute| attribute == "open"));
+        } else if piece.ends_with("</details>") {
+            folds.pop();
+        }
+    }
+    words(&unfolded)
+}
+
 pub(super) fn plain_words(text: &str) -> usize {
     text.split_whitespace().filter(|word| word.contains(char::is_alphanumeric)).count()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::unfolded_words;
+
+    #[test]
+    fn words_count_only_if_every_fold_around_them_is_open() {
+        let html = "one<details class=\"part\" open>two<details>folded\
+                    <details open>folded</details>folded</details>three</details>four";
+        assert_eq!(unfolded_words(html), 4);
+    }
 }

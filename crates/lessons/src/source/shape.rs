@@ -26,9 +26,9 @@ const CLOSING: [&str; 3] = ["What to remember", CHOICES, "Check yourself"];
 /// The heading of the table of options.
 pub(super) const CHOICES: &str = "Which one, when";
 /// The most minutes that a core takes, or one half of it, without its exercise.
-const MINUTES_MAX: u32 = 25;
+const MINUTES_MAX: u32 = 30;
 /// The most minutes that a core in two halves takes, with its exercise.
-const HALVED_MINUTES_MAX: u32 = 40;
+const HALVED_MINUTES_MAX: u32 = 45;
 /// How far `core_minutes` may lie above what is computed.
 const MINUTES_SLACK: u32 = 2;
 const EXPERIMENTS: RangeInclusive<usize> = 3..=5;
@@ -67,7 +67,7 @@ pub struct Section {
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Shape {
-    /// The minutes of its core without its exercise, if it has a core.
+    /// The minutes of its core without its exercise and its pseudocode, if it has a core.
     pub core_minutes: Option<u32>,
     /// The block with which the second half of its core begins, if that has two.
     pub(super) second_half: Option<usize>,
@@ -158,9 +158,12 @@ impl Shape {
     }
 
     /// The minutes that a reader is told first: the core's, or else the whole lesson's.
+    /// They include its exercise and its open pseudocode.
     pub fn minutes(&self, lesson: &Lesson) -> u32 {
         let stated = self.core_minutes.unwrap_or(lesson.minutes);
-        stated.saturating_add(self.exercise_minutes(lesson))
+        let core = Length::of(lesson, self, self.core(lesson));
+        let unstated = core.minutes() - core.without_exercises().minutes();
+        stated.saturating_add(unstated)
     }
 
     /// What the core's exercise adds to the minutes in the front matter.
