@@ -12,6 +12,7 @@ pub fn of(family: &Family, text: &str, topics: Topics<'_>) -> Result<Value> {
             Ok(exercise) => json!({
                 "conventions": exercise.conventions,
                 "answers": Vec::from_iter(exercise.blanks.iter().map(answer)),
+                "steps": Vec::from_iter(exercise.steps().into_iter().map(|step| step.says)),
             }),
             Err(error) => {
                 errors.push(error.clone());

@@ -1,7 +1,7 @@
 //! A kind of exercise: where it stands, and how its instances are made and posed.
 
 use crate::dice::Dice;
-use crate::{Exercise, FAMILIES, Instance, Kind, Result, kinds, notation};
+use crate::{Exercise, FAMILIES, Instance, Kind, Result, ambiguity, kinds, notation};
 use serde_json::Value;
 use std::fmt;
 use topics::Topic;
@@ -113,7 +113,9 @@ impl Family {
         let Some(Notation { solve, .. }) = &self.notation else {
             return Err(format!("“{}” has no notation for your own instances.", self.id));
         };
-        solve(&notation::cleaned(text)?, topics)
+        let text = notation::cleaned(text)?;
+        ambiguity::refuse(self, &text)?;
+        solve(&text, topics)
     }
 }
 

@@ -4,7 +4,7 @@
 //!   format 1   base64url( 1: u8 · checksum: u32 · postcard(family, level, question, text) )
 //! ```
 
-use crate::{Exercise, Family, Result, Topics, family, notation};
+use crate::{Exercise, Family, Result, Topics, ambiguity, family, notation};
 use engine::sim::hash::stable_hash;
 use scenario::base64;
 
@@ -31,7 +31,19 @@ pub struct Instance {
 impl Instance {
     /// Solves it, and lays it out. An error names the line of the text that is at fault.
     pub fn pose(&self, topics: Topics<'_>) -> Result<Exercise> {
-        (self.family.pose)(&self.question, &notation::cleaned(&self.text)?, topics)
+        let text = notation::cleaned(&self.text)?;
+        let mut exercise = (self.family.pose)(&self.question, &text, topics)?;
+        for ambiguity in ambiguity::all(self.family, &text) {
+            exercise.conventions += &format!(" {}", ambiguity.assumption);
+        }
+        Ok(exercise)
+    }
+
+    /// Like [`pose`](Self::pose), for a text that its author can still mend: an ambiguous line is
+    /// refused, where a link's is read one way.
+    pub fn pose_typed(&self, topics: Topics<'_>) -> Result<Exercise> {
+        ambiguity::refuse(self.family, &notation::cleaned(&self.text)?)?;
+        self.pose(topics)
     }
 
     /// The text of its link, after `#x=`.

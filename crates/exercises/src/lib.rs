@@ -8,6 +8,7 @@
 //!
 //! Links and hand-ins hold an [`Instance`], never a seed, so a better generator changes no stored work.
 
+mod ambiguity;
 mod answers;
 mod blank;
 mod diagram;

@@ -10,9 +10,9 @@ mod delivery;
 mod generals;
 mod history;
 mod merge;
-mod offset;
+pub(crate) mod offset;
 mod paxos;
-mod queue;
+pub(crate) mod queue;
 mod quorums;
 mod raft_log;
 mod raft_votes;
@@ -20,7 +20,7 @@ mod recovery;
 mod ring;
 mod schedule;
 mod stamps;
-mod timeouts;
+pub(crate) mod timeouts;
 
 use crate::Family;
 

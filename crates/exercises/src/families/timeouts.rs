@@ -4,7 +4,7 @@
 use crate::blank::{Blank, Quantity, Unit};
 use crate::dice::Dice;
 use crate::family::{Generated, unknown};
-use crate::keyed::{Key, Keys, MACHINES, Sheet, ms};
+use crate::keyed::{Key, Keys, MACHINES, Sheet, Timed, ms};
 use crate::picture::Picture;
 use crate::{Exercise, Family, Notation, Result, Topics, answers};
 
@@ -18,7 +18,7 @@ pub static FAMILY: Family = Family {
     revision: 1,
     notation: Some(Notation {
         example: "period: 500\nfastest: 10\nslowest: 90\nlosses: 1\ndrift: 5%\ntimeout: 1200, loss rate: 10%, nodes: 5",
-        help: "A heartbeat leaves every “period”, and takes from “fastest” to “slowest”. “losses” is the most that are lost in a row, up to 9, and “drift” how far a timer may be off, up to 50%. False positives take “period”, “timeout”, “loss rate”, and up to 1,000 “nodes”. Times are in ms, or like 1.5 s, up to a day.",
+        help: "A heartbeat leaves every “period”, and takes from “fastest” to “slowest”. “losses” is the most that are lost in a row, up to 9, and “drift” how far a timer may be off, up to 50%. False positives take “period”, “timeout”, “loss rate”, and up to 1,000 “nodes”. Times are all in ms, or each with its unit, like 1.5 s, up to a day.",
         questions: &[
             ("timeout", "The shortest safe timeout"),
             ("mistakes", "False positives"),
@@ -45,6 +45,9 @@ static KEYS: Keys = Keys::only(&[
     Key("loss rate: 10%", &[]),
     Key("nodes: 5", &[]),
 ]);
+
+pub static TIMED: Timed =
+    Timed { keys: &KEYS, times: &["period", "fastest", "slowest", "timeout"], rates: &[] };
 
 fn generate(level: u8, dice: &mut Dice, _: Topics<'_>) -> Result<Generated> {
     let period = 100 * dice.between(2, 10);

@@ -1,9 +1,11 @@
 //! Texts of lines such as `Bits: 6`, or of numbered steps. Every word is read, or refused with its
 //! line and an example.
 
+mod timed;
 mod values;
 
-pub use values::{MACHINES, PER_SECOND, ms};
+pub use timed::{Measure, Timed};
+pub use values::{MACHINES, PER_SECOND, half_of_day, ms};
 
 use crate::words::and;
 use crate::{Exercise, Result, notation};
@@ -177,6 +179,11 @@ impl<'a> Sheet<'a> {
 
     pub fn optional(&self, name: &str) -> Option<Line<'a>> {
         self.look_up(Some(name)).pop()
+    }
+
+    /// Whether the line is there. That doesn't count as using it.
+    pub fn has(&self, name: &str) -> bool {
+        self.entries.iter().any(|entry| entry.key == Some(name))
     }
 
     /// The lines whose names the reader chose.

@@ -10,12 +10,12 @@ use std::ops::RangeInclusive;
 /// the first unit, which is worth 1. An empty way lets a number stand alone.
 pub type Units = &'static [(&'static [&'static str], f64)];
 
-const MILLISECONDS: Units = &[
+pub const MILLISECONDS: Units = &[
     (&["ms", "", "msec", "msecs", "millisecond", "milliseconds"], 1.0),
     (&["s", "sec", "secs", "second", "seconds"], 1e3),
     (&["us", "µs", "μs", "microsecond", "microseconds"], 1e-3),
     (&["min", "mins", "minute", "minutes"], 6e4),
-    (&["h", "hr", "hour", "hours"], 3.6e6),
+    (&["h", "hr", "hrs", "hour", "hours"], 3.6e6),
 ];
 pub const PER_SECOND: Units = &[
     (
@@ -25,6 +25,7 @@ pub const PER_SECOND: Units = &[
     (&["/ms", "perms", "permillisecond"], 1e3),
     (&["/min", "/minute", "permin", "perminute", "aminute"], 1.0 / 60.0),
     (&["/h", "/hr", "/hour", "perhr", "perhour", "anhour"], 1.0 / 3_600.0),
+    (&["/day", "perday", "aday"], 1.0 / 86_400.0),
 ];
 /// A bare 0.1 could be 10% or 0.1%, so a share needs its unit.
 const SHARE: Units = &[(&["%", "percent"], 1.0), (&["ppm"], 1e-4)];
@@ -32,14 +33,24 @@ const SHARE: Units = &[(&["%", "percent"], 1.0), (&["ppm"], 1e-4)];
 /// What may follow a number of nodes.
 pub const MACHINES: &[&str] =
     &["nodes", "node", "replicas", "replica", "servers", "server", "copies", "generals"];
-/// What is served one at a time, as bits and bytes are not.
-const ARRIVALS: &str = "request req packet pkt job customer message msg arrival call task \
-    transaction query queries operation op user client car people person patient order frame";
+/// Sizes and multiples, which unlike other nouns change what a number means.
+const NO_ARRIVALS: &str = "bit byte octet kbit mbit gbit kbyte mbyte gbyte kb mb gb tb kib mib gib \
+    dozen hundred thousand million billion mio mil mln bn lakh percent per an";
+const PREFIXES: [&str; 4] = ["kilo", "mega", "giga", "tera"];
 
 const DAY_MS: f64 = 86_400_000.0;
 
 pub fn ms(us: i64) -> f64 {
     us as f64 / 1e3
+}
+
+/// The hour at which “am” or “p.m.” begins.
+pub fn half_of_day(word: &str) -> Option<u8> {
+    match word.to_ascii_lowercase().replace('.', "").as_str() {
+        "am" => Some(0),
+        "pm" => Some(12),
+        _ => None,
+    }
 }
 
 impl<'a> Line<'a> {
@@ -105,7 +116,7 @@ impl<'a> Line<'a> {
             match spans.last_mut() {
                 _ if matches!(word, "" | "and") => {}
                 Some(last)
-                    if worth(MILLISECONDS, word).is_some()
+                    if (worth(MILLISECONDS, word).is_some() || half_of_day(word).is_some())
                         && !list[last.0..].starts_with(char::is_alphabetic) =>
                 {
                     last.1 = end
@@ -209,19 +220,35 @@ fn split_number(value: &str) -> (&str, &str) {
     (scanner.take(|sign| sign.is_ascii_digit() || ".,".contains(sign)), scanner.0.trim())
 }
 
+/// Whether a word can name what is served one at a time.
+fn is_noun(word: &str) -> bool {
+    let is_time = MILLISECONDS.iter().any(|(ways, _)| ways.contains(&word)) || word == "day";
+    let is_multiple = PREFIXES.iter().any(|prefix| word.starts_with(prefix))
+        || word
+            .strip_prefix(['k', 'm'])
+            .is_some_and(|rest| is_among(rest, "req reqs ops msg msgs"));
+    word.len() > 1
+        && word.chars().all(char::is_alphabetic)
+        && !is_time
+        && !is_multiple
+        && !is_among(word.trim_end_matches('s'), NO_ARRIVALS)
+}
+
 /// `packets/s` without its packets, and `ms per job` without its job.
 fn without_noun(unit: &str) -> &str {
-    let is_noun =
-        |word: &str| is_among(word, ARRIVALS) || is_among(word.trim_end_matches('s'), ARRIVALS);
     let mut scanner = Scanner(unit);
-    if is_noun(scanner.take(char::is_alphabetic)) && !scanner.0.is_empty() {
-        return scanner.0;
+    if is_noun(scanner.take(char::is_alphabetic)) && is_rate(scanner.0) {
+        return without_noun(scanner.0.trim_start());
     }
     let halves = unit.split_once('/').or(unit.split_once(" per "));
     halves.filter(|(_, noun)| is_noun(noun.trim())).map_or(unit, |(time, _)| time)
 }
 
-fn worth(units: Units, unit: &str) -> Option<f64> {
+fn is_rate(unit: &str) -> bool {
+    ["/", " per ", " a ", " an "].iter().any(|joint| unit.contains(joint))
+}
+
+pub fn worth(units: Units, unit: &str) -> Option<f64> {
     let unit = without_noun(&unit.to_ascii_lowercase()).replace(' ', "");
     units.iter().find(|(ways, _)| ways.contains(&unit.as_str())).map(|(_, worth)| *worth)
 }

@@ -3,6 +3,7 @@
 mod entries;
 mod fields;
 mod remark;
+mod settings;
 mod typed;
 
 use crate::dice::Dice;
@@ -11,6 +12,7 @@ use crate::run::{HOP_MS, Run, node};
 use crate::words::joined;
 use crate::{Result, Topics};
 use engine::sim::{Argument, Choice, Tone};
+pub use settings::settings_among_servers;
 pub use typed::Logs;
 
 /// The sizes that the lesson's algorithm can load.

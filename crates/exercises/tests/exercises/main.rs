@@ -4,6 +4,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod altered;
+mod ambiguous;
 mod bloom;
 mod bucket;
 mod change;

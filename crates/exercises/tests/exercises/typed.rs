@@ -75,7 +75,7 @@ fn a_stray_word_an_unknown_key_or_a_repeated_line_is_refused_wherever_it_stands(
 
 #[test]
 fn a_line_of_another_question_is_named() {
-    let text = "period: 1 s\nfastest: 0\nslowest: 50\ndrift: 1%";
+    let text = "period: 1 s\nfastest: 0\nslowest: 50 ms\ndrift: 1%";
     assert!(pose("timeouts", "timeout", text).unwrap().conventions.ends_with("use your “drift”."));
     assert!(pose("timeouts", "mistakes", text).err().unwrap().contains("“timeout: 1200”"));
 }
@@ -322,4 +322,33 @@ fn a_bucket_of_bits_or_bytes_gives_a_duration() {
     refuses("bucket burst", "Capacity: 18\nRefill: 3 Mbps\nRate: 9 Mbps", 1, "a unit");
     refuses("bucket burst", "Capacity: 18 Mb\nRefill: 3 Mb\nRate: 9 Mbps", 2, "a unit");
     refuses("bucket burst", "Capacity: 18 Mb\nRefill: 3 MB/s\nRate: 9 Mbps", 3, "never empties");
+}
+
+#[test]
+fn a_queue_serves_anything_but_has_one_server() {
+    reads("queue wait", "λ = 12 trucks per hour\nμ = 15 large trucks an hour", "80% | 960000 ms");
+    reads("queue wait", "λ = 30/s\nservice: 20 ms per truck\ns = 1", "60% | 30 ms");
+    refuses("queue wait", "λ = 18/hour\nμ = 30/hour\ns = 2", 3, "one server");
+    refuses("queue wait", "c = 3\nλ = 18\nμ = 30", 1, "one server");
+    for unit in ["thousand per hour", "k/s", "MB/s", "kilobits per second"] {
+        refuses("queue wait", &format!("λ = 12 {unit}\nS = 8 ms"), 1, unit);
+    }
+}
+
+#[test]
+fn a_queue_is_also_answered_in_the_units_of_its_problem() {
+    let text = "λ = 2.5 an hour\nservice: 10 minutes";
+    let last_step = |question| pose("queue", question, text).unwrap().steps().pop().unwrap().says;
+    assert!(last_step("wait").ends_with("428571 ms (7.143 min)."));
+    assert!(last_step("rate").ends_with("(2.5 per hour)."));
+    assert!(last_step("service").ends_with("(10 min)."));
+}
+
+#[test]
+fn a_time_of_day_may_have_am_or_pm() {
+    let morning = "T1 = 8:15:00 am\nT2 = 8:15:09 am\nT3 = 8:15:10 am\nT4 = 8:15:05 am";
+    reads("offset offset", morning, "4000 ms | Server | 7000 ms");
+    let noon = "1: 11:59:58 AM, 12:00:07 p.m., 12:00:08pm, 12:00:03 PM";
+    reads("offset offset", noon, "4000 ms | Server | 7000 ms");
+    refuses("offset offset", "1: 1:00:00 pm 1:00:09 1:00:10 1:00:05", 1, "am or pm");
 }

@@ -95,7 +95,7 @@ impl OwnForm {
     /// Brings the picture and the mistake up to date.
     pub fn read(&mut self, topics: Topics<'_>) {
         self.mistake = None;
-        match self.draft.pose(topics) {
+        match self.draft.pose_typed(topics) {
             Ok(exercise) => self.picture = Some(Rc::new(exercise)),
             Err(why) => self.mistake = Some(why),
         }

@@ -1,7 +1,7 @@
 //! Reads clock readings, in ms or as times of day, and the exchanges that they make up.
 
 use crate::Result;
-use crate::keyed::{Key, Keys, Line, Rows, Sheet, missing};
+use crate::keyed::{Key, Keys, Line, Rows, Sheet, Timed, half_of_day, missing};
 use topics::clock_synchronization::exchange::Exchange;
 
 const EXCHANGES_MAX: usize = 8;
@@ -32,6 +32,24 @@ pub static KEYS: Keys = Keys {
     rows: Some(Rows { example: EXCHANGE, is_name: |name| name.parse::<u8>().is_ok(), notes: &[] }),
 };
 
+pub static TIMED: Timed = Timed {
+    keys: &KEYS,
+    times: &[
+        "T0",
+        "T1",
+        "T2",
+        "T3",
+        "T4",
+        "minimum",
+        "round trip",
+        "server time",
+        "clock",
+        "uncertainty",
+        "replication",
+    ],
+    rates: &[],
+};
+
 /// Clock readings, all counted from the same moment.
 pub struct Readings {
     pub us: Vec<i64>,
@@ -56,6 +74,13 @@ impl Readings {
             })
         };
         let all = items.iter().map(read).collect::<Result<Vec<_>>>()?;
+        let has_half = |item: &Line<'_>| item.value.contains(char::is_alphabetic);
+        if items.iter().any(has_half)
+            && let Some(bare) = items.iter().find(|item| !has_half(item))
+        {
+            return Err(bare.error(format!("give “{}” its am or pm too.", bare.value)));
+        }
+
         let minute = all.iter().min().unwrap_or(&0) / MINUTE_US;
         let us = Vec::from_iter(all.iter().map(|us| us - minute * MINUTE_US));
         if let Some(late) = us.iter().position(|us| *us > 12 * 60 * MINUTE_US) {
@@ -90,12 +115,20 @@ pub fn time_of_day(us: i64) -> String {
 }
 
 pub fn time_of_day_us(text: &str) -> Option<i64> {
-    let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
+    let (digits, half) = text.split_at(text.find(char::is_alphabetic).unwrap_or(text.len()));
+    let digits = digits.trim_end();
+    let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
     let parts: Vec<u8> = whole.split(':').map(|part| part.parse().ok()).collect::<Option<_>>()?;
     let [hours @ 0..24, minutes @ 0..60, seconds @ 0..60] = parts[..] else { return None };
     if fraction.len() > 6 || !fraction.bytes().all(|byte| byte.is_ascii_digit()) {
         return None;
     }
+
+    let hours = match hours {
+        _ if half.is_empty() => hours,
+        1..=12 => hours % 12 + half_of_day(half)?,
+        _ => return None,
+    };
     let us: i64 = format!("{seconds}{fraction:0<6}").parse().ok()?;
     Some((60 * i64::from(hours) + i64::from(minutes)) * MINUTE_US + us)
 }

@@ -3,6 +3,8 @@
 mod given;
 mod minimum;
 
+pub use given::TIMED;
+
 use crate::blank::{Blank, Claim, Quantity, Unit};
 use crate::dice::Dice;
 use crate::family::{Generated, unknown};

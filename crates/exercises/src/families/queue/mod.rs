@@ -1,15 +1,18 @@
 //! One server with random arrivals and services: the lesson's wait of ρ / (1 − ρ) service times, solved
 //! for each of its quantities.
 
+mod units;
 mod varied;
 
+use crate::ambiguity::Ambiguity;
 use crate::blank::{Blank, Quantity, Unit};
 use crate::dice::Dice;
 use crate::family::{Generated, unknown};
-use crate::keyed::{Key, Keys, Line, PER_SECOND, Sheet, missing, ms};
+use crate::keyed::{Key, Keys, Line, MACHINES, PER_SECOND, Sheet, Timed, missing, ms};
 use crate::picture::Picture;
 use crate::{Exercise, Family, Notation, Result, Topics, answers};
 use topics::queueing_theory::theory::pollaczek_khinchine;
+use units::Units;
 
 pub static FAMILY: Family = Family {
     id: "queue",
@@ -21,7 +24,7 @@ pub static FAMILY: Family = Family {
     revision: 1,
     notation: Some(Notation {
         example: "rate: 40 per second\nservice: 20 ms\ndeviation: 30 ms\nshort: 10, long: 110, long share: 10%",
-        help: "Give two of “rate” (arrivals per second), “service” (or “service rate”), “load” (in %, below 100, or “ρ = 0.8”), “wait”, and “time inside”. Times are in ms, or like 1.5 s. For service times that aren’t exponential, add their standard “deviation”, or give “rate”, “short”, “long”, and “long share”. There is one server.",
+        help: "Give two of “rate” (arrivals per second), “service” (or “service rate”), “load” (in %, below 100, or “ρ = 0.8”), “wait”, and “time inside”. Times are in ms. For other units, give each number its own, like 1.5 s or 12 per hour. For service times that aren’t exponential, add their standard “deviation”, or give “rate”, “short”, “long”, and “long share”. There is one server.",
         questions: &[
             ("wait", "The wait"),
             ("rate", "The arrival rate"),
@@ -45,7 +48,9 @@ const STAY: &str = "Time inside, wait and service together";
 
 static KEYS: Keys = Keys::only(&[
     Key("rate: 40 per second", &["arrival rate", "lambda", "λ"]),
-    Key("service: 20 ms", &["service time", "S"]),
+    Key("service: 20 ms", &["service time"]),
+    Key("S: 20 ms", &[]),
+    Key("servers: 1", &["c", "number of servers", "channels"]),
     Key("service rate: 50 per second", &["mu", "μ", "µ"]),
     Key("load: 80%", &["utilization", "utilisation", "rho", "ρ"]),
     Key("wait: 80 ms", &[]),
@@ -55,6 +60,43 @@ static KEYS: Keys = Keys::only(&[
     Key("long: 110 ms", &[]),
     Key("long share: 10%", &[]),
 ]);
+
+static TIMED: Timed = Timed {
+    keys: &KEYS,
+    times: &["S", "service", "wait", "time inside", "deviation", "short", "long"],
+    rates: &["rate", "service rate"],
+};
+
+/// The lines of which any two give the rest.
+const QUANTITIES: [&str; 7] =
+    ["S", "service", "service rate", "rate", "load", "wait", "time inside"];
+
+pub fn bare_numbers(text: &str) -> Vec<Ambiguity> {
+    let is_s_a_count = KEYS.read(text).is_ok_and(|sheet| s_as_servers(&sheet).is_some());
+    let times = if is_s_a_count { &TIMED.times[1..] } else { TIMED.times };
+    Timed { times, ..TIMED }.bare_numbers(text)
+}
+
+/// Courses write `s` for the service time, and for the number of servers. It is the number if the
+/// other lines give the time.
+fn s_as_servers<'a>(sheet: &Sheet<'a>) -> Option<Line<'a>> {
+    let given = QUANTITIES.iter().filter(|name| sheet.has(name)).count();
+    let has_time = given > 2 || sheet.has("service") || sheet.has("service rate");
+    if !has_time {
+        return None;
+    }
+    sheet.optional("S").filter(|line| line.without(MACHINES).value.parse::<u32>().is_ok())
+}
+
+fn check_one_server(sheet: &Sheet<'_>) -> Result {
+    for line in [sheet.optional("servers"), s_as_servers(sheet)].into_iter().flatten() {
+        if line.without(MACHINES).value != "1" {
+            let what = "this exercise has one server. For more, open M/M/c in the sandbox.";
+            return Err(Line { example: "servers: 1", ..line }.error(what));
+        }
+    }
+    Ok(())
+}
 
 fn generate(level: u8, dice: &mut Dice, _: Topics<'_>) -> Result<Generated> {
     match level {
@@ -86,6 +128,7 @@ struct Queue {
     service: f64,
     /// With exponential service times.
     wait: f64,
+    units: Units,
 }
 
 fn read_rate(line: &Line<'_>) -> Result<f64> {
@@ -107,7 +150,7 @@ fn read_load(line: &Line<'_>) -> Result<f64> {
 
 impl Queue {
     /// `line` is blamed for an overload.
-    fn new(service: f64, load: f64, line: &Line<'_>) -> Result<Self> {
+    fn new(service: f64, load: f64, units: Units, line: &Line<'_>) -> Result<Self> {
         if !(0.001..0.9995).contains(&load) {
             return Err(line.error(format!(
                 "this makes a load of {}%. Keep it from 0.1 to 99.9%: at 100%, a queue grows without limit.",
@@ -115,16 +158,18 @@ impl Queue {
             )));
         }
         let wait = service * pollaczek_khinchine(load, 1.0);
-        Ok(Queue { load, per_second: 1e3 * load / service, service, wait })
+        Ok(Queue { load, per_second: 1e3 * load / service, service, wait, units })
     }
 
     /// Any two quantities give the rest.
     fn read(sheet: &Sheet<'_>) -> Result<Self> {
         let mut given = Vec::new();
-        for name in ["service", "service rate", "rate", "load", "wait", "time inside"] {
+        for name in QUANTITIES {
             let Some(line) = sheet.optional(name) else { continue };
             // Rates are per ms here, to go with the times.
             let quantity = match name {
+                "S" if s_as_servers(sheet).is_some() => continue,
+                "S" => ("service", ms(line.time_us(1)?)),
                 "service rate" => ("service", 1e3 / read_rate(&line)?),
                 "rate" => (name, read_rate(&line)? / 1e3),
                 "load" => (name, read_load(&line)? / 100.0),
@@ -151,7 +196,7 @@ impl Queue {
             // The root of ρ² / (1 − ρ) = rate × wait.
             [("rate", rate), ("wait", wait)] => 2.0 / (1.0 + libm::sqrt(1.0 + 4.0 / (rate * wait))),
             [("wait", wait), (_, stay)] => wait / stay,
-            _ => return Err(line.error("give the service time or the service rate, not both.")),
+            _ => return Err(line.error("give one service time or service rate, not both.")),
         };
         let service = match pair {
             [("service", service), _] => service,
@@ -159,12 +204,13 @@ impl Queue {
             [_, ("wait", wait)] => wait * (1.0 - load) / load,
             [_, (_, stay)] => stay * (1.0 - load),
         };
-        Queue::new(service, load, &line)
+        Queue::new(service, load, Units::of(sheet), &line)
     }
 }
 
 fn pose(question: &str, text: &str, _: Topics<'_>) -> Result<Exercise> {
     KEYS.pose(text, &|sheet| {
+        check_one_server(sheet)?;
         let mut exercise = match question {
             "deviation" => varied::ask_with_deviation(sheet)?,
             "mix" => return varied::ask_with_mix(sheet),
@@ -181,8 +227,8 @@ fn pose(question: &str, text: &str, _: Topics<'_>) -> Result<Exercise> {
 
 fn ask_for_third(question: &str, queue: Queue) -> Result<Exercise> {
     let Queue { service, wait, .. } = queue;
-    let time = |name, ms| (name, format!("{} ms", figure(ms)));
-    let rate = (RATE, format!("{} per second", figure(queue.per_second)));
+    let time = |name, ms| (name, queue.units.time(ms));
+    let rate = (RATE, queue.units.rate(queue.per_second));
     let (task, given, blanks) = match question {
         "wait" => {
             ("How long does a request wait?", [rate, time(SERVICE, service)], find_wait(&queue))
@@ -233,11 +279,11 @@ fn find_wait(queue: &Queue) -> [Blank; 2] {
         ),
     )];
     let blank = Blank::number(WAIT, amount(wait, Unit::Milliseconds), slips, format!("{rule}."));
-    [busy(queue), blank.because(format!("{rule}: {} ms.", figure(wait)))]
+    [busy(queue), blank.because(format!("{rule}: {}.", queue.units.time(wait)))]
 }
 
 fn find_rate(queue: &Queue) -> [Blank; 2] {
-    let Queue { load, per_second, service, wait } = *queue;
+    let Queue { load, per_second, service, wait, units } = *queue;
     let load = figure(load);
     let times = figure(wait / service);
     let inverted = format!("The wait is {times} service times, so solve ρ / (1 − ρ) = {times}.");
@@ -248,10 +294,7 @@ fn find_rate(queue: &Queue) -> [Blank; 2] {
     );
     let blank =
         Blank::number(RATE, amount(per_second, Unit::PerSecond), Vec::new(), format!("{rule}."));
-    [
-        utilization(queue, &inverted),
-        blank.because(format!("{rule}: {} per second.", figure(per_second))),
-    ]
+    [utilization(queue, &inverted), blank.because(format!("{rule}: {}.", units.rate(per_second)))]
 }
 
 fn find_service(queue: &Queue) -> [Blank; 2] {
@@ -271,5 +314,5 @@ fn find_service(queue: &Queue) -> [Blank; 2] {
     );
     let blank =
         Blank::number(SERVICE, amount(service, Unit::Milliseconds), Vec::new(), format!("{rule}."));
-    [count, blank.because(format!("{rule}, and one takes {} ms.", figure(service)))]
+    [count, blank.because(format!("{rule}, and one takes {}.", queue.units.time(service)))]
 }

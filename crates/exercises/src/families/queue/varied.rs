@@ -1,6 +1,6 @@
 //! Service times that are not exponential (M/G/1): the wait also depends on how much they vary.
 
-use super::{Queue, RATE, SERVICE, WAIT, amount, busy, figure, read_rate};
+use super::{Queue, RATE, SERVICE, Units, WAIT, amount, busy, figure, read_rate};
 use crate::blank::{Blank, Quantity, Unit};
 use crate::dice::Dice;
 use crate::keyed::{Sheet, ms};
@@ -47,9 +47,9 @@ pub fn ask_with_deviation(sheet: &Sheet<'_>) -> Result<Exercise> {
 
     let mut exercise = Exercise::new(TASK, CONVENTIONS);
     exercise.pictures.push(Picture::given([
-        (RATE, format!("{} per second", figure(queue.per_second))),
-        (SERVICE, format!("{} ms", figure(queue.service))),
-        ("Its standard deviation", format!("{deviation} ms")),
+        (RATE, queue.units.rate(queue.per_second)),
+        (SERVICE, queue.units.time(queue.service)),
+        ("Its standard deviation", queue.units.time(deviation)),
     ]));
     exercise.blanks.extend(find_wait(&queue, deviation * deviation, &format!("{deviation}²")));
     Ok(exercise)
@@ -64,14 +64,14 @@ pub fn ask_with_mix(sheet: &Sheet<'_>) -> Result<Exercise> {
 
     let mean = short + share * (long - short);
     let variance = share * (1.0 - share) * (long - short) * (long - short);
-    let queue = Queue::new(mean, read_rate(&rate)? * mean / 1e3, &rate)?;
+    let queue = Queue::new(mean, read_rate(&rate)? * mean / 1e3, Units::of(sheet), &rate)?;
 
     let [shorts, longs] = [1.0 - share, share].map(|share| figure(100.0 * share));
     let mut exercise = Exercise::new(TASK, CONVENTIONS);
     exercise.pictures.push(Picture::given([
-        (RATE, format!("{} per second", figure(queue.per_second))),
-        (&format!("{shorts}% of requests take"), format!("{short} ms")),
-        (&format!("{longs}% of requests take"), format!("{long} ms")),
+        (RATE, queue.units.rate(queue.per_second)),
+        (&format!("{shorts}% of requests take"), queue.units.time(short)),
+        (&format!("{longs}% of requests take"), queue.units.time(long)),
     ]));
 
     let rule = format!("The mean is {shorts}% × {short} + {longs}% × {long}");
@@ -96,5 +96,5 @@ fn find_wait(queue: &Queue, variance: f64, sum: &str) -> [Blank; 3] {
     let slips = vec![(queue.wait, format!("That holds only for C² = 1. {rule}."))];
     let right = Quantity::new(wait, Unit::Milliseconds).within_percent(2.0);
     let blank = Blank::number(WAIT, right, slips, format!("{rule}."));
-    [busy(queue), spread, blank.because(format!("{rule}: {right} ms."))]
+    [busy(queue), spread, blank.because(format!("{rule}: {}.", queue.units.time(wait)))]
 }

@@ -1,0 +1,30 @@
+//! Lines that can be read, but probably not as they were meant. A newly typed text is refused for
+//! them. A link must keep opening, so its exercise says how it reads them.
+
+use crate::families::{offset, queue, timeouts};
+use crate::{Family, Result, logs};
+
+pub struct Ambiguity {
+    /// The error for a newly typed text.
+    pub refusal: String,
+    /// The sentence for a link.
+    pub assumption: String,
+}
+
+/// Finds none in a text that can't be read at all.
+pub fn all(family: &Family, text: &str) -> Vec<Ambiguity> {
+    match family.id {
+        "offset" => offset::TIMED.bare_numbers(text),
+        "queue" => queue::bare_numbers(text),
+        "timeouts" => timeouts::TIMED.bare_numbers(text),
+        "raft-log" | "raft-votes" => logs::settings_among_servers(text),
+        _ => Vec::new(),
+    }
+}
+
+pub fn refuse(family: &Family, text: &str) -> Result {
+    match all(family, text).into_iter().next() {
+        Some(first) => Err(first.refusal),
+        None => Ok(()),
+    }
+}
