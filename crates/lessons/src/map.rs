@@ -1,16 +1,16 @@
-//! How the topics hang together: what needs, works around or weakens what, and why. Knows the path,
-//! and no lesson's text.
+//! How the topics hang together: which draws on, copes with, or is limited by which, and why. Knows
+//! the path, and no lesson's text.
 
 use super::path::{PATH, Stop};
 
 /// How one topic stands to another.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Tie {
-    /// It is built on the other.
+    /// It uses an idea or a method of the other.
     Needs,
-    /// It gets what the other says cannot be had, or does without it.
+    /// It copes with a limit that the other describes.
     WorksAround,
-    /// The other takes something away from it.
+    /// The other shows what it cannot promise.
     WeakenedBy,
 }
 
@@ -18,7 +18,17 @@ impl Tie {
     /// All kinds, in the order in which a page lists them.
     pub const ALL: [Tie; 3] = [Tie::Needs, Tie::WorksAround, Tie::WeakenedBy];
 
+    /// What an arrow of this kind means, for the map's legend.
+    pub fn meaning(self) -> &'static str {
+        match self {
+            Tie::Needs => "uses an idea from",
+            Tie::WorksAround => "copes with a limit from",
+            Tie::WeakenedBy => "runs into a limit from",
+        }
+    }
+
     /// "needs", between the two topics.
+    #[deprecated(note = "the legend uses `meaning`")]
     pub fn words(self, is_plural: bool) -> &'static str {
         let (singular, plural) = match self {
             Tie::Needs => ("needs", "need"),
@@ -47,6 +57,8 @@ const PLURAL: [u8; 11] = [2, 6, 11, 12, 13, 14, 15, 16, 17, 19, 20];
 
 impl Edge {
     /// The words between the titles of its two topics.
+    #[deprecated(note = "titles make no true sentence with it: print `why`")]
+    #[expect(deprecated, reason = "both go together")]
     pub fn verb(&self) -> &'static str {
         self.tie.words(PLURAL.contains(&self.from))
     }
@@ -63,47 +75,121 @@ pub static MAP: &[Edge] = &[
         4,
         Tie::WeakenedBy,
         1,
-        "During a partition a replica can answer or be consistent, not both.",
+        "A replica that is cut off can answer or stay linearizable, but not both.",
     ),
-    edge(4, Tie::Needs, 8, "When the leader fails, another replica has to take over."),
+    edge(
+        4,
+        Tie::Needs,
+        8,
+        "When a single leader fails, an election picks the replica that takes over.",
+    ),
     edge(4, Tie::Needs, 11, "Version vectors tell a later write from a concurrent one."),
-    edge(5, Tie::Needs, 4, "Each key is stored on several nodes, so that one may fail."),
-    edge(5, Tie::Needs, 14, "Every node has to learn who is in the ring."),
+    edge(
+        5,
+        Tie::Needs,
+        4,
+        "A store can keep each key on the next few nodes of the ring, so that one may fail.",
+    ),
+    edge(5, Tie::Needs, 14, "In Dynamo, nodes learn by gossip who is on the ring."),
     edge(
         6,
         Tie::WeakenedBy,
         3,
-        "A participant that has voted may wait forever for its coordinator.",
+        "A participant that has voted yes can’t tell a dead coordinator from a slow one.",
     ),
-    edge(6, Tie::Needs, 7, "A decision that outlives its coordinator takes consensus."),
-    edge(7, Tie::WorksAround, 3, "It is always safe, and decides once the network behaves."),
-    edge(7, Tie::Needs, 8, "With a stable leader, a decision takes one round."),
-    edge(8, Tie::WorksAround, 3, "Random timeouts make endless ties unlikely, not impossible."),
+    edge(
+        6,
+        Tie::Needs,
+        7,
+        "Paxos Commit decides by consensus, so it survives its coordinator’s crash.",
+    ),
+    edge(
+        7,
+        Tie::WorksAround,
+        3,
+        "Paxos is always safe, and decides once one proposer and a majority hear each other in time.",
+    ),
+    edge(7, Tie::Needs, 8, "With a stable leader, Multi-Paxos decides in one round trip."),
+    edge(
+        8,
+        Tie::WorksAround,
+        3,
+        "Raft is always safe, and elects a leader once messages arrive in time.",
+    ),
     edge(8, Tie::Needs, 13, "An election begins when a node suspects the leader."),
-    edge(9, Tie::Needs, 8, "Only one node may grant locks; if it fails, another takes over."),
-    edge(9, Tie::WeakenedBy, 10, "A lease is a bet on clocks."),
-    edge(9, Tie::WeakenedBy, 13, "A paused lock holder looks dead, but is not."),
-    edge(11, Tie::WorksAround, 10, "They order events by causality, without physical clocks."),
-    edge(12, Tie::Needs, 6, "The effect and the record of it are committed together."),
-    edge(12, Tie::Needs, 9, "A number that only grows keeps zombies out."),
-    edge(12, Tie::WeakenedBy, 20, "A filter of what was seen drops a new message now and then."),
-    edge(13, Tie::WorksAround, 3, "A detector that is eventually right is enough to decide."),
-    edge(14, Tie::Needs, 13, "Gossip spreads the news of which members are suspected."),
-    edge(15, Tie::Needs, 11, "A cut is consistent when it respects happens-before."),
-    edge(16, Tie::WorksAround, 1, "Every replica answers, and all of them converge."),
+    edge(9, Tie::Needs, 8, "A lock service on Raft elects the one node that grants locks."),
+    edge(9, Tie::WeakenedBy, 10, "A lease ends too early if the lock service’s clock jumps ahead."),
+    edge(9, Tie::WeakenedBy, 13, "A paused lock holder looks dead, but may still write."),
+    edge(
+        11,
+        Tie::WorksAround,
+        10,
+        "Logical clocks order events by causality, where physical clocks disagree.",
+    ),
+    edge(
+        12,
+        Tie::WorksAround,
+        6,
+        "An outbox needs only a local transaction, and so avoids two-phase commit’s blocking.",
+    ),
+    edge(12, Tie::Needs, 9, "Kafka’s epochs keep zombies out, as fencing tokens do."),
+    edge(
+        12,
+        Tie::WeakenedBy,
+        20,
+        "A Bloom filter of the messages seen would drop a new one now and then.",
+    ),
+    edge(
+        13,
+        Tie::WorksAround,
+        3,
+        "With a majority up, a detector that is eventually right is enough for consensus.",
+    ),
+    edge(14, Tie::Needs, 13, "SWIM finds suspects by probing, and spreads the news by gossip."),
+    edge(15, Tie::Needs, 11, "A snapshot is consistent when it respects happens-before."),
+    edge(
+        16,
+        Tie::WorksAround,
+        1,
+        "A CRDT gives up linearizability: every replica answers, and they converge later.",
+    ),
     edge(16, Tie::Needs, 11, "What each replica had seen tells which updates were concurrent."),
-    edge(17, Tie::Needs, 7, "Tolerating them is consensus with liars among the voters."),
+    edge(
+        17,
+        Tie::Needs,
+        7,
+        "PBFT’s quorums overlap as Paxos’s do, but in at least one honest replica.",
+    ),
     edge(
         17,
         Tie::WorksAround,
         3,
-        "PBFT is always safe, but live only when messages arrive in time.",
+        "PBFT is safe under any delay, and makes progress once messages arrive in time.",
     ),
-    edge(18, Tie::WorksAround, 21, "Requests refused at the door do not wait in the queue."),
-    edge(18, Tie::WeakenedBy, 10, "A time window is only as good as the clock behind it."),
-    edge(19, Tie::Needs, 13, "A breaker opens on errors and timeouts, and both can mislead."),
-    edge(19, Tie::WorksAround, 21, "Callers that give up early keep the queue short."),
-    edge(20, Tie::WorksAround, 4, "A summary of what a node holds saves needless requests to it."),
+    edge(
+        18,
+        Tie::WorksAround,
+        21,
+        "A limit on arrivals keeps a server below the load at which waits explode.",
+    ),
+    edge(
+        18,
+        Tie::WeakenedBy,
+        10,
+        "Gateways whose clocks disagree count requests in different windows.",
+    ),
+    edge(
+        19,
+        Tie::Needs,
+        13,
+        "A breaker is a failure detector: it judges by errors and timeouts, and can be wrong.",
+    ),
+    edge(
+        19,
+        Tie::WorksAround,
+        21,
+        "An open breaker sends no calls, so an overloaded service’s queue can drain.",
+    ),
 ];
 
 /// The lines from and to a topic, its own first.

@@ -34,7 +34,7 @@ pub fn section(minutes: impl Fn(&Stop) -> Option<u32>) -> Markup {
         section class="map" id="map" {
             h2 { "How the topics connect" }
             p {
-                "Each topic needs others, works around their limits, or is weakened by them. "
+                "A lesson uses ideas from others, and meets the limits that they describe. "
                 span class="map-hint" {
                     "Point at a topic, or Tab to it, for all of its connections."
                 }
@@ -69,9 +69,10 @@ fn legend() -> Markup {
             @for tie in Tie::ALL.iter() {
                 li {
                     svg viewBox="0 0 44 10" aria-hidden="true" {
-                        path class="map-line" data-tie=(name(*tie)) d="M2 5H42" {}
+                        path class="map-line" data-tie=(name(*tie)) d="M2 5H34" {}
+                        path class="map-head" data-tie=(name(*tie)) d="M44 5l-12 -5v10z" {}
                     }
-                    (tie.words(false))
+                    (tie.meaning())
                 }
             }
         }
@@ -201,8 +202,7 @@ fn entry(topic: &Stop, minutes: Option<u32>) -> Markup {
                 ul {
                     @for edge in of(topic.number) {
                         li data-tie=(name(edge.tie)) {
-                            b { (title(edge.from)) } " " (edge.verb()) " " b { (title(edge.to)) }
-                            ". " (edge.why)
+                            b { (title(edge.from)) " → " (title(edge.to)) ":" } " " (edge.why)
                         }
                     }
                 }
