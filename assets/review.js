@@ -46,6 +46,25 @@
     if (isRight) question.querySelector("details")?.setAttribute("open", "");
   };
 
+  /** Says at the end of the path how the reader has done. */
+  const showScore = () => {
+    const line = document.getElementById("path-score");
+    /** @type {{ slug: string, goals: string[], questions: [string, number][] }[]} */
+    const cores = JSON.parse(line?.dataset.cores ?? "[]");
+    const goals = [];
+    const answers = [];
+    for (const core of cores) {
+      const progress = load(`faultline.progress.${core.slug}`);
+      goals.push(...core.goals.map((id) => progress?.reached?.[id] !== undefined));
+      answers.push(...core.questions.map(([id, right]) => progress?.answers?.[id] === right));
+    }
+
+    /** @param {boolean[]} results */
+    const score = (results) => `${results.filter(Boolean).length} of ${results.length}`;
+    line?.replaceChildren(`You have reached ${score(goals)} goals, and answered ${score(answers)} questions correctly.`);
+  };
+  showScore();
+
   let count = 0;
   for (const question of again.querySelectorAll("li[data-question]")) {
     if (!(question instanceof HTMLElement)) continue;
@@ -69,6 +88,7 @@
       save(key, isFirst ? { [id]: answer, [`${id}:missed`]: answer } : { [id]: answer });
       isFirst = false;
       judge(question, chosen, chosen.value === right);
+      showScore();
     });
   }
   if (count === 0) return;

@@ -149,3 +149,13 @@ readerTest.slow('the map keeps its arrows unless the mouse is moved onto a topic
   assert.equal(await arrows(), all, 'the mouse is between the topics');
   assert.equal(await page.locator('.map-chart[data-on]').count(), 0);
 });
+
+readerTest.slow('a phone has Start on its first screen, and "Load a file" opens the chooser', async (page) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('');
+  const { y, height } = await page.locator('a[data-way=start]').boundingBox();
+  assert.ok(y + height <= 664, `it ends at ${y + height}`);
+
+  await page.keyboard.press('Shift');
+  await Promise.all([page.waitForEvent('filechooser'), page.getByRole('button', { name: 'Load a file' }).click()]);
+});

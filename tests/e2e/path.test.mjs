@@ -103,3 +103,14 @@ readerTest.slow('the review marks each exercise that it counts as due', async (p
   const marked = await page.locator('[data-due]', { hasText: 'due today' }).count();
   assert.match(await page.locator('.practice-due').textContent(), new RegExp(`due${marked} exercise`));
 });
+
+readerTest.slow('the end of the path says how the reader did', async (page) => {
+  await page.goto('review/#end-of-the-path');
+  const line = page.locator('#path-score');
+  const [{ slug, goals, questions }] = JSON.parse(await line.getAttribute('data-cores'));
+  const answers = Object.fromEntries([questions[0], [questions[1][0], questions[1][1] + 1]]);
+  const progress = JSON.stringify({ version: 1, reached: { [goals[0]]: true, [goals[1]]: false }, answers });
+  await page.evaluate(([key, value]) => localStorage.setItem(key, value), [`faultline.progress.${slug}`, progress]);
+  await page.reload();
+  await eventuallyIs('the score', () => line.textContent(), /reached 2 of \d+ goals, and answered 1 of \d+/);
+});

@@ -10,7 +10,7 @@ fn input(id: &str) -> Option<HtmlInputElement> {
 
 /// Opens the chooser with this id.
 pub fn choose(id: &str) {
-    // Later, because Yew's listener can't hear a click while it handles one.
+    // Later, because a listener can't hear a click while it handles one.
     input(id)
         .into_iter()
         .for_each(|input| wasm_bindgen_futures::spawn_local(async move { input.click() }));

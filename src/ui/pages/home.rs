@@ -6,7 +6,7 @@ use crate::lessons::path;
 use crate::lessons::progress::{Outline, Progress, next};
 use crate::sim::sorted::SortedMap;
 use crate::ui::browser::backup::{self, NO_STORAGE, take_over};
-use crate::ui::browser::{files, memory, page};
+use crate::ui::browser::{chooser, files, memory, page};
 use crate::ui::pages::outages;
 use gloo::events::EventListener;
 use std::cell::RefCell;
@@ -75,11 +75,7 @@ impl Home {
     fn carry_out(&self, what: &str) {
         match what {
             "save" => tell(backup::save().unwrap_or_else(|why| why)),
-            "load" => {
-                if let Some(chooser) = chooser() {
-                    chooser.click();
-                }
-            }
+            "load" => chooser::choose("progress-file"),
             "forget" => {
                 show_question(true);
                 focus("#progress [data-do=keep]");

@@ -13,9 +13,15 @@ use yew::prelude::*;
 pub fn list(state: &Controller, act: &Callback<Action>) -> Html {
     let running = state.preset();
     let unlisted = state.run.scenario.entry().ok().filter(|_| running.is_none());
+    let presets = state.presets();
+    let unlisted = unlisted.map(|entry| {
+        let has_namesake = presets.iter().any(|preset| preset.name == entry.name);
+        if has_namesake { format!("{} (variant)", entry.name) } else { entry.name.to_owned() }
+    });
+
     let props = ListProps {
-        presets: state.presets(),
-        unlisted: unlisted.map(|entry| entry.name),
+        presets,
+        unlisted,
         running,
         views: Rc::clone(&state.views),
         page: state.lesson.slug.clone(),
@@ -29,7 +35,7 @@ pub fn list(state: &Controller, act: &Callback<Action>) -> Html {
 struct ListProps {
     presets: Vec<Preset>,
     running: Option<Preset>,
-    unlisted: Option<&'static str>,
+    unlisted: Option<String>,
     views: Rc<Views>,
     page: String,
     is_locked: bool,
@@ -46,7 +52,7 @@ fn select(props: &ListProps) -> Html {
     let own = html! {
         <>
             { Html::from_iter(options) }
-            if let Some(name) = props.unlisted { <option selected=true disabled=true>{ name }</option> }
+            if let Some(name) = &props.unlisted { <option selected=true disabled=true>{ name }</option> }
         </>
     };
     let group = |shelf: &Shelf| {
@@ -56,7 +62,7 @@ fn select(props: &ListProps) -> Html {
 
     let act = props.act.clone();
     let running = props.running.as_ref().map(|preset| preset.id.clone());
-    let shown = running.or(props.unlisted.map(str::to_owned)).unwrap_or_default();
+    let shown = running.or(props.unlisted.clone()).unwrap_or_default();
     let onchange = move |event: Event| {
         let select: web_sys::HtmlSelectElement = event.target_unchecked_into();
         let chosen = select.value();

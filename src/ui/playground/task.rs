@@ -69,7 +69,7 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
     }
     if task.state == "reached" && !attempt.is_shown {
         if let Some(link) = finish::link(state, experiment, act) {
-            task.label += ", core finished";
+            task.label += ", all core goals done";
             task.buttons = html! { <>{ task.buttons }{ link }</> };
         }
         let next = super::presenting::onward(state, attempt.index + 1, "Next experiment", act);

@@ -9,6 +9,7 @@ use faultline::lessons::path::{self, EPILOGUE, PATH, Stop};
 use faultline::lessons::source::Lesson;
 use faultline::lessons::source::shape::Shape;
 use maud::{Markup, html};
+use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
 pub const TITLE: &str = "The end of the path";
@@ -38,6 +39,7 @@ pub fn section(lessons: &BTreeMap<String, Lesson>, shapes: &BTreeMap<String, Sha
                 "and each part has a price. "
                 span class="lesson-print" { (print_button("only", "Print the answers and formulas")) }
             }
+            p id="path-score" data-cores=(cores(lessons, shapes)) {}
             @for (number, part) in (1..).zip(PATH) {
                 h3 data-strat=(number) { "Part " (number) " · " (part.title) }
                 @for row in part.stops.iter().filter_map(row) { (row) }
@@ -53,6 +55,16 @@ pub fn section(lessons: &BTreeMap<String, Lesson>, shapes: &BTreeMap<String, Sha
             }
         }
     }
+}
+
+/// The goals and the right answers of every core, as JSON for `assets/review.js`.
+fn cores(lessons: &BTreeMap<String, Lesson>, shapes: &BTreeMap<String, Shape>) -> String {
+    let core = |stop: &Stop| {
+        let outline = shapes.get(stop.slug)?.outline(lessons.get(stop.slug)?);
+        let goals = Vec::from_iter(outline.experiments.iter().map(|(id, _)| id));
+        Some(json!({ "slug": stop.slug, "goals": goals, "questions": outline.questions }))
+    };
+    Value::from_iter(numbered_lessons().filter_map(core)).to_string()
 }
 
 /// The first paragraph of "What to remember", and that section's table of formulas.

@@ -77,8 +77,8 @@ pub fn page(
         main class="home" id="main" {
             section class="hero" {
                 h1 { span class="hero-subject" { (SUBJECT) } " " (QUESTION) }
-                (cluster)
                 (ways_in(&written, &data.outlines, puzzles))
+                (cluster)
             }
             div class="why" {
                 (why_it_matters())
@@ -190,7 +190,7 @@ fn progress(written: &Written<'_>) -> Markup {
             div class="progress-acts" {
                 button class="btn" type="button" data-do="save" { "Save it to a file" }
                 button class="btn" type="button" data-do="load" { "Load a file" }
-                input type="file" accept=".json,.gz,application/json"
+                input id="progress-file" type="file" accept=".json,.gz,application/json"
                     aria-label="A file of progress" hidden;
                 button class="btn" type="button" data-do="forget" { "Forget it" }
                 button class="btn" type="button" data-do="undo" hidden { "Bring it back" }

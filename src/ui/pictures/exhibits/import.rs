@@ -1,7 +1,7 @@
 //! A form that opens a pasted text or a file as a run. Knows no format.
 
 use crate::sim::Import;
-use crate::ui::browser::files;
+use crate::ui::browser::{chooser, files};
 use crate::ui::widgets::markup::note;
 use presenter::action::Action;
 use presenter::run::Run;
@@ -32,7 +32,6 @@ pub struct ImportFormProps {
 #[component]
 pub fn ImportForm(props: &ImportFormProps) -> Html {
     let Import { title, caption, example, parse } = props.import;
-    let chooser = use_node_ref();
     let status = use_state(Html::default);
     let text = move || TEXT.with_borrow(Clone::clone).unwrap_or(AttrValue::Static(example));
     let open = {
@@ -69,19 +68,14 @@ pub fn ImportForm(props: &ImportFormProps) -> Html {
             });
         }
     };
-    let choose = {
-        let chooser = chooser.clone();
-        move |_: MouseEvent| {
-            chooser.cast::<HtmlInputElement>().iter().for_each(|input| input.click())
-        }
-    };
+    let choose = |_: MouseEvent| chooser::choose("import-file");
     html! {
         <div class="import">
             { note(caption) }
             <div class="share-row">
                 <button class="btn btn-main" type="button" onclick={open.reform(|_| ())}>{ "Draw it" }</button>
                 <button class="btn" type="button" onclick={choose}>{ "Choose a file" }</button>
-                <input type="file" hidden=true ref={chooser} aria-label="A file to load" {onchange}/>
+                <input type="file" hidden=true id="import-file" aria-label="A file to load" {onchange}/>
                 <div role="status">{ (*status).clone() }</div>
             </div>
             <textarea class="field" rows="9" wrap="off" spellcheck="false" aria-label={title} value={text()} {oninput}/>

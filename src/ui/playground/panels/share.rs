@@ -6,7 +6,7 @@ use crate::scenario::compare::Difference;
 use crate::scenario::link::{self, Source};
 use crate::scenario::{Invalid, Scenario, export};
 use crate::topics::Topic;
-use crate::ui::browser::{files, page};
+use crate::ui::browser::{chooser, files, page};
 use crate::ui::pictures::history;
 use crate::ui::widgets::copy::CopyRow;
 use crate::ui::widgets::markup::note;
@@ -244,7 +244,7 @@ struct OpenProps {
 /// Opens what somebody sent: a pasted link, or a file.
 #[component]
 fn Open(props: &OpenProps) -> Html {
-    let (pasted, chooser) = (use_node_ref(), use_node_ref());
+    let pasted = use_node_ref();
     let open = {
         let (act, said, topics) =
             (props.act.clone(), props.said.clone(), slice::from_ref(props.topic));
@@ -277,14 +277,7 @@ fn Open(props: &OpenProps) -> Html {
             });
         })
     };
-    let onclick = {
-        let chooser = chooser.clone();
-        Callback::from(move |_: MouseEvent| {
-            if let Some(input) = chooser.cast::<HtmlInputElement>() {
-                input.click();
-            }
-        })
-    };
+    let onclick = |_: MouseEvent| chooser::choose("share-file");
     html! {
         <form {onsubmit}>
             <label class="label" for="share-open">{ "Open a run" }</label>
@@ -292,7 +285,7 @@ fn Open(props: &OpenProps) -> Html {
                 <input class="field" id="share-open" ref={pasted} autocomplete="off" placeholder="paste a link"/>
                 <button class="btn" type="submit">{ icon("#i-open") }{ "Open" }</button>
                 <button class="btn" type="button" {onclick}>{ "Choose a file" }</button>
-                <input type="file" hidden=true ref={chooser} aria-label="A scenario file" {onchange}/>
+                <input type="file" hidden=true id="share-file" aria-label="A scenario file" {onchange}/>
             </div>
         </form>
     }
