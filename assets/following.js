@@ -7,13 +7,15 @@
   const READING_LINE = 0.5;
   /** They have left one that ends above this share. A link to the next heading leaves its last lines in the window. */
   const LEAVING_LINE = 1 / 3;
+  /** A listing keeps its run while its rules reach below this share, so that the last of them can be watched too. */
+  const LISTING_LINE = 1 / 5;
 
   const text = document.querySelector(".lesson .prose");
   const playground = document.getElementById("playground");
   if (!text || !playground) return;
 
   /** @typedef {Element | undefined} Passage Its first element, or none for the opening. It reaches to the next one. */
-  const all = [...text.querySelectorAll(":not(.pseudocode) > .section-run, .pseudocode, .experiment")];
+  const all = [...text.querySelectorAll(":not(.pseudocode) > .section-run, .pseudocode[data-preset], .experiment")];
   /** @type {Passage} */
   let marked;
   /** @type {Passage} Where the reader last used the playground. */
@@ -46,7 +48,10 @@
     if (asked && topOf(asked) >= 0 && topOf(asked) < textHeight()) return asked;
 
     asked = undefined;
-    return passageAt(textHeight() * READING_LINE);
+    const line = textHeight() * LISTING_LINE;
+    const upper = passageAt(line);
+    const rulesEnd = upper?.querySelector(".pseudocode-links")?.getBoundingClientRect().top ?? 0;
+    return rulesEnd > line ? upper : passageAt(textHeight() * READING_LINE);
   };
 
   /** @param {Passage} passage */
@@ -142,7 +147,7 @@
 
   text.addEventListener("click", ({ target }) => {
     const control = target instanceof Element && target.closest("a, button, input, select");
-    if (!control) return;
+    if (!control || control.matches(".pseudocode :is(a, .code-copy)")) return;
 
     // A link to the address that the page has already tells the playground nothing.
     if (control.closest("a")?.href === location.href && addressed()) return addressed()?.querySelector("button")?.click();

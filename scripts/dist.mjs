@@ -41,9 +41,15 @@ export const isOutage = (page) => /^outages\/[^/]+\//.test(page);
  */
 export const isDesign = (page) => page.startsWith('puzzles/design-');
 
-/** The site's pages, without the tasks, and with only the first of the sandbox's playgrounds, of the puzzles, of the briefs, and of the outages. */
+/**
+ * Whether a page has the Rust of one lesson.
+ * @param {string} page
+ */
+const isRust = (page) => page.startsWith('rust/');
+
+/** The site's pages, without the tasks, and with only the first of the sandbox's playgrounds, of the puzzles, of the briefs, of the outages, and of the pages of Rust. */
 export function distinctPages() {
   const all = pages();
-  const isLater = (page) => [isSandbox, isPuzzle, isDesign, isOutage].some((isOfKind) => isOfKind(page) && page !== all.find(isOfKind));
+  const isLater = (page) => [isSandbox, isPuzzle, isDesign, isOutage, isRust].some((isOfKind) => isOfKind(page) && page !== all.find(isOfKind));
   return all.filter((page) => !isTask(page) && !isLater(page));
 }

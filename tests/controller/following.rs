@@ -20,6 +20,10 @@ fn section(name: &str) -> Input {
     scroll_to(Passage::Section(name.to_owned()))
 }
 
+fn listing(preset: &str, scenario: &str) -> Input {
+    scroll_to(Passage::Rules { preset: preset.to_owned(), scenario: scenario.to_owned() })
+}
+
 fn bet() -> Input {
     scroll_to(Passage::Card(BET.to_owned()))
 }
@@ -118,14 +122,24 @@ fn a_finished_experiment_stays_while_its_card_is_in_view_and_one_press_brings_it
 fn a_changed_run_stays_beside_its_own_name_and_its_pseudocode() {
     let mut page = won();
     let own = Rc::clone(&page.run.timeline);
-    let rules = |id: &str| scroll_to(Passage::Rules(id.to_owned()));
 
-    for scroll in [section("leader-of-three"), bet(), rules("raft")] {
+    for scroll in [section("leader-of-three"), bet(), listing("raft", "three-elect")] {
         page.tell(scroll);
         assert!(Rc::ptr_eq(&own, &page.run.timeline));
     }
-    page.tell(rules("bully"));
+    page.tell(listing("bully", "bully-elects"));
     assert_eq!(page.followed_run(), Some("bully-elects"));
+}
+
+#[test]
+fn a_listing_replaces_the_lessons_other_runs_of_its_algorithm() {
+    let mut page = Page::of(LESSON);
+    page.tell(section(RUN));
+    assert!(!page.illustrates("raft", "three-elect"));
+
+    page.tell(listing("raft", "three-elect"));
+    assert_eq!(page.followed_run(), Some("three-elect"));
+    assert!(page.illustrates("raft", "three-elect"));
 }
 
 #[test]

@@ -12,6 +12,7 @@ mod evidence;
 mod files;
 mod folder;
 mod guessing;
+mod listings;
 mod mistakes;
 mod nodes;
 mod numbers;

@@ -75,7 +75,38 @@ fn one_variant_is_printed_with_its_safeguards_on_and_a_long_one_is_folded() {
 
     let long = format!("says = \"{}\"", "order\\n".repeat(30));
     let long = printed("only = \"every_ms!=0\"\nsays = \"order again\"", &long);
-    assert!(other.contains(" open>") && !long.contains(" open>"));
+    assert!(other.contains(" open><summary>Timer") && !long.contains(" open><summary>Timer"));
+    assert!(long.contains(" open><summary>Service"));
+}
+
+#[test]
+fn a_listing_opens_on_its_main_part_and_credits_its_own_variant() {
+    let head = r#"main = "Main"
+source = "Ada {keys=on}\nBob {keys=off}"
+[[rule]]
+part = "Before"
+name = "order"
+says = "order again"
+[[rule]]
+part = "Main"
+name = "charge"
+says = "charge once"
+[head]
+gist = "Nobody lies."
+variables = "seen ← none"
+disk = "All of it."
+"#;
+    let draft = changed("main-part", &RULES[RULES.find("[head]").unwrap()..], head);
+    assert_eq!(draft.mistakes.to_string(), "");
+
+    let body = &draft.shape.listings[0].body;
+    let (open, folded) = body.split_once("<details class=\"rules-part\">").unwrap();
+    for words in ["Nobody lies. The folded parts are needed too.", "seen ←", "charge once"] {
+        assert!(open.contains(words) && !folded.contains(words), "{words}");
+    }
+    for words in ["order again", "All of it.", "After Ada."] {
+        assert!(folded.contains(words) && !open.contains(words), "{words}");
+    }
 }
 
 #[test]
@@ -95,6 +126,8 @@ fn every_mistake_in_a_preset_or_its_rules_is_named_with_its_line() {
         ("::: rules keys\n:::\n", BLOCKS, ":15: two algorithms have the id “keys”"),
         ("rules keys", "rules kets", ":15: there is no `::: algorithm` above"),
         ("disk = \"All of it.\"", "", "needs `disk` under [head]"),
+        ("[head]", "main = \"Timers\"\n[head]", ".toml:2: there is no part “Timers”"),
+        ("rules keys\n", "rules keys\nfile = \"job\"\n", "has no rules/job.toml"),
         ("{keys=off}", "{keys=no}", ".toml:10: there is no option “no”"),
         ("{keys=off}", "{keys=o}", ".toml:10: several options begin with “o”"),
         ("{keys=off}", "{tries}", ".toml:10: there is no switch “tries”"),

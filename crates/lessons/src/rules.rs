@@ -5,6 +5,9 @@
 use engine::sim::Params;
 use serde::{Deserialize, Serialize};
 
+/// The name under which the lines of [`Pseudocode::source`] have their conditions.
+pub(crate) const SOURCE: &str = "Source";
+
 /// All that is written of an algorithm, which may have the lines of several variants.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[non_exhaustive]
@@ -13,6 +16,12 @@ pub struct Pseudocode {
     pub head: Vec<Premise>,
     /// What a node does.
     pub rules: Rules,
+    /// The titles of the parts that a listing opens on.
+    #[serde(default)]
+    pub main_parts: Vec<String>,
+    /// Where it was published; empty if that is the algorithm's own source.
+    #[serde(default)]
+    pub source: Vec<Line>,
     /// Which variants have a line, by the name of its rule or premise and its index there.
     pub(crate) conditions: Vec<(String, usize, Condition)>,
 }
@@ -102,6 +111,16 @@ impl Pseudocode {
         self.select(params, |line| !line.is_off(params))
     }
 
+    /// A sentence that credits this variant. `paper` is the source of the whole algorithm.
+    pub fn citation(&self, paper: &str) -> String {
+        if self.source.is_empty() {
+            return self.rules.citation(paper);
+        }
+
+        let papers = Vec::from_iter(self.source.iter().map(|line| line.text.as_str()));
+        format!("{}.", papers.join("; "))
+    }
+
     fn select(&self, params: &Params, is_wanted: impl Fn(&Line) -> bool) -> Self {
         let is_in_variant = |name: &str, index: usize| {
             let mut own =
@@ -128,7 +147,13 @@ impl Pseudocode {
         }
         rules.parts.retain(|part| !part.rules.is_empty());
 
-        Pseudocode { head, rules, conditions: Vec::new() }
+        Pseudocode {
+            head,
+            rules,
+            main_parts: self.main_parts.clone(),
+            source: kept(SOURCE, &self.source),
+            conditions: Vec::new(),
+        }
     }
 }
 

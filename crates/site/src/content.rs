@@ -4,7 +4,7 @@ use crate::pages::dives::{self, Dive};
 use crate::pages::glossary::Glossary;
 use crate::pages::page::Page;
 use crate::pages::puzzles::{self, Puzzles};
-use crate::pages::{fallacies, home, lesson, outages, review, sandbox};
+use crate::pages::{fallacies, home, lesson, outages, pseudocode, review, sandbox};
 use faultline::lessons::source::shape::Shape;
 use faultline::lessons::source::views::read_views;
 use faultline::lessons::source::{self, Lesson};
@@ -118,6 +118,7 @@ impl Content {
             let teasers = puzzles::teasers(slug, puzzle, &self.briefs);
             pages.push(lesson::page(root, text, &self.shapes[slug], views, teasers, lessons)?);
             pages.push(sandbox::page(text, views, shelves)?);
+            pages.extend(pseudocode::rust_page(text, &self.shapes[slug]));
             pages.extend(puzzle.map(|puzzle| puzzles::page(text, puzzle, lessons)).transpose()?);
         } else if let Some(dive) = self.dives.iter().find(|dive| dive.lesson.data.slug == *slug) {
             pages.push(lesson::page(
@@ -129,6 +130,7 @@ impl Content {
                 lessons,
             )?);
             pages.push(sandbox::page(text, &dive.views, shelves)?);
+            pages.extend(pseudocode::rust_page(text, &dive.shape));
         } else if let Some(read) = self.outages.iter().find(|read| read.lesson.data.slug == *slug) {
             pages.push(outages::page(root, read, lessons)?);
             if read.outage.has_own_topic() {

@@ -4,8 +4,8 @@ use crate::content::Content;
 use crate::pages::page::Page;
 use crate::pages::template::Template;
 use crate::pages::{
-    crawlers, designs, exercises, judge_page, loading, lost, portraits, rules, search, teach,
-    workbench,
+    crawlers, designs, exercises, judge_page, loading, lost, portraits, pseudocode, rules, search,
+    teach, workbench,
 };
 use crate::{bundle, splitter, variable, write};
 use faultline::class::Catalog;
@@ -44,12 +44,13 @@ impl Site {
             search::write(content.texts(), &content.views, &content.glossary, &repo, folder)?;
         let index = bundle::join_scripts(index, folder, &search)?;
         let assets = workbench::assets(&repo, folder)?;
-        let mut others = workbench::pages(&repo, &assets, &content.lessons)?;
+        let mut others = workbench::pages(&repo, &assets, &content)?;
         program.parts.insert(loading::EDITOR.to_owned(), vec![assets.editor]);
         let sheet = exercises::write_sheet(&repo, folder)?;
         program.parts.insert(loading::EXERCISE_SHEET.to_owned(), vec![sheet]);
         let catalog = teach::catalog::of(&content)?;
         others.extend(teach::write(&catalog, &repo, folder, &mut program)?);
+        others.push(pseudocode::notation_page());
         others.push(lost::page(address.as_deref(), folder)?);
 
         let template = Template::new(&index, address.as_deref(), program)?;

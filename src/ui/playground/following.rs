@@ -43,7 +43,8 @@ fn marked_passage() -> Option<Passage> {
     let named = |attribute| marked.get_attribute(attribute);
     let section = named("data-run").map(Passage::Section);
     let card = named("data-experiment").map(Passage::Card);
-    section.or(card).or(named("data-preset").map(Passage::Rules))
+    let listing = named("data-preset").zip(named("data-scenario"));
+    section.or(card).or(listing.map(|(preset, scenario)| Passage::Rules { preset, scenario }))
 }
 
 fn own_passage() -> OwnPassage {

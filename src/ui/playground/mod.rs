@@ -118,8 +118,8 @@ pub struct Playground {
     told: Option<Run>,
     /// The scenario whose sections are marked as shown.
     followed: Option<String>,
-    /// The rules that are lit in the text.
-    lit_rules: Vec<printed_rules::Lit>,
+    /// The pseudocode in the text, with the rules that are lit.
+    listings: Vec<printed_rules::Listing>,
     embed: embed::Watch,
     address: address::Watch,
     /// Kept for as long as the playground lives.
@@ -169,7 +169,7 @@ impl Component for Playground {
             frame: None,
             told: None,
             followed: None,
-            lit_rules: Vec::new(),
+            listings: printed_rules::listings(),
             embed: embed::Watch::default(),
             address: address::Watch::default(),
             _listeners: listeners,
@@ -247,7 +247,7 @@ impl Component for Playground {
         mark_root(controller, first);
         card::show_states(controller);
         following::show_in_text(controller, &mut self.followed);
-        printed_rules::show_in_text(controller, &mut self.lit_rules);
+        printed_rules::show_in_text(controller, &mut self.listings);
         finish::show_in_text(controller);
         if !controller.beats().is_empty() {
             outage::show_in_text(controller);

@@ -6,6 +6,7 @@ use super::length::Length;
 use super::mistake::{Mistakes, Source};
 use super::outage::Written;
 use super::picture::Picture;
+use super::rules::Printed;
 use super::vouch::Vouch;
 use super::{Block, Lesson};
 use crate::coaching::Coaching;
@@ -81,6 +82,8 @@ pub struct Shape {
     pub runs: Vec<(usize, String)>,
     /// The algorithms that its sections name, in their order.
     pub presets: Vec<Preset>,
+    /// The pseudocode that it prints, in order.
+    pub listings: Vec<Printed>,
     /// The lines of its transcripts, as plain text, each with its index among [`Lesson::blocks`].
     pub transcripts: Vec<(usize, String)>,
     /// Addresses that it no longer has, each with its successor.

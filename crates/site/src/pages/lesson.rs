@@ -9,7 +9,7 @@ use crate::pages::portraits::Portrait;
 use crate::pages::widgets::{
     Opening, lesson_links, onward, playground, preset_link, print_button, turn_to, turn_to_path,
 };
-use crate::pages::{conclusion, contents, evidence, folds, numbered_lessons, routes};
+use crate::pages::{conclusion, contents, evidence, folds, numbered_lessons, pseudocode, routes};
 use faultline::lessons::LessonData;
 use faultline::lessons::path::{self, EPILOGUE, Stop};
 use faultline::lessons::source::Lesson;
@@ -47,6 +47,7 @@ pub fn page(
         Some(_) => folds::text(&text, shape, puzzles)?,
         None => html::replace_starts(&text.unfolded()?, &[LINKS_TO_LESSONS]),
     };
+    let text = pseudocode::with_links(text, slug, shape)?;
     let body = html! {
         main class="lesson" id="main" {
             article class="prose" {

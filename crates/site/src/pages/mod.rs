@@ -26,6 +26,7 @@ pub mod offline;
 pub mod outages;
 pub mod page;
 pub mod portraits;
+pub mod pseudocode;
 pub mod puzzles;
 pub mod review;
 mod routes;

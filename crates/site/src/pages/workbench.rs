@@ -1,8 +1,10 @@
 //! The workbench's pages: for each task its brief, its starter, and the places that the program takes.
 
 use crate::bundle::{minify, named};
+use crate::content::Content;
 use crate::html::rendered;
 use crate::pages::page::{Page, Runs};
+use crate::pages::pseudocode;
 use crate::pages::widgets::{Opening, lesson_links, onward, playground};
 use faultline::lessons::path;
 use faultline::lessons::source::Lesson;
@@ -20,7 +22,18 @@ const FOLDER: &str = "workbench/";
 const HINTS: &str = "## Hints\n";
 /// The task files that a lesson leads to, each with the lesson's number. The link holds the whole file,
 /// which counts toward the size of the lesson's page.
-const TAUGHT_FILES: [(&str, u8); 1] = [("dns-race", 9)];
+const TAUGHT_FILES: [(&str, u8); 10] = [
+    ("hash-ring", 5),
+    ("raft-log", 8),
+    ("kv-store", 8),
+    ("dns-race", 9),
+    ("hybrid-clock", 10),
+    ("token-bucket", 18),
+    ("circuit-breaker", 19),
+    ("bloom-filter", 20),
+    ("raft-log", 26),
+    ("kv-store", 26),
+];
 
 /// The files that only the workbench loads, relative to the site's root.
 pub struct Assets {
@@ -41,16 +54,12 @@ pub fn assets(repo: &Path, site: &Path) -> Result<Assets, String> {
 }
 
 /// A page for each task. The workbench's own address shows the first.
-pub fn pages(
-    repo: &Path,
-    assets: &Assets,
-    lessons: &BTreeMap<String, Lesson>,
-) -> Result<Vec<Page>, String> {
+pub fn pages(repo: &Path, assets: &Assets, content: &Content) -> Result<Vec<Page>, String> {
     let mut pages = TASKS
         .iter()
-        .map(|task| page(task, repo, assets, lessons))
+        .map(|task| page(task, repo, assets, content))
         .collect::<Result<Vec<_>, _>>()?;
-    let first = page(&TASKS[0], repo, assets, lessons)?;
+    let first = page(&TASKS[0], repo, assets, content)?;
     let own = Page::new(FOLDER, "Workbench", &first.description, first.body);
     pages.push(Page { runs: first.runs, ..own });
     Ok(pages)
@@ -83,7 +92,7 @@ fn page(
     task: &'static Task,
     repo: &Path,
     assets: &Assets,
-    lessons: &BTreeMap<String, Lesson>,
+    content: &Content,
 ) -> Result<Page, String> {
     let id = task.id;
     let text = crate::read(&repo.join(format!("crates/workbench/tasks/{id}/brief.md")))?;
@@ -101,10 +110,11 @@ fn page(
                 (head(task, &ladder()?))
                 div class="bench-brief" data-of-task { (markdown(brief)) (terms(task, &staged.script)) }
                 div class="bench-brief" id="file-brief" {}
+                (listings(task, content))
                 (desk(task))
                 div id="file-help" {}
                 (help(task, hints))
-                div data-of-task { (taught_in(task, lessons)) }
+                div data-of-task { (taught_in(task, &content.lessons)) }
             }
             (playground(&still, Opening::Plain))
         }
@@ -160,6 +170,21 @@ fn item(task: &Task, number: Option<usize>, is_current: bool) -> Markup {
                 span class="num" { @if let Some(number) = number { (number) } }
                 " " (task.title) " "
                 span class="task-passed" hidden { "passed" }
+            }
+        }
+    }
+}
+
+/// The task's pseudocode. The page that opens files holds theirs, hidden until one of them is open.
+fn listings(task: &Task, content: &Content) -> Markup {
+    let files = FILES.into_iter().filter_map(|(name, source)| {
+        let file = Task::from_file(source).ok()?;
+        (link::page(file) == link::page(task)).then_some((name, file.id))
+    });
+    html! {
+        @for (name, id) in files.chain([(task.id, task.id)]) {
+            @if let Some(listing) = pseudocode::beside_editor(name, &content.shapes) {
+                div data-listing-of=(id) hidden[id != task.id] { (listing) }
             }
         }
     }

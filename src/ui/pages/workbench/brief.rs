@@ -6,7 +6,7 @@ use crate::ui::browser::page;
 use workbench::{Script, Task};
 use yew::prelude::*;
 
-/// Takes away what the page says of its own task.
+/// Takes away what the page says of its own task, and offers the pseudocode of this one.
 pub fn make_room(task: &Task) {
     if task.file.is_none() {
         return;
@@ -15,6 +15,11 @@ pub fn make_room(task: &Task) {
     page::all(".bench-head h1, head > title")
         .iter()
         .for_each(|element| element.set_text_content(Some(task.title)));
+    for offer in page::all("[data-listing-of]") {
+        let is_other = offer.get_attribute("data-listing-of").as_deref() != Some(task.id);
+        // The attribute name is a valid one.
+        let _ = offer.toggle_attribute_with_force("hidden", is_other);
+    }
     for link in page::all(".bench-tasks a") {
         // The attribute name is a valid one.
         let _ = match link.get_attribute("data-task").as_deref() == Some(task.id) {

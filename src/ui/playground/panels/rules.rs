@@ -83,14 +83,17 @@ pub fn RulesPanel(props: &PanelsProps) -> Html {
     };
     let event = selected.or_else(|| trace.events().rev().find(|event| !event.rules.is_empty()));
     let lit: &[&str] = event.map_or(&[], |event| &event.rules);
+    let actor = event.and_then(|event| event.actor);
+    let actor = actor.map(|node| timeline.clock().world().names().full(node));
 
     let row = |rule: &Rule| {
+        let is_lit = lit.contains(&&*rule.name);
         let is_open = chosen.as_ref() == Some(&rule.name);
         let next = (!is_open).then(|| rule.name.clone());
         let chosen = chosen.clone();
         let onclick = Callback::from(move |_: MouseEvent| chosen.set(next.clone()));
         html! {
-            <li class="rule" aria-current={lit.contains(&&*rule.name).then_some("step")}>
+            <li class="rule" aria-current={is_lit.then_some("step")} data-applied-by={actor.clone().filter(|_| is_lit)}>
                 <button class="rule-name" type="button" aria-expanded={is_open.to_string()} {onclick}>{ name(rule) }</button>
                 { says(&rule.lines, run) }
                 if is_open { { details(rule, &code.rules, run, act) } }
@@ -124,7 +127,7 @@ pub fn RulesPanel(props: &PanelsProps) -> Html {
                 </details>
             }
             <div class="rules-paper">{ for parts }</div>
-            { note(code.rules.citation(run.scenario.entry().map_or("", |entry| entry.source))) }
+            { note(code.citation(run.scenario.entry().map_or("", |entry| entry.source))) }
         </div>
     }
 }

@@ -5,12 +5,14 @@
 //! for a rule is the function around that call, and therefore the one that runs.
 
 mod conditions;
+mod markup;
 pub(super) mod printed;
 
 use self::conditions::Scope;
+pub use self::printed::Printed;
 use super::fields::{Fields, Value};
-use super::mistake::{Mistake, Mistakes, Source, file_name, read};
-use crate::rules::{Condition, Function, Line, Part, Premise, Pseudocode, Rule, Rules};
+use super::mistake::{Mistake, Mistakes, Source, file_name, read, unknown};
+use crate::rules::{Condition, Function, Line, Part, Premise, Pseudocode, Rule, Rules, SOURCE};
 use engine::sim::ParamSpec;
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -40,9 +42,18 @@ const ALIASES: &[(&str, &str)] = &[
 ];
 /// What stands before and after the name of a rule in the code.
 const CALL: [&str; 2] = [".rule(\"", "\")"];
+/// The titles of the two premises that a listing leaves open.
+const GIST: &str = "In short";
+const VARIABLES: &str = "Main variables";
 /// The keys of `[head]`, with their titles on the page.
-const HEAD: [(&str, &str); 4] =
-    [("assumes", "Assumes"), ("state", "State"), ("disk", "On disk"), ("quorum", "Quorum")];
+const HEAD: [(&str, &str); 6] = [
+    ("gist", GIST),
+    ("assumes", "Assumes"),
+    ("variables", VARIABLES),
+    ("state", "State"),
+    ("disk", "On disk"),
+    ("quorum", "Quorum"),
+];
 
 /// A file of the source, by its path from the root of the repository.
 struct Code {
@@ -59,6 +70,8 @@ struct Reader<'a> {
     code: Vec<Code>,
     head: Vec<Premise>,
     rules: Rules,
+    main_parts: Vec<String>,
+    source: Vec<Line>,
     conditions: Vec<(String, usize, Condition)>,
     /// Names of all rules that have a text, those included that never hold here.
     described: Vec<String>,
@@ -77,7 +90,17 @@ pub fn read_pseudocode(
     slug: &str,
     entry: &Entry,
 ) -> Result<Option<Pseudocode>, Mistakes> {
-    let path = root.join(format!("lessons/{slug}/rules/{}.toml", entry.id));
+    read_named(root, slug, entry, entry.id)
+}
+
+/// Reads `rules/<name>.toml`: the algorithm's own file, or one that it borrows.
+fn read_named(
+    root: &Path,
+    slug: &str,
+    entry: &Entry,
+    name: &str,
+) -> Result<Option<Pseudocode>, Mistakes> {
+    let path = root.join(format!("lessons/{slug}/rules/{name}.toml"));
     if !path.exists() {
         return Ok(None);
     }
@@ -88,17 +111,21 @@ pub fn read_pseudocode(
         code: Vec::new(),
         head: Vec::new(),
         rules: Rules::default(),
+        main_parts: Vec::new(),
+        source: Vec::new(),
         conditions: Vec::new(),
         described: Vec::new(),
         mistakes: Mistakes::default(),
     };
     let read = reader.read_file(&path, true);
     reader.mistakes.keep(read);
-    reader.find_missing(&path);
-    let Reader { mut head, rules, conditions, mistakes, .. } = reader;
+    if name == entry.id {
+        reader.find_missing(&path);
+    }
+    let Reader { mut head, rules, main_parts, source, conditions, mistakes, .. } = reader;
     head.sort_by_key(|premise| HEAD.iter().position(|(_, title)| *title == premise.title));
     if mistakes.0.is_empty() {
-        Ok(Some(Pseudocode { head, rules, conditions }))
+        Ok(Some(Pseudocode { head, rules, main_parts, source, conditions }))
     } else {
         Err(mistakes)
     }
@@ -129,6 +156,10 @@ impl Reader<'_> {
         if let Some(place) = fields.text("place")?.filter(|_| is_own) {
             self.rules.place = place;
         }
+        if let Some(papers) = fields.take("source").filter(|_| self.source.is_empty()) {
+            self.source = self.read_lines(SOURCE, &papers, "", is_own)?;
+        }
+        let main = fields.take("main").map(|main| main.texts("titles of parts")).transpose()?;
         for (name, offset) in fields
             .need("code", "\"leader_election/raft\"")?
             .texts("folders or files of crates/topics/src")?
@@ -159,8 +190,22 @@ impl Reader<'_> {
                 self.mistakes.add(source.mistake(offset, says));
             }
         }
+        if let Some(titles) = main.filter(|_| is_own) {
+            self.choose_main_parts(titles, source);
+        }
         fields.finish(&mut self.mistakes);
         Ok(())
+    }
+
+    fn choose_main_parts(&mut self, titles: Vec<(String, usize)>, source: Source<'_>) {
+        let known = Vec::from_iter(self.rules.parts.iter().map(|part| part.title.as_str()));
+        for (title, offset) in titles {
+            if known.contains(&title.as_str()) {
+                self.main_parts.push(title);
+            } else {
+                self.mistakes.add(source.mistake(offset, unknown("part", &title, &known)));
+            }
+        }
     }
 
     /// Adds the premises that no file before this one has given.
@@ -169,7 +214,8 @@ impl Reader<'_> {
             let Some(says) = table.take(key) else { continue };
             if self.head.iter().all(|premise| premise.title != title) {
                 let lines = self.read_lines(title, &says, "", is_own)?;
-                self.head.push(Premise { title: title.to_owned(), is_code: key == "state", lines });
+                let is_code = matches!(key, "variables" | "state");
+                self.head.push(Premise { title: title.to_owned(), is_code, lines });
             }
         }
         table.finish(&mut self.mistakes);

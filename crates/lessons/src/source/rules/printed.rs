@@ -1,19 +1,38 @@
 //! The block `::: rules`, which prints one variant of an algorithm in the lesson's text.
 
-use super::{HEAD, read_pseudocode};
-use crate::rules::{Line, Part, Premise, Pseudocode, Rule};
+use super::{HEAD, markup, read_named};
+use crate::rules::Pseudocode;
 use crate::source::blocks::Writer;
 use crate::source::fields::Fields;
 use crate::source::markdown::escape;
 use crate::source::mistake::{Mistake, unknown};
 use crate::source::script::{self, Script};
 use crate::source::{Block, document, section_run};
-use engine::sim::{Params, Protects, capital};
+use engine::sim::{Params, Protects};
 
-/// A longer algorithm is folded by part.
-const UNFOLDED_LINES_MAX: usize = 30;
+/// The head of a listing needs one key of each group.
+const NEEDED: [&[&str]; 3] = [&["assumes", "gist"], &["state", "variables"], &["disk"]];
 
-/// Reads the block. `src/ui/playground/printed_rules.rs` looks for `data-preset` and `data-rule`.
+/// A listing in a lesson's text.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Printed {
+    /// Its address in the lesson, without `#`.
+    pub id: String,
+    /// Its heading, as plain text.
+    pub title: String,
+    /// The scenario that the playground shows beside it.
+    pub scenario: String,
+    /// The names of the workbench's tasks that build it.
+    pub tasks: Vec<String>,
+    /// The variant that it prints.
+    pub code: Pseudocode,
+    /// Its HTML, without the heading, the run, and the links.
+    pub body: String,
+}
+
+/// Reads the block. `src/ui/playground` looks for `data-preset`, `data-scenario`, and `data-rule`.
+/// The page writer fills `data-links`.
 pub(in crate::source) fn read(
     writer: &mut Writer<'_>,
     id: &str,
@@ -23,8 +42,8 @@ pub(in crate::source) fn read(
     let source = writer.source;
     let wrong = |says: String| source.mistake(offset, says);
     let presets = &writer.shape.presets;
-    let preset = presets.iter().find(|preset| preset.id == id);
-    let script = preset.and_then(|preset| writer.scripts.get(preset.scenario.as_ref()?));
+    let preset = presets.iter().find(|preset| preset.id == id).cloned();
+    let script = preset.as_ref().and_then(|preset| writer.scripts.get(preset.scenario.as_ref()?));
     let Some((preset, script)) = preset.zip(script) else {
         let known = Vec::from_iter(presets.iter().map(|preset| &preset.id));
         return Err(wrong(unknown("`::: algorithm` above with the id", id, &known)));
@@ -35,6 +54,18 @@ pub(in crate::source) fn read(
 
     let mut fields = Fields::parse(source, head.text, head.offset, "a rules block")?;
     let title = fields.text("title")?.unwrap_or_else(|| preset.name.clone());
+    let file = fields.text("file")?.unwrap_or_else(|| script.entry.id.to_owned());
+    let tasks = fields.take("tasks").map(|tasks| tasks.texts("names of tasks")).transpose()?;
+    let tasks = Vec::from_iter(tasks.into_iter().flatten().map(|(name, _)| name));
+    let scenario = match fields.take("scenario") {
+        Some(name) => writer.script(&name)?,
+        None => script.id.clone(),
+    };
+    let script = &writer.scripts[&scenario];
+    if !preset.describes(script.algorithm, script.params()) {
+        return Err(wrong(format!("\u{201c}{scenario}\u{201d} is not a run of {}.", preset.name)));
+    }
+
     let mut params = with_safeguards(script);
     if let Some(table) = fields.table("with", "with")? {
         for (index, value) in script::params(script.entry, table, &mut writer.mistakes) {
@@ -43,16 +74,36 @@ pub(in crate::source) fn read(
     }
     fields.finish(&mut writer.mistakes);
 
-    let code = whole(writer, script).map_err(wrong)?.in_force(&params);
-    let body = body(&code);
-    let paper = escape(&code.rules.citation(script.entry.source));
-    let title = escape(&title);
-    let run = section_run::line(writer, script);
-    Ok(Block::Prose(format!(
-        "<figure class=\"pseudocode\" data-preset=\"{id}\">\
-         <figcaption><span class=\"label\">Build it</span> {title}</figcaption>\
-         {run}{body}<p class=\"pseudocode-source\">After {paper}</p></figure>\n"
-    )))
+    let code = whole(writer, script, &file).map_err(wrong)?.in_force(&params);
+    let body = markup::body(&code, script.entry.source);
+    let listing = Printed { id: claim_address(writer, id), title, scenario, tasks, code, body };
+    let html = figure(&listing, id, &section_run::line(writer, script));
+    writer.shape.listings.push(listing);
+    Ok(Block::Prose(html))
+}
+
+/// `rules-raft`, and `rules-raft-2` for a second listing of that preset.
+fn claim_address(writer: &mut Writer<'_>, preset: &str) -> String {
+    let mut address = format!("rules-{preset}");
+    let mut number = 1;
+    while !writer.renderer.claim(&address) {
+        number += 1;
+        address = format!("rules-{preset}-{number}");
+    }
+    address
+}
+
+fn figure(listing: &Printed, preset: &str, run: &str) -> String {
+    let Printed { id, body, .. } = listing;
+    let label = if listing.tasks.is_empty() { "Pseudocode" } else { "Build it" };
+    let title = escape(&listing.title);
+    let scenario = escape(&listing.scenario);
+    format!(
+        "<figure class=\"pseudocode\" id=\"{id}\" data-preset=\"{preset}\" \
+         data-scenario=\"{scenario}\">\
+         <figcaption><span class=\"label\">{label}</span> <b>{title}</b></figcaption>\
+         {run}{body}<div class=\"pseudocode-links\" data-links=\"{id}\"></div></figure>\n"
+    )
 }
 
 /// A scenario's params, with every rule on that protects an invariant or is on by default.
@@ -68,12 +119,12 @@ fn with_safeguards(script: &Script) -> Params {
     params
 }
 
-/// Every variant of a scenario's algorithm, if its file is fit to print.
-fn whole(writer: &mut Writer<'_>, script: &Script) -> Result<Pseudocode, String> {
-    let file = format!("rules/{}.toml", script.entry.id);
+/// Every variant in the file of rules with this name, if it is fit to print.
+fn whole(writer: &mut Writer<'_>, script: &Script, name: &str) -> Result<Pseudocode, String> {
+    let file = format!("rules/{name}.toml");
     let missing = || format!("the lesson's folder has no {file}.");
     let (lessons, slug) = writer.folder.ok_or_else(missing)?;
-    let code = match read_pseudocode(lessons.parent().unwrap_or(lessons), slug, script.entry) {
+    let code = match read_named(lessons.parent().unwrap_or(lessons), slug, script.entry, name) {
         Ok(code) => code.ok_or_else(missing)?,
         Err(mistakes) => {
             writer.mistakes.0.extend(mistakes.0);
@@ -81,56 +132,10 @@ fn whole(writer: &mut Writer<'_>, script: &Script) -> Result<Pseudocode, String>
         }
     };
 
-    // Not every algorithm has a quorum.
-    let [needed @ .., _] = HEAD;
-    match needed.iter().find(|(_, title)| code.head.iter().all(|premise| premise.title != *title)) {
-        Some((key, _)) => Err(format!("to be printed, {file} needs `{key}` under [head].")),
+    let has = |title: &str| code.head.iter().any(|premise| premise.title == title);
+    let given = Vec::from_iter(HEAD.iter().filter(|(_, title)| has(title)).map(|(key, _)| *key));
+    match NEEDED.iter().find(|keys| !keys.iter().any(|key| given.contains(key))) {
+        Some(keys) => Err(format!("to be printed, {file} needs `{}` under [head].", keys[0])),
         None => Ok(code),
     }
-}
-
-fn body(code: &Pseudocode) -> String {
-    let length: usize = code.rules.all().map(|rule| rule.lines.len()).sum();
-    let is_folded = length > UNFOLDED_LINES_MAX && code.rules.parts.len() > 1;
-
-    let head = String::from_iter(code.head.iter().map(premise));
-    let parts = String::from_iter(code.rules.parts.iter().map(|each| part(each, is_folded)));
-    format!("<dl class=\"rules-head\">{head}</dl>{parts}")
-}
-
-fn premise(premise: &Premise) -> String {
-    let text = if premise.is_code {
-        lines(&premise.lines)
-    } else {
-        String::from_iter(premise.lines.iter().map(|line| format!("<p>{}</p>", escape(&line.text))))
-    };
-    format!("<dt>{}</dt><dd>{text}</dd>", premise.title)
-}
-
-fn part(part: &Part, is_folded: bool) -> String {
-    let rules = String::from_iter(part.rules.iter().map(rule));
-    if part.title.is_empty() {
-        return format!("<div class=\"rules-part\">{rules}</div>");
-    }
-
-    let open = if is_folded { "" } else { " open" };
-    let title = escape(&part.title);
-    format!("<details class=\"rules-part\"{open}><summary>{title}</summary>{rules}</details>")
-}
-
-fn rule(rule: &Rule) -> String {
-    let name = escape(&rule.name);
-    format!(
-        "<div class=\"rule\" data-rule=\"{name}\"><p class=\"rule-name\">{} <small>{}</small></p>{}</div>",
-        capital(&name),
-        escape(&rule.place),
-        lines(&rule.lines),
-    )
-}
-
-fn lines(lines: &[Line]) -> String {
-    let span = |line: &Line| {
-        format!("<span data-indent=\"{}\">{}\n</span>", line.indent(), escape(&line.text))
-    };
-    format!("<pre class=\"rule-says\">{}</pre>", String::from_iter(lines.iter().map(span)))
 }

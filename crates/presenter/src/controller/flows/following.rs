@@ -14,8 +14,13 @@ pub enum Passage {
     Section(String),
     /// The card of the experiment with this id.
     Card(String),
-    /// The pseudocode of the preset with this id.
-    Rules(String),
+    /// A listing.
+    Rules {
+        /// The id of the preset that it prints.
+        preset: String,
+        /// The id of the run that follows its rules, with every safeguard on.
+        scenario: String,
+    },
 }
 
 /// Where the passage is at which the reader last used the playground.
@@ -69,6 +74,14 @@ impl Controller {
         self.run.name.as_deref().filter(|_| self.attempt.is_none() && self.is_untouched())
     }
 
+    /// Whether the open run belongs beside a listing of this preset: it is the listing's scenario,
+    /// or the reader's own. The lesson's other runs may lack a safeguard that the listing prints.
+    pub fn illustrates(&self, preset_id: &str, scenario: &str) -> bool {
+        let preset = self.views.presets.iter().find(|preset| preset.id == preset_id);
+        preset.is_some_and(|preset| self.runs(preset))
+            && (self.run.name.as_deref() == Some(scenario) || self.has_own_run())
+    }
+
     /// The experiment under way, unless the reader has only scrolled to its bet.
     pub fn begun_attempt(&self) -> Option<&Attempt> {
         self.attempt.as_ref().filter(|_| !self.is_previewing())
@@ -114,9 +127,7 @@ impl Controller {
                 None => is_named && !self.has_open_bet(id),
             },
             _ if self.is_previewing() => false,
-            Passage::Rules(id) => {
-                self.views.presets.iter().any(|preset| preset.id == *id && self.runs(preset))
-            }
+            Passage::Rules { preset, scenario } => self.illustrates(preset, scenario),
             Passage::Opening | Passage::Section(_) => is_named,
         }
     }
@@ -126,9 +137,7 @@ impl Controller {
             Passage::Opening => Some(self.lesson.scenarios.first()?.id.clone()),
             Passage::Section(name) => Some(name.clone()),
             Passage::Card(id) => Some(self.lesson.experiment(id)?.scenario.clone()),
-            Passage::Rules(id) => {
-                self.views.presets.iter().find(|preset| preset.id == *id)?.scenario.clone()
-            }
+            Passage::Rules { scenario, .. } => Some(scenario.clone()),
         }
     }
 
