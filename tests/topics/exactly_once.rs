@@ -180,7 +180,7 @@ fn a_crashed_writer_holds_readers_up_until_its_transaction_is_aborted() {
 
 #[test]
 fn work_that_outlasts_the_session_is_never_committed() {
-    let played = run("log-transactions").set("work_ms", 400).play_s(26);
+    let played = run("log-transactions").set("work_ms", 400).play_s(36);
     let reason = "stuck: sessions time out before a worker can write";
     assert_eq!(standing(played.never("committed"), "transfers-seen"), reason);
 }

@@ -36,6 +36,10 @@ const CASES: &[Case] = &[
     }),
     ("09-lease-clock", 8, both_additions_count),
     ("09-raft-lock-paused-leader", 16, both_additions_count),
+    ("09-raft-lock-slow-network", 12, |run| {
+        let why = run.never("lock-acquired").0.why_waiting();
+        assert_eq!(why.as_deref(), Some("messages are slow, and no client has the lock"));
+    }),
     ("10-leap-round-trip", 10, |run| {
         let mut harms = run.0.violations().iter().map(|violation| &violation.broken.says);
         assert!(harms.any(|says| says.ends_with("an impossible delay of −940 ms.")));
@@ -45,7 +49,26 @@ const CASES: &[Case] = &[
         let offset = said(run, "measured", "offset").pop().unwrap().replace(['+', '−'], "");
         assert!(offset.trim_end_matches(" ms").parse::<f64>().unwrap() < 10.0, "{offset}");
     }),
+    ("10-wait-names-other-write", 2, |run| {
+        assert_eq!(said(run, "commit-waits", "stamp"), ["600.0 ms", "201.0 ms"]);
+    }),
+    ("12-duplicates-count-as-transfers", 1, |run| {
+        _ = run.happens("seen-twice").never("all-visible")
+    }),
+    ("12-finished-but-waiting", 20, |run| {
+        assert_eq!(run.happens("all-visible").happens("fenced").0.why_waiting(), None);
+    }),
     ("12-record-fails", 5, |run| assert_eq!(run.fired("charged-twice").len(), 4)),
+    ("12-second-abandoned-waits-twice", 11, |run| {
+        assert_eq!(said(run.happens("all-visible"), "aborted", "epoch"), ["1", "2"]);
+    }),
+    ("13-clock-jump-counts-as-silence", 5, |run| {
+        assert_eq!(said(run.never("slow-to-notice"), "crash-noticed", "silence"), ["212 ms"]);
+    }),
+    ("13-lowered-timeout-called-learning", 7, |run| {
+        let why = run.0.why_waiting();
+        assert_eq!(why.as_deref(), Some("a timeout from earlier settings is still running"));
+    }),
     ("13-phi-never-learns", 75, |run| assert_eq!(run.fired("suspected-live").len(), 2 * 199)),
     ("14-mass-restart", 40, |run| {
         assert_eq!(run.fired("complete").pop().unwrap().time_us, 8_200_000);

@@ -32,6 +32,7 @@ const EVENTS_CHANGED: &[(&str, u16)] = &[
     ("lamport-mutex", 4),
     ("idempotency-key", 4),
     ("outbox", 5),
+    ("log-transactions", 6),
     ("heartbeats", 4),
     ("swim", 3),
     ("epidemic", 5),

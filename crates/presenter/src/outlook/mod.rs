@@ -148,7 +148,15 @@ fn alone(world: &World, node: NodeId) -> World {
 fn plain_fields(entry: &Entry, alone: &World, node: NodeId) -> Vec<Field> {
     let fields = alone.algorithm().view(alone, node).fields.into_iter();
     let renamed = |field: Field| Some(Field { name: entry.plain_name(field.name)?, ..field });
-    fields.filter(|field| !field.value.is_empty()).filter_map(renamed).collect()
+    fields.filter(|field| !field.value.is_empty()).filter_map(renamed).map(name_nodes).collect()
+}
+
+/// A field that lists a value by node, as "1: 2", would read as a ratio. It becomes "2 for node 1".
+fn name_nodes(field: Field) -> Field {
+    let Some(name) = field.name.strip_suffix(", by node") else { return field };
+    let pairs = field.value.split(", ").filter_map(|pair| pair.split_once(": "));
+    let values = Vec::from_iter(pairs.map(|(node, value)| format!("{value} for node {node}")));
+    Field { name, value: values.join(", "), ..field }
 }
 
 /// The node's log on the stage, without the observer's remarks on it.

@@ -101,7 +101,7 @@ fn write_repeated<L: Lock>(
         )
     } else {
         format!(
-            "With no confirmation, node {client} wrote again. The storage recognizes the repeat, so the counter stays at {value}."
+            "With no confirmation, node {client} wrote again. The storage recognizes the repeat, and doesn't apply it twice."
         )
     })
 }
@@ -109,10 +109,7 @@ fn write_repeated<L: Lock>(
 pub fn storage_back<L: Lock>(after: &After<'_, L>) -> Option<String> {
     let (id, Store(Value { .. } | Written { .. })) = after.sent().next()? else { return None };
     let counter = storage(&after.at_fault())?.value;
-    Some(format!(
-        "The storage came back with {counter} on its disk, and answers node {}, whose turn can go on.",
-        id.to
-    ))
+    Some(format!("The storage came back with {counter} on its disk, and answers node {}.", id.to))
 }
 
 /// Whether a heal shows at this client: it was cut off, or no client that wants the lock was.

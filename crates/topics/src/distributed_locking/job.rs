@@ -34,8 +34,8 @@ params! {
     /// The most time between reading and writing.
     WORK_MAX = work_max_ms("Longest work"): 0..=60_000 ms, default 400;
 
-    /// A client that got no lock, or no answer, asks again after about this long: half to one and a
-    /// half times, at random.
+    /// A client that got no lock, or no answer, asks again after a random pause of 50% to 150% of
+    /// this time.
     pub RETRY = retry_ms("Pause before the next try"): 100..=5_000 ms, step 50, default 400;
 
     /// Each client starts another addition by itself, a while after the last.

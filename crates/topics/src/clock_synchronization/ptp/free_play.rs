@@ -24,7 +24,7 @@ pub fn consequence(after: &After<'_>) -> Option<String> {
                 .to_owned(),
         ),
         Fault::Crash(node) => Some(format!(
-            "Node {node} keeps no correction on disk, so it will restart {}. No other clock \
+            "Node {node} loses any correction that it had. Uncorrected, it is {}. No other clock \
              depends on it.",
             uncorrected(after, node)
         )),

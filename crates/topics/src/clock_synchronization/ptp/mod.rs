@@ -47,7 +47,7 @@ params! {
     STACK = stack_ms("Max software delay"): 0..=100 ms, default 5;
 
     /// The switch adds to each packet how long it held it, and the slave subtracts that. Without
-    /// this rule the wait counts as distance.
+    /// this rule the wait is mistaken for delay on the link.
     RESIDENCE = residence("Subtract the time in the switch"): rule protects ONLY_LINKS;
 
     /// The network card notes when a packet passes. Without this rule a program does, a little too

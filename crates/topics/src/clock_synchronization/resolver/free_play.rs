@@ -45,10 +45,9 @@ pub fn next_work(_: &Cluster<'_, UpstreamTiming>, _: &Truth) -> Work {
 
 fn dropped(after: &After<'_>) -> Option<String> {
     Some(match after.dropped()?.1 {
-        Message::Query { query, .. } => format!(
-            "The server never sees query {query}, so it times nothing for it. The visitor goes on \
-             to its next queries."
-        ),
+        Message::Query { query, .. } => {
+            format!("The server never sees query {query}, so it times nothing for it.")
+        }
         Message::Lookup { query } | Message::Found { query } => format!(
             "The lookup for query {query} never returns, so it isn't timed: the loss doesn't \
              count against the resolver's average."

@@ -5,7 +5,7 @@ use super::show::{is_server, reading};
 use super::truth::Truth;
 use super::{Message, Synchronization};
 use crate::clock_synchronization::readings::{ahead, signed, within_ms};
-use crate::common::absence::present;
+use crate::common::absence::{present, regardless};
 use engine::sim::free_play::{Aftermath, Fault, Work};
 use engine::sim::{Cluster, MessageId, NodeId};
 
@@ -19,7 +19,7 @@ pub fn consequence(after: &After<'_>) -> Option<String> {
         return averaged(after);
     }
     match after.fault() {
-        Fault::Crash(node) if !is_server(after, node) => correction_lost(after, node),
+        Fault::Crash(node) if !is_server(after, node) => Some(correction_lost(after, node)),
         _ => measured(after).or_else(|| unreachable(after)).or_else(|| nobody_asks(after)),
     }
 }
@@ -28,19 +28,12 @@ pub fn next_work(_: &Cluster<'_, Synchronization>, _: &Truth) -> Work {
     Work::Ongoing
 }
 
-fn correction_lost(after: &After<'_>, node: NodeId) -> Option<String> {
-    let oscillator_us = after.world().clock_us(node);
-    let uncorrected = ahead(oscillator_us - signed(after.world().now_us()));
-
-    Some(if after.forgotten()?.correction.at(oscillator_us) == 0 {
-        format!(
-            "Node {node} had no correction to lose. It stops polling, and its clock is {uncorrected}."
-        )
-    } else {
-        format!(
-            "Node {node}'s correction was only in memory: it will restart with a clock that is {uncorrected}."
-        )
-    })
+fn correction_lost(after: &After<'_>, node: NodeId) -> String {
+    let uncorrected = ahead(after.world().clock_us(node) - signed(after.world().now_us()));
+    format!(
+        "Node {node} stops polling, and loses any correction that it had. Uncorrected, its clock \
+         is {uncorrected}."
+    )
 }
 
 fn measured(after: &After<'_>) -> Option<String> {
@@ -126,7 +119,8 @@ fn nobody_asks(after: &After<'_>) -> Option<String> {
 fn averaged(after: &After<'_>) -> Option<String> {
     if after.is_down(MASTER) {
         return Some(format!(
-            "Only node {MASTER} averages the clocks, so no new corrections come while it is down."
+            "{}no new corrections come while node {MASTER} is down: only it averages the clocks.",
+            regardless(after, MASTER)
         ));
     }
     if !after.ids().any(|node| node != MASTER && after.can_talk(MASTER, node)) {

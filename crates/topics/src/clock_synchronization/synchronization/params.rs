@@ -41,16 +41,16 @@ params! {
     /// Berkeley only.
     pub APART = apart_ms("Outlier limit (γ)"): 10..=1_000 ms, default 200;
 
-    /// An answer is old when it arrives. The client assumes that it took half of the delay. Without
-    /// this rule it takes the answer as it is.
+    /// An answer is old when it arrives. The client assumes that the way back took half of the
+    /// round trip. Without this rule it takes the answer as it is.
     pub HALF_DELAY = half_delay("Allow for the way back"): rule protects ERROR_BOUNDED;
 
     /// An answer repeats the timestamp of its request, and counts once. Without this rule a late
     /// answer passes for the latest one.
     pub MATCH_ANSWERS = match_answers("Match answers to requests"): rule protects ERROR_BOUNDED;
 
-    /// A client believes only servers that agree with more than half of those it can reach. Without this rule it
-    /// takes the mean of all.
+    /// A client believes only servers that agree with more than half of those it can reach. Without
+    /// this rule it takes the mean of all servers.
     pub OUTVOTE = outvote("Outvote false servers"): rule protects TRUE_TIME_INSIDE;
 
     /// A clock that is wrong runs a little faster or slower until it is right. Without this rule it

@@ -14,7 +14,8 @@ params! {
     /// wins.
     SOURCE = source("Timestamps"): choice ["wall clock", "TrueTime", "hybrid logical clock"];
 
-    /// For TrueTime: how far a clock may be from the true time. Nothing checks that it is true.
+    /// For TrueTime: how far a clock may be from the true time. Nothing checks that the clocks keep
+    /// to this bound.
     pub EPSILON = epsilon_ms("Uncertainty (ε)"): 1..=500 ms, default 50;
 
     /// For hybrid logical clocks: how far ahead of its own clock a node lets a timestamp be. 500 ms
@@ -24,8 +25,8 @@ params! {
     /// For TrueTime: a write is shown to nobody until its timestamp has certainly passed.
     pub COMMIT_WAIT = commit_wait("Commit wait"): rule protects EXTERNAL_ORDER;
 
-    /// For TrueTime: the timestamp is the end of the interval that the time may be in. Without this
-    /// rule it is the middle.
+    /// For TrueTime: the timestamp is the upper end of the uncertainty interval. Without this rule
+    /// it is the midpoint.
     pub LATEST = latest("Take the latest possible time"): rule protects EXTERNAL_ORDER;
 
     /// For hybrid logical clocks: a node never issues a lower timestamp than one it has seen.
@@ -36,7 +37,7 @@ params! {
     pub PERSIST = persist("Remember the last timestamp"): rule protects CAUSAL_ORDER;
 
     /// For hybrid logical clocks: a write whose timestamp is too far ahead is not accepted. Without
-    /// this rule one wrong clock moves all.
+    /// this rule one wrong clock drags all the others forward.
     pub REFUSE_FUTURE = refuse_future("Refuse timestamps from the future"):
         rule against "clock-poisoned";
 }

@@ -231,8 +231,7 @@ const FACTS: &[Fact<Timestamps>] = &[
     Fact::detail("commit-waits", "Node {node} waits until {stamp} has certainly passed.", |seen| {
         let Acted { before, after, .. } = seen.acted()?;
         let (was, is) = (before.volatile.as_ref()?, after.volatile.as_ref()?);
-        let (_, write) = is.waiting.last()?;
-        (is.waiting.len() > was.waiting.len()).then(|| about(*write))
+        is.begun.filter(|_| is.waiting.len() > was.waiting.len()).map(about)
     }),
     Fact::milestone("all-agree", "All running nodes hold {value}.", |seen| {
         let mut held = seen.up().map(|(_, disk, _)| disk.latest);

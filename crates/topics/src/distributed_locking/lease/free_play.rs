@@ -3,6 +3,7 @@
 use super::message::Message::{Acquire, Busy, Gone, Granted, Release, Renew, Renewed};
 use super::service::Holding;
 use super::{EXPIRY, Lease, PERSISTED, SERVICE};
+use crate::common::absence::regardless;
 use crate::distributed_locking::free_play::{
     client_of, dropped_at_storage, job, nobody_asks, refusal_missed, running_clients, shows_heal,
     storage_back, storage_missed, subject, write_taken,
@@ -267,7 +268,7 @@ fn no_storage(after: &After<'_>) -> Option<String> {
              which locks everyone else out."
         )
     } else {
-        format!("The storage is {state}, so node {client} gives up the lock without writing.")
+        format!("The storage is {state}, so node {client} gives up its turn and the lock.")
     })
 }
 
@@ -281,8 +282,8 @@ fn no_service(after: &After<'_>) -> Option<String> {
     }
     if after.is_down(SERVICE) {
         return Some(format!(
-            "Only the lock service can grant a lease, so while it is down node {client} asks in \
-             vain."
+            "{}node {client} asks in vain: only the lock service grants leases, and it is down.",
+            regardless(after, SERVICE)
         ));
     }
 

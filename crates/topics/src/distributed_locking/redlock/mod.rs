@@ -62,8 +62,8 @@ params! {
     /// More than half of the masters must have set the key. Without this rule one master is enough.
     MAJORITY = majority("A majority of the masters"): rule protects "no-lost-update";
 
-    /// A master's time runs from when it sets the key. Without this rule a client counts from when
-    /// it has all answers, so it thinks it has the lock for too long.
+    /// A key's time to live starts when a master sets the key. Without this rule a client counts
+    /// from when it has all answers, so it thinks it has the lock for too long.
     SUBTRACT_ELAPSED = subtract_elapsed("Subtract what the locking took"):
         rule protects "no-lost-update";
 

@@ -7,7 +7,7 @@ use super::{RaftStable, RaftTimer, Replicated, SERVERS, Timer, server};
 use crate::common::sources::FIXED_SETTING;
 use crate::common::timing::{PROMPT, is_prompt};
 use crate::distributed_locking::free_play::next_work;
-use crate::distributed_locking::job::{RETRY, TTL};
+use crate::distributed_locking::job::{Job, Phase, RETRY, TTL};
 use crate::distributed_locking::promises::{WORK_BEGINS, fixed_times, why_unable, work_begins};
 use crate::distributed_locking::protocol::{Disk, Ghost, Locked, Memory};
 use crate::distributed_locking::{joined, show};
@@ -87,7 +87,19 @@ fn why_behind(world: &World) -> Option<&'static str> {
     let cluster = world.cluster::<Locked<Replicated>>();
     let servers =
         cluster.up().filter_map(|(_, disk, memory)| Some((disk.keeper()?, &memory.keeper()?.raft)));
-    why_unable::<Replicated>(world).or_else(|| why_leaderless(servers))
+    why_unable::<Replicated>(world).or_else(|| why_leaderless(servers)).or_else(|| why_slow(world))
+}
+
+/// Clients ask, none has the lock, and every message on its way is slow.
+fn why_slow(world: &World) -> Option<&'static str> {
+    let cluster = world.cluster::<Locked<Replicated>>();
+    let jobs = || cluster.up().filter_map(|(.., memory)| Some(memory.client()?.0));
+    let is_wanted = jobs().any(|job| job.phase == Phase::Locking) && !jobs().any(Job::has_lock);
+
+    let moving = world.in_flight_unordered().filter(|flight| flight.ends_us != u64::MAX);
+    let fastest_us = moving.map(|flight| flight.ends_us.saturating_sub(flight.sent_us)).min()?;
+    (is_wanted && fastest_us > RAFT_TRIP_US)
+        .then_some("messages are slow, and no client has the lock")
 }
 
 impl Observe for Locked<Replicated> {

@@ -5,7 +5,7 @@ use super::promises::{Outside, broken_link};
 use super::rules::is_to_be_sent;
 use super::show::forgotten;
 use super::{BILLING, MAIL, Message, Number, Outbox, SHOP, TOPIC};
-use crate::common::absence::{absent, lost_anyway, repaired};
+use crate::common::absence::{absent, lost_anyway, regardless, repaired};
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
 use engine::sim::{Choice, Cluster};
 
@@ -145,7 +145,7 @@ fn retries_in_vain(after: &After<'_>) -> Option<String> {
         Message::Mail(order) => format!("billing keeps retrying the email of order {order}"),
         _ => return None,
     };
-    Some(format!("{}{absent}, so {waits}.", repaired(after, "but")))
+    Some(format!("{}{absent}, so {waits}.", regardless(after, id.to)))
 }
 
 fn shop_down(after: &After<'_>) -> Option<String> {
@@ -171,16 +171,13 @@ fn shop_down(after: &After<'_>) -> Option<String> {
         return Some(format!("The crash interrupted order {order}. It {effect}."));
     }
 
-    let start = repaired(after, "but");
+    let start = regardless(after, SHOP);
     Some(match shop.outbox.iter().find(|order| is_in_outbox(after, **order)) {
-        Some(order) => {
-            let again = if topic.events.contains(order) { " again" } else { "" };
-            format!(
-                "{start}the shop is down. Order {order} stays in its outbox, so a restart will publish it{again}."
-            )
-        }
+        Some(order) => format!(
+            "{start}order {order} stays in the outbox while the shop is down. Its relay retries after a restart."
+        ),
         None => format!(
-            "{start}no new order can come in while the shop is down. It has nothing left to publish."
+            "{start}no order comes in while the shop is down. It has nothing left to publish."
         ),
     })
 }

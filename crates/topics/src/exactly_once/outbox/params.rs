@@ -14,7 +14,8 @@ params! {
     /// began later may commit first.
     pub COMMIT = commit_ms("Max transaction step"): 0..=2_000 ms, default 60;
 
-    /// How long relay, topic, and billing service wait for an answer before they send again.
+    /// How long the relay, the topic, and the billing service wait for an answer before they send
+    /// again.
     pub RETRY = retry_ms("Timeout"): 50..=5_000 ms, default 200;
 
     /// When the billing service emails the customer. The mail service is outside any transaction.
@@ -25,7 +26,7 @@ params! {
     /// and commits the order afterward.
     pub PUBLISH_FIRST = publish_first("Publish before the commit"): toggle;
 
-    /// The event is a row in the database of the order. Without this rule the shop commits the
+    /// The event is a row in the same database as the order. Without this rule the shop commits the
     /// order and then publishes the event itself, and a crash in between loses the event.
     pub ONE_TRANSACTION = one_transaction("Commit order and event together"):
         rule protects NOBODY_FORGOTTEN;
@@ -39,8 +40,9 @@ params! {
     pub MARK_AFTER_ACK = mark_after_ack("Mark as sent after the answer"):
         rule protects NOBODY_FORGOTTEN;
 
-    /// The billing service stores the number of each event in the transaction of its charge, and
-    /// skips events that it knows. Without this rule an event that comes twice is charged twice.
+    /// The billing service stores the number of each event in the same transaction as the charge,
+    /// and skips events that it knows. Without this rule an event that comes twice is charged
+    /// twice.
     pub INBOX = inbox("Keep an inbox"): rule protects CHARGED_ONCE;
 
     /// The mail service gets the order number as an idempotency key. Without this rule each request

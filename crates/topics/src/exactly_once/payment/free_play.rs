@@ -2,7 +2,7 @@
 
 use super::params::{EVERY, KEYS};
 use super::{Message, Order, Payment, SERVICE};
-use crate::common::absence::repaired;
+use crate::common::absence::{regardless, repaired};
 use crate::common::reach::running;
 use crate::common::text::how_often;
 use crate::exactly_once::pace::Pace;
@@ -125,9 +125,10 @@ fn shop_down(after: &After<'_>) -> Option<String> {
         _ if running(after.world(), 1..after.nodes()).next().is_some() => return None,
         _ => after.ids().skip(1).find(|shop| after.is_down(*shop))?,
     };
+    let start = regardless(after, shop);
     let Some(request) = after.disk(shop)?.shop.open.first() else {
         return Some(format!(
-            "Node {shop} is down with no order open, so no charge is in doubt, but it can't sell anything."
+            "{start}node {shop} sells nothing while it is down. No order is open or in doubt."
         ));
     };
 
@@ -142,11 +143,11 @@ fn shop_down(after: &After<'_>) -> Option<String> {
     let number = order.number;
     Some(if charges(after, order) > 0 {
         format!(
-            "Order {number} is charged, but node {shop} is down and has no receipt, so it will retry after a restart."
+            "{start}node {shop} is down without its receipt. Order {number} is charged, yet a restart will retry it."
         )
     } else {
         format!(
-            "Order {number} hasn't been charged, and waits on node {shop}'s disk for a restart."
+            "{start}order {number} hasn't been charged, and waits on node {shop}'s disk for a restart."
         )
     })
 }

@@ -58,7 +58,7 @@ params! {
         rule protects RECEIPT_IS_TRUE;
 
     /// The receipt is sent after the commit. Without this rule it is sent as soon as the work
-    /// begins, and a crash makes it a lie.
+    /// begins, and a crash can leave a receipt without a charge.
     pub ANSWER_LAST = answer_last("Commit before answering"): rule protects RECEIPT_IS_TRUE;
 }
 

@@ -1,10 +1,11 @@
 //! What captions and goals may refer to in a run of transactions on a log.
 
-use super::invariants::{Half, seen_aborted, seen_half, seen_twice};
+use super::invariants::{Half, half, seen_aborted, seen_half, seen_twice};
 use super::params::TRANSFERS;
 use super::rules::visible;
 use super::show::{Seen, span};
-use super::{BROKER, Item, Message, Record, Stable, Transactions, Volatile};
+use super::{BROKER, Item, Message, Record, Side, Stable, Transactions, Volatile};
+use engine::sim::sorted::SortedSet;
 use engine::sim::{Bindings, Fact};
 
 pub const FACTS: &[Fact<Transactions>] = &[
@@ -20,7 +21,7 @@ pub const FACTS: &[Fact<Transactions>] = &[
     }),
     Fact::milestone(
         "handed-over",
-        "Node {node} takes over from node {other}, in epoch {epoch}.",
+        "The broker reassigns node {other}'s work to node {node}, in epoch {epoch}.",
         |seen| {
             let acted = seen.acted()?;
             let (was, is) = (&acted.before.stable, &acted.after.stable);
@@ -42,7 +43,7 @@ pub const FACTS: &[Fact<Transactions>] = &[
         "The open transaction with transfer {transfer} is aborted.",
         |seen| {
             let last = marked(seen, Item::Abort)?;
-            Some(Bindings::node(BROKER).with("transfer", last.transfer))
+            Some(Bindings::node(BROKER).with("transfer", last.transfer).with("epoch", last.epoch))
         },
     ),
     Fact::milestone(
@@ -139,10 +140,18 @@ fn produced(seen: &Seen<'_>, wanted: fn(bool, usize) -> bool) -> Option<Bindings
     })
 }
 
-/// With this step readers came to see that many transfers.
-fn reached(seen: &Seen<'_>, transfers: u32) -> bool {
-    let count = |disk: &Stable| visible(&disk.topic, seen.params()).len() / 2;
+/// With this step readers came to see both halves of every transfer up to that one.
+fn reached(seen: &Seen<'_>, last: u32) -> bool {
+    let sees_all = |disk: &Stable| {
+        let records = visible(&disk.topic, seen.params());
+        if records.len() < 2 * last as usize {
+            return false;
+        }
+        let halves: SortedSet<Half> = records.iter().map(half).collect();
+        (1..=last).all(|transfer| {
+            halves.contains(&(transfer, Side::Debit)) && halves.contains(&(transfer, Side::Credit))
+        })
+    };
     let Some(acted) = seen.acted().filter(|acted| acted.node == BROKER) else { return false };
-    let wanted = transfers as usize;
-    count(&acted.before.stable) < wanted && count(&acted.after.stable) >= wanted
+    !sees_all(&acted.before.stable) && sees_all(&acted.after.stable)
 }

@@ -4,7 +4,7 @@ use super::invariants::{seen_aborted, seen_half, seen_twice};
 use super::params::{FENCE, READ_COMMITTED};
 use super::promises::{has_worker, is_blocked, is_finished};
 use super::{BROKER, Message, Transactions};
-use crate::common::absence::{absent, lost_anyway, repaired};
+use crate::common::absence::{absent, lost_anyway, regardless, repaired};
 use crate::common::text::several;
 use crate::exactly_once::pace::Pace;
 use engine::sim::free_play::{Aftermath, Fault, Work};
@@ -28,7 +28,7 @@ fn record_known(after: &After<'_>) -> Option<String> {
     after.fired("record-known")?;
     let (id, Message::Produce(record)) = after.delivered()? else { return None };
     Some(format!(
-        "Node {} resends the {} of transfer {}. The broker knows its sequence number, and \
+        "Node {} resent the {} of transfer {}. The broker knows its sequence number, and \
          confirms it without storing it twice.",
         id.from, record.side, record.transfer
     ))
@@ -37,10 +37,10 @@ fn record_known(after: &After<'_>) -> Option<String> {
 fn fenced(after: &After<'_>) -> Option<String> {
     let (id, Message::Fenced(epoch)) = after.sent().next()? else { return None };
     let owner = after.disk(BROKER)?.owner;
-    (id.to != owner).then(|| {
+    (id.to != owner && !after.is_down(id.to)).then(|| {
         format!(
-            "Node {} is a zombie: it still writes in epoch {epoch}, but node {owner} has taken \
-             over. The broker fences it.",
+            "Node {} is a zombie: it still writes in epoch {epoch}, but the broker has \
+             reassigned its work, and fences it.",
             id.to
         )
     })
@@ -143,8 +143,8 @@ fn at_rest(after: &After<'_>) -> Option<String> {
     }
     if after.is_down(BROKER) {
         return Some(format!(
-            "{start}nothing can commit while the only broker is down. Its disk keeps the log, \
-             with {done}."
+            "{}nothing can commit while the only broker is down. Its disk keeps {done}.",
+            regardless(after, BROKER)
         ));
     }
     after.fired_since("handed-over").filter(|_| !has_worker(after.world()))?;

@@ -191,9 +191,9 @@ pub enum Timer {
     /// Broker: the worker was silent for the session timeout.
     #[timer("session timeout", "let the session expire")]
     Session,
-    /// Broker: an abandoned transaction has been open for too long.
-    #[timer("transaction timeout", "abort the transaction now")]
-    Abort,
+    /// Broker: the abandoned transaction that ends at this place of the topic has been open too long.
+    #[timer("transaction timeout", "abort the transaction now", first_code = 16)]
+    Abort(u32),
 }
 
 impl Protocol for Transactions {
@@ -220,7 +220,7 @@ impl Protocol for Transactions {
         let is_broker = cx.me() == BROKER;
         if is_broker {
             rules::watch(stable, cx);
-            rules::wait_to_abort(stable, cx);
+            rules::wait_to_abort(stable, 0, cx);
         }
         Volatile { is_broker, work: None }
     }
@@ -242,7 +242,7 @@ impl Protocol for Transactions {
         match timer {
             Timer::Work | Timer::Retry => rules::send(&node.volatile.work, cx),
             Timer::Session => rules::hand_over(node.stable, cx),
-            Timer::Abort => rules::abort(node.stable, cx),
+            Timer::Abort(place) => rules::abort(node.stable, place, cx),
         }
     }
 }

@@ -53,7 +53,8 @@ params! {
     /// last one. With an id of its own, it leaves that to the transaction timeout.
     pub SAME_ID = same_id("Workers share one transactional.id"): toggle, default on;
 
-    /// How long a transaction stays open that nobody ends. Kafka's transaction.timeout.ms is 60 s.
+    /// How long the broker waits before it aborts an abandoned transaction. Kafka's
+    /// transaction.timeout.ms is 60 s.
     pub TIMEOUT = timeout_s("Transaction timeout"): 1..=900 s, default 60;
 }
 

@@ -5,11 +5,11 @@ use super::{BROKER, Item, Transactions};
 use crate::common::reach::can_ask;
 use crate::common::sources::FIXED_SETTING;
 use crate::exactly_once::pace::Pace;
-use engine::sim::{Assumption, Liveness, Transition, World};
+use engine::sim::{Assumption, Liveness, Status, Transition, World};
 
 const PROGRESS: &str = "transfers-seen";
-/// Allows for the longest session timeout, and as much work after it.
-const WITHIN_US: u64 = 25_000_000;
+/// Allows for the longest session timeout of two workers, and as much work after them.
+const WITHIN_US: u64 = 35_000_000;
 
 pub const ASSUMPTIONS: &[Assumption] = &[
     Assumption::durable_disks("KIP-98: the log is persistent and replicated")
@@ -35,6 +35,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
         (is_finished(world) || has_moved) && !is_blocked(world)
     },
 )
+.despite_down(|_, _| 1)
 .behind_when(|world| {
     if is_blocked(world) {
         return Some("an abandoned transaction holds readers up");
@@ -42,16 +43,23 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     if is_finished(world) {
         return None;
     }
-    (!has_worker(world)).then_some("no worker reaches the broker").or_else(|| why_too_slow(world))
+    why_no_commit(world)
 })
 .stuck_when(|world| {
     if is_blocked(world) {
         return Some("an abandoned transaction holds readers up until it times out");
     }
-    why_too_slow(world)
+    why_no_commit(world)
 })];
 
-fn why_too_slow(world: &World) -> Option<&'static str> {
+fn why_no_commit(world: &World) -> Option<&'static str> {
+    if world.status(BROKER) == Status::Down {
+        return Some("the broker is down");
+    }
+    if !has_worker(world) {
+        return Some("no worker reaches the broker");
+    }
+
     let (params, pace) = (world.params(), world.ghost::<Transactions>()?);
     let silent_us = params.us(WORK) * u64::from(params.count(BATCH)) + 2 * pace.slowest_us;
     (silent_us >= params.us(SESSION)).then_some("sessions time out before a worker can write")

@@ -74,7 +74,7 @@ pub fn store_apart(work: &mut Option<Work>, epoch: Epoch, cx: &mut Cx<'_>) {
 pub fn stop(work: &mut Option<Work>, epoch: Epoch, cx: &mut Cx<'_>) {
     if work.take_if(|work| work.epoch == epoch).is_some() {
         cx.rule("stop");
-        cx.say(|| "Another worker has taken over. I stop.".to_owned());
+        cx.say(|| "My epoch is over. I stop.".to_owned());
         cx.cancel_timer(Timer::Work);
         cx.cancel_timer(Timer::Retry);
     }
@@ -85,34 +85,33 @@ pub fn stop(work: &mut Option<Work>, epoch: Epoch, cx: &mut Cx<'_>) {
 pub fn hand_over(broker: &mut Stable, cx: &mut Cx<'_>) {
     cx.rule("hand the work over");
     if is_open(&broker.topic) {
-        let is_waiting = broker.topic.contains(&Item::Abandoned);
+        let place = broker.topic.len();
         broker.topic.push(if cx.on(SAME_ID) { Item::Abort } else { Item::Abandoned });
-        if !is_waiting {
-            wait_to_abort(broker, cx);
-        }
+        wait_to_abort(broker, place, cx);
     }
     broker.epoch += 1;
     broker.owner = NodeId(1 + broker.owner.0 % (cx.nodes() - 1));
     let (owner, epoch) = (broker.owner, broker.epoch);
-    cx.say(|| format!("Node {owner} has the work now, in epoch {epoch}."));
+    cx.say(|| format!("I assign the work to node {owner}, in epoch {epoch}."));
     cx.send(owner, Message::Begin(epoch, broker.offset));
     watch(broker, cx);
 }
 
-/// The oldest abandoned transaction stays open for the transaction timeout.
-pub fn wait_to_abort(broker: &Stable, cx: &mut Cx<'_>) {
-    if broker.topic.contains(&Item::Abandoned) {
-        cx.set_timer(Timer::Abort, cx.us(TIMEOUT));
+/// Each abandoned transaction from this place of the topic on gets a timeout of its own.
+pub fn wait_to_abort(broker: &Stable, first: usize, cx: &mut Cx<'_>) {
+    for (place, item) in (0..).zip(&broker.topic).skip(first) {
+        if *item == Item::Abandoned {
+            cx.set_timer(Timer::Abort(place), cx.us(TIMEOUT));
+        }
     }
 }
 
 /// The coordinator aborts a transaction that has been open for too long (KIP-98).
-pub fn abort(broker: &mut Stable, cx: &mut Cx<'_>) {
+pub fn abort(broker: &mut Stable, place: u32, cx: &mut Cx<'_>) {
     cx.rule("abort after the timeout");
-    if let Some(marker) = broker.topic.iter_mut().find(|item| **item == Item::Abandoned) {
+    if let Some(marker) = broker.topic.get_mut(place as usize) {
         *marker = Item::Abort;
     }
-    wait_to_abort(broker, cx);
 }
 
 /// Whether there are records that are neither committed nor aborted.

@@ -30,7 +30,7 @@ pub fn next_work(_: &Nodes<'_>, _: &Story) -> Work {
     Work::Ongoing
 }
 
-fn dropped(after: &After<'_>, MessageId { from, to, .. }: MessageId) -> Option<String> {
+fn dropped(after: &After<'_>, MessageId { from, to, k, .. }: MessageId) -> Option<String> {
     if after.is_down(to) || after.world().is_cut(from, to) {
         let state = if after.is_down(to) { "down" } else { "across the cut" };
         return Some(format!(
@@ -43,9 +43,9 @@ fn dropped(after: &After<'_>, MessageId { from, to, .. }: MessageId) -> Option<S
 
     let before = after.actor_before().filter(|_| after.event().actor == Some(to))?;
     let before = before.volatile.as_ref()?.watches.get(from.index())?;
-    let silence = whole_ms(before.silence_us(after.world().clock_us(to)));
+    let silence = whole_ms(before.silence_us(after.world().monotonic_us(to)));
     let timeout = whole_ms(before.allowed_us);
-    let is_heard = watch(after, to, from)?.latest?.sent_us > after.dropped()?.1.sent_us;
+    let is_heard = after.delivered().is_some_and(|(id, _)| id.from == from && id.k > k);
 
     Some(match (before.suspected_us.is_some(), suspects(after, to, from)) {
         (false, true) => format!(

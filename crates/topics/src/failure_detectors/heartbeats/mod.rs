@@ -114,7 +114,7 @@ impl Protocol for Heartbeats {
     fn blank_disk(_: &Env<'_>) {}
     fn on_start(stable: &mut (), cx: &mut Cx<'_>) -> Memory {
         let born_us = cx.clock_us();
-        let watch = Watch::new(born_us, cx.us(params::INTERVAL));
+        let watch = Watch::new(cx.monotonic_us(), cx.us(params::INTERVAL));
         let watches = vec![watch; usize::from(cx.nodes())];
         let mut memory = Memory { born_us, sent: 0, watches };
         let node = &mut Node { stable, volatile: &mut memory };

@@ -8,7 +8,7 @@ use crate::failure_detectors::accrual::Gaps;
 use crate::failure_detectors::classes::{self, Suspects as _, Wronged, is_alive};
 use engine::sim::sorted::{SortedMap, SortedSet};
 use engine::sim::{
-    Assumption, Broken, Liveness, NodeId, Params, Status, Timers as _, Transition, World,
+    Assumption, Broken, Choice, Liveness, NodeId, Params, Status, Timers as _, Transition, World,
 };
 
 const CHEN: &str = "Chen, Toueg and Aguilera 2002, NFD-E";
@@ -36,13 +36,7 @@ pub const LIVENESS: &[Liveness] = &[
         classes::is_complete::<Heartbeats>,
     )
     .despite_down(|_, nodes| nodes - 1)
-    .stuck_when(|world| {
-        let usual_us = patience_us(world.params());
-        let has_learned = any_watch(world, |_, is_up, watch| {
-            !is_up && watch.suspected_us.is_none() && watch.allowed_us > usual_us
-        });
-        has_learned.then_some("the detector has learned to wait longer")
-    }),
+    .stuck_when(why_still_trusted),
     Liveness::new(
         "mistakes-end",
         "A node that is up is trusted again.",
@@ -71,6 +65,21 @@ pub const LIVENESS: &[Liveness] = &[
     }),
 ];
 
+/// Why a crashed node gets more time than the settings suggest.
+fn why_still_trusted(world: &World) -> Option<&'static str> {
+    let usual_us = patience_us(world.params());
+    let unchanged_us = world.now_us() - world.ghost::<Heartbeats>()?.retuned_us;
+    let is_long = |watch: &Watch| watch.suspected_us.is_none() && watch.allowed_us > usual_us;
+
+    if any_watch(world, |now_us, is_up, watch| {
+        !is_up && is_long(watch) && watch.silence_us(now_us) >= unchanged_us
+    }) {
+        return Some("a timeout from earlier settings is still running");
+    }
+    any_watch(world, |_, is_up, watch| !is_up && is_long(watch))
+        .then_some("the detector has learned to wait longer")
+}
+
 /// Whether a heartbeat's timer was set under a longer interval than the present one.
 fn has_old_heartbeat(world: &World) -> bool {
     let slots = (0..world.nodes()).filter_map(|node| world.slot(NodeId(node)));
@@ -90,10 +99,10 @@ fn patience_us(params: &Params) -> u64 {
     }
 }
 
-/// Tests each watch of each node that is up, with that node's clock and whether the other is up.
+/// Tests each watch of each node that is up, with its monotonic clock and whether the other is up.
 fn any_watch(world: &World, test: impl Fn(i64, bool, &Watch) -> bool) -> bool {
     world.cluster::<Heartbeats>().up().any(|(node, _, memory)| {
-        let now_us = world.clock_us(node);
+        let now_us = world.monotonic_us(node);
         let mut watches = (0..).map(NodeId).zip(&memory.watches);
         watches.any(|(other, watch)| test(now_us, world.status(other) != Status::Down, watch))
     })
@@ -109,12 +118,17 @@ pub struct Story {
     slowest_us: SortedMap<(NodeId, NodeId), u64>,
     /// A node that trusted a crashed one because of a stale heartbeat, and that one.
     fooled: Option<(NodeId, NodeId)>,
+    /// When a setting last changed; 0 if none has.
+    retuned_us: u64,
 }
 
 impl Story {
     /// Takes a step in.
     pub fn take_in(&mut self, seen: &Transition<'_, Heartbeats>) {
         classes::observe(&mut self.wronged, seen);
+        if let Choice::Param { .. } = seen.step().choice {
+            self.retuned_us = seen.time_us();
+        }
         let Some(node) = seen.actor() else { return };
         let stale = self.stale_from(seen);
         for other in seen.ids() {

@@ -21,7 +21,7 @@ pub fn send_heartbeat(node: &mut This<'_>, cx: &mut Cx<'_>) {
 
 /// Task 2: a node from which nothing was heard for Δ is suspected (Chandra & Toueg, figure 10).
 pub fn suspect(node: &mut This<'_>, silent: NodeId, cx: &mut Cx<'_>) {
-    let now_us = cx.clock_us();
+    let now_us = cx.monotonic_us();
     let Some(watch) = node.volatile.watches.get_mut(silent.index()) else { return };
     if watch.suspected_us.is_none() {
         cx.rule("suspect");
@@ -92,7 +92,7 @@ fn trust(watch: &mut Watch, from: NodeId, is_same_life: bool, cx: &mut Cx<'_>) {
     cx.rule("trust again");
     if is_same_life {
         watch.mistakes = watch.mistakes.saturating_add(1);
-        watch.wrong_us += u64::try_from(cx.clock_us() - since_us).unwrap_or(0);
+        watch.wrong_us += u64::try_from(cx.monotonic_us() - since_us).unwrap_or(0);
         cx.say(|| format!("Node {from} is alive after all. I was wrong."));
     } else {
         cx.say(|| format!("Node {from} is back."));

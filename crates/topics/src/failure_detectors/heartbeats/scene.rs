@@ -4,7 +4,7 @@ use super::params::{Detector, INTERVAL, MARGIN, THRESHOLD, TIMEOUT, detector};
 use super::show::LONG_STREAK;
 use super::watch::Watch;
 use super::{Heartbeats, Timer};
-use crate::common::scene::{clock_at, crashing, pausing, recent, time_left};
+use crate::common::scene::{crashing, pausing, recent, time_left};
 use crate::common::text::{ms_or_seconds, seconds, several};
 use crate::failure_detectors::accrual::phi;
 use crate::failure_detectors::scene::false_positives;
@@ -23,14 +23,16 @@ const THRESHOLD_AT: f64 = 0.7;
 pub fn scene(cluster: &Cluster<'_, Heartbeats>, trace: &Trace, now_us: u64) -> Scene {
     let (world, mut scene) = (cluster.world(), Scene::default());
     scene.flows = true;
+    let reads_time_of_day = detector(cluster.params()) == Detector::Chen;
     // A frozen node counts nothing.
     for (node, _, memory) in cluster.up().filter(|(node, ..)| world.status(*node) == Status::Up) {
-        let own_us = clock_at(cluster, node, now_us);
+        let own_us = monotonic_at(cluster, node, now_us);
         let mut others =
             Vec::from_iter(cluster.ids().zip(&memory.watches).filter(|(other, _)| *other != node));
         let suspects = others.iter().filter(|(_, watch)| watch.suspected_us.is_some());
         let harm = false_positives(cluster, suspects.map(|(other, _)| *other));
-        scene.harms.extend(harm.map(|words| (node, clock_jump(node, trace).unwrap_or(words))));
+        let jump = || clock_jump(node, trace).filter(|_| reads_time_of_day);
+        scene.harms.extend(harm.map(|words| (node, jump().unwrap_or(words))));
 
         // Suspects come first, and the others keep their places.
         others.sort_by_key(|(_, watch)| watch.suspected_us.is_none());
@@ -46,7 +48,7 @@ pub fn scene(cluster: &Cluster<'_, Heartbeats>, trace: &Trace, now_us: u64) -> S
         && let Some((other, watch)) =
             cluster.ids().zip(&memory.watches).find(|(other, _)| *other != node)
     {
-        let silence_us = watch.silence_us(clock_at(cluster, node, now_us));
+        let silence_us = watch.silence_us(monotonic_at(cluster, node, now_us));
         scene.put(Seat::Board, beats(cluster, (other, watch, silence_us), trace, now_us));
     }
 
@@ -55,13 +57,18 @@ pub fn scene(cluster: &Cluster<'_, Heartbeats>, trace: &Trace, now_us: u64) -> S
         scene.knobs.push(crashing(cluster, WATCHED));
     } else {
         scene.knobs.push(pausing(cluster, WATCHED));
-        // Only this detector goes by the time of day.
-        if detector(cluster.params()) == Detector::Chen {
+        if reads_time_of_day {
             let jump = Choice::ClockJump { node: NodeId(0), by_us: 100_000 };
             scene.knobs.push(Knob::Deed("Clock 0 +100 ms".to_owned(), jump));
         }
     }
     scene
+}
+
+/// A node's monotonic clock at a moment between two steps.
+fn monotonic_at(cluster: &Cluster<'_, Heartbeats>, node: NodeId, at_us: u64) -> i64 {
+    let world = cluster.world();
+    world.monotonic_us(node) + at_us.cast_signed() - world.now_us().cast_signed()
 }
 
 /// Both sides of node 0's detector: how long it has been right, and how soon it would notice a crash.

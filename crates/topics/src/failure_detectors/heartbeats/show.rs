@@ -92,7 +92,7 @@ impl Observe for Heartbeats {
     fn exhibits(cluster: &Cluster<'_, Self>, story: &Story, trace: &Trace) -> Vec<Exhibit> {
         let observer = cluster.up().next().map(|(node, _, memory)| Observer {
             node,
-            now_us: cluster.world().clock_us(node),
+            now_us: cluster.world().monotonic_us(node),
             detector: params::detector(cluster.params()),
             memory,
         });
@@ -131,7 +131,7 @@ fn newly_suspected(seen: &Seen<'_>) -> Option<(NodeId, NodeId, u64)> {
     // A stale heartbeat may have arrived in this step, so what counts is the silence before it.
     let acted = seen.acted()?;
     let watch = acted.before.volatile.as_ref()?.watches.get(other.index())?;
-    Some((node, other, watch.silence_us(seen.world().clock_us(node))))
+    Some((node, other, watch.silence_us(seen.world().monotonic_us(node))))
 }
 
 /// In this step a node came to suspect another that has crashed, after a silence in this range.
@@ -257,10 +257,10 @@ impl Observer<'_> {
     }
     /// How suspicious a node is at some time after a heartbeat: what its detector compares.
     fn level(&self, heard: &Heard, at_us: f64) -> f64 {
-        let silence_us = at_us - heard.at_us as f64;
+        let silence_us = at_us - heard.monotonic_us as f64;
         match self.detector {
             Detector::Timeout => silence_us / 1e3,
-            Detector::Chen => (at_us - heard.due_us as f64).max(0.0) / 1e3,
+            Detector::Chen => (silence_us - (heard.due_us - heard.at_us) as f64).max(0.0) / 1e3,
             Detector::Phi(gaps) => {
                 phi(gaps, silence_us, heard.mean_us.into(), heard.deviation_us.into())
             }
@@ -268,11 +268,12 @@ impl Observer<'_> {
     }
     /// The level over time. It is cut off at `most`, since that of a dead node rises forever.
     fn curve(&self, other: NodeId, watch: &Watch, most: f64) -> Curve {
-        let ends = watch.heard.iter().skip(1).map(|heard| heard.at_us).chain([self.now_us]);
+        let ends = watch.heard.iter().skip(1).map(|heard| heard.monotonic_us).chain([self.now_us]);
         let pieces = watch.heard.iter().zip(ends).flat_map(|(heard, end_us)| {
             (0..=PIECES).map(move |piece| {
                 let share = f64::from(piece) / f64::from(PIECES);
-                let at_us = heard.at_us as f64 + share * (end_us - heard.at_us) as f64;
+                let at_us =
+                    heard.monotonic_us as f64 + share * (end_us - heard.monotonic_us) as f64;
                 Point::new(at_us / 1e6, self.level(heard, at_us).min(most))
             })
         });
@@ -308,14 +309,7 @@ fn suspicion(cluster: &Cluster<'_, Heartbeats>, observer: Option<&Observer<'_>>)
         most *= 2.0;
     }
     let says = observer.map_or_else(String::new, |observer| {
-        let in_a_row = observer.watches().map(|(_, watch)| watch.in_a_row).min().unwrap_or(0);
-        let allowed_us = observer.watches().map(|(_, watch)| watch.allowed_us).max().unwrap_or(0);
-        format!(
-            "Node {} would notice a crash after {}. False positives: {}. Heartbeats since the last suspicion: {in_a_row}.",
-            observer.node,
-            ms_or_seconds(allowed_us as f64),
-            mistakes.unwrap_or(0)
-        )
+        format!("False positives at node {}: {}.", observer.node, mistakes.unwrap_or(0))
     });
     Series {
         title: "Suspicion",

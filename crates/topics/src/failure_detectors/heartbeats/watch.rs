@@ -50,7 +50,7 @@ pub struct Heard {
 /// Arrivals that are kept for the picture.
 const HEARD_MAX: usize = 20;
 
-/// What a node knows of another. All times are by its own clock.
+/// What a node knows of another. Silences and suspicions are timed by its monotonic clock.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Watch {
     /// Since when it listens.
@@ -92,7 +92,7 @@ impl Watch {
     }
     /// How long the other has been silent.
     pub fn silence_us(&self, now_us: i64) -> u64 {
-        let last_us = self.heard.back().map_or(self.since_us, |heard| heard.at_us);
+        let last_us = self.heard.back().map_or(self.since_us, |heard| heard.monotonic_us);
         u64::try_from(now_us - last_us).unwrap_or(0)
     }
     /// Notes an arrival for the picture.

@@ -26,8 +26,28 @@ pub fn scene(cluster: &Cluster<'_, Swim>, trace: &Trace) -> Scene {
             Region::default().nodes([asker, helper, target]).tone(Tone::Good).label("the detour")
         })
     }));
+    if scene.regions.is_empty() {
+        scene.regions.extend(helped_in_vain(cluster, trace));
+    }
     scene.knobs.push(crashing(cluster, NodeId(cluster.nodes() - 1)));
     scene
+}
+
+/// A node whose last probe has failed, with the helpers that it asked.
+fn helped_in_vain(cluster: &Cluster<'_, Swim>, trace: &Trace) -> Option<Region> {
+    let mut requests = arrived::<Swim>(trace).filter_map(|(_, flight, message)| {
+        let Message::PingReq { target, period } = *message else { return None };
+        let asker = flight.id.from;
+        let has_failed = cluster.disk(asker)?.period == period + 1
+            && cluster.memory(asker)?.suspected.contains(&target);
+        has_failed.then_some((flight.id, target))
+    });
+    let (last, target) = requests.next()?;
+
+    let mut nodes = vec![last.from, last.to];
+    nodes.extend(requests.filter(|(id, _)| id.from == last.from).map(|(id, _)| id.to));
+    let label = format!("node {} and helpers tried node {target}", last.from);
+    Some(Region::default().nodes(nodes).tone(Tone::Pending).label(label))
 }
 
 fn probed(Probe { target, answer }: Probe) -> Piece {

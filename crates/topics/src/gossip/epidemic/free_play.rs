@@ -178,9 +178,9 @@ fn complete(after: &After<'_>) -> Option<String> {
 fn spreading(after: &After<'_>) -> Option<String> {
     let news = news(after)?;
     let tally = tally(after);
-    if let Some(node) = learner(after) {
+    if let Some(node) = learner(after).filter(|node| !after.is_down(*node)) {
         return Some(format!(
-            "Node {node} still waits for a random contact to bring {news}, which {tally} have."
+            "Node {node} still waits for a random contact to bring {news}. So far, {tally} have it."
         ));
     }
     // With few links, a fault may have closed the only path.
@@ -198,16 +198,13 @@ fn spreading(after: &After<'_>) -> Option<String> {
         Fault::Cut if sides(after).count() > 1 => format!(
             "Each side already had {news}, so the cut only wastes messages: {tally} now know."
         ),
-        Fault::Cut => {
-            format!("Gossip goes on over the links that are left: {tally} now have {news}.")
-        }
         Fault::Heal => format!(
             "Gossip crosses the mended links with no special repair: {tally} now have {news}."
         ),
         Fault::Restart(_) => format!(
             "After the restart, gossip goes on with no special recovery: {tally} now have {news}."
         ),
-        _ => return None,
+        _ => format!("Gossip goes on over the links that are left: {tally} now have {news}."),
     })
 }
 
@@ -228,10 +225,10 @@ fn news(after: &After<'_>) -> Option<String> {
     Some(if entry.value.is_some() { entry.under(key) } else { format!("{key}'s deletion") })
 }
 
-/// "488 of 700": the running nodes that know.
+/// "488 of 700 nodes": the running nodes that know.
 fn tally(after: &After<'_>) -> String {
     let story = after.ghost();
-    format!("{} of {}", number(story.know.len() as f64), number(story.up.len() as f64))
+    format!("{} of {} nodes", number(story.know.len() as f64), number(story.up.len() as f64))
 }
 
 /// "node 5", "300 nodes".

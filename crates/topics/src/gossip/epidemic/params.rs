@@ -16,11 +16,12 @@ pub const DELETED_STAYS: &str = "deleted-stays-deleted";
 pub const ONLY_WRITTEN: &str = "only-what-was-written";
 
 params! {
-    /// Push: it tells a random other node what it has. Pull: it asks one what is newer there.
+    /// With push, a node sends its entries to a random peer. With pull, it asks the peer for newer
+    /// entries.
     METHOD = method("In each round a node"): choice ["pushes", "pulls", "pushes and pulls"];
 
-    /// Everything, forever: anti-entropy. Or only what is hot, until it loses interest: rumor
-    /// mongering.
+    /// With anti-entropy, a node spreads all its entries forever. With rumor mongering, it spreads
+    /// only recent news, until it loses interest.
     SPREADS = spreads("What it spreads"): choice ["everything it has", "hot rumors"];
 
     /// How many random others a node contacts in each round.
@@ -38,14 +39,15 @@ params! {
         "each contact, with probability 1/k",
     ];
 
-    /// For hot rumors: the larger it is, the longer a node goes on.
+    /// For hot rumors: the larger k is, the longer a node keeps spreading a rumor.
     pub K = k("k"): 1..=10, default 2;
 
-    /// For k contacts that knew: a contact for which the rumor was news sets the count back to 0.
+    /// A node counts the peers that already knew its rumor. With this on, a peer that did not know
+    /// resets the count.
     pub IN_A_ROW = in_a_row("Only contacts in a row count"): toggle, default on;
 
-    /// For hot rumors: in each such round, a node compares all that it has with a random other. At
-    /// 0 it never does.
+    /// For hot rumors: once in this many rounds, a node compares all its entries with a random
+    /// peer. 0 means never.
     pub BACKUP_ROUNDS = backup_rounds("Anti-entropy interval"): 0..=100 rounds;
 
     /// A node contacts only nodes that it knows.
@@ -59,7 +61,7 @@ params! {
     /// How long a node remembers that an entry was deleted.
     pub KEEP = keep_s("Keep tombstones for"): 1..=600 s, default 60;
 
-    /// Read at the start of a run.
+    /// What the nodes know when a run begins.
     START = start("At the start"): choice ["node 0 has x = 7", "nobody has anything"];
 
     /// A node replaces an entry only by a newer version of it. Without this rule it keeps whatever

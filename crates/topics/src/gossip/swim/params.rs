@@ -21,11 +21,11 @@ params! {
     /// How many others are asked to ping a member that does not answer. The paper calls it k.
     pub HELPERS = helpers("Helpers"): 0..=5 members, default 2;
 
-    /// A suspected member that has not refuted it by then is declared dead.
+    /// A suspected member that has not refuted the suspicion within this time is declared dead.
     pub SUSPICION = suspicion_ms("Suspect for"): 100..=20_000 ms, default 2_000;
 
-    /// A member passes each update on this many times for each digit of the number of members. The
-    /// paper calls it λ.
+    /// A member passes each update on this many times per digit of the cluster size, so twice as
+    /// often with 10 members as with 9. The paper calls it λ.
     pub MULTIPLIER = multiplier("Repeat updates"): 1..=8, default 4;
 
     /// Not in the paper: members go on pinging the dead, and a dead member that hears of its death
@@ -40,7 +40,7 @@ params! {
     /// Without this rule it keeps silent.
     pub REFUTE = refute("Refute suspicions"): rule against EVICTED_ALIVE;
 
-    /// Without this rule, any member that hears a late answer from a suspect speaks for it. The
+    /// Without this rule, any member that hears a late answer from a suspect declares it alive. The
     /// suspect may be dead by then.
     pub ONLY_ITSELF = own_incarnation("Only the member raises its incarnation"):
         rule protects OWN_INCARNATION;

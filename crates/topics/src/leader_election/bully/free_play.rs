@@ -65,15 +65,13 @@ fn split(after: &After<'_>, low: NodeId, high: NodeId) -> String {
         Fault::Heal if after.can_talk(low, high) => format!(
             "Healing leaves the cluster split between {both}: checks ask whether a node works, but not for whom."
         ),
-        Fault::Crash(node) => format!(
-            "Node {node} is down, and the others are split between two coordinators, {both}."
-        ),
+        Fault::Crash(node) => {
+            format!("Node {node} is down, and the others are split: {both} both coordinate.")
+        }
         Fault::Restart(node) => format!(
-            "Node {node} is back at work, but the cluster is split between two coordinators, {both}."
+            "Node {node} is back at work, but the cluster is split: {both} both coordinate."
         ),
-        _ => format!(
-            "Bully takes a lost message for a crash, and the cluster is split between two coordinators, {both}."
-        ),
+        _ => format!("Bully takes silence for a crash, so {both} both coordinate."),
     }
 }
 

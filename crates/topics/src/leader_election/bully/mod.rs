@@ -192,11 +192,11 @@ impl Commands for Command {
 const ONE_COORDINATOR: &str = "one-coordinator";
 
 params! {
-    /// A node that has not answered by then counts as down. The algorithm is correct only if no
-    /// answer ever takes longer.
+    /// A node that has not answered within this time counts as down. The algorithm is correct only
+    /// if no answer ever takes longer.
     CALL_LIMIT = call_limit_ms("Call timeout (T)"): 20..=5_000 ms, default 100;
 
-    /// How often the coordinator asks all nodes whether they are normal.
+    /// How often the coordinator asks all nodes whether they are working normally.
     CHECK = check_ms("Time between checks"): 100..=5_000 ms, default 300;
 
     /// A node that has not heard from its coordinator for this long asks whether it is up.
@@ -206,8 +206,8 @@ params! {
     /// while the coordinator is alive.
     ASK_HIGHER = ask_higher("Ask higher nodes first"): rule protects ONE_COORDINATOR;
 
-    /// No node still works under the old coordinator when the new one begins. Without this rule it
-    /// is the shorter form that textbooks give, in which nodes follow different coordinators until
+    /// No node still works under the old coordinator when the new one begins. Without this rule you
+    /// get the shorter algorithm from textbooks, in which nodes follow different coordinators until
     /// the news has reached them all.
     HALT_FIRST = halt_first("Halt lower nodes before taking over"): rule protects ONE_COORDINATOR;
 

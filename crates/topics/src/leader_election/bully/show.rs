@@ -134,7 +134,10 @@ impl Observe for Bully {
             "Nodes {node} and {other} both think they are the coordinator.",
             roles::leads::<Self>,
         ),
-        Fact::detail("election-started", "Node {node} runs ELECTION.", roles::election_started),
+        Fact::detail("election-started", "Node {node} runs ELECTION.", |seen| {
+            let started = roles::election_started(seen)?;
+            Some(started.with("highest", NodeId(seen.nodes() - 1)))
+        }),
         Fact::milestone("leader-crashed", "Coordinator {node} crashes.", roles::leader_crashed),
         Fact::milestone(
             "one-leader-again",

@@ -4,7 +4,7 @@ use super::message::{Answer, Message, Operation};
 use super::show::{client, service};
 use super::state::{Client, Phase, Writes};
 use super::{Ephemeral, PING, SERVICE, SESSION_TIMEOUT};
-use crate::common::absence::{absent, lost_anyway};
+use crate::common::absence::{absent, lost_anyway, regardless};
 use engine::sim::free_play::{Aftermath, Fault, Work};
 use engine::sim::{Cluster, Messages, NodeId};
 
@@ -190,7 +190,8 @@ fn no_service(after: &After<'_>) -> Option<String> {
             )
         }),
         None => Some(format!(
-            "Nobody leads: only the service can say whose znode is the lowest, and it is {state}."
+            "{}nobody leads: only the service knows the lowest znode, and it is {state}.",
+            regardless(after, SERVICE)
         )),
     }
 }

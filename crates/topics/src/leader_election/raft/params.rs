@@ -21,8 +21,8 @@ params! {
     /// The most entries that one AppendEntries carries.
     pub BATCH_ENTRIES = batch_entries("Entries in a message"): 1..=64 entries, default 8;
 
-    /// A node that has applied this many entries since its last snapshot takes a new one and drops
-    /// them. 0 means never.
+    /// A node that has applied this many entries since its last snapshot takes a new snapshot, and
+    /// drops those entries. 0 means never.
     pub COMPACT_AFTER = compact_after("Compact after"): 0..=100 entries;
 
     /// A node asks whether it could win before it starts a new term, so one that was cut off

@@ -76,15 +76,18 @@ fn stalled(after: &After<'_>) -> Option<String> {
         return None;
     }
     let tokens = after.losses().filter_map(|(id, message)| match message {
-        Message::Token(token) => Some((*token, id.to)),
+        Message::Token(token) => Some((*token, id)),
         Message::Ack(_) => None,
     });
-    // Tokens are ordered by how much they matter: the news first, then the largest number.
-    let Some((token, node)) = tokens.max() else { return stays_stalled(after) };
+    // Lost news is to blame only if no later election was lost. Of an election, the largest number is.
+    let blamed = tokens
+        .reduce(|old, new| if matches!(old.0, Token::Elected(_)) { new } else { old.max(new) });
+    let Some((token, id)) = blamed else { return stays_stalled(after) };
+    let node = id.to;
 
-    let fate = match after.fault() {
-        _ if after.is_down(node) => format!("stops at node {node}, which is down"),
-        Fault::Cut => format!("can't cross the cut to node {node}"),
+    let fate = match (after.is_down(node), after.world().is_cut(id.from, node)) {
+        (true, _) => format!("stops at node {node}, which is down"),
+        (_, true) => format!("can't cross the cut to node {node}"),
         _ => format!("never reaches node {node}"),
     };
     let was_winner = after.forgotten().is_some_and(|memory| memory.leads);

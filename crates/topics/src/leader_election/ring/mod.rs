@@ -139,8 +139,8 @@ impl Commands for Command {
 const PERMUTATION_MAX: i64 = 479_001_599;
 
 params! {
-    /// How the processes' numbers are arranged in the direction of the messages. It decides the
-    /// cost.
+    /// The order of the processes' numbers, in the direction that messages travel. The order
+    /// decides how many messages an election takes.
     ARRANGEMENT = arrangement("Numbers along the ring"):
         choice ["rising (best case)", "falling (worst case)", "shuffled"], default "shuffled";
 
@@ -151,16 +151,16 @@ params! {
     /// time.
     INITIATORS = initiators("Who starts"): choice ["all at once", "node 0", "nobody"];
 
-    /// How long after it comes up an initiator starts.
+    /// How long an initiator waits after booting before it starts an election.
     BEGIN = begin_ms("Start after"): 0..=5_000 ms, step 50, default 200;
 
     /// A candidate's number stops at the first process with a larger one. Without this rule every
     /// number comes home, and every candidate thinks it is the leader.
     SWALLOW = swallow("Swallow smaller numbers"): rule protects "largest-elected";
 
-    /// Not in the paper, whose ring never breaks: tokens are acknowledged, and one that is not goes
-    /// to the node after next. A slow or unreachable node is skipped like a dead one, so a
-    /// partition elects two leaders; and the number of a candidate that crashed may circle forever.
+    /// Not in the paper, whose ring never breaks: a message that gets no acknowledgement is sent to
+    /// the node after next. A slow or unreachable node is skipped like a dead one, so a partition
+    /// elects two leaders. The number of a candidate that crashed may circle forever.
     SKIP_DEAD = skip_dead("Skip dead successors"): toggle;
 
     /// How long to wait for an acknowledgement, if dead successors are skipped.

@@ -104,7 +104,7 @@ fn caught_up(after: &After<'_>) -> Option<String> {
         )
     } else {
         format!(
-            "Timestamp {stamp} gets through to node {node}, which counts on to {clock}. Lost messages are never resent."
+            "Timestamp {stamp} gets through to node {node}, whose clock ticks to {clock}. Lost messages are never resent."
         )
     })
 }

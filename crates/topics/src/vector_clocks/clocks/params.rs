@@ -18,7 +18,7 @@ pub const MERGE_RULE: ParamSpec = ParamSpec::rule(
 );
 
 params! {
-    /// How many events each node generates on its own, the messages it sends included.
+    /// How many events each node generates on its own. Sending a message counts as an event.
     pub EVENTS = events("Events of each node"): 0..=200 events, default 4;
 
     /// How long a node waits until its next event, on average.
@@ -29,7 +29,7 @@ params! {
     pub SEND_PERCENT = send_percent("Events that send"): 0..=100 "%", step 10, default 50;
 
     /// A node that receives a message sets its Lamport clock at least to the stamp of the message.
-    /// Without this rule a message can arrive before it was sent, by the stamps.
+    /// Without this rule a message's receipt can get a lower timestamp than its sending.
     pub TAKE_MAX = take_max("Move the clock past each message"): rule protects CLOCK_CONDITION;
 
     pub MERGE_VECTORS: Switch = MERGE_RULE;

@@ -84,7 +84,7 @@ fn repaired(after: &After<'_>) -> Option<String> {
         ));
     }
 
-    let (waiter, other) = stall(after, |waiter, other| after.can_talk(waiter, other))?;
+    let (waiter, other) = stall(after, |waiter, other| !after.can_talk(waiter, other))?;
     Some(match absent(after.world(), waiter, [other]) {
         Some(absence) => {
             format!("This repair isn't enough for node {waiter} to take the resource: {absence}.")

@@ -28,7 +28,7 @@ params! {
         rule protects MUTUAL_EXCLUSION;
 
     /// Of two requests with the same stamp, the lower node's comes first. Without this rule both
-    /// are first.
+    /// nodes think that they are first.
     pub BREAK_TIES = break_ties("Break ties by node"): rule protects MUTUAL_EXCLUSION;
 }
 

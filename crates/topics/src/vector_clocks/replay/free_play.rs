@@ -21,7 +21,7 @@ pub fn consequence(after: &After<'_>) -> Option<String> {
         Fault::Crash(node) if lost?.to == node => missed(after),
         Fault::Cut if after.world().is_cut(lost?.from, lost?.to) => missed(after),
         Fault::Restart(node) => Some(format!(
-            "Node {node} kept its vector on disk, and counts on from {}. Nothing that it missed \
+            "Node {node} kept its vector on disk, and continues from {}. Nothing that it missed \
              is replayed.",
             after.disk(node)?.vector
         )),

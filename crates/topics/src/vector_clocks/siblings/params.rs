@@ -11,10 +11,10 @@ pub const NO_LOST_WRITE: &str = "no-lost-write";
 pub const NO_FALSE_SIBLING: &str = "no-false-sibling";
 
 params! {
-    /// How often each client writes on its own. The clients take turns.
+    /// How many times each client writes on its own. The clients take turns.
     pub WRITES = writes("Writes of each client"): 0..=50 writes, default 5;
 
-    /// How long a client waits after a write of its own until the next.
+    /// How long a client waits between two of its writes.
     pub EVERY = every_ms("Time between writes"): 100..=5_000 ms, default 400;
 
     /// Every other client reads and writes at node 1. Otherwise all of them use node 0.
@@ -24,8 +24,8 @@ params! {
     /// everything at its server, and the other client's write is lost.
     KEEP_UNSEEN = keep_unseen("Keep what the writer had not seen"): rule protects NO_LOST_WRITE;
 
-    /// Each version remembers which write it is. Without this rule all versions share one version
-    /// vector, and the server cannot tell which of them a client had read.
+    /// Each version remembers which write created it. Without this rule all versions share one
+    /// version vector, and the server cannot tell which of them a client had read.
     DOTS = dots("Give each version a dot"): rule protects NO_FALSE_SIBLING;
 }
 
