@@ -49,6 +49,7 @@ mod puzzles;
 mod revisions;
 mod scenes;
 mod searching;
+mod second_faults;
 mod setting_up;
 mod solutions;
 mod stage;

@@ -22,7 +22,7 @@ pub struct Request {
 
 /// The test programs that write a lesson's records, each with those tests. The first stops at an
 /// undeclared change of events.
-const RECORDERS: [(&str, &[&str]); 4] = [
+const RECORDERS: [(&str, &[&str]); 5] = [
     (
         "determinism",
         &[
@@ -50,6 +50,8 @@ const RECORDERS: [(&str, &[&str]); 4] = [
             "no_refusal_is_followed_by_the_goal_and_the_recorded_moves_earn_it",
         ],
     ),
+    // This one reads the answers that were just recorded.
+    ("controller", &["every_sentence_that_several_faults_reach_has_an_example"]),
 ];
 
 pub fn run(project: &Project, request: &Request) -> Result {

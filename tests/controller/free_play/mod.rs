@@ -1,9 +1,10 @@
 //! A reader who reads nothing, starts no experiment, and breaks the opening.
 
 mod consensus;
+pub mod examples;
 mod links;
 mod presets;
-mod sweep;
+pub mod sweep;
 mod world;
 
 use crate::every_lesson::PATIENCE_MS;
@@ -12,7 +13,7 @@ use crate::page::Page;
 use faultline::sim::{Choice, Intervention, NodeId};
 
 /// Whether the folder is a lesson with a playground. The exam leaves it to the reader to find causes.
-fn has_opening(slug: &str) -> bool {
+pub fn has_opening(slug: &str) -> bool {
     !slug.contains('/') && !slug.starts_with("00") && !slug.starts_with("24")
 }
 

@@ -14,12 +14,12 @@ use presenter::controller::Input;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 
-const RECORD: &str = "recorded/answers.txt";
+pub const RECORD: &str = "recorded/answers.txt";
 /// How long a reader watches for an answer, in real milliseconds.
 const ANSWER_MS: f64 = 25_000.0;
 /// How long a reader watches an opening that never ends.
 const OPENING_MS: f64 = 25_000.0;
-const WORDS_MAX: usize = 24;
+pub const WORDS_MAX: usize = 24;
 /// How many steps of an endless opening are looked through for kinds of messages.
 const STEPS_MAX: u64 = 600;
 
@@ -35,13 +35,13 @@ struct Try {
 
 /// A run that the page brings up.
 #[derive(Clone, Copy)]
-struct Run<'a> {
-    slug: &'a str,
-    scenario: &'a str,
+pub struct Run<'a> {
+    pub slug: &'a str,
+    pub scenario: &'a str,
 }
 
 impl Run<'_> {
-    fn open(self) -> Page {
+    pub fn open(self) -> Page {
         let mut page = Page::of(self.slug);
         let presets = &views(self.slug).presets;
         match presets.iter().find(|preset| preset.scenario.as_deref() == Some(self.scenario)) {
@@ -211,7 +211,7 @@ fn kinds_of_drops(page: &mut Page) -> Vec<(u64, Choice)> {
 }
 
 /// The opening, and on the path also the runs of presets and sections, in the order of the text.
-fn scenarios(slug: &str) -> Vec<String> {
+pub fn scenarios(slug: &str) -> Vec<String> {
     let (lesson, shape) = read_shaped(&root(), slug).unwrap();
     let mut names = vec![lesson.data.scenarios[0].id.clone()];
     for (_, name) in shape.runs {
@@ -223,9 +223,9 @@ fn scenarios(slug: &str) -> Vec<String> {
 }
 
 /// Writes the record, or tells how the transcript differs from it.
-fn differs_from_record(slug: &str, transcript: &str) -> Option<String> {
-    let file = root().join(slug).join(RECORD);
-    if is_recording() {
+pub fn differs_from_record(slug: &str, record: &str, transcript: &str) -> Option<String> {
+    let file = root().join(slug).join(record);
+    if is_recording() && !transcript.is_empty() {
         fs::create_dir_all(file.parent().unwrap()).unwrap();
         fs::write(&file, transcript).unwrap();
     }
@@ -234,7 +234,7 @@ fn differs_from_record(slug: &str, transcript: &str) -> Option<String> {
     let new = transcript.lines().find(|line| !recorded.contains(line)).unwrap_or_default();
     let advice = format!("run `cargo xtask bless {slug}`, and read the diff for truth");
     (!recorded.lines().eq(transcript.lines()))
-        .then(|| format!("{RECORD} differs: {advice}.\n{new}"))
+        .then(|| format!("{record} differs: {advice}.\n{new}"))
 }
 
 #[test]
@@ -255,7 +255,7 @@ fn every_fault_and_every_repair_gets_its_recorded_answer() {
         for scenario in &scenarios(slug) {
             complaints.extend(Run { slug, scenario }.sweep(&mut transcript));
         }
-        complaints.extend(differs_from_record(slug, &transcript));
+        complaints.extend(differs_from_record(slug, RECORD, &transcript));
         complaints
     });
 }
