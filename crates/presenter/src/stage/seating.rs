@@ -19,8 +19,10 @@ const SIDES_APART_MAX: f32 = 140.0;
 const HANG: f32 = 6.0;
 /// The room to the left of lanes, for the arcs of their links.
 const ARCS: f32 = 22.0;
-/// Between a card and its row, for the links: on a narrow stage, and on a wide one.
-const GUTTER: (f32, f32) = (24.0, 150.0);
+/// Between a card and its row, for the links, on a narrow stage.
+const GUTTER: f32 = 24.0;
+/// The same on a wide stage, as a share of its width.
+const GUTTER_SHARE: f32 = 0.35;
 /// The gap between two rows. On a narrow stage, the names of messages stand in it.
 const ROWS_APART: (f32, f32) = (26.0, 14.0);
 /// The least and the greatest height of a row's drawing.
@@ -132,7 +134,7 @@ impl Arrangement {
 
     /// Gives each node's drawings the rest of its lane, so that they stand below each other.
     fn seat_in_rows(&mut self, pitch: f32, is_wide: bool) {
-        let gutter = if is_wide { GUTTER.1 } else { GUTTER.0 };
+        let gutter = if is_wide { GUTTER_SHARE * self.floor.right } else { GUTTER };
         let apart = if is_wide { ROWS_APART.1 } else { ROWS_APART.0 };
         let height = (pitch - apart).clamp(ROW_HEIGHT.0, ROW_HEIGHT.1);
 

@@ -21,13 +21,13 @@ impl Messages for Message {
             RaftMessage::AppendEntries { prev_log_index: 0, entries, .. }
                 if !entries.is_empty() =>
             {
-                format!("{} from the start", entries.len())
+                "Append from start".to_owned()
             }
             RaftMessage::AppendEntries { prev_log_index, prev_log_term, entries, .. } => {
                 let previous = place(*prev_log_index, *prev_log_term);
                 match entries.len() {
                     0 => format!("Heartbeat {previous}"),
-                    count => format!("{count} after {previous}"),
+                    _ => format!("Append after {previous}"),
                 }
             }
             RaftMessage::AppendReply { appended: Appended::Matches(index), .. } => {

@@ -14,8 +14,8 @@ params! {
     BACKTRACK: Choices = shared(raft::BACKTRACK.index());
     NOOP_ON_ELECTION: Switch = shared(raft::NOOP_ON_ELECTION.index()).with_default(1);
 
-    /// This many nodes, those with the highest numbers, are no members until a leader adds them.
-    /// Node 0 is always one at the start.
+    /// How many nodes wait outside the cluster until a leader adds them. They have the highest
+    /// numbers, and node 0 always starts as a member.
     pub SPARES = spares("Spare nodes"): 0..=4 nodes;
 
     /// A follower takes entries only if the entry before them has the same term in both logs. Without

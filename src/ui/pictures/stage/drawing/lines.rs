@@ -114,6 +114,7 @@ pub fn draw(lines: &Lines, area: Area, pen: &Pen<'_>) -> Html {
         ..hall
     };
     let (mut people, mut free, mut parts) = (Vec::new(), Vec::new(), Vec::new());
+    let mut seated = Vec::new();
     let mut queues: Vec<(&[Piece], Option<usize>, Floor)> = Vec::new();
     queues.extend(lines.shared.as_deref().map(|shared| (shared, None, Floor::new(hall))));
     for (at, line) in lines.lines.iter().enumerate() {
@@ -128,7 +129,9 @@ pub fn draw(lines: &Lines, area: Area, pen: &Pen<'_>) -> Html {
         };
         let (face, seat) = desk_face(line, body, pen);
         parts.push(handle::node(line.node, body, None, face, pen));
-        people.extend(line.served.iter().map(|served| (served, seat)));
+        // In a pool, a customer may be gone before it has walked to its desk, so it sits at once.
+        let group = if count > 1 { &mut seated } else { &mut people };
+        group.extend(line.served.iter().map(|served| (served, seat)));
         if lines.shared.is_none() {
             queues.push((&line.waiting, line.room, Floor::new(row(at))));
         }
@@ -152,8 +155,11 @@ pub fn draw(lines: &Lines, area: Area, pen: &Pen<'_>) -> Html {
     parts.push(turned_away(lines, Point::new(area.left + taken, area.top)));
     let places: Vec<Piece> =
         (FREE..).zip(&free).map(|(id, _)| Piece::default().id(id).fill(Fill::Empty)).collect();
-    let crowd =
-        [piece::all(places.iter().zip(free), Form::Person), piece::all(people, Form::Person)];
+    let crowd = [
+        piece::all(places.iter().zip(free), Form::Person),
+        piece::all(people, Form::Person),
+        layer("seated", [piece::all(seated, Form::Person)]),
+    ];
     parts.push(described("people", format!("{waiting} waiting. {}", lines.turned_away.1), crowd));
     let legend_left = if is_narrow { area.left } else { hall.left };
     parts.push(legend(lines, Point::new(legend_left, area.bottom - LINE / 2.0)));
