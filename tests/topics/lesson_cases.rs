@@ -88,7 +88,26 @@ const CASES: &[Case] = &[
         assert_eq!(run.0.why_waiting(), None);
     }),
     ("16-replace-all", 6, |run| assert!(format!("{:?}", run.exhibits()).contains("Buy Buy "))),
+    ("17-deep-reorganization-undercounted", 200, |run| {
+        let heights =
+            [0, 2].map(|node| run.view(node).badge.replace("block ", "").parse::<u64>().unwrap());
+        let shorter = heights[0].min(heights[1]);
+        let mut healed = Played(run.0.fork_with_script());
+        healed.run_ms(10_000);
+        let undone = said(&healed, "chain-given-up", "blocks")
+            .into_iter()
+            .map(|blocks| blocks.parse::<u64>().unwrap())
+            .max()
+            .unwrap();
+        // A few blocks are older than the cut, and a few more may follow its end.
+        assert!(shorter > 150 && undone.abs_diff(shorter) < 10, "{undone} of {shorter}");
+    }),
     ("17-split-miners", 75, |run| _ = run.happens("confirmed-block-reversed")),
+    ("18-longer-window-stops-reports", 28, |run| assert_eq!(run.count(2, "refused"), 1)),
+    ("18-old-peak-in-new-window", 5, |run| _ = run.never("over-limit")),
+    ("18-retry-after-too-early", 120, |run| {
+        assert_eq!(run.happens("all-done").never("limit-held").sent("429"), 1);
+    }),
     ("19-dynamodb", 100, |run| {
         assert!(run.happens("down-30-s").fired("recovered")[0].time_us > 45_000_000);
         assert_eq!(run.fired("down").len(), 1);
@@ -96,6 +115,7 @@ const CASES: &[Case] = &[
     ("19-rate-zero", 30, |run| {
         assert!(run.happens("down").fired("down")[0].time_us > 20_000_000);
     }),
+    ("20-events-down-and-up", 12, |run| assert_eq!(run.outcomes(), [Some(Outcome::Done(933))])),
     ("20-hits-filtered", 5, |run| assert_eq!(reads_per_key_found(run), "1.02")),
     ("20-hits-unfiltered", 5, |run| assert_eq!(reads_per_key_found(run), "2.63")),
     ("21-pool", 90, |run| assert_eq!(said(run, "measured-10000", "mean"), ["8 ms"])),

@@ -34,6 +34,7 @@ mod histories;
 mod leader_election;
 mod lesson_cases;
 mod locking;
+mod mid_run;
 mod own_numbers;
 mod paxos;
 mod promises;

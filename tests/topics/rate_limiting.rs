@@ -104,7 +104,10 @@ fn token_bucket_leaky_bucket_and_gcra_never_differ() {
 
 #[test]
 fn a_refused_request_fits_exactly_when_its_client_was_told() {
-    for (limit, seed) in limits().flat_map(|limit| (0..100).map(move |seed| (limit, seed))) {
+    let strict = limits().map(|limit| Limit { forgives_refused: false, ..limit });
+    for (limit, seed) in
+        limits().chain(strict).flat_map(|limit| (0..100).map(move |seed| (limit, seed)))
+    {
         for limiter in Limiter::ALL {
             let times = arrivals(seed, &limit);
             let mut state = State::new(limiter, times[0], &limit);

@@ -24,7 +24,7 @@ static SKETCHES: Erased<sketches::Sketches> = Erased::new();
 /// The algorithms of the lesson.
 pub const TOPIC: Topic = Topic {
     number: 20,
-    revision: 6,
+    revision: 7,
     algorithms: &[
         Entry {
             id: "bloom",

@@ -52,6 +52,22 @@ pub fn absent(
     Some(format!("{} {verb} {state}", named(world, &nodes)))
 }
 
+/// [`absent`] for one node, with a lead-in if the latest move is not why it can't answer.
+pub fn out_of_reach<P: Protocol>(
+    after: &Aftermath<'_, P>,
+    asker: NodeId,
+    node: NodeId,
+) -> Option<String> {
+    let absent = absent(after.world(), asker, [node])?;
+    let lead = match after.fault() {
+        fault if fault.is_repair() => "despite the repair, ",
+        Fault::Cut if after.is_down(node) => "cut or not, ",
+        Fault::Crash(other) if other != node => "besides this crash, ",
+        _ => "",
+    };
+    Some(format!("{lead}{absent}"))
+}
+
 /// The answer to dropping a message that an earlier fault was about to lose.
 pub fn lost_anyway<P: Protocol>(after: &Aftermath<'_, P>) -> Option<String> {
     let (id, message) = after.dropped()?;

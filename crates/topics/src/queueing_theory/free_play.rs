@@ -5,7 +5,7 @@ use super::desk::customers_at;
 use super::state::{CLIENTS, DISPATCHER, FIRST_SERVER, Message, Volatile};
 use super::target::{is_blind, is_losing};
 use super::watch::Watch;
-use crate::common::absence::{absent, lost_anyway};
+use crate::common::absence::{absent, lost_anyway, out_of_reach};
 use crate::common::text::{several, whole_ms};
 use engine::sim::free_play::{Aftermath, Fault, Work};
 use engine::sim::{Cluster, NodeId};
@@ -83,7 +83,7 @@ fn no_arrivals(after: &After<'_>) -> Option<String> {
 
 fn lost_customers(after: &After<'_>) -> Option<String> {
     let (id, Message::Arrival { .. } | Message::Serve { .. }) = after.lost()? else { return None };
-    let absent = absent(after.world(), id.from, [id.to])?;
+    let absent = out_of_reach(after, id.from, id.to)?;
     let lost =
         after.losses().filter(|(other, _)| (other.from, other.to) == (id.from, id.to)).count();
     if lost < LOSSES_TOLD || !is_losing(after.world()) {

@@ -61,7 +61,7 @@ params! {
     /// How long a customer keeps a server busy on average, S.
     pub(super) SERVICE = service_ms("Mean service time"): 1..=10_000 ms, default 100;
 
-    /// How much they vary around their mean. C² is the variance over the square of the mean.
+    /// How much service times vary around their mean. C² is the variance over the square of the mean.
     LAW = service("Service times are"): choice NAMES;
 
     /// How the dispatcher chooses a server. With a shared queue customers wait at the dispatcher
@@ -77,15 +77,15 @@ params! {
     /// How many servers, picked at random, the dispatcher compares for the best of d.
     pub(super) COMPARED = compared("Compared (d)"): 2..=8 servers;
 
-    /// How many customers may be at a server, the one in service included; with a shared queue, in
-    /// all. 0 means no limit.
+    /// How many customers a server holds, counting the one it serves. With a shared queue, the limit
+    /// is for the whole system. 0 means no limit.
     pub(super) ROOM = room("Queue limit"): 0..=1_000 customers;
 
     /// Independently of each other, in bursts with nobody in between, or evenly.
     ARRIVALS = arrivals("Customers arrive"):
         choice ["by themselves (Poisson)", "in bursts", "evenly"];
 
-    /// Compared to the average. Between bursts nobody comes.
+    /// The arrival rate during a burst, as a multiple of the average. Between bursts nobody comes.
     pub(super) BURST_TIMES = burst_times("In a burst they come"):
         2..=20 "times as often", default 4;
 
@@ -100,7 +100,7 @@ params! {
     /// counts from a while ago, and sends one customer after the other to the same server.
     pub(super) FRESH = fresh("Keep counts up to date"): rule protects "shortest-queue";
 
-    /// Without the rule above, how often the dispatcher updates its counts.
+    /// How often the dispatcher updates its counts, if “Keep counts up to date” is off.
     pub(super) STALE = stale_ms("Age that counts may reach"): 50..=5_000 ms, default 500;
 
     /// A server takes the customer that has waited longest. Without this rule it takes the one that

@@ -210,6 +210,15 @@ impl State {
         u32::try_from((0..most).take_while(passes).count()).unwrap_or(most)
     }
 
+    /// The counts of the previous window and of the present one, if it counts by windows.
+    pub(super) fn window_counts(&self, now_us: i64, limit: &Limit) -> Option<[u32; 2]> {
+        let (State::FixedWindow(mut windows) | State::SlidingCounter(mut windows)) = *self else {
+            return None;
+        };
+        windows.turn(now_us, limit);
+        Some([windows.previous, windows.current])
+    }
+
     /// How many numbers it keeps.
     pub fn numbers(&self) -> usize {
         match self {
@@ -238,11 +247,11 @@ pub fn sliding_log(log: &mut VecDeque<i64>, now_us: i64, limit: &Limit) -> Answe
     }
     let most = limit.requests as usize;
     let fits = log.len() < most;
-    // A request fits again once this one has left the log.
-    let first = log.len().checked_sub(most).and_then(|at| log.get(at).copied());
     if limit.counts(fits) {
         log.push_back(now_us);
     }
+    // A request fits again once this one has left the log.
+    let first = log.len().checked_sub(most).and_then(|at| log.get(at).copied());
     answer(fits, first.map_or(0, |at| at + limit.window_us - now_us))
 }
 
@@ -256,6 +265,11 @@ pub fn sliding_counter(windows: &mut Windows, now_us: i64, limit: &Limit) -> Ans
     let elapsed_us = now_us.rem_euclid(window_us);
     let estimate = previous * (window_us - elapsed_us) + current * window_us;
     let fits = estimate + window_us <= most * window_us;
+    if limit.counts(fits) {
+        windows.current = windows.current.saturating_add(1);
+    }
+
+    let current = i64::from(windows.current);
     // How far a window must have gone until its predecessor's requests leave this much room.
     let gone_us = |before: i64, room: i64| window_us - room * window_us / before.max(1);
     let retry_us = if current < most {
@@ -263,9 +277,6 @@ pub fn sliding_counter(windows: &mut Windows, now_us: i64, limit: &Limit) -> Ans
     } else {
         window_us - elapsed_us + gone_us(current, most - 1)
     };
-    if limit.counts(fits) {
-        windows.current = windows.current.saturating_add(1);
-    }
     answer(fits, retry_us)
 }
 
@@ -277,12 +288,11 @@ pub fn token_bucket(bucket: &mut Bucket, now_us: i64, limit: &Limit) -> Answer {
         bucket.content = bucket.content.min(limit.capacity());
     }
     bucket.last_us = now_us;
-    let missing = limit.window_us - bucket.content;
-    let fits = missing <= 0;
+    let fits = bucket.content >= limit.window_us;
     if limit.counts(fits) {
         bucket.content -= limit.window_us;
     }
-    answer(fits, limit.time_for(missing))
+    answer(fits, limit.time_for(limit.window_us - bucket.content))
 }
 
 /// Each request pours water into a bucket that leaks at an even rate. One that would make it run over is
@@ -294,12 +304,11 @@ pub fn leaky_bucket(bucket: &mut Bucket, now_us: i64, limit: &Limit) -> Answer {
         bucket.content = bucket.content.max(0);
     }
     bucket.last_us = now_us;
-    let over = bucket.content + limit.window_us - limit.capacity();
-    let fits = over <= 0;
+    let fits = bucket.content + limit.window_us <= limit.capacity();
     if limit.counts(fits) {
         bucket.content += limit.window_us;
     }
-    answer(fits, limit.time_for(over))
+    answer(fits, limit.time_for(bucket.content + limit.window_us - limit.capacity()))
 }
 
 /// The generic cell rate algorithm as virtual scheduling (ITU-T Recommendation I.371). If all requests
@@ -307,23 +316,23 @@ pub fn leaky_bucket(bucket: &mut Bucket, now_us: i64, limit: &Limit) -> Answer {
 /// is that of a bucket: (b − 1) intervals.
 pub fn gcra(tat: &mut i64, now_us: i64, limit: &Limit) -> Answer {
     let tolerance = limit.capacity() - limit.window_us;
-    let early = tat.saturating_sub(tolerance).saturating_sub(limit.flow(now_us));
-    let fits = early <= 0;
+    let early = |tat: i64| tat.saturating_sub(tolerance).saturating_sub(limit.flow(now_us));
+    let fits = early(*tat) <= 0;
     if limit.counts(fits) {
         schedule_next(tat, now_us, limit);
     }
-    answer(fits, limit.time_for(early))
+    answer(fits, limit.time_for(early(*tat)))
 }
 
 /// A bucket that leaks requests: one leaves each interval, and the others wait in line for as long as there
 /// is room.
 pub fn queue(tat: &mut i64, now_us: i64, limit: &Limit) -> Answer {
     let ahead = tat.saturating_sub(limit.flow(now_us));
-    let over = ahead - limit.capacity();
-    let fits = over <= 0;
+    let fits = ahead <= limit.capacity();
     if limit.counts(fits) {
         schedule_next(tat, now_us, limit);
     }
+    let over = tat.saturating_sub(limit.flow(now_us)) - limit.capacity();
     match answer(fits, limit.time_for(over)) {
         Answer::Pass if ahead > 0 => Answer::Wait(limit.time_for(ahead)),
         answer => answer,

@@ -15,7 +15,7 @@ static SHARED: Erased<many_gateways::Shared> = Erased::new();
 /// The algorithms of the lesson.
 pub const TOPIC: Topic = Topic {
     number: 18,
-    revision: 1,
+    revision: 2,
     algorithms: &[
         Entry {
             id: "limiter",

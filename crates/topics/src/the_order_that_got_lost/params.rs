@@ -75,7 +75,7 @@ params! {
     /// replicated.
     pub TWO_COPIES = two_copies("Wait for two copies"): rule against WRONG_RESULT;
 
-    /// So long after its first use, the disk is replaced by a blank one. At 0, it lasts forever.
+    /// The disk is replaced by a blank one this long after its first use. At 0, it lasts forever.
     pub DISK_LIFE = disk_life_ms("Life of replica 4's disk"): 0..=2_000 ms, step 100, default 0;
 
     /// Once for each coupon, service 3 stalls between reading the balance and writing it.

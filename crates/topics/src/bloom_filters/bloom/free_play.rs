@@ -5,7 +5,7 @@ use super::scene::is_small;
 use super::show::{percent_in_use, store};
 use super::{Bloom, CLIENT, Message, Seen, names};
 use crate::bloom_filters::filter::Kind;
-use crate::common::absence::{absent, lost_anyway};
+use crate::common::absence::{lost_anyway, out_of_reach};
 use crate::common::text::several;
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
 use engine::sim::{Argument, Cluster, Messages, NodeId};
@@ -19,7 +19,7 @@ const WORDS: [&str; 5] = ["apple", "bread", "rice", "salt", "tea"];
 
 pub fn consequence(after: &After<'_>) -> Option<String> {
     if after.dropped().is_some() {
-        return lost_anyway(after).or_else(|| dropped(after));
+        return lost_anyway(after).or_else(|| dropped(after)).or_else(|| no_client(after));
     }
     rebuilt(after)
         .or_else(|| no_client(after))
@@ -117,7 +117,7 @@ fn rebuilt(after: &After<'_>) -> Option<String> {
         )
     } else {
         format!(
-            "Node {node} starts empty, with {keys} on disk: it will say “no” to keys that are there."
+            "Node {node} starts empty, with {keys} on disk: it would say “no” to any stored key."
         )
     })
 }
@@ -126,13 +126,14 @@ fn no_client(after: &After<'_>) -> Option<String> {
     if !after.is_down(CLIENT) || !after.is_silent() {
         return None;
     }
-    if after.fault() == Fault::Heal {
-        return Some("The link is back, but no lookups come until the client restarts.".to_owned());
-    }
-
     let filter = match after.fault() {
-        Fault::Crash(node) if node != CLIENT => node,
-        _ => FIRST_FILTER,
+        Fault::Crash(node) => node.max(FIRST_FILTER),
+        _ => {
+            return Some(format!(
+                "{}, so no lookups come.",
+                out_of_reach(after, FIRST_FILTER, CLIENT)?
+            ));
+        }
     };
     let cells = cells(after, filter);
     let state = if after.is_down(filter) {
@@ -153,11 +154,11 @@ fn unanswered(after: &After<'_>) -> Option<String> {
     if matches!(after.fault(), Fault::Crash(node) if node != filter) {
         return None;
     }
-    let absent = absent(after.world(), CLIENT, [filter]).filter(|_| !after.is_down(CLIENT))?;
+    let absent = out_of_reach(after, CLIENT, filter).filter(|_| !after.is_down(CLIENT))?;
     Some(if after.is_down(filter) {
         let keys = keys_on(after, filter);
         format!(
-            "{absent}, so its lookups get no answer. Its {cells} are gone, but its disk still has {keys}."
+            "{absent}, so its lookups get no answer. Its {cells} are gone, but its disk has {keys}."
         )
     } else {
         format!("{absent}, so its lookups get no answer, and it rules out no key.")

@@ -41,14 +41,14 @@ params! {
     /// 1.2 million keys at most.
     INSERTED = inserted("Keys inserted"): 0..=500 "%", default 100;
 
-    /// The nodes after it have the other kinds, in this order, in the same memory.
+    /// Further nodes get the next kinds in this list. All filters get the same amount of memory.
     KIND = kind("Filter at node 1"): choice ["Bloom", "counting", "blocked", "cuckoo"];
 
     /// On: once all keys are in, each batch of new keys replaces the oldest, so the set keeps its
     /// size.
     pub EXPIRE = expire("Delete old keys as new ones come"): toggle;
 
-    /// Each is asked for once. The more answers, the narrower the confidence interval.
+    /// The client asks for each absent key once. The more answers, the narrower the confidence interval.
     pub ASKED = asked("Absent keys asked for at a time"): 1..=5_000, default 1_000;
 
     /// Another seed gives other functions of the same kind: different false positives, and in a
@@ -79,7 +79,7 @@ params! {
     /// a disk full of keys.
     pub REBUILD_ON_RESTART = rebuild_on_restart("Rebuild after a crash"): rule protects DENIED;
 
-    /// The planned keys, if those are set to custom. With 0 the filter starts empty.
+    /// How many keys to plan for, if “Planned keys” is custom. With 0 the filter starts empty.
     CUSTOM_KEYS = custom_keys("Keys (n)"): 0..=1_000_000, default 17;
 
     /// Derives all k functions from two hashes. That saves time, but small filters get more false

@@ -3,7 +3,7 @@
 use super::params::{FILTERS, PERHAPS_UNTIL_LOADED};
 use super::seen::memory;
 use super::{Lsm, Memory, Message, STORE};
-use crate::common::absence::{absent, lost_anyway};
+use crate::common::absence::{absent, lost_anyway, out_of_reach};
 use engine::sim::NodeId;
 use engine::sim::free_play::{Aftermath, Fault};
 
@@ -109,7 +109,7 @@ fn unreadable(after: &After<'_>, store: &Memory) -> Option<String> {
         return None;
     }
 
-    let absent = absent(after.world(), STORE, [id.to])?;
+    let absent = out_of_reach(after, STORE, id.to)?;
     let has_filter = after.params().on(FILTERS) && store.filters.get(id.to.index() - 1)?.is_some();
     let why = if has_filter {
         "that file's filter says “perhaps”. A “no” would skip it"

@@ -331,7 +331,7 @@ impl Memory {
             path: Vec::new(),
             bits_per_key: params::bits_asked(cx.params()),
             id,
-            began_us: cx.clock_us(),
+            began_us: cx.monotonic_us(),
             asked_us: cx.monotonic_us(),
         });
         self.go_on(self.count, cx);

@@ -103,7 +103,7 @@ impl Seen {
         }
         // The filters were turned on midway, so it is typical of neither setting.
         let is_mixed = lookup.bits_per_key == 0 && reads as usize != lookup.path.len();
-        if is_absent(cluster, lookup.key) && !is_mixed {
+        if is_absent(cluster, lookup.key) && newest.is_none() && !is_mixed {
             self.count(lookup.bits_per_key, reads);
         }
     }

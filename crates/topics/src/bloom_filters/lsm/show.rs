@@ -62,7 +62,7 @@ impl Observe for Lsm {
         |_, _| 4_000_000,
         |world| {
             memory(&world.cluster()).is_none_or(|memory| {
-                let waited_us = |began_us: i64| began_us.abs_diff(world.clock_us(STORE));
+                let waited_us = |began_us: i64| began_us.abs_diff(world.monotonic_us(STORE));
                 memory.filters.iter().all(Option::is_some)
                     && memory.open.first().is_none_or(|open| waited_us(open.began_us) < 1_000_000)
             })

@@ -14,11 +14,16 @@ pub fn consequence(after: &After<'_>) -> Option<String> {
         return Some(no_collector(after));
     }
     match after.fault() {
-        Fault::Drop(_) => lost_anyway(after).or_else(|| replaced(after)),
+        Fault::Drop(id) => {
+            lost_anyway(after).or_else(|| replaced(after)).or_else(|| silent(after, &[id.from]))
+        }
         Fault::Crash(station) => silent(after, &[station]),
         Fault::Restart(COLLECTOR) => merged_again(after).or_else(|| cut_off(after)),
         Fault::Restart(station) => replaying(after, station),
         Fault::Heal => caught_up(after),
+        _ if after.up().all(|(node, ..)| after.can_talk(COLLECTOR, node)) => {
+            Some("The cut holds up no report: no running station is behind it.".to_owned())
+        }
         _ => after.lost().and_then(|_| cut_off(after)),
     }
 }
@@ -64,7 +69,7 @@ fn silent(after: &After<'_>, stations: &[NodeId]) -> Option<String> {
         return None;
     }
     let absent = absent(after.world(), COLLECTOR, stations.iter().copied())?;
-    if stations.iter().any(|station| known(after, *station) == 0) {
+    if !are_complete(reports(after)?, after.params()) {
         return Some(format!(
             "{absent}, and the collector gives no estimate until every station has reported."
         ));
@@ -107,7 +112,7 @@ fn caught_up(after: &After<'_>) -> Option<String> {
             "Reports get through. Node {behind}'s has no new events, and a repeated report counts nothing twice."
         ),
         missed => format!(
-            "One report from node {behind} makes up for the cut: it covers {} more events, in sketches of the same size.",
+            "One report from node {behind} is enough to catch up: it covers {} more events, in sketches of the same size.",
             number(missed as f64)
         ),
     })

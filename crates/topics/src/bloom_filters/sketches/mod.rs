@@ -127,9 +127,10 @@ impl Protocol for Sketches {
     fn on_message(node: &mut Node<'_, Self>, from: NodeId, Sent(report): &Sent, cx: &mut Cx<'_>) {
         let Volatile::Collector(reports) = node.volatile else { return };
         let known = usize::from(from.0).checked_sub(1).and_then(|at| reports.get_mut(at));
-        // A later report may have overtaken it.
+        // A later report may have overtaken it, unless the stream has restarted.
+        let total = params::events(cx.params());
         if let Some(known) =
-            known.filter(|known| known.shape != report.shape || known.events < report.events)
+            known.filter(|known| !known.fits(report.shape, total) || known.events < report.events)
         {
             cx.rule("keep the latest sketches");
             *known = report.clone();
@@ -175,16 +176,21 @@ impl Report {
         }
     }
 
-    /// Counts the next part of the stream. If the shape of the sketches has changed, the stream
-    /// restarts.
+    /// Whether it has this shape, and can be part of a stream of `total` events.
+    fn fits(&self, shape: Shape, total: u64) -> bool {
+        self.shape == shape && self.events <= total
+    }
+
+    /// Counts the next part of the stream. A sketch can neither change its shape nor forget events,
+    /// so a setting that needs either restarts the stream.
     fn take_part(&mut self, cx: &mut Cx<'_>) {
         cx.rule("count an event");
         let shape = params::shape(cx.params(), cx.me());
-        if shape != self.shape {
-            cx.say(|| "The shape of its sketches has changed: the stream restarts.".to_owned());
+        let total = params::events(cx.params());
+        if !self.fits(shape, total) {
+            cx.say(|| "Its sketches no longer fit the settings: the stream restarts.".to_owned());
             *self = Report::new(shape);
         }
-        let total = params::events(cx.params());
         let upto = (self.events + total.div_ceil(PARTS)).min(total);
         for event in self.events..upto {
             let key = key_of(cx.me(), event, shape.keys);
@@ -207,7 +213,9 @@ pub fn key_of(station: NodeId, event: u64, keys: u64) -> u64 {
 /// settings cannot be added up.
 fn are_complete(reports: &[Report], params: &Params) -> bool {
     let mut all = (1..).map(NodeId).zip(reports);
-    all.all(|(station, report)| report.events > 0 && report.shape == params::shape(params, station))
+    all.all(|(station, report)| {
+        report.events > 0 && report.fits(params::shape(params, station), params::events(params))
+    })
 }
 
 /// The shape of the first station that has reported.

@@ -14,17 +14,19 @@ const KEY_COUNTS: [u64; 3] = [100, 1_000, 10_000];
 const APART: u64 = 1_000;
 
 params! {
-    /// Each station gets this many, in four seconds.
+    /// How many events each station gets within four seconds.
     EVENTS = events("Events per stream"):
         choice ["400", "4,000", "20,000", "60,000"], default "20,000";
 
     /// Low numbers are more common: key i in proportion to 1/(i + 1).
     KEYS = keys("Possible keys"): choice ["100", "1,000", "10,000"], default "10,000";
 
-    /// w of the count–min sketch. An estimate is rarely too high by more than e/w of all events.
+    /// The width w of the count–min sketch. An estimate is rarely too high by more than e/w of all
+    /// events.
     WIDTH = width("Counters per row"): 8..=2_048 counters, default 256;
 
-    /// d of the count–min sketch: “rarely” means for at most e^−d of all keys.
+    /// The depth d of the count–min sketch. An estimate exceeds its error bound with a probability
+    /// of at most e^−d.
     DEPTH = depth("Rows"): 1..=8 rows, default 4;
 
     /// HyperLogLog has 2^b registers of six bits.
@@ -33,7 +35,7 @@ params! {
     /// How often each station sends its sketches to the collector.
     pub REPORT_EVERY = report_ms("Time between reports"): 100..=5_000 ms, default 500;
 
-    /// Another seed gives other functions of the same kind: other keys collide, but as many.
+    /// Another seed gives other hash functions. Different keys collide, but about as many.
     HASH_SEED = hash_seed("Seed of the hash functions"): 0..=99;
 
     /// Without this rule each station has its own hash functions, and the collector adds up

@@ -191,7 +191,9 @@ pub(super) fn is_close(sample: &Sample) -> bool {
 fn asked(seen: &Observation<'_, Sketches>, is_far: bool) -> Option<Bindings> {
     let Choice::Command { node: COLLECTOR, call, .. } = seen.step().choice else { return None };
     let key = u64::try_from(call.number(0)?).ok()?;
-    let (truth, estimate) = (truth_of(seen.ghost(), key), estimate(reports(seen)?, key));
+    let reports = reports(seen).filter(|reports| are_complete(reports, seen.params()))?;
+    let truth = truth_of(seen.ghost(), key);
+    let estimate = estimate(reports, key);
     (is_far == (estimate > FAR * truth)).then(|| count(key, estimate, truth))
 }
 

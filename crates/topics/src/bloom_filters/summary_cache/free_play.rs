@@ -3,7 +3,7 @@
 use super::params::ASKED;
 use super::show::caches;
 use super::{ASKED_BY_DIGEST, Message, ORIGIN, SummaryCache, TIMEOUT_US};
-use crate::common::absence::{absent, lost_anyway};
+use crate::common::absence::{absent, lost_anyway, out_of_reach};
 use engine::sim::NodeId;
 use engine::sim::free_play::{Aftermath, Fault};
 
@@ -62,13 +62,12 @@ fn dropped(after: &After<'_>) -> Option<String> {
 
 fn no_origin(after: &After<'_>) -> Option<String> {
     let (id, Message::Fetch(_, object)) = after.lost()? else { return None };
-    let absent = absent(after.world(), id.from, [ORIGIN]).filter(|_| !after.is_down(id.from))?;
+    let absent = out_of_reach(after, id.from, ORIGIN).filter(|_| !after.is_down(id.from))?;
     let has_neighbor =
         caches(after).any(|(node, _)| node != id.from && after.can_talk(id.from, node));
     let holder = if has_neighbor { "some cache" } else { "it" };
-    let still = if after.fault().is_repair() { "still " } else { "" };
     Some(format!(
-        "{absent}, so node {} {still}waits for object {object}. It can serve only what {holder} already has.",
+        "{absent}, so node {} waits for object {object}. It can serve only what {holder} has.",
         id.from
     ))
 }
@@ -76,7 +75,8 @@ fn no_origin(after: &After<'_>) -> Option<String> {
 fn no_neighbor(after: &After<'_>) -> Option<String> {
     let (id, Message::Query(_, object)) = after.lost()? else { return None };
     let is_new = [Fault::Cut, Fault::Crash(id.to)].contains(&after.fault());
-    let absent = absent(after.world(), id.from, [id.to]).filter(|_| is_new)?;
+    let absent =
+        absent(after.world(), id.from, [id.to]).filter(|_| is_new && !after.is_down(id.from))?;
     let why = match after.params().choice(ASKED) {
         ASKED_BY_DIGEST => "its last digest still says “perhaps”",
         _ => "the others don't know",

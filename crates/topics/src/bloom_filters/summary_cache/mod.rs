@@ -97,7 +97,7 @@ pub struct Request {
     id: Option<CommandId>,
     /// Caches that it has yet to ask.
     rest: Vec<NodeId>,
-    /// When it began, by the time of day. Only observers read this.
+    /// When it began, by the monotonic clock. Only observers read this.
     began_us: i64,
     /// When it last asked somebody, by the monotonic clock.
     asked_us: i64,
@@ -251,7 +251,7 @@ fn request(cache: &mut Cache, object: u64, id: Option<CommandId>, cx: &mut Cx<'_
     {
         cx.reply(id, Outcome::Refused("too many requests are under way"));
     }
-    let (number, began_us) = (cache.requests.0, cx.clock_us());
+    let (number, began_us) = (cache.requests.0, cx.monotonic_us());
     cache.open.push(Request { number, object, id, rest, began_us, asked_us: cx.monotonic_us() });
     ask_next(cache, cache.requests.0, cx);
 }

@@ -1,7 +1,8 @@
 //! What the caches show: the invariant, facts, node views, a summary, how questions ended.
 
+use super::params::ASKED;
 use super::seen::{ENDS, Ended, Seen};
-use super::{Cache, Message, ORIGIN, SummaryCache, Timer, Volatile, free_play};
+use super::{ASKED_BY_DIGEST, Cache, Message, ORIGIN, SummaryCache, Timer, Volatile, free_play};
 use crate::common::absence::absent;
 use crate::common::text::percent_of;
 use engine::sim::free_play::{FreePlay, Work};
@@ -49,7 +50,7 @@ impl Observe for SummaryCache {
         |world| {
             caches(&world.cluster()).all(|(id, cache)| {
                 let oldest = cache.open.first();
-                oldest.is_none_or(|open| open.began_us.abs_diff(world.clock_us(id)) < 1_000_000)
+                oldest.is_none_or(|open| open.began_us.abs_diff(world.monotonic_us(id)) < 1_000_000)
             })
         },
     )
@@ -66,18 +67,24 @@ impl Observe for SummaryCache {
     const FACTS: &'static [Fact<Self>] = &[
         Fact::detail(
             "remote-hit",
-            "Node {node} gets object {object} from node {other}, whose digest said so.",
+            "Node {node} gets object {object} from node {other}, and spares the origin.",
             |seen| ended(seen.ghost(), Ended::RemoteHit),
         ),
         Fact::milestone(
             "false-hit",
             "Node {node} asks node {other} for object {object} in vain: other objects set its bits.",
-            |seen| ended(seen.ghost(), Ended::FalseHit),
+            |seen| {
+                ended(seen.ghost(), Ended::FalseHit)
+                    .filter(|_| seen.params().choice(ASKED) == ASKED_BY_DIGEST)
+            },
         ),
         Fact::milestone(
             "stale-hit",
             "Node {node} asks node {other} for object {object} in vain: the digest is stale.",
-            |seen| ended(seen.ghost(), Ended::StaleHit),
+            |seen| {
+                ended(seen.ghost(), Ended::StaleHit)
+                    .filter(|_| seen.params().choice(ASKED) == ASKED_BY_DIGEST)
+            },
         ),
         Fact::detail(
             "missed-chance",

@@ -4,14 +4,14 @@ use super::params::{LONGEST_CHAIN, share};
 use super::{Block, Chain, Message};
 use crate::common::absence::{absent, lost_anyway};
 use crate::common::text::{percent, several};
-use engine::sim::free_play::{Aftermath, Fault, Work};
+use engine::sim::free_play::{Aftermath, Fault};
 use engine::sim::{Cluster, NodeId};
 
 type After<'a> = Aftermath<'a, Chain>;
 type Miners<'a> = Cluster<'a, Chain>;
 
-/// After this many blocks, an answer no longer waits for a particular miner to be lucky.
-const BLOCKS_MAX: u32 = 8;
+/// After this long, an answer no longer waits for a particular miner to be lucky.
+const PATIENCE_US: u64 = 10_000_000;
 
 pub fn consequence(after: &After<'_>) -> Option<String> {
     if after.up().next().is_none() {
@@ -37,10 +37,6 @@ pub fn consequence(after: &After<'_>) -> Option<String> {
     }
 }
 
-pub fn next_work(_: &Miners<'_>, (): &()) -> Work {
-    Work::Ongoing
-}
-
 fn tip(cluster: &Miners<'_>, node: NodeId) -> Block {
     cluster.disk(node).map(|disk| disk.tip).unwrap_or_default()
 }
@@ -60,10 +56,12 @@ fn new_block(after: &After<'_>) -> Option<Block> {
 
 fn slower(after: &After<'_>, down: NodeId) -> Option<String> {
     let Block { id, height, .. } = new_block(after)?;
-    let left = after.up().map(|(node, ..)| share(after.params(), after.nodes(), node)).sum();
+    let side = after.ids().filter(|node| after.can_talk(id.miner, *node));
+    let left = side.map(|node| share(after.params(), after.nodes(), node)).sum();
+    let place = if separated(after).next().is_some() { " on this side" } else { "" };
     Some(format!(
-        "Node {} adds block {height} without node {down}. Mining needs no quorum: it only slows \
-         down, to {} of its usual pace.",
+        "Node {} adds block {height} without node {down}. Mining needs no quorum, and goes on{place} \
+         with {} of the hash rate.",
         id.miner,
         percent(left)
     ))
@@ -90,18 +88,14 @@ fn forked(after: &After<'_>) -> Option<String> {
 }
 
 fn left_behind(after: &After<'_>) -> Option<String> {
-    after.ids().find(|node| growth(after, *node) >= BLOCKS_MAX)?;
-    let lag = |(node, other): (NodeId, NodeId)| {
-        let lag = tip(after, other).height.checked_sub(tip(after, node).height)?;
-        (lag > 0).then_some((node, lag))
-    };
-    Some(match separated(after).find_map(lag) {
-        Some((node, lag)) => format!(
-            "Node {node} is {} behind the other side of the cut, and wastes its work on an old \
-             chain.",
-            several(lag as usize, "block")
-        ),
-        None => "Despite the cut, the running miners' chains have grown equally long.".to_owned(),
+    if separated(after).next().is_none() {
+        return Some("The cut separates no running miners, so it forks nothing.".to_owned());
+    }
+    let lag = |node, other| tip(after, other).height.saturating_sub(tip(after, node).height);
+    let (node, other) = separated(after).find(|(node, other)| lag(*node, *other) > 0)?;
+    let blocks = several(lag(node, other) as usize, "block");
+    (after.elapsed_us() >= PATIENCE_US).then(|| {
+        format!("Node {node} is {blocks} behind. The chain forks once its side adds a block too.")
     })
 }
 
@@ -125,7 +119,7 @@ fn missed(after: &After<'_>, node: NodeId, block: Block) -> Option<String> {
 }
 
 fn gave_up(after: &After<'_>, node: NodeId) -> Option<String> {
-    let undone = after.disk(node)?.undone.checked_sub(after.at_fault().disk(node)?.undone)?;
+    let undone = after.ghost().undone(node) - after.ghost_at_fault().undone(node);
     (undone > 0).then(|| {
         format!(
             "The longer branch wins: node {node} gives up {}, and payments that were only on its \
@@ -156,15 +150,10 @@ fn rejoined(after: &After<'_>, node: NodeId) -> Option<String> {
     }
 
     let height = own.height;
-    gave_up(after, node).or_else(|| match growth(after, node) {
-        0 => None,
-        1 => Some(format!(
-            "Node {node} had missed nothing, and builds on block {height} like the miners around \
-             it."
-        )),
-        _ => Some(format!(
-            "Node {node} gets the blocks that it lacked from another miner, and now builds on \
-             block {height}."
-        )),
+    let height_then = |node| tip(&after.at_fault(), node).height;
+    let was_behind = reached.iter().any(|other| height_then(*other) > height_then(node));
+    let how = if was_behind { "gets the blocks that it lacked" } else { "was not behind" };
+    gave_up(after, node).or_else(|| {
+        Some(format!("Node {node} {how}, and builds on block {height} like the miners it reaches."))
     })
 }

@@ -12,6 +12,7 @@
 //! Mining Is Vulnerable", 2014.
 
 mod attack;
+mod forks;
 mod free_play;
 mod params;
 mod promises;
@@ -66,8 +67,6 @@ pub struct Stable {
     pub tip: Block,
     /// Blocks that it has found.
     pub found: u32,
-    /// Blocks that it took to be valid, and then gave up.
-    pub undone: u32,
     /// What it does in secret, if it attacks.
     pub attack: Attack,
 }
@@ -111,7 +110,7 @@ impl Protocol for Chain {
     type Message = Message;
     type Timer = Mining;
     type Command = Never;
-    type Ghost = ();
+    type Ghost = forks::Forks;
 
     const PARAMS: &'static [ParamSpec] = params::PARAMS;
     const FAST_FORWARD: Option<FastForward> =

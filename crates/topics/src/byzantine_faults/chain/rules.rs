@@ -6,7 +6,7 @@ use engine::sim::NodeId;
 use engine::sim::hash::stable_hash;
 
 /// Blocks so far below the tip are forgotten.
-const KEPT: u32 = 100;
+pub const KEPT: u32 = 100;
 
 /// "Each node works on finding a difficult proof-of-work for its block" (§5). The time that this takes
 /// has no memory: it doesn't matter how long the miner has tried already.
@@ -77,9 +77,7 @@ fn choose_chain(stable: &mut Stable, block: Block, cx: &mut Cx<'_>) {
     }
     cx.rule("choose the longest chain");
     if !extends {
-        let undone = stable.tip.height - common_height(stable, stable.tip, block);
-        stable.undone += undone;
-        cx.say(|| format!("This chain is longer, so I drop {undone} of my blocks."));
+        cx.say(|| "This chain is longer, so I switch to it.".to_owned());
     }
     stable.tip = block;
     let lowest = block.height.saturating_sub(KEPT);
@@ -104,15 +102,15 @@ pub fn branch(stable: &Stable, tip: Block, from: u32) -> Vec<Block> {
     blocks
 }
 
-/// The height of the last block that two chains share, as far as it is known.
-pub fn common_height(stable: &Stable, one: Block, other: Block) -> u32 {
-    let (mut one, mut other) = (one, other);
-    while one.id != other.id {
-        let higher = if one.height > other.height { &mut one } else { &mut other };
-        match stable.blocks.get(&higher.parent) {
-            Some(parent) if higher.height > 0 => *higher = *parent,
-            _ => return one.height.min(other.height).saturating_sub(1),
-        }
+/// The height of the last block that two chains share, unless it is forgotten. Each chain is given
+/// by a disk that knows it, and its last block.
+pub fn common_height<'a>(
+    mut one: (&'a Stable, Block),
+    mut other: (&'a Stable, Block),
+) -> Option<u32> {
+    while one.1.id != other.1.id {
+        let (disk, higher) = if one.1.height > other.1.height { &mut one } else { &mut other };
+        *higher = *disk.blocks.get(&higher.parent).filter(|_| higher.height > 0)?;
     }
-    one.height
+    Some(one.1.height)
 }

@@ -2,7 +2,7 @@
 
 use super::attack::{State, mined_on};
 use super::params::{Strategy, strategy};
-use super::rules::branch;
+use super::rules::{KEPT, branch};
 use super::{Block, BlockId, Chain, Message, Stable};
 use crate::common::scene::{hue, meaning, sent};
 use engine::sim::scene::{Fill, Lanes, Piece, Pin, Scene, Seat};
@@ -18,14 +18,15 @@ pub fn scene(cluster: &Cluster<'_, Chain>, trace: &Trace) -> Scene {
     let disks = Vec::from_iter(cluster.ids().filter_map(|node| cluster.disk(node)));
     let Some((last, others)) = disks.split_last() else { return scene };
 
-    // The payment keeps the first column, however long the race takes.
+    // The payment keeps the first column, however long the race takes, and so does a slow branch.
     let top = disks.iter().map(|disk| mined_on(disk).height).max().unwrap_or(0);
     let first = top.saturating_sub(COLUMNS) + 1;
-    let lowest = payment.map_or(first, |height| height.min(first));
+    let lowest =
+        payment.or_else(|| slow_branch(&disks)).map_or(first, |height| height.clamp(1, first));
     let heights = Vec::from_iter([lowest].into_iter().chain(first + 1..=top));
 
     let mut lanes = Lanes::default().names(["chain".to_owned(), "fork".to_owned()]);
-    let branches = branches(&disks, lowest);
+    let branches = branches(&disks, lowest, &heights);
     for (lane, blocks) in branches.iter().enumerate() {
         for block in blocks {
             let Some(column) = heights.iter().position(|height| *height == block.height) else {
@@ -48,14 +49,22 @@ pub fn scene(cluster: &Cluster<'_, Chain>, trace: &Trace) -> Scene {
     scene
 }
 
+/// The height of the lowest tip that the miner with the longest chain has not heard of.
+fn slow_branch(disks: &[&Stable]) -> Option<u32> {
+    let ahead = disks.iter().max_by_key(|disk| disk.tip.height)?;
+    let oldest = ahead.tip.height.saturating_sub(KEPT);
+    let unheard = disks.iter().filter(|disk| !ahead.blocks.contains_key(&disk.tip.id));
+    unheard.map(|disk| disk.tip.height).filter(|height| *height >= oldest).min()
+}
+
 /// From the height `lowest` on: the chain of most miners, and the blocks of the highest other branch.
-fn branches(disks: &[&Stable], lowest: u32) -> [Vec<Block>; 2] {
+fn branches(disks: &[&Stable], lowest: u32, shown: &[u32]) -> [Vec<Block>; 2] {
     let followers = |tip: Block| disks.iter().filter(|disk| mined_on(disk) == tip).count();
     let common = disks.iter().rev().max_by_key(|disk| followers(mined_on(disk)));
     let chain = common.map_or_else(Vec::new, |disk| branch(disk, mined_on(disk), lowest - 1));
 
     let known = disks.iter().flat_map(|disk| disk.blocks.values().map(move |block| (disk, *block)));
-    let rivals = known.filter(|(_, block)| block.height >= lowest && !chain.contains(block));
+    let rivals = known.filter(|(_, block)| shown.contains(&block.height) && !chain.contains(block));
     let rival = rivals.max_by_key(|(_, block)| block.height);
     let mut fork = rival.map_or_else(Vec::new, |(disk, tip)| branch(disk, tip, lowest - 1));
     fork.retain(|block| !chain.contains(block));

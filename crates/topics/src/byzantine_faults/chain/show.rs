@@ -2,20 +2,21 @@
 //! what two formulas say.
 
 use super::attack::{State, mined_on};
+use super::forks::Forks;
 use super::params::{self, CONFIRMATIONS, INTERVAL};
 use super::rules::{branch, common_height};
 use super::{Block, BlockId, Chain, Message, Mining, Stable, free_play, promises};
 use crate::byzantine_faults::theory;
 use crate::common::text::percent;
 use engine::check::statistics::wilson;
-use engine::sim::free_play::FreePlay;
+use engine::sim::free_play::{FreePlay, Work};
 use engine::sim::scene::{Board, Scene, Staging};
 use engine::sim::series::number;
 use engine::sim::{
     Acted, Actor, Assumption, Bindings, Broken, Cast, Cell, Cluster, Curve, Drawn, Exhibit, Fact,
     Figure, Guide, GuideKind, Invariant, Item, ItemKind, Items, Ledger, LedgerRow, Liveness,
-    NodeId, NodeView, Observation, Observe, Params, Point, Role, Scale, Series, Tone, Trace, Tree,
-    TreeEdge, TreeNode, Tuning,
+    NodeId, NodeView, Observation, Observe, Params, Point, Role, Scale, Series, Tone, Trace,
+    Transition, Tree, TreeEdge, TreeNode, Tuning,
 };
 
 type Seen<'a> = Observation<'a, Chain>;
@@ -46,7 +47,7 @@ impl Observe for Chain {
     const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
         name: "no-gap",
         sentence: "Every miner knows the parent of its last block, whose height is one lower.",
-        check: |cluster, ()| {
+        check: |cluster, _| {
             let fits = |disk: &Stable| {
                 let parent = disk.blocks.get(&disk.tip.parent);
                 disk.tip.height == 0
@@ -65,9 +66,12 @@ impl Observe for Chain {
     const ASSUMPTIONS: &'static [Assumption] = promises::ASSUMPTIONS;
     const LIVENESS: &'static [Liveness] = promises::LIVENESS;
     const FREE_PLAY: Option<FreePlay<Self>> =
-        Some(FreePlay::new(free_play::consequence, free_play::next_work));
+        Some(FreePlay::new(free_play::consequence, |_, _| Work::Ongoing));
     const ITEMS: &'static [ItemKind] = &[BLOCK];
 
+    fn observe(forks: &mut Forks, seen: &Transition<'_, Self>) {
+        forks.observe(seen);
+    }
     fn holds(cluster: &Cluster<'_, Self>, node: NodeId) -> Vec<Items> {
         let Some(disk) = cluster.disk(node) else { return Vec::new() };
         let tip = mined_on(disk);
@@ -105,10 +109,11 @@ impl Observe for Chain {
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(disk) = cluster.disk(node) else { return NodeView::default() };
         let share = params::share(cluster.params(), cluster.nodes(), node);
+        let undone = cluster.world().ghost::<Self>().map_or(0, |forks| forks.undone(node));
         let view = NodeView::new(format!("block {}", disk.tip.height))
             .disk("tip", words(&disk.tip), "The last block of the longest chain that it knows.")
             .disk("found", disk.found, "Blocks that it has found.")
-            .disk("undone", disk.undone, "Blocks that it gave up for a longer chain.")
+            .disk("undone", undone, "Blocks that it gave up for a longer chain.")
             .disk("share", percent(share), "Its share of the work.");
         let view = match disk.attack.state {
             State::Racing { tip, .. } | State::Withholding { tip, .. } => view.disk(
@@ -126,7 +131,7 @@ impl Observe for Chain {
     fn scene(cluster: &Cluster<'_, Self>, _: &Self::Ghost, trace: &Trace, _: u64) -> Scene {
         super::scene::scene(cluster, trace)
     }
-    fn exhibits(cluster: &Cluster<'_, Self>, (): &(), _: &Trace) -> Vec<Exhibit> {
+    fn exhibits(cluster: &Cluster<'_, Self>, _: &Forks, _: &Trace) -> Vec<Exhibit> {
         vec![
             Exhibit::Tree(tree(cluster)),
             Exhibit::Series(reversals(cluster)),
@@ -176,10 +181,9 @@ const FACTS: &[Fact<Chain>] = &[
         },
     ),
     Fact::milestone("chain-given-up", "Node {node} gives up {blocks} of its blocks.", |seen| {
-        let Acted { node, before, after } = seen.acted()?;
-        let blocks =
-            after.stable.undone.checked_sub(before.stable.undone).filter(|more| *more > 0)?;
-        Some(Bindings::node(node).with("blocks", blocks))
+        let node = seen.actor()?;
+        let blocks = seen.ghost().just_undone;
+        (blocks > 0).then(|| Bindings::node(node).with("blocks", blocks))
     }),
     Fact::milestone("paid", "Node {node} pays, and mines a chain in which it hasn't.", |seen| {
         let Acted { node, before, after } = seen.acted()?;
@@ -232,7 +236,8 @@ const FACTS: &[Fact<Chain>] = &[
                 seen.disk(*other).is_some_and(|theirs| {
                     theirs.tip.height > own.height
                         && disk.blocks.contains_key(&theirs.tip.id)
-                        && own.height >= common_height(disk, own, theirs.tip) + DEEP
+                        && own.height
+                            >= common_height((disk, own), (disk, theirs.tip)).unwrap_or(0) + DEEP
                 })
             };
             let other = seen.ids().find(is_apart)?;
@@ -243,9 +248,8 @@ const FACTS: &[Fact<Chain>] = &[
         "confirmed-block-reversed",
         "Node {node} abandons a block that had all the confirmations that the merchant waits for.",
         |seen| {
-            let Acted { node, before, after } = seen.acted()?;
-            let undone = after.stable.undone.saturating_sub(before.stable.undone);
-            let is_deep = undone >= seen.params().count(CONFIRMATIONS);
+            let node = seen.actor()?;
+            let is_deep = seen.ghost().just_undone >= seen.params().count(CONFIRMATIONS);
             is_deep.then(|| Bindings::node(node)).or_else(|| over(seen, |won| won > 0))
         },
     ),

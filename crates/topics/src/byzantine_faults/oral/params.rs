@@ -17,8 +17,8 @@ params! {
         "the commander and a lieutenant",
     ], default "the commander";
 
-    /// Unless you tell a traitor what to say to whom. “Anything” is drawn at random; the Explorer
-    /// tries every word.
+    /// A traitor says this unless you tell it otherwise. With “anything”, each order is drawn at
+    /// random, and the Explorer tries both.
     pub LIES = lies("What traitors say"):
         choice ["anything", "the opposite", "attack to even numbers", "nothing", "the truth"];
 

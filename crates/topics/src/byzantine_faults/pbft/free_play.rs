@@ -89,7 +89,7 @@ fn lost_vote(after: &After<'_>) -> Option<String> {
         let entry = disk.log.get(&(slot, view));
         entry.is_some_and(|entry| entry.stage == Stage::Committed && entry.request == Some(request))
     };
-    let (other, _) = correct(**after).find(|(_, disk)| has_committed(disk))?;
+    let (other, _) = running(**after).find(|(_, disk)| has_committed(disk))?;
 
     let node = id.to;
     let disk = after.disk(node)?;

@@ -14,7 +14,7 @@ params! {
     pub LIAR = liar("Who lies"):
         choice ["nobody", "node 0", "node 1", "node 2", "node 3", "node 4", "node 5", "node 6"];
 
-    /// As primary, it gives one number to two requests. As backup, it claims things in a view
+    /// As primary, it gives one number to two requests. As backup, it lies in a view
     /// change. “Any” is drawn at random; the Explorer tries every combination.
     pub LIES = lies("What the liar does"):
         choice ["any two stories", "one story for even numbers, one for odd", "nothing"];

@@ -4,7 +4,7 @@ use super::params::AWAIT_DELETE;
 use super::promises::Audit;
 use super::{CACHE, CacheAside, DATABASE, Message, Price, RequestId, Server, cache, true_price};
 use crate::caching::FIRST_SERVER;
-use crate::common::absence::{absent, lost_anyway};
+use crate::common::absence::{absent, lost_anyway, out_of_reach};
 use crate::common::reach::running;
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
 use engine::sim::{Cluster, NodeId};
@@ -78,7 +78,7 @@ fn stalled(after: &After<'_>) -> Option<String> {
     let store = id.from.min(id.to);
     let node = id.from.max(id.to);
     let server = server(after, node)?;
-    let absent = absent(after.world(), node, [store]);
+    let absent = out_of_reach(after, node, store);
 
     if server.reads.contains_key(&request) {
         let cause = absent.unwrap_or_else(|| format!("no answer comes from node {store}"));
@@ -94,7 +94,7 @@ fn stalled(after: &After<'_>) -> Option<String> {
     let absent = absent?;
     Some(match server.changes.get(&request)?.written {
         Some(price) => format!(
-            "The database has ${price}, but node {node} can't confirm it until its delete is answered: {absent}."
+            "The database has ${price}, but node {node} can't confirm it without its delete: {absent}."
         ),
         None => format!(
             "Node {node}'s price change stalls: {absent}, so the server has to keep retrying."
@@ -201,9 +201,13 @@ fn current_price(after: &After<'_>) -> Option<String> {
         (Fault::Crash(down), _) if down >= FIRST_SERVER => {
             without_server(after, down, &format!("node {node} still shows ${price}"))
         }
-        (Fault::Cut, _) if servers(after).all(reaches_stores) => Some(format!(
-            "No harm: every server still reaches cache and database, and node {node} shows ${price}."
-        )),
+        (Fault::Cut, _)
+            if servers(after).all(|node| after.is_down(node) || reaches_stores(node)) =>
+        {
+            Some(format!(
+                "No harm: every running server still reaches cache and database, and node {node} shows ${price}."
+            ))
+        }
         (Fault::Crash(DATABASE) | Fault::Cut, CACHE) if after.can_talk(node, CACHE) => {
             let absent = absent(after.world(), node, [DATABASE])?;
             Some(format!(

@@ -5,7 +5,7 @@ use super::show::{callers, present, state_name};
 use super::watch::Watch;
 use super::{Caller, Calls, Message, SERVICE};
 use crate::circuit_breaker::breaker::{Results, State};
-use crate::common::absence::{absent, lost_anyway};
+use crate::common::absence::{absent, lost_anyway, out_of_reach};
 use crate::common::text::ms_or_seconds;
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
 use engine::sim::{Cluster, NodeId};
@@ -119,12 +119,7 @@ fn caller_back(after: &After<'_>, node: NodeId) -> Option<String> {
 /// A caller that can't reach the service gives up on a call in this step.
 fn unreachable(after: &After<'_>) -> Option<String> {
     let node = after.event().actor.filter(|_| has_timed_out(after))?;
-    let absent = absent(after.world(), node, [SERVICE])?;
-    let cause = match after.fault() {
-        fault if fault.is_repair() => format!("Despite the repair, {absent}"),
-        Fault::Cut if after.is_down(SERVICE) => format!("Cut or not, {absent}"),
-        _ => absent,
-    };
+    let cause = out_of_reach(after, node, SERVICE)?;
 
     let caller = caller(after, node)?;
     if after.fired("breaker-opened").is_some() {

@@ -222,7 +222,7 @@ impl Observe for Calls {
         ),
         Fact::milestone(
             "all-open",
-            "The breakers of all {callers} callers are open: nobody calls the service.",
+            "The breakers of all {callers} running callers are open.",
             |seen| {
                 let is_open = callers(seen).all(|(_, caller)| caller.breaker.state == State::Open);
                 let count = callers(seen).count();

@@ -3,7 +3,7 @@
 use super::audit::Audit;
 use super::params::{LAST_PERCENT, REQUESTS_PER_S, THREADS, TIME_OUT};
 use super::{Call, Chain, Message, USERS};
-use crate::common::absence::{absent, lost_anyway};
+use crate::common::absence::{absent, lost_anyway, out_of_reach};
 use crate::common::text::{ms_or_seconds, several};
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
 use engine::sim::{Cluster, NodeId};
@@ -112,6 +112,8 @@ fn broken_link(after: &After<'_>, caller: NodeId) -> Option<String> {
     {
         return Some(format!("The chain is already broken before node {node}: {absent}."));
     }
+
+    let absent = out_of_reach(after, caller, next(caller))?;
     if after.fired("breaker-opened").is_some_and(|opened| opened.nodes.first() == Some(&caller)) {
         return Some(format!(
             "{absent}, so node {caller}'s breaker opens, and calls fail at once."

@@ -11,8 +11,8 @@ params! {
     /// How long each service works on a request itself, on average.
     pub WORK = work_ms("Work on a request"): 1..=1_000 ms, default 20;
 
-    /// How many requests a service works on at once. A thread that waits for the next service is
-    /// taken.
+    /// How many requests a service works on at once. A thread stays busy while it waits for the
+    /// next service.
     pub THREADS = threads("Pool of a service"): 1..=200 threads, default 20;
 
     /// How many requests may wait for a thread. The service rejects all others at once.

@@ -12,8 +12,8 @@ const JOIN: &str = "merge-is-a-join";
 
 params! {
     /// Whole states, operations, or deltas. With all three, each node has three replicas that get
-    /// the same updates, so that you can compare the costs; the documents are then those of the
-    /// states.
+    /// the same updates, so that you can compare the costs. The picture then shows the replicas
+    /// that send states.
     pub(super) SPREAD = spread("What is sent"): choice ["states", "operations", "deltas", "all three"];
 
     /// How often a replica sends what others have not confirmed. An operation is also sent at once.

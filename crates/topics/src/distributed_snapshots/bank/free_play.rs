@@ -93,7 +93,7 @@ fn count_unmet(after: &After<'_>) -> Option<String> {
 
 fn money_lost(after: &After<'_>) -> Option<String> {
     let (id, amount) = after.losses().find_map(|(id, message)| Some((id, amount_of(message)?)))?;
-    let loss = missed(after, id, &amount.to_string());
+    let loss = missed(after, id, &format!("payment of {amount}"));
     Some(format!("{loss}. Nobody resends it, so the bank really has only {}.", money_left(after)))
 }
 

@@ -1,9 +1,10 @@
 //! What a fault does to a stream: checkpoints wait, and then everybody returns to the last one.
 
+use super::params::COMPLETE_ONLY;
 use super::promises::is_connected;
 use super::taken::Taken;
 use super::{COORDINATOR, COUNTER, Memory, Message, SOURCES, Stream};
-use crate::common::absence::{absent, lost_anyway, repaired};
+use crate::common::absence::{absent, lost_anyway, out_of_reach, repaired};
 use engine::sim::free_play::{Aftermath, Fault, Work};
 use engine::sim::{Cluster, MessageId, Messages};
 
@@ -20,8 +21,13 @@ pub fn next_work(_: &Cluster<'_, Stream>, _: &Taken) -> Work {
     Work::Ongoing
 }
 
-fn checkpoint_name(number: u32) -> String {
-    if number == 0 { "the start".to_owned() } else { format!("checkpoint {number}") }
+/// What a recovery goes back to.
+fn checkpoint_name(after: &After<'_>, number: u32) -> String {
+    match number {
+        _ if !after.params().on(COMPLETE_ONLY) => "the latest parts".to_owned(),
+        0 => "the start".to_owned(),
+        _ => format!("checkpoint {number}"),
+    }
 }
 
 fn held_up(after: &After<'_>) -> Option<String> {
@@ -38,18 +44,18 @@ fn held_up(after: &After<'_>) -> Option<String> {
     }
 
     let start = repaired(after, "but");
-    let saved = checkpoint_name(after.disk(COORDINATOR)?.complete.number);
+    let saved = checkpoint_name(after, after.disk(COORDINATOR)?.complete.number);
     let Some(Memory::Counter(counter)) = after.memory(COUNTER) else {
+        let down = out_of_reach(after, COORDINATOR, COUNTER)?;
         return Some(format!(
-            "{start}the counter is down, and its counts are gone. A restart will replay from {saved}."
+            "{down}, and its counts are gone. A restart will replay from {saved}."
         ));
     };
 
     let Some(sources) = absent(after.world(), COUNTER, SOURCES) else {
-        let coordinator =
-            after.ids().find_map(|node| absent(after.world(), node, [COORDINATOR]))?;
+        let coordinator = after.ids().find_map(|node| out_of_reach(after, node, COORDINATOR))?;
         return Some(format!(
-            "{start}{coordinator}, so no checkpoint can complete. A recovery would replay everything from {saved}."
+            "{coordinator}, so no checkpoint can complete. A recovery would replay everything from {saved}."
         ));
     };
 
@@ -91,7 +97,7 @@ fn rolled_back(after: &After<'_>) -> Option<String> {
     };
     Some(format!(
         "{cause}, so everybody returns to {}. Replayed records still count once.",
-        checkpoint_name(checkpoint.number)
+        checkpoint_name(after, checkpoint.number)
     ))
 }
 

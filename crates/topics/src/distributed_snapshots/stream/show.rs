@@ -250,7 +250,7 @@ const FACTS: &[Fact<Stream>] = &[
     ),
     Fact::detail(
         "checkpoint-after-crash",
-        "Checkpoint {number} is complete, and after the crash each record still counts once.",
+        "Checkpoint {number} is complete, and after the rollback each record still counts once.",
         |seen| {
             let acted = seen.acted()?;
             let (before, after) = (&acted.before.stable, &acted.after.stable);

@@ -4,7 +4,7 @@ use super::params::{self, Counting, RATE_PER_S};
 use super::show::{lacks_expiry, long_refusal_us, undecided};
 use super::tally::Tally;
 use super::{Message, STORE, Shared, Volatile};
-use crate::common::absence::{absent, lost_anyway, named};
+use crate::common::absence::{lost_anyway, named, out_of_reach};
 use crate::common::reach::running;
 use crate::common::text::{seconds, several};
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
@@ -71,10 +71,9 @@ fn dropped(after: &After<'_>) -> Option<String> {
         Message::Expire => {
             return Some("No harm: the counter didn't depend on that “Expire”.".to_owned());
         }
-        Message::Report { added: 0, .. } => {
+        Message::Report { added: 0, .. } | Message::Total { .. } => {
             return Some(format!(
-                "That report had nothing to add, so node {gateway} only misses one update of the \
-                 total."
+                "No count is lost: node {gateway} only misses one update of the total."
             ));
         }
         Message::Report { added, .. } => {
@@ -82,11 +81,6 @@ fn dropped(after: &After<'_>) -> Option<String> {
             return Some(format!(
                 "Reports aren't repeated, so the store's total misses {requests} that node \
                  {gateway} let through."
-            ));
-        }
-        Message::Total { .. } => {
-            return Some(format!(
-                "Node {gateway} goes by an older total until its next report is answered."
             ));
         }
         Message::Hit { number, .. } | Message::Get { number } | Message::Set { number, .. } => {
@@ -148,19 +142,12 @@ fn lasting_harm(after: &After<'_>) -> Option<String> {
 
 /// `stranded` are the running gateways that can't reach the store.
 fn without_store(after: &After<'_>, stranded: &[NodeId]) -> Option<String> {
-    let absent = absent(after.world(), *stranded.first()?, [STORE])?;
+    let cause = out_of_reach(after, *stranded.first()?, STORE)?;
     let who = match stranded.len() {
         count if count > 1 && count == gateways(after).count() => "the gateways".to_owned(),
         _ => named(after.world(), stranded),
     };
-    let cause = match after.fault() {
-        Fault::Restart(STORE) => "The store is back, but across the cut".to_owned(),
-        Fault::Restart(node) => format!("Node {node} is back, but {absent}"),
-        Fault::Crash(node) if node != STORE => format!("Node {node} is gone, and {absent}"),
-        Fault::Heal => format!("Despite the repair, {absent}"),
-        Fault::Cut if after.is_down(STORE) => format!("Cut or not, {absent}"),
-        _ => absent,
-    };
+
     if params::counting(after.params()) == Counting::Reports {
         return Some(format!(
             "{cause}, so {who} must count alone, unaware of what passes elsewhere."

@@ -182,7 +182,7 @@ pub fn decide_alone(gateway: &mut Gateway, number: u32, cx: &mut Cx<'_>) {
 fn count_here(gateway: &mut Gateway, cx: &mut Cx<'_>) -> bool {
     cx.rule("count at the gateway");
     let limit = params::limit(cx.params());
-    let window = cx.clock_us().div_euclid(limit.window_us);
+    let window = params::window_at(cx.params(), cx.clock_us());
     if window != gateway.window {
         (gateway.window, gateway.known, gateway.fresh) = (window, 0, 0);
     }

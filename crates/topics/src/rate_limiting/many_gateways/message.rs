@@ -49,7 +49,7 @@ pub enum Message {
     Expire,
     /// How many requests the gateway let through since its last report.
     ///
-    /// `window` is the number of the window.
+    /// `window` is when the window began, in microseconds.
     #[request("REP", Follower)]
     #[says("Report: {added} more went through here")]
     #[label("{added} more")]

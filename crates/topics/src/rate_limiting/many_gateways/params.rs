@@ -57,7 +57,7 @@ params! {
     pub STORE_CLOCK = store_clock("Go by the store's clock"): rule against "shut-for-long";
 }
 
-/// Counts and window numbers mean nothing under another limit, so the limit is not live.
+/// Counts mean nothing under another limit, so the limit is not live.
 pub(super) const TUNING: Tuning =
     Tuning::new(&[SIZE, "rate_per_s", "limit", "window_ms", "counting"])
         .counting("gateway", "gateways", 1)
@@ -88,6 +88,11 @@ pub fn counting(params: &Params) -> Counting {
 pub fn limit(params: &Params) -> Limit {
     let window_us = i64::try_from(params.us(WINDOW)).unwrap_or(i64::MAX);
     Limit::new(params.count(LIMIT).max(1), window_us.max(1))
+}
+
+/// The window of this moment, by its start. Its number would mean another time once the length changes.
+pub fn window_at(params: &Params, clock_us: i64) -> i64 {
+    clock_us - clock_us.rem_euclid(limit(params).window_us)
 }
 
 /// Whether a gateway without an answer lets the request through.

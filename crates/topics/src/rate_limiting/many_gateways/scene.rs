@@ -2,7 +2,7 @@
 
 use super::message::Message;
 use super::params::{Counting, counting, limit};
-use super::show::{lacks_expiry, long_refusal_us, store, undecided};
+use super::show::{lacks_expiry, long_refusal_us, reported, store, undecided};
 use super::tally::Tally;
 use super::{STORE, Shared, Volatile};
 use crate::common::scene::{asking, crashing, hue, latest};
@@ -21,7 +21,7 @@ pub fn scene(cluster: &Cluster<'_, Shared>, tally: &Tally) -> Scene {
     let most = limit.requests as usize;
     let full = tally.arrived.len().max(2 * most) as f64;
     let level = |label: &str, count: usize| {
-        let label = format!("{label} in the last {}", seconds(limit.window_us));
+        let label = format!("{label} in the last {}", seconds(tally.span_us(cluster)));
         Level::default().label(label).says(count.to_string()).share(count as f64 / full)
     };
     let arrived = tally.arrived.len();
@@ -64,7 +64,7 @@ fn count(cluster: &Cluster<'_, Shared>) -> Drawing {
         (Counting::Shares, _) | (Counting::Gcra, Some(_)) => return Drawing::Blank,
         (_, None) => return decided_alone(cluster).into(),
         (Counting::ReadAndWrite, _) => return writes(cluster).into(),
-        (Counting::Reports, Some(store)) => store.total,
+        (Counting::Reports, _) => reported(cluster),
         (_, Some(store)) => store.count,
     };
     let most = limit(cluster.params()).requests as usize;

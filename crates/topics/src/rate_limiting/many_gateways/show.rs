@@ -73,7 +73,10 @@ const FACTS: &[Fact<Shared>] = &[
             let first_us = *tally.arrived.front()?;
             let waited_us = seen.time_us() - first_us;
             let is_long = 2 * waited_us >= limit.window_us.unsigned_abs();
-            (tally.passed.is_empty() && is_long && tally.arrived.len() >= IN_VAIN)
+            (tally.passed.is_empty()
+                && is_long
+                && tally.is_whole(seen)
+                && tally.arrived.len() >= IN_VAIN)
                 .then(Bindings::default)
         },
     ),
@@ -93,7 +96,7 @@ const FACTS: &[Fact<Shared>] = &[
         |seen| {
             let limit = params::limit(seen.params()).requests as usize;
             decided(seen, |was, is| is.refused > was.refused)
-                .filter(|_| seen.ghost().passed.len() < limit)
+                .filter(|_| seen.ghost().passed.len() < limit && seen.ghost().is_whole(seen))
                 .map(|about| with_limit(about, seen))
         },
     ),
@@ -158,6 +161,12 @@ pub(super) fn store<'a>(cluster: &Cluster<'a, Shared>) -> Option<&'a Store> {
         Volatile::Store(store) => Some(store),
         Volatile::Gateway(_) => None,
     }
+}
+
+/// The store's total for the window that its own clock is in.
+pub(super) fn reported(cluster: &Cluster<'_, Shared>) -> u32 {
+    let window = params::window_at(cluster.params(), cluster.world().clock_us(STORE));
+    store(cluster).map_or(0, |store| store.total(window))
 }
 
 /// Requests about which gateways wait for the store.
@@ -273,7 +282,7 @@ impl Observe for Shared {
         let limit = params::limit(cluster.params());
         Some(format!(
             "In the last {}, {} of {} requests passed. The limit is {}.",
-            seconds(limit.window_us),
+            seconds(tally.span_us(cluster)),
             tally.passed.len(),
             tally.arrived.len(),
             limit.requests
@@ -294,7 +303,7 @@ impl Observe for Shared {
             Some(Volatile::Store(store)) => NodeView::new(format!("count {}", store.count))
                 .memory("count", store.count, "Requests that it has counted in this window.")
                 .memory("expires", yes_no(store.expires), "Whether the count will be deleted.")
-                .memory("total", store.total, "What gateways reported for the latest window.")
+                .memory("total", reported(cluster), "What gateways reported for this window.")
                 .countdown(Timer::Expiry),
             Some(Volatile::Gateway(Gateway { counts, open, known, .. })) => {
                 NodeView::new(format!("{} passed", counts.passed))

@@ -18,10 +18,15 @@ pub struct Store {
     pub expires: bool,
     /// Of GCRA, with the limit for which it is.
     pub gcra: Option<(Limit, State)>,
-    /// The latest window of which a gateway has reported.
-    window: i64,
-    /// What all gateways let through in it.
-    pub total: u32,
+    /// What all gateways let through in each window. The one that was reported last comes first.
+    totals: Vec<(i64, u32)>,
+}
+
+impl Store {
+    /// What the gateways have reported for this window.
+    pub fn total(&self, window: i64) -> u32 {
+        self.totals.iter().find(|(known, _)| *known == window).map_or(0, |(_, total)| *total)
+    }
 }
 
 pub fn start(starts: u32) -> Store {
@@ -116,11 +121,10 @@ fn ask_gcra(store: &mut Store, from: NodeId, number: u32, at_us: i64, cx: &mut C
 /// Adds what a gateway let through, and says what all did.
 fn add_report(store: &mut Store, from: NodeId, window: i64, added: u32, cx: &mut Cx<'_>) {
     cx.rule("add up reports");
-    if window > store.window {
-        (store.window, store.total) = (window, 0);
-    }
-    if window == store.window {
-        store.total = store.total.saturating_add(added);
-        cx.send(from, Message::Total { window, total: store.total });
-    }
+    // Each window has its own total, so a gateway with a wrong clock doesn't disturb the others.
+    let total = store.total(window).saturating_add(added);
+    store.totals.retain(|(known, _)| *known != window);
+    store.totals.insert(0, (window, total));
+    store.totals.truncate(cx.nodes().into());
+    cx.send(from, Message::Total { window, total });
 }

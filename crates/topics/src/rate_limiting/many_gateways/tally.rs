@@ -7,7 +7,7 @@ use super::params::{self, Counting};
 use super::{STORE, Shared, Volatile};
 use crate::common::samples::Samples;
 use crate::rate_limiting::limits::Limit;
-use engine::sim::{Broken, Choice, NodeId, Params, Transition};
+use engine::sim::{Broken, Choice, Cluster, NodeId, Params, Transition};
 use std::collections::VecDeque;
 
 /// Samples of the chart, and how far apart the first are.
@@ -16,6 +16,10 @@ const APART_MS: u32 = 20;
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Tally {
+    /// The limit that `arrived`, `passed`, and `most` were counted under.
+    limit: Option<Limit>,
+    /// When that last changed.
+    changed_us: Option<u64>,
     /// The counts of each gateway, as they were last seen.
     known: Vec<(NodeId, Counts)>,
     pub totals: Counts,
@@ -48,6 +52,14 @@ fn length(times: &VecDeque<u64>) -> u32 {
 impl Tally {
     pub fn observe(&mut self, seen: &Transition<'_, Shared>) {
         let (limit, now_us) = (params::limit(seen.params()), seen.time_us());
+        if self.limit.is_some_and(|old| old != limit) {
+            self.changed_us = Some(now_us);
+            self.arrived.clear();
+            self.passed.clear();
+            self.most = 0;
+        }
+        self.limit = Some(limit);
+
         for times in [&mut self.arrived, &mut self.passed] {
             while times.front().is_some_and(|at| now_us - at >= limit.window_us.unsigned_abs()) {
                 times.pop_front();
@@ -65,6 +77,18 @@ impl Tally {
         if self.samples.is_due(clock_us) {
             self.samples.take(clock_us, (length(&self.arrived), length(&self.passed)));
         }
+    }
+
+    /// How far back `arrived` and `passed` reach: a window, or less just after the limit has changed.
+    pub fn span_us(&self, cluster: &Cluster<'_, Shared>) -> i64 {
+        let window_us = params::limit(cluster.params()).window_us;
+        let Some(changed_us) = self.changed_us else { return window_us };
+        window_us.min(cluster.world().now_us().saturating_sub(changed_us).cast_signed())
+    }
+
+    /// Whether they cover a whole window.
+    pub fn is_whole(&self, cluster: &Cluster<'_, Shared>) -> bool {
+        self.span_us(cluster) == params::limit(cluster.params()).window_us
     }
 
     /// What the store counts, from one expiry of its counter to the next.

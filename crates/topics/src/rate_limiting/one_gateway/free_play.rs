@@ -3,9 +3,9 @@
 use super::params::{self, RATE_PER_MIN, Retry};
 use super::record::{Account, Record, gateway};
 use super::{GATEWAY, Message, OneGateway, show};
-use crate::common::absence::{absent, lost_anyway};
+use crate::common::absence::{lost_anyway, out_of_reach};
 use crate::common::reach::running;
-use crate::common::text::{seconds, several};
+use crate::common::text::seconds;
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
 use engine::sim::{Cluster, NodeId};
 
@@ -91,17 +91,11 @@ fn client_down(after: &After<'_>) -> Option<String> {
 
 fn unanswered(after: &After<'_>) -> Option<String> {
     let (id, _) = after.losses().last()?;
-    let absent = absent(after.world(), id.from, [id.to])?;
-    let absent =
-        if after.fault().is_repair() { format!("Despite the repair, {absent}") } else { absent };
-    let lost = after.losses().filter(|(other, _)| (other.from, other.to) == (id.from, id.to));
-    let requests = several(lost.count(), "request");
+    let absent = out_of_reach(after, id.from, id.to)?;
     Some(if id.to == GATEWAY {
-        format!("{absent}, so node {} gets no answer to {requests}, not even a 429.", id.from)
+        format!("{absent}, so node {}'s requests get no answer, not even a 429.", id.from)
     } else {
-        format!(
-            "The gateway's answer to {requests} is lost: {absent} and can't tell what went through."
-        )
+        format!("{absent}, so it misses the gateway's answer, and can't tell what went through.")
     })
 }
 
@@ -119,7 +113,7 @@ fn answered_again(after: &After<'_>) -> Option<String> {
             let since_us = after.world().clock_us(GATEWAY) - limit.window_us;
             let passed = now.passed.iter().filter(|at_us| **at_us > since_us).count();
             Some(format!(
-                "The restarted gateway counts from zero: node {client} got {passed} through within {}, and has {left} left.",
+                "The restarted gateway forgot its old counts: node {client} got {passed} through within {}, and has {left} left.",
                 seconds(limit.window_us)
             ))
         }
@@ -127,7 +121,7 @@ fn answered_again(after: &After<'_>) -> Option<String> {
             "Node {client} gets answers again, and has {left} left: only time refills its quota, not a restart."
         )),
         Fault::Heal => Some(format!(
-            "The link is back. Only requests that reached the gateway were counted, so node {client} has {left} left."
+            "The link is back, and node {client} gets answers. By the gateway's count, it has {left} left."
         )),
         _ => None,
     }

@@ -21,7 +21,7 @@ params! {
     /// How long a window is.
     WINDOW = window_s("Window"): 1..=600 s, default 10;
 
-    /// Capacity of a bucket, and places in a queue. At 0 it is as large as the limit.
+    /// How many requests a bucket or a queue holds. 0 means as many as the limit.
     pub BURST = burst("Burst"): 0..=5_000 requests;
 
     /// How many requests a client sends by itself. At 0 it sends only what you tell it to.
@@ -41,8 +41,8 @@ params! {
     /// client that was idle for an hour may send an hour's worth at once.
     CAP_IDLE = cap_idle("Cap what idle clients save up"): rule protects BOUND;
 
-    /// A refused request costs nothing. Without this rule a client that keeps trying may never get
-    /// through again.
+    /// A refused request costs nothing. Without this rule each refusal lengthens the wait, so a
+    /// client that tries before its latest Retry-After may never get through again.
     FORGIVE_REFUSED = forgive_refused("Don't count refused requests"): rule against "locked-out";
 
     /// If its clock jumps back, the gateway waits until it has caught up. Without this rule a

@@ -3,7 +3,7 @@
 
 use super::params;
 use super::record::{Record, gateway};
-use super::show::left;
+use super::show::{left, state_of};
 use super::slices::Counts;
 use super::{GATEWAY, OneGateway};
 use crate::common::scene::{asking, clock_at};
@@ -151,9 +151,9 @@ fn window(cluster: &Cluster<'_, OneGateway>, record: &Record, now_us: i64) -> La
     let inside = passed.iter().filter(|us| now_us - **us < limit.window_us).count();
     let is_over = inside > limit.requests as usize;
     let began_us = now_us - now_us.rem_euclid(limit.window_us);
-    let counts = [began_us - limit.window_us, began_us].map(|from_us| {
-        passed.iter().filter(|us| (from_us..from_us + limit.window_us).contains(us)).count()
-    });
+    // These are the gateway's own counts, which a restart takes, and not what has really passed.
+    let state = gateway(cluster).map(|gateway| state_of(cluster, gateway, CLIENT, now_us));
+    let counts = state.and_then(|state| state.window_counts(now_us, &limit)).unwrap_or_default();
     let mut border = place(began_us);
     let mut lanes = Lanes::default().names(["arrived".to_owned(), "passed".to_owned()]);
     for (lane, (times, tone)) in

@@ -105,8 +105,8 @@ const FACTS: &[Fact<OneGateway>] = &[
     ),
 ];
 
-/// A client has sent over twice its limit, for a window and a half, and no window was too full. That
-/// is long enough for any refill to show.
+/// A client has sent over twice its limit in a window and a half or more, and still sends too fast,
+/// but no window was too full. That is long enough for any refill to show.
 fn limit_held(seen: &Seen<'_>) -> Option<Bindings> {
     let record = seen.ghost();
     let (_, limit) = record.rule?;
@@ -114,8 +114,9 @@ fn limit_held(seen: &Seen<'_>) -> Option<Bindings> {
     let (first_us, _) = record.arrivals.front()?;
     let (last_us, _) = record.arrivals.back()?;
 
-    let is_flood =
-        account.arrived > 2 * limit.requests && 2 * (last_us - first_us) >= 3 * limit.window_us;
+    let is_flood = account.arrived > 2 * limit.requests
+        && 2 * (last_us - first_us) >= 3 * limit.window_us
+        && account.slices.last_window(*last_us, limit.window_us).arrived > limit.requests;
     (is_flood && account.most.0 <= limit.requests).then(|| {
         Bindings::node(account.client)
             .with("limit", limit.requests)
@@ -360,7 +361,6 @@ impl Observe for OneGateway {
     }
 }
 
-/// What the stage has room for.
 /// How many requests a client may send at once, at this time of the gateway.
 pub fn left(
     cluster: &Cluster<'_, OneGateway>,
@@ -368,16 +368,27 @@ pub fn left(
     client: NodeId,
     now_us: i64,
 ) -> u32 {
+    state_of(cluster, gateway, client, now_us).remaining(now_us, &params::limit(cluster.params()))
+}
+
+/// What the gateway would decide a client's next request by.
+pub fn state_of(
+    cluster: &Cluster<'_, OneGateway>,
+    gateway: &Gateway,
+    client: NodeId,
+    now_us: i64,
+) -> State {
     let (limiter, limit) = (params::limiter(cluster.params()), params::limit(cluster.params()));
     let key = if cluster.params().on(params::PER_CLIENT) { client } else { GATEWAY };
     // After a change of the rule, the next request starts all counts over.
     let mut counts = gateway.counts.iter().filter(|_| gateway.rule == Some((limiter, limit)));
     match counts.find(|(of, _)| *of == key) {
-        Some((_, state)) => state.remaining(now_us, &limit),
-        None => State::new(limiter, now_us, &limit).remaining(now_us, &limit),
+        Some((_, state)) => state.clone(),
+        None => State::new(limiter, now_us, &limit),
     }
 }
 
+/// What the stage has room for.
 fn short_name(limiter: Limiter) -> &'static str {
     match limiter {
         Limiter::SlidingCounter => "sliding counter",
