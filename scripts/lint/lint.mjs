@@ -69,10 +69,11 @@ const isForWorkbench = (file) => /^crates\/(workbench\/(tasks|tests\/scripts)|su
  * @returns {string} the complaints
  */
 function lintPython(files) {
-  const api = ['send', 'send_all', 'reply', 'refuse', 'set_timer', 'cancel_timer', 'choose', 'committed', 'linearizable'];
+  const api = ['send', 'send_all', 'reply', 'refuse', 'set_timer', 'cancel_timer', 'choose', 'now', 'committed'];
+  const ofTasks = ['linearizable', 'ask', 'wait', 'crash', 'move_clock'];
   const program = new Workspace({ lint: { select: ['E4', 'E7', 'E9', 'F'] } }, PositionEncoding.Utf16);
   // A script that is wrong on purpose may ignore a variable.
-  const script = new Workspace({ builtins: api, lint: { select: ['E9', 'F'], ignore: ['F841'] } }, PositionEncoding.Utf16);
+  const script = new Workspace({ builtins: [...api, ...ofTasks], lint: { select: ['E9', 'F'], ignore: ['F841'] } }, PositionEncoding.Utf16);
   return files.flatMap((file) => {
     /** @type {import('@astral-sh/ruff-wasm-nodejs').Diagnostic[]} */
     const found = (isForWorkbench(file) ? script : program).check(readFileSync(file, 'utf8'));

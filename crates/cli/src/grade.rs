@@ -117,7 +117,7 @@ fn report(arguments: &Grade, source: &str, verdict: &Verdict) -> (Status, Vec<St
         Verdict::Passed(pass) => {
             let mut lines = vec!["passed.".to_owned()];
             lines.extend(pass.sentences());
-            lines.push(pass.cost_sentence());
+            lines.extend(pass.has_cost().then(|| pass.cost_sentence()));
             let won = |spread: workbench::check::Spread| {
                 MEDALS.into_iter().filter(move |medal| spread.wins(medal))
             };

@@ -11,13 +11,13 @@ use std::ffi::OsStr;
 use std::num::NonZero;
 use std::path::Path;
 use std::thread::available_parallelism;
-use workbench::{Check, FILES, Mistake, Script, TASKS, Task, Verdict, link};
+use workbench::{Check, Mistake, Script, TASKS, Task, Verdict, link, shipped_files};
 
 /// No task or link is nearly as long.
 const BYTES_MAX: usize = 1_000_000;
 
 fn names() -> impl Iterator<Item = &'static str> {
-    TASKS.iter().map(|task| task.id).chain(FILES.map(|(name, _)| name))
+    TASKS.iter().map(|task| task.id).chain(shipped_files().map(|(name, _)| name))
 }
 
 /// The error has a line for each mistake.
@@ -25,8 +25,8 @@ fn read(given: &str, path: &Path) -> Result<&'static Task, String> {
     if let Some(task) = Task::by_id(given) {
         return Ok(task);
     }
-    let text = match FILES.iter().find(|(name, _)| *name == given) {
-        Some((_, source)) => (*source).to_owned(),
+    let text = match shipped_files().find(|(name, _)| *name == given) {
+        Some((_, source)) => source.to_owned(),
         None if link::find(&submissions::clean_if_link(given)).is_some() => given.to_owned(),
         None => input::text(path, BYTES_MAX).map_err(|why| format!("{given}: {}", why.says))?,
     };

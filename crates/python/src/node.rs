@@ -26,6 +26,11 @@ impl Node {
         self.memory.0.iter().chain(&self.disk.0).map(|stored| stored.cells).sum()
     }
 
+    /// The [bits](Value::bits) of all that it stores.
+    pub fn bits(&self) -> usize {
+        self.memory.iter().chain(self.disk.iter()).map(|(_, value)| value.bits()).sum()
+    }
+
     pub(crate) fn store(&self, is_disk: bool) -> &Store {
         if is_disk { &self.disk } else { &self.memory }
     }

@@ -120,6 +120,28 @@ impl Value {
         }
     }
 
+    /// Its size if it were packed tightly: the binary digits of an integer and one for a minus, 8 for
+    /// each byte of a string, and 64 for a float or a request. Every value has at least one.
+    pub fn bits(&self) -> usize {
+        let entries = |entries: &[(Value, Value)]| {
+            entries.iter().map(|(key, value)| key.bits() + value.bits()).sum()
+        };
+        let bits = match self {
+            Value::Int(number) => {
+                let digits = u64::BITS - number.unsigned_abs().leading_zeros();
+                digits as usize + usize::from(*number < 0)
+            }
+            Value::Text(text) => 8 * text.len(),
+            Value::Float(_) | Value::Request(_) => 64,
+            Value::Dict(own) => entries(own),
+            Value::Defaulting(dict) => entries(&dict.entries),
+            Value::Object(object) => object.fields.iter().map(Value::bits).sum(),
+            Value::Member(member) => member.value.bits(),
+            _ => self.items().map_or(0, |items| items.iter().map(Value::bits).sum()),
+        };
+        bits.max(1)
+    }
+
     /// Its shorter `repr`, cut after this many characters.
     pub fn brief(&self, chars_max: usize) -> String {
         let whole = format!("{self:#}");

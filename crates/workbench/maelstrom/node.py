@@ -26,6 +26,7 @@ if TYPE_CHECKING:
         load_script,
         new_node,
         settle,
+        stable_hash,
         unaliased,
     )
 
@@ -140,7 +141,7 @@ class Runtime:
         self.unanswered: Dict[Request, Json] = {}
         self.requests_seen = 0
         api = "send send_all reply refuse set_timer cancel_timer choose".split()
-        host = {"print": log, **{one: getattr(self, one) for one in api}}
+        host = {"print": log, "hash": stable_hash, **{one: getattr(self, one) for one in api}}
         host.update({name: lambda *_, **__: None for name in ANNOUNCEMENTS})
         self.script = load_script(SOURCE, host)
 

@@ -8,6 +8,7 @@ import builtins
 import collections
 import dataclasses
 import enum
+import functools
 import sys
 import types
 from collections.abc import ItemsView, KeysView, ValuesView
@@ -236,6 +237,30 @@ def load_script(source: str, host: Dict[str, Any]) -> Dict[str, Any]:
     names.update(__builtins__={**vars(builtins), "__import__": import_sorted})
     exec(compiled(SortDisplays(names).visit(tree), "exec"), names)
     return names
+
+
+def mix(state: int, word: int) -> int:
+    """Takes in a word with the finalizer of SplitMix64."""
+    state ^= word % 2**64
+    state = (state ^ state >> 30) * 0xBF58476D1CE4E5B9 % 2**64
+    state = (state ^ state >> 27) * 0x94D049BB133111EB % 2**64
+    return state ^ state >> 31
+
+
+def absorb(state: int, value: Any) -> int:
+    if isinstance(value, int):
+        return mix(mix(state, 1), value)
+    if isinstance(value, str):
+        encoded = value.encode()
+        return functools.reduce(mix, encoded, mix(mix(state, 2), len(encoded)))
+    if isinstance(value, tuple):
+        return functools.reduce(absorb, value, mix(mix(state, 3), len(value)))
+    raise TypeError(f"`hash` takes an integer, a string, or a tuple of those, not {value!r}")
+
+
+def stable_hash(value: Any) -> int:
+    """A script's `hash`. CPython's own differs between processes, and leaves integers unmixed."""
+    return absorb(0, value) >> 32
 
 
 def unaliased(value: Any) -> Any:

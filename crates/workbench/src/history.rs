@@ -15,6 +15,9 @@ pub struct Exchange<'a> {
     pub name: &'static str,
     pub call: &'a CommandCall,
     pub asked_us: u64,
+    pub ended_us: Option<u64>,
+    /// What its node's clock showed when it was asked, if the task has a clock.
+    pub clock_ms: Option<i64>,
     /// `None` while it is open, and if it was refused.
     pub answer: Option<Value>,
     /// How many requests had been asked when it was answered or refused.

@@ -29,3 +29,7 @@ pub const NODES_MAX: u16 = 7;
 pub const ANNOUNCED_CELLS_MAX: usize = 1_000;
 /// The fuel of the functions of a task's file in one run.
 pub const TASK_FUEL_MAX: u64 = 100_000_000;
+/// The requests of one batch.
+pub const BATCH_MAX: i64 = 1_000;
+/// [Cells](python::Value::cells) of all answers in one batch.
+pub const BATCH_CELLS_MAX: usize = 4_000;

@@ -1,8 +1,8 @@
 //! A script as one Python file that speaks Maelstrom's protocol.
 
-use crate::{API, At, FILES, Mistake, Script, Task};
+use crate::{At, FILES, Mistake, Script, Task, script};
 use engine::sim::{Outcome, Timeline};
-use python::{Program, Value};
+use python::Value;
 
 /// A task that Maelstrom has a workload for.
 struct Workload {
@@ -69,12 +69,7 @@ impl Export {
             None => {
                 let announcements =
                     WORKLOADS.iter().filter_map(Workload::task).flat_map(Task::announcements);
-                let host: Vec<&str> = API
-                    .iter()
-                    .map(|one| one.name)
-                    .chain(announcements.map(|(name, _)| *name))
-                    .collect();
-                let program = Program::load_yielding(source, &host, API.len())
+                let program = script::program(source, announcements.map(|(name, _)| *name))
                     .map_err(|mut all| all.swap_remove(0))?;
                 WORKLOADS.iter().find(|one| program.functions().any(|own| own.name == one.request))
             }

@@ -2,6 +2,7 @@
 
 use crate::TaskFile;
 use crate::check::count;
+use crate::file::Workload;
 use crate::history::Exchange;
 use crate::limits::{ANNOUNCED_CELLS_MAX, FUEL_MAX, MESSAGE_CELLS_MAX, SENDS_MAX, STATE_CELLS_MAX};
 use engine::check::explorer::Budget;
@@ -25,6 +26,7 @@ pub const NO_CRASHES: Assumption = Assumption::no_crashes(SOURCE);
 pub const NO_LOSS: Assumption = Assumption::no_loss(SOURCE);
 pub const NO_COPIES: Assumption = Assumption::no_duplicates(SOURCE);
 pub const IN_ORDER: Assumption = Assumption::fifo_links(SOURCE);
+pub const RIGHT_CLOCKS: Assumption = Assumption::right_clocks(SOURCE);
 
 /// Something to build.
 #[derive(Clone, Copy)]
@@ -64,6 +66,18 @@ pub struct Task {
     pub(crate) hunt: Budget,
     /// The faults of the exhaustive search.
     pub(crate) search: Budget,
+    /// What `now()` reads, if scripts have it.
+    pub(crate) clock: Option<Clock>,
+    /// The runs that take the place of the check's own.
+    pub(crate) workload: Option<Workload>,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Clock {
+    /// The time since the run began, on every node.
+    Steady,
+    /// Each node's own, which a workload can move.
+    Wall,
 }
 
 /// A kind of request, which a script handles in `request_<name>`.
@@ -75,6 +89,8 @@ pub struct Request {
     pub may_refuse: fn(u16) -> bool,
     /// Whether the handler gets a label that no other request has, as its only argument.
     pub is_labeled: bool,
+    /// For a batch, which has no handler: the index of the request that it asks many times in one step.
+    pub batch_of: Option<usize>,
 }
 
 /// When a request must be answered. A crash of its node excuses it.
@@ -137,7 +153,7 @@ impl Request {
         help: &'static str,
     ) -> Self {
         let spec = CommandSpec { name, label, help, arguments: &[] };
-        Request { spec, due, may_refuse: |_| false, is_labeled: false }
+        Request { spec, due, may_refuse: |_| false, is_labeled: false, batch_of: None }
     }
 
     pub const fn taking(self, arguments: &'static [(&'static str, ArgumentKind)]) -> Self {
@@ -196,7 +212,22 @@ impl Task {
 
     /// The first line of the handler of each request, and what the request asks for.
     pub fn requests(&self) -> impl Iterator<Item = (String, &'static str)> {
-        self.requests.iter().map(|request| (request.signature(), request.spec.help))
+        self.handled_requests().map(|request| (request.signature(), request.spec.help))
+    }
+
+    /// The requests that have handlers. They come before the batches.
+    pub(crate) fn handled_requests(&self) -> impl Iterator<Item = &'static Request> + use<> {
+        self.requests.iter().filter(|request| request.batch_of.is_none())
+    }
+
+    /// Whether scripts can call `now()`.
+    pub(crate) fn has_clock(&self) -> bool {
+        self.clock.is_some()
+    }
+
+    /// Whether searches can judge it. They have no time, and don't follow a workload.
+    pub fn is_searched(&self) -> bool {
+        !self.has_clock() && self.workload.is_none()
     }
 
     /// The bounds that a right script can reach, in sentences for its brief.

@@ -18,9 +18,11 @@ const MODULES: [(&str, &str); 4] = [
     ),
 ];
 /// What to do without something that people often import.
-const INSTEAD: [(&str, &str); 9] = [
+const INSTEAD: [(&str, &str); 11] = [
     ("random", " `choose(n)` is a random number."),
-    ("time", " `set_timer` lets time pass."),
+    ("time", " `set_timer` lets time pass, and `now()` reads the clock if the task has one."),
+    ("hashlib", " `hash(value)` is the same in every run."),
+    ("bisect", " Search the list with a loop."),
     ("deque", " Use a list."),
     ("OrderedDict", " Use a list of pairs."),
     ("namedtuple", " Use a frozen dataclass."),

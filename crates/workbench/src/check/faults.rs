@@ -54,6 +54,18 @@ pub enum Ending {
     Flawed(Box<Flawed>),
 }
 
+impl Ending {
+    /// Lets a run settle, unless it has stopped already.
+    pub fn of(mut player: Player<'_>, played: Result<(), Stop>) -> Self {
+        match played.and_then(|()| player.settle()) {
+            Ok(()) => Ending::Kept,
+            Err(stop) => {
+                player.flawed(stop).map_or(Ending::Spent, |flawed| Ending::Flawed(Box::new(flawed)))
+            }
+        }
+    }
+}
+
 /// Plays the run with this number. The first short one is the task's example, without faults.
 pub fn run(subject: &Subject, meter: &Meter<'_>, course: Course, number: u64) -> Ending {
     let (task, example) = (subject.script.task(), subject.script.example());
@@ -84,13 +96,7 @@ pub fn run(subject: &Subject, meter: &Meter<'_>, course: Course, number: u64) ->
         Course::Series if number % 4 == 3 => chaos.last_word(),
         Course::Series => chaos.series(),
     });
-    match played.and_then(|()| chaos.player.settle()) {
-        Ok(()) => Ending::Kept,
-        Err(stop) => chaos
-            .player
-            .flawed(stop)
-            .map_or(Ending::Spent, |flawed| Ending::Flawed(Box::new(flawed))),
-    }
+    Ending::of(chaos.player, played)
 }
 
 fn asking(node: NodeId, call: CommandCall) -> Intervention {

@@ -6,6 +6,8 @@
 //!    rounds (`rounds`), and leaders that take turns (`reigns`).
 //! 3. The exhaustive search (`searches`).
 //!
+//! A task with a clock has only the first stage. One with a workload has only that (`written`).
+//!
 //! A run that fails is shrunk. A script that passes is measured (`cost`).
 
 mod cost;
@@ -23,6 +25,7 @@ mod searches;
 mod tally;
 mod temper;
 mod verdict;
+mod written;
 
 use crate::Script;
 pub use cost::{Cost, MEDALS, Medal, Spread};

@@ -9,7 +9,7 @@ use super::player::{Flawed, Subject};
 use super::rounds::{COPYING, READING, STYLES, Style};
 use super::temper::{HASTY, LINGERING, MIXED, SPLIT, Temper, UNAWARE};
 use super::verdict::{Failure, Search};
-use super::{dict_order, reigns, rounds, searches};
+use super::{dict_order, reigns, rounds, searches, written};
 use crate::run::SEED;
 use crate::{Script, Task};
 use engine::check::adversary::{self, Adversary};
@@ -23,6 +23,8 @@ const WALKS: u32 = 1_000;
 const ATTACKS: u64 = 190;
 const ROUNDS: u64 = 20_000;
 const SUCCESSION_CALLS: u64 = 25_000;
+/// A workload's runs are never left out, so this bounds only their work.
+const WRITTEN_CALLS: u64 = 200_000;
 /// Walks that look for a shorter way to what another run has shown.
 const WALKS_FOR_SHORTER: u32 = 1_500;
 /// The fuel after which a hunt or the search ends early. They call a handler once for each state of a node.
@@ -34,6 +36,8 @@ const SLICE: u32 = 200;
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum Kind {
     Timed(Course),
+    /// A share of the runs of the task's workload.
+    Written,
     Hunt,
     Adversary,
     /// With this many nodes.
@@ -54,7 +58,7 @@ impl Kind {
     /// See [`Progress::stage`](super::Progress::stage).
     pub fn stage(self) -> u8 {
         match self {
-            Kind::Timed(_) => 1,
+            Kind::Timed(_) | Kind::Written => 1,
             Kind::Hunt
             | Kind::Adversary
             | Kind::Rounds(_)
@@ -96,6 +100,11 @@ fn reigns_of(task: &Task, lap: u8) -> Vec<Kind> {
 
 /// The parts in the order in which their findings count, each with its lap. The first lap has every kind.
 pub fn parts(task: &Task, laps: u8) -> Vec<(Kind, u8)> {
+    if task.workload.is_some() {
+        let written = (0..laps).map(|lap| (Kind::Written, lap));
+        return written.chain([(Kind::Measure, 0)]).collect();
+    }
+
     let (sizes, mut all) = (task.sizes(), Vec::new());
     let (rounds, other_styles) = (Kind::Rounds(task.nodes.1), 1..STYLES.len() as u8);
     for lap in 0..laps {
@@ -133,6 +142,9 @@ pub fn parts(task: &Task, laps: u8) -> Vec<(Kind, u8)> {
             all.extend(task.is_blank().then_some((Kind::Promises, lap)));
         }
         all.extend(reigns_of(task, lap).into_iter().map(|kind| (kind, lap)));
+    }
+    if task.has_clock() {
+        all.retain(|(kind, _)| matches!(kind, Kind::Timed(_) | Kind::Measure | Kind::Promises));
     }
     all
 }
@@ -172,6 +184,7 @@ impl Pass {
                     self.is_large_unjudged = true;
                 }
             }
+            (Found::Nothing(count, _), Kind::Written) => self.runs += count,
             (Found::Nothing(count, _), Kind::Hunt) => self.walks += count,
             (Found::Nothing(count, _), Kind::Adversary) => self.attacks += count,
             (Found::Nothing(count, _), Kind::Reigns(..)) => self.successions += count,
@@ -218,6 +231,7 @@ impl Checker {
         script.forget_answers();
         let found = match self.parts.get(part).map(|(kind, lap)| (*kind, u64::from(*lap))) {
             Some((Kind::Timed(course), lap)) => self.timed(course, lap),
+            Some((Kind::Written, lap)) => self.written(lap),
             Some((Kind::Hunt, lap)) => self.hunt(SEED + lap, WALKS),
             Some((Kind::Adversary, lap)) => self.attack(SEED + lap),
             Some((Kind::Rounds(nodes), lap)) => {
@@ -291,12 +305,34 @@ impl Checker {
         }
     }
 
+    fn written(&self, lap: u64) -> Result<Found, Box<Failure>> {
+        let script = &self.subject.script;
+        let workload =
+            script.task().workload.ok_or_else(|| self.refused("The task has no workload."))?;
+        let first = |lap: u64| (lap * workload.runs).div_ceil(LAPS.into());
+        let meter = Meter::new(script, WRITTEN_CALLS);
+
+        let mut kept = 0;
+        for number in first(lap)..first(lap + 1) {
+            let steps = workload
+                .steps(script.task(), number)
+                .map_err(|says| Failure::of_task(script, &says))?;
+            match written::run(&self.subject, &meter, number, steps) {
+                Ending::Kept => kept += 1,
+                Ending::Flawed(flawed) => return Err(self.shortest(*flawed)),
+                Ending::Spent => break,
+            }
+        }
+        self.floor(&meter, kept)
+    }
+
     /// A run that a hunt finds is shorter than a timed one, and easier to follow.
     fn shortest(&self, flawed: Flawed) -> Box<Failure> {
         if !self.shrinks {
             return Box::new(flawed.failure);
         }
-        let hunted = flawed.may_be_searched().then(|| self.hunt(SEED, WALKS_FOR_SHORTER).err());
+        let may_hunt = self.subject.script.task().is_searched() && flawed.may_be_searched();
+        let hunted = may_hunt.then(|| self.hunt(SEED, WALKS_FOR_SHORTER).err());
         hunted.flatten().unwrap_or_else(|| Box::new(flawed.shrunk(&self.subject)))
     }
 

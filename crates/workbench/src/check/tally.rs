@@ -11,6 +11,8 @@ use engine::sim::sorted::sort_by_key;
 pub struct Tally {
     parts: Vec<(Kind, u8)>,
     found: Vec<Option<Found>>,
+    /// A pass to which no finding has been added.
+    empty: Pass,
     /// The parts that are still to be given out, in that order.
     waiting: std::vec::IntoIter<usize>,
 }
@@ -31,7 +33,12 @@ impl Tally {
             (Kind::Hunt | Kind::Timed(Course::Many), _) => 3,
             _ => 2,
         });
-        Tally { found: vec![None; parts.len()], parts, waiting: waiting.into_iter() }
+        Tally {
+            found: vec![None; parts.len()],
+            empty: Pass::of(task),
+            parts,
+            waiting: waiting.into_iter(),
+        }
     }
 
     /// The number of a part for a [`Checker`](super::Checker), unless no further one can matter.
@@ -43,7 +50,7 @@ impl Tally {
     /// Takes in a finding, and returns the verdict once there is one.
     pub fn record(&mut self, Finding { part, found }: Finding) -> Option<Verdict> {
         *self.found.get_mut(part)? = Some(found);
-        let mut pass = Pass::default();
+        let mut pass = self.empty.clone();
         for ((kind, _), found) in self.parts.iter().zip(&self.found) {
             match found.as_ref()? {
                 Found::Failure(failure) => return Some(Verdict::Failed((**failure).clone())),

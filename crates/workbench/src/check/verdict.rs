@@ -2,7 +2,7 @@
 
 use super::{Cost, Spread};
 use crate::task::NO_TASK_ERROR;
-use crate::{Run, Script};
+use crate::{Run, Script, Task};
 use engine::sim::capital;
 use serde::{Deserialize, Serialize};
 
@@ -65,6 +65,12 @@ pub struct Pass {
     pub solution: Option<Cost>,
     /// For broadcast: how it fares in a large, slow cluster.
     pub spread: Option<Spread>,
+    /// Whether scripts can read the time, so that there were only timed runs.
+    #[serde(default)]
+    pub has_clock: bool,
+    /// Whether the task's workload has written all runs.
+    #[serde(default)]
+    pub is_written: bool,
 }
 
 /// An exhaustive search that found nothing.
@@ -104,6 +110,10 @@ impl Failure {
             is_shortest: false,
             dict_line: None,
         }
+    }
+
+    pub(super) fn of_task(script: &Script, says: &str) -> Self {
+        Failure { promise: NO_TASK_ERROR.to_owned(), ..Failure::without_run(script, says) }
     }
 
     pub(super) fn too_slow(script: &Script, work: u64, work_max: u64) -> Self {
@@ -159,6 +169,26 @@ impl Failure {
 }
 
 impl Pass {
+    pub(super) fn of(task: &Task) -> Self {
+        Pass { has_clock: task.has_clock(), is_written: task.workload.is_some(), ..Pass::default() }
+    }
+
+    /// Whether the cost is worth telling. A workload may test a data structure, which sends nothing.
+    pub fn has_cost(&self) -> bool {
+        !self.is_written || self.cost != Cost::default()
+    }
+
+    fn runs_sentence(&self) -> String {
+        let runs = count(self.runs, "run");
+        if self.is_written {
+            return format!("No promise broke in {runs} of the task's workload.");
+        }
+        format!(
+            "In {runs} with faults, all that is promised got done once the faults ended. {} had long faults, and {} had many requests.",
+            self.long_runs, self.busy_runs
+        )
+    }
+
     /// What the example run costs, beside what it costs with the solution.
     pub fn cost_sentence(&self) -> String {
         let solution = self.solution.map(|cost| format!(" Our solution: {}.", cost.words()));
@@ -167,6 +197,15 @@ impl Pass {
 
     /// Exactly what was shown, a sentence for each stage.
     pub fn sentences(&self) -> [String; 3] {
+        if self.has_clock || self.is_written {
+            let why = match self.has_clock {
+                true => "This task reads the time, so only timed runs judge it.",
+                false => "Only those runs judge this task.",
+            };
+            let caveat = "There was no search of all runs, so this is no proof.";
+            return [self.runs_sentence(), why.to_owned(), caveat.to_owned()];
+        }
+
         let Search { states, is_exhausted, bounds } = &self.search;
         let states = count(*states, "state");
         let successions = match self.successions {
@@ -174,12 +213,7 @@ impl Pass {
             runs => format!(" Nor did one in {} in which leaders take turns.", count(runs, "run")),
         };
         [
-            format!(
-                "In {} with faults, all that is promised got done once the faults ended. {} had long faults, and {} had many requests.",
-                count(self.runs, "run"),
-                self.long_runs,
-                self.busy_runs
-            ),
+            self.runs_sentence(),
             format!(
                 "No promise broke in {} of events, {} of an adversary, or {} in which one node reaches only some others.{successions}",
                 count(self.walks, "random ordering"),

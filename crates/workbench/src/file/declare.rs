@@ -2,10 +2,12 @@
 
 use super::TaskFile;
 use super::judge::Given;
-use crate::limits::{KINDS_MAX, NODES_MAX};
+use super::workload::{self, Workload};
+use crate::limits::{BATCH_MAX, KINDS_MAX, NODES_MAX};
 use crate::script::{assumptions, budgets, intern};
 use crate::task::{
-    Ask, Due, Invariant, Judge, NO_TASK_ERROR, Owed, Progress, Request, Task, number,
+    Ask, Clock, Due, Invariant, Judge, NO_TASK_ERROR, Owed, Progress, RIGHT_CLOCKS, Request, Task,
+    number,
 };
 use crate::tasks::BLANK;
 use crate::{API, Script};
@@ -15,7 +17,7 @@ use python::limits::NAME_CHARS_MAX;
 use python::{At, Mistake, Program, Signature, Value, builtin_names, did_you_mean};
 
 /// The newest format. A file without `FORMAT` has the first.
-const FORMAT: i64 = 1;
+const FORMAT: i64 = 2;
 const CONSTANTS: [&str; 12] = [
     "FORMAT",
     "TITLE",
@@ -30,6 +32,10 @@ const CONSTANTS: [&str; 12] = [
     "STARTER",
     "SOLUTION",
 ];
+/// In a file of format 1, these names and `workload` are the file's own.
+const CONSTANTS_OF_2: [&str; 2] = ["CLOCK", "RUNS"];
+const RUNS_DEFAULT: u64 = 80;
+const RUNS_MAX: i64 = 1_000;
 const ARGUMENTS_MAX: usize = 3;
 /// The requests of the longest runs: more than scripts put into one message.
 const REQUESTS_OF_A_RUN: u64 = 40;
@@ -96,10 +102,10 @@ impl Reader<'_> {
         self.read(
             "FORMAT",
             Some(()),
-            &format!("the version of the file's format, {FORMAT}"),
+            &format!("the version of the file's format, from 1 to {FORMAT}"),
             |value| match value.as_int() {
-                Some(FORMAT) => Ok(()),
-                Some(FORMAT..) => {
+                Some(1..=FORMAT) => Ok(()),
+                Some(later) if later > FORMAT => {
                     Err(" This task was made for a newer version of Faultline.".to_owned())
                 }
                 _ => Err(String::new()),
@@ -107,12 +113,62 @@ impl Reader<'_> {
         )
     }
 
+    fn is_format_1(&self) -> bool {
+        self.0.constant("FORMAT").is_none_or(|(value, _)| value.as_int() == Some(1))
+    }
+
+    /// The function `workload`, and its index.
+    fn workload_function(&self) -> Option<(usize, &Signature)> {
+        let found = self.0.functions().enumerate().find(|(_, own)| own.name == "workload");
+        found.filter(|_| !self.is_format_1())
+    }
+
+    fn workload(&self) -> Result<Option<Workload>, Mistake> {
+        let Some((function, signature)) = self.workload_function() else {
+            let mut calls = self.0.host_calls().iter();
+            let stray =
+                calls.find(|call| workload::HOST[call.function] != super::linearizable::NAME);
+            let runs = self.0.constant("RUNS").filter(|_| !self.is_format_1());
+            return match stray.map(|call| call.at).or(runs.map(|(_, at)| at)) {
+                Some(at) => {
+                    Err(Mistake::new(at, "This needs `FORMAT = 2` and `def workload(run):`."))
+                }
+                None => Ok(None),
+            };
+        };
+        if signature.admits(1, &[]).is_err() {
+            let says = "This function must begin as `def workload(run):`.";
+            return Err(Mistake::new(signature.at, says));
+        }
+
+        let wanted = format!("a number from 1 to {RUNS_MAX}");
+        let runs = self.read("RUNS", Some(RUNS_DEFAULT), &wanted, |value| match value {
+            Value::Int(runs @ 1..=RUNS_MAX) => Ok(runs.unsigned_abs()),
+            _ => Err(String::new()),
+        })?;
+        Ok(Some(Workload { function, runs }))
+    }
+
+    fn clock(&self) -> Result<Option<Clock>, Mistake> {
+        if self.is_format_1() {
+            return Ok(None);
+        }
+        self.read("CLOCK", Some(None), "\"steady\" or \"wall\"", |value| match value.as_text() {
+            Some("steady") => Ok(Some(Clock::Steady)),
+            Some("wall") if self.workload_function().is_some() => Ok(Some(Clock::Wall)),
+            Some("wall") => Err(" A wall clock needs a `workload` that moves it.".to_owned()),
+            _ => Err(String::new()),
+        })
+    }
+
     /// A constant that is close to one of the format's names is taken for a slip.
     fn check_names(&self) -> Result<(), Mistake> {
-        for own in self.0.constant_names().filter(|own| !CONSTANTS.contains(own)) {
+        let newer = CONSTANTS_OF_2.into_iter().filter(|_| !self.is_format_1());
+        let constants = Vec::from_iter(CONSTANTS.into_iter().chain(newer));
+        for own in self.0.constant_names().filter(|own| !constants.contains(own)) {
             let hint = did_you_mean(
                 own,
-                CONSTANTS.into_iter().filter(|known| {
+                constants.iter().copied().filter(|known| {
                     self.0.constant(known).is_none() && known.len().abs_diff(own.len()) <= 1
                 }),
             );
@@ -140,6 +196,9 @@ impl Reader<'_> {
                 value.items().unwrap_or(std::slice::from_ref(value)).iter().map(size).collect();
             match all.filter(|all| all.is_sorted()).as_deref() {
                 Some(&[one]) => Ok((one, one, one)),
+                Some(&[fewest, _, most]) if fewest < most && self.workload_function().is_some() => {
+                    Err(" A task with a `workload` has one size.".to_owned())
+                }
                 Some(&[fewest, usual, most]) => Ok((fewest, usual, most)),
                 _ => Err(String::new()),
             }
@@ -149,8 +208,15 @@ impl Reader<'_> {
     fn requests(&self) -> Result<Vec<Request>, Mistake> {
         let wanted = format!("a list of 1 to {KINDS_MAX} dicts, each with a `name` of its own");
         self.read("REQUESTS", None, &wanted, |value| {
-            let Value::List(all) = value else { return Err(String::new()) };
-            let all = all.iter().map(request).collect::<Result<Vec<_>, _>>()?;
+            let Value::List(declared) = value else { return Err(String::new()) };
+            let mut all = declared.iter().map(request).collect::<Result<Vec<_>, _>>()?;
+            for (index, declaration) in declared.iter().enumerate() {
+                let Some(name) = entry(declaration, "batch") else { continue };
+                if self.workload_function().is_none() {
+                    return Err(" `batch` needs `FORMAT = 2` and a `workload`.".to_owned());
+                }
+                all.push(batch(name, index, &all[index])?);
+            }
             let fits = (1..=KINDS_MAX).contains(&all.len())
                 && all_differ(&Vec::from_iter(all.iter().map(|one| one.spec.name)));
             if fits { Ok(all) } else { Err(String::new()) }
@@ -196,21 +262,12 @@ impl Reader<'_> {
         let wanted = format!(
             "a list of 1 to {CLIENTS_MAX} clients, each a list of up to {ASKS_MAX} requests such as `(0, \"write\", 7)`: the node, the name, and the arguments"
         );
-        let ask = |value: &Value| {
-            let Some([node, name, arguments @ ..]) = value.items() else {
-                return Err(String::new());
-            };
-            let node = node
-                .as_int()
-                .and_then(|node| u16::try_from(node).ok())
-                .filter(|node| *node < nodes);
-            let node = node.ok_or_else(|| format!(" The nodes are 0 to {}.", nodes - 1))?;
-            let found = (0..).zip(requests).find(|(_, one)| name.as_text() == Some(one.spec.name));
-            let (index, request) = found
-                .ok_or_else(|| format!(" There is no request {}.", name.brief(NAME_CHARS_MAX)))?;
-            let arguments: Option<Vec<i64>> = arguments.iter().map(Value::as_int).collect();
-            let ask = Ask(node, index, arguments.ok_or_else(String::new)?.leak());
-            request.spec.check(&ask.call().arguments).map(|()| ask).map_err(|why| format!(" {why}"))
+        let ask = |value: &Value| -> Result<Ask, String> {
+            let given = value.items().ok_or_else(String::new)?;
+            let (node, call) =
+                workload::asked(given, requests, nodes).map_err(|why| format!(" {why}"))?;
+            let numbers = (0..call.arguments.len()).filter_map(|index| call.number(index));
+            Ok(Ask(node.0, call.command, Vec::from_iter(numbers).leak()))
         };
         self.read("CLIENTS", None, &wanted, |value| {
             let client = |asks: &Value| {
@@ -241,7 +298,7 @@ impl Reader<'_> {
             let says = if count >= most {
                 format!("A task has at most {most} of the functions that begin with `{prefix}`.")
             } else if !one.parameters.iter().all(|own| Given::named(own).is_some()) {
-                "A promise takes some of `history`, `announced`, `crashes`, `messages`, and `nodes`, by these names."
+                "A promise takes some of `history`, `announced`, `crashes`, `messages`, `nodes`, and `bits`, by these names."
                     .to_owned()
             } else if let Some(doc) = &one.doc {
                 return Ok((
@@ -258,8 +315,37 @@ impl Reader<'_> {
     }
 }
 
+fn entry<'a>(dict: &'a Value, key: &str) -> Option<&'a Value> {
+    dict.entries()?.iter().find(|(own, _)| own.as_text() == Some(key)).map(|(_, value)| value)
+}
+
+/// The request that asks the `single` one, which has this index, for a series of numbers.
+fn batch(called: &Value, index: usize, single: &Request) -> Result<Request, String> {
+    let called = name(called).ok_or(" `batch` is a name.")?;
+    let (Due::AtOnce, [(_, kind)]) = (single.due, single.spec.arguments) else {
+        return Err(
+            " Only a request with one argument that is due \"at once\" can have a `batch`."
+                .to_owned(),
+        );
+    };
+
+    let arguments = vec![
+        ("first", *kind),
+        ("count", number(1, BATCH_MAX, 10)),
+        ("step", number(1, NUMBER_MAX, 1)),
+    ];
+    let help = format!("Asks for {} with each number of a series.", single.spec.name);
+    let request = Request::new(called, label(called), Due::AtOnce, intern(&help));
+    Ok(Request { batch_of: Some(index), ..request.taking(arguments.leak()) })
+}
+
+/// "Add all" for `add_all`.
+fn label(name: &str) -> &'static str {
+    intern(&capital(&name.replace('_', " ")))
+}
+
 fn request(value: &Value) -> Result<Request, String> {
-    const KEYS: [&str; 5] = ["name", "help", "arguments", "due", "may_refuse"];
+    const KEYS: [&str; 6] = ["name", "help", "arguments", "due", "may_refuse", "batch"];
     let entries = value.entries().ok_or_else(String::new)?;
     if let Some((key, _)) =
         entries.iter().find(|(key, _)| !key.as_text().is_some_and(|key| KEYS.contains(&key)))
@@ -270,8 +356,7 @@ fn request(value: &Value) -> Result<Request, String> {
             did_you_mean(key.as_text().unwrap_or_default(), KEYS)
         ));
     }
-    let get =
-        |key| entries.iter().find(|(own, _)| own.as_text() == Some(key)).map(|(_, value)| value);
+    let get = |key| entry(value, key);
     let own = get("name").and_then(name).ok_or_else(String::new)?;
     let help = get("help")
         .and_then(Value::as_text)
@@ -298,7 +383,7 @@ fn request(value: &Value) -> Result<Request, String> {
         .filter(|all| all.len() <= ARGUMENTS_MAX);
     let arguments: Option<Vec<_>> = listed.and_then(|all| all.iter().map(argument).collect());
     let arguments = arguments.ok_or(format!(" `arguments` lists up to {ARGUMENTS_MAX} such as `(\"value\", 1, 99)`: a name, the least, and the most."))?;
-    let request = Request::new(own, intern(&capital(&own.replace('_', " "))), due, intern(help));
+    let request = Request::new(own, label(own), due, intern(help));
     Ok(Request { may_refuse, ..request.taking(arguments.leak()) })
 }
 
@@ -369,6 +454,8 @@ pub fn task(source: String, program: Program) -> Result<&'static Task, Vec<Mista
         .and_then(|(nodes, requests)| kept(all, file.clients(requests, nodes.1)));
     let (announcements, assumptions) =
         (kept(all, file.announcements()), kept(all, assumptions(&program)));
+    let clock = kept(all, file.clock());
+    let workload = kept(all, file.workload());
     let (invariants, progress) = (
         kept(all, file.promises("invariant_", KINDS_MAX)),
         kept(all, file.promises("eventually_", 1)),
@@ -386,7 +473,9 @@ pub fn task(source: String, program: Program) -> Result<&'static Task, Vec<Mista
     let place = |constant| program.constant(constant).map_or(At::START, |(_, at)| at);
     let places = [place("STARTER"), place("SOLUTION")];
     let declare = || {
-        let (clients, assumptions) = (clients?, assumptions?);
+        let clients = clients?;
+        let mut assumptions = assumptions?;
+        assumptions.extend((clock? == Some(Clock::Steady)).then_some(RIGHT_CLOCKS));
         let in_turn = (0..ASKS_MAX)
             .flat_map(|turn| clients.iter().filter_map(move |asks| asks.get(turn).copied()));
         let invariant =
@@ -427,6 +516,8 @@ pub fn task(source: String, program: Program) -> Result<&'static Task, Vec<Mista
             requests_max: REQUESTS_OF_A_RUN,
             hunt,
             search,
+            clock: clock?,
+            workload: workload?,
             ..BLANK
         })
     };

@@ -2,7 +2,7 @@
 
 use super::TaskFile;
 use super::linearizable::Judge;
-use python::{Call, Value};
+use python::{Call, Mistake, Value};
 
 /// What a promise can take.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -12,6 +12,7 @@ pub enum Given {
     Crashes,
     Messages,
     Nodes,
+    Bits,
 }
 
 impl Given {
@@ -23,6 +24,7 @@ impl Given {
             "crashes" => Some(Given::Crashes),
             "messages" => Some(Given::Messages),
             "nodes" => Some(Given::Nodes),
+            "bits" => Some(Given::Bits),
             _ => None,
         }
     }
@@ -37,6 +39,11 @@ pub enum Finding {
     Broken(String),
     /// The task has a mistake, as the sentence says.
     Mistake(String),
+}
+
+/// The sentences for an error in a function of the file.
+pub fn stopped(mistake: &Mistake) -> String {
+    format!("The task stops at its line {}. {}", mistake.at.line, mistake.says)
 }
 
 impl TaskFile {
@@ -55,10 +62,7 @@ impl TaskFile {
             self.program.call(Call { positional: &given, ..Call::of(function) }, None, &mut judge);
         let finding = match &ran.outcome {
             Ok(None | Some(true)) => Finding::Kept,
-            Err(mistake) if !ran.is_assertion => Finding::Mistake(format!(
-                "The task stops at its line {}. {}",
-                mistake.at.line, mistake.says
-            )),
+            Err(mistake) if !ran.is_assertion => Finding::Mistake(stopped(mistake)),
             Err(mistake) if let Some(says) = mistake.says.strip_prefix(ASSERTION) => {
                 Finding::Broken(says.trim_end_matches('.').to_owned())
             }

@@ -1,5 +1,6 @@
 //! `linearizable(history)`, with which a task's promise asks the judge about registers.
 
+use super::workload::HOST;
 use engine::sim::sorted::SortedSet;
 use judge::{Action, Budget, DataType, History, Model, Operation, Outcome};
 use python::{Host, Named, Value};
@@ -111,7 +112,15 @@ impl Judge {
 }
 
 impl Host for Judge {
-    fn call(&mut self, _: usize, given: Vec<Value>, named: Vec<Named>) -> Result<Value, String> {
+    fn call(
+        &mut self,
+        function: usize,
+        given: Vec<Value>,
+        named: Vec<Named>,
+    ) -> Result<Value, String> {
+        if HOST[function] != NAME {
+            return Err(format!("Only `workload` can call `{}`.", HOST[function]));
+        }
         let ([Value::List(requests)], []) = (given.as_slice(), named.as_slice()) else {
             return Err(USAGE.to_owned());
         };

@@ -3,19 +3,34 @@
 mod declare;
 mod judge;
 mod linearizable;
+mod workload;
 
 pub(crate) use self::judge::{Finding, Given};
+pub(crate) use self::workload::Workload;
 use crate::script::locked;
 use crate::{Mistake, Task};
 use python::Program;
 use std::sync::Mutex;
 
-/// The task files that ship, by the names under which commands know them.
+/// The first three of the [`shipped_files`].
 pub const FILES: [(&str, &str); 3] = [
     ("raft-log", include_str!("../../tasks/raft-log/task.py")),
     ("kv-store", include_str!("../../tasks/kv-store/task.py")),
     ("dns-race", include_str!("../../tasks/dns-race/task.py")),
 ];
+
+const TOOLS: [(&str, &str); 5] = [
+    ("token-bucket", include_str!("../../tasks/token-bucket/task.py")),
+    ("circuit-breaker", include_str!("../../tasks/circuit-breaker/task.py")),
+    ("bloom-filter", include_str!("../../tasks/bloom-filter/task.py")),
+    ("hash-ring", include_str!("../../tasks/hash-ring/task.py")),
+    ("hybrid-clock", include_str!("../../tasks/hybrid-clock/task.py")),
+];
+
+/// The task files that ship, by the names under which commands know them.
+pub fn shipped_files() -> impl Iterator<Item = (&'static str, &'static str)> {
+    FILES.into_iter().chain(TOOLS)
+}
 
 /// What a task's file has beside the [`Task`] itself.
 #[non_exhaustive]
@@ -34,6 +49,12 @@ pub struct TaskFile {
 }
 
 impl Task {
+    /// The task that commands know by this name, whether it is built in or ships as a file.
+    pub fn shipped(name: &str) -> Option<&'static Task> {
+        let file = || Task::from_file(shipped_files().find(|(own, _)| *own == name)?.1).ok();
+        Task::by_id(name).or_else(file)
+    }
+
     /// The task that this file declares. The error has its mistakes, and is never empty.
     ///
     /// A task lives forever. Each is kept once, however often its file is read.
@@ -47,7 +68,7 @@ impl Task {
         {
             return Ok(known);
         }
-        let program = Program::load_yielding(&source, &[linearizable::NAME], 0)?;
+        let program = Program::load_yielding(&source, &workload::HOST, 0)?;
         let task = declare::task(source, program)?;
         read.push(task);
         Ok(task)

@@ -2,6 +2,7 @@
 
 use super::Loaded;
 use super::announced::{self, Announcement};
+use super::extras::{self, Extra};
 use crate::history::shown;
 use crate::limits::{MESSAGE_CELLS_MAX, SENDS_MAX, TIMER_MS_MAX, WAYS_MAX};
 use engine::sim::CommandId;
@@ -132,6 +133,7 @@ pub struct Api<'a> {
     pub loaded: &'a Loaded,
     pub me: u16,
     pub nodes: u16,
+    pub clock_ms: i64,
     pub choose: &'a mut dyn FnMut(u32) -> u32,
     /// The ways in which the call's choices so far could have gone.
     pub ways: u64,
@@ -241,6 +243,13 @@ impl Host for Api<'_> {
         given: Vec<Value>,
         named: Vec<Named>,
     ) -> Result<Value, String> {
+        if let Some(extra) = Extra::at(self.loaded.task, function) {
+            extra.check(self.loaded.task, given.len(), named.len())?;
+            return match extra {
+                Extra::Now => Ok(Value::Int(self.clock_ms)),
+                Extra::Hash => extras::hash(&given[0]),
+            };
+        }
         if let Some(kind) = function.checked_sub(API.len()) {
             self.wishes.announcements.push(announced::of_call(
                 self.loaded.task,

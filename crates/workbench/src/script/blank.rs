@@ -1,10 +1,10 @@
 //! The blank page, where a script declares its own task.
 
-use super::intern;
+use super::{Extra, intern};
 use crate::limits::{KINDS_MAX, NODES_MAX};
 use crate::task::{
-    Ask, DURABLE_DISKS, Due, IN_ORDER, Invariant, Judge, NO_COPIES, NO_CRASHES, NO_LOSS, Request,
-    Task, budget, number,
+    Ask, Clock, DURABLE_DISKS, Due, IN_ORDER, Invariant, Judge, NO_COPIES, NO_CRASHES, NO_LOSS,
+    RIGHT_CLOCKS, Request, Task, budget, number,
 };
 use engine::check::explorer::Budget;
 use engine::sim::Assumption;
@@ -42,7 +42,10 @@ pub fn declared(blank: &Task, program: &Program) -> Result<&'static Task, Mistak
     }
     let invariants = prefixed("invariant_").map(|(index, one, name)| invariant(index, one, name));
     let (invariants, nodes) = (invariants.collect::<Result<Vec<_>, _>>()?, nodes(program)?);
-    let assumptions = assumptions(program)?;
+    let mut calls = program.host_calls().iter();
+    let reads_time = calls.any(|call| Extra::at(blank, call.function) == Some(Extra::Now));
+    let mut assumptions = assumptions(program)?;
+    assumptions.extend(reads_time.then_some(RIGHT_CLOCKS));
     let (hunt, search) = budgets(&assumptions);
     let asks = |client: u16| {
         let ask = |(index, request): (u16, &Request)| {
@@ -67,6 +70,7 @@ pub fn declared(blank: &Task, program: &Program) -> Result<&'static Task, Mistak
         requests: requests.leak(),
         invariants: invariants.leak(),
         assumptions: assumptions.leak(),
+        clock: reads_time.then_some(Clock::Steady),
         ..*blank
     })))
 }

@@ -1,7 +1,7 @@
 //! Finds a script's handlers by their names, and checks them against the task and against its calls.
 
 use super::api::{self, Verb};
-use super::{announced, intern};
+use super::{Extra, announced, intern};
 use crate::limits::{KINDS_MAX, MISTAKES_MAX};
 use crate::task::Request;
 use crate::{API, Task};
@@ -51,7 +51,7 @@ impl Handlers {
         for (function, signature) in program.functions().enumerate() {
             mistakes.extend(handlers.add(function, signature, task).err());
         }
-        for request in task.requests {
+        for request in task.handled_requests() {
             mistakes.extend(handlers.add_request(program, request).err());
         }
         let calls = program.host_calls().iter().filter(|call| !call.unpacks);
@@ -88,7 +88,7 @@ impl Handlers {
         } else if let Some(kind) = name.strip_prefix("timer_") {
             (&mut self.timers, kind, takes_node_alone())
         } else {
-            let known = || task.requests.iter().map(|request| request.spec.name);
+            let known = || task.handled_requests().map(|request| request.spec.name);
             let Some(kind) =
                 name.strip_prefix("request_").filter(|kind| known().all(|own| own != *kind))
             else {
@@ -111,6 +111,9 @@ impl Handlers {
     /// Checks a call of the API as far as its literals allow.
     fn check(&self, call: &HostCall, task: &Task) -> Result<(), String> {
         let names: Vec<&str> = call.names.iter().map(|name| &**name).collect();
+        if let Some(extra) = Extra::at(task, call.function) {
+            return extra.check(task, call.literals.len(), names.len());
+        }
         if let Some(kind) = call.function.checked_sub(API.len()) {
             return announced::check(task, kind, call.literals.len(), &names);
         }

@@ -7,6 +7,7 @@ mod algorithm;
 mod announced;
 mod api;
 mod blank;
+mod extras;
 mod handlers;
 mod node;
 mod observer;
@@ -20,6 +21,7 @@ use crate::{Mistake, Run, Task};
 pub use api::{API, Function};
 pub(crate) use blank::{assumptions, budgets};
 use engine::sim::{Algorithm, Liveness, MessageKind};
+pub use extras::Extra;
 use handlers::Handlers;
 pub use node::{Change, Handled, handled};
 pub use observer::owed;
@@ -85,10 +87,7 @@ impl Script {
 
     /// The same, but the error has all mistakes that were found. It is never empty.
     pub fn load_or_list(task: &'static Task, source: &str) -> Result<Self, Vec<Mistake>> {
-        let announcements = task.announcements().iter().map(|(name, _)| *name);
-        let host: Vec<&str> =
-            API.iter().map(|function| function.name).chain(announcements).collect();
-        let program = Program::load_yielding(source, &host, API.len())?;
+        let program = program(source, task.announcements().iter().map(|(name, _)| *name))?;
         let task = match task.requests.is_empty() {
             true => blank::declared(task, &program).map_err(|mistake| vec![mistake])?,
             false => task,
@@ -208,6 +207,17 @@ impl Loaded {
     fn spend(&self, fuel: u64) {
         self.fuel.fetch_add(fuel, Ordering::Relaxed);
     }
+}
+
+/// Loads a script that may announce these.
+pub(crate) fn program(
+    source: &str,
+    announcements: impl Iterator<Item = &'static str>,
+) -> Result<Program, Vec<Mistake>> {
+    let mut host = Vec::from_iter(API.iter().map(|function| function.name));
+    host.extend(announcements);
+    host.extend(Extra::ALL.iter().map(|extra| extra.name()));
+    Program::load_yielding(source, &host, API.len())
 }
 
 pub(crate) fn locked<T>(shared: &Mutex<T>) -> MutexGuard<'_, T> {

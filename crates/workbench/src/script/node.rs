@@ -5,11 +5,12 @@ use super::api::{self, Api, Message, Wishes};
 use super::{Handle, Loaded, show};
 use crate::history::label;
 use crate::limits::{
-    ANNOUNCED_CELLS_MAX, CALL_FUEL, FUEL_GAIN_MAX, FUEL_PER_MS, RUN_FUEL_MAX, SEND_FUEL,
+    ANNOUNCED_CELLS_MAX, BATCH_CELLS_MAX, CALL_FUEL, FUEL_GAIN_MAX, FUEL_PER_MS, RUN_FUEL_MAX,
+    SEND_FUEL,
 };
 use crate::task::{Due, IN_ORDER};
 use engine::sim::erased::{Effects, Input};
-use engine::sim::{Argument, CommandId, NodeId, Outcome, World};
+use engine::sim::{Argument, ArgumentKind, CommandCall, CommandId, NodeId, Outcome, World};
 use python::{At, Call, Mistake, Node, Ran, Reordering, Store, Value};
 use std::cell::OnceCell;
 use std::fmt;
@@ -124,9 +125,20 @@ impl State {
         effects: &mut Effects,
     ) {
         let before = effects.is_listening().then(|| self.node.clone());
-        let gain = (clock_us.max(0).cast_unsigned() / 1_000 * FUEL_PER_MS).min(FUEL_GAIN_MAX);
-        let mut step =
-            Step { loaded, effects, handled: Handled::default(), fuel_max: RUN_FUEL_MAX + gain };
+        let clock_ms = clock_us.div_euclid(1_000);
+        let gain = match loaded.task.workload {
+            // A workload may ask for much in no time.
+            Some(_) => FUEL_GAIN_MAX,
+            None => (clock_ms.max(0).cast_unsigned() * FUEL_PER_MS).min(FUEL_GAIN_MAX),
+        };
+        let mut step = Step {
+            loaded,
+            effects,
+            handled: Handled::default(),
+            fuel_max: RUN_FUEL_MAX + gain,
+            clock_ms,
+            batch: None,
+        };
         let handlers = &loaded.handlers;
         match input {
             Input::Start | Input::Restart => {
@@ -148,6 +160,11 @@ impl State {
             Input::Timer(code) => {
                 self.run(&mut step, Call::of(handlers.timers[code as usize].function), None)
             }
+            Input::Command(id, asked)
+                if let Some(single) = loaded.task.requests[usize::from(asked.command)].batch_of =>
+            {
+                self.run_batch(&mut step, id, single, asked);
+            }
             Input::Command(id, asked) => {
                 let index = usize::from(asked.command);
                 let request = &loaded.task.requests[index];
@@ -168,17 +185,54 @@ impl State {
         }
     }
 
+    /// Runs the handler of the `single` request for each number of a series, as far as those are valid
+    /// arguments. The answer is a dict from each number to its answer.
+    fn run_batch(
+        &mut self,
+        step: &mut Step<'_>,
+        id: CommandId,
+        single: usize,
+        asked: &CommandCall,
+    ) {
+        let loaded = step.loaded;
+        let [(_, ArgumentKind::Number { max, .. })] = loaded.task.requests[single].spec.arguments
+        else {
+            return;
+        };
+        let [first, count, stride] = [0, 1, 2].map(|index| asked.number(index).unwrap_or(0));
+        let series = (0..count).map(|place| first + place * stride);
+        let numbers = series.take_while(|number| number <= max).map(Value::Int);
+
+        step.batch = Some(Batch::default());
+        for number in numbers.clone() {
+            // The page shows the lines of the last call.
+            step.handled = Handled::default();
+            let given = [api::request(self.node.id, id), number];
+            let call = Call { positional: &given, ..Call::of(loaded.handlers.requests[single]) };
+            self.run(step, call, Some(id));
+            if self.mistake.is_some() {
+                return;
+            }
+        }
+
+        let answers = step.batch.take().unwrap_or_default().answers;
+        let answer = Value::Dict(numbers.zip(answers).collect());
+        step.effects.reply(id, Outcome::Done(loaded.number_of(answer)));
+    }
+
     /// Runs one handler, which must answer the request `due`.
     fn run(&mut self, step: &mut Step<'_>, call: Call<'_>, due: Option<CommandId>) {
         if self.mistake.is_some() {
             return;
         }
-        let Step { loaded, effects, handled, fuel_max } = step;
+        let Step { loaded, effects, handled, fuel_max, clock_ms, batch } = step;
         let call = Call { is_traced: effects.is_listening(), ..call };
         let choose = &mut |among| effects.choose(among);
         let (ran, mut wishes) = match self.notes.handle.reordering {
-            Some(reordering) => loaded.call_both_ways(&mut self.node, call, choose, reordering),
-            None => loaded.call(&mut self.node, call, choose, Reordering::default()),
+            Some(reordering) => {
+                loaded.call_both_ways(&mut self.node, call, *clock_ms, choose, reordering)
+            }
+            None => loaded.call(&mut self.node, call, *clock_ms, choose, Reordering::default()),
         };
         self.notes.fuel += cost(&ran, &wishes);
         self.notes.dict_order = self.notes.dict_order.or(ran.dict_order);
@@ -204,7 +258,10 @@ impl State {
             _ if due.is_some_and(|id| wishes.answers.iter().all(|(answered, _)| *answered != id)) => {
                 at_its_head("This request must be answered at once: call `reply` before this function returns.".to_owned())
             }
-            _ => None,
+            _ => match batch.as_mut().zip(due) {
+                Some((batch, id)) => batch.take_answer(id, &mut wishes).err().and_then(at_its_head),
+                None => None,
+            },
         };
         match mistake {
             Some(mistake) => self.mistake = Some(Rc::new(mistake)),
@@ -257,14 +314,14 @@ impl State {
     }
 
     /// What a client would be told if it asked for the request with this index now. The node does
-    /// not notice.
+    /// not notice. Only tasks without a clock ask this.
     pub fn would_answer(&self, loaded: &Loaded, request: usize) -> Option<Value> {
         let ask = || {
             let id = CommandId { client: u16::MAX, k: 0 };
             let given = [api::request(self.node.id, id)];
             let call = Call { positional: &given, ..Call::of(loaded.handlers.requests[request]) };
             let (_, wishes) =
-                loaded.call(&mut self.node.clone(), call, &mut |_| 0, Reordering::default());
+                loaded.call(&mut self.node.clone(), call, 0, &mut |_| 0, Reordering::default());
             wishes.answers.into_iter().find(|(answered, _)| *answered == id)?.1
         };
         self.notes.read.get_or_init(ask).clone()
@@ -277,6 +334,31 @@ struct Step<'a> {
     handled: Handled,
     /// The fuel that the node may have used by now.
     fuel_max: u64,
+    clock_ms: i64,
+    batch: Option<Batch>,
+}
+
+/// The answers of a batch so far. A refusal counts as `None`.
+#[derive(Default)]
+struct Batch {
+    answers: Vec<Value>,
+    cells: usize,
+}
+
+impl Batch {
+    /// Keeps a handler's answer from the client until the batch is done. The error is a sentence.
+    fn take_answer(&mut self, id: CommandId, wishes: &mut Wishes) -> Result<(), String> {
+        let first = wishes.answers.iter().find(|(answered, _)| *answered == id);
+        let answer = first.and_then(|(_, answer)| answer.clone()).unwrap_or_default();
+        wishes.answers.retain(|(answered, _)| *answered != id);
+
+        self.cells += answer.cells();
+        if self.cells > BATCH_CELLS_MAX {
+            return Err(format!("The answers to one batch hold at most {BATCH_CELLS_MAX} values."));
+        }
+        self.answers.push(answer);
+        Ok(())
+    }
 }
 
 fn cost(ran: &Ran, wishes: &Wishes) -> u64 {
@@ -288,6 +370,7 @@ impl Loaded {
         &self,
         node: &mut Node,
         call: Call<'_>,
+        clock_ms: i64,
         choose: &mut dyn FnMut(u32) -> u32,
         reordering: Reordering,
     ) -> (Ran, Wishes) {
@@ -296,6 +379,7 @@ impl Loaded {
             me: node.id,
             nodes: node.count,
             choose,
+            clock_ms,
             ways: 1,
             wishes: Wishes::default(),
         };
@@ -311,6 +395,7 @@ impl Loaded {
         &self,
         node: &mut Node,
         call: Call<'_>,
+        clock_ms: i64,
         choose: &mut dyn FnMut(u32) -> u32,
         reordering: Reordering,
     ) -> (Ran, Wishes) {
@@ -320,11 +405,12 @@ impl Loaded {
             chosen.push(number);
             number
         };
-        let (_, usual) = self.call(&mut node.clone(), call, &mut record, Reordering::default());
+        let (_, usual) =
+            self.call(&mut node.clone(), call, clock_ms, &mut record, Reordering::default());
 
         let mut chosen = chosen.into_iter();
         let mut repeat = |among: u32| chosen.next().unwrap_or(0) % among;
-        let (ran, mut wishes) = self.call(node, call, &mut repeat, reordering);
+        let (ran, mut wishes) = self.call(node, call, clock_ms, &mut repeat, reordering);
 
         let is_same = wishes.sends.len() == usual.sends.len()
             && wishes.sends.iter().all(|send| usual.sends.contains(send));

@@ -91,7 +91,7 @@ impl Ghost {
         }
         self.of_file.witnessed.observe(handle, world, step);
         let ended = || operations.iter().enumerate().filter(|(_, one)| one.done.is_some());
-        let has_news = handle.task.file.is_some() && self.of_file.is_behind(world);
+        let has_news = handle.task.file.is_some_and(|file| self.of_file.is_behind(file, world));
         if ended().count() == self.ended.len() && !has_news {
             return;
         }
@@ -137,6 +137,8 @@ impl Ghost {
             name: loaded.task.requests[usize::from(operation.call.command)].spec.name,
             call: &operation.call,
             asked_us: operation.invoked_us,
+            ended_us: operation.done.as_ref().map(|(time_us, _)| *time_us),
+            clock_ms: self.of_file.witnessed.clocks_ms.get(place).copied(),
             answer: match operation.done {
                 Some((_, Outcome::Done(number))) => Some(loaded.answer(number)),
                 _ => None,
@@ -167,24 +169,42 @@ pub fn check(task: &Task, world: &World, asks: &dyn Fn(usize) -> bool) -> Option
 /// The history as a promise in Python sees it. Only a task's file gets the `place` of each request.
 pub fn records(history: &[Exchange<'_>], has_places: bool) -> Value {
     let count = |count: usize| Value::Int(count as i64);
+    let ms = |time_us: u64| Value::Int((time_us / 1_000).cast_signed());
     // In sorted order.
-    let keys =
-        ["answer", "answered", "arguments", "ended", "node", "place", "request"].map(Value::text);
+    let keys = [
+        "answer",
+        "answered",
+        "arguments",
+        "asked_ms",
+        "clock_ms",
+        "ended",
+        "ended_ms",
+        "node",
+        "place",
+        "request",
+    ]
+    .map(Value::text);
     let record = |one: &Exchange<'_>| {
         let numbers = (0..one.call.arguments.len()).map(|index| Value::Int(one.argument(index)));
+        let has_times = one.clock_ms.is_some();
         let values = [
-            one.answer.clone().unwrap_or_default(),
-            Value::Bool(one.answer.is_some()),
-            Value::Tuple(numbers.collect()),
-            one.ended.map_or(Value::None, count),
-            Value::Int(one.node.into()),
-            count(one.place),
-            Value::text(one.name),
+            Some(one.answer.clone().unwrap_or_default()),
+            Some(Value::Bool(one.answer.is_some())),
+            Some(Value::Tuple(numbers.collect())),
+            has_times.then(|| ms(one.asked_us)),
+            one.clock_ms.map(Value::Int),
+            Some(one.ended.map_or(Value::None, count)),
+            has_times.then(|| one.ended_us.map_or(Value::None, ms)),
+            Some(Value::Int(one.node.into())),
+            has_places.then(|| count(one.place)),
+            Some(Value::text(one.name)),
         ];
-        let mut entries = Vec::from_iter(keys.iter().cloned().zip(values));
-        if !has_places {
-            entries.retain(|(key, _)| key.as_text() != Some("place"));
-        }
+        let mut entries = Vec::with_capacity(keys.len());
+        entries.extend(
+            keys.iter()
+                .zip(values)
+                .filter_map(|(key, value)| value.map(|value| (key.clone(), value))),
+        );
         Value::Dict(entries.into())
     };
     Value::List(history.iter().map(record).collect())

@@ -36,6 +36,8 @@ struct Counts {
     announced: usize,
     crashes: usize,
     messages: usize,
+    /// Of the largest state of a node, if a promise takes that.
+    bits: usize,
 }
 
 /// The other fields follow from the rest of the world, or like fuel do not tell one state from another.
@@ -52,17 +54,19 @@ impl Hash for OfFile {
 }
 
 impl OfFile {
-    fn counts(&self, world: &World) -> Counts {
+    fn counts(&self, file: &TaskFile, world: &World) -> Counts {
+        let measured = states(world).filter(|_| file.taken.contains(&Given::Bits));
         Counts {
             history: world.operations().iter().map(|one| 1 + usize::from(one.done.is_some())).sum(),
             announced: states(world).map(|state| state.announced.count()).sum(),
             crashes: self.witnessed.crashes.len(),
             messages: self.witnessed.messages.len(),
+            bits: measured.map(|state| state.node.bits()).max().unwrap_or(0),
         }
     }
 
-    pub fn is_behind(&self, world: &World) -> bool {
-        self.seen != self.counts(world)
+    pub fn is_behind(&self, file: &TaskFile, world: &World) -> bool {
+        self.seen != self.counts(file, world)
     }
 
     pub fn owed(&self) -> Option<&str> {
@@ -80,7 +84,7 @@ impl OfFile {
     ) {
         let task = loaded.task;
         let before = self.seen;
-        self.seen = self.counts(world);
+        self.seen = self.counts(file, world);
         let is_broken = |broken: &[(usize, _)], index| broken.iter().any(|(own, _)| *own == index);
         let itself = task.invariants.len() - 1;
         if is_broken(broken, itself) {
@@ -95,6 +99,7 @@ impl OfFile {
             Given::Announced => announced.clone(),
             Given::Crashes => Value::List(self.witnessed.crashes[..].into()),
             Given::Messages => Value::List(self.witnessed.messages[..].into()),
+            Given::Bits => Value::Int(self.seen.bits as i64),
             Given::Nodes => Value::Int(world.nodes().into()),
         };
         let is_new = |given| match given {
@@ -102,6 +107,7 @@ impl OfFile {
             Given::Announced => before.announced != self.seen.announced,
             Given::Crashes => before.crashes != self.seen.crashes,
             Given::Messages => before.messages != self.seen.messages,
+            Given::Bits => before.bits != self.seen.bits,
             Given::Nodes => false,
         };
         let invariants =

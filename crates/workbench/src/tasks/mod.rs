@@ -56,6 +56,8 @@ pub const BLANK: Task = Task {
     clients: &[],
     hunt: budget(0, 0, 0),
     search: budget(0, 0, 0),
+    clock: None,
+    workload: None,
 };
 
 /// A task with the scripts in the folder of its name, and nothing else yet.

@@ -21,7 +21,7 @@ pub fn assert_plays(task: &'static Task, source: &str, failure: &Failure) {
     assert_eq!(timeline.skipped(), 0);
 }
 
-fn assert_shows(task: &'static Task, source: &str, failure: &Failure) {
+pub fn assert_shows(task: &'static Task, source: &str, failure: &Failure) {
     assert_plays(task, source, failure);
     assert!(failure.run.journal.len() <= 32, "{} steps:\n{source}", failure.run.journal.len());
 }

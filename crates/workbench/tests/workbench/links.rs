@@ -1,7 +1,7 @@
 //! Links to scripts: golden ones, and bad ones. `cargo xtask bless --workbench` adds golden links.
 
 use crate::opened::{of_starter, opened};
-use crate::{files, here, task};
+use crate::{files, here, task, tools, workloads};
 use std::fs;
 use workbench::{TASKS, Task, link};
 
@@ -27,7 +27,8 @@ fn golden_links_open_to_the_same_script_and_the_same_run() {
 
 #[test]
 fn golden_links_with_a_task_s_file_do_too() {
-    assert_golden("links-v2.txt", &[Task::from_file(files::TICKETS).unwrap()]);
+    let examples = [files::TICKETS, workloads::COOLDOWN].map(|file| Task::from_file(file).unwrap());
+    assert_golden("links-v2.txt", &[&examples[..], &tools::NAMES.map(tools::task)].concat());
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! The tasks that ship as files: a replicated log, a store on top of it, and the DNS race.
+//! The tasks that ship as files of format 1: a replicated log, a store on top of it, and the DNS race.
 
 use crate::grades::assert_plays;
 use crate::parallel::all;

@@ -18,6 +18,8 @@ mod parallel;
 mod raft;
 mod shown;
 mod subtle;
+mod tools;
+mod workloads;
 
 use std::path::{Path, PathBuf};
 use workbench::check::{Failure, LAPS, Pass};

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 use workbench::check::Checker;
-use workbench::{FILES, Script, TASKS, Task};
+use workbench::{Script, TASKS, Task, shipped_files};
 
 /// What the record says of a mutant that passes. If only the first parts were done, their number follows.
 pub const PASSES: &str = "passes";
@@ -168,7 +168,8 @@ fn changes(source: &str) -> Vec<Change> {
 
 /// The tasks that have a solution, built in or as a file, by their names.
 pub fn tasks() -> impl Iterator<Item = (&'static str, &'static Task)> {
-    let files = FILES.iter().filter_map(|(name, file)| Some((*name, Task::from_file(file).ok()?)));
+    let files =
+        shipped_files().filter_map(|(name, file)| Some((name, Task::from_file(file).ok()?)));
     TASKS
         .iter()
         .map(|task| (task.id, task))

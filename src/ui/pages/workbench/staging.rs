@@ -83,7 +83,10 @@ impl Staged {
             owner,
             plays: false,
             // The workbench shows its own code, and makes its own links.
-            lacks: &[Tab::Rules, Tab::Share],
+            lacks: match self.script.task().is_searched() {
+                true => &[Tab::Rules, Tab::Share],
+                false => &[Tab::Rules, Tab::Share, Tab::Explore],
+            },
             terms: None,
         }
     }

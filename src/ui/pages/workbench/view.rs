@@ -178,7 +178,7 @@ fn passed(bench: &Bench, pass: &Pass) -> Html {
             </p>
             <ul>
                 { for pass.sentences().map(|sentence| html! { <li>{ sentence }</li> }) }
-                <li>{ pass.cost_sentence() }</li>
+                if pass.has_cost() { <li>{ pass.cost_sentence() }</li> }
                 if let Some(spread) = pass.spread {
                     <li>{ spread.sentence() }</li>
                     { for MEDALS.iter().map(|medal| html! {

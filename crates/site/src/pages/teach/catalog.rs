@@ -5,7 +5,7 @@ use crate::content::Content;
 use crate::pages::{puzzles, workbench};
 use faultline::class::{Catalog, Offer, offers};
 use faultline::lessons::path;
-use faultline::workbench::{FILES, Task, link};
+use faultline::workbench::{Task, link, shipped_files};
 use rayon::prelude::*;
 
 pub fn of(content: &Content) -> Result<Catalog, String> {
@@ -48,8 +48,8 @@ fn of_task(task: &Task) -> Offer {
     let mut offer =
         Offer::of_task(task.id, task.title, &link::address(task), (15 + lines).next_multiple_of(5));
     // The id of a file comes from its title, which may change.
-    let file =
-        FILES.iter().find(|(_, source)| Task::from_file(source).is_ok_and(|its| its.id == task.id));
+    let file = shipped_files()
+        .find(|(_, source)| Task::from_file(source).is_ok_and(|its| its.id == task.id));
     offer.key = format!("workbench/{}", file.map_or(task.id, |(name, _)| name));
     offer.digest = task.digest();
     offer
