@@ -89,13 +89,3 @@ pub(crate) fn repaired<P: Protocol>(after: &Aftermath<'_, P>, conjunction: &str)
         _ => String::new(),
     }
 }
-
-/// How a sentence begins that blames the absence of `culprit`, whatever the latest move was:
-/// "cut or not, ". Empty if that move may be the cause of the absence.
-pub(crate) fn regardless<P: Protocol>(after: &Aftermath<'_, P>, culprit: NodeId) -> String {
-    match after.fault() {
-        Fault::Crash(node) if node != culprit => format!("with or without node {node}, "),
-        Fault::Cut if after.is_down(culprit) => "cut or not, ".to_owned(),
-        _ => repaired(after, "but"),
-    }
-}

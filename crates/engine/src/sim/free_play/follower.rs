@@ -12,6 +12,8 @@ use std::rc::Rc;
 /// A fault that has no answer after this long, or this many steps, gets none.
 const PATIENCE_US: u64 = 30_000_000;
 const PATIENCE_STEPS: u64 = 10_000;
+/// Marks an answer that repeats the last one.
+const AS_BEFORE: &str = "As before: ";
 
 /// What came of a fault or a repair.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -97,12 +99,22 @@ impl Follower {
         let sequel = Sequel { unanswered, clock, event, fired: &record.fired[first..end] };
         let Some(says) = clock.world().algorithm().consequence(sequel) else { return };
 
+        // The same words again would look as if the reader's move had gone unnoticed.
+        let mut says = capital(&clock.world().names().within(&says));
+        if self
+            .consequences
+            .last()
+            .is_some_and(|last| last.says.trim_start_matches(AS_BEFORE) == says)
+        {
+            says.insert_str(0, AS_BEFORE);
+        }
+
         Rc::make_mut(&mut self.consequences).push(Consequence {
             step: event.step,
             time_us: event.time_us.max(fault_us + 1),
             fault: unanswered.fault,
             fault_step: unanswered.step,
-            says: capital(&clock.world().names().within(&says)),
+            says,
         });
         self.unanswered = None;
     }

@@ -5,7 +5,7 @@ use super::show::{is_server, reading};
 use super::truth::Truth;
 use super::{Message, Synchronization};
 use crate::clock_synchronization::readings::{ahead, signed, within_ms};
-use crate::common::absence::{present, regardless};
+use crate::common::absence::{lost_anyway, out_of_reach, present};
 use engine::sim::free_play::{Aftermath, Fault, Work};
 use engine::sim::{Cluster, MessageId, NodeId};
 
@@ -15,6 +15,9 @@ type After<'a> = Aftermath<'a, Synchronization>;
 const MASTER: NodeId = NodeId(0);
 
 pub fn consequence(after: &After<'_>) -> Option<String> {
+    if let Some(answer) = lost_anyway(after) {
+        return Some(answer);
+    }
     if params::method(after.params()) == Method::Berkeley {
         return averaged(after);
     }
@@ -88,7 +91,8 @@ fn unreachable(after: &After<'_>) -> Option<String> {
 
     let all = sources(after, client).count();
     if left > 0 {
-        let is_news = after.fault() == Fault::Cut || after.fault() == Fault::Crash(server);
+        let is_news =
+            [Fault::Cut, Fault::Crash(server), Fault::Restart(server)].contains(&after.fault());
         return is_news.then(|| format!("Node {server} is {state}, but node {client} can still ask {left} of its {all} servers."));
     }
 
@@ -119,8 +123,8 @@ fn nobody_asks(after: &After<'_>) -> Option<String> {
 fn averaged(after: &After<'_>) -> Option<String> {
     if after.is_down(MASTER) {
         return Some(format!(
-            "{}no new corrections come while node {MASTER} is down: only it averages the clocks.",
-            regardless(after, MASTER)
+            "{}, and no other node averages the clocks, so no new corrections come.",
+            out_of_reach(after, MASTER, MASTER)?
         ));
     }
     if !after.ids().any(|node| node != MASTER && after.can_talk(MASTER, node)) {

@@ -3,7 +3,7 @@
 use super::params::{Source, source};
 use super::show::Past;
 use super::{Replicate, Timestamps, Write};
-use crate::common::absence::{absent, lost_anyway};
+use crate::common::absence::{absent, lost_anyway, out_of_reach};
 use crate::common::reach::running;
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
 use engine::sim::{Cluster, NodeId};
@@ -63,9 +63,9 @@ fn missed(after: &After<'_>) -> Option<String> {
         format!(
             "Node {node} misses a copy of x = {value}, which wouldn't have beaten the timestamp that it holds."
         )
-    } else if after.fault() == Fault::Cut {
+    } else if let Some(absence) = out_of_reach(after, id.from, node) {
         format!(
-            "The cut keeps the acknowledged x = {value} from reaching node {node}, so the copies differ: {} only orders writes.",
+            "{absence} and misses the acknowledged x = {value}: {} only orders writes.",
             stamper(after)
         )
     } else {
@@ -94,13 +94,10 @@ fn repaired(after: &After<'_>) -> Option<String> {
         ));
     };
 
+    let differ = format!("Nodes {writer} and {other} still hold different writes");
     Some(match absent(after.world(), writer, [other]) {
-        Some(absence) => {
-            format!("Node {writer} holds x = {value}, but the copies still differ: {absence}.")
-        }
-        None => format!(
-            "Nodes {writer} and {other} can talk, but still hold different writes: a missed copy is never resent."
-        ),
+        Some(absence) => format!("{differ}: {absence}."),
+        None => format!("{differ}."),
     })
 }
 

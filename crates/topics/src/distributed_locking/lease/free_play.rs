@@ -3,7 +3,7 @@
 use super::message::Message::{Acquire, Busy, Gone, Granted, Release, Renew, Renewed};
 use super::service::Holding;
 use super::{EXPIRY, Lease, PERSISTED, SERVICE};
-use crate::common::absence::regardless;
+use crate::common::absence::{lost_anyway, out_of_reach};
 use crate::distributed_locking::free_play::{
     client_of, dropped_at_storage, job, nobody_asks, refusal_missed, running_clients, shows_heal,
     storage_back, storage_missed, subject, write_taken,
@@ -23,7 +23,7 @@ const STORAGE: NodeId = NodeId(1);
 
 pub fn consequence(after: &After<'_>) -> Option<String> {
     let direct = match after.fault() {
-        Fault::Drop(_) => dropped(after),
+        Fault::Drop(_) => lost_anyway(after).or_else(|| dropped(after)),
         Fault::Crash(SERVICE | STORAGE) => None,
         Fault::Crash(client) => client_not_missed(after, client),
         Fault::Cut => harmless_cut(after),
@@ -46,12 +46,6 @@ pub fn consequence(after: &After<'_>) -> Option<String> {
 fn dropped(after: &After<'_>) -> Option<String> {
     let (id, message) = after.dropped()?;
     let client = client_of(id);
-    if after.is_down(id.to) {
-        return Some(format!(
-            "Node {} is down, so node {} would not have been heard anyway.",
-            id.to, id.from
-        ));
-    }
 
     let asks_again =
         after.sent().any(|(id, sent)| id.from == client && matches!(sent, Lock(Acquire { .. })));
@@ -155,7 +149,7 @@ fn harmless_cut(after: &After<'_>) -> Option<String> {
 
 fn healed(after: &After<'_>) -> Option<String> {
     if let Some(Attempt { client, value, token, .. }) = write_taken(after) {
-        return (reaches_both(after, client) && shows_heal(after, client)).then(|| {
+        return (!after.is_down(client) && shows_heal(after, client)).then(|| {
             format!(
                 "With the links back, node {client} uses token {token} and takes the counter to \
                  {value}."
@@ -282,8 +276,8 @@ fn no_service(after: &After<'_>) -> Option<String> {
     }
     if after.is_down(SERVICE) {
         return Some(format!(
-            "{}node {client} asks in vain: only the lock service grants leases, and it is down.",
-            regardless(after, SERVICE)
+            "{}, and nobody else can grant a lease, so node {client} asks in vain.",
+            out_of_reach(after, client, SERVICE)?
         ));
     }
 

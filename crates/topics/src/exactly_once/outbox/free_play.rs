@@ -5,7 +5,7 @@ use super::promises::{Outside, broken_link};
 use super::rules::is_to_be_sent;
 use super::show::forgotten;
 use super::{BILLING, MAIL, Message, Number, Outbox, SHOP, TOPIC};
-use crate::common::absence::{absent, lost_anyway, regardless, repaired};
+use crate::common::absence::{absent, lost_anyway, out_of_reach, repaired};
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
 use engine::sim::{Choice, Cluster};
 
@@ -131,7 +131,7 @@ fn charged(after: &After<'_>) -> Option<String> {
 fn retries_in_vain(after: &After<'_>) -> Option<String> {
     let Choice::Fire(_) = after.event().choice()? else { return None };
     let (id, message) = after.sent().next()?;
-    let absent = absent(after.world(), id.from, [id.to])?;
+    let absent = out_of_reach(after, id.from, id.to)?;
     let waits = match *message {
         Message::Publish(order) if is_in_outbox(after, order) => {
             format!("order {order} waits in the outbox while the relay retries")
@@ -145,7 +145,7 @@ fn retries_in_vain(after: &After<'_>) -> Option<String> {
         Message::Mail(order) => format!("billing keeps retrying the email of order {order}"),
         _ => return None,
     };
-    Some(format!("{}{absent}, so {waits}.", regardless(after, id.to)))
+    Some(format!("{absent}, so {waits}."))
 }
 
 fn shop_down(after: &After<'_>) -> Option<String> {
@@ -171,13 +171,11 @@ fn shop_down(after: &After<'_>) -> Option<String> {
         return Some(format!("The crash interrupted order {order}. It {effect}."));
     }
 
-    let start = regardless(after, SHOP);
+    let down = out_of_reach(after, SHOP, SHOP)?;
     Some(match shop.outbox.iter().find(|order| is_in_outbox(after, **order)) {
-        Some(order) => format!(
-            "{start}order {order} stays in the outbox while the shop is down. Its relay retries after a restart."
-        ),
-        None => format!(
-            "{start}no order comes in while the shop is down. It has nothing left to publish."
-        ),
+        Some(order) => {
+            format!("{down}, so order {order} stays in its outbox until the relay runs again.")
+        }
+        None => format!("{down}, so no order comes in. It has nothing left to publish."),
     })
 }

@@ -2,7 +2,7 @@
 
 use super::params::{EVERY, KEYS};
 use super::{Message, Order, Payment, SERVICE};
-use crate::common::absence::{regardless, repaired};
+use crate::common::absence::{out_of_reach, repaired};
 use crate::common::reach::running;
 use crate::common::text::how_often;
 use crate::exactly_once::pace::Pace;
@@ -62,7 +62,9 @@ fn key_known(after: &After<'_>) -> Option<String> {
 fn paid(after: &After<'_>) -> Option<String> {
     let order @ Order { shop, number } = order_in(after, "paid")?;
     let times = match charges(after, order) {
-        0 => return None,
+        0 => {
+            return Some(format!("Node {shop} gets its receipt before order {number} is charged."));
+        }
         1 => "once".to_owned(),
         times => how_often(times),
     };
@@ -125,11 +127,9 @@ fn shop_down(after: &After<'_>) -> Option<String> {
         _ if running(after.world(), 1..after.nodes()).next().is_some() => return None,
         _ => after.ids().skip(1).find(|shop| after.is_down(*shop))?,
     };
-    let start = regardless(after, shop);
+    let down = out_of_reach(after, shop, shop)?;
     let Some(request) = after.disk(shop)?.shop.open.first() else {
-        return Some(format!(
-            "{start}node {shop} sells nothing while it is down. No order is open or in doubt."
-        ));
+        return Some(format!("{down}, and sells nothing. No charge is in doubt."));
     };
 
     let order = request.charge.order;
@@ -143,12 +143,10 @@ fn shop_down(after: &After<'_>) -> Option<String> {
     let number = order.number;
     Some(if charges(after, order) > 0 {
         format!(
-            "{start}node {shop} is down without its receipt. Order {number} is charged, yet a restart will retry it."
+            "{down} without a receipt, so it will retry order {number}, which is already charged."
         )
     } else {
-        format!(
-            "{start}order {number} hasn't been charged, and waits on node {shop}'s disk for a restart."
-        )
+        format!("{down}. Order {number} waits on its disk, and hasn't been charged.")
     })
 }
 

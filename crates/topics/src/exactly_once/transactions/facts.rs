@@ -60,7 +60,12 @@ pub const FACTS: &[Fact<Transactions>] = &[
     Fact::milestone(
         "record-known",
         "The broker has the {side} of transfer {transfer} already, and only confirms it.",
-        |seen| produced(seen, |grew, answers| !grew && answers > 0),
+        |seen| {
+            let about = produced(seen, |grew, answers| !grew && answers > 0)?;
+            // If gaps are allowed, the broker also confirms a record that it has skipped.
+            let (_, Message::Produce(record)) = seen.delivered()? else { return None };
+            seen.disk(BROKER)?.topic.contains(&Item::Record(*record)).then_some(about)
+        },
     ),
     Fact::milestone(
         "gap-refused",

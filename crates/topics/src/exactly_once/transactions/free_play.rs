@@ -4,7 +4,7 @@ use super::invariants::{seen_aborted, seen_half, seen_twice};
 use super::params::{FENCE, READ_COMMITTED};
 use super::promises::{has_worker, is_blocked, is_finished};
 use super::{BROKER, Message, Transactions};
-use crate::common::absence::{absent, lost_anyway, regardless, repaired};
+use crate::common::absence::{absent, lost_anyway, out_of_reach, repaired};
 use crate::common::text::several;
 use crate::exactly_once::pace::Pace;
 use engine::sim::free_play::{Aftermath, Fault, Work};
@@ -143,8 +143,8 @@ fn at_rest(after: &After<'_>) -> Option<String> {
     }
     if after.is_down(BROKER) {
         return Some(format!(
-            "{}nothing can commit while the only broker is down. Its disk keeps {done}.",
-            regardless(after, BROKER)
+            "{}, so nothing can commit. Its disk keeps the log, with {done}.",
+            out_of_reach(after, BROKER, BROKER)?
         ));
     }
     after.fired_since("handed-over").filter(|_| !has_worker(after.world()))?;

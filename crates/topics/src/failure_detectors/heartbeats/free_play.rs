@@ -4,6 +4,7 @@ use super::Heartbeats;
 use super::params::{Detector, THRESHOLD, detector};
 use super::promises::Story;
 use super::watch::Watch;
+use crate::common::absence::lost_anyway;
 use crate::common::text::whole_ms;
 use crate::failure_detectors::classes::{pairs, suspects, watchers};
 use engine::sim::free_play::{Aftermath, Fault, Work};
@@ -17,7 +18,7 @@ pub fn consequence(after: &After<'_>) -> Option<String> {
         return Some("No node is running, so nobody is left to notice the silence.".to_owned());
     }
     match after.fault() {
-        Fault::Drop(id) => dropped(after, id),
+        Fault::Drop(id) => lost_anyway(after).or_else(|| dropped(after, id)),
         Fault::Crash(node) => crashed(after, node),
         Fault::Cut => cut(after),
         Fault::Heal => healed(after),
@@ -31,12 +32,6 @@ pub fn next_work(_: &Nodes<'_>, _: &Story) -> Work {
 }
 
 fn dropped(after: &After<'_>, MessageId { from, to, k, .. }: MessageId) -> Option<String> {
-    if after.is_down(to) || after.world().is_cut(from, to) {
-        let state = if after.is_down(to) { "down" } else { "across the cut" };
-        return Some(format!(
-            "Node {to} is {state}, so it would have missed node {from}'s heartbeat anyway."
-        ));
-    }
     if after.is_down(from) {
         return suspects(after, to, from).then(|| format!("No more heartbeats come from crashed node {from}, so node {to} rightly suspects it."));
     }

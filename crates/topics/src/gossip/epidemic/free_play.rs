@@ -7,6 +7,7 @@ use super::show::latest;
 use super::story::Story;
 use super::topology::Topology;
 use super::{Epidemic, Message};
+use crate::common::absence::lost_anyway;
 use crate::common::text::several;
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
 use engine::sim::series::number;
@@ -26,7 +27,7 @@ pub fn consequence(after: &After<'_>) -> Option<String> {
     }
 
     let direct = match after.fault() {
-        Fault::Drop(_) => dropped(after),
+        Fault::Drop(_) => lost_anyway(after).or_else(|| dropped(after)),
         Fault::Restart(_) => restarted(after),
         _ => None,
     };
@@ -65,15 +66,9 @@ fn learner(after: &After<'_>) -> Option<NodeId> {
 }
 
 fn dropped(after: &After<'_>) -> Option<String> {
-    let (id, message) = after.dropped()?;
+    let (_, message) = after.dropped()?;
     let node = learner(after)?;
-    if after.is_down(id.to) || after.world().is_cut(id.from, id.to) {
-        let state = if after.is_down(id.to) { "down" } else { "across the cut" };
-        return Some(format!(
-            "Node {} is {state}, so node {}'s gossip was wasted anyway.",
-            id.to, id.from
-        ));
-    }
+
     if let Message::Feedback(_) = message {
         return Some(format!(
             "Node {node} never learns whether its rumor was news, so this contact won't make it lose interest."
@@ -109,7 +104,9 @@ fn restarted(after: &After<'_>) -> Option<String> {
         ));
     }
     let teller = after.delivered()?.0.from;
-    Some(format!("Node {node} catches up through ordinary gossip: node {teller} tells it {news}."))
+    Some(format!(
+        "Node {node} catches up through ordinary gossip: node {teller}'s message brings {news}."
+    ))
 }
 
 /// The news can't reach some running nodes.

@@ -4,7 +4,7 @@ use super::message::{Answer, Message, Operation};
 use super::show::{client, service};
 use super::state::{Client, Phase, Writes};
 use super::{Ephemeral, PING, SERVICE, SESSION_TIMEOUT};
-use crate::common::absence::{absent, lost_anyway, regardless};
+use crate::common::absence::{absent, lost_anyway};
 use engine::sim::free_play::{Aftermath, Fault, Work};
 use engine::sim::{Cluster, Messages, NodeId};
 
@@ -123,7 +123,8 @@ fn elected(after: &After<'_>) -> Option<String> {
 
 fn place_lost(after: &After<'_>) -> Option<String> {
     let node = *after.fired("session-expired")?.nodes.first()?;
-    let leader = leader(after)?;
+    let own_fault = if after.is_down(node) { Fault::Crash(node) } else { Fault::Cut };
+    let leader = leader(after).filter(|_| after.fault() == own_fault)?;
     let absent = absent(after.world(), SERVICE, [node])?;
     Some(format!(
         "{absent}, so its session expires and it is out of the line. Node {leader} keeps leading."
@@ -190,8 +191,7 @@ fn no_service(after: &After<'_>) -> Option<String> {
             )
         }),
         None => Some(format!(
-            "{}nobody leads: only the service knows the lowest znode, and it is {state}.",
-            regardless(after, SERVICE)
+            "Nobody leads: only the service can say whose znode is the lowest, and it is {state}."
         )),
     }
 }

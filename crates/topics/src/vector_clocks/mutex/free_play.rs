@@ -2,7 +2,7 @@
 
 use super::Mutex;
 use super::grants::Grants;
-use super::params::ASKS;
+use super::params::{ASKS, HEAR_FROM_ALL};
 use super::promises::is_stalled;
 use super::scene::awaited;
 use crate::common::absence::{absent, lost_anyway};
@@ -18,6 +18,12 @@ pub fn consequence(after: &After<'_>) -> Option<String> {
             "Every node is down, so nobody asks for the resource. The queues stay on disk."
                 .to_owned(),
         );
+    }
+    if let Some(entered) = after.fired("entered").filter(|_| !after.params().on(HEAR_FROM_ALL)) {
+        let node = entered.nodes.first()?;
+        return Some(format!(
+            "Node {node} takes the resource without waiting to hear from every node."
+        ));
     }
     match after.fault() {
         Fault::Crash(node) => crashed(after, node),

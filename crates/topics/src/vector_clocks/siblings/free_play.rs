@@ -101,8 +101,8 @@ fn repaired(after: &After<'_>) -> Option<String> {
         servers().all(|other| after.disk(other).is_some_and(|disk| disk.siblings == *siblings));
     agree.then(|| {
         format!(
-            "Writes of {who} get through, and the servers merge by their vectors: both keep the \
-             same {}.",
+            "Writes of {who} get through, and the servers merge by their vectors: they agree \
+             on {}.",
             several(siblings.versions.len(), "version")
         )
     })
