@@ -239,7 +239,7 @@ fn holder_gone(after: &After<'_>) -> Option<String> {
              ran out."
         ));
     }
-    (!after.can_talk(client, SERVICE)).then(|| {
+    (after.world().is_cut(client, SERVICE) || after.world().is_cut(SERVICE, client)).then(|| {
         format!(
             "Node {client} is cut off from the lock service, so its lease runs out and the lock \
              is taken back."

@@ -1,6 +1,6 @@
 //! What a fault does to a transaction: a record is resent, a worker replaced, or a zombie fenced.
 
-use super::invariants::{seen_aborted, seen_half, seen_twice};
+use super::invariants::{seen_half, seen_twice};
 use super::params::{FENCE, READ_COMMITTED};
 use super::promises::{has_worker, is_blocked, is_finished};
 use super::{BROKER, Message, Transactions};
@@ -121,9 +121,7 @@ fn harm(after: &After<'_>) -> Option<String> {
     if let Some((transfer, side)) = seen_half(after) {
         return Some(format!("readers see only the {side} of transfer {transfer}"));
     }
-    if let Some((transfer, side)) = seen_aborted(after) {
-        return Some(format!("readers have seen the aborted {side} of transfer {transfer}"));
-    }
+
     let is_held_up = is_blocked(after.world()) && after.params().on(READ_COMMITTED);
     is_held_up
         .then(|| "readers wait behind a transaction that an earlier worker left open".to_owned())

@@ -92,10 +92,9 @@ fn undisturbed(after: &After<'_>, coordinator: NodeId) -> Option<String> {
 
 fn elected(after: &After<'_>, winner: NodeId) -> Option<String> {
     let above = absent(after.world(), winner, after.ids().filter(|node| *node > winner));
+
     if after.up().any(|(node, ..)| node > winner) {
-        return Some(format!(
-            "Every running node now works for node {winner}, although a higher one is up."
-        ));
+        return None;
     }
 
     Some(match (after.fault(), above) {

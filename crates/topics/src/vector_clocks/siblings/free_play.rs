@@ -99,6 +99,11 @@ fn repaired(after: &After<'_>) -> Option<String> {
     let siblings = &after.disk(server)?.siblings;
     let agree =
         servers().all(|other| after.disk(other).is_some_and(|disk| disk.siblings == *siblings));
+    if !agree && after.is_silent() && served.len() == 1 {
+        return Some(format!(
+            "{who} can write, but the servers still differ: each sends its versions only after a write."
+        ));
+    }
     agree.then(|| {
         format!(
             "Writes of {who} get through, and the servers merge by their vectors: they agree \
