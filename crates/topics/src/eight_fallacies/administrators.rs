@@ -9,8 +9,11 @@
 //! With the rule on, the gateway states its limit when it opens a connection and with every Pong,
 //! and the application stays well within it, like BGP's hold time and HTTP's Keep-Alive header.
 
+mod free_play;
+
 use super::{Trouble, figure, figures, trouble};
 use crate::common::text::whole_ms;
+use engine::sim::free_play::{FreePlay, Work};
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Choice, Cluster, Context, Duration, Env, Exhibit,
     Fact, Figure, Invariant, Layout, Liveness, Messages, Never, Node, NodeId, NodeView,
@@ -265,6 +268,8 @@ const HOLD_TIME: &str = "RFC 4271, section 6.5: a session ends unless keepalives
 
 impl Observe for Administrators {
     const TUNING: Tuning = TUNING;
+    const FREE_PLAY: Option<FreePlay<Self>> =
+        Some(FreePlay::new(free_play::consequence, |_, _| Work::Ongoing));
     const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
         name: "not-forgotten",
         sentence: "No query reaches a gateway that has forgotten its connection.",

@@ -13,7 +13,10 @@
 //! that the bank accepts once. Cipher and tag are the engine's hash under a key. They stand in for
 //! real cryptography, which nobody here tries to break.
 
+mod free_play;
+
 use super::{KEPT_MAX, figure, figures, make_room, trouble};
+use engine::sim::free_play::{FreePlay, Work};
 use engine::sim::hash::stable_hash;
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Choice, Cluster, Context, Env, Exhibit, Fact,
@@ -277,6 +280,8 @@ fn carry_out(stable: &mut Stable, refused: &mut u32, message: &Message, cx: &mut
 
 impl Observe for Courier {
     const TUNING: Tuning = TUNING;
+    const FREE_PLAY: Option<FreePlay<Self>> =
+        Some(FreePlay::new(free_play::consequence, |_, _| Work::Ongoing));
     const INVARIANTS: &'static [Invariant<Self>] = &[
         Invariant {
             name: "as-written",

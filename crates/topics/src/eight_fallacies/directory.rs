@@ -10,8 +10,11 @@
 //! old one, repeating `Stop` until it is confirmed. Moves are numbered, so that a late `Stop` cannot
 //! end a later stay on that host.
 
+mod free_play;
+
 use super::{SAME_TIMING, SYNCHRONY, Trouble, figure, figures, trouble};
 use crate::common::sources::{FIXED_SETTING, PLAYGROUND_LIMIT};
+use engine::sim::free_play::{FreePlay, Work};
 use engine::sim::sorted::SortedMap;
 use engine::sim::tuning::SIZE;
 use engine::sim::{
@@ -302,9 +305,7 @@ impl Client {
         } else {
             let Client { address, number, .. } = *self;
             cx.say(|| {
-                format!(
-                    "The service is not at node {address}: the client gives up on request {number}."
-                )
+                format!("Node {address} has not served request {number}: the client gives up.")
             });
             self.under_way = None;
             cx.cancel_timer(Timer::Answer);
@@ -312,20 +313,30 @@ impl Client {
     }
 }
 
+/// Where the client thinks the service is, unless the client is down.
+fn address(cluster: &Cluster<'_, Directory>) -> Option<NodeId> {
+    let Volatile::Client(client) = cluster.memory(CLIENT)? else { return None };
+    Some(client.address)
+}
+
 const FOUND: &[&str] = &["found"];
 
 impl Observe for Directory {
     const TUNING: Tuning = TUNING;
+    const FREE_PLAY: Option<FreePlay<Self>> =
+        Some(FreePlay::new(free_play::consequence, |_, _| Work::Ongoing));
     const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
         name: "found",
         sentence: "The client gives up on no request.",
-        check: |_, totals| {
-            totals.given_up.never(|number| Broken {
-                nodes: vec![CLIENT],
-                says: format!(
-                    "The client gives up on request {number}: it did not find the service."
-                ),
-            })
+        check: |cluster, totals| {
+            let Some(number) = totals.given_up.first else { return Ok(()) };
+            let has_left = |host: &NodeId| cluster.disk(*host).is_some_and(|disk| !disk.serves);
+            let why = match address(cluster).filter(has_left) {
+                Some(host) => format!("the service has left node {host}"),
+                None => "no answer came in time".to_owned(),
+            };
+            let says = format!("The client gives up on request {number}: {why}.");
+            Err(Broken { nodes: vec![CLIENT], says })
         },
     }];
     const ASSUMPTIONS: &'static [Assumption] = &[
@@ -358,7 +369,7 @@ impl Observe for Directory {
         }),
         Fact::milestone(
             "given-up",
-            "The service is not at node {host}: the client gives up on request {request}.",
+            "Node {host} has not served request {request}: the client gives up.",
             |seen| {
                 let Event::GivenUp(number, host) = seen.ghost().last? else { return None };
                 Some(Bindings::node(CLIENT).with("request", number).with("host", host))
@@ -366,7 +377,7 @@ impl Observe for Directory {
         ),
         Fact::detail(
             "looked-up",
-            "Request {request} finds no service, and the client asks the registry.",
+            "Request {request} isn't served, and the client asks the registry.",
             |seen| {
                 let Event::LookedUp(number) = seen.ghost().last? else { return None };
                 Some(Bindings::node(CLIENT).with("request", number))
@@ -430,7 +441,7 @@ impl Observe for Directory {
         figures([
             figure("requests", totals.asked, "of the client"),
             figure("answered", totals.answered, "by whichever host ran the service"),
-            trouble("given up", totals.given_up.count, "because the service was not found"),
+            trouble("given up", totals.given_up.count, "because the service did not answer"),
             figure("looked up", totals.look_ups, "how often the client asked the registry"),
             figure("moves", totals.moves, "of the service"),
         ])

@@ -8,8 +8,11 @@
 //! The bytes are real: text with all field names, or numbers and lengths in a fixed order. A byte
 //! takes the same time in either form, which favors text.
 
+mod free_play;
+
 use super::{SAME_TIMING, SYNCHRONY, Trouble, figure, figures, trouble};
 use crate::common::sources::FIXED_SETTING;
+use engine::sim::free_play::{FreePlay, Work};
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Cluster, Context, Env, Exhibit, Fact, Figure,
     Invariant, Item, ItemKind, Items, Liveness, Messages, Never, Node, NodeId, NodeView, Observe,
@@ -270,6 +273,8 @@ const COMPACT_BYTES_MAX: u64 = 30;
 
 impl Observe for Encodings {
     const TUNING: Tuning = TUNING;
+    const FREE_PLAY: Option<FreePlay<Self>> =
+        Some(FreePlay::new(free_play::consequence, |_, _| Work::Ongoing));
     const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
         name: "room-for-all",
         sentence: "No order is turned away.",

@@ -6,6 +6,7 @@
 //! eighth (about 1997).
 
 mod administrators;
+mod causes;
 mod courier;
 mod directory;
 mod encodings;

@@ -9,7 +9,10 @@
 //! A shop that hears nothing may try again. Then the bank needs a key to tell a retry from a new
 //! order.
 
+mod free_play;
+
 use super::{KEPT_MAX, figure, figures, follow, make_room, trouble};
+use engine::sim::free_play::{FreePlay, Work};
 use engine::sim::tuning::SIZE;
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Choice, Cluster, Context, Env, Exhibit, Fact,
@@ -163,6 +166,8 @@ fn charge(stable: &mut Stable, key: (NodeId, u32), cx: &mut Cx<'_>) {
 
 impl Observe for Orders {
     const TUNING: Tuning = TUNING;
+    const FREE_PLAY: Option<FreePlay<Self>> =
+        Some(FreePlay::new(free_play::consequence, |_, _| Work::Ongoing));
     const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
         name: "charged-once",
         sentence: "No order is charged twice.",
@@ -210,7 +215,11 @@ impl Observe for Orders {
         Fact::detail(
             "tried-again",
             "Node {node} has no answer and sends order {order} again.",
-            |seen| seen.ghost().showed(|event| matches!(event, Event::Retried(_))),
+            |seen| {
+                // The timer for the next order also fires during a retry, and sends nothing.
+                seen.sent().next()?;
+                seen.ghost().showed(|event| matches!(event, Event::Retried(_)))
+            },
         ),
         Fact::detail("order-paid", "Node {node} has the receipt for order {order}.", |seen| {
             seen.ghost().showed(|event| event == Event::Paid)

@@ -5,9 +5,12 @@
 //!   in one call  Get ▶ ◀ Part Part Part                        one round trip; the bytes still take their time
 //! ```
 
+mod free_play;
+
 use super::{SAME_TIMING, SYNCHRONY, Trouble, figure, figures, follow, trouble};
 use crate::common::sources::{FIXED_SETTING, PLAYGROUND_LIMIT};
 use crate::common::text::whole_ms;
+use engine::sim::free_play::{FreePlay, Work};
 use engine::sim::tuning::SIZE;
 use engine::sim::{
     Actor, Assumption, Bindings, Broken, Cast, Choice, Cluster, Context, Env, Exhibit, Fact,
@@ -230,6 +233,8 @@ const IN_TIME: &[&str] = &["in-time"];
 
 impl Observe for Page {
     const TUNING: Tuning = TUNING;
+    const FREE_PLAY: Option<FreePlay<Self>> =
+        Some(FreePlay::new(free_play::consequence, |_, _| Work::Ongoing));
     const INVARIANTS: &'static [Invariant<Self>] = &[Invariant {
         name: "in-time",
         sentence: "No reader loses patience with a page.",

@@ -9,7 +9,10 @@
 //! on what the new version does to that field; whether it reads anything depends on how it treats a
 //! field that it does not know.
 
+mod free_play;
+
 use super::{Trouble, figure, figures, trouble};
+use engine::sim::free_play::{FreePlay, Work};
 use engine::sim::tuning::SIZE;
 use engine::sim::{
     Bindings, Broken, Cluster, Context, Env, Exhibit, Fact, Invariant, MessageKind, Messages,
@@ -173,6 +176,8 @@ fn read(message: &Message, is_new: bool, cx: &Cx<'_>) -> Option<(u32, u32)> {
 
 impl Observe for Versions {
     const TUNING: Tuning = TUNING;
+    const FREE_PLAY: Option<FreePlay<Self>> =
+        Some(FreePlay::new(free_play::consequence, |_, _| Work::Ongoing));
     const INVARIANTS: &'static [Invariant<Self>] = &[
         Invariant {
             name: "same-amount",
