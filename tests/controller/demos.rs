@@ -13,9 +13,13 @@ const PATIENCE_MS: f64 = 90_000.0;
 
 /// Plays a run to its end. Returns its sentences, each with its time on the screen.
 fn watch(run: &mut DemoRun) -> Vec<(String, f64)> {
+    watch_until(run, DemoRun::is_over)
+}
+
+fn watch_until(run: &mut DemoRun, is_done: fn(&DemoRun) -> bool) -> Vec<(String, f64)> {
     let mut sentences: Vec<(String, f64)> = Vec::new();
     let mut now_ms = 0.0;
-    while !run.is_over() {
+    while !is_done(run) {
         assert!(now_ms < PATIENCE_MS, "it stalls after {sentences:?}");
         now_ms += FRAME_MS;
         run.frame(now_ms).unwrap();
@@ -66,4 +70,68 @@ fn a_demonstration_of_raft_answers_a_fault() {
     let sentences = watch(&mut run);
     let answer = run.timeline().consequences()[0].says.clone();
     assert!(sentences.iter().any(|(say, _)| *say == answer), "{answer}: {sentences:?}");
+}
+
+/// Makes a move, checks that the run tells it and rests at its answer, and returns that answer.
+fn answer_to(run: &mut DemoRun, choice: Choice) -> String {
+    run.rest();
+    let step = run.timeline().step_count();
+    run.intervene(vec![Intervention::Do(choice.clone())]).unwrap();
+    assert!(run.awaits_answer() && !run.is_over(), "{choice:?} gets no answer");
+    let deed = run.said.clone().unwrap().say;
+    let sentences = watch_until(run, |run| !run.awaits_answer());
+
+    let answer = run.timeline().consequences().last().unwrap().clone();
+    assert_eq!((answer.fault_step, &answer.says), (step, &sentences.last().unwrap().0));
+    let needed_ms = WORD_MS * deed.split_whitespace().count() as f64;
+    assert!(sentences[0].0 == deed && sentences[0].1 >= needed_ms, "{sentences:?}");
+    answer.says
+}
+
+fn drop_next(run: &mut DemoRun) -> String {
+    watch_until(run, DemoRun::shows_message);
+    let id = run.timeline().clock().world().in_flight().next().unwrap().id;
+    answer_to(run, Choice::Drop(id))
+}
+
+/// The run of each setting of the fallacies, with the setting's name.
+fn fallacies() -> Vec<(String, DemoRun)> {
+    let (page, _) = read_shaped(&root(), "00-eight-fallacies").unwrap();
+    let captions = page.data.captions.as_slice().into();
+    let topic = topic(page.data.number).unwrap();
+
+    let mut runs = Vec::new();
+    for demo in &page.demos {
+        for setting in &demo.settings {
+            runs.push((
+                setting.name.clone(),
+                DemoRun::open(demo, setting, &captions, topic).unwrap(),
+            ));
+        }
+    }
+    runs
+}
+
+#[test]
+fn each_fallacy_rests_at_the_answer_to_a_fault_even_after_its_own_harm_and_its_end() {
+    for (_, mut run) in fallacies() {
+        drop_next(&mut run);
+        watch(&mut run);
+
+        let nodes = run.timeline().setup().nodes;
+        for node in (0..nodes).map(NodeId) {
+            let cut = Choice::Partition((0..nodes).map(|each| u8::from(each == node.0)).collect());
+            for choice in [Choice::Crash(node), Choice::Restart(node), cut, Choice::Heal] {
+                answer_to(&mut run, choice);
+            }
+        }
+    }
+}
+
+#[test]
+fn a_hard_coded_address_is_not_blamed_for_a_dropped_request() {
+    let (_, mut run) = fallacies().into_iter().find(|(name, _)| name == "Hard-coded").unwrap();
+    let answer = drop_next(&mut run);
+    assert!(answer.starts_with("“Request 1” was dropped") && answer.ends_with("is right."));
+    assert!(run.timeline().violations()[0].broken.says.ends_with("no answer came in time."));
 }

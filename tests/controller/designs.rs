@@ -7,7 +7,7 @@ use faultline::class::{Catalog, Checklist, Gradebook, Outcome, hand_in, offers};
 use faultline::lessons::progress::Progress;
 use faultline::lessons::puzzle::Record;
 use faultline::lessons::work::Work;
-use faultline::sim::{Choice, Intervention, NodeId};
+use faultline::sim::{Choice, Intervention, NodeId, Status};
 use faultline::ui::pages::designs::studio::{Checking, Input, News, Studio};
 use faultline::ui::pages::designs::{grade, page};
 use faultline::ui::pages::start::install_drawers;
@@ -255,4 +255,13 @@ fn a_move_after_the_end_of_a_failing_run_ends_its_story() {
 
     page.intervene(Intervention::Do(Choice::Crash(NodeId(2))));
     assert!(page.story().is_none() && page.walkthrough().is_none());
+}
+
+#[test]
+fn a_design_opens_with_its_nodes_running() {
+    for studio in studios() {
+        let page = playground(&studio);
+        let status = page.run.timeline.borrow().clock().world().status(NodeId(1));
+        assert_eq!(status, Status::Up, "{}", studio.brief.id);
+    }
 }

@@ -12,8 +12,12 @@ pub const PATIENCE_MS: f64 = 60_000.0;
 
 /// Checks each lesson, and fails with all complaints.
 pub fn in_each_lesson(check: impl Fn(&str) -> Vec<String> + Sync) {
+    in_each_folder(slugs(), check);
+}
+
+/// The same for these folders.
+pub fn in_each_folder(slugs: Vec<&str>, check: impl Fn(&str) -> Vec<String> + Sync) {
     // Reading a lesson is parallel itself, and must not wait inside a task of the same pool.
-    let slugs = slugs();
     std::thread::scope(|scope| {
         for slug in &slugs {
             scope.spawn(|| _ = views(slug));

@@ -3,6 +3,7 @@
 use faultline::class::{Offer, offers};
 use faultline::lessons::LessonData;
 use faultline::lessons::objective::Objective;
+use faultline::lessons::path::FALLACIES;
 use faultline::lessons::source::length::plain;
 use faultline::lessons::source::mistake::Mistakes;
 use faultline::lessons::source::puzzle::{self, pars};
@@ -45,12 +46,19 @@ pub struct Printed {
 type Read = (LessonData, Views, Vec<Offer>, Vec<Printed>, Vec<Row>);
 
 static LESSONS: LazyLock<BTreeMap<String, OnceLock<Read>>> = LazyLock::new(|| {
-    let slugs = [folders(&root()).unwrap(), inner_folders(&root())].concat();
+    let slugs =
+        [folders(&root()).unwrap(), inner_folders(&root()), vec![FALLACIES.slug.to_owned()]]
+            .concat();
     slugs.into_iter().map(|slug| (slug, OnceLock::new())).collect()
 });
 
 /// The lessons' folders, or those that `FAULTLINE_LESSONS` names by their beginnings.
 pub fn slugs() -> Vec<&'static str> {
+    slugs_with_fallacies().into_iter().filter(|slug| *slug != FALLACIES.slug).collect()
+}
+
+/// The same with the page of the fallacies, which has runs but is no lesson.
+pub fn slugs_with_fallacies() -> Vec<&'static str> {
     let only = std::env::var("FAULTLINE_LESSONS").unwrap_or_default();
     let is_asked = |slug: &&str| {
         only.trim().is_empty() || only.split_whitespace().any(|start| slug.starts_with(start))

@@ -15,6 +15,7 @@ use faultline::topics::TOPICS;
 use faultline::ui::pages::puzzle::desk::{Desk, Input, Player};
 use presenter::action::{Action, Exploring, Question, Selected, Tab, Tool};
 use presenter::controller::{self, Effect};
+use presenter::scrubber::POSITIONS;
 use presenter::stage::{knobs, menu};
 use std::rc::Rc;
 
@@ -352,4 +353,63 @@ fn a_button_that_would_lose_the_puzzle_is_not_shown() {
     let run = Table::of("06-distributed-transactions").unwrap().page.run.handle();
     let is_shown = |choice| knobs::is_offered(&Knob::Deed(String::new(), choice), &run);
     assert!(is_shown(Choice::Crash(NodeId(0))) && !is_shown(Choice::Restart(NodeId(0))));
+}
+
+#[test]
+fn next_stops_where_the_write_arrives_and_never_lets_the_time_run_out() {
+    let mut table = Table::of("04-replication").unwrap();
+    for id in table.page.in_flight().into_iter().filter(|id| id.to != NodeId(2)) {
+        table.act(Action::Do(Intervention::Do(Choice::Drop(id))));
+    }
+    table.act(Action::NextMoment);
+    let first_us = table.page.run.now_us();
+    assert_eq!(Vec::from_iter(table.page.in_flight().iter().map(|id| id.from)), [NodeId(2)]);
+
+    table.act(Action::NextMoment);
+    table.act(Action::PreviousMoment);
+    assert_eq!(table.page.run.now_us(), first_us);
+    assert!((0..5).any(|_| table.is_refused(Action::NextMoment)));
+    assert_eq!(table.desk.standing.ending, None);
+
+    table.play_out();
+    assert_eq!(table.desk.shortfall(), "No read returned X.");
+    (0..9).for_each(|_| table.act(Action::PreviousMoment));
+    assert_eq!(table.desk.standing, Default::default());
+}
+
+#[test]
+fn play_leaves_time_to_act_while_the_holder_of_the_lock_works() {
+    let mut table = Table::of("09-distributed-locking").unwrap();
+    table.act(Action::Play);
+    table.page.watch(PLAY_MS, |page| page.run.now_us() >= 1_720_000);
+    let work_ms = table.page.watch(PLAY_MS, |page| page.run.now_us() >= 2_620_000);
+    let checked_ms = table.page.watch(PLAY_MS, |page| page.run.now_us() >= 2_640_000);
+    assert!(work_ms >= 2_500.0 && checked_ms >= 600.0, "{work_ms}, {checked_ms}");
+
+    table.page.watch(PLAY_MS, |_| false);
+    table.settle();
+    assert_eq!(table.desk.standing.ending, None);
+}
+
+#[test]
+fn the_slider_spans_the_puzzle_before_and_after_it_is_played() {
+    let mut table = Table::of(BREAK).unwrap();
+    let rules = table.desk.variant().rules.clone();
+    for _ in 0..2 {
+        let ends_us = [0.0, POSITIONS].map(|position| table.page.scale().time_us(position));
+        assert_eq!(ends_us, [rules.begins_us, rules.until_us]);
+        table.play_out();
+    }
+}
+
+#[test]
+#[ignore = "slow: reads every puzzle"]
+fn every_puzzle_has_words_for_a_miss_and_for_a_wrong_suspect() {
+    all(&slugs(), |slug| {
+        let Some(table) = Table::of(slug) else { return };
+        for variant in &table.desk.puzzle.variants {
+            assert_eq!(variant.texts.missed.len(), variant.rules.goal.steps.len(), "{slug}");
+            assert!(variant.texts.signs.iter().all(|sign| !sign.is_empty()), "{slug}");
+        }
+    });
 }

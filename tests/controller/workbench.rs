@@ -5,6 +5,7 @@ use faultline::lessons::draft::Draft;
 use faultline::lessons::progress::Backup;
 use faultline::scenario::search::Report;
 use faultline::scenario::search::task::TaskUpdate;
+use faultline::sim::{NodeId, Status};
 use faultline::ui::pages::workbench::bench::{Bench, Checking, Effect, Input, News};
 use faultline::workbench::{Check, Script, Task, link};
 use presenter::action::{Action, Exploring, Tab};
@@ -59,6 +60,22 @@ fn a_failure_is_told_step_by_step_and_its_link_tells_it_again() {
         reader.handle(Input::Address(sender.link()));
         assert_eq!(ending(&mut playground(&mut reader)), told);
     }
+}
+
+#[test]
+fn runs_open_with_their_nodes_running_and_no_step_begins_with_a_number() {
+    let status = |stage: &Controller| stage.run.timeline.borrow().clock().world().status(NodeId(0));
+    let mut bench = bench("broadcast");
+    assert_eq!(status(&playground(&mut bench)), Status::Up);
+
+    let source = include_str!("../../crates/workbench/tasks/broadcast/wrong/any-ack-will-do.py");
+    bench.handle(Input::Edited(source.to_owned()));
+    check(&mut bench);
+    let stage = playground(&mut bench);
+    assert_eq!(status(&stage), Status::Up);
+    let lines = &stage.story().unwrap().lines;
+    assert!(lines.iter().any(|line| line.say.contains(" hears from ")));
+    assert!(lines.iter().all(|line| !line.say.starts_with(char::is_numeric)), "{lines:?}");
 }
 
 #[test]

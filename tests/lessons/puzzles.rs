@@ -143,6 +143,7 @@ fn a_wrong_puzzle_is_told_with_its_line() {
         ("\"break\"", "\"mend\"", 6, "\"break\", \"save\", or \"find\""),
         ("[\"One.\", \"Two.\"]", "[\"One.\"]", 5, "2 `hints`; found 1"),
         ("do:crash", "crashd", 9, "crashd"),
+        ("until", "missed = []\nuntil", 10, "a sentence for each step of `goal`: 1"),
         ("50 ms", "0 ms", 10, "time is up before the run opens"),
         ("[\"crash\"]", "[\"crush\"]", 11, "crush"),
         ("\"raft\"", "\"rift\"", 15, "rift"),

@@ -5,6 +5,7 @@ mod listing;
 mod record;
 
 use crate::goal::{self, Goal};
+use crate::preset::Preset;
 use crate::views::View;
 use crate::{LessonData, ScenarioData};
 pub use address::Address;
@@ -26,6 +27,9 @@ pub struct Puzzle {
     pub title: String,
     /// Readers count them from 1.
     pub variants: Vec<Variant>,
+    /// The lesson's names for its algorithms.
+    #[serde(default)]
+    pub presets: Vec<Preset>,
 }
 
 impl Puzzle {
@@ -106,7 +110,7 @@ pub struct Variant {
     pub steps: Vec<String>,
 }
 
-/// What a variant says. All but `aim` is HTML.
+/// What a variant says. The situation, the hints, and the explanation are HTML.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Texts {
@@ -118,6 +122,12 @@ pub struct Texts {
     pub hints: Vec<String>,
     /// Why the solution works.
     pub explanation: String,
+    /// For each step of the goal, what is said if time runs out before it. May be empty.
+    #[serde(default)]
+    pub missed: Vec<String>,
+    /// For each suspect, how a run would show it, which is said when it is named wrongly.
+    #[serde(default)]
+    pub signs: Vec<String>,
 }
 
 /// What a variant allows and asks for.

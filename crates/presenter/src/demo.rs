@@ -1,8 +1,10 @@
 //! The run of a small demonstration in a page's text. The playground's director plays it: at the
-//! demonstration's own speed, but so that each sentence can be read.
+//! demonstration's own speed, but so that each sentence can be read. After a fault, it plays to
+//! the answer, as a lesson does.
 
 use crate::controller::caption;
 use crate::controller::director::{Brief, Detail, Director, Extent, Gait, Rest};
+use crate::controller::encore::{Clients, Encore};
 use crate::controller::moment::Moment;
 use crate::controller::narrator::Sentence;
 use crate::run::Run;
@@ -17,6 +19,8 @@ use topics::Topic;
 
 /// The most events in a frame. The rest wait for the next.
 const EVENTS_PER_FRAME_MAX: u32 = 1_000;
+/// A far answer is played to faster, so that it takes about this long, in real microseconds.
+const ANSWER_US: u64 = 6_000_000;
 
 /// The run of one setting.
 pub struct DemoRun {
@@ -28,8 +32,19 @@ pub struct DemoRun {
     edits: u64,
     captions: Rc<[Caption]>,
     director: Director,
-    extent: Extent,
-    gait: Gait,
+    /// The way to its end.
+    whole: Leg,
+    /// The way to the answer to the latest fault, until it has been played.
+    to_answer: Option<Leg>,
+    /// With only one setting, it is a page's moving picture, which no answer stops.
+    waits_at_answers: bool,
+}
+
+/// How far a run plays without a stop, and how fast.
+#[derive(Clone, Copy)]
+struct Leg {
+    until_us: u64,
+    slowdown: u32,
 }
 
 impl DemoRun {
@@ -52,8 +67,9 @@ impl DemoRun {
             timeline: Rc::new(RefCell::new(timeline)),
             edits: 0,
             captions: Rc::clone(captions),
-            extent: Extent { limit_us: demo.until_us, rest: Rest::Never, stops_at_harm: false },
-            gait: Gait::Steady(demo.slowdown),
+            whole: Leg { until_us: demo.until_us, slowdown: demo.slowdown },
+            to_answer: None,
+            waits_at_answers: demo.settings.len() > 1,
         })
     }
 
@@ -74,7 +90,17 @@ impl DemoRun {
 
     /// Whether it has come to its end.
     pub fn is_over(&self) -> bool {
-        self.timeline().now_us() >= self.extent.limit_us
+        self.timeline().now_us() >= self.end_us()
+    }
+
+    /// When it ends, in virtual microseconds. A late fault puts that off until its answer.
+    pub fn end_us(&self) -> u64 {
+        self.whole.until_us
+    }
+
+    /// Whether it is on its way to the answer to a fault, where the page lets it wait.
+    pub fn awaits_answer(&self) -> bool {
+        self.to_answer.is_some()
     }
 
     /// A node that is up and leads.
@@ -114,16 +140,24 @@ impl DemoRun {
 
     /// Takes in an animation frame, with its time in milliseconds.
     pub fn frame(&mut self, now_ms: f64) -> Result<(), Error> {
+        let leg = self.to_answer.unwrap_or(self.whole);
+        let rest = if self.awaits_answer() { Rest::AtLimit } else { Rest::Never };
+        let extent = Extent { limit_us: leg.until_us, rest, stops_at_harm: false };
+        let gait = Gait::Steady(leg.slowdown);
+
         let mut timeline = self.timeline.borrow_mut();
-        if self.director.needs_course(self.extent, self.gait) {
+        if self.director.needs_course(extent, gait) {
             let brief = self.brief();
-            self.director.set_course(&timeline, brief, self.extent);
+            self.director.set_course(&timeline, brief, extent);
         }
-        let Some(advance) = self.director.frame(now_ms, &timeline, self.extent, self.gait) else {
+        let Some(advance) = self.director.frame(now_ms, &timeline, extent, gait) else {
             return Ok(());
         };
 
         timeline.play_to(advance.to_us, EVENTS_PER_FRAME_MAX)?;
+        if timeline.now_us() >= leg.until_us {
+            self.to_answer = None;
+        }
         drop(timeline);
         self.tell();
         Ok(())
@@ -141,16 +175,34 @@ impl DemoRun {
         self.director.look_back(&timeline, &brief);
         drop(timeline);
         self.tell();
+        if self.waits_at_answers {
+            self.head_for_answer()?;
+        }
         done
     }
 
-    /// Shows the last key moment. A broken promise stays to the end.
+    fn head_for_answer(&mut self) -> Result<(), Error> {
+        self.to_answer = None;
+        let encore = Encore::after_fault(&self.timeline(), Clients::Silent)?;
+        let Some(answer_us) = encore.answer_us else { return Ok(()) };
+
+        // It rests just after the answer, so that the next deed has an instant of its own.
+        let until_us = answer_us + 1;
+        let way_us = until_us - self.timeline().now_us();
+        let slowdown = self.whole.slowdown.min((ANSWER_US / way_us) as u32);
+        self.to_answer = Some(Leg { until_us, slowdown });
+        self.whole.until_us = self.whole.until_us.max(until_us);
+        Ok(())
+    }
+
+    /// Shows the last key moment. A broken promise stays, in a run that the reader has left alone.
     fn tell(&mut self) {
         let timeline = self.timeline.borrow();
         let standing = self.said.as_ref().map(|said| &said.record);
         let key = self.director.moments(Moment::now(&timeline)).last().filter(|key| {
             standing.is_none_or(|standing| {
-                key.moment() > standing.moment && (key.record.is_harm() || !standing.is_harm())
+                let stays = self.edits == 0 && standing.is_harm() && !key.record.is_harm();
+                key.moment() > standing.moment && !stays
             })
         });
 
@@ -182,6 +234,7 @@ impl DemoRun {
             draws_messages: false,
             shows_moves: false,
             stops_us: None,
+            chances_us: None,
         }
     }
 }

@@ -1,4 +1,5 @@
 //! The scrubber's scale. Key moments stand at equal distances, however close they are in time.
+//! Only a run whose length is known has an even scale.
 
 use std::ops::RangeInclusive;
 
@@ -18,9 +19,16 @@ pub struct Scale {
     end_us: u64,
     /// The distance between two knots.
     slot: f64,
+    /// Whether it is proportional to time, with knots only at its ends.
+    is_even: bool,
 }
 
 impl Scale {
+    /// The scale that spans this time, however much of it has been played.
+    pub fn even(start_us: u64, end_us: u64) -> Self {
+        Scale { knots_us: vec![start_us, end_us], end_us, slot: POSITIONS, is_even: true }
+    }
+
     /// The scale that takes over from this one, for a run with key moments at these times, in order.
     ///
     /// Nobody knows how long a run will be. So its end only nears the right edge, and never gives
@@ -36,7 +44,7 @@ impl Scale {
         knots_us.extend(moments_us.into_iter().filter(|time_us| played_us.contains(time_us)));
         knots_us.push(end_us.max(heading_us.unwrap_or(0)));
         knots_us.dedup();
-        let unit = Scale { knots_us, end_us, slot: 1.0 };
+        let unit = Scale { knots_us, end_us, slot: 1.0, is_even: false };
 
         let slots = unit.position(end_us);
         if slots == 0.0 {
@@ -66,11 +74,17 @@ impl Scale {
         (index as f64 + within) * self.slot
     }
 
-    /// The moment at a position. Near a key moment, it is that moment. The left end is always the
-    /// beginning of the run, so that dragging can reach what came before its opening.
+    /// The moment at a position. Unless the scale is even, it snaps to a key moment, and the left end
+    /// is the beginning of the run, so that dragging can reach what came before its opening.
     pub fn time_us(&self, position: f64) -> u64 {
         const SNAP: f64 = 0.08;
 
+        if self.is_even
+            && let [start_us, end_us] = self.knots_us[..]
+        {
+            let share = (position / POSITIONS).clamp(0.0, 1.0);
+            return start_us + ((end_us - start_us) as f64 * share) as u64;
+        }
         if position <= 0.0 || self.knots_us.is_empty() {
             return 0;
         }

@@ -82,8 +82,8 @@ fn lesson(project: &Project, name: Option<&str>) -> Result {
         pages.arg(slug.unwrap_or("all")).run()?;
     }
     for (program, tests) in RECORDERS {
-        // The controller's records are about experiments.
-        if program != "controller" || has("::: experiment") {
+        // The controller's records are about experiments, and answers to faults.
+        if program != "controller" || has("::: experiment") || has("::: demo") {
             record(project, slug.unwrap_or_default(), program, tests)?;
         }
     }

@@ -2,8 +2,8 @@
 //! `docs/algorithms.md` describes the file. The runs are played as the page would, but without frames.
 
 use super::sweep::{Run, WORDS_MAX, differs_from_record};
-use crate::every_lesson::in_each_lesson;
-use crate::page::root;
+use crate::every_lesson::in_each_folder;
+use crate::page::{root, slugs_with_fallacies};
 use faultline::lessons::source::tries::{Notation, Step};
 use faultline::sim::timeline::Entry;
 use faultline::sim::{Choice, Error, Intervention, Scope, Timeline};
@@ -164,7 +164,7 @@ fn check(reader: &Reader) -> Result<(), String> {
 #[test]
 #[ignore = "slow: plays hundreds of runs"]
 fn every_example_gets_its_recorded_answers() {
-    in_each_lesson(|slug| {
+    in_each_folder(slugs_with_fallacies(), |slug| {
         let (transcript, mut complaints) = replay(slug);
         complaints.extend(differs_from_record(slug, RECORD, &transcript));
         complaints

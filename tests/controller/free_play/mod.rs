@@ -12,9 +12,9 @@ use crate::in_motion::Seen;
 use crate::page::Page;
 use faultline::sim::{Choice, Intervention, NodeId};
 
-/// Whether the folder is a lesson with a playground. The exam leaves it to the reader to find causes.
+/// Whether the folder has runs to break freely. The exam leaves it to the reader to find causes.
 pub fn has_opening(slug: &str) -> bool {
-    !slug.contains('/') && !slug.starts_with("00") && !slug.starts_with("24")
+    !slug.contains('/') && !slug.starts_with("24")
 }
 
 fn caption(page: &Page) -> &str {

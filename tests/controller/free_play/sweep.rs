@@ -3,9 +3,9 @@
 //! prints those of one run instead.
 
 use super::{caption, cut_off};
-use crate::every_lesson::in_each_lesson;
+use crate::every_lesson::in_each_folder;
 use crate::in_motion::Seen;
-use crate::page::{Page, is_recording, root, views};
+use crate::page::{Page, is_recording, root, slugs_with_fallacies, views};
 use faultline::lessons::path;
 use faultline::lessons::source::read_shaped;
 use faultline::sim::{Choice, Intervention, NodeId};
@@ -210,9 +210,13 @@ fn kinds_of_drops(page: &mut Page) -> Vec<(u64, Choice)> {
     kinds.into_values().collect()
 }
 
-/// The opening, and on the path also the runs of presets and sections, in the order of the text.
+/// The opening, and on the path also the runs of presets and sections, in the order of the text. Of the
+/// fallacies, every run.
 pub fn scenarios(slug: &str) -> Vec<String> {
     let (lesson, shape) = read_shaped(&root(), slug).unwrap();
+    if slug == path::FALLACIES.slug {
+        return lesson.data.scenarios.into_iter().map(|run| run.id).collect();
+    }
     let mut names = vec![lesson.data.scenarios[0].id.clone()];
     for (_, name) in shape.runs {
         if path::find(slug).is_some() && !names.contains(&name) {
@@ -240,7 +244,7 @@ pub fn differs_from_record(slug: &str, record: &str, transcript: &str) -> Option
 #[test]
 #[ignore = "slow: watches thousands of faults"]
 fn every_fault_and_every_repair_gets_its_recorded_answer() {
-    in_each_lesson(|slug| {
+    in_each_folder(slugs_with_fallacies(), |slug| {
         if !super::has_opening(slug) {
             return Vec::new();
         }

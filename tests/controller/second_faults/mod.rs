@@ -4,10 +4,10 @@
 
 mod templates;
 
-use crate::every_lesson::in_each_lesson;
+use crate::every_lesson::in_each_folder;
 use crate::free_play::examples::{self, Reader};
 use crate::free_play::{has_opening, sweep};
-use crate::page::root;
+use crate::page::{root, slugs_with_fallacies};
 use faultline::sim::{NodeId, ParamKind, Status, Timeline};
 use rand::seq::{IndexedRandom, SliceRandom};
 use rand::{RngExt, SeedableRng};
@@ -166,7 +166,7 @@ fn search(slug: &str) -> Vec<(String, String)> {
 #[test]
 #[ignore = "slow: makes tens of thousands of faults"]
 fn every_sentence_that_several_faults_reach_has_an_example() {
-    in_each_lesson(|slug| {
+    in_each_folder(slugs_with_fallacies(), |slug| {
         if !has_opening(slug) {
             return Vec::new();
         }

@@ -143,7 +143,7 @@ impl Observe for Machine {
             Part::User if memory.waiting.is_some() => Role::client("waiting", "U", Tone::Pending),
             Part::User => Role::client("idle", "U", Tone::Neutral),
             Part::Crowd => Role::client("reading", "C", Tone::Neutral),
-            _ => Role::member("running", "R", Tone::Neutral),
+            _ => Role::member("running", "R", Tone::Follower),
         }
     }
 

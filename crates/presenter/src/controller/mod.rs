@@ -6,6 +6,7 @@ pub mod achievement;
 mod alternative;
 pub mod caption;
 mod challenge;
+mod chances;
 pub mod comparison;
 mod cue;
 pub mod decision;

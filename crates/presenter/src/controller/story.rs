@@ -42,7 +42,14 @@ pub struct Story {
 fn line(timeline: &Timeline, event: &Event, captions: &[Caption]) -> Sentence {
     let caption =
         caption::latest(timeline, captions).filter(|said| said.time_us() == event.time_us);
-    let says = capital(&sentence(timeline, event));
+    let mut says = sentence(timeline, event);
+    // After the number of its step, a bare "1 hears" would read as a decimal.
+    if let Some(actor) = event.actor
+        && says.starts_with(|first: char| first.is_ascii_digit())
+    {
+        says = format!("{} {says}", timeline.clock().world().names().noun(actor));
+    }
+    let says = capital(&says);
     let record = Record::of_step(event, Vec::from_iter(event.actor));
     Sentence {
         means: caption.map(|said| said.say).unwrap_or_default(),

@@ -29,7 +29,11 @@ pub type Puzzles = BTreeMap<String, Puzzle>;
 
 /// The puzzle of a lesson in the folder `root`, if it has one. Every solution is played.
 pub fn read(root: &Path, slug: &str, views: &Views) -> Result<Option<Puzzle>, String> {
-    let whole = |written| pars::puzzle(&written, &pars::read(root, slug, &written)?);
+    let whole = |written| {
+        let mut puzzle = pars::puzzle(&written, &pars::read(root, slug, &written)?)?;
+        puzzle.presets.clone_from(&views.presets);
+        Ok(puzzle)
+    };
     let read = puzzle::read(root, slug, &views.algorithms);
     read.and_then(|written| written.map(whole).transpose())
         .map_err(|mistakes| format!("A puzzle has mistakes:\n{mistakes}"))

@@ -223,6 +223,7 @@ impl Demo {
         self.look.tool = Tool::Point;
         let Some(run) = &mut self.run else { return };
         let done = run.intervene(what);
+        self.wanted |= run.awaits_answer() && !page::reduced_motion();
         self.report(done);
         self.update_link();
         self.read_figures(ctx);
@@ -261,7 +262,11 @@ impl Demo {
         self.frame = None;
         let Some(run) = &mut self.run else { return };
         let steps = run.timeline().step_count();
+        let awaited_answer = run.awaits_answer();
         let played = run.frame(now_ms);
+        if awaited_answer && !run.awaits_answer() {
+            self.wanted = false;
+        }
         let has_changed = run.timeline().step_count() > steps;
 
         self.report(played);

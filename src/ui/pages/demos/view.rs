@@ -54,7 +54,8 @@ pub fn demo(demo: &Demo, ctx: &Context<Demo>) -> Html {
 }
 
 fn keys(demo: &Demo, ctx: &Context<Demo>) -> Html {
-    let (link, until_us) = (ctx.link(), ctx.props().demo.until_us);
+    let link = ctx.link();
+    let until_us = demo.run.as_ref().map_or(ctx.props().demo.until_us, DemoRun::end_us);
     let now_us = demo.run.as_ref().map_or(0, |run| run.timeline().now_us());
     let (label, icon) = match (demo.wanted, demo.is_over()) {
         (_, true) => ("Play again", "#i-play"),

@@ -25,11 +25,12 @@ pub fn view(desk: &Desk, lesson: &str, tell: &Callback<Input>) -> Html {
             }
             { for desk.notice.clone().map(alert) }
             if let Some(claim) = claim { <p class="notice puzzle-claim">{ claim }</p> }
+            // Settings are all that such a puzzle is played with, so they are on the first screen.
+            if rules.kind == Kind::Save { { settings::view(desk, tell) } }
             <div class="puzzle-text">{ authored(&variant.texts.situation) }</div>
             <section class="experiment" aria-label="The puzzle" data-progress={record.score.map(|_| "reached")}>
                 <div class="experiment-body">
                     <p class="experiment-goal"><span class="label">{ "Goal" }</span>{ " " }{ &variant.texts.aim }</p>
-                    if rules.kind == Kind::Save { { settings::view(desk, tell) } }
                     if rules.kind == Kind::Find { { suspects(desk, tell) } }
                     { terms(desk) }
                     { to_playground() }
@@ -73,6 +74,7 @@ fn suspects(desk: &Desk, tell: &Callback<Input>) -> Html {
     let is_to_name = desk.is_to_name();
     let item = |(index, text): (usize, &String)| {
         let is_cleared = accused.contains(&index);
+        let sign = desk.variant().texts.signs.get(index).filter(|_| is_cleared);
         let words = match is_cleared {
             true => html! { <><s>{ text }</s>{ " (not this one)" }</> },
             false => text.into(),
@@ -83,6 +85,7 @@ fn suspects(desk: &Desk, tell: &Callback<Input>) -> Html {
                 if is_to_name {
                     <button class="btn" type="button" aria-disabled={is_cleared.then_some("true")} {onclick}>{ words }</button>
                 } else { { words } }
+                <small role="status">{ for sign.cloned() }</small>
             </li>
         }
     };

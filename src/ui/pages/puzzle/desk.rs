@@ -52,6 +52,8 @@ pub struct Standing {
     pub ending: Option<Ending>,
     /// The actions that it has had.
     pub actions: u32,
+    /// How many steps of the goal have come true.
+    pub steps_done: u32,
 }
 
 /// The state of a puzzle's page.
@@ -184,6 +186,12 @@ impl Desk {
     /// The actions or the cost with which the run has reached the goal, if that is within the limit.
     pub fn success(&self) -> Option<u64> {
         self.standing.ending?.spent().filter(|spent| *spent <= self.variant().limit)
+    }
+
+    /// What the run lacks when its time is up.
+    pub fn shortfall(&self) -> &str {
+        let missed = self.variant().texts.missed.get(self.standing.steps_done as usize);
+        missed.map_or("The goal was not reached.", String::as_str)
     }
 
     /// The link that sets the variant for somebody else, and the one that plays the reader's solution.
@@ -342,6 +350,7 @@ impl Desk {
         let standing = Standing {
             ending: rules.ending(&timeline),
             actions: rules.challenge().deeds(&timeline),
+            steps_done: rules.goal.progress(&timeline, rules.begins_us).done,
         };
         if std::mem::replace(&mut self.standing, standing) == standing {
             return false;

@@ -50,9 +50,11 @@ pub fn parts(
         task: Some(strip::view(desk, tell)),
         below: None,
     };
+    let mut views = Views::default();
+    views.presets.clone_from(&desk.puzzle.presets);
     let playground = PlaygroundProps {
         lesson: Rc::clone(lesson),
-        views: Rc::new(Views::default()),
+        views: Rc::new(views),
         topic: desk.hosted.scenario.topic,
         host: Some(host),
     };

@@ -106,6 +106,8 @@ fn scrubber(state: &Controller, act: &Callback<Action>) -> Html {
     let scale = state.scale();
     let marks = if state.eyes().is_some() { Vec::new() } else { marks::of(state, &scale) };
     let position = scale.position(now_us);
+    // A puzzle's slider also leads into the time that is yet to be played.
+    let end_us = state.terms().map_or(end_us, |terms| terms.rules.until_us);
     // Every seek renders the transport again, so a thumb dragged past the end snaps back.
     let oninput = act.reform(move |event: InputEvent| {
         let position = event.target_unchecked_into::<HtmlInputElement>().value_as_number();

@@ -41,9 +41,9 @@ pub fn read<'a>(
     let place = run.mistake("");
     let plain = script::read_inline(topic, run.table("[run]")?, mistakes)?;
 
-    let (suspects, culprit, mut own) = match kind {
-        Kind::Find => suspects(&mut fields).map(|(all, culprit, own)| (all, culprit, Some(own)))?,
-        Kind::Break | Kind::Save => (Vec::new(), 0, None),
+    let Suspects { texts: suspects, signs, culprit, mut own } = match kind {
+        Kind::Find => suspects(&mut fields)?,
+        Kind::Break | Kind::Save => Suspects::default(),
     };
     let script = match &mut own {
         Some(own) => script::amended(&plain, own, mistakes)?,
@@ -114,7 +114,8 @@ pub fn read<'a>(
     if let Some(table) = fields.table("view", "a view")? {
         views::change(&mut view, table, &start, mistakes)?;
     }
-    let texts = texts(source, block, (&mut fields, hints), mistakes)?;
+    let missed = missed(&mut fields, &rules.goal)?;
+    let texts = Texts { missed, signs, ..texts(source, block, (&mut fields, hints), mistakes)? };
     fields.finish(mistakes);
     Ok(Posed { title, texts, rules, start, view, script, healthy, asks, sketch, slack_percent })
 }
@@ -125,8 +126,17 @@ fn beginning(script: &Script) -> Result<Scenario, Mistake> {
     Ok(Scenario { moment: Bookmark { at, fingerprint: None }, ..script.play(script.seed())? })
 }
 
-/// The suspects' texts, the culprit's place among them, and the rest of its table.
-fn suspects<'a>(fields: &mut Fields<'a>) -> Result<(Vec<String>, usize, Fields<'a>), Mistake> {
+#[derive(Default)]
+struct Suspects<'a> {
+    texts: Vec<String>,
+    signs: Vec<String>,
+    /// The culprit's place among them.
+    culprit: usize,
+    /// The rest of the culprit's table.
+    own: Option<Fields<'a>>,
+}
+
+fn suspects<'a>(fields: &mut Fields<'a>) -> Result<Suspects<'a>, Mistake> {
     let mut tables = fields.tables("suspect", "a suspect")?;
     if tables.len() < SUSPECTS_MIN {
         return Err(fields
@@ -140,7 +150,29 @@ fn suspects<'a>(fields: &mut Fields<'a>) -> Result<(Vec<String>, usize, Fields<'
     let name = value.parsed("the name of a suspect", |text| Some(text.to_owned()))?;
     let culprit = names.iter().position(|known| *known == name);
     let culprit = culprit.ok_or_else(|| value.mistake(unknown("suspect", &name, &names)))?;
-    Ok((texts, culprit, tables.swap_remove(culprit)))
+
+    let mut signs = Vec::new();
+    for table in &mut tables {
+        let sign = table.take("sign").map(sentence).transpose()?;
+        signs.push(sign.unwrap_or_default());
+    }
+    Ok(Suspects { texts, signs, culprit, own: Some(tables.swap_remove(culprit)) })
+}
+
+fn missed(fields: &mut Fields<'_>, goal: &Goal) -> Result<Vec<String>, Mistake> {
+    let Some(list) = fields.take("missed") else { return Ok(Vec::new()) };
+    let steps = goal.steps.len();
+    let uneven =
+        list.mistake(format!("`missed` needs a sentence for each step of `goal`: {steps}."));
+    let sentences = list.list("a list of sentences")?;
+    if sentences.len() != steps {
+        return Err(uneven);
+    }
+    sentences.into_iter().map(sentence).collect()
+}
+
+fn sentence(value: Value<'_>) -> Result<String, Mistake> {
+    value.parsed("a sentence", |text| Some(text.replace('\'', "\u{2019}")))
 }
 
 fn avoid(
@@ -222,6 +254,8 @@ fn texts(
     let mut render = |part| renderer.render(part, mistakes);
     Ok(Texts {
         aim,
+        missed: Vec::new(),
+        signs: Vec::new(),
         situation: render(block.situation),
         explanation: render(block.explanation),
         hints: hints.iter().map(|(text, offset)| render(Part { text, offset: *offset })).collect(),

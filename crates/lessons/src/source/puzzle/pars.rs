@@ -132,6 +132,7 @@ pub fn puzzle(written: &Written, pars: &[Par]) -> Result<Puzzle, Mistakes> {
     let says = "a run of this puzzle does not fit into a link.".to_owned();
     let variants = variants.collect::<Option<_>>();
     Ok(Puzzle {
+        presets: Vec::new(),
         id: written.id.clone(),
         title: written.variants.first().map(|posed| posed.title.clone()).unwrap_or_default(),
         variants: variants

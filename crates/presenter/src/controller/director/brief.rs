@@ -74,6 +74,9 @@ pub struct Brief {
     pub shows_moves: bool,
     /// If a walkthrough speaks in place of the key moments: the times of its stops, in order.
     pub stops_us: Option<Vec<u64>>,
+    /// If the reader acts against the clock: when each chance to act comes, in order. Each is given
+    /// time, and the run rests at the last.
+    pub chances_us: Option<Vec<u64>>,
 }
 
 impl Brief {

@@ -298,7 +298,9 @@ impl Director {
         if self.is_reading() {
             rate = rate.min(next_us.saturating_sub(now_us) as f64 / (self.unread_ms + elapsed_ms));
         }
-        next_us.min(now_us + self.way_us(rate * elapsed_ms))
+        // An answer may be only one microsecond away.
+        let limit_us = next_us.saturating_sub(self.is_reading().into()).max(now_us);
+        limit_us.min(now_us + self.way_us(rate * elapsed_ms))
     }
 
     /// Follows the planned pace, but comes to the next sentence no sooner than this one has been read.

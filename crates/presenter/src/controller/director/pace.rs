@@ -18,6 +18,11 @@ const FLOW_FACTOR: f64 = 4.0;
 /// The time for the first event of such a flow, in real milliseconds, and how it shrinks with each.
 const EASE_MS: f64 = 350.0;
 const EASE_DECAY: f64 = 0.93;
+/// A chance to act lasts [`BRISK_MS`], unless that is more than this many times its own length.
+const CHANCE_SLOWDOWN_MAX: f64 = 35.0;
+/// A long one passes this many times slower than real time, for up to so many real milliseconds.
+const CHANCE_SLOWDOWN: f64 = 3.0;
+const CHANCE_MS_MAX: f64 = 4_000.0;
 
 /// The time between two events, which passes at one rate.
 #[derive(Clone, Copy)]
@@ -87,6 +92,18 @@ impl Pace {
         for trip in trips {
             let real_ms = if trip.from_us < start_us { BRISK_MS } else { CROSSING_MS };
             self.dwell(trip.from_us.max(start_us), trip.to_us, real_ms);
+        }
+    }
+
+    /// Leaves the reader time to act between each two of these moments.
+    pub fn leave_time(&mut self, chances_us: &[u64]) {
+        let mut from_us = self.spans.first().map_or(0, |span| span.from_us);
+        let end_us = self.spans.last().map_or(0, |span| span.to_us);
+        for &to_us in chances_us.iter().chain(&[end_us]) {
+            let length_ms = to_us.saturating_sub(from_us) as f64 / 1_000.0;
+            let real_ms = (CHANCE_SLOWDOWN * length_ms).clamp(BRISK_MS, CHANCE_MS_MAX);
+            self.dwell(from_us, to_us, real_ms.min(CHANCE_SLOWDOWN_MAX * length_ms));
+            from_us = from_us.max(to_us);
         }
     }
 

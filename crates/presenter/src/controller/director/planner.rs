@@ -147,7 +147,11 @@ impl Planner {
     fn stop_us(&self) -> Option<u64> {
         let Extent { limit_us, rest, stops_at_harm } = self.extent;
         let rests = matches!(rest, Rest::WhenQuiet | Rest::WhenDone) && self.is_quiet;
-        let quiet_us = if rests { self.last_us() } else { None };
+        let quiet_us = match &self.brief.chances_us {
+            Some(chances_us) => chances_us.last().copied().filter(|us| *us <= self.ahead.now_us()),
+            None if rests => self.last_us(),
+            None => None,
+        };
 
         let written_us = self.brief.written_stop_us(&self.ahead, self.from_us);
         let result_us = self.decided_us().into_iter().chain(written_us).min();
@@ -369,6 +373,9 @@ impl Planner {
         let move_ms = MOVE_MS.min(MOVES_MS_MAX / moves_us.len() as f64);
         for time_us in moves_us {
             pace.dwell(time_us.saturating_sub(1), time_us, move_ms);
+        }
+        if let Some(chances_us) = &self.brief.chances_us {
+            pace.leave_time(chances_us);
         }
         pace.fill(trips);
 

@@ -157,7 +157,7 @@ impl Controller {
         }
         let extent = self.extent();
         if self.director.needs_course(extent, self.gait()) {
-            let brief = self.brief();
+            let brief = Brief { chances_us: self.chances_us(), ..self.brief() };
             self.director.set_course(&self.run.timeline.borrow(), brief, extent);
         }
     }
@@ -181,6 +181,7 @@ impl Controller {
             answers_faults: self.answers_faults(),
             shows_moves: self.is_showing_solution(),
             stops_us: self.stops_us(),
+            chances_us: None,
         }
     }
 

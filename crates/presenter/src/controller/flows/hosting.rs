@@ -74,10 +74,20 @@ impl Controller {
             self.showing.put_below(Tab::Steps);
             self.look.tab = Tab::Steps;
         }
+        self.start_story_nodes()?;
         self.play_story();
         self.raise_dock();
         self.changed(Cause::Seek);
         Ok(())
+    }
+
+    /// Plays the steps of the first instant that the story doesn't tell. The nodes start in them.
+    fn start_story_nodes(&mut self) -> Done {
+        let first = self.story.as_ref().and_then(|story| story.lines.first());
+        match first.filter(|line| line.time_us() == 0).map(|line| line.record.step()) {
+            Some(step) => self.run.change(|timeline| timeline.seek_step(step)).map_err(told),
+            None => self.start_nodes(),
+        }
     }
 
     fn story_of(&self, hosted: &Hosted, fails_us: u64) -> Result<Story, Error> {

@@ -209,7 +209,7 @@ impl Controller {
         // A picture that waits for the reader has buttons, which must not take the nodes for crashed.
         let first = self.lesson.scenarios.first().map(|first| &first.id);
         let is_first = first.is_some() && first == self.run.name.as_ref() && self.attempt.is_none();
-        if is_first || self.is_free_play() && !self.run.is_sent && !plays {
+        if is_first || self.hosted.is_some() || self.is_free_play() && !self.run.is_sent && !plays {
             self.start_nodes()?;
         }
 

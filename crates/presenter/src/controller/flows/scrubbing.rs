@@ -6,6 +6,9 @@ use crate::scrubber::Scale;
 impl Controller {
     /// The scrubber's scale. In a node's view it tells nothing of what has happened.
     pub fn scale(&self) -> Scale {
+        if let Some(terms) = self.terms() {
+            return Scale::even(terms.rules.begins_us, terms.rules.until_us);
+        }
         match self.run.scale.played_us().filter(|_| self.eyes.is_some()) {
             Some(played_us) => Scale::default().grown(played_us, [], None),
             None => self.run.scale.clone(),
@@ -13,7 +16,7 @@ impl Controller {
     }
 
     pub(crate) fn grow_scale(&mut self) {
-        if self.run.opening.is_some() {
+        if self.run.opening.is_some() || self.terms().is_some() {
             return;
         }
         let timeline = self.run.timeline.borrow();
@@ -42,7 +45,6 @@ impl Controller {
         let start_us = match (self.run.scale.played_us(), &self.run.written) {
             (Some(played_us), _) => *played_us.start(),
             (None, Some(written)) => written.moment.at.time_us,
-            (None, None) if self.terms().is_some() => self.run.opened_us(),
             (None, None) => 0,
         };
         if self.run.now_us() < start_us { 0 } else { start_us }

@@ -1,7 +1,8 @@
 //! A run that is a puzzle: what it forbids, and where it stops.
 
 use crate::action::{Action, Tab};
-use crate::controller::{Controller, Done, Effect, told};
+use crate::controller::director::Rest;
+use crate::controller::{Controller, Done, Effect, chances, told};
 use crate::run::LOCKED;
 use engine::sim::{Choice, Intervention};
 use lessons::puzzle::{Ending, Rules};
@@ -11,6 +12,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 const TIME_IS_UP: &str = "Time is up. Rewind, or press Reset.";
+const NOTHING_AHEAD: &str = "Nothing new happens by itself. Make a move, or press Play to wait.";
 /// The tools that would solve a puzzle, or take its run elsewhere.
 const NEVER: [Tab; 3] = [Tab::Explore, Tab::Compare, Tab::Settings];
 /// The tools that would show a hidden flaw.
@@ -58,6 +60,44 @@ impl Controller {
 
     pub(crate) fn ending(&self) -> Option<Ending> {
         self.terms()?.rules.ending(&self.run.timeline.borrow())
+    }
+
+    /// The rules of a puzzle in which the player acts on the run, and so needs time.
+    pub(crate) fn rules_of_moves(&self) -> Option<Rc<Rules>> {
+        self.run.rules.clone().filter(|rules| !rules.tools.is_empty())
+    }
+
+    /// When the chances ahead come, if the player has pressed Play in an open attempt.
+    pub(crate) fn chances_us(&self) -> Option<Vec<u64>> {
+        let rules = self.rules_of_moves()?;
+        if self.extent().rest != Rest::WhenQuiet || self.ending().is_some() {
+            return None;
+        }
+        let copy = self.run.timeline.borrow().fork_with_script();
+        Some(chances::ahead(copy, &rules).map(|chance| chance.time_us).collect())
+    }
+
+    /// Next, which never lets the time run out.
+    pub(crate) fn next_chance(&mut self, rules: &Rules) -> Done {
+        let copy = self.run.timeline.borrow().fork_with_script();
+        let chance = chances::ahead(copy, rules).next().ok_or(NOTHING_AHEAD)?;
+        self.notice = None;
+        self.travel(|timeline| timeline.seek_time(chance.rest_us))
+    }
+
+    /// Back, which stops where Next does, and at last before the first move.
+    pub(crate) fn previous_chance(&mut self, rules: &Rules) -> Done {
+        let now_us = self.run.now_us();
+        let opening = self.run.scenario.moment.at;
+        let mut copy = self.run.timeline.borrow().fork_with_script();
+        copy.seek_at(opening).map_err(told)?;
+
+        let rests_us = chances::ahead(copy, rules).map(|chance| chance.rest_us);
+        self.notice = None;
+        match rests_us.take_while(|rest_us| *rest_us < now_us).last() {
+            Some(rest_us) => self.travel(|timeline| timeline.seek_time(rest_us)),
+            None => self.travel(|timeline| timeline.seek_at(opening)),
+        }
     }
 
     /// Hands a setting of the puzzle to the host, which starts the run again. Returns whether the

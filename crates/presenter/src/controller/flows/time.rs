@@ -49,6 +49,9 @@ impl Controller {
         if self.walkthrough().is_some() {
             return self.walk(Walking::Next);
         }
+        if let Some(rules) = self.rules_of_moves() {
+            return self.next_chance(&rules);
+        }
         let now = Moment::now(&self.run.timeline.borrow());
         let next = self.key_moments().iter().find(|key| key.moment() > now);
         match next.map(|moment| moment.time_us()) {
@@ -61,6 +64,9 @@ impl Controller {
     pub(crate) fn previous_moment(&mut self) -> Done {
         if self.walkthrough().is_some() {
             return self.walk(Walking::Back);
+        }
+        if let Some(rules) = self.rules_of_moves() {
+            return self.previous_chance(&rules);
         }
         self.look_back();
         let now = self.run.timeline.borrow().at();

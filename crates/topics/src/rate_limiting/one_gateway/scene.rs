@@ -149,7 +149,11 @@ fn window(cluster: &Cluster<'_, OneGateway>, record: &Record, now_us: i64) -> La
     let account = record.accounts.iter().find(|account| account.client == CLIENT);
     let passed = Vec::from_iter(account.iter().flat_map(|account| account.passed.iter().copied()));
     let inside = passed.iter().filter(|us| now_us - **us < limit.window_us).count();
-    let is_over = inside > limit.requests as usize;
+    let limiter = params::limiter(cluster.params());
+    // A token bucket lets a burst through on top of its rate.
+    let saved = if limiter == Limiter::TokenBucket { limit.burst } else { 0 };
+    let is_over = inside > (limit.requests + saved) as usize;
+    let excess = if is_over { Fill::Harm } else { Fill::Lit };
     let began_us = now_us - now_us.rem_euclid(limit.window_us);
     // These are the gateway's own counts, which a restart takes, and not what has really passed.
     let state = gateway(cluster).map(|gateway| state_of(cluster, gateway, CLIENT, now_us));
@@ -166,17 +170,14 @@ fn window(cluster: &Cluster<'_, OneGateway>, record: &Record, now_us: i64) -> La
             if lane == 0 && *us >= began_us {
                 border = border.min(edge - APART / 2.0);
             }
-            let is_excess =
-                lane == 1 && is_over && number + inside >= times.len() + limit.requests as usize;
+            let is_excess = lane == 1 && number + inside >= times.len() + limit.requests as usize;
             let piece =
-                Piece::new((2 * number + lane) as u64, "", tone).filled_if(!is_excess, Fill::Harm);
+                Piece::new((2 * number + lane) as u64, "", tone).filled_if(!is_excess, excess);
             lanes
                 .pins
                 .extend((edge >= 0.0).then(|| Pin::default().lane(lane).at(edge).piece(piece)));
         }
     }
-    let limiter = params::limiter(cluster.params());
-    // A token bucket lets a burst through on top of its rate.
     let bound = if limiter == Limiter::TokenBucket { "rate" } else { "limit" };
     let window = seconds(limit.window_us);
     let label = format!("{inside} in the last {window}; the {bound} is {}", limit.requests);
