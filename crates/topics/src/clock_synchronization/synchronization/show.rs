@@ -299,7 +299,7 @@ const FACTS: &[Fact<Synchronization>] = &[
     Fact::holds_for(
         1,
         "no-majority",
-        "Node {node} has heard from every server, and finds no majority to believe.",
+        "Node {node} finds no majority among the servers that it hears.",
         |(), memory: &Volatile| memory.is_undecided,
     ),
     Fact::milestone("clock-far-off", "The clock of node {node} is more than 100 ms off.", |seen| {

@@ -189,7 +189,7 @@ const FACTS: &[Fact<Epidemic>] = &[
     ),
     Fact::milestone(
         "repaired",
-        "The dead rumor has reached every node, after {rounds} rounds at {calls} calls a round.",
+        "The dead rumor has reached every running node, after {rounds} rounds at {calls} calls a round.",
         |seen| (seen.ghost().know.len() == seen.ghost().up.len()).then(|| repair::prices(seen))?,
     ),
 ];
