@@ -56,7 +56,7 @@ pub struct Reader {
     /// The faults and repairs so far, each with the number of its step.
     faults: Vec<(u64, String)>,
     /// When the latest of them is answered, until `play` has gone there.
-    answer_us: Option<u64>,
+    pub answer_us: Option<u64>,
 }
 
 impl Reader {

@@ -19,6 +19,8 @@ use templates::Template;
 const STEPS: u64 = 8_000;
 /// What a reader costs besides the run's steps.
 const READER_STEPS: u64 = 40;
+/// The same of one for whom the page may have looked far ahead in vain.
+const STUCK_READER_STEPS: u64 = 500;
 /// The most steps that a reader lets pass before a fault.
 const WAIT_STEPS: u32 = 24;
 
@@ -32,7 +34,7 @@ struct Walk<'a> {
 }
 
 impl Walk<'_> {
-    /// Ends early at a move that the run refuses.
+    /// Ends early at a move that the run refuses, or doesn't answer.
     fn go(&mut self) -> Result<(), String> {
         let mut repairs = Vec::new();
         for _ in 0..self.random.random_range(2..=3) {
@@ -42,7 +44,7 @@ impl Walk<'_> {
                 continue;
             }
             repairs.extend(repair.filter(|repair| !repairs.contains(repair)));
-            self.take(fault)?;
+            self.make(fault)?;
             if self.random.random_ratio(3, 4) {
                 self.await_answer()?;
             }
@@ -50,7 +52,7 @@ impl Walk<'_> {
 
         repairs.shuffle(self.random);
         for repair in repairs {
-            self.take(repair)?;
+            self.make(repair)?;
             self.await_answer()?;
         }
         Ok(())
@@ -60,6 +62,15 @@ impl Walk<'_> {
         self.reader.take(&step)?;
         self.row.push(step);
         Ok(())
+    }
+
+    fn make(&mut self, fault: String) -> Result<(), String> {
+        self.take(fault)?;
+        if self.reader.answer_us.is_some() {
+            return Ok(());
+        }
+        self.await_answer()?;
+        Err("there is no answer".to_owned())
     }
 
     fn await_answer(&mut self) -> Result<(), String> {
@@ -115,8 +126,8 @@ fn walks(slug: &str, setup: &str, steps: u64, random: &mut Pcg64) -> Vec<(String
     while spent < steps {
         let mut walk =
             Walk { reader: Reader::of(&run), random, row: Vec::new(), stages: Vec::new() };
-        _ = walk.go();
-        spent += READER_STEPS + walk.reader.run.step_count() - run.step_count();
+        spent += if walk.go().is_ok() { READER_STEPS } else { STUCK_READER_STEPS };
+        spent += walk.reader.run.step_count() - run.step_count();
 
         if let Some((row, answers)) = walk.stages.last()
             && std::env::var_os("FAULTLINE_TRANSCRIPT").is_some()
