@@ -2,7 +2,8 @@
 
 use super::{caption, cut_off, make, state};
 use crate::page::Page;
-use faultline::sim::{Choice, NodeId};
+use faultline::sim::{Choice, Conditions, NodeId, Outcome, Scope};
+use presenter::action::{Action, Setting};
 
 #[track_caller]
 fn check(page: &mut Page, choice: Choice, expected: &str) {
@@ -55,4 +56,22 @@ fn an_asynchronous_leader_that_is_cut_off_loses_acknowledged_writes() {
     let mut page = Page::of("04-replication");
     check_cut(&mut page, 0, "losing 2 acknowledged writes");
     check(&mut page, Choice::Heal, "Node 0 returns as a follower, and discards 2 writes");
+}
+
+#[test]
+fn commands_that_are_refused_during_a_lossy_election_are_sent_again() {
+    let mut page = Page::of("07-paxos");
+    page.act(Action::Algorithm("multi-paxos".to_owned()));
+    let lossy = Conditions { loss_ppm: 300_000, ..page.run.scenario.network };
+    page.act(Action::Set(Setting::Network(Scope::Everywhere, Some(lossy))));
+    page.play(60_000.0);
+    page.play(60_000.0);
+
+    let run = page.run.timeline.borrow();
+    let (scripted, later) = run.clock().world().operations().split_at(3);
+    for refused in scripted {
+        assert!(matches!(refused.done, Some((_, Outcome::Refused(_)))));
+        let again = later.iter().find(|again| again.call == refused.call).unwrap();
+        assert!(matches!(again.done, Some((_, Outcome::Done(_)))));
+    }
 }

@@ -175,14 +175,8 @@ fn needless_message(after: &After<'_>) -> Option<String> {
     }
 
     let (replica, _) = message.of_quorum()?.round(id);
-    Some(if after.is_down(replica) {
-        format!("“{label}” was part of a request that node {replica} forgot when it crashed.")
-    } else {
-        format!(
-            "No harm: node {replica} needs only {NEEDED} of {REPLICAS} answers, and had already \
-             moved on."
-        )
-    })
+    let why = if after.is_down(replica) { "has crashed" } else { "had already moved on" };
+    Some(format!("“{label}” no longer matters: node {replica} {why}."))
 }
 
 fn orphaned_write(after: &After<'_>) -> Option<String> {
@@ -311,8 +305,9 @@ fn succeeded(after: &After<'_>) -> Option<String> {
         )),
         // A client that is about to hang matters more.
         _ if will_hang => None,
-        (Fault::Restart(back), _) if back.0 >= REPLICAS => (back == client)
-            .then(|| format!("Node {client} is back, and {done}: the replicas kept the data.")),
+        (Fault::Restart(back), _) if back.0 >= REPLICAS => Some(format!(
+            "Node {back} is back, and the replicas kept the data: node {client} {done}."
+        )),
         (_, Some(absent)) => Some(format!("{absent}, but node {client} {done}: {enough}.")),
         (_, None) if kind != StoreKind::Quorum => {
             Some(spread::lagging(after).unwrap_or_else(|| {
@@ -321,9 +316,6 @@ fn succeeded(after: &After<'_>) -> Option<String> {
                      replicas."
                 )
             }))
-        }
-        (Fault::Cut, None) => {
-            Some(format!("Node {client} {done}: the cut doesn't keep it from a majority."))
         }
         (_, None) => Some(format!(
             "Node {client} {done}: all {REPLICAS} replicas are within reach, and any {NEEDED} \

@@ -113,7 +113,7 @@ fn without_server(after: &After<'_>, desk: &Desk) -> Option<String> {
     let last = desk.decision.filter(|last| has_sent && silent.contains(&last.owner))?;
     if after.can_talk(BALANCER, last.to) {
         return Some(format!(
-            "{absent}. Lost requests fill node {}'s share, so key {} goes on to node {}.",
+            "{absent}. Unanswered requests fill node {}'s share, so key {} goes on to node {}.",
             last.owner, last.key, last.to
         ));
     }

@@ -144,18 +144,18 @@ fn resent(after: &After<'_>) -> Option<String> {
     }
 }
 
-/// A crash during a move that an earlier fault holds up. The stall would say nothing of this node.
+/// A crash while another member is missing. That member's stall would say nothing of this node.
 fn crashed_holder(after: &After<'_>, view: &View) -> Option<String> {
     let Fault::Crash(node) = after.fault() else { return None };
     let is_missing = |other| after.is_down(other) || after.world().is_cut(other, MEMBERSHIP);
     let is_held_up = view.now.nodes().any(|other| other != node && is_missing(other));
-    if is_settled(after) || !is_held_up {
+    if !is_held_up {
         return None;
     }
 
     if node == MEMBERSHIP {
         return Some(
-            "Without the membership service, the move can't finish, and nobody can declare an \
+            "Without the membership service, no move can finish, and nobody can declare an \
              unreachable node dead."
                 .to_owned(),
         );
@@ -205,19 +205,16 @@ fn unreachable_key(after: &After<'_>, view: &View) -> Option<String> {
     let (id, message) = after.lost()?;
     let absent = absent(after.world(), id.from, [id.to])?;
     match message {
-        Message::Forward { op, .. } if view.now.owner(op.key) == Some(id.to) => {
-            let stake = if view.now.rules().replicas == 1 && is_settled(after) {
-                format!("has the only copy of {}", keys_on(after, id.to))
+        Message::Forward { op, .. } => {
+            let stake = if view.now.owner(op.key) != Some(id.to) {
+                "and the request was sent there".to_owned()
+            } else if view.now.rules().replicas == 1 && is_settled(after) {
+                format!("with the only copy of {}", keys_on(after, id.to))
             } else {
-                "still owns that key".to_owned()
+                "and still owns that key".to_owned()
             };
-            Some(format!("Node {} can't {}: {absent}, and {stake}.", id.from, op_in_words(op)))
+            Some(format!("Node {} can't {}: {absent}, {stake}.", id.from, op_in_words(op)))
         }
-        Message::Forward { op, .. } => Some(format!(
-            "Node {} can't {}: it went by an old view, and {absent}.",
-            id.from,
-            op_in_words(op)
-        )),
         Message::Replicate { key, .. } if view.now.has(id.to) => Some(format!(
             "The request for key {key} waits: every copy must confirm it, but {absent}."
         )),

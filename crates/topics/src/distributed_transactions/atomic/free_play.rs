@@ -4,7 +4,7 @@ use super::params::{ALL_VOTES, AMOUNT, FORCE, HOLD_LOCKS, PATIENCE};
 use super::past::Past;
 use super::{Atomic, COORDINATOR, Commit, State, Tx};
 use crate::common::absence::{absent, lost_anyway, repaired};
-use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
+use engine::sim::free_play::{Aftermath, Ask, Work};
 use engine::sim::{Bindings, Cluster, NodeId};
 
 type After<'a, C> = Aftermath<'a, Atomic<C>>;
@@ -82,7 +82,8 @@ pub fn vetoed<C: Commit>(after: &After<'_, C>) -> Option<String> {
     let (id, message) = after.delivered()?;
     after.sent().next()?;
     let tx = after.memory(id.to)?.transfers.keys().find(|tx| *message == C::vote(**tx, false))?;
-    Some(format!("Node {} votes no, so {tx} is aborted whatever the others say.", id.from))
+    let is_aborted = after.ghost().committed(*tx).next().is_none();
+    is_aborted.then(|| format!("Node {} voted no, so {tx} is aborted in any case.", id.from))
 }
 
 pub fn decided_before_crash(tx: Tx, outcome: &str) -> String {
@@ -96,7 +97,6 @@ pub fn no_coordinator<C: Commit>(after: &After<'_, C>) -> Option<String> {
         return None;
     }
     let start = match after.fault() {
-        Fault::Cut => "The partition holds no transfer up, but ".to_owned(),
         fault if fault.is_repair() => repaired(after, "but"),
         _ => "No running bank has a locked account, but ".to_owned(),
     };

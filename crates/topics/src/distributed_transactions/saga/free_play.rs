@@ -135,12 +135,11 @@ fn ending(after: &After<'_>, id: Id, phase: Phase) -> Option<String> {
             about.value("saga")?
         ));
     }
-    if let Some((_, lost)) = after.dropped() {
+    let was_open = after.at_fault().disk(STARTER)?.sagas.contains_key(&id);
+    if let Some((_, lost)) = after.dropped().filter(|_| was_open) {
         let is_given_up = phase == Phase::Undone && refuser.is_none();
         let label = lost.label();
-        let was_open = after.at_fault().disk(STARTER)?.sagas.contains_key(&id);
         return Some(match lost {
-            _ if !was_open => format!("Nobody was waiting for the lost “{label}”, and {end}."),
             Message::Do { .. } | Message::Done(_) if is_given_up => {
                 format!(
                     "Without “{label}”, node {STARTER} runs out of tries. It undoes {id}, \
@@ -163,7 +162,7 @@ fn retries_in_vain(after: &After<'_>) -> Option<String> {
     let absent = absent(after.world(), retry.from, [retry.to])?;
     match *message {
         Message::Undo(id) => Some(format!(
-            "{absent}, so undoing {id} has to wait: the orchestrator keeps asking. Meanwhile, {}.",
+            "{absent}, so the orchestrator keeps trying to undo {id}. Meanwhile, {}.",
             books(after, id)
         )),
         Message::Next { id, .. } | Message::Back(id) | Message::Over { id, .. } => Some(format!(

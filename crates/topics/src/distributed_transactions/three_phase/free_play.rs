@@ -9,7 +9,7 @@ use crate::distributed_transactions::atomic::free_play::{
 };
 use crate::distributed_transactions::atomic::{Atomic, COORDINATOR, State, Tx, banks};
 use engine::sim::free_play::Aftermath;
-use engine::sim::{Cluster, Messages, NodeId};
+use engine::sim::{Cluster, NodeId};
 
 type After<'a> = Aftermath<'a, Atomic<ThreePhase>>;
 type Nodes<'a> = Cluster<'a, Atomic<ThreePhase>>;
@@ -138,14 +138,11 @@ fn by_the_coordinator(after: &After<'_>, tx: Tx, outcome: State) -> Option<Strin
         ));
     }
 
-    Some(match (after.dropped(), absent(after.world(), COORDINATOR, banks(after.nodes()))) {
-        (Some((_, lost)), _) => {
-            format!("No running bank needed the lost “{}”, and {tx} is committed.", lost.label())
-        }
-        (_, Some(absent)) => {
+    Some(match absent(after.world(), COORDINATOR, banks(after.nodes())) {
+        Some(absent) => {
             format!("{absent}, but every bank had confirmed the pre-commit, so {tx} is committed.")
         }
-        _ => format!(
+        None => format!(
             "{}{tx} gets through all three phases: every bank votes, pre-commits, and commits.",
             repaired(after, "and")
         ),

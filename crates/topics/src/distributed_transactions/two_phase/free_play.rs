@@ -163,7 +163,7 @@ fn learned_late(after: &After<'_>) -> Option<String> {
             ))
         }
         _ if teller != COORDINATOR => Some(format!(
-            "Node {bank} hears no decision, so it asks around: node {teller} says that {tx} is {outcome}."
+            "Node {bank} hears no decision, asks around, and learns from node {teller} that {tx} is {outcome}."
         )),
         Fault::Drop(_) if was_waiting && dropped_news(after) == Some((bank, *tx)) => Some(format!(
             "Node {bank} kept its account locked until the coordinator repeated that {tx} is {outcome}."

@@ -176,7 +176,7 @@ fn awaits_reader(after: &After<'_>) -> Option<String> {
         let silence = Timer::Silence(leader).code();
         let timer =
             world.slot(node)?.timers().find(|timer| timer.armed && timer.code == silence)?;
-        (timer.due_us == u64::MAX && has_majority(after, node)).then(|| {
+        (timer.due_us == u64::MAX).then(|| {
             format!(
                 "{absent}, but node {node} still trusts that coordinator. To make it move on, \
                  fire its timeout."

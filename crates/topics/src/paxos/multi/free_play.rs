@@ -1,6 +1,6 @@
 //! What a fault does to the log: the leader's quorum suffices, another node takes over, or nobody can.
 
-use super::params::{PATIENCE, PHASE_1};
+use super::params::{Append, PATIENCE, PHASE_1};
 use super::show::needed;
 use super::{Leading, Message, Multi, Own, Phase, Value};
 use crate::common::absence::{absent, lost_anyway, present};
@@ -11,7 +11,7 @@ use crate::common::text::{seconds, several};
 use crate::paxos::ballot::Ballot;
 use crate::paxos::tally::{Slot, Tally};
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
-use engine::sim::{Cluster, Messages, NodeId};
+use engine::sim::{Cluster, Commands, Messages, NodeId, Outcome};
 
 type After<'a> = Aftermath<'a, Multi>;
 type Nodes<'a> = Cluster<'a, Multi>;
@@ -34,12 +34,21 @@ pub fn consequence(after: &After<'_>) -> Option<String> {
         .or_else(|| chosen(after))
 }
 
-/// A client asks the leader. Without one, the nodes have an election to hold.
+/// Clients that were refused ask the leader, or else a new one does. Without a leader, they wait.
 pub fn next_work(cluster: &Nodes<'_>, _: &Tally<Value>) -> Work {
     let leader = working_leader(cluster).or_else(|| leaders(cluster).max());
     let Some(ballot) = leader else { return Work::Ongoing };
-    let letter = Letter::nth(cluster.operations().len() as u32);
-    Work::Requests(vec![Ask::new(PAUSE_MS, ballot.node, "append").text(letter.to_string())])
+    let mut letters = Vec::new();
+    for asked in cluster.operations() {
+        let Ok(Append(letter)) = Append::parse(&asked.call) else { continue };
+        letters.retain(|refused| *refused != letter);
+        letters.extend(matches!(asked.done, Some((_, Outcome::Refused(_)))).then_some(letter));
+    }
+    if letters.is_empty() {
+        letters.push(Letter::nth(cluster.operations().len() as u32));
+    }
+    let ask = |letter: Letter| Ask::new(PAUSE_MS, ballot.node, "append").text(letter.to_string());
+    Work::Requests(letters.into_iter().map(ask).collect())
 }
 
 /// The highest ballot whose leader reaches enough acceptors.

@@ -108,9 +108,7 @@ fn ballot_won(after: &After<'_>) -> Option<String> {
             format!("{value} is chosen despite the dropped “{}”: {enough}.", message.label())
         }
         (None, Some(absent)) => format!("{absent}, but {value} is chosen: {enough}."),
-        (None, None) => {
-            format!("{value} is chosen: node {node}, the proposer, still reaches every acceptor.")
-        }
+        (None, None) => format!("{value} is chosen: node {node} still reaches every acceptor."),
     })
 }
 

@@ -87,9 +87,7 @@ fn gave_up(after: &After<'_>, node: NodeId) -> Option<String> {
     let why = match (absent, after.dropped()) {
         (Some(absent), Some(_)) => format!("a message was dropped, and {absent}"),
         (Some(absent), None) => absent,
-        (None, _) => {
-            "the rest are lost or late. New requests can still reach every home node".to_owned()
-        }
+        (None, _) => "the rest are lost or late, but every home node is in reach".to_owned(),
     };
     Some(format!("Node {node} gives up with {answers} of {needed} answers: {why}."))
 }
@@ -134,11 +132,9 @@ fn dropped(after: &After<'_>) -> Option<String> {
             one_short(after, id.to, id.from, number)
         }
         Message::Repair(record) | Message::Handoff(record) => caught_up(after, id.to, Some(record)),
-        Message::Taken(record) => Some(format!(
-            "Only a confirmation is lost: node {} has received {}, and a second handoff would \
-             change nothing.",
-            id.from, record.value
-        )),
+        Message::Taken(record) => {
+            Some(format!("Only a confirmation is lost: node {} did get {}.", id.from, record.value))
+        }
         Message::Compare(sent) => {
             let held = after.at_fault().disk(id.to)?.record;
             if is_older(sent, held) {
@@ -154,21 +150,20 @@ fn dropped(after: &After<'_>) -> Option<String> {
 fn one_short(after: &After<'_>, node: NodeId, replica: NodeId, number: u32) -> Option<String> {
     let Some(request) = open_request(&after.at_fault(), node, number) else {
         return Some(format!(
-            "Node {node} no longer waits for node {replica}'s answer, so the drop delays no \
-             client."
+            "Nobody waits for node {replica}'s answer, so the drop delays no client."
         ));
     };
     if open_request(after, node, number).is_some() {
         return None;
     }
 
-    let Quorums { w, r, .. } = quorums(after);
-    let quorum = if request.writes.is_some() { format!("W = {w}") } else { format!("R = {r}") };
+    let symbol = if request.writes.is_some() { "W" } else { "R" };
+    let needed = request.needed();
     let kind = kind(request);
     gave_up(after, node).or_else(|| {
         Some(format!(
             "Node {node} completes the {kind} without node {replica}'s answer: the others are \
-             enough for {quorum}."
+             enough for {symbol} = {needed}."
         ))
     })
 }

@@ -28,18 +28,18 @@ pub fn consequence(after: &After<'_>) -> Option<String> {
     }
 }
 
-/// Two leaders each change the basket, on both sides of a cut if there is one.
+/// Two leaders each add to the basket, on both sides of a cut if there is one.
 pub fn next_work(cluster: &Nodes<'_>, _: &Ghost) -> Work {
     let first = leaders(cluster).next().unwrap_or_default();
     let others = leaders(cluster).skip(1);
     let second = others.max_by_key(|other| cluster.world().is_cut(first, *other));
 
-    let change = |(node, item): (NodeId, &str)| {
+    let change = |(node, [item, other]): (NodeId, [&str; 2])| {
         let has_item = cluster.disk(node)?.shown(node, cluster.params()).contains(item);
-        Some(Ask::new(PAUSE_MS, node, if has_item { "remove" } else { "add" }).text(item))
+        Some(Ask::new(PAUSE_MS, node, "add").text(if has_item { other } else { item }))
     };
     let shoppers = [first].into_iter().chain(second);
-    Work::Requests(shoppers.zip(["tea", "jam"]).filter_map(change).collect())
+    Work::Requests(shoppers.zip([["tea", "oil"], ["jam", "ham"]]).filter_map(change).collect())
 }
 
 fn made_up_for(after: &After<'_>, MessageId { from, to, .. }: MessageId) -> Option<String> {
@@ -90,7 +90,7 @@ fn around_the_cut(after: &After<'_>, first: NodeId) -> Option<String> {
     let side = |node: NodeId| after.world().groups().get(node.index());
     let is_in_step = |node| side(node) == side(first) && heard(after, node) == heard(after, first);
     (has_taken_a_write(after, first) && leaders(after).all(is_in_step))
-        .then(|| format!("Despite the cut, every running leader has node {first}'s new change."))
+        .then(|| format!("Node {first} takes a write, and no running leader misses it."))
 }
 
 /// A node and the leaders that it reaches have heard of the same changes.

@@ -67,9 +67,7 @@ fn failed_over(after: &After<'_>) -> Option<String> {
         0 if was_forced => format!(
             "A node that timed out forces a new epoch: node {node} leads it, and no write is lost."
         ),
-        0 if after.fault().is_repair() => {
-            format!("Node {node} can collect enough logs to take over, so writes resume.")
-        }
+        0 if after.fault().is_repair() => format!("Node {node} now gets enough logs to take over."),
         0 if is_asynchronous => format!(
             "Node {node} takes over, and is lucky: every write that node {old_leader} \
              acknowledged had been copied in time."
