@@ -16,14 +16,24 @@ type Case = (&'static str, u64, fn(&Played));
 const CASES: &[Case] = &[
     ("03-ct-healed", 2, all_five_decide),
     ("03-ct-restart", 2, all_five_decide),
+    ("04-baskets-differ-but-agree", 2, |run| _ = run.happens("conflict").never("all-agree")),
+    ("04-both-neighbors-down", 3, |run| assert_eq!(run.field(2, "copy"), "A")),
     ("04-fenced-minority", 10, |run| _ = run.happens("split-brain")),
+    ("04-first-stand-in-down", 1, |run| {
+        assert_eq!(run.happens("write-acknowledged").field(4, "kept for others"), "A for 2");
+    }),
     ("04-future-write", 20, |run| {
         let standing = run.happens("stale-read").standing("reads-see-writes");
         assert!(matches!(standing, Standing::NotPromised { harm: Some(_), .. }), "{standing:?}");
     }),
+    ("04-one-home-down-no-hint", 1, |run| assert_eq!(run.field(3, "kept for others"), "A for 2")),
     ("04-power-cut", 10, |run| assert_eq!(run.breaks(&[]).field(run.leaders()[0], "log"), "A")),
     ("04-seen-then-lost", 10, |run| assert_eq!(said(run, "read-went-back", "value"), ["A"])),
     ("04-stale-standby-promoted", 10, |run| _ = run.breaks(&["acknowledged-kept"])),
+    ("04-w-lowered-in-mid-write", 3, |run| {
+        assert_eq!(said(run, "too-few-answers", "needed"), ["3"]);
+    }),
+    ("06-wipe-repeats-opening-transfer", 10, |run| assert_eq!(run.breaks(&[]).sent("Prepare"), 2)),
     ("08-new-leader-read", 6, |run| {
         assert_eq!(run.fired("entry-committed")[1].time_us, 4_040_000);
         assert_eq!(run.outcomes()[1], Some(Outcome::Done(7)));

@@ -278,3 +278,35 @@ fn the_answer_to_a_fault_depends_on_its_place_in_the_chain() {
         assert!(answer.contains(expected), "{answer}");
     }
 }
+
+#[test]
+fn the_picture_joins_the_nodes_whose_answers_ended_the_read() {
+    let run = run("leaderless").network(Conditions::faultless(Latency::Fixed(30_000)));
+    let run = run.at(100, ask(2, "read")).at(200, set("r", 3)).play_ms(300);
+    let scene = run.world().algorithm().scene(run.world(), &run.0.record().trace, 300_000);
+    assert_eq!(scene.regions[0].nodes, [NodeId(0), NodeId(2)]);
+}
+
+#[test]
+fn the_semi_sync_timeout_counts_from_each_write() {
+    let run = run("single-leader").network(Conditions::faultless(Latency::Fixed(30_000)));
+    let run = run.set("wait", false).set("give_up_ms", 100).at(100, ask(0, "write A"));
+    let run = run.at(135, cut(0, 1)).at(135, cut(0, 2)).at(140, ask(0, "write B")).play_ms(300);
+    assert_eq!(run.fired("gave-up-waiting")[0].time_us, 240_000);
+}
+
+#[test]
+fn a_wiped_tail_does_not_take_its_old_place() {
+    let run = run("chain").nodes(4).at(10, ask(0, "write A")).at(500, crash(2));
+    let mut run = run.at(2_000, wipe(2)).at(2_010, restart(2)).play_ms(2_020);
+    let read = run.ask(2, "read");
+    assert!(matches!(run.outcome(read), Some(Outcome::Refused(_))));
+}
+
+#[test]
+fn trees_are_compared_past_dead_neighbors() {
+    let run = run("merkle").nodes(4).set("compare_ms", 1_000).at(10, crash(1)).at(10, crash(3));
+    let run = run.at(20, ask(0, "write 7")).play_s(4);
+    let repairs = run.fired("key-repaired");
+    assert!(repairs.iter().any(|repair| bound(repair, "key") == "7"));
+}

@@ -375,7 +375,10 @@ fn no_answer(seen: &Seen<'_>) -> Option<Bindings> {
     let round = before.rounds.iter().find(|round| round.client == Client::Command(operation.id))?;
     let (reads, writes) = super::params::quorums(seen.params(), seen.nodes());
     let needed = if round.is_storing { writes } else { reads };
-    Some(Bindings::node(acted.node).with("answers", round.answered.len()).with("needed", needed))
+    let answers = round.answered.len();
+    // The quorum may have been lowered since the last answer.
+    (answers < usize::from(needed))
+        .then(|| Bindings::node(acted.node).with("answers", answers).with("needed", needed))
 }
 
 /// "node 0", "nodes 0, 1".

@@ -24,7 +24,7 @@ static SAGA: Erased<saga::Saga> = Erased::new();
 /// The algorithms of the lesson.
 pub const TOPIC: Topic = Topic {
     number: 6,
-    revision: 3,
+    revision: 4,
     algorithms: &[
         Entry {
             id: "two-phase-commit",

@@ -193,6 +193,8 @@ pub struct Atomic<C>(PhantomData<C>);
 pub struct Stable<D> {
     /// Whose it is.
     pub me: NodeId,
+    /// Whether it replaces a lost disk. The transfer that opens a run is not made again then.
+    pub is_replacement: bool,
     /// The balance before the first entry of the log.
     pub opening: i32,
     /// The write-ahead log.
@@ -287,6 +289,7 @@ impl<C: Commit> Protocol for Atomic<C> {
     fn blank_disk(env: &Env<'_>) -> Self::Stable {
         Stable {
             me: env.me,
+            is_replacement: false,
             opening: account::START,
             log: Vec::new(),
             last: Tx::default(),
@@ -294,11 +297,11 @@ impl<C: Commit> Protocol for Atomic<C> {
         }
     }
     fn wiped_disk(env: &Env<'_>) -> Self::Stable {
-        Stable { opening: 0, ..Self::blank_disk(env) }
+        Stable { is_replacement: true, opening: 0, ..Self::blank_disk(env) }
     }
     fn on_start(stable: &mut Self::Stable, cx: &mut Cx<'_, C>) -> Self::Volatile {
         let mut volatile = bank::recover(stable);
-        if cx.me() == COORDINATOR && cx.on(params::AT_ONCE) {
+        if cx.me() == COORDINATOR && cx.on(params::AT_ONCE) && !stable.is_replacement {
             ask_for_votes(&mut Node { stable, volatile: &mut volatile }, params::AMOUNT, cx);
         }
         volatile

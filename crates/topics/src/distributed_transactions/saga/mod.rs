@@ -105,6 +105,8 @@ impl Phase {
 pub struct Stable {
     /// Whose it is.
     pub me: NodeId,
+    /// Whether it replaces a lost disk. The transfer that opens a run is not made again then.
+    pub is_replacement: bool,
     /// The number of the last saga that it has started.
     pub last: Id,
     /// The sagas that it has started.
@@ -152,6 +154,7 @@ impl Protocol for Saga {
     fn blank_disk(env: &Env<'_>) -> Stable {
         Stable {
             me: env.me,
+            is_replacement: false,
             last: Id::default(),
             sagas: SortedMap::new(),
             balance: if env.me == STARTER { 0 } else { account::START },
@@ -160,11 +163,11 @@ impl Protocol for Saga {
         }
     }
     fn wiped_disk(env: &Env<'_>) -> Stable {
-        Stable { balance: 0, ..Self::blank_disk(env) }
+        Stable { is_replacement: true, balance: 0, ..Self::blank_disk(env) }
     }
     fn on_start(stable: &mut Stable, cx: &mut Cx<'_>) -> Volatile {
         let mut volatile = Volatile::default();
-        if cx.me() == STARTER && cx.on(params::AT_ONCE) {
+        if cx.me() == STARTER && cx.on(params::AT_ONCE) && !stable.is_replacement {
             start(&mut Node { stable, volatile: &mut volatile }, params::AMOUNT, cx);
         }
         volatile

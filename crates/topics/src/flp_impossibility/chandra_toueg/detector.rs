@@ -87,7 +87,7 @@ pub fn handle_alive(node: &mut Node<'_, ChandraToueg>, from: NodeId, cx: &mut Cx
     {
         cx.rule("trust it again");
         *opinion = Opinion { suspected: false, mistakes: opinion.mistakes.saturating_add(1) };
-        cx.say(|| format!("Node {from} is alive after all. Next time it gets more time."));
+        cx.say(|| format!("Node {from} is alive after all."));
     }
     node.volatile.listen(from, cx);
 }

@@ -31,7 +31,7 @@ pub const FACTS: &[Fact<ChandraToueg>] = &[
     ),
     Fact::milestone(
         "suspected-in-error",
-        "Node {node} suspects node {other}, which is up.",
+        "Node {node} suspects node {other}, which has not crashed.",
         |seen| suspected(seen, false),
     ),
     Fact::milestone("suspected", "Node {node} suspects node {other}, which has crashed.", |seen| {
@@ -39,7 +39,7 @@ pub const FACTS: &[Fact<ChandraToueg>] = &[
     }),
     Fact::detail(
         "trusted-again",
-        "Node {node} hears from node {other} and will wait longer for it from now on.",
+        "Node {node} hears from node {other}, and trusts it again.",
         |seen| {
             let (node, before, after) = detectors(seen)?;
             let other = before.suspected().find(|other| !after.suspects(*other))?;

@@ -219,8 +219,9 @@ const FACTS: &[Fact<Synod>] = &[
         "{value} is chosen: {accepted} acceptors have accepted it in ballot {ballot}.",
         |seen| {
             let chosen = first_chosen(seen)?;
-            let nodes = seen.ids().filter(|id| chosen.is_accepted_by(*id));
-            Some(about(Bindings::nodes(nodes), chosen).with("accepted", needed(seen)))
+            let nodes = Vec::from_iter(seen.ids().filter(|id| chosen.is_accepted_by(*id)));
+            let accepted = nodes.len().min(needed(seen).into());
+            Some(about(Bindings::nodes(nodes), chosen).with("accepted", accepted))
         },
     ),
     Fact::milestone(
@@ -237,7 +238,7 @@ const FACTS: &[Fact<Synod>] = &[
         "all-learned",
         "All {up} nodes that are up know that {value} is chosen.",
         |seen| {
-            let value = learned(seen).next()?.1;
+            let value = seen.up().next()?.1.learned?;
             let all = seen.up().all(|(_, disk, _)| disk.learned == Some(value));
             all.then(|| Bindings::default().with("value", value).with("up", seen.up().count()))
         },

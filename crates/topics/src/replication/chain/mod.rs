@@ -160,9 +160,16 @@ impl Protocol for Chain {
         let order = (0..master(env.nodes).0).map(NodeId).collect();
         Stable { servers: Servers { version: 0, order }, ..Stable::default() }
     }
+    fn wiped_disk(env: &Env<'_>) -> Stable {
+        if env.me == master(env.nodes) { Self::blank_disk(env) } else { Stable::default() }
+    }
     fn on_start(stable: &mut Stable, cx: &mut Cx<'_>) -> Volatile {
         if cx.me() == master(cx.nodes()) {
             master::start(&stable.servers, cx);
+            return Volatile::default();
+        }
+        // A wiped server stays out of the chain, like any other that has crashed.
+        if stable.servers.order.is_empty() {
             return Volatile::default();
         }
         let servers = Some(std::mem::take(&mut stable.servers));

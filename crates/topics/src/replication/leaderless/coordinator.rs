@@ -22,22 +22,20 @@ pub fn begin(
     let (me, number) = (cx.me(), node.stable.requests);
     let stamp = (cx.clock_us() / 1_000, me.0, number);
     let writes = value.map(|value| Record { stamp, value });
+    let quorums = Quorums::of(cx.params(), cx.nodes());
     node.volatile.requests.push(Request {
         number,
         client,
         writes,
         answers: Vec::new(),
         is_answered: false,
-        has_stand_ins: false,
+        quorums,
+        stand_ins: Vec::new(),
     });
     cx.set_timer(Timer::Patience(number), cx.us(PATIENCE));
-    for home in homes(cx) {
+    for home in (0..quorums.n).map(NodeId) {
         ask(node, number, home, None, cx);
     }
-}
-
-fn homes(cx: &Cx<'_>) -> impl Iterator<Item = NodeId> + use<> {
-    (0..Quorums::of(cx.params(), cx.nodes()).n).map(NodeId)
 }
 
 /// Asks a node to store the value or to send its copy; the node itself does so at once.
@@ -99,7 +97,6 @@ pub fn handle_answer(
     copy: Option<Record>,
     cx: &mut Cx<'_>,
 ) {
-    let Quorums { n, w, r } = Quorums::of(cx.params(), cx.nodes());
     let requests = &mut node.volatile.requests;
     let Some(place) = requests.iter().position(|request| request.number == number) else { return };
     let Some(request) = requests.get_mut(place) else { return };
@@ -108,17 +105,18 @@ pub fn handle_answer(
     }
     cx.rule("count the answers");
     request.answers.push((from, copy));
-    let needed = if request.writes.is_some() { w } else { r };
+    let needed = request.needed();
     let is_enough = request.answers.len() >= usize::from(needed);
     if is_enough && !request.is_answered {
         request.is_answered = true;
         let newest = request.answers.iter().fold(None, |newest, (_, copy)| newer(newest, *copy));
         let record = request.writes.or(newest);
         let (client, is_write) = (request.client, request.writes.is_some());
+        let quorum = request.answers.iter().map(|(node, _)| 1_u8 << node.0).sum();
         cx.say(|| format!("{needed} nodes have answered. That is enough."));
         match client {
             Some(client) => {
-                node.volatile.answered = Some(Answered { client, is_write, record });
+                node.volatile.answered = Some(Answered { client, is_write, quorum, record });
                 let value = record.map_or(0, |record| i64::from(record.value.place()) + 1);
                 cx.reply(client, Outcome::Done(value));
             }
@@ -129,7 +127,7 @@ pub fn handle_answer(
     if request.is_answered && request.writes.is_none() {
         repair_old(request, cx);
     }
-    if request.answers.len() >= usize::from(n) {
+    if request.silent_homes().next().is_none() {
         node.volatile.requests.remove(place);
         cx.cancel_timer(Timer::Patience(number));
     }
@@ -141,7 +139,7 @@ fn repair_old(request: &mut Request, cx: &mut Cx<'_>) {
     let newest = request.answers.iter().fold(None, |newest, (_, copy)| newer(newest, *copy));
     let Some(record) = newest.filter(|_| cx.on(READ_REPAIR)) else { return };
     for (node, copy) in &mut request.answers {
-        if is_older(*copy, newest) {
+        if node.0 < request.quorums.n && is_older(*copy, newest) {
             *copy = newest;
             cx.rule("repair what a read finds old");
             cx.say(|| format!("Node {node} has an old copy: I send it {}.", record.value));
@@ -151,16 +149,20 @@ fn repair_old(request: &mut Request, cx: &mut Cx<'_>) {
 }
 
 /// "All read and write operations are performed on the first N healthy nodes from the preference list,
-/// which may not always be the first N nodes" (§4.6). Where only home nodes count, the request fails
-/// instead. A write that fails is not undone: some nodes may have it.
+/// which may not always be the first N nodes" (§4.6). So a write goes on to stand-ins even once it is
+/// acknowledged. With none left to ask, a request with too few answers fails. A write that fails is not
+/// undone: some nodes may have it.
 pub fn run_out_of_patience(node: &mut This<'_>, place: u32, cx: &mut Cx<'_>) {
     cx.rule("stop waiting");
-    let homes: Vec<NodeId> = homes(cx).collect();
     let requests = &mut node.volatile.requests;
     let is_it = |request: &Request| request.number % TIMERS == place % TIMERS;
     let Some(index) = requests.iter().position(is_it) else { return };
     let Some(request) = requests.get_mut(index) else { return };
-    if request.is_answered || request.has_stand_ins || cx.on(STRICT) {
+
+    let unasked = (request.quorums.n..cx.nodes()).map(NodeId).skip(request.stand_ins.len());
+    let pairs = Vec::from_iter(unasked.zip(request.silent_homes()));
+    let is_finished_read = request.is_answered && request.writes.is_none();
+    if pairs.is_empty() || is_finished_read || cx.on(STRICT) {
         let Request { client, writes, is_answered, .. } = requests.remove(index);
         if !is_answered {
             cx.say(|| "Too few nodes have answered, so I give up.".to_owned());
@@ -173,12 +175,9 @@ pub fn run_out_of_patience(node: &mut This<'_>, place: u32, cx: &mut Cx<'_>) {
         }
         return;
     }
-    request.has_stand_ins = true;
+
+    request.stand_ins.extend_from_slice(&pairs);
     let number = request.number;
-    let has_answered = |home: &NodeId| request.answers.iter().any(|(node, _)| node == home);
-    let silent: Vec<NodeId> = homes.iter().filter(|home| !has_answered(home)).copied().collect();
-    let stand_ins = (0..cx.nodes()).map(NodeId).filter(|node| !homes.contains(node));
-    let pairs: Vec<(NodeId, NodeId)> = stand_ins.zip(silent).collect();
     cx.set_timer(Timer::Patience(number), cx.us(PATIENCE));
     for (stand_in, home) in pairs {
         ask(node, number, stand_in, Some(home), cx);

@@ -22,6 +22,10 @@ pub struct Ghost {
     pub stale: Option<Stale>,
     /// The latest read, if it missed a write that only an earlier read had shown.
     pub(super) went_back: Option<Stale>,
+    /// The quorum of the latest acknowledged write, a bit for each node.
+    pub(super) write_quorum: u8,
+    /// That of the latest answered read.
+    pub(super) read_quorum: u8,
 }
 
 /// A read that missed a write.
@@ -41,9 +45,12 @@ impl Ghost {
         }
         let Some(node) = seen.actor() else { return };
         let Some(answered) = seen.memory(node).and_then(|memory| memory.answered) else { return };
-        let Answered { client, is_write, record } = answered;
+        let Answered { client, is_write, quorum, record } = answered;
         let Some((told, replaced)) = self.open.remove(&client) else { return };
-        if !is_write {
+        if is_write {
+            self.write_quorum = quorum;
+        } else {
+            self.read_quorum = quorum;
             let mut earlier = self.told.iter().take(told).copied();
             let missed = earlier
                 .rfind(|shown| self.only_read.contains(shown) && is_older(record, Some(*shown)));

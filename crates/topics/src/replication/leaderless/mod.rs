@@ -32,7 +32,7 @@ use engine::sim::{
 };
 use ghost::{Ghost, value};
 use meter::Meter;
-use params::Command;
+use params::{Command, Quorums};
 
 type Cx<'a> = Context<'a, Leaderless>;
 type This<'a> = Node<'a, Leaderless>;
@@ -83,6 +83,8 @@ pub struct Volatile {
     /// The last one of a client that it answered.
     pub answered: Option<Answered>,
     pub meter: Meter,
+    /// How many home nodes its next comparison skips.
+    pub turn: u16,
 }
 
 /// A request that a node serves: it is its coordinator.
@@ -97,8 +99,25 @@ pub struct Request {
     pub answers: Vec<(NodeId, Option<Record>)>,
     /// Whether the client has its answer.
     pub is_answered: bool,
-    /// Whether stand-ins were asked.
-    pub has_stand_ins: bool,
+    /// As they were set when it began.
+    pub quorums: Quorums,
+    /// The stand-ins that were asked, each with its home node.
+    pub stand_ins: Vec<(NodeId, NodeId)>,
+}
+
+impl Request {
+    /// W for a write, and R for a read.
+    fn needed(&self) -> u16 {
+        if self.writes.is_some() { self.quorums.w } else { self.quorums.r }
+    }
+
+    /// The home nodes that have not answered, and for which no stand-in has.
+    fn silent_homes(&self) -> impl Iterator<Item = NodeId> {
+        (0..self.quorums.n).map(NodeId).filter(|home| {
+            let mut heard = self.answers.iter().map(|(node, _)| *node);
+            !heard.any(|node| node == *home || self.stand_ins.contains(&(node, *home)))
+        })
+    }
 }
 
 /// What a client was told.
@@ -106,6 +125,8 @@ pub struct Request {
 pub struct Answered {
     pub client: CommandId,
     pub is_write: bool,
+    /// The nodes whose answers ended the request, a bit for each.
+    pub quorum: u8,
     pub record: Option<Record>,
 }
 
@@ -257,7 +278,7 @@ impl Protocol for Leaderless {
     fn on_timer(node: &mut This<'_>, timer: Timer, cx: &mut Cx<'_>) {
         match timer {
             Timer::Handoff => repair::hand_over(node.stable, cx),
-            Timer::Compare => repair::compare(node.stable, cx),
+            Timer::Compare => repair::compare(node, cx),
             Timer::Measure => meter::go_on(node, cx),
             Timer::Patience(place) => coordinator::run_out_of_patience(node, place, cx),
         }

@@ -76,7 +76,7 @@ fn fit(settings: &mut Settings, changed: Changed) -> Result<(), String> {
 }
 
 /// Sizes of the quorums.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Quorums {
     /// Home nodes.
     pub n: u16,

@@ -1,7 +1,7 @@
 //! How old copies become new without a client: hinted handoff and anti-entropy. One function a rule.
 
 use super::params::{ANTI_ENTROPY, HANDOFF, Quorums, REPAIR};
-use super::{Cx, Message, Record, Stable, Timer, is_older, newer};
+use super::{Cx, Message, Record, Stable, This, Timer, is_older, newer};
 use engine::sim::NodeId;
 
 /// Sets the time of the next attempt, if there is anything to hand over.
@@ -38,13 +38,15 @@ pub fn expect_comparison(cx: &mut Cx<'_>) {
     }
 }
 
-/// A home node compares its copy with the next one's (§4.7).
-pub fn compare(stable: &Stable, cx: &mut Cx<'_>) {
+/// A home node compares its copy with that of each other one in turn (§4.7).
+pub fn compare(node: &mut This<'_>, cx: &mut Cx<'_>) {
     cx.rule("compare copies");
     let n = Quorums::of(cx.params(), cx.nodes()).n;
-    let next = NodeId((cx.me().0 + 1) % n.max(1));
-    if cx.on(ANTI_ENTROPY) && next != cx.me() {
-        cx.send(next, Message::Compare(stable.record));
+    if cx.on(ANTI_ENTROPY) && n > 1 {
+        let skipped = node.volatile.turn % (n - 1);
+        node.volatile.turn = (skipped + 1) % (n - 1);
+        let partner = NodeId((cx.me().0 + 1 + skipped) % n);
+        cx.send(partner, Message::Compare(node.stable.record));
     }
     expect_comparison(cx);
 }

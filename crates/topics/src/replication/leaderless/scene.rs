@@ -2,12 +2,12 @@
 
 use super::ghost::{Ghost, value};
 use super::params::Quorums;
-use super::{Leaderless, Message, Record};
-use crate::common::scene::{arrived, asking, hue, meaning, put_filled};
+use super::{Leaderless, Record};
+use crate::common::scene::{asking, hue, meaning, put_filled};
 use engine::sim::scene::{Fill, Knob, Piece, Region, Scene, Slots};
-use engine::sim::{Cluster, NodeId, Outcome, Tone, Trace};
+use engine::sim::{Cluster, NodeId, Outcome, Tone};
 
-pub fn scene(cluster: &Cluster<'_, Leaderless>, ghost: &Ghost, trace: &Trace) -> Scene {
+pub fn scene(cluster: &Cluster<'_, Leaderless>, ghost: &Ghost) -> Scene {
     let (mut scene, quorums) = (Scene::default(), Quorums::of(cluster.params(), cluster.nodes()));
     let piece = |id: u16, record: &Record| Piece::new(id, record.value, hue(record.value.place()));
     for (node, disk) in cluster.ids().filter_map(|node| Some((node, cluster.disk(node)?))) {
@@ -28,8 +28,8 @@ pub fn scene(cluster: &Cluster<'_, Leaderless>, ghost: &Ghost, trace: &Trace) ->
         meaning(Tone::Leader, Fill::Outline, &format!("W = {w} to write")),
         meaning(Tone::Candidate, Fill::Outline, &format!("R = {r} to read")),
     ];
-    scene.regions.extend(last_quorum(cluster, trace, true, w));
-    scene.regions.extend(last_quorum(cluster, trace, false, r));
+    scene.regions.extend(last_quorum(cluster, true, ghost.write_quorum));
+    scene.regions.extend(last_quorum(cluster, false, ghost.read_quorum));
     scene.harms.extend(ghost.stale.as_ref().map(|stale| {
         (stale.node, format!("read {}, should be {}", value(stale.got), stale.expected.value))
     }));
@@ -48,36 +48,16 @@ pub fn scene(cluster: &Cluster<'_, Leaderless>, ghost: &Ghost, trace: &Trace) ->
 }
 
 /// The nodes whose answers ended the last write, or the last read.
-fn last_quorum(
-    cluster: &Cluster<'_, Leaderless>,
-    trace: &Trace,
-    is_write: bool,
-    needed: u16,
-) -> Option<Region> {
+fn last_quorum(cluster: &Cluster<'_, Leaderless>, is_write: bool, quorum: u8) -> Option<Region> {
     let asked =
         cluster.operations().iter().rfind(|asked| asked.call.arguments.is_empty() != is_write)?;
-    let Some((done_us, Outcome::Done(_))) = asked.done else { return None };
-    let answers = arrived::<Leaderless>(trace).filter(|(event, flight, message)| {
-        let is_answer = if is_write {
-            matches!(message, Message::Stored(_))
-        } else {
-            matches!(message, Message::Copy(..))
-        };
-        is_answer
-            && flight.id.to == asked.node
-            && flight.sent_us >= asked.invoked_us
-            && event.time_us <= done_us
-    });
-    let mut nodes = Vec::from_iter(answers.map(|(_, flight, _)| flight.id.from));
-    nodes.sort();
-    nodes.dedup();
-    // A node's own answer is no message.
-    nodes.extend((nodes.len() < needed.into()).then_some(asked.node));
+    let Some((_, Outcome::Done(_))) = asked.done else { return None };
+    let nodes = Vec::from_iter(cluster.ids().filter(|node| quorum & (1 << node.0) != 0));
+    let needed = nodes.len();
     let (tone, label) = if is_write {
         (Tone::Leader, format!("W = {needed} stored it"))
     } else {
         (Tone::Candidate, format!("R = {needed} answered"))
     };
-    (nodes.len() == usize::from(needed))
-        .then(|| Region::default().nodes(nodes).tone(tone).label(label))
+    Some(Region::default().nodes(nodes).tone(tone).label(label))
 }

@@ -110,8 +110,8 @@ impl Observe for Leaderless {
     fn staging(_: u16, _: &Params) -> Staging {
         Staging::default().seats(Seats::Outside(170, 40)).has_knobs(true)
     }
-    fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, trace: &Trace, _: u64) -> Scene {
-        super::scene::scene(cluster, ghost, trace)
+    fn scene(cluster: &Cluster<'_, Self>, ghost: &Self::Ghost, _: &Trace, _: u64) -> Scene {
+        super::scene::scene(cluster, ghost)
     }
     fn exhibits(cluster: &Cluster<'_, Self>, ghost: &Ghost, _: &Trace) -> Vec<Exhibit> {
         let shown = [copies(cluster, ghost).into(), odds(cluster).into()];
@@ -134,7 +134,9 @@ const FACTS: &[Fact<Leaderless>] = &[
     Fact::detail("write-acknowledged", "{value} is acknowledged: {w} nodes have it.", |seen| {
         let (node, answered) = answered(seen)?;
         answered.is_write.then(|| {
-            Bindings::node(node).with("value", value(answered.record)).with("w", quorums(seen).w)
+            Bindings::node(node)
+                .with("value", value(answered.record))
+                .with("w", answered.quorum.count_ones())
         })
     }),
     Fact::detail("read-answered", "Node {node} answers the read: {value}.", |seen| {
@@ -171,8 +173,7 @@ const FACTS: &[Fact<Leaderless>] = &[
             let is_gone =
                 |request: &&Request| is.iter().all(|other| other.number != request.number);
             let failed = was.iter().filter(|request| !request.is_answered).find(is_gone)?;
-            let Quorums { w, r, .. } = quorums(seen);
-            let needed = if failed.writes.is_some() { w } else { r };
+            let needed = failed.needed();
             matches!(seen.step().choice, Choice::Fire(_)).then(|| {
                 Bindings::node(node).with("answers", failed.answers.len()).with("needed", needed)
             })

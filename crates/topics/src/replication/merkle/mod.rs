@@ -49,6 +49,8 @@ pub struct Sent {
     /// The nodes of the tree that were compared since the last comparison began, and whether they
     /// differed.
     pub compared: SortedMap<Place, bool>,
+    /// How many nodes its next comparison skips.
+    pub turn: u16,
 }
 
 /// What nodes send each other.
@@ -124,13 +126,12 @@ impl Protocol for Merkle {
     }
 }
 
-/// Asks the next node to compare: by the root of the tree, or key by key.
+/// Asks each other node in turn to compare: by the root of the tree, or key by key.
 fn begin(node: &mut This<'_>, cx: &mut Cx<'_>) {
     cx.rule("begin with the root");
-    let peer = NodeId((cx.me().0 + 1) % cx.nodes());
-    if peer == cx.me() {
-        return;
-    }
+    let Some(turn) = (node.volatile.turn + 1).checked_rem(cx.nodes() - 1) else { return };
+    let peer = NodeId((cx.me().0 + 1 + node.volatile.turn) % cx.nodes());
+    node.volatile.turn = turn;
     node.volatile.compared.clear();
     if cx.on(TREE) {
         send_hashes(node, peer, &[1], cx);

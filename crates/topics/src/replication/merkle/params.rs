@@ -16,7 +16,7 @@ params! {
     /// same key.
     WRONG = wrong("Missed writes"): 0..=50, default 1;
 
-    /// How often each node compares its copy with the next node's.
+    /// How often each node compares its copy with another node's.
     pub COMPARE = compare_ms("Anti-entropy interval"): 100..=20_000 ms, default 1_000;
 
     /// Two nodes compare the root first, and then only what is below hashes that differ. Turned

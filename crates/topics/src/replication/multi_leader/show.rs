@@ -179,12 +179,11 @@ const FACTS: &[Fact<MultiLeader>] = &[
     ),
     Fact::detail("all-agree", "All nodes have heard of every write, and show {items}.", |seen| {
         let (first, replica) = replicas(seen).next()?;
-        let is_same = replicas(seen).all(|(_, other)| other.heard == replica.heard);
+        let has_heard_all = replicas(seen).all(|(_, other)| other.heard == replica.heard);
         let was_written = replica.heard.iter().any(|count| *count > 0);
-        (is_same && was_written).then(|| {
-            let shown = replica.shown(first, seen.params());
-            Bindings::nodes(seen.ids()).with("items", words(&shown))
-        })
+        let shown = (has_heard_all && was_written).then(|| replica.shown(first, seen.params()))?;
+        let is_same = replicas(seen).all(|(node, other)| other.shown(node, seen.params()) == shown);
+        is_same.then(|| Bindings::nodes(seen.ids()).with("items", words(&shown)))
     }),
 ];
 

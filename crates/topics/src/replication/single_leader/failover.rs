@@ -128,6 +128,7 @@ pub fn lead(node: &mut This<'_>, epoch: Epoch, history: History, cx: &mut Cx<'_>
         has: vec![0; cx.nodes().into()],
         acknowledged: stable.flushed,
         clients: Vec::new(),
+        deadlines_us: Vec::new(),
         gave_up: false,
         streamed: 0,
         lag: Samples::every(SAMPLES_APART_MS),

@@ -99,6 +99,8 @@ pub struct Leading {
     pub acknowledged: Position,
     /// Clients that wait, each for a position.
     pub clients: Vec<(Position, CommandId)>,
+    /// If it does not wait forever: when each waiting write times out, by its monotonic clock.
+    pub deadlines_us: Vec<(Position, i64)>,
     /// Whether it has given up waiting for followers.
     pub gave_up: bool,
     /// Writes of its other clients so far.
@@ -205,7 +207,12 @@ impl Protocol for SingleLeader {
             Message::Refused(epoch) => failover::handle_refused(node, *epoch, cx),
         }
     }
-    fn wanted_timers(_: &Stable, volatile: &Volatile, cx: &mut Cx<'_>) {
+    fn wanted_timers(stable: &Stable, volatile: &Volatile, cx: &mut Cx<'_>) {
+        if let Some(leading) = volatile.leading()
+            && leading.acknowledged < end(&stable.history.log)
+        {
+            shipping::expect_copies(leading, cx);
+        }
         if volatile.leading().is_some_and(|leading| leading.streamed < shipping::STREAM_MAX) {
             shipping::expect_others(cx);
         }

@@ -34,8 +34,11 @@ pub fn handle_write(
     let position = end(log);
     node.stable.flushed = position;
     leading.clients.extend(client.map(|id| (position, id)));
-    if !waited && !cx.on(WAIT) {
-        cx.set_timer(Timer::GiveUp, cx.us(GIVE_UP));
+    if !cx.on(WAIT) {
+        leading.deadlines_us.push((position, cx.monotonic_us() + cx.us(GIVE_UP).cast_signed()));
+    }
+    if !waited {
+        expect_copies(leading, cx);
     }
     if wait_for(cx.params(), cx.nodes()) > 0 {
         for peer in cx.peers() {
@@ -172,11 +175,24 @@ fn acknowledge(node: &mut This<'_>, cx: &mut Cx<'_>) {
         }
         *position > counts
     });
+    leading.deadlines_us.retain(|(position, _)| *position > counts);
     if counts == end(log) {
         cx.cancel_timer(Timer::GiveUp);
-    } else if !cx.on(WAIT) {
-        cx.set_timer(Timer::GiveUp, cx.us(GIVE_UP));
+    } else {
+        expect_copies(leading, cx);
     }
+}
+
+/// Sets the timeout of the oldest waiting write, unless the leader waits forever.
+pub fn expect_copies(leading: &Leading, cx: &mut Cx<'_>) {
+    if cx.on(WAIT) {
+        return;
+    }
+    let left_us = match leading.deadlines_us.first() {
+        Some((_, due_us)) => u64::try_from(due_us - cx.monotonic_us()).unwrap_or(0),
+        None => cx.us(GIVE_UP),
+    };
+    cx.set_timer(Timer::GiveUp, left_us);
 }
 
 /// Up to where at least `needed` followers have the log; `None` if none is needed.
@@ -192,7 +208,7 @@ fn shipped_to(leading: &Leading, me: NodeId, needed: u16) -> Option<Position> {
 /// source returns to semisynchronous replication."
 pub fn give_up(node: &mut This<'_>, cx: &mut Cx<'_>) {
     cx.rule("give up waiting");
-    let Some(leading) = node.volatile.leading_mut() else { return };
+    let Some(leading) = node.volatile.leading_mut().filter(|_| !cx.on(WAIT)) else { return };
     leading.gave_up = true;
     cx.say(|| "I stop waiting, and answer without the followers.".to_owned());
     acknowledge(node, cx);
@@ -202,12 +218,12 @@ pub fn give_up(node: &mut This<'_>, cx: &mut Cx<'_>) {
 pub fn send_heartbeat(node: &mut This<'_>, cx: &mut Cx<'_>) {
     let last = end(&node.stable.history.log);
     let Some(leading) = node.volatile.leading_mut() else { return };
-    if leading.lag.is_due(cx.clock_us()) {
+    if leading.lag.is_due(cx.monotonic_us()) {
         let mut behind = [0; NODES_MAX as usize];
         for (behind, has) in behind.iter_mut().zip(&leading.has) {
             *behind = u16::try_from(last.saturating_sub(*has)).unwrap_or(u16::MAX);
         }
-        leading.lag.take(cx.clock_us(), behind);
+        leading.lag.take(cx.monotonic_us(), behind);
     }
     for peer in cx.peers() {
         ship(node, peer, cx);

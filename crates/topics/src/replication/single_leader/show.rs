@@ -343,7 +343,7 @@ const FACTS: &[Fact<SingleLeader>] = &[
             let Acted { node, before, .. } = seen.acted()?;
             let Some(Volatile::TakingOver { answered, .. }) = &before.volatile else { return None };
             let needed = needed_to_take_over(seen.params(), seen.nodes());
-            matches!(seen.step().choice, Choice::Fire(_))
+            (matches!(seen.step().choice, Choice::Fire(_)) && answered.len() < usize::from(needed))
                 .then(|| Bindings::node(node).with("heard", answered.len()).with("needed", needed))
         },
     ),
