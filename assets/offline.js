@@ -13,7 +13,7 @@
     const isWhole = bytes === bytesOfAll;
     const some = `The text of every page works offline, and ${playgroundsKept} of ${playgrounds} playgrounds: each is kept when you open its page.`;
     const [text, act, ask] =
-      isWhole ? [`The whole site is kept on this device (${megabytes(bytes)}) and works offline.`, "Give the space back", "drop programs"]
+      isWhole ? [`The whole site is kept on this device (${megabytes(bytes)}) and works offline. Safari may delete it after seven days without a visit.`, "Give the space back", "drop programs"]
       : isBusy ? [`Keeping the whole site on this device: ${megabytes(bytes)} of ${megabytes(bytesOfAll)}.`, "Stop", "stop"]
       : hasFailed ? [`Not all of the site could be kept: connection or space ran out at ${megabytes(bytes)} of ${megabytes(bytesOfAll)}.`, "Try again", "keep all"]
       : [some, `Keep the whole site on this device (${megabytes(bytesOfAll)})`, "keep all"];

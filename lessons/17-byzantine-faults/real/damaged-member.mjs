@@ -10,7 +10,7 @@ import { finish, remark } from '../../../scripts/real/transcript.mjs';
 
 const printed = snippet(import.meta.url, 'corrupt-check-time');
 const isExperimental = /etcd Version: 3\.[45]\./.test(await run(['etcd', '--version']));
-const flag = isExperimental ? printed : printed.replace('experimental-', '');
+const flag = isExperimental ? printed.replace('--', '--experimental-') : printed;
 // The flag's second value wins, so the check comes in seconds instead of hours.
 const [node1, , node3] = await startEtcd(flag, flag.replace(/=.*/, '=3s'));
 const you = node1.connect('you');
