@@ -68,9 +68,7 @@ fn no_arrivals(after: &After<'_>) -> Option<String> {
         return None;
     }
     if after.fault() != Fault::Crash(CLIENTS) {
-        return Some(format!(
-            "No new customer puts that to the test: node {CLIENTS} is still down."
-        ));
+        return Some(format!("{}, so no customer comes.", out_of_reach(after, CLIENTS, CLIENTS)?));
     }
 
     let rest = match after.up().map(|(.., memory)| present(memory)).sum::<usize>() {

@@ -126,25 +126,9 @@ fn no_client(after: &After<'_>) -> Option<String> {
     if !after.is_down(CLIENT) || !after.is_silent() {
         return None;
     }
-    let filter = match after.fault() {
-        Fault::Crash(node) => node.max(FIRST_FILTER),
-        _ => {
-            return Some(format!(
-                "{}, so no lookups come.",
-                out_of_reach(after, FIRST_FILTER, CLIENT)?
-            ));
-        }
-    };
-    let cells = cells(after, filter);
-    let state = if after.is_down(filter) {
-        format!("has lost its {cells}, but not")
-    } else {
-        format!("keeps its {cells} and")
-    };
-    Some(format!(
-        "The client is down, so no lookups come. Node {filter} {state} its {}.",
-        keys_on(after, filter)
-    ))
+    let down = out_of_reach(after, CLIENT, CLIENT)?;
+    let keys = keys_on(after, FIRST_FILTER);
+    Some(format!("{down}, so no lookups come. Node {FIRST_FILTER} keeps its {keys} on disk."))
 }
 
 fn unanswered(after: &After<'_>) -> Option<String> {

@@ -13,7 +13,7 @@ type After<'a> = Aftermath<'a, Lsm>;
 const UNNOTICED_US: u64 = 1_000_000;
 
 pub fn consequence(after: &After<'_>) -> Option<String> {
-    let Some(store) = memory(after) else { return Some(no_store(after)) };
+    let Some(store) = memory(after) else { return no_store(after) };
     if after.dropped().is_some() {
         return lost_anyway(after).or_else(|| asked_again(after));
     }
@@ -23,16 +23,9 @@ pub fn consequence(after: &After<'_>) -> Option<String> {
         .or_else(|| unnoticed(after, store))
 }
 
-fn no_store(after: &After<'_>) -> String {
-    let first = match after.fault() {
-        Fault::Crash(STORE) => {
-            "The filters in memory are gone, but the files keep their keys".to_owned()
-        }
-        Fault::Crash(file) | Fault::Restart(file) => format!("Node {file} keeps its keys on disk"),
-        Fault::Heal => "The link is back".to_owned(),
-        _ => "That changes nothing".to_owned(),
-    };
-    format!("{first}. No lookup runs until the store restarts.")
+fn no_store(after: &After<'_>) -> Option<String> {
+    let down = out_of_reach(after, STORE, STORE)?;
+    Some(format!("{down}, so no lookup runs. Its filters are gone, but the files keep their keys."))
 }
 
 fn asked_again(after: &After<'_>) -> Option<String> {
@@ -126,13 +119,14 @@ fn unnoticed(after: &After<'_>, store: &Memory) -> Option<String> {
         return None;
     }
 
-    let files =
-        after.ids().filter(|file| [Fault::Cut, Fault::Crash(*file)].contains(&after.fault()));
+    let files = after.ids().filter(|file| {
+        [Fault::Cut, Fault::Crash(*file), Fault::Restart(*file)].contains(&after.fault())
+    });
     let files = Vec::from_iter(files.filter(|file| !after.can_talk(STORE, *file)));
     let mut reading = store.open.iter().filter_map(|lookup| lookup.path.last());
     if reading.any(|(file, _)| files.contains(file)) {
         return None;
     }
     let absent = absent(after.world(), STORE, files)?;
-    Some(format!("{absent}, but no lookup has had to read there yet."))
+    Some(format!("{absent}, but no lookup is waiting to read there."))
 }

@@ -2,7 +2,7 @@
 
 use super::seen::reports;
 use super::{COLLECTOR, Sent, Sketches, are_complete};
-use crate::common::absence::{absent, lost_anyway};
+use crate::common::absence::{absent, lost_anyway, out_of_reach};
 use engine::sim::free_play::{Aftermath, Fault};
 use engine::sim::series::number;
 use engine::sim::{Cluster, NodeId};
@@ -11,7 +11,10 @@ type After<'a> = Aftermath<'a, Sketches>;
 
 pub fn consequence(after: &After<'_>) -> Option<String> {
     if after.is_down(COLLECTOR) {
-        return Some(no_collector(after));
+        let down = out_of_reach(after, COLLECTOR, COLLECTOR)?;
+        return Some(format!(
+            "{down}, so there is no estimate. Each running station still has its own sketches."
+        ));
     }
     match after.fault() {
         Fault::Drop(id) => {
@@ -32,19 +35,6 @@ pub fn consequence(after: &After<'_>) -> Option<String> {
 fn known(cluster: &Cluster<'_, Sketches>, station: NodeId) -> u64 {
     let report = reports(cluster).and_then(|reports| reports.get(station.index().checked_sub(1)?));
     report.map_or(0, |report| report.events)
-}
-
-fn no_collector(after: &After<'_>) -> String {
-    let first = match after.fault() {
-        Fault::Crash(COLLECTOR) => {
-            "The merged sketches are gone, but each running station has its own".to_owned()
-        }
-        Fault::Crash(station) => format!("Node {station} has lost its sketches"),
-        Fault::Restart(station) => format!("Node {station} counts its stream again"),
-        Fault::Heal => "The link is back".to_owned(),
-        _ => "That changes nothing".to_owned(),
-    };
-    format!("{first}. There is no estimate until the collector restarts.")
 }
 
 fn replaced(after: &After<'_>) -> Option<String> {

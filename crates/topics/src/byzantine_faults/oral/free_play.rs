@@ -5,7 +5,7 @@ use super::path::Path;
 use super::rules::weigh;
 use super::show::{decisions, loyal};
 use super::{COMMANDER, Oral, Order, Stable};
-use crate::common::absence::{absent, lost_anyway, named};
+use crate::common::absence::{absent, lost_anyway, named, repaired};
 use engine::sim::free_play::{Aftermath, Fault, Work};
 use engine::sim::{Cluster, NodeId};
 
@@ -20,7 +20,8 @@ pub fn consequence(after: &After<'_>) -> Option<String> {
     if undecided.iter().all(|node| after.is_down(*node)) {
         let who = named(after.world(), &undecided);
         return Some(format!(
-            "Loyal {who} can't decide while down, and will miss whatever is sent meanwhile."
+            "{}loyal {who} can't decide while down, and will miss whatever is sent meanwhile.",
+            repaired(after, "but")
         ));
     }
     lost_anyway(after).or_else(|| decision(after, &undecided))
@@ -37,7 +38,12 @@ fn undecided(cluster: &Generals<'_>) -> impl Iterator<Item = NodeId> {
 }
 
 fn too_late(after: &After<'_>) -> Option<String> {
-    let (node, order) = decisions(after).next()?;
+    let is_touched = |node| [Fault::Crash(node), Fault::Restart(node)].contains(&after.fault());
+    let Some((node, order)) =
+        decisions(after).min_by_key(|(node, _)| (!is_touched(*node), after.is_down(*node)))
+    else {
+        return Some("No lieutenant is loyal, so there is no decision to protect.".to_owned());
+    };
     let decided = format!("loyal node {node} has already decided to {order}");
     match after.fault() {
         Fault::Restart(COMMANDER) if after.at_fault().disk(COMMANDER)?.decided.is_none() => {
@@ -51,8 +57,9 @@ fn too_late(after: &After<'_>) -> Option<String> {
             "Node {node} had already decided to {order}, and that decision is safe on disk."
         )),
         Fault::Heal | Fault::Restart(_) => {
-            Some(format!("Nothing is sent again, and {decided}. That is final."))
+            Some(format!("{}nothing is sent again, and {decided}.", repaired(after, "but")))
         }
+        Fault::Crash(down) => Some(format!("Node {down} is no longer needed: {decided}.")),
         _ => Some(format!("Too late to matter: {decided}, and needs no more messages.")),
     }
 }

@@ -4,7 +4,7 @@ use super::log::{Stage, View};
 use super::params::{is_liar, quorum};
 use super::promises::{Ghost, blocked_change, correct, voters};
 use super::{Append, Message, Pbft, Proposal, Stable, primary};
-use crate::common::absence::{absent, lost_anyway, present};
+use crate::common::absence::{absent, lost_anyway, present, repaired};
 use crate::common::letter::Letter;
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
 use engine::sim::{Cluster, Commands, Messages, NodeId, Status};
@@ -66,14 +66,14 @@ fn last_view(cluster: Replicas<'_>) -> View {
 fn disagreement(after: &After<'_>) -> Option<String> {
     after.ghost().committed.agree().err()?;
     let needed = needed(after);
-    let why = if after.ghost_at_fault().committed.agree().is_err() {
-        "a commit is final, whatever happens afterward".to_owned()
-    } else if 2 * needed <= usize::from(after.nodes()) + 1 {
+    let is_new = after.ghost_at_fault().committed.agree().is_ok();
+    let why = if is_new && 2 * needed <= usize::from(after.nodes()) + 1 {
         format!("two quorums of {needed} needn't share a correct replica")
     } else {
-        "no later view can undo that".to_owned()
+        "a commit is final".to_owned()
     };
-    Some(format!("Correct replicas have committed different requests in one slot: {why}."))
+    let lead = repaired(after, "but");
+    Some(format!("{lead}correct replicas have committed different requests in one slot: {why}."))
 }
 
 /// What a dropped message of the three phases did to its receiver, once some replica has committed.

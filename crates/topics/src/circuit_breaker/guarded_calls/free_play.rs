@@ -5,7 +5,7 @@ use super::show::{callers, present, state_name};
 use super::watch::Watch;
 use super::{Caller, Calls, Message, SERVICE};
 use crate::circuit_breaker::breaker::{Results, State};
-use crate::common::absence::{absent, lost_anyway, out_of_reach};
+use crate::common::absence::{self, absent, lost_anyway, out_of_reach};
 use crate::common::text::ms_or_seconds;
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
 use engine::sim::{Cluster, NodeId};
@@ -22,9 +22,10 @@ pub fn consequence(after: &After<'_>) -> Option<String> {
         Fault::Drop(_) => lost_anyway(after).or_else(|| dropped(after)),
         Fault::Crash(node) if node != SERVICE => Some(caller_down(after, node)),
         Fault::Restart(node) if node != SERVICE => caller_back(after, node),
-        _ if callers(after).next().is_none() => {
-            Some("No client is running, so there is no breaker to notice.".to_owned())
-        }
+        _ if callers(after).next().is_none() => Some(format!(
+            "{}no client is running, so no breaker notices.",
+            absence::repaired(after, "but")
+        )),
         Fault::Cut if callers(after).all(reaches_service) => Some(
             "No call crosses that cut: every running client still reaches the service.".to_owned(),
         ),
@@ -150,11 +151,11 @@ fn repaired(after: &After<'_>) -> Option<String> {
         ));
     }
 
-    if after.fired("breaker-reopened").is_some()
-        && params::health(after.params()) != Health::Healthy
-    {
+    let has_tried = after.delivered().is_some() || after.fired("breaker-reopened").is_some();
+    if has_tried && params::health(after.params()) != Health::Healthy {
+        let standing = standing(after, node)?;
         return Some(format!(
-            "Node {node} reaches the service, which is still unhealthy: its trial calls went wrong, and its breaker opened again."
+            "Node {node} reaches the service, which is still unhealthy. Its breaker is {standing}."
         ));
     }
     if breaker.state == State::Open && after.elapsed_us() >= PATIENCE_US {

@@ -89,7 +89,7 @@ fn dropped(after: &After<'_>) -> Option<String> {
 
 fn no_requests(after: &After<'_>) -> Option<String> {
     if after.fault() != Fault::Crash(USERS) {
-        return Some("No new request puts that to the test: the users are still down.".to_owned());
+        return Some(format!("{}, so no request comes.", out_of_reach(after, USERS, USERS)?));
     }
 
     let busy: u32 = after.up().map(|(.., memory)| memory.busy()).sum();
@@ -118,6 +118,11 @@ fn broken_link(after: &After<'_>, caller: NodeId) -> Option<String> {
         return Some(format!(
             "{absent}, so node {caller}'s breaker opens, and calls fail at once."
         ));
+    }
+    if caller == USERS && !after.params().on(TIME_OUT) {
+        return after
+            .lost()
+            .map(|_| format!("{absent}, and without a timeout users wait forever."));
     }
     if caller == USERS {
         let age = age(after, USERS, timed_out(after, USERS)?);

@@ -7,6 +7,7 @@ use super::past::{Made, Past};
 use super::seen::Stamp;
 use super::show::shown;
 use super::{Replicas, TEXT_LETTERS_MAX};
+use crate::common::absence::{absent, lost_anyway};
 use crate::common::reach::running;
 use crate::common::text::several;
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
@@ -25,7 +26,7 @@ pub fn consequence(after: &After<'_>) -> Option<String> {
         );
     }
     let own = match after.fault() {
-        Fault::Drop(_) => dropped(after),
+        Fault::Drop(_) => lost_anyway(after).or_else(|| dropped(after)),
         Fault::Crash(node) => stranded(after, node).or_else(|| left_behind(after, node)),
         Fault::Cut => apart(after).or_else(|| around_the_cut(after)),
         Fault::Heal => healed(after).or_else(|| apart(after)),
@@ -66,14 +67,10 @@ pub fn next_work(cluster: &Nodes<'_>, past: &Past) -> Work {
 
 fn dropped(after: &After<'_>) -> Option<String> {
     let (id @ MessageId { from, to, .. }, message) = after.dropped()?;
-    if after.is_down(to) || after.world().is_cut(from, to) {
-        let state = if after.is_down(to) { "down" } else { "across the cut" };
-        return Some(format!(
-            "Node {to} is {state}, so it would not have heard from node {from} anyway."
-        ));
-    }
     if message.way() != Way::shown(after.params()) {
-        return None;
+        return Some(
+            "The replicas shown use another kind of message, and lose nothing.".to_owned(),
+        );
     }
     if is_confirmation(message) {
         return confirmation_lost(after, id);
@@ -108,11 +105,6 @@ fn dropped(after: &After<'_>) -> Option<String> {
 }
 
 fn confirmation_lost(after: &After<'_>, MessageId { from, to, .. }: MessageId) -> Option<String> {
-    if !after.can_talk(from, to) {
-        return Some(format!(
-            "Node {from} has the update on disk. Only its confirmation to node {to} is lost."
-        ));
-    }
     if let Some((id, message)) = after.delivered()
         && (id.from, id.to) == (to, from)
         && !is_confirmation(message)
@@ -134,10 +126,8 @@ fn confirmation_lost(after: &After<'_>, MessageId { from, to, .. }: MessageId) -
     }
 
     let is_idle = !after.memory(to)?.is_armed && after.is_silent();
-    is_idle.then(|| {
-        format!(
-            "Node {from} had already merged the update, and node {to} has nothing left to send it."
-        )
+    (is_idle || !after.can_talk(from, to)).then(|| {
+        format!("Node {from} has the update on disk. Only its confirmation to node {to} is lost.")
     })
 }
 
@@ -155,18 +145,15 @@ fn stranded(after: &After<'_>, node: NodeId) -> Option<String> {
     })
 }
 
-/// Nobody passes on another replica's operations, so a crash can leave the running ones apart.
+/// Nobody passes on another replica's operations, so a fault can leave the running ones apart.
 fn awaits_author(after: &After<'_>) -> Option<String> {
     if Way::shown(after.params()) != Way::Operations || !after.is_silent() {
         return None;
     }
     stamps(after).find_map(|stamp| {
-        let author = Some(NodeId(stamp.replica)).filter(|author| after.is_down(*author))?;
         let node = replicas(after).find(|node| !has(after, *node, stamp))?;
-        Some(format!(
-            "Node {node} accepts edits, but lacks an operation that only its author resends, and \
-             node {author} is down."
-        ))
+        let absent = absent(after.world(), node, [NodeId(stamp.replica)])?;
+        Some(format!("Node {node} lacks an operation that only its author resends, and {absent}."))
     })
 }
 

@@ -4,7 +4,7 @@ use super::cut::{Cut, disks, sum};
 use super::params::{Method, method};
 use super::promises::is_stuck;
 use super::show::all_money;
-use super::{Bank, Message};
+use super::{Bank, Message, Recording};
 use crate::common::absence::repaired;
 use crate::common::reach::running;
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
@@ -14,6 +14,8 @@ type After<'a> = Aftermath<'a, Bank>;
 
 /// What a further round pays.
 const PAYMENT: u32 = 10;
+/// How long a snapshot gets before it is called incomplete without a cause.
+const PATIENCE_US: u64 = 700_000;
 
 pub fn consequence(after: &After<'_>) -> Option<String> {
     if let Some((_, Message::Transfer(_))) = after.dropped() {
@@ -29,6 +31,7 @@ pub fn consequence(after: &After<'_>) -> Option<String> {
         .or_else(|| count_unmet(after))
         .or_else(|| not_needed(after))
         .or_else(|| all_down(after))
+        .or_else(|| incomplete(after))
 }
 
 pub fn next_work(cluster: &Cluster<'_, Bank>, _: &Cut) -> Work {
@@ -149,6 +152,15 @@ fn not_needed(after: &After<'_>) -> Option<String> {
          message.",
         id.to, id.from
     ))
+}
+
+fn incomplete(after: &After<'_>) -> Option<String> {
+    let number = after.ghost().number;
+    let node =
+        disks(after).position(|disk| disk.recording(number).is_none_or(Recording::is_open))?;
+    let lead = repaired(after, "but");
+    (number > after.ghost_at_fault().number && after.elapsed_us() >= PATIENCE_US)
+        .then(|| format!("{lead}snapshot {number} still waits for node {node}'s part."))
 }
 
 fn all_down(after: &After<'_>) -> Option<String> {
