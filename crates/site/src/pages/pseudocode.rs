@@ -8,7 +8,7 @@ use faultline::lessons::source::Lesson;
 use faultline::lessons::source::rules::Printed;
 use faultline::lessons::source::shape::Shape;
 use faultline::sim::{capital, list};
-use faultline::workbench::{FILES, Task, link};
+use faultline::workbench::{Task, link};
 use maud::{Markup, html};
 use std::collections::BTreeMap;
 
@@ -19,7 +19,7 @@ pub fn with_links(mut text: Markup, slug: &str, shape: &Shape) -> Result<Markup,
     for listing in &shape.listings {
         let links = html! {
             @for name in &listing.tasks {
-                @let task = task_named(name).ok_or_else(|| no_task(name, slug, listing))?;
+                @let task = Task::shipped(name).ok_or_else(|| no_task(name, slug, listing))?;
                 a href={ "./" (link::address(task)) } { "Build it: " (task.title) }
             }
             (reference_links(slug, listing))
@@ -28,14 +28,6 @@ pub fn with_links(mut text: Markup, slug: &str, shape: &Shape) -> Result<Markup,
         text = html::prepend(&text, is_place, links);
     }
     Ok(text)
-}
-
-/// A task that is built in, or a file that ships, by the name of its folder.
-fn task_named(name: &str) -> Option<&'static Task> {
-    match FILES.iter().find(|(file, _)| *file == name) {
-        Some((_, source)) => Task::from_file(source).ok(),
-        None => Task::by_id(name),
-    }
 }
 
 fn no_task(name: &str, slug: &str, listing: &Printed) -> String {
@@ -149,13 +141,19 @@ pub fn notation_page() -> Page {
     let description = "The notation that all of Faultline's pseudocode uses.";
     let forms = [
         ("on Vote(term) from s:", "A handler. It runs when that message or event arrives."),
+        ("leader, on OK(p), if p > 0:", "Runs only in that role, and only if the condition holds."),
+        (
+            "on any message, first:",
+            "Runs before the message’s own handler, and may drop the message.",
+        ),
+        ("on start:, on restart:", "The first runs at every start, the second only after a crash."),
         ("every T:", "A handler that a timer runs again and again."),
         ("when votes ≥ 3:", "A handler that runs once each time its condition becomes true."),
         ("merge(a, b):", "A procedure. It runs only when a step calls it."),
         ("x ← y", "Gives x a copy of y. A later change to y doesn’t change x."),
         ("x = y", "Compares. Pairs such as (time, node) compare from the left."),
         ("if x: a; b", "Does a and then b, both only if x holds."),
-        ("and …, or …", "At the start of a line, continues the condition above."),
+        ("continue", "Skips to the loop’s next round."),
         ("return", "Ends the handler or the procedure."),
         ("wait", "Pauses this handler. The node’s other handlers run meanwhile."),
         ("send, reply", "Neither waits for an answer. A reply goes to the message’s sender."),

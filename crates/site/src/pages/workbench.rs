@@ -10,7 +10,7 @@ use faultline::lessons::path;
 use faultline::lessons::source::Lesson;
 use faultline::ui::pages::prerender;
 use faultline::ui::pages::workbench::staging::Staged;
-use faultline::workbench::{API, FILES, Script, TASKS, Task, builtin_names, link};
+use faultline::workbench::{API, Extra, Script, TASKS, Task, builtin_names, link, shipped_files};
 use maud::{Markup, html};
 use pulldown_cmark::html::push_html;
 use pulldown_cmark::{Options, Parser};
@@ -67,8 +67,7 @@ pub fn pages(repo: &Path, assets: &Assets, content: &Content) -> Result<Vec<Page
 
 /// Links to the tasks that a lesson prepares for.
 pub fn build_it(lesson: u8) -> Markup {
-    let files = FILES
-        .into_iter()
+    let files = shipped_files()
         .filter(|(name, _)| TAUGHT_FILES.contains(&(*name, lesson)))
         .filter_map(|(_, source)| Task::from_file(source).ok());
     let tasks: Vec<&Task> =
@@ -131,7 +130,7 @@ fn page(
 /// All tasks in the order of the list: those that are built in, the files that ship, and the blank page.
 pub fn ladder() -> Result<Vec<&'static Task>, String> {
     let mut all: Vec<&Task> = TASKS.iter().collect();
-    for (name, source) in FILES {
+    for (name, source) in shipped_files() {
         let task = Task::from_file(source)
             .map_err(|all| format!("The task {name} has a mistake. {}", all[0]))?;
         all.insert(all.len() - 1, task);
@@ -177,7 +176,7 @@ fn item(task: &Task, number: Option<usize>, is_current: bool) -> Markup {
 
 /// The task's pseudocode. The page that opens files holds theirs, hidden until one of them is open.
 fn listings(task: &Task, content: &Content) -> Markup {
-    let files = FILES.into_iter().filter_map(|(name, source)| {
+    let files = shipped_files().filter_map(|(name, source)| {
         let file = Task::from_file(source).ok()?;
         (link::page(file) == link::page(task)).then_some((name, file.id))
     });
@@ -281,7 +280,8 @@ fn api() -> Markup {
         ),
         ("print(…)", "Shows under the editor when that step is played."),
     ];
-    let all = handlers.into_iter().chain(API.iter().map(|one| (one.usage, one.help)));
+    let extras = Extra::ALL.iter().map(|extra| (extra.usage(), extra.help()));
+    let all = handlers.into_iter().chain(API.iter().map(|one| (one.usage, one.help))).chain(extras);
     html! {
         dl { @for (usage, help) in all { dt { code { (usage) } } dd { (help) } } }
     }
