@@ -200,6 +200,20 @@ readerTest.slow('a lesson leads to a task that ships as a file', async (page) =>
   assert.equal(await check(page), 'failed');
 });
 
+readerTest.slow('a task with a clock fails its starter, and passes another algorithm by timed runs', async (page) => {
+  await page.goto('lessons/18-rate-limiting/');
+  await live(page);
+  await page.locator('.onward', { hasText: 'Now build it' }).getByRole('link', { name: 'Token bucket' }).click();
+  await page.getByRole('heading', { level: 1, name: 'Token bucket' }).waitFor();
+  await live(page);
+  assert.equal(await check(page), 'failed');
+  assert.match(await verdict(page).innerText(), /got 5 requests through/);
+
+  await write(page, await shipped('token-bucket/other.py'));
+  assert.equal(await check(page), 'passed');
+  assert.match(await verdict(page).innerText(), /only timed runs judge it/);
+});
+
 readerTest.slow('a lesson leads to its task, and loads nothing of the workbench', async (page) => {
   const asked = [];
   page.on('request', (request) => /\/(editor|workbench)-/.test(request.url()) && asked.push(request.url()));

@@ -14,6 +14,8 @@ Results can be late. Ignore that of any call admitted before the breaker last op
 since. Also ignore a call's second result, and a result for a call that you didn't admit.
 
 `now()` is the time in milliseconds. It never goes back, and the node never crashes.
+
+In the lesson's pseudocode, this is N = M = 3, F = 100%, and P = 1, with no slow or neutral results.
 """
 
 HINTS = [

@@ -10,8 +10,8 @@ Routers with the same servers must agree, in whatever order those came and went.
 move only to it. When one leaves, only its keys may move. And each server should own about as many keys as any
 other: on a ring, 50 to 200 points for each server do that. Any other algorithm that keeps these promises passes too.
 
-Keys come in patterns. `hash(value)` gives 32 well-mixed bits for an integer, a string, or a tuple. In a run,
-`owners` calls your handler for each key of a series.
+Keys come in patterns. `hash(value)` gives 32 well-mixed bits for an integer, a string, or a tuple, so the
+pseudocode's `hash(node, i)` is `hash((server, i))`. In a run, `owners` calls your handler for each key of a series.
 """
 
 HINTS = [
