@@ -232,4 +232,7 @@
   if (stored().isOpen) root.dataset.linked = "";
   // The other scripts first have to find the reader's place in the text.
   if (entry.isDock) addEventListener("DOMContentLoaded", () => setDock(true));
+
+  // On a phone, the sandbox's heading would push the line on a received run out of view.
+  addEventListener("preset-received", () => document.querySelector(".sandbox #playground")?.scrollIntoView({ block: "nearest" }));
 })();

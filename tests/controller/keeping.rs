@@ -8,7 +8,7 @@ use faultline::sim::timeline::Entry;
 use faultline::sim::{
     Argument, Choice, CommandCall, CommandId, Intervention, NodeId, Position, Scope,
 };
-use presenter::action::{Action, Dock, Setting};
+use presenter::action::{Action, Dock, Setting, Tab};
 use presenter::controller::teach::Teaching;
 use presenter::controller::{Effect, Input, OwnPassage, Passage};
 
@@ -286,4 +286,27 @@ fn a_run_that_is_too_long_for_a_link_says_so() {
     page.controller.run.change(|timeline| timeline.schedule(requests)).unwrap();
 
     assert!(page.keep().unwrap_err().starts_with("This run is too long for a link"));
+}
+
+#[test]
+fn a_reload_keeps_the_open_tool_and_the_speed() {
+    for tab in [Tab::Exhibit(1), Tab::Cost] {
+        let mut page = with_a_crash("08");
+        page.act(Action::Tab(tab));
+        page.act(Action::Speed(2));
+
+        let back = reloaded(&page);
+        assert_eq!((back.open_tool(), back.look.speed), (Some(tab), 2));
+    }
+}
+
+#[test]
+fn a_recipient_reads_the_senders_request() {
+    let mut page = with_a_crash("08");
+    let id = page.run.timeline.borrow().clock().world().next_command(0);
+    let call = CommandCall { command: 0, arguments: vec![Argument::Number(7)] };
+    page.intervene(Intervention::Do(Choice::Command { id, node: NodeId(2), call }));
+
+    let words = received(&page).recap().unwrap().words.clone();
+    assert!(words.contains("Node 1 crashes. Node 2 is asked"), "{words}");
 }

@@ -124,3 +124,20 @@ fn a_fault_that_only_another_write_would_show_asks_the_reader_for_one() {
     page.intervene(Intervention::Do(Choice::Crash(NodeId(1))));
     assert!(page.notice.as_ref().unwrap().contains("Write again"));
 }
+
+#[test]
+fn faults_can_be_made_at_a_typed_moment() {
+    let mut page = Page::of_sandbox("08");
+    page.act(Action::PauseAt(3_000_000));
+    for node in [0, 1] {
+        page.intervene(Intervention::Do(Choice::Crash(NodeId(node))));
+        page.watch(1_000.0, |_| false);
+    }
+    let times = page.run.readers_moves().into_iter().map(|entry| entry.at.time_us);
+    assert_eq!(Vec::from_iter(times), [3_000_000; 2]);
+
+    for time_us in [8_000_000, 1_500] {
+        page.act(Action::PauseAt(time_us));
+        assert_eq!((page.run.now_us(), page.notice.as_deref()), (time_us, None));
+    }
+}

@@ -361,7 +361,7 @@ fn the_verdict_counts_members_and_not_machines() {
         let mut two_members = struck(&[0, 3, 4]);
         let mut one_member = struck(&[1, 2]);
         // The leader is among them, so the other two first have to elect one.
-        assert!(!two_members.at(600).line().contains("Too few"));
+        assert_eq!(two_members.at(600).line(), "waiting: There is no leader.");
         for ms in [2_000, 12_000] {
             assert_eq!(two_members.at(ms).state(), "holds");
         }

@@ -34,6 +34,8 @@ pub enum Action {
     SeekStep(u64),
     /// Go to a moment, in virtual microseconds.
     SeekTime(u64),
+    /// The same for a typed moment, which may be far ahead, and stop time there.
+    PauseAt(u64),
     /// Choose a speed: an index into [`SPEEDS`], or [`SPEED_AUTO`].
     Speed(u8),
     /// Apply an intervention now.
@@ -175,6 +177,7 @@ impl Action {
                 | Action::StepBack
                 | Action::SeekStep(_)
                 | Action::SeekTime(_)
+                | Action::PauseAt(_)
         )
     }
 
@@ -462,6 +465,14 @@ impl Tab {
         match (self, Tab::TOOLS.iter().find(|(tab, ..)| *tab == self)) {
             (Tab::Exhibit(index), _) => format!("tab-exhibit-{index}"),
             (_, row) => format!("tab-{}", row.map_or("", |(_, id, _)| id)),
+        }
+    }
+
+    /// The panel with this [`id`](Self::id).
+    pub fn from_id(id: &str) -> Option<Self> {
+        match id.strip_prefix("tab-exhibit-") {
+            Some(index) => index.parse().ok().map(Tab::Exhibit),
+            None => Tab::TOOLS.iter().map(|(tab, ..)| *tab).find(|tab| tab.id() == id),
         }
     }
 

@@ -35,7 +35,7 @@ pub const MACHINES: &[&str] =
     &["nodes", "node", "replicas", "replica", "servers", "server", "copies", "generals"];
 /// Sizes and multiples, which unlike other nouns change what a number means.
 const NO_ARRIVALS: &str = "bit byte octet kbit mbit gbit kbyte mbyte gbyte kb mb gb tb kib mib gib \
-    dozen hundred thousand million billion mio mil mln bn lakh percent per an";
+    million billion dozen hundred thousand mio mil mln bn lakh percent per an";
 const PREFIXES: [&str; 4] = ["kilo", "mega", "giga", "tera"];
 
 const DAY_MS: f64 = 86_400_000.0;

@@ -60,6 +60,10 @@ pub struct KeptRun {
     pub(crate) branch: u32,
     /// The id of the reader's experiment.
     pub(crate) experiment: Option<String>,
+    /// The id of the open tool.
+    pub(crate) tool: Option<String>,
+    /// The label of the speed that the reader has chosen.
+    pub(crate) speed: Option<String>,
     /// What the Explorer is asked, as text.
     pub(crate) search: String,
     /// The reader's copy of its history, in the line format.

@@ -409,6 +409,7 @@ impl Controller {
             Action::StepBack => self.step(true)?,
             Action::SeekStep(steps) => self.travel(|timeline| timeline.seek_step(steps))?,
             Action::SeekTime(time_us) => self.travel(|timeline| timeline.seek_time(time_us))?,
+            Action::PauseAt(time_us) => self.pause_at(time_us)?,
             Action::Branch(id) => self.travel(|timeline| timeline.switch(id))?,
             Action::Speed(speed) => self.look.speed = speed.min(SPEED_AUTO),
             Action::Point(is_pointing) => self.director.is_pointing = is_pointing,

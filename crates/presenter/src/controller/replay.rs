@@ -29,11 +29,8 @@ impl Opening {
     /// Replays a slice; says whether it got there.
     pub fn go_on(&mut self, timeline: &mut Timeline, stopwatch: Stopwatch) -> Result<bool, Error> {
         let before_us = self.moment.at.time_us.saturating_sub(1);
-        let end_ms = stopwatch() + SLICE_MS;
-        while !timeline.play_to(before_us, EVENTS_PER_LOOK)? {
-            if stopwatch() >= end_ms {
-                return Ok(false);
-            }
+        if !play_for(SLICE_MS, timeline, before_us, stopwatch)? {
+            return Ok(false);
         }
 
         timeline.seek_at(self.moment.at)?;
@@ -44,6 +41,22 @@ impl Opening {
     pub fn percent(&self, timeline: &Timeline) -> u64 {
         timeline.now_us() * 100 / self.moment.at.time_us.max(1)
     }
+}
+
+/// Plays toward a moment for some real time, and says whether it got there.
+pub(crate) fn play_for(
+    real_ms: f64,
+    timeline: &mut Timeline,
+    time_us: u64,
+    stopwatch: Stopwatch,
+) -> Result<bool, Error> {
+    let end_ms = stopwatch() + real_ms;
+    while !timeline.play_to(time_us, EVENTS_PER_LOOK)? {
+        if stopwatch() >= end_ms {
+            return Ok(false);
+        }
+    }
+    Ok(true)
 }
 
 /// A warning if `timeline`, the replay of `scenario`, does not match the original run.

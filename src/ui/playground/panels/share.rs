@@ -99,15 +99,14 @@ pub fn Share(props: &PanelsProps) -> Html {
             return html! { <p class="notice" data-tone="fault">{ error.to_string() }</p> };
         }
     };
-    let deeds = props.run.timeline().branch().journal.len() as u64;
     let runs = if props.split.is_some() { "both runs" } else { "this run" };
     let length = link.address().len();
     html! {
         <>
             <CopyRow id="share-link" label="A link to this moment" button="Copy link" text={link.address()}/>
             <p class="exhibit-note">
-                { format!("{} characters. It contains the seed, the settings, and {}. Everyone who opens it sees {runs}, step for step.",
-                    words::thousands(length as u64), words::count(deeds, "action")) }
+                { format!("{} characters. It contains the seed, the settings, and every move. Everyone who opens it sees {runs}, step for step.",
+                    words::thousands(length as u64)) }
             </p>
             if length > link::LINK_CHARS_MAX {
                 <p class="notice" data-tone="fault">{ "This run is too long to open from a link or a file. You can still download its events." }</p>

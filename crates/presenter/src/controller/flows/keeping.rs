@@ -1,5 +1,6 @@
 //! Writing down the reader's work, for the page's address and for a reload. `resuming` reads it again.
 
+use crate::action::{SPEEDS, Tab};
 use crate::controller::Controller;
 use crate::controller::kept::{Kept, KeptBranch, KeptRun};
 use engine::sim::Position;
@@ -73,6 +74,9 @@ impl Controller {
             branches: branches.collect::<Result<_, _>>()?,
             branch: timeline.branch().id,
             experiment: experiment.map(|(experiment, _)| experiment.id.clone()),
+            // Settings and Share hold no result, and would cover the run.
+            tool: self.open_tool().filter(|tab| tab.group().is_some()).map(Tab::id),
+            speed: SPEEDS.get(usize::from(self.look.speed)).map(|(.., label)| (*label).to_owned()),
             search: self.explore.search.to_text(),
             history: history.map(lines::print),
             name: run.name.clone().filter(|_| is_own),

@@ -119,9 +119,10 @@ impl Controller {
             return None;
         }
 
-        // The page makes requests and deliveries too, so those are nobody's moves.
-        let mut own = self.run.own_moves();
-        own.retain(|entry| !is_request(&entry.what) && goal::deed(&entry.what) != "deliver");
+        // The page makes deliveries too, and an unknown script may have any number of requests.
+        let mut own = self.run.readers_moves();
+        own.retain(|entry| goal::deed(&entry.what) != "deliver");
+        own.retain(|entry| self.run.knows_its_script() || !is_request(&entry.what));
         // The setup has the last value of each setting.
         own.retain(|entry| setup.is_none() || !is_setting(&entry.what));
         let deeds = Vec::from_iter(goal::deeds(&timeline).filter(|(_, entry)| own.contains(entry)));
@@ -138,9 +139,12 @@ impl Controller {
             sentences
                 .push(format!("Then {}.", count((moves.len() - MOVES_MAX) as u64, "more move")));
         }
-        sentences.extend(self.outcome(deeds.last().map(|(step, _)| *step)));
+        let last_fault = deeds.iter().rfind(|(_, entry)| !is_request(&entry.what));
+        sentences.extend(self.outcome(last_fault.map(|(step, _)| *step)));
 
-        let is_attributed = !moves.is_empty() && self.run.knows_its_script();
+        // Older links don't tell the page's requests from the sender's.
+        let has_requests = own.iter().any(|entry| is_request(&entry.what));
+        let is_attributed = !moves.is_empty() && !has_requests && self.run.knows_its_script();
         let lead = if is_attributed { "The sender\u{2019}s moves:" } else { "In this run:" };
         let all_moves = (moves.len() > MOVES_MAX).then_some(all_moves);
         let has_news = setup.is_some() || !sentences.is_empty();

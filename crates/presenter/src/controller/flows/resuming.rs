@@ -3,7 +3,7 @@
 //! First the run's branches are replayed, one by one and in slices. Then its start is opened as it once
 //! was, and is given that timeline. So Reset, goals, and captions tell script from moves as before.
 
-use crate::action::Tab;
+use crate::action::{SPEEDS, Tab};
 use crate::controller::decision::{Deciding, Phase};
 use crate::controller::experiment::Cause;
 use crate::controller::kept::{Kept, KeptRun};
@@ -152,6 +152,14 @@ impl Controller {
         if let Some(difference) = link::difference(&kept.link) {
             self.comparison.begin(&self.run, difference)?;
             self.look.tab = self.showing.open(Tab::Compare);
+        }
+        if let Some(tab) = kept.tool.as_deref().and_then(Tab::from_id) {
+            self.look.tab = self.showing.open(tab);
+        }
+        if let Some(index) =
+            SPEEDS.iter().position(|(.., label)| kept.speed.as_deref() == Some(label))
+        {
+            self.look.speed = index as u8;
         }
         self.changed(Cause::Deed);
 

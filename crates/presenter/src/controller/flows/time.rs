@@ -6,6 +6,7 @@ use crate::controller::director::Advance;
 use crate::controller::experiment::{Attempt, Cause, Try};
 use crate::controller::moment::Moment;
 use crate::controller::player::Impulse;
+use crate::controller::replay::play_for;
 use crate::controller::setup::is_setting;
 use crate::controller::{Controller, Done, told};
 use crate::stage::picture::is_yet_to_start;
@@ -221,6 +222,28 @@ impl Controller {
         let went = self.run.change(go);
         let followed = self.comparison.follow(&self.run);
         self.arrive(went).and(followed)
+    }
+
+    /// Goes to a typed moment, or as far as the page can compute without seeming stuck.
+    pub(crate) fn pause_at(&mut self, time_us: u64) -> Done {
+        const PATIENCE_MS: f64 = 1_000.0;
+
+        let stopwatch = self.stopwatch;
+        self.travel(|timeline| {
+            if time_us <= timeline.now_us() || play_for(PATIENCE_MS, timeline, time_us, stopwatch)?
+            {
+                timeline.seek_time(time_us)?;
+            }
+            Ok(())
+        })?;
+        self.player.pause();
+
+        if self.run.now_us() < time_us {
+            return Err(
+                "That moment is many events ahead. Press Go again to get further.".to_owned()
+            );
+        }
+        Ok(())
     }
 
     pub(crate) fn arrive(&mut self, went: Result<(), Error>) -> Done {

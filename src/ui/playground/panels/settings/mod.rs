@@ -1,5 +1,6 @@
 //! What a reader may set: the main numbers, loss, and latency, with everything else folded below.
 
+mod moment;
 mod network;
 mod seed;
 
@@ -80,6 +81,7 @@ pub fn SettingsPanel(props: &PanelsProps) -> Html {
         <div class="settings" data-help={shows_help.then_some("")}>
             <div class="settings-main">{ rows(&offer.main) }</div>
             <div class="settings-main">{ lockable(network.clone(), network::loss_and_latency(run, Scope::Everywhere, act)) }</div>
+            if offer.is_free { <moment::PauseAt act={act.clone()}/> }
             <div class="settings-acts">
                 <button class="link-btn" type="button" onclick={toggle_help}>{ if *shows_help { "Hide help" } else { "Show help" } }</button>
                 if offer.is_free && offer.has_own_settings {
