@@ -38,6 +38,11 @@ pub fn consequence(after: &After<'_>) -> Option<String> {
 pub fn next_work(cluster: &Nodes<'_>, _: &Tally<Value>) -> Work {
     let leader = working_leader(cluster).or_else(|| leaders(cluster).max());
     let Some(ballot) = leader else { return Work::Ongoing };
+    let is_busy = leading(cluster, ballot.node).is_some_and(|(_, own)| !own.proposed.is_empty());
+    if is_busy && has_quorum(cluster, ballot.node) {
+        return Work::Ongoing;
+    }
+
     let mut letters = Vec::new();
     for asked in cluster.operations() {
         let Ok(Append(letter)) = Append::parse(&asked.call) else { continue };

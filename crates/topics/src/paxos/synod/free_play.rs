@@ -91,7 +91,7 @@ fn ballot_won(after: &After<'_>) -> Option<String> {
     let node = id.from;
     let own = after.actor_before()?.volatile.as_ref()?.proposer.as_ref()?.own;
     let accepted = quorum(after.params(), PHASE_2, after.nodes());
-    let enough = format!("{accepted} of {} acceptors are enough", after.nodes());
+    let enough = format!("{accepted} of {} are enough", after.nodes());
 
     if after.fault().is_repair() {
         return Some(if own == *value {
@@ -103,12 +103,11 @@ fn ballot_won(after: &After<'_>) -> Option<String> {
             )
         });
     }
+    let learns = format!("node {node} learns that {value} is chosen");
     Some(match (after.dropped(), absent(after.world(), node, after.ids())) {
-        (Some((_, message)), _) => {
-            format!("{value} is chosen despite the dropped “{}”: {enough}.", message.label())
-        }
-        (None, Some(absent)) => format!("{absent}, but {value} is chosen: {enough}."),
-        (None, None) => format!("{value} is chosen: node {node} still reaches every acceptor."),
+        (Some((_, lost)), _) => format!("Despite the lost “{}”, {learns}: {enough}.", lost.label()),
+        (None, Some(absent)) => format!("{absent}, but {learns}: {enough}."),
+        (None, None) => format!("With every acceptor in its reach, {learns}."),
     })
 }
 

@@ -55,7 +55,8 @@ pub fn scene(cluster: &Cluster<'_, Synod>, tally: &Tally<Letter>) -> Scene {
 
     scene.strip = Some(phases(cluster));
 
-    let last = NodeId(cluster.nodes() - 1);
+    let running = cluster.up().last().map(|(node, ..)| node);
+    let last = running.unwrap_or(NodeId(cluster.nodes() - 1));
     scene.knobs.push(Knob::Press(asking(format!("Node {last} proposes C"), last, "propose")));
     scene
 }

@@ -159,7 +159,10 @@ const FACTS: &[Fact<Leaderless>] = &[
         "Node {node} answers {value}, a write that has not been acknowledged.",
         |seen| {
             let (node, answered) = answered(seen)?;
-            let is_unknown = !answered.is_write && !seen.ghost().was_told(&answered.record?);
+            let record = answered.record.filter(|_| !answered.is_write)?;
+            // The ghost doesn't follow the writes of the node that measures.
+            let is_measured = seen.params().on(MEASURE) && record.stamp.1 + 1 == seen.nodes();
+            let is_unknown = !is_measured && !seen.ghost().was_told(&record);
             is_unknown.then(|| Bindings::node(node).with("value", value(answered.record)))
         },
     ),
@@ -334,6 +337,10 @@ fn staleness(cluster: &Cluster<'_, Leaderless>) -> Series {
         _ if !cluster.params().on(MEASURE) => {
             "Nothing is measured: turn on “Measure staleness” and start again.".to_owned()
         }
+        Some((reads @ 1.., 0)) if w + r <= n => format!(
+            "0 of {reads} reads missed the write before them. A read misses a write only where \
+             that write is lost or overtaken, which takes faults or a latency that varies."
+        ),
         Some((reads, stale)) if reads > 0 => {
             format!("{stale} of {reads} reads missed the write before them.")
         }

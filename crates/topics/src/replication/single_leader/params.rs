@@ -19,7 +19,8 @@ params! {
     pub PATIENCE = patience_ms("Failover timeout"): 100..=20_000 ms, default 600;
 
     /// How often the leader says that it is there, and repeats what may be lost. If it waits for no
-    /// follower, it sends new writes only then.
+    /// follower, it sends new writes only then. A follower then lags by the latency plus up to one
+    /// heartbeat. Copies that are on their way still arrive after the leader crashes.
     pub HEARTBEAT = heartbeat_ms("Heartbeat"): 20..=5_000 ms, default 100;
 
     /// How long the leader waits for followers before it answers without them. Only used with “Wait
