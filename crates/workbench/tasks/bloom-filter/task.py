@@ -2,8 +2,8 @@ FORMAT = 2
 TITLE = "Bloom filter"
 
 BRIEF = """
-Remember up to 200 keys in 3,000 bits. A key is a number of up to 30 bits, so the keys themselves don't fit.
-You may mistake a few other keys for added ones, but never miss one that was added. Aim for about 1% of false
+Remember up to 200 keys in 3,000 bits. A key is a number of up to 30 bits, so the keys themselves don't fit. You
+may mistake a few other keys for added ones, but never miss one that was added. Aim for about 1% of false
 positives: the check allows 4%.
 
 All that the node keeps counts, on disk too. `True`, `False`, 0, and 1 count as one bit, another integer as its
@@ -11,7 +11,8 @@ binary digits, and a character as 8. So a list of 2,048 booleans fits, but a set
 Integers end at `2**63 - 1`, if you pack bits into them.
 
 Keys come in patterns, and may be added again. `hash(value)` gives 32 well-mixed bits for an integer, a string,
-or a tuple. The node never crashes. In a run, `add_all` and `contains_all` call your handler for each key of a series.
+or a tuple. The node never crashes. In a run, `add_all` and `contains_all` call your handler for each key of a
+series.
 """
 
 HINTS = [
@@ -31,14 +32,14 @@ REQUESTS = [
         "arguments": [("key", 0, KEY_MAX)],
         "due": "at once",
         "batch": "add_all",
-        "help": "Add the key, and answer with anything.",
+        "help": "Add the key, and answer at once with anything.",
     },
     {
         "name": "contains",
         "arguments": [("key", 0, KEY_MAX)],
         "due": "at once",
         "batch": "contains_all",
-        "help": "Answer with `True` if the key may have been added, or else with `False`.",
+        "help": "Answer at once with `True` if the key may have been added, or else with `False`.",
     },
 ]
 CLIENTS = [[(0, "add", 7), (0, "add", 42), (0, "contains", 7), (0, "contains", 8)]]
@@ -51,7 +52,7 @@ FALSE_MAX = 40
 
 def workload(run):
     step = (1009, 1, 4096, 30_000, 2, 65_536, 1000, 1 + choose(99_999))[run % 8]
-    first = 0 if run % 3 == 1 else choose(KEY_MAX // 2)
+    first = (2**29 + choose(10**7), 0, choose(2**29))[run % 3]
     for name in ("contains", "add", "contains", "add", "contains"):
         wait(100)
         ask(0, name, first)

@@ -27,20 +27,20 @@ HINTS = [
 NODES = 1
 FAULTS = ()
 CLOCK = "steady"
-RUNS = 120
+RUNS = 160
 
 REQUESTS = [
     {
         "name": "admit",
         "arguments": [("call", 1, 999)],
         "due": "at once",
-        "help": "Answer with `True` if this call may go to the service, or else with `False`.",
+        "help": "Answer at once with `True` if this call may go to the service, or else with `False`.",
     },
     {
         "name": "result",
         "arguments": [("call", 1, 999), ("ok", 0, 1)],
         "due": "at once",
-        "help": "The call has succeeded if `ok` is 1, and failed if it is 0. Answer with anything.",
+        "help": "The call has succeeded if `ok` is 1, and failed if it is 0. Answer at once with anything.",
     },
 ]
 CLIENTS = [
@@ -79,7 +79,7 @@ def pause_ms(model, ms):
     if model["opened"] is not None and choose(3) == 0:
         return max(0, model["opened"] + OPEN_MS - ms + choose(3) - 1)
     if choose(100) == 0:
-        return 12_000
+        return (6000, 70_000)[choose(2)]
     return choose((1, 20, 100, 300, 1500)[choose(5)])
 
 
@@ -87,7 +87,7 @@ def workload(run):
     model, ms, calls, running = closed(), 0, 0, []
     for step in range(60):
         # Some runs begin with many calls, whose results then come late.
-        if not running or step < run % 3 * 4 or choose(2):
+        if not running or step < (0, 4, 8, 0, 24)[run % 5] or choose(2):
             calls += 1
             ask(0, "admit", calls)
             if admit(model, ms, calls):

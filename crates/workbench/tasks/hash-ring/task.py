@@ -3,15 +3,17 @@ TITLE = "Hash ring"
 
 BRIEF = """
 Each node is a router that says which server owns a key. Servers and keys are numbers. A router starts with no
-servers, and has at most 5 at a time. Clients tell each router of the servers that join and leave, so you send no
-messages. Nothing crashes.
+servers, and has at most 5 at a time. Clients tell each router of the servers that join and leave, so you send
+no messages. Nothing crashes.
 
 Routers with the same servers must agree, in whatever order those came and went. When a server joins, keys may
 move only to it. When one leaves, only its keys may move. And each server should own about as many keys as any
-other: on a ring, 50 to 200 points for each server do that. Any other algorithm that keeps these promises passes too.
+other: on a ring, 50 to 200 points for each server do that. Any other algorithm that keeps these promises passes
+too.
 
 Keys come in patterns. `hash(value)` gives 32 well-mixed bits for an integer, a string, or a tuple, so the
-pseudocode's `hash(node, i)` is `hash((server, i))`. In a run, `owners` calls your handler for each key of a series.
+pseudocode's `hash(node, i)` is `hash((server, i))`. In a run, `owners` calls your handler for each key of a
+series. There are thousands of lookups, so build and sort a ring when the servers change, not for each key.
 """
 
 HINTS = [
@@ -29,20 +31,20 @@ REQUESTS = [
         "name": "join",
         "arguments": [("server", 0, 999)],
         "due": "at once",
-        "help": "Add the server, unless you have it already. Answer with anything.",
+        "help": "Add the server, unless you have it already. Answer at once with anything.",
     },
     {
         "name": "leave",
         "arguments": [("server", 0, 999)],
         "due": "at once",
-        "help": "Remove the server, if you have it. Answer with anything.",
+        "help": "Remove the server, if you have it. Answer at once with anything.",
     },
     {
         "name": "owner",
         "arguments": [("key", 0, 1_000_000_000)],
         "due": "at once",
         "batch": "owners",
-        "help": "Answer with the key's server, or with `None` if you have no servers.",
+        "help": "Answer at once with the key's server, or with `None` if you have no servers.",
     },
 ]
 CLIENTS = [

@@ -9,7 +9,8 @@ is the arrival of a message with another node's stamp. Clients carry those messa
 and can jump either way. Nodes also crash, and keep only `node.disk`. A restart is no event.
 
 A stamp's `time` is the highest that this node has read from its clock at an event, or accepted in a stamp. Its
-`count` is the lowest, from 0, that puts it above all stamps that this node has given or accepted.
+`count` is the lowest, from 0, that puts it above all stamps that this node has given or accepted. Counts stay
+below 10,000.
 
 One bad clock must not drag the others along. If a received `time` is more than 500 ms ahead of `now()`, answer
 with `None` and change nothing. Accept every other stamp, however old.
@@ -24,14 +25,15 @@ HINTS = [
 NODES = 2
 FAULTS = ("crashes",)
 CLOCK = "wall"
+RUNS = 160
 
 REQUESTS = [
-    {"name": "tick", "due": "at once", "help": "Answer with the stamp of this event."},
+    {"name": "tick", "due": "at once", "help": "Answer at once with the stamp of this event."},
     {
         "name": "receive",
         "arguments": [("time", 1, 1_000_000), ("count", 0, 9999)],
         "due": "at once",
-        "help": "Answer with the stamp of this event, or with `None`.",
+        "help": "Answer at once with the stamp of this event, or with `None`.",
     },
 ]
 CLIENTS = [[(0, "tick"), (1, "tick"), (1, "tick")], [(1, "receive", 700, 2), (0, "receive", 9000, 0)]]
@@ -44,8 +46,9 @@ def following(stamp, clock):
 
 
 def workload(run):
-    wait(2000)
-    clocks, stamps = [2000, 2000], [(1, 0), (1, 0)]
+    start_ms = 100_000 if run % 10 == 9 else 2000
+    wait(start_ms)
+    clocks, stamps = [start_ms, start_ms], [(1, 0), (1, 0)]
     for _ in range(60):
         node, kind = choose(2), choose(12)
         if kind < 2:
@@ -62,8 +65,8 @@ def workload(run):
             ask(node, "tick")
             stamps[node] = following(stamps[node], clocks[node])
         else:
-            near = (stamps[node][0], clocks[node], clocks[node] + OFFSET_MS)[choose(3)]
-            made_up = (max(1, near + choose(3) - 1), choose((1, 5, 5, 2000)[choose(4)]))
+            near = (stamps[node][0], clocks[node], clocks[node] + OFFSET_MS, choose(2 * clocks[node]))[choose(4)]
+            made_up = (max(1, near + choose(3) - 1), choose((1, 5, 5, 9000)[choose(4)]))
             stamp = made_up if choose(3) else stamps[1 - node]
             ask(node, "receive", *stamp)
             if stamp[0] <= clocks[node] + OFFSET_MS:

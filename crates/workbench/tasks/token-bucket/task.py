@@ -8,8 +8,8 @@ first. It gains a token every 400 ms, evenly: 100 ms add a quarter of a token. A
 A request that finds a whole token takes it, and passes. Any other is turned away, and costs nothing.
 
 `now()` is the time in milliseconds. It never goes back, and the gateway never crashes. Floats are fine: in the
-very millisecond in which a token becomes whole, either answer counts. Any algorithm that gives the same
-answers passes.
+very millisecond in which a token becomes whole, either answer counts. But rounding must never cost a full
+bucket one of its 4 tokens. Any algorithm that gives the same answers passes.
 """
 
 HINTS = [
@@ -27,7 +27,7 @@ REQUESTS = [
         "name": "take",
         "arguments": [("client", 1, 99)],
         "due": "at once",
-        "help": "Answer with `True` if the request passes, or else with `False`.",
+        "help": "Answer at once with `True` if the request passes, or else with `False`.",
     },
 ]
 CLIENTS = [[(0, "take", 1)] * 4] * 3
@@ -44,6 +44,10 @@ def workload(run):
         for gap_ms in (1500, 20, 20, 20, 50, 20, 20, 20):
             wait(gap_ms)
             ask(0, "take", 1)
+    if run == 8:
+        # An empty bucket must outlast a crowd of other clients.
+        for client in [1] * BURST + list(range(2, 100)) + [1]:
+            ask(0, "take", client)
     wait(choose(2) * choose(2000))
     for _ in range(8):
         gap_ms = GAPS_MS[choose(len(GAPS_MS))]

@@ -1,5 +1,5 @@
 # The bucket is filled at the start of each window, and not in between.
-# Breaks: no-token-withheld
+# Breaks: within-the-limit
 BURST = 4
 TOKEN_MS = 400
 
