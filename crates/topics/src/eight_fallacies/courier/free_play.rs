@@ -59,8 +59,9 @@ fn lost(after: &After<'_>) -> Option<String> {
     let order = message.number();
     match message {
         Message::Plain(..) | Message::Sealed(..) => {
-            let is_unpaid = !after.disk(BANK)?.accepted.contains(&order);
-            is_unpaid.then(|| format!("{cause}, so order {order} is lost. Nobody is told."))
+            let is_lost =
+                !after.disk(BANK)?.accepted.contains(&order) && kept_copy(after) != Some(order);
+            is_lost.then(|| format!("{cause}, so order {order} is lost. Nobody is told."))
         }
         // A lost order is the greater harm, so the answer waits for one.
         _ if obstacle(after, &[CUSTOMER, ROUTER, BANK]).is_some() => None,

@@ -111,7 +111,7 @@ fn request_ended(after: &After<'_>) -> Option<String> {
     let is_elsewhere = matches!(after.delivered(), Some((_, Message::NotHere(_))));
     Some(match after.ghost().last? {
         Event::Answered(request) => {
-            format!("{}request {request} is answered by node {host}.", clear(after, &path)?)
+            format!("{}request {request} is answered.", clear(after, &path)?)
         }
         Event::GivenUp(request, _) if is_elsewhere => {
             format!(
