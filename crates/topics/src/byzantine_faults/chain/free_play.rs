@@ -60,7 +60,7 @@ fn slower(after: &After<'_>, down: NodeId) -> Option<String> {
     let left = side.map(|node| share(after.params(), after.nodes(), node)).sum();
     let place = if separated(after).next().is_some() { " on this side" } else { "" };
     Some(format!(
-        "Node {} adds block {height} without node {down}. Mining needs no quorum, and goes on{place} \
+        "Node {} adds block {height} without node {down}. Mining needs no quorum, and continues{place} \
          with {} of the hash rate.",
         id.miner,
         percent(left)

@@ -158,9 +158,10 @@ fn repaired(after: &After<'_>) -> Option<String> {
             "Node {node} reaches the service, which is still unhealthy. Its breaker is {standing}."
         ));
     }
-    if breaker.state == State::Open && after.elapsed_us() >= PATIENCE_US {
+    let is_last = after.params().count(CALLS_PER_S) == 0 && after.fired("call-refused").is_some();
+    if breaker.state == State::Open && (is_last || after.elapsed_us() >= PATIENCE_US) {
         return Some(format!(
-            "{elapsed} after the repair, node {node}'s breaker was still open: nobody tells a breaker that the service is back."
+            "{elapsed} after the repair, node {node}'s breaker was open: nobody tells a breaker that the service is back."
         ));
     }
 

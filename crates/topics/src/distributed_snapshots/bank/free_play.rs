@@ -1,7 +1,7 @@
 //! What a fault does to a snapshot, and to the money that it counts.
 
 use super::cut::{Cut, disks, sum};
-use super::params::{Method, method};
+use super::params::{Method, STUCK, method};
 use super::promises::is_stuck;
 use super::show::all_money;
 use super::{Bank, Message, Recording};
@@ -14,8 +14,6 @@ type After<'a> = Aftermath<'a, Bank>;
 
 /// What a further round pays.
 const PAYMENT: u32 = 10;
-/// How long a snapshot gets before it is called incomplete without a cause.
-const PATIENCE_US: u64 = 700_000;
 
 pub fn consequence(after: &After<'_>) -> Option<String> {
     if let Some((_, Message::Transfer(_))) = after.dropped() {
@@ -158,8 +156,12 @@ fn incomplete(after: &After<'_>) -> Option<String> {
     let number = after.ghost().number;
     let node =
         disks(after).position(|disk| disk.recording(number).is_none_or(Recording::is_open))?;
+    // By hand, the nodes are asked in order.
+    let is_last_asked = method(after.params()) == Method::ByHand
+        && after.fired("snapshot-started").is_some()
+        && after.event().actor == after.up().last().map(|(node, ..)| node);
     let lead = repaired(after, "but");
-    (number > after.ghost_at_fault().number && after.elapsed_us() >= PATIENCE_US)
+    (is_last_asked || after.fired(STUCK).is_some())
         .then(|| format!("{lead}snapshot {number} still waits for node {node}'s part."))
 }
 
