@@ -283,10 +283,14 @@ row("turned away",
             .into_iter()
             .flatten()
             .collect();
+        let measured = self.mean().map(|mean| format!("{} measured", seconds_as_ms(mean.value)));
+        let theory = self.theory.as_ref().ok();
+        let predicted = theory.map(|theory| format!("{} in theory", seconds_as_ms(theory.wait_s)));
+        let means = engine::sim::list(measured.into_iter().chain(predicted), "not known yet");
         Series {
             title: "Waits",
             caption: "The share of customers who wait longer than a given time. The curve crosses 1% at p99. Theory uses the load that you set.",
-            says: self.says(),
+            says: format!("Mean wait: {means}. {}", self.says()),
             across: Scale {
                 label: "wait before service",
                 unit: "ms",

@@ -145,7 +145,8 @@ pub fn stores<'a>(cluster: &Cluster<'a, Bloom>) -> impl Iterator<Item = (NodeId,
 
 pub fn percent_in_use(store: &Store) -> u64 {
     let cells = store.filter.cells();
-    u64::from(cells.filled(0, cells.len())) * 100 / u64::from(cells.len().max(1))
+    let all = u64::from(cells.len().max(1));
+    (u64::from(cells.filled(0, cells.len())) * 100 + all / 2) / all
 }
 
 /// The cells of a filter, and those that the last key looked at.
@@ -218,7 +219,7 @@ fn cells(store: &Store, keys: u64) -> Cells {
         number(keys as f64),
         number(used.into()),
         number(shape.cells.into()),
-        used * 100 / shape.cells.max(1)
+        percent_in_use(store)
     );
     Cells { title, caption, says, unit, group, values: store.filter.cells(), probes }
 }

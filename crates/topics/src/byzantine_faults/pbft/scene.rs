@@ -172,7 +172,7 @@ fn views(cluster: &Nodes<'_>, trace: &Trace) -> Option<Slots> {
     };
 
     let ending = match correct(cluster).find_map(|(node, _)| ran_for_us(trace, node, Patience)) {
-        Some(us) => format!("view {before} timed out after {}", seconds(us)),
+        Some(us) => format!("view {before}; latest timeout: {}", seconds(us)),
         None => format!("view {before} timed out"),
     };
     let next = piece(newest, Tone::Leader).under(format!("view {newest}"));

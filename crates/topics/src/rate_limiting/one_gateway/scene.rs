@@ -197,6 +197,11 @@ fn window(cluster: &Cluster<'_, OneGateway>, record: &Record, now_us: i64) -> La
         }
         let name = if is_first { "this window" } else { "new" };
         lanes.bands.push(fixed((border, 1.0), format!("{name}: {}", counts[1]), Tone::Leader));
+    } else if let Counts { arrived, refused: refused @ 1.., .. } = last_window(record, now_us) {
+        let label =
+            format!("{refused} of {arrived} refused ({})", percent_of(refused, arrived.max(1)));
+        let band = Band::default().ends((1.0 - 1.0 / WINDOWS, 1.0)).label(label);
+        lanes.bands.push(band.tone(Tone::Neutral));
     }
     lanes
 }
