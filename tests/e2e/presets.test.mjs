@@ -33,9 +33,30 @@ readerTest('choosing an algorithm brings up its section, its running rule lights
 
 readerTest('pseudocode needs no script, and fits a phone', { javaScriptEnabled: false, viewport: PHONE }, async (page) => {
   await page.goto(LESSON);
-  const part = printed(page, 'raft').locator('details').first();
+  const part = printed(page, 'raft').locator('details').nth(1);
   await part.locator('summary').click();
 
   const { x, width } = await part.locator('.rule-says').first().boundingBox();
   assert.ok(x >= 0 && x + width <= PHONE.width);
+});
+
+readerTest.slow('a listing is copied whole, and leads to its Rust and its task, which both lead back', { permissions: ['clipboard-read', 'clipboard-write'] }, async (page) => {
+  await page.goto('lessons/19-circuit-breaker/#rules-breaker');
+  const listing = printed(page, 'breaker');
+  await listing.getByRole('button', { name: 'Copy all' }).click();
+  await listing.getByRole('button', { name: 'Copied' }).waitFor();
+  const copied = await page.evaluate(() => navigator.clipboard.readText());
+  for (const code of await listing.locator('pre').allTextContents()) assert.ok(copied.includes(code), code);
+
+  const back = page.getByRole('link', { name: 'See it in the lesson' });
+  await listing.getByRole('link', { name: 'Read the Rust' }).click();
+  await page.getByText('cx.rule("refuse while open")').waitFor();
+  await back.click();
+
+  await listing.getByRole('link', { name: 'Build it' }).click();
+  await page.getByRole('button', { name: 'Show the pseudocode' }).click();
+  await page.locator('.bench-listing [data-rule="refuse while open"]').waitFor();
+  await assertAccessible(page, '#listing-circuit-breaker');
+  await back.click();
+  await page.waitForURL(/#rules-breaker$/);
 });

@@ -49,6 +49,7 @@ readerTest.slow('the printed rule that is running lights up', async (page) => {
   await steps(page, 1);
   const lit = await page.locator('.pseudocode [aria-current]').evaluateAll((rules) => rules.map((rule) => rule.dataset.rule));
   assert.deepEqual(lit, ['vote']);
+  assert.match(await page.locator('.pseudocode [aria-current]').getAttribute('data-applied-by'), /bank/i);
 });
 
 readerTest.slow('pseudocode needs no script, fits a phone, and prints its folded parts', { viewport: PHONE, javaScriptEnabled: false }, async (page) => {
