@@ -100,28 +100,19 @@ fn read_named(
     entry: &Entry,
     name: &str,
 ) -> Result<Option<Pseudocode>, Mistakes> {
-    let path = root.join(format!("lessons/{slug}/rules/{name}.toml"));
+    let path_of = |name: &str| root.join(format!("lessons/{slug}/rules/{name}.toml"));
+    let path = path_of(name);
     if !path.exists() {
         return Ok(None);
     }
-    let mut reader = Reader {
-        root,
-        params: entry.algorithm.params(),
-        off: Vec::new(),
-        code: Vec::new(),
-        head: Vec::new(),
-        rules: Rules::default(),
-        main_parts: Vec::new(),
-        source: Vec::new(),
-        conditions: Vec::new(),
-        described: Vec::new(),
-        mistakes: Mistakes::default(),
-    };
-    let read = reader.read_file(&path, true);
-    reader.mistakes.keep(read);
-    if name == entry.id {
-        reader.find_missing(&path);
+
+    let mut reader = Reader::of(root, entry, &path_of(entry.id), Vec::new());
+    reader.find_missing(&path_of(entry.id));
+    if name != entry.id && reader.mistakes.0.is_empty() {
+        // The borrower's code may be what applies a borrowed rule.
+        reader = Reader::of(root, entry, &path, reader.code);
     }
+
     let Reader { mut head, rules, main_parts, source, conditions, mistakes, .. } = reader;
     head.sort_by_key(|premise| HEAD.iter().position(|(_, title)| *title == premise.title));
     if mistakes.0.is_empty() {
@@ -146,7 +137,27 @@ fn code_path(name: &str) -> PathBuf {
     Path::new(TOPICS).join(aliased.unwrap_or_else(|| PathBuf::from(name)))
 }
 
-impl Reader<'_> {
+impl<'a> Reader<'a> {
+    /// Reads the file at `path`. Its rules may be applied in `code`, or in the code that it names.
+    fn of(root: &'a Path, entry: &Entry, path: &Path, code: Vec<Code>) -> Self {
+        let mut reader = Reader {
+            root,
+            params: entry.algorithm.params(),
+            off: Vec::new(),
+            code,
+            head: Vec::new(),
+            rules: Rules::default(),
+            main_parts: Vec::new(),
+            source: Vec::new(),
+            conditions: Vec::new(),
+            described: Vec::new(),
+            mistakes: Mistakes::default(),
+        };
+        let read = reader.read_file(path, true);
+        reader.mistakes.keep(read);
+        reader
+    }
+
     /// Reads a file of rules, and those from which it borrows. In a borrowed file a switch that
     /// this algorithm does not have is always on, or always off.
     fn read_file(&mut self, path: &Path, is_own: bool) -> Result<(), Mistake> {
