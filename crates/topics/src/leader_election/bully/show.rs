@@ -134,10 +134,14 @@ impl Observe for Bully {
             "Nodes {node} and {other} both think they are the coordinator.",
             roles::leads::<Self>,
         ),
-        Fact::detail("election-started", "Node {node} runs ELECTION.", |seen| {
-            let started = roles::election_started(seen)?;
-            Some(started.with("highest", NodeId(seen.nodes() - 1)))
-        }),
+        Fact::detail(
+            "election-started",
+            "Node {node} runs ELECTION. Node {highest} has the highest rank.",
+            |seen| {
+                let started = roles::election_started(seen)?;
+                Some(started.with("highest", NodeId(seen.nodes() - 1)))
+            },
+        ),
         Fact::milestone("leader-crashed", "Coordinator {node} crashes.", roles::leader_crashed),
         Fact::milestone(
             "one-leader-again",
