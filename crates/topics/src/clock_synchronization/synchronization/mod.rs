@@ -120,13 +120,13 @@ pub struct Claim {
 pub enum Message {
     /// What time is it?
     #[request("?", Candidate)]
-    #[says("What time is it? Sent at T1 = {}", clock_ms(*t1))]
+    #[says("What time is it? Sent at T1 = {} (uncorrected)", clock_ms(*t1))]
     #[label("What time?")]
     Request { t1: i64 },
     /// When the request arrived and when the answer left, by the server's clock.
     #[reply("T", Leader)]
     #[says(
-        "Asked at T1 = {}; heard at T2 = {}; answered at T3 = {}; stratum {}",
+        "Asked at T1 = {} (uncorrected); heard at T2 = {}; answered at T3 = {}; stratum {}",
         clock_ms(*t1),
         clock_ms(*t2),
         clock_ms(*t3),

@@ -370,7 +370,7 @@ fn exchanges(cluster: &Nodes<'_>) -> Ledger {
     }
     Ledger::new(
         "Exchanges",
-        "The last exchange of each client with each server. T1 and T4 use the client's oscillator, T2 and T3 the server's clock.",
+        "The last exchange of each client with each server. T1 and T4 use the client's uncorrected clock, T2 and T3 the server's clock.",
     )
     .columns(["T1", "T2", "T3", "T4", "offset θ", "delay δ", "true offset"])
     .rows(rows)

@@ -7,7 +7,7 @@ use super::params::{
 };
 use super::story::Story;
 use super::{Epidemic, Message, Stable, Timer, Volatile, free_play, promises, repair};
-use crate::common::text::percent;
+use crate::common::text::{ms_or_seconds, percent};
 use crate::gossip::theory;
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Gauge, Scene, Staging};
@@ -372,6 +372,7 @@ fn numbers(cluster: &Cluster<'_, Epidemic>, story: &Story) -> Ledger {
     let row = |label: &str, note: &str, value: String| {
         LedgerRow::new(label).note(note).cell(Cell::new(value))
     };
+    let rounds = theory::rounds_of_push(nodes, fanout);
     Ledger::new("Numbers", "How far the latest news has come.").rows([
         row("up", "nodes that run", up.len().to_string()),
         row("know", "of those that run", know.len().to_string()),
@@ -379,8 +380,13 @@ fn numbers(cluster: &Cluster<'_, Epidemic>, story: &Story) -> Ledger {
         row("spread it", "a rumor that is still hot", spread.len().to_string()),
         row(
             "rounds by theory",
-            "of push, until everybody knows: log n to the base f + 1, and ln n / f",
-            number(theory::rounds_of_push(nodes, fanout)),
+            "until all know, by push without loss: log n to the base f + 1, plus ln n / f",
+            number(rounds),
+        ),
+        row(
+            "time by theory",
+            "for those rounds",
+            ms_or_seconds(rounds * cluster.params().us(INTERVAL) as f64),
         ),
         row(
             "calls a round",

@@ -263,12 +263,12 @@ fn row(id: NodeId, node: &Volatile) -> LedgerRow {
     ])
 }
 
-/// It completes the role: "halted, by node 4", "follower, of node 4".
+/// It must also make sense without the role, which a small node leaves out.
 fn badge(node: &Volatile) -> Option<String> {
     match node.s {
         _ if is_coordinator(node) || node.procedure.is_election() => None,
-        Status::Election => Some(format!("by node {}", node.h?)),
-        Status::Reorganization | Status::Normal => Some(format!("of node {}", node.c?)),
+        Status::Election => Some(format!("awaits node {}", node.h?)),
+        Status::Reorganization | Status::Normal => Some(format!("under node {}", node.c?)),
     }
 }
 
