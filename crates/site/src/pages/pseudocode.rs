@@ -159,7 +159,7 @@ pub fn notation_page() -> Page {
         ("send, reply", "Neither waits for an answer. A reply goes to the message’s sender."),
         ("me, n", "This node, and the number of nodes."),
         ("all, all others", "Every node with me, and every node without me."),
-        ("# on disk", "A comment. This one marks a variable that survives a crash."),
+        ("# on disk", "A comment. Save this variable before any message that depends on it."),
     ];
     let body = html! {
         main class="code-page" id="main" {
