@@ -641,7 +641,7 @@ fn the_cause_is_still_in_sight_at_the_goal() {
         ("14", "flipped-bit", &["x = 7 garbled version"]),
         ("15", "counted-twice", &["behind the barrier 3", "3 go twice"]),
         ("16", "add-wins", &["OR-Set: milk", "2P-Set: empty"]),
-        ("17", "silence", &["primary: replica 0 view 0 timed out after 0.5 s"]),
+        ("17", "silence", &["primary: replica 0 view 0; latest timeout: 0.5 s"]),
         ("18", "twice", &["old window: 10", "new: 10"]),
         ("21", "hockey-stick", &["spare capacity 5%"]),
         ("21", "two-choices", &["picked", "p99 at random, in theory 4.5 s"]),
