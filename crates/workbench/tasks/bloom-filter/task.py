@@ -2,13 +2,13 @@ FORMAT = 2
 TITLE = "Bloom filter"
 
 BRIEF = """
-Remember up to 200 keys in 3,000 bits. A key is a number of up to 30 bits, so the keys themselves don't fit. You
-may mistake a few other keys for added ones, but never miss one that was added. Aim for about 1% of false
-positives: the check allows 4%.
+Remember up to 200 different keys in 3,000 bits. A key is a number of up to 30 bits, so the keys themselves
+don't fit. You may mistake a few other keys for added ones, but never miss one that was added. Aim for about 1%
+of false positives: the check allows 4%. Any kind of filter passes.
 
-All that the node keeps counts, on disk too. `True`, `False`, 0, and 1 count as one bit, another integer as its
-binary digits, and a character as 8. So a list of 2,048 booleans fits, but a set of their positions doesn't.
-Integers end at `2**63 - 1`, if you pack bits into them.
+Every value that the node keeps counts, also on disk or as a dict's key. `True`, `False`, `None`, 0, and 1 count
+as one bit, another integer as its binary digits, a character as 8, and a float as 64. So a list of 2,048
+booleans fits, but a set of their positions doesn't. Integers end at `2**63 - 1`, if you pack bits into them.
 
 Keys come in patterns, and may be added again. `hash(value)` gives 32 well-mixed bits for an integer, a string,
 or a tuple. The node never crashes. In a run, `add_all` and `contains_all` call your handler for each key of a
@@ -84,6 +84,10 @@ def added(history):
     return {key for one in history for key in answers(one, "add")}
 
 
+def sample(keys):
+    return " (" + ", ".join(str(key) for key in sorted(keys)[:2]) + ", …)" if keys else ""
+
+
 def latest(history):
     return answers(history[-1], "contains") if history else {}
 
@@ -98,16 +102,20 @@ def invariant_no_false_negative(history):
     """A key that was added is always found."""
     keys = added(history)
     for key, answer in latest(history).items():
-        assert answer or key not in keys, f"key {key} was added, but contains({key}) was answered with {answer!r}"
+        assert answer or key not in keys, (
+            f"key {key} was added, but is not found "
+            f"(calls of add: {sum(len(answers(one, 'add')) for one in history)}, different keys: {len(keys)})"
+        )
 
 
 def invariant_few_false_positives(history):
     """Of 1,000 keys that were not added, at most 40 are found."""
     keys = added(history)
-    others = [answer for key, answer in latest(history).items() if key not in keys]
-    found = others.count(True)
-    assert found <= FALSE_MAX or len(keys) > KEYS, (
-        f"with {len(keys)} of {KEYS} keys added, {found} of {len(others)} other keys were found, and at most {FALSE_MAX} may be"
+    others = {key: answer for key, answer in latest(history).items() if key not in keys}
+    found = [key for key, answer in others.items() if answer]
+    assert len(found) <= FALSE_MAX or len(keys) > KEYS, (
+        f"with {len(keys)} keys added{sample(keys)}, {len(found)} of {len(others)} others were found{sample(found)}, "
+        f"and at most {FALSE_MAX} may be"
     )
 
 

@@ -2,20 +2,22 @@ FORMAT = 2
 TITLE = "Circuit breaker"
 
 BRIEF = """
-A caller asks your breaker before each call to a service, and later tells it the result. Calls overlap, and
-each has a higher number than the last.
+A caller asks your breaker before each call to a service, and later tells it the result. Calls overlap, and each
+has a higher number than the last.
 
 The breaker starts closed, and admits every call. When 3 results in a row are failures, it opens, and admits
 none. The first call that comes 1,000 ms or more after it opened is admitted as the probe. No other is admitted
 until the probe's result is in, however long that takes: timeouts are the caller's job. If the probe succeeds,
 the breaker closes, with no failures counted. If it fails, the breaker opens again from that moment.
 
-Results can be late. Ignore that of any call admitted before the breaker last opened, even if it has closed
-since. Also ignore a call's second result, and a result for a call that you didn't admit.
+Results can be late, or never come. Ignore that of any call admitted before the breaker last opened, even if it
+has closed since. Also ignore a call's second result, and a result for a call that you didn't admit.
 
-`now()` is the time in milliseconds. It never goes back, and the node never crashes.
+`now()` is the time in milliseconds. It never goes back, and the node never crashes. A timer fires before a call
+of the same millisecond.
 
-In the lesson's pseudocode, this is N = M = 3, F = 100%, and P = 1, with no slow or neutral results.
+In the lesson's pseudocode, this is a window of N = M = 3 results, a threshold of F = 100%, and P = 1 probe. No
+result is slow or neutral.
 """
 
 HINTS = [
@@ -111,20 +113,25 @@ def is_admit(history):
 
 def expected(history):
     """The last request's call, whether to admit it, and why."""
-    model = closed()
+    model, admitted_ms, ignored = closed(), 0, None
     for one in history[:-1]:
         if one["request"] == "admit":
-            admit(model, one["asked_ms"], *one["arguments"])
+            if admit(model, one["asked_ms"], *one["arguments"]):
+                admitted_ms = one["asked_ms"]
         else:
+            if one["arguments"][0] not in model["awaited"]:
+                ignored = one
             record(model, one["asked_ms"], *one["arguments"])
 
     ms, call = history[-1]["asked_ms"], history[-1]["arguments"][0]
     if model["opened"] is None:
         why = f"the breaker should be closed, with {model['failures']} of {FAILURES} failures counted"
     elif model["awaited"]:
-        why = f"the probe, call {model['awaited'][0]}, has no result yet"
+        why = f"the probe, call {model['awaited'][0]}, has been out for {ms - admitted_ms} ms with no result"
     else:
         why = f"a failure opened the breaker {ms - model['opened']} ms earlier, and the probe is due after {OPEN_MS} ms"
+    if ignored:
+        why += f" (the result for call {ignored['arguments'][0]} at {ignored['asked_ms']} ms is one to ignore)"
     return call, admit(model, ms, call), why
 
 

@@ -2,9 +2,9 @@ FORMAT = 2
 TITLE = "Hash ring"
 
 BRIEF = """
-Each node is a router that says which server owns a key. Servers and keys are numbers. A router starts with no
-servers, and has at most 5 at a time. Clients tell each router of the servers that join and leave, so you send
-no messages. Nothing crashes.
+Each node is a router that says which server owns a key. Servers are numbers from 0 to 999, and keys from 0 to a
+billion. A router starts with no servers, and has at most 5 at a time. Clients tell each router of the servers
+that join and leave, so you send no messages. Nothing crashes.
 
 Routers with the same servers must agree, in whatever order those came and went. When a server joins, keys may
 move only to it. When one leaves, only its keys may move. And each server should own about as many keys as any
@@ -12,8 +12,9 @@ other: on a ring, 50 to 200 points for each server do that. Any other algorithm 
 too.
 
 Keys come in patterns. `hash(value)` gives 32 well-mixed bits for an integer, a string, or a tuple, so the
-pseudocode's `hash(node, i)` is `hash((server, i))`. In a run, `owners` calls your handler for each key of a
-series. There are thousands of lookups, so build and sort a ring when the servers change, not for each key.
+pseudocode's `hash(node, i)` is `hash((server, i))`. In a run, the step `owners` calls your `request_owner` for
+each key of a series. There are thousands of lookups, so build and sort a ring when the servers change, not for
+each key.
 """
 
 HINTS = [
@@ -113,23 +114,35 @@ def lookups(history):
     return found
 
 
-def invariant_every_key_has_an_owner(history):
-    """A key's owner is one of the router's servers, if it has any."""
+def changes(history, node):
+    own = [one for one in history if one["node"] == node and one["request"] in ("join", "leave")]
+    return ", ".join(f"{one['request']}({one['arguments'][0]})" for one in own)
+
+
+def invariant_owner_is_a_member(history):
+    """A key's owner is one of the router's servers, or `None` if it has none."""
     for node, servers, owners in lookups(history)[-1:]:
         for key, owner in owners.items():
-            assert owner in (servers or [None]), f"node {node} has the servers {servers}, but gave key {key} to {owner!r}"
+            assert servers or owner is None, f"node {node} has no servers, but answered owner({key}) with {owner!r}, not None"
+            assert not servers or owner in servers, f"node {node} has the servers {servers}, but answered owner({key}) with {owner!r}"
 
 
 def invariant_no_needless_move(history):
-    """Two answers for a key differ only if one names a server that was missing for the other."""
+    """Routers with the same servers agree. A key moves only to a server that joins, or from one that leaves."""
     found = lookups(history)
     for old_node, old_servers, old in found[:-1]:
         node, servers, new = found[-1]
         moved = [key for key, to in new.items() if old.get(key, to) != to and to in old_servers and old[key] in servers]
-        assert not moved, (
-            f"{len(moved)} of {len(new)} keys moved between servers that stayed: node {old_node} gave key {moved[0]} "
-            f"to server {old[moved[0]]} of {old_servers}, and then node {node} gave it to server {new[moved[0]]} of {servers}"
-        )
+        if moved:
+            key, share = moved[0], f"{len(moved)} of {len(new)} keys"
+            assert servers != old_servers, (
+                f"the same servers, {servers}, gave {share} two owners: key {key} went to server {old[key]} "
+                f"at node {old_node}, and to server {new[key]} at node {node} after {changes(history, node)}"
+            )
+            assert False, (
+                f"with the servers {servers} in place of {old_servers}, {share} moved between servers that are in both: "
+                f"key {key} from server {old[key]} (says node {old_node}) to server {new[key]} (says node {node})"
+            )
 
 
 def invariant_even_shares(history):
@@ -139,7 +152,7 @@ def invariant_even_shares(history):
             for server in servers:
                 own, fair = list(owners.values()).count(server), len(owners) // len(servers)
                 assert fair / 3 <= own <= 2 * fair, (
-                    f"server {server} of {servers} owns {own} of {len(owners)} keys, where its fair share is {fair}"
+                    f"among the servers {servers}, server {server} owns {own} of {len(owners)} keys, where its fair share is {fair}"
                 )
 
 

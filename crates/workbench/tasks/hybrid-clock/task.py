@@ -2,18 +2,19 @@ FORMAT = 2
 TITLE = "Hybrid logical clock"
 
 BRIEF = """
-Give each event a stamp `(time, count)`: two integers, compared from the left. `tick` is a local event. `receive`
-is the arrival of a message with another node's stamp. Clients carry those messages, so you send none.
+Give each event a stamp `(time, count)`: a tuple or list of two integers, compared from the left. `tick` is a
+local event. `receive` is the arrival of a message with another node's stamp. Clients carry those messages, so
+you send none.
 
 `now()` is this node's wall clock in milliseconds. It is above 0 at every event, but it differs between nodes,
 and can jump either way. Nodes also crash, and keep only `node.disk`. A restart is no event.
 
 A stamp's `time` is the highest that this node has read from its clock at an event, or accepted in a stamp. Its
-`count` is the lowest, from 0, that puts it above all stamps that this node has given or accepted. Counts stay
-below 10,000.
+`count` is the lowest, from 0, that puts it above all stamps that this node has given or accepted. No count that
+you receive reaches 10,000.
 
 One bad clock must not drag the others along. If a received `time` is more than 500 ms ahead of `now()`, answer
-with `None` and change nothing. Accept every other stamp, however old.
+with `None` and change nothing: that is no event either. Accept every other stamp, however old.
 """
 
 HINTS = [
@@ -87,37 +88,48 @@ def earlier(history):
     return (0, -1)
 
 
+def context(history, crashes):
+    """What the last request's node has been through: its last stamp, and what came after that."""
+    node, events = history[-1]["node"], ["its start"]
+    for one in history:
+        if {"node": node, "asked": one["place"]} in crashes:
+            events.append("a crash")
+        if one["node"] == node and one["place"] < len(history) - 1:
+            events = [f"its stamp {stamp_of(one)}"] if stamp_of(one) else events + ["a refusal"]
+    return "after " + " and ".join(events)
+
+
 def told(one):
     asked = f"{one['request']}{one['arguments']}"
     return f"with its clock at {one['clock_ms']}, node {one['node']} answered {asked} with {one['answer']!r}"
 
 
-def invariant_refuses_only_the_future(history):
+def invariant_offset_limit(history):
     """A stamp that is too far ahead gets `None`. Every other request gets a stamp."""
     if history and history[-1]["answered"]:
         last = history[-1]
         ahead = last["arguments"][0] - last["clock_ms"] if last["arguments"] else 0
         if ahead > OFFSET_MS:
-            assert last["answer"] is None, f"{told(last)}, though that time is {ahead} ms ahead"
+            assert last["answer"] is None, f"{told(last)}, though that time is {ahead} ms ahead, and the limit is {OFFSET_MS}"
         else:
             assert stamp_of(last), f"{told(last)}, where a pair of integers is due"
 
 
-def invariant_causes_come_first(history):
+def invariant_causes_come_first(history, crashes):
     """A stamp is higher than its node's last one, and than the one received."""
     if history and (stamp := stamp_of(history[-1])):
-        last, before = history[-1], earlier(history)
-        assert stamp > before, f"{told(last)}, which is not above its last stamp, {before}"
+        last = history[-1]
+        assert stamp > earlier(history), f"{told(last)}, which is too low {context(history, crashes)}"
         assert stamp > last["arguments"], f"{told(last)}, which is not above the stamp received"
 
 
-def invariant_no_drift(history):
+def invariant_no_drift(history, crashes):
     """A stamp is never behind the clock, and no higher than it must be."""
     if history and (stamp := stamp_of(history[-1])):
         last = history[-1]
         lowest = following(max(earlier(history), last["arguments"]), last["clock_ms"])
         assert stamp >= (last["clock_ms"], 0), f"{told(last)}, which is behind the clock"
-        assert stamp <= lowest, f"{told(last)}, but {lowest} is high enough"
+        assert stamp <= lowest, f"{told(last)}, but {lowest} is high enough {context(history, crashes)}"
 
 
 STARTER = """

@@ -2,14 +2,15 @@ FORMAT = 2
 TITLE = "Token bucket"
 
 BRIEF = """
-You are a gateway, and limit each client by its own bucket. A bucket holds at most 4 tokens, and is full at
-first. It gains a token every 400 ms, evenly: 100 ms add a quarter of a token. A full bucket gains nothing.
+You are a gateway, and limit each of up to 99 numbered clients by its own bucket. A bucket holds at most 4
+tokens, and is full at first. It gains a token every 400 ms, evenly: 100 ms add a quarter of a token. A full
+bucket gains nothing.
 
 A request that finds a whole token takes it, and passes. Any other is turned away, and costs nothing.
 
 `now()` is the time in milliseconds. It never goes back, and the gateway never crashes. Floats are fine: in the
-very millisecond in which a token becomes whole, either answer counts. But rounding must never cost a full
-bucket one of its 4 tokens. Any algorithm that gives the same answers passes.
+very millisecond in which a token becomes whole, either answer counts. But a full bucket must let 4 requests
+through at once, however you round. Any algorithm that gives the same answers passes.
 """
 
 HINTS = [
@@ -88,7 +89,10 @@ def invariant_within_the_limit(history):
     if history and history[-1]["answer"] is True:
         client, ms, taken = since_full(history)
         most = BURST + ms // TOKEN_MS
-        assert taken <= most, f"client {client} got {taken} requests through in {ms} ms, but its bucket allows {most}"
+        assert taken <= most, (
+            f"client {client} got {taken} requests through in the {ms} ms up to {history[-1]['asked_ms']} ms, "
+            f"but its bucket allows {most} in that time"
+        )
 
 
 def invariant_no_token_withheld(history):

@@ -1,5 +1,5 @@
 # A key past the last point has no owner.
-# Breaks: every-key-has-an-owner
+# Breaks: owner-is-a-member
 POINTS = 64
 
 def on_start(node):

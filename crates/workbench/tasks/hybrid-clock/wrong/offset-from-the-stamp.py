@@ -1,5 +1,5 @@
 # The offset is measured from the last stamp, so a bad clock can drag this one along in steps.
-# Breaks: refuses-only-the-future
+# Breaks: offset-limit
 OFFSET_MS = 500
 
 def on_first_start(node):
