@@ -93,6 +93,7 @@ readerTest.slow('a flaw is named once the reader’s run shows it, and a wrong n
   await shoot(page, 'puzzle-naming');
   await suspect(/silent/).click();
   await eventuallyIs('the task', () => task(page).textContent(), /^Not that one/);
+  await page.locator('.puzzle-suspects').getByText(/^With that flaw, a replica answers/).waitFor();
   await suspect(/memory/).click();
   await eventuallyIs('the score', () => page.locator('.puzzle-terms dd').last().textContent(), '2 tries');
 });

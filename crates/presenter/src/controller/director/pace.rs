@@ -20,7 +20,7 @@ const EASE_MS: f64 = 350.0;
 const EASE_DECAY: f64 = 0.93;
 /// A chance to act lasts [`BRISK_MS`], unless that is more than this many times its own length.
 const CHANCE_SLOWDOWN_MAX: f64 = 35.0;
-/// A long one passes this many times slower than real time, for up to so many real milliseconds.
+/// A long one passes this many times slower than real time, for up to this many real milliseconds.
 const CHANCE_SLOWDOWN: f64 = 3.0;
 const CHANCE_MS_MAX: f64 = 4_000.0;
 
