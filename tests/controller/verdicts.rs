@@ -176,3 +176,16 @@ fn a_new_try_begins_once_each_fault_that_the_goal_rules_out_is_undone() {
     assert!(!is_met(&[crash(1), crash(2), restart(1), pause(3)]));
     assert!(is_met(&[pause(3), crash(1)]));
 }
+
+#[test]
+fn a_drifting_ptp_clock_is_not_blamed_on_a_wait() {
+    let mut page = Page::of("10-clock-synchronization");
+    page.act(Action::Algorithm("ptp".to_owned()));
+    page.intervene(Intervention::Do(Choice::ClockDrift { node: NodeId(2), ppm: 10_000 }));
+    play_until(&mut page, |page| !page.run.timeline.borrow().violations().is_empty());
+
+    let verdict = page.verdict().unwrap();
+    let why = verdict.why();
+    assert!(why.contains("drifted") && why.contains("mismeasured"), "{why}");
+    assert!(!why.contains("wait"), "{why}");
+}
