@@ -66,8 +66,11 @@ fn commands_that_are_refused_during_a_lossy_election_are_sent_again() {
     page.act(Action::Set(Setting::Network(Scope::Everywhere, Some(lossy))));
     page.play(60_000.0);
     page.play(60_000.0);
+    assert_eq!(caption(&page), "C is chosen in slot 3.");
 
-    let run = page.run.timeline.borrow();
+    // The page rests at that caption, before the leader has heard of it.
+    let mut run = page.run.timeline.borrow().fork();
+    run.seek_time(run.now_us() + 1_000_000).unwrap();
     let (scripted, later) = run.clock().world().operations().split_at(3);
     for refused in scripted {
         assert!(matches!(refused.done, Some((_, Outcome::Refused(_)))));

@@ -25,6 +25,15 @@ pub fn open(slug: &str, setup: &str) -> Result<Timeline, String> {
     for text in parts {
         let setting = setting(&page.run.timeline.borrow(), text)?;
         page.act(Action::Set(setting));
+        let is_set = match setting {
+            Setting::Param(index, value) => {
+                page.run.timeline.borrow().clock().world().params().value(index) == value
+            }
+            _ => setting == Setting::Nodes(page.run.scenario.nodes),
+        };
+        if !is_set {
+            return Err(format!("the page refuses “{text}”."));
+        }
     }
 
     let mut run = page.run.timeline.borrow().fork_with_script();

@@ -120,7 +120,8 @@ impl Walk<'_> {
 
 /// The examples that readers make of one setup, each with its answers.
 fn walks(slug: &str, setup: &str, steps: u64, random: &mut Pcg64) -> Vec<(String, String)> {
-    let run = examples::open(slug, setup).unwrap();
+    // Some settings don't go with the scenario's others.
+    let Ok(run) = examples::open(slug, setup) else { return Vec::new() };
     let mut found = Vec::new();
     let mut spent = 0;
     while spent < steps {
