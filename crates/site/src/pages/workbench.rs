@@ -291,7 +291,7 @@ fn language(task: &Task) -> Markup {
     let builtins: Vec<String> = builtin_names().map(|name| format!("`{name}`")).collect();
     markdown(&format!(
         "A subset: functions, the usual statements, comprehensions, f-strings, numbers, strings, tuples, lists, dicts, and sets. \
-         It does what CPython does, or it tells you why not. Its classes are plain dataclasses and enums, and its modules are `typing`, `dataclasses`, `enum`, and `collections`.\n\n\
+         It does what CPython does, or it tells you why not. Its classes are plain dataclasses and enums, and its modules are `typing`, `dataclasses`, `enum`, and `collections`, which has only `Counter` and `defaultdict`.\n\n\
          Two things differ. Sets and dicts iterate in sorted order. And state is copied between handlers, so two attributes never share a list.\n\n\
          Built in: {}.\n\n\
          {} Each item of a list, and each field of an item, counts as a value. Once faults have ended, progress may take as long as they lasted, plus 10 s of the run's time, plus 2 s for each node beyond three.\n\n\
