@@ -47,7 +47,7 @@ fn helped_in_vain(cluster: &Cluster<'_, Swim>, trace: &Trace) -> Option<Region> 
     let mut nodes = vec![last.from, last.to];
     nodes.extend(requests.filter(|(id, _)| id.from == last.from).map(|(id, _)| id.to));
     let label = format!("node {} and helpers tried node {target}", last.from);
-    Some(Region::default().nodes(nodes).tone(Tone::Pending).label(label))
+    Some(Region::default().nodes(nodes).tone(Tone::Candidate).label(label))
 }
 
 fn probed(Probe { target, answer }: Probe) -> Piece {
