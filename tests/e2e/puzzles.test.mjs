@@ -37,6 +37,7 @@ readerTest('a lesson leads to its puzzle, whose settings earn a score that lasts
   await page.locator('.further a[href*="puzzles/"]').click();
   await page.waitForURL(new RegExp(SAVE));
   await live(page);
+  assert.equal(await page.locator('#algorithm option:checked').textContent(), 'Token bucket');
   await playTo(page, 'astray');
   const onward = page.locator('.puzzle-next a, .task-onward').filter({ visible: true });
   assert.equal(await onward.count(), 0);

@@ -31,10 +31,18 @@ pub(super) fn mount(topic: &'static Topic) -> Result<(), String> {
 
     spawn_local(async move {
         let lesson = Rc::clone(&props.lesson);
-        start::prepare(&PlaygroundProps { lesson, views: Rc::default(), topic, host: None }).await;
+        let views = views(&props.puzzle);
+        start::prepare(&PlaygroundProps { lesson, views, topic, host: None }).await;
         yew::Renderer::<PuzzlePage>::with_root_and_props(root, props).render();
     });
     Ok(())
+}
+
+/// Only the lesson's names: each variant brings its own view.
+fn views(puzzle: &Puzzle) -> Rc<Views> {
+    let mut views = Views::default();
+    views.presets.clone_from(&puzzle.presets);
+    Rc::new(views)
 }
 
 /// The card, and what the playground is given.
@@ -50,11 +58,9 @@ pub fn parts(
         task: Some(strip::view(desk, tell)),
         below: None,
     };
-    let mut views = Views::default();
-    views.presets.clone_from(&desk.puzzle.presets);
     let playground = PlaygroundProps {
         lesson: Rc::clone(lesson),
-        views: Rc::new(views),
+        views: views(&desk.puzzle),
         topic: desk.hosted.scenario.topic,
         host: Some(host),
     };
