@@ -234,5 +234,7 @@
   if (entry.isDock) addEventListener("DOMContentLoaded", () => setDock(true));
 
   // On a phone, the sandbox's heading would push the line on a received run out of view.
-  addEventListener("preset-received", () => document.querySelector(".sandbox #playground")?.scrollIntoView({ block: "nearest" }));
+  addEventListener("preset-received", () => {
+    if (root.dataset.place === "page" && matchMedia("(width < 40rem)").matches) playground.scrollIntoView();
+  });
 })();

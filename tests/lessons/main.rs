@@ -21,6 +21,7 @@ mod parallel;
 mod practice;
 mod presets;
 mod puzzles;
+mod worked_runs;
 
 use faultline::lessons::goal::Progress;
 use faultline::lessons::objective::Objective;
