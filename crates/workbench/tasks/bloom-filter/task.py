@@ -92,17 +92,11 @@ def latest(history):
     return answers(history[-1], "contains") if history else {}
 
 
-def invariant_true_or_false(history):
-    """`contains` is answered with `True` or `False`."""
-    for answer in latest(history).values():
-        assert isinstance(answer, bool), f"the answer {answer!r} is neither `True` nor `False`"
-
-
 def invariant_no_false_negative(history):
     """A key that was added is always found."""
     keys = added(history)
     for key, answer in latest(history).items():
-        assert answer or key not in keys, (
+        assert answer is not False or key not in keys, (
             f"key {key} was added, but is not found "
             f"(calls of add: {sum(len(answers(one, 'add')) for one in history)}, different keys: {len(keys)})"
         )
@@ -112,7 +106,7 @@ def invariant_few_false_positives(history):
     """Of 1,000 keys that were not added, at most 40 are found."""
     keys = added(history)
     others = {key: answer for key, answer in latest(history).items() if key not in keys}
-    found = [key for key, answer in others.items() if answer]
+    found = [key for key, answer in others.items() if answer is True]
     assert len(found) <= FALSE_MAX or len(keys) > KEYS, (
         f"with {len(keys)} keys added{sample(keys)}, {len(found)} of {len(others)} others were found{sample(found)}, "
         f"and at most {FALSE_MAX} may be"
@@ -122,6 +116,12 @@ def invariant_few_false_positives(history):
 def invariant_stays_small(bits):
     """The node keeps at most 3,000 bits."""
     assert bits <= BITS_MAX, f"the node keeps {bits} bits, and has room for {BITS_MAX}"
+
+
+def invariant_true_or_false(history):
+    """`contains` is answered with `True` or `False`."""
+    for answer in latest(history).values():
+        assert isinstance(answer, bool), f"the answer {answer!r} is neither `True` nor `False`"
 
 
 STARTER = """

@@ -135,13 +135,6 @@ def expected(history):
     return call, admit(model, ms, call), why
 
 
-def invariant_true_or_false(history):
-    """`admit` is answered with `True` or `False`."""
-    if is_admit(history):
-        answer = history[-1]["answer"]
-        assert isinstance(answer, bool), f"the answer {answer!r} is neither `True` nor `False`"
-
-
 def invariant_spares_the_service(history):
     """No call is admitted while the breaker should be open, or while its probe is out."""
     if is_admit(history) and history[-1]["answer"] is True:
@@ -154,6 +147,13 @@ def invariant_lets_calls_through(history):
     if is_admit(history) and history[-1]["answer"] is False:
         call, is_due, why = expected(history)
         assert not is_due, f"call {call} was turned away, but {why}"
+
+
+def invariant_true_or_false(history):
+    """`admit` is answered with `True` or `False`."""
+    if is_admit(history):
+        answer = history[-1]["answer"]
+        assert isinstance(answer, bool), f"the answer {answer!r} is neither `True` nor `False`"
 
 
 STARTER = """

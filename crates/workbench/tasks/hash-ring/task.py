@@ -12,7 +12,7 @@ other: on a ring, 50 to 200 points for each server do that. Any other algorithm 
 too.
 
 Keys come in patterns. `hash(value)` gives 32 well-mixed bits for an integer, a string, or a tuple, so the
-pseudocode's `hash(node, i)` is `hash((server, i))`. In a run, the step `owners` calls your `request_owner` for
+pseudocode's `hash(node, i)` is `hash((server, i))`. In a run, the step `owners(first, count, step)` calls your `request_owner` for
 each key of a series. There are thousands of lookups, so build and sort a ring when the servers change, not for
 each key.
 """
@@ -140,8 +140,8 @@ def invariant_no_needless_move(history):
                 f"at node {old_node}, and to server {new[key]} at node {node} after {changes(history, node)}"
             )
             assert False, (
-                f"with the servers {servers} in place of {old_servers}, {share} moved between servers that are in both: "
-                f"key {key} from server {old[key]} (says node {old_node}) to server {new[key]} (says node {node})"
+                f"from {old_servers} to {servers}, {share} moved between servers that stayed, "
+                f"such as key {key} from server {old[key]} to {new[key]}"
             )
 
 

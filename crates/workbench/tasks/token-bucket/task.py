@@ -77,13 +77,6 @@ def since_full(history):
     return last["arguments"][0], last["asked_ms"] - full_ms, taken
 
 
-def invariant_true_or_false(history):
-    """Every answer is `True` or `False`."""
-    if history and history[-1]["answered"]:
-        answer = history[-1]["answer"]
-        assert isinstance(answer, bool), f"the answer {answer!r} is neither `True` nor `False`"
-
-
 def invariant_within_the_limit(history):
     """No request passes without a whole token."""
     if history and history[-1]["answer"] is True:
@@ -103,6 +96,13 @@ def invariant_no_token_withheld(history):
         assert tokens < 1 or (tokens == 1 and ms > 0), (
             f"client {client} was turned away at {history[-1]['asked_ms']} ms, with {tokens:.3f} tokens in its bucket"
         )
+
+
+def invariant_true_or_false(history):
+    """Every answer is `True` or `False`."""
+    if history and history[-1]["answered"]:
+        answer = history[-1]["answer"]
+        assert isinstance(answer, bool), f"the answer {answer!r} is neither `True` nor `False`"
 
 
 STARTER = """
