@@ -12,7 +12,7 @@ booleans fits, but a set of their positions doesn't. Integers end at `2**63 - 1`
 
 Keys come in patterns, and may be added again. `hash(value)` gives 32 well-mixed bits for an integer, a string,
 or a tuple. The node never crashes. In a run, `add_all` and `contains_all` call your handler for each key of a
-series.
+series: their numbers are its first key, its length, and its step.
 """
 
 HINTS = [
