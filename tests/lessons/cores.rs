@@ -26,10 +26,10 @@ fn every_released_address_leads_somewhere_and_stored_answers_keep_their_meaning(
 fn every_core_has_two_pictures_and_those_of_lessons_1_to_21_take_under_ten_hours() {
     let mut minutes = 0;
     for (lesson, shape) in shaped() {
-        let (Some(core_minutes), slug) = (shape.core_minutes, &lesson.data.slug) else { continue };
+        let (Some(_), slug) = (shape.core_minutes, &lesson.data.slug) else { continue };
         assert!(Length::of(lesson, shape, shape.core(lesson)).pictures >= 2, "{slug}");
         if path::find(slug).is_some_and(|(.., stop)| matches!(stop.number, 1..=21)) {
-            minutes += core_minutes;
+            minutes += shape.minutes(lesson);
         }
     }
     assert!(minutes < 10 * 60, "{minutes} minutes");

@@ -1,6 +1,6 @@
 //! A script as one Python file that speaks Maelstrom's protocol.
 
-use crate::{At, FILES, Mistake, Script, Task, script};
+use crate::{At, Mistake, Script, Task, script};
 use engine::sim::{Outcome, Timeline};
 use python::Value;
 
@@ -53,8 +53,7 @@ pub struct Export {
 
 impl Workload {
     fn task(&self) -> Option<&'static Task> {
-        let file = || Task::from_file(FILES.iter().find(|(name, _)| *name == self.task)?.1).ok();
-        Task::by_id(self.task).or_else(file)
+        Task::shipped(self.task)
     }
 }
 

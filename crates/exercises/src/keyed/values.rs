@@ -35,7 +35,10 @@ pub const MACHINES: &[&str] =
     &["nodes", "node", "replicas", "replica", "servers", "server", "copies", "generals"];
 /// Sizes and multiples, which unlike other nouns change what a number means.
 const NO_ARRIVALS: &str = "bit byte octet kbit mbit gbit kbyte mbyte gbyte kb mb gb tb kib mib gib \
-    million billion dozen hundred thousand mio mil mln bn lakh percent per an";
+    dozen hundred thousand mio mil mln bn lakh percent per an";
+/// How the nouns begin that are also written behind a k, M, or G.
+const SCALED_NOUNS: [&str; 12] =
+    ["req", "pack", "pkt", "job", "mess", "msg", "op", "quer", "trans", "tx", "event", "frame"];
 const PREFIXES: [&str; 4] = ["kilo", "mega", "giga", "tera"];
 
 const DAY_MS: f64 = 86_400_000.0;
@@ -223,10 +226,10 @@ fn split_number(value: &str) -> (&str, &str) {
 /// Whether a word can name what is served one at a time.
 fn is_noun(word: &str) -> bool {
     let is_time = MILLISECONDS.iter().any(|(ways, _)| ways.contains(&word)) || word == "day";
+    let is_scaled = |noun: &str| SCALED_NOUNS.iter().any(|start| noun.starts_with(start));
     let is_multiple = PREFIXES.iter().any(|prefix| word.starts_with(prefix))
-        || word
-            .strip_prefix(['k', 'm'])
-            .is_some_and(|rest| is_among(rest, "req reqs ops msg msgs"));
+        || word.strip_prefix(['k', 'm', 'g']).is_some_and(is_scaled)
+        || word.contains("illion");
     word.len() > 1
         && word.chars().all(char::is_alphabetic)
         && !is_time

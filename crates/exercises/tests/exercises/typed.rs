@@ -330,7 +330,9 @@ fn a_queue_serves_anything_but_has_one_server() {
     reads("queue wait", "λ = 30/s\nservice: 20 ms per truck\ns = 1", "60% | 30 ms");
     refuses("queue wait", "λ = 18/hour\nμ = 30/hour\ns = 2", 3, "one server");
     refuses("queue wait", "c = 3\nλ = 18\nμ = 30", 1, "one server");
-    for unit in ["thousand per hour", "k/s", "MB/s", "kilobits per second"] {
+    for unit in
+        ["thousand per hour", "trillion/s", "k/s", "kpackets/s", "MB/s", "kilobits per second"]
+    {
         refuses("queue wait", &format!("λ = 12 {unit}\nS = 8 ms"), 1, unit);
     }
 }

@@ -178,14 +178,33 @@ fn item(task: &Task, number: Option<usize>, is_current: bool) -> Markup {
 fn listings(task: &Task, content: &Content) -> Markup {
     let files = shipped_files().filter_map(|(name, source)| {
         let file = Task::from_file(source).ok()?;
-        (link::page(file) == link::page(task)).then_some((name, file.id))
+        (link::page(file) == link::page(task)).then_some((name, file))
     });
     html! {
-        @for (name, id) in files.chain([(task.id, task.id)]) {
+        @for (name, shown) in files.chain([(task.id, task)]) {
             @if let Some(listing) = pseudocode::beside_editor(name, &content.shapes) {
-                div data-listing-of=(id) hidden[id != task.id] { (listing) }
+                div data-listing-of=(shown.digest()) hidden[shown.id != task.id] {
+                    @if let Some(more) = beyond_listing(name) { p { (more) } }
+                    (listing)
+                }
             }
         }
+    }
+}
+
+/// The end of a brief that its file can't take: assignments know a released file by its digest.
+fn beyond_listing(name: &str) -> Option<&'static str> {
+    match name {
+        "raft-log" => Some(
+            "Beyond Raft’s pseudocode, a follower must forward its clients’ values until they are \
+             committed, and a new leader must add an entry of its own, or older ones may never \
+             commit. You need no snapshots and no changes of members.",
+        ),
+        "kv-store" => Some(
+            "Beyond Raft’s pseudocode, a follower must forward its clients’ requests, a request \
+             that is sent again must take effect only once, and no read may be stale.",
+        ),
+        _ => None,
     }
 }
 

@@ -13,9 +13,6 @@ crash and come back. There are three to five nodes, numbered from 0 to `node.cou
 
 A message takes 20 to 40 ms, but a fault can hold it back for minutes. Once the faults have ended, you have
 10 s to answer each request, and longer with more nodes or after a long fault.
-
-Beyond Raft's pseudocode, a follower must forward its clients' requests, a request that is sent again must take
-effect only once, and no read may be stale.
 """
 
 HINTS = [

@@ -14,9 +14,6 @@ and come back. There are three to five nodes, numbered from 0 to `node.count - 1
 
 A message takes 20 to 40 ms, but a fault can hold it back for minutes. Once the faults have ended, you have
 10 s to answer each request and to announce its entry everywhere, and longer with more nodes or after a long fault.
-
-Beyond Raft's pseudocode, a follower must forward its clients' values until they are committed, and a new leader
-must add an entry of its own, or older ones may never commit. You need no snapshots and no changes of members.
 """
 
 HINTS = [

@@ -65,3 +65,20 @@ fn a_script_that_mentions_a_link_is_not_one() {
     assert_eq!(link::find("# From https://example.org/#w=AQ\ndef f(node):\n    pass"), None);
     assert_eq!(link::find("\n https://example.org/#w=AQ"), Some("#w=AQ"));
 }
+
+/// An assignment gives no tick for a pass from a link whose file has another digest.
+#[test]
+fn a_shipped_file_keeps_its_digest() {
+    for (name, digest) in [
+        ("dns-race", 0x7c29_f3e2_bd3f_e032),
+        ("raft-log", 0x2ddb_c4bb_1535_03c3),
+        ("kv-store", 0x98fd_2161_b16b_abb1),
+        ("token-bucket", 0xdde1_8e1a_acfc_26a7),
+        ("circuit-breaker", 0xefe2_c473_5cfe_03ba),
+        ("bloom-filter", 0x3acb_5704_2d0b_fa0e),
+        ("hash-ring", 0x183a_4744_8694_f4bc),
+        ("hybrid-clock", 0x738c_be05_cf85_48ef),
+    ] {
+        assert_eq!(Task::shipped(name).unwrap().digest(), digest, "{name}");
+    }
+}

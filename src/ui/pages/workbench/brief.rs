@@ -16,7 +16,7 @@ pub fn make_room(task: &Task) {
         .iter()
         .for_each(|element| element.set_text_content(Some(task.title)));
     for offer in page::all("[data-listing-of]") {
-        let is_other = offer.get_attribute("data-listing-of").as_deref() != Some(task.id);
+        let is_other = offer.get_attribute("data-listing-of") != Some(task.digest().to_string());
         // The attribute name is a valid one.
         let _ = offer.toggle_attribute_with_force("hidden", is_other);
     }

@@ -44,7 +44,8 @@ fn is_main(part: &Part, code: &Pseudocode) -> bool {
 
     let length: usize = code.rules.all().map(|rule| rule.lines.len()).sum();
     let is_first = code.rules.parts.first() == Some(part);
-    code.main_parts.is_empty() && (is_first || length <= UNFOLDED_LINES_MAX)
+    let has_main = code.rules.parts.iter().any(|part| code.main_parts.contains(&part.title));
+    !has_main && (is_first || length <= UNFOLDED_LINES_MAX)
 }
 
 fn premise(premise: &Premise) -> String {

@@ -81,7 +81,7 @@ pub fn SettingsPanel(props: &PanelsProps) -> Html {
         <div class="settings" data-help={shows_help.then_some("")}>
             <div class="settings-main">{ rows(&offer.main) }</div>
             <div class="settings-main">{ lockable(network.clone(), network::loss_and_latency(run, Scope::Everywhere, act)) }</div>
-            if offer.is_free { <moment::PauseAt act={act.clone()}/> }
+            if offer.is_free && props.split.is_none() { <moment::PauseAt act={act.clone()}/> }
             <div class="settings-acts">
                 <button class="link-btn" type="button" onclick={toggle_help}>{ if *shows_help { "Hide help" } else { "Show help" } }</button>
                 if offer.is_free && offer.has_own_settings {
