@@ -1,5 +1,6 @@
 //! A reader who reads nothing, starts no experiment, and breaks the opening.
 
+mod badges;
 mod consensus;
 pub mod examples;
 mod links;

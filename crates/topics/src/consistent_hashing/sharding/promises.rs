@@ -220,7 +220,13 @@ fn why_held_up(world: &World) -> Option<&'static str> {
 
     let is_move_held = membership.missing(view).any(|node| {
         let heirs = disk(&cluster, node).into_iter().flat_map(|disk| &disk.outgoing);
-        absent(world, node, heirs.map(|(to, _)| *to).chain([node, MEMBERSHIP])).is_some()
+        absent(world, node, heirs.map(|(to, _)| *to).chain([node])).is_some()
     });
-    is_move_held.then_some("the move needs a node that is out of reach")
+    if is_move_held {
+        return Some("the move needs a node that is out of reach");
+    }
+
+    let is_unheard = |node| absent(world, node, [MEMBERSHIP]).is_some();
+    let lacks_report = membership.missing(view).any(is_unheard);
+    lacks_report.then_some("the membership service can't confirm the move")
 }

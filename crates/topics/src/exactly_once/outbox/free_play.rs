@@ -132,7 +132,13 @@ fn retries_in_vain(after: &After<'_>) -> Option<String> {
     let Choice::Fire(_) = after.event().choice()? else { return None };
     let (id, message) = after.sent().next()?;
     let absent = out_of_reach(after, id.from, id.to)?;
+    let published = &after.disk(TOPIC)?.topic.events;
     let waits = match *message {
+        Message::Publish(order) if is_in_outbox(after, order) && published.contains(&order) => {
+            return Some(format!(
+                "{absent}. It already has order {order}, but the relay never heard so, and retries."
+            ));
+        }
         Message::Publish(order) if is_in_outbox(after, order) => {
             format!("order {order} waits in the outbox while the relay retries")
         }

@@ -138,10 +138,18 @@ fn repaired(after: &After<'_>, is_back: impl Fn(NodeId) -> bool) -> Option<Strin
 
     // A probe from before the repair can still fail, until its period ends.
     let is_settled = after.elapsed_us() > after.params().us(PERIOD);
-    (is_settled && !linked().any(|(node, target)| suspects(after, node, target))).then(|| {
-        "The repair came before any probe had failed on these links, so there is no suspicion to \
-         take back."
-            .to_owned()
+    let is_suspicious = |(node, target): &(NodeId, NodeId)| suspects(after, *node, *target);
+    if !is_settled || linked().any(|pair| is_suspicious(&pair)) {
+        return None;
+    }
+
+    Some(match pairs(after).filter(is_suspicious).find(|(_, target)| is_back(*target)) {
+        Some((node, target)) => {
+            format!("Node {target} is back, but node {node} can't reach it, and still suspects it.")
+        }
+        None => "The repair came before any probe had failed on these links, so there is no \
+                 suspicion to take back."
+            .to_owned(),
     })
 }
 
