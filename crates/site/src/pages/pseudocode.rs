@@ -155,7 +155,10 @@ pub fn notation_page() -> Page {
         ("if x: a; b", "Does a and then b, both only if x holds."),
         ("continue", "Skips to the loop’s next round."),
         ("return", "Ends the handler or the procedure."),
-        ("wait", "Pauses this handler. The node’s other handlers run meanwhile."),
+        (
+            "wait, repeat … until",
+            "Pauses this handler, which keeps its own variables. Other handlers run meanwhile.",
+        ),
         ("send, reply", "Neither waits for an answer. A reply goes to the message’s sender."),
         ("me, n", "This node, and the number of nodes."),
         ("all, all others", "Every node with me, and every node without me."),

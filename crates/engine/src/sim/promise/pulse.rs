@@ -24,6 +24,8 @@ pub(in crate::sim) struct Pulse {
     traffic: Traffic,
     /// The time of the last intervention.
     touched_us: u64,
+    /// The time at which a cut last ended.
+    healed_us: u64,
 }
 
 #[derive(Clone, Copy, Default)]
@@ -65,7 +67,7 @@ impl Job {
 impl Pulse {
     pub(in crate::sim) fn new(world: &World) -> Self {
         let jobs = vec![Job::default(); world.algorithm().liveness().len()];
-        Pulse { jobs, traffic: Traffic::default(), touched_us: 0 }
+        Pulse { jobs, traffic: Traffic::default(), touched_us: 0, healed_us: 0 }
     }
 
     /// Takes in the step that the clock has just made.
@@ -96,6 +98,9 @@ impl Pulse {
             return;
         }
         self.touched_us = now_us;
+        if matches!(event.what, Intervention::Do(Choice::Heal | Choice::Mend { .. })) {
+            self.healed_us = now_us;
+        }
         if begins_or_ends_a_fault(&event.what) {
             self.traffic.change(now_us);
         }
@@ -207,6 +212,10 @@ impl Pulse {
         let why = failed.find_map(|request| match outside.contains(&request.node) {
             true => fault::stopped(world, request.node)
                 .or_else(|| Some(format!("{} is cut off from the majority", name(request)))),
+            // The cut may have lost it, so a fault that remains need not be the cause.
+            false if hindrance.is_some() && request.invoked_us < self.healed_us => {
+                Some("a request from before the repair hasn't succeeded".to_owned())
+            }
             false => hindrance.clone(),
         });
         // Without a lasting fault, a request counts until a later one is answered. It gets the whole
