@@ -243,7 +243,7 @@ mod tests {
         for stop in PATH.iter().flat_map(|part| part.stops) {
             assert_eq!(crossings(of(stop.number)), 0, "{}", stop.title);
         }
-        assert_eq!(crossings(MAP.iter()), 18, "if all showed at once");
+        assert_eq!(crossings(MAP.iter()), 14, "if all showed at once");
     }
 
     #[test]
