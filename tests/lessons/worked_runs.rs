@@ -1,6 +1,6 @@
 //! The times within the runs that the cores work through by hand. Their results are figures.
 
-use crate::lessons;
+use crate::{is_on_path, lessons};
 use faultline::sim::{Choice, NodeId};
 
 /// When a message arrives in ms, its sender, and its receiver.
@@ -19,7 +19,7 @@ const RUNS: [(u8, &str, &[Arrival]); 7] = [
 
 #[test]
 fn messages_arrive_when_the_text_says() {
-    for lesson in lessons() {
+    for lesson in lessons().iter().filter(|lesson| is_on_path(lesson)) {
         for (_, name, stated) in RUNS.iter().filter(|(number, ..)| *number == lesson.data.number) {
             let mut run = lesson.scenarios[*name].timeline().unwrap();
             run.seek_time(2_000_000).unwrap();
@@ -35,5 +35,15 @@ fn messages_arrive_when_the_text_says() {
                 assert!(arrivals.contains(&arrival), "{name}: no {arrival:?} in {arrivals:?}");
             }
         }
+    }
+}
+
+#[test]
+fn ptp_measures_the_offset_of_the_text() {
+    for lesson in lessons().iter().filter(|lesson| lesson.data.slug.starts_with("10-")) {
+        let mut run = lesson.scenarios["one-sync"].timeline().unwrap();
+        run.seek_time(100_000).unwrap();
+        let offset = run.fired().iter().find_map(|fired| fired.bindings.value("offset"));
+        assert_eq!(offset, Some("+60 ms"));
     }
 }

@@ -350,7 +350,10 @@ fn the_verdict_counts_members_and_not_machines() {
         assert_eq!(picture.at(second * 1_000).state(), "holds", "at {second} s");
     }
 
-    for fault in [Crash, Pause] {
+    // A paused leader still counts as one.
+    let at_once =
+        ["waiting: There is no leader.", "holds: Every new leader has all committed entries."];
+    for (fault, at_once) in [Crash, Pause].into_iter().zip(at_once) {
         let struck = |nodes: &[u16]| {
             let mut picture = Picture::of(26, "three-members");
             for node in nodes {
@@ -361,7 +364,7 @@ fn the_verdict_counts_members_and_not_machines() {
         let mut two_members = struck(&[0, 3, 4]);
         let mut one_member = struck(&[1, 2]);
         // The leader is among them, so the other two first have to elect one.
-        assert_eq!(two_members.at(600).line(), "waiting: There is no leader.");
+        assert_eq!(two_members.at(600).line(), at_once);
         for ms in [2_000, 12_000] {
             assert_eq!(two_members.at(ms).state(), "holds");
         }
