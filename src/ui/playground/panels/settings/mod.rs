@@ -71,6 +71,13 @@ pub fn SettingsPanel(props: &PanelsProps) -> Html {
     rules.retain(|rule| !offer.main.contains(rule));
     others.retain(|other| !offer.main.contains(other));
 
+    // The title's "1 rule off" leads here. Later, the fold is the reader's to open and close.
+    let opens_on_rules = use_state(|| {
+        let timeline = run.timeline();
+        let params = timeline.clock().world().params();
+        rules.iter().any(|rule| matches!(rule, Changed::Param(index) if params.value(*index) == 0))
+    });
+
     let rows =
         |list: &[Changed]| Html::from_iter(list.iter().map(|setting| row(run, *setting, act)));
     let network = run.locks(&Intervention::Network { scope: Scope::Everywhere, conditions: None });
@@ -90,7 +97,7 @@ pub fn SettingsPanel(props: &PanelsProps) -> Html {
             </div>
             if *shows_help && offer.is_free { <p class="exhibit-note">{ RULE }</p> }
             if !rules.is_empty() {
-                <details><summary>{ "Rules" }</summary>{ rows(&rules) }</details>
+                <details open={*opens_on_rules}><summary>{ "Rules" }</summary>{ rows(&rules) }</details>
             }
             <details>
                 <summary>{ "More settings" }</summary>
