@@ -220,7 +220,7 @@ readerTest.slow('a lesson leads to its task, and loads nothing of the workbench'
   await page.goto(LESSON);
   await live(page);
   assert.deepEqual(asked, []);
-  await page.locator('.onward', { hasText: 'Now build it' }).getByRole('link').click();
+  await page.locator('.onward', { hasText: 'Now build it' }).getByRole('link', { name: 'Election', exact: true }).click();
   await page.waitForURL(/workbench\/election\/$/);
   await live(page);
   await key(page, 'Step').click();
