@@ -62,7 +62,7 @@ function checkShell(files) {
  * Whether a Python file is a script for the workbench. Those are what learners write: they have no annotations, and call its API.
  * @param {string} file
  */
-const isForWorkbench = (file) => /^crates\/(workbench\/(tasks|tests\/scripts)|submissions\/tests\/files)\//.test(file);
+const isForWorkbench = (file) => /^crates\/(workbench\/(tasks|tests\/(scripts|golden))|submissions\/tests\/files)\//.test(file);
 
 /**
  * @param {string[]} files
