@@ -1,6 +1,7 @@
 //! A reader who brings numbers of their own.
 
 use crate::page::Page;
+use faultline::sim::timeline::Entry;
 use faultline::sim::{
     Argument, Choice, CommandCall, Conditions, Intervention, NodeId, Scope, Status,
 };
@@ -29,10 +30,14 @@ fn is_down(page: &Page, node: u16) -> bool {
 
 /// The names of the requests that the page has added.
 fn extras(page: &Page) -> Vec<&'static str> {
+    requests(page, is_extra)
+}
+
+fn requests(page: &Page, counts: fn(&Entry) -> bool) -> Vec<&'static str> {
     let timeline = page.run.timeline.borrow();
     let commands = timeline.setup().algorithm.commands();
-    let added = timeline.branch().journal.iter().filter(|entry| is_extra(entry));
-    added
+    let counted = timeline.branch().journal.iter().filter(|entry| counts(entry));
+    counted
         .filter_map(|entry| match &entry.what {
             Intervention::Do(Choice::Command { call, .. }) => {
                 Some(commands[usize::from(call.command)].name)
@@ -165,4 +170,23 @@ fn with_more_time_servers_it_is_still_the_client_whose_clock_is_wrong() {
         matches!(jump, Intervention::Do(Choice::ClockJump { node: NodeId(3), .. })),
         "{jump:?}"
     );
+}
+
+#[test]
+fn replicas_of_another_number_go_on_with_the_presets_data_type() {
+    for (id, command) in [("crdts", "increment"), ("operation-based", "add")] {
+        let mut page = sandbox("16", id);
+        page.act(Action::Set(Setting::Nodes(4)));
+        assert_eq!(requests(&page, |_| true), [command; 3], "{id}");
+    }
+}
+
+#[test]
+fn a_filters_m_follows_another_way_to_give_its_size() {
+    let mut page = sandbox("20", "bloom");
+    page.act(Action::Set(Setting::Param(page.param("bits_per_key"), 8)));
+    assert_eq!(page.notice.as_deref(), Some("Also changed, to fit: m = 48."));
+
+    page.act(Action::Set(Setting::Param(page.param("bits"), 0)));
+    assert_eq!(page.notice.as_deref(), Some("A filter has at least 8 bits."));
 }

@@ -73,6 +73,30 @@ fn counterpart(node: NodeId, written: &Scenario, setup: &Scenario) -> Option<Nod
     (0..setup.nodes).map(NodeId).filter(|other| now.noun(*other) == kind).nth(rank)
 }
 
+/// The algorithm's own first requests, which stand in for those of the `written` script.
+fn requests_at_another_size(written: &Scenario, setup: &Scenario) -> Vec<Entry> {
+    let first = written.journal.iter().find(|step| command_of(step).is_some());
+    let usual = encore::first_round(setup, first.is_some()).unwrap_or_default();
+
+    // An algorithm of several data types goes on with the one that was last used. So the script's
+    // first request stays if it changes the subject, as from a text to a counter.
+    let after_first = first.and_then(|first| {
+        let begun = Scenario { journal: vec![first.clone()], ..setup.clone() };
+        let round = encore::first_round(&begun, true)?;
+        let is_like_first = |step: &Entry| command_of(step) == command_of(first);
+        let changes_subject = round.iter().any(is_like_first) && !usual.iter().any(is_like_first);
+        changes_subject.then(|| [begun.journal, round].concat())
+    });
+    after_first.unwrap_or(usual)
+}
+
+fn command_of(step: &Entry) -> Option<u16> {
+    match &step.what {
+        Intervention::Do(Choice::Command { call, .. }) => Some(call.command),
+        _ => None,
+    }
+}
+
 /// Puts entries into a journal, each after those of its moment.
 fn merge(journal: &mut Vec<Entry>, entries: Vec<Entry>) {
     for entry in entries {
@@ -92,11 +116,7 @@ impl OpenRun {
         let steps = written.journal.iter().filter_map(|step| adapted(step, written, &bare));
         let mut journal = Vec::from_iter(steps);
         if setup.nodes != written.nodes && !written.journal.is_empty() {
-            let has_clients = written
-                .journal
-                .iter()
-                .any(|step| matches!(step.what, Intervention::Do(Choice::Command { .. })));
-            merge(&mut journal, encore::first_round(&bare, has_clients).unwrap_or_default());
+            merge(&mut journal, requests_at_another_size(written, &bare));
         }
         Scenario { journal, ..bare }
     }

@@ -86,7 +86,7 @@ params! {
     /// positives.
     DOUBLE_HASHING = double_hashing("Double hashing"): toggle;
 
-    /// The memory of a filter. With 0 it follows from the planned keys.
+    /// The memory of a filter. While it is 0, the size follows from the planned keys.
     pub BITS = bits("Bits (m)"): 0..=(BITS_MAX as i64);
 }
 
@@ -100,16 +100,23 @@ pub(super) const TUNING: Tuning = Tuning::new(&["keys", "bits_per_key", "hashes"
 fn fit(settings: &mut Settings, changed: Changed) -> Result<(), String> {
     let Changed::Param(index) = changed else { return Ok(()) };
     let params = &mut settings.params;
-    if (1..BITS_MIN).contains(&params.count(BITS)) {
+    if index == BITS.index() && params.count(BITS) < BITS_MIN {
         return Err(format!("A filter has at least {BITS_MIN} bits."));
     }
 
     if index == CUSTOM_KEYS.index() {
         params.set(PLANNED.index(), KEYS.len() as i64);
-    } else if [PLANNED.index(), BITS_PER_KEY.index(), SIZE_BY.index()].contains(&index) {
-        params.set(BITS.index(), 0);
     } else if index == HASHES.index() {
         params.set(SIZE_BY.index(), 0);
+    }
+
+    let gives_size = [PLANNED.index(), BITS_PER_KEY.index(), SIZE_BY.index()].contains(&index);
+    let moves_target = params.choice(SIZE_BY) == 1
+        && [TARGET.index(), CUSTOM_KEYS.index(), KIND.index()].contains(&index);
+    if params.count(BITS) > 0 && (gives_size || moves_target) {
+        // The old m would override the size that these settings give.
+        params.set(BITS.index(), 0);
+        params.set(BITS.index(), memory_bits(params).into());
     }
 
     // One question at a time suits a filter that is drawn bit by bit, but measures no rate.

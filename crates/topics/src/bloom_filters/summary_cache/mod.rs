@@ -251,9 +251,11 @@ fn request(cache: &mut Cache, object: u64, id: Option<CommandId>, cx: &mut Cx<'_
     {
         cx.reply(id, Outcome::Refused("too many requests are under way"));
     }
-    let (number, began_us) = (cache.requests.0, cx.monotonic_us());
-    cache.open.push(Request { number, object, id, rest, began_us, asked_us: cx.monotonic_us() });
-    ask_next(cache, cache.requests.0, cx);
+
+    let number = cache.requests.0;
+    let now_us = cx.monotonic_us();
+    cache.open.push(Request { number, object, id, rest, began_us: now_us, asked_us: now_us });
+    ask_next(cache, number, cx);
 }
 
 /// Asks the next cache for the object of a request, and the origin last.
