@@ -5,7 +5,7 @@ use crate::controller::open_run::OpenRun;
 use crate::controller::setup::fold_in;
 use crate::controller::{Controller, Done, setup_words};
 use engine::sim::tuning::{Changed, SIZE, Settings};
-use engine::sim::{Choice, Intervention};
+use engine::sim::{Choice, Intervention, Params};
 use scenario::Scenario;
 
 impl Controller {
@@ -13,9 +13,14 @@ impl Controller {
     pub fn main_numbers(&self) -> Vec<Changed> {
         let Ok(entry) = self.run.scenario.entry() else { return Vec::new() };
         let tuning = entry.algorithm.tuning();
-        // A preset's numbers may have no effect in the lesson's other scenarios.
-        let began_as = self.views.presets.iter().find(|preset| self.began_as(preset));
-        let preset = began_as.map(|began_as| self.preset().unwrap_or_else(|| began_as.clone()));
+
+        // The algorithm's own list suits its default settings in any scenario. A preset's list may
+        // rely on the preset's scenario, but a variant has no other.
+        let defaults = Params::defaults(entry.algorithm.params());
+        let preset = match self.views.presets.iter().find(|preset| self.began_as(preset)) {
+            Some(began_as) => self.preset().or_else(|| Some(began_as.clone())),
+            None => self.preset().filter(|preset| !preset.describes(preset.algorithm, &defaults)),
+        };
         let own = preset.map(|preset| preset.numbers).unwrap_or_default();
         let mut names = Vec::from_iter(own.iter().map(String::as_str));
         if names.is_empty() {
