@@ -97,8 +97,12 @@ impl Component for DocumentsChart {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let DocumentsChartProps { documents, tool, .. } = ctx.props();
+        let DocumentsChartProps { documents, tool, run, .. } = ctx.props();
         let draw = (*tool == Tool::Cut).then(|| ctx.link().callback(Msg::Draw));
+
+        // Until something is cut, each document's own button is enough.
+        let is_cut = is_anything_cut(run.timeline().clock().world());
+        let common_offers = documents.offers.iter().filter(|_| is_cut);
         html! {
             <>
                 <p class="exhibit-note exhibit-caption">{ documents.caption }</p>
@@ -107,7 +111,7 @@ impl Component for DocumentsChart {
                     { for documents.documents.iter().zip(&self.fields).enumerate().map(|(at, (document, field))| view_document(ctx, at, document, field)) }
                     if let Some(stroke) = &self.stroke { <svg class="documents-line" aria-hidden="true">{ stroke.view() }</svg> }
                 </div>
-                <div class="documents-tools">{ for documents.offers.iter().map(|offer| view_offer(offer, ctx.props())) }</div>
+                <div class="documents-tools">{ for common_offers.map(|offer| view_offer(offer, ctx.props())) }</div>
             </>
         }
     }
@@ -302,9 +306,6 @@ fn view_offer(
     offer: &Offer,
     DocumentsChartProps { run, act, cue, .. }: &DocumentsChartProps,
 ) -> Html {
-    if offer.choices == [Choice::Heal] && !is_anything_cut(run.timeline().clock().world()) {
-        return Html::default();
-    }
     let choices = offer.choices.clone();
     let off = choices
         .iter()

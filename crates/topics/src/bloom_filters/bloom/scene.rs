@@ -82,7 +82,7 @@ fn large(cluster: &Cluster<'_, Bloom>, seen: &Seen) -> Scene {
 
 /// A large filter of a given size, with its measured rate above that of the formula.
 fn by_size(cluster: &Cluster<'_, Bloom>, seen: &Seen) -> Scene {
-    let mut scene = with_key_field();
+    let mut scene = with_key_field(cluster.params());
     scene.harms.extend(seen.denied.map(|(node, _)| (node, "denied a stored key".to_owned())));
     let Some((node, store, keys)) = stores(cluster).next() else { return scene };
     scene.put(Seat::Board, fullness(&store.filter));
@@ -138,17 +138,24 @@ fn deleted(trace: &Trace) -> Option<u64> {
 }
 
 /// An empty scene with the field for a key.
-fn with_key_field() -> Scene {
-    let mut scene = Scene::default();
+fn with_key_field(params: &Params) -> Scene {
     let press = |label: &str, command| Press::default().label(label).node(CLIENT).command(command);
-    let presses = [press("Ask", "ask"), press("Insert", "insert"), press("Delete", "delete")];
+    let mut presses = vec![press("Ask", "ask"), press("Insert", "insert")];
+
+    // While its bits stay set, a plain filter has no way to forget a key.
+    let is_made_to_delete = matches!(params::shape(params, 1).kind, Kind::Counting | Kind::Cuckoo);
+    if is_made_to_delete || !params::rules(params).bits_stay {
+        presses.push(press("Delete", "delete"));
+    }
+
+    let mut scene = Scene::default();
     scene.knobs.push(Knob::Typing(Typing::default().label("A key").presses(presses)));
     scene
 }
 
 /// The two buckets of the latest key in a small cuckoo filter, with its fingerprint lit.
 fn buckets(cluster: &Cluster<'_, Bloom>, seen: &Seen) -> Scene {
-    let mut scene = with_key_field();
+    let mut scene = with_key_field(cluster.params());
     scene.harms.extend(seen.denied.map(|(node, _)| (node, "denied a stored key".to_owned())));
     let cuckoo = stores(cluster).find(|(_, store, _)| store.filter.shape().kind == Kind::Cuckoo);
     let Some((_, store, _)) = cuckoo else { return scene };
@@ -176,7 +183,7 @@ fn buckets(cluster: &Cluster<'_, Bloom>, seen: &Seen) -> Scene {
 }
 
 fn small(cluster: &Cluster<'_, Bloom>, seen: &Seen, trace: &Trace) -> Scene {
-    let mut scene = with_key_field();
+    let mut scene = with_key_field(cluster.params());
     let Some((node, store, _)) = stores(cluster).next() else { return scene };
     let (Some(disk), shape) = (cluster.disk(node), store.filter.shape()) else { return scene };
     let says_perhaps = |key: u64| store.count(key, 1).0 == 1;
