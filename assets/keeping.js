@@ -235,6 +235,15 @@
 
   // On a phone, the sandbox's heading would push the line on a received run out of view.
   addEventListener("preset-received", () => {
-    if (root.dataset.place === "page" && matchMedia("(width < 40rem)").matches) playground.scrollIntoView();
+    if (root.dataset.place !== "page" || !matchMedia("(width < 40rem)").matches) return;
+
+    // The page is too short to scroll until the program has drawn the run.
+    const growth = new ResizeObserver(() => {
+      if (playground.querySelector(".pg-wait")) return;
+
+      growth.disconnect();
+      playground.scrollIntoView();
+    });
+    growth.observe(playground);
   });
 })();

@@ -1,8 +1,9 @@
 // A reader who brings numbers of their own. The rules are tested in tests/controller/own_setup.rs.
 import assert from 'node:assert/strict';
 import { eventuallyIs } from './eventually.mjs';
+import { realFrames } from './frames.mjs';
 import { TOUCH, readerTest } from './harness.mjs';
-import { control, live, openLesson, openTool } from './lesson.mjs';
+import { control, linkOf, live, openLesson, openTool, steps } from './lesson.mjs';
 
 const LAPTOP = { viewport: { width: 1366, height: 650 } };
 const PHONE = { ...TOUCH, viewport: { width: 390, height: 664 } };
@@ -71,4 +72,19 @@ readerTest.slow('on a phone, nothing covers a menu of the sandbox, and its node 
   await page.locator('#playground .node').first().tap();
   await page.locator('.menu').waitFor();
   await assertInView(page, '.menu-item, #playground .node');
+});
+
+readerTest.slow('on a phone, the recipient of a sandbox’s run sees its setup, and how to watch it', PHONE, async (page) => {
+  await openLesson(page, '', SANDBOX);
+  await control(page, 'Settings').tap();
+  await type(page, 'Nodes', '5');
+  await titleIs(page, '5 nodes');
+  await steps(page, 3);
+  const link = await linkOf(page);
+
+  await page.goto('about:blank');
+  await page.goto(link);
+  await control(page, 'Watch from the start').waitFor();
+  await realFrames(page, 3);
+  await assertInView(page, '.pg-words button, #playground .node');
 });
