@@ -41,9 +41,9 @@ fn core(text: &Text<'_>, shape: &Shape) -> Result<Markup, String> {
     let first_minutes = Length::of(text.lesson, shape, first.clone()).minutes();
     let second_minutes = shape.minutes(text.lesson).saturating_sub(first_minutes);
     Ok(html! {
-        p class="half" { span class="label" { "First half · " (first_minutes) " min" } }
+        div class="core-half" { span class="label" { "First half · " (first_minutes) " min" } }
         (text.blocks(first, false)?)
-        p class="half half-second" {
+        div class="core-half core-half-second" {
             span class="label" { "Second half · " (second_minutes) " min" }
             "This is a good place for a break."
         }
