@@ -43,6 +43,7 @@ readerTest.slow('the picture follows the text down and up, and leaves an experim
   await setUp(page, 'two-leaders');
   await read(section);
   assert.equal(await title(page), scenario(page, 'one-leader').title);
+  assert.match(await section.locator('em').evaluate((line) => getComputedStyle(line, '::before').content), /Waits for your experiment/);
   await showThis(section).click();
   await eventuallyIs('the run that was asked for', () => title(page), named);
   await wheelToTop(page);
