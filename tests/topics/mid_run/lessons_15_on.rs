@@ -1,4 +1,4 @@
-//! What lessons 15 to 21 count and say after a setting, a clock, or a fault has changed their run.
+//! Lessons from 15 on.
 
 use crate::kit::played::bound;
 use crate::kit::{Inspect, ask, crash, jump, partition, restart, run, set};
