@@ -134,7 +134,7 @@ fn a_subject_is_checked_and_said_in_words() {
     assert_eq!(Goal::from_text(text).steps, [text]);
     assert_eq!(
         in_words(text, raft).1,
-        "Node 2 has a majority, N votes, and leads a term. It counts only if its “term” is at least 3."
+        "Node 2 has a majority, N of the votes, and leads a term. It counts only if its “term” is at least 3."
     );
 }
 

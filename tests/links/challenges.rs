@@ -250,7 +250,7 @@ fn conditions_are_told_in_words_with_their_values_left_open() {
     let (words, meaning) = in_words("leader-elected", algorithm);
     assert_eq!(
         (words.as_str(), meaning.as_str()),
-        ("Leader elected", "A node has a majority, N votes, and leads a term.")
+        ("Leader elected", "A node has a majority, N of the votes, and leads a term.")
     );
     assert_eq!(in_words("do:partition", algorithm).0, "You partition the nodes");
     assert_eq!(in_words("broken:election-safety", algorithm).0, "Election safety is broken");

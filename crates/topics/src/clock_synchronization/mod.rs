@@ -34,7 +34,7 @@ static UPSTREAM_TIMING: Erased<resolver::UpstreamTiming> = Erased::new();
 /// The algorithms of the lesson.
 pub const TOPIC: Topic = Topic {
     number: 10,
-    revision: 3,
+    revision: 4,
     algorithms: &[
         Entry {
             id: "clock-sync",

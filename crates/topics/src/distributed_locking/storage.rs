@@ -5,6 +5,7 @@
 //! Fencing is as in Kleppmann, "How to do distributed locking", 2016: the storage remembers the
 //! highest token that it has seen and refuses requests with a lower one.
 
+use crate::common::text::several;
 use engine::sim::{Broken, MessageKind, NodeId, Tone};
 
 /// Number that a lock hands out with each grant, rising; 0 where a lock has none.
@@ -94,7 +95,7 @@ impl StoreMessage {
                 format!("Read: what is the counter{}?", under(token))
             }
             StoreMessage::Value { value, version, .. } => {
-                format!("Value: {value}, after {version} writes")
+                format!("Value: {value}, after {}", several(version as usize, "write"))
             }
             StoreMessage::Write { token, value, .. } => {
                 format!("Write: make it {value}{}", under(token))

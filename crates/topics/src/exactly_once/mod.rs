@@ -27,7 +27,7 @@ static TRANSACTIONS: Erased<transactions::Transactions> = Erased::new();
 /// The algorithms of the lesson.
 pub const TOPIC: Topic = Topic {
     number: 12,
-    revision: 4,
+    revision: 5,
     algorithms: &[
         Entry {
             id: "idempotency-key",

@@ -73,7 +73,7 @@ pub enum Volatile {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Held {
     pub packet: Packet,
-    /// When it arrived, by the clock of the switch.
+    /// When it arrived, by the monotonic clock of the switch.
     pub since_us: i64,
 }
 

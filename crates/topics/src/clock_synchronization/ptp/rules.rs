@@ -46,7 +46,7 @@ pub fn send_syncs(number: &mut u32, cx: &mut Cx<'_>) {
 pub fn hold(held: &mut SortedMap<u16, Held>, packet: Packet, cx: &mut Cx<'_>) {
     cx.rule("hold a packet");
     let place = (0_u16..).find(|place| !held.contains_key(place)).unwrap_or(0);
-    held.insert(place, Held { packet, since_us: cx.clock_us() });
+    held.insert(place, Held { packet, since_us: cx.monotonic_us() });
     cx.set_timer_between(Timer::Forward(place), 0, cx.us(QUEUE));
 }
 
@@ -54,7 +54,7 @@ pub fn hold(held: &mut SortedMap<u16, Held>, packet: Packet, cx: &mut Cx<'_>) {
 pub fn forward(held: &mut SortedMap<u16, Held>, place: u16, cx: &mut Cx<'_>) {
     let Some(Held { mut packet, since_us }) = held.remove(&place) else { return };
     cx.rule("forward a packet");
-    let stayed_us = cx.clock_us() - since_us;
+    let stayed_us = cx.monotonic_us() - since_us;
     let is_timed = !matches!(packet.body, Body::DelayResp(_));
     if is_timed && cx.on(RESIDENCE) {
         packet.corrected_us += stayed_us;

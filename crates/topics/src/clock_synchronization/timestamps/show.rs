@@ -236,7 +236,8 @@ const FACTS: &[Fact<Timestamps>] = &[
     Fact::milestone("all-agree", "All running nodes hold {value}.", |seen| {
         let mut held = seen.up().map(|(_, disk, _)| disk.latest);
         // Not while a write is under way, so that it comes true again after one that changes nothing.
-        let is_quiet = seen.world().in_flight_unordered().next().is_none();
+        let is_quiet = seen.world().in_flight_unordered().next().is_none()
+            && seen.up().all(|(.., memory)| memory.waiting.is_empty());
         let first = held.next().filter(|_| is_quiet)??;
         held.all(|other| other == Some(first))
             .then(|| Bindings::default().with("value", first.value))

@@ -5,6 +5,7 @@ use super::{
     ANSWERS, Client, Cx, DRIFT_PERCENT, MAJORITY, SUBTRACT_DRIFT, SUBTRACT_ELAPSED, Timer, masters,
 };
 use crate::common::quorum::majority;
+use crate::common::text::several;
 use crate::common::votes;
 use crate::distributed_locking::job::{self, JobTimer, Phase, TTL};
 use engine::sim::NodeId;
@@ -67,11 +68,20 @@ impl Client<'_> {
         if yes >= needed && until_us > cx.clock_us() {
             let left_ms = until_us.saturating_sub(cx.clock_us()) / 1_000;
             cx.say(|| {
-                format!("{yes} masters have set the key, so it has the lock, for {left_ms} ms.")
+                format!(
+                    "{} set the key, so it has the lock, for {left_ms} ms.",
+                    several(yes, "master")
+                )
             });
             return self.locked(0, until_us, cx);
         }
-        cx.say(|| format!("{yes} masters have set the key, and it needed {needed} in time: it unlocks them all and tries again later."));
+        cx.say(|| {
+            format!(
+                "{} set the key, and it needed {needed} in time: it unlocks them all and tries \
+                 again later.",
+                several(yes, "master")
+            )
+        });
         self.unlock_everywhere(cx);
         job::retry_later(cx);
     }

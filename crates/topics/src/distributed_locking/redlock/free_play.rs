@@ -5,6 +5,7 @@ use super::message::Message::{Set, SetReply, Unlock};
 use super::{MAJORITY, PERSISTED, Redlock, masters};
 use crate::common::absence::{absent, lost_anyway, present};
 use crate::common::quorum::majority;
+use crate::common::text::several;
 use crate::distributed_locking::free_play::{
     client_of, dropped_at_storage, nobody_asks, running_clients, shows_heal, storage_back,
     storage_missed, subject, write_taken,
@@ -134,8 +135,8 @@ fn too_few_masters(after: &After<'_>) -> Option<String> {
     }
     let reached = present(after.world(), client, 0..masters(after.nodes()));
     Some(format!(
-        "Node {client} can't get the lock: it needs {} masters, and reaches {reached}.",
-        needed(after)
+        "Node {client} can't get the lock: it needs {}, and reaches {reached}.",
+        several(needed(after).into(), "master")
     ))
 }
 

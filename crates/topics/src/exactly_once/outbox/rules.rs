@@ -57,7 +57,13 @@ fn steps(params: &Params) -> &'static [Step] {
 pub fn go_on(node: &mut This<'_>, number: Number, cx: &mut Cx<'_>) {
     let Some(transaction) = node.volatile.open.get_mut(&number) else { return };
     cx.rule("commit");
-    let (steps, shop) = (steps(cx.params()), &mut node.stable.shop);
+    let shop = &mut node.stable.shop;
+    // A dual write that is half done does its other half, even if the settings have changed.
+    let steps: &[Step] = match (transaction.done, shop.orders.contains(&number)) {
+        (0, _) => steps(cx.params()),
+        (_, true) => &[Step::Commit, Step::Publish],
+        (_, false) => &[Step::Publish, Step::Commit],
+    };
     let step = steps.get(transaction.done);
     transaction.done += 1;
     if matches!(step, Some(Step::CommitBoth | Step::Commit)) {

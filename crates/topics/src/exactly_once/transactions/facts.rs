@@ -109,7 +109,7 @@ pub const FACTS: &[Fact<Transactions>] = &[
     Fact::detail("first-visible", "Readers see the first transfer.", |seen| {
         reached(seen, 1).then(|| Bindings::node(BROKER))
     }),
-    Fact::milestone("all-visible", "Readers see all {transfers} transfers.", |seen| {
+    Fact::milestone("all-visible", "Readers see every transfer, {transfers} in all.", |seen| {
         let transfers = seen.params().count(TRANSFERS);
         reached(seen, transfers).then(|| Bindings::node(BROKER).with("transfers", transfers))
     }),

@@ -1,7 +1,7 @@
 //! What a fault does to a transaction: a record is resent, a worker replaced, or a zombie fenced.
 
 use super::invariants::{seen_half, seen_twice};
-use super::params::{FENCE, READ_COMMITTED};
+use super::params::FENCE;
 use super::promises::{has_worker, is_blocked, is_finished};
 use super::{BROKER, Message, Transactions};
 use crate::common::absence::{absent, lost_anyway, out_of_reach, repaired};
@@ -122,8 +122,7 @@ fn harm(after: &After<'_>) -> Option<String> {
         return Some(format!("readers see only the {side} of transfer {transfer}"));
     }
 
-    let is_held_up = is_blocked(after.world()) && after.params().on(READ_COMMITTED);
-    is_held_up
+    is_blocked(after.world())
         .then(|| "readers wait behind a transaction that an earlier worker left open".to_owned())
 }
 

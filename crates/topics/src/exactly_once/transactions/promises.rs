@@ -1,6 +1,6 @@
 //! What transactions on a log assume, and when readers must see more.
 
-use super::params::{BATCH, SESSION, TRANSFERS, WORK};
+use super::params::{BATCH, READ_COMMITTED, SESSION, TRANSFERS, WORK};
 use super::{BROKER, Item, Transactions};
 use crate::common::reach::can_ask;
 use crate::common::sources::FIXED_SETTING;
@@ -61,7 +61,9 @@ fn why_no_commit(world: &World) -> Option<&'static str> {
     }
 
     let (params, pace) = (world.params(), world.ghost::<Transactions>()?);
-    let silent_us = params.us(WORK) * u64::from(params.count(BATCH)) + 2 * pace.slowest_us;
+    let offset = world.cluster::<Transactions>().disk(BROKER)?.offset;
+    let batch = params.count(BATCH).min(params.count(TRANSFERS).saturating_sub(offset));
+    let silent_us = params.us(WORK) * u64::from(batch) + 2 * pace.slowest_us;
     (silent_us >= params.us(SESSION)).then_some("sessions time out before a worker can write")
 }
 
@@ -78,7 +80,8 @@ pub fn has_worker(world: &World) -> bool {
 
 pub fn is_blocked(world: &World) -> bool {
     let broker = world.cluster::<Transactions>().disk(BROKER);
-    broker.is_some_and(|broker| broker.topic.contains(&Item::Abandoned))
+    world.params().on(READ_COMMITTED)
+        && broker.is_some_and(|broker| broker.topic.contains(&Item::Abandoned))
 }
 
 /// Takes a step in.

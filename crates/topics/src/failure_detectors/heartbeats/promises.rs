@@ -120,14 +120,19 @@ pub struct Story {
     fooled: Option<(NodeId, NodeId)>,
     /// When a setting last changed; 0 if none has.
     retuned_us: u64,
+    /// When the interval last changed; 0 if it has not.
+    pub interval_since_us: u64,
 }
 
 impl Story {
     /// Takes a step in.
     pub fn take_in(&mut self, seen: &Transition<'_, Heartbeats>) {
         classes::observe(&mut self.wronged, seen);
-        if let Choice::Param { .. } = seen.step().choice {
+        if let Choice::Param { index, .. } = seen.step().choice {
             self.retuned_us = seen.time_us();
+            if *index == INTERVAL.index() {
+                self.interval_since_us = seen.time_us();
+            }
         }
         let Some(node) = seen.actor() else { return };
         let stale = self.stale_from(seen);

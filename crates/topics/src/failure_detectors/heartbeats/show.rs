@@ -4,7 +4,7 @@ use super::params::{self, Detector, GROW, MARGIN, STEP, THRESHOLD, TIMEOUT};
 use super::promises::Story;
 use super::watch::{Heard, Watch};
 use super::{Heartbeats, Memory, Timer, free_play, promises};
-use crate::common::text::{ms_or_seconds, percent};
+use crate::common::text::{ms_or_seconds, percent, plural};
 use crate::failure_detectors::accrual::phi;
 use crate::failure_detectors::classes::{self, is_alive};
 use engine::check::statistics::Histogram;
@@ -179,7 +179,9 @@ const FACTS: &[Fact<Heartbeats>] = &[
         "Node {node} took at least ten heartbeats to notice that node {other} had crashed.",
         |seen| {
             let interval_us = seen.params().us(params::INTERVAL);
-            noticed(seen, |silence_us| silence_us >= 10 * interval_us)
+            // Silence from before a change can't be counted in the new interval.
+            let unchanged_us = seen.time_us().saturating_sub(seen.ghost().interval_since_us);
+            noticed(seen, |silence_us| silence_us.min(unchanged_us) >= 10 * interval_us)
         },
     ),
     Fact::detail("trusted-again", "Node {node} trusts node {other} again.", |seen| {
@@ -430,7 +432,7 @@ fn other_timeouts(observer: Option<&Observer<'_>>) -> Series {
     Series {
         title: "Other timeouts",
         caption: "How often a fixed timeout would have been wrong with the heartbeats of this run. A longer timeout detects crashes later.",
-        says: format!("{} gaps between heartbeats.", number(total)),
+        says: format!("{} {} between heartbeats.", number(total), plural(total as usize, "gap")),
         across: Scale { label: "timeout", unit: "ms", log: false, least: Some((0.0, 200.0)) },
         upwards: Scale {
             label: "mistakes per minute and node",

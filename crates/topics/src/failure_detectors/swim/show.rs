@@ -3,7 +3,7 @@
 use super::params::HELPERS;
 use super::promises::Story;
 use super::{Answer, Disk, Memory, Probe, Swim, Timer, free_play, promises};
-use crate::common::text::percent;
+use crate::common::text::{percent, plural};
 use crate::failure_detectors::classes::{self, is_alive};
 use crate::failure_detectors::quality::{false_alarm, first_probe};
 use engine::sim::free_play::FreePlay;
@@ -190,7 +190,11 @@ fn false_alarms(cluster: &Cluster<'_, Swim>) -> Series {
     Series {
         title: "False alarms",
         caption: "The chance that a probe of a healthy node fails in theory, if each message is equally likely to be lost. Marked: the current setting.",
-        says: format!("{} probes so far, {failed} of them failed.", number(probes.into())),
+        says: format!(
+            "{} {} so far, of which {failed} failed.",
+            number(probes.into()),
+            plural(probes as usize, "probe")
+        ),
         across: Scale { label: "messages lost", unit: "%", ..Scale::default() },
         upwards: Scale {
             label: "probes that fail",

@@ -45,7 +45,7 @@ pub struct Epidemic;
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Kept {
     pub entry: Entry,
-    /// When the node got it, by its own clock.
+    /// When the node got it, by its monotonic clock.
     pub since_us: i64,
 }
 

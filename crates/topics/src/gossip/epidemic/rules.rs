@@ -183,7 +183,7 @@ fn learn(node: &mut This<'_>, key: Key, entry: Entry, cx: &mut Cx<'_>) -> bool {
 
 fn keep(node: &mut This<'_>, key: Key, entry: Entry, cx: &Cx<'_>) {
     node.stable.highest = node.stable.highest.max(entry.version.number);
-    node.stable.database.insert(key, Kept { entry, since_us: cx.clock_us() });
+    node.stable.database.insert(key, Kept { entry, since_us: cx.monotonic_us() });
     node.volatile.hot.insert(key, 0);
     node.volatile.asked.remove(&key);
 }

@@ -184,12 +184,13 @@ const FACTS: &[Fact<Epidemic>] = &[
     ),
     Fact::detail(
         "repair-round",
-        "Round {rounds} of the repair begins. Anti-entropy averages {calls} calls a round.",
+        "Round {rounds} of the repair begins. Average calls a round: {calls}.",
         |seen| seen.ghost().begins_round(seen.step().choice).then(|| repair::prices(seen))?,
     ),
     Fact::milestone(
         "repaired",
-        "The dead rumor has reached every running node, after {rounds} rounds at {calls} calls a round.",
+        "The dead rumor has reached every running node in round {rounds} of the repair. Average \
+         calls a round: {calls}.",
         |seen| (seen.ghost().know.len() == seen.ghost().up.len()).then(|| repair::prices(seen))?,
     ),
 ];
@@ -197,8 +198,16 @@ const FACTS: &[Fact<Epidemic>] = &[
 /// The present round, counted from the one in which the latest news was written.
 fn round(seen: &Seen<'_>) -> u64 {
     let interval_us = seen.params().us(INTERVAL).max(1);
-    let written_us = latest(seen, seen.ghost()).map_or(0, |entry| entry.written_us.max(0));
+    let heard = seen.ids().filter_map(|node| heard_us(seen, seen.ghost(), node));
+    let written_us = heard.min().unwrap_or(0).max(0);
     (seen.time_us() / interval_us).saturating_sub(written_us.cast_unsigned() / interval_us)
+}
+
+/// When a node got the latest news, if it has.
+fn heard_us(cluster: &Cluster<'_, Epidemic>, story: &Story, node: NodeId) -> Option<i64> {
+    let (key, version) = story.latest?;
+    let kept = cluster.disk(node)?.database.get(&key)?;
+    (kept.entry.version == version).then_some(kept.since_us)
 }
 
 fn version_of(disk: &Stable, key: Key) -> Option<Version> {
@@ -248,11 +257,7 @@ const ROUNDS_MAX: u32 = 40;
 /// Who knew the latest news after how many rounds, beside what theory expects.
 fn spread(cluster: &Cluster<'_, Epidemic>, story: &Story) -> Series {
     let (nodes, interval_us) = (f64::from(cluster.nodes()), cluster.params().us(INTERVAL) as f64);
-    let heard = |id| {
-        let (key, version) = story.latest?;
-        let kept = cluster.disk(id)?.database.get(&key)?;
-        (kept.entry.version == version).then_some(kept.since_us)
-    };
+    let heard = |node| heard_us(cluster, story, node);
     let mut times: Vec<i64> = story.up.iter().copied().filter_map(heard).collect();
     let up = story.up.len().max(1) as f64;
     times.sort_unstable();

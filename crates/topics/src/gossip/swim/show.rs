@@ -4,6 +4,7 @@ use super::news::{News, State};
 use super::params::{EVICTED_ALIVE, MULTIPLIER, NEWER_COUNTS, OWN_INCARNATION, PERIOD};
 use super::views::Views;
 use super::{Message, Stable, Swim, Timer, Volatile, free_play, promises};
+use crate::common::text::several;
 use crate::gossip::theory;
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Seats, Staging};
@@ -53,7 +54,7 @@ impl Observe for Swim {
         let memory = cluster.memory(node);
         let badge = memory.map_or_else(String::new, |memory| {
             let here = memory.members.values().filter(|news| news.state != State::Dead).count();
-            format!("sees {here} others")
+            format!("sees {}", several(here, "other"))
         });
         let view = NodeView::new(badge).disk(
             "incarnation",

@@ -4,6 +4,7 @@ use super::message::{Answer, Message};
 use super::state::{Client, Phase, ServiceDisk, Stable, Timer, Volatile, Writes, Znode};
 use super::{Ephemeral, SERVICE, free_play, promises};
 use crate::common::roles;
+use crate::common::text::several;
 use engine::sim::free_play::FreePlay;
 use engine::sim::scene::{Scene, Seats, Staging};
 use engine::sim::{
@@ -228,7 +229,7 @@ fn one_znode_a_session(cluster: &Cluster<'_, Ephemeral>) -> Result<(), Broken> {
 fn service_view(disk: &ServiceDisk, memory: Option<&Volatile>) -> NodeView {
     let sessions = disk.sessions.iter();
     let sessions = sessions.map(|(session, open)| format!("{session} of node {}", open.client));
-    let view = NodeView::new(format!("{} znodes", disk.znodes.len()))
+    let view = NodeView::new(several(disk.znodes.len(), "znode"))
         .disk(
             "sessions",
             list(sessions, "none"),

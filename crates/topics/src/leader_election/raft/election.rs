@@ -292,7 +292,9 @@ pub fn check_quorum(node: &mut This<'_>, cx: &mut Cx<'_>) {
     let needed = quorum(cx.nodes());
     if heard < needed {
         cx.say(|| {
-            format!("I heard from {heard} nodes, myself included, and need {needed}: I step down")
+            format!(
+                "I heard from {heard} of the {needed} nodes I need, myself included: I step down"
+            )
         });
         return become_follower(node, cx);
     }

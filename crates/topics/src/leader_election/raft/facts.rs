@@ -17,7 +17,7 @@ type Seen<'a, P = Raft> = Observation<'a, P>;
 pub const ALL: &[Fact<Raft>] = &[
     Fact::milestone(
         "leader-elected",
-        "Node {node} has a majority, {votes} votes, and leads term {term}.",
+        "Node {node} has a majority, {votes} of the votes, and leads term {term}.",
         leader_elected,
     ),
     Fact::milestone("leader-crashed", "Node {node}, the leader of term {term}, crashed.", |seen| {
@@ -184,7 +184,7 @@ pub const ALL: &[Fact<Raft>] = &[
     ),
     Fact::detail(
         "cluster-agrees",
-        "All {up} nodes that are up have the same log, committed up to entry {index}.",
+        "All nodes that are up, {up} in all, have the same log, committed up to entry {index}.",
         cluster_agrees,
     ),
     Fact::milestone(
@@ -317,6 +317,11 @@ fn two_leaders(seen: &Seen<'_>) -> Option<Bindings> {
 fn split_vote(seen: &Seen<'_>) -> Option<Bindings> {
     let candidates = || seen.up().filter(|(_, _, memory)| memory.is_candidate());
     let term = candidates().map(|(_, disk, _)| disk.current_term).max()?;
+    // Candidates that lose to a third one can't win either, but the vote was not split.
+    if seen.ghost().last_leader().is_some_and(|(led, _)| led >= term) {
+        return None;
+    }
+
     let mut standing =
         candidates().filter(|(_, disk, _)| disk.current_term == term).map(|(node, ..)| node);
     let (first, second) = (standing.next()?, standing.next()?);
