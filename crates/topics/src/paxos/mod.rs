@@ -23,7 +23,7 @@ const PROMISED: ItemKind =
 /// The algorithms of the lesson.
 pub const TOPIC: Topic = Topic {
     number: 7,
-    revision: 2,
+    revision: 3,
     algorithms: &[
         Entry {
             id: "synod",

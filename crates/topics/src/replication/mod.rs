@@ -23,7 +23,7 @@ static MERKLE: Erased<merkle::Merkle> = Erased::new();
 /// The algorithms of the lesson.
 pub const TOPIC: Topic = Topic {
     number: 4,
-    revision: 6,
+    revision: 7,
     algorithms: &[
         Entry {
             id: "single-leader",

@@ -321,11 +321,11 @@ fn follow(node: &mut This<'_>, from: NodeId, ballot: Ballot, chosen: Slot, cx: &
     execute(node, cx);
 }
 
-/// Any node that has executed a slot knows what was chosen there.
+/// Any node that has executed a slot knows what was chosen there, unless it has discarded the slot.
 pub fn handle_ask(node: &This<'_>, from: NodeId, first: Slot, cx: &mut Cx<'_>) {
     let known = node.stable.chosen.range(first..=node.volatile.executed.max(first));
     let values: Vec<Value> = known.map(|(_, value)| *value).take(VALUES_MAX).collect();
-    if !values.is_empty() {
+    if first > node.stable.discarded && !values.is_empty() {
         cx.rule("catch up");
         cx.send(from, Message::Chosen(first, values));
     }

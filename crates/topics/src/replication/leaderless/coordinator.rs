@@ -2,8 +2,7 @@
 
 use super::params::{PATIENCE, Quorums, READ_REPAIR, STRICT};
 use super::{
-    Answered, Cx, Message, Record, Request, Stable, TIMERS, This, Timer, is_older, meter, newer,
-    repair,
+    Answered, Cx, Message, Record, Request, Stable, This, Timer, is_older, meter, newer, repair,
 };
 use crate::common::letter::Letter;
 use engine::sim::{CommandId, NodeId, Outcome};
@@ -152,11 +151,10 @@ fn repair_old(request: &mut Request, cx: &mut Cx<'_>) {
 /// which may not always be the first N nodes" (§4.6). So a write goes on to stand-ins even once it is
 /// acknowledged. With none left to ask, a request with too few answers fails. A write that fails is not
 /// undone: some nodes may have it.
-pub fn run_out_of_patience(node: &mut This<'_>, place: u32, cx: &mut Cx<'_>) {
+pub fn run_out_of_patience(node: &mut This<'_>, number: u32, cx: &mut Cx<'_>) {
     cx.rule("stop waiting");
     let requests = &mut node.volatile.requests;
-    let is_it = |request: &Request| request.number % TIMERS == place % TIMERS;
-    let Some(index) = requests.iter().position(is_it) else { return };
+    let Some(index) = requests.iter().position(|request| request.number == number) else { return };
     let Some(request) = requests.get_mut(index) else { return };
 
     let unasked = (request.quorums.n..cx.nodes()).map(NodeId).skip(request.stand_ins.len());
@@ -177,7 +175,6 @@ pub fn run_out_of_patience(node: &mut This<'_>, place: u32, cx: &mut Cx<'_>) {
     }
 
     request.stand_ins.extend_from_slice(&pairs);
-    let number = request.number;
     cx.set_timer(Timer::Patience(number), cx.us(PATIENCE));
     for (stand_in, home) in pairs {
         ask(node, number, stand_in, Some(home), cx);

@@ -28,7 +28,7 @@ mod show;
 use crate::common::letter::Letter;
 use engine::sim::sorted::SortedMap;
 use engine::sim::{
-    CommandId, Context, Env, Messages, Node, NodeId, ParamSpec, Params, Protocol, TimerInfo, Timers,
+    CommandId, Context, Env, Messages, Node, NodeId, ParamSpec, Params, Protocol, Timers,
 };
 use ghost::{Ghost, value};
 use meter::Meter;
@@ -179,43 +179,20 @@ pub enum Message {
 }
 
 /// What nodes wait for.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Timers)]
 pub enum Timer {
     /// Time to hand over what is kept for others.
+    #[timer("handoff", "hand over now")]
     Handoff,
     /// Time to compare copies.
+    #[timer("anti-entropy", "compare copies now")]
     Compare,
     /// The next write or read of a node that measures.
+    #[timer("measurement", "measure now")]
     Measure,
-    /// Answers to a request: its number, modulo [`TIMERS`].
+    /// Answers to the request with this number.
+    #[timer("patience", "stop waiting now", first_code = 16)]
     Patience(u32),
-}
-
-/// The code of the first request's timer.
-const FIRST: u32 = 16;
-/// Requests of a node that may wait at the same time.
-const TIMERS: u32 = 32;
-
-impl Timers for Timer {
-    const PLAIN: &'static [(Self, TimerInfo)] = &[
-        (Timer::Handoff, TimerInfo { name: "handoff", action: "hand over now" }),
-        (Timer::Compare, TimerInfo { name: "anti-entropy", action: "compare copies now" }),
-        (Timer::Measure, TimerInfo { name: "measurement", action: "measure now" }),
-    ];
-
-    fn code(self) -> u32 {
-        match self {
-            Timer::Handoff => 0,
-            Timer::Compare => 1,
-            Timer::Measure => 2,
-            Timer::Patience(number) => FIRST + number % TIMERS,
-        }
-    }
-    fn with_argument(code: u32) -> Option<(Self, TimerInfo)> {
-        let number = code.checked_sub(FIRST).filter(|number| *number < TIMERS)?;
-        let info = TimerInfo { name: "patience", action: "stop waiting now" };
-        Some((Timer::Patience(number), info))
-    }
 }
 
 impl Protocol for Leaderless {
@@ -280,7 +257,7 @@ impl Protocol for Leaderless {
             Timer::Handoff => repair::hand_over(node.stable, cx),
             Timer::Compare => repair::compare(node, cx),
             Timer::Measure => meter::go_on(node, cx),
-            Timer::Patience(place) => coordinator::run_out_of_patience(node, place, cx),
+            Timer::Patience(number) => coordinator::run_out_of_patience(node, number, cx),
         }
     }
     fn on_command(node: &mut This<'_>, id: CommandId, command: &Command, cx: &mut Cx<'_>) {

@@ -74,6 +74,8 @@ pub struct Stable {
     pub flushed: Position,
     /// Writes that it took out of its log, because a new leader didn't have them.
     pub dropped: Vec<Entry>,
+    /// Whether it replaces a lost disk. Node 0 does not lead by default then.
+    pub is_replacement: bool,
 }
 
 /// What a crash takes.
@@ -172,7 +174,13 @@ impl Protocol for SingleLeader {
     fn blank_disk(_: &Env<'_>) -> Stable {
         Stable::default()
     }
+    fn wiped_disk(_: &Env<'_>) -> Stable {
+        Stable { is_replacement: true, ..Stable::default() }
+    }
     fn on_start(stable: &mut Stable, cx: &mut Cx<'_>) -> Volatile {
+        if stable.is_replacement {
+            return Self::on_restart(stable, cx);
+        }
         let mut volatile = Volatile::Following(Some(NodeId(0)));
         if cx.me() == NodeId(0) {
             let mut node = Node { stable, volatile: &mut volatile };
