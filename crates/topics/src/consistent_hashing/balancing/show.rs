@@ -137,7 +137,7 @@ impl Observe for Balancing {
         let most = servers(seen).map(|node| desk.held(node)).max().unwrap_or(0);
         if most >= OVERLOADED {
             (past.strained, past.relieved) = (true, false);
-        } else if most <= RELIEVED && past.strained {
+        } else if most <= RELIEVED && past.strained && !has_long_queue(seen) {
             (past.strained, past.relieved) = (false, true);
         }
         past.warm |= hits(seen).is_some_and(|hits| hits >= WARM);
@@ -218,6 +218,13 @@ fn beyond_share(seen: &Transition<'_, Balancing>, desk: &Desk) -> Option<(NodeId
 
 fn servers(cluster: &Cluster<'_, Balancing>) -> impl Iterator<Item = NodeId> {
     cluster.ids().filter(|node| *node != BALANCER)
+}
+
+/// The balancer may know nothing of it: it forgets requests in a crash, and when it gives them up.
+fn has_long_queue(cluster: &Cluster<'_, Balancing>) -> bool {
+    cluster.up().any(
+        |(.., memory)| matches!(memory, Volatile::Server(server) if server.queue.len() > RELIEVED),
+    )
 }
 
 /// Hits among the recent answers, once there are enough.

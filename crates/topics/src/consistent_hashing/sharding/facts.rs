@@ -50,17 +50,17 @@ pub const FACTS: &[Fact<Store>] = &[
             !before.records.contains_key(key) && seen.ghost().arrived.contains(&(id.to, *key));
         is_new.then(|| about(id.to, id.from).with("key", key))
     }),
-    Fact::milestone("move-finished", "All keys are in place; {moved} of {keys} moved.", |seen| {
+    Fact::milestone("move-finished", "The move is over; {moved} of {keys} keys moved.", |seen| {
         finished(seen).map(counts)
     }),
     Fact::detail(
         "most-keys-moved",
-        "All keys are in place; at least half of them moved: {moved}.",
+        "The move is over; at least half of the keys moved: {moved}.",
         |seen| finished(seen).filter(|(moved, keys)| 2 * moved >= *keys).map(counts),
     ),
     Fact::detail(
         "few-keys-moved",
-        "All keys are in place; fewer than half of them moved: {moved}.",
+        "The move is over; fewer than half of the keys moved: {moved}.",
         |seen| finished(seen).filter(|(moved, keys)| 2 * moved < *keys).map(counts),
     ),
     Fact::milestone(
@@ -118,7 +118,7 @@ pub const FACTS: &[Fact<Store>] = &[
         (percent >= OVERFULL_PERCENT && !seen.ghost().acknowledged.is_empty())
             .then(|| Bindings::node(node).with("percent", percent))
     }),
-    Fact::milestone("within-bound", "No node holds more than {bound} keys.", |seen| {
+    Fact::milestone("within-bound", "No node owns more than {bound} keys.", |seen| {
         finished(seen)?;
         let view = membership(seen)?.view.as_ref()?;
         let rules = view.now.rules();

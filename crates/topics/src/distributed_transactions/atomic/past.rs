@@ -38,7 +38,12 @@ impl Past {
         };
         if seen.started().is_some() {
             // A node that has no record of its vote treats the transfer as aborted.
+            // One that is wiped after its commit has lost its account, and aborted nothing.
+            let is_wiped = seen.disk(node).is_some_and(|disk| disk.is_replacement);
             for (tx, decisions) in self.transfers.iter_mut() {
+                if is_wiped && decisions.committed & bit(node) != 0 {
+                    continue;
+                }
                 if decisions.yes & bit(node) != 0 && memory.state(*tx).is_none() {
                     decisions.aborted |= bit(node);
                 }

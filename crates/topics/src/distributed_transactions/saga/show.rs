@@ -88,14 +88,16 @@ pub(super) fn abandoned(seen: &Cluster<'_, Saga>) -> Option<Bindings> {
             .any(|node| seen.disk(node).is_some_and(|disk| disk.outbox.contains_key(&id)));
         in_outbox || seen.messages().any(|(_, message)| is_about(message))
     };
-    let is_led = |id: &Id| starter.sagas.get(id).is_some_and(|progress| progress.is_led);
+    let is_led_or_over = |id: &Id| {
+        starter.sagas.get(id).is_some_and(|progress| progress.is_led || progress.phase.is_over())
+    };
     all_steps().find_map(|(bank, disk)| {
         let done = disk.steps.iter().filter(|(_, step)| step.state == StepState::Done);
         let mut half = done.filter(|(id, _)| {
             let is_whole = all_steps().all(|(_, disk)| {
                 disk.steps.get(id).is_some_and(|step| step.state == StepState::Done)
             });
-            !is_whole && !is_led(id) && !is_told(**id)
+            !is_whole && !is_led_or_over(id) && !is_told(**id)
         });
         let (id, _) = half.next()?;
         Some(Bindings::node(bank).with("saga", id))

@@ -237,7 +237,7 @@ const FACTS: &[Fact<Leaderless>] = &[
     ),
     Fact::milestone(
         BEHIND,
-        "Node {node} still has {value}, five seconds after {newer} was acknowledged.",
+        "Node {node} still has {value}, at least five seconds after {newer} was acknowledged.",
         |seen| {
             let writes =
                 seen.operations().iter().rev().filter(|one| !one.call.arguments.is_empty());

@@ -215,10 +215,20 @@ fn take_newer(node: &mut This<'_>, from: NodeId, theirs: &[(u32, u64)], cx: &mut
 
 impl Latest {
     fn observe(&mut self, seen: &Transition<'_, Merkle>) {
+        if let Some(disk) = seen.started().and_then(|node| seen.disk(node)) {
+            // The run opens with writes that only node 0 has.
+            for key in (0..disk.versions.len()).filter(|key| disk.versions.get(*key) > 1) {
+                self.note(key, disk);
+            }
+        }
+
         let engine::sim::Choice::Command { node, call, .. } = seen.step().choice else { return };
         let Some(disk) = seen.disk(*node) else { return };
         let Some(Write(key)) = params::written(call) else { return };
-        let key = key % disk.versions.len().max(1);
+        self.note(key % disk.versions.len().max(1), disk);
+    }
+
+    fn note(&mut self, key: u32, disk: &Copy) {
         let latest = self.0.get_or_insert_with(key, || 0);
         *latest = (*latest).max(disk.versions.get(key));
     }
