@@ -1,8 +1,8 @@
 //! Lines that can be read, but probably not as they were meant. A newly typed text is refused for
 //! them. A link must keep opening, so its exercise says how it reads them.
 
-use crate::families::{offset, queue, timeouts};
-use crate::{Family, Result, logs};
+use crate::families::{offset, queue, ring, timeouts};
+use crate::{Family, Result, logs, notation};
 
 pub struct Ambiguity {
     /// The error for a newly typed text.
@@ -14,12 +14,22 @@ pub struct Ambiguity {
 /// Finds none in a text that can't be read at all.
 pub fn all(family: &Family, text: &str) -> Vec<Ambiguity> {
     match family.id {
-        "offset" => offset::TIMED.bare_numbers(text),
+        "offset" => offset::ambiguities(text),
         "queue" => queue::bare_numbers(text),
+        "ring" => ring::settings_among_nodes(text),
         "timeouts" => timeouts::TIMED.bare_numbers(text),
         "raft-log" | "raft-votes" => logs::settings_among_servers(text),
         _ => Vec::new(),
     }
+}
+
+/// Whether this line is written as `f = 2`, while another of the `rows` has a colon. Both are given
+/// by their numbers.
+pub fn is_equation_among(line: usize, rows: &[usize], text: &str) -> bool {
+    let has = |wanted: usize, sign: char| {
+        notation::lines(text).any(|(number, words)| number == wanted && words.contains(sign))
+    };
+    has(line, '=') && !has(line, ':') && rows.iter().any(|row| has(*row, ':'))
 }
 
 pub fn refuse(family: &Family, text: &str) -> Result {

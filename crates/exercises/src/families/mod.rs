@@ -17,7 +17,7 @@ mod quorums;
 mod raft_log;
 mod raft_votes;
 mod recovery;
-mod ring;
+pub(crate) mod ring;
 mod schedule;
 mod stamps;
 pub(crate) mod timeouts;

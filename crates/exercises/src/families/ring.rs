@@ -3,10 +3,11 @@
 //! A text has `keys: 12 40`, and a row of tokens for each node: `D (joins): 35 80`.
 
 use super::circle;
+use crate::ambiguity::{Ambiguity, is_equation_among};
 use crate::blank::{Blank, Claim, Order};
 use crate::dice::Dice;
 use crate::family::{Generated, unknown};
-use crate::keyed::{Key, Keys, Rows, Sheet, is_node_name, missing};
+use crate::keyed::{Key, Keys, Line, Rows, Sheet, is_node_name, missing};
 use crate::picture::{Cell, Picture, Ring};
 use crate::run::node;
 use crate::words::{and, joined};
@@ -54,6 +55,28 @@ static KEYS: Keys = Keys {
 fn is_name(name: &str) -> bool {
     let is_size = matches!(name.to_lowercase().as_str(), "m" | "n" | "r" | "v" | "w");
     is_node_name(name) && !is_size && !name.starts_with(['K', 'k'])
+}
+
+/// The lines such as `f = 1`, which are read as a node with one token.
+pub fn settings_among_nodes(text: &str) -> Vec<Ambiguity> {
+    let Ok(sheet) = KEYS.read(text) else { return Vec::new() };
+    let rows = sheet.rows();
+    let numbers = Vec::from_iter(rows.iter().map(|row| row.number));
+    let is_setting = |row: &&Line<'_>| {
+        row.name.len() == 1
+            && row.note.is_empty()
+            && row.value.parse::<u32>().is_ok()
+            && is_equation_among(row.number, &numbers, text)
+    };
+
+    let ambiguity = |Line { number, name, value, .. }: &Line<'_>| Ambiguity {
+        refusal: format!(
+            "Line {number}: “{name}” looks like a setting. Only “size” and “copies” can be set. \
+             If it is a node, write “{name}: {value}”."
+        ),
+        assumption: format!("“{name}” is read as a node with one token."),
+    };
+    rows.iter().filter(is_setting).map(ambiguity).collect()
 }
 
 fn generate(level: u8, dice: &mut Dice, _: Topics<'_>) -> Result<Generated> {

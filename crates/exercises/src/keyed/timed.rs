@@ -59,7 +59,7 @@ impl Timed {
 
         let value = bare.line.value;
         let refusal = format!(
-            "Line {}: “{value}” is ambiguous beside “{}”. Give it a unit too, as in “{value} {unit}”.",
+            "Line {}: “{value}” is ambiguous beside “{}”. Give each number its own unit.",
             bare.line.number, other.line.value
         );
         let assumption = format!("“{}” is read as {value} {unit}.", bare.line.name);

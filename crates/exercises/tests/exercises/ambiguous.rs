@@ -13,6 +13,11 @@ fn an_ambiguous_line_is_refused_when_typed_and_its_link_says_how_it_is_read() {
         ("offset", "1: 1 s, 5 s, 6 s, 9 s\nminimum: 2", 2, "“minimum” is read as 2 ms"),
         ("raft-votes", "n = 3\nS1: 1 1 2\nS2: 1 1\nS3: 1", 1, "“n” is read as a server"),
         ("raft-votes", "A: 1 1 2\nB: 1 1\nC: 1\nf = 1", 4, "“f” is read as a server"),
+        ("raft-votes", "f = 1\na: 1 2\nb: 1 1\nc: 1 2\nd: 1 1\ne: 1 2", 1, "“f” is read as"),
+        ("raft-votes", "nodes = 2\nAlice: 1 1 2\nBob: 1 1", 1, "“nodes” is read as a server"),
+        ("raft-votes", "cluster size: 2\nAlice: 1 2\nBob: 1 1", 1, "“cluster size” is read as"),
+        ("ring", "f = 1\nkeys: 25 45\nS1: 10\nS2: 40\nS3: 70", 1, "“f” is read as a node"),
+        ("offset", "T1 = 12:59:50\nT2 = 1:00:03\nT3 = 1:00:04\nT4 = 12:59:55", 2, "1:00:03 am"),
     ] {
         let family = family(id).unwrap();
         let topics = topics_of(id);
@@ -34,4 +39,13 @@ fn a_bare_number_with_one_reading_is_taken() {
         assert_eq!(solve("queue", text)["wait"]["answers"][0][1], "60%", "{text}");
     }
     assert_eq!(solve("raft-votes", "A: 1 1 2\nB: 1 1\nC: 1")["can_win"][1], "B");
+    assert_eq!(solve("raft-votes", "A = 1 1 2\nB = 1 1\nC = 1")["can_win"][1], "B");
+    let ring = solve("ring", "keys: 25\nA = 10\nB = 40\nC = 70");
+    assert_eq!(ring["owners"]["answers"][0][1], "B");
+}
+
+#[test]
+fn a_refusal_proposes_no_unit_that_nobody_means() {
+    let refusal = family("queue").unwrap().solve("λ = 10 cars/hour\nμ = 12", &[]).unwrap_err();
+    assert!(refusal.ends_with("Give each number its own unit."), "{refusal}");
 }

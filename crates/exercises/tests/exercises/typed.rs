@@ -353,4 +353,11 @@ fn a_time_of_day_may_have_am_or_pm() {
     let noon = "1: 11:59:58 AM, 12:00:07 p.m., 12:00:08pm, 12:00:03 PM";
     reads("offset offset", noon, "4000 ms | Server | 7000 ms");
     refuses("offset offset", "1: 1:00:00 pm 1:00:09 1:00:10 1:00:05", 1, "am or pm");
+    let minutes = "T1 = 10:00 am\nT2 = 10:05 am\nT3 = 10:06 am\nT4 = 10:03 am";
+    reads("offset offset", minutes, "120000 ms | Server | 240000 ms");
+}
+
+#[test]
+fn one_server_is_not_refused_for_being_several() {
+    refuses("queue wait", "λ = 20/h\nμ = 30/h\nservers: 1 teller", 3, "“teller” can’t follow 1");
 }

@@ -1,7 +1,8 @@
 //! Reads clock readings, in ms or as times of day, and the exchanges that they make up.
 
-use crate::Result;
+use crate::ambiguity::Ambiguity;
 use crate::keyed::{Key, Keys, Line, Rows, Sheet, Timed, half_of_day, missing};
+use crate::{Result, notation};
 use topics::clock_synchronization::exchange::Exchange;
 
 const EXCHANGES_MAX: usize = 8;
@@ -32,7 +33,7 @@ pub static KEYS: Keys = Keys {
     rows: Some(Rows { example: EXCHANGE, is_name: |name| name.parse::<u8>().is_ok(), notes: &[] }),
 };
 
-pub static TIMED: Timed = Timed {
+static TIMED: Timed = Timed {
     keys: &KEYS,
     times: &[
         "T0",
@@ -49,6 +50,39 @@ pub static TIMED: Timed = Timed {
     ],
     rates: &[],
 };
+
+pub fn ambiguities(text: &str) -> Vec<Ambiguity> {
+    let mut all = TIMED.bare_numbers(text);
+    all.extend(across_one_o_clock(text));
+    all
+}
+
+/// On a 12-hour clock, 1:00:03 comes just after 12:59:58. On a 24-hour clock, it is long before.
+fn across_one_o_clock(text: &str) -> Option<Ambiguity> {
+    let words = || {
+        notation::lines(text).flat_map(|(number, line)| {
+            line.split([' ', ',', ';', '|', '=']).map(move |word| (number, word))
+        })
+    };
+    if words().any(|(_, word)| half_of_day(word).is_some()) {
+        return None;
+    }
+
+    let in_hour = |hour: i64| {
+        words().find(|(_, word)| {
+            !word.contains(char::is_alphabetic)
+                && time_of_day_us(word).is_some_and(|us| us / (60 * MINUTE_US) == hour)
+        })
+    };
+    let (_, twelve) = in_hour(12)?;
+    let (number, one) = in_hour(1)?;
+    Some(Ambiguity {
+        refusal: format!(
+            "Line {number}: “{one}” is ambiguous beside “{twelve}”. Give each time its am or pm."
+        ),
+        assumption: format!("“{one}” is read as {one} am."),
+    })
+}
 
 /// Clock readings, all counted from the same moment.
 pub struct Readings {
@@ -118,7 +152,12 @@ pub fn time_of_day_us(text: &str) -> Option<i64> {
     let (digits, half) = text.split_at(text.find(char::is_alphabetic).unwrap_or(text.len()));
     let digits = digits.trim_end();
     let (whole, fraction) = digits.split_once('.').unwrap_or((digits, ""));
-    let parts: Vec<u8> = whole.split(':').map(|part| part.parse().ok()).collect::<Option<_>>()?;
+    let parts = whole.split(':').map(|part| part.parse().ok());
+    let mut parts: Vec<u8> = parts.collect::<Option<_>>()?;
+    // Without its am or pm, 10:05 may be minutes and seconds.
+    if parts.len() == 2 && fraction.is_empty() && !half.is_empty() {
+        parts.push(0);
+    }
     let [hours @ 0..24, minutes @ 0..60, seconds @ 0..60] = parts[..] else { return None };
     if fraction.len() > 6 || !fraction.bytes().all(|byte| byte.is_ascii_digit()) {
         return None;

@@ -3,7 +3,7 @@
 mod given;
 mod minimum;
 
-pub use given::TIMED;
+pub use given::ambiguities;
 
 use crate::blank::{Blank, Claim, Quantity, Unit};
 use crate::dice::Dice;

@@ -90,9 +90,10 @@ fn s_as_servers<'a>(sheet: &Sheet<'a>) -> Option<Line<'a>> {
 
 fn check_one_server(sheet: &Sheet<'_>) -> Result {
     for line in [sheet.optional("servers"), s_as_servers(sheet)].into_iter().flatten() {
-        if line.without(MACHINES).value != "1" {
+        let line = Line { example: "servers: 1", ..line };
+        if line.without(MACHINES).whole(1..=9_999)? > 1 {
             let what = "this exercise has one server. For more, open M/M/c in the sandbox.";
-            return Err(Line { example: "servers: 1", ..line }.error(what));
+            return Err(line.error(what));
         }
     }
     Ok(())
