@@ -1,7 +1,7 @@
 //! Lessons from 15 on.
 
 use crate::kit::played::bound;
-use crate::kit::{Inspect, ask, crash, jump, partition, restart, run, set};
+use crate::kit::{Inspect, ask, crash, jump, partition, restart, run, set, wipe};
 
 #[test]
 fn a_gateway_whose_clock_is_ahead_does_not_stop_the_reports_of_the_others() {
@@ -60,4 +60,91 @@ fn the_hash_rate_after_a_crash_is_that_of_one_side_of_the_cut() {
     let played = run.at(1_000, partition(&[0, 0, 1, 1, 1])).at(2_000, crash(4)).play_s(10);
     let says = &played.0.consequences().last().unwrap().says;
     assert!(says.ends_with("on this side with 40% of the hash rate."), "{says}");
+}
+
+#[test]
+fn a_wipe_does_not_make_a_complete_snapshot_stuck() {
+    let run = run("bank").set("every_ms", 0).at(100, ask(0, "snapshot"));
+    let run = run.at(1_000, crash(1)).at(1_050, wipe(1)).at(1_100, restart(1));
+    run.play_s(2).happens("snapshot-right").never("snapshot-stuck");
+}
+
+#[test]
+fn pbft_goes_on_when_checkpoints_become_more_frequent() {
+    let append = |letter| ask(1, format!("append {letter}"));
+    let run = run("pbft").all((100..).step_by(200).zip("ABCDE".chars().map(append)));
+    let played = run.at(1_500, set("checkpoint_every", 2)).at(2_000, append('F')).play_s(5);
+    played.never("view-left");
+    assert!(played.outcomes().iter().all(Option::is_some), "{:?}", played.outcomes());
+}
+
+#[test]
+fn blocks_found_with_a_larger_share_are_not_held_against_a_smaller_one() {
+    let run = run("proof-of-work").with(&[("interval_ms", 500), ("share_percent", 50)]);
+    run.at(100_000, set("share_percent", 10)).play_s(110).never("more-than-its-share");
+}
+
+#[test]
+fn a_jump_of_the_gateways_clock_is_no_wait_in_its_queue() {
+    let run = run("limiter").set("limiter", "leaky bucket as a queue").set("rate_per_min", 0);
+    let run = run.at(100, ask(1, "send 6"));
+    assert_eq!(bound(&run.play_s(6).fired("burst-drained")[0], "ms"), "5000");
+    run.at(1_000, jump(0, 60_000_000)).play_s(6).happens("all-done").never("burst-drained");
+}
+
+#[test]
+fn a_log_that_a_clock_jump_has_emptied_has_not_held_its_limit() {
+    let run = run("limiter").set("limiter", "sliding log").set("rate_per_min", 600);
+    run.at(2_000, jump(0, 20_000_000)).play_s(9).never("limit-held");
+}
+
+#[test]
+fn no_whole_window_is_without_requests_before_the_first_has_ended() {
+    let run = run("shared-limiter").set("without_store", "refuse the request").at(0, crash(0));
+    assert!(run.play_s(2).fired("nobody-passes")[0].time_us >= 1_000_000);
+}
+
+#[test]
+fn a_schedule_that_is_no_longer_used_refuses_nobody() {
+    let run = run("shared-limiter").set("counting", "the store, by GCRA");
+    let run = run.at(1_000, set("counting", 0)).at(2_000, jump(0, -60_000_000));
+    run.play_s(3).never("shut-for-long");
+}
+
+#[test]
+fn a_breaker_that_was_off_when_its_trial_call_ended_tries_again() {
+    let run = run("service-chain").nodes(3).set("breaker", true).at(1_000, crash(1));
+    // The trial call leaves at 7.9 s, and times out a second later.
+    let run = run.at(8_200, set("breaker", 0)).at(9_000, restart(1));
+    let run = run.at(9_000, set("requests_per_s", 0)).at(13_000, set("breaker", 1));
+    let played = run.at(13_000, set("requests_per_s", 80)).play_s(20);
+    played.happens("breaker-closed").happens("recovered");
+}
+
+#[test]
+fn a_chain_that_serves_its_few_requests_is_not_still_down() {
+    let run = run("service-chain").nodes(3).at(1_000, crash(1));
+    let run = run.at(10_000, set("requests_per_s", 0)).at(15_000, restart(1));
+    run.at(20_000, set("requests_per_s", 1)).play_s(45).happens("down").never("down-30-s");
+}
+
+#[test]
+fn the_readers_key_does_not_stand_in_for_the_clients_last() {
+    let played = run("bloom").set("keys", "6").at(50, ask(0, "insert apple")).play_s(3);
+    assert_eq!(bound(&played.fired("all-inserted")[0], "keys"), "7");
+}
+
+#[test]
+fn a_dispatcher_that_ignores_errors_is_not_said_to_avoid_them() {
+    let twice = [(100, ask(2, "fail")), (1_000, ask(2, "repair")), (28_000, ask(2, "fail"))];
+    let blind = run("queueing").all(twice);
+    blind.play_s(35).never("errors-avoided");
+    let comparing = blind.set("dispatch", "the shortest queue").set("count_errors", false);
+    comparing.play_s(35).never("errors-avoided");
+}
+
+#[test]
+fn no_server_attracts_customers_who_are_sent_at_random() {
+    let run = run("queueing").at(100, ask(2, "fail")).at(100, ask(3, "fail"));
+    run.at(28_000, ask(2, "repair")).play_s(35).never("sinkhole");
 }

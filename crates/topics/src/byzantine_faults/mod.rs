@@ -19,7 +19,7 @@ static CHAIN: Erased<chain::Chain> = Erased::new();
 /// The algorithms of the lesson.
 pub const TOPIC: Topic = Topic {
     number: 17,
-    revision: 3,
+    revision: 4,
     algorithms: &[
         Entry {
             id: "oral-messages",

@@ -18,7 +18,7 @@ static CHAIN: Erased<service_chain::Chain> = Erased::new();
 /// The algorithms of the lesson.
 pub const TOPIC: Topic = Topic {
     number: 19,
-    revision: 6,
+    revision: 7,
     algorithms: &[
         Entry {
             id: "breaker",

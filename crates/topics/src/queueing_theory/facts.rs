@@ -1,11 +1,14 @@
 //! What captions, goals and invariants refer to, and how a node is shown.
 
 use super::desk::{customers_at, timeout_us};
+use super::params::COUNT_ERRORS;
 use super::state::{
     CLIENTS, Customer, DISPATCHER, Desk, FIRST_SERVER, Message, Stable, Station, Timer, Volatile,
     server,
 };
-use super::target::{JUDGED, judged, met_by_comparing, met_by_shedding, shortfall, why_behind};
+use super::target::{
+    JUDGED, is_blind, judged, met_by_comparing, met_by_shedding, shortfall, why_behind,
+};
 use super::watch::{Breach, Watch};
 use super::{Queueing, exhibits, free_play, scene};
 use crate::common::sources::PLAYGROUND_LIMIT;
@@ -205,7 +208,9 @@ impl Observe for Queueing {
         Fact::milestone(
             "errors-avoided",
             "The dispatcher avoids node {node}: only {percent}% get an error.",
-            |seen| error_rate(seen, |shares| shares < 0.5),
+            |seen| {
+                error_rate(seen, |shares| shares < 0.5).filter(|_| seen.params().on(COUNT_ERRORS))
+            },
         ),
         Fact::detail(
             "idle-passed-over",
@@ -408,7 +413,8 @@ fn error_rate(seen: &Seen<'_>, holds: fn(f64) -> bool) -> Option<Bindings> {
     let (node, ..) = failing().next()?;
     let fair = failing().count() as f64 / f64::from(seen.nodes() - FIRST_SERVER);
     let rate = meter.failed as f64 / meter.arrived as f64;
-    (meter.failed > 0 && holds(rate / fair))
+    // After a repair, the rate strays from the fair share whatever the dispatcher does.
+    (meter.failed > 0 && !is_blind(seen.params()) && holds(rate / fair))
         .then(|| Bindings::node(node).with("percent", (100.0 * rate + 0.5) as u64))
 }
 

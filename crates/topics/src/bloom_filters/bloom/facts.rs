@@ -7,6 +7,7 @@ use super::show::{percent_in_use, store, stores};
 use super::state::Volatile;
 use super::{Bloom, Seen};
 use crate::bloom_filters::filter::Kind;
+use crate::bloom_filters::keys::Keys;
 use crate::common::text::percent;
 use engine::sim::{Bindings, Fact, Observation};
 
@@ -73,11 +74,13 @@ pub const FACTS: &[Fact<Bloom>] = &[
 
 fn all_inserted(seen: &Observation<'_, Bloom>) -> Option<Bindings> {
     let (id, Message::Insert(..)) = seen.delivered()? else { return None };
-    let (before, keys) = (seen.acted()?.before.stable.len(), seen.disk(id.to)?.len());
+    let keys = seen.disk(id.to)?;
     let total = params::inserted(seen.params(), seen.nodes());
+    // The reader's own keys don't stand in for the client's.
+    let has_all = |keys: &Keys| keys.parts(0, total, false).is_empty();
     let fill = percent_in_use(store(seen, id.to)?);
-    (keys >= total && before < total)
-        .then(|| Bindings::node(id.to).with("keys", keys).with("fill", fill))
+    (has_all(keys) && !has_all(&seen.acted()?.before.stable))
+        .then(|| Bindings::node(id.to).with("keys", keys.len()).with("fill", fill))
 }
 
 /// A filter that holds at least the planned keys, and whose measured interval lies entirely on that

@@ -2,6 +2,7 @@
 //! an observer still knows where the branches parted.
 
 use super::attack::mined_on;
+use super::params::share_percent;
 use super::rules::{KEPT, common_height};
 use super::{Block, Chain, Stable};
 use engine::sim::{NodeId, Transition};
@@ -14,6 +15,8 @@ pub struct Forks {
     miners: Vec<Miner>,
     /// The blocks that the miner of the last step gave up in it.
     pub just_undone: u32,
+    /// The largest share of the work that the last miner has had.
+    pub(super) share_percent_max: u32,
 }
 
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -34,6 +37,7 @@ impl Forks {
         let nodes = usize::from(seen.nodes());
         self.miners.resize_with(nodes, || Miner { shared: vec![0; nodes], ..Miner::default() });
         self.just_undone = 0;
+        self.share_percent_max = self.share_percent_max.max(share_percent(seen.params()));
 
         let Some(node) = seen.actor() else { return };
         let Some(disk) = seen.disk(node) else { return };

@@ -216,7 +216,7 @@ const FACTS: &[Fact<Chain>] = &[
         "Node {node} has found more of the chain than its share of the work.",
         |seen| {
             let tip = seen.acted()?.after.stable.tip;
-            let expected = u64::from(params::share_percent(seen.params())) * u64::from(tip.height);
+            let expected = u64::from(seen.ghost().share_percent_max) * u64::from(tip.height);
             let is_more = tip.height >= MANY && 1_000 * u64::from(tip.of_last) > 11 * expected;
             is_more.then(|| Bindings::node(NodeId(seen.nodes() - 1)))
         },

@@ -32,7 +32,7 @@ pub fn number_requests(node: &mut This<'_>, cx: &mut Cx<'_>) {
         let slot = next_slot(node.stable);
         let in_view = node.stable.log.iter().filter(|((_, other), _)| *other == view);
         let is_numbered = in_view.into_iter().any(|(_, entry)| entry.request == Some(request));
-        if is_numbered || slot > node.stable.checkpoint + 2 * cx.params().count(CHECKPOINT_EVERY) {
+        if is_numbered || slot > high_water_mark(node.stable, cx) {
             continue;
         }
         cx.rule("pre-prepare");
@@ -47,6 +47,15 @@ pub fn number_requests(node: &mut This<'_>, cx: &mut Cx<'_>) {
         note(node.stable, proposal, cx.me());
         prepare(node, proposal, cx);
     }
+}
+
+/// H, two intervals above the stable checkpoint. Once the interval is shortened, a checkpoint may
+/// be past due that nobody will take, so H then counts from there.
+fn high_water_mark(stable: &Stable, cx: &Cx<'_>) -> Slot {
+    let every = cx.params().count(CHECKPOINT_EVERY).max(1);
+    let has_taken_one = stable.checkpoints.iter().any(|(_, from, _)| *from == cx.me());
+    let skipped = if has_taken_one { 0 } else { stable.executed - stable.executed % every };
+    stable.checkpoint.max(skipped) + 2 * every
 }
 
 /// The first number that is free in this view.

@@ -133,6 +133,9 @@ fn settle(node: &mut This<'_>, call: &Call, is_good: bool, cx: &mut Cx<'_>) {
         if node.volatile.breaker.record(call.epoch, outcome, &Settings::HYSTRIX, cx) {
             cx.set_timer(Timer::Breaker, HYSTRIX_WAIT_US);
         }
+    } else {
+        // Otherwise a trial call that ends while the breaker is off would keep its permit for good.
+        node.volatile.breaker.taken = 0;
     }
     if is_good {
         node.volatile.budget = (node.volatile.budget + DEPOSIT).min(BUDGET_MAX);

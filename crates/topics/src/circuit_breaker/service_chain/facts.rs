@@ -2,7 +2,7 @@
 
 use super::audit::Audit;
 use super::message::Timer;
-use super::meter::{Health, SECONDS};
+use super::meter::{Health, SECONDS, UP_PERCENT};
 use super::params::{LAST_PERCENT, REQUESTS_PER_S, THREADS};
 use super::{Chain, Stable, USERS, Volatile, exhibits, free_play};
 use crate::circuit_breaker::breaker::{State, changed};
@@ -325,8 +325,11 @@ fn health(seen: &Seen<'_>) -> Option<Health> {
 
 fn long_down(seen: &Seen<'_>) -> Option<Bindings> {
     let Health::Down(since) = health(seen)? else { return None };
-    let now = seen.memory(USERS)?.meter.second;
-    (now - since >= LONG_OUTAGE_S).then(|| Bindings::node(USERS))
+    let meter = &seen.memory(USERS)?.meter;
+    // With few requests or none, the meter keeps its last verdict.
+    let recent = meter.recent();
+    let still_fails = recent.good_percent().map_or(recent.came > 0, |good| good < UP_PERCENT);
+    (still_fails && meter.second - since >= LONG_OUTAGE_S).then(|| Bindings::node(USERS))
 }
 
 /// How things stand at the first service, after each second of an outage.

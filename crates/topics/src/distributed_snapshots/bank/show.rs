@@ -303,7 +303,11 @@ const FACTS: &[Fact<Bank>] = &[
                 }
                 _ => true,
             };
-            if !is_asked || seen.messages().any(|(_, message)| may_still_come(message)) {
+            // A wipe takes a part of a snapshot that was complete.
+            if !is_asked || cut.is_complete {
+                return None;
+            }
+            if seen.messages().any(|(_, message)| may_still_come(message)) {
                 return None;
             }
             let waits = |node: &NodeId| {

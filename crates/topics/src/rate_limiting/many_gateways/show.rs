@@ -72,7 +72,8 @@ const FACTS: &[Fact<Shared>] = &[
             let (limit, tally) = (params::limit(seen.params()), seen.ghost());
             let first_us = *tally.arrived.front()?;
             let waited_us = seen.time_us() - first_us;
-            let is_long = 2 * waited_us >= limit.window_us.unsigned_abs();
+            let window_us = limit.window_us.unsigned_abs();
+            let is_long = 2 * waited_us >= window_us && seen.time_us() >= window_us;
             (tally.passed.is_empty()
                 && is_long
                 && tally.is_whole(seen)
@@ -149,7 +150,8 @@ pub(super) fn lacks_expiry(cluster: &Cluster<'_, Shared>) -> bool {
 
 /// For how long GCRA will refuse everybody, if that is more than [`LONG_WINDOWS`].
 pub(super) fn long_refusal_us(cluster: &Cluster<'_, Shared>) -> Option<i64> {
-    let (limit, mut state) = store(cluster)?.gcra.clone()?;
+    let is_in_use = params::counting(cluster.params()) == Counting::Gcra;
+    let (limit, mut state) = store(cluster).filter(|_| is_in_use)?.gcra.clone()?;
     match state.ask(cluster.world().clock_us(STORE), &limit) {
         Answer::Refuse(us) if us > LONG_WINDOWS * limit.window_us => Some(us),
         _ => None,

@@ -28,6 +28,8 @@ pub struct Record {
     now_us: i64,
     /// Whether that clock was ever set back.
     pub was_set_back: bool,
+    /// Whether it has jumped under this limit, so that the times here give no true durations.
+    pub(super) has_jumped: bool,
     /// A bit for each client that was being refused when this round began, until one of its requests
     /// passes. It is 0 between two rounds.
     pub round: u32,
@@ -94,8 +96,9 @@ pub fn gateway<'a>(cluster: &Cluster<'a, OneGateway>) -> Option<&'a Gateway> {
 
 impl Record {
     pub fn observe(&mut self, seen: &Transition<'_, OneGateway>) {
-        if let Choice::ClockJump { node: GATEWAY, by_us: ..0 } = seen.step().choice {
-            self.was_set_back = true;
+        if let Choice::ClockJump { node: GATEWAY, by_us } = seen.step().choice {
+            self.was_set_back |= *by_us < 0;
+            self.has_jumped = true;
         }
         if seen.sent().any(|(id, _)| id.from == GATEWAY) || request(seen).is_some() {
             self.take_in(seen);

@@ -109,7 +109,7 @@ const FACTS: &[Fact<OneGateway>] = &[
 /// but no window was too full. That is long enough for any refill to show.
 fn limit_held(seen: &Seen<'_>) -> Option<Bindings> {
     let record = seen.ghost();
-    let (_, limit) = record.rule?;
+    let (_, limit) = record.rule.filter(|_| !record.has_jumped)?;
     let account = record.busiest()?;
     let (first_us, _) = record.arrivals.front()?;
     let (last_us, _) = record.arrivals.back()?;
@@ -131,7 +131,7 @@ fn burst_drained(seen: &Seen<'_>) -> Option<Bindings> {
     gateway(seen).filter(|gateway| gateway.waiting.is_empty())?;
 
     let record = seen.ghost();
-    let &(arrived_us, client) = record.arrivals.back()?;
+    let &(arrived_us, client) = record.arrivals.back().filter(|_| !record.has_jumped)?;
     let is_since = |at_us: i64| at_us > arrived_us - BURST_US;
     let sent = record.arrivals.iter().filter(|(at_us, of)| *of == client && is_since(*at_us));
     let passed = &record.accounts.iter().find(|account| account.client == client)?.passed;
