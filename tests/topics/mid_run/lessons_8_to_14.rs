@@ -85,3 +85,12 @@ fn rounds_of_gossip_are_counted_alike_if_the_writers_clock_is_ahead() {
     let rounds = played.fired("round-begins");
     assert_eq!(Vec::from_iter(rounds.iter().map(|fired| bound(fired, "round"))), ["1", "2", "3"]);
 }
+
+#[test]
+fn a_healthy_leader_survives_a_quorum_check_that_was_off_for_a_while() {
+    let mut played = steady("raft").set("check_quorum", true).play_ms(0);
+    played.leader();
+    // From just after one check to just before the next.
+    played.run_ms(605).now(set("check_quorum", 0)).run_ms(590).now(set("check_quorum", 1));
+    played.run_ms(2_000).never("leader-lost-quorum");
+}

@@ -279,7 +279,14 @@ impl Breaker {
             return false;
         }
         cx.rule("open");
-        cx.say(|| format!("{} of {} calls failed: I open the breaker.", seen.failed, seen.calls));
+        cx.say(|| {
+            let Results { calls, failed, slow } = seen;
+            if failed * 100 >= settings.failed_percent * calls {
+                format!("{failed} of {calls} calls failed: I open the breaker.")
+            } else {
+                format!("{slow} of {calls} calls were slow: I open the breaker.")
+            }
+        });
         self.change(State::Open, seen);
         true
     }

@@ -19,7 +19,7 @@ static EPHEMERAL: Erased<ephemeral::Ephemeral> = Erased::new();
 /// The algorithms of the lesson.
 pub const TOPIC: Topic = Topic {
     number: 8,
-    revision: 5,
+    revision: 6,
     algorithms: &[
         Entry {
             id: "raft",

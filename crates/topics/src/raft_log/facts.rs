@@ -21,7 +21,7 @@ type Seen<'a> = Observation<'a, RaftLog>;
 pub const ALL: &[Fact<RaftLog>] = &[
     Fact::milestone(
         "leader-elected",
-        "Node {node} has a majority, {votes} votes, and leads term {term}.",
+        "Node {node} has a majority, {votes} of the votes, and leads term {term}.",
         |seen| leader_elected(seen).filter(|_| !is_loading(seen)),
     ),
     Fact::milestone("leader-crashed", "Node {node}, the leader of term {term}, crashed.", |seen| {

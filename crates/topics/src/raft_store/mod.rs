@@ -49,7 +49,7 @@ static STORE: Erased<Store> = Erased::new();
 /// The algorithm of lesson 8's deep dive, and of etcd's stale read.
 pub const TOPIC: Topic = Topic {
     number: 105,
-    revision: 2,
+    revision: 3,
     algorithms: &[Entry {
         id: "raft-store",
         name: "Key-value store on Raft",

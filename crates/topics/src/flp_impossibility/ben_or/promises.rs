@@ -20,7 +20,7 @@ pub const ASSUMPTIONS: [Assumption; 3] = joined(&[
         [
             "fixed-t",
             "The number t stays the same.",
-            "t changed, so nodes may count votes differently",
+            "the number t changed, so nodes may count votes differently",
         ],
         PAPER,
         &[TOLERATED.index()],

@@ -224,8 +224,10 @@ fn leader_progress<'a>(
         });
         return None;
     };
+    // A check that is armed needs these answers if the setting is on again when it fires.
+    let is_checking = cx.on(CHECK_QUORUM) || leadership.checks_quorum;
     let progress = progress_of(leadership, from)?;
-    if cx.on(CHECK_QUORUM) {
+    if is_checking {
         progress.heard = true;
     }
     Some(progress)

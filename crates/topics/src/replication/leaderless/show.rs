@@ -131,7 +131,7 @@ fn answered(seen: &Seen<'_>) -> Option<(NodeId, super::Answered)> {
 }
 
 const FACTS: &[Fact<Leaderless>] = &[
-    Fact::detail("write-acknowledged", "{value} is acknowledged: {w} nodes have it.", |seen| {
+    Fact::detail("write-acknowledged", "{value} is acknowledged with {w} of its copies.", |seen| {
         let (node, answered) = answered(seen)?;
         answered.is_write.then(|| {
             Bindings::node(node)
