@@ -100,7 +100,7 @@ fn a_log_that_a_clock_jump_has_emptied_has_not_held_its_limit() {
 
 #[test]
 fn no_whole_window_is_without_requests_before_the_first_has_ended() {
-    let run = run("shared-limiter").set("without_store", "refuse the request").at(0, crash(0));
+    let run = run("shared-limiter").set("without_store", "refuse the request").at(1, crash(0));
     assert!(run.play_s(2).fired("nobody-passes")[0].time_us >= 1_000_000);
 }
 

@@ -70,7 +70,7 @@ fn a_batch_that_the_input_does_not_fill_is_not_said_to_outlast_the_session() {
 
 #[test]
 fn earlier_silence_is_not_counted_in_a_shorter_heartbeat_interval() {
-    let crashed = steady("heartbeats").nodes(2).at(3_000, crash(1));
+    let crashed = steady("heartbeats").nodes(2).at(3_010, crash(1));
     let played = crashed.clone().at(3_250, set("interval_ms", 10)).play_s(4);
     played.happens("crash-noticed").never("slow-to-notice");
 
