@@ -182,6 +182,16 @@ fn a_rule_switched_off_parts_where_the_vote_is_forgotten() {
 }
 
 #[test]
+fn what_a_node_says_where_the_runs_part_is_one_sentence() {
+    let (index, _) = crate::kit::param(entry("epidemic").algorithm, "fanout");
+    let scenario = run("epidemic").nodes(100).scenario();
+    let mut runs = Runs::new(&scenario, Difference::Param { index, value: 3 });
+    runs.play(200_000);
+    let said = runs.watch.parting.unwrap().there;
+    assert_eq!((said.matches("; ").count(), said.matches('.').count()), (2, 0), "{said}");
+}
+
+#[test]
 fn both_runs_rewind_and_go_on_in_step_and_come_to_the_same() {
     let scenario = raft(7);
     let mut runs = Runs::new(&scenario, param("vote_once_a_term", 0));

@@ -93,8 +93,7 @@ impl Watch {
             && is_same_state
             && sent(here, a).eq(sent(there, b));
         (!is_same).then(|| {
-            let ways: [fn(&Timeline, &Event, &Timeline) -> String; 3] =
-                [|_, event, _| event.said.join("; "), sends, becomes];
+            let ways: [fn(&Timeline, &Event, &Timeline) -> String; 3] = [says, sends, becomes];
             let mut words = ways.iter().map(|way| (way(here, a, there), way(there, b, here)));
             words.find(|(here, there)| here != there).unwrap_or_else(|| {
                 // The states differ, but not in any displayed field.
@@ -125,6 +124,12 @@ fn sent<'a>(
     // Events other than choices send nothing.
     let count = if event.sent == 0 { 0 } else { usize::MAX };
     timeline.clock().sent().take(count).map(|flight| (flight.id.to, flight.payload.fingerprint()))
+}
+
+/// What the event's node said, as one sentence.
+fn says(_: &Timeline, event: &Event, _: &Timeline) -> String {
+    let clauses = event.said.iter().map(|words| words.trim_end_matches('.'));
+    Vec::from_iter(clauses).join("; ")
 }
 
 /// Describes the messages that the last event sent.
