@@ -108,7 +108,7 @@ fn a_new_t_ends_agreement() {
     let raised = run("ben-or").nodes(5).at(50, set("tolerated", 2)).play_ms(51);
     assert_eq!(
         standing(&raised, "agreement"),
-        "not promised: t changed, so nodes may count votes differently"
+        "not promised: the number t changed, so nodes may count votes differently"
     );
 }
 
