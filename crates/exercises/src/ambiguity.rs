@@ -1,8 +1,7 @@
 //! Lines that can be read, but probably not as they were meant. A newly typed text is refused for
 //! them. A link must keep opening, so its exercise says how it reads them.
 
-use crate::families::{offset, queue, ring, timeouts};
-use crate::{Family, Result, logs, notation};
+use crate::{Family, Result, notation};
 
 pub struct Ambiguity {
     /// The error for a newly typed text.
@@ -13,14 +12,7 @@ pub struct Ambiguity {
 
 /// Finds none in a text that can't be read at all.
 pub fn all(family: &Family, text: &str) -> Vec<Ambiguity> {
-    match family.id {
-        "offset" => offset::ambiguities(text),
-        "queue" => queue::bare_numbers(text),
-        "ring" => ring::settings_among_nodes(text),
-        "timeouts" => timeouts::TIMED.bare_numbers(text),
-        "raft-log" | "raft-votes" => logs::settings_among_servers(text),
-        _ => Vec::new(),
-    }
+    family.notation.as_ref().map_or_else(Vec::new, |notation| (notation.ambiguities)(text))
 }
 
 /// Whether this line is written as `f = 2`, while another of the `rows` has a colon. Both are given

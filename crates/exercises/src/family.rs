@@ -45,6 +45,8 @@ pub struct Notation {
     /// What can be asked of such a text: an id, and a label.
     pub questions: &'static [(&'static str, &'static str)],
     pub(crate) solve: fn(&str, Topics<'_>) -> Result<Value>,
+    /// The lines of a text that can be read, but probably not as they were meant.
+    pub(crate) ambiguities: fn(&str) -> Vec<ambiguity::Ambiguity>,
 }
 
 /// The family with this id.

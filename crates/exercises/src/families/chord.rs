@@ -28,6 +28,7 @@ pub static FAMILY: Family = Family {
             ("route", "The route"),
         ],
         solve: |text, topics| answers::of(&FAMILY, text, topics),
+        ambiguities: |_| Vec::new(),
     }),
     generate,
     pose,

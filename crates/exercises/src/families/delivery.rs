@@ -25,6 +25,7 @@ pub static FAMILY: Family = Family {
         help: "Give each node a line, for up to 6 nodes and 40 events. s1 broadcasts post 1, and r1 is its arrival. The question is about the last node, which only listens, and which every post must reach.",
         questions: &[("causal", "Causal order"), ("fifo", "FIFO order")],
         solve: |text, topics| answers::of(&FAMILY, text, topics),
+        ambiguities: |_| Vec::new(),
     }),
     generate,
     pose,

@@ -29,6 +29,7 @@ pub static FAMILY: Family = Family {
             ("quorum", "The size of a quorum"),
         ],
         solve: |text, topics| answers::of(&FAMILY, text, topics),
+        ambiguities: |_| Vec::new(),
     }),
     generate,
     pose,

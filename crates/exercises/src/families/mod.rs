@@ -10,17 +10,17 @@ mod delivery;
 mod generals;
 mod history;
 mod merge;
-pub(crate) mod offset;
+mod offset;
 mod paxos;
-pub(crate) mod queue;
+mod queue;
 mod quorums;
 mod raft_log;
 mod raft_votes;
 mod recovery;
-pub(crate) mod ring;
+mod ring;
 mod schedule;
 mod stamps;
-pub(crate) mod timeouts;
+mod timeouts;
 
 use crate::Family;
 

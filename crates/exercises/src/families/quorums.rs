@@ -28,6 +28,7 @@ pub static FAMILY: Family = Family {
             ("cluster", "The smallest cluster"),
         ],
         solve: |text, topics| answers::of(&FAMILY, text, topics),
+        ambiguities: |_| Vec::new(),
     }),
     generate,
     pose,

@@ -24,6 +24,7 @@ pub static FAMILY: Family = Family {
         help: "One log on a line: the term of each entry. A row of indices may stand above. A server may be (down), or the (candidate). Up to 7 logs of 12 entries.",
         questions: &[("winners", "Who can win"), ("voters", "Who votes for the candidate")],
         solve,
+        ambiguities: logs::settings_among_servers,
     }),
     generate,
     pose,

@@ -24,6 +24,7 @@ pub static FAMILY: Family = Family {
         help: "The first line is the Coordinator, (down) or (restarted). Then come 2 to 5 banks, named like A, P1, or Bank east, which may be (down) or (cut off). Each line has the last record in that node’s log: empty, yes, commit, or abort. INIT, READY, and PREPARED work too.",
         questions: &[("one", "The first uncertain bank"), ("all", "Every uncertain bank")],
         solve: |text, topics| answers::of(&FAMILY, text, topics),
+        ambiguities: |_| Vec::new(),
     }),
     generate,
     pose,

@@ -33,6 +33,7 @@ pub static FAMILY: Family = Family {
             ("replicas", "Where the copies go"),
         ],
         solve: |text, topics| answers::of(&FAMILY, text, topics),
+        ambiguities: settings_among_nodes,
     }),
     generate,
     pose,
@@ -58,7 +59,7 @@ fn is_name(name: &str) -> bool {
 }
 
 /// The lines such as `f = 1`, which are read as a node with one token.
-pub fn settings_among_nodes(text: &str) -> Vec<Ambiguity> {
+fn settings_among_nodes(text: &str) -> Vec<Ambiguity> {
     let Ok(sheet) = KEYS.read(text) else { return Vec::new() };
     let rows = sheet.rows();
     let numbers = Vec::from_iter(rows.iter().map(|row| row.number));

@@ -25,6 +25,7 @@ pub static FAMILY: Family = Family {
             ("drift", "The timeout with drift"),
         ],
         solve: |text, topics| answers::of(&FAMILY, text, topics),
+        ambiguities: |text| TIMED.bare_numbers(text),
     }),
     generate,
     pose,
@@ -46,7 +47,7 @@ static KEYS: Keys = Keys::only(&[
     Key("nodes: 5", &[]),
 ]);
 
-pub static TIMED: Timed =
+static TIMED: Timed =
     Timed { keys: &KEYS, times: &["period", "fastest", "slowest", "timeout"], rates: &[] };
 
 fn generate(level: u8, dice: &mut Dice, _: Topics<'_>) -> Result<Generated> {

@@ -26,6 +26,7 @@ pub static FAMILY: Family = Family {
         help: "A filter has up to 64 “bits”, and hash functions “h1” to at most “h4”, such as (2x + 3) mod 11, with one mod or two. “keys” and “lookups” each have up to 8 numbers below 100,000. To size a filter, give the “count” of keys, and “false positives: 1%” or “one in: 100”.",
         questions: &[("bits", "Bits and false positives"), ("size", "The size of a filter")],
         solve: |text, topics| answers::of(&FAMILY, text, topics),
+        ambiguities: |_| Vec::new(),
     }),
     generate,
     pose,

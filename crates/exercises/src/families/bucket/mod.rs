@@ -25,6 +25,7 @@ pub static FAMILY: Family = Family {
         help: "“Capacity” is up to 30 tokens. For who passes, the bucket gains one token every “Period” (1 to 10 seconds), and “Times” has up to 20 requests, at whole seconds up to 99. For a burst, it gains “Refill” tokens a second, and the client sends at a higher “Rate”, up to 25 a second. With units such as Mb and Mbps on all three, it asks how long the burst lasts.",
         questions: &[("passes", "Which requests pass"), ("burst", "The longest burst")],
         solve: |text, topics| answers::of(&FAMILY, text, topics),
+        ambiguities: |_| Vec::new(),
     }),
     generate,
     pose,

@@ -28,6 +28,7 @@ pub static FAMILY: Family = Family {
         help: "One process on a line: s1 sends message 1, r1 receives it, and e is a local event. Or name the events, and add messages as “b -> d”. A cut gives each process’s last event before it, or counts them. For a snapshot, s20 pays 20, sa starts it at A, and rb receives B’s marker. Up to 6 processes, 40 events, and 4 cuts.",
         questions: &[("consistent", "Consistent cuts"), ("in-flight", "Messages in flight")],
         solve,
+        ambiguities: |_| Vec::new(),
     }),
     generate,
     pose,

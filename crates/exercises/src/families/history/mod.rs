@@ -36,6 +36,7 @@ pub static FAMILY: Family = Family {
             ("reads", "What a read may return"),
         ],
         solve,
+        ambiguities: |_| Vec::new(),
     }),
     generate: generator::generate,
     pose,

@@ -33,6 +33,7 @@ pub static FAMILY: Family = Family {
             ("register", "An LWW-Register"),
         ],
         solve: |text, topics| answers::of(&FAMILY, text, topics),
+        ambiguities: |_| Vec::new(),
     }),
     generate,
     pose,

@@ -3,8 +3,6 @@
 mod given;
 mod minimum;
 
-pub use given::ambiguities;
-
 use crate::blank::{Blank, Claim, Quantity, Unit};
 use crate::dice::Dice;
 use crate::family::{Generated, unknown};
@@ -35,6 +33,7 @@ pub static FAMILY: Family = Family {
             ("commit-wait", "Commit wait"),
         ],
         solve: |text, topics| answers::of(&FAMILY, text, topics),
+        ambiguities: given::ambiguities,
     }),
     generate,
     pose,

@@ -29,6 +29,7 @@ pub static FAMILY: Family = Family {
         help: "Begin with “Acceptors: X Y Z”, up to 7. Then give up to 16 requests as they arrive: “Prepare 4 wants blue to X Y”, “Accept 4 to all”, or “P1: accept(4, blue) -> X”. Above them, “X: promised 3, accepted red in 2” gives a state. Without “Acceptors”, the lesson’s nodes play, and “Prepare 0 2” goes from node 0 to node 2. “Nodes: 5” on the first line makes them five.",
         questions: &[("replies", "Every reply"), ("value", "The value to propose")],
         solve: |text, topics| answers::of(&FAMILY, text, topics),
+        ambiguities: |_| Vec::new(),
     }),
     generate,
     pose,

@@ -33,6 +33,7 @@ pub static FAMILY: Family = Family {
             ("mix", "The wait, from a mix"),
         ],
         solve: |text, topics| answers::of(&FAMILY, text, topics),
+        ambiguities: bare_numbers,
     }),
     generate,
     pose,
@@ -71,7 +72,7 @@ static TIMED: Timed = Timed {
 const QUANTITIES: [&str; 7] =
     ["S", "service", "service rate", "rate", "load", "wait", "time inside"];
 
-pub fn bare_numbers(text: &str) -> Vec<Ambiguity> {
+fn bare_numbers(text: &str) -> Vec<Ambiguity> {
     let is_s_a_count = KEYS.read(text).is_ok_and(|sheet| s_as_servers(&sheet).is_some());
     let times = if is_s_a_count { &TIMED.times[1..] } else { TIMED.times };
     Timed { times, ..TIMED }.bare_numbers(text)

@@ -32,6 +32,7 @@ pub static FAMILY: Family = Family {
             ("matching", "Log Matching"),
         ],
         solve,
+        ambiguities: logs::settings_among_servers,
     }),
     generate,
     pose,

@@ -27,6 +27,7 @@ pub static FAMILY: Family = Family {
         help: "The operations in the order of time, or a table with a column for each transaction. r1(X) is T1’s read of X. Commits are optional, and a transaction that aborts (a1) is left out. Up to 6 transactions and 30 reads and writes.",
         questions: &[("order", "A serial order or a cycle"), ("arrows", "The precedence graph")],
         solve,
+        ambiguities: |_| Vec::new(),
     }),
     generate,
     pose,

@@ -31,6 +31,7 @@ pub static FAMILY: Family = Family {
             ("concurrent", "Concurrent events"),
         ],
         solve,
+        ambiguities: |_| Vec::new(),
     }),
     generate,
     pose,
