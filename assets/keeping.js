@@ -39,6 +39,8 @@
   /** @type {"dock" | "text" | undefined} What the coming `hashchange` is about, unless it is a run. */
   let step;
   let isLeavingDock = false;
+  /** Whether another page, or this one again, is on its way. Chromium drops an entry's state if its address changes during a reload. */
+  let isLeavingPage = false;
   /** Whether the reader has come back to this entry, and has done nothing since. */
   let hasComeBack = Boolean(history.state?.visit);
 
@@ -82,7 +84,7 @@
   const keep = () => {
     fragment = location.hash;
     const before = work.fragment;
-    if (!store() || shownVisit !== entry.visit || isLeavingDock) return;
+    if (!store() || shownVisit !== entry.visit || isLeavingDock || isLeavingPage) return;
 
     // An exercise has the address until the reader returns to their run.
     const isOfExercise = fragment.includes("=") && !OPENS_RUN.test(fragment);
@@ -210,6 +212,10 @@
     write("replaceState", { ...entry, cameBy: undefined }, "");
   };
   addEventListener("faultline:forget", forget);
+
+  addEventListener("beforeunload", () => { isLeavingPage = true; });
+  // The reader may have stopped the loading, or have come back.
+  for (const type of ["pointerdown", "keydown", "pageshow"]) addEventListener(type, () => { isLeavingPage = false; }, true);
 
   addEventListener("faultline:changed", keepSoon);
   // The reader may be on their way to the address bar.

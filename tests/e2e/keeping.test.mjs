@@ -1,8 +1,9 @@
 // The reader's own run: in the address, after Reload and Back, and for somebody who gets its link.
 
 import assert from 'node:assert/strict';
+import { setTimeout } from 'node:timers/promises';
 import { LAPTOP, TOUCH, eventually, eventuallyIs, readerTest } from './harness.mjs';
-import { LESSON, choose, control, dock, freeze, leaders, linkOf, live, node, now, openLesson, openTool, pause, playUntil, steps, task } from './lesson.mjs';
+import { LESSON, choose, control, dock, freeze, key, leaders, linkOf, live, node, now, openLesson, openTool, pause, playUntil, steps, task } from './lesson.mjs';
 import { experiment, progress, setUp } from './text.mjs';
 
 /** @typedef {import('playwright-core').Page} Page */
@@ -62,6 +63,25 @@ readerTest('a changed run is in the address, a reload keeps it with its note, an
   assert.ok(await isSent(recipient));
   await eventually('its section', () =>
     recipient.locator('[id="a=bully"]').evaluate((section) => section.checkVisibility() && Math.abs(section.getBoundingClientRect().top) < innerHeight / 2));
+});
+
+readerTest('a slow reload just after a move keeps the run as the reader’s own', DESK, async (page) => {
+  await openLesson(page, '#a=bully');
+  await crash(page, 1);
+  await hasLink(page);
+
+  // The page arrives after the address was due to follow the move.
+  await page.route(`**/${LESSON}`, (route) => setTimeout(1500).then(() => route.continue()));
+  const loaded = page.waitForEvent('load');
+  await key(page, 'Step').evaluate((/** @type {HTMLElement} */ step) => {
+    step.click();
+    location.reload();
+  });
+  await loaded;
+
+  await live(page);
+  await hasDown(page, 1);
+  assert.equal(await isSent(page), false);
 });
 
 readerTest.slow('an experiment goes on after a jump to a section, a reload, and Back from another page', DESK, async (page) => {
