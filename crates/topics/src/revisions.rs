@@ -13,7 +13,7 @@ const EVENTS_CHANGED: &[(&str, u16)] = &[
     ("leaderless", 9),
     ("chain", 8),
     ("merkle", 8),
-    ("sharding", 5),
+    ("sharding", 6),
     ("balancing", 5),
     ("two-phase-commit", 6),
     ("three-phase-commit", 6),

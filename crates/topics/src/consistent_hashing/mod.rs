@@ -18,7 +18,7 @@ static BALANCING: Erased<balancing::Balancing> = Erased::new();
 /// The algorithms of the lesson.
 pub const TOPIC: Topic = Topic {
     number: 5,
-    revision: 3,
+    revision: 4,
     algorithms: &[
         Entry {
             id: "sharding",

@@ -50,6 +50,8 @@ pub fn on_message(membership: &mut Membership, from: NodeId, message: &Message, 
             cx.say(|| format!("All keys are where view {version} wants them."));
             if view.is_repair() {
                 announce(membership, at_rest(version + 1, &view.now), cx);
+            } else if let Some((id, command)) = membership.early.take() {
+                change(membership, &view, id, command, cx);
             }
         }
         _ => {}
@@ -121,7 +123,27 @@ pub fn on_command(membership: &mut Membership, id: CommandId, command: Command, 
     if !membership.asked.insert(id) {
         return;
     }
-    match next_view(membership, &view, command, cx) {
+
+    // The first view moves no key, so a change only has to wait until the nodes have reported.
+    let is_starting = view.version == 1 && !membership.is_settled();
+    let can_wait =
+        matches!(command, Command::Join { .. } | Command::Move { .. } | Command::Leave(_));
+    if is_starting && can_wait && membership.early.is_none() {
+        cx.say(|| "The nodes are still starting, so this change waits for them.".to_owned());
+        membership.early = Some((id, command));
+    } else {
+        change(membership, &view, id, command, cx);
+    }
+}
+
+fn change(
+    membership: &mut Membership,
+    view: &View,
+    id: CommandId,
+    command: Command,
+    cx: &mut Cx<'_>,
+) {
+    match next_view(membership, view, command, cx) {
         Err(why) => cx.reply(id, Outcome::Refused(why)),
         Ok(next) => {
             cx.rule("change the members");

@@ -1,6 +1,6 @@
 //! What the membership and the storage nodes hold, and what they wait for.
 
-use super::message::Op;
+use super::message::{Command, Op};
 use super::retry::Awaited;
 use crate::consistent_hashing::placement::Placement;
 use engine::sim::sorted::{SortedMap, SortedSet};
@@ -126,6 +126,8 @@ pub struct Membership {
     pub asked: SortedSet<CommandId>,
     /// Nodes that have handed off what they had to in the latest view.
     pub moved: SortedSet<NodeId>,
+    /// A change that was asked for while the nodes were still starting.
+    pub early: Option<(CommandId, Command)>,
 }
 
 impl Membership {
