@@ -1,9 +1,10 @@
 //! Questions that readers bring to the sandbox, staged with their numbers.
 
 use crate::page::Page;
-use faultline::sim::{Argument, Choice, CommandCall, Intervention, NodeId};
+use faultline::sim::free_play::Work;
+use faultline::sim::{Argument, Choice, CommandCall, Intervention, NodeId, Outcome};
 use presenter::action::{Action, Setting};
-use presenter::controller::encore::is_extra;
+use presenter::controller::encore::{is_extra, next_work};
 
 fn staged(lesson: &str, id: &str, nodes: Option<u16>, params: &[(&str, i64)]) -> Page {
     let mut page = Page::of_sandbox(lesson);
@@ -83,6 +84,41 @@ fn a_larger_fan_out_reaches_a_hundred_nodes_sooner() {
         first_us(&page, "everyone-knows").unwrap()
     });
     assert!(fast_us < slow_us, "{fast_us} and {slow_us}");
+}
+
+#[test]
+fn a_node_that_joins_a_new_ring_at_once_gets_its_keys() {
+    let mut page = staged("05", "sharding", None, &[("tokens", 100)]);
+    assert_eq!(page.run.now_us(), 0);
+    ask(&mut page, 0, "join", vec![Argument::Number(5), Argument::Number(1)]);
+
+    let timeline = page.run.timeline.borrow();
+    let join = &timeline.clock().world().operations()[0];
+    assert!(matches!(join.done, Some((_, Outcome::Done(_)))), "{join:?}");
+    assert!(timeline.fired().iter().any(|fired| fired.bindings.value("moved").is_some()));
+}
+
+#[test]
+fn a_request_that_is_refused_on_the_spot_is_told_with_the_reason() {
+    let mut page = staged("05", "sharding", None, &[]);
+    page.play(20_000.0);
+    ask(&mut page, 0, "join", vec![Argument::Number(1), Argument::Number(1)]);
+
+    let said = &page.run.said.as_ref().unwrap().say;
+    assert!(said.ends_with("That is refused (“that node is already a member”)."), "{said}");
+}
+
+#[test]
+fn gossip_gets_no_second_value_where_the_picture_shows_no_values() {
+    for (nodes, gets_one) in [(9, true), (32, false)] {
+        let mut page = staged("14", "epidemic", Some(nodes), &[]);
+        page.act(Action::PauseAt(5_000_000));
+        make(&mut page, Choice::Crash(NodeId(0)));
+
+        let timeline = page.run.timeline.borrow();
+        let work = next_work(&timeline);
+        assert_eq!(matches!(work, Work::Requests(_)), gets_one, "{nodes} nodes");
+    }
 }
 
 #[test]

@@ -2,7 +2,8 @@
 
 use super::{Record, Sentence, What};
 use crate::controller::deed_words::{deed_in_words, refusal_in_words, together_in_words};
-use engine::sim::{Bindings, Intervention, Timeline, capital};
+use crate::controller::why::refused_at_once;
+use engine::sim::{Bindings, Choice, Intervention, Timeline, World, capital};
 use lessons::{Caption, goal};
 
 /// A sentence with an event's values in its braces; `None` if the event lacks one.
@@ -99,5 +100,16 @@ fn one_deed(
     }
 
     let authored = authored_deed(what, run, captions).map(|(say, _)| say);
-    authored.or_else(|| deed_in_words(what, step, run))
+    let said = authored.or_else(|| deed_in_words(what, step, run))?;
+    Some(match instant_refusal(what, run.clock().world()) {
+        Some(refusal) => format!("{said} {refusal}"),
+        None => said,
+    })
+}
+
+/// Tells why a deed was refused, if it is a request that was refused on the spot.
+fn instant_refusal(what: &Intervention, world: &World) -> Option<String> {
+    let Intervention::Do(Choice::Command { id, .. }) = what else { return None };
+    let operation = world.operations().iter().rfind(|operation| operation.id == *id)?;
+    refused_at_once(operation, world)
 }

@@ -22,7 +22,7 @@ mod words;
 pub(super) use authored::{Authored, of_history};
 pub(super) use finding::Finding;
 pub use menu::questions;
-pub(super) use words::own_words;
+pub(super) use words::{own_words, refused_at_once};
 
 use super::moment::Moment;
 use super::narrator::Sentence;

@@ -9,7 +9,7 @@ use crate::controller::deed_words::{quoted, request};
 use crate::controller::moment::Moment;
 use crate::controller::narrator::{Record, Sentence};
 use engine::sim::sorted::sort_by_key;
-use engine::sim::{Outcome, Timeline, capital};
+use engine::sim::{Timeline, capital};
 
 /// At most this many stops, of which the last shows the finding.
 pub fn stops(inquiry: &Inquiry<'_>, stops_max: usize) -> Vec<Sentence> {
@@ -127,10 +127,8 @@ fn of_moves(links: &[Link<'_>], last: &Happening, past: &Past) -> Sentence {
 fn refusal(one: &Happening, past: &Past) -> Option<String> {
     let world = past.world();
     let operation = &world.operations()[one.answered?];
-    let is_refused = one.is_request()
-        && operation.invoked_us == one.event.time_us
-        && matches!(operation.done, Some((_, Outcome::Refused(_))));
-    is_refused.then(|| format!("That {}.", words::answer(operation, false, world)))
+    let is_own = one.is_request() && operation.invoked_us == one.event.time_us;
+    words::refused_at_once(operation, world).filter(|_| is_own)
 }
 
 /// Tells of the answer to an earlier request.

@@ -107,6 +107,12 @@ impl State {
     }
 }
 
+/// A sentence with the reason, if the request was refused in the instant in which it was made.
+pub fn refused_at_once(operation: &Operation, world: &World) -> Option<String> {
+    let Some((done_us, Outcome::Refused(_))) = operation.done else { return None };
+    (done_us == operation.invoked_us).then(|| format!("That {}.", answer(operation, false, world)))
+}
+
 /// What has become of a request: "returns 7".
 pub fn answer(operation: &Operation, has_history: bool, world: &World) -> String {
     let commands = world.algorithm().commands();

@@ -6,7 +6,7 @@ use super::params::{INTERVAL, topology};
 use super::show::latest;
 use super::story::Story;
 use super::topology::Topology;
-use super::{Epidemic, Message};
+use super::{Epidemic, Message, scene};
 use crate::common::absence::lost_anyway;
 use crate::common::text::several;
 use engine::sim::free_play::{Aftermath, Ask, Fault, Work};
@@ -38,8 +38,8 @@ pub fn consequence(after: &After<'_>) -> Option<String> {
 }
 
 pub fn next_work(cluster: &Cluster<'_, Epidemic>, story: &Story) -> Work {
-    // A crowd shows who has heard anything, so a second value would spread unseen.
-    let needs_news = story.know.len() == story.up.len() && !Layout::is_crowd(cluster.nodes());
+    // A larger cluster shows only who has heard anything, so a second value would spread unseen.
+    let needs_news = story.know.len() == story.up.len() && cluster.nodes() <= scene::NODES_MAX;
     let Some(writer) = story.up.first().filter(|_| needs_news || story.latest.is_none()) else {
         return Work::Ongoing;
     };

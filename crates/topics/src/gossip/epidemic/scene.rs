@@ -10,7 +10,7 @@ use engine::sim::scene::{Fill, Knob, Level, Piece, Scene, Seat, Seats, Staging};
 use engine::sim::{Cluster, NodeId, Tone};
 
 /// More nodes than this have no room for drawings.
-const NODES_MAX: u16 = 9;
+pub const NODES_MAX: u16 = 9;
 /// How many keys a node shows.
 const KEYS_SHOWN: usize = 2;
 
