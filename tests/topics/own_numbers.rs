@@ -1,8 +1,8 @@
 //! Questions with a reader's own numbers, and the answers that the picture and the tables give.
 
-use crate::kit::{Inspect, Played, Run, ask, everywhere, param, run};
+use crate::kit::{Inspect, Played, Run, ask, crash, everywhere, param, run};
 use faultline::sim::free_play::Work;
-use faultline::sim::scene::{Drawing, Scene};
+use faultline::sim::scene::{Drawing, Knob, Scene};
 use faultline::sim::tuning::{Changed, Settings};
 use faultline::sim::{Conditions, Exhibit, Latency};
 
@@ -91,6 +91,34 @@ fn a_latency_that_overloads_a_shared_queue_is_named_everywhere() {
         assert!(load.note.contains("round trip of 10 ms"));
         assert!(played.row("How many servers?", "5 servers").note.starts_with("enough"));
     }
+}
+
+#[test]
+fn the_load_is_that_of_the_servers_that_are_up() {
+    let load = |played: &Played| {
+        scene(played).knobs.into_iter().find_map(|knob| match knob {
+            Knob::Slider(slider) => Some(slider.says),
+            _ => None,
+        })
+    };
+    let mut played = pool(300, 10).at(500, crash(5)).play_s(1);
+    assert_eq!(load(&played).unwrap(), "100%: 300 a second");
+    assert_eq!(bar(&played, "spare capacity"), "0%");
+
+    played.crash(2).crash(3).crash(4);
+    assert_eq!(load(&played).unwrap(), "300 a second");
+}
+
+#[test]
+fn a_breaker_that_has_seen_too_few_calls_says_so() {
+    let run = run("breaker").nodes(2).set("calls_per_s", 0).set("service", "failing");
+    let played = run.at(10, ask(1, "call")).at(20, ask(1, "call")).play_s(1);
+
+    let is_explained = |drawing: &Drawing| {
+        let Drawing::Slots(window) = drawing else { return false };
+        window.label == "2 of 2 failed (needs 5 calls)"
+    };
+    assert!(drawings(&played).iter().any(is_explained));
 }
 
 #[test]

@@ -309,17 +309,15 @@ fn comparison(cluster: &Cluster<'_, Queueing>, servers: u16) -> Level {
     level("spare capacity").says(percent(spare)).share(spare).tone(Tone::Follower)
 }
 
-/// How many customers these servers can serve in a second, at their present speeds.
-fn capacity_per_s(cluster: &Cluster<'_, Queueing>, servers: impl Iterator<Item = NodeId>) -> f64 {
+/// How many customers the running servers can serve in a second, at their present speeds.
+fn running_capacity_per_s(cluster: &Cluster<'_, Queueing>) -> f64 {
     let service_us = cluster.params().us(SERVICE) as f64;
     let round_trip_us = round_trip_us(cluster);
-    let disks = servers.filter_map(|node| cluster.disk(node));
-    disks.map(|disk| 1e6 / (service_us * 100.0 / f64::from(disk.percent) + round_trip_us)).sum()
-}
 
-fn running_capacity_per_s(cluster: &Cluster<'_, Queueing>) -> f64 {
     let servers = (FIRST_SERVER..cluster.nodes()).map(NodeId);
-    capacity_per_s(cluster, servers.filter(|node| cluster.status(*node) == Status::Up))
+    let running = servers.filter(|node| cluster.status(*node) == Status::Up);
+    let disks = running.filter_map(|node| cluster.disk(node));
+    disks.map(|disk| 1e6 / (service_us * 100.0 / f64::from(disk.percent) + round_trip_us)).sum()
 }
 
 /// The clause that names a latency which takes capacity away; empty if there is none.
@@ -342,19 +340,23 @@ pub fn amounts(cluster: &Cluster<'_, Queueing>) -> String {
     )
 }
 
-/// The arrivals, as a share of what the servers can do at their present speeds.
+/// The arrivals, as a share of what the running servers can do at their present speeds.
 fn load(cluster: &Cluster<'_, Queueing>, servers: u16) -> Slider {
     let params = cluster.params();
     let capacity = 60e6 * f64::from(servers) / params.us(SERVICE) as f64;
     let (least, most) = params::ARRIVALS_RANGE;
     let step = ((capacity / 100.0).round() as i64).max(1);
     let ends = [LOADS.0, LOADS.1].map(|load| (load * step).clamp(least, most));
-    let arrivals = params.count(ARRIVALS_PER_MIN);
-    let capacity = 60.0 * capacity_per_s(cluster, (FIRST_SERVER..cluster.nodes()).map(NodeId));
-    let per_second = number(f64::from(arrivals) / 60.0);
+
+    let arrivals_per_s = f64::from(params.count(ARRIVALS_PER_MIN)) / 60.0;
+    let rate = format!("{} a second", number(arrivals_per_s));
+    let says = match running_capacity_per_s(cluster) {
+        0.0 => rate,
+        capacity_per_s => format!("{}: {rate}", percent(arrivals_per_s / capacity_per_s)),
+    };
     Slider::default()
         .label("Load")
         .param(ARRIVALS_PER_MIN.index())
         .range((ends[0], ends[1], step))
-        .says(format!("{}: {per_second} a second", percent(f64::from(arrivals) / capacity)))
+        .says(says)
 }

@@ -279,7 +279,7 @@ fn view_overview(
     let (here_x, here_y) = tiles.corner(from / tiles.cells, width);
     let filled = cells.values.filled(0, grid.len);
     let says = format!(
-        "{} {}s in all; {} are not 0. Each tile covers {}; darker means fuller.",
+        "{} {}s in all; {} are not 0. Each tile covers {}; a fuller one stands out more.",
         number(grid.len.into()),
         cells.unit,
         number(filled.into()),

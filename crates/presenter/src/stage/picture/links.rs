@@ -109,6 +109,7 @@ pub fn conditions_in_short(conditions: &Conditions) -> String {
     }
     match conditions.latency {
         Latency::Fixed(us) => format!("{} ms", us / 1_000),
+        Latency::Uniform(low_us, high_us) if low_us == high_us => format!("{} ms", low_us / 1_000),
         Latency::Uniform(low_us, high_us) => format!("{}–{} ms", low_us / 1_000, high_us / 1_000),
         Latency::Exponential(least_us, mean_us) => {
             format!("about {} ms", (least_us + mean_us) / 1_000)

@@ -77,7 +77,7 @@ pub fn beside_theory(cluster: &Cluster<'_, Bloom>, ghost: &Seen) -> Ledger {
             _ => Cell::new("not sure yet").tone(Tone::Pending),
         };
         let interval = format!("{} to {}", percent(low), percent(high));
-        let counts = format!("{} of {}", sample.wrong, sample.asked);
+        let counts = format!("{} of {}", number(sample.wrong as f64), number(sample.asked as f64));
         row.cell(Cell::new(percent(sample.measured())).hint("measured false positive rate"))
             .cell(Cell::new(interval).hint("95% confidence, however often you look"))
             .cell(Cell::new(counts).hint("false positives, of the absent keys asked for"))

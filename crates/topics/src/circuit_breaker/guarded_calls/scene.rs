@@ -61,6 +61,9 @@ fn window(breaker: &Breaker, settings: &Settings) -> Slots {
     let Results { calls, failed, .. } = breaker.seen();
     let label = match calls {
         0 => format!("opens at {}% failed", settings.failed_percent),
+        _ if settings.enough_calls && calls < settings.needed() => {
+            format!("{failed} of {calls} failed (needs {} calls)", settings.needed())
+        }
         _ => format!("{failed} of {calls} failed (opens at {}%)", settings.failed_percent),
     };
     latest(results(breaker), RESULTS_MAX).is_round(true).label(label)

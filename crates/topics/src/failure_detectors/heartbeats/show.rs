@@ -311,7 +311,11 @@ fn suspicion(cluster: &Cluster<'_, Heartbeats>, observer: Option<&Observer<'_>>)
         most *= 2.0;
     }
     let says = observer.map_or_else(String::new, |observer| {
-        format!("False positives at node {}: {}.", observer.node, mistakes.unwrap_or(0))
+        format!(
+            "False positives that node {} has noticed: {}.",
+            observer.node,
+            mistakes.unwrap_or(0)
+        )
     });
     Series {
         title: "Suspicion",
@@ -348,17 +352,17 @@ fn quality(observer: Option<&Observer<'_>>) -> Ledger {
     };
     Ledger::new(
         "Quality of service",
-        "What the first node that is up has measured for each of the others. A mistake is a suspicion that turned out to be wrong.",
+        "What the first node that is up has measured for each of the others. A mistake is a suspicion that a heartbeat has ended, so one that still stands isn't counted yet.",
     )
     .columns(watches.iter().map(|(other, _)| format!("node {other}")))
     .rows([
         row("timeout", "how long it may be silent now", &|watch| {
             Some(ms_or_seconds(watch.allowed_us as f64))
         }),
-        row("mistakes", "so far", &|watch| Some(watch.mistakes.to_string())),
+        row("mistakes", "that have ended so far", &|watch| Some(watch.mistakes.to_string())),
         row("between mistakes", "on average", &|watch| mean(elapsed_us(watch), watch)),
         row("a mistake lasts", "on average", &|watch| mean(watch.wrong_us as f64, watch)),
-        row("right", "share of the time, if it never crashed", &|watch| {
+        row("right", "share of the time, going by those mistakes", &|watch| {
             let wrong = watch.wrong_us as f64 / elapsed_us(watch);
             Some(percent(1.0 - wrong))
         }),

@@ -18,7 +18,8 @@ params! {
     pub WINDOW = window("Window"): 1..=50 commands, default 10;
 
     /// Empty, or the example of section 3: node 0 knows slots 1 to 134, 138, and 139, and node 2
-    /// led until now.
+    /// led until now. Slots 1 to 134 are discarded, and this simulation sends no snapshots, so a
+    /// node that loses its disk never catches up.
     pub START = start("Logs at the start"): choice ["empty", "the paper's example"];
 
     pub PHASE_1: Choices = rules::PHASE_1;

@@ -131,7 +131,7 @@ fn answered(seen: &Seen<'_>) -> Option<(NodeId, super::Answered)> {
 }
 
 const FACTS: &[Fact<Leaderless>] = &[
-    Fact::detail("write-acknowledged", "{value} is acknowledged, on {w} of the nodes.", |seen| {
+    Fact::detail("write-acknowledged", "{w} of the nodes confirm the write of {value}.", |seen| {
         let (node, answered) = answered(seen)?;
         answered.is_write.then(|| {
             Bindings::node(node)
