@@ -57,6 +57,16 @@ readerTest.slow('the sandbox lists the algorithms of other lessons, and a tool c
   assert.ok((await height()) > before + 100);
 });
 
+readerTest.slow('in a small cluster, each direction of a link takes its own latency', LAPTOP, async (page) => {
+  await openLesson(page, '#a=clock-sync', 'sandbox/10-clock-synchronization/');
+  await openTool(page, 'Settings');
+  await page.locator('#panel summary', { hasText: /network/i }).click();
+  await page.getByLabel('Where').selectOption({ label: 'the link Client→Time server' });
+  await field(page, 'Latency').last().fill('80');
+  await field(page, 'Latency').last().press('Enter');
+  await titleIs(page, /80 ms latency on the link Client→Time server/);
+});
+
 readerTest.slow('on a phone, Settings leaves the picture and Play in view', PHONE, async (page) => {
   for (const address of [SANDBOX, 'lessons/08-leader-election/']) {
     await openLesson(page, '#a=raft', address);

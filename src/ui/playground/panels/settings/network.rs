@@ -12,6 +12,8 @@ use yew::prelude::*;
 
 /// Where the sliders of latency end, in microseconds. Longer ones can be typed.
 const LATENCY_US_USUAL: u64 = 1_000_000;
+/// Up to this size, every link is offered. In a larger cluster, only the selected one is.
+const LISTED_LINKS_NODES_MAX: u16 = 4;
 /// Parts per million in a percent.
 const PERCENT_PPM: i64 = 10_000;
 /// Bandwidths on offer, in bytes per second; 0 is without limit.
@@ -109,7 +111,12 @@ pub fn network_control(
 
 fn scopes(nodes: u16, selected: Option<Selected>) -> Vec<Scope> {
     let mut scopes = vec![Scope::Everywhere];
-    if let Some(Selected::Link(a, b)) = selected {
+    if nodes <= LISTED_LINKS_NODES_MAX {
+        for from in (0..nodes).map(NodeId) {
+            let others = (0..nodes).map(NodeId).filter(|to| *to != from);
+            scopes.extend(others.map(|to| Scope::Link(from, to)));
+        }
+    } else if let Some(Selected::Link(a, b)) = selected {
         scopes.extend([Scope::Link(a, b), Scope::Link(b, a)]);
     }
     // Of a crowd, only the selected node is offered.
