@@ -63,6 +63,19 @@ fn a_failure_is_told_step_by_step_and_its_link_tells_it_again() {
 }
 
 #[test]
+fn a_step_tells_the_answer_that_its_request_got_at_once() {
+    let mut bench = bench("unique-ids");
+    bench.handle(Input::Edited(
+        "def request_generate(node, request):\n    reply(request, 7)\n".into(),
+    ));
+    check(&mut bench);
+
+    let stage = playground(&mut bench);
+    let last = stage.story().unwrap().lines.last().unwrap();
+    assert!(last.say.ends_with("is asked: generate. It answers 7."), "{}", last.say);
+}
+
+#[test]
 fn runs_open_with_their_nodes_running_and_no_step_begins_with_a_number() {
     let status = |stage: &Controller| stage.run.timeline.borrow().clock().world().status(NodeId(0));
     let mut bench = bench("broadcast");

@@ -208,6 +208,8 @@ readerTest.slow('a task with a clock fails its starter, and passes another algor
   await live(page);
   assert.equal(await check(page), 'failed');
   assert.match(await verdict(page).innerText(), /got 5 requests through/);
+  const endMs = (await verdict(page).innerText()).match(/up to (\d+) ms/)[1];
+  await eventuallyIs('the last step’s time', () => page.locator('.story-at').last().textContent(), `${(endMs / 1000).toFixed(3)} s`);
 
   await write(page, await shipped('token-bucket/other.py'));
   assert.equal(await check(page), 'passed');

@@ -5,6 +5,7 @@ use crate::ui::widgets::markup::emits;
 use presenter::action::{Action, Dock, Walking};
 use presenter::controller::Controller;
 use presenter::controller::walkthrough::{Subject, Walkthrough};
+use presenter::time::format_time;
 use yew::prelude::*;
 
 /// A longer stop of "Why?" is set smaller, so that it stays in its box.
@@ -144,9 +145,14 @@ fn found(state: &Controller, walk: &Walkthrough, act: &Callback<Action>) -> Opti
     let is_met = state.experiment().is_some_and(|(experiment, _)| state.is_met(experiment));
     let is_won = is_met && walk.is_at_end() && state.beats().is_empty();
     let stop = walk.stop()?;
+
+    let mut at = format!("{} of {}", walk.index, walk.stops.len() - 1);
+    if walk.index > 0 && state.story().is_some_and(|story| story.is_timed()) {
+        at = format!("{} · {at}", format_time(stop.time_us()));
+    }
     Some(Strip {
         name: "The run that was found",
-        at: format!("{} of {}", walk.index, walk.stops.len() - 1),
+        at,
         say: html! { <>{ &stop.say }{ " " }<b>{ &stop.means }{ if is_won { " Goal reached." } else { "" } }</b></> },
         onward: None,
         leave: html! { <button class="btn" id="why" type="button" onclick={emits(act, Action::Why)}>{ "Why?" }</button> },

@@ -8,7 +8,9 @@ use super::why::own_words;
 use crate::time::format_time;
 use engine::sim::sorted::sort_by_key;
 use engine::sim::timeline::Entry;
-use engine::sim::{Choice, Error, Event, Intervention, Position, Timeline, World, capital};
+use engine::sim::{
+    Choice, Error, Event, Intervention, Outcome, Position, Timeline, World, capital,
+};
 use lessons::Caption;
 use scenario::export::sentence;
 use std::cmp::Reverse;
@@ -55,6 +57,14 @@ fn line(timeline: &Timeline, event: &Event, captions: &[Caption]) -> Sentence {
         means: caption.map(|said| said.say).unwrap_or_default(),
         ..Sentence::new(record, format!("{}.", says.trim_end_matches('.')))
     }
+}
+
+/// What a script has answered to the request of the world's last event, in the same step.
+fn instant_answer(world: &World, event: &Event) -> Option<String> {
+    let Choice::Command { id, .. } = event.choice()? else { return None };
+    let operation = world.operations().iter().rfind(|operation| operation.id == *id)?;
+    let (_, Outcome::Done(number)) = operation.done.as_ref()? else { return None };
+    world.algorithm().answer(*number)
 }
 
 /// The line of the last event, if that has a caption, is a fault, or breaks a promise.
@@ -133,6 +143,9 @@ impl Story {
                 || (ahead.journal().len() > done && event.what != Intervention::Manual(true));
             if is_key || (event.time_us > 0 && all.len() <= EVERY_EVENT_MAX) {
                 let mut told = line(&ahead, event, &[]);
+                if let Some(answer) = instant_answer(ahead.clock().world(), event) {
+                    told.say = format!("{} It answers {answer}.", told.say);
+                }
                 if told.means.is_empty() {
                     told.means = own_words(&event.said, SAID_CHARS_MAX).unwrap_or_default();
                 }
@@ -204,6 +217,11 @@ impl Story {
     /// Whether the run can wait for each of its lines to be read.
     pub fn is_short(&self) -> bool {
         self.lines.len() <= EVERY_EVENT_MAX
+    }
+
+    /// Whether its lines' times mean something. In a run that is scheduled by hand, only their order does.
+    pub fn is_timed(&self) -> bool {
+        self.journal.iter().all(|entry| entry.what != Intervention::Manual(true))
     }
 
     /// Its lines as stops, after one for its opening.

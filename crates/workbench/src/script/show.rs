@@ -45,8 +45,8 @@ pub fn change(old: Option<&Value>, new: &Value) -> (Option<String>, String) {
     if let (Some(Value::List(before)), Value::List(after)) = (old, new) {
         let same = before.iter().zip(after.iter()).take_while(|(a, b)| a == b).count();
         let rest = |items: &[Value]| match &items[same..] {
-            [] => format!("[first {same}]"),
-            rest => format!("[first {same}] + {}", shown(&Value::List(rest.into()))),
+            [] => format!("[{same} unchanged]"),
+            rest => format!("[{same} unchanged] + {}", shown(&Value::List(rest.into()))),
         };
         if same > 0 && old.into_iter().chain([new]).any(|list| shown(list).ends_with('…')) {
             return (Some(rest(before)), rest(after));

@@ -69,6 +69,6 @@ fn a_step_tells_a_new_role_and_what_a_long_log_has_gained() {
 
         let node: NodeId = event.actor.unwrap();
         let handled = workbench::handled(timeline.clock().world(), node).unwrap();
-        assert_eq!(handled.changes.last().unwrap().after, "[first 50] + [8]");
+        assert_eq!(handled.changes.last().unwrap().after, "[50 unchanged] + [8]");
     });
 }

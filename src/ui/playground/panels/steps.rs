@@ -3,6 +3,7 @@
 use super::PanelsProps;
 use crate::ui::widgets::markup::emits;
 use presenter::controller::narrator::Sentence;
+use presenter::time::format_time;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -15,15 +16,21 @@ pub fn StepsPanel(props: &PanelsProps) -> Html {
         list.cast().as_ref().and_then(show_present_step);
     });
     let Some(story) = &props.story else { return Html::default() };
+    let is_timed = story.is_timed();
     let item = |(number, line): (usize, &Sentence)| {
         html! {
             <li aria-current={(number == told).then_some("step")}>
                 <button class="link-btn" type="button" onclick={emits(&props.act, line.seek())}>{ &line.say }</button>
                 if !line.means.is_empty() { { " " }{ &line.means } }
+                if is_timed { { " " }<span class="story-at num">{ format_time(line.time_us()) }</span> }
             </li>
         }
     };
-    html! { <ol class="story" ref={list}>{ for (1..).zip(&story.lines).map(item) }</ol> }
+    html! {
+        <ol class={classes!("story", is_timed.then_some("story-timed"))} ref={list}>
+            { for (1..).zip(&story.lines).map(item) }
+        </ol>
+    }
 }
 
 /// Scrolls the panel, but not the page, as little as it takes.
