@@ -1,5 +1,5 @@
-// The main way through the site in any browser that WebDriver drives: a lesson, a run that is broken, rewound and sent, and the site
-// without its server. What it tests is the browser; what the page does is tested at length in Chromium.
+// The main way through the site in any browser that WebDriver drives: a lesson, a run that is broken, rewound, sent, and kept, and the
+// site without its server. What it tests is the browser; what the page does is tested at length in Chromium.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -44,6 +44,14 @@ async function playUntil(page, what, probe) {
   await eventually('time stands still', async () => (await count(page, '.keys [aria-label=Play]')) === 1);
 }
 
+async function crash(page, node) {
+  await page.click(`.node[aria-label^="Node ${node},"] .node-disc`);
+  // On a busy machine it is drawn a moment before it is put in its place and takes the focus.
+  await eventually('the menu is in its place', () => page.evaluate(() => document.activeElement.closest('.menu') !== null));
+  await page.click('.pg-stage [role=dialog] button', /^Crash/);
+  await eventually('it is down', async () => (await page.evaluate((id) => document.querySelector(`.node[aria-label^="Node ${id},"]`).dataset.state, node)) === 'down');
+}
+
 async function linkOf(page) {
   await page.click('#share');
   await eventually('the link', async () => (await count(page, '[role=tabpanel] input[readonly], [role=tabpanel] textarea[readonly]')) > 0);
@@ -56,12 +64,7 @@ async function breakAndSend(site, newPage) {
   await choose(page, 'Speed', 'real time');
   await playUntil(page, 'a leader', async () => (await count(page, LEADER)) === 1);
   const first = await page.evaluate((leader) => Number(/^Node (\d+),/.exec(document.querySelector(leader).getAttribute('aria-label'))[1]), LEADER);
-
-  await page.click(`.node[aria-label^="Node ${first},"] .node-disc`);
-  // On a busy machine it is drawn a moment before it is put in its place and takes the focus.
-  await eventually('the menu is in its place', () => page.evaluate(() => document.activeElement.closest('.menu') !== null));
-  await page.click('.pg-stage [role=dialog] button', /^Crash/);
-  await eventually('it is down', async () => (await page.evaluate((id) => document.querySelector(`.node[aria-label^="Node ${id},"]`).dataset.state, first)) === 'down');
+  await crash(page, first);
 
   // A line from left to right, below the topmost node.
   const area = await page.evaluate(() => {
@@ -103,6 +106,31 @@ async function breakAndSend(site, newPage) {
   await fine(somebody);
 }
 
+async function reloadAndComeBack(site, newPage) {
+  const page = await newPage();
+  await visit(page, site.url + LESSON + '#a=bully');
+  await eventually('Bully is on the stage', () => page.evaluate(() => /Bully/.test(document.getElementById('algorithm').selectedOptions[0].text)));
+  await crash(page, 1);
+
+  // The reload overtakes the address, which follows the run twice a second.
+  await crash(page, 2);
+  await hasOwnRunAfter(page, () => location.reload());
+
+  await page.goto(site.url);
+  await hasOwnRunAfter(page, () => history.back());
+}
+
+/** Lets the page leave by `go`, and waits for the run in which the reader has crashed nodes 1 and 2. */
+async function hasOwnRunAfter(page, go) {
+  await page.evaluate(() => { window.isLeft = true; });
+  await page.evaluate(go);
+  await eventually('the page is back', () => page.evaluate(() => !window.isLeft && document.querySelector('#playground[data-live]') !== null));
+
+  await eventuallyIs('the nodes that are down', () => count(page, '#playground .node[data-state=down]'), 2);
+  await eventually('the address is the run’s link', () => page.evaluate(() => location.hash.startsWith('#s=')));
+  assert.doesNotMatch(await text(page, '#playground'), /Watch from the start/, 'it is offered as a received run');
+}
+
 async function workOffline(site, newPage) {
   const page = await newPage();
   await visit(page, site.url + LESSON);
@@ -123,6 +151,7 @@ async function workOffline(site, newPage) {
 export function testMainWay(browser) {
   for (const [name, walk] of [
     ['a reader elects, crashes the leader, cuts, rewinds, and sends the run, which ends the same elsewhere', breakAndSend],
+    ['a reload and Back bring the reader’s own run back', reloadAndComeBack],
     ['after its first visit a lesson works without the server, its search too', workOffline],
   ]) {
     test(name, { timeout: 300_000 }, async (context) => {
