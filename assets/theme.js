@@ -47,7 +47,7 @@
     for (const button of document.querySelectorAll("[data-switch=theme]")) button.setAttribute("aria-pressed", String(isDark()));
     for (const button of document.querySelectorAll("[data-switch=text]")) button.setAttribute("aria-pressed", String(root.dataset.text === "large"));
     // WebKit doesn't pass the theme on to an image (assets/portraits/main.mjs).
-    if (root.dataset.theme) for (const image of document.querySelectorAll(".topic > img")) image.src = new URL(`#${root.dataset.theme}`, image.src).href;
+    if (root.dataset.theme) for (const image of document.querySelectorAll(".portrait")) image.src = new URL(`#${root.dataset.theme}`, image.src).href;
   };
   /** How far the text was scrolled when the playground took the whole page. */
   let place = 0;

@@ -7,7 +7,7 @@ import assert from 'node:assert/strict';
 const tour = (page) => page.locator('#playground').getByRole('region', { name: 'Two-minute tour' });
 const press = (page, name) => tour(page).getByRole('button', { name }).click();
 
-for (const [where, viewport, link, rest] of [['shown to a room', {}, '.pg-tour', '?present'], ['on a phone', { viewport: PHONE }, '.prose a[href="#tour"]']]) {
+for (const [where, viewport, link, rest] of [['shown to a room', {}, '.pg-tour', '?present'], ['on a phone', { viewport: PHONE }, '.lesson-poster']]) {
   const test = where === 'on a phone' ? readerTest.release : readerTest.slow;
   test(`the tour leads from station to station and hands the run over, ${where}`, viewport, async (page) => {
     await openLesson(page, rest);

@@ -5,7 +5,7 @@ use crate::html;
 use crate::pages::blocks::{LINKS_TO_LESSONS, Text};
 use crate::pages::icons::{core, icon};
 use crate::pages::page::{self, Page, Runs};
-use crate::pages::portraits::Portrait;
+use crate::pages::portraits::{self, Portrait};
 use crate::pages::widgets::{
     Opening, lesson_links, onward, playground, preset_link, print_button, turn_to, turn_to_path,
 };
@@ -101,6 +101,10 @@ fn head(lesson: &Lesson, shape: &Shape) -> Markup {
                     // The address is enough: the playground looks at it.
                     a class="btn btn-main" href="#tour" { (icon("play")) "Two-minute tour" }
                     "New here? See it happen first."
+                    // A second target for a finger. Keyboards and screen readers have the button.
+                    a class="lesson-poster" href="#tour" tabindex="-1" aria-hidden="true" {
+                        (portraits::small(""))
+                    }
                 }
             }
             @if !shape.presets.is_empty() {

@@ -68,14 +68,10 @@ fn card(stop: &Stop, lesson: &Lesson, shape: &Shape) -> Markup {
     let is_on_path = path::find(stop.slug).is_some();
     let algorithms: Vec<&str> = shape.presets.iter().map(|preset| preset.name.as_str()).collect();
     let experiments = shape.outline(lesson).experiments.len();
-    let (width, height) = portraits::SIZE;
 
     html! {
         li class="topic" data-lesson=(stop.slug) {
-            @if is_on_path {
-                img src={ (address) (portraits::SMALL) } alt="" width=(width) height=(height)
-                    loading="lazy";
-            }
+            @if is_on_path { (portraits::small(&address)) }
             div class="topic-body" {
                 a class="topic-name" href=(address) { (stop.heading()) }
                 span class="topic-q" { (stop.question) }

@@ -9,14 +9,24 @@ use faultline::lessons::source::Lesson;
 use faultline::scenario::{Scenario, link};
 use faultline::topics::topic;
 use faultline::ui::pages::prerender;
+use maud::{Markup, html};
 use serde_json::json;
 use std::path::Path;
 
 /// The names of the two files, in their page's folder.
-pub const SMALL: &str = "scene.svg";
+const SMALL: &str = "scene.svg";
 pub const PREVIEW: &str = "preview.png";
 /// The stage's size in both, in CSS pixels.
-pub const SIZE: (f32, f32) = (600.0, 420.0);
+const SIZE: (f32, f32) = (600.0, 420.0);
+
+/// The small picture of the lesson in that folder, which is relative to the page that shows it.
+pub fn small(folder: &str) -> Markup {
+    let (width, height) = SIZE;
+    html! {
+        img class="portrait" src={ (folder) (SMALL) } alt="" width=(width) height=(height)
+            loading="lazy";
+    }
+}
 
 /// What a page's pictures are made of.
 pub struct Portrait {
