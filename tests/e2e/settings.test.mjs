@@ -62,8 +62,8 @@ readerTest.slow('in a small cluster, each direction of a link takes its own late
   await openTool(page, 'Settings');
   await page.locator('#panel summary', { hasText: /network/i }).click();
   await page.getByLabel('Where').selectOption({ label: 'the link Client→Time server' });
-  await field(page, 'Latency').last().fill('80');
-  await field(page, 'Latency').last().press('Enter');
+  await field(page, 'Latency, at least').last().fill('80');
+  await field(page, 'Latency, at least').last().press('Enter');
   await titleIs(page, /80 ms latency on the link Client→Time server/);
 });
 
