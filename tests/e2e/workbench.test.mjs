@@ -64,7 +64,7 @@ readerTest.slow('a task is done by names and roles alone, and what happens is re
   await press(button('Check'));
   await heard.hear(/^“No id twice” is broken\. Node 0 answered/);
   await press(button('Next'));
-  await heard.hear('Node 0 is asked: generate.');
+  await heard.hear(/^Node 0 is asked: generate\. It answers /);
   assert.match(await page.getByRole('group', { name: 'The last step' }).textContent(), /Node 0 ran request_generate \(lines 10, 11, 12\).*counter = 1/);
   await assertSpoken(page);
 
