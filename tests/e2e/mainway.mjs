@@ -124,7 +124,9 @@ async function reloadAndComeBack(site, newPage) {
 async function hasOwnRunAfter(page, go) {
   await page.evaluate(() => { window.isLeft = true; });
   await page.evaluate(go);
-  await eventually('the page is back', () => page.evaluate(() => !window.isLeft && document.querySelector('#playground[data-live]') !== null));
+  // Firefox answers null if the page leaves while it is being asked.
+  const isBack = () => page.evaluate(() => !window.isLeft && document.querySelector('#playground[data-live]') !== null);
+  await eventuallyIs('the page is back', isBack, true);
 
   await eventuallyIs('the nodes that are down', () => count(page, '#playground .node[data-state=down]'), 2);
   await eventually('the address is the run’s link', () => page.evaluate(() => location.hash.startsWith('#s=')));
