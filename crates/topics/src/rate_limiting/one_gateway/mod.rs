@@ -8,6 +8,7 @@
 //!
 //! What lies behind the gateway is left out: a request that passes is answered immediately.
 
+mod exhibits;
 mod free_play;
 mod params;
 mod record;
