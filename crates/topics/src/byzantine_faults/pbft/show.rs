@@ -371,6 +371,6 @@ fn price(cluster: &Cluster<'_, Pbft>) -> Ledger {
         "How many Byzantine replicas a cluster tolerates, how large a quorum must be, and messages \
          between replicas for one request: PBFT, and a leader that everybody trusts.",
     )
-    .columns(["liars", "quorum", "PBFT", "trusted leader"])
+    .columns(["faulty", "quorum", "PBFT", "trusted leader"])
     .rows([3, 4, 5, 6, 7, 10, 13, 31].map(row))
 }
