@@ -214,9 +214,12 @@ impl<'a> Line<'a> {
             .error(format!("give {least} to {most}{gap}{unit}. “{}” comes to {side}.", self.value)))
     }
 
-    /// A time of up to a day. A bare number is in ms.
+    /// A time of up to a day. A bare number is in ms. A fraction, like `1/3 s`, is rounded to microseconds.
     pub fn time_us(&self, least_us: i64) -> Result<i64> {
-        let us = 1e3 * self.amount(MILLISECONDS, 0.0..=DAY_MS)?;
+        let us = match Quotient::read(self.value).and_then(|quotient| quotient.time_ms()) {
+            Some(ms) => (1e3 * self.within(ms, "ms", 0.0..=DAY_MS)?).round(),
+            None => 1e3 * self.amount(MILLISECONDS, 0.0..=DAY_MS)?,
+        };
         if (us - us.round()).abs() > 1e-4 {
             return Err(self.error(format!("“{}” is finer than a microsecond.", self.value)));
         }
@@ -248,6 +251,13 @@ impl<'a> Quotient<'a> {
 
         let divisor = divisor.parse::<f64>().ok().filter(|divisor| *divisor > 0.0)?;
         Some(Quotient { value: dividend.parse::<f64>().ok()? / divisor, joint: joint.trim(), unit })
+    }
+
+    /// Without a unit, `1/8` is more likely a rate on the wrong line than a part of a millisecond.
+    fn time_ms(&self) -> Option<f64> {
+        let is_time = self.joint == "/" && !self.unit.is_empty();
+        let unit_ms = worth(MILLISECONDS, self.unit).filter(|_| is_time)?;
+        Some(self.value * unit_ms)
     }
 
     fn per_second(&self) -> Option<f64> {

@@ -379,6 +379,16 @@ fn a_rate_or_a_share_may_be_a_fraction() {
 }
 
 #[test]
+fn a_time_with_its_unit_may_be_a_fraction() {
+    reads("queue wait", "λ = 15 per hour\nservice: 1/20 hour", "75% | 540000 ms");
+    reads("queue wait", "time between arrivals: 1/2 s\nservice: 1/8 s", "25% | 41.67 ms");
+
+    for time in ["1/0 s", "1/8", "1 1/2 s", "2 to 3 min"] {
+        refuses("queue wait", &format!("load: 50%\nservice: {time}"), 2, "one number");
+    }
+}
+
+#[test]
 fn a_filters_rate_follows_from_m_k_and_n() {
     reads("bloom rate", "m = 1800, k = 4, n = 250", "42.62% | 3.301%");
     reads("bloom rate", "bits: 64\nhash functions: 3\nitems: 20", "60.84% | 22.52%");
