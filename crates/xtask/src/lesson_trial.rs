@@ -16,7 +16,7 @@ const USED_BY_THE_TESTS: [&str; 3] = ["00-", "08-", "12-"];
 /// The exercises use the formulas of lessons that are left out.
 const NO_FAMILIES: &str = "/// None.\npub static FAMILIES: &[&crate::Family] = &[];\n";
 /// Tests of all lessons together, of their exercises, or of one that the copy lacks.
-const OF_THE_WHOLE_PATH: [&str; 8] = [
+const OF_THE_WHOLE_PATH: [&str; 9] = [
     "capstone::",
     "cores::every_core_but_the_exams",
     "folder::a_released_folder",
@@ -25,6 +25,7 @@ const OF_THE_WHOLE_PATH: [&str; 8] = [
     "practice::a_wrong_answer",
     "practice::right_answers",
     "practice::what_is_overdue",
+    "what_if::",
 ];
 /// The tests of free play that go through every lesson. The others name theirs.
 const OF_FREE_PLAY: [&str; 4] = [
@@ -49,6 +50,7 @@ mod off_path {
 mod page;
 #[path = "../kit/parallel.rs"]
 mod parallel;
+mod what_if;
 
 #[test]
 fn every_solution_pauses_at_its_goal() {
@@ -75,7 +77,9 @@ fn try_in(project: &Project, copy: &Path) -> Result {
         files::copy(&project.root.join(file), &copy.join(file))?;
     }
     edit(&copy.join(PATH), |lines| {
-        let last = lines.iter().rposition(|line| Stop::in_line(line).is_some());
+        // The closing page is a stop too, but stands in no list.
+        let is_listed = |line: &&str| Stop::in_line(line).is_some() && line.ends_with(',');
+        let last = lines.iter().rposition(is_listed);
         lines.insert(last.map_or(0, |last| last + 1), STOP);
     })?;
     new_lesson::create(copy, Some(SLUG))?;
