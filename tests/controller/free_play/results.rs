@@ -98,3 +98,14 @@ fn a_limiter_counts_what_went_through() {
     let most = number_after(caption(&page), "so far, ");
     assert!((11.0..=14.0).contains(&most), "{most}");
 }
+
+#[test]
+fn replicas_count_the_updates_on_which_they_agree() {
+    // Two replicas count at the start, and the third after 700 ms.
+    let mut page = open("16-crdts", "apples").unwrap().page;
+    for (time_us, updates) in [(690_000, 2), (5_000_000, 3)] {
+        page.act(Action::PauseAt(time_us));
+        let said = caption(&page);
+        assert!(said.starts_with(&format!("{updates} updates reached every")), "{said}");
+    }
+}

@@ -8,6 +8,7 @@ use super::message::{Message, Operation, update_words};
 use super::params::{CAUSAL, Way};
 use super::past::{Made, Story, Word};
 use super::replica::Replica;
+use crate::common::text::several;
 use engine::sim::{Bindings, Choice, Commands as _, Fact, NodeId, Observation};
 
 type Seen<'a> = Observation<'a, Replicas>;
@@ -38,14 +39,15 @@ pub const FACTS: &[Fact<Replicas>] = &[
     ),
     Fact::milestone(
         "replicas-agree",
-        "All running replicas have all updates and are in the same state.",
+        "{updates} reached every running replica, and all are in the same state.",
         |seen| {
             let mut all = shown(seen);
             let (_, story, first) = all.next()?;
             let is_same = !story.made.is_empty()
                 && story.is_all_in(&first.seen)
                 && all.all(|(_, _, other)| other.data == first.data && other.seen == first.seen);
-            is_same.then(|| Bindings::nodes(seen.ids()))
+            let updates = || several(story.made.len(), "update");
+            is_same.then(|| Bindings::nodes(seen.ids()).with("updates", updates()))
         },
     ),
     Fact::milestone(
