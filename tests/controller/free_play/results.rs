@@ -109,3 +109,26 @@ fn replicas_count_the_updates_on_which_they_agree() {
         assert!(said.starts_with(&format!("{updates} updates reached every")), "{said}");
     }
 }
+
+#[test]
+fn corrected_clocks_give_the_error_that_is_left() {
+    let mut page = open("10-clock-synchronization", "one-server").unwrap().page;
+    step_until(&mut page, |page| caption(page).contains("finished"));
+
+    let timeline = page.session.run.timeline.borrow();
+    let world = timeline.clock().world();
+    let exhibits = world.algorithm().exhibits(world, &timeline.record().trace);
+    let Exhibit::Series(chart) = &exhibits[0] else { panic!("the chart comes first") };
+    assert_eq!(number_after(caption(&page), "the worst was "), number_after(&chart.says, ": "));
+}
+
+#[test]
+fn clocks_that_stay_corrected_are_called_so_once() {
+    let mut page = open("10-clock-synchronization", "first-average").unwrap().page;
+    page.act(Action::PauseAt(20_000_000));
+
+    let timeline = page.session.run.timeline.borrow();
+    let facts = timeline.clock().world().algorithm().facts();
+    let fired = timeline.record().fired.iter();
+    assert_eq!(fired.filter(|one| facts[usize::from(one.fact)].name == "in-sync").count(), 1);
+}

@@ -43,6 +43,13 @@ fn is_corrected(cluster: &Nodes<'_>, to_us: i64) -> bool {
     clients.peek().is_some() && clients.all(is_done)
 }
 
+/// The furthest that a running clock is from the true time, leaving out the time servers.
+fn worst_error_us(cluster: &Nodes<'_>) -> i64 {
+    let clients = cluster.ids().filter(|node| !is_server(cluster, *node));
+    let readings = clients.filter_map(|node| reading(cluster, node));
+    readings.map(|reading| reading.ahead_us.abs()).max().unwrap_or(0)
+}
+
 pub(super) fn readings(cluster: &Nodes<'_>) -> Readings {
     cluster.ids().map(|node| reading(cluster, node)).collect()
 }
@@ -135,7 +142,11 @@ impl Observe for Synchronization {
     fn observe(truth: &mut Truth, seen: &Transition<'_, Self>) {
         truth.observe(seen);
         // Each answer moves a clock a little, which is no news.
-        truth.is_in_sync = is_corrected(seen, if truth.is_in_sync { MOVED_US } else { RIGHT_US });
+        let was_in_sync = truth.is_in_sync;
+        truth.is_in_sync = is_corrected(seen, if was_in_sync { MOVED_US } else { RIGHT_US });
+        if truth.is_in_sync && !was_in_sync {
+            truth.error_in_sync_us = worst_error_us(seen);
+        }
         note_upsets(truth, seen);
         truth.record.take(seen.world(), || readings(seen));
     }
@@ -310,9 +321,14 @@ const FACTS: &[Fact<Synchronization>] = &[
             Some(about(seen, &measured, &mistake)?.with("error", ms(error_us)))
         },
     ),
-    Fact::milestone("in-sync", "All clocks are corrected, as far as the nodes know.", |seen| {
-        seen.ghost().is_in_sync.then(Bindings::default)
-    }),
+    Fact::milestone(
+        "in-sync",
+        "All corrections are done. Of the corrected clocks, the worst was {error} off.",
+        |seen| {
+            let truth = seen.ghost();
+            truth.is_in_sync.then(|| Bindings::default().with("error", ms(truth.error_in_sync_us)))
+        },
+    ),
     Fact::milestone(
         "eight-exchanges",
         "Node {node} has made eight exchanges with a server, and will be {error} off.",

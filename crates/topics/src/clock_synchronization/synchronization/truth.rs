@@ -29,6 +29,8 @@ pub struct Truth {
     pub unbounded: Option<Mistake>,
     /// Every clock that is to be corrected has been.
     pub is_in_sync: bool,
+    /// How far the worst of them was from the true time when that last came about.
+    pub(super) error_in_sync_us: i64,
 }
 
 /// A measurement, and how wrong it is.
