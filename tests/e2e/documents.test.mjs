@@ -1,5 +1,6 @@
 // What a reader does who types into several documents at once: offline, while others' letters come in, back in time, and into a link.
 import { PHONE, assertAccessible, eventually, eventuallyIs, readerTest, sharingPage } from './harness.mjs';
+import { TO_TEXT_END, TO_TEXT_START } from './keys.mjs';
 import { control, follow, key, linkOf, notice, openLesson, raiseDock, stepCount } from './lesson.mjs';
 import { experiment, progress, setUp } from './text.mjs';
 
@@ -21,7 +22,7 @@ async function goOffline(page) {
 
 async function type(page, replica, letters) {
   await field(page, replica).focus();
-  await page.keyboard.press('ControlOrMeta+End');
+  await page.keyboard.press(TO_TEXT_END);
   await page.keyboard.type(letters);
 }
 
@@ -49,10 +50,10 @@ documentsTest.slow('the page opens with the documents, and what is typed offline
 documentsTest.slow('a caret stays between its letters while others’ letters come in', async (page) => {
   await type(page, 0, 'tea');
   await field(page, 1).focus();
-  await page.keyboard.press('ControlOrMeta+Home');
+  await page.keyboard.press(TO_TEXT_START);
   await page.keyboard.type('please ');
   await field(page, 2).focus();
-  await page.keyboard.press('ControlOrMeta+End');
+  await page.keyboard.press(TO_TEXT_END);
   await page.keyboard.press('ArrowLeft');
   const [before] = await caret(page, 2);
   assert.equal(before, 3);
@@ -80,7 +81,7 @@ documentsTest.slow('typing is deeds of the run: it rewinds, it replaces what is 
   for (let back = 0; back < 3; back += 1) await key(page, 'Step back').click();
   assert.deepEqual(await texts(page), ['buy a', 'buy ', 'buy ']);
   await field(page, 0).focus();
-  await page.keyboard.press('ControlOrMeta+End');
+  await page.keyboard.press(TO_TEXT_END);
   await page.keyboard.type('x');
   assert.equal(await field(page, 0).inputValue(), 'buy ax');
   assert.match(await notice(page).textContent(), /changed the past/);

@@ -2,6 +2,7 @@
 // kinds of control, and no experiment.
 import assert from 'node:assert/strict';
 import { playFrames, realFrames, withFramesHeld } from './frames.mjs';
+import { TO_TEXT_END, chooseOption } from './keys.mjs';
 import { isThere, menu } from './lesson.mjs';
 import { pointerOf } from './pointer.mjs';
 import { assertWithinReach, laidOut } from './windows.mjs';
@@ -94,7 +95,7 @@ function uses(page, hand) {
 
     async text(tip) {
       await hand.tap(tip);
-      await page.keyboard.press('End');
+      await page.keyboard.press(TO_TEXT_END);
       await page.keyboard.insertText('tea');
     },
 
@@ -124,10 +125,7 @@ function uses(page, hand) {
         return page.keyboard.press('Enter');
       }
 
-      const steps = await control.evaluate((list, text) => [...list.options].findIndex((one) => one.text === text) - list.selectedIndex, wantedValue(words));
-      await hand.tap(tip);
-      for (let step = 0; step < Math.abs(steps); step += 1) await page.keyboard.press(steps > 0 ? 'ArrowDown' : 'ArrowUp');
-      return page.keyboard.press('Enter');
+      return chooseOption(control, wantedValue(words), { press: (key) => page.keyboard.press(key), open: () => hand.tap(tip) });
     },
 
     async partition(tip, words) {

@@ -3,6 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { eventually } from './harness.mjs';
+import { chooseOption } from './keys.mjs';
 import { menu } from './lesson.mjs';
 
 /** Presses of Tab and arrows that one way may take at most, from wherever the reader is to what they want. */
@@ -94,11 +95,8 @@ export function keyboard(page) {
     },
     async select(locator, label) {
       await go(locator);
-      for (let tries = 0; (await locator.evaluate((one) => one.selectedOptions[0].text)) !== label; tries += 1) {
-        assert.ok(tries < 20, `no option ${label}`);
-        const [at, wanted] = await locator.evaluate((one, text) => [one.selectedIndex, [...one.options].findIndex((option) => option.text === text)], label);
-        await key(wanted > at ? 'ArrowDown' : 'ArrowUp');
-      }
+      await chooseOption(locator, label, { press: key });
+      assert.equal(await locator.evaluate((list) => list.selectedOptions[0].text), label);
     },
     /** Moves a slider by a large step. */
     async raise(locator) {

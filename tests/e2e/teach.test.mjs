@@ -1,6 +1,7 @@
 // What a teacher makes of a run, and what becomes of it in somebody else's browser: a note, a challenge, a page shown to a room, a
 // playground in another page, a lesson on paper.
 import { PHONE, assertAccessible, eventually, eventuallyIs, home, openReader, readerTest } from './harness.mjs';
+import { TO_TEXT_END, chooseOption } from './keys.mjs';
 import {
   LESSON, caption, control, follow, key, leaders, linkOf, live, menu, node, notice, now, openLesson, openTool, picture, raiseDock, stage, stepCount, stepUntil, steps,
 } from './lesson.mjs';
@@ -30,8 +31,8 @@ async function press(page, target, key) {
 async function addGoal(page, name) {
   const list = page.locator('#teach-goal');
   await list.focus();
-  const place = await list.evaluate((one, value) => [...one.options].findIndex((option) => option.value === value), name);
-  for (let done = 0; done < place; done += 1) await page.keyboard.press('ArrowDown');
+  const label = await list.evaluate((select, value) => [...select.options].find((option) => option.value === value).text, name);
+  await chooseOption(list, label, { press: (arrow) => page.keyboard.press(arrow) });
   assert.equal(await list.inputValue(), name);
   assert.ok(await page.locator('.teach').evaluate((form) => form.scrollWidth <= form.clientWidth), 'long sentences do not widen the form');
   await page.keyboard.press('Tab');
@@ -46,7 +47,7 @@ async function makeChallenge(page) {
   await stepUntil(page, 'a leader', async () => (await leaders(page).count()) === 1);
   await openForm(page);
   const type = async (field, text) => {
-    await press(page, page.locator(field), 'End');
+    await press(page, page.locator(field), TO_TEXT_END);
     await page.keyboard.insertText(text);
   };
   await type('#teach-title', 'Topple <b>the</b> leader');
