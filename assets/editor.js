@@ -99,13 +99,14 @@ class CodeEditor extends HTMLElement {
    */
   start(text, words) {
     const root = this.attachShadow({ mode: "open" });
-    const check = { key: "Mod-Enter", run: () => this.dispatchEvent(new Event("check")) };
+    // On a Mac, "Mod" is Command.
+    const check = ["Mod-Enter", "Ctrl-Enter"].map((key) => ({ key, run: () => this.dispatchEvent(new Event("check")) }));
     const label = "Your script, in Python. Tab indents. To leave, press Escape and then Tab.";
     const extensions = [
       pythonLanguage, syntaxHighlighting(colors), looks, lineNumbers(), ranField, takesOver,
       history(), indentUnit.of("    "), indentOnInput(), bracketMatching(), closeBrackets(),
       autocompletion({ override: [completing(JSON.parse(words))], icons: false }),
-      keymap.of([check, { key: "Tab", run: acceptCompletion }, indentWithTab, ...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap, ...lintKeymap]),
+      keymap.of([...check, { key: "Tab", run: acceptCompletion }, indentWithTab, ...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap, ...lintKeymap]),
       EditorView.contentAttributes.of({ "aria-label": label, tabindex: "0" }),
       EditorView.scrollMargins.of(() => ({ top: 64, bottom: fixedBar()?.clientHeight ?? 0 })),
       // On a phone, wrapped lines would hide the indentation.

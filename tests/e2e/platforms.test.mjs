@@ -1,6 +1,7 @@
 // What other browsers and devices need of a page, as far as Chromium can stand in for them.
 import { TOUCH, eventually, readerTest } from './harness.mjs';
 import { openLesson, openTool } from './lesson.mjs';
+import { openTask, verdict } from './workbench.mjs';
 
 import assert from 'node:assert/strict';
 
@@ -59,3 +60,13 @@ readerTest.slow('an address with a stray % gets the host’s answer through the 
   assert.ok(response.fromServiceWorker());
   assert.ok([400, 404].includes(response.status()), String(response.status()));
 });
+
+for (const keys of ['Control+Enter', 'Meta+Enter']) {
+  readerTest.slow(`on a Mac, ${keys} checks a script`, async (page) => {
+    await page.addInitScript(() => Object.defineProperty(Navigator.prototype, 'platform', { get: () => 'MacIntel' }));
+    await openTask(page, 'unique-ids');
+    await page.locator('.cm-content').click();
+    await page.keyboard.press(keys);
+    await verdict(page).locator('[data-state=failed]').waitFor();
+  });
+}

@@ -352,7 +352,7 @@ fn language(task: &Task) -> Markup {
          Two things differ. Sets and dicts iterate in sorted order. And state is copied between handlers, so two attributes never share a list.\n\n\
          Built in: {}.\n\n\
          {} Each item of a list, and each field of an item, counts as a value. Once faults have ended, progress may take as long as they lasted, plus 10 s of the run's time, plus 2 s for each node beyond three.\n\n\
-         In the editor, Ctrl+Enter checks, Ctrl+Space completes, and Tab indents. To leave it by keyboard, press Escape and then Tab.",
+         In the editor, Ctrl+Enter checks (on a Mac, Command+Enter too), Ctrl+Space completes, and Tab indents. To leave it by keyboard, press Escape and then Tab.",
         builtins.join(", "),
         task.bounds(),
     ))
