@@ -15,6 +15,6 @@ updates:
     schedule:
       interval: monthly
   - package-ecosystem: github-actions
-    directories: [/, /.github/actions/setup]
+    directories: [/, /.github/actions/keep-build, /.github/actions/setup]
     schedule:
       interval: monthly

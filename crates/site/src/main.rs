@@ -1,5 +1,5 @@
 //! The page writer: turns `index.html`, as Trunk left it, and the lessons into every page of the
-//! site. Knows no algorithm. `docs/pages.md` says how to add a page.
+//! site. Knows no algorithm. `docs/engine-and-build.md` says how to add a page.
 //!
 //! Trunk runs it as its `post_build` hook and tells it by environment variables where things are.
 //! With `FAULTLINE_SITE` set to the address at which the site will be served, pages name their own
