@@ -39,31 +39,47 @@ pub fn need_pinned_rust(project: &Project) -> Result {
 }
 
 pub fn need_wasm_target(project: &Project) -> Result {
-    let libraries =
-        project.line("rustc --print target-libdir --target wasm32-unknown-unknown").read()?;
-    if Path::new(libraries.trim()).is_dir() {
-        return Ok(());
-    }
-    add_to_rust(project, "target", "wasm32-unknown-unknown")
+    need_of_rust(project, "target", "wasm32-unknown-unknown", || {
+        let libraries =
+            project.line("rustc --print target-libdir --target wasm32-unknown-unknown").read()?;
+        Ok(Path::new(libraries.trim()).is_dir())
+    })
 }
 
 /// Adds the `component` that provides `cargo <subcommand>`.
 pub fn need_subcommand(project: &Project, subcommand: &str, component: &str) -> Result {
-    if project.line(&format!("cargo {subcommand} --version")).read().is_ok() {
-        return Ok(());
-    }
-    add_to_rust(project, "component", component)
+    need_of_rust(project, "component", component, || {
+        Ok(project.line(&format!("cargo {subcommand} --version")).read().is_ok())
+    })
 }
 
-fn add_to_rust(project: &Project, kind: &str, name: &str) -> Result {
-    if project.program("rustup").is_none() {
-        return Err(format!(
-            "Rust's {kind} {name} is missing: install Rust from https://rustup.rs."
-        ));
+/// Has rustup add a target or a component, unless it `is_there`.
+fn need_of_rust(
+    project: &Project,
+    kind: &str,
+    name: &str,
+    is_there: impl Fn() -> Result<bool>,
+) -> Result {
+    if is_there()? {
+        return Ok(());
     }
+
+    let compiler = project.program("rustc").unwrap_or("rustc".into());
+    let lack = format!("The Rust at {} lacks the {kind} {name}", compiler.display());
+    if project.program("rustup").is_none() {
+        return Err(format!("{lack}: install Rust from https://rustup.rs."));
+    }
+
     let _turn = take_turn(project)?;
     println!("Adding Rust's {kind} {name}.");
-    project.line(&format!("rustup {kind} add {name}")).run()
+    project.line(&format!("rustup {kind} add {name}")).run()?;
+    if is_there()? {
+        return Ok(());
+    }
+    Err(format!(
+        "{lack}, and can't see the one that rustup has added. Uninstall that Rust (Homebrew's with \
+         `brew uninstall rust`), or put the folder with rustup's `cargo` before it on PATH."
+    ))
 }
 
 /// Enough of wasm-bindgen to build the site.
@@ -304,6 +320,30 @@ fn launcher(project: &Project, name: &str, words: &[&Path]) -> Result {
 #[cfg(unix)]
 mod tests {
     use super::*;
+
+    /// Asks for the wasm target where rustup adds it to `rustups`, and rustc looks in `libraries`.
+    fn need_target_of_a_rust_with(libraries: &str) -> Result {
+        let scratch = tempfile::tempdir().unwrap();
+        let mut project = Project::in_folder(scratch.path());
+        project.tools = scratch.path().into();
+        let libraries = scratch.path().join(libraries);
+        let stand_in =
+            |name, line: &str| launcher(&project, name, &["sh", "-c", line].map(Path::new));
+        stand_in("rustc", &format!("echo {}", libraries.display())).unwrap();
+        stand_in("rustup", "mkdir rustups").unwrap();
+        need_wasm_target(&project)
+    }
+
+    #[test]
+    fn rustup_adds_a_missing_target() {
+        assert_eq!(need_target_of_a_rust_with("rustups"), Ok(()));
+    }
+
+    #[test]
+    fn a_rust_that_cannot_see_rustups_targets_is_named() {
+        let why = need_target_of_a_rust_with("homebrews").unwrap_err();
+        assert!(why.contains("/bin/rustc lacks the target") && why.contains("PATH"), "{why}");
+    }
 
     #[test]
     #[ignore = "slow: starts npm"]
