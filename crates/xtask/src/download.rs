@@ -2,6 +2,7 @@
 
 use crate::process::{Run, not_started};
 use crate::project::{Project, variable};
+use crate::wasm_runner::no_proxy;
 use crate::{Result, files};
 use sha2::{Digest, Sha256};
 use std::env::consts::{ARCH, EXE_EXTENSION, OS};
@@ -116,6 +117,8 @@ fn fetch(project: &Project, address: &str, checksum: &str, folder: &Path) -> Res
 fn download(project: &Project, address: &str, file: &Path) -> Result {
     let mut curl = project.line(CURL);
     curl.args(["--speed-time", STALL_SECONDS, "--write-out", "%{http_code}"]);
+    // A mirror on this machine is not reached through a proxy.
+    curl.env("no_proxy", no_proxy()).env("NO_PROXY", no_proxy());
     curl.arg("--output").arg(file).arg(address);
     let output = curl.output().map_err(|error| not_started(&curl, &error))?;
 
