@@ -28,7 +28,7 @@ async function measure(page) {
 }
 
 const given = process.argv.slice(2);
-for (const design of given.length > 0 ? given : readdirSync(new URL('../lessons/designs/', import.meta.url))) {
+for (const design of given.length > 0 ? given : readdirSync(new URL('../lessons/designs/', import.meta.url)).filter((name) => !name.startsWith('.'))) {
   const [name, fragment] = design.split(/(?=#)/);
   readerTest(name, { viewport: LAPTOP }, async (/** @type {Page} */ page) => {
     await openBrief(page, name, fragment);

@@ -79,7 +79,7 @@ const all = readdirSync(TASKS).filter((name) => existsSync(new URL(`${name}/wron
 for (const task of process.argv.length > 2 ? process.argv.slice(2) : all) {
   const solution = await open(page, task);
   const wrong = [];
-  for (const name of readdirSync(new URL(`${task}/wrong`, TASKS))) wrong.push((await timeCheck(page, await shipped(`${task}/wrong/${name}`), 'failed', 2)).seconds);
+  for (const name of readdirSync(new URL(`${task}/wrong`, TASKS)).filter((file) => file.endsWith('.py'))) wrong.push((await timeCheck(page, await shipped(`${task}/wrong/${name}`), 'failed', 2)).seconds);
   /** @type {{ cores: number, seconds: number, megabytes: number }[]} */
   const runs = [];
   for (const [turn, cores] of [2, 1, 2, 1].entries()) runs.push({ cores, ...(await timeCheck(page, solution + '\n'.repeat(turn), 'passed', cores)) });

@@ -50,6 +50,7 @@ pub fn real() -> Vec<Real> {
             std::fs::read_dir(root.join(&slug).join("scenarios"))
                 .unwrap()
                 .map(|entry| entry.unwrap().path())
+                .filter(|path| path.extension().is_some_and(|ending| ending == "toml"))
                 .map(|path| {
                     (
                         path.file_stem().unwrap().to_string_lossy().into_owned(),

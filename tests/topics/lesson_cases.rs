@@ -199,7 +199,9 @@ fn files(folder: &Path) -> Vec<(String, String, String)> {
         let name = path.file_stem().unwrap().to_string_lossy().into_owned();
         (name, path.display().to_string(), fs::read_to_string(path).unwrap())
     };
-    fs::read_dir(folder).unwrap().map(|entry| file(&entry.unwrap().path())).collect()
+    let paths = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
+    let paths = paths.filter(|path| path.extension().is_some_and(|ending| ending == "toml"));
+    paths.map(|path| file(&path)).collect()
 }
 
 #[test]

@@ -44,11 +44,12 @@ pub fn lock(path: &Path, waiting_for: &str) -> Result<fs::File> {
     Ok(file)
 }
 
-/// What a folder holds, in the order of the names.
+/// What a folder holds, in the order of the names, without hidden files such as Finder's `.DS_Store`.
 pub fn list(folder: &Path) -> Result<Vec<PathBuf>> {
     let mut paths: Vec<PathBuf> = fs::read_dir(folder)
         .and_then(|entries| entries.map(|entry| Ok(entry?.path())).collect())
         .map_err(cannot("read", folder))?;
+    paths.retain(|path| !name(path).starts_with('.'));
     paths.sort();
     Ok(paths)
 }

@@ -58,8 +58,7 @@ impl Stamp {
 /// Adds the name, size, and time of each file at or below `path`.
 fn add(path: &Path, hasher: &mut DefaultHasher) -> Result {
     if path.is_dir() {
-        let is_shown = |path: &&PathBuf| !files::name(path).starts_with('.');
-        return files::list(path)?.iter().filter(is_shown).try_for_each(|path| add(path, hasher));
+        return files::list(path)?.iter().try_for_each(|path| add(path, hasher));
     }
     let state = path.metadata().ok().map(|file| (file.len(), file.modified().ok()));
     (path, state).hash(hasher);

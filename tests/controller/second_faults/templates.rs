@@ -41,5 +41,6 @@ fn source(path: &Path) -> String {
         return fs::read_dir(path).unwrap().map(|entry| source(&entry.unwrap().path())).collect();
     }
     let is_free_play = path.iter().any(|part| part == "free_play" || part == "free_play.rs");
-    if is_free_play { fs::read_to_string(path).unwrap() } else { String::new() }
+    let is_rust = path.extension().is_some_and(|ending| ending == "rs");
+    if is_free_play && is_rust { fs::read_to_string(path).unwrap() } else { String::new() }
 }

@@ -41,6 +41,10 @@ fn read(site: &Path, folder: &str, files: &mut BTreeMap<String, Vec<u8>>) -> Res
     for entry in fs::read_dir(site.join(folder)).map_err(|error| fail(folder, error))? {
         let entry = entry.map_err(|error| fail(folder, error))?;
         let path = format!("{folder}{}", entry.file_name().to_string_lossy());
+        // Many hosts don't serve a hidden file, such as Finder's, and the worker would then never install.
+        if entry.file_name().to_string_lossy().starts_with('.') {
+            continue;
+        }
         if entry.path().is_dir() {
             read(site, &format!("{path}/"), files)?;
         } else if NOT_OF_PAGES.iter().all(|name| entry.file_name() != *name) {
@@ -88,4 +92,23 @@ fn programs(files: &BTreeMap<String, Vec<u8>>) -> BTreeMap<String, BTreeSet<Stri
     let pages = files.keys().filter(|path| path.ends_with(INDEX));
     let later = pages.map(|page| (page.trim_end_matches(INDEX).to_owned(), named(page)));
     later.filter(|(_, files): &(String, BTreeSet<String>)| !files.is_empty()).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_hidden_file_is_not_kept_offline() {
+        let site = std::env::temp_dir().join(format!("faultline-offline-{}", std::process::id()));
+        fs::create_dir_all(site.join("fonts")).unwrap();
+        for file in ["fonts/.DS_Store", "fonts/text.woff2"] {
+            fs::write(site.join(file), "").unwrap();
+        }
+
+        let mut files = BTreeMap::new();
+        read(&site, "", &mut files).unwrap();
+        fs::remove_dir_all(&site).unwrap();
+        assert_eq!(Vec::from_iter(files.keys()), ["fonts/text.woff2"]);
+    }
 }
