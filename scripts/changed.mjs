@@ -1,4 +1,4 @@
-// Says which lessons the changes since the last commit can affect, for `scripts/test --fast`.
+// Says which lessons the changes since the last commit can affect, for `scripts/test --fast` and `scripts/test changed`.
 //
 // Prints two lines: the lessons' numbers, and filters for their tests in tests/topics. Prints nothing if there is no change, or if one can
 // affect more than some lessons.

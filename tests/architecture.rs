@@ -167,7 +167,9 @@ fn pages_come_from_templates(source: &Source) -> Vec<String> {
     let signs = ["PreEscaped", "escape(", "format!(\"<"].into_iter();
     let found =
         signs.filter(|sign| !source.path.ends_with("html.rs") && source.text.contains(sign));
-    found.map(|sign| source.complaint(format!("has {sign}: see docs/engine-and-build.md"))).collect()
+    found
+        .map(|sign| source.complaint(format!("has {sign}: see docs/engine-and-build.md")))
+        .collect()
 }
 
 /// Where a style asks for just anything that stands before, a browser looks at all neighbors again

@@ -2,6 +2,8 @@
 // the same contrasts again. Run by scripts/test:
 //
 //   node tests/e2e/run.mjs [--only=quick|release] PROCESSES FILE…
+//
+// It starts fewer processes if their browsers would not fit into memory.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -11,6 +13,7 @@ import { run } from 'node:test';
 import { spec } from 'node:test/reporters';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { browsersThatFit } from './memory.mjs';
 import { LEFT_OUT } from './tiers.mjs';
 
 const { values, positionals } = parseArgs({ options: { only: { type: 'string' } }, allowPositionals: true });
@@ -38,7 +41,7 @@ async function* withoutLeftOut(events) {
   }
 }
 
-const lanes = Array(Math.min(Number(processes), files.length)).fill(fileURLToPath(new URL('lane.mjs', import.meta.url)));
+const lanes = Array(Math.min(Number(processes), browsersThatFit(), files.length)).fill(fileURLToPath(new URL('lane.mjs', import.meta.url)));
 const results = run({ files: lanes, concurrency: lanes.length }).on('test:fail', () => (process.exitCode = 1));
 await pipeline(results, withoutLeftOut, spec(), process.stdout, { end: false });
 rmSync(queue, { recursive: true });

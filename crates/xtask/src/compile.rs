@@ -1,9 +1,9 @@
 //! Compiles the page writer and the site's programs. Two runs of Cargo share the terminal, so their
 //! progress is passed on as it comes, and their diagnostics when they have ended.
 
-use crate::Result;
 use crate::process::{failed, not_started};
 use crate::project::Project;
+use crate::{Result, jobs};
 use std::io::{BufRead, BufReader};
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
@@ -12,9 +12,15 @@ use std::process::{Command, Stdio};
 /// for the other and they share their macros. Both would find most mistakes, so only one of them is
 /// reported.
 pub fn all(project: &Project, is_draft: bool) -> Result {
+    let natively = || run(&mut project.line("cargo build --locked --profile draft --bin pages"));
+    // Side by side, each Cargo would start as many compilers as the limit allows.
+    if jobs::chosen().is_some() {
+        return natively().and_then(|()| programs(project, is_draft));
+    }
+
     std::thread::scope(|scope| {
         let for_browser = scope.spawn(|| programs(project, is_draft));
-        run(&mut project.line("cargo build --locked --profile draft --bin pages"))?;
+        natively()?;
         for_browser.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
     })
 }

@@ -12,6 +12,7 @@ mod compile;
 mod download;
 mod files;
 mod histories;
+mod jobs;
 mod lesson_trial;
 mod native;
 mod new_lesson;

@@ -54,25 +54,57 @@ pub fn claims(project: &Project, tally: &mut Tally) -> Result {
     results.into_iter().collect()
 }
 
-/// If only some lessons have changed, their tests, with the slow ones. Otherwise a plain `cargo test`.
-pub fn of_changes(project: &Project, tally: &mut Tally) -> Result {
-    tools::need_node(project)?;
-    let changed = project.line("node scripts/changed.mjs").read()?;
-    let Some((lessons, filters)) = changed.split_once('\n') else {
-        return run(&mut cargo_test(project, "--"), tally);
+/// The part of [`quick`] that uncommitted changes can affect.
+pub fn quick_of_changes(project: &Project, tally: &mut Tally) -> Result {
+    let Some(changes) = Changes::find(project)? else {
+        return quick(project, tally);
     };
 
-    println!("Only for the lessons that have changed since the last commit: {lessons}.");
     let mut programs = test_programs(project)?;
     programs.retain(|program| program != "topics");
-    let runs = [
-        &format!("--lib --test run --test {} --", programs.join(" --test ")),
-        "--test controller --test determinism --test lessons --test stress -- --ignored",
-        &format!("--test topics -- --include-ignored {}", filters.trim()),
-    ];
-    let results =
-        runs.map(|words| run(cargo_test(project, words).env("FAULTLINE_LESSONS", lessons), tally));
-    results.into_iter().collect()
+    let others =
+        format!("--exclude topics --lib --test run --test {} --", programs.join(" --test "));
+    changes.test(project, [&others, &format!("--test topics -- {}", changes.filters)], tally)
+}
+
+pub fn slow_of_changes(project: &Project, tally: &mut Tally) -> Result {
+    let changes = Changes::find(project)?.ok_or(
+        "Since the last commit, either no lesson has changed, or more than lessons and their topics \
+         have. `scripts/test native` runs every slow test.",
+    )?;
+
+    let of_lessons =
+        "--test controller --test determinism --test lessons --test stress -- --ignored";
+    let of_topics = format!("--test topics -- --ignored {}", changes.filters);
+    changes.test(project, [of_lessons, &of_topics], tally)
+}
+
+/// What has changed since the last commit, if that is only lessons and their topics.
+struct Changes {
+    /// Their numbers, with spaces between them.
+    lessons: String,
+    /// Select their tests in `tests/topics`.
+    filters: String,
+}
+
+impl Changes {
+    fn find(project: &Project) -> Result<Option<Changes>> {
+        tools::need_node(project)?;
+        let printed = project.line("node scripts/changed.mjs").read()?;
+        let Some((lessons, filters)) = printed.split_once('\n') else {
+            return Ok(None);
+        };
+        Ok(Some(Changes { lessons: lessons.to_owned(), filters: filters.trim().to_owned() }))
+    }
+
+    /// Runs Cargo with each of these lines, on the changed lessons.
+    fn test(&self, project: &Project, lines: [&str; 2], tally: &mut Tally) -> Result {
+        println!("Only for the lessons that have changed since the last commit: {}.", self.lessons);
+        let results = lines.map(|words| {
+            run(cargo_test(project, words).env("FAULTLINE_LESSONS", &self.lessons), tally)
+        });
+        results.into_iter().collect()
+    }
 }
 
 /// The words must include the `--` after which the test programs' own arguments stand.

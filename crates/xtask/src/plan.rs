@@ -14,7 +14,8 @@ pub struct Request {
     /// keeps its budgets, starts, and works offline.
     #[arg(long, group = "tier")]
     release: bool,
-    /// Formatting, lints, and the native tests that uncommitted changes can affect.
+    /// Only the tests that need no browser, and of the native ones those that uncommitted changes
+    /// can affect.
     #[arg(long, group = "tier")]
     fast: bool,
     /// Only these steps, with the slow tests and every seed; `e2e home` runs only
@@ -100,7 +101,7 @@ mod tests {
 
     #[test]
     fn each_tier_has_its_steps() {
-        assert_eq!(steps("--fast"), "format scripts lint deny js native");
+        assert_eq!(steps("--fast"), "js native");
         assert_eq!(steps(""), "js draft web native e2e");
         assert_eq!(steps("--release"), "format scripts lint deny api topics site size e2e");
         assert_eq!(
@@ -113,7 +114,7 @@ mod tests {
     #[test]
     fn named_steps_run_in_their_order_and_once() {
         assert_eq!(steps("native lint"), "native lint");
-        assert_eq!(steps("--fast web lint"), "format scripts lint deny js native web");
+        assert_eq!(steps("--fast web native"), "js native web");
         assert_eq!(plan("--all webkit").unwrap().named, ["webkit"]);
     }
 

@@ -5,7 +5,7 @@
 use crate::process::{Run, hand_over, with_progress};
 use crate::project::{Project, this_program, variable};
 use crate::stamp::Stamp;
-use crate::{Result, compile, files, serve, tools};
+use crate::{Result, compile, files, jobs, serve, tools};
 use std::path::PathBuf;
 use std::process::Command;
 
@@ -38,19 +38,24 @@ impl<'a> Site<'a> {
     /// The release, unless a `draft` is asked for.
     pub fn in_dist(project: &'a Project, draft: Option<Vec<String>>) -> Self {
         let draft = draft.or_else(|| is_draft().then(Vec::new));
-        Site { project, folder: project.root.join("dist"), draft, cores: None }
+        Site { project, folder: project.root.join("dist"), draft, cores: jobs::chosen() }
     }
 
     /// With all lessons, this is the draft that `scripts/serve` and `scripts/test` share.
     pub fn draft(project: &'a Project, lessons: Vec<String>) -> Self {
         let folder = if lessons.is_empty() { "draft-site" } else { "draft-lessons" };
-        Site { project, folder: project.target.join(folder), draft: Some(lessons), cores: None }
+        Site {
+            project,
+            folder: project.target.join(folder),
+            draft: Some(lessons),
+            cores: jobs::chosen(),
+        }
     }
 
     /// Its build then leaves a core to a reader.
     pub fn in_background(self) -> Self {
-        let cores = std::thread::available_parallelism().map_or(1, usize::from);
-        Site { cores: Some((cores - 1).max(1)), ..self }
+        let spare = (jobs::cores() - 1).max(1);
+        Site { cores: Some(self.cores.unwrap_or(spare).min(spare)), ..self }
     }
 
     /// Whether it is complete, and no source has changed since its build began.
@@ -95,7 +100,7 @@ impl<'a> Site<'a> {
             trunk.arg("--release");
         }
         if let Some(cores) = self.cores {
-            trunk.env("CARGO_BUILD_JOBS", cores.to_string());
+            trunk.env(jobs::LIMIT, cores.to_string());
             // The page writer starts one wasm-opt on each of its threads.
             trunk.env("RAYON_NUM_THREADS", cores.to_string()).env("BINARYEN_CORES", "1");
         }

@@ -7,7 +7,8 @@ use crate::project::{Project, variable};
 use crate::site::Site;
 use crate::system::Package;
 use crate::tally::Tally;
-use crate::{Result, api, compile, files, lesson_trial, native, real, tools, wasm_runner};
+use crate::{Result, api, compile, files, jobs, lesson_trial, native, real, tools, wasm_runner};
+use std::path::PathBuf;
 use std::process::Command;
 
 /// A set of steps: `--fast`, no option, `--release`, or `--all`.
@@ -40,9 +41,9 @@ impl From<String> for Problem {
 
 type Outcome = std::result::Result<(), Problem>;
 
-pub const STEPS: [Step; 23] = {
+pub const STEPS: [Step; 24] = {
     use Tier::{All, Fast, Release, Usual};
-    const LINTS: &[Tier] = &[Fast, Release, All];
+    const LINTS: &[Tier] = &[Release, All];
     [
         step("format", LINTS, "Formatting", format),
         step("scripts", LINTS, "Lints and types of JavaScript, Python, and shell", scripts),
@@ -64,6 +65,7 @@ pub const STEPS: [Step; 23] = {
         step("firefox", &[All], "WebAssembly tests and the main way, in Firefox", firefox),
         step("webkit", &[All], "The main way through the site, in WebKitGTK", webkit),
         step("native", &[Fast, Usual, All], "Native tests", native),
+        step("changed", &[], "The slow tests of the lessons that have changed", changed),
         step("claims", &[], "The slow tests of what lessons and algorithms claim", claims),
         step("e2e", &[Usual, Release, All], "End-to-end tests, in Chromium", e2e),
         step("lighthouse", &[All], "Lighthouse", lighthouse),
@@ -163,7 +165,7 @@ fn topics(project: &Project, _: &Plan, tally: &mut Tally) -> Outcome {
 fn js(project: &Project, _: &Plan, tally: &mut Tally) -> Outcome {
     tools::need_node(project)?;
     // Node 20 takes no pattern, and Node 22 no folder.
-    let tests = files::list(&project.root.join("tests/js"))?;
+    let tests = node_tests(project, "tests/js")?;
     Ok(tally.run(project.line("node --test --test-reporter=spec").args(tests))?)
 }
 
@@ -236,7 +238,7 @@ fn webkit(project: &Project, _: &Plan, tally: &mut Tally) -> Outcome {
 
 fn native(project: &Project, plan: &Plan, tally: &mut Tally) -> Outcome {
     let tests = match plan.tier {
-        Some(Tier::Fast) => native::of_changes,
+        Some(Tier::Fast) => native::quick_of_changes,
         Some(Tier::Usual) => native::quick,
         Some(Tier::Release | Tier::All) | None => {
             // A slow test runs the exports for Maelstrom as real processes.
@@ -245,6 +247,11 @@ fn native(project: &Project, plan: &Plan, tally: &mut Tally) -> Outcome {
         }
     };
     Ok(tests(project, tally)?)
+}
+
+/// For authors. Not in `--all`, where `native` has these tests.
+fn changed(project: &Project, _: &Plan, tally: &mut Tally) -> Outcome {
+    Ok(native::slow_of_changes(project, tally)?)
 }
 
 /// For `.ci/run`. Not in `--all`, where `native` has these tests.
@@ -266,10 +273,9 @@ fn e2e(project: &Project, plan: &Plan, tally: &mut Tally) -> Outcome {
         Some(Tier::Release) => Some("--only=release"),
         _ => None,
     });
-    tests.arg(std::thread::available_parallelism().map_or(1, usize::from).to_string());
+    tests.arg(jobs::chosen().unwrap_or_else(jobs::cores).to_string());
     if plan.e2e_files.is_empty() {
-        let all = files::list(&project.root.join("tests/e2e"))?;
-        tests.args(all.iter().filter(|file| files::name(file).ends_with(".test.mjs")));
+        tests.args(node_tests(project, "tests/e2e")?);
     }
     Ok(tally.run(tests.args(&plan.e2e_files).env("CHROMIUM", browsers::chromium(project)?))?)
 }
@@ -278,6 +284,12 @@ fn lighthouse(project: &Project, _: &Plan, _: &mut Tally) -> Outcome {
     Ok(in_browser(project, "tests/e2e/lighthouse.mjs")?
         .env("CHROMIUM", browsers::chromium(project)?)
         .run()?)
+}
+
+fn node_tests(project: &Project, folder: &str) -> Result<Vec<PathBuf>> {
+    let mut tests = files::list(&project.root.join(folder))?;
+    tests.retain(|file| files::name(file).ends_with(".test.mjs"));
+    Ok(tests)
 }
 
 /// Node with these words, for a check of the site in `dist/`, or in the folder that the user names.
