@@ -22,6 +22,9 @@ pub(crate) struct Class {
     pub is_ordered: bool,
     /// In an enum whose members are also integers or strings: `int` or `str`.
     pub mixed_in: Option<&'static str>,
+    /// Whether it extends `IntEnum`, whose members show as their numbers.
+    pub is_int_enum: bool,
+    pub has_slots: bool,
     /// Whether it has `__eq__` or `__hash__`. The sorted order of keys can't ask those.
     pub has_own_equality: bool,
     pub has_own_repr: bool,
@@ -42,6 +45,11 @@ impl Class {
     /// The places of the fields that `==` and `<` look at.
     pub fn compared(&self) -> impl Iterator<Item = usize> {
         (0..self.declared).filter(|place| !self.uncompared.contains(place))
+    }
+
+    /// Whether the `repr` of a dataclass or a named tuple has the field at this place.
+    pub fn shows(&self, place: usize) -> bool {
+        place < self.declared && !self.unshown.contains(&place)
     }
 }
 

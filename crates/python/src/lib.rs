@@ -33,7 +33,7 @@ pub use float::Float;
 pub use machine::{builtin_names, callable_names};
 pub use mistake::{At, Mistake, did_you_mean};
 pub use node::{Node, Store};
-pub use program::{Call, Host, HostCall, Named, NoHost, Program, Ran, Signature};
+pub use program::{Call, Host, HostCall, Named, NoHost, Program, Ran, Sharing, Signature};
 pub use reordering::{DictOrder, Reordering};
 pub use value::Value;
 

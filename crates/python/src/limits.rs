@@ -26,11 +26,13 @@ pub const VALUE_DEPTH_MAX: u32 = 20;
 /// Fuel of one call. A statement, an expression, and each item that is made, copied, or compared
 /// cost one, so this bounds memory too.
 pub const FUEL_MAX: u32 = 100_000;
-/// Bytes of a string.
+/// Bytes of a string. Within a call of `print`, only fuel bounds them, and the line is cut here.
 pub const TEXT_BYTES_MAX: usize = 10_000;
 /// [Cells](crate::Value::cells) of a node's memory and disk together.
 pub const STATE_CELLS_MAX: usize = 10_000;
 /// Lines of `print` that are kept of one call.
 pub const PRINTS_MAX: usize = 20;
+/// [Sharings](crate::Sharing) that are told of one call.
+pub const SHARINGS_MAX: usize = 3;
 /// Mistakes that are told of a program that does not load.
 pub const MISTAKES_MAX: usize = 20;

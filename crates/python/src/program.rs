@@ -103,6 +103,19 @@ pub struct Ran {
     pub is_too_large: bool,
     /// Whether it stopped at an `assert`.
     pub is_assertion: bool,
+    /// The changeable values that it left in two places.
+    pub sharings: Vec<Sharing>,
+}
+
+/// A changeable value that a call left in two places. In CPython it would stay one value, but here
+/// each place keeps a copy.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Sharing {
+    /// The attributes or constants within which the places are, such as `node.disk.log`.
+    pub names: [String; 2],
+    /// Sentences that name both places, and say what to write instead.
+    pub says: String,
 }
 
 /// A class of the program.

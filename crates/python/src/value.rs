@@ -47,6 +47,9 @@ pub enum Value {
     Row(Arc<Row>),
     /// A function, a class, or the node.
     Symbol(Symbol),
+    /// Text that prints without quotes. It exists only while a `repr` is being put together.
+    #[doc(hidden)]
+    Verbatim(Arc<str>),
 }
 
 impl Value {
@@ -261,6 +264,7 @@ impl fmt::Display for Value {
                 RowKind::Bytes | RowKind::ByteArray => bytes(row, f),
             },
             Value::Symbol(symbol) => write!(f, "<{}>", symbol.noun()),
+            Value::Verbatim(text) => f.write_str(text),
             Value::None => f.write_str("None"),
             Value::Bool(is) => f.write_str(if *is { "True" } else { "False" }),
             Value::Int(number) => write!(f, "{number}"),
@@ -281,7 +285,7 @@ impl fmt::Display for Value {
                 let class = &object.class;
                 let is_shown = |place: &usize| match class.kind {
                     Kind::Plain => object.fields[*place] != Value::Symbol(Symbol::Unset),
-                    _ => *place < class.declared && !class.unshown.contains(place),
+                    _ => class.shows(*place),
                 };
                 for (index, place) in (0..object.fields.len()).filter(is_shown).enumerate() {
                     let name = &class.fields[place];
@@ -311,7 +315,7 @@ fn defaulting(own: &Defaulting, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         _ if f.alternate() => return dict(&entries, f),
         Missing::IsZero if entries.is_empty() => return f.write_str("Counter()"),
         Missing::IsZero => {
-            entries = sorted(&entries, &|(_, a), (_, b)| b.as_int().cmp(&a.as_int()));
+            entries = sorted(&entries, &|(_, a), (_, b)| count_order(b, a));
             f.write_str("Counter(")
         }
         Missing::Calls(maker) => {
@@ -321,6 +325,19 @@ fn defaulting(own: &Defaulting, f: &mut fmt::Formatter<'_>) -> fmt::Result {
     }?;
     dict(&entries, f)?;
     f.write_char(')')
+}
+
+/// The order of a `Counter`'s counts, which may be floats. What is no number comes first.
+fn count_order(a: &Value, b: &Value) -> Ordering {
+    let real = |count: &Value| match count {
+        Value::Bool(is) => Some(f64::from(*is)),
+        Value::Int(number) => Some(*number as f64),
+        Value::Float(number) => Some(number.get()),
+        _ => None,
+    };
+    // Large integers may be the same float.
+    let exact = |count: &Value| count.as_int().or(real(count).map(|real| real as i64));
+    (real(a), exact(a)).partial_cmp(&(real(b), exact(b))).unwrap_or(Ordering::Equal)
 }
 
 fn bytes(row: &Row, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -348,8 +365,17 @@ fn quote(text: &str, f: &mut fmt::Formatter<'_>) -> fmt::Result {
             '\t' => f.write_str("\\t"),
             '\0'..' ' | '\x7f'..='\u{a0}' | '\u{ad}' => write!(f, "\\x{:02x}", u32::from(letter)),
             _ if letter == mark || letter == '\\' => write!(f, "\\{letter}"),
+            '\u{300}'..='\u{ffff}' if !is_printable(letter) => {
+                write!(f, "\\u{:04x}", u32::from(letter))
+            }
+            '\u{10000}'.. if !is_printable(letter) => write!(f, "\\U{:08x}", u32::from(letter)),
             _ => f.write_char(letter),
         }?;
     }
     f.write_char(mark)
+}
+
+/// Rust escapes the same characters as CPython, apart from a combining mark that begins a string.
+fn is_printable(letter: char) -> bool {
+    String::from_iter([' ', letter]).escape_debug().count() == 2
 }

@@ -11,6 +11,7 @@ the classes of the Maelstrom export. tests/cpython/golden.rs describes the forma
 import __future__
 
 import argparse
+import io
 import random
 import re
 import resource
@@ -27,6 +28,13 @@ import semantics  # noqa: E402
 
 PRINTS_MAX = 20
 OUTPUT_CHARS_MAX = 1500
+# What the subset prints where CPython names an address or a module.
+WITHOUT_ADDRESSES = [
+    (r"<script\.(\w+) object at 0x\w+>", r"<\1 object>"),
+    (r"<function \S+ at 0x\w+>|(?<=defaultdict\()<class '\w+\.\w+'>", "<function>"),
+    (r"<(generator object \S+|[\w.]+ object) at 0x\w+>", "<iterator>"),
+    (r"<class 'script\.", "<class '"),
+]
 
 
 def choices(text: str) -> List[str]:
@@ -375,8 +383,10 @@ def run(source: str, is_sorted: bool, host: Dict[str, Any]) -> Tuple[str, str]:
     """How a program ends, and what it prints."""
     calls: List[List[str]] = [[]]
 
-    def record(*values: Any) -> None:
-        calls[-1].append(" ".join(map(str, values)) + "\n")
+    def record(*values: Any, **options: Any) -> None:
+        line = io.StringIO()
+        print(*values, **options, file=line)
+        calls[-1].append(line.getvalue())
 
     names, ending = {**host, "print": record}, "ran"
     signal.setitimer(signal.ITIMER_VIRTUAL, 0.5)
@@ -402,7 +412,9 @@ def run(source: str, is_sorted: bool, host: Dict[str, Any]) -> Tuple[str, str]:
     finally:
         signal.setitimer(signal.ITIMER_VIRTUAL, 0)
     output = "".join(line for call in calls[1:] for line in call[:PRINTS_MAX])
-    return ending, re.sub(r"<(function \S+|[^<>]*) at 0x\w+>", "<object>", output)
+    for pattern, ours in WITHOUT_ADDRESSES:
+        output = re.sub(pattern, ours, output)
+    return ending, output
 
 
 def case(origin: str, source: str) -> Optional[str]:
@@ -421,9 +433,9 @@ def case(origin: str, source: str) -> Optional[str]:
         if not is_sorted:
             ending_if_sorted, output_if_sorted = ending, output
             ending, output = run(source, False, host)
-            # Views and classes print differently, but the subset prints neither.
+            # Python's own types print differently, but they are no values in the subset.
             is_changed = (ending, output) != (ending_if_sorted, output_if_sorted)
-            if is_changed and not re.search(r"dict_\w+\(|<class|<object>|deque", source + output):
+            if is_changed and not re.search(r"<class|deque", source + output):
                 print(f"The sorted classes change this program:\n{source}", file=sys.stderr)
     except TooLarge:
         return None

@@ -100,7 +100,7 @@ fn values_are_bounded() {
         ("a = ()\nfor i in range(10000):\n    a = (a,)\nnode.x = len({a: 1})", 5, DEEP_VALUE),
         ("a = []\na.append(a)\nnode.x = a", 4, DEEP_VALUE),
         ("a = []\na.append(a)\na < a", 4, DEEP_VALUE),
-        ("a = {}\na[0] = a\nprint(a)", 4, DEEP_VALUE),
+        ("a = {}\na[0] = a\nsend(a)", 4, DEEP_VALUE),
         ("node.y = 1\nnode.x = [0] * 10000\nnode.z = 1", 3, "A node can keep at most"),
         ("z = [1]\nfor i in range(5000): z = zip(z)\nlist(z)", 4, DEEP_CALLS),
         ("z = [1]\nfor i in range(5000): z = enumerate(z)\nlist(z)", 4, DEEP_CALLS),
@@ -108,6 +108,22 @@ fn values_are_bounded() {
         assert_stops(&in_main(body), line, says);
     }
     assert_stops(&format!("seen = []\n{}", in_main("seen.append(1)")), 3, "must never change");
+}
+
+#[test]
+fn a_print_outlasts_the_bounds_on_a_value() {
+    let printed = |body| on_small_stack(&in_main(body)).unwrap().remove(0);
+    for body in ["print([10 ** 9] * 2000)", "print(f'{[10 ** 9] * 2000}')", "print('é' * 6000)"] {
+        let line = printed(body);
+        assert_eq!(line.strip_suffix('…').map(str::len), Some(TEXT_BYTES_MAX), "{body}");
+    }
+    let deep = printed("a = []\nfor i in range(500): a = [a]\nprint(a)");
+    assert_eq!(deep, nest("[", "[...]", "]", VALUE_DEPTH_MAX as usize));
+
+    let after_an_error = "try: print(1 // 0)\nexcept ZeroDivisionError: 'x' * 20000";
+    assert_stops(&in_main(after_an_error), 3, LONG_TEXT);
+    let chain = "a = 0\nfor i in range(300):\n    try: raise ValueError(a)\n    except ValueError as why: a = why";
+    assert_stops(&in_main(chain), 4, DEEP_CALLS);
 }
 
 /// Every way for a function to reach itself. At each level, it also works on the deepest value.
@@ -156,6 +172,7 @@ fn recursion_of_every_kind_fits_the_stack() {
         "sorted([Own(), Own()])",
         "not Own()",
         "f'{Own()}'",
+        "print([[[[[[{0: Own()}.values()]]]]]])",
         "list(Own())",
         "getattr(Own(), 'deep')",
         "try: f(v)\n    finally: pass",

@@ -86,7 +86,7 @@ const IN_MAIN: &[(&str, u32, u32, &str)] = &[
     ("x = max([])", 2, 9, "There is nothing to choose from. Test for that first, or give `default=`."),
     ("x = sorted([], revers=True)", 2, 9, "`sorted` takes no `revers=` here. Did you mean `reverse`?"),
     ("x = {1: 2}\nfor key in x:\n    del x[key]", 3, 16, "This set or dict gained or lost an item during the loop. Loop over a copy: `list(…)`."),
-    ("node.x = {}.keys()", 2, 10, "This is a view of a dict, which can't be stored, sent, or printed. Wrap it in `list(…)`."),
+    ("node.x = {}.keys()", 2, 10, "This is a view of a dict, which can't be stored or sent. Wrap it in `list(…)`."),
     ("assert node.id == 1, 'not the leader'", 2, 12, "This assertion failed: not the leader"),
 ];
 
@@ -110,7 +110,7 @@ const WHOLE: &[(&str, u32, u32, &str)] = &[
     ("class A:\n    def __add__(self, other): pass", 2, 9, "`__add__` doesn't exist here. Use a plain method."),
     ("class A:\n    n: int\ndef main(node):\n    A(1)", 4, 5, "`A` takes no arguments. Give it an `__init__`, or write `@dataclass` above it."),
     ("class A:\n    seen = []\ndef main(node):\n    A().seen.append(1)", 4, 14, "This is a list from the top level, which must never change. Keep a copy in `node`."),
-    ("def main(node):\n    send(main)", 2, 5, "This is a function, which can't be sent or printed."),
+    ("def main(node):\n    send(main)", 2, 5, "This is a function, which can't be sent."),
     ("print('hello')", 1, 1, "Only imports, constants, classes, and functions can stand at the top level. Move this into a function."),
     ("def main(node):\n    x = 1\n\ty = 2", 3, 2, "This line mixes tabs and spaces with the lines above. Indent with spaces."),
 ];
@@ -267,4 +267,11 @@ def main(node):
     print(ord('a'), list(map(1, 2)), insort([], key=5), bytes)
 ";
     assert_eq!(run(source), Ok(vec!["own [1, 2] 5 3".to_owned()]));
+}
+
+#[test]
+fn a_caught_error_of_python_s_own_prints_as_our_sentence() {
+    let body = "try: 1 // 0\nexcept Exception as why: print(why, [why])";
+    let printed = "This divides by zero. [ZeroDivisionError('This divides by zero.')]";
+    assert_eq!(run(&in_main(body)).unwrap(), [printed]);
 }

@@ -134,8 +134,8 @@ def error(code: int, text: str) -> Json:
     return {"type": "error", "code": code, "text": text}
 
 
-def log(*values: Any) -> None:
-    print(*values, file=sys.stderr, flush=True)
+def log(*values: Any, **options: Any) -> None:
+    print(*values, **{**options, "file": sys.stderr, "flush": True})
 
 
 class Runtime:

@@ -9,6 +9,7 @@ import collections
 import dataclasses
 import enum
 import functools
+import reprlib
 import sys
 import types
 from collections.abc import ItemsView, KeysView, ValuesView
@@ -123,6 +124,21 @@ class SortedSet(set):
     union = keeping_order(set.union)
 
 
+class SortedKeys(KeysView):
+    def __repr__(self) -> str:
+        return f"dict_keys({list(self)})"
+
+
+class SortedValues(ValuesView):
+    def __repr__(self) -> str:
+        return f"dict_values({list(self)})"
+
+
+class SortedItems(ItemsView):
+    def __repr__(self) -> str:
+        return f"dict_items({list(self)})"
+
+
 class SortedDict(dict):
     """A dict that iterates and prints in key order, and has `|` in Python 3.8 too."""
 
@@ -131,6 +147,7 @@ class SortedDict(dict):
     def __iter__(self) -> Iterator[Any]:
         return in_order(self, dict.__iter__(self))
 
+    @reprlib.recursive_repr("{...}")
     def __repr__(self) -> str:
         return "{" + ", ".join(f"{key!r}: {value!r}" for key, value in self.items()) + "}"
 
@@ -149,13 +166,13 @@ class SortedDict(dict):
         return SortedDict(dict.items(self))
 
     def keys(self) -> Any:
-        return KeysView(self)
+        return SortedKeys(self)
 
     def values(self) -> Any:
-        return ValuesView(self)
+        return SortedValues(self)
 
     def items(self) -> Any:
-        return ItemsView(self)
+        return SortedItems(self)
 
 
 class SortedDefaults(SortedDict, collections.defaultdict):
@@ -331,6 +348,9 @@ class Store:
     def __init__(self, **given: Any) -> None:
         self.__given__ = given
         self.__kept__: Dict[str, Any] = {}
+
+    def __repr__(self) -> str:
+        return "<node>" if self.__given__ else "<disk>"
 
     def __getattr__(self, name: str) -> Any:
         if name in self.__given__:

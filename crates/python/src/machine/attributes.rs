@@ -7,7 +7,7 @@ use super::objects::NAMES_PER_FUEL;
 use crate::classes::{Class, Kind, RowKind};
 use crate::mistake::Outcome;
 use crate::syntax::{Attribute, Exception, Field, Function, Role};
-use crate::{Symbol, did_you_mean};
+use crate::{Symbol, Value, did_you_mean};
 
 impl<'p> Machine<'p> {
     /// The index of the class of an instance or a member.
@@ -121,7 +121,7 @@ impl<'p> Machine<'p> {
         for own in program.lineage(class) {
             self.pay((own.constants.len() + own.methods.len()) / NAMES_PER_FUEL)?;
             if let Some((_, index)) = own.constants.iter().find(|(own, _)| own == name) {
-                return self.thaw_constant(&program.constants[*index].2).map(Some);
+                return self.thaw_constant(*index).map(Some);
             }
             match own.methods.iter().find(|method| method.signature.name == name) {
                 Some(getter) if getter.role == Role::Getter && self.class_of(subject).is_some() => {
@@ -187,60 +187,92 @@ impl<'p> Machine<'p> {
     }
 
     /// The attribute that a string names. One that the program never mentions has no place in the node.
-    fn attribute_named(&mut self, name: &Live) -> Outcome<(String, Option<Field>)> {
-        let name = self.string(name)?;
+    fn place_named(&mut self, name: &str) -> Outcome<Option<Field>> {
         if name.starts_with("__") {
             return self.fail("Names that begin with two underscores are Python's own.");
         }
         self.pay(self.program.attributes.len() / NAMES_PER_FUEL)?;
-        let stored =
-            || self.program.attributes.iter().position(|own| **own == *name).map(Field::Stored);
-        Ok((name.to_string(), Field::given(&name).or_else(stored)))
+        let stored = || self.program.attributes.iter().position(|own| own == name);
+        Ok(Field::given(name).or_else(|| stored().map(Field::Stored)))
     }
 
-    /// What the first argument has under the name in the second.
-    fn look_up(&mut self, arguments: &Arguments<'_>) -> Outcome<Option<Live>> {
-        let subject = arguments.get(0);
-        let (name, field) = self.attribute_named(arguments.get(1))?;
-        match subject {
-            Live::Node | Live::Disk => {
-                let field =
-                    field.filter(|field| self.is_stored(matches!(subject, Live::Disk), *field));
-                field.map(|field| self.attribute(subject, &Attribute { name, field })).transpose()
+    /// `getattr(subject, name)`.
+    pub(super) fn named_attribute(&mut self, subject: &Live, name: &str) -> Outcome<Live> {
+        match self.look_up(subject, name)? {
+            Some(value) => Ok(value),
+            None => self.raise(
+                Exception::ATTRIBUTE,
+                format!("This is {}, whose attribute `{name}` is not set.", subject.noun()),
+            ),
+        }
+    }
+
+    /// What a value has under a name. `None` if CPython finds nothing either.
+    fn look_up(&mut self, subject: &Live, name: &str) -> Outcome<Option<Live>> {
+        let field = self.place_named(name)?;
+        if let Live::Node | Live::Disk = subject {
+            let field = field.filter(|field| self.is_stored(matches!(subject, Live::Disk), *field));
+            let attribute = field.map(|field| Attribute { name: name.to_owned(), field });
+            return attribute.map(|attribute| self.attribute(subject, &attribute)).transpose();
+        }
+
+        // CPython would take an `AttributeError` within a property for a missing attribute.
+        match self.find_field(subject, name).inspect_err(|_| self.seal(Exception::ATTRIBUTE))? {
+            None if self.is_predefined(subject, name) => self.fail(format!(
+                "This is {}, whose attribute `{name}` can't be used as a value here.",
+                subject.noun()
+            )),
+            None => self.member_named(subject, name),
+            found => Ok(found),
+        }
+    }
+
+    /// The member with this name, if the subject is an enum or another of its members.
+    fn member_named(&mut self, subject: &Live, name: &str) -> Outcome<Option<Live>> {
+        let definition = self.owner(subject).and_then(|class| self.program.classes.get(class));
+        let members = definition.map_or(&[][..], |own| &own.members);
+        self.pay(members.len() / NAMES_PER_FUEL)?;
+        let is_named = |own: &&Value| matches!(own, Value::Member(own) if *own.name == *name);
+        members.iter().find(is_named).map(|member| self.thaw(member)).transpose()
+    }
+
+    /// Whether the subject has a method of the program with this name. A property of an instance is none.
+    fn has_method(&mut self, subject: &Live, name: &str) -> Outcome<bool> {
+        let lineage = self.owner(subject).into_iter().flat_map(|class| self.program.lineage(class));
+        let mut methods = lineage.flat_map(|own| &own.methods).enumerate();
+        match methods.find(|(_, own)| own.signature.name == name) {
+            Some((passed, own)) if own.role != Role::Getter || self.class_of(subject).is_none() => {
+                self.pay(passed / NAMES_PER_FUEL).map(|()| true)
             }
-            // CPython would take an `AttributeError` within a property for a missing attribute.
-            Live::Object(..) | Live::None => {
-                self.find_field(subject, &name).inspect_err(|_| self.seal(Exception::ATTRIBUTE))
-            }
-            // These have more attributes in CPython, so none is known to be missing.
-            _ => self.field(subject, &name).map(Some),
+            _ => Ok(false),
         }
     }
 }
 
 pub fn getattr(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
-    match m.look_up(a)?.or(a.positional.get(2).copied()) {
-        Some(value) => Ok(value),
-        None => m.raise(
-            Exception::ATTRIBUTE,
-            "This attribute is not set. Give a default as the third argument.",
-        ),
+    let name = m.string(a.get(1))?;
+    match a.positional.get(2) {
+        Some(default) => Ok(m.look_up(a.get(0), &name)?.unwrap_or(*default)),
+        None => m.named_attribute(a.get(0), &name),
     }
 }
 
 pub fn hasattr(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
-    m.look_up(a).map(|value| Live::Bool(value.is_some()))
+    let subject = a.get(0);
+    let name = m.string(a.get(1))?;
+    // Neither of these two can be read as a value.
+    let has = m.is_predefined(subject, &name) || m.has_method(subject, &name)?;
+    Ok(Live::Bool(has || m.look_up(subject, &name)?.is_some()))
 }
 
 pub fn setattr(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
-    match (a.get(0), m.attribute_named(a.get(1))?) {
-        (subject, (name, Some(field))) => {
-            m.set_attribute(subject, &Attribute { name, field }, *a.get(2))
-        }
-        (Live::Node | Live::Disk, (name, None)) => m.fail(format!(
+    let name = m.string(a.get(1))?.to_string();
+    match (a.get(0), m.place_named(&name)?) {
+        (subject, Some(field)) => m.set_attribute(subject, &Attribute { name, field }, *a.get(2)),
+        (Live::Node | Live::Disk, None) => m.fail(format!(
             "The script never mentions `node.{name}`. For names that are computed, use a dict."
         )),
-        (subject, (name, None)) => m.set_field(subject, &name, *a.get(2)),
+        (subject, None) => m.set_field(subject, &name, *a.get(2)),
     }
     .map(|()| Live::None)
 }

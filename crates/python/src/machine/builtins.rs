@@ -4,10 +4,9 @@ use super::Machine;
 use super::calls::{ANY_NAME, Arguments, Builtin};
 use super::cursors::Cursor;
 use super::heap::{Live, Span, add};
-use super::{attributes, bytes, floats, formats, modules};
+use super::{attributes, bytes, floats, formats, modules, show};
 use crate::Value;
 use crate::classes::RowKind;
-use crate::limits::PRINTS_MAX;
 use crate::mistake::Outcome;
 use crate::syntax::{Binary, Comparison, Exception, Shape};
 
@@ -34,7 +33,7 @@ static FUNCTIONS: &[Builtin] = &[
         .with(&["key", "default"]),
     Builtin::new("min", 1..=MANY, |m, a| m.extreme(a, Comparison::Less)).with(&["key", "default"]),
     Builtin::new("next", 1..=2, next),
-    Builtin::new("print", 0..=MANY, print),
+    Builtin::new("print", 0..=MANY, show::print).with(&["sep", "end", "flush"]),
     Builtin::new("range", 1..=3, range),
     Builtin::new("repr", 1..=1, |m, a| m.show(a.get(0), true).map(|text| m.kept(text))),
     Builtin::new("reversed", 1..=1, reversed),
@@ -204,16 +203,6 @@ fn next(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     }
 }
 
-fn print(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
-    // It costs the same whether or not anybody reads it.
-    let words: Vec<_> =
-        a.positional.iter().map(|value| m.show(value, false)).collect::<Outcome<_>>()?;
-    if m.is_traced && m.printed.len() < PRINTS_MAX {
-        m.printed.push(words.join(" "));
-    }
-    Ok(Live::None)
-}
-
 fn range(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     let numbers = a.positional.iter().map(|bound| m.integer(bound).map(i128::from));
     let span = match *numbers.collect::<Outcome<Vec<i128>>>()? {
@@ -228,14 +217,13 @@ fn range(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
 fn reversed(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     let subject = match a.get(0) {
         fixed @ (Live::Text(_) | Live::Range(_)) => m.collect_as(Shape::Tuple, fixed)?,
-        Live::Row(kind, sequence) => {
-            let backward =
-                Cursor::Backward { sequence: *sequence, left: m.heap.sequences[*sequence].len() };
-            return m.row_cursor(*kind, *sequence, backward).map(Live::Cursor);
+        Live::Row(RowKind::Deque(_), sequence) => {
+            let cursor = m.deque_cursor(*sequence, true);
+            return m.new_cursor(cursor).map(Live::Cursor);
         }
         other => *other,
     };
-    let (Live::Tuple(sequence) | Live::List(sequence)) = subject else {
+    let (Live::Tuple(sequence) | Live::List(sequence) | Live::Row(_, sequence)) = subject else {
         return m
             .fail(format!("This is {}, which can't be reversed. Sort it first.", subject.noun()));
     };

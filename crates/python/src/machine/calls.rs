@@ -109,6 +109,10 @@ pub enum Target<'p> {
 impl<'p> Machine<'p> {
     pub(super) fn call_site(&mut self, site: &'p CallSite, at: At) -> Outcome<Live> {
         let target = self.target(&site.callee, at)?;
+        if matches!(target, Target::Builtin(Builtin { name: "print", .. }, _)) && !self.is_printing
+        {
+            return self.call_print(site, at);
+        }
         // Only a built-in is sure to use a generator up while its variables are those of this frame.
         if let [Expr { kind: ExprKind::Comprehension(None, _), .. }, ..] = *site.positional
             && !matches!(target, Target::Builtin(..))
@@ -140,6 +144,15 @@ impl<'p> Machine<'p> {
         }
         let result = self.invoke(target, &mut arguments);
         self.heap.spare_items.give(arguments.positional);
+        result
+    }
+
+    /// A `print` for debugging must not stop at the bounds on a value's text.
+    #[cold]
+    fn call_print(&mut self, site: &'p CallSite, at: At) -> Outcome<Live> {
+        self.is_printing = true;
+        let result = self.call_site(site, at);
+        self.is_printing = false;
         result
     }
 

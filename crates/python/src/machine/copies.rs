@@ -1,7 +1,7 @@
 //! Copies values at rest into the heap, and back out of it.
 
 use super::Machine;
-use super::heap::{Heap, Live, Table, add};
+use super::heap::{Live, Table, add};
 use crate::classes::{Kind, Missing, RowKind};
 use crate::limits::VALUE_DEPTH_MAX;
 use crate::mistake::Outcome;
@@ -12,7 +12,7 @@ use std::sync::Arc;
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Purpose {
     Key,
-    /// To send, or to show.
+    /// To send.
     Outside,
     /// For the node's state, or for a constant.
     Keeping,
@@ -25,7 +25,7 @@ impl Machine<'_> {
             Value::None => Live::None,
             Value::Bool(is) => Live::Bool(*is),
             Value::Int(number) => Live::Int(*number),
-            Value::Text(text) => self.kept(text.clone()),
+            Value::Text(text) | Value::Verbatim(text) => self.kept(text.clone()),
             Value::Request(number) => Live::Request(*number),
             Value::Tuple(items) => Live::Tuple(self.thaw_items(items)?),
             Value::List(items) => Live::List(self.thaw_items(items)?),
@@ -61,13 +61,14 @@ impl Machine<'_> {
         self.table(Table { entries: thawed, version: 0, missing }).map(Live::Dict)
     }
 
-    /// A copy of a constant, which the call may not change.
-    pub(super) fn thaw_constant(&mut self, value: &Value) -> Outcome<Live> {
-        let ends = |heap: &Heap| [heap.sequences.len(), heap.tables.len()];
-        let (before, value) = (ends(&self.heap), self.thaw(value)?);
-        for (kind, end) in ends(&self.heap).into_iter().enumerate() {
+    /// A copy of the constant with this index, which the call may not change.
+    pub(super) fn thaw_constant(&mut self, index: usize) -> Outcome<Live> {
+        let before = self.heap.ends();
+        let value = self.thaw(&self.program.constants[index].2)?;
+        for (kind, end) in self.heap.ends().into_iter().enumerate() {
             self.heap.constant[kind].extend((before[kind] < end).then_some(before[kind]..end));
         }
+        self.heap.constants_read.extend(value.container().map(|_| (index, value)));
         Ok(value)
     }
 
@@ -199,12 +200,11 @@ impl Machine<'_> {
                 Value::Symbol(symbol)
             }
             Live::Node | Live::Disk | Live::Symbol(_) | Live::Row(..) => {
-                return self
-                    .fail(format!("This is {}, which can't be sent or printed.", value.noun()));
+                return self.fail(format!("This is {}, which can't be sent.", value.noun()));
             }
             Live::View(..) | Live::Range(_) | Live::Cursor(_) => {
                 return self.fail(format!(
-                    "This is {}, which can't be stored, sent, or printed. Wrap it in `list(…)`.",
+                    "This is {}, which can't be stored or sent. Wrap it in `list(…)`.",
                     value.noun()
                 ));
             }

@@ -4,8 +4,10 @@ use super::Machine;
 use super::generators::Suspended;
 use super::heap::{Live, Table, View, add};
 use crate::DictOrder;
+use crate::classes::RowKind;
 use crate::mistake::Outcome;
 use crate::syntax::{Comprehension, Exception, Expr, Shape};
+use std::ops::Range;
 
 /// A position in something that is being iterated. The numbers are indices into the heap.
 #[derive(Default)]
@@ -40,11 +42,12 @@ pub enum Cursor<'p> {
     /// With a cursor for each clause that has been entered.
     Generator(&'p Comprehension, Vec<usize>),
     Suspended(Box<Suspended<'p>>),
-    /// A deque, its length when the loop began, and the cursor over its items.
+    /// A deque, how often it had changed when the loop began, and the positions that are left.
     Deque {
         sequence: usize,
-        length: usize,
-        inner: usize,
+        changes: u32,
+        left: Range<usize>,
+        is_backward: bool,
     },
 }
 
@@ -72,9 +75,9 @@ impl<'p> Machine<'p> {
         };
         let cursor = match *value {
             Live::Cursor(at) => return Ok(at),
-            Live::Tuple(sequence) | Live::List(sequence) => Cursor::Forward { sequence, next: 0 },
-            Live::Row(kind, sequence) => {
-                return self.row_cursor(kind, sequence, Cursor::Forward { sequence, next: 0 });
+            Live::Row(RowKind::Deque(_), sequence) => self.deque_cursor(sequence, false),
+            Live::Tuple(sequence) | Live::List(sequence) | Live::Row(_, sequence) => {
+                Cursor::Forward { sequence, next: 0 }
             }
             Live::Object(..) => return self.own_cursor(value),
             Live::Set(table) | Live::Dict(table) => over(table, View::Keys),
@@ -123,6 +126,10 @@ impl<'p> Machine<'p> {
             self.depth -= 1;
             return Ok(Some(*item));
         }
+        if let Cursor::Deque { .. } = self.cursors[at] {
+            self.depth -= 1;
+            return self.next_of_deque(at);
+        }
         let mut cursor = std::mem::take(&mut self.cursors[at]);
         let item = self.advance(&mut cursor)?;
         // As in CPython, a `zip` that has ended reads its first iterators again when it is asked.
@@ -135,7 +142,7 @@ impl<'p> Machine<'p> {
 
     fn advance(&mut self, cursor: &mut Cursor<'p>) -> Outcome<Option<Live>> {
         match cursor {
-            Cursor::Done | Cursor::Forward { .. } => Ok(None),
+            Cursor::Done | Cursor::Forward { .. } | Cursor::Deque { .. } => Ok(None),
             Cursor::Backward { left: 0, .. } => Ok(None),
             Cursor::Backward { sequence, left } => {
                 *left -= 1;
@@ -175,12 +182,6 @@ impl<'p> Machine<'p> {
                 let items = inner.iter().map(|cursor| self.next(*cursor));
                 let items = items.collect::<Outcome<Option<Vec<Live>>>>()?;
                 items.map(|items| self.tuple(items)).transpose()
-            }
-            Cursor::Deque { sequence, length, inner } => {
-                if self.heap.sequences[*sequence].len() != *length {
-                    return self.fail("This deque gained or lost an item during the loop. Loop over a copy: `list(…)`.");
-                }
-                self.next(*inner)
             }
             // In a generator, CPython makes another exception of a `StopIteration`.
             Cursor::Suspended(call) => {

@@ -4,9 +4,9 @@
 use super::Machine;
 use super::heap::{Live, add};
 use super::statements::Flow;
-use crate::Mistake;
 use crate::mistake::Outcome;
 use crate::syntax::{Exception, Expr, ExprKind, Handler, Name, Place, Try};
+use crate::{Mistake, Value};
 use std::cell::Cell;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -19,6 +19,8 @@ pub struct Raised {
     kind: Exception,
     /// What it was given, if CPython's message is known.
     argument: Option<Live>,
+    /// Our sentence for it, where CPython has a message of its own. Otherwise empty.
+    says: String,
 }
 
 #[derive(Default)]
@@ -41,7 +43,10 @@ impl<'p> Machine<'p> {
     /// Fails with a mistake that `except` can catch.
     #[cold]
     pub(super) fn raise<T>(&self, kind: Exception, says: impl Into<String>) -> Outcome<T> {
-        self.raise_with(kind, None, says.into())
+        let says = says.into();
+        let raised = Raised { kind, argument: None, says: says.clone() };
+        self.exceptions.flying.set(Some(Rc::new(raised)));
+        self.fail(says)
     }
 
     #[cold]
@@ -51,7 +56,7 @@ impl<'p> Machine<'p> {
         argument: Option<Live>,
         says: String,
     ) -> Outcome<T> {
-        self.exceptions.flying.set(Some(Rc::new(Raised { kind, argument })));
+        self.exceptions.flying.set(Some(Rc::new(Raised { kind, argument, says: String::new() })));
         self.fail(says)
     }
 
@@ -67,14 +72,30 @@ impl<'p> Machine<'p> {
         flying.set(flying.take().filter(|raised| !kind.catches(raised.kind)));
     }
 
-    pub(super) fn show_exception(&mut self, raised: &Raised) -> Outcome<Arc<str>> {
-        match &raised.argument {
-            Some(Live::Exception(_)) | None => self.fail(format!(
-                "The text of this `{}` is CPython's own, so it can't be shown here.",
-                raised.kind.0
-            )),
-            Some(argument) => self.show(argument, Exception::KEY.catches(raised.kind)),
+    /// `str(exception)`.
+    pub(super) fn exception_text(&mut self, raised: &Raised) -> Outcome<Arc<str>> {
+        let Some(argument) = &raised.argument else { return Ok(raised.says.as_str().into()) };
+        let depth = self.depth;
+        if let Live::Exception(_) = argument {
+            self.descend()?;
         }
+        let text = self.show(argument, Exception::KEY.catches(raised.kind));
+        self.depth = depth;
+        text
+    }
+
+    /// `repr(exception)`, within this many containers.
+    pub(super) fn exception_repr(&mut self, raised: &Raised, depth: u32) -> Outcome<String> {
+        let argument = match &raised.argument {
+            Some(argument) => self.shown(argument, depth)?.to_string(),
+            None if raised.says.is_empty() => String::new(),
+            None => Value::text(&raised.says).to_string(),
+        };
+        Ok(format!("{}({argument})", self.exception_name(raised.kind)))
+    }
+
+    fn exception_name(&self, kind: Exception) -> &'p str {
+        kind.own().map_or(kind.0, |own| &self.program.exceptions[own])
     }
 
     #[inline(never)]
@@ -91,7 +112,7 @@ impl<'p> Machine<'p> {
             return Err(Box::new(why.clone()));
         };
         let (at, argument) = (self.at, message.map(|message| self.eval(message)).transpose()?);
-        let name = kind.own().map_or(kind.0, |own| &self.program.exceptions[own]);
+        let name = self.exception_name(kind);
         let says = match &argument {
             Some(argument) => {
                 format!("This raises {name}(\"{}\").", self.show(argument, false)?)

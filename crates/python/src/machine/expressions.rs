@@ -47,7 +47,7 @@ impl<'p> Machine<'p> {
         match &expr.kind {
             ExprKind::Literal(value) => self.thaw(value),
             ExprKind::Name(Name { place: Place::Constant(index), .. }) => {
-                self.thaw_constant(&self.program.constants[*index].2)
+                self.thaw_constant(*index)
             }
             ExprKind::Name(name) => self.unbound(&name.text),
             ExprKind::Format(parts) => self.format(parts),

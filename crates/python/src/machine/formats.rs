@@ -162,6 +162,10 @@ impl Machine<'_> {
         self.afford_text(spec.width)?;
         self.pay(DIGITS_FUEL)?;
         let text = match value {
+            Live::Member(at) if self.heap.members[*at].class.is_int_enum => self.heap.members[*at]
+                .value
+                .as_int()
+                .and_then(|own| spec.of_number(&Live::Int(own))),
             Live::Text(_) | Live::Member(_) => spec.of_text(&self.show(value, false)?),
             _ => spec.of_number(value),
         };
@@ -237,6 +241,8 @@ pub fn fill_in(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
             .into_iter()
             .find_map(|(sign, is)| Some((name.strip_suffix(sign)?, Some(is))));
         let (name, is_repr) = conversion.unwrap_or((name, None));
+        let mut path = name.split('.');
+        let name = path.next().unwrap_or(name);
         m.pay(1 + a.named.len())?;
         let value = if name.is_empty() {
             unnumbered += 1;
@@ -250,9 +256,10 @@ pub fn fill_in(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
             })
         };
         let Some(value) = value.filter(|_| !has_numbered || unnumbered == 0) else {
-            return m.fail("`format` has no value for one of these fields. A field is empty, a number, or a plain name.");
+            return m.fail("`format` has no value for one of these fields. A field is empty, a number, or a plain name, and may have attributes.");
         };
-        text.push_str(&m.formatted(value, is_repr, spec)?);
+        let value = path.try_fold(*value, |value, name| m.named_attribute(&value, name))?;
+        text.push_str(&m.formatted(&value, is_repr, spec)?);
         rest = after;
     }
     m.text(&(text + rest))

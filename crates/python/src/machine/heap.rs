@@ -3,6 +3,7 @@
 
 use super::Machine;
 use super::exceptions::Raised;
+use super::sharing::Reached;
 use super::spare::Spare;
 use crate::classes::{Class, Kind, Missing, RowKind};
 use crate::limits::TEXT_BYTES_MAX;
@@ -83,13 +84,14 @@ impl Table {
 #[derive(Clone, Copy)]
 pub struct Span {
     pub start: i128,
+    pub stop: i128,
     pub step: i128,
     pub length: i128,
 }
 
 impl Span {
     pub fn new(start: i128, stop: i128, step: i128) -> Self {
-        Span { start, step, length: ((stop - start + step - step.signum()) / step).max(0) }
+        Span { start, stop, step, length: ((stop - start + step - step.signum()) / step).max(0) }
     }
 }
 
@@ -108,6 +110,13 @@ pub struct Heap {
     pub sorting: Vec<usize>,
     /// The sequences, and the tables, that are copies of constants, in rising order.
     pub constant: [Vec<Range<usize>>; 2],
+    /// Those copies, each with the index of its constant.
+    pub constants_read: Vec<(usize, Live)>,
+    /// How often each sequence has changed as a deque. It reaches up to the last that a loop is over.
+    pub deque_changes: Vec<u32>,
+    /// The containers whose `repr` is being put together.
+    pub showing: Vec<(bool, usize)>,
+    pub reached: Reached,
     pub spare_items: Spare<Live>,
     pub spare_entries: Spare<(Value, Live)>,
 }
@@ -123,6 +132,11 @@ impl Heap {
         LEFT.take()
     }
 
+    /// How many sequences it has, and how many tables.
+    pub fn ends(&self) -> [usize; 2] {
+        [self.sequences.len(), self.tables.len()]
+    }
+
     /// Empties it, and leaves its room to the next call.
     pub fn leave(&mut self) {
         let Heap {
@@ -136,6 +150,10 @@ impl Heap {
             named_tuples,
             sorting,
             constant,
+            constants_read,
+            deque_changes,
+            showing,
+            reached: _,
             spare_items,
             spare_entries,
         } = self;
@@ -153,6 +171,9 @@ impl Heap {
         named_tuples.clear();
         sorting.clear();
         constant.iter_mut().for_each(Vec::clear);
+        constants_read.clear();
+        deque_changes.clear();
+        showing.clear();
         LEFT.set(std::mem::take(self));
     }
 }
@@ -205,6 +226,17 @@ impl Live {
         matches!(self, Live::None | Live::Bool(_) | Live::Int(_) | Live::Float(_))
     }
 
+    /// Whether its items are in a table or a sequence, and the index of that.
+    pub fn container(&self) -> Option<(bool, usize)> {
+        match *self {
+            Live::Set(at) | Live::Dict(at) => Some((true, at)),
+            Live::Tuple(at) | Live::List(at) | Live::Row(_, at) | Live::Object(_, at) => {
+                Some((false, at))
+            }
+            _ => None,
+        }
+    }
+
     /// A length or a position. Fuel keeps them small.
     pub fn count(count: usize) -> Self {
         Live::Int(count as i64)
@@ -232,7 +264,7 @@ impl Machine<'_> {
 
     /// Refuses a string of this many bytes if it is too long, and otherwise pays for it.
     pub(super) fn afford_text(&mut self, bytes: usize) -> Outcome<()> {
-        if bytes > TEXT_BYTES_MAX {
+        if bytes > TEXT_BYTES_MAX && !self.is_printing {
             self.is_too_large = true;
             return self.fail(format!("A string has at most {TEXT_BYTES_MAX} bytes."));
         }
@@ -373,48 +405,5 @@ impl Machine<'_> {
         let table = &mut self.heap.tables[table];
         table.version += 1;
         Ok(table.entries.remove(place))
-    }
-
-    /// `str(value)`, or `repr(value)`.
-    pub(super) fn show(&mut self, value: &Live, is_repr: bool) -> Outcome<Arc<str>> {
-        let frozen = match value {
-            Live::Text(_) if !is_repr => return self.string(value),
-            Live::Member(_) if !is_repr && self.mixed_value(value).is_some() => {
-                return self.fail("Versions of Python show this member differently. Show its `.name` or its `.value`.");
-            }
-            Live::Exception(raised) if !is_repr => {
-                return self.show_exception(&self.heap.exceptions[*raised].clone());
-            }
-            Live::Object(..) if let Some(text) = self.own_text(value, is_repr)? => return Ok(text),
-            _ => self.freeze(value)?,
-        };
-        let is_opaque = |part: &Value| matches!(part, Value::Object(own) if own.class.kind == Kind::Plain || own.class.has_own_repr);
-        if frozen.holds(&is_opaque) {
-            return self.fail("This object can be shown only by itself, and only if its class has `__repr__`. Show its attributes instead.");
-        }
-        let is_unlike_python = |part: &Value| match part {
-            Value::Defaulting(dict) => match dict.missing {
-                Missing::IsZero => dict.entries.iter().any(|(_, count)| count.as_int().is_none()),
-                missing => matches!(missing, Missing::Evaluates(_)),
-            },
-            _ => false,
-        };
-        if frozen.holds(&is_unlike_python) {
-            return self.fail("To show this `defaultdict` or `Counter`, wrap it in `dict(…)`.");
-        }
-        let shown = match frozen {
-            Value::Member(_) if !is_repr => format!("{frozen:#}"),
-            _ => frozen.to_string(),
-        };
-        self.afford_text(shown.len())?;
-        // Which other characters `repr` escapes depends on CPython's version of Unicode.
-        let is_known =
-            |c| matches!(c, '\0'..='\u{2ff}' | '\u{2010}'..='\u{2027}' | '\u{2190}'..='\u{22ff}');
-        match shown.chars().find(|letter| !is_known(*letter)) {
-            Some(letter) => {
-                self.fail(format!("`{letter}` can be shown only in a string by itself."))
-            }
-            None => Ok(shown.into()),
-        }
     }
 }

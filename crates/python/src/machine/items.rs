@@ -112,6 +112,7 @@ impl Machine<'_> {
                 let length = self.heap.sequences[at].len();
                 let position = self.position(index, length)?;
                 self.pay((length - position) / SHIFTS_PER_FUEL)?;
+                self.note_change(at);
                 Ok(self.heap.sequences[at].remove(position))
             }
             Live::Dict(at) => {

@@ -21,7 +21,10 @@ mod modules;
 mod objects;
 mod operators;
 mod patterns;
+mod predefined;
 mod rows;
+mod sharing;
+mod show;
 mod spare;
 mod special;
 mod state;
@@ -31,7 +34,7 @@ mod steps;
 use crate::limits::{DEPTH_MAX, FUEL_MAX};
 use crate::mistake::{At, Outcome, fail};
 use crate::syntax::Expr;
-use crate::{Call, Host, Node, Program, Ran, Reordering, Value};
+use crate::{Call, Host, Node, Program, Ran, Reordering, Sharing, Value};
 pub use builtins::{builtin, builtin_names, callable_names, is_reserved};
 use calls::Arguments;
 pub use calls::Builtin;
@@ -68,6 +71,11 @@ pub struct Machine<'p> {
     is_traced: bool,
     lines: Vec<u32>,
     printed: Vec<String>,
+    /// Whether the last `print` has left its line without an end.
+    is_line_open: bool,
+    /// Whether a call of `print`, or one of its arguments, is being evaluated.
+    is_printing: bool,
+    sharings: Vec<Sharing>,
 }
 
 impl Drop for Machine<'_> {
@@ -103,6 +111,9 @@ impl<'p> Machine<'p> {
             is_traced,
             lines: Vec::new(),
             printed: Vec::new(),
+            is_line_open: false,
+            is_printing: false,
+            sharings: Vec::new(),
         }
     }
 
@@ -122,7 +133,9 @@ impl<'p> Machine<'p> {
         }
         let result = self.call_function(function, &arguments)?;
         let truth = (!matches!(result, Live::None)).then(|| self.truth(&result)).transpose()?;
-        Ok((truth, self.node_after()?))
+        let after = self.node_after()?;
+        self.sharings = self.find_sharings(&function.signature.name);
+        Ok((truth, after))
     }
 
     /// Evaluates a top-level constant. All constants of a program share the `fuel`.
@@ -146,6 +159,7 @@ impl<'p> Machine<'p> {
             dict_order: self.dict_order,
             is_too_large: self.is_too_large,
             is_assertion: self.exceptions.is_assertion(),
+            sharings: std::mem::take(&mut self.sharings),
         }
     }
 

@@ -2,6 +2,7 @@
 
 use super::Machine;
 use super::heap::{Live, Table};
+use super::rows::End;
 use crate::classes::{Missing, RowKind};
 use crate::mistake::{Outcome, TOO_LARGE};
 use crate::sort::sorted;
@@ -85,6 +86,10 @@ impl Machine<'_> {
             {
                 self.row(*kind, self.joined(*a, *b))
             }
+            (Add, Live::Row(RowKind::Deque(_), _), Live::Row(RowKind::Deque(_), _)) => {
+                let sum = self.copied(left)?;
+                self.push_all(&sum, right, End::Right).map(|_| sum)
+            }
             (Multiply, Live::Row(kind, at), _) if !kind.is_deque() => {
                 let items = self.repeated(&Live::List(*at), right)?;
                 self.collect(&items).and_then(|items| self.row(*kind, items))
@@ -147,6 +152,10 @@ impl Machine<'_> {
                 }
             }
             (Binary::Add, Live::List(list)) => self.extend(*list, value)?,
+            (Binary::Add, Live::Row(RowKind::Deque(_), _)) => {
+                self.check_changeable(&old)?;
+                self.push_all(&old, value, End::Right)?;
+            }
             (_, Live::Row(kind, _)) if *kind != RowKind::Bytes => {
                 return self.fail(format!(
                     "`{}=` doesn't work on {} here. Use `extend`.",

@@ -73,9 +73,19 @@ impl Machine<'_> {
         }
     }
 
+    /// What the program's own `__str__` or `__repr__` makes of a value.
     pub(super) fn own_text(&mut self, value: &Live, is_repr: bool) -> Outcome<Option<Arc<str>>> {
-        for name in &["__str__", "__repr__"][usize::from(is_repr)..] {
-            if let Some(text) = self.special(value, name, &[])? {
+        let definition = self.class_of(value).and_then(|class| self.program.classes.get(class));
+        let names: &[&str] = match (definition, value) {
+            (Some(own), _) if !own.class.has_special_methods => &[],
+            (None, _) => &[],
+            _ if is_repr => &["__repr__"],
+            // `Enum` has a `__str__`, which doesn't ask `__repr__`.
+            (_, Live::Member(_)) => &["__str__"],
+            _ => &["__str__", "__repr__"],
+        };
+        for name in names {
+            if let Some(text) = self.call_special(value, name, &[])? {
                 return self.string(&text).map(Some);
             }
         }

@@ -2,18 +2,26 @@
 
 use super::Machine;
 use super::heap::Live;
+use super::sharing::Root;
 use crate::Node;
 use crate::limits::STATE_CELLS_MAX;
 use crate::mistake::{At, Outcome};
 use crate::syntax::{Attribute, Exception, Field};
 
 /// An attribute that the call has read or set.
+#[derive(Clone, Copy)]
 pub struct Touched {
     is_disk: bool,
     attribute: usize,
-    value: Live,
+    pub value: Live,
     /// Where it was last set or first read, which is where a mistake in storing it is reported.
     at: At,
+}
+
+impl Touched {
+    pub fn root(&self) -> Root {
+        if self.is_disk { Root::Disk(self.attribute) } else { Root::Memory(self.attribute) }
+    }
 }
 
 impl Machine<'_> {
@@ -87,7 +95,8 @@ impl Machine<'_> {
     pub(super) fn node_after(&mut self) -> Outcome<Option<Node>> {
         let Some(before) = self.node else { return Ok(None) };
         let (mut after, mut largest) = (None, (0, self.at));
-        for Touched { is_disk, attribute, value, at } in std::mem::take(&mut self.touched) {
+        for index in 0..self.touched.len() {
+            let Touched { is_disk, attribute, value, at } = self.touched[index];
             let fuel = self.fuel;
             self.at = at;
             match before.store(is_disk).get(attribute) {

@@ -14,7 +14,7 @@ use crate::{Defaulting, HostCall, Symbol, Value};
 use std::sync::Arc;
 
 /// What may take a generator. Each uses it up before it returns, so it never outlives its variables.
-const CONSUMERS: &str = "Counter all any bytearray bytes deque dict extend join list max min next set sorted sum tuple update";
+const CONSUMERS: &str = "Counter all any bytearray bytes deque dict extend extendleft join list max min next set sorted sum tuple update";
 /// What reads the items of its first argument, and so may take an enum.
 const READERS: &str = "enumerate iter len list set sorted tuple zip";
 /// Functions of Python that the subset leaves out.

@@ -151,16 +151,23 @@ impl Resolver<'_> {
             base: None,
             has_total_ordering: false,
         };
-        let mut has_slots = false;
         for decorator in decorators {
             match self.imported(&decorator) {
                 Some(("functools", Some("total_ordering"))) => definition.has_total_ordering = true,
-                _ => has_slots = self.options(decorator, &mut class)?,
+                _ => class.has_slots = self.options(decorator, &mut class)?,
             }
         }
         definition.base = self.base(&bases, &mut class)?;
         class.is_frozen |= class.kind == Kind::NamedTuple;
         self.hidden = check_names(&class, &fields, &methods)?;
+        let base = definition.base.map(|base| &self.program.classes[base].class);
+        class.has_special_methods = base.is_some_and(|base| base.has_special_methods);
+        for method in &methods {
+            let name = method.signature.name.as_str();
+            class.has_own_equality |= ["__eq__", "__hash__"].contains(&name);
+            class.has_own_repr |= name == "__repr__";
+            class.has_special_methods |= name.starts_with("__");
+        }
 
         if class.kind == Kind::Enum {
             if fields.is_empty() {
@@ -179,16 +186,8 @@ impl Resolver<'_> {
                 };
                 self.note(outcome);
             }
-            if !has_slots && !class.is_frozen {
+            if !class.has_slots && !class.is_frozen {
                 self.add_attributes(&mut class, definition.base, &methods);
-            }
-            let base = definition.base.map(|base| &self.program.classes[base].class);
-            class.has_special_methods = base.is_some_and(|base| base.has_special_methods);
-            for method in &methods {
-                let name = method.signature.name.as_str();
-                class.has_own_equality |= ["__eq__", "__hash__"].contains(&name);
-                class.has_own_repr |= name == "__repr__";
-                class.has_special_methods |= name.starts_with("__");
             }
             definition.class = Arc::new(class);
         }
@@ -214,6 +213,7 @@ impl Resolver<'_> {
         }
 
         let slots = self.class_constants.iter().find(|(name, _)| name == "__slots__");
+        class.has_slots |= slots.is_some();
         let slots = slots.and_then(|(_, index)| self.program.constants[*index].2.items());
         let is_property = |name: &str| {
             let above = base.into_iter().flat_map(|base| self.program.lineage(base));
@@ -248,6 +248,7 @@ impl Resolver<'_> {
             (Some(("enum", Some("Enum"))), _) => class.kind = Kind::Enum,
             (Some(("enum", Some("IntEnum"))), _) => {
                 class.kind = Kind::Enum;
+                class.is_int_enum = true;
                 class.mixed_in = Some("int");
             }
             (Some(("typing", Some("NamedTuple"))), _) => class.kind = Kind::NamedTuple,
@@ -332,6 +333,7 @@ fn check_names(
         let is_special = name.starts_with("__") && name.ends_with("__");
         let is_taken = match class.kind {
             _ if name == "mro" => true,
+            _ if role == Some(Role::Plain) && is_among("__repr__ __str__", name) => false,
             Kind::Enum => name.starts_with('_') || name == "name" || name == "value",
             Kind::NamedTuple => is_special || (name.starts_with('_') && role.is_none()),
             _ if is_special && role != (name != "__slots__").then_some(Role::Plain) => true,

@@ -17,6 +17,7 @@ impl Exception {
     pub const ATTRIBUTE: Self = Self("AttributeError", 0);
     pub const INDEX: Self = Self("IndexError", 0);
     pub const KEY: Self = Self("KeyError", 0);
+    pub const RUNTIME: Self = Self("RuntimeError", 0);
     pub const STOP: Self = Self("StopIteration", 0);
     pub const TYPE: Self = Self("TypeError", 0);
     pub const VALUE: Self = Self("ValueError", 0);
@@ -35,10 +36,10 @@ impl Exception {
         (Self::ZERO, Self("ArithmeticError", 0)),
         (Self("ArithmeticError", 0), Self::ANY),
         (Self("LookupError", 0), Self::ANY),
-        (Self("NotImplementedError", 0), Self("RuntimeError", 0)),
+        (Self("NotImplementedError", 0), Self::RUNTIME),
         (Self("OverflowError", 0), Self("ArithmeticError", 0)),
         (Self("TimeoutError", 0), Self::ANY),
-        (Self("RuntimeError", 0), Self::ANY),
+        (Self::RUNTIME, Self::ANY),
     ];
 
     pub fn catches(self, raised: Self) -> bool {

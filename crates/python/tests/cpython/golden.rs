@@ -12,7 +12,7 @@ pub const GOLDEN: &str = include_str!("golden.txt");
 
 /// How many of them end in which way. Refusing more than these is a loss.
 pub const GOLDEN_COUNTS: Counts =
-    Counts { same: 2290, refused: 182, both_refuse: 1695, different: 0 };
+    Counts { same: 2349, refused: 137, both_refuse: 1693, different: 0 };
 
 /// A program, and what CPython made of it.
 pub struct Case<'a> {

@@ -11,7 +11,7 @@ pub const OF_TUPLES: usize = 2;
 
 pub static METHODS: &[Builtin] = &[
     Builtin::new("count", 1..=1, count).reading(),
-    Builtin::new("index", 1..=1, |m, a| index(m, a).map(Live::count)).reading(),
+    Builtin::new("index", 1..=3, |m, a| index(m, a).map(Live::count)).reading(),
     Builtin::new("append", 1..=1, |m, a| change(m, a, 1, &|items| items.push(*a.get(0)))),
     Builtin::new("clear", 0..=0, |m, a| change(m, a, 1, &Vec::clear)),
     Builtin::new("copy", 0..=0, |m, a| m.list(m.heap.sequences[a.own()].clone())).reading(),
@@ -91,9 +91,17 @@ fn leading_number(m: &Machine<'_>, value: &Live) -> Option<i64> {
     }
 }
 
+/// An index as a position from 0 to `length`.
+fn clamped(m: &Machine<'_>, index: &Live, length: usize) -> Outcome<usize> {
+    let index = m.integer(index)?;
+    Ok(if index < 0 { index + length as i64 } else { index }.clamp(0, length as i64) as usize)
+}
+
 pub fn index(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<usize> {
     let sought = leading_number(m, a.get(0));
-    for position in 0.. {
+    let length = m.heap.sequences[a.own()].len();
+    let bound = |index| a.positional.get(index).map(|bound| clamped(m, bound, length)).transpose();
+    for position in bound(1)?.unwrap_or(0)..bound(2)?.unwrap_or(usize::MAX) {
         let Some(item) = m.heap.sequences[a.own()].get(position).copied() else { break };
         // Telling numbers apart is as cheap as shifting them, so a ring can remove its points one by one.
         if sought.zip(leading_number(m, &item)).is_some_and(|(sought, own)| sought != own) {
@@ -105,13 +113,13 @@ pub fn index(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<usize> {
     m.raise(Exception::VALUE, "This item is not in there. Test with `in` first.")
 }
 
-fn insert(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
-    let (index, length) = (m.integer(a.get(0))?, m.heap.sequences[a.own()].len());
-    let position = if index < 0 { index + length as i64 } else { index }.clamp(0, length as i64);
-    change(m, a, 1 + length / SHIFTS_PER_FUEL, &|items| items.insert(position as usize, *a.get(1)))
+pub fn insert(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
+    let length = m.heap.sequences[a.own()].len();
+    let position = clamped(m, a.get(0), length)?;
+    change(m, a, 1 + length / SHIFTS_PER_FUEL, &|items| items.insert(position, *a.get(1)))
 }
 
-pub fn remove(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
+fn remove(m: &mut Machine<'_>, a: &Arguments<'_>) -> Outcome<Live> {
     let position = Live::count(index(m, a)?);
     m.take_item(a.receiver(), &position).map(|_| Live::None)
 }

@@ -41,13 +41,13 @@ impl Machine<'_> {
         depth: u32,
     ) -> Outcome<Live> {
         self.check_depth(depth)?;
-        let Some(original) = container(value) else { return self.copied(value) };
+        let Some(original) = value.container() else { return self.copied(value) };
         if let Some(copy) = made.get(&original) {
             return Ok(*copy);
         }
         let copy = self.copied(value)?;
         made.insert(original, copy);
-        match container(&copy) {
+        match copy.container() {
             Some((true, table)) => {
                 for place in 0..self.heap.tables[table].entries.len() {
                     let item = self.heap.tables[table].value(place);
@@ -65,16 +65,5 @@ impl Machine<'_> {
             None => {}
         }
         Ok(copy)
-    }
-}
-
-/// Whether its items are in a table or a sequence, and the index of that.
-fn container(value: &Live) -> Option<(bool, usize)> {
-    match *value {
-        Live::Set(at) | Live::Dict(at) => Some((true, at)),
-        Live::Tuple(at) | Live::List(at) | Live::Row(_, at) | Live::Object(_, at) => {
-            Some((false, at))
-        }
-        _ => None,
     }
 }

@@ -14,7 +14,7 @@ pub use math::pow;
 static COLLECTIONS: &[Builtin] = &[
     Builtin::new("Counter", 0..=1, defaults::counter).with(&[ANY_NAME]),
     Builtin::new("defaultdict", 1..=2, defaults::defaultdict).with(&[ANY_NAME]),
-    Builtin::new("deque", 0..=2, rows::deque).with(&["maxlen"]),
+    Builtin::new("deque", 0..=2, rows::deque).with(&["iterable", "maxlen"]),
 ];
 static OF_DICT: &[Builtin] = &[Builtin::new("fromkeys", 1..=2, methods::dict::fromkeys)];
 static OF_INT: &[Builtin] =
