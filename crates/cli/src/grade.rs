@@ -140,12 +140,13 @@ fn report(arguments: &Grade, source: &str, verdict: &Verdict) -> (Status, Vec<St
 /// Grades a file and reports on it. `twins` names the files with the same script.
 fn grade(file: &File, twins: Option<&String>, arguments: &Grade, output: &Output) -> (Status, Row) {
     let name = &file.path;
-    let graded = source(file, arguments)
-        .and_then(|source| Ok(report(arguments, &source, &check(&source, arguments, output)?)));
+    let graded =
+        source(file, arguments).and_then(|source| Ok((check(&source, arguments, output)?, source)));
     let mut row = Row::new(name, sheet::Status::Graded);
     let is_misplaced = matches!(graded, Err(Ungraded::Misplaced(_)));
     let (status, mut lines, mut data) = match graded {
-        Ok((status, lines, data)) => {
+        Ok((verdict, source)) => {
+            let (status, mut lines, mut data) = report(arguments, &source, &verdict);
             row.points.push(
                 [Status::Satisfied, Status::Violated]
                     .contains(&status)
@@ -154,6 +155,11 @@ fn grade(file: &File, twins: Option<&String>, arguments: &Grade, output: &Output
             row.notes.extend(
                 lines.iter().take(if status == Status::Satisfied { 1 } else { 2 }).cloned(),
             );
+
+            let copies = verdict.copies();
+            row.notes.extend_from_slice(copies);
+            lines.extend(copies.iter().map(|says| format!("Note: {says}")));
+            data["copies"] = copies.into();
             (status, lines, data)
         }
         Err(Ungraded::Unreadable(all)) => {

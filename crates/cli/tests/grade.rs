@@ -295,3 +295,21 @@ fn a_task_is_given_as_its_file_or_its_link_and_its_mistakes_are_its_own() {
         assert!(status == wanted && (says.clone() + &errors).contains(words), "{says}{errors}");
     }
 }
+
+#[test]
+fn a_value_in_two_places_gets_a_note_in_the_text_the_json_and_the_table() {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("copies");
+    fs::create_dir_all(&folder).unwrap();
+    let source = format!("{}\ndef on_start(node):\n    node.a = node.b = []\n", ids().solution);
+    fs::write(folder.join("shares.py"), source).unwrap();
+    let note = "`on_start` left one list in both `node.a` and `node.b`.";
+
+    let (status, says, _) =
+        faultline(&folder, &["grade", "unique-ids", "shares.py", "--csv", "a.csv"]);
+    assert!(status == 0 && says.contains(&format!("  Note: {note}")), "{says}");
+    assert!(fs::read_to_string(folder.join("a.csv")).unwrap().contains(note));
+
+    let (_, says, _) = faultline(&folder, &["grade", "unique-ids", "shares.py", "--json"]);
+    let data: Value = serde_json::from_str(&says).unwrap();
+    assert!(data["copies"][0].as_str().unwrap().starts_with(note), "{says}");
+}

@@ -16,6 +16,7 @@
 //! - [`link`]: a script and a run in an address. [`maelstrom`]: a script as a program of its own.
 
 pub mod check;
+mod copies;
 mod file;
 mod history;
 pub mod limits;

@@ -10,6 +10,7 @@ use super::rounds::{COPYING, READING, STYLES, Style};
 use super::temper::{HASTY, LINGERING, MIXED, SPLIT, Temper, UNAWARE};
 use super::verdict::{Failure, Search};
 use super::{dict_order, reigns, rounds, searches, written};
+use crate::copies::Copies;
 use crate::run::SEED;
 use crate::{Script, Task};
 use engine::check::adversary::{self, Adversary};
@@ -154,6 +155,7 @@ pub fn parts(task: &Task, laps: u8) -> Vec<(Kind, u8)> {
 pub struct Finding {
     pub(super) part: usize,
     pub(super) found: Found,
+    pub(super) copies: Copies,
 }
 
 impl Finding {
@@ -259,7 +261,7 @@ impl Checker {
                 self.shrinks.then(|| dict_order::blamed(script, &failure)).flatten();
             Found::Failure(failure)
         });
-        Finding { part, found }
+        Finding { part, found, copies: script.take_copies() }
     }
 
     /// The engine refuses a query only if there is a mistake in a task's declaration.

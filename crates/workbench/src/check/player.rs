@@ -259,6 +259,7 @@ impl<'a> Player<'a> {
             run,
             is_shortest: false,
             dict_line,
+            copies: Vec::new(),
         };
         Some(Flawed {
             failure,

@@ -79,6 +79,7 @@ pub fn failure(
         run: Run { fails_us, ..Run::new(world.nodes(), SEED, script.task().network(), journal) },
         is_shortest,
         dict_line: script::dict_order(&world),
+        copies: Vec::new(),
     })
 }
 

@@ -1,16 +1,17 @@
 //! Gives out the parts of a check, and makes one verdict of their findings.
 
 use super::faults::Course;
-use super::plan::{self, Finding, Found, Kind, LAPS};
-use super::{Pass, Progress, Verdict};
+use super::plan::{self, Finding, Kind, LAPS};
+use super::{Failure, Pass, Progress, Verdict};
 use crate::Task;
+use crate::copies::Copies;
 use engine::sim::sorted::sort_by_key;
 
 /// The account of a check. Its verdict is that of the first part, in a fixed order, that finds a
 /// failure, so it doesn't depend on who does which part, or when.
 pub struct Tally {
     parts: Vec<(Kind, u8)>,
-    found: Vec<Option<Found>>,
+    found: Vec<Option<Finding>>,
     /// A pass to which no finding has been added.
     empty: Pass,
     /// The parts that are still to be given out, in that order.
@@ -43,21 +44,28 @@ impl Tally {
 
     /// The number of a part for a [`Checker`](super::Checker), unless no further one can matter.
     pub fn next_part(&mut self) -> Option<usize> {
-        let failed = self.found.iter().position(|found| matches!(found, Some(Found::Failure(_))));
+        let failed =
+            self.found.iter().position(|found| found.as_ref().and_then(Finding::failure).is_some());
         self.waiting.find(|part| failed.is_none_or(|failed| *part < failed))
     }
 
     /// Takes in a finding, and returns the verdict once there is one.
-    pub fn record(&mut self, Finding { part, found }: Finding) -> Option<Verdict> {
-        *self.found.get_mut(part)? = Some(found);
+    pub fn record(&mut self, finding: Finding) -> Option<Verdict> {
+        let slot = self.found.get_mut(finding.part)?;
+        *slot = Some(finding);
+
         let mut pass = self.empty.clone();
-        for ((kind, _), found) in self.parts.iter().zip(&self.found) {
-            match found.as_ref()? {
-                Found::Failure(failure) => return Some(Verdict::Failed((**failure).clone())),
-                found => pass.add(*kind, found),
+        let mut copies = Copies::default();
+        for ((kind, _), finding) in self.parts.iter().zip(&self.found) {
+            let finding = finding.as_ref()?;
+            copies.merge(&finding.copies);
+            if let Some(failure) = finding.failure() {
+                let copies = copies.into_notes();
+                return Some(Verdict::Failed(Failure { copies, ..failure.clone() }));
             }
+            pass.add(*kind, &finding.found);
         }
-        Some(Verdict::Passed(pass))
+        Some(Verdict::Passed(Pass { copies: copies.into_notes(), ..pass }))
     }
 
     /// How far the check is.

@@ -34,6 +34,9 @@ pub struct Failure {
     pub is_shortest: bool,
     /// A line in which the run goes through a dict, if it keeps the promise with another order there.
     pub dict_line: Option<u32>,
+    /// See [`Verdict::copies`].
+    #[serde(default)]
+    pub(super) copies: Vec<String>,
 }
 
 /// What was tried in vain.
@@ -71,6 +74,9 @@ pub struct Pass {
     /// Whether the task's workload has written all runs.
     #[serde(default)]
     pub is_written: bool,
+    /// See [`Verdict::copies`].
+    #[serde(default)]
+    pub(super) copies: Vec<String>,
 }
 
 /// An exhaustive search that found nothing.
@@ -99,6 +105,17 @@ pub fn count(number: u64, noun: &str) -> String {
     format!("{digits} {noun}{ending}")
 }
 
+impl Verdict {
+    /// Notes on changeable values that handlers left in two places, in any run of the check. Those
+    /// became copies, so the script may do something else in Python than what was judged.
+    pub fn copies(&self) -> &[String] {
+        match self {
+            Verdict::Passed(pass) => &pass.copies,
+            Verdict::Failed(failure) => &failure.copies,
+        }
+    }
+}
+
 impl Failure {
     pub(super) fn without_run(script: &Script, why: &str) -> Self {
         let (promise, says) = ("can-be-checked".to_owned(), why.to_owned());
@@ -109,6 +126,7 @@ impl Failure {
             run: script.example(),
             is_shortest: false,
             dict_line: None,
+            copies: Vec::new(),
         }
     }
 

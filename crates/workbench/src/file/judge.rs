@@ -1,7 +1,7 @@
 //! Runs the promises of a task's file.
 
 use super::TaskFile;
-use super::linearizable::Judge;
+use super::linearizable::{Judge, explain};
 use python::{Call, Mistake, Value};
 
 /// What a promise can take.
@@ -31,6 +31,9 @@ impl Given {
 }
 
 const ASSERTION: &str = "This assertion failed: ";
+/// How `kv-store` begins a list of its last eight requests, which may well have a valid order.
+/// Assignments know that file by its digest, so it can't change.
+const LAST_REQUESTS: &str = "no order of the requests explains this: ";
 
 /// What a promise makes of a run so far.
 pub enum Finding {
@@ -71,6 +74,15 @@ impl TaskFile {
                 let words = Vec::from_iter(doc.unwrap_or_default().split_whitespace()).join(" ");
                 Finding::Broken(format!("this does not hold: {}", words.trim_end_matches('.')))
             }
+        };
+        let finding = match finding {
+            Finding::Broken(says)
+                if let Some(proof) = judge.violation.as_deref().and_then(explain) =>
+            {
+                let is_replaced = says.starts_with(LAST_REQUESTS);
+                Finding::Broken(if is_replaced { proof } else { format!("{says}. {proof}") })
+            }
+            other => other,
         };
         (finding, u64::from(ran.fuel) + judge.fuel)
     }

@@ -1,6 +1,8 @@
 //! `linearizable(history)`, with which a task's promise asks the judge about registers.
 
+use super::proof;
 use super::workload::HOST;
+use crate::history::shown;
 use engine::sim::sorted::SortedSet;
 use judge::{Action, Budget, DataType, History, Model, Operation, Outcome};
 use python::{Host, Named, Value};
@@ -22,11 +24,57 @@ pub struct Judge {
     asks: u32,
     steps: u64,
     pub fuel: u64,
+    /// The requests of the register that has no valid order, if the last call has found one.
+    pub violation: Option<Vec<Value>>,
 }
 
-/// A request as the judge reads it, and its key. A `cas` that was answered with `False` has failed.
-fn operation(place: usize, request: &Value) -> Option<(Operation, i64)> {
-    let get = |key| Some(&request.entries()?.iter().find(|(own, _)| own.as_text() == Some(key))?.1);
+/// An item of a history, as the judge reads it.
+#[derive(Clone)]
+pub struct Request<'a> {
+    record: &'a Value,
+    pub operation: Operation,
+    key: i64,
+    is_answered: bool,
+}
+
+fn entry<'a>(record: &'a Value, key: &str) -> Option<&'a Value> {
+    Some(&record.entries()?.iter().find(|(own, _)| own.as_text() == Some(key))?.1)
+}
+
+impl Request<'_> {
+    /// Whether it was refused, or is a `cas` that found another value.
+    pub fn has_failed(&self) -> bool {
+        matches!(self.operation.outcome, Outcome::Failed(_))
+    }
+
+    /// What follows "Node": "1 answered read() with 3".
+    pub fn told(&self) -> String {
+        let get = |key| entry(self.record, key).unwrap_or(&Value::None);
+        let arguments = Vec::from_iter(get("arguments").items().into_iter().flatten().map(shown));
+        let question =
+            format!("{}({})", get("request").as_text().unwrap_or_default(), arguments.join(", "));
+        let node = shown(get("node"));
+        match (&self.operation.action, self.is_answered) {
+            (_, false) if self.has_failed() => format!("{node} refused {question}"),
+            (_, false) => format!("{node} has not yet answered {question}"),
+            (Action::Write(_), _) => format!("{node} acknowledged {question}"),
+            _ => format!("{node} answered {question} with {}", shown(get("answer"))),
+        }
+    }
+}
+
+/// The sentences that show why these items of a history, all of one register, have no valid order.
+pub fn explain(records: &[Value]) -> Option<String> {
+    requests(records).map(proof::of)
+}
+
+fn requests(records: &[Value]) -> Option<Vec<Request<'_>>> {
+    records.iter().enumerate().map(|(place, record)| request(place, record)).collect()
+}
+
+/// A `cas` that was answered with `False` has failed.
+fn request(place: usize, record: &Value) -> Option<Request<'_>> {
+    let get = |key| entry(record, key);
     let numbers: Vec<i64> =
         get("arguments")?.items()?.iter().map(Value::as_int).collect::<Option<_>>()?;
     let (answer, is_answered) = (get("answer")?, *get("answered")? == Value::Bool(true));
@@ -52,10 +100,19 @@ fn operation(place: usize, request: &Value) -> Option<(Operation, i64)> {
         None => Outcome::Unknown,
     };
     let operation = Operation { process: place, key: 0, action, called, outcome };
-    (key.len() <= 1).then_some((operation, key.first().copied().unwrap_or(0)))
+    let request = Request { record, operation, key: *key.first().unwrap_or(&0), is_answered };
+    (key.len() <= 1).then_some(request)
 }
 
 impl Judge {
+    /// Whether the judge finds no violation among the requests of one register.
+    pub(super) fn allows_requests(&mut self, requests: &[Request<'_>]) -> bool {
+        let operations = Vec::from_iter(requests.iter().map(|own| own.operation.clone()));
+        let answered = requests.iter().filter(|own| own.is_answered);
+        let answered = Vec::from_iter(answered.map(|own| own.operation.process));
+        self.explains_failure(&operations, &answered) && self.allows(operations)
+    }
+
     /// Whether the judge finds no violation on one register, which is 0 at first.
     fn allows(&mut self, operations: Vec<Operation>) -> bool {
         self.fuel += REQUEST_FUEL * operations.len() as u64;
@@ -121,30 +178,23 @@ impl Host for Judge {
         if HOST[function] != NAME {
             return Err(format!("Only `workload` can call `{}`.", HOST[function]));
         }
-        let ([Value::List(requests)], []) = (given.as_slice(), named.as_slice()) else {
+        let ([Value::List(records)], []) = (given.as_slice(), named.as_slice()) else {
             return Err(USAGE.to_owned());
         };
         self.asks += 1;
         if self.asks > ASKS_MAX {
             return Err(format!("A promise may ask `{NAME}` at most {ASKS_MAX} times."));
         }
-        if requests.len() > REQUESTS_MAX {
+        if records.len() > REQUESTS_MAX {
             return Err(format!("`{NAME}` takes at most {REQUESTS_MAX} requests."));
         }
-        let all: Option<Vec<_>> =
-            requests.iter().enumerate().map(|(place, one)| operation(place, one)).collect();
-        let all = all.ok_or(USAGE)?;
-        let is_answered = |one: &Value| {
-            one.entries()
-                .is_some_and(|all| all.contains(&(Value::text("answered"), Value::Bool(true))))
-        };
-        let answered: Vec<usize> =
-            (0..requests.len()).filter(|place| is_answered(&requests[*place])).collect();
-        let keys: SortedSet<i64> = all.iter().map(|(_, key)| *key).collect();
-        Ok(Value::Bool(keys.into_iter().all(|key| {
-            let own: Vec<Operation> =
-                all.iter().filter(|(_, own)| *own == key).map(|(one, _)| one.clone()).collect();
-            self.explains_failure(&own, &answered) && self.allows(own)
-        })))
+        let all = requests(records).ok_or(USAGE)?;
+        let keys: SortedSet<i64> = all.iter().map(|request| request.key).collect();
+        self.violation = keys.into_iter().find_map(|key| {
+            let own = Vec::from_iter(all.iter().filter(|request| request.key == key).cloned());
+            let records = || own.iter().map(|request| request.record.clone()).collect();
+            (!self.allows_requests(&own)).then(records)
+        });
+        Ok(Value::Bool(self.violation.is_none()))
     }
 }

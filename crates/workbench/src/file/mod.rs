@@ -3,9 +3,11 @@
 mod declare;
 mod judge;
 mod linearizable;
+mod proof;
 mod workload;
 
 pub(crate) use self::judge::{Finding, Given};
+pub(crate) use self::linearizable::explain;
 pub(crate) use self::workload::Workload;
 use crate::script::locked;
 use crate::{Mistake, Task};

@@ -16,6 +16,7 @@ mod show;
 mod state_table;
 mod witnessed;
 
+use crate::copies::Copies;
 use crate::task::Judge;
 use crate::{Mistake, Run, Task};
 pub use api::{API, Function};
@@ -26,7 +27,8 @@ use handlers::Handlers;
 pub use node::{Change, Handled, handled};
 pub use observer::owed;
 pub(crate) use observer::{
-    allowed, dict_order, is_too_large, judge_history, message_hash, mistake, nodes, reads, results,
+    allowed, dict_order, is_too_large, judge_history, message_hash, mistake, nodes, reads, records,
+    results,
 };
 use python::{Program, Reordering, Value};
 use std::collections::{BTreeMap, BTreeSet};
@@ -60,6 +62,8 @@ struct Loaded {
     attributes: Vec<&'static str>,
     /// The engine's answers are numbers. Any other answer is kept here, under its hash.
     answers: Mutex<BTreeMap<i64, Value>>,
+    /// What its handlers have left in two places, since a check last took that.
+    copies: Mutex<Copies>,
     /// The fuel that all its runs have used.
     fuel: AtomicU64,
     /// The calls of handlers in all its runs, and the fuel of their own work.
@@ -103,6 +107,7 @@ impl Script {
             handlers,
             attributes,
             answers,
+            copies: Mutex::default(),
             fuel,
             calls,
             work,
@@ -172,6 +177,11 @@ impl Script {
     /// Frees the answers of its runs, all of which must have ended.
     pub(crate) fn forget_answers(&self) {
         locked(&self.loaded.answers).clear();
+    }
+
+    /// What its handlers have left in two places since the last time.
+    pub(crate) fn take_copies(&self) -> Copies {
+        std::mem::take(&mut locked(&self.loaded.copies))
     }
 
     /// The calls of handlers in all its runs so far, and the fuel of their own work.

@@ -2,7 +2,7 @@
 
 use super::announced::{self, Announced};
 use super::api::{self, Api, Message, Wishes};
-use super::{Handle, Loaded, show};
+use super::{Handle, Loaded, locked, show};
 use crate::history::label;
 use crate::limits::{
     ANNOUNCED_CELLS_MAX, BATCH_CELLS_MAX, CALL_FUEL, FUEL_GAIN_MAX, FUEL_PER_MS, RUN_FUEL_MAX,
@@ -387,6 +387,7 @@ impl Loaded {
         let ran = self.program.call_reordered(call, Some(node), &mut api, reordering);
         self.spend(cost(&ran, &api.wishes));
         self.count_calls(1, ran.fuel);
+        ran.sharings.iter().for_each(|sharing| locked(&self.copies).note(sharing));
         (ran, api.wishes)
     }
 

@@ -1,7 +1,7 @@
 //! One leader for each term.
 
-use super::{all_differ, outside, task};
-use crate::history::{Exchange, conflict};
+use super::{outside, task};
+use crate::history::{Exchange, both_told, conflict};
 use crate::task::{Ask, Due, Invariant, Request, Task, budget};
 
 pub const TASK: Task = Task {
@@ -12,7 +12,7 @@ pub const TASK: Task = Task {
         "Win an election, and answer with its term, a number from 1.",
     )],
     invariants: &[
-        Invariant::new("one-leader-per-term", "No term is won twice.", all_differ),
+        Invariant::new("one-leader-per-term", "No term is won twice.", won_once),
         Invariant::new(
             "terms-rise",
             "A campaign that begins after another has won gets a higher term.",
@@ -26,6 +26,19 @@ pub const TASK: Task = Task {
     search: budget(1, 1, 1),
     ..task!("election", "Election", &[8, 13])
 };
+
+/// One win may answer all the requests that wait at the winner.
+fn won_once(history: &[Exchange<'_>]) -> Option<String> {
+    let [first, second] =
+        conflict(history, |a, b| a.answer == b.answer && (a.node != b.node || a.precedes(b)))?;
+    Some(match first.node == second.node {
+        true => format!(
+            "{}, and later a new campaign() with the same term. A campaign that begins after a win needs a higher term",
+            first.told()
+        ),
+        false => both_told([first, second]),
+    })
+}
 
 fn rise(history: &[Exchange<'_>]) -> Option<String> {
     if let Some(one) = outside(history, i64::MAX) {

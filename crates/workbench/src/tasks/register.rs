@@ -1,15 +1,14 @@
 //! A linearizable register on a majority.
 
 use super::task;
-use crate::history::{Exchange, named};
+use crate::file::explain;
+use crate::history::Exchange;
+use crate::script::records;
 use crate::task::{
     ANSWERED, Ask, DURABLE_DISKS, Due, Invariant, NO_LOSS, Request, Task, budget, number,
 };
 use engine::sim::Assumption;
 use judge::{Action, DataType, Model, Operation, Outcome, Value};
-
-/// Requests that a sentence lists at most.
-const LISTED_MAX: usize = 4;
 
 pub const TASK: Task = Task {
     requests: &[
@@ -80,17 +79,5 @@ fn linearizable(history: &[Exchange<'_>]) -> Option<String> {
     if is_linearizable(history) {
         return None;
     }
-    let last = named(history, "read")
-        .filter(|read| read.answer.is_some())
-        .max_by_key(|read| read.ended)?;
-    let earlier: Vec<&Exchange<'_>> = history.iter().filter(|one| one.precedes(last)).collect();
-    let words = |one: &&Exchange<'_>| match one.name {
-        "write" => format!("{} was acknowledged", one.question()),
-        _ => one.told(),
-    };
-    let listed: Vec<String> =
-        earlier[earlier.len().saturating_sub(LISTED_MAX)..].iter().map(words).collect();
-    let after =
-        if listed.is_empty() { String::new() } else { format!(", after {}", listed.join(" and ")) };
-    Some(format!("{}{after}. No order of the requests explains that", last.told()))
+    explain(records(history, true).items()?)
 }

@@ -5,6 +5,7 @@
 
 mod adversary;
 mod api;
+mod copies;
 mod everyday;
 mod files;
 mod grades;
@@ -16,6 +17,7 @@ mod mutation;
 mod opened;
 #[path = "../../../../tests/kit/parallel.rs"]
 mod parallel;
+mod proofs;
 mod raft;
 mod shown;
 mod subtle;
@@ -50,10 +52,13 @@ fn grade(task: &'static Task, source: &str) -> Verdict {
     Check::new(&script(task, source)).finish()
 }
 
-/// What a right script is told. With fewer seeds, that is by the first lap of the check.
+/// What a right script is told, which has no note on copies. With fewer seeds, that is by the first lap of the check.
 fn pass(task: &'static Task, source: &str) -> Pass {
     match Check::of_laps(&script(task, source), if has_fewer_seeds() { 1 } else { LAPS }).finish() {
-        Verdict::Passed(pass) => pass,
+        Verdict::Passed(pass) => {
+            assert_eq!(Verdict::Passed(pass.clone()).copies(), [""; 0], "{source}");
+            pass
+        }
         Verdict::Failed(failure) => panic!("{}: {}\n{source}", task.id, failure.says),
     }
 }
