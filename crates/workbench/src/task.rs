@@ -119,6 +119,9 @@ pub struct Invariant {
 pub enum Judge {
     /// Says how the invariant is broken, if it is.
     Task(fn(&[Exchange<'_>]) -> Option<String>),
+    /// The same, and a second function whose sentence is told in its place. That one is no part of
+    /// a run's fingerprint.
+    Proven(fn(&[Exchange<'_>]) -> Option<String>, fn(&[Exchange<'_>]) -> Option<String>),
     /// The script's function with this index.
     Script(usize),
     /// The function of the task's file with this index.

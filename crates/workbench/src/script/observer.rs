@@ -13,6 +13,7 @@ use engine::sim::{
     Broken, Choice, Liveness, MessageId, NodeId, Outcome, Status, Step, World, capital,
 };
 use python::{Call, Mistake, NoHost, Value};
+use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 const PAIR_FUEL: u64 = 8;
@@ -26,7 +27,16 @@ pub struct Ghost {
     excused: Vec<usize>,
     /// The invariants that are broken, and how.
     broken: Vec<(usize, Arc<str>)>,
+    proof: Proof,
     of_file: OfFile,
+}
+
+/// What is told of a broken [`Judge::Proven`], by its index. It follows from the history.
+#[derive(Clone, PartialEq, Debug, Default)]
+struct Proof(Option<(usize, Arc<str>)>);
+
+impl Hash for Proof {
+    fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
 pub fn ghost(world: &World) -> Option<&Ghost> {
@@ -85,7 +95,7 @@ pub fn allowed(world: &World) -> Option<Finding> {
 pub fn judge_history(world: &World) -> Option<(usize, Arc<str>)> {
     let mut ghost = ghost(world)?.clone();
     ghost.judge(&*loaded(world)?, world);
-    ghost.broken.into_iter().next()
+    ghost.first_broken(&|_| true).cloned()
 }
 
 impl Ghost {
@@ -117,6 +127,11 @@ impl Ghost {
         }
     }
 
+    fn first_broken(&self, asks: &dyn Fn(usize) -> bool) -> Option<&(usize, Arc<str>)> {
+        let first = self.broken.iter().find(|(index, _)| asks(*index))?;
+        self.proof.0.as_ref().filter(|(index, _)| *index == first.0).or(Some(first))
+    }
+
     fn judge(&mut self, loaded: &Loaded, world: &World) {
         let history = self.history(loaded, world);
         if let Some(file) = loaded.task.file {
@@ -132,6 +147,13 @@ impl Ghost {
             }
             let says = match invariant.judge {
                 Judge::Task(judge) => judge(&history).map(|says| capital(&says) + "."),
+                Judge::Proven(judge, prove) => {
+                    let says = judge(&history).map(|says| capital(&says) + ".");
+                    if says.is_some() {
+                        self.proof.0 = prove(&history).map(|proof| (index, (proof + ".").into()));
+                    }
+                    says
+                }
                 Judge::Script(function) => loaded.judge(function, &history),
                 Judge::File(_) | Judge::FileItself => None,
             };
@@ -171,7 +193,7 @@ pub fn check(task: &Task, world: &World, asks: &dyn Fn(usize) -> bool) -> Option
         (last, Broken { nodes: vec![NodeId(node)], says })
     });
     error.or_else(|| {
-        let (index, says) = ghost(world)?.broken.iter().find(|(index, _)| asks(*index))?;
+        let (index, says) = ghost(world)?.first_broken(asks)?;
         Some((*index, Broken { nodes: Vec::new(), says: says.to_string() }))
     })
 }

@@ -2,13 +2,16 @@
 
 use super::task;
 use crate::file::explain;
-use crate::history::Exchange;
+use crate::history::{Exchange, named};
 use crate::script::records;
 use crate::task::{
-    ANSWERED, Ask, DURABLE_DISKS, Due, Invariant, NO_LOSS, Request, Task, budget, number,
+    ANSWERED, Ask, DURABLE_DISKS, Due, Invariant, Judge, NO_LOSS, Request, Task, budget, number,
 };
 use engine::sim::Assumption;
 use judge::{Action, DataType, Model, Operation, Outcome, Value};
+
+/// Requests that a sentence lists at most.
+const LISTED_MAX: usize = 4;
 
 pub const TASK: Task = Task {
     requests: &[
@@ -26,11 +29,11 @@ pub const TASK: Task = Task {
             "Answer with the register's value. It is 0 at first.",
         ),
     ],
-    invariants: &[Invariant::new(
-        "linearizable",
-        "Each request seems to take effect at one moment between its asking and its answer.",
-        linearizable,
-    )],
+    invariants: &[Invariant {
+        name: "linearizable",
+        sentence: "Each request seems to take effect at one moment between its asking and its answer.",
+        judge: Judge::Proven(linearizable, |history| explain(records(history, true).items()?)),
+    }],
     assumptions: &[
         DURABLE_DISKS,
         NO_LOSS.only(&[ANSWERED]),
@@ -75,9 +78,22 @@ fn is_linearizable(history: &[Exchange<'_>]) -> bool {
     judge::consistency::allows(&history, Model::Linearizable) != Some(false)
 }
 
+/// Nobody reads this sentence, but the fingerprints of runs cover it, so it must not change.
 fn linearizable(history: &[Exchange<'_>]) -> Option<String> {
     if is_linearizable(history) {
         return None;
     }
-    explain(records(history, true).items()?)
+    let last = named(history, "read")
+        .filter(|read| read.answer.is_some())
+        .max_by_key(|read| read.ended)?;
+    let earlier: Vec<&Exchange<'_>> = history.iter().filter(|one| one.precedes(last)).collect();
+    let words = |one: &&Exchange<'_>| match one.name {
+        "write" => format!("{} was acknowledged", one.question()),
+        _ => one.told(),
+    };
+    let listed: Vec<String> =
+        earlier[earlier.len().saturating_sub(LISTED_MAX)..].iter().map(words).collect();
+    let after =
+        if listed.is_empty() { String::new() } else { format!(", after {}", listed.join(" and ")) };
+    Some(format!("{}{after}. No order of the requests explains that", last.told()))
 }

@@ -13,7 +13,7 @@ fn proof(requests: &str) -> String {
         r#"FORMAT = 1
 TITLE = "Proof"
 BRIEF = "Nothing."
-STARTER = ""
+STARTER = "def request_go(node, request): reply(request)"
 REQUESTS = [{{"name": "go", "help": "Answer."}}]
 CLIENTS = [[(0, "go")]]
 def invariant_ordered(history):
@@ -25,8 +25,8 @@ def invariant_ordered(history):
     assert not history or linearizable(made), "own words"
 "#
     );
-    let script = "def request_go(node, request):\n    reply(request)";
-    let says = failure(Task::from_file(&file).unwrap(), script).says;
+    let task = Task::from_file(&file).unwrap();
+    let says = failure(task, task.starter).says;
     says.strip_prefix("Own words. ").unwrap_or_else(|| panic!("{says}")).to_owned()
 }
 
