@@ -1,7 +1,7 @@
 //! The check tells right scripts from wrong ones, and its runs show what it says.
 
 use crate::parallel::all;
-use crate::{failure, has_fewer_seeds, here, pass, task, tasks};
+use crate::{failure, has_fewer_seeds, here, pass, task, tasks, wrong_scripts};
 use engine::sim::{Standing, Timeline};
 use std::fs;
 use workbench::check::{Failure, MEDALS};
@@ -68,9 +68,9 @@ fn every_starter_runs_and_breaks_a_promise_of_its_task() {
 #[ignore = "slow: checks whole scripts"]
 fn every_wrong_solution_breaks_the_promise_that_it_names() {
     all(&tasks(), |task| {
-        let files = fs::read_dir(here(&format!("tasks/{}/wrong", task.id))).unwrap();
+        let files = wrong_scripts(task.id);
         let sources: Vec<String> =
-            files.map(|file| fs::read_to_string(file.unwrap().path()).unwrap()).collect();
+            files.iter().map(|file| fs::read_to_string(file).unwrap()).collect();
         assert!(sources.len() >= 3, "{}", task.id);
         for source in sources {
             let failure = failure(task, &source);
@@ -97,8 +97,7 @@ fn no_wrong_solution_has_other_constants_or_times_than_the_solution() {
 
     for (name, task) in crate::mutation::tasks() {
         let right = Vec::from_iter(task.solution.lines().filter_map(setting));
-        for file in fs::read_dir(here(&format!("tasks/{name}/wrong"))).unwrap() {
-            let path = file.unwrap().path();
+        for path in wrong_scripts(name) {
             for own in fs::read_to_string(&path).unwrap().lines().filter_map(setting) {
                 let is_new = right.iter().all(|(known, _)| *known != own.0);
                 assert!(is_new || right.contains(&own), "{path:?}: {own:?}");

@@ -2,7 +2,7 @@
 
 use crate::grades::assert_plays;
 use crate::parallel::all;
-use crate::{failure, has_fewer_seeds, here, pass};
+use crate::{failure, has_fewer_seeds, here, pass, wrong_scripts};
 use std::fs;
 use workbench::{FILES, Task};
 
@@ -38,9 +38,9 @@ fn the_second_solutions_pass() {
 fn every_wrong_solution_breaks_the_promise_that_it_names() {
     let mut wrong = Vec::new();
     for (name, task) in tasks() {
-        let files = Vec::from_iter(fs::read_dir(here(&format!("tasks/{name}/wrong"))).unwrap());
+        let files = wrong_scripts(name);
         assert!(files.len() >= 5, "{name}");
-        wrong.extend(files.into_iter().map(|file| (task, file.unwrap().path())));
+        wrong.extend(files.into_iter().map(|file| (task, file)));
     }
     wrong.retain(|(_, path)| !(has_fewer_seeds() && LATE.iter().any(|late| path.ends_with(late))));
     all(&wrong, |(task, path)| {

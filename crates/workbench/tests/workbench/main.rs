@@ -32,6 +32,13 @@ fn here(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join(path)
 }
 
+/// The scripts of a task that must fail.
+fn wrong_scripts(task: &str) -> Vec<PathBuf> {
+    let files = std::fs::read_dir(here(&format!("tasks/{task}/wrong"))).unwrap();
+    let paths = files.map(|file| file.unwrap().path());
+    paths.filter(|path| path.extension().is_some_and(|ending| ending == "py")).collect()
+}
+
 fn task(id: &str) -> &'static Task {
     Task::by_id(id).unwrap()
 }

@@ -2,7 +2,7 @@
 
 use crate::grades::assert_shows;
 use crate::parallel::all;
-use crate::{failure, grade, here};
+use crate::{failure, grade, here, wrong_scripts};
 use engine::sim::{Choice, Intervention};
 use std::fs;
 use workbench::{Task, Verdict};
@@ -51,10 +51,10 @@ fn each_starter_runs_and_breaks_the_promise_that_its_first_hints_are_about() {
 #[ignore = "slow: checks whole scripts"]
 fn each_wrong_script_breaks_the_promise_that_it_names_in_a_short_run() {
     all(&NAMES, |name| {
-        let files = Vec::from_iter(fs::read_dir(here(&format!("tasks/{name}/wrong"))).unwrap());
+        let files = wrong_scripts(name);
         assert!(files.len() >= 5, "{name}");
         for file in files {
-            let source = fs::read_to_string(file.unwrap().path()).unwrap();
+            let source = fs::read_to_string(file).unwrap();
             let found = failure(task(name), &source);
             let named = source.lines().nth(1).unwrap().strip_prefix("# Breaks: ");
             assert_eq!(named, Some(&*found.promise), "{}\n{source}", found.says);
