@@ -128,7 +128,7 @@ fn judge(main: Option<&Promise>, timeline: &Timeline) -> Option<(Verdict, Option
     }
     let sentence = match (own.map(|own| &own.standing), main) {
         (Some(Standing::NotPromised { reason, .. }), _) => {
-            return Some((Verdict::NotPromised(reason), None));
+            return Some((unpromised(main_name, reason, timeline), None));
         }
         (_, Some(main)) => main.holds.clone(),
         (_, None) => format!("{} holds", quoted(own?)),
@@ -141,6 +141,16 @@ fn judge(main: Option<&Promise>, timeline: &Timeline) -> Option<(Verdict, Option
         None => Verdict::Holds(sentence),
     };
     Some((verdict, None))
+}
+
+/// A promise that the settings never made is no news, so it must not hide that the work has stopped.
+fn unpromised(promise: Option<&str>, reason: &'static str, timeline: &Timeline) -> Verdict {
+    let mut at_start = timeline.clock().lapses().iter().take_while(|lapse| lapse.step == 0);
+    let was_never_made = at_start.any(|lapse| Some(lapse.promise) == promise && lapse.lasts());
+    match was_never_made.then(|| timeline.why_waiting()).flatten() {
+        Some(why) => Verdict::Waiting(format!("No guarantee, because {reason}"), why),
+        None => Verdict::NotPromised(reason),
+    }
 }
 
 /// What has ended the invariant that a fact's promise names. A setting that rules the invariant out

@@ -119,7 +119,9 @@ pub(super) fn nobody_serves(world: &World) -> Option<String> {
 /// Why a node does not run without which the algorithm does no work.
 pub(super) fn vital_node_stopped(world: &World) -> Option<String> {
     let vital = |node: &NodeId| world.algorithm().is_vital(world, *node);
-    ids(world).filter(vital).find_map(|node| stopped(world, node))
+    let mut reasons = ids(world).filter(vital).filter_map(|node| stopped(world, node));
+    let first = reasons.next()?;
+    if reasons.next().is_some() { lasting(world) } else { Some(first) }
 }
 
 /// Why a node does not run, if it doesn't.
@@ -135,5 +137,21 @@ pub(super) fn stopped(world: &World, node: NodeId) -> Option<String> {
     Some(match is_alone && !name.starts_with("the ") {
         true => format!("the only {noun} is {word}"),
         false => format!("{name} is {word}"),
+    })
+}
+
+/// Whether faults of more than one kind last: a node is down, one is paused, or a link is cut.
+pub(super) fn are_mixed(world: &World) -> bool {
+    let has = |status| having(world, status).next().is_some();
+    u8::from(has(Status::Down)) + u8::from(has(Status::Paused)) + u8::from(has_cut(world)) > 1
+}
+
+/// Whether the faults also keep `from` from another node of the same kind as `to`.
+pub(super) fn hides_others_like(world: &World, from: NodeId, to: NodeId) -> bool {
+    let names = world.names();
+    let mut others = ids(world).filter(|node| ![from, to].contains(node));
+    others.any(|node| {
+        names.noun(node) == names.noun(to)
+            && (world.status(node) != Status::Up || world.is_cut(from, node))
     })
 }

@@ -51,6 +51,10 @@ pub struct Liveness {
     survives_cuts: bool,
     behind: fn(&World) -> Option<&'static str>,
     pub(super) in_vain: InVain,
+    /// The facts that stand for progress; `None` if any request does that is carried out.
+    pub(super) progress: Option<&'static [&'static str]>,
+    pub(super) holds_up_work: bool,
+    over: fn(&World) -> bool,
 }
 
 impl Liveness {
@@ -78,6 +82,9 @@ impl Liveness {
             survives_cuts: false,
             behind: |_| None,
             in_vain: InVain { tried: &[], done: &[], why: |_, _| None },
+            progress: None,
+            holds_up_work: false,
+            over: |_| false,
         }
     }
     /// Says why the algorithm is stuck by design, as a clause: "the coordinator is down". It is
@@ -116,6 +123,22 @@ impl Liveness {
     ) -> Self {
         Liveness { in_vain: InVain { tried, done, why }, ..self }
     }
+    /// The facts that show the job's progress. While new requests keep the job open, the picture
+    /// counts its time from the last of them. Without this, any request that is carried out counts,
+    /// which is wrong where a node can answer one although the job stands still.
+    pub const fn moves_with(self, facts: &'static [&'static str]) -> Self {
+        Liveness { progress: Some(facts), ..self }
+    }
+    /// No work gets done while the job stands still, as during an election. So the picture waits as
+    /// soon as a fault has left the job to a timer, however much time the promise allows.
+    pub const fn holding_up_work(self) -> Self {
+        Liveness { holds_up_work: true, ..self }
+    }
+    /// Says that the job is done and nothing is left to do, as after a decision. The picture then
+    /// waits for no node that is missing, unless all are.
+    pub const fn over_when(self, over: fn(&World) -> bool) -> Self {
+        Liveness { over, ..self }
+    }
 
     /// The time that it allows with the world's settings, in microseconds.
     pub fn within_us(&self, world: &World) -> u64 {
@@ -131,9 +154,11 @@ impl Liveness {
         self.survives_cuts
     }
 
-    /// The names of the facts by which it tells [tries in vain](Self::in_vain_when).
+    /// The names of the facts by which it tells [tries in vain](Self::in_vain_when) and
+    /// [progress](Self::moves_with).
     pub fn facts(&self) -> impl Iterator<Item = &'static str> {
-        self.in_vain.tried.iter().chain(self.in_vain.done).copied()
+        let progress = self.progress.unwrap_or_default();
+        self.in_vain.tried.iter().chain(self.in_vain.done).chain(progress).copied()
     }
 
     pub(crate) fn has_changing_members(&self) -> bool {
@@ -163,6 +188,9 @@ impl Liveness {
     }
     pub(super) fn is_done(&self, world: &World) -> bool {
         self.is_done.is_none_or(|is_done| is_done(world))
+    }
+    pub(super) fn is_over(&self, world: &World) -> bool {
+        (self.over)(world)
     }
     pub(super) fn why_behind(&self, world: &World) -> Option<&'static str> {
         (self.behind)(world)

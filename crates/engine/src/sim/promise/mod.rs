@@ -9,8 +9,10 @@
 
 mod assumption;
 mod fault;
+mod job;
 mod liveness;
 mod pulse;
+mod requests;
 mod traffic;
 mod watch;
 

@@ -4,18 +4,12 @@
 //! at once. So the timeline also follows open jobs, clients' requests, and the traffic, for every
 //! algorithm alike. None of this is part of a fingerprint.
 
+use super::job::{Job, PATIENCE_US, Touch};
+use super::requests::{self, Requests};
 use super::traffic::Traffic;
 use super::{Liveness, Standing, Tries, fault};
-use crate::sim::sorted::SortedSet;
-use crate::sim::{Choice, Clock, Event, Fired, Intervention, Operation, Outcome, Status, World};
+use crate::sim::{Choice, Clock, Event, Fired, Intervention, Status, World};
 use std::rc::Rc;
-
-/// A job that a fault holds up is waiting after its allowed time divided by this.
-const JOB_SHARE: u64 = 10;
-/// A request or a message is waiting after this many microseconds, unless its promise allows little.
-const PATIENCE_US: u64 = 1_000_000;
-/// How many of the latest requests are looked at.
-const REQUESTS_MAX: usize = 64;
 
 /// What a run has shown of its progress so far.
 #[derive(Clone)]
@@ -25,107 +19,56 @@ pub(in crate::sim) struct Pulse {
     /// The names of the algorithm's facts.
     facts: Rc<[&'static str]>,
     traffic: Traffic,
-    /// The time of the last intervention.
-    touched_us: u64,
     /// The time at which a cut last ended.
     healed_us: u64,
 }
 
-#[derive(Clone, Copy, Default)]
-struct Job {
-    /// Since when it is open, if it is.
-    open_us: Option<u64>,
-    /// Since when a fault lasts that its promise does not cover.
-    hindered_us: Option<u64>,
-    /// Whether it has been waiting. Then it waits until it is done, and not just until a repair.
-    is_late: bool,
-    /// The longest that it has taken without help from the reader, in microseconds.
-    usual_us: u64,
-    /// How often it has been tried since it last succeeded.
-    tries: u32,
-}
-
-impl Job {
-    fn count_try(&mut self, of: &Liveness, fact: &'static str) {
-        if of.in_vain.done.contains(&fact) {
-            self.tries = 0;
-        } else if of.in_vain.tried.contains(&fact) {
-            self.tries = self.tries.saturating_add(1);
-        }
-    }
-
-    fn is_held_up(&self, of: &Liveness, world: &World) -> bool {
-        let since_us = self.open_us.zip(self.hindered_us).map(|(open_us, us)| open_us.max(us));
-        since_us.is_some_and(|us| self.has_lasted(of, world, us))
-    }
-
-    /// Whether a lasting fault has kept it stuck by design since the last intervention.
-    fn is_blocked(&self, of: &Liveness, world: &World, touched_us: u64) -> bool {
-        self.open_us.is_some_and(|us| self.has_lasted(of, world, us.max(touched_us)))
-            && of.why_stuck(world).is_some()
-            && fault::lasting(world).is_some()
-    }
-
-    /// Whether the time since then is more than an ordinary delay.
-    fn has_lasted(&self, of: &Liveness, world: &World, since_us: u64) -> bool {
-        world.now_us() - since_us > (of.within_us(world) / JOB_SHARE).max(2 * self.usual_us)
-    }
-
-    /// Unlike the promise's own time, this one does not start again with a lost or slow message.
-    fn is_overdue(&self, of: &Liveness, world: &World, touched_us: u64) -> bool {
-        self.open_us.is_some_and(|us| world.now_us() - us.max(touched_us) > of.within_us(world))
-    }
+/// A sign that nothing gets done.
+enum Sign {
+    /// It says why.
+    Cause(String),
+    /// It only says what is missing, so it is shown only if no cause is known.
+    Symptom(String),
 }
 
 impl Pulse {
     pub(in crate::sim) fn new(world: &World) -> Self {
         let jobs = vec![Job::default(); world.algorithm().liveness().len()];
         let facts = world.algorithm().facts().iter().map(|fact| fact.name).collect();
-        Pulse { jobs, facts, traffic: Traffic::default(), touched_us: 0, healed_us: 0 }
+        Pulse { jobs, facts, traffic: Traffic::default(), healed_us: 0 }
     }
 
     /// Takes in the facts that the last step has made true.
     pub(in crate::sim) fn take_in_facts(&mut self, world: &World, fired: &[Fired]) {
         for fact in fired.iter().filter_map(|fired| self.facts.get(usize::from(fired.fact))) {
             for (job, of) in self.jobs.iter_mut().zip(world.algorithm().liveness()) {
-                job.count_try(of, fact);
+                job.take_in_fact(of, fact, world.now_us());
             }
         }
     }
 
     /// Takes in the step that the clock has just made.
     pub(in crate::sim) fn take_in(&mut self, clock: &Clock, event: &Event) {
-        let (world, now_us) = (clock.world(), event.time_us);
-        let is_touched = event.by_hand || clock.is_manual();
+        let world = clock.world();
+        let touch = touch(clock, event);
         for (index, (job, of)) in self.jobs.iter_mut().zip(world.algorithm().liveness()).enumerate()
         {
-            if is_touched {
-                job.is_late |= !clock.is_manual()
-                    && (job.is_held_up(of, world)
-                        || job.is_blocked(of, world, self.touched_us)
-                        || job.is_overdue(of, world, self.touched_us));
+            if let Some(touch) = touch {
+                let [_, trip_us] = self.traffic.round_trips_us(clock);
+                job.touch(of, clock, touch, trip_us);
             }
-            // A message can change who is needed, but that matters only to an open job.
-            let is_open = clock.progress(index) != Standing::Holds;
-            if is_touched || (is_open && of.has_changing_members()) {
-                job.hindered_us = of.is_exceeded(world).then(|| job.hindered_us.unwrap_or(now_us));
-            }
-            if let Some(open_us) = job.open_us.filter(|us| !is_open && *us >= self.touched_us) {
-                job.usual_us = job.usual_us.max(if is_touched { 0 } else { now_us - open_us });
-            }
-            job.open_us = is_open.then(|| job.open_us.unwrap_or(now_us));
-            job.is_late &= is_open;
+            job.take_in(of, index, clock, touch.is_some());
         }
         self.traffic.take_in(world, event);
-        if !is_touched {
+        if touch.is_none() {
             return;
         }
-        self.touched_us = now_us;
+
         if matches!(event.what, Intervention::Do(Choice::Heal | Choice::Mend { .. })) {
-            self.healed_us = now_us;
+            self.healed_us = event.time_us;
         }
-        if begins_or_ends_a_fault(&event.what) {
-            self.traffic.change(now_us);
+        if stops_or_repairs(&event.what) || matches!(event.what, Intervention::Network { .. }) {
+            self.traffic.change(event.time_us);
         }
     }
 
@@ -138,35 +81,56 @@ impl Pulse {
         if is_starting {
             return None;
         }
-
-        let all = world.algorithm().liveness();
-        let why_behind = || all.iter().find_map(|of| of.why_behind(world)).map(str::to_owned);
         // By hand, a silence may be the reader's own, so only the algorithm can tell.
         if clock.is_manual() {
-            return why_behind();
+            return why_behind(world).filter(|_| !is_over(world));
+        }
+        if is_over(world) {
+            return fault::nobody_serves(world);
         }
 
-        // A store that answers its clients is at work, even while its copies can't catch up.
+        let mut symptom = None;
+        for sign in self.signs(clock) {
+            match sign {
+                Sign::Cause(why) => return Some(why),
+                Sign::Symptom(what) => symptom = symptom.or(Some(what)),
+            }
+        }
+        fault::nobody_serves(world)
+            .or_else(|| why_behind(world))
+            .or_else(|| fault::vital_node_stopped(world))
+            .or_else(|| self.why_in_vain(clock).map(str::to_owned))
+            .or(symptom)
+    }
+
+    /// What the traffic, the requests, and the open jobs show, in that order.
+    fn signs(&self, clock: &Clock) -> Vec<Sign> {
+        let world = clock.world();
+        let all = world.algorithm().liveness();
         let answers = all.iter().find(|of| of.is_about_requests());
         let patience_us =
             answers.map_or(PATIENCE_US, |of| of.within_us(world) / 4).min(PATIENCE_US);
         let before_us = world.now_us().saturating_sub(patience_us);
-        let survives_faults = all.iter().any(|of| of.down_at_most(world) > 0);
-        let mut jobs = all.iter().zip(&self.jobs).enumerate();
-        (self.traffic.is_all_lost(clock, before_us))
-            .then(|| "the network loses every message".to_owned())
-            .or_else(|| self.traffic.blocked(world, before_us).filter(|_| !survives_faults))
-            .or_else(|| self.why_unanswered(clock, answers.or(all.first()), before_us))
-            .or_else(|| {
-                jobs.find_map(|(index, (of, job))| {
-                    let own = || self.why_open(clock, of, job).filter(|_| answers.is_none());
-                    why_stuck(clock, index, of).or_else(own)
-                })
-            })
-            .or_else(|| fault::nobody_serves(world))
-            .or_else(why_behind)
-            .or_else(|| fault::vital_node_stopped(world))
-            .or_else(|| self.why_in_vain(clock).map(str::to_owned))
+
+        let mut signs = Vec::new();
+        if self.traffic.is_all_lost(clock, before_us) {
+            signs.push(Sign::Cause("the network loses every message".to_owned()));
+        }
+        if all.iter().all(|of| of.down_at_most(world) == 0) {
+            signs.extend(self.closed_route(world, before_us));
+        }
+
+        let of = answers.or(all.first());
+        signs.extend(self.unanswered(&Requests { world, traffic: &self.traffic, of, before_us }));
+
+        for (index, (of, job)) in all.iter().zip(&self.jobs).enumerate() {
+            signs.extend(why_stuck(clock, index, of).map(Sign::Cause));
+            // A store that answers its clients is at work, even while its copies can't catch up.
+            if answers.is_none() {
+                signs.extend(self.open_job(clock, of, job));
+            }
+        }
+        signs
     }
 
     fn why_in_vain(&self, clock: &Clock) -> Option<&'static str> {
@@ -178,114 +142,130 @@ impl Pulse {
         })
     }
 
-    fn why_open(&self, clock: &Clock, of: &Liveness, job: &Job) -> Option<String> {
+    fn closed_route(&self, world: &World, before_us: u64) -> Option<Sign> {
+        let (from, to) = self.traffic.blocked(world, before_us)?;
+        let names = world.names();
+        // To name one of several would suggest that the loss of that one is enough.
+        let why = if fault::hides_others_like(world, from, to) {
+            why_behind(world).or_else(|| fault::lasting(world))?
+        } else {
+            fault::stopped(world, to)
+                .unwrap_or_else(|| format!("{} can't reach {}", names.full(from), names.full(to)))
+        };
+        Some(Sign::Cause(why))
+    }
+
+    fn unanswered(&self, requests: &Requests<'_>) -> Option<Sign> {
+        let world = requests.world;
+        let hindrance = || match requests.of {
+            Some(of) => of.is_exceeded(world).then(|| hindrance(world, of)).flatten(),
+            None => fault::lasting(world),
+        };
+        let failure = requests.failed().into_iter().find_map(|request| {
+            if let Some(why) = requests.why_outside(request) {
+                return Some(Sign::Cause(why));
+            }
+            let why = hindrance()?;
+            // The cut may have lost it, so a fault that remains need not be the cause.
+            Some(Sign::Cause(if request.invoked_us < self.healed_us {
+                "a request from before the repair hasn't succeeded".to_owned()
+            } else {
+                why
+            }))
+        });
+        failure.or_else(|| {
+            let name = world.names().full(requests.forgotten()?.node);
+            Some(Sign::Symptom(format!("a request to {name} has no answer")))
+        })
+    }
+
+    fn open_job(&self, clock: &Clock, of: &Liveness, job: &Job) -> Option<Sign> {
         let world = clock.world();
-        let has_lasted = |since_us| job.has_lasted(of, world, since_us);
-        let Some(open_us) = job.open_us else {
-            // The majority's side is done, but perhaps only because all who want something are outside.
-            let outside = of.cut_off(world);
-            let is_idle = !outside.is_empty()
-                && has_lasted(self.traffic.changed_us())
-                && !self.traffic.reaches_others_than(&outside)
-                && !of.is_done(world);
-            let why = || fault::stopped(world, *outside.first()?);
-            return is_idle
-                .then(|| why().unwrap_or("the work is on the minority's side".to_owned()));
+        let Some((open_us, since_us)) = job.open_us.zip(job.waits_since_us()) else {
+            return self.why_idle(world, of, job).map(Sign::Cause);
         };
         if job.is_held_up(of, world) || (job.is_late && of.is_exceeded(world)) {
-            return hindrance(world, of);
+            return hindrance(world, of).map(Sign::Cause);
         }
         let lapse = clock.lapses().iter().find(|lapse| lapse.promise == of.name && lapse.lasts());
         // Settings that never promised it make it no job of this system.
         if lapse.is_some_and(|lapse| lapse.step == 0) {
             return None;
         }
-        let reason = of.why_stuck(world);
+
         let is_struck = lapse.is_some_and(|lapse| open_us <= lapse.time_us) || is_still(world);
-        let is_overdue = job.is_overdue(of, world, self.touched_us);
-        let is_waiting = job.is_late
-            || is_overdue
-            || job.is_blocked(of, world, self.touched_us)
-            || (is_struck && has_lasted(open_us.max(self.touched_us)));
-        if !is_waiting {
+        let is_overdue = job.is_overdue(of, world);
+        let is_late = is_overdue
+            || job.is_blocked(of, world)
+            || (is_struck && job.has_lasted(of, world, since_us));
+        let [_, trip_us] = self.traffic.round_trips_us(clock);
+        if !is_late && job.is_behind_a_timer(of, world, trip_us) && !is_still(world) {
+            let fault = fault::lasting(world).map(|fault| fault + ", and ").unwrap_or_default();
+            return Some(Sign::Symptom(fault + "the work waits for a timer"));
+        }
+        if !is_late && !job.is_late {
             return None;
         }
 
-        // What the algorithm knows of the present says more than the network's general state.
-        let lapsed = lapse.map(|lapse| lapse.assumption.reason);
-        let own = || of.why_behind(world).or_else(|| self.why_in_vain(clock));
-        let otherwise =
-            if is_overdue { "messages are lost or slow" } else { "the work isn't finished yet" };
-        Some(reason.or(lapsed).or_else(own).unwrap_or(otherwise).to_owned())
+        if let Some(why) = of.why_stuck(world).or(lapse.map(|lapse| lapse.assumption.reason)) {
+            return Some(Sign::Cause(why.to_owned()));
+        }
+        let what = if is_overdue && !job.was_asked_again() {
+            "messages are lost or slow"
+        } else {
+            "the work isn't finished yet"
+        };
+        Some(Sign::Symptom(what.to_owned()))
     }
 
-    /// Looks at the latest request of each node that is up.
-    fn why_unanswered(
-        &self,
-        clock: &Clock,
-        of: Option<&Liveness>,
-        before_us: u64,
-    ) -> Option<String> {
-        let world = clock.world();
-        let latest = world.operations().iter().rev().take(REQUESTS_MAX);
-        let outside = of.map_or_else(Vec::new, |of| of.cut_off(world));
-        let hindrance = match of {
-            Some(of) => hindrance(world, of).filter(|_| of.is_exceeded(world)),
-            None => fault::lasting(world),
-        };
-        let has_failed = |request: &Operation| match request.done {
-            None => request.invoked_us < before_us,
-            Some((us, Outcome::Refused(_))) => {
-                // A request that makes no sense is refused at once, whatever fault there is elsewhere.
-                let is_due_to_fault = us > request.invoked_us || outside.contains(&request.node);
-                is_due_to_fault && us >= self.traffic.changed_us()
-            }
-            Some((_, Outcome::Done(_))) => false,
-        };
-        let mut asked = SortedSet::new();
-        let mut failed = latest.clone().filter(|request| {
-            asked.insert(request.node)
-                && world.status(request.node) != Status::Down
-                && has_failed(request)
-        });
-        let name = |request: &Operation| world.names().full(request.node);
-        let why = failed.find_map(|request| match outside.contains(&request.node) {
-            true => fault::stopped(world, request.node)
-                .or_else(|| Some(format!("{} is cut off from the majority", name(request)))),
-            // The cut may have lost it, so a fault that remains need not be the cause.
-            false if hindrance.is_some() && request.invoked_us < self.healed_us => {
-                Some("a request from before the repair hasn't succeeded".to_owned())
-            }
-            false => hindrance.clone(),
-        });
-        // Without a lasting fault, a request counts until a later one is answered. It gets the whole
-        // time, unless something has gone wrong since it was made.
-        let within_us = of.map_or(PATIENCE_US, |of| of.within_us(world));
-        let answered = latest.clone().find(|request| request.done.is_some());
-        let from_us = answered.map_or(0, |request| request.invoked_us);
-        let is_forgotten = |request: &&Operation| {
-            request.done.is_none()
-                && world.status(request.node) != Status::Down
-                && (world.now_us() - request.invoked_us > within_us
-                    || (has_failed(request) && self.traffic.is_disturbed_since(request.invoked_us)))
-        };
-        why.or_else(|| {
-            let mut recent = latest.take_while(|request| request.invoked_us >= from_us);
-            let general =
-                format!("a request to {} has no answer", name(recent.find(is_forgotten)?));
-            Some(self.why_in_vain(clock).map_or(general, str::to_owned))
+    /// The majority's side is done, but perhaps only because all who want something are outside.
+    fn why_idle(&self, world: &World, of: &Liveness, job: &Job) -> Option<String> {
+        let outside = of.cut_off(world);
+        let first = *outside.first()?;
+        let is_idle = job.has_lasted(of, world, self.traffic.changed_us())
+            && !self.traffic.reaches_others_than(&outside)
+            && !of.is_done(world);
+        is_idle.then(|| {
+            fault::stopped(world, first).unwrap_or("the work is on the minority's side".to_owned())
         })
     }
 }
 
-fn begins_or_ends_a_fault(what: &Intervention) -> bool {
+/// What the reader has done in this step, if anything. In a run by hand, that is every step.
+fn touch(clock: &Clock, event: &Event) -> Option<Touch> {
+    if clock.is_manual() {
+        return Some(Touch::Other);
+    }
+    event.by_hand.then(|| match &event.what {
+        Intervention::Do(Choice::Command { .. }) => {
+            Touch::Request { served_us: requests::served_us(clock.world()) }
+        }
+        Intervention::Do(Choice::Drop(_) | Choice::Wipe(_)) | Intervention::Hold(_) => Touch::Fault,
+        what if stops_or_repairs(what) => Touch::Fault,
+        _ => Touch::Other,
+    })
+}
+
+/// Whether it stops a node or a link, or ends that.
+fn stops_or_repairs(what: &Intervention) -> bool {
     use Choice::{Crash, Cut, Heal, Mend, Partition, Pause, Restart, Resume};
     matches!(
         what,
         Intervention::Do(Crash(_) | Restart(_) | Pause(_) | Resume(_))
             | Intervention::Do(Cut { .. } | Mend { .. } | Partition(_) | Heal)
-            | Intervention::Network { .. }
     )
+}
+
+/// Whether the algorithm has jobs, and nothing is left to do of any.
+fn is_over(world: &World) -> bool {
+    let all = world.algorithm().liveness();
+    !all.is_empty() && all.iter().all(|of| of.is_over(world))
+}
+
+/// The algorithm's own reason.
+fn why_behind(world: &World) -> Option<String> {
+    let mut all = world.algorithm().liveness().iter();
+    all.find_map(|of| of.why_behind(world)).map(str::to_owned)
 }
 
 /// The lasting fault, in the terms of a promise.
@@ -300,7 +280,11 @@ fn hindrance(world: &World, of: &Liveness) -> Option<String> {
         // With quorums of another size, the lack of a majority is not the reason.
         fault::no_majority(world).and_then(|_| own())
     };
-    no_majority.filter(|_| of.survives_cuts()).or_else(|| fault::lasting(world))
+    no_majority
+        .filter(|_| of.survives_cuts())
+        // Among faults of several kinds, only the algorithm knows which one matters.
+        .or_else(|| fault::are_mixed(world).then(own).flatten())
+        .or_else(|| fault::lasting(world))
 }
 
 /// The reason of a promise that is in force and stuck by design. A fault that it does not cover

@@ -3,7 +3,6 @@
 //! A request that only ever reaches a dead server leaves no open job behind, so a promise of progress
 //! may not see it. Here it shows as a route on which every message is lost.
 
-use super::fault;
 use crate::sim::sorted::{SortedMap, SortedSet};
 use crate::sim::{Choice, Clock, Event, Flight, MessageId, NodeId, Status, World};
 
@@ -80,9 +79,10 @@ impl Traffic {
             }
             Some(Choice::Drop(id)) if !self.open.contains(&route) => {
                 let (_, example) = self.losing.get_or_insert_with(route, || (event.time_us, *id));
-                // The reason that the reader sees should not alternate between two cut links.
+                // The reason that the reader sees should not alternate between two faults.
                 let MessageId { from, to, .. } = *example;
-                if !world.is_cut(from, to) || world.status(to) != Status::Up {
+                let is_down = world.status(to) == Status::Down && !world.names().is_client(to);
+                if !world.is_cut(from, to) && !is_down {
                     *example = *id;
                 }
             }
@@ -118,16 +118,13 @@ impl Traffic {
         lost.map(|(_, id)| *id).chain(parked.map(|flight| flight.id).min())
     }
 
-    /// Why a route is closed, if that is because a node has stopped or a link is cut. A client that
-    /// has stopped wants nothing.
-    pub(super) fn blocked(&self, world: &World, before_us: u64) -> Option<String> {
-        self.stopped(world, before_us).find_map(|MessageId { from, to, .. }| {
-            let names = world.names();
-            match fault::stopped(world, to) {
-                Some(why) => (!names.is_client(to)).then_some(why),
-                None => (world.is_cut(from, to))
-                    .then(|| format!("{} can't reach {}", names.full(from), names.full(to))),
-            }
+    /// A sender and a receiver on a route that is closed because a node has stopped or a link is
+    /// cut. A client that has stopped wants nothing.
+    pub(super) fn blocked(&self, world: &World, before_us: u64) -> Option<(NodeId, NodeId)> {
+        let mut links = self.stopped(world, before_us).map(|id| (id.from, id.to));
+        links.find(|(from, to)| match world.status(*to) {
+            Status::Up => world.is_cut(*from, *to),
+            _ => !world.names().is_client(*to),
         })
     }
 
