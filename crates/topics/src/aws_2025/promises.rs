@@ -33,6 +33,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
         disks.is_none_or(|(planner, dns)| planner.newest <= dns.record.live + 1)
     },
 )
+.moves_with(&["newer-plan-live"])
 .stuck_when(|world| {
     (2 * latency_us(world, 0) >= REST_US)
         .then_some("the Enactors start over before a reply arrives")

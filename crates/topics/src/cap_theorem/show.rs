@@ -234,7 +234,7 @@ const FACTS: &[Fact<ReplicatedRegister>] = &[
     ),
     Fact::milestone(
         "conflict-kept",
-        "Node {node} holds {values}: neither writer had seen the other's value.",
+        "Node {node} holds {values}: none of the writers had seen another's value.",
         |seen| {
             let Acted { node, before, after } = seen.acted()?;
             let copy = &after.stable.copy;

@@ -25,3 +25,14 @@ pub fn why_no_quorum(world: &World, servers: u16, needed: u16) -> Option<&'stati
     }
     (!can_ask(world, 0..world.nodes(), &(0..servers), needed)).then_some("no side has a quorum")
 }
+
+/// The reason to wait if a node has stopped, and none of those that run `coordinates`. Without a
+/// fault, the first election is part of starting up.
+pub fn why_no_coordinator(
+    world: &World,
+    coordinates: impl Fn(NodeId) -> bool,
+) -> Option<&'static str> {
+    let has_stopped = running(world, 0..world.nodes()).count() < usize::from(world.nodes());
+    (has_stopped && !running(world, 0..world.nodes()).any(coordinates))
+        .then_some("no running node is the coordinator")
+}

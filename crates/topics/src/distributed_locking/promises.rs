@@ -1,7 +1,8 @@
 //! What all locks of the lesson assume, and the progress that they promise. Knows no lock.
 
 use super::job::{Phase, REPEAT, TTL, WORK_MAX};
-use super::protocol::{Lock, Locked, storage_at};
+use super::protocol::{Disk, Lock, Locked, Message, storage_at};
+use super::storage::Request;
 use super::token_params::RENEW;
 use crate::common::absence::present;
 use crate::common::quorum::majority;
@@ -33,6 +34,8 @@ pub const fn fixed_times(source: &'static str, params: &'static [u16]) -> Assump
 pub const fn work_begins<L: Lock>(within_us: Setting<u64>) -> Liveness {
     let sentence = "While clients want the lock, one of them gets it and begins its work.";
     Liveness::new(WORK_BEGINS[0], sentence, within_us, is_busy_or_idle::<L>)
+        .moves_with(&["lock-acquired", "write-taken"])
+        .holding_up_work()
         .despite_down(|_, nodes| nodes)
         .stuck_when(what_is_down::<L>)
         .behind_when(why_behind::<L>)
@@ -40,7 +43,7 @@ pub const fn work_begins<L: Lock>(within_us: Setting<u64>) -> Liveness {
 }
 
 /// Whether the work can last longer than a lock that nobody renews.
-fn may_outlast_lock<L: Lock>(params: &Params) -> bool {
+pub fn may_outlast_lock<L: Lock>(params: &Params) -> bool {
     // Only the locks with tokens have renewals.
     let is_renewed = L::TOKENS && params.on(RENEW);
     !is_renewed && params.us(WORK_MAX) >= params.us(TTL)
@@ -63,6 +66,36 @@ pub fn why_behind<L: Lock>(world: &World) -> Option<&'static str> {
     let is_hopeless =
         was_abandoned && !world.params().on(REPEAT) && may_outlast_lock::<L>(world.params());
     why_unable::<L>(world).or(is_hopeless.then_some(TOO_LONG))
+}
+
+/// Why a lock that the keepers hold for `client` is free only once it runs out, if that is so.
+/// `is_turn` knows the turn that it was given for, and `frees` the messages that lead to its release.
+pub fn why_deserted<L: Lock>(
+    world: &World,
+    client: NodeId,
+    is_turn: impl Fn(Request) -> bool,
+    frees: impl Fn(&L::Message) -> bool,
+) -> Option<&'static str> {
+    let cluster = world.cluster::<Locked<L>>();
+    let status = world.status(client);
+    let is_being_freed = cluster.messages().any(|(id, message)| {
+        let is_own = id.from == client || (id.to == client && status == Status::Up);
+        is_own && matches!(message, Message::Lock(message) if frees(message))
+    });
+    if is_being_freed {
+        return None;
+    }
+
+    match status {
+        Status::Down => Some("the lock's holder is down, and the lock is still taken"),
+        Status::Paused => Some("the lock's holder is paused, and the lock is still taken"),
+        Status::Up => {
+            let Disk::Client(request) = cluster.disk(client)? else { return None };
+            let (job, _) = cluster.memory(client)?.client()?;
+            let is_in_use = is_turn(*request) && job.phase != Phase::Idle;
+            (!is_in_use).then_some("nobody uses the lock, but it was never released")
+        }
+    }
 }
 
 fn is_busy_or_idle<L: Lock>(world: &World) -> bool {

@@ -2,6 +2,7 @@
 
 use super::params::{BACKOFF, PAUSED, RENEW, TIMEOUT, WORK};
 use super::{BACKOFF_US, LINE_MAX, METADATA, Message, Renewal};
+use crate::common::absence::absent;
 use crate::common::sources::PLAYGROUND_LIMIT;
 use engine::sim::{
     Assumption, Broken, Choice, Cluster, Invariant, Liveness, NodeId, Params, Transition, World,
@@ -98,7 +99,11 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     |world| servers_out(&world.cluster()) == 0,
 )
 .stuck_when(why_stuck)
-.behind_when(|world| (servers_out(&world.cluster()) > 0).then_some("servers out"))];
+.behind_when(|world| {
+    let is_missing = absent(world, METADATA, (0..world.nodes()).map(NodeId)).is_some();
+    let why = if is_missing { "a server can't reach the metadata service" } else { "servers out" };
+    (servers_out(&world.cluster()) > 0).then_some(why)
+})];
 
 fn why_stuck(world: &World) -> Option<&'static str> {
     if world.params().on(PAUSED) {

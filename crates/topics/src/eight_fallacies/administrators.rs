@@ -299,6 +299,7 @@ impl Observe for Administrators {
         |params, _| 3 * (params.us(QUERY_EVERY) + params.us(WAIT)) + 20_000_000,
         |world| world.ghost::<Self>().is_none_or(|totals| !totals.is_waiting),
     )
+    .holding_up_work()
     .in_vain_when(&["query-lost"], &["answered"], |_, tries| {
         (tries.count >= TRIES_IN_VAIN).then_some("the gateway drops one query after another")
     })];

@@ -363,6 +363,7 @@ impl Observe for Directory {
         |params, _| 2 * (params.us(MOVE_EVERY) + params.us(EVERY) + params.us(WAIT)) + 30_000_000,
         |world| world.ghost::<Self>().is_none_or(|totals| !totals.is_waiting),
     )
+    .holding_up_work()
     .in_vain_when(&["given-up"], &["answered"], |_, tries| {
         (tries.count >= TRIES_IN_VAIN).then_some("the client gives up on one request after another")
     })];

@@ -206,6 +206,7 @@ impl Observe for Orders {
         |params, _| u64::from(TRIES_MAX) * params.us(WAIT) + 6_000_000,
         |world| world.ghost::<Self>().is_none_or(|totals| totals.round == 0),
     )
+    .holding_up_work()
     .in_vain_when(
         &["given-up-uncharged", "given-up-charged"],
         &["order-paid"],

@@ -263,7 +263,8 @@ impl Observe for Page {
         "Every page loads.",
         |params, _| 2 * LOST_US + u64::from(params.count(PARTS)) * 500_000,
         |world| world.ghost::<Self>().is_none_or(|totals| totals.round == 0),
-    )];
+    )
+    .holding_up_work()];
     const FACTS: &'static [Fact<Self>] = &[
         Fact::detail("page-opened", "The reader at node {node} asks for page {page}.", |seen| {
             let (id, before, now) = browsers(seen)?;

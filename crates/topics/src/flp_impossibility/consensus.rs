@@ -71,6 +71,7 @@ pub const fn termination<P: Consensus>(within_us: fn(&Params, u16) -> u64) -> Li
     Liveness::new(TERMINATION, "Every running node decides.", within_us, |world: &World| {
         world.cluster::<P>().up().all(|(_, disk, _)| P::decided(disk).is_some())
     })
+    .holding_up_work()
 }
 
 /// A paper's model. A node that comes back with its disk gets the messages that it missed, so it was only

@@ -68,6 +68,7 @@ pub const SYNOD_PROGRESS: Liveness = Liveness::new(
     },
     |world| proposers(world) == 0,
 )
+.holding_up_work()
 .despite_down(|params, nodes| spare(synod_sizes(params, nodes), nodes))
 .despite_cut()
 .behind_when(|world| {
@@ -132,6 +133,8 @@ pub const MULTI_PROGRESS: Liveness = Liveness::new(
     },
     is_executed,
 )
+.moves_with(&["leader-elected", "value-chosen", "executed"])
+.holding_up_work()
 .despite_down(|params, nodes| spare(multi_sizes(params, nodes), nodes))
 .despite_cut()
 .behind_when(|world| {

@@ -183,7 +183,7 @@ impl Observe for Queueing {
         ),
         Fact::detail(
             "idle-beside-a-queue",
-            "Node {node} has nothing to do while ten requests wait at node {other}.",
+            "Node {node} has nothing to do while ten or more requests wait at node {other}.",
             |seen| {
                 let (crowded, _) =
                     stations(seen).find(|(_, station)| station.queue.len() >= CROWD)?;

@@ -54,6 +54,8 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     |params, nodes| within_us(&of_raft(params), nodes),
     leader_is_done,
 )
+.moves_with(&["entry-committed"])
+.holding_up_work()
 .despite_down(|_, nodes| nodes / 2)
 .as_long_as(can_do_alone)
 .despite_cut()

@@ -63,6 +63,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     |_, _| SERVED_WITHIN_US,
     is_served,
 )
+.holding_up_work()
 .despite_down(|_, _| (SERVERS - 1) / 2)
 .behind_when(why_unable)];
 

@@ -82,6 +82,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     within_us,
     |world| agree(&world.cluster()),
 )
+.moves_with(&["everyone-knows"])
 .stuck_when(|world| (!world.params().on(GOSSIP)).then_some("gossip is stopped"))
 .behind_when(why_idle)];
 

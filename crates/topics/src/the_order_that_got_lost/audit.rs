@@ -288,6 +288,7 @@ pub const LIVENESS: &[Liveness] = &[
                 || over.next().is_none_or(|(_, visit)| !visit.has_failed())
         },
     )
+    .moves_with(&["satisfied"])
     .stuck_when(|world| {
         let nodes: Nodes<'_> = world.cluster();
         let mut services = SERVICES.iter().filter_map(|node| nodes.memory(*node));

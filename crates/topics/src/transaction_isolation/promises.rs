@@ -1,7 +1,9 @@
 //! The database's progress. Isolation itself assumes nothing.
 
+use super::DATABASE;
 use super::show::{database, finished};
-use engine::sim::{Assumption, Liveness};
+use crate::common::absence::absent;
+use engine::sim::{Assumption, Liveness, NodeId};
 
 const FINISH: &str = "rounds-finish";
 /// A round of three transactions that wait for each other takes about 30 messages in a row.
@@ -22,7 +24,12 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     let Some(database) = database(&world.cluster()) else { return Some("the database is down") };
     let is_silent = world.in_flight_unordered().next().is_none();
     let is_stalled = database.round > 0 && is_silent && finished(world).is_none();
-    is_stalled.then_some("a transaction can't go on")
+    let is_missing = absent(world, DATABASE, (0..world.nodes()).map(NodeId)).is_some();
+    is_stalled.then_some(if is_missing {
+        "a client and the database can't reach each other"
+    } else {
+        "a transaction can't go on"
+    })
 })
 .stuck_when(|world| {
     let mut flights = world.in_flight_unordered();

@@ -52,7 +52,7 @@ pub const FACTS: &[Fact<Bloom>] = &[
             Some(Bindings::node(node).with("key", label(key)))
         },
     ),
-    Fact::detail("deleted", "Node {node} deletes {what}.", deleted),
+    Fact::detail("deleted", "Node {node} is told to delete {what}.", deleted),
     Fact::milestone(
         "filter-full",
         "With {keys} keys on disk, node {node} found no slot for a key.",

@@ -15,6 +15,7 @@ use engine::sim::{
     Actor, Bindings, Broken, Cast, Cell, Cells, Choice, Cluster, Curve, Drawn, Exhibit, Fact,
     Figure, Guide, GuideKind, Invariant, Layout, Ledger, LedgerRow, Liveness, NodeId, NodeView,
     Observation, Observe, Params, Point, Role, Scale, Series, Tone, Trace, Transition, Tuning,
+    World,
 };
 
 /// The chart of counts draws this many of the most frequent keys, and as many of the others.
@@ -45,13 +46,10 @@ impl Observe for Sketches {
         "The collector gets every station's sketches of its whole stream.",
         // A stream takes 4 s, and a report comes at least every 5 s.
         |_, _| 10_000_000,
-        |world| {
-            reports(&world.cluster()).is_none_or(|reports| {
-                reports.iter().all(|report| report.events >= params::events(world.params()))
-                    && are_complete(reports, world.params())
-            })
-        },
+        |world| reports(&world.cluster()).is_none() || has_all_reports(world),
     )
+    .moves_with(&["all-counted"])
+    .over_when(has_all_reports)
     .behind_when(|world| {
         absent(world, COLLECTOR, (0..world.nodes()).map(NodeId))
             .map(|_| "reports don't reach the collector")
@@ -415,4 +413,12 @@ fn registers(reports: &[Report], report: &Report) -> Cells {
         values,
         probes: Vec::new(),
     }
+}
+
+/// Whether the collector has each station's sketches of its whole stream.
+fn has_all_reports(world: &World) -> bool {
+    reports(&world.cluster()).is_some_and(|reports| {
+        reports.iter().all(|report| report.events >= params::events(world.params()))
+            && are_complete(reports, world.params())
+    })
 }

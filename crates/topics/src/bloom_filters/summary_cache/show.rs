@@ -11,7 +11,7 @@ use engine::sim::scene::{Board, Scene, Staging};
 use engine::sim::{
     Actor, Bindings, Broken, Cast, Cell, Cells, Cluster, Exhibit, Fact, Figure, Invariant, Item,
     ItemKind, Items, Ledger, LedgerRow, Liveness, NodeId, NodeView, Observe, Params, Probe, Role,
-    Tone, Trace, Transition, Tuning,
+    Status, Tone, Trace, Transition, Tuning,
 };
 
 /// With fewer questions their share says little.
@@ -57,6 +57,9 @@ impl Observe for SummaryCache {
     )
     .behind_when(|world| {
         let cluster = world.cluster();
+        if caches(&cluster).all(|(node, _)| world.status(node) != Status::Up) {
+            return Some("no cache is running");
+        }
         let mut waiting = caches(&cluster).filter(|(_, cache)| !cache.open.is_empty());
         waiting
             .find_map(|(node, _)| absent(world, node, [ORIGIN]))

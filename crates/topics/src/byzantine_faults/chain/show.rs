@@ -162,7 +162,7 @@ const FACTS: &[Fact<Chain>] = &[
     }),
     Fact::milestone(
         "fork",
-        "Miners {node} and {other} have each found a block {height}.",
+        "Miner {node} finds a block {height}, and miner {other} already has another at that height.",
         |seen| {
             let Acted { node, before, after } = seen.acted()?;
             let own = after.stable.tip;
@@ -180,11 +180,15 @@ const FACTS: &[Fact<Chain>] = &[
             )
         },
     ),
-    Fact::milestone("chain-given-up", "Node {node} gives up {blocks} of its blocks.", |seen| {
-        let node = seen.actor()?;
-        let blocks = seen.ghost().just_undone;
-        (blocks > 0).then(|| Bindings::node(node).with("blocks", blocks))
-    }),
+    Fact::milestone(
+        "chain-given-up",
+        "Node {node} drops {blocks} of its branch's blocks.",
+        |seen| {
+            let node = seen.actor()?;
+            let blocks = seen.ghost().just_undone;
+            (blocks > 0).then(|| Bindings::node(node).with("blocks", blocks))
+        },
+    ),
     Fact::milestone("paid", "Node {node} pays, and mines a chain in which it hasn't.", |seen| {
         let Acted { node, before, after } = seen.acted()?;
         let races = |disk: &Stable| matches!(disk.attack.state, State::Racing { .. });

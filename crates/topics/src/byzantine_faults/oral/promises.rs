@@ -55,12 +55,24 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     "all-decide",
     "Every loyal lieutenant decides.",
     |params, _| 2 * ORDER_AT_US + u64::from(params::relays(params) + 1) * params.us(ROUND),
-    |world| {
-        world.cluster::<Oral>().up().all(|(node, disk, _)| {
-            node == COMMANDER || disk.decided.is_some() || is_traitor(world, node)
-        })
-    },
-)];
+    have_all_decided,
+)
+.moves_with(&["decided"])
+.over_when(is_over)];
+
+fn have_all_decided(world: &World) -> bool {
+    world.cluster::<Oral>().up().all(|(node, disk, _)| {
+        node == COMMANDER || disk.decided.is_some() || is_traitor(world, node)
+    })
+}
+
+/// Whether some loyal lieutenant has decided, and none that is up still has to.
+fn is_over(world: &World) -> bool {
+    let cluster = world.cluster::<Oral>();
+    let mut loyal = cluster.ids().filter(|node| *node != COMMANDER && !is_traitor(world, *node));
+    loyal.any(|node| cluster.disk(node).is_some_and(|disk| disk.decided.is_some()))
+        && have_all_decided(world)
+}
 
 fn is_traitor(world: &World, node: NodeId) -> bool {
     params::is_traitor(world.params(), world.nodes(), node)

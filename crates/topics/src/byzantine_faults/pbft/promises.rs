@@ -72,6 +72,8 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     |params, _| params.us(PATIENCE) << DOUBLINGS,
     are_executed,
 )
+.moves_with(&["request-committed"])
+.holding_up_work()
 .despite_down(|params, nodes| {
     let spare = nodes - u16::try_from(quorum(params, nodes)).unwrap_or(nodes);
     spare.min(tolerated(nodes)).saturating_sub(liars(params, nodes))

@@ -30,6 +30,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     },
     |world| world.ghost::<Calls>().is_none_or(|watch| watch.round == 0) || has_older_timer(world),
 )
+.moves_with(&["breaker-closed"])
 .stuck_when(why_too_late)
 .behind_when(why_behind)];
 
@@ -55,9 +56,9 @@ fn tripped(world: &World) -> impl Iterator<Item = NodeId> {
 /// Says so if the network alone makes a healthy call count against the service.
 fn why_too_late(world: &World) -> Option<&'static str> {
     let params = world.params();
-    let true_us = world.ghost::<Calls>()?.round_trip_us();
-    let clocks = tripped(world).filter_map(|node| world.slot(node));
-    let trip_us = clocks.map(|slot| slot.clock.local_us(true_us)).max()?;
+    let watch = world.ghost::<Calls>()?;
+    let own_trip_us = |node| Some(world.slot(node)?.clock.local_us(watch.round_trip_us(node)));
+    let trip_us = tripped(world).filter_map(own_trip_us).max()?;
 
     if trip_us >= params.us(TIMEOUT) {
         return Some(TIMEOUT_TOO_SHORT);

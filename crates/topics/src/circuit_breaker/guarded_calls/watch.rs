@@ -1,7 +1,7 @@
 //! What an observer sees of each breaker: its state, the calls that leave, and how they end.
 
 use super::params::{self, CALLS_PER_S, Health};
-use super::{Caller, Calls, Message, Status, Timer, Volatile};
+use super::{Caller, Calls, Message, SERVICE, Status, Timer, Volatile};
 use crate::circuit_breaker::breaker::{Results, State};
 use engine::sim::sorted::SortedMap;
 use engine::sim::{NodeId, Timers, Transition};
@@ -30,8 +30,9 @@ pub struct Watch {
     /// A bit for each breaker that should have closed since this round began, and has not. It is 0
     /// between two rounds.
     pub round: u32,
-    /// How long each of the last messages took, the latest first.
-    latencies_us: [u64; LATENCIES_KEPT],
+    /// For each caller, how long its last calls and answers took, the latest first. An open breaker
+    /// sends nothing, so the traffic of others must not displace them.
+    latencies_us: SortedMap<NodeId, [u64; LATENCIES_KEPT]>,
 }
 
 /// A breaker since it last changed its state.
@@ -54,8 +55,10 @@ impl Watch {
     pub fn observe(&mut self, seen: &Transition<'_, Calls>) {
         self.breach = None;
         if let Some(flight) = seen.step().message.filter(|_| seen.delivered().is_some()) {
-            self.latencies_us.rotate_right(1);
-            self.latencies_us[0] = seen.time_us().saturating_sub(flight.sent_us);
+            let caller = if flight.id.from == SERVICE { flight.id.to } else { flight.id.from };
+            let latencies_us = self.latencies_us.get_or_insert_with(caller, Default::default);
+            latencies_us.rotate_right(1);
+            latencies_us[0] = seen.time_us().saturating_sub(flight.sent_us);
         }
         if let Some(node) = seen.actor() {
             if let Some(Volatile::Caller(caller)) = seen.memory(node) {
@@ -78,9 +81,9 @@ impl Watch {
         self.round = if self.round == 0 { owed } else { self.round & owed };
     }
 
-    /// How long a call and its answer may take at present.
-    pub fn round_trip_us(&self) -> u64 {
-        2 * self.latencies_us.into_iter().max().unwrap_or(0)
+    /// How long a call of this caller and its answer may take at present.
+    pub fn round_trip_us(&self, caller: NodeId) -> u64 {
+        2 * self.latencies_us.get(&caller).into_iter().flatten().copied().max().unwrap_or(0)
     }
 
     /// Whether a call that left in its breaker's present state is under way.

@@ -208,7 +208,7 @@ impl Observe for Synchronization {
         .memory(
             "doesn't believe",
             list(memory.falsetickers.iter().map(|node| format!("node {node}")), "nobody"),
-            "Clocks that disagree with the majority, by its measurements.",
+            "Clocks that are too far from the rest, by its measurements.",
         )
         .countdown(Timer::Poll)
     }
@@ -258,6 +258,12 @@ fn is_with_majority(cluster: &Nodes<'_>, node: NodeId, other: NodeId) -> bool {
     let clocks = all.clone().filter_map(|source| reading(cluster, NodeId(source)));
     let agreeing = clocks.filter(|clock| (clock.ahead_us - own.ahead_us).abs() < WRONG_US);
     2 * agreeing.count() > all.len()
+}
+
+/// Whether it is a mistake to reject `other`. A majority can be wrong, so its clock must be right too.
+fn is_beyond_doubt(cluster: &Nodes<'_>, node: NodeId, other: NodeId) -> bool {
+    let is_right = reading(cluster, other).is_some_and(|clock| clock.ahead_us.abs() < WRONG_US);
+    is_right && is_with_majority(cluster, node, other)
 }
 
 /// Whether a node finds no majority although there is one: its own measurements are at fault.
@@ -355,8 +361,8 @@ const FACTS: &[Fact<Synchronization>] = &[
     ),
     Fact::milestone(
         "falseticker",
-        "Node {node} no longer believes node {other}: it disagrees with the majority.",
-        |seen| rejection(seen, |node, other| node != other && !is_with_majority(seen, node, other)),
+        "Node {node} no longer believes node {other}: by its measurements, that clock is too far from the rest.",
+        |seen| rejection(seen, |node, other| node != other && !is_beyond_doubt(seen, node, other)),
     ),
     Fact::milestone(
         "no-majority",
@@ -392,11 +398,11 @@ const FACTS: &[Fact<Synchronization>] = &[
     Fact::milestone(
         "right-clock-rejected",
         "Node {node} rejects node {other} by mistake: its own measurements contradict each other.",
-        |seen| rejection(seen, |node, other| node != other && is_with_majority(seen, node, other)),
+        |seen| rejection(seen, |node, other| node != other && is_beyond_doubt(seen, node, other)),
     ),
     Fact::milestone(
         "own-clock-left-out",
-        "Node {node} leaves its own clock out of the average: it is too far from the others.",
+        "Node {node} leaves its own clock out of the average: it is too far from the rest.",
         |seen| rejection(seen, |node, other| node == other),
     ),
     Fact::milestone(

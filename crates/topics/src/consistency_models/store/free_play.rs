@@ -75,8 +75,15 @@ pub fn why_stalled(cluster: &Nodes<'_>) -> Option<&'static str> {
     if clients(cluster).next().is_none() {
         return Some("no client is running");
     }
-    let is_stuck = |client| stuck_request(cluster, client).is_some();
-    clients(cluster).any(is_stuck).then_some("a client's request hangs")
+    let stuck = || clients(cluster).filter(|client| stuck_request(cluster, *client).is_some());
+    let is_cut_off = |node| {
+        matches!(cluster.disk(node), Some(Stable::Client(session))
+            if absent(cluster.world(), node, [session.replica]).is_some())
+    };
+    if stuck().any(is_cut_off) {
+        return Some("a client can't reach its replica");
+    }
+    stuck().next().map(|_| "a client's request hangs")
 }
 
 /// Whether a client's last request hangs, or has timed out.

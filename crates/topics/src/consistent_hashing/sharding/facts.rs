@@ -91,7 +91,7 @@ pub const FACTS: &[Fact<Store>] = &[
     }),
     Fact::milestone(
         "neighbour-takes-all",
-        "Node {node} leaves, and {taken} of its {keys} keys go to node {other}.",
+        "Node {node} leaves. It owned {keys} keys, and node {other} now owns {taken} of them.",
         |seen| {
             let (leaver, heirs) = heirs(seen)?;
             let keys: usize = heirs.iter().map(|(keys, _)| keys).sum();
@@ -102,7 +102,7 @@ pub const FACTS: &[Fact<Store>] = &[
     ),
     Fact::milestone(
         "many-take-over",
-        "Node {node} leaves, and {count} others take over its keys.",
+        "Node {node} leaves, and {count} others now own the keys that it owned.",
         |seen| {
             let (leaver, heirs) = heirs(seen)?;
             (heirs.len() > 2).then(|| Bindings::node(leaver).with("count", heirs.len()))

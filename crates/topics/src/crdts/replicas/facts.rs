@@ -88,7 +88,7 @@ pub const FACTS: &[Fact<Replicas>] = &[
     ),
     Fact::milestone(
         "two-values",
-        "The MV-Register of replica {node} has two concurrent values, {values}; its LWW-Register has kept only {kept}.",
+        "The MV-Register of replica {node} has concurrent values, {values}; its LWW-Register has kept only {kept}.",
         two_values,
     ),
     Fact::milestone(
@@ -196,13 +196,21 @@ fn removed_by_vector(seen: &Seen<'_>) -> Option<Bindings> {
     Some(Bindings::node(id.to).with("other", id.from).with("element", element))
 }
 
+/// "blue and red", or "blue, green, and red".
+fn listed(values: &[&str]) -> String {
+    match values {
+        [others @ .., last] if others.len() > 1 => format!("{}, and {last}", others.join(", ")),
+        _ => values.join(" and "),
+    }
+}
+
 fn two_values(seen: &Seen<'_>) -> Option<Bindings> {
     shown(seen).find_map(|(id, _, replica)| {
         let values: Vec<&str> =
             replica.data.small.mv_register.values().map(String::as_str).collect();
         (values.len() > 1).then(|| {
             Bindings::node(id)
-                .with("values", values.join(" and "))
+                .with("values", listed(&values))
                 .with("kept", replica.data.small.lww_register.value())
         })
     })

@@ -7,7 +7,7 @@ use crate::common::sources::FIXED_SETTING;
 use crate::common::timing::{PROMPT, is_prompt};
 use crate::distributed_locking::free_play::next_work;
 use crate::distributed_locking::job::{Phase, RETRY, TTL};
-use crate::distributed_locking::promises::{WORK_BEGINS, fixed_times, work_begins};
+use crate::distributed_locking::promises::{self, WORK_BEGINS, fixed_times, work_begins};
 use crate::distributed_locking::protocol::{self, Disk, Ghost, Locked, Memory};
 use crate::distributed_locking::{joined, show};
 use engine::sim::free_play::FreePlay;
@@ -15,7 +15,7 @@ use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Bindings, Cast, Choice, Cluster, Exhibit, Fact, Figure, Invariant, ItemKind,
     Items, Layout, Liveness, MessageId, NodeId, NodeView, Observation, Observe, Params, Role,
-    Timers as _, Trace, Transition, Tuning, yes_no,
+    Timers as _, Trace, Transition, Tuning, World, yes_no,
 };
 use std::ops::Range;
 
@@ -123,6 +123,22 @@ fn locked_forever(seen: &Seen<'_>) -> Option<Bindings> {
     (!is_used && !runs_out && !seen.messages().any(is_about_it)).then(|| Bindings::node(client))
 }
 
+/// Why nobody can get the lock, although nobody works under it.
+fn why_taken(world: &World) -> Option<&'static str> {
+    let service = world.cluster::<Locked<Lease>>().disk(SERVICE)?.keeper()?;
+    let Some(Holding { client, request, .. }) = service.holding else {
+        // Where leases run out by themselves, the delay only follows from that.
+        let is_cause = service.delayed && !promises::may_outlast_lock::<Lease>(world.params());
+        return is_cause.then_some("a lease has run out, and the lock-delay isn't over");
+    };
+    // A client releases a grant that it no longer needs.
+    let frees = |message: &Message| {
+        matches!(message, Message::Release { .. } | Message::Granted { .. })
+            && message.request() == request
+    };
+    promises::why_deserted::<Lease>(world, client, |turn| turn == request, frees)
+}
+
 impl Observe for Locked<Lease> {
     const TUNING: Tuning = super::TUNING;
     const INVARIANTS: &'static [Invariant<Self>] = &[
@@ -152,7 +168,8 @@ impl Observe for Locked<Lease> {
     ];
     const LIVENESS: &'static [Liveness] = &[work_begins::<Lease>(|params, _| {
         3 * (params.us(TTL) + params.us(LOCK_DELAY)) + 8 * params.us(RETRY)
-    })];
+    })
+    .behind_when(|world| promises::why_behind::<Lease>(world).or_else(|| why_taken(world)))];
 
     fn layout(nodes: u16, _: &Params) -> Layout {
         show::layout::<Lease>(nodes)

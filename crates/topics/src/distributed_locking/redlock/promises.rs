@@ -1,15 +1,19 @@
 //! What Redlock assumes, and the progress that it promises.
 
-use super::{ANSWERS, DRIFT_PERCENT, PERSISTED, Redlock};
+use super::master::Master;
+use super::message::Message;
+use super::{ANSWERS, DRIFT_PERCENT, MAJORITY, PERSISTED, Redlock};
+use crate::common::quorum::majority;
+use crate::common::reach::running;
 use crate::common::sources::{FIXED_SETTING, PLAYGROUND_LIMIT};
 use crate::common::timing::{PROMPT, is_prompt};
 use crate::distributed_locking::job::{RETRY, TTL, VALIDITY_CHECK};
 use crate::distributed_locking::promises::{
-    BEGUN, WORK_BEGINS, WRITTEN, fixed_times, why_abandoned, work_begins,
+    BEGUN, WORK_BEGINS, WRITTEN, fixed_times, why_abandoned, why_behind, why_deserted, work_begins,
 };
-use crate::distributed_locking::protocol::{Locked, storage_at};
+use crate::distributed_locking::protocol::{Lock as _, Locked, storage_at};
 use engine::sim::promise::Tries;
-use engine::sim::{Assumption, Liveness, Step, World};
+use engine::sim::{Assumption, Liveness, NodeId, Step, World};
 
 const TIMING: &str = "Distributed Locks with Redis, Is the Algorithm Asynchronous?";
 const STEPS: &str =
@@ -70,11 +74,31 @@ pub const ASSUMPTIONS: &[Assumption] = &[
 
 /// Clients that split the masters between them get out of step only by chance.
 pub const LIVENESS: &[Liveness] =
-    &[work_begins::<Redlock>(|params, _| 3 * params.us(TTL) + 40 * params.us(RETRY)).in_vain_when(
-        BEGUN,
-        WRITTEN,
-        why_in_vain,
-    )];
+    &[work_begins::<Redlock>(|params, _| 3 * params.us(TTL) + 40 * params.us(RETRY))
+        .in_vain_when(BEGUN, WRITTEN, why_in_vain)
+        .behind_when(|world| why_behind::<Redlock>(world).or_else(|| why_too_few_masters(world)))];
+
+/// Why too few masters would set a new key, although enough of them run.
+fn why_too_few_masters(world: &World) -> Option<&'static str> {
+    let cluster = world.cluster::<Locked<Redlock>>();
+    let masters = Redlock::keepers(world.nodes());
+    let needed = usize::from(if world.params().on(MAJORITY) { majority(masters) } else { 1 });
+    let answering: Vec<_> = running(world, 0..masters)
+        .filter_map(|node| Some((node, cluster.memory(node)?.keeper()?)))
+        .filter(|(_, master)| !master.silent)
+        .collect();
+    if answering.len() < needed {
+        return Some("too few masters answer: after a restart, each stays silent for a TTL");
+    }
+
+    let why_taken = |(node, master): &(NodeId, &Master)| {
+        let key = master.key.filter(|key| key.expires_us > world.clock_us(*node))?;
+        let frees = |message: &Message| matches!(*message, Message::Unlock { request } if request == key.request);
+        why_deserted::<Redlock>(world, key.client, |turn| turn == key.request, frees)
+    };
+    let taken: Vec<_> = answering.iter().filter_map(why_taken).collect();
+    taken.first().copied().filter(|_| answering.len() - taken.len() < needed)
+}
 
 fn why_in_vain(world: &World, tries: Tries) -> Option<&'static str> {
     if world.params().us(ANSWERS) <= tries.fastest_trip_us {

@@ -2,8 +2,9 @@
 
 use super::client::Asking;
 use super::free_play::consequence;
+use super::message::Message;
 use super::server::Server;
-use super::{RaftStable, RaftTimer, Replicated, SERVERS, Timer, server};
+use super::{RaftStable, RaftTimer, Replicated, SERVERS, Timer, server, table};
 use crate::common::sources::FIXED_SETTING;
 use crate::common::timing::{PROMPT, is_prompt};
 use crate::distributed_locking::free_play::next_work;
@@ -89,7 +90,28 @@ fn why_behind(world: &World) -> Option<&'static str> {
         cluster.up().filter_map(|(_, disk, memory)| Some((disk.keeper()?, &memory.keeper()?.raft)));
     promises::why_behind::<Replicated>(world)
         .or_else(|| why_leaderless(servers))
+        .or_else(|| why_taken(world))
         .or_else(|| why_slow(world))
+}
+
+/// Why nobody can get the lock, although nobody works under it.
+fn why_taken(world: &World) -> Option<&'static str> {
+    let cluster = world.cluster::<Locked<Replicated>>();
+    let leaders = cluster.up().filter_map(|(_, disk, memory)| {
+        disk.keeper().filter(|_| memory.keeper().is_some_and(|server| server.raft.is_leader()))
+    });
+    // A release that is in the log needs no timer, even if it is not committed yet.
+    let log = &leaders.max_by_key(|disk| disk.current_term)?.log;
+    let holding = table::holding(log, log.last_index())?;
+
+    let is_turn = |request| holding.is_of(holding.client, request);
+    let frees = |message: &Message| match *message {
+        Message::Release { request }
+        | Message::Granted { request, .. }
+        | Message::NotLeader { request, .. } => is_turn(request),
+        _ => false,
+    };
+    promises::why_deserted::<Replicated>(world, holding.client, is_turn, frees)
 }
 
 /// Clients ask, none has the lock, and every message on its way is slow.

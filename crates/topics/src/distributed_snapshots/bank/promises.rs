@@ -50,6 +50,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
             || world.ghost::<Bank>().is_none_or(|cut| cut.number == 0 || cut.is_complete)
     },
 )
+.moves_with(&["snapshot-right", "money-made", "money-missing"])
 .behind_when(|world| is_stuck(world).then_some("the snapshot needs a lost message"))
 .stuck_when(|world| {
     world.ghost::<Bank>()?.has_lost.then_some("a message was lost, and nobody sends it again")

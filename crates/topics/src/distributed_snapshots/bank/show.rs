@@ -266,7 +266,7 @@ const FACTS: &[Fact<Bank>] = &[
     ),
     Fact::milestone(
         "cut-consistent",
-        "The cut is consistent, with {count} transfers in flight.",
+        "The cut is consistent. Transfers in flight: {count}.",
         |seen| {
             let (count, amount) = cut_by_hand(seen)?;
             Some(Bindings::default().with("count", count).with("amount", amount))

@@ -15,6 +15,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     |params, _| 3 * params.us(CHECKPOINT) + 2 * TIMEOUT_US,
     |world| is_saved(world) || has_older_timer(world),
 )
+.holding_up_work()
 .behind_when(why_behind)];
 
 fn why_behind(world: &World) -> Option<&'static str> {

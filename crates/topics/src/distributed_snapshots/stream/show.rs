@@ -205,7 +205,7 @@ fn recorded(seen: &Seen<'_>) -> Option<(u32, State)> {
 const FACTS: &[Fact<Stream>] = &[
     Fact::detail(
         "first-barrier",
-        "Node {node} has one barrier, and waits for node {other}'s.",
+        "One barrier has reached node {node}, ahead of node {other}'s.",
         |seen| {
             let (before, after) = counters(seen)?;
             let is_first = !before.is_between() && after.is_between();

@@ -22,6 +22,8 @@ pub const fn progress<C: Commit>() -> Liveness {
         within_us::<C>,
         is_over::<C>,
     )
+    .moves_with(&["transfer-over"])
+    .holding_up_work()
     .despite_down(|_, nodes| nodes)
     .behind_when(why_behind::<C>)
     .in_vain_when(&["transfer-aborted"], &["transfer-committed"], why_timed_out)
@@ -41,10 +43,9 @@ fn why_behind<C: Commit>(world: &World) -> Option<&'static str> {
     if running(world, 1..world.nodes()).next().is_none() {
         return Some("no bank is running");
     }
-    if is_over::<C>(world) {
-        return lacks_a_node(world).then_some("a new transfer needs every node");
-    }
-    C::why_blocked(&world.cluster())
+    // An open transfer hides nothing: if it ends without that node, the next one aborts.
+    let blocked = (!is_over::<C>(world)).then(|| C::why_blocked(&world.cluster())).flatten();
+    blocked.or(lacks_a_node(world).then_some("a new transfer needs every node"))
 }
 
 /// Whether the coordinator has stopped, or cannot reach every bank.

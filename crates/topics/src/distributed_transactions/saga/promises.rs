@@ -9,6 +9,7 @@ use engine::sim::{Assumption, Liveness, World};
 
 /// The allowed time covers a trip to the last bank and back with messages of up to this long.
 const SLOW_US: u64 = 80_000;
+const SPENT: &str = "the money that a compensation must take back is spent";
 
 pub const ASSUMPTIONS: &[Assumption] = &[
     Assumption::durable_disks("Garcia-Molina and Salem 1987: steps and the saga's log are durable")
@@ -25,9 +26,14 @@ pub const PROGRESS: Liveness = Liveness::new(
         world.ghost::<Saga>().is_none_or(|past| past.ended.len() >= begun as usize)
     },
 )
+.moves_with(&["saga-done", "saga-undone"])
+.holding_up_work()
 .behind_when(|world| {
     if lacks_a_node(world) {
         return Some("a saga needs every node");
+    }
+    if cannot_undo(world) {
+        return Some(SPENT);
     }
     has_lost_its_event(world).then_some("an event was lost, and nobody resends it")
 })
@@ -37,7 +43,7 @@ pub const PROGRESS: Liveness = Liveness::new(
 })
 .stuck_when(|world| {
     if is_spent(world) {
-        return Some("the money that a compensation must take back is spent");
+        return Some(SPENT);
     }
     (latency_us(world, 0) > SLOW_US).then_some("messages are slow, and steps run one at a time")
 });
@@ -57,5 +63,25 @@ fn is_spent(world: &World) -> bool {
     world.cluster::<Saga>().up().any(|(_, disk, _)| {
         let mut done = disk.steps.iter().filter(|(_, step)| step.state == StepState::Done);
         done.any(|(id, step)| step.net > disk.balance && is_open(id))
+    })
+}
+
+/// Whether a bank is being told to undo a step, and lacks the money for it.
+fn cannot_undo(world: &World) -> bool {
+    let cluster = world.cluster::<Saga>();
+    let lacks_money = |bank, saga| {
+        cluster.disk(bank).is_some_and(|disk| {
+            let step = disk.steps.get(saga);
+            step.is_some_and(|step| step.state == StepState::Done && step.net > disk.balance)
+        })
+    };
+    cluster.up().any(|(_, disk, _)| {
+        let is_ordered = disk.sagas.iter().any(|(saga, progress)| {
+            matches!(progress.phase, Phase::Back(bank) if lacks_money(bank, saga))
+        });
+        let is_passed_back = disk.outbox.iter().any(|(saga, (bank, event))| {
+            matches!(event, Message::Back(_)) && lacks_money(*bank, saga)
+        });
+        is_ordered || is_passed_back
     })
 }

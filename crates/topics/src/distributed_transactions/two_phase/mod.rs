@@ -62,7 +62,7 @@ const FACTS: [Fact<Atomic<TwoPhase>>; 17] = joined(&[
     &[
         Fact::milestone(
             "blocked",
-            "No running bank can say what became of {tx}: {locked} accounts stay locked.",
+            "No running bank can say what became of {tx}. Accounts that stay locked: {locked}.",
             message::blocked,
         ),
         Fact::detail("asked-around", "Node {node} asks what became of {tx}.", message::asked),

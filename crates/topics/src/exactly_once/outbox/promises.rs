@@ -22,6 +22,8 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
             || world.ghost::<Outbox>().is_some_and(|outside| outside.pace.has_moved)
     },
 )
+.moves_with(&["charged", "event-known"])
+.holding_up_work()
 .behind_when(|world| {
     let (from, to) = broken_link(world)?;
     if world.is_cut(from, to) || world.is_cut(to, from) {

@@ -88,6 +88,8 @@ impl Observe for Payment {
                 || world.cluster::<Self>().up().all(|(_, disk, _)| disk.shop.open.is_empty())
         },
     )
+    .moves_with(&["paid", "gave-up-charged", "gave-up-uncharged"])
+    .holding_up_work()
     .behind_when(|world| {
         if running(world, 1..world.nodes()).next().is_none() {
             return Some("no shop is running");

@@ -35,6 +35,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
         (is_finished(world) || has_moved) && !is_blocked(world)
     },
 )
+.holding_up_work()
 .despite_down(|_, _| 1)
 .behind_when(|world| {
     if is_blocked(world) {

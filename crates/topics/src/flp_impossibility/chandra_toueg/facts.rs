@@ -26,7 +26,7 @@ pub const FACTS: &[Fact<ChandraToueg>] = &[
     ),
     Fact::milestone(
         "locked",
-        "A majority has adopted {value} in round {round}: no later coordinator can propose anything else.",
+        "A majority has adopted {value} in round {round}: later coordinators must propose it.",
         locked,
     ),
     Fact::milestone(

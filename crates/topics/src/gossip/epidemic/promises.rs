@@ -40,6 +40,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     within_us,
     |world| world.ghost::<Epidemic>().is_none_or(Story::is_settled),
 )
+.moves_with(&["news-heard"])
 .despite_down(|params, nodes| if topology(params) == Topology::Everyone { nodes / 3 } else { 0 })
 .stuck_when(|world| {
     let params = world.params();

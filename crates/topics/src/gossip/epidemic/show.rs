@@ -136,7 +136,7 @@ const FACTS: &[Fact<Epidemic>] = &[
         seen.crashed()?;
         (4 * seen.ghost().up.len() <= 3 * usize::from(seen.nodes())).then(Bindings::default)
     }),
-    Fact::milestone("half-know", "Half of the nodes know that {news}.", |seen| {
+    Fact::milestone("half-know", "At least half of the nodes know that {news}.", |seen| {
         let know = seen.ghost().know.len();
         (2 * know >= usize::from(seen.nodes())).then(|| about(seen)).flatten()
     }),

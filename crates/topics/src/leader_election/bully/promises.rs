@@ -1,6 +1,7 @@
 //! What the Bully algorithm assumes, and the progress that it promises.
 
 use super::{Bully, CALL_LIMIT, CHECK, ONE_COORDINATOR, SILENCE, Status};
+use crate::common::reach::why_no_coordinator;
 use crate::common::sources::FIXED_SETTING;
 use crate::common::timing::{PROMPT, is_prompt};
 use engine::sim::{Assumption, Liveness, Params, World};
@@ -47,6 +48,13 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
         cluster.up().all(|(_, _, node)| node.s == Status::Normal && node.c == highest)
     },
 )
+.moves_with(&["leader-elected"])
+.holding_up_work()
+.behind_when(|world| {
+    why_no_coordinator(world, |node| {
+        world.cluster::<Bully>().memory(node).is_some_and(|memory| memory.c == Some(node))
+    })
+})
 .despite_down(|_, nodes| nodes - 1)
 .stuck_when(split)];
 

@@ -1,10 +1,11 @@
 //! What the recipe assumes, and the progress that it promises.
 
-use super::{Ephemeral, PING, RETRY, SERVICE, SESSION_TIMEOUT, Volatile};
+use super::{Ephemeral, PING, RETRY, SERVICE, SESSION_TIMEOUT, Stable, Volatile};
+use crate::common::absence::absent;
 use crate::common::reach::{can_ask, running};
 use crate::common::sources::FIXED_SETTING;
 use crate::common::timing::{PROMPT, TIMEOUT_TOO_SHORT, is_prompt};
-use engine::sim::{Assumption, Liveness, Status, World};
+use engine::sim::{Assumption, Liveness, NodeId, Status, World};
 
 const SESSIONS: &str = "Hunt et al. 2010, section 4.4; the exact bound is this playground's";
 const LOWEST_LEADS: &[&str] = &["lowest-leads"];
@@ -54,8 +55,10 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     |params, _| 3 * params.us(SESSION_TIMEOUT) + 6 * params.us(RETRY) + 3_000_000,
     has_leader,
 )
+.moves_with(&["watch-fired", "leader-elected"])
+.holding_up_work()
 .despite_down(|_, nodes| nodes - 1)
-.behind_when(why_no_election)
+.behind_when(|world| why_no_election(world).or_else(|| why_no_successor(world)))
 .in_vain_when(&[], &[], |world, tries| {
     let is_too_short = world.params().us(RETRY) <= tries.fastest_trip_us;
     (is_too_short && !has_leader(world)).then_some(TIMEOUT_TOO_SHORT)
@@ -81,4 +84,22 @@ fn why_no_election(world: &World) -> Option<&'static str> {
     } else {
         (!can_ask(world, clients, &(0..1), 1)).then_some("no client reaches the service")
     }
+}
+
+/// Nobody else may lead while the lowest znode exists, even if its owner no longer uses it.
+fn why_no_successor(world: &World) -> Option<&'static str> {
+    let cluster = world.cluster::<Ephemeral>();
+    let Stable::Service(service) = cluster.disk(SERVICE)? else { return None };
+    let lowest = service.znodes.values().next()?;
+    let client = |node| match cluster.memory(node)? {
+        Volatile::Client(client) => Some(client),
+        Volatile::Service(_) => None,
+    };
+
+    let is_in_touch = |node: &NodeId| absent(world, SERVICE, [*node]).is_none();
+    let is_led = cluster.ids().filter(is_in_touch).filter_map(client).any(|client| client.leads());
+    let is_gone = !is_in_touch(&lowest.owner)
+        || client(lowest.owner).is_some_and(|owner| owner.session != Some(lowest.session));
+    (is_gone && !is_led)
+        .then_some("no other client may lead until the session of the first in line ends")
 }

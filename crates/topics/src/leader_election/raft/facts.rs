@@ -33,7 +33,7 @@ pub const ALL: &[Fact<Raft>] = &[
     }),
     Fact::milestone(
         "split-vote",
-        "Nodes {node} and {other} stand for term {term}, and neither can still get {needed} votes.",
+        "Nodes {node} and {other} stand for term {term}, and no candidate can still get {needed} votes.",
         split_vote,
     ),
     Fact::milestone(

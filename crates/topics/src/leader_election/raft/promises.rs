@@ -20,6 +20,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     within_us,
     leader_is_done,
 )
+.holding_up_work()
 .despite_down(|_, nodes| (nodes - 1) / 2)
 .despite_cut()
 .behind_when(|world| {

@@ -53,6 +53,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
         cluster.up().all(|(_, _, node)| !node.participant && node.elected == winner)
     },
 )
+.moves_with(&["election-finished"])
 .behind_when(|world| is_stalled(world).then_some("the election has lost a message"))];
 
 /// Whether no message or timer is left.

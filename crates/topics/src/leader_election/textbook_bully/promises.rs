@@ -1,6 +1,7 @@
 //! What the textbooks' Bully assumes, and the progress that it promises.
 
 use super::{ANSWER, HEARTBEAT, ONE_COORDINATOR, SILENCE, TextbookBully};
+use crate::common::reach::why_no_coordinator;
 use crate::common::sources::{FIXED_SETTING, PLAYGROUND_LIMIT};
 use crate::common::timing::{PROMPT, is_prompt};
 use engine::sim::{Assumption, Liveness, Params};
@@ -54,6 +55,14 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
         cluster.up().all(|(_, _, node)| node.coordinator == highest)
     },
 )
+.moves_with(&["leader-elected"])
+.holding_up_work()
+.behind_when(|world| {
+    why_no_coordinator(world, |node| {
+        let memory = world.cluster::<TextbookBully>().memory(node);
+        memory.is_some_and(|memory| memory.coordinator == Some(node))
+    })
+})
 .despite_down(|_, nodes| nodes - 1)];
 
 /// An Election and its OK must fit into T.

@@ -247,6 +247,7 @@ impl Observe for Shared {
                 || world.ghost::<Self>().is_none_or(|tally| tally.refusal.is_none())
         },
     )
+    .moves_with(&["request-passed"])
     .stuck_when(|world| match world.ghost::<Self>()? {
         Tally { refusal: Some(true), .. } => {
             Some("the store doesn't answer in time, and the gateways fail closed")

@@ -43,7 +43,7 @@ const FACTS: &[Fact<OneGateway>] = &[
     ),
     Fact::milestone(
         "twice-the-limit",
-        "{twice} requests by node {node} went through within {window}: twice the limit.",
+        "At least {twice} requests by node {node} went through within {window}: twice the limit.",
         |seen| {
             let bindings = busier_than(seen, |limit| 2 * limit.requests)?;
             let (_, limit) = seen.ghost().rule?;
@@ -258,6 +258,7 @@ impl Observe for OneGateway {
         },
         |world| world.ghost::<Self>().is_none_or(|record| record.round == 0),
     )
+    .moves_with(&["request-passed"])
     .stuck_when(|world| {
         world.ghost::<Self>()?.was_set_back.then_some("the gateway's clock was set back")
     })

@@ -40,6 +40,8 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     close_us,
     is_whole,
 )
+.moves_with(&["write-acknowledged"])
+.holding_up_work()
 .despite_down(|_, nodes| nodes - 2)
 .stuck_when(why_stuck)
 .behind_when(why_behind)];
@@ -75,7 +77,12 @@ fn why_behind(world: &World) -> Option<&'static str> {
     if reporting(&cluster).is_empty() && world.params().on(LEASE) {
         return Some("no server gets a lease from the master");
     }
-    cut_link(&cluster).map(|_| "a link of the chain is cut")
+    if cut_link(&cluster).is_some() {
+        return Some("a link of the chain is cut");
+    }
+    let has_stopped = |server: &NodeId| world.status(*server) != Status::Up;
+    (servers(&cluster)?.order.iter().any(has_stopped))
+        .then_some("a server has stopped, and is still in the chain")
 }
 
 /// Whether a server is up, and thinks that it is in the chain.

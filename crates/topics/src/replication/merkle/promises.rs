@@ -31,13 +31,17 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     CONVERGE,
     "All copies become the same.",
     |params, nodes| u64::from(nodes) * (2 * params.us(COMPARE) + DESCENT_US),
-    |world| {
-        let cluster = world.cluster::<Merkle>();
-        cluster.ids().skip(1).all(|node| cluster.disk(node) == cluster.disk(NodeId(0)))
-    },
+    are_same,
 )
+.moves_with(&["key-repaired"])
+.over_when(are_same)
 .stuck_when(|world| slower_than(world, DESCENT_US / 13))
 .behind_when(why_behind)];
+
+fn are_same(world: &World) -> bool {
+    let cluster = world.cluster::<Merkle>();
+    cluster.ids().skip(1).all(|node| cluster.disk(node) == cluster.disk(NodeId(0)))
+}
 
 fn why_behind(world: &World) -> Option<&'static str> {
     let cluster = world.cluster::<Merkle>();

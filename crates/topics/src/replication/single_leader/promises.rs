@@ -46,6 +46,8 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
         leaders.any(|leading| Some(leading.epoch) == latest && leading.clients.is_empty())
     },
 )
+.moves_with(&["write-acknowledged", "other-write-acknowledged"])
+.holding_up_work()
 .despite_down(|params, nodes| {
     // Where writes need no copy, a lost follower is not by itself why they stop.
     let needs_no_copy = wait_for(params, nodes) == 0 || !params.on(WAIT);

@@ -12,6 +12,7 @@ pub const LIVENESS: &[Liveness] = &[Liveness::new(
     |_, _| 2_000_000,
     is_served,
 )
+.moves_with(&["entered"])
 .behind_when(|world| why_stuck(world).filter(|_| is_stalled(world)))
 .stuck_when(why_stuck)];
 
