@@ -1,7 +1,7 @@
 //! The promise on every picture of every lesson, against a [witness](crate::witness): under what a
 //! learner tries first, and in the adversary's runs.
 
-use crate::witness::{Got, Seen, red_gauge};
+use crate::witness::{Got, Seen, has_lost_its_clients, red_gauge};
 use crate::{parallel, seeds};
 use faultline::check::adversary::{Adversary, Run, Subject, Timed};
 use faultline::lessons::path;
@@ -116,7 +116,7 @@ fn pictures() -> Vec<Picture> {
     all
 }
 
-fn timeline(setup: &Setup, steps: &[Timed]) -> Timeline {
+pub fn timeline(setup: &Setup, steps: &[Timed]) -> Timeline {
     let mut steps = steps.to_vec();
     steps.sort_by_key(|(time_us, _)| *time_us);
     // Each comes after all events of its microsecond.
@@ -269,7 +269,7 @@ impl Picture {
         }
         tried.seen.stopped(&calm.seen, self.entry).or_else(|| {
             // A request that takes no message, such as a setting at one node, is not the system's work.
-            let is_deaf = !tried.seen.has_lost_its_clients()
+            let is_deaf = !has_lost_its_clients(tried.seen.run.clock().world())
                 && !tried.seen.would_serve(&self.calls, 0)
                 && calm.seen.would_serve(&self.calls, 1);
             is_deaf.then(|| "no node would carry out a request".to_owned())

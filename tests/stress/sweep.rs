@@ -3,7 +3,10 @@
 //!
 //! With `--nocapture`, it prints what the picture said in each run.
 
+mod stalls;
+
 use crate::parallel;
+use crate::pictures::timeline;
 use faultline::check::adversary::Timed;
 use faultline::lessons::path;
 use faultline::lessons::source::read_scripts;
@@ -11,11 +14,10 @@ use faultline::lessons::source::views::read_promise;
 use faultline::lessons::views::{Failure, Promise, Verdict, failure, verdict};
 use faultline::scenario::Scenario;
 use faultline::sim::Intervention::{Do, Network};
-use faultline::sim::timeline::Entry;
 use faultline::sim::tuning::{Changed, SIZE, Settings};
 use faultline::sim::{
     Argument, ArgumentKind, Choice, CommandCall, CommandId, Conditions, Latency, NodeId, Outcome,
-    ParamKind, ParamSpec, Position, Scope, Setup, Timeline,
+    ParamKind, ParamSpec, Scope, Setup, Timeline,
 };
 use faultline::topics::{self, TOPICS};
 use std::path::Path;
@@ -38,6 +40,7 @@ const FALSE_REASONS: &[&str] =
     &[" down", "is paused", " cut", "is split", "reach", "is running", "are running", "was lost"];
 
 /// What shows that somebody got what they wanted.
+#[derive(Clone)]
 enum Work {
     /// This fact came true.
     Fact(u16),
@@ -48,8 +51,10 @@ enum Work {
 }
 
 /// A line of `sweep.txt`.
+#[derive(Clone)]
 struct Subject {
     name: String,
+    stop: &'static path::Stop,
     entry: &'static topics::Entry,
     promise: Option<Promise>,
     setup: Setup,
@@ -72,6 +77,8 @@ struct Variant {
 struct Watched {
     /// When work got done.
     work_us: Vec<u64>,
+    /// The run at its end.
+    run: Timeline,
     said: Vec<(Option<Verdict>, Option<Failure>)>,
 }
 
@@ -177,6 +184,7 @@ impl Subject {
         let steps = run.journal.iter().map(|done| (done.at.time_us, done.what.clone()));
         Ok(Subject {
             name: format!("{lesson} {id} {name}"),
+            stop,
             entry,
             promise: read_promise(&root, stop.slug, name, &run).unwrap(),
             setup: run.setup().unwrap(),
@@ -265,18 +273,23 @@ impl Subject {
 
     fn watch(&self, variant: &Variant, lasts_us: u64) -> Watched {
         let mut steps: Vec<Timed> = self.requests.iter().chain(&variant.change).cloned().collect();
-        if let [Work::Request(call)] = &self.work[..] {
-            for (k, node) in (0..LOOKS as u32).zip((0..variant.setup.nodes).map(NodeId).cycle()) {
-                let id = CommandId { client: CLIENT, k };
-                let time_us = lasts_us * (2 * u64::from(k) + 1) / (2 * LOOKS);
-                steps.push((time_us, Do(Choice::Command { id, node, call: call.clone() })));
-            }
-        }
-        steps.sort_by_key(|(time_us, _)| *time_us);
-        let entry = |(time_us, what)| Entry { at: Position { time_us, after: u32::MAX }, what };
-        let journal = steps.into_iter().map(entry).collect();
-        let mut run = Timeline::new(variant.setup.clone(), journal).unwrap();
+        steps.extend(self.own_requests(variant.setup.nodes, lasts_us));
+        self.play(&variant.setup, steps, lasts_us)
+    }
 
+    /// The requests of the sweep's own client, if they are the subject's work.
+    fn own_requests(&self, nodes: u16, lasts_us: u64) -> Vec<Timed> {
+        let [Work::Request(call)] = &self.work[..] else { return Vec::new() };
+        let request = |(k, node)| {
+            let id = CommandId { client: CLIENT, k };
+            let time_us = lasts_us * (2 * u64::from(k) + 1) / (2 * LOOKS);
+            (time_us, Do(Choice::Command { id, node, call: call.clone() }))
+        };
+        (0..LOOKS as u32).zip((0..nodes).map(NodeId).cycle()).map(request).collect()
+    }
+
+    fn play(&self, setup: &Setup, steps: Vec<Timed>, lasts_us: u64) -> Watched {
+        let mut run = timeline(setup, &steps);
         let mut said = Vec::new();
         let mut work_us = Vec::new();
         let mut from_us = 0;
@@ -291,7 +304,7 @@ impl Subject {
             let promise = self.promise.as_ref();
             said.push((verdict(promise, &run), failure(promise, &run)));
         }
-        Watched { work_us, said }
+        Watched { work_us, run, said }
     }
 
     /// From when on a variant has to show work, if the usual run has any by which to measure it.
@@ -401,9 +414,8 @@ fn every_algorithm_is_swept() {
     }
 }
 
-#[test]
-#[ignore = "slow: plays every algorithm"]
-fn every_picture_tells_the_truth_at_ordinary_settings() {
+/// Fails if `sweep`, which returns its log and its complaints, has any about a line of `sweep.txt`.
+fn sweep_all(sweep: fn(&Subject) -> (Vec<String>, Vec<String>)) {
     let only = std::env::var("FAULTLINE_LESSONS").unwrap_or_default();
     let mut lines = lines();
     lines.retain(|line| {
@@ -411,11 +423,19 @@ fn every_picture_tells_the_truth_at_ordinary_settings() {
     });
 
     let swept = parallel::all(&lines, |line| match Subject::read(line) {
-        Ok(subject) => subject.sweep(),
+        Ok(subject) => sweep(&subject),
         Err(why) => (Vec::new(), vec![why]),
     });
     let (log, complaints): (Vec<_>, Vec<_>) = swept.into_iter().unzip();
-    println!("{}", log.concat().join("\n"));
+    let log = log.concat();
+    println!("{}", log.join("\n"));
     let complaints = complaints.concat();
     assert!(complaints.is_empty(), "\n{}\n", complaints.join("\n"));
+    assert!(!only.is_empty() || !log.is_empty(), "nothing was played");
+}
+
+#[test]
+#[ignore = "slow: plays every algorithm"]
+fn every_picture_tells_the_truth_at_ordinary_settings() {
+    sweep_all(Subject::sweep);
 }

@@ -2,7 +2,9 @@
 //! in the same run without its faults. It also asks an idle system for work, and reads the gauges.
 
 use faultline::sim::scene::{Drawing, Seat};
-use faultline::sim::{Choice, CommandCall, Intervention, NodeId, Outcome, Status, Timeline, Tone};
+use faultline::sim::{
+    Choice, CommandCall, Intervention, NodeId, Outcome, Status, Timeline, Tone, World,
+};
 use faultline::topics::Entry;
 use std::collections::BTreeMap;
 
@@ -51,14 +53,6 @@ impl Seen {
             (one.node, (one.invoked_us, is_done))
         })
         .collect()
-    }
-
-    /// Without its clients, a system has no work.
-    pub fn has_lost_its_clients(&self) -> bool {
-        let world = self.run.clock().world();
-        let names = world.names();
-        let mut clients = (0..world.nodes()).map(NodeId).filter(|node| names.is_client(*node));
-        clients.clone().next().is_some() && clients.all(|node| world.status(node) != Status::Up)
     }
 
     /// Whether all nodes are alike, and those that run have nobody to hear from. They may work alone.
@@ -123,7 +117,7 @@ impl Seen {
                 return Some(format!("{} never answers the last request", names.full(node)));
             }
         }
-        if self.has_lost_its_clients() {
+        if has_lost_its_clients(world) {
             return None;
         }
         if self.has_only_lone_peers() {
@@ -170,6 +164,13 @@ impl Seen {
         };
         calm.got.messages.iter().all(gets_enough) && self.requests() == calm.requests()
     }
+}
+
+/// Without its clients, a system has no work.
+pub fn has_lost_its_clients(world: &World) -> bool {
+    let names = world.names();
+    let mut clients = (0..world.nodes()).map(NodeId).filter(|node| names.is_client(*node));
+    clients.clone().next().is_some() && clients.all(|node| world.status(node) != Status::Up)
 }
 
 /// A gauge of the whole system that is red, and beyond its mark.

@@ -5,13 +5,16 @@ use crate::kit::played::bound;
 use crate::kit::{Inspect, Played};
 use faultline::lessons::source::mistake::Mistakes;
 use faultline::lessons::source::{folders, script};
-use faultline::sim::{NodeId, Outcome, Standing};
+use faultline::lessons::views::{Verdict, verdict};
+use faultline::sim::{Fired, NodeId, Outcome, Standing, Timeline};
 use faultline::topics::topic;
 use std::fs;
 use std::path::Path;
 
 /// A file's name, the seconds to play, and what must be so by then.
 type Case = (&'static str, u64, fn(&Played));
+
+const DEAD_HOLDER: &str = "the lock's holder is down, and the lock is still taken";
 
 const CASES: &[Case] = &[
     ("03-ct-healed", 2, all_five_decide),
@@ -33,6 +36,11 @@ const CASES: &[Case] = &[
         let standing = run.happens("stale-read").standing("reads-see-writes");
         assert!(matches!(standing, Standing::NotPromised { harm: Some(_), .. }), "{standing:?}");
     }),
+    ("04-lone-successor-resigns", 8, |run| {
+        let said = verdict(None, &run.0).unwrap();
+        assert_eq!(said.why(), "The leader has resigned, since no follower answered in time.");
+        assert!(matches!(said, Verdict::Waiting(words, _) if words.starts_with("No guarantee")));
+    }),
     ("04-one-home-down-no-hint", 1, |run| assert_eq!(run.field(3, "kept for others"), "A for 2")),
     ("04-power-cut", 10, |run| assert_eq!(run.breaks(&[]).field(run.leaders()[0], "log"), "A")),
     ("04-preset-falls-back", 8, |run| {
@@ -46,7 +54,21 @@ const CASES: &[Case] = &[
     ("04-w-lowered-in-mid-write", 3, |run| {
         assert_eq!(said(run, "too-few-answers", "needed"), ["3"]);
     }),
+    ("05-owned-is-not-held", 3, |run| {
+        says(run, "Node 2 leaves. It owned 12 keys, and node 1 now owns 12 of them.");
+        assert_eq!(said(run, "move-finished", "moved"), ["26"]);
+    }),
+    ("06-payments-without-a-bank", 3, |run| {
+        waits_since(run.happens("transfer-aborted"), 600, "a new transfer needs every node");
+    }),
+    ("06-reads-beside-a-failed-undo", 6, |run| {
+        waits_since(run, 2_000, "the money that a compensation must take back is spent");
+    }),
     ("06-wipe-repeats-opening-transfer", 10, |run| assert_eq!(run.breaks(&[]).sent("Prepare"), 2)),
+    ("08-long-silence-of-a-coordinator", 8, |run| {
+        waits_since(run, 1_100, "no running node is the coordinator");
+        works_after(run, 5_000);
+    }),
     ("08-new-leader-read", 6, |run| {
         assert_eq!(run.fired("entry-committed")[1].time_us, 4_040_000);
         assert_eq!(run.outcomes()[1], Some(Outcome::Done(7)));
@@ -54,17 +76,33 @@ const CASES: &[Case] = &[
     ("08-snapshot-over-conflict", 10, |run| {
         assert_eq!(run.happens("cluster-agrees").breaks(&[]).fired("snapshot-installed").len(), 1);
     }),
+    ("09-asking-for-a-lost-lock", 10, |run| {
+        waits_since(run.happens("locked-forever"), 700, DEAD_HOLDER)
+    }),
     ("09-holder-crashes", 3, |run| {
         assert_eq!(run.happens("write-taken").standing("no-lost-update"), Standing::Holds);
     }),
     ("09-lease-clock", 8, both_additions_count),
+    ("09-long-lease-of-a-dead-holder", 30, |run| {
+        waits_since(run, 700, DEAD_HOLDER);
+        works_after(run, 3_000);
+    }),
     ("09-raft-lock-paused-leader", 16, both_additions_count),
     ("09-raft-lock-slow-network", 12, |run| {
         let why = run.never("lock-acquired").0.why_waiting();
         assert_eq!(why.as_deref(), Some("messages are slow, and no client has the lock"));
     }),
+    ("09-redlock-without-storage", 8, |run| waits_since(run, 300, "the storage is down")),
     ("09-short-lease-on-raft", 30, |run| {
         waits(run.never("write-taken"), "each holder loses the lock before it can write");
+    }),
+    ("09-silent-majority", 31, |run| {
+        waits_since(
+            run,
+            1_600,
+            "too few masters answer: after a restart, each stays silent for a TTL",
+        );
+        works_after(run, 3_000);
     }),
     ("09-work-outlasts-redlock", 30, |run| {
         waits(run.never("write-taken"), "the work takes longer than the lock lasts");
@@ -79,6 +117,7 @@ const CASES: &[Case] = &[
     ("10-master-doubts-itself", 6, |run| {
         _ = run.happens("own-clock-left-out").never("falseticker")
     }),
+    ("10-no-server-left", 10, |run| waits_since(run, 3_100, "a client can reach no server")),
     ("10-quartz-50", 10, |run| {
         assert!(matches!(run.standing("true-time-inside"), Standing::NotPromised { .. }));
         let offset = said(run, "measured", "offset").pop().unwrap().replace(['+', '−'], "");
@@ -87,9 +126,16 @@ const CASES: &[Case] = &[
     ("10-right-servers-called-false", 12, |run| {
         _ = run.happens("right-clock-rejected").never("falseticker").never("no-majority");
     }),
+    ("10-two-clocks-apart", 3, |run| {
+        says(
+            run,
+            "Node 0 no longer believes node 1: by its measurements, that clock is too far from the rest.",
+        );
+    }),
     ("10-wait-names-other-write", 2, |run| {
         assert_eq!(said(run, "commit-waits", "stamp"), ["600.0 ms", "201.0 ms"]);
     }),
+    ("10-wrong-majority", 12, |run| _ = run.happens("falseticker").never("right-clock-rejected")),
     ("12-duplicates-count-as-transfers", 1, |run| {
         _ = run.happens("seen-twice").never("all-visible")
     }),
@@ -126,6 +172,12 @@ const CASES: &[Case] = &[
         assert_eq!(run.0.why_waiting(), None);
     }),
     ("16-replace-all", 6, |run| assert!(format!("{:?}", run.exhibits()).contains("Buy Buy "))),
+    ("16-three-concurrent-values", 3, |run| {
+        says(run, "has concurrent values, blue, green, and red;");
+    }),
+    ("17-decided-without-the-traitor", 5, |run| {
+        assert_eq!(run.happens("decided").0.why_waiting(), None)
+    }),
     ("17-deep-reorganization-undercounted", 200, |run| {
         let heights =
             [0, 2].map(|node| run.view(node).badge.replace("block ", "").parse::<u64>().unwrap());
@@ -140,6 +192,9 @@ const CASES: &[Case] = &[
         // A few blocks are older than the cut, and a few more may follow its end.
         assert!(shorter > 150 && undone.abs_diff(shorter) < 10, "{undone} of {shorter}");
     }),
+    ("17-rival-block-from-elsewhere", 4, |run| {
+        says(run, "Miner 0 finds a block 2, and miner 1 already has another at that height.");
+    }),
     ("17-split-miners", 75, |run| _ = run.happens("confirmed-block-reversed")),
     ("18-longer-window-stops-reports", 28, |run| assert_eq!(run.count(2, "refused"), 1)),
     ("18-old-peak-in-new-window", 5, |run| _ = run.never("over-limit")),
@@ -149,6 +204,10 @@ const CASES: &[Case] = &[
     ("19-dynamodb", 100, |run| {
         assert!(run.happens("down-30-s").fired("recovered")[0].time_us > 45_000_000);
         assert_eq!(run.fired("down").len(), 1);
+    }),
+    ("19-only-one-caller-is-far", 30, |run| {
+        waits_since(run, 15_000, "the timeout is shorter than a round trip");
+        assert!(run.0.clock().stalls().iter().all(|stall| stall.why.is_some()));
     }),
     ("19-rate-zero", 30, |run| {
         assert!(run.happens("down").fired("down")[0].time_us > 20_000_000);
@@ -176,6 +235,32 @@ fn said(run: &Played, fact: &str, name: &str) -> Vec<String> {
 
 fn waits(run: &Played, why: &str) {
     assert_eq!(run.0.why_waiting().as_deref(), Some(why));
+}
+
+/// The run has waited for this one reason ever since then.
+fn waits_since(run: &Played, from_ms: u64, why: &str) {
+    let mut again = Timeline::new(run.0.setup().clone(), run.0.journal().to_vec()).unwrap();
+    for time_us in (from_ms * 1_000..=run.0.now_us()).step_by(70_000) {
+        again.seek_time(time_us).unwrap();
+        assert_eq!(again.why_waiting().as_deref(), Some(why), "at {time_us} µs");
+    }
+}
+
+fn works_after(run: &Played, ms: u64) {
+    assert_eq!(Played(run.0.fork_with_script()).run_ms(ms).0.why_waiting(), None);
+}
+
+/// The sentence of some fact, with its values filled in, has these words.
+fn says(run: &Played, words: &str) {
+    let facts = run.0.setup().algorithm.facts();
+    let sentence = |fired: &Fired| {
+        let node = fired.bindings.nodes.first().map(|node| ("node", node.to_string()));
+        let values = fired.bindings.values.iter().cloned().chain(node);
+        let blank = facts[usize::from(fired.fact)].sentence.to_owned();
+        values.fold(blank, |text, (name, value)| text.replace(&format!("{{{name}}}"), &value))
+    };
+    let all: Vec<String> = run.0.fired().iter().map(sentence).collect();
+    assert!(all.iter().any(|sentence| sentence.contains(words)), "{all:#?}");
 }
 
 fn all_five_decide(run: &Played) {
