@@ -113,7 +113,7 @@ fn the_fault_that_a_wait_names_is_not_said_to_change_nothing() {
     make(&mut page, cut(0, 1), 600);
     make(&mut page, pause(1), 5_000);
 
-    let said = check(&mut page, Action::Why, &["The shop freezes", "the shop is paused"]);
+    let said = check(&mut page, Action::Why, &["The shop freezes", "no shop is running"]);
     assert!(!said.contains("also happens without your pause"), "{said}");
 }
 
