@@ -10,7 +10,7 @@ use std::process::Command;
 pub const ALL_SEEDS: &str = "FAULTLINE_ALL_SEEDS";
 
 /// The slow tests that CI has time for: a test program, and a module or the start of a name in it.
-const CLAIMS: [(&str, &str); 10] = [
+const CLAIMS: [(&str, &str); 11] = [
     ("controller", "endings::"),
     ("controller", "free_play::"),
     ("controller", "solutions::"),
@@ -18,6 +18,7 @@ const CLAIMS: [(&str, &str); 10] = [
     ("lessons", "numbers::"),
     ("stress", "no_promise_fails"),
     ("stress", "every_picture_agrees_with_the_witness"),
+    ("stress", "sweep::stalls::"),
     ("workbench", "every_solution_passes"),
     ("workbench", "the_solutions_pass_and_the_starters_fail"),
     ("workbench", "every_wrong_solution_breaks_the_promise"),
