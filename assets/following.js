@@ -1,30 +1,22 @@
-// Finds the passage that the reader has scrolled to: a section that names its run, an experiment's card, a figure, or pseudocode. If they stay
-// there, it is marked with `data-in-view`, and the playground hears of it (src/ui/playground/following.rs). With no mark, the text is about the
-// opening run. The text has `data-left-own` unless the reader is still at the passage where they last used the playground.
+// Tells the playground (src/ui/playground/following.rs) which passage the reader has scrolled to: a section that names its run, an
+// experiment's card, a figure, or pseudocode. This file measures the page and hands its events to following/reading.js.
+//
+// The program may start later, so the state stands in the page. The passage has `data-in-view`, and with no mark the text is about the
+// opening run. The text has `data-left-own` unless the reader is still where they last used the playground, which has their `data-heading`.
+
+import * as reading from "./following/reading.js";
+
 (() => {
   const STAY_MS = 400;
-  /** The reader has come to a passage once it begins above this share of the text's height. */
-  const READING_LINE = 0.5;
-  /** They have left one that ends above this share. A link to the next heading leaves its last lines in the window. */
-  const LEAVING_LINE = 1 / 3;
-  /** A listing keeps its run while its rules reach below this share, so that the last of them can be watched too. */
-  const LISTING_LINE = 1 / 5;
 
   const text = document.querySelector(".lesson .prose");
   const playground = document.getElementById("playground");
   if (!text || !playground) return;
 
-  /** @typedef {Element | undefined} Passage Its first element, or none for the opening. It reaches to the next one. */
   const all = [...text.querySelectorAll(":not(.pseudocode) > .section-run, .pseudocode[data-preset], .experiment, .picture")];
-  /** @type {Passage} */
-  let marked;
-  /** @type {Passage} Where the reader last used the playground. */
-  let own;
-  /** @type {Passage} One that was asked for counts wherever in the window it begins. */
-  let asked;
+  const headings = [...text.querySelectorAll(":is(h2, h3)[id]")].filter((heading) => !heading.closest(".experiment"));
+  let state = reading.START;
   let timer = 0;
-
-  const uncovered = () => all.filter((passage) => !passage.closest("details:not([open]), [data-covered]"));
 
   /** Where a passage begins in the window, with the heading right above it. @param {Element} passage */
   const topOf = (passage) => {
@@ -37,75 +29,63 @@
     const { left, top } = playground.getBoundingClientRect();
     return left > 0 ? innerHeight : top;
   };
-  const isTextCovered = () =>
-    textHeight() <= 0 || document.documentElement.dataset.place !== "text" || playground.querySelector("#pg-body[data-tool]")?.checkVisibility();
+  const hasText = () => document.documentElement.dataset.place === "text";
+  const hasTool = () => Boolean(playground.querySelector("#pg-body[data-tool]")?.checkVisibility());
+  const isTextCovered = () => textHeight() <= 0 || !hasText() || hasTool();
 
-  /** @param {number} y in the window */
-  const passageAt = (y) => uncovered().findLast((passage) => topOf(passage) <= y);
-
-  /** Whether the reader can still be at a passage: it begins in the window, even behind the dock, or a good part of it is left. @param {Element} passage */
-  const isOnScreen = (passage) => {
-    const top = topOf(passage);
-    return top < innerHeight && (top >= 0 || passage.getBoundingClientRect().bottom > textHeight() * LEAVING_LINE);
+  /** @returns {reading.Layout} */
+  const measure = () => {
+    const boxes = all.flatMap((passage, index) => (passage.closest("details:not([open]), [data-covered]") ? [] : {
+      index,
+      top: topOf(passage),
+      bottom: passage.getBoundingClientRect().bottom,
+      rulesEnd: passage.querySelector(".pseudocode-links")?.getBoundingClientRect().top,
+      isCard: passage.matches(".experiment"),
+    }));
+    return { boxes, height: textHeight(), windowHeight: innerHeight, isAtTop: scrollY === 0 };
   };
 
-  const passageInView = () => {
-    if (scrollY === 0) return undefined;
-    if (asked && isOnScreen(asked)) return asked;
+  const marked = () => (state.marked === undefined ? undefined : all[state.marked]);
 
-    asked = undefined;
-    const line = textHeight() * LISTING_LINE;
-    const upper = passageAt(line);
-    const rulesEnd = upper?.querySelector(".pseudocode-links")?.getBoundingClientRect().top ?? 0;
-    if (rulesEnd > line) return upper;
-
-    const reached = passageAt(textHeight() * READING_LINE);
-    if (reached?.matches(".experiment")) return reached;
-
-    // A card outranks the figure or the section under it.
-    const above = passageAt(textHeight() * LEAVING_LINE);
-    return above?.matches(".experiment") && isOnScreen(above) ? above : reached;
+  /** @param {reading.State} next */
+  const show = (next) => {
+    if (next.marked !== state.marked) {
+      marked()?.removeAttribute("data-in-view");
+      if (next.marked !== undefined) all[next.marked].setAttribute("data-in-view", "");
+    }
+    text.toggleAttribute("data-left-own", next.hasLeftUsed);
+    state = next;
   };
 
-  /** @param {Passage} passage */
-  const isInView = (passage) => {
-    const line = textHeight() * LEAVING_LINE;
-    const below = uncovered().filter((other) => topOf(other) > line && topOf(other) < textHeight());
-    return [passageInView(), passageAt(line), ...below].includes(passage);
-  };
-
-  /** @param {Passage} passage */
-  const mark = (passage) => {
-    marked?.removeAttribute("data-in-view");
-    passage?.setAttribute("data-in-view", "");
-    marked = passage;
+  /** A link opens at the heading under which it was sent. Browsers take `top` for the top of a page. */
+  const noteHeading = () => {
+    const isAbove = (/** @type {Element} */ heading) =>
+      !heading.closest("details:not([open])") && heading.getBoundingClientRect().top <= innerHeight * reading.READING_LINE;
+    const id = (scrollY > 0 && headings.findLast(isAbove)?.id) || "top";
+    if (hasText() && playground.dataset.heading !== id) playground.dataset.heading = id;
   };
 
   /** A card folds when its run goes, and not every browser keeps the text below it in place. */
   const keepTextStill = () => {
-    const passage = marked;
+    const passage = marked();
     if (!passage || CSS.supports("overflow-anchor", "auto")) return;
 
     const top = topOf(passage);
     requestAnimationFrame(() => scrollBy(0, topOf(passage) - top));
   };
 
-  /** @param {Passage} passage */
-  const tellOf = (passage) => {
-    mark(passage);
+  const tell = () => {
     keepTextStill();
     dispatchEvent(new Event("passage-in-view"));
   };
 
   const settle = () => {
+    noteHeading();
     if (all.length === 0 || isTextCovered()) return;
 
-    // Coming back to it later is no use of the playground, which has moved on by then.
-    const isLeaving = !text.hasAttribute("data-left-own") && !isInView(own);
-    if (isLeaving) text.setAttribute("data-left-own", "");
-
-    const passage = passageInView();
-    if (passage !== marked || isLeaving) tellOf(passage);
+    const { state: next, tells } = reading.settled(state, measure());
+    show(next);
+    if (tells) tell();
   };
   const settleSoon = () => {
     clearTimeout(timer);
@@ -113,64 +93,70 @@
   };
   addEventListener("scroll", settleSoon, { passive: true });
 
-  /** @param {Passage} passage */
-  const workAt = (passage) => {
+  /** Notes a use of the playground: for a passage whose run it opens by itself, or else where the reader is. @param {Element} [passage] */
+  const use = (passage) => {
     // The picture must not change under a hand that has just reached for it.
     clearTimeout(timer);
-    own = passage;
-    text.removeAttribute("data-left-own");
-  };
-  /** @param {Element} passage whose run the playground opens by itself */
-  const askFor = (passage) => {
-    workAt(passage);
-    mark(passage);
-    asked = passage;
+    noteHeading();
+    show(passage && all.includes(passage) ? reading.askedFor(all.indexOf(passage)) : reading.usedHere(state, measure()));
   };
 
   for (const type of ["pointerdown", "keydown", "click"]) {
     playground.addEventListener(type, () => {
       if (isTextCovered()) return;
 
-      workAt(passageInView());
+      use();
       if (type === "click") keepTextStill();
     }, true);
   }
 
-  /** The line of the preset with this address. @param {string} hash */
-  const lineOf = (hash) => document.getElementById(hash.slice(1))?.closest(".preset")?.querySelector(".section-run");
-  const addressed = () => lineOf(location.hash);
+  // Text that a tool covers stays still. The browser hands the wheel to the page where nothing under the pointer can use it.
+  playground.addEventListener("wheel", (event) => {
+    if (event.ctrlKey || Math.abs(event.deltaX) > Math.abs(event.deltaY) || !hasText() || !hasTool()) return;
 
-  /** @param {Element | null | undefined} line of a preset */
-  const bringUp = (line) => {
-    if (!line) return workAt(passageInView());
+    const canScroll = (/** @type {EventTarget} */ box) => {
+      if (!(box instanceof Element && playground.contains(box) && /auto|scroll/.test(getComputedStyle(box).overflowY))) return false;
+      return event.deltaY < 0 ? box.scrollTop > 0 : box.scrollHeight - box.clientHeight - box.scrollTop >= 1;
+    };
+    if (!event.composedPath().some(canScroll)) event.preventDefault();
+  }, { passive: false });
 
-    askFor(line);
-    line.closest("details")?.setAttribute("open", "");
-    line.parentElement?.scrollIntoView();
+  /** The passage with this id, or the line of the preset that has it. @param {Element | null | undefined} target */
+  const passageOf = (target) => target?.closest(".preset")?.querySelector(".section-run") ?? target ?? undefined;
+  const addressed = () => passageOf(document.getElementById(location.hash.slice(1))?.closest(".preset"));
+
+  /** @param {Element | null | undefined} target */
+  const bringUp = (target) => {
+    for (const fold of text.querySelectorAll("details:not([open])")) {
+      if (target && fold.contains(target)) fold.setAttribute("open", "");
+    }
+    target?.removeAttribute("data-covered");
+    (target?.closest(".preset") ?? target)?.scrollIntoView({ behavior: target.matches(".section-run") ? "auto" : "instant" });
+    use(passageOf(target));
   };
 
   const followAddress = () => {
     const line = addressed();
-    if (line) askFor(line);
-    else if (/=|^#tour$/.test(location.hash)) workAt(passageInView());
-    else if (!location.hash) asked = undefined;
+    if (line || /=|^#tour$/.test(location.hash)) use(line);
+    else if (!location.hash) show({ ...state, asked: undefined });
   };
   addEventListener("hashchange", followAddress);
   addEventListener("preset-chosen", () => bringUp(addressed()));
-  addEventListener("preset-received", (event) => {
+  addEventListener("link-received", (event) => {
+    const ids = /** @type {CustomEvent<string>} */ (event).detail.split(" ");
+    const target = ids.map((id) => document.getElementById(id)).find((found) => text.contains(found));
     // A reader who has a place in the text keeps it.
-    const isAtTop = scrollY === 0 && document.documentElement.dataset.place === "text";
-    if (isAtTop) bringUp(lineOf(/** @type {CustomEvent<string>} */ (event).detail));
+    if (scrollY === 0 && hasText()) bringUp(ids[0] === "top" ? undefined : target);
   });
 
   for (const card of text.querySelectorAll(".experiment")) {
     card.addEventListener("click", () => {
       // The press outranks whatever the reader was doing at another passage.
-      if (card !== marked) {
-        text.setAttribute("data-left-own", "");
-        tellOf(card);
+      if (card !== marked()) {
+        show({ ...state, marked: all.indexOf(card), hasLeftUsed: true });
+        tell();
       }
-      askFor(card);
+      use(card);
     });
   }
 
@@ -184,13 +170,11 @@
     // A link to the address that the page has already tells the playground nothing.
     if (control.closest("a")?.href === location.href && addressed()) return addressed()?.querySelector("button")?.click();
 
-    const passage = all.find((passage) => !passage.matches(".picture") && passage.contains(control));
-    if (passage) askFor(passage);
-    else workAt(passageInView());
+    use(all.find((passage) => !passage.matches(".picture") && passage.contains(control)));
   }, true);
-  text.addEventListener("figure-pressed", ({ target }) => askFor(/** @type {Element} */ (target)));
+  text.addEventListener("figure-pressed", ({ target }) => use(/** @type {Element} */ (target)));
 
-  text.setAttribute("data-left-own", "");
+  show(state);
   followAddress();
-  if (!asked) settle();
+  if (state.asked === undefined) settle();
 })();

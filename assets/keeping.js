@@ -4,7 +4,7 @@
 
 import { offerReloadWithoutRun } from "./keeping/panic.js";
 import { connectSheet } from "./keeping/sheet.js";
-import { loadWork } from "./keeping/storage.js";
+import { loadPlaces, loadWork, savePlaces } from "./keeping/storage.js";
 import { Store } from "./keeping/store.js";
 import { throttle } from "./keeping/throttle.js";
 import * as visits from "./keeping/visits.js";
@@ -32,9 +32,10 @@ import * as visits from "./keeping/visits.js";
   const withWork = (/** @type {typeof visits.workSaved} */ transition) => {
     if (!store.state.shownVisit || !panic.hidden) return;
 
-    const question = /** @type {Event & visits.Work} */ (new Event("faultline:keep"));
+    const question = /** @type {Event & visits.Work & { places?: string }} */ (new Event("faultline:keep"));
     dispatchEvent(question);
-    const { text, isOpen, fragment } = question;
+    const { text, isOpen, fragment, places } = question;
+    if (places !== undefined) savePlaces(places);
     if (text !== undefined) store.apply(transition(store.state, { text, isOpen, fragment }));
   };
   const save = () => withWork(visits.workSaved);
@@ -48,6 +49,7 @@ import * as visits from "./keeping/visits.js";
   // The program can't answer while it handles a frame.
   addEventListener("faultline:played", () => setTimeout(save));
   addEventListener("faultline:forget", () => store.apply(visits.workDropped(store.state)));
+  addEventListener("faultline:places", (event) => Object.assign(event, { text: loadPlaces() }));
   addEventListener("faultline:arrive", (event) => {
     const arrival = visits.programArrived(store.state, loadWork(store.state.entry.visit));
     store.apply(arrival);

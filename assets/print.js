@@ -24,15 +24,22 @@
   };
 
   /** The stage and the diagram, as far as the playground shows them. */
-  const picture = () => {
+  const pictureOfNow = () => {
     const drawings = [...document.querySelectorAll("#playground :is(svg.stage, svg.diagram)")];
-    const head = document.querySelector(".lesson-head");
-    if (drawings.length === 0 || !head) return;
+    if (drawings.length === 0) return undefined;
     const figure = make("figure", "", "pg print-run");
     figure.append(...drawings.map((drawing) => drawing.cloneNode(true)));
     const words = [".pg-scenario", ".readout b", ".caption [data-fresh]"].map((name) => document.querySelector(name)?.textContent.trim());
     figure.append(make("figcaption", words.filter(Boolean).join(" \u00b7 ")));
-    put(figure, head);
+    return figure;
+  };
+  const head = document.querySelector(".lesson-head");
+  const opening = head && pictureOfNow();
+
+  /** The text under the title is about the opening run, however far the reader has scrolled. */
+  const picture = () => {
+    const figure = document.querySelector("#playground[data-later-run]") ? opening : pictureOfNow();
+    if (figure && head) put(figure, head);
   };
 
   const answers = () => {

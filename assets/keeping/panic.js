@@ -1,6 +1,7 @@
 // A run that has stopped the program may do so after every reload. So the banner of a stopped
 // program offers "Reload without this run".
 
+import { savePlaces } from "./storage.js";
 import { workDropped } from "./visits.js";
 
 /**
@@ -14,6 +15,7 @@ export function offerReloadWithoutRun(banner, store) {
 
   button.addEventListener("click", () => {
     store.apply(workDropped(store.state));
+    savePlaces("");
     location.reload();
   });
 }

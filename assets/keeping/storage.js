@@ -1,4 +1,5 @@
-// Holds the work of each visit in session storage. Where that is blocked, the address has to do.
+// Holds the work of each visit in session storage, and the runs at each page's places, which all of
+// its visits share. Where storage is blocked, the address has to do.
 
 /** @typedef {import("./visits.js").Work} Work */
 
@@ -41,4 +42,18 @@ export function saveWork(visit, work) {
   try {
     sessionStorage.setItem(keyOf(visit), JSON.stringify({ ...work, turn }));
   } catch { /* the address has to do */ }
+}
+
+/** Frames of one page share a tab's storage, and each has a run of its own. */
+const isEmbedded = () => "embed" in document.documentElement.dataset;
+
+/** @type {() => string | undefined} */
+export const loadPlaces = () => (isEmbedded() ? undefined : loadWork(location.pathname).text || undefined);
+
+/** @type {(text: string) => void} */
+export function savePlaces(text) {
+  if (isEmbedded()) return;
+
+  if (text && text !== "[]") saveWork(location.pathname, { text });
+  else deleteWork(location.pathname);
 }

@@ -12,7 +12,7 @@ use presenter::controller::achievement::{Change, LeftOut};
 
 /// Hands over the frames that the page asks for after a win.
 fn achieved(page: &mut Page) -> Option<(LeftOut, Vec<Change>)> {
-    while page.session.wants_frames() {
+    while page.session().wants_frames() {
         page.frame();
     }
     attempt(page).achievement.result().map(|(left_out, changes)| (left_out, changes.to_vec()))
@@ -25,7 +25,7 @@ fn won(id: &str, moves: &[Act]) -> Page {
 }
 
 fn cell(page: &Page, row: &str) -> String {
-    named_cell(&page.session.run.timeline.borrow(), row).unwrap()
+    named_cell(&page.session().run.timeline.borrow(), row).unwrap()
 }
 
 /// A win shows the figures of its run, and one of them has changed.
@@ -40,7 +40,7 @@ pub fn shows_its_figures(
     }
     checked.note();
     // A run that still plays would ask for frames without end.
-    if page.session.view_state.playing {
+    if page.session().view_state.playing {
         return Err("the run has not paused".to_owned());
     }
 
@@ -74,7 +74,7 @@ fn without_a_setting_the_run_before_is_the_untouched_one_at_the_same_moment() {
     let (left_out, changes) = achieved(&mut page).unwrap();
 
     let mut untouched = begin("01", "minority");
-    untouched.act(Action::SeekTime(page.session.run.now_us()));
+    untouched.act(Action::SeekTime(page.session().run.now_us()));
     assert_eq!(left_out, LeftOut::Moves);
     assert_eq!(changes[0].before, cell(&untouched, "answered"));
     assert_eq!(changes[0].after, cell(&page, "answered"));
@@ -83,7 +83,7 @@ fn without_a_setting_the_run_before_is_the_untouched_one_at_the_same_moment() {
 #[test]
 fn the_figures_stay_those_of_the_win_and_leave_with_it() {
     let mut page = won("price", &[set("asks", 1)]);
-    let won_us = page.session.run.now_us();
+    let won_us = page.session().run.now_us();
     let at_the_win = achieved(&mut page);
     assert!(at_the_win.is_some());
 

@@ -14,23 +14,23 @@ use presenter::stage::menu::Does;
 /// An experiment's scenario, in free play.
 fn scene(lesson: &str, id: &str) -> Page {
     let mut page = Page::of(lesson);
-    page.act(Action::OpenNamed(page.lesson.experiment(id).unwrap().scenario.clone()));
+    page.act(Action::OpenNamed(page.lesson().experiment(id).unwrap().scenario.clone()));
     page
 }
 
 /// Does something, and lets this many milliseconds pass.
 pub fn make(page: &mut Page, act: Act, ms: u64) {
-    let algorithm = page.session.run.timeline.borrow().setup().algorithm;
-    let mut asked = page.session.run.timeline.borrow().clock().world().operations().len() as u32;
+    let algorithm = page.session().run.timeline.borrow().setup().algorithm;
+    let mut asked = page.session().run.timeline.borrow().clock().world().operations().len() as u32;
     page.intervene(act.on(algorithm, &mut asked));
-    page.act(Action::SeekTime(page.session.run.now_us() + 1_000 * ms));
+    page.act(Action::SeekTime(page.session().run.now_us() + 1_000 * ms));
 }
 
 /// Asserts that the answer has these phrases in this order, and returns all of it.
 #[track_caller]
 pub fn check(page: &mut Page, question: Action, phrases: &[&str]) -> String {
     page.act(question);
-    let said = walk(page).unwrap_or_else(|says| panic!("{says}: {:?}", page.notice)).join("\n");
+    let said = walk(page).unwrap_or_else(|says| panic!("{says}: {:?}", page.notice())).join("\n");
     page.act(Action::Walk(Walking::Leave));
 
     let mut rest = said.as_str();
@@ -42,7 +42,7 @@ pub fn check(page: &mut Page, question: Action, phrases: &[&str]) -> String {
 
 fn last_answer(page: &Page) -> Action {
     Action::Ask(Question::Answer(
-        page.session.run.timeline.borrow().clock().world().operations().len() - 1,
+        page.session().run.timeline.borrow().clock().world().operations().len() - 1,
     ))
 }
 
@@ -53,7 +53,7 @@ pub fn role_of(node: u16) -> Action {
 #[test]
 fn a_stale_read_is_led_back_to_the_message_that_never_came() {
     let mut page = Page::of("01");
-    page.act(Action::OpenNamed(page.lesson.experiments[0].scenario.clone()));
+    page.act(Action::OpenNamed(page.lesson().experiments[0].scenario.clone()));
     make(&mut page, partition(&[0, 1]), 100);
     make(&mut page, ask(0, "write 7"), 200);
     make(&mut page, ask(1, "read"), 100);
@@ -68,7 +68,7 @@ fn a_stale_read_is_led_back_to_the_message_that_never_came() {
 fn a_role_is_led_back_to_the_timer_and_the_votes_however_long_ago() {
     let mut page = scene("08", "crash");
     make(&mut page, crash(0), 150_000);
-    assert!(page.session.run.timeline.borrow().record().trace.event(100).is_none());
+    assert!(page.session().run.timeline.borrow().record().trace.event(100).is_none());
 
     let phrases =
         ["Node 0 crashes.", "hears nothing from node 0", "my vote", "has the role “leader”"];
@@ -153,18 +153,18 @@ fn a_request_does_not_wait_for_a_message_to_a_crashed_node() {
 #[test]
 fn a_rule_that_was_off_is_shown_on_and_reset_returns_to_the_readers_scenario() {
     let mut page = Page::of("07");
-    page.act(Action::OpenNamed(page.lesson.experiment("amnesia").unwrap().solution.clone()));
+    page.act(Action::OpenNamed(page.lesson().experiment("amnesia").unwrap().solution.clone()));
     page.act(Action::SeekTime(1_000_000));
-    let own = page.session.run.scenario.clone();
+    let own = page.session().run.scenario.clone();
     check(&mut page, Action::Why, &["I accept A", "I no longer know", "I accept C", "rule on"]);
 
     page.act(Action::Why);
     walk(&mut page).unwrap();
     assert!(
-        page.session.shows_rule() && page.session.run.timeline.borrow().violations().is_empty()
+        page.session().shows_rule() && page.session().run.timeline.borrow().violations().is_empty()
     );
     page.act(Action::Reset);
-    assert!(page.session.run.scenario == own);
+    assert!(page.session().run.scenario == own);
 }
 
 #[test]
@@ -196,18 +196,18 @@ fn an_amount_is_told_by_a_comparison_and_a_run_beyond_the_bounds_says_so() {
     let mut page = scene("08", "two-leaders");
     page.act(Action::SeekStep(61_000));
     page.act(role_of(0));
-    assert!(page.session.why().is_none() && page.notice.as_ref().unwrap().contains("too long"));
+    assert!(page.session().why().is_none() && page.notice().unwrap().contains("too long"));
 }
 
 #[test]
 fn a_tour_and_an_outages_story_go_on_after_a_question() {
     for lesson in ["08", "outages"] {
         let mut page = Page::of(lesson);
-        page.controller.reduces_motion = true;
+        page.controller.env_mut().reduces_motion = true;
         page.act(Action::Tour);
         let steps = page.steps();
         check(&mut page, role_of(0), &["from here on"]);
-        assert_eq!((page.session.tour().map(|tour| tour.index), page.steps()), (Some(0), steps));
+        assert_eq!((page.session().tour().map(|tour| tour.index), page.steps()), (Some(0), steps));
     }
 }
 
@@ -217,14 +217,14 @@ fn every_question_on_offer_is_answered_in_every_algorithm_and_leaves_the_run_as_
     let checked = Checked::default();
     in_each_lesson(|slug| {
         let mut page = Page::of(slug);
-        page.controller.reduces_motion = true;
+        page.controller.env_mut().reduces_motion = true;
         let mut complaints = Vec::new();
-        for algorithm in page.topic.algorithms.iter().map(|entry| entry.id) {
+        for algorithm in page.topic().algorithms.iter().map(|entry| entry.id) {
             page.act(Action::Algorithm(algorithm.to_owned()));
             page.act(Action::SeekTime(300_000));
             make(&mut page, crash(0), 1_500);
 
-            let mut run = page.session.run.handle();
+            let mut run = page.session().run.handle();
             run.explains = true;
             let nodes = [0, run.scenario.nodes - 1].map(|node| Selected::Node(NodeId(node)));
             let mut offered = Vec::from_iter(page.is_why_on_picture().then_some(Action::Why));
@@ -242,7 +242,7 @@ fn every_question_on_offer_is_answered_in_every_algorithm_and_leaves_the_run_as_
                 );
                 page.act(Action::Walk(Walking::Leave));
                 assert_eq!(
-                    page.session.run.timeline.borrow().clock().fingerprint(),
+                    page.session().run.timeline.borrow().clock().fingerprint(),
                     before,
                     "{slug}"
                 );
@@ -258,10 +258,10 @@ fn every_question_on_offer_is_answered_in_every_algorithm_and_leaves_the_run_as_
 fn in_free_play_each_solutions_harm_is_told_plainly_and_as_earlier_than_a_later_setting() {
     let checked = Checked::default();
     in_each_experiment(|page, experiment| {
-        page.controller.reduces_motion = true;
+        page.controller.env_mut().reduces_motion = true;
         page.act(Action::Solution(experiment.id.clone()));
         page.watch(PATIENCE_MS, |_| false);
-        let end_us = page.session.run.now_us();
+        let end_us = page.session().run.now_us();
         page.act(Action::OpenNamed(experiment.solution.clone()));
         page.act(Action::SeekTime(end_us));
         if !page.is_why_on_picture() {
@@ -278,8 +278,14 @@ fn in_free_play_each_solutions_harm_is_told_plainly_and_as_earlier_than_a_later_
             return Ok(());
         }
         let said = replay(page)?;
-        let own_stops =
-            page.session.why().unwrap().stops.iter().rev().skip(page.session.shows_rule().into());
+        let own_stops = page
+            .session()
+            .why()
+            .unwrap()
+            .stops
+            .iter()
+            .rev()
+            .skip(page.session().shows_rule().into());
         if own_stops.map(|stop| stop.moment().steps).max() > Some(cure_step) {
             return Ok(());
         }

@@ -46,7 +46,7 @@ pub fn assignment(keys: &[&str]) -> Assignment {
 }
 
 pub fn offer(page: &Page, id: &str) -> Option<&'static Offer> {
-    offers(&page.lesson.slug).iter().find(|offer| offer.id == id && offer.kind != Kind::Question)
+    offers(&page.lesson().slug).iter().find(|offer| offer.id == id && offer.kind != Kind::Question)
 }
 
 fn recorded(page: &Page, offer: &Offer) -> Option<(String, String)> {
@@ -55,14 +55,14 @@ fn recorded(page: &Page, offer: &Offer) -> Option<(String, String)> {
 
 pub fn judged(page: &Page, offer: &Offer) -> Result<(), String> {
     let (run, input) = recorded(page, offer).ok_or("nothing is recorded")?;
-    let mark = offer.criteria[0].judge(page.topic, &run, &input);
+    let mark = offer.criteria[0].judge(page.topic(), &run, &input);
     if mark.outcome == Outcome::Credit { Ok(()) } else { Err(mark.says) }
 }
 
 /// The run of a student who has crashed the leader.
 pub fn crash() -> Scenario {
     let mut page = Page::of("08");
-    let experiment = page.lesson.experiment("crash").unwrap().clone();
+    let experiment = page.lesson().experiment("crash").unwrap().clone();
     set_up(&mut page, &experiment);
     follow(&mut page, Page::intervene).unwrap();
     link::decode(&recorded(&page, offer(&page, "crash").unwrap()).unwrap().0, TOPICS).unwrap()
@@ -85,9 +85,9 @@ pub fn earns_credit(page: &Page, experiment: &Experiment) -> Result<(), String> 
 
 /// The solution's moves stand in for a student's.
 pub fn would_earn_credit(page: &Page, experiment: &Experiment) -> Result<(), String> {
-    let solved = page.session.run.scenario.share(&page.session.run.timeline.borrow());
+    let solved = page.session().run.scenario.share(&page.session().run.timeline.borrow());
     let criterion = &assignable(page, experiment)?.criteria[0];
-    let mark = criterion.judge(page.topic, &link::encode(&solved).unwrap(), "");
+    let mark = criterion.judge(page.topic(), &link::encode(&solved).unwrap(), "");
     if mark.outcome == Outcome::Credit { Ok(()) } else { Err(mark.says) }
 }
 
@@ -106,10 +106,10 @@ fn a_run_of_an_experiments_former_scenario_keeps_its_mark() {
         let criterion = offer(&page, id).unwrap().criteria[0].at_revision(None);
         let outcomes = [untouched, solved].map(|name| {
             page.act(Action::OpenNamed(name.to_owned()));
-            let mut timeline = page.session.run.scenario.timeline().unwrap();
+            let mut timeline = page.session().run.scenario.timeline().unwrap();
             timeline.seek_time(6_000_000).unwrap();
-            let run = link::encode(&page.session.run.scenario.share(&timeline)).unwrap();
-            criterion.judge(page.topic, &run, "").outcome
+            let run = link::encode(&page.session().run.scenario.share(&timeline)).unwrap();
+            criterion.judge(page.topic(), &run, "").outcome
         });
         assert_eq!(outcomes, [Outcome::Failed, Outcome::Credit], "{id}");
     }
@@ -125,10 +125,10 @@ fn a_search_is_repeated_and_a_smaller_one_gets_no_credit() {
         assert_eq!(recorded(&page, offer), None);
         page.see_result();
         assert_eq!(judged(&page, offer), Ok(()), "{id}");
-        let mut smaller = page.session.explore.search.clone();
+        let mut smaller = page.session().explore.search.clone();
         smaller.limits.states_max = 5;
         let mark = offer.criteria[0].judge(
-            page.topic,
+            page.topic(),
             &recorded(&page, offer).unwrap().0,
             &smaller.to_text(),
         );
@@ -141,14 +141,14 @@ fn an_edited_history_is_judged_again() {
     let mut page = Page::of("02");
     let (offer, goal) = (
         offer(&page, "drag").unwrap(),
-        page.lesson.experiment("drag").unwrap().history.clone().unwrap(),
+        page.lesson().experiment("drag").unwrap().history.clone().unwrap(),
     );
     page.act(Action::SetUp("drag".to_owned()));
     assert_eq!(recorded(&page, offer), None);
     page.act(Action::History(Some(judge::format::lines::parse(&goal.solution).unwrap().into())));
     assert_eq!(judged(&page, offer), Ok(()));
     let (run, _) = recorded(&page, offer).unwrap();
-    assert_eq!(offer.criteria[0].judge(page.topic, &run, "").outcome, Outcome::Failed);
+    assert_eq!(offer.criteria[0].judge(page.topic(), &run, "").outcome, Outcome::Failed);
 }
 
 #[test]
@@ -177,7 +177,8 @@ fn a_run_that_replays_differently_needs_a_look_and_one_that_stops_short_fails() 
 fn a_challenge_counts_only_with_the_teachers_own_rules() {
     let mut page = Page::of("08");
     page.act(Action::OpenNamed("one-leader".to_owned()));
-    let start = shared_beginning(&page.session.run.scenario, &page.session.run.timeline.borrow());
+    let start =
+        shared_beginning(&page.session().run.scenario, &page.session().run.timeline.borrow());
     let link = |deeds_max| {
         let goal = Goal::from_text("leader-crashed");
         let challenge = Challenge {
@@ -205,7 +206,7 @@ fn a_challenge_counts_only_with_the_teachers_own_rules() {
     page.intervene(Intervention::Do(Choice::Crash(NodeId(0))));
     assert_eq!((judged(&page, &easier), recorded(&page, &own)), (Ok(()), None));
     let (run, _) = recorded(&page, &easier).unwrap();
-    assert_eq!(own.criteria[0].judge(page.topic, &run, "").outcome, Outcome::Failed);
+    assert_eq!(own.criteria[0].judge(page.topic(), &run, "").outcome, Outcome::Failed);
     assert!(What::challenge(&run).unwrap_err().contains("somebody's moves"));
     assert!(What::challenge(&link::encode(&start).unwrap()).unwrap_err().contains("no goal"));
 }
@@ -277,7 +278,7 @@ fn the_challenge_editor_offers_whole_sentences_and_the_lessons_own_first() {
     }
     let page = Page::of("08");
     let [whole, own, .., others] =
-        goal_menu(&page.lesson, page.session.run.timeline.borrow().setup().algorithm);
+        goal_menu(&page.lesson(), page.session().run.timeline.borrow().setup().algorithm);
     assert!(whole.1[0].1.contains("Crash the leader"));
     let has = |group: &[(String, String)]| group.iter().any(|(name, _)| name == "leader-elected");
     assert!(has(&own.1) && !has(&others.1));

@@ -11,14 +11,14 @@ use presenter::stage::knobs::{choice, is_offered};
 
 /// The buttons of the scene, whether or not the page shows them.
 fn of_scene(page: &Page) -> Vec<Knob> {
-    let timeline = page.session.run.timeline.borrow();
+    let timeline = page.session().run.timeline.borrow();
     let world = timeline.clock().world();
     let scene = world.algorithm().scene(world, &timeline.record().trace, timeline.now_us());
     scene.knobs.into_iter().filter(|knob| matches!(knob, Knob::Press(_) | Knob::Deed(..))).collect()
 }
 
 pub fn shown(page: &Page) -> Vec<Knob> {
-    let mut run = page.session.run.handle();
+    let mut run = page.session().run.handle();
     run.solution = page.pending_solution();
     of_scene(page).into_iter().filter(|knob| is_offered(knob, &run)).collect()
 }
@@ -58,11 +58,11 @@ fn no_button_of_a_lessons_experiment_is_a_deed_that_its_goal_rules_out() {
         }
         let spoils = |knob: &&Knob| {
             checked.note();
-            let mut run = page.session.run.timeline.borrow().fork();
+            let mut run = page.session().run.timeline.borrow().fork();
             let press = Intervention::Do(choice(knob, None, run.clock().world()).unwrap());
             let is_own = attempt(page).solution.moves.contains(&press);
             let is_done = run.intervene(press).is_ok();
-            let standing = attempt(page).objective.standing(&run, page.session.run.opened_us());
+            let standing = attempt(page).objective.standing(&run, page.session().run.opened_us());
             is_done && !is_own && standing.excluded.is_some()
         };
         shown(page).iter().find(spoils).map(label).map_or(Ok(()), Err)

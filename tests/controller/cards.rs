@@ -25,8 +25,8 @@ fn crash(node: u16) -> Intervention {
 }
 
 fn moves(page: &Page) -> Vec<Intervention> {
-    let timeline = page.session.run.timeline.borrow();
-    attempt(page).deeds(&timeline).iter().map(|entry| entry.what.clone()).collect()
+    let timeline = page.session().run.timeline.borrow();
+    attempt(page).moves(&timeline).iter().map(|entry| entry.what.clone()).collect()
 }
 
 /// Lesson 8, after a wrong move on each of two cards, and scrolled on from there.
@@ -45,11 +45,11 @@ fn the_first_move_counts_without_a_bet_or_a_press_on_the_card() {
     let mut page = Page::of("08");
     assert!(page.experiment().is_none());
     page.tell(card(FIRST));
-    assert!(page.session.view_state.click_target.is_some() && page.attempt_of(0).is_none());
+    assert!(page.session().view_state.click_target.is_some() && page.try_of(0).is_none());
 
     page.intervene(page.due().unwrap());
     assert!(play_until(&mut page, |page| attempt(page).is_reached()));
-    assert!(page.progress.reached.contains_key(FIRST) && page.progress.bets.is_empty());
+    assert!(page.progress().reached.contains_key(FIRST) && page.progress().bets.is_empty());
 }
 
 #[test]
@@ -86,14 +86,14 @@ fn starting_over_forgets_only_that_cards_try() {
 fn tries_do_not_push_the_readers_own_run_out() {
     let mut page = Page::of("08");
     page.intervene(crash(0));
-    let own = page.session.run.readers_moves();
+    let own = page.session().run.readers_moves();
 
     page.act(Action::Bet(FIRST.to_owned(), 0));
     assert!(page.effects.contains(&Effect::Save), "the bet is stored");
     page.intervene(crash(1));
     page.tell(section());
-    page.act(Action::BackToOwnRun);
-    assert_eq!(page.session.run.readers_moves(), own);
+    page.tell(Input::InView(TextPart::Opening, UsedPart::Left));
+    assert_eq!(page.session().run.readers_moves(), own);
 }
 
 #[test]
@@ -101,7 +101,7 @@ fn a_cards_switches_show_what_its_experiment_opens_with() {
     let mut checked = 0;
     for slug in slugs() {
         let mut page = Page::of(slug);
-        let lesson = page.lesson.clone();
+        let lesson = page.lesson().clone();
         let cards = lesson.experiments.iter().enumerate();
         for (index, experiment) in cards.filter(|(_, experiment)| experiment.has_settings()) {
             let values = |run: Run| {
@@ -116,7 +116,7 @@ fn a_cards_switches_show_what_its_experiment_opens_with() {
             };
             let shown = values(page.settings_of(index).unwrap());
             page.act(Action::OpenCard(experiment.id.clone()));
-            assert_eq!(shown, values(page.session.run.handle()), "{slug} {}", experiment.id);
+            assert_eq!(shown, values(page.session().run.handle()), "{slug} {}", experiment.id);
             checked += 1;
         }
     }
@@ -127,7 +127,7 @@ fn a_cards_switches_show_what_its_experiment_opens_with() {
 fn a_switch_on_another_card_brings_up_its_experiment_and_is_its_first_move() {
     let mut page = Page::of("08");
     let id = "forget-vote";
-    let index = page.lesson.experiment(id).unwrap().controls[0];
+    let index = page.lesson().experiment(id).unwrap().controls[0];
 
     let switch_off = Action::Set(Setting::Param(index, 0));
     page.act(Action::OnCard(id.to_owned(), Box::new(switch_off)));
@@ -140,7 +140,7 @@ fn help_grows_from_a_hint_to_the_move_to_the_solution_which_earns_nothing() {
     let mut page = begin("08", OTHER);
     assert_eq!(page.next_help(), Some(Help::Hint));
     page.act(Action::Hint);
-    assert_eq!(page.notice.as_ref(), Some(&attempt(&page).coaching.hint));
+    assert_eq!(page.notice(), Some(&*attempt(&page).coaching.hint));
 
     page.act(Action::Reset);
     assert_eq!(page.next_help(), Some(Help::NextMove));
@@ -149,15 +149,15 @@ fn help_grows_from_a_hint_to_the_move_to_the_solution_which_earns_nothing() {
 
     page.act(Action::Solution(OTHER.to_owned()));
     assert!(play_until(&mut page, |page| attempt(page).is_reached()));
-    assert!(page.progress.reached.is_empty());
+    assert!(page.progress().reached.is_empty());
 }
 
 #[test]
 fn a_move_that_comes_too_late_gets_no_tick_and_undo_gives_the_chance_back() {
     let mut page = begin("06", "block");
     let in_time = page.due().unwrap();
-    page.act(Action::PauseAt(page.session.run.now_us() + 500_000));
-    page.act(Action::PauseAt(page.session.run.now_us() + 500_000));
+    page.act(Action::PauseAt(page.session().run.now_us() + 500_000));
+    page.act(Action::PauseAt(page.session().run.now_us() + 500_000));
     page.intervene(in_time.clone());
     assert!(play_until(&mut page, |page| attempt(page).is_over()));
     assert_eq!((attempt(&page).reached.done, attempt(&page).ticked), (1, 0));

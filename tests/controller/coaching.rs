@@ -20,7 +20,7 @@ pub fn begin(lesson: &str, id: &str) -> Page {
 }
 
 pub fn attempt(page: &Page) -> &Attempt {
-    page.session.attempt.as_ref().unwrap()
+    page.session().attempt.as_ref().unwrap()
 }
 
 /// Why the page says that the goal is not reached, once it does.
@@ -34,16 +34,16 @@ pub type Way = Vec<(u64, Act)>;
 pub fn go(lesson: &str, id: &str, way: &Way) -> Page {
     let (mut page, mut asked) = (begin(lesson, id), 0);
     for (ms, act) in way {
-        let due_us = page.session.run.now_us() + 1_000 * ms;
+        let due_us = page.session().run.now_us() + 1_000 * ms;
         // A decision may stop the run on the way.
-        while page.session.run.now_us() < due_us {
+        while page.session().run.now_us() < due_us {
             page.act(Action::SeekTime(due_us));
             page.act(Action::Decide(None));
             page.act(Action::Pause);
         }
-        let algorithm = page.session.run.timeline.borrow().setup().algorithm;
+        let algorithm = page.session().run.timeline.borrow().setup().algorithm;
         page.intervene(act.clone().on(algorithm, &mut asked));
-        assert_eq!(page.notice, None, "{lesson} {id}: {act:?}");
+        assert_eq!(page.notice(), None, "{lesson} {id}: {act:?}");
     }
     page
 }
@@ -59,7 +59,7 @@ pub fn play_until(page: &mut Page, is_done: impl Fn(&Page) -> bool) -> bool {
 }
 
 pub fn cut_off(page: &mut Page, node: u16) {
-    let others = (0..page.session.run.scenario.nodes).filter(|other| *other != node);
+    let others = (0..page.session().run.scenario.nodes).filter(|other| *other != node);
     let both_ways = others.flat_map(|other| [(node, other), (other, node)]);
     let cut = |(from, to)| Intervention::Do(Choice::Cut { from: NodeId(from), to: NodeId(to) });
     page.act(Action::DoAll(both_ways.map(cut).collect()));
@@ -68,11 +68,11 @@ pub fn cut_off(page: &mut Page, node: u16) {
 #[test]
 fn the_move_is_marked_only_on_request_and_only_until_it_is_made() {
     let mut page = begin("08", "two-writes");
-    assert!(page.due().is_some() && page.session.view_state.click_target.is_none());
+    assert!(page.due().is_some() && page.session().view_state.click_target.is_none());
     page.act(Action::ShowMe);
-    assert_eq!(page.session.view_state.click_target, Some(ClickTarget::Knob(0)));
+    assert_eq!(page.session().view_state.click_target, Some(ClickTarget::Knob(0)));
     page.intervene(page.due().unwrap());
-    assert!(page.due().is_some() && page.session.view_state.click_target.is_none());
+    assert!(page.due().is_some() && page.session().view_state.click_target.is_none());
 }
 
 #[test]
@@ -95,7 +95,7 @@ fn a_try_that_cannot_work_is_played_before_it_is_told_and_show_me_leads_back() {
     assert!(play_until(&mut page, |page| shortfall(page).is_some()));
     assert_eq!(attempt(&page).misses, 1);
     page.act(Action::ShowMe);
-    assert_eq!(page.session.view_state.click_target, Some(ClickTarget::Partition));
+    assert_eq!(page.session().view_state.click_target, Some(ClickTarget::Partition));
 }
 
 #[test]
@@ -131,9 +131,9 @@ fn with_the_rule_left_on_the_run_pauses_where_it_has_done_its_work() {
         let Some(rule) = rule.filter(|rule| !rule.at_work.is_empty()) else { return Ok(()) };
         checked.note();
         set_up(page, experiment);
-        let given = page.session.run.scenario.journal.len();
+        let given = page.session().run.scenario.journal.len();
         page.act(Action::Solution(experiment.id.clone()));
-        let moves = page.session.run.scenario.journal[given..].to_vec();
+        let moves = page.session().run.scenario.journal[given..].to_vec();
         page.act(Action::SetUp(experiment.id.clone()));
         if shortfall(page).is_some() {
             return Err("the rule is at work before anything has happened".to_owned());
@@ -143,22 +143,22 @@ fn with_the_rule_left_on_the_run_pauses_where_it_has_done_its_work() {
         let mut moves = moves.into_iter().filter(|entry| entry.what != turns_off).peekable();
         // A seek pauses the run by itself, so none may pass the moment at which the rule holds.
         let holds_by = |page: &Page, time_us: u64| {
-            let mut ahead = page.session.run.timeline.borrow().fork();
+            let mut ahead = page.session().run.timeline.borrow().fork();
             ahead.seek_time(time_us).unwrap();
-            rule.at_work.progress(&ahead, page.session.run.opened_us()).reached_us.is_some()
+            rule.at_work.progress(&ahead, page.session().run.opened_us()).reached_us.is_some()
         };
         while let Some(entry) = moves.next_if(|entry| !holds_by(page, entry.at.time_us)) {
             page.act(Action::SeekTime(entry.at.time_us));
             page.intervene(entry.what);
         }
         if !play_until(page, |page| attempt(page).state.miss().is_some())
-            || page.session.view_state.playing
+            || page.session().view_state.playing
         {
             return Err("the page does not pause to say what the rule prevented".to_owned());
         }
 
         for entry in moves {
-            page.act(Action::SeekTime(entry.at.time_us.max(page.session.run.now_us())));
+            page.act(Action::SeekTime(entry.at.time_us.max(page.session().run.now_us())));
             page.intervene(entry.what);
         }
         match play_until(page, |page| shortfall(page).is_some()) {
@@ -181,29 +181,31 @@ fn every_decision_comes_up_before_the_node_acts_and_the_solution_plays_through_i
         set_up(page, experiment);
         for _ in 0..20 {
             match page.due() {
-                _ if page.session.decision().is_some() => break,
+                _ if page.session().decision().is_some() => break,
                 Some(what) => page.intervene(what),
                 None => _ = page.play(PATIENCE_MS),
             }
         }
-        let asked = page.session.decision().ok_or("the reader is never asked")?;
+        let asked = page.session().decision().ok_or("the reader is never asked")?;
         let (taken, step) = (asked.taken, asked.before.steps);
         assert!(
-            page.steps() == step && !page.session.view_state.playing && !attempt(page).is_reached()
+            page.steps() == step
+                && !page.session().view_state.playing
+                && !attempt(page).is_reached()
         );
-        assert!(page.session.view_state.selected.is_some(), "{}", experiment.id);
-        assert_eq!(page.session.run.timeline.borrow().end().0, step, "{}", experiment.id);
+        assert!(page.session().view_state.selected.is_some(), "{}", experiment.id);
+        assert_eq!(page.session().run.timeline.borrow().end().0, step, "{}", experiment.id);
         page.act(Action::Decide(Some(taken)));
         assert_eq!(
-            (page.steps(), page.session.decision().unwrap().phase),
+            (page.steps(), page.session().decision().unwrap().phase),
             (step + 1, Phase::Answered(taken))
         );
         page.act(Action::Decide(None));
-        assert!(page.session.decision().is_none());
+        assert!(page.session().decision().is_none());
         follow(page, Page::intervene)?;
         page.act(Action::Solution(experiment.id.clone()));
         page.watch(PATIENCE_MS, |_| false);
-        assert!(page.session.deciding.is_none() && attempt(page).is_reached());
+        assert!(page.session().deciding.is_none() && attempt(page).is_reached());
         Ok(())
     });
     checked.assert_some();
@@ -214,12 +216,12 @@ fn a_request_that_a_decision_holds_back_is_neither_lost_nor_waited_for() {
     let mut page = begin("10", "wait-it-out");
     let write = page.due().unwrap();
     page.intervene(write.clone());
-    let asked_us = page.session.decision().unwrap().after.time_us;
+    let asked_us = page.session().decision().unwrap().after.time_us;
     page.intervene(Intervention::Do(Choice::Crash(NodeId(2))));
-    assert!(page.notice.is_some() && page.session.decision().is_some());
+    assert!(page.notice().is_some() && page.session().decision().is_some());
     page.play(PATIENCE_MS);
-    let timeline = page.session.run.timeline.borrow();
-    let deeds = Vec::from_iter(attempt(&page).deeds(&timeline).iter().map(|entry| &entry.what));
-    assert_eq!((deeds, timeline.branches().len(), &page.notice), (vec![&write], 1, &None));
+    let timeline = page.session().run.timeline.borrow();
+    let deeds = Vec::from_iter(attempt(&page).moves(&timeline).iter().map(|entry| &entry.what));
+    assert_eq!((deeds, timeline.branches().len(), &page.notice()), (vec![&write], 1, &None));
     assert!(timeline.now_us() > asked_us);
 }

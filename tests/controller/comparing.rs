@@ -19,14 +19,14 @@ fn forgetful_beside_careful() -> (Page, u16) {
 
 /// Whether it is true of the reader's run, and of the other.
 fn of_both(page: &Page, is: impl Fn(&Timeline) -> bool) -> [bool; 2] {
-    let split = page.session.comparison.split(&page.session.run).unwrap();
+    let split = page.session().comparison.split(&page.session().run).unwrap();
     [split.here, split.there].map(|run| is(&run.timeline()))
 }
 
 #[test]
 fn the_runs_part_where_the_rule_matters_and_both_rewind() {
     let (mut page, _) = forgetful_beside_careful();
-    assert_eq!(page.session.comparison.parted_us(), None);
+    assert_eq!(page.session().comparison.parted_us(), None);
     page.play(60_000.0);
     assert_eq!(of_both(&page, |run| run.violations().is_empty()), [false, true]);
     page.act(Action::Compare(Comparing::GoToParting));
@@ -57,23 +57,21 @@ fn the_setting_that_is_compared_cannot_be_changed() {
     let (mut page, index) = forgetful_beside_careful();
     let steps = page.steps();
     page.intervene(Intervention::Do(Choice::Param { index, value: 1 }));
-    assert!(
-        page.notice.as_ref().unwrap().starts_with("This is the setting that you are comparing")
-    );
+    assert!(page.notice().unwrap().starts_with("This is the setting that you are comparing"));
     assert_eq!(page.steps(), steps);
 }
 
 /// The sentences of the reader's run and of the other.
 fn sentences(page: &Page) -> [Option<String>; 2] {
-    let other = page.session.comparison.split(&page.session.run).unwrap().said;
-    [page.session.run.said.clone(), other].map(|said| Some(said?.say))
+    let other = page.session().comparison.split(&page.session().run).unwrap().said;
+    [page.session().run.said.clone(), other].map(|said| Some(said?.say))
 }
 
 #[test]
 fn runs_that_are_alike_have_the_same_sentence() {
     for lesson in ["02", "08", "15", "21"] {
         let mut page = Page::of(lesson);
-        let seed = page.session.run.scenario.seed;
+        let seed = page.session().run.scenario.seed;
         page.act(Action::Compare(Comparing::Begin(Difference::Seed(seed))));
         page.play(8_000.0);
         let [own, other] = sentences(&page);
@@ -97,14 +95,14 @@ fn two_rumors() -> Page {
 }
 
 fn rows(page: &Page) -> Vec<Row> {
-    let split = page.session.comparison.split(&page.session.run).unwrap();
+    let split = page.session().comparison.split(&page.session().run).unwrap();
     table::rows(&split.here.timeline(), &split.there.timeline())
 }
 
 #[test]
 fn the_table_says_when_everyone_knows_and_begins_with_what_differs() {
     let page = two_rumors();
-    let split = page.session.comparison.split(&page.session.run).unwrap();
+    let split = page.session().comparison.split(&page.session().run).unwrap();
     let times_us = [split.here, split.there].map(|run| {
         faultline::scenario::goal::occurrences("everyone-knows", &run.timeline(), 0)[0].time_us
     });
@@ -121,6 +119,6 @@ fn a_link_and_a_reload_open_both_runs_and_their_table() {
     let sender = two_rumors();
     for page in [received(&sender), reloaded(&sender)] {
         assert_eq!(rows(&page), rows(&sender));
-        assert_eq!(page.session.panels.tool(), Some(Tab::Compare));
+        assert_eq!(page.session().panels.tool(), Some(Tab::Compare));
     }
 }

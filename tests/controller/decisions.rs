@@ -16,7 +16,7 @@ use presenter::controller::decision::Phase;
 fn go_to_decision(page: &mut Page) {
     for _ in 0..20 {
         match page.due() {
-            _ if page.session.decision().is_some() => return,
+            _ if page.session().decision().is_some() => return,
             Some(what) => page.intervene(what),
             None => _ = page.play(PATIENCE_MS),
         }
@@ -33,10 +33,10 @@ fn every_choice_with_a_setting_plays_to_its_consequence_and_every_other_is_a_pre
         checked.note();
         set_up(page, experiment);
         go_to_decision(page);
-        let asked = page.session.decision().unwrap();
-        assert_eq!(page.session.local_view().is_some(), written.through_eyes);
+        let asked = page.session().decision().unwrap();
+        assert_eq!(page.session().local_view().is_some(), written.through_eyes);
         let name =
-            page.session.run.timeline.borrow().clock().world().names().full(asked.node.unwrap());
+            page.session().run.timeline.borrow().clock().world().names().full(asked.node.unwrap());
         let has_settings = written.alternatives.iter().any(Option::is_some);
         let ending = if has_settings { "What should it do?" } else { "What will it do?" };
         let names_node = asked.question.to_lowercase().contains(&name.to_lowercase());
@@ -47,15 +47,15 @@ fn every_choice_with_a_setting_plays_to_its_consequence_and_every_other_is_a_pre
         for option in Vec::from_iter((0..u8::MAX).filter(|option| asked.can_play(*option))) {
             set_up(page, experiment);
             go_to_decision(page);
-            let journal = page.session.run.timeline.borrow().branch().journal.clone();
+            let journal = page.session().run.timeline.borrow().branch().journal.clone();
             page.act(Action::Decide(Some(option)));
             page.watch(PATIENCE_MS, |_| false);
-            page.session.consequence().ok_or("the copy stops before its consequence")?;
-            assert!(page.session.local_view().is_none() && !page.session.view_state.playing);
+            page.session().consequence().ok_or("the copy stops before its consequence")?;
+            assert!(page.session().local_view().is_none() && !page.session().view_state.playing);
 
             page.act(Action::Decide(None));
-            assert_eq!(page.session.decision().unwrap().phase, Phase::Answered(option));
-            assert_eq!(page.session.run.timeline.borrow().branch().journal, journal);
+            assert_eq!(page.session().decision().unwrap().phase, Phase::Answered(option));
+            assert_eq!(page.session().run.timeline.borrow().branch().journal, journal);
         }
         Ok(())
     });
@@ -69,17 +69,18 @@ fn a_harm_on_the_copy_earns_no_goal_and_the_copy_takes_no_deed() {
     page.act(Action::Decide(Some(0)));
     page.watch(PATIENCE_MS, |_| false);
     assert!(matches!(page.verdict(), Some(Verdict::Broken(_))), "{:?}", page.verdict());
-    assert!(!attempt(&page).is_reached() && page.progress.reached.is_empty());
+    assert!(!attempt(&page).is_reached() && page.progress().reached.is_empty());
 
     let steps = page.steps();
     page.intervene(Intervention::Do(Choice::Crash(NodeId(0))));
-    assert!(page.notice.is_some() && page.steps() == steps);
+    assert!(page.notice().is_some() && page.steps() == steps);
     page.act(Action::StepBack);
-    assert!(page.session.shows_copy() && page.session.consequence().is_none());
+    assert!(page.session().shows_copy() && page.session().consequence().is_none());
 
     page.act(Action::ShowMe);
     assert!(
-        !page.session.shows_copy() && page.session.run.timeline.borrow().violations().is_empty()
+        !page.session().shows_copy()
+            && page.session().run.timeline.borrow().violations().is_empty()
     );
 }
 
@@ -89,5 +90,5 @@ fn skipping_the_question_shows_everything_again() {
     go_to_decision(&mut page);
     assert!(page.speaks_for_node());
     page.act(Action::Play);
-    assert!(page.session.local_view().is_none() && page.session.decision().is_none());
+    assert!(page.session().local_view().is_none() && page.session().decision().is_none());
 }

@@ -152,6 +152,10 @@ fn each_choice_of_the_closing_design_plays_to_its_end_and_answers_a_crash() {
             run.rest();
             run.intervene(vec![Intervention::Do(Choice::Crash(last))]).unwrap();
             assert!(run.awaits_answer(), "{}: {}", demo.id, setting.name);
+
+            let sentences = watch_until(&mut run, |run| !run.awaits_answer());
+            let answer = run.timeline().consequences().last().unwrap().says.clone();
+            assert!(sentences.iter().any(|(say, _)| *say == answer), "{answer}: {sentences:?}");
         }
     }
 }

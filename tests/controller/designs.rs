@@ -54,13 +54,13 @@ fn each_failure_plays_to_the_harm_that_the_check_named_and_has_a_why() {
         let mut page = playground(&studio);
         page.watch(90_000.0, |_| false);
 
-        let last = page.session.story().unwrap().lines.last().unwrap();
-        assert_eq!(page.session.run.now_us(), last.time_us(), "{}", studio.brief.id);
+        let last = page.session().story().unwrap().lines.last().unwrap();
+        assert_eq!(page.session().run.now_us(), last.time_us(), "{}", studio.brief.id);
         assert!(!last.means.is_empty() && why.sentences().ends_with(&last.means), "{last:?}");
         assert_eq!(page.verdict().unwrap().state(), "broken");
 
         page.act(Action::Why);
-        assert!(page.session.why().unwrap().stops.len() >= 2);
+        assert!(page.session().why().unwrap().stops.len() >= 2);
     }
 }
 
@@ -71,11 +71,11 @@ fn a_good_day_plays_all_its_requests_and_stays_green() {
         let mut page = playground(&studio);
         page.watch(90_000.0, |page| page.verdict().unwrap().state() != "holds");
 
-        let timeline = page.session.run.timeline.borrow();
+        let timeline = page.session().run.timeline.borrow();
         let answered =
             timeline.clock().world().operations().iter().filter(|one| one.done.is_some());
         assert_eq!(answered.count(), studio.brief.spec.good_day.len(), "{}", studio.brief.id);
-        assert!(!page.session.view_state.playing, "{}: {:?}", studio.brief.id, page.verdict());
+        assert!(!page.session().view_state.playing, "{}: {:?}", studio.brief.id, page.verdict());
     }
 }
 
@@ -187,10 +187,10 @@ fn a_pass_records_its_revision_and_plays_the_last_failure_to_a_good_end() {
     let mut page = playground(&studio);
     page.watch(90_000.0, |_| false);
     assert_eq!(
-        (page.verdict().unwrap().state(), page.session.view_state.playing),
+        (page.verdict().unwrap().state(), page.session().view_state.playing),
         ("holds", false)
     );
-    let timeline = page.session.run.timeline.borrow();
+    let timeline = page.session().run.timeline.borrow();
     assert_eq!(
         timeline.clock().world().operations().iter().filter(|one| one.done.is_some()).count(),
         3
@@ -204,7 +204,7 @@ fn why_shows_both_reads_and_both_writes_of_a_lost_update() {
     let mut page = playground(&studio);
     page.act(Action::Why);
 
-    let stops = &page.session.why().unwrap().stops;
+    let stops = &page.session().why().unwrap().stops;
     let count = |words| stops.iter().filter(|stop| stop.say.contains(words)).count();
     assert_eq!(["returns stock 1", "stores stock 0"].map(count), [2, 2]);
 }
@@ -226,7 +226,14 @@ fn why_names_an_acknowledgment_that_comes_before_the_work_and_no_users_request()
 /// The sentences of the run that breaks a studio's design.
 fn story(mut studio: Studio) -> Vec<String> {
     run_check(&mut studio);
-    playground(&studio).session.story().unwrap().lines.iter().map(|line| line.say.clone()).collect()
+    playground(&studio)
+        .session()
+        .story()
+        .unwrap()
+        .lines
+        .iter()
+        .map(|line| line.say.clone())
+        .collect()
 }
 
 #[test]
@@ -257,14 +264,14 @@ fn a_move_after_the_end_of_a_failing_run_ends_its_story() {
     page.watch(90_000.0, |_| false);
 
     page.intervene(Intervention::Do(Choice::Crash(NodeId(2))));
-    assert!(page.session.story().is_none() && page.session.walkthrough().is_none());
+    assert!(page.session().story().is_none() && page.session().walkthrough().is_none());
 }
 
 #[test]
 fn a_design_opens_with_its_nodes_running() {
     for studio in studios() {
         let page = playground(&studio);
-        let status = page.session.run.timeline.borrow().clock().world().status(NodeId(1));
+        let status = page.session().run.timeline.borrow().clock().world().status(NodeId(1));
         assert_eq!(status, Status::Up, "{}", studio.brief.id);
     }
 }

@@ -32,7 +32,7 @@ pub fn in_each_folder(slugs: Vec<&str>, check: impl Fn(&str) -> Vec<String> + Sy
 
 pub fn in_each_experiment(check: impl Fn(&mut Page, &Experiment) -> Result<(), String> + Sync) {
     in_each_lesson(|slug| {
-        let lesson = Page::of(slug).lesson.clone();
+        let lesson = Page::of(slug).lesson().clone();
         let with_goal = lesson.experiments.iter().filter(|experiment| !experiment.goal.is_empty());
         let complaint = |experiment: &Experiment| {
             check(&mut Page::of(slug), experiment)
@@ -47,7 +47,7 @@ pub fn in_each_experiment(check: impl Fn(&mut Page, &Experiment) -> Result<(), S
 fn a_message_moves_within_a_second_of_play() {
     in_each_lesson(|slug| {
         let mut page = Page::of(slug);
-        let by_hand = page.session.run.timeline.borrow().clock().is_manual();
+        let by_hand = page.session().run.timeline.borrow().clock().is_manual();
         page.act(Action::Play);
         page.watch(1_000.0, |page| !page.in_flight().is_empty());
         // One that is gone after a frame or two was not seen.
@@ -58,17 +58,19 @@ fn a_message_moves_within_a_second_of_play() {
 }
 
 fn reviewed(page: &Page, experiment: &Experiment) -> Option<u8> {
-    bet::in_solution(experiment.bet.as_ref()?, &page.session.run.scenario)
+    bet::in_solution(experiment.bet.as_ref()?, &page.session().run.scenario)
 }
 
 /// A solution that was played has paused at its goal, and the bet is settled there.
 pub fn pauses_at_goal(page: &Page, experiment: &Experiment) -> Result<(), String> {
-    let attempt = page.session.attempt.as_ref().unwrap();
+    let attempt = page.session().attempt.as_ref().unwrap();
     match attempt.reached.reached_us {
         None => {
             Err("the solution does not reach the goal within a minute: give it `lasts`".to_owned())
         }
-        Some(at_us) if at_us != page.session.run.now_us() || page.session.view_state.playing => {
+        Some(at_us)
+            if at_us != page.session().run.now_us() || page.session().view_state.playing =>
+        {
             Err("it plays past the goal".to_owned())
         }
         Some(at_us) if experiment.bet.is_some() && attempt.settled.is_none() => {
@@ -77,7 +79,7 @@ pub fn pauses_at_goal(page: &Page, experiment: &Experiment) -> Result<(), String
         Some(_) if attempt.settled != reviewed(page, experiment) => {
             Err("the review page would give its bet another answer".to_owned())
         }
-        Some(_) if page.progress.reached.contains_key(&experiment.id) => {
+        Some(_) if page.progress().reached.contains_key(&experiment.id) => {
             Err("it gives credit".to_owned())
         }
         Some(_) => Ok(()),
@@ -88,21 +90,22 @@ pub fn pauses_at_goal(page: &Page, experiment: &Experiment) -> Result<(), String
 fn a_tour_pauses_at_each_station_within_seconds() {
     in_each_lesson(|slug| {
         let mut page = Page::of(slug);
-        let (lesson, beats) = (page.lesson.clone(), page.beats().to_vec());
+        let (lesson, beats) = (page.lesson().clone(), page.beats().to_vec());
         let visit = |(index, station): (usize, &faultline::lessons::Station)| {
             if page.story_bet().is_some() {
                 page.act(Action::Walk(Walking::Next));
             }
-            match beats.get(index).filter(|_| page.session.tour().is_some() && !page.can_go_on()) {
+            match beats.get(index).filter(|_| page.session().tour().is_some() && !page.can_go_on())
+            {
                 Some(beat) => page.tell(Input::Address(format!("{PLAY}{}", beat.id))),
                 None => {
                     page.act(if index == 0 { Action::Tour } else { Action::Walk(Walking::Next) })
                 }
             }
             page.watch(20_000.0, |_| false);
-            let is_there = !page.session.view_state.playing
-                && page.session.run.now_us() == station.at_us
-                && page.session.tour().unwrap().index == index;
+            let is_there = !page.session().view_state.playing
+                && page.session().run.now_us() == station.at_us
+                && page.session().tour().unwrap().index == index;
             (!is_there).then(|| format!("station {} is not reached", index + 1))
         };
         lesson.tour.iter().enumerate().filter_map(visit).collect()

@@ -20,7 +20,7 @@ fn receipt_on_its_way() -> Page {
 
 fn play_past_the_decision(page: &mut Page) {
     page.play(30_000.0);
-    assert!(page.session.decision().is_some());
+    assert!(page.session().decision().is_some());
     page.play(30_000.0);
 }
 
@@ -29,7 +29,7 @@ fn a_bet_loads_its_experiment_and_only_the_first_counts() {
     let mut page = receipt_on_its_way();
     assert_eq!(page.experiment().unwrap().0.id, LATE);
     page.act(Action::Bet(LATE.to_owned(), 0));
-    assert_eq!(page.progress.bets.get(LATE), Some(&1));
+    assert_eq!(page.progress().bets.get(LATE), Some(&1));
 }
 
 #[test]
@@ -38,14 +38,14 @@ fn a_bet_is_taken_after_a_look_at_the_run_but_not_after_its_answer() {
     page.act(Action::Step);
     let steps = page.steps();
     page.act(Action::Bet(LATE.to_owned(), 0));
-    assert_eq!((page.progress.bets.get(LATE), page.steps()), (Some(&0), steps));
+    assert_eq!((page.progress().bets.get(LATE), page.steps()), (Some(&0), steps));
 
     let mut page = Page::of("12");
     page.act(Action::Solution(LATE.to_owned()));
     page.watch(30_000.0, |_| false);
     page.act(Action::SetUp(LATE.to_owned()));
     page.act(Action::Bet(LATE.to_owned(), 1));
-    assert!(page.progress.bets.is_empty());
+    assert!(page.progress().bets.is_empty());
 }
 
 #[test]
@@ -70,11 +70,11 @@ fn an_audience_sees_no_mark_until_it_has_placed_its_bet() {
     page.tell(Input::Presenting(true));
     page.act(Action::SetUp(LATE.to_owned()));
     assert!(page.waits_for_bet(page.experiment().unwrap().0));
-    assert_eq!(page.session.view_state.click_target, None);
+    assert_eq!(page.session().view_state.click_target, None);
     page.act(Action::Bet(LATE.to_owned(), 0));
     assert!(!page.waits_for_bet(page.experiment().unwrap().0));
     assert_eq!(
-        page.session.view_state.click_target,
+        page.session().view_state.click_target,
         Some(ClickTarget::At(Selected::Message(page.in_flight()[0])))
     );
 }
@@ -85,7 +85,7 @@ fn playing_without_a_bet_shows_the_goal() {
     page.act(Action::SetUp(LATE.to_owned()));
     page.act(Action::Play);
     assert!(!page.waits_for_bet(page.experiment().unwrap().0));
-    assert!(page.progress.bets.is_empty());
+    assert!(page.progress().bets.is_empty());
 }
 
 #[test]
@@ -93,12 +93,12 @@ fn the_run_pauses_at_the_goal_and_settles_the_bet() {
     let mut page = receipt_on_its_way();
     page.intervene(Intervention::Hold(page.in_flight()[0]));
     play_past_the_decision(&mut page);
-    let attempt = page.session.attempt.as_ref().unwrap();
+    let attempt = page.session().attempt.as_ref().unwrap();
     assert_eq!(
         (attempt.reached.reached_us, attempt.settled),
-        (Some(page.session.run.now_us()), Some(1))
+        (Some(page.session().run.now_us()), Some(1))
     );
-    assert!(!page.session.view_state.playing && page.progress.reached.contains_key(LATE));
+    assert!(!page.session().view_state.playing && page.progress().reached.contains_key(LATE));
 }
 
 #[test]
@@ -106,28 +106,28 @@ fn a_missed_moment_is_said_and_can_be_had_again() {
     let mut page = receipt_on_its_way();
     let receipt = page.in_flight()[0];
     assert!(page.play(30_000.0) < 2_000.0, "it pauses when the receipt has arrived");
-    let attempt = page.session.attempt.as_ref().unwrap();
+    let attempt = page.session().attempt.as_ref().unwrap();
     assert!(attempt.state.miss().is_some());
     page.act(Action::ShowMe);
     assert_eq!(page.due(), Some(Intervention::Hold(receipt)));
     page.intervene(Intervention::Hold(receipt));
     play_past_the_decision(&mut page);
-    assert!(page.session.attempt.as_ref().unwrap().is_reached());
+    assert!(page.session().attempt.as_ref().unwrap().is_reached());
 }
 
 #[test]
 fn after_a_move_made_early_the_run_still_waits_for_the_next() {
     let mut page = Page::of("18");
     page.act(Action::SetUp("twice".to_owned()));
-    let Next::Move(send, due_us) = page.session.attempt.as_ref().unwrap().next.clone() else {
+    let Next::Move(send, due_us) = page.session().attempt.as_ref().unwrap().next.clone() else {
         panic!()
     };
-    assert!(due_us > page.session.run.now_us());
+    assert!(due_us > page.session().run.now_us());
     page.intervene(send);
     page.play(30_000.0);
     page.intervene(page.due().expect("it waits for the second move"));
     page.play(30_000.0);
-    assert!(page.session.attempt.as_ref().unwrap().is_reached());
+    assert!(page.session().attempt.as_ref().unwrap().is_reached());
 }
 
 #[test]
@@ -136,7 +136,7 @@ fn a_setting_of_the_readers_own_counts_only_if_it_leads_to_the_goal() {
         let mut page = Page::of("13");
         page.act(Action::SetUp("tune".to_owned()));
         page.intervene(Intervention::Do(Choice::Param { index: page.param("margin_ms"), value }));
-        page.session.attempt.as_ref().unwrap().next.clone()
+        page.session().attempt.as_ref().unwrap().next.clone()
     };
     assert!(matches!(next_after(350), Next::Move(Intervention::Do(Choice::Crash(_)), _)));
     let next = next_after(10);
@@ -149,29 +149,29 @@ fn a_goal_counts_without_setting_it_up() {
     page.act(Action::OpenNamed("receipt-on-its-way".to_owned()));
     page.intervene(Intervention::Hold(page.in_flight()[0]));
     page.play(30_000.0);
-    assert!(page.session.attempt.is_none() && page.progress.reached.contains_key(LATE));
+    assert!(page.session().attempt.is_none() && page.progress().reached.contains_key(LATE));
 }
 
 #[test]
 fn a_found_run_is_told_step_by_step_in_the_lessons_view() {
     let mut page = Page::of("12");
     page.act(Action::Explore(Exploring::Goal("two-commits".to_owned())));
-    assert_eq!(page.session.panels.picture(), Some(Tab::Explore));
+    assert_eq!(page.session().panels.picture(), Some(Tab::Explore));
     page.work();
     page.act(Action::Explore(Exploring::Open));
-    assert!(page.session.panels.picture().is_none() && page.offers(Tab::Steps));
-    let story = page.session.story().unwrap().clone();
+    assert!(page.session().panels.picture().is_none() && page.offers(Tab::Steps));
+    let story = page.session().story().unwrap().clone();
     assert!(story.lines.iter().any(|line| line.say.contains("crashes")), "{story:?}");
     let took_ms = page.watch(120_000.0, |_| false);
-    assert_eq!(story.told(&page.controller.session.run.timeline.borrow()), story.lines.len());
+    assert_eq!(story.told(&page.controller.session().run.timeline.borrow()), story.lines.len());
     assert!(
-        !page.session.view_state.playing
-            && !page.session.run.timeline.borrow().violations().is_empty()
+        !page.session().view_state.playing
+            && !page.session().run.timeline.borrow().violations().is_empty()
     );
     assert!(took_ms > 500.0 * story.lines.len() as f64, "{took_ms} ms is too fast to read");
-    assert!(page.progress.reached.contains_key("two-commits"));
+    assert!(page.progress().reached.contains_key("two-commits"));
     page.act(Action::Branch(0));
-    assert!(page.session.story().is_none());
+    assert!(page.session().story().is_none());
 }
 
 #[test]
@@ -181,7 +181,7 @@ fn a_solution_gives_no_credit_to_a_reader_who_had_set_it_up() {
     page.act(Action::Solution("ring-lost".to_owned()));
     page.watch(60_000.0, |_| false);
     assert!(
-        page.session.attempt.as_ref().unwrap().is_reached() && page.progress.reached.is_empty()
+        page.session().attempt.as_ref().unwrap().is_reached() && page.progress().reached.is_empty()
     );
 }
 
@@ -191,7 +191,7 @@ fn cutting_the_only_link_counts_as_a_partition() {
     page.act(Action::SetUp("proof".to_owned()));
     let cut = |from, to| Intervention::Do(Choice::Cut { from: NodeId(from), to: NodeId(to) });
     page.act(Action::DoAll(vec![cut(0, 1), cut(1, 0)]));
-    assert_eq!(page.session.attempt.as_ref().unwrap().reached.done, 1);
+    assert_eq!(page.session().attempt.as_ref().unwrap().reached.done, 1);
 }
 
 /// A lesson with an experiment set up, and its bet passed over.
@@ -209,9 +209,11 @@ fn set(page: &mut Page, name: &str, value: i64) {
 fn the_run_waits_as_soon_as_it_is_the_readers_turn() {
     let mut page = set_up("19", "trip");
     page.intervene(page.due().unwrap());
-    let Next::Move(_, solution_us) = page.session.attempt.as_ref().unwrap().next else { panic!() };
+    let Next::Move(_, solution_us) = page.session().attempt.as_ref().unwrap().next else {
+        panic!()
+    };
     page.play(30_000.0);
-    assert!(page.due().is_some() && page.session.run.now_us() + 1_000_000 < solution_us);
+    assert!(page.due().is_some() && page.session().run.now_us() + 1_000_000 < solution_us);
 }
 
 #[test]
@@ -222,11 +224,11 @@ fn a_word_typed_letter_by_letter_is_one_move() {
     };
     for (at, letter) in (4..).zip(["t", "e", "a"]) {
         call.arguments = vec![Argument::Number(at), Argument::Text(letter.into())];
-        let id = page.session.run.timeline.borrow().clock().world().next_command(0);
+        let id = page.session().run.timeline.borrow().clock().world().next_command(0);
         page.intervene(Intervention::Do(Choice::Command { id, node, call: call.clone() }));
     }
     assert_eq!(
-        page.session.view_state.click_target,
+        page.session().view_state.click_target,
         Some(ClickTarget::At(Selected::Node(NodeId(1))))
     );
 }
@@ -234,48 +236,48 @@ fn a_word_typed_letter_by_letter_is_one_move() {
 #[test]
 fn a_crowd_is_guided_without_a_rehearsal() {
     let mut page = set_up("14", "nobody-is-needed");
-    assert_eq!(page.session.view_state.click_target, Some(ClickTarget::CrashMany));
+    assert_eq!(page.session().view_state.click_target, Some(ClickTarget::CrashMany));
     let crash = |node| Intervention::Do(Choice::Crash(NodeId(node)));
     page.intervene(crash(999));
     assert_eq!(
-        page.session.view_state.click_target,
+        page.session().view_state.click_target,
         Some(ClickTarget::CrashMany),
         "one node is not many"
     );
     page.act(Action::DoAll((600..900).map(crash).collect()));
-    assert_eq!(page.session.view_state.click_target, None);
+    assert_eq!(page.session().view_state.click_target, None);
 
     let mut page = set_up("14", "dead-rumor");
     assert_eq!(page.due(), None);
     page.play(20_000.0);
-    assert!(!page.session.view_state.playing, "it waits when the rumor has died");
+    assert!(!page.session().view_state.playing, "it waits when the rumor has died");
     assert!(matches!(page.due(), Some(Intervention::Do(Choice::Param { .. }))));
 }
 
 #[test]
 fn without_a_rehearsal_two_deeds_are_spaced_as_in_the_solution() {
     let mut page = set_up("19", "three-seconds");
-    let paused_us = page.session.run.now_us();
+    let paused_us = page.session().run.now_us();
     page.intervene(page.due().unwrap());
     assert_eq!(page.due(), None);
     page.play(5_000.0);
-    assert!(page.due().is_some() && page.session.run.now_us() == paused_us + 3_000_000);
+    assert!(page.due().is_some() && page.session().run.now_us() == paused_us + 3_000_000);
 }
 
 #[test]
 fn a_wrong_pick_among_settings_is_told_only_after_the_run_has_shown_it() {
     let mut page = set_up("24", "never-shipped");
     set(&mut page, "two_copies", 1);
-    let attempt = page.session.attempt.as_ref().unwrap();
+    let attempt = page.session().attempt.as_ref().unwrap();
     assert_eq!(attempt.state, Try::Running);
     page.play(30_000.0);
-    assert!(!page.session.view_state.playing);
-    assert!(page.session.attempt.as_ref().unwrap().state.miss().is_some());
+    assert!(!page.session().view_state.playing);
+    assert!(page.session().attempt.as_ref().unwrap().state.miss().is_some());
     set(&mut page, "two_copies", 0);
     page.intervene(page.due().unwrap());
     assert!(matches!(page.verdict(), Some(Verdict::Broken(_))));
     page.play(30_000.0);
-    assert!(page.session.attempt.as_ref().unwrap().is_reached());
+    assert!(page.session().attempt.as_ref().unwrap().is_reached());
     assert!(matches!(page.verdict(), Some(Verdict::Earlier(_))), "the repair has worked");
 }
 
@@ -284,7 +286,7 @@ fn at_the_goal_its_caption_stands_above_an_earlier_violation() {
     let mut page = set_up("18", "vanish");
     page.intervene(page.due().unwrap());
     page.play(30_000.0);
-    let said = page.session.run.said.as_ref().unwrap();
-    assert!(said.time_us() == page.session.run.now_us(), "{said:?}");
+    let said = page.session().run.said.as_ref().unwrap();
+    assert!(said.time_us() == page.session().run.now_us(), "{said:?}");
     assert!(matches!(page.verdict(), Some(Verdict::Broken(_))));
 }

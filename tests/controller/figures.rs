@@ -15,7 +15,12 @@ const PATIENCE_MS: f64 = 300_000.0;
 
 /// A part of the election after the leader's crash.
 fn election() -> Figure {
-    Figure { scenario: RUN.to_owned(), start_us: 1_190_000, end_us: 1_300_000 }
+    Figure {
+        id: "picture-election".to_owned(),
+        scenario: RUN.to_owned(),
+        start_us: 1_190_000,
+        end_us: 1_300_000,
+    }
 }
 
 fn scroll_to(page: &mut Page, text_part: TextPart) {
@@ -40,6 +45,7 @@ fn figures(slug: &str) -> Vec<Figure> {
         let Block::Prose(html) = &lesson.blocks[block] else { panic!("{slug}: {block}") };
         let value = |name: &str| html.split(name).nth(1).unwrap().split('"').nth(1).unwrap();
         Figure {
+            id: value(" id").to_owned(),
             scenario: value("data-figure").to_owned(),
             start_us: value("data-start").parse().unwrap(),
             end_us: value("data-end").parse().unwrap(),
@@ -58,12 +64,12 @@ fn every_figure_brings_up_its_run_and_leads_to_its_end_without_earning_anything(
             scroll_to(&mut page, TextPart::Figure(figure.clone()));
             let (name, now_us) = page.pictured_moment().expect(&what);
             assert_eq!(name, figure.scenario, "{what}");
-            assert!(now_us >= figure.start_us && !page.session.view_state.playing, "{what}");
+            assert!(now_us >= figure.start_us && !page.session().view_state.playing, "{what}");
 
             page.tell(Input::PressFigure(figure.clone(), figure.end_us));
             assert_eq!(page.pictured_moment(), Some((&*figure.scenario, figure.end_us)), "{what}");
-            assert!(page.progress.reached.is_empty() && !page.is_readers_run(), "{what}");
-            assert_eq!(page.notice, None, "{what}");
+            assert!(page.progress().reached.is_empty() && !page.is_readers_run(), "{what}");
+            assert_eq!(page.notice(), None, "{what}");
         }
     });
 }
@@ -71,59 +77,59 @@ fn every_figure_brings_up_its_run_and_leads_to_its_end_without_earning_anything(
 #[test]
 fn play_goes_from_the_start_of_a_figure_to_its_end_and_the_next_play_goes_on() {
     let mut page = at_election();
-    assert_eq!(page.session.run.now_us(), election().start_us);
-    assert_eq!(page.session.view_state.phone_sheet, PhoneSheet::Collapsed);
+    assert_eq!(page.session().run.now_us(), election().start_us);
+    assert_eq!(page.session().view_state.phone_sheet, PhoneSheet::Collapsed);
 
     page.play(PATIENCE_MS);
     assert_eq!(page.pictured_moment(), Some((RUN, election().end_us)));
     page.play(10_000.0);
-    assert!(page.session.run.now_us() > election().end_us);
+    assert!(page.session().run.now_us() > election().end_us);
 }
 
 #[test]
 fn a_worked_example_stays_beside_its_figure_unless_play_would_show_something_else() {
     let mut page = Page::of(LESSON);
     scroll_to(&mut page, TextPart::Section(RUN.to_owned()));
-    let example = Rc::clone(&page.session.run.timeline);
-    let opened_us = page.session.run.now_us();
+    let example = Rc::clone(&page.session().run.timeline);
+    let opened_us = page.session().run.now_us();
 
     let around = Figure { start_us: 0, end_us: opened_us + 1_000, ..election() };
     scroll_to(&mut page, TextPart::Figure(around.clone()));
-    assert!(Rc::ptr_eq(&example, &page.session.run.timeline));
+    assert!(Rc::ptr_eq(&example, &page.session().run.timeline));
     page.act(Action::SeekTime(opened_us + 2_000));
     scroll_to(&mut page, TextPart::Figure(around));
-    assert!(Rc::ptr_eq(&example, &page.session.run.timeline), "it was watched");
+    assert!(Rc::ptr_eq(&example, &page.session().run.timeline), "it was watched");
 
     let start_us = opened_us + 500_000;
     scroll_to(&mut page, TextPart::Figure(Figure { start_us, end_us: start_us + 1, ..election() }));
-    assert_eq!(page.session.run.now_us(), start_us);
+    assert_eq!(page.session().run.now_us(), start_us);
 }
 
 #[test]
 fn a_press_goes_to_its_moment_in_either_direction_and_raises_the_dock() {
     let mut page = at_election();
-    let run = Rc::clone(&page.session.run.timeline);
+    let run = Rc::clone(&page.session().run.timeline);
     for time_us in [1_280_000, 1_200_000] {
         page.tell(Input::PressFigure(election(), time_us));
         assert_eq!(page.pictured_moment(), Some((RUN, time_us)));
     }
-    assert!(Rc::ptr_eq(&run, &page.session.run.timeline));
-    assert_eq!(page.session.view_state.phone_sheet, PhoneSheet::Expanded);
+    assert!(Rc::ptr_eq(&run, &page.session().run.timeline));
+    assert_eq!(page.session().view_state.phone_sheet, PhoneSheet::Expanded);
 }
 
 #[test]
 fn a_broken_run_is_no_longer_the_figures_and_a_press_puts_it_aside() {
     let mut page = at_election();
     crash_a_node(&mut page);
-    let own = Rc::clone(&page.session.run.timeline);
+    let own = Rc::clone(&page.session().run.timeline);
     assert_eq!(page.pictured_moment(), None);
     scroll_to(&mut page, TextPart::Figure(election()));
-    assert!(Rc::ptr_eq(&own, &page.session.run.timeline));
+    assert!(Rc::ptr_eq(&own, &page.session().run.timeline));
 
     page.tell(Input::PressFigure(election(), 1_250_000));
     assert_eq!(page.pictured_moment(), Some((RUN, 1_250_000)));
     page.act(Action::BackToOwnRun);
-    assert!(Rc::ptr_eq(&own, &page.session.run.timeline));
+    assert_eq!(page.session().run.timeline.borrow().journal(), own.borrow().journal());
 }
 
 #[test]
@@ -138,27 +144,28 @@ fn an_experiment_is_answered_by_its_solution_or_by_an_earlier_visit_but_not_by_a
     assert_eq!(answered(&page), [EXPERIMENT]);
 
     let mut page = Page::of(LESSON);
-    page.controller.progress.reach(EXPERIMENT);
+    page.controller.progress_mut().reach(EXPERIMENT);
     assert_eq!(answered(&page), [EXPERIMENT]);
 }
 
 #[test]
 fn a_section_takes_an_untouched_run_from_its_figure_back_to_its_own_opening() {
     let mut page = Page::of("06");
-    let from_the_start = Figure { scenario: "decided".to_owned(), start_us: 0, end_us: 100_000 };
+    let from_the_start =
+        Figure { scenario: "decided".to_owned(), start_us: 0, end_us: 100_000, ..election() };
     scroll_to(&mut page, TextPart::Figure(from_the_start));
-    assert_eq!(page.session.run.now_us(), 0);
+    assert_eq!(page.session().run.now_us(), 0);
 
     scroll_to(&mut page, TextPart::Section("decided".to_owned()));
-    assert_eq!(page.session.run.now_us(), 100_000);
+    assert_eq!(page.session().run.now_us(), 100_000);
 }
 
 #[test]
 fn a_run_that_the_text_brings_up_waits_with_its_note_until_something_happens() {
     let mut page = at_election();
     assert!(page.awaits_play());
-    assert_eq!(page.session.run.said.as_ref().map(|said| &said.say), None);
+    assert_eq!(page.session().run.said.as_ref().map(|said| &said.say), None);
 
     crash_a_node(&mut page);
-    assert!(!page.awaits_play() && page.session.run.said.is_some());
+    assert!(!page.awaits_play() && page.session().run.said.is_some());
 }

@@ -55,9 +55,10 @@ fn a_button_writes_a_new_value_if_its_scene_says_so() {
             Press::default().writes_anew(is_new).node(NodeId(0)).command("write").numbers([7]);
         [(); 2].map(|()| {
             let choice =
-                command(&press, None, page.session.run.timeline.borrow().clock().world()).unwrap();
+                command(&press, None, page.session().run.timeline.borrow().clock().world())
+                    .unwrap();
             page.intervene(Intervention::Do(choice));
-            let timeline = page.session.run.timeline.borrow();
+            let timeline = page.session().run.timeline.borrow();
             timeline.clock().world().operations().last().unwrap().call.arguments[0].to_string()
         })
     };

@@ -16,10 +16,10 @@ const DAWDLE_MS: f64 = 2_000.0;
 /// Sets the experiment up. Returns whether the page then guides it click by click.
 pub fn set_up(page: &mut Page, experiment: &Experiment) -> bool {
     page.act(Action::SetUp(experiment.id.clone()));
-    let attempt = page.session.attempt.as_ref().unwrap();
-    let has_hint = attempt.hint(&page.session.run.timeline.borrow()).is_some();
+    let attempt = page.session().attempt.as_ref().unwrap();
+    let has_hint = attempt.hint(&page.session().run.timeline.borrow()).is_some();
     (attempt.next != Next::Unknown || has_hint)
-        && page.session.view_state.click_target != Some(ClickTarget::CrashMany)
+        && page.session().view_state.click_target != Some(ClickTarget::CrashMany)
 }
 
 /// Plays, and hands each move that is due to `make`, until the goal is reached.
@@ -28,7 +28,7 @@ pub fn follow(
     mut make: impl FnMut(&mut Page, Intervention),
 ) -> Result<(), String> {
     for _ in 0..200 {
-        let attempt = page.session.attempt.as_ref().unwrap();
+        let attempt = page.session().attempt.as_ref().unwrap();
         if attempt.is_reached() {
             return Ok(());
         }
@@ -36,12 +36,12 @@ pub fn follow(
             let done = attempt.reached.done;
             return Err(format!(
                 "led astray at {} µs, after {done} steps",
-                page.session.run.now_us()
+                page.session().run.now_us()
             ));
         }
         match page.due() {
-            _ if page.session.decision().is_some_and(|asked| asked.is_on_deed) => {
-                page.act(Action::Decide(page.session.decision().map(|asked| asked.taken)));
+            _ if page.session().decision().is_some_and(|asked| asked.is_on_move) => {
+                page.act(Action::Decide(page.session().decision().map(|asked| asked.taken)));
                 page.act(Action::Decide(None));
                 page.act(Action::Pause);
             }
@@ -50,7 +50,7 @@ pub fn follow(
             None => break,
         }
     }
-    let attempt = page.session.attempt.as_ref().unwrap();
+    let attempt = page.session().attempt.as_ref().unwrap();
     Err(format!("the guidance ends after {} steps: {:?}", attempt.reached.done, attempt.next))
 }
 
@@ -58,7 +58,7 @@ pub fn follow(
 pub fn same_answer_as_the_solution(page: &mut Page, experiment: &Experiment) -> Result<(), String> {
     let Some(bet) = &experiment.bet else { return Ok(()) };
     let answer = |page: &Page| {
-        page.session
+        page.session()
             .attempt
             .as_ref()
             .unwrap()
@@ -82,14 +82,14 @@ fn a_reader_who_obeys_late_gets_what_the_explanation_says() {
         }
         let mut dawdled = BTreeSet::new();
         follow(page, |page, what| {
-            let made = page.session.run.timeline.borrow().journal().len();
+            let made = page.session().run.timeline.borrow().journal().len();
             if !dawdled.insert(made) {
                 return page.intervene(what);
             }
             checked.note();
             page.play(DAWDLE_MS);
             page.act(Action::Pause);
-            if !page.session.attempt.as_ref().unwrap().is_reached() && page.due().is_none() {
+            if !page.session().attempt.as_ref().unwrap().is_reached() && page.due().is_none() {
                 page.act(Action::ShowMe);
             }
         })?;

@@ -26,14 +26,14 @@ fn nobody_is_told_to_press_play_after_a_move_that_plays_out() {
     let checked = Checked::default();
     in_each_experiment(|page, experiment| {
         set_up(page, experiment);
-        if page.session.view_state.is_paused
-            || page.session.run.timeline.borrow().clock().is_manual()
+        if page.session().view_state.is_paused
+            || page.session().run.timeline.borrow().clock().is_manual()
         {
             return Ok(());
         }
 
         checked.note();
-        let texts = [hint(&page.lesson.slug, &experiment.id), experiment.steps.join(". ")];
+        let texts = [hint(&page.lesson().slug, &experiment.id), experiment.steps.join(". ")];
         texts.into_iter().find(|text| asks_for_play(text)).map_or(Ok(()), Err)
     });
     checked.assert_some();

@@ -28,7 +28,7 @@ impl Seen {
     pub fn of(page: &mut Page, most_ms: f64) -> Seen {
         let mut seen = Seen::default();
         seen.look(page);
-        while page.session.view_state.playing && seen.took_ms < most_ms {
+        while page.session().view_state.playing && seen.took_ms < most_ms {
             page.frame();
             seen.took_ms += FRAME_MS;
             seen.look(page);
@@ -41,15 +41,16 @@ impl Seen {
     }
 
     fn look(&mut self, page: &Page) {
-        let text = page.session.run.said.as_ref().map_or(&*page.session.run.note, |said| &said.say);
+        let text =
+            page.session().run.said.as_ref().map_or(&*page.session().run.note, |said| &said.say);
         match self.sentences.last_mut() {
             Some((last, shown_ms)) if last == text => *shown_ms += FRAME_MS,
             _ => self.sentences.push((text.to_owned(), FRAME_MS)),
         }
 
-        let Some(featured) = page.session.featured() else { return };
+        let Some(featured) = page.session().featured() else { return };
         self.featured.extend(featured.iter());
-        let timeline = page.session.run.timeline.borrow();
+        let timeline = page.session().run.timeline.borrow();
         let flights = timeline.clock().world().in_flight();
         let moving =
             flights.filter(|flight| (timeline.now_us() + 1..u64::MAX).contains(&flight.ends_us));
@@ -94,32 +95,32 @@ impl Seen {
             self.named.len(),
             self.routine.len()
         );
-        println!("{}\t{name}\t{figures}\t{}", page.lesson.slug, sentences.join(" | "));
+        println!("{}\t{name}\t{figures}\t{}", page.lesson().slug, sentences.join(" | "));
     }
 }
 
 /// The last messages of the chain that has led to the goal, since the opening.
 fn leading_to_goal(page: &Page) -> Vec<MessageId> {
-    let timeline = page.session.run.timeline.borrow();
+    let timeline = page.session().run.timeline.borrow();
     let trace = &timeline.record().trace;
-    let last = page.session.attempt.as_ref().unwrap().standing.events.last();
+    let last = page.session().attempt.as_ref().unwrap().standing.events.last();
     let end = last.and_then(|last| trace.event(last.step));
 
     let chain = std::iter::successors(end, |event| trace.event(event.message.as_ref()?.cause));
-    let since_opening = chain.take_while(|event| event.time_us > page.session.run.opened_us());
+    let since_opening = chain.take_while(|event| event.time_us > page.session().run.opened_us());
     since_opening.map_while(|event| Some(event.message.as_ref()?.id)).take(CHAIN_MIN).collect()
 }
 
 /// A solution has featured what leads to its goal, and could be followed within a minute.
 pub fn shows_the_way(page: &Page, seen: &Seen) -> Result<(), String> {
     let mut passed_over = leading_to_goal(page);
-    passed_over.retain(|id| page.session.draws_messages() && !seen.featured.contains(id));
+    passed_over.retain(|id| page.session().draws_messages() && !seen.featured.contains(id));
     match () {
         () if !passed_over.is_empty() => {
             Err(format!("{passed_over:?} lead to the goal as routine"))
         }
         () if seen.took_ms > PATIENCE_MS => Err(format!("it takes {} ms", seen.took_ms)),
-        () if page.session.key_moments().is_empty() => Err("it has no key moment".to_owned()),
+        () if page.session().key_moments().is_empty() => Err("it has no key moment".to_owned()),
         () => seen.can_be_followed(),
     }
 }

@@ -13,7 +13,7 @@ use presenter::controller::teach::Teaching;
 use presenter::controller::{Effect, Input, TextPart, UsedPart};
 
 fn fresh(page: &Page) -> Page {
-    Page::with((*page.lesson).clone(), (*page.views).clone())
+    Page::with((**page.lesson()).clone(), (**page.views()).clone())
 }
 
 fn address(page: &Page) -> Option<String> {
@@ -28,6 +28,8 @@ fn coming_back(page: &Page) -> Input {
 
 pub fn reloaded(page: &Page) -> Page {
     let mut next = fresh(page);
+    let places = serde_json::to_string(&page.keep_places()).unwrap();
+    next.tell(Input::Restore(serde_json::from_str(&places).unwrap()));
     next.tell(coming_back(page));
     next
 }
@@ -52,7 +54,7 @@ fn with_a_crash(lesson: &str) -> Page {
 }
 
 fn events(page: &Page) -> u64 {
-    page.session.run.timeline.borrow().clock().events_fingerprint()
+    page.session().run.timeline.borrow().clock().events_fingerprint()
 }
 
 #[test]
@@ -67,7 +69,7 @@ fn only_a_run_that_the_reader_has_changed_takes_the_address() {
     let recipient = received(&page);
     assert_eq!(events(&recipient), events(&page));
     assert_eq!(address(&recipient), None);
-    assert!(recipient.effects.contains(&Effect::ShowSection("bully".to_owned())));
+    assert!(recipient.effects.contains(&Effect::ShowOrigin(vec!["a=bully".to_owned()])));
 
     page.act(Action::Reset);
     assert_eq!(address(&page), None);
@@ -81,9 +83,9 @@ fn in_every_lesson_a_reload_brings_the_run_back_and_reset_still_takes_its_fault_
         let mut after = reloaded(&before);
         assert_eq!(after.keep(), before.keep(), "{slug}");
         assert_eq!(after.verdict(), before.verdict(), "{slug}");
-        assert_eq!(after.session.own_faults_us(), before.session.own_faults_us(), "{slug}");
+        assert_eq!(after.session().own_faults_us(), before.session().own_faults_us(), "{slug}");
         assert_eq!(
-            (after.link_summary(), &after.notice, after.session.view_state.phone_sheet),
+            (after.link_summary(), &after.notice(), after.session().view_state.phone_sheet),
             (None, &None, PhoneSheet::Collapsed)
         );
 
@@ -108,11 +110,11 @@ fn a_reload_keeps_every_branch_and_the_note() {
 
     let mut after = reloaded(&before);
     assert_eq!(after.keep(), before.keep());
-    assert_eq!(received(&after).session.run.extras.note, "Watch <node 2>");
+    assert_eq!(received(&after).session().run.extras.note, "Watch <node 2>");
     for branch in 0..3 {
         before.act(Action::Branch(branch));
         after.act(Action::Branch(branch));
-        assert_eq!((events(&after), &after.notice), (events(&before), &None));
+        assert_eq!((events(&after), &after.notice()), (events(&before), &None));
     }
 }
 
@@ -133,8 +135,8 @@ fn with_own_settings() -> Page {
     let mut page = Page::of("08");
     page.act(Action::Set(Setting::Nodes(7)));
     for loss_ppm in [330_000, 300_000] {
-        page.act(Action::SeekTime(page.session.run.now_us() + 500_000));
-        let mut network = page.session.run.scenario.network;
+        page.act(Action::SeekTime(page.session().run.now_us() + 500_000));
+        let mut network = page.session().run.scenario.network;
         network.loss_ppm = loss_ppm;
         page.act(Action::Set(Setting::Network(Scope::Everywhere, Some(network))));
     }
@@ -149,12 +151,12 @@ fn after_a_reload_reset_keeps_the_settings_and_the_previous_run_is_on_offer() {
     let mut after = reloaded(&before);
     after.act(Action::Reset);
     assert_eq!(after.setup_in_words(), ["7 nodes", "30% loss"]);
-    assert!(after.session.own_faults_us().is_empty() && !after.has_extra_requests);
+    assert!(after.session().own_faults_us().is_empty() && !after.has_extra_requests());
 
     let previous = events(&before);
     before.act(Action::Set(Setting::Nodes(4)));
     let mut after = reloaded(&before);
-    assert_eq!(after.session.run.scenario.nodes, 4);
+    assert_eq!(after.session().run.scenario.nodes, 4);
     after.act(Action::BackToOwnRun);
     assert_eq!(events(&after), previous);
 }
@@ -174,15 +176,15 @@ fn a_setup_that_is_sent_unplayed_goes_on_as_the_senders_does() {
     let mut sender = Page::of("01");
     sender.act(Action::Set(Setting::Nodes(3)));
     let mut page = received(&sender);
-    assert_eq!(page.session.run.readers_moves(), []);
+    assert_eq!(page.session().run.readers_moves(), []);
     assert!(page.link_summary().unwrap().setup.is_some());
 
     for page in [&mut sender, &mut page] {
         page.act(Action::SeekTime(10_000_000));
         page.act(Action::Play);
     }
-    assert!(!page.session.run.added_by_page.is_empty());
-    assert_eq!(page.session.run.added_by_page, sender.session.run.added_by_page);
+    assert!(!page.session().run.added_by_page.is_empty());
+    assert_eq!(page.session().run.added_by_page, sender.session().run.added_by_page);
 }
 
 /// Lesson 8, just after the move that will reach its first goal.
@@ -194,8 +196,8 @@ fn in_an_experiment() -> Page {
 }
 
 fn earns_credit(mut page: Page) -> bool {
-    page.act(Action::SeekTime(page.session.run.now_us() + 3_000_000));
-    page.progress.reached.contains_key(&"crash".to_owned())
+    page.act(Action::SeekTime(page.session().run.now_us() + 3_000_000));
+    page.progress().reached.contains_key(&"crash".to_owned())
 }
 
 #[test]
@@ -217,18 +219,18 @@ fn a_reload_earns_the_goal_but_not_for_a_recipient_or_with_the_solution() {
 #[test]
 fn an_experiment_that_an_update_has_changed_keeps_its_run_and_says_so() {
     let page = in_an_experiment();
-    let mut lesson = (*page.lesson).clone();
+    let mut lesson = (**page.lesson()).clone();
     let other = lesson.scenarios.iter().find(|data| data.id == "vote-forgotten").unwrap().clone();
     let own = lesson
         .scenarios
         .iter_mut()
-        .find(|data| Some(&data.id) == page.session.run.source.name.as_ref());
+        .find(|data| Some(&data.id) == page.session().run.source.name.as_ref());
     own.unwrap().link = other.link;
 
-    let mut updated = Page::with(lesson, (*page.views).clone());
+    let mut updated = Page::with(lesson, (**page.views()).clone());
     updated.tell(coming_back(&page));
     assert_eq!(events(&updated), events(&page));
-    assert!(updated.notice.as_ref().unwrap().contains("start the experiment again"));
+    assert!(updated.notice().unwrap().contains("start the experiment again"));
     assert!(!earns_credit(updated));
 }
 
@@ -244,10 +246,10 @@ fn an_experiment_earns_its_goal_although_the_page_is_reloaded_before_each_move()
             checked.note();
             let steps = page.steps();
             *page = reloaded(page);
-            assert_eq!((page.steps(), &page.notice), (steps, &None), "{}", experiment.id);
+            assert_eq!((page.steps(), &page.notice()), (steps, &None), "{}", experiment.id);
             page.intervene(what);
         })?;
-        page.progress.reached.get(&experiment.id).map(drop).ok_or_else(|| "no credit".to_owned())
+        page.progress().reached.get(&experiment.id).map(drop).ok_or_else(|| "no credit".to_owned())
     });
     checked.assert_some();
 }
@@ -256,7 +258,7 @@ fn an_experiment_earns_its_goal_although_the_page_is_reloaded_before_each_move()
 fn a_run_that_cannot_be_read_says_so_and_leaves_a_playground_that_works() {
     let mut page = Page::of("01");
     page.tell(coming_back(&with_a_crash("08")));
-    assert!(page.notice.as_ref().unwrap().contains("could not be brought back"));
+    assert!(page.notice().unwrap().contains("could not be brought back"));
     assert_eq!((events(&page), address(&page)), (events(&Page::of("01")), None));
 }
 
@@ -266,9 +268,9 @@ fn a_long_run_comes_back_in_slices_and_the_reader_can_give_up_on_it() {
     before.act(Action::SeekTime(120_000_000));
 
     let mut page = fresh(&before);
-    page.controller.stopwatch = crate::setting_up::slow_stopwatch;
+    page.controller.env_mut().stopwatch = crate::setting_up::slow_stopwatch;
     page.controller.handle(coming_back(&before));
-    assert!(page.session.run.opening.is_some() && !page.session.can_keep());
+    assert!(page.session().run.replay.is_some() && !page.session().can_keep());
 
     page.act(Action::StopReplay);
     assert!(page.effects.contains(&Effect::ForgetAddress));
@@ -277,7 +279,7 @@ fn a_long_run_comes_back_in_slices_and_the_reader_can_give_up_on_it() {
 
 #[test]
 fn a_run_that_is_too_long_for_a_link_says_so() {
-    let mut page = Page::of("01");
+    let page = Page::of("01");
     let long_request = |k| {
         let call = CommandCall { command: 0, arguments: vec![Argument::Text("x".repeat(200))] };
         Entry {
@@ -290,7 +292,7 @@ fn a_run_that_is_too_long_for_a_link_says_so() {
         }
     };
     let requests = (100..400).map(long_request).collect();
-    page.controller.session.run.change(|timeline| timeline.schedule(requests)).unwrap();
+    page.session().run.timeline.borrow_mut().schedule(requests).unwrap();
 
     assert!(page.keep().unwrap_err().starts_with("This run is too long for a link"));
 }
@@ -303,14 +305,14 @@ fn a_reload_keeps_the_open_tool_and_the_speed() {
         page.act(Action::Speed(2));
 
         let back = reloaded(&page);
-        assert_eq!((back.session.open_tool(), back.session.view_state.speed), (Some(tab), 2));
+        assert_eq!((back.session().open_tool(), back.session().view_state.speed), (Some(tab), 2));
     }
 }
 
 #[test]
 fn a_recipient_reads_the_senders_request() {
     let mut page = with_a_crash("08");
-    let id = page.session.run.timeline.borrow().clock().world().next_command(0);
+    let id = page.session().run.timeline.borrow().clock().world().next_command(0);
     let call = CommandCall { command: 0, arguments: vec![Argument::Number(7)] };
     page.intervene(Intervention::Do(Choice::Command { id, node: NodeId(2), call }));
 

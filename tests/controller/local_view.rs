@@ -32,8 +32,8 @@ fn a_lost_receipt_a_late_one_a_cut_and_a_crash_look_the_same_and_a_receipt_does_
         page.act(Action::LocalView(Some(SHOP)));
         // By then the service has charged twice, in the runs in which it could.
         page.act(Action::SeekTime(490_000));
-        assert!(page.verdict().is_none() && page.session.key_moments().is_empty());
-        (page.session.local_view().unwrap().clone(), page.scale())
+        assert!(page.verdict().is_none() && page.session().key_moments().is_empty());
+        (page.session().local_view().unwrap().clone(), page.scale())
     };
     let receipt = paused("12", "receipt-on-its-way").in_flight()[0];
     let drop = Intervention::Do(Choice::Drop(receipt));
@@ -90,14 +90,15 @@ fn in_every_algorithm_a_node_that_is_cut_off_sees_nothing_of_what_befalls_the_ot
 #[test]
 fn a_last_message_outlasts_the_trace_follows_a_rewind_and_goes_with_a_crash() {
     let mut page = paused("13", "watching");
-    let crashed_us = page.session.run.now_us();
-    let age_s =
-        |page: &Page| Some(page.session.local_view()?.peers[0].heard.as_ref()?.age_us? / 1_000_000);
+    let crashed_us = page.session().run.now_us();
+    let age_s = |page: &Page| {
+        Some(page.session().local_view()?.peers[0].heard.as_ref()?.age_us? / 1_000_000)
+    };
     page.intervene(Intervention::Do(Choice::Crash(NodeId(1))));
     page.act(Action::SeekTime(crashed_us + 100_500_000));
     page.act(Action::LocalView(Some(NodeId(0))));
     assert!(
-        page.session
+        page.session()
             .run
             .timeline
             .borrow()
@@ -114,7 +115,7 @@ fn a_last_message_outlasts_the_trace_follows_a_rewind_and_goes_with_a_crash() {
     page.intervene(Intervention::Do(Choice::Crash(NodeId(0))));
     page.intervene(Intervention::Do(Choice::Restart(NodeId(0))));
     page.act(Action::LocalView(Some(NodeId(0))));
-    assert!(page.session.local_view().unwrap().peers.iter().all(|peer| peer.heard.is_none()));
+    assert!(page.session().local_view().unwrap().peers.iter().all(|peer| peer.heard.is_none()));
 }
 
 #[test]
@@ -124,14 +125,14 @@ fn steps_stop_only_at_the_nodes_own_events_and_a_tool_shows_everything_again() {
     for action in [Action::Step, Action::NextMoment, Action::StepBack, Action::PreviousMoment] {
         let before = page.steps();
         page.act(action);
-        assert!(page.steps() != before && page.session.local_view().is_some());
+        assert!(page.steps() != before && page.session().local_view().is_some());
         assert_eq!(
-            page.session.run.timeline.borrow().record().trace.last().unwrap().actor,
+            page.session().run.timeline.borrow().record().trace.last().unwrap().actor,
             Some(NodeId(2))
         );
     }
     page.act(Action::Tab(Tab::Log));
-    assert!(page.session.local_view().is_none());
+    assert!(page.session().local_view().is_none());
 }
 
 #[test]
@@ -140,10 +141,10 @@ fn the_lessons_about_what_a_node_cannot_know_have_one_station_through_its_eyes()
         let mut page = Page::of(lesson);
         let mut count = 0;
         page.act(Action::Tour);
-        for _ in 0..page.lesson.tour.len() {
+        for _ in 0..page.lesson().tour.len() {
             page.watch(PATIENCE_MS, |_| false);
-            assert_eq!(page.session.local_view().is_some(), page.speaks_for_node());
-            count += usize::from(page.session.local_view().is_some());
+            assert_eq!(page.session().local_view().is_some(), page.speaks_for_node());
+            count += usize::from(page.session().local_view().is_some());
             page.act(Action::Walk(Walking::Next));
         }
         assert_eq!(count, 1, "lesson {lesson}");
@@ -154,12 +155,12 @@ fn the_lessons_about_what_a_node_cannot_know_have_one_station_through_its_eyes()
 fn a_node_does_not_see_the_observers_word_for_its_trouble() {
     let mut page = paused("outages/s3", "wrong-bit");
     page.act(Action::SeekTime(6_000_000));
-    let run = page.session.run.timeline.borrow();
+    let run = page.session().run.timeline.borrow();
     let world = run.clock().world();
 
     assert_eq!(world.algorithm().role(world, NodeId(1)).unwrap().label, "infected");
     assert_eq!(
-        local_view(page.session.run.scenario.entry().unwrap(), NodeId(1), &run).role,
+        local_view(page.session().run.scenario.entry().unwrap(), NodeId(1), &run).role,
         "gossiping"
     );
 }

@@ -15,6 +15,7 @@ mod caught;
 mod checked;
 mod coaching;
 mod comparing;
+mod corrections;
 mod decisions;
 mod demos;
 mod designs;
@@ -46,6 +47,7 @@ mod page;
 #[path = "../kit/parallel.rs"]
 mod parallel;
 mod pictured;
+mod places;
 mod playback;
 mod playing_out;
 mod presenting;

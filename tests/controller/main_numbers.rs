@@ -11,7 +11,7 @@ use presenter::action::{Action, Setting};
 const STEPS_MIN: u64 = 3;
 
 fn extremes(page: &Page, number: Changed) -> Vec<Setting> {
-    let entry = page.session.run.scenario.entry().unwrap();
+    let entry = page.session().run.scenario.entry().unwrap();
     let Changed::Param(index) = number else {
         let (fewest, _, most) = entry.nodes;
         return [fewest, fewest.midpoint(most), most].map(Setting::Nodes).to_vec();
@@ -28,7 +28,7 @@ fn extremes(page: &Page, number: Changed) -> Vec<Setting> {
 }
 
 fn has(page: &Page, setting: Setting) -> bool {
-    let timeline = page.session.run.timeline.borrow();
+    let timeline = page.session().run.timeline.borrow();
     let world = timeline.clock().world();
     match setting {
         Setting::Param(index, value) => world.params().value(index) == value,
@@ -42,20 +42,20 @@ fn flaw(page: &mut Page, setting: Setting) -> Option<String> {
     }
     if !has(page, setting) {
         // A refusal by the algorithm is an answer. One that begins "It asks" is the link reader's.
-        let is_refused = page.notice.as_ref().is_some_and(|why| {
+        let is_refused = page.notice().is_some_and(|why| {
             !why.starts_with("It ") && !why.starts_with("Also") && !why.contains("is not a value")
         });
-        return (!is_refused).then(|| format!("is neither taken nor refused: {:?}", page.notice));
+        return (!is_refused).then(|| format!("is neither taken nor refused: {:?}", page.notice()));
     }
 
-    let facts = |page: &Page| page.session.run.timeline.borrow().fired().len();
+    let facts = |page: &Page| page.session().run.timeline.borrow().fired().len();
     let enough_steps = page.steps() + STEPS_MIN;
     let facts_before = facts(page);
     let has_worked = |page: &Page| page.steps() >= enough_steps || facts(page) > facts_before;
     page.act(Action::Play);
     page.watch(20_000.0, has_worked);
 
-    let failure = page.notice.as_ref().map(|notice| format!("stops: {notice}"));
+    let failure = page.notice().map(|notice| format!("stops: {notice}"));
     failure.or((!has_worked(page)).then(|| "has nothing to do".to_owned()))
 }
 
@@ -68,7 +68,7 @@ fn every_main_number_gives_a_run_with_work_at_its_least_a_middle_and_its_greates
         for preset in page.presets() {
             let choose = || Action::Algorithm(preset.id.clone());
             page.act(choose());
-            let specs = page.session.run.scenario.entry().unwrap().algorithm.params();
+            let specs = page.session().run.scenario.entry().unwrap().algorithm.params();
             let settings =
                 page.main_numbers().into_iter().flat_map(|number| extremes(&page, number));
 
@@ -96,7 +96,7 @@ fn every_entry_opens_on_three_to_five_numbers_if_it_has_them() {
         let mut page = Page::of_sandbox(slug);
         for preset in page.presets() {
             page.act(Action::Algorithm(preset.id.clone()));
-            let specs = page.session.run.scenario.entry().unwrap().algorithm.params();
+            let specs = page.session().run.scenario.entry().unwrap().algorithm.params();
             let numbers = specs.iter().filter(|spec| matches!(spec.kind, ParamKind::Range { .. }));
 
             let main = page.main_numbers().len();

@@ -74,13 +74,13 @@ fn is_offered(what: &Intervention, timeline: &Timeline, controls: &[u16]) -> boo
 fn a_control_offers_every_move_of_a_core_experiment() {
     let checked = Checked::default();
     in_each_experiment(|page, experiment| {
-        let is_first = page.lesson.experiments[0].id == experiment.id;
+        let is_first = page.lesson().experiments[0].id == experiment.id;
         let is_core = is_first || page.coaching(&experiment.id).is_open();
         let mut missing = Vec::new();
         if is_core && set_up(page, experiment) {
             follow(page, |page, what| {
                 checked.note();
-                if !is_offered(&what, &page.session.run.timeline.borrow(), &experiment.controls) {
+                if !is_offered(&what, &page.session().run.timeline.borrow(), &experiment.controls) {
                     missing.push(what.clone());
                 }
                 page.intervene(what);

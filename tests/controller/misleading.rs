@@ -21,14 +21,20 @@ fn is_over(page: &Page) -> bool {
 }
 
 fn caption(page: &Page) -> String {
-    page.session.run.said.as_ref().map_or_else(String::new, |said| said.say.clone())
+    page.session().run.said.as_ref().map_or_else(String::new, |said| said.say.clone())
 }
 
 /// Goes through the next milliseconds of the run event by event, and returns the captions.
 fn captions(page: &mut Page, ms: u64) -> String {
-    let end_us = page.session.run.now_us() + 1_000 * ms;
+    let end_us = page.session().run.now_us() + 1_000 * ms;
     let mut all = vec![caption(page)];
-    while page.session.run.timeline.borrow_mut().next_us().is_some_and(|next_us| next_us <= end_us)
+    while page
+        .session()
+        .run
+        .timeline
+        .borrow_mut()
+        .next_us()
+        .is_some_and(|next_us| next_us <= end_us)
     {
         page.act(Action::Step);
         all.push(caption(page));
@@ -39,7 +45,7 @@ fn captions(page: &mut Page, ms: u64) -> String {
 
 /// All that the picture has to draw, with its labels.
 fn picture(page: &Page) -> String {
-    let run = page.session.run.timeline.borrow();
+    let run = page.session().run.timeline.borrow();
     let world = run.clock().world();
     format!("{:?}", world.algorithm().scene(world, &run.record().trace, run.now_us()))
 }
@@ -57,7 +63,7 @@ fn the_right_moves_with_a_wrong_value_play_out_to_a_verdict_and_another_value_st
     let mut page = go("04", "keep-the-writes", &vec![(0, set("wait_for", 2)), (500, crash(0))]);
     page.play(60_000.0);
     assert!(
-        shortfall(&page).is_some() && !page.session.view_state.playing,
+        shortfall(&page).is_some() && !page.session().view_state.playing,
         "{:?}",
         attempt(&page).state
     );
@@ -80,7 +86,7 @@ fn a_leader_with_one_follower_is_not_said_to_have_had_a_majority_in_free_play() 
     let link = "#s=Bee6icMIAAUBAAAH-5M3AAAEAAAAAAEAAAABAAEAAwcAjo0NAAAMBQAAAQEBAAEABAABAAABAAKOmT0AAAQAAgIAAQACz9wIAAAFAvLk1gQAAA38mukFAQEApPz5rY25sIBfAAA";
     let mut page = Page::of("08");
     page.tell(Input::Address(link.to_owned()));
-    let healed_us = page.session.run.scenario.journal.last().unwrap().at.time_us;
+    let healed_us = page.session().run.scenario.journal.last().unwrap().at.time_us;
     page.act(Action::SeekTime(healed_us));
 
     let said = captions(&mut page, 1_000);
@@ -222,7 +228,7 @@ fn a_setting_that_has_spoiled_the_run_can_be_taken_back() {
 fn a_wrong_setting_leaves_time_for_the_move_that_it_was_to_prepare() {
     let mut page = go("16", "count-once", &vec![(0, set("causal", 1))]);
     page.watch(5_000.0, |_| false);
-    assert!(!page.session.view_state.playing && !is_over(&page) && !page.in_flight().is_empty());
+    assert!(!page.session().view_state.playing && !is_over(&page) && !page.in_flight().is_empty());
 }
 
 #[test]
@@ -257,15 +263,15 @@ fn a_move_that_the_goal_names_is_no_accident() {
 
 #[test]
 fn a_caption_about_a_state_is_marked_as_earlier_when_that_state_ends() {
-    let mut page = Page::of("08");
-    let mut lesson = (*page.lesson).clone();
+    let page = Page::of("08");
+    let mut lesson = (**page.lesson()).clone();
     lesson.captions.retain(|caption| caption.when == "split-vote");
-    page.controller.lesson = lesson.into();
-    page.act(Action::OpenNamed(page.lesson.experiment("split-vote").unwrap().solution.clone()));
+    let mut page = Page::with(lesson, (**page.views()).clone());
+    page.act(Action::OpenNamed(page.lesson().experiment("split-vote").unwrap().solution.clone()));
 
     let said = captions(&mut page, 2_000);
     assert!(said.contains("Split vote"), "{said}");
-    assert!(page.session.run.said.as_ref().unwrap().is_outdated());
+    assert!(page.session().run.said.as_ref().unwrap().is_outdated());
 }
 
 #[test]

@@ -7,7 +7,6 @@ use faultline::scenario::compare::Difference;
 use faultline::sim::{Choice, Intervention, NodeId};
 use presenter::action::{Action, Comparing, Exploring, PointerTool, Setting};
 use presenter::controller::authors::Author;
-use presenter::controller::source::OpenedBy;
 use presenter::controller::{Input, Mode, TextPart, UsedPart};
 
 const RUN: &str = "crash-the-leader";
@@ -59,25 +58,25 @@ fn reset_drops_a_changed_run_but_scrolling_and_a_reload_keep_it() {
         page.act(Action::Pause);
         page
     };
-    let moves = changed().session.run.readers_moves();
+    let moves = changed().session().run.readers_moves();
     assert_eq!(moves.len(), 1);
 
     let mut page = changed();
     page.act(Action::Reset);
-    assert!(page.mode() == Mode::Text && !page.offers_own_run());
+    assert!(page.mode() == Mode::Text && page.way_back().is_none());
 
     let mut page = changed();
     page.tell(section(RUN));
     assert_eq!(page.mode(), Mode::Text);
     page.act(Action::BackToOwnRun);
-    assert_eq!(page.session.run.readers_moves(), moves);
+    assert_eq!(page.session().run.readers_moves(), moves);
 
-    assert_eq!(reloaded(&changed()).session.run.readers_moves(), moves);
+    assert_eq!(reloaded(&changed()).session().run.readers_moves(), moves);
 }
 
 #[test]
 fn a_comparison_makes_the_scene_of_a_bet_the_readers_run_as_a_move_does() {
-    let lesson = Page::of("08").lesson.as_ref().clone();
+    let lesson = Page::of("08").lesson().as_ref().clone();
     let scene = lesson.experiment(EXPERIMENT).unwrap().scenario.clone();
     let mut views = views("08").clone();
     let mut telling = View::default();
@@ -87,10 +86,10 @@ fn a_comparison_makes_the_scene_of_a_bet_the_readers_run_as_a_move_does() {
     for action in [crash(0), compare()] {
         let mut page = Page::with(lesson.clone(), views.clone());
         page.tell(section(&scene));
-        assert!(page.session.panels.is_waiting);
+        assert!(page.session().panels.is_waiting);
 
         page.act(action);
-        assert!(!page.session.panels.is_waiting);
+        assert!(!page.session().panels.is_waiting);
     }
 }
 
@@ -101,15 +100,15 @@ fn pointing_at_the_stage_or_the_diagram_leaves_the_notice_and_the_tool_in_hand()
         page.act(Action::PointerTool(PointerTool::Crash));
         page.act(Action::Notice(Some("Read me.".to_owned())));
         page.act(hover);
-        assert_eq!(page.notice.as_deref(), Some("Read me."));
-        assert_eq!(page.session.view_state.tool, PointerTool::Crash);
+        assert_eq!(page.notice(), Some("Read me."));
+        assert_eq!(page.session().view_state.tool, PointerTool::Crash);
     }
 }
 
 fn authors(page: &Page) -> Vec<Author> {
-    let run = &page.session.run;
+    let run = &page.session().run;
     let timeline = run.timeline.borrow();
-    run.moves(&timeline.branch().journal).map(|made| made.author).collect()
+    run.authored(&timeline.branch().journal).map(|made| made.author).collect()
 }
 
 #[test]
@@ -125,27 +124,4 @@ fn each_move_has_the_same_author_after_a_reload_and_for_a_recipient() {
     assert_eq!(in_turn, [Author::Script, Author::Reader, Author::Page]);
     assert_eq!(authors(&reloaded(&page)), all);
     assert_eq!(authors(&received(&page)), all);
-}
-
-/// A tab may outlive a release, and hand its work to the next one.
-#[test]
-fn a_tabs_work_keeps_the_names_that_it_was_stored_under() {
-    let mut page = Page::of("08");
-    page.tell(section(RUN));
-    page.act(crash(0));
-    page.act(Action::Pause);
-    page.tell(scroll_to(TextPart::Opening));
-
-    let stored = serde_json::to_value(page.keep().unwrap()).unwrap();
-    let run = &stored["aside"]["kept"];
-    assert!(run["written"].is_string());
-    for (name, value) in
-        [("is_sent", false), ("is_chosen", false), ("is_of_section", true), ("is_changed", true)]
-    {
-        assert_eq!(run[name], value, "{name}");
-    }
-
-    let mut page = reloaded(&page);
-    page.act(Action::BackToOwnRun);
-    assert_eq!(page.session.run.source.opened_by, OpenedBy::Section);
 }

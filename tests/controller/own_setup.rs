@@ -15,7 +15,8 @@ fn sandbox(lesson: &str, id: &str) -> Page {
 }
 
 fn lose(page: &mut Page, scope: Scope, percent: u32) {
-    let conditions = Conditions { loss_ppm: percent * 10_000, ..page.session.run.scenario.network };
+    let conditions =
+        Conditions { loss_ppm: percent * 10_000, ..page.session().run.scenario.network };
     page.act(Action::Set(Setting::Network(scope, Some(conditions))));
 }
 
@@ -25,7 +26,7 @@ fn make(page: &mut Page, choice: Choice) {
 }
 
 fn is_down(page: &Page, node: u16) -> bool {
-    page.session.run.timeline.borrow().clock().world().status(NodeId(node)) == Status::Down
+    page.session().run.timeline.borrow().clock().world().status(NodeId(node)) == Status::Down
 }
 
 /// The names of the requests that the page has added.
@@ -34,7 +35,7 @@ fn extras(page: &Page) -> Vec<&'static str> {
 }
 
 fn requests(page: &Page, counts: fn(&Entry) -> bool) -> Vec<&'static str> {
-    let timeline = page.session.run.timeline.borrow();
+    let timeline = page.session().run.timeline.borrow();
     let commands = timeline.setup().algorithm.commands();
     let counted = timeline.branch().journal.iter().filter(|entry| counts(entry));
     counted
@@ -55,19 +56,19 @@ fn before_play_every_setting_is_setup_and_the_title_states_it() {
     page.act(Action::Set(Setting::Nodes(5)));
 
     assert_eq!(page.setup_title().unwrap(), "5 nodes · 30% loss");
-    assert_eq!((page.session.run.now_us(), page.session.view_state.playing), (0, false));
-    assert!(page.session.run.readers_moves().is_empty() && !page.offers_own_run());
+    assert_eq!((page.session().run.now_us(), page.session().view_state.playing), (0, false));
+    assert!(page.session().run.readers_moves().is_empty() && page.way_back().is_none());
 }
 
 #[test]
 fn later_the_network_is_a_move_that_is_told_with_its_number() {
     let mut page = sandbox("08", "raft");
     page.play(3_000.0);
-    let now_us = page.session.run.now_us();
+    let now_us = page.session().run.now_us();
     lose(&mut page, Scope::Everywhere, 30);
 
-    assert_eq!(page.session.run.now_us(), now_us);
-    assert_eq!(page.session.run.said.as_ref().unwrap().say, "All links now have 30% loss.");
+    assert_eq!(page.session().run.now_us(), now_us);
+    assert_eq!(page.session().run.said.as_ref().unwrap().say, "All links now have 30% loss.");
 }
 
 #[test]
@@ -78,7 +79,7 @@ fn later_the_size_starts_a_new_run_and_one_press_brings_the_old_one_back() {
 
     page.act(Action::Set(Setting::Nodes(7)));
     page.act(Action::Set(Setting::Nodes(5)));
-    assert!(page.session.run.now_us() == 0 && !is_down(&page, 0));
+    assert!(page.session().run.now_us() == 0 && !is_down(&page, 0));
 
     page.act(Action::BackToOwnRun);
     assert!(page.steps() == steps && is_down(&page, 0));
@@ -87,7 +88,7 @@ fn later_the_size_starts_a_new_run_and_one_press_brings_the_old_one_back() {
 #[test]
 fn reset_keeps_the_settings_and_the_preset_is_a_choice_of_its_own() {
     let mut page = sandbox("08", "raft");
-    let preset = page.session.run.scenario.clone();
+    let preset = page.session().run.scenario.clone();
     make(&mut page, Choice::Crash(NodeId(0)));
     lose(&mut page, Scope::Everywhere, 30);
     lose(&mut page, Scope::Node(NodeId(1)), 50);
@@ -100,29 +101,29 @@ fn reset_keeps_the_settings_and_the_preset_is_a_choice_of_its_own() {
     }
 
     page.act(Action::RestorePreset);
-    assert_eq!((&page.session.run.scenario, page.setup_title()), (&preset, None));
+    assert_eq!((&page.session().run.scenario, page.setup_title()), (&preset, None));
 }
 
 #[test]
 fn in_an_experiment_a_setting_is_a_move_that_reset_takes_back() {
     let mut page = Page::of("08");
-    page.act(Action::SetUp(page.lesson.experiments[0].id.clone()));
+    page.act(Action::SetUp(page.lesson().experiments[0].id.clone()));
     lose(&mut page, Scope::Everywhere, 30);
-    assert!(page.session.attempt.is_some() && page.session.run.readers_moves().len() == 1);
+    assert!(page.session().attempt.is_some() && page.session().run.readers_moves().len() == 1);
 
     page.act(Action::Reset);
-    assert!(page.session.attempt.is_some() && !page.session.run.has_own_settings());
+    assert!(page.session().attempt.is_some() && !page.session().run.has_own_settings());
 }
 
 #[test]
 fn a_run_with_another_setup_is_not_the_scenario_that_earns_a_goal() {
     let mut page = Page::of("08");
-    let name = page.lesson.experiments[0].scenario.clone();
+    let name = page.lesson().experiments[0].scenario.clone();
     page.act(Action::OpenNamed(name.clone()));
-    assert!(page.session.run.is_scenario(&name));
+    assert!(page.session().run.is_scenario(&name));
 
     lose(&mut page, Scope::Everywhere, 30);
-    assert!(!page.session.run.is_scenario(&name) && page.followed_run().is_none());
+    assert!(!page.session().run.is_scenario(&name) && page.followed_run().is_none());
 }
 
 #[test]
@@ -134,7 +135,7 @@ fn play_does_not_discard_a_run_that_is_over() {
 
     page.act(Action::Play);
     assert_eq!(page.steps(), steps);
-    assert!(page.notice.as_ref().unwrap().contains(page.offer_to_run_again().unwrap()));
+    assert!(page.notice().unwrap().contains(page.offer_to_run_again().unwrap()));
 }
 
 #[test]
@@ -147,7 +148,7 @@ fn extra_requests_are_told_spare_the_readers_value_and_can_be_turned_off() {
         page
     };
     let write = |page: &mut Page| {
-        let world = page.session.run.timeline.borrow().clock().world().clone();
+        let world = page.session().run.timeline.borrow().clock().world().clone();
         let command = world.algorithm().commands().iter().position(|spec| spec.name == "write");
         let arguments = vec![Argument::Text("X".to_owned())];
         let call = CommandCall { command: command.unwrap().try_into().unwrap(), arguments };
@@ -155,7 +156,7 @@ fn extra_requests_are_told_spare_the_readers_value_and_can_be_turned_off() {
     };
 
     let usual = after_crash(&|_| {});
-    assert!(extras(&usual).contains(&"write") && usual.session.extra_requests() > 0);
+    assert!(extras(&usual).contains(&"write") && usual.session().extra_requests() > 0);
     assert_eq!(extras(&after_crash(&write)), ["read"]);
     assert!(extras(&after_crash(&|page| page.act(Action::ExtraRequests(false)))).is_empty());
 }
@@ -165,7 +166,7 @@ fn with_more_time_servers_it_is_still_the_client_whose_clock_is_wrong() {
     let mut page = sandbox("10", "clock-sync");
     page.act(Action::Set(Setting::Param(page.param("servers"), 3)));
 
-    let jump = &page.session.run.scenario.journal[0].what;
+    let jump = &page.session().run.scenario.journal[0].what;
     assert!(
         matches!(jump, Intervention::Do(Choice::ClockJump { node: NodeId(3), .. })),
         "{jump:?}"
@@ -185,8 +186,8 @@ fn replicas_of_another_number_go_on_with_the_presets_data_type() {
 fn a_filters_m_follows_another_way_to_give_its_size() {
     let mut page = sandbox("20", "bloom");
     page.act(Action::Set(Setting::Param(page.param("bits_per_key"), 8)));
-    assert_eq!(page.notice.as_deref(), Some("Also changed, to fit: m = 48."));
+    assert_eq!(page.notice(), Some("Also changed, to fit: m = 48."));
 
     page.act(Action::Set(Setting::Param(page.param("bits"), 0)));
-    assert_eq!(page.notice.as_deref(), Some("A filter has at least 8 bits."));
+    assert_eq!(page.notice(), Some("A filter has at least 8 bits."));
 }

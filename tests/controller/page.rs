@@ -159,7 +159,7 @@ impl Page {
             .retain(|run| presets.iter().any(|preset| preset.scenario.as_ref() == Some(&run.id)));
 
         let mut page = Page::with(lesson, views.without_lesson());
-        page.controller.set_lab(true);
+        page.controller.arrange(true, presenter::action::PhoneSheet::Collapsed);
         page
     }
 
@@ -190,7 +190,7 @@ impl Page {
     }
 
     fn settle(&mut self) {
-        while self.session.run.opening.is_some() || self.session.comparison.is_catching_up() {
+        while self.session().run.replay.is_some() || self.session().comparison.is_catching_up() {
             self.frame();
         }
     }
@@ -204,7 +204,9 @@ impl Page {
     /// milliseconds that passed.
     pub fn watch(&mut self, most_ms: f64, is_done: impl Fn(&Page) -> bool) -> f64 {
         let began_ms = self.now_ms;
-        while self.session.view_state.playing && self.now_ms - began_ms < most_ms && !is_done(self)
+        while self.session().view_state.playing
+            && self.now_ms - began_ms < most_ms
+            && !is_done(self)
         {
             self.frame();
         }
@@ -224,7 +226,7 @@ impl Page {
             _ => None,
         });
         let (worker, order) = order.expect("a worker was started");
-        let mut work = Work::new(&order, std::slice::from_ref(self.topic)).unwrap();
+        let mut work = Work::new(&order, std::slice::from_ref(self.topic())).unwrap();
         let (news, _) =
             std::iter::repeat_with(|| work.go_on()).find(|(_, is_over)| *is_over).unwrap();
         self.tell(Input::Heard(worker, news, 1.0));
@@ -232,7 +234,7 @@ impl Page {
 
     /// Watches the run that a search has found to its end, or reads that there is none.
     pub fn see_result(&mut self) {
-        if self.session.explore.asked.as_ref().unwrap().found().is_none() {
+        if self.session().explore.asked.as_ref().unwrap().found().is_none() {
             return self.act(Action::Explore(Exploring::Read));
         }
         self.act(Action::Explore(Exploring::Open));
@@ -241,16 +243,16 @@ impl Page {
 
     /// The index of the algorithm's param of this name.
     pub fn param(&self, name: &str) -> u16 {
-        let specs = self.session.run.timeline.borrow().setup().algorithm.params();
+        let specs = self.session().run.timeline.borrow().setup().algorithm.params();
         specs.iter().position(|spec| spec.name == name).unwrap().try_into().unwrap()
     }
 
     pub fn steps(&self) -> u64 {
-        self.session.run.timeline.borrow().step_count()
+        self.session().run.timeline.borrow().step_count()
     }
 
     pub fn in_flight(&self) -> Vec<MessageId> {
-        self.session
+        self.session()
             .run
             .timeline
             .borrow()
@@ -263,6 +265,6 @@ impl Page {
 
     /// The move that the experiment asks for now.
     pub fn due(&self) -> Option<Intervention> {
-        self.session.attempt.as_ref()?.due(&self.session.run.timeline.borrow()).cloned()
+        self.session().attempt.as_ref()?.due(&self.session().run.timeline.borrow()).cloned()
     }
 }

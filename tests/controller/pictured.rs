@@ -17,7 +17,7 @@ fn page(lesson: &str, scenario: &str) -> Page {
 
 /// A lesson's scenario on a laptop's stage, after this many milliseconds.
 fn stage(lesson: &str, scenario: &str, ms: u64) -> Watched {
-    let scenario = (*page(lesson, scenario).session.run.scenario).clone();
+    let scenario = (*page(lesson, scenario).session().run.scenario).clone();
     let mut stage = Watched::new(scenario, (700.0, 370.0));
     stage.play_to(1_000 * ms);
     stage
@@ -228,10 +228,10 @@ fn a_burst_is_inside_the_window_for_as_long_as_that_counts_it() {
 fn drop_changes_to_the_network_only_where_the_picture_has_no_place_for_messages() {
     let with_drop = |lesson, scenario| {
         let mut page = page(lesson, scenario);
-        let had_chart = page.session.panels.picture().is_some();
+        let had_chart = page.session().panels.picture().is_some();
         page.act(Action::PointerTool(PointerTool::Drop));
-        assert_eq!(page.session.panels.picture(), None);
-        (had_chart, page.session.view_state.stage_mode)
+        assert_eq!(page.session().panels.picture(), None);
+        (had_chart, page.session().view_state.stage_mode)
     };
     assert_eq!(with_drop("20", "small"), (false, StageMode::Network));
     assert_eq!(with_drop("13", "slow-node"), (true, StageMode::Idea));
@@ -240,7 +240,7 @@ fn drop_changes_to_the_network_only_where_the_picture_has_no_place_for_messages(
 
 #[test]
 fn a_message_that_a_partition_loses_is_spoken() {
-    let scenario = (*Page::of("01").session.run.scenario).clone();
+    let scenario = (*Page::of("01").session().run.scenario).clone();
     let mut stage = Watched::new(scenario, (700.0, 370.0));
     stage.play(1);
     stage.act(partition(&[0, 1]));

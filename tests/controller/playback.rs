@@ -7,9 +7,9 @@ use presenter::scrubber::POSITIONS;
 /// Lesson 12, playing, with the retry just sent.
 fn with_a_message() -> Page {
     let mut page = Page::of("12");
-    page.controller.reduces_motion = true;
+    page.controller.env_mut().reduces_motion = true;
     page.act(Action::Play);
-    page.watch(20_000.0, |page| page.session.run.now_us() > 400_000);
+    page.watch(20_000.0, |page| page.session().run.now_us() > 400_000);
     page
 }
 
@@ -37,11 +37,11 @@ fn a_pointer_on_a_message_nearly_stops_it() {
 fn idle_time_is_skipped_and_says_so() {
     let mut page = Page::of("08");
     page.act(Action::Play);
-    page.watch(1_000.0, |page| page.session.is_winding());
-    assert!(page.session.is_winding() && page.in_flight().is_empty());
+    page.watch(1_000.0, |page| page.session().is_winding());
+    assert!(page.session().is_winding() && page.in_flight().is_empty());
     page.watch(1_000.0, |page| !page.in_flight().is_empty());
     page.frame();
-    assert!(!page.session.is_winding() && !page.in_flight().is_empty());
+    assert!(!page.session().is_winding() && !page.in_flight().is_empty());
 }
 
 #[test]
@@ -54,8 +54,8 @@ fn the_speed_never_changes_the_run() {
     let mut auto = opened();
     auto.play(20_000.0);
     let mut fixed = opened();
-    fixed.act(Action::SeekTime(auto.session.run.now_us()));
-    let fingerprint = |page: &Page| page.session.run.timeline.borrow().clock().fingerprint();
+    fixed.act(Action::SeekTime(auto.session().run.now_us()));
+    let fingerprint = |page: &Page| page.session().run.timeline.borrow().clock().fingerprint();
     assert!(auto.steps() > 20);
     assert_eq!((auto.steps(), fingerprint(&auto)), (fixed.steps(), fingerprint(&fixed)));
 }
@@ -72,7 +72,7 @@ fn a_first_message_that_the_picture_does_not_draw_arrives_within_a_second() {
 }
 
 fn thumb(page: &Page) -> f64 {
-    page.scale().position(page.session.run.now_us())
+    page.scale().position(page.session().run.now_us())
 }
 
 /// Plays for a while, and checks the thumb in every frame.
@@ -83,10 +83,14 @@ fn assert_thumb_advances(page: &mut Page) {
     for _ in 0..600 {
         page.frame();
         let now = thumb(page);
-        assert!((before - 1e-6..POSITIONS).contains(&now), "{}: {before}, {now}", page.lesson.slug);
+        assert!(
+            (before - 1e-6..POSITIONS).contains(&now),
+            "{}: {before}, {now}",
+            page.lesson().slug
+        );
         before = now;
     }
-    assert!(before > start, "{}: the thumb stays at {start}", page.lesson.slug);
+    assert!(before > start, "{}: the thumb stays at {start}", page.lesson().slug);
 }
 
 #[test]
@@ -109,7 +113,7 @@ fn the_thumb_starts_at_the_left_and_never_moves_back_during_play() {
 #[test]
 fn the_thumb_moves_on_from_station_to_station() {
     let mut page = Page::of("06");
-    page.controller.reduces_motion = true;
+    page.controller.env_mut().reduces_motion = true;
     page.act(Action::Tour);
     let first = thumb(&page);
     page.act(Action::Walk(Walking::Next));
@@ -122,6 +126,10 @@ fn a_raised_rate_gets_through_a_window_of_ten_seconds_within_a_minute() {
     let rate = Setting::Param(page.param("rate_per_min"), 60_000);
     page.act(Action::Set(rate));
     page.act(Action::Play);
-    page.watch(60_000.0, |page| page.session.run.now_us() >= 10_000_000);
-    assert!(page.session.run.now_us() >= 10_000_000, "it is at {} µs", page.session.run.now_us());
+    page.watch(60_000.0, |page| page.session().run.now_us() >= 10_000_000);
+    assert!(
+        page.session().run.now_us() >= 10_000_000,
+        "it is at {} µs",
+        page.session().run.now_us()
+    );
 }

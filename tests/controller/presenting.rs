@@ -10,7 +10,7 @@ use presenter::controller::{Input, MovePlace};
 #[test]
 fn an_audience_is_asked_each_time_and_leaves_the_lecturers_bet_alone() {
     let mut page = Page::of("01");
-    let first = page.lesson.experiments[0].clone();
+    let first = page.lesson().experiments[0].clone();
     let id = || first.id.clone();
     page.act(Action::Bet(id(), 0));
     follow(&mut page, Page::intervene).unwrap();
@@ -41,32 +41,32 @@ fn click(page: &mut Page, action: Action, patience_ms: f64) {
 }
 
 fn experiment_index(page: &Page) -> Option<usize> {
-    page.session.attempt.as_ref().map(|attempt| attempt.index)
+    page.session().attempt.as_ref().map(|attempt| attempt.index)
 }
 
 /// Clicks through a lesson, and returns what was not shown on the way.
 fn click_through(lesson: &str, patience_ms: f64) -> Vec<String> {
     const CLICKS_MAX: usize = 150;
     let mut page = presented(lesson);
-    let lesson = page.lesson.clone();
+    let lesson = page.lesson().clone();
     let mut wrong = Vec::new();
 
     click(&mut page, Action::ClickForward, patience_ms);
-    if page.session.tour().is_none() && !lesson.tour.is_empty() {
+    if page.session().tour().is_none() && !lesson.tour.is_empty() {
         wrong.push("the first click starts no tour".to_owned());
     }
     for _ in 0..CLICKS_MAX {
-        if page.session.attempt.is_none() {
+        if page.session().attempt.is_none() {
             click(&mut page, Action::ClickForward, patience_ms);
         }
     }
 
     for (index, experiment) in lesson.experiments.iter().enumerate() {
         let is_over = |page: &Page| {
-            let Some(attempt) = &page.session.attempt else { return false };
+            let Some(attempt) = &page.session().attempt else { return false };
             // No worker runs a search here, and no page reads a history.
-            (attempt.is_reached() && page.session.decision().is_none())
-                || page.session.explore.is_running()
+            (attempt.is_reached() && page.session().decision().is_none())
+                || page.session().explore.is_running()
                 || (experiment.history.is_some() && attempt.is_solution)
         };
         for _ in 0..CLICKS_MAX {
@@ -97,9 +97,9 @@ fn the_clicker_leads_through_every_lesson_however_soon_it_is_pressed() {
 #[test]
 fn the_clicker_places_no_bet_and_goes_back_the_way_that_it_came() {
     let mut page = presented("01");
-    let first = page.lesson.experiments[0].clone();
-    let moves = |page: &Page| page.session.run.readers_moves().len();
-    page.act(Action::SetUp(page.lesson.experiments[1].id.clone()));
+    let first = page.lesson().experiments[0].clone();
+    let moves = |page: &Page| page.session().run.readers_moves().len();
+    page.act(Action::SetUp(page.lesson().experiments[1].id.clone()));
     page.act(Action::ClickBack);
     assert_eq!(experiment_index(&page), Some(0));
     assert_eq!(page.next_move_place(), Some(MovePlace::Play), "no answer has the focus");
@@ -115,18 +115,32 @@ fn the_clicker_places_no_bet_and_goes_back_the_way_that_it_came() {
     page.act(Action::ClickBack);
     assert!(page.waits_for_bet(&first));
     page.act(Action::ClickBack);
-    assert!(page.session.tour().is_some());
+    assert!(page.session().tour().is_some());
+}
+
+#[test]
+fn one_click_too_many_and_one_back_return_to_the_result() {
+    let mut page = presented("01");
+    page.act(Action::SetUp(page.lesson().experiments[0].id.clone()));
+    follow(&mut page, Page::intervene).unwrap();
+    let moves = page.session().run.readers_moves();
+
+    page.act(Action::ClickForward);
+    assert_eq!(experiment_index(&page), Some(1));
+    page.act(Action::ClickBack);
+    assert!(page.session().attempt.as_ref().unwrap().is_reached());
+    assert_eq!(page.session().run.readers_moves(), moves);
 }
 
 #[test]
 fn the_clicker_takes_a_wrong_move_back_and_reaches_the_goal() {
     let mut page = presented("01");
-    page.act(Action::SetUp(page.lesson.experiments[0].id.clone()));
+    page.act(Action::SetUp(page.lesson().experiments[0].id.clone()));
     page.intervene(Intervention::Do(Choice::Crash(NodeId(1))));
 
     let has_won = (0..30).any(|_| {
         click(&mut page, Action::ClickForward, PATIENCE_MS);
-        page.session.attempt.as_ref().unwrap().is_reached()
+        page.session().attempt.as_ref().unwrap().is_reached()
     });
     assert!(has_won);
     assert_eq!(experiment_index(&page), Some(0));
@@ -135,10 +149,10 @@ fn the_clicker_takes_a_wrong_move_back_and_reaches_the_goal() {
 #[test]
 fn after_taking_over_at_the_last_station_the_clicker_opens_the_first_experiment() {
     let mut page = presented("13");
-    for _ in 0..page.lesson.tour.len() {
+    for _ in 0..page.lesson().tour.len() {
         click(&mut page, Action::ClickForward, PATIENCE_MS);
     }
-    assert!(page.session.tour().is_some());
+    assert!(page.session().tour().is_some());
 
     page.act(Action::Walk(Walking::Leave));
     page.act(Action::ClickForward);

@@ -6,7 +6,7 @@ use presenter::action::Action;
 use presenter::controller::promise::{Verdict, verdict};
 
 fn said(page: &Page) -> Verdict {
-    verdict(page.session.panels.promise.as_ref(), &page.session.run.timeline.borrow()).unwrap()
+    verdict(page.session().panels.promise.as_ref(), &page.session().run.timeline.borrow()).unwrap()
 }
 
 #[test]
@@ -30,7 +30,7 @@ fn the_main_promise_shows_its_harm_even_if_the_settings_never_made_it() {
     page.play(30_000.0);
     assert!(matches!(said(&page), Verdict::NotPromised(_)));
     page.play(30_000.0);
-    let timeline = page.session.run.timeline.borrow();
+    let timeline = page.session().run.timeline.borrow();
     assert!(timeline.violations().iter().all(|one| timeline.was_never_promised(one)));
     assert!(matches!(said(&page), Verdict::Harm(..)), "{:?}", said(&page));
 }

@@ -50,10 +50,10 @@ impl Table {
                 self.desk.handle(Input::Set(index, value));
             }
         }
-        if !self.page.external.as_ref().is_some_and(|run| Rc::ptr_eq(run, &self.desk.external)) {
+        if !self.page.external().is_some_and(|run| Rc::ptr_eq(run, &self.desk.external)) {
             self.page.tell(controller::Input::External(Rc::clone(&self.desk.external)));
         }
-        self.desk.handle(Input::Stepped(self.page.session.run.handle()));
+        self.desk.handle(Input::Stepped(self.page.session().run.handle()));
     }
 
     fn tell(&mut self, input: Input) {
@@ -97,7 +97,7 @@ impl Table {
         for entry in &solution.journal[given..] {
             self.act(Action::SeekTime(entry.at.time_us));
             self.act(Action::Do(entry.what.clone()));
-            assert_eq!(self.page.notice, None);
+            assert_eq!(self.page.notice(), None);
         }
         self.play_out();
     }
@@ -105,7 +105,7 @@ impl Table {
     fn is_refused(&mut self, action: Action) -> bool {
         self.act(Action::Notice(None));
         self.act(action);
-        self.page.notice.is_some()
+        self.page.notice().is_some()
     }
 }
 
@@ -116,15 +116,14 @@ fn why_is_locked_until_the_puzzle_is_solved() {
     for action in [question.clone(), Action::Why] {
         table.act(action);
         assert!(
-            table.page.session.why().is_none()
-                && table.page.notice.as_ref().unwrap().contains("locked")
+            table.page.session().why().is_none() && table.page.notice().unwrap().contains("locked")
         );
     }
 
     table.tell(Input::Solution);
     table.play_out();
     table.act(question);
-    assert!(table.page.session.why().is_some());
+    assert!(table.page.session().why().is_some());
 }
 
 #[test]
@@ -134,8 +133,8 @@ fn an_attempt_that_is_kept_across_a_reload_still_earns_its_score() {
         before.solve();
 
         let mut after = Table::of(slug).unwrap();
-        assert_eq!(after.desk.attempt(&after.page.session.run.handle()), None);
-        let attempt = before.desk.attempt(&before.page.session.run.handle()).unwrap();
+        assert_eq!(after.desk.attempt(&after.page.session().run.handle()), None);
+        let attempt = before.desk.attempt(&before.page.session().run.handle()).unwrap();
         after.tell(Input::Resume(attempt.to_string()));
         assert_eq!(after.page.steps(), before.page.steps(), "{slug}");
         after.play_out();
@@ -146,7 +145,7 @@ fn an_attempt_that_is_kept_across_a_reload_still_earns_its_score() {
         after.act(Action::Reset);
         let start = link::decode(&after.desk.variant().start, TOPICS).unwrap();
         assert_eq!(
-            after.page.session.run.timeline.borrow().branch().journal,
+            after.page.session().run.timeline.borrow().branch().journal,
             start.journal,
             "{slug}"
         );
@@ -164,11 +163,13 @@ fn a_reader_who_makes_the_moves_of_the_solution_scores_par_and_their_link_plays_
             table.tell(Input::Accuse(table.desk.variant().rules.culprit));
             let (ending, at) = (table.desk.standing.ending, format!("{slug}, variant {number}"));
             assert_eq!(table.desk.record().score, Some(table.desk.variant().par), "{at}");
-            assert!(!table.page.session.view_state.playing, "{at}");
+            assert!(!table.page.session().view_state.playing, "{at}");
 
             let offer = offers(slug).last().unwrap();
             let judged = |index: usize| {
-                offer.criteria[index].judge(table.page.topic, &table.desk.record().run, "").outcome
+                offer.criteria[index]
+                    .judge(table.page.topic(), &table.desk.record().run, "")
+                    .outcome
             };
             assert_eq!(judged(number - 1), Outcome::Credit, "{at}");
             assert_ne!(
@@ -201,7 +202,7 @@ fn time_stops_at_its_limit_and_rewinding_takes_an_action_back() {
     assert_eq!(table.desk.standing.ending, Some(Ending::Missed { time_us: until_us }));
     assert!(table.is_refused(Action::Play) && table.is_refused(Action::Do(first)));
     table.act(Action::SeekTime(until_us * 2));
-    assert_eq!((table.page.session.run.now_us(), table.desk.record().score), (until_us, None));
+    assert_eq!((table.page.session().run.now_us(), table.desk.record().score), (until_us, None));
     table.act(Action::Reset);
     assert_eq!(table.desk.standing, Default::default());
 }
@@ -209,7 +210,7 @@ fn time_stops_at_its_limit_and_rewinding_takes_an_action_back() {
 #[test]
 fn only_the_puzzles_tools_are_offered_or_carried_out() {
     let mut table = Table::of(BREAK).unwrap();
-    let (run, about) = (table.page.session.run.handle(), Selected::Node(NodeId(0)));
+    let (run, about) = (table.page.session().run.handle(), Selected::Node(NodeId(0)));
     let mut content = menu::content(&run.timeline(), about, 0).unwrap();
     menu::lock(&mut content, &run, Some(about));
     let mut names: Vec<&str> = content.entries.iter().map(|entry| entry.name).collect();
@@ -240,11 +241,11 @@ fn a_setting_starts_the_run_again_and_a_costly_success_earns_nothing() {
     let mut table = Table::of(SAVE).unwrap();
     table.play_out();
     assert!(matches!(table.desk.standing.ending, Some(Ending::Harmed { .. })));
-    assert_eq!(table.page.session.run.now_us(), table.desk.standing.ending.unwrap().time_us());
+    assert_eq!(table.page.session().run.now_us(), table.desk.standing.ending.unwrap().time_us());
     for setting in table.desk.variant().rules.settings.clone() {
         table.tell(Input::Set(setting.index, i64::MAX));
         let highest = setting.values.last().unwrap().0;
-        assert_eq!(table.page.session.run.scenario.params.value(setting.index), highest);
+        assert_eq!(table.page.session().run.scenario.params.value(setting.index), highest);
     }
     assert_eq!(table.desk.standing.ending, None);
     table.act(Action::Reset);
@@ -261,16 +262,16 @@ fn a_flaw_is_hidden_and_can_be_named_only_once_a_run_shows_it() {
     assert!(
         table.is_refused(Action::Tab(Tab::Rules)) && table.is_refused(Action::Tab(Tab::Invariants))
     );
-    let exhibits = (0..table.page.session.run.exhibits.len() as u8).map(Tab::Exhibit);
+    let exhibits = (0..table.page.session().run.exhibits.len() as u8).map(Tab::Exhibit);
     let offered = exhibits.filter(|tab| table.page.puzzle().unwrap().offers(*tab));
     assert_eq!(
-        offered.map(|tab| tab.title(&table.page.session.run.exhibits)).collect::<Vec<_>>(),
+        offered.map(|tab| tab.title(&table.page.session().run.exhibits)).collect::<Vec<_>>(),
         [Some("History")]
     );
     table.tell(Input::Accuse(rules.culprit));
     assert_eq!(table.desk.record(), Default::default());
     table.solve();
-    let said = table.page.session.run.said.clone().unwrap();
+    let said = table.page.session().run.said.clone().unwrap();
     assert_eq!(
         (said.record.is_harm(), &*said.say),
         (true, "The system has just broken a promise.")
@@ -291,7 +292,7 @@ fn after_the_solution_no_score_counts() {
     (0..3).for_each(|_| table.tell(Input::Hint));
     assert!(table.desk.record().hints == 2 && !table.desk.is_known());
     table.tell(Input::Solution);
-    assert!(table.page.session.view_state.playing && table.desk.is_known());
+    assert!(table.page.session().view_state.playing && table.desk.is_known());
     table.play_out();
     assert_eq!(table.desk.success(), Some(table.desk.variant().par));
     table.tell(Input::Again);
@@ -339,13 +340,13 @@ fn an_assigned_variant_opens_first_hides_its_solution_and_counts_even_if_that_wa
 fn an_action_plays_until_its_own_messages_are_under_way_and_play_stops_short_of_the_deadline() {
     let mut table = Table::of(BREAK).unwrap();
     let given = table.desk.external.scenario.journal.len();
-    let opened_us = table.page.session.run.now_us();
+    let opened_us = table.page.session().run.now_us();
     let mut moves = table.solution().journal.into_iter().skip(given).map(|entry| entry.what);
     let request = moves.find(|what| matches!(what, Intervention::Do(Choice::Command { .. })));
     table.act(Action::Do(request.unwrap()));
     let sent = table.page.in_flight();
     table.page.watch(PLAY_MS, |_| false);
-    assert!(table.page.session.run.now_us() > opened_us && !sent.is_empty());
+    assert!(table.page.session().run.now_us() > opened_us && !sent.is_empty());
     assert_eq!(table.page.in_flight(), sent);
 
     table.page.play(PLAY_MS);
@@ -355,7 +356,7 @@ fn an_action_plays_until_its_own_messages_are_under_way_and_play_stops_short_of_
 
 #[test]
 fn a_button_that_would_lose_the_puzzle_is_not_shown() {
-    let run = Table::of("06-distributed-transactions").unwrap().page.session.run.handle();
+    let run = Table::of("06-distributed-transactions").unwrap().page.session().run.handle();
     let is_shown = |choice| knobs::is_offered(&Knob::Deed(String::new(), choice), &run);
     assert!(is_shown(Choice::Crash(NodeId(0))) && !is_shown(Choice::Restart(NodeId(0))));
 }
@@ -367,12 +368,12 @@ fn next_stops_where_the_write_arrives_and_never_lets_the_time_run_out() {
         table.act(Action::Do(Intervention::Do(Choice::Drop(id))));
     }
     table.act(Action::NextMoment);
-    let first_us = table.page.session.run.now_us();
+    let first_us = table.page.session().run.now_us();
     assert_eq!(Vec::from_iter(table.page.in_flight().iter().map(|id| id.from)), [NodeId(2)]);
 
     table.act(Action::NextMoment);
     table.act(Action::PreviousMoment);
-    assert_eq!(table.page.session.run.now_us(), first_us);
+    assert_eq!(table.page.session().run.now_us(), first_us);
     assert!((0..5).any(|_| table.is_refused(Action::NextMoment)));
     assert_eq!(table.desk.standing.ending, None);
 
@@ -386,9 +387,9 @@ fn next_stops_where_the_write_arrives_and_never_lets_the_time_run_out() {
 fn play_leaves_time_to_act_while_the_holder_of_the_lock_works() {
     let mut table = Table::of("09-distributed-locking").unwrap();
     table.act(Action::Play);
-    table.page.watch(PLAY_MS, |page| page.session.run.now_us() >= 1_720_000);
-    let work_ms = table.page.watch(PLAY_MS, |page| page.session.run.now_us() >= 2_620_000);
-    let checked_ms = table.page.watch(PLAY_MS, |page| page.session.run.now_us() >= 2_640_000);
+    table.page.watch(PLAY_MS, |page| page.session().run.now_us() >= 1_720_000);
+    let work_ms = table.page.watch(PLAY_MS, |page| page.session().run.now_us() >= 2_620_000);
+    let checked_ms = table.page.watch(PLAY_MS, |page| page.session().run.now_us() >= 2_640_000);
     assert!(work_ms >= 2_500.0 && checked_ms >= 600.0, "{work_ms}, {checked_ms}");
 
     table.page.watch(PLAY_MS, |_| false);

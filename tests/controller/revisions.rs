@@ -67,14 +67,14 @@ fn every_recorded_revision_of_a_goal_is_still_what_it_was() {
 fn work_is_graded_by_the_goal_that_it_was_done_for() {
     // Crashing the store earned this goal until its cause became part of it.
     let page = race_without_a_store();
-    let mut timeline = page.session.run.timeline.borrow().fork();
-    timeline.seek_time(page.session.run.now_us() + 6_000_000).unwrap();
-    let run = link::encode(&page.session.run.scenario.share(&timeline)).unwrap();
+    let mut timeline = page.session().run.timeline.borrow().fork();
+    timeline.seek_time(page.session().run.now_us() + 6_000_000).unwrap();
+    let run = link::encode(&page.session().run.scenario.share(&timeline)).unwrap();
 
     let criterion = &offers("18").iter().find(|offer| offer.id == "vanish").unwrap().criteria[0];
     let today = criterion.revision();
     let marks = [None, Some(1), today, today.map(|today| today + 1)]
-        .map(|revision| criterion.at_revision(revision).judge(page.topic, &run, "").outcome);
+        .map(|revision| criterion.at_revision(revision).judge(page.topic(), &run, "").outcome);
     assert_eq!(marks, [Outcome::Credit, Outcome::Credit, Outcome::Failed, Outcome::NeedsLook]);
 }
 

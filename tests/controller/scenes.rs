@@ -9,7 +9,7 @@ use presenter::action::{Action, StageMode};
 use presenter::stage::knobs::{choice, command};
 
 fn scene(page: &Page) -> Scene {
-    let timeline = page.session.run.timeline.borrow();
+    let timeline = page.session().run.timeline.borrow();
     let world = timeline.clock().world();
     world.algorithm().scene(world, &timeline.record().trace, timeline.now_us())
 }
@@ -42,7 +42,7 @@ fn press(page: &mut Page, press: &Press, typed: Option<&str>) {
     let asked = command(
         press,
         typed.map(str::to_owned),
-        page.session.run.timeline.borrow().clock().world(),
+        page.session().run.timeline.borrow().clock().world(),
     );
     page.intervene(Intervention::Do(asked.unwrap()));
 }
@@ -50,7 +50,7 @@ fn press(page: &mut Page, press: &Press, typed: Option<&str>) {
 /// Lets a grip go at the stop with these words.
 fn let_go(page: &mut Page, grip: &Grip, says: &str) {
     let knob = grip.stops.iter().find(|stop| stop.says == says).unwrap().knob.as_ref().unwrap();
-    let chosen = choice(knob, None, page.session.run.timeline.borrow().clock().world());
+    let chosen = choice(knob, None, page.session().run.timeline.borrow().clock().world());
     page.intervene(Intervention::Do(chosen.unwrap()));
 }
 
@@ -59,9 +59,9 @@ fn let_go(page: &mut Page, grip: &Grip, says: &str) {
 fn every_knob_does_what_the_algorithm_allows() {
     let counts = all(&slugs(), |slug| {
         let (mut page, mut count) = (Page::of(slug), 0);
-        for run in &page.lesson.clone().scenarios {
+        for run in &page.lesson().clone().scenarios {
             page.act(Action::OpenNamed(run.id.clone()));
-            let timeline = page.session.run.timeline.borrow();
+            let timeline = page.session().run.timeline.borrow();
             let world = timeline.clock().world();
             let is_valid = |press: &Press| command(press, None, world).is_ok();
             for knob in scene(&page).knobs {
@@ -185,9 +185,9 @@ fn the_network_stays_in_sight_until_another_run_opens() {
     let mut page = Page::of("21");
     page.act(Action::StageMode(StageMode::Network));
     page.intervene(Intervention::Do(Choice::Partition(vec![0, 0, 1])));
-    assert_eq!(page.session.view_state.stage_mode, StageMode::Network);
+    assert_eq!(page.session().view_state.stage_mode, StageMode::Network);
     page.act(Action::OpenNamed("busy".to_owned()));
-    assert_eq!(page.session.view_state.stage_mode, StageMode::Idea);
+    assert_eq!(page.session().view_state.stage_mode, StageMode::Idea);
 }
 
 #[test]
@@ -283,8 +283,8 @@ fn the_adversary_is_offered_one_nodes_choice_and_sees_which_values_can_still_win
         assert_eq!(labels, ["C hears A’s 0", "C hears B’s 1", "Deliver a late vote"]);
 
         let chosen =
-            choice(&knobs[button], None, page.session.run.timeline.borrow().clock().world());
-        page.session
+            choice(&knobs[button], None, page.session().run.timeline.borrow().clock().world());
+        page.session()
             .run
             .timeline
             .borrow_mut()
@@ -407,7 +407,7 @@ fn texts_on_the_stage_differ_while_their_replicas_are_apart() {
 fn scene_at(lesson: &str, scenario: &str, ms: u64) -> Scene {
     let mut page = Page::of(lesson);
     page.act(Action::OpenNamed(scenario.to_owned()));
-    page.session.run.timeline.borrow_mut().seek_time(ms * 1_000).unwrap();
+    page.session().run.timeline.borrow_mut().seek_time(ms * 1_000).unwrap();
     scene(&page)
 }
 
@@ -506,7 +506,7 @@ fn a_hand_that_is_let_go_sets_its_clock() {
         |page: &Page| drawn!(scene(page), Seat::Node(NodeId(0)), Dial).remove(0).grip.unwrap();
     let taken = grip(&page);
     let_go(&mut page, &taken, "right");
-    let world = page.session.run.timeline.borrow().clock().world().clone();
+    let world = page.session().run.timeline.borrow().clock().world().clone();
     assert_ne!(taken.stops[taken.at].says, "right");
     assert_eq!(world.clock_us(NodeId(0)), world.now_us().cast_signed());
 }
@@ -528,7 +528,7 @@ fn keys_follow_a_node_along_the_ring() {
         assert_eq!(bin.pieces.len(), owned.count(), "node {}", bin.node);
     }
     assert!(ring.pieces.iter().any(|(_, key)| key.fill == Fill::Lit));
-    assert_eq!(page.session.run.timeline.borrow().violations(), []);
+    assert_eq!(page.session().run.timeline.borrow().violations(), []);
 }
 
 #[test]
@@ -641,7 +641,7 @@ fn a_line_that_has_shrunk_shows_how_long_it_was() {
 #[test]
 fn a_mended_shops_table_keeps_the_resend_and_the_last_complaint() {
     let page = solved("24", "never-shipped");
-    let timeline = page.session.run.timeline.borrow();
+    let timeline = page.session().run.timeline.borrow();
     let world = timeline.clock().world();
     let table = format!("{:?}", world.algorithm().exhibits(world, &timeline.record().trace)[0]);
     assert!(table.contains("ships (resent)") && table.contains("will never ship"), "{table}");

@@ -11,15 +11,15 @@ use std::rc::Rc;
 #[test]
 fn the_first_move_is_the_one_that_the_build_has_found() {
     let page = Page::of("12");
-    let lesson = Rc::clone(&page.lesson);
+    let lesson = Rc::clone(page.lesson());
     let mut views = crate::page::views("12").clone();
     let Some(Guide::Route { first, .. }) = &mut views.coaching[0].guide else { panic!("no route") };
     let found = std::mem::replace(first, Next::Unknown);
     assert!(matches!(found, Next::Move(..)));
 
-    let mut page = Page::around(Controller::new(lesson, Rc::new(views), page.topic).unwrap());
-    page.act(Action::SetUp(page.lesson.experiments[0].id.clone()));
-    assert_eq!(page.session.attempt.as_ref().unwrap().next, Next::Unknown, "it has rehearsed");
+    let mut page = Page::around(Controller::new(lesson, Rc::new(views), page.topic()).unwrap());
+    page.act(Action::SetUp(page.lesson().experiments[0].id.clone()));
+    assert_eq!(page.session().attempt.as_ref().unwrap().next, Next::Unknown, "it has rehearsed");
 }
 
 thread_local! {
@@ -36,15 +36,15 @@ fn a_long_replay_takes_several_frames_on_a_slow_machine_and_none_on_a_fast_one()
     let mut page = Page::of("08");
     page.act(Action::SeekTime(60_000_000));
     let steps = page.steps();
-    let scenario = page.session.run.scenario.share(&page.session.run.timeline.borrow());
+    let scenario = page.session().run.scenario.share(&page.session().run.timeline.borrow());
     let open = || Input::Act(Action::Open(Box::new(scenario.clone()), "A long run".into()));
 
     page.controller.handle(open());
-    assert!(page.session.run.opening.is_none());
+    assert!(page.session().run.replay.is_none());
 
-    page.controller.stopwatch = slow_stopwatch;
+    page.controller.env_mut().stopwatch = slow_stopwatch;
     page.controller.handle(open());
-    assert!(page.session.run.opening.is_some() && page.steps() < steps);
+    assert!(page.session().run.replay.is_some() && page.steps() < steps);
     page.act(Action::Point(false));
     assert_eq!(page.steps(), steps);
 }

@@ -68,10 +68,10 @@ fn a_reader_who_obeys_earns_credit_and_gets_what_the_explanation_says() {
         let mut wrong_moves = Vec::new();
         follow(page, |page, what| {
             checked.note();
-            let since_us = page.session.run.opened_us();
+            let since_us = page.session().run.opened_us();
             wrong_moves.extend(wrong_move(
                 experiment,
-                &page.session.run.timeline.borrow(),
+                &page.session().run.timeline.borrow(),
                 since_us,
                 &what,
             ));

@@ -42,7 +42,7 @@ impl Played {
     fn named(lesson: &'static str, name: &str, size: (f32, f32), time_us: u64) -> Self {
         let mut page = Page::of(lesson);
         page.act(Action::OpenNamed(name.to_owned()));
-        let played = Played::new((*page.session.run.scenario).clone(), size);
+        let played = Played::new((*page.session().run.scenario).clone(), size);
         played.timeline.borrow_mut().seek_time(time_us).unwrap();
         played
     }
@@ -329,8 +329,8 @@ fn an_incident_shows_its_faulty_link_only_in_the_lab() {
     page.act(Action::SetUp("never-shipped".to_owned()));
     let lossy = |page: &Page| {
         let (run, arranged) = (
-            page.session.run.handle(),
-            Played::new((*page.session.run.scenario).clone(), SIZES[0]).arranged,
+            page.session().run.handle(),
+            Played::new((*page.session().run.scenario).clone(), SIZES[0]).arranged,
         );
         let key = Key {
             run,
@@ -340,7 +340,7 @@ fn an_incident_shows_its_faulty_link_only_in_the_lab() {
             highlight: Default::default(),
             pointed: None,
         };
-        let links = paint(key, &page.session.run.timeline.borrow(), None).links;
+        let links = paint(key, &page.session().run.timeline.borrow(), None).links;
         links.iter().find(|link| !link.note.is_empty()).map(|link| Selected::Link(link.a, link.b))
     };
     page.act(Action::Lab(true));
@@ -348,8 +348,8 @@ fn an_incident_shows_its_faulty_link_only_in_the_lab() {
     page.act(Action::Lab(false));
     assert_eq!(lossy(&page), None);
     let concealed = |page: &Page, menu_page| {
-        let mut menu = content(&page.session.run.timeline.borrow(), link, menu_page).unwrap();
-        conceal(&mut menu, &page.session.run.handle(), link, menu_page);
+        let mut menu = content(&page.session().run.timeline.borrow(), link, menu_page).unwrap();
+        conceal(&mut menu, &page.session().run.handle(), link, menu_page);
         assert!(menu.entries.iter().all(|entry| entry.label != "Back to normal"));
         menu.words
     };
@@ -366,7 +366,7 @@ fn a_scenarios_fault_is_told_from_the_readers() {
     let mut page = Page::of("24");
     page.act(Action::SetUp("never-shipped".to_owned()));
     page.intervene(Intervention::Do(Choice::Crash(NodeId(2))));
-    let (run, timeline) = (page.session.run.handle(), page.session.run.timeline.borrow());
+    let (run, timeline) = (page.session().run.handle(), page.session().run.timeline.borrow());
     let deeds = timeline.record().trace.events().filter(|event| event.by_hand);
     let scripted: Vec<bool> =
         deeds.map(|event| run.author_of(event) == Some(Author::Script)).collect();
@@ -378,16 +378,16 @@ fn a_paxos_client_is_told_the_chosen_value() {
     let mut page = Page::of("07");
     page.act(Action::Solution("finish".to_owned()));
     page.watch(60_000.0, |_| false);
-    let arranged = Played::new((*page.session.run.scenario).clone(), SIZES[0]).arranged;
+    let arranged = Played::new((*page.session().run.scenario).clone(), SIZES[0]).arranged;
     let key = Key {
-        run: page.session.run.handle(),
+        run: page.session().run.handle(),
         arranged,
         selected: None,
         targeted: None,
         highlight: Default::default(),
         pointed: None,
     };
-    let calls = paint(key, &page.session.run.timeline.borrow(), None).calls;
+    let calls = paint(key, &page.session().run.timeline.borrow(), None).calls;
     let lines: Vec<_> = calls.iter().map(|call| &call.lines).collect();
     assert!(lines.iter().any(|lines| **lines == ["propose C", "→ A"]), "{lines:?}");
 }
@@ -455,7 +455,7 @@ fn nodes_keep_their_places_when_one_is_cut_off() {
 
 #[test]
 fn only_a_large_stage_has_grown_cards_and_a_strip() {
-    let opening = (*Page::of("01").session.run.scenario).clone();
+    let opening = (*Page::of("01").session().run.scenario).clone();
     let large = Played::new(opening.clone(), (762.0, 576.0)).arranged;
     assert!(large.floor.bottom <= large.strip.unwrap().top);
 
@@ -487,7 +487,7 @@ fn a_comes_before_b_and_west_before_east() {
     for slug in
         ["03", "06", "25", "outages/leap", "outages/aws", "outages/dynamodb", "outages/github"]
     {
-        let scenario = Rc::clone(&Page::of(slug).session.run.scenario);
+        let scenario = Rc::clone(&Page::of(slug).session().run.scenario);
         for size in SIZES {
             let Played { arranged, .. } = Played::new((*scenario).clone(), size);
             let place = |name: &str| {

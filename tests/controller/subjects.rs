@@ -14,7 +14,7 @@ fn set_up(lesson: &str, id: &str) -> Page {
 }
 
 fn done(page: &Page) -> u32 {
-    page.session.attempt.as_ref().unwrap().reached.done
+    page.session().attempt.as_ref().unwrap().reached.done
 }
 
 fn make_move(page: &mut Page) {
@@ -22,19 +22,19 @@ fn make_move(page: &mut Page) {
         page.play(30_000.0);
     }
     page.intervene(page.due().expect("a move is due"));
-    if page.session.decision().is_some() {
-        page.act(Action::Decide(page.session.decision().map(|asked| asked.taken)));
+    if page.session().decision().is_some() {
+        page.act(Action::Decide(page.session().decision().map(|asked| asked.taken)));
     }
 }
 
 fn has_happened(page: &Page, goal: &str) -> bool {
-    let timeline = page.session.run.timeline.borrow();
-    Goal::from_text(goal).progress(&timeline, page.session.run.opened_us()).reached_us.is_some()
+    let timeline = page.session().run.timeline.borrow();
+    Goal::from_text(goal).progress(&timeline, page.session().run.opened_us()).reached_us.is_some()
 }
 
 fn choose(page: &mut Page, name: &str, option: &str) {
     let index = page.param(name);
-    let spec = &page.session.run.timeline.borrow().setup().algorithm.params()[usize::from(index)];
+    let spec = &page.session().run.timeline.borrow().setup().algorithm.params()[usize::from(index)];
     let value = (0..9).find(|value| value_in_words(Some(spec), *value) == option).unwrap();
     page.intervene(Intervention::Do(Choice::Param { index, value }));
 }
@@ -52,7 +52,7 @@ fn both_stops_are_about_the_node_that_the_bet_names() {
     let mut page = set_up("13", "frozen");
     make_move(&mut page);
     page.play(30_000.0);
-    assert!(page.session.attempt.as_ref().unwrap().settled == Some(0));
+    assert!(page.session().attempt.as_ref().unwrap().settled == Some(0));
     assert!(has_happened(&page, "suspected-live(node=0,other=1)"));
     make_move(&mut page);
     page.play(30_000.0);
@@ -66,7 +66,7 @@ fn a_write_that_is_released_at_once_is_too_early() {
     page.intervene(Intervention::Hold(write));
     assert_eq!(page.due(), None);
     page.intervene(Intervention::Release(write));
-    assert!(page.session.attempt.as_ref().unwrap().is_lost() && done(&page) == 1);
+    assert!(page.session().attempt.as_ref().unwrap().is_lost() && done(&page) == 1);
 }
 
 #[test]
@@ -75,7 +75,8 @@ fn a_setting_counts_while_it_has_the_value_that_the_step_names() {
     for (option, steps) in [("token bucket", 0), ("sliding log", 1), ("GCRA", 0)] {
         choose(&mut page, "limiter", option);
         assert_eq!(done(&page), steps, "{option}");
-        let said = &page.session.run.said.as_ref().expect("the note is about another limiter").say;
+        let said =
+            &page.session().run.said.as_ref().expect("the note is about another limiter").say;
         assert!(said.ends_with(&format!("is now set to {option}.")), "{said}");
     }
 }
@@ -85,9 +86,9 @@ fn a_caption_ends_when_its_node_resumes() {
     let mut page = set_up("13", "frozen");
     make_move(&mut page);
     page.play(30_000.0);
-    assert!(page.session.run.said.as_ref().unwrap().say.contains("suspected node 1"));
+    assert!(page.session().run.said.as_ref().unwrap().say.contains("suspected node 1"));
     page.intervene(Intervention::Do(Choice::Resume(NodeId(1))));
-    assert_eq!(page.session.run.said.as_ref().unwrap().say, "Node 1 resumes.");
+    assert_eq!(page.session().run.said.as_ref().unwrap().say, "Node 1 resumes.");
 }
 
 #[test]
@@ -105,15 +106,15 @@ fn the_copies_are_lost_before_the_heal_is_due() {
 fn three_events_in_a_still_run_get_three_moments() {
     let mut page = set_up("11", "strangers");
     (0..3).for_each(|_| make_move(&mut page));
-    let timeline = page.session.run.timeline.borrow();
+    let timeline = page.session().run.timeline.borrow();
     let [first, second, third] = timeline.journal() else { panic!() };
     assert!(first.at.time_us < second.at.time_us && second.at.time_us < third.at.time_us);
-    assert!(page.session.attempt.as_ref().unwrap().is_reached());
+    assert!(page.session().attempt.as_ref().unwrap().is_reached());
 }
 
 #[test]
 fn a_subject_is_checked_and_said_in_words() {
-    let raft = Page::of("08").topic.algorithms[0].algorithm;
+    let raft = Page::of("08").topic().algorithms[0].algorithm;
     let checked = |text| Condition::of(text).checked(raft, 5);
     assert_eq!(checked("do:param( pre_vote = on )").unwrap(), "do:param(pre_vote=1)");
     for (text, why) in [

@@ -41,12 +41,12 @@ fn explained(page: &mut Page, checked: &Checked) -> Result<Vec<String>, String> 
     if page.is_why_on_picture() {
         return Err("the picture offers a “Why?” beside the try's own result".to_owned());
     }
-    if !attempt(page).is_reached() || page.session.decision().is_some() {
+    if !attempt(page).is_reached() || page.session().decision().is_some() {
         return Ok(Vec::new());
     }
     checked.note();
 
-    let fingerprint = |page: &Page| page.session.run.timeline.borrow().clock().fingerprint();
+    let fingerprint = |page: &Page| page.session().run.timeline.borrow().clock().fingerprint();
     let before = fingerprint(page);
     let said = replay(page)?;
     page.act(Action::Walk(Walking::Leave));
@@ -68,7 +68,7 @@ fn with_each_move_made_twice_the_goal_keeps_its_story() {
         }
         play_out(page, |page, what| {
             page.intervene(what.clone());
-            let twin = again(what, &page.session.run.timeline.borrow());
+            let twin = again(what, &page.session().run.timeline.borrow());
             page.intervene(twin);
         });
 
@@ -114,15 +114,15 @@ fn flip_in_mid_run(
     }
     page.play(500.0);
     page.act(Action::Decide(None));
-    if attempt(page).is_reached() || page.session.decision().is_some() {
+    if attempt(page).is_reached() || page.session().decision().is_some() {
         return Ok(());
     }
 
     let step = page.steps();
-    let change = flip(index, &page.session.run.timeline.borrow());
+    let change = flip(index, &page.session().run.timeline.borrow());
     page.intervene(change);
     if let Some(said) = page
-        .session
+        .session()
         .run
         .said
         .as_ref()
@@ -163,7 +163,7 @@ fn said_of_last_event(run: &Timeline, page: &Page) -> Vec<String> {
     let mut all = event.said.clone();
     for fired in run.fired().iter().filter(|fired| fired.step == event.step) {
         all.push(facts[usize::from(fired.fact)].sentence.to_owned());
-        let said = Record::of_fact(fired).captioned(run, &page.lesson.captions);
+        let said = Record::of_fact(fired).captioned(run, &page.lesson().captions);
         all.extend(said.map(|said| said.say));
     }
     all
@@ -175,7 +175,7 @@ fn a_timer_that_is_fired_early_is_not_said_to_follow_a_silence() {
     let checked = Checked::default();
     in_each_experiment(|page, experiment| {
         page.act(Action::OpenNamed(experiment.scenario.clone()));
-        let mut run = page.session.run.timeline.borrow().fork();
+        let mut run = page.session().run.timeline.borrow().fork();
         for _ in 0..TIMER_EVENTS {
             for timer in armed(&run) {
                 let mut early = run.fork();

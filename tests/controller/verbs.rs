@@ -7,27 +7,27 @@ use presenter::stage::geometry::{Area, Point};
 use presenter::stage::{groups, verbs};
 
 fn press(page: &mut Page, tool: PointerTool) {
-    let action = verbs::press(tool, page.session.run.timeline.borrow().clock().world());
+    let action = verbs::press(tool, page.session().run.timeline.borrow().clock().world());
     page.act(action);
 }
 
 fn targets(page: &Page, tool: PointerTool) -> Vec<Selected> {
-    verbs::targets(tool, page.session.run.timeline.borrow().clock().world())
+    verbs::targets(tool, page.session().run.timeline.borrow().clock().world())
 }
 
 fn press_first_target(page: &mut Page) {
-    let target = targets(page, page.session.view_state.tool)[0];
+    let target = targets(page, page.session().view_state.tool)[0];
     let deed = verbs::deed(
-        page.session.view_state.tool,
+        page.session().view_state.tool,
         target,
-        page.session.run.timeline.borrow().clock().world(),
+        page.session().run.timeline.borrow().clock().world(),
     );
     page.intervene(deed.unwrap());
-    assert_eq!(page.session.view_state.tool, PointerTool::Point);
+    assert_eq!(page.session().view_state.tool, PointerTool::Point);
 }
 
 fn sides(page: &Page) -> Vec<u8> {
-    page.session.run.timeline.borrow().clock().world().groups().to_vec()
+    page.session().run.timeline.borrow().clock().world().groups().to_vec()
 }
 
 #[test]
@@ -37,7 +37,7 @@ fn drop_plays_on_to_a_message_and_holds_it_even_where_the_picture_draws_none() {
         press(&mut page, PointerTool::Drop);
         page.watch(10_000.0, |_| false);
         assert_eq!(
-            (page.session.view_state.playing, page.session.view_state.tool),
+            (page.session().view_state.playing, page.session().view_state.tool),
             (false, PointerTool::Drop),
             "lesson {lesson}"
         );
@@ -47,7 +47,7 @@ fn drop_plays_on_to_a_message_and_holds_it_even_where_the_picture_draws_none() {
         assert!(!page.in_flight().contains(&held), "lesson {lesson}");
 
         let drop = Intervention::Do(Choice::Drop(held));
-        let timeline = page.session.run.timeline.borrow();
+        let timeline = page.session().run.timeline.borrow();
         assert!(timeline.journal().iter().any(|entry| entry.what == drop), "lesson {lesson}");
     }
 }
@@ -59,13 +59,13 @@ fn drop_stops_a_run_with_messages_at_once_and_play_puts_it_down() {
     page.watch(10_000.0, |page| !page.in_flight().is_empty());
     press(&mut page, PointerTool::Drop);
     assert_eq!(
-        (page.session.view_state.playing, page.session.view_state.tool),
+        (page.session().view_state.playing, page.session().view_state.tool),
         (false, PointerTool::Drop)
     );
 
     page.act(Action::Play);
     assert_eq!(
-        (page.session.view_state.playing, page.session.view_state.tool),
+        (page.session().view_state.playing, page.session().view_state.tool),
         (true, PointerTool::Point)
     );
 }
@@ -79,8 +79,8 @@ fn drop_gives_up_when_nobody_is_left_to_send() {
     }
     press(&mut page, PointerTool::Drop);
     page.watch(60_000.0, |_| false);
-    assert_eq!(page.session.view_state.tool, PointerTool::Point);
-    assert!(page.notice.is_some() && !page.session.view_state.playing);
+    assert_eq!(page.session().view_state.tool, PointerTool::Point);
+    assert!(page.notice().is_some() && !page.session().view_state.playing);
 }
 
 #[test]
@@ -91,7 +91,7 @@ fn partition_waits_for_a_target_among_two_nodes_as_among_three() {
     press_first_target(&mut two);
     assert_eq!(sides(&two), [0, 1]);
     press(&mut two, PointerTool::Cut);
-    assert!(two.notice.as_ref().unwrap().contains("already"));
+    assert!(two.notice().unwrap().contains("already"));
 
     let mut three = Page::of("08");
     press(&mut three, PointerTool::Cut);

@@ -53,7 +53,7 @@ fn a_remedy_that_does_not_work_is_refused_with_a_reason() {
 fn a_snapshot_that_misses_a_dropped_payment_meets_the_printed_goal() {
     let mut page = go("15", "caught", &vec![(0, ask(1, "transfer 0 30"))]);
     page.intervene(Intervention::Do(Choice::Drop(page.in_flight()[0])));
-    let algorithm = page.session.run.timeline.borrow().setup().algorithm;
+    let algorithm = page.session().run.timeline.borrow().setup().algorithm;
     page.intervene(ask(0, "snapshot").on(algorithm, &mut 1));
     assert_says(&verdict(&mut page).unwrap(), &["is dropped", "270"]);
 }
@@ -62,9 +62,9 @@ fn a_snapshot_that_misses_a_dropped_payment_meets_the_printed_goal() {
 fn a_dead_store_does_not_earn_the_goal_of_a_race_and_the_run_can_go_on() {
     let mut page = race_without_a_store();
     assert_says(&verdict(&mut page).unwrap_err(), &["store"]);
-    let later_us = page.session.run.now_us() + 3_000_000;
-    assert!(play_until(&mut page, |page| page.session.run.now_us() > later_us));
-    assert!(page.progress.reached.is_empty());
+    let later_us = page.session().run.now_us() + 3_000_000;
+    assert!(play_until(&mut page, |page| page.session().run.now_us() > later_us));
+    assert!(page.progress().reached.is_empty());
 }
 
 #[test]
@@ -86,8 +86,8 @@ fn a_dropped_receipt_is_refused_as_lost_and_can_be_had_back() {
     page.act(Action::Undo);
     assert_eq!(page.due(), Some(Intervention::Hold(receipt)));
     assert_eq!(
-        page.session.run.timeline.borrow().branch().journal,
-        page.session.run.scenario.journal
+        page.session().run.timeline.borrow().branch().journal,
+        page.session().run.scenario.journal
     );
 }
 
@@ -152,7 +152,7 @@ fn a_run_gets_the_same_verdict_if_its_experiment_was_not_set_up() {
     let mut page = Page::of("08");
     page.act(Action::OpenNamed("one-leader".to_owned()));
     cut_off(&mut page, 0);
-    assert!(play_until(&mut page, |page| page.progress.reached.contains_key("two-leaders")));
+    assert!(play_until(&mut page, |page| page.progress().reached.contains_key("two-leaders")));
 }
 
 #[test]
@@ -172,7 +172,7 @@ fn a_new_try_begins_once_each_fault_that_the_goal_rules_out_is_undone() {
     };
     let is_met = |moves: &[Act]| {
         let page = go("08", "two-leaders", &moves.iter().map(|one| (1, one.clone())).collect());
-        objective.standing(&page.session.run.timeline.borrow(), 0).reached_us.is_some()
+        objective.standing(&page.session().run.timeline.borrow(), 0).reached_us.is_some()
     };
     assert!(is_met(&[crash(1), restart(1), pause(3)]));
     assert!(!is_met(&[crash(1), pause(3), restart(1)]));
@@ -185,7 +185,7 @@ fn a_drifting_ptp_clock_is_not_blamed_on_a_wait() {
     let mut page = Page::of("10-clock-synchronization");
     page.act(Action::Algorithm("ptp".to_owned()));
     page.intervene(Intervention::Do(Choice::ClockDrift { node: NodeId(2), ppm: 10_000 }));
-    play_until(&mut page, |page| !page.session.run.timeline.borrow().violations().is_empty());
+    play_until(&mut page, |page| !page.session().run.timeline.borrow().violations().is_empty());
 
     let verdict = page.verdict().unwrap();
     let why = verdict.why();

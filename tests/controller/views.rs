@@ -26,7 +26,7 @@ below = "Events"
 
 /// The picture, the panel under it, and the open tool.
 fn on_screen(page: &Page) -> [Option<Tab>; 3] {
-    [page.session.panels.picture(), page.session.panels.below(), page.session.panels.tool()]
+    [page.session().panels.picture(), page.session().panels.below(), page.session().panels.tool()]
 }
 
 const TABLE: Option<Tab> = Some(Tab::Exhibit(0));
@@ -44,7 +44,7 @@ fn an_experiment_shows_the_stage_that_it_needs_and_marks_its_deeds() {
     let mut page = page(TABLE_FIRST).unwrap();
     page.act(Action::SetUp("late-receipt".to_owned()));
     assert_eq!(on_screen(&page), [None, TABLE, None]);
-    assert_eq!(*page.session.run.first, ["hold"]);
+    assert_eq!(*page.session().run.first, ["hold"]);
 }
 
 #[test]
@@ -59,9 +59,9 @@ fn a_view_that_answers_the_bet_waits_for_it() {
     let view = "[experiment.late-receipt]\npicture = \"Orders and charges\"\nanswers_bet = true";
     let mut page = page(view).unwrap();
     page.act(Action::SetUp("late-receipt".to_owned()));
-    assert_eq!(page.session.panels.picture(), None);
+    assert_eq!(page.session().panels.picture(), None);
     page.act(Action::Bet("late-receipt".to_owned(), 0));
-    assert_eq!(page.session.panels.picture(), TABLE);
+    assert_eq!(page.session().panels.picture(), TABLE);
 }
 
 #[test]
@@ -73,11 +73,11 @@ fn escape_closes_a_tool_before_the_dock_and_the_picture_stays() {
 
     page.act(Action::Escape);
     assert_eq!(
-        (on_screen(&page), page.session.view_state.phone_sheet),
+        (on_screen(&page), page.session().view_state.phone_sheet),
         ([None, TABLE, None], PhoneSheet::Expanded)
     );
     page.act(Action::Escape);
-    assert_eq!(page.session.view_state.phone_sheet, PhoneSheet::Collapsed);
+    assert_eq!(page.session().view_state.phone_sheet, PhoneSheet::Collapsed);
 }
 
 #[test]
@@ -102,7 +102,7 @@ fn the_lab_shows_the_stage_beside_the_lessons_picture_and_is_remembered() {
     let mut page = page(TABLE_FIRST).unwrap();
     page.act(Action::Lab(true));
     assert_eq!(
-        (page.session.panels.picture(), page.session.view_state.tab),
+        (page.session().panels.picture(), page.session().view_state.tab),
         (None, Tab::Exhibit(0))
     );
     assert!(page.effects.contains(&Effect::RememberLab(true)));
@@ -137,5 +137,5 @@ fn the_list_of_tools_stays_open_when_the_pointer_leaves_the_diagram() {
     let mut page = Page::of("11");
     page.act(Action::Tools(true));
     page.act(Action::Cone(None));
-    assert!(page.session.panels.is_listing);
+    assert!(page.session().panels.is_listing);
 }

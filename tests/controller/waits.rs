@@ -14,14 +14,14 @@ use presenter::controller::experiment::Try;
 const TURNS_MAX: usize = 16;
 
 fn is_timed(page: &Page) -> bool {
-    attempt(page).waits_every_us(&page.session.run.timeline.borrow()).is_some()
+    attempt(page).waits_every_us(&page.session().run.timeline.borrow()).is_some()
 }
 
 /// Makes a move, or else presses Play, and watches through any decision until the run waits.
 fn take_turn(page: &mut Page, what: Option<Intervention>) {
     page.act(what.map_or(Action::Play, Action::Do));
     page.watch(PATIENCE_MS, |_| false);
-    if page.session.decision().is_some() {
+    if page.session().decision().is_some() {
         page.play(PATIENCE_MS);
     }
 }
@@ -34,7 +34,7 @@ fn every_option_of_a_setting_gets_the_same_time_to_take_effect_at_any_speed() {
         let setting = Choice::Param { index: page.param("wait_for"), value };
         take_turn(&mut page, Some(Intervention::Do(setting)));
         assert_eq!(attempt(&page).state, Try::Waiting);
-        page.session.run.now_us() - page.session.run.opened_us()
+        page.session().run.now_us() - page.session().run.opened_us()
     };
 
     let right_us = played_us(1, SPEED_AUTO);
@@ -52,7 +52,7 @@ fn the_waits_are_even_and_enough_to_reach_the_goal() {
         for _ in 0..TURNS_MAX {
             let is_setting = matches!(page.due(), Some(Intervention::Do(Choice::Param { .. })));
             take_turn(page, page.due());
-            let passed_us = page.session.run.now_us() - page.session.run.opened_us();
+            let passed_us = page.session().run.now_us() - page.session().run.opened_us();
             if attempt(page).is_reached() {
                 return Ok(());
             }

@@ -25,7 +25,7 @@ fn make(page: &mut Page, choice: Choice) {
 }
 
 pub fn ask(page: &mut Page, node: u16, name: &str, arguments: Vec<Argument>) {
-    let world = page.session.run.timeline.borrow().clock().world().clone();
+    let world = page.session().run.timeline.borrow().clock().world().clone();
     let command = world.algorithm().commands().iter().position(|spec| spec.name == name);
     let call = CommandCall { command: command.unwrap().try_into().unwrap(), arguments };
     make(page, Choice::Command { id: world.next_command(0), node: NodeId(node), call });
@@ -33,7 +33,7 @@ pub fn ask(page: &mut Page, node: u16, name: &str, arguments: Vec<Argument>) {
 
 /// When a fact first comes true, if it does in the run's next five seconds or has already.
 fn first_us(page: &Page, fact: &str) -> Option<u64> {
-    let mut run = page.session.run.timeline.borrow().fork_with_script();
+    let mut run = page.session().run.timeline.borrow().fork_with_script();
     run.play_to(run.now_us() + 5_000_000, 6_000).unwrap();
     let index = run.setup().algorithm.facts().iter().position(|info| info.name == fact).unwrap();
     run.fired().iter().find(|fired| usize::from(fired.fact) == index).map(|fired| fired.time_us)
@@ -65,7 +65,7 @@ fn quorums_of_two_among_five_copies_miss_the_readers_write() {
     ask(&mut page, 0, "write", vec![Argument::Text("X".to_owned())]);
     ask(&mut page, 4, "read", Vec::new());
 
-    let timeline = page.session.run.timeline.borrow();
+    let timeline = page.session().run.timeline.borrow();
     let missed = timeline.fired().iter().rev().find_map(|fired| fired.bindings.value("newer"));
     assert_eq!(missed, Some("X"));
 }
@@ -90,10 +90,10 @@ fn a_larger_fan_out_reaches_a_hundred_nodes_sooner() {
 #[test]
 fn a_node_that_joins_a_new_ring_at_once_gets_its_keys() {
     let mut page = staged("05", "sharding", None, &[("tokens", 100)]);
-    assert_eq!(page.session.run.now_us(), 0);
+    assert_eq!(page.session().run.now_us(), 0);
     ask(&mut page, 0, "join", vec![Argument::Number(5), Argument::Number(1)]);
 
-    let timeline = page.session.run.timeline.borrow();
+    let timeline = page.session().run.timeline.borrow();
     let join = &timeline.clock().world().operations()[0];
     assert!(matches!(join.done, Some((_, Outcome::Done(_)))), "{join:?}");
     assert!(timeline.fired().iter().any(|fired| fired.bindings.value("moved").is_some()));
@@ -105,7 +105,7 @@ fn a_request_that_is_refused_on_the_spot_is_told_with_the_reason() {
     page.play(20_000.0);
     ask(&mut page, 0, "join", vec![Argument::Number(1), Argument::Number(1)]);
 
-    let said = &page.session.run.said.as_ref().unwrap().say;
+    let said = &page.session().run.said.as_ref().unwrap().say;
     assert!(said.ends_with("That is refused (“that node is already a member”)."), "{said}");
 }
 
@@ -116,7 +116,7 @@ fn gossip_gets_no_second_value_where_the_picture_shows_no_values() {
         page.act(Action::PauseAt(5_000_000));
         make(&mut page, Choice::Crash(NodeId(0)));
 
-        let timeline = page.session.run.timeline.borrow();
+        let timeline = page.session().run.timeline.borrow();
         let work = next_work(&timeline);
         assert_eq!(matches!(work, Work::Requests(_)), gets_one, "{nodes} nodes");
     }
@@ -141,14 +141,14 @@ fn no_extra_request_brings_back_what_the_reader_has_deleted() {
     let mut page = staged("14", "epidemic", Some(5), &[]);
     page.play(20_000.0);
     ask(&mut page, 0, "delete", vec![Argument::Text("x".to_owned())]);
-    let deleted_us = page.session.run.now_us();
+    let deleted_us = page.session().run.now_us();
     for _ in 0..2 {
         page.play(30_000.0);
         page.act(Action::Pause);
     }
     make(&mut page, Choice::Crash(NodeId(1)));
 
-    let timeline = page.session.run.timeline.borrow();
+    let timeline = page.session().run.timeline.borrow();
     let mut later = timeline.branch().journal.iter().filter(|entry| entry.at.time_us >= deleted_us);
     assert!(!later.any(|entry| is_extra_request(&entry.what)));
 }
@@ -159,7 +159,7 @@ fn a_fault_that_only_another_write_would_show_asks_the_reader_for_one() {
     page.play(60_000.0);
     ask(&mut page, 0, "write", vec![Argument::Number(42)]);
     page.intervene(Intervention::Do(Choice::Crash(NodeId(1))));
-    assert!(page.notice.as_ref().unwrap().contains("Write again"));
+    assert!(page.notice().unwrap().contains("Write again"));
 }
 
 #[test]
@@ -170,11 +170,11 @@ fn faults_can_be_made_at_a_typed_moment() {
         page.intervene(Intervention::Do(Choice::Crash(NodeId(node))));
         page.watch(1_000.0, |_| false);
     }
-    let times = page.session.run.readers_moves().into_iter().map(|entry| entry.at.time_us);
+    let times = page.session().run.readers_moves().into_iter().map(|entry| entry.at.time_us);
     assert_eq!(Vec::from_iter(times), [3_000_000; 2]);
 
     for time_us in [8_000_000, 1_500] {
         page.act(Action::PauseAt(time_us));
-        assert_eq!((page.session.run.now_us(), page.notice.as_deref()), (time_us, None));
+        assert_eq!((page.session().run.now_us(), page.notice()), (time_us, None));
     }
 }

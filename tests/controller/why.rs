@@ -33,7 +33,7 @@ fn flaw(stop: &str, page: &Page) -> Option<&'static str> {
         Some("reads like a log")
     } else if is_doubled(stop) {
         Some("says a thing twice")
-    } else if page.session.attempt.is_some() && stop.starts_with(MATTERED) {
+    } else if page.session().attempt.is_some() && stop.starts_with(MATTERED) {
         Some("weighs the moves of an experiment")
     } else {
         None
@@ -51,27 +51,27 @@ pub fn walk(page: &mut Page) -> Result<Vec<String>, String> {
     let mut said = Vec::new();
     loop {
         page.watch(10_000.0, |_| false);
-        let why = page.session.why().ok_or("there is no replay")?;
+        let why = page.session().why().ok_or("there is no replay")?;
         let stop = why.stop().unwrap();
-        if page.session.view_state.playing || page.session.run.now_us() != stop.time_us() {
+        if page.session().view_state.playing || page.session().run.now_us() != stop.time_us() {
             return Err(format!("the run does not hold at \u{201c}{}\u{201d}", stop.say));
         }
-        if !stop.role.is_empty() && page.session.view_state.highlight.first.is_none() {
+        if !stop.role.is_empty() && page.session().view_state.highlight.first.is_none() {
             return Err(format!("no node is {} at \u{201c}{}\u{201d}", stop.role, stop.say));
         }
         let words = [stop.lead, &stop.say, &stop.means].join(" ").trim().to_owned();
         if words.is_empty() || said.len() == STOPS_MAX {
             return Err(format!("an empty stop, or one too many, follows {said:?}"));
         }
-        if let Some(flaw) = flaw(&words, page).filter(|_| page.external.is_none()) {
+        if let Some(flaw) = flaw(&words, page).filter(|_| page.external().is_none()) {
             return Err(format!("a stop {flaw}: {words}"));
         }
         said.push(words);
         if why.is_at_end() {
             println!(
                 "Lesson {}, {}\n  {}",
-                page.lesson.number,
-                page.session.run.title,
+                page.lesson().number,
+                page.session().run.title,
                 said.join("\n  ")
             );
             return Ok(said);
@@ -84,7 +84,7 @@ pub fn walk(page: &mut Page) -> Result<Vec<String>, String> {
 pub fn finds_every_stop(page: &mut Page, experiment: &Experiment) -> Result<(), String> {
     let coaching = page.coaching(&experiment.id);
     let place = |page: &Page| {
-        let run = page.session.run.timeline.borrow();
+        let run = page.session().run.timeline.borrow();
         (run.journal().to_vec(), run.now_us(), run.step_count(), run.branches().len())
     };
     let before = place(page);
@@ -92,7 +92,7 @@ pub fn finds_every_stop(page: &mut Page, experiment: &Experiment) -> Result<(), 
     let mut written = coaching.why.clone();
     written.retain(|stop| {
         Condition::of(&stop.caption.when).deed() != Some("param")
-            || !occurrences(&stop.caption.when, &page.session.run.timeline.borrow(), 0).is_empty()
+            || !occurrences(&stop.caption.when, &page.session().run.timeline.borrow(), 0).is_empty()
     });
     let said = replay(page)?;
     let rule = coaching.rule.iter().filter(|_| !coaching.why.is_empty());
@@ -112,7 +112,7 @@ pub fn finds_every_stop(page: &mut Page, experiment: &Experiment) -> Result<(), 
     }
     page.act(Action::Walk(Walking::Leave));
     let is_back = place(page) == before && attempt(page).is_reached();
-    if is_back && page.session.view_state.highlight == Highlight::default() {
+    if is_back && page.session().view_state.highlight == Highlight::default() {
         Ok(())
     } else {
         Err("the run has changed".to_owned())
@@ -128,8 +128,8 @@ fn a_way_of_the_readers_own_is_replayed_with_its_own_nodes() {
     let said = replay(&mut page).unwrap();
     assert!(said.len() >= 2 && !said.concat().contains("ode 2"), "{said:?}");
     assert!(
-        page.session.view_state.highlight.dims(NodeId(2))
-            && !page.session.view_state.highlight.dims(NodeId(0))
+        page.session().view_state.highlight.dims(NodeId(2))
+            && !page.session().view_state.highlight.dims(NodeId(0))
     );
 }
 
@@ -137,9 +137,9 @@ fn a_way_of_the_readers_own_is_replayed_with_its_own_nodes() {
 fn the_last_stop_is_the_same_moment_with_the_rule_on_and_any_deed_returns_to_the_readers_run() {
     let mut page = begin("07", "amnesia");
     follow(&mut page, Page::intervene).unwrap();
-    let (reached_us, persist) = (page.session.run.now_us(), page.param("persist"));
+    let (reached_us, persist) = (page.session().run.now_us(), page.param("persist"));
     let look = |page: &Page| {
-        let run = page.session.run.timeline.borrow();
+        let run = page.session().run.timeline.borrow();
         (run.now_us(), run.clock().world().params().value(persist), run.violations().is_empty())
     };
     replay(&mut page).unwrap();
@@ -148,7 +148,7 @@ fn the_last_stop_is_the_same_moment_with_the_rule_on_and_any_deed_returns_to_the
     assert_eq!(look(&page), (reached_us, 0, false));
     page.act(Action::Walk(Walking::Next));
     page.intervene(Intervention::Do(Choice::Crash(NodeId(2))));
-    assert!(page.session.why().is_none());
+    assert!(page.session().why().is_none());
     assert_eq!(look(&page), (reached_us, 0, false));
 }
 
@@ -166,7 +166,7 @@ fn a_run_that_a_search_has_found_is_replayed_before_or_after_it_was_played() {
         page.act(Action::Walk(Walking::Leave));
         assert_eq!(replay(&mut page), Ok(said));
         page.act(Action::Walk(Walking::Leave));
-        let run = page.session.run.timeline.borrow();
+        let run = page.session().run.timeline.borrow();
         assert_eq!((run.branches().len(), run.violations().len()), (2, 1));
     }
 }
@@ -177,13 +177,13 @@ fn an_edited_history_is_explained_model_by_model_until_it_is_edited_again() {
     let goal = page.experiment().unwrap().0.history.clone().unwrap();
     page.act(Action::History(Some(judge::format::lines::parse(&goal.solution).unwrap().into())));
     page.act(Action::Why);
-    assert_eq!(page.session.view_state.model, Some(judge::Model::Linearizable));
+    assert_eq!(page.session().view_state.model, Some(judge::Model::Linearizable));
     page.act(Action::Walk(Walking::Next));
-    assert_eq!(page.session.view_state.model, Some(judge::Model::Sequential));
+    assert_eq!(page.session().view_state.model, Some(judge::Model::Sequential));
     page.act(Action::History(None));
     assert!(
-        page.session.why().is_none()
-            && page.session.view_state.model.is_none()
+        page.session().why().is_none()
+            && page.session().view_state.model.is_none()
             && !attempt(&page).is_reached()
     );
 }

@@ -33,15 +33,15 @@ fn playground(bench: &mut Bench) -> Controller {
     let mut playground =
         Controller::new(Rc::new(lesson), Rc::new(views), bench.staged.topic).unwrap();
     playground.handle(controller::Input::External(Rc::clone(&bench.external)));
-    bench.handle(Input::Stepped(playground.session.run.handle()));
+    bench.handle(Input::Stepped(playground.session().run.handle()));
     playground
 }
 
 /// Goes to the last step of the story, and returns what is said there and on the picture.
 fn ending(playground: &mut Controller) -> (String, Option<Verdict>) {
-    let story = Rc::clone(playground.session.story().expect("the run is told"));
+    let story = Rc::clone(playground.session().story().expect("the run is told"));
     playground.handle(controller::Input::Act(story.lines.last().unwrap().seek()));
-    let timeline = playground.session.run.timeline.borrow();
+    let timeline = playground.session().run.timeline.borrow();
     assert_eq!(story.told(&timeline), story.lines.len());
     (story.lines.last().unwrap().means.clone(), verdict(None, &timeline))
 }
@@ -52,7 +52,7 @@ fn a_failure_is_told_step_by_step_and_its_link_tells_it_again() {
         let mut sender = bench(task);
         check(&mut sender);
         let mut stage = playground(&mut sender);
-        assert_eq!(stage.session.view_state.tab, Tab::Steps);
+        assert_eq!(stage.session().view_state.tab, Tab::Steps);
         let told = ending(&mut stage);
         assert_eq!(matches!(told.1, Some(Verdict::Stuck(_))), is_stuck, "{told:?}");
         assert_eq!(matches!(told.1, Some(Verdict::Broken(_))), !is_stuck, "{told:?}");
@@ -71,14 +71,15 @@ fn a_step_tells_the_answer_that_its_request_got_at_once() {
     check(&mut bench);
 
     let stage = playground(&mut bench);
-    let last = stage.session.story().unwrap().lines.last().unwrap();
+    let last = stage.session().story().unwrap().lines.last().unwrap();
     assert!(last.say.ends_with("is asked: generate. It answers 7."), "{}", last.say);
 }
 
 #[test]
 fn runs_open_with_their_nodes_running_and_no_step_begins_with_a_number() {
-    let status =
-        |stage: &Controller| stage.session.run.timeline.borrow().clock().world().status(NodeId(0));
+    let status = |stage: &Controller| {
+        stage.session().run.timeline.borrow().clock().world().status(NodeId(0))
+    };
     let mut bench = bench("broadcast");
     assert_eq!(status(&playground(&mut bench)), Status::Up);
 
@@ -87,7 +88,7 @@ fn runs_open_with_their_nodes_running_and_no_step_begins_with_a_number() {
     check(&mut bench);
     let stage = playground(&mut bench);
     assert_eq!(status(&stage), Status::Up);
-    let lines = &stage.session.story().unwrap().lines;
+    let lines = &stage.session().story().unwrap().lines;
     assert!(lines.iter().any(|line| line.say.contains(" hears from ")));
     assert!(lines.iter().all(|line| !line.say.starts_with(char::is_numeric)), "{lines:?}");
 }
@@ -103,7 +104,7 @@ fn a_long_failure_lists_the_delivery_that_did_harm_and_the_picture_names_its_pro
     let mut stage = playground(&mut bench);
     let Some(Verdict::Holds(words)) = stage.verdict() else { panic!("{:?}", stage.verdict()) };
     assert_eq!(words, "“Everyone hears” is not overdue");
-    let story = Rc::clone(stage.session.story().unwrap());
+    let story = Rc::clone(stage.session().story().unwrap());
     let told =
         |step: &u64| story.lines.iter().find(|line| line.moment().steps == step + 1).unwrap();
     let causes: Vec<_> = bench.external.causes.iter().map(told).collect();
@@ -127,7 +128,7 @@ fn a_wrong_answer_late_in_a_run_comes_with_the_deliveries_before_it() {
     check(&mut bench);
     let stage = playground(&mut bench);
     let steps: Vec<u64> =
-        stage.session.story().unwrap().lines.iter().map(|line| line.moment().steps - 1).collect();
+        stage.session().story().unwrap().lines.iter().map(|line| line.moment().steps - 1).collect();
     let causes = &bench.external.causes;
     assert!(causes.len() >= 4 && causes.iter().all(|step| steps.contains(step)), "{causes:?}");
     assert_eq!(causes.last(), steps.last());
@@ -147,7 +148,7 @@ fn why_leads_to_the_deliveries_that_matter_with_the_lines_that_ran() {
     for words in said.iter().rev().skip(1) {
         page.act(Action::PreviousMoment);
         if words.contains(" gets “") {
-            let run = page.session.run.timeline.borrow();
+            let run = page.session().run.timeline.borrow();
             let node = run.record().trace.last().unwrap().actor.unwrap();
             let handled = faultline::workbench::handled(run.clock().world(), node).unwrap();
             assert!(!handled.lines.is_empty());
@@ -166,7 +167,7 @@ fn a_link_opens_where_its_sender_stood() {
     let mut reader = bench("paxos");
     reader.handle(Input::Address(sender.link()));
     let opened = playground(&mut reader);
-    assert_eq!((opened.session.run.timeline.borrow().step_count(), &opened.notice), (9, &None));
+    assert_eq!((opened.session().run.timeline.borrow().step_count(), &opened.notice()), (9, &None));
     assert_eq!(bench("lock").handle(Input::Address(sender.link())), [Effect::GoTo("paxos")]);
 }
 
@@ -308,7 +309,7 @@ fn explored(task: &str, source: &str) -> Report {
     let mut page = Page::around(playground(&mut bench));
     page.act(Action::Explore(Exploring::Start));
     page.work();
-    match page.session.explore.asked.as_ref().and_then(|asked| asked.news.clone()) {
+    match page.session().explore.asked.as_ref().and_then(|asked| asked.news.clone()) {
         Some(TaskUpdate::Search(report)) => report,
         _ => panic!("there is no report"),
     }

@@ -180,12 +180,12 @@ pub fn steps_name_their_nodes(
     experiment: &Experiment,
     checked: &Checked,
 ) -> Result<(), String> {
-    let run = page.session.run.timeline.borrow();
+    let run = page.session().run.timeline.borrow();
     let facts = run.setup().algorithm.facts();
     let names = run.clock().world().names();
     let complaint = |(index, (step, words)): (usize, (&String, &String))| {
         let goal = first_steps(&experiment.goal, index + 1);
-        let at_us = goal.progress(&run, page.session.run.opened_us()).reached_us?;
+        let at_us = goal.progress(&run, page.session().run.opened_us()).reached_us?;
         let fired = run.fired().iter().rfind(|fired| {
             fired.time_us <= at_us
                 && facts[usize::from(fired.fact)].name == Condition::of(step).name()

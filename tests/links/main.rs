@@ -433,8 +433,8 @@ fn each_kind_of_broken_link_gets_its_own_sentence() {
         ),
         (
             "newer",
-            sealed(8, &body()),
-            "This link was made by a newer version of the page (format 8). Reload the page to get that version.",
+            sealed(9, &body()),
+            "This link was made by a newer version of the page (format 9). Reload the page to get that version.",
         ),
         (
             "version 0",

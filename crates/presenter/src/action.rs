@@ -54,8 +54,10 @@ pub enum Action {
     RunAgain,
     /// Plays a run that was sent, up to its link's moment.
     WatchFromStart,
-    /// Brings back the reader's own run, which the text or a setting has replaced.
+    /// Brings back the run that a new setup has replaced, or else the reader's latest.
     BackToOwnRun,
+    /// Shows a place's own run in place of the reader's, which it keeps.
+    ShowOriginal,
     /// Restart with the entry of the list of algorithms that has this id.
     Algorithm(String),
     /// Change a setting, as part of the setup or as a move.
@@ -108,6 +110,8 @@ pub enum Action {
     OnCard(String, Box<Action>),
     /// Start an experiment from its beginning.
     SetUp(String),
+    /// The same for the one under way, which keeps the switches that the reader has corrected.
+    StartOver,
     /// Take back the reader's last move in an experiment.
     Undo,
     /// Give the experiment's hint.

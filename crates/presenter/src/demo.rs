@@ -4,16 +4,17 @@
 
 use crate::controller::caption;
 use crate::controller::director::{Brief, Detail, Director, Extent, Gait, Rest};
-use crate::controller::extra_work::{Clients, ExtraWork};
+use crate::controller::extra_work::Clients;
 use crate::controller::moment::Moment;
 use crate::controller::narrator::Sentence;
+use crate::controller::open_run::OpenRun;
 use crate::run::Run;
 use engine::sim::{Error, Intervention, NodeId, RoleKind, Status, Timeline};
 use lessons::Caption;
 use lessons::demo::{Demo, Setting};
 use lessons::goal::Goal;
-use scenario::{Scenario, link};
-use std::cell::{Ref, RefCell};
+use scenario::link;
+use std::cell::Ref;
 use std::rc::Rc;
 use topics::Topic;
 
@@ -26,10 +27,7 @@ const ANSWER_US: u64 = 6_000_000;
 pub struct DemoRun {
     /// The caption of the present moment.
     pub said: Option<Sentence>,
-    scenario: Rc<Scenario>,
-    timeline: Rc<RefCell<Timeline>>,
-    /// A revision counter, so that handles to the run notice a deed.
-    edits: u64,
+    run: OpenRun,
     captions: Rc<[Caption]>,
     director: Director,
     /// The way to its end.
@@ -57,15 +55,16 @@ impl DemoRun {
     ) -> Result<Self, String> {
         let scenario = link::decode(&setting.link, std::slice::from_ref(topic))
             .map_err(|error| error.to_string())?;
-        let mut timeline = scenario.timeline().map_err(|error| error.to_string())?;
-        timeline.seek_at(scenario.moment.at).map_err(|error| error.to_string())?;
+        let at = scenario.moment.at;
+        let run = OpenRun::at_beginning(scenario)?;
+        run.timeline.borrow_mut().seek_at(at).map_err(|error| error.to_string())?;
+        let said = caption::latest(&run.timeline.borrow(), captions);
+        let director = Director::after(run.timeline.borrow().step_count());
 
         Ok(DemoRun {
-            said: caption::latest(&timeline, captions),
-            director: Director::after(timeline.step_count()),
-            scenario: Rc::new(scenario),
-            timeline: Rc::new(RefCell::new(timeline)),
-            edits: 0,
+            said,
+            director,
+            run,
             captions: Rc::clone(captions),
             whole: Leg { until_us: demo.until_us, slowdown: demo.slowdown },
             to_answer: None,
@@ -75,17 +74,17 @@ impl DemoRun {
 
     /// The run.
     pub fn timeline(&self) -> Ref<'_, Timeline> {
-        self.timeline.borrow()
+        self.run.timeline.borrow()
     }
 
     /// A handle for views.
     pub fn handle(&self) -> Run {
-        Run::new(&self.timeline, &self.scenario, self.edits, None, &Rc::default())
+        self.run.handle()
     }
 
     /// The run as it stands, as the text of a link.
     pub fn link(&self) -> Option<String> {
-        link::encode(&self.scenario.share(&self.timeline())).ok()
+        link::encode(&self.run.scenario.share(&self.timeline())).ok()
     }
 
     /// Whether it has come to its end.
@@ -145,7 +144,7 @@ impl DemoRun {
         let extent = Extent { limit_us: leg.until_us, rest, stops_at_harm: false };
         let gait = Gait::Steady(leg.slowdown);
 
-        let mut timeline = self.timeline.borrow_mut();
+        let mut timeline = self.run.timeline.borrow_mut();
         if self.director.needs_course(extent, gait) {
             let brief = self.brief();
             self.director.set_course(&timeline, brief, extent);
@@ -165,15 +164,13 @@ impl DemoRun {
 
     /// Applies interventions now. What the scenario has yet to do is still done.
     pub fn intervene(&mut self, all: Vec<Intervention>) -> Result<(), Error> {
-        let mut timeline = self.timeline.borrow_mut();
-        let before = Moment::now(&timeline);
-        let done = all.into_iter().try_for_each(|what| add_to_script(&mut timeline, what));
-        self.edits += 1;
+        let before = Moment::now(&self.timeline());
+        let script = self.timeline().script().to_vec();
+        let (_, done) = self.run.intervene(all, true, script);
 
         let brief = self.brief();
-        self.director.diverge(&timeline, before);
-        self.director.look_back(&timeline, &brief);
-        drop(timeline);
+        self.director.diverge(&self.run.timeline.borrow(), before);
+        self.director.look_back(&self.run.timeline.borrow(), &brief);
         self.tell();
         if self.waits_at_answers {
             self.head_for_answer()?;
@@ -183,12 +180,8 @@ impl DemoRun {
 
     fn head_for_answer(&mut self) -> Result<(), Error> {
         self.to_answer = None;
-        let extra_work = ExtraWork::after_fault(&self.timeline(), Clients::Busy)?;
-        self.timeline.borrow_mut().schedule(extra_work.entries)?;
-        let Some(answer_us) = extra_work.answer_us else { return Ok(()) };
+        let Some(until_us) = self.run.head_for_answer(Clients::Busy)? else { return Ok(()) };
 
-        // It rests just after the answer, so that the next deed has an instant of its own.
-        let until_us = answer_us + 1;
         let way_us = until_us - self.timeline().now_us();
         let slowdown = self.whole.slowdown.min((ANSWER_US / way_us) as u32);
         self.to_answer = Some(Leg { until_us, slowdown });
@@ -198,11 +191,11 @@ impl DemoRun {
 
     /// Shows the last key moment. A broken promise stays, in a run that the reader has left alone.
     fn tell(&mut self) {
-        let timeline = self.timeline.borrow();
+        let timeline = self.run.timeline.borrow();
         let standing = self.said.as_ref().map(|said| &said.record);
         let key = self.director.moments(Moment::now(&timeline)).last().filter(|key| {
             standing.is_none_or(|standing| {
-                let stays = self.edits == 0 && standing.is_harm() && !key.record.is_harm();
+                let stays = self.run.edits == 0 && standing.is_harm() && !key.record.is_harm();
                 key.moment() > standing.moment && !stays
             })
         });
@@ -222,13 +215,14 @@ impl DemoRun {
             captions: Rc::clone(&self.captions),
             objective: None,
             answers_faults: self
+                .run
                 .scenario
                 .entry()
                 .is_ok_and(|entry| entry.algorithm.has_free_play()),
             steps: Goal::default(),
-            since_us: self.scenario.moment.at.time_us,
+            since_us: self.run.scenario.moment.at.time_us,
             wanted: None,
-            hidden_deeds: 0,
+            hidden_entries: 0,
             span_us: None,
             // At a steady gait, every message has its name and nothing is hurried.
             detail: Detail { reach: 0, routine_ms: f64::INFINITY },
@@ -238,11 +232,4 @@ impl DemoRun {
             chances_us: None,
         }
     }
-}
-
-fn add_to_script(timeline: &mut Timeline, what: Intervention) -> Result<(), Error> {
-    let rest = timeline.script().to_vec();
-    timeline.forget_script();
-    let done = timeline.intervene(what);
-    timeline.schedule(rest).and(done)
 }

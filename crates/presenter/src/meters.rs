@@ -25,12 +25,12 @@ pub struct Meter {
 /// The meters of the experiment under way. A node's own view has none, since no node knows them.
 pub fn of(state: &Controller) -> Vec<Meter> {
     let Some((experiment, attempt)) =
-        state.experiment().filter(|_| state.session.local_view().is_none())
+        state.experiment().filter(|_| state.session().local_view().is_none())
     else {
         return Vec::new();
     };
     let goal = attempt.goal(experiment);
-    let timeline = state.session.run.timeline.borrow();
+    let timeline = state.session().run.timeline.borrow();
     let world = timeline.clock().world();
 
     let meter = |gauge: Gauge| {
@@ -46,7 +46,7 @@ pub fn of(state: &Controller) -> Vec<Meter> {
         let completed = gauge.needs.filter(|_| index < attempt.standing.events.len());
         let value = completed
             .or(gauge.value)
-            .or_else(|| last_reported(&gauge, &timeline, state.session.run.opened_us()));
+            .or_else(|| last_reported(&gauge, &timeline, state.session().run.opened_us()));
         Some(Meter { label: gauge.label, unit: Unit::labeled(gauge.unit), value, least, most })
     };
     world.algorithm().gauges(world).into_iter().filter_map(meter).collect()

@@ -7,10 +7,12 @@
 //!   version 5   as 3, then a bool: whether postcard(RawExtras) follows
 //!   version 6   as 5, with postcard(RawOrigin) before that bool
 //!   version 7   as 5, with postcard(Option<RawOrigin>) · postcard(RawDifference) before that bool
+//!   version 8   as 5, with postcard(RawOrigin, anchor: str, Option<RawDifference>) before that bool
 //! ```
 //!
-//! A comparison is written as version 7, a run with an [`Origin`] as version 6, and else one with a
-//! fingerprint of its events as version 5. Any other is written in the
+//! A run whose [`Origin`] has an anchor is written as version 8, another comparison as version 7,
+//! another run with an origin as version 6, and else one with a fingerprint of its events as version
+//! 5. Any other is written in the
 //! lowest version that fits it: 2 if it has extras, 3 or 4 if an action was applied to many nodes
 //! at once.
 //!
@@ -51,6 +53,8 @@ const VERSION_EVENTS: u8 = 5;
 const VERSION_ORIGIN: u8 = 6;
 /// The format version for two runs side by side.
 const VERSION_COMPARED: u8 = 7;
+/// The format version for a run that names where in the text it was sent from.
+const VERSION_ANCHORED: u8 = 8;
 /// The maximum input length that the decoder accepts.
 pub const LINK_CHARS_MAX: usize = 65_536;
 /// Links up to this length survive email, chat, and address bars. Longer runs should be shared as
@@ -215,7 +219,12 @@ pub fn encode_compared(
     if scenario.moment.is_of_events() || origin.is_some() || difference.is_some() {
         version = VERSION_EVENTS;
         body.extend(postcard::to_allocvec(&repeats).unwrap_or_default());
-        if let Some(difference) = difference {
+        if let Some(origin) = origin.filter(|origin| !origin.anchor.is_empty()) {
+            version = VERSION_ANCHORED;
+            let anchored =
+                (RawOrigin::of(origin), &*origin.anchor, difference.map(RawDifference::of));
+            body.extend(postcard::to_allocvec(&anchored).unwrap_or_default());
+        } else if let Some(difference) = difference {
             version = VERSION_COMPARED;
             let compared = (origin.map(RawOrigin::of), RawDifference::of(difference));
             body.extend(postcard::to_allocvec(&compared).unwrap_or_default());
@@ -328,7 +337,7 @@ pub fn summary(text: &str) -> Result<Summary, LinkError> {
 pub fn origin(text: &str) -> Option<Origin> {
     let sealed = Sealed::of(text).ok()?;
     let parsed = parse(&sealed, Some(|bytes| postcard::take_from_bytes(bytes))).ok()?;
-    parsed.origin.map(RawOrigin::into_origin)
+    parsed.origin.map(|origin| origin.into_origin(parsed.anchor))
 }
 
 /// How the second run of a comparison's link differs; `None` for any other text. [`decode`] checks
@@ -388,7 +397,7 @@ impl Sealed {
                 let version = if is_packed { written - PACKED } else { written };
                 Ok(Sealed { version, is_packed, bytes, has_trailing })
             }
-            version @ VERSION_EVENTS..=VERSION_COMPARED => {
+            version @ VERSION_EVENTS..=VERSION_ANCHORED => {
                 Ok(Sealed { version, is_packed: true, bytes, has_trailing })
             }
             newer => Err(LinkError::Newer(newer)),
@@ -418,6 +427,7 @@ struct Parsed<'a> {
     raw: RawScenario,
     said: RawExtras<'a>,
     origin: Option<RawOrigin<'a>>,
+    anchor: &'a str,
     difference: Option<RawDifference>,
 }
 
@@ -437,19 +447,24 @@ fn parse(sealed: &Sealed, reads: Option<Reads>) -> Result<Parsed<'_>, LinkError>
     } else {
         (Vec::new(), rest)
     };
-    let (origin, difference, rest) = match sealed.version {
+    let (origin, anchor, difference, rest) = match sealed.version {
         VERSION_ORIGIN => {
             let (origin, rest) = postcard::take_from_bytes(rest).map_err(refuse)?;
-            (Some(origin), None, rest)
+            (Some(origin), "", None, rest)
         }
         VERSION_COMPARED => {
             let ((origin, difference), rest) = postcard::take_from_bytes(rest).map_err(refuse)?;
-            (origin, Some(difference), rest)
+            (origin, "", Some(difference), rest)
         }
-        _ => (None, None, rest),
+        VERSION_ANCHORED => {
+            let ((origin, anchor, difference), rest) =
+                postcard::take_from_bytes(rest).map_err(refuse)?;
+            (Some(origin), anchor, difference, rest)
+        }
+        _ => (None, "", None, rest),
     };
     let (has_extras, rest) = match sealed.version {
-        VERSION_EVENTS..=VERSION_COMPARED => postcard::take_from_bytes(rest).map_err(refuse)?,
+        VERSION_EVENTS..=VERSION_ANCHORED => postcard::take_from_bytes(rest).map_err(refuse)?,
         version => (version == VERSION_EXTRAS, rest),
     };
     let (said, rest) = if has_extras {
@@ -465,7 +480,7 @@ fn parse(sealed: &Sealed, reads: Option<Reads>) -> Result<Parsed<'_>, LinkError>
         return Err(LinkError::Damaged);
     }
     repeats::unpack(&mut raw.journal, &repeats).ok_or(LinkError::Damaged)?;
-    Ok(Parsed { raw, said, origin, difference })
+    Ok(Parsed { raw, said, origin, anchor, difference })
 }
 
 fn elevate_extras(said: &RawExtras<'_>, scenario: &Scenario) -> Result<Extras, Invalid> {

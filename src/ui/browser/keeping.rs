@@ -16,6 +16,8 @@ pub struct Work {
     pub is_open: bool,
     /// What the address should have from `#` on; `None` for what the reader came by.
     pub fragment: Option<String>,
+    /// What [`places`] gives back, at any address of this page.
+    pub places: Option<String>,
 }
 
 /// What the address that the page has come to means for its run.
@@ -31,9 +33,13 @@ pub enum Arrival {
 /// Hands over the work whenever the script asks. With `None`, what was kept before stays.
 pub fn serve(work: impl Fn() -> Option<Work> + 'static) -> Option<EventListener> {
     let answer = move |event: &Event| {
-        let Some(Work { text, is_open, fragment }) = work() else { return };
-        let fields: [(&str, JsValue); 3] =
-            [("text", text.into()), ("isOpen", is_open.into()), ("fragment", fragment.into())];
+        let Some(Work { text, is_open, fragment, places }) = work() else { return };
+        let fields: [(&str, JsValue); 4] = [
+            ("text", text.into()),
+            ("isOpen", is_open.into()),
+            ("fragment", fragment.into()),
+            ("places", places.into()),
+        ];
         for (name, value) in fields {
             // An event takes any field.
             let _ = Reflect::set(event, &name.into(), &value);
@@ -61,6 +67,12 @@ pub fn forget() {
 /// Adds a step to the browser's history, for a run that the page has just opened.
 pub fn push(fragment: &str) {
     page::announce("faultline:push", fragment);
+}
+
+/// The runs that the reader has left on this page, as text.
+pub fn places() -> Option<String> {
+    let answered = page::announce("faultline:places", "")?;
+    Reflect::get(&answered, &"text".into()).ok()?.as_string()
 }
 
 /// Call this once at the start, and once for each change of the address.

@@ -5,7 +5,7 @@ use crate::ui::browser::keeping::{self, Arrival, Work};
 use crate::ui::browser::{memory, page};
 use gloo::events::EventListener;
 use presenter::action::Action;
-use presenter::controller::{Controller, Input, Kept};
+use presenter::controller::{Input, Kept, Places};
 use std::cell::Cell;
 use yew::html::Scope;
 
@@ -25,6 +25,11 @@ pub fn input() -> Option<Input> {
     })
 }
 
+/// The runs that the reader has left on this page earlier.
+pub fn places() -> Option<Places> {
+    memory::from_json(&keeping::places()?)
+}
+
 /// Follows the address, and hands the reader's work to the tab.
 pub fn listen(playground: &Scope<Playground>) -> impl Iterator<Item = EventListener> + use<> {
     let link = playground.clone();
@@ -39,23 +44,23 @@ pub fn listen(playground: &Scope<Playground>) -> impl Iterator<Item = EventListe
     let link = playground.clone();
     let has_warned = Cell::new(false);
     let keeper = keeping::serve(move || {
-        let kept = link.get_component()?.controller.as_ref().ok().and_then(keep)?;
+        let playground = link.get_component()?;
+        let state =
+            playground.controller.as_ref().ok().filter(|state| state.session().can_keep())?;
+        let kept = state.keep();
         let is_news = !has_warned.replace(kept.is_err());
-        match kept {
-            Ok(kept) => work(&kept),
+        let work = match kept {
+            Ok(kept) => work(&kept)?,
             Err(why) => {
                 if is_news {
                     link.send_message(Input::Act(Action::Notice(Some(why))));
                 }
-                Some(Work::default())
+                Work::default()
             }
-        }
+        };
+        Some(Work { places: memory::to_json(&state.keep_places()), ..work })
     });
     follower.into_iter().chain(keeper)
-}
-
-fn keep(state: &Controller) -> Option<Result<Kept, String>> {
-    state.session.can_keep().then(|| state.keep())
 }
 
 fn work(kept: &Kept) -> Option<Work> {
@@ -63,7 +68,7 @@ fn work(kept: &Kept) -> Option<Work> {
         return Some(Work::default());
     }
     let text = memory::to_json(kept)?;
-    Some(Work { text, is_open: kept.open.is_some(), fragment: kept.fragment() })
+    Some(Work { text, is_open: kept.open.is_some(), fragment: kept.fragment(), places: None })
 }
 
 /// Whether this input comes while the reader only watches. Messages pass under a resting pointer.

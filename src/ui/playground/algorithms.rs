@@ -12,7 +12,7 @@ use yew::prelude::*;
 /// The list. Under settings that no entry has, it shows the catalog's name.
 pub fn list(state: &Controller, act: &Callback<Action>) -> Html {
     let running = state.preset();
-    let unlisted = state.session.run.scenario.entry().ok().filter(|_| running.is_none());
+    let unlisted = state.session().run.scenario.entry().ok().filter(|_| running.is_none());
     let presets = state.presets();
     let unlisted = unlisted.map(|entry| {
         let has_namesake = presets.iter().any(|preset| preset.name == entry.name);
@@ -23,9 +23,9 @@ pub fn list(state: &Controller, act: &Callback<Action>) -> Html {
         presets,
         unlisted,
         running,
-        views: Rc::clone(&state.views),
-        page: state.lesson.slug.clone(),
-        is_locked: state.session.run.extras.challenge.is_some(),
+        views: Rc::clone(&state.views()),
+        page: state.lesson().slug.clone(),
+        is_locked: state.session().run.extras.challenge.is_some(),
         act: act.clone(),
     };
     part(props, select)

@@ -15,7 +15,7 @@ use crate::ui::widgets::svg::icon;
 use gloo::events::EventListener;
 use presenter::action::{Action, ClickTarget};
 use presenter::controller::Controller;
-use presenter::controller::experiment::Attempt;
+use presenter::controller::experiment::TrySummary;
 use presenter::run::Run;
 use presenter::time::format_time;
 use wasm_bindgen::JsCast;
@@ -54,8 +54,8 @@ pub fn listen(act: &Callback<Action>) -> Vec<EventListener> {
 /// before the goal, the controls, which stand after it, and the result, which stands before the moral.
 pub fn parts(state: &Controller, act: &Callback<Action>) -> Vec<(String, Html)> {
     let mut parts = Vec::new();
-    for (index, experiment) in state.lesson.experiments.iter().enumerate() {
-        let attempt = state.attempt_of(index);
+    for (index, experiment) in state.lesson().experiments.iter().enumerate() {
+        let tried = state.try_of(index);
         let id = &experiment.id;
         if let Some(bet) = &experiment.bet {
             parts.push((
@@ -65,24 +65,24 @@ pub fn parts(state: &Controller, act: &Callback<Action>) -> Vec<(String, Html)> 
         }
         parts.push((
             format!("experiment-{id}-controls"),
-            view_controls(state, index, experiment, act),
+            view_controls(state, index, experiment, tried.as_ref(), act),
         ));
-        parts.push((format!("experiment-{id}-result"), view_result(attempt)));
+        parts.push((format!("experiment-{id}-result"), view_result(tried.as_ref())));
     }
     parts
 }
 
 /// How the run on the page has met the goal.
-fn view_result(attempt: Option<&Attempt>) -> Html {
-    let Some(attempt) = attempt.filter(|attempt| !attempt.result.is_empty()) else {
+fn view_result(tried: Option<&TrySummary>) -> Html {
+    let Some(tried) = tried.filter(|tried| !tried.result.is_empty()) else {
         return Html::default();
     };
-    let lines = attempt.result.iter().map(|one| {
-        html! { <li><span class="result-time">{ format_time(one.time_us()) }</span>{ " " }<span>{ &one.say }</span></li> }
+    let lines = tried.result.iter().map(|(time_us, say)| {
+        html! { <li><span class="result-time">{ format_time(*time_us) }</span>{ " " }<span>{ say }</span></li> }
     });
     html! {
         <div class="experiment-result">
-            <p class="label">{ if attempt.is_solution { "In the solution's run" } else { "In your run" } }</p>
+            <p class="label">{ if tried.is_solution { "In the solution's run" } else { "In your run" } }</p>
             <ol>{ for lines }</ol>
         </div>
     }
@@ -110,13 +110,11 @@ fn view_controls(
     state: &Controller,
     index: usize,
     experiment: &Experiment,
+    tried: Option<&TrySummary>,
     act: &Callback<Action>,
 ) -> Html {
-    let attempt = state.attempt_of(index);
     let is_tried = state.is_on_stage(index)
-        && attempt.is_some_and(|attempt| !attempt.is_solution && !attempt.is_reached());
-    // An outage's story holds the stage, so scrolling doesn't bring up its cards.
-    let is_needed = !state.beats().is_empty();
+        && tried.is_some_and(|tried| !tried.is_solution && tried.reached_us.is_none());
     let open = emits(act, Action::OpenCard(experiment.id.clone()));
     html! {
         <>
@@ -124,14 +122,17 @@ fn view_controls(
                 <div class="experiment-desk">{ settings(state, index, act) }if is_tried { <in-sight/> }</div>
             }
             // A single step is the goal itself, which the card already states.
-            if let Some(attempt) = attempt.filter(|_| experiment.steps.len() > 1) {
-                { checklist(experiment, attempt) }
+            if let Some(tried) = tried.filter(|_| experiment.steps.len() > 1) {
+                { checklist(experiment, tried) }
             }
-            <p class="experiment-now">{ status(state, experiment, attempt) }</p>
-            if state.has_unseen_result(experiment) && state.session.walkthrough().is_none() {
+            <p class="experiment-now">{ status(state, experiment, tried) }</p>
+            if state.has_unseen_result(experiment) && state.session().walkthrough().is_none() {
                 <p>{ task::to_result(state, experiment, act) }</p>
             }
-            <button class="btn btn-main experiment-open" type="button" data-needed={is_needed.then_some("")} onclick={open}>{ "Try it" }</button>
+            <div class="experiment-way">
+                <button class="btn btn-main experiment-open" type="button" onclick={open}>{ "Try it" }</button>
+                <p class="experiment-here">{ "This experiment is in the playground now." }</p>
+            </div>
         </>
     }
 }
@@ -140,7 +141,7 @@ fn view_controls(
 pub fn settings(state: &Controller, index: usize, act: &Callback<Action>) -> Html {
     let Some(props) = ControlsProps::new(state, index, act) else { return Html::default() };
     // What a rule's switch protects would tell how the bet ends.
-    let has_bet = state.lesson.experiments.get(index).is_some_and(|card| card.bet.is_some());
+    let has_bet = state.lesson().experiments.get(index).is_some_and(|card| card.bet.is_some());
     let is_undecided = has_bet && state.bet_answer(index).is_none();
     html! { <div data-undecided={is_undecided.then_some("")}>{ part(props, controls) }</div> }
 }
@@ -154,7 +155,7 @@ pub fn fits_under_task(experiment: &Experiment) -> bool {
 /// of sight.
 pub fn under_task(state: &Controller, index: usize, act: &Callback<Action>) -> Html {
     let Some(settings) = ControlsProps::new(state, index, act) else { return Html::default() };
-    let has_stage = state.session.panels.picture().is_none();
+    let has_stage = state.session().panels.picture().is_none();
     html! { <TaskSettings key={format!("settings of {index}")} {settings} {has_stage}/> }
 }
 
@@ -196,11 +197,11 @@ fn params_with_sliders(timeline: &Timeline) -> Vec<u16> {
 /// The mark on one of the card's controls. Where finding the right one is the task, it waits until
 /// the reader has asked for it.
 pub fn click_target(state: &Controller, experiment: &Experiment) -> Option<ClickTarget> {
-    let attempt = state.session.attempt.as_ref().filter(|attempt| !attempt.is_solution)?;
-    if experiment.controls.len() > 1 && !attempt.has_asked(&state.session.run.timeline.borrow()) {
+    let attempt = state.session().attempt.as_ref().filter(|attempt| !attempt.is_solution)?;
+    if experiment.controls.len() > 1 && !attempt.has_asked(&state.session().run.timeline.borrow()) {
         return None;
     }
-    state.session.view_state.click_target.filter(|click_target| {
+    state.session().view_state.click_target.filter(|click_target| {
         matches!(click_target, ClickTarget::Setting(_) | ClickTarget::Network)
     })
 }
@@ -218,7 +219,7 @@ struct ControlsProps {
 
 impl ControlsProps {
     fn new(state: &Controller, index: usize, act: &Callback<Action>) -> Option<Self> {
-        let experiment = state.lesson.experiments.get(index)?;
+        let experiment = state.lesson().experiments.get(index)?;
         let is_on_stage = state.is_on_stage(index);
         Some(ControlsProps {
             elsewhere: (!is_on_stage).then(|| experiment.id.clone()),
@@ -254,19 +255,10 @@ fn controls(props: &ControlsProps) -> Html {
     }
 }
 
-/// The steps, without those that would give away a move or the end of a bet. They are the solution's,
-/// so at the goal they give way to the account of the reader's own run.
-fn checklist(experiment: &Experiment, attempt: &Attempt) -> Html {
-    let done = attempt.ticked;
-    let count = if attempt.is_reached() && !attempt.is_solution {
-        0
-    } else if attempt.coaching.is_open() && !attempt.is_solution {
-        done
-    } else if experiment.bet.is_some() && attempt.answer(experiment).is_none() {
-        done + 1
-    } else {
-        u32::MAX
-    };
+/// The steps are the solution's, so at the goal they give way to the account of the reader's own run.
+fn checklist(experiment: &Experiment, tried: &TrySummary) -> Html {
+    let done = tried.ticked;
+    let count = tried.listed;
     let item = |(index, label): (u32, &String)| {
         let is_done = index < done;
         html! {
@@ -279,17 +271,17 @@ fn checklist(experiment: &Experiment, attempt: &Attempt) -> Html {
 }
 
 /// How the try has ended. What to do next is said by the task, on the stage.
-fn status(state: &Controller, experiment: &Experiment, attempt: Option<&Attempt>) -> String {
+fn status(state: &Controller, experiment: &Experiment, tried: Option<&TrySummary>) -> String {
     if state.has_unseen_result(experiment) {
         return "The search has ended. It counts once you have been through its result.".to_owned();
     }
-    let Some(attempt) = attempt else { return String::new() };
+    let Some(tried) = tried else { return String::new() };
 
-    match (attempt.reached.reached_us.map(format_time), attempt.is_solution) {
+    match (tried.reached_us.map(format_time), tried.is_solution) {
         (Some(time), true) => format!("The solution reached the goal at {time}. Your turn."),
         (Some(time), false) => format!("Reached at {time}."),
         (None, true) => "The solution is playing.".to_owned(),
-        (None, false) => attempt.state.miss().map(|miss| miss.says.clone()).unwrap_or_default(),
+        (None, false) => tried.miss.clone().unwrap_or_default(),
     }
 }
 
@@ -336,13 +328,14 @@ fn view_bet(
 /// Updates the state of the cards, which are generated as not started.
 pub fn show_states(state: &Controller) {
     let Some(document) = page::document() else { return };
-    for (index, experiment) in state.lesson.experiments.iter().enumerate() {
-        let attempt = state.attempt_of(index);
+    for (index, experiment) in state.lesson().experiments.iter().enumerate() {
+        let tried = state.try_of(index);
+        let tried = tried.as_ref();
         let Some(card) = document.get_element_by_id(&format!("experiment-{}", experiment.id))
         else {
             continue;
         };
-        let has_hint = attempt.is_some_and(|attempt| attempt.has_hint);
+        let has_hint = tried.is_some_and(|tried| tried.has_hint);
         // Attribute names and selectors are valid ones, so none of this can fail.
         let _ = card.toggle_attribute_with_force("data-on-stage", state.is_on_stage(index));
         if has_hint && let Ok(Some(hint)) = card.query_selector("details.hint:not([data-given])") {
@@ -351,9 +344,9 @@ pub fn show_states(state: &Controller) {
         }
 
         let is_repeated =
-            experiment.search.is_none() && attempt.is_some_and(|attempt| !attempt.is_reached());
+            experiment.search.is_none() && tried.is_some_and(|tried| tried.reached_us.is_none());
         let (progress, icon, words) =
-            match (state.progress.reached.contains_key(&experiment.id), attempt) {
+            match (state.progress().reached.contains_key(&experiment.id), tried) {
                 (true, _) if is_repeated => ("reached", "check", "reached before"),
                 (true, _) => ("reached", "check", "reached"),
                 (false, Some(_)) => ("underway", "flag", "under way"),
@@ -372,7 +365,7 @@ pub fn show_states(state: &Controller) {
             ));
         }
         if progress == "reached"
-            && attempt.is_some()
+            && tried.is_some()
             && !is_repeated
             && let Ok(Some(happened)) = card.query_selector("details.happened:not([data-opened])")
         {

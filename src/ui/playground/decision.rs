@@ -18,8 +18,8 @@ pub(super) fn task(state: &Controller, decision: &Deciding, act: &Callback<Actio
     };
 
     match decision.phase {
-        Phase::Answered(picked) if state.session.shows_copy() => {
-            let consequence = state.session.consequence();
+        Phase::Answered(picked) if state.session().shows_copy() => {
+            let consequence = state.session().consequence();
             let (look, class) =
                 if consequence.is_some() { ("decided", "btn btn-main") } else { ("trying", "btn") };
             Task {

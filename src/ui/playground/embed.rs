@@ -37,13 +37,13 @@ pub struct Watch {
 impl Watch {
     /// Call this after each change of the run.
     pub fn follow(&mut self, state: &Controller) {
-        let run = &state.session.run;
+        let run = &state.session().run;
         // A puzzle's page tells of its own goal.
         let challenge = run
             .extras
             .challenge
             .as_ref()
-            .filter(|_| run.opening.is_none() && run.rules.is_none() && is_embedded());
+            .filter(|_| run.replay.is_none() && run.rules.is_none() && is_embedded());
         let is_reached = challenge
             .map(|challenge| challenge.progress(&run.timeline.borrow()).reached_us.is_some());
         let was_open = std::mem::replace(&mut self.is_open, is_reached == Some(false));

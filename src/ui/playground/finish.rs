@@ -13,13 +13,13 @@ const END: &str = "end-of-the-core";
 
 /// Whether the reader has reached the core's goals. The home page judges a lesson in the same way.
 fn is_finished(state: &Controller) -> bool {
-    state.views.core.as_ref().is_some_and(|core| core.is_done(&state.progress))
+    state.views().core.as_ref().is_some_and(|core| core.is_done(&state.progress()))
 }
 
 /// The way from a goal of a finished core back to the text, which still has its summary and its
 /// questions. On a phone, the playground collapses to reveal that.
 pub fn link(state: &Controller, experiment: &Experiment, act: &Callback<Action>) -> Option<Html> {
-    let core = state.views.core.as_ref()?;
+    let core = state.views().core.as_ref()?;
     let is_in_core = core.experiments.iter().any(|(id, _)| *id == experiment.id);
     // An audience doesn't share the presenter's progress.
     if !is_in_core || !is_finished(state) || state.is_presenting() {
@@ -33,19 +33,19 @@ pub fn link(state: &Controller, experiment: &Experiment, act: &Callback<Action>)
 
 /// Fills in the line above the text, and the box at the end of the core.
 pub fn show_in_text(state: &Controller) {
-    let Some(core) = &state.views.core else { return };
+    let Some(core) = &state.views().core else { return };
     let Some(end) = element(END) else { return };
     // The attribute's name is a valid one, so this can't fail.
     let _ = end.toggle_attribute_with_force("data-finished", is_finished(state));
 
     let experiments = core.experiments.len();
     let questions = core.questions.len();
-    let reached = core.reached(&state.progress).filter(|is_reached| *is_reached).count();
+    let reached = core.reached(&state.progress()).filter(|is_reached| *is_reached).count();
     let answered =
-        core.questions.iter().filter(|(id, _)| state.progress.answers.contains_key(id)).count();
+        core.questions.iter().filter(|(id, _)| state.progress().answers.contains_key(id)).count();
     write("score-goals", &format!("{reached} of {experiments}"));
     write("score-bets", &bets_won(state, core));
-    let right = right_first_tries(core, &state.progress);
+    let right = right_first_tries(core, &state.progress());
     write("score-answers", &score(right, answered));
 
     // A core that has grown since the reader finished it stays finished.

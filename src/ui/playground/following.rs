@@ -41,9 +41,15 @@ pub fn go_to_preset(id: &str) {
     page::announce("preset-chosen", "");
 }
 
-/// Has `assets/following.js` bring up the section of a run that was sent.
-pub fn go_to_section(preset_id: &str) {
-    page::announce("preset-received", &format!("{}{preset_id}", preset::ADDRESS));
+/// Has `assets/following.js` bring up the first of these ids that the text has, for a run that was sent.
+pub fn go_to_origin(ids: &[String]) {
+    page::announce("link-received", &ids.join(" "));
+}
+
+/// The id of the heading that the reader is at; empty on a page without a lesson's text.
+pub fn heading() -> String {
+    let playground = page::playground();
+    playground.and_then(|playground| playground.get_attribute("data-heading")).unwrap_or_default()
 }
 
 fn marked_part() -> Option<TextPart> {
@@ -58,6 +64,7 @@ fn marked_part() -> Option<TextPart> {
 
 fn figure(element: &Element) -> Option<Figure> {
     Some(Figure {
+        id: element.id(),
         scenario: element.get_attribute("data-figure")?,
         start_us: time_us(element, "data-start")?,
         end_us: time_us(element, "data-end")?,

@@ -47,20 +47,20 @@ struct Parts {
 
 fn body(state: &Controller, wires: &Wires, host: Option<&Host>) -> Html {
     let act = &wires.act;
-    let shows_all = state.session.local_view().is_none();
-    let split = state.session.comparison.split(&state.session.run).filter(|_| shows_all);
+    let shows_all = state.session().local_view().is_none();
+    let split = state.session().comparison.split(&state.session().run).filter(|_| shows_all);
     let pair = split.as_ref().map(|split| split_view::key(split.shown));
     let Parts { html, evidence, has_task } = run(state, split, wires, host);
-    let tool_room = match state.session.open_tool().filter(|_| shows_all) {
+    let tool_room = match state.session().open_tool().filter(|_| shows_all) {
         Some(Tab::Settings) => Some("settings"),
-        Some(_) if state.session.panels.is_tool_tall => Some("tall"),
+        Some(_) if state.session().panels.is_tool_tall => Some("tall"),
         _ => None,
     };
     html! {
         <div class="pg-body" id="pg-body" data-evidence={evidence} data-words={if has_task { "task" } else { "caption" }}
-            data-pair={pair} data-copy={state.session.shows_copy().then_some("")} data-eyes={state.session.local_view().map(|_| "")}
-            data-tool={state.session.panels.tool().filter(|_| shows_all).map(|_| "")} data-tool-room={tool_room}
-            data-opening={state.is_at_opening().then_some("")} data-tour={state.session.leader().map(|walk| if walk.is_why() { "why" } else { "" })}>
+            data-pair={pair} data-copy={state.session().shows_copy().then_some("")} data-eyes={state.session().local_view().map(|_| "")}
+            data-tool={state.session().panels.tool().filter(|_| shows_all).map(|_| "")} data-tool-room={tool_room}
+            data-opening={state.is_at_opening().then_some("")} data-tour={state.session().leader().map(|walk| if walk.is_why() { "why" } else { "" })}>
             { title::view(state, act) }
             { html }
             if !state.is_at_opening() { { flag(".lesson-head .lesson-tour", "data-begun") } }
@@ -73,30 +73,30 @@ fn body(state: &Controller, wires: &Wires, host: Option<&Host>) -> Html {
 }
 
 fn phone_sheet(state: &Controller, act: &Callback<Action>) -> Html {
-    let is_open = state.session.view_state.phone_sheet == PhoneSheet::Expanded;
+    let is_open = state.session().view_state.phone_sheet == PhoneSheet::Expanded;
     let (sign, next, label) = match is_open {
         true => ("#i-prev", PhoneSheet::Collapsed, "Back to the "),
         false => ("#i-up", PhoneSheet::Expanded, "Open the playground: "),
     };
-    let words = match &state.session.run.said {
+    let words = match &state.session().run.said {
         _ if is_open => "Text".into(),
-        _ if let Some(seen) = state.session.local_view() => seen.thought.clone().into(),
+        _ if let Some(seen) = state.session().local_view() => seen.thought.clone().into(),
         Some(said) if said.is_outdated() => format!("{} {}", said.lead, said.say).into(),
         Some(said) => AttrValue::from(said.say.clone()),
-        None if state.session.run.source.is_section() || state.session.attempt.is_some() => {
-            Rc::clone(&state.session.run.title).into()
+        None if state.session().run.source.is_section() || state.session().attempt.is_some() => {
+            Rc::clone(&state.session().run.title).into()
         }
         None => "The playground: break a real cluster".into(),
     };
     let said = state
-        .session
+        .session()
         .run
         .said
         .as_ref()
-        .filter(|_| !is_open && state.session.local_view().is_none());
+        .filter(|_| !is_open && state.session().local_view().is_none());
     let is_harm = said.is_some_and(|said| said.record.is_harm());
 
-    let is_playing = state.session.view_state.playing;
+    let is_playing = state.session().view_state.playing;
     let (play, play_sign) = if is_playing { ("Pause", "#i-pause") } else { ("Play", "#i-play") };
     let to = act.clone();
     let onclick = move |_| {
@@ -131,8 +131,8 @@ fn notice(notice: &str, act: &Callback<Action>) -> Html {
 
 /// All parts are keyed, so that components survive when the lab or another run opens or closes.
 fn run(state: &Controller, split: Option<SplitView>, wires: &Wires, host: Option<&Host>) -> Parts {
-    if let Some(opening) = &state.session.run.opening {
-        let percent = opening.percent(&state.session.run.timeline.borrow());
+    if let Some(replay) = &state.session().run.replay {
+        let percent = replay.percent(&state.session().run.timeline.borrow());
         let html = html! {
             <div class="pg-wait">
                 <p>{ format!("Replaying the run: {percent}%") }</p>
@@ -143,17 +143,18 @@ fn run(state: &Controller, split: Option<SplitView>, wires: &Wires, host: Option
         };
         return Parts { html, ..Parts::default() };
     }
-    if let Some(seen) = state.session.local_view() {
-        let notice = state.notice.as_ref().map(|words| notice(words, &wires.act));
+    if let Some(seen) = state.session().local_view() {
+        let notice = state.notice().map(|words| notice(words, &wires.act));
         return Parts {
             html: local_view::view(state, seen, notice, &wires.act),
             ..Parts::default()
         };
     }
-    let (run, view_state, act) = (state.session.run.handle(), state.session.view_state, &wires.act);
+    let (run, view_state, act) =
+        (state.session().run.handle(), state.session().view_state, &wires.act);
     let panels = panels(state, split.as_ref(), wires);
     let diagram = || picture::own_diagram(state, act);
-    let shown = state.session.panels.picture().filter(|_| split.is_none());
+    let shown = state.session().panels.picture().filter(|_| split.is_none());
     let other_stage = split.as_ref().map(|split| {
         picture::stage(split.there.clone(), split.look_of_other(view_state), &wires.on_other)
     });
@@ -170,32 +171,32 @@ fn run(state: &Controller, split: Option<SplitView>, wires: &Wires, host: Option
     if let Some(split) = &split {
         words.push(split_view::words(split, caption, act));
     } else {
-        let own = host.and_then(|host| host.below).filter(|_| !state.session.panels.is_lab);
+        let own = host.and_then(|host| host.below).filter(|_| !state.session().panels.is_lab);
         let below = own.map(|draw| draw(&run)).or_else(|| picture::below(state, &panels));
         evidence = below.is_some().then_some(if own.is_some() { "host" } else { "panel" });
         parts.extend(below);
         words.extend(caption);
     }
 
-    let task = host.and_then(|host| host.task.as_ref()).filter(|_| state.session.why().is_none());
+    let task = host.and_then(|host| host.task.as_ref()).filter(|_| state.session().why().is_none());
     let task = task.cloned().or_else(|| task::view(state, act));
     let has_task = task.is_some() || walkthrough.is_some();
     words.extend(walkthrough);
-    words.extend(state.notice.as_ref().map(|words| notice(words, act)));
+    words.extend(state.notice().map(|words| notice(words, act)));
     words.extend(task);
     words.extend(offer::view(state, act));
     parts.push(html! { <div class="pg-words" key="words">{ for words }</div> });
     parts.push(transport::view(state, act));
-    parts.extend((state.session.panels.is_lab && split.is_none()).then(diagram));
+    parts.extend((state.session().panels.is_lab && split.is_none()).then(diagram));
     parts.extend(tabs::view(state, &panels, wires));
     Parts { html: parts.into_iter().collect(), evidence, has_task }
 }
 
 fn caption_props(state: &Controller) -> CaptionStripProps {
-    let (run, timeline) = (&state.session.run, state.session.run.timeline.borrow());
+    let (run, timeline) = (&state.session().run, state.session().run.timeline.borrow());
     // The latest event is read out to a reader who steps, unless a caption already covers it.
     let is_covered = run.said.as_ref().is_some_and(|said| said.time_us() == timeline.now_us());
-    let step = if !state.session.view_state.is_paused || is_covered {
+    let step = if !state.session().view_state.is_paused || is_covered {
         String::new()
     } else {
         last_event(&timeline)
@@ -210,7 +211,7 @@ fn caption_props(state: &Controller) -> CaptionStripProps {
         note,
         step: step.into(),
         speaks: true,
-        extra_requests: state.session.extra_requests(),
+        extra_requests: state.session().extra_requests(),
     }
 }
 
@@ -218,9 +219,9 @@ fn caption_props(state: &Controller) -> CaptionStripProps {
 fn panels(state: &Controller, split: Option<&SplitView>, wires: &Wires) -> PanelsProps {
     let (run, view_state, act) = match split.filter(|split| split.shown == Side::Other) {
         Some(split) => {
-            (split.there.clone(), split.look_of_other(state.session.view_state), &wires.on_other)
+            (split.there.clone(), split.look_of_other(state.session().view_state), &wires.on_other)
         }
-        None => (state.session.run.handle(), state.session.view_state, &wires.act),
+        None => (state.session().run.handle(), state.session().view_state, &wires.act),
     };
     let ViewState { tab, selected, cone, playing, highlight, model, click_target, tool, .. } =
         view_state;
@@ -237,13 +238,13 @@ fn panels(state: &Controller, split: Option<&SplitView>, wires: &Wires) -> Panel
             tool,
             ..ViewState::default()
         },
-        explore: Rc::clone(&state.session.explore),
-        story: state.session.story().cloned(),
-        teach: Rc::clone(&state.teach),
-        compare: Rc::clone(&state.session.comparison.chosen),
+        explore: Rc::clone(&state.session().explore),
+        story: state.session().story().cloned(),
+        teach: Rc::clone(&state.session().teach),
+        compare: Rc::clone(&state.session().comparison.chosen),
         split: split.map(SplitView::at_step),
         settings: settings::Offer::of(state),
-        lesson: Rc::clone(&state.lesson),
+        lesson: Rc::clone(&state.lesson()),
         act: act.clone(),
     }
 }

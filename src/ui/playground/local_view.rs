@@ -38,9 +38,13 @@ pub fn view(
 }
 
 fn task(state: &Controller, act: &Callback<Action>) -> Option<Task> {
-    if let Some(asked) = state.session.decision().filter(|_| state.speaks_for_node()) {
+    if let Some(asked) = state.session().decision().filter(|_| state.speaks_for_node()) {
         return Some(decision::task(state, asked, act));
     }
     let how = "Press “Show everything” to see how it stands.".to_owned();
-    state.session.attempt.as_ref().map(|_| Task { how, ..Task::new("step", "Your experiment", "") })
+    state
+        .session()
+        .attempt
+        .as_ref()
+        .map(|_| Task { how, ..Task::new("step", "Your experiment", "") })
 }

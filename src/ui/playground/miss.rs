@@ -15,12 +15,12 @@ pub fn task(
     attempt: &Attempt,
     act: &Callback<Action>,
 ) -> Option<Task> {
-    let timeline = state.session.run.timeline.borrow();
+    let timeline = state.session().run.timeline.borrow();
     let is_guided = attempt.is_guided(&timeline);
 
     let task = match &attempt.state {
         Try::Missed(miss) if miss.is_over => Task::new("missed", "Missed", &miss.says),
-        _ if state.session.view_state.playing
+        _ if state.session().view_state.playing
             || (attempt.has_asked(&timeline) && !attempt.is_lost()) =>
         {
             return None;
@@ -36,7 +36,7 @@ pub fn task(
     };
 
     // Where the reader has only let the chance go by, Undo takes back the time.
-    let can_undo = attempt.is_over() || !attempt.deeds(&timeline).is_empty();
+    let can_undo = attempt.is_over() || !attempt.moves(&timeline).is_empty();
     let can_go_on = attempt.state.miss().is_some_and(|miss| !miss.is_over);
     let buttons = html! {
         <>
@@ -44,7 +44,7 @@ pub fn task(
             if can_go_on {
                 { button("btn", "Go on", Action::Play, act) }
             } else {
-                { button("btn", "Start over", Action::SetUp(experiment.id.clone()), act) }
+                { button("btn", "Start over", Action::StartOver, act) }
             }
             { help::button(state, experiment, attempt, act) }
         </>

@@ -55,6 +55,9 @@ use std::rc::Rc;
 use wires::Wires;
 use yew::prelude::*;
 
+const STORAGE_BLOCKED: &str = "This browser blocks storage for this site, so your progress will be \
+                               lost when you close the page.";
+
 /// Properties of [`Playground`].
 #[derive(Properties)]
 pub struct PlaygroundProps {
@@ -135,6 +138,10 @@ async fn once_loaded(question: Action) -> Input {
     }
 }
 
+fn tell_checklist(controller: &Controller) {
+    assigned::observer().inspect(|observer| observer.playground(controller));
+}
+
 impl Component for Playground {
     type Message = Input;
     type Properties = PlaygroundProps;
@@ -156,11 +163,11 @@ impl Component for Playground {
         }
         let Prepared { mut controller, hidden_body } = Prepared::take(ctx.props());
         if let Ok(controller) = &mut controller {
-            controller.progress = memory::load(&lesson.slug);
-            controller.stopwatch = page::now_ms;
-            controller.session.view_state.phone_sheet = page::first_sheet();
-            controller.set_lab(!controller.has_text() || page::has_lab());
-            questions::show(lesson, &controller.progress);
+            *controller.progress_mut() = memory::load(&lesson.slug);
+            controller.env_mut().stopwatch = page::now_ms;
+            controller.env_mut().observer = tell_checklist;
+            controller.arrange(!controller.has_text() || page::has_lab(), page::first_sheet());
+            questions::show(lesson, controller.progress());
         }
         let wires = Wires { on_other: act.reform(|action| Action::OnOther(Box::new(action))), act };
         let mut playground = Playground {
@@ -177,6 +184,9 @@ impl Component for Playground {
             address: address::Watch::default(),
             _listeners: listeners,
         };
+        if let Some(places) = host.is_none().then(address::places).flatten() {
+            Component::update(&mut playground, ctx, Input::Restore(places));
+        }
         let first = host.as_ref().map(|host| Input::External(Rc::clone(&host.run)));
         let first = first.or_else(address::input);
         let is_resumed = matches!(&first, Some(Input::Resume(kept, _)) if kept.open.is_some());
@@ -186,7 +196,7 @@ impl Component for Playground {
         // An outage opens with the healthy system at work, and so does the sandbox's first page.
         let is_in_sight = hidden_body.is_none() && page::fragment().is_empty();
         let plays = playground.controller.as_ref().is_ok_and(|state| {
-            !state.reduces_motion
+            !page::reduced_motion()
                 && (!state.beats().is_empty() || !page::all("[data-plays]").is_empty())
         });
         if plays && is_in_sight && !is_resumed {
@@ -206,15 +216,16 @@ impl Component for Playground {
     fn update(&mut self, ctx: &Context<Self>, input: Input) -> bool {
         let Ok(controller) = &mut self.controller else { return false };
         self.hidden_body = None;
-        match input {
-            Input::Frame(_) => self.frame = None,
-            _ => controller.reduces_motion = page::reduced_motion(),
+        let env = controller.env_mut();
+        if let Input::Frame(_) = input {
+            self.frame = None;
+        } else {
+            env.reduces_motion = page::reduced_motion();
+            env.heading = following::heading();
         }
-        controller.explainer = TOOLS.get().loaded().map(|tools| tools.explainer);
+        env.explainer = TOOLS.get().loaded().map(|tools| tools.explainer);
         let input = match input {
-            Input::Act(question @ (Action::Why | Action::Ask(_)))
-                if controller.explainer.is_none() =>
-            {
+            Input::Act(question @ (Action::Why | Action::Ask(_))) if env.explainer.is_none() => {
                 ctx.link().send_future(once_loaded(question));
                 Input::Act(Action::Interrupt)
             }
@@ -222,10 +233,10 @@ impl Component for Playground {
         };
         let is_passive = address::is_passive(&input);
         let effects = controller.handle(input);
-        self.address.follow(is_passive && controller.session.wants_frames());
-        if !controller.session.shows_rule() && !controller.session.shows_copy() {
+        self.address.follow(is_passive && controller.session().wants_frames());
+        if !controller.session().shows_rule() && !controller.session().shows_copy() {
             self.embed.follow(controller);
-            assigned::observer().inspect(|observer| observer.playground(controller));
+            tell_checklist(controller);
         }
         for effect in effects {
             self.perform(ctx, effect);
@@ -239,7 +250,7 @@ impl Component for Playground {
                 <>
                     { frame::view(controller, &self.wires, self.hidden_body.as_ref(), ctx.props().host.as_ref()) }
                     { card::portals(controller, &self.wires.act) }
-                    { questions::shows(&controller.lesson, &controller.progress, &self.wires.act) }
+                    { questions::shows(&controller.lesson(), &controller.progress(), &self.wires.act) }
                 </>
             },
             Err(why) => alert(why.clone()),
@@ -256,13 +267,14 @@ impl Component for Playground {
         if !controller.beats().is_empty() {
             outage::show_in_text(controller);
         }
-        if let Some(host) = ctx.props().host.as_ref().filter(|_| !controller.session.shows_rule()) {
-            let run = controller.session.run.handle().at_step();
+        if let Some(host) = ctx.props().host.as_ref().filter(|_| !controller.session().shows_rule())
+        {
+            let run = controller.session().run.handle().at_step();
             if self.told.replace(run.clone()).as_ref() != Some(&run) {
                 host.on_step.emit(run);
             }
         }
-        if controller.session.run.opening.is_none() {
+        if controller.session().run.replay.is_none() {
             for effect in self.once_drawn.drain(..) {
                 match effect {
                     Effect::Focus(id) => page::focus_on(&id),
@@ -271,7 +283,7 @@ impl Component for Playground {
                 }
             }
         }
-        if !controller.session.wants_frames() {
+        if !controller.session().wants_frames() {
             self.frame = None;
         } else if self.frame.is_none() {
             let link = ctx.link().clone();
@@ -285,23 +297,23 @@ impl Component for Playground {
 impl Playground {
     fn perform(&mut self, ctx: &Context<Self>, effect: Effect) {
         let Ok(controller) = &mut self.controller else { return };
-        let slug = &controller.lesson.slug;
+        let slug = &ctx.props().lesson.slug;
         match effect {
             Effect::Visit => memory::visit(slug),
             Effect::Save => {
                 // The lesson may be open in another tab too, where a bet may have come first.
                 let stored = memory::load(slug);
                 for (id, option) in stored.bets.iter() {
-                    controller.progress.bets.insert(id.clone(), *option);
+                    controller.progress_mut().bets.insert(id.clone(), *option);
                 }
-                controller.progress.absorb(stored);
-                if !memory::save(slug, &controller.progress) {
-                    controller.notice = Some("This browser blocks storage for this site, so your progress will be lost when you close the page.".into());
+                controller.progress_mut().absorb(stored);
+                if !memory::save(slug, &controller.progress()) {
+                    self.wires.act.emit(Action::Notice(Some(STORAGE_BLOCKED.to_owned())));
                 }
             }
             Effect::RememberLab(is_lab) => memory::remember_lab(is_lab),
             Effect::ShowPreset(id) => following::go_to_preset(&id),
-            Effect::ShowSection(id) => following::go_to_section(&id),
+            Effect::ShowOrigin(ids) => following::go_to_origin(&ids),
             Effect::ForgetAddress => keeping::forget(),
             Effect::Start(worker, order) => {
                 let tell = ctx
@@ -332,11 +344,11 @@ impl Playground {
 /// Tells style sheets and scripts what the playground shows.
 fn mark_root(controller: &Controller, is_first: bool) {
     let Some(root) = page::playground() else { return };
-    let phone_sheet = match controller.session.view_state.phone_sheet {
+    let phone_sheet = match controller.session().view_state.phone_sheet {
         PhoneSheet::Collapsed => "bar",
         PhoneSheet::Expanded => "full",
     };
-    let mode = if controller.session.panels.is_lab { "lab" } else { "calm" };
+    let mode = if controller.session().panels.is_lab { "lab" } else { "calm" };
     page::mark(&root, "data-mode", mode);
     page::mark(&root, "data-dock", phone_sheet);
     // The page makes room for the phone's sheet, and may hide its own text until the run is known.
@@ -346,8 +358,11 @@ fn mark_root(controller: &Controller, is_first: bool) {
     }
 
     // The attribute names are valid, so none of this can fail.
-    let _ = root.toggle_attribute_with_force("data-models", controller.session.panels.has_models);
-    page::mark_lab(controller.session.panels.is_lab);
+    let _ = root.toggle_attribute_with_force("data-models", controller.session().panels.has_models);
+    // `assets/print.js` prints the opening's picture in place of a run that only the text has brought up.
+    let is_texts = controller.has_text() && controller.shows_later_run();
+    let _ = root.toggle_attribute_with_force("data-later-run", is_texts);
+    page::mark_lab(controller.session().panels.is_lab);
     if is_first {
         // Tells `assets/replay.js` to replay the input it recorded.
         let _ = root.set_attribute("data-live", "");

@@ -1,5 +1,5 @@
 //! What free play offers in the task's place: to watch a run that was sent, to run an opening again,
-//! to replay with a rule from the start, or to go back to the reader's own run.
+//! to replay with a rule from the start, or to go from the reader's run to the place's own, and back.
 
 use crate::ui::widgets::markup::emits;
 use crate::ui::widgets::svg::icon;
@@ -13,17 +13,19 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
     let replay = match link_summary {
         // A setup that was sent before it was played has nothing to watch again.
         Some(_)
-            if state.session.run.opened_us() == 0
-                && state.session.run.readers_moves().is_empty() =>
+            if state.session().run.opened_us() == 0
+                && state.session().run.readers_moves().is_empty() =>
         {
             None
         }
         Some(_) => Some(("Watch from the start", Action::WatchFromStart)),
         None => state.offer_to_run_again().map(|label| (label, Action::RunAgain)),
     };
-    let offers_own_run = state.offers_own_run();
+    let way_back = state.way_back();
+    let has_returned = state.has_returned();
     let switch = state.offer_to_switch_from_start();
-    if link_summary.is_none() && replay.is_none() && switch.is_none() && !offers_own_run {
+    let has_ways = way_back.is_some() || has_returned;
+    if link_summary.is_none() && replay.is_none() && switch.is_none() && !has_ways {
         return None;
     }
 
@@ -49,8 +51,16 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
             if let Some(label) = switch {
                 <button class="btn" type="button" onclick={emits(act, Action::SwitchFromStart)}>{ label }</button>
             }
-            if offers_own_run {
-                <button class="link-btn" id="own-run" type="button" onclick={emits(act, Action::BackToOwnRun)}>{ state.way_back() }</button>
+            if has_ways {
+                <div class="pg-ways">
+                    if has_returned { <span data-says="">{ "This is your run." }</span> }
+                    if state.offers_original() {
+                        <button class="link-btn" type="button" onclick={emits(act, Action::ShowOriginal)}>{ "Show the original" }</button>
+                    }
+                    if let Some(label) = way_back {
+                        <button class="link-btn" id="own-run" type="button" onclick={emits(act, Action::BackToOwnRun)}>{ label }</button>
+                    }
+                </div>
             }
         </div>
     })

@@ -17,7 +17,7 @@ const NAME: &str = "The replay";
 /// The story's bet, in place of the sentence.
 pub fn bet(state: &Controller, act: &Callback<Action>) -> Option<Html> {
     let (question, options) = state.story_bet()?;
-    let shown = order::shown(&state.lesson.slug, options, String::as_str);
+    let shown = order::shown(&state.lesson().slug, options, String::as_str);
     let option = |(place, (index, text)): (usize, (u8, &String))| {
         let onclick = emits(act, Action::Bet(BET.to_owned(), index));
         html! { <button class="btn" id={(place == 0).then_some("story-bet")} type="button" {onclick}>{ text }</button> }
@@ -33,7 +33,7 @@ pub(super) fn strip(state: &Controller, act: &Callback<Action>) -> Option<Strip>
     Some(Strip {
         name: NAME,
         at: beat.label.clone(),
-        say: sentence(state, beat, &state.session.tour()?.stop()?.say),
+        say: sentence(state, beat, &state.session().tour()?.stop()?.say),
         onward: Some(onward(state, beat, act)),
         leave: leave("Take over", act),
     })
@@ -46,7 +46,7 @@ fn onward(state: &Controller, beat: &Beat, act: &Callback<Action>) -> Html {
         return next(is_there, act);
     };
     let on_call = state
-        .lesson
+        .lesson()
         .experiments
         .first()
         .filter(|first| first.search.is_none() && beat.verdict.is_empty());
@@ -64,7 +64,7 @@ fn sentence(state: &Controller, beat: &Beat, say: &str) -> Html {
     if let Some(words) = beat.on_the_way.as_ref().filter(|_| state.beat_reached().is_none()) {
         return html! { words };
     }
-    let lead = match beat.settles.zip(state.progress.bets.get(BET)) {
+    let lead = match beat.settles.zip(state.progress().bets.get(BET)) {
         Some((right, placed)) if right == *placed => "You called it.",
         Some(_) => "You lost your bet.",
         None => &beat.verdict,
@@ -78,7 +78,7 @@ pub fn show_in_text(state: &Controller) {
     for place in page::all("[data-beat]") {
         let id = place.id();
         let _ = place
-            .toggle_attribute_with_force("data-seen", state.progress.reached.contains_key(&id));
+            .toggle_attribute_with_force("data-seen", state.progress().reached.contains_key(&id));
         let _ = place.toggle_attribute_with_force(
             "data-playing",
             state.beat().is_some_and(|beat| beat.id == id),

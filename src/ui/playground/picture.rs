@@ -39,25 +39,25 @@ pub fn diagram(
 
 /// The diagram of the reader's run.
 pub fn own_diagram(state: &Controller, act: &Callback<Action>) -> Html {
-    diagram(state.session.run.handle(), state.session.view_state, (Side::Mine, None), act)
+    diagram(state.session().run.handle(), state.session().view_state, (Side::Mine, None), act)
 }
 
 /// A panel that no tab leads to.
 fn standing(state: &Controller, tab: Tab, props: &PanelsProps) -> Html {
-    let title = tab.title(&state.session.run.exhibits);
+    let title = tab.title(&state.session().run.exhibits);
     html! { <div class="panel" key={tab.id()} role="group" aria-label={title} tabindex="0">{ panels::content(tab, props) }</div> }
 }
 
 /// The panel under the picture; `None` if the picture is all the evidence.
 pub fn below(state: &Controller, panels: &PanelsProps) -> Option<Html> {
-    let tab = state.session.panels.below()?;
+    let tab = state.session().panels.below()?;
     let content = match tab {
-        _ if state.session.panels.is_waiting => note("This appears after your bet."),
+        _ if state.session().panels.is_waiting => note("This appears after your bet."),
         Tab::Timeline => own_diagram(state, &panels.act),
         _ => standing(state, tab, panels),
     };
     Some(html! {
-        <div class="pg-below" key="below"><h3>{ tab.title(&state.session.run.exhibits) }</h3>{ content }</div>
+        <div class="pg-below" key="below"><h3>{ tab.title(&state.session().run.exhibits) }</h3>{ content }</div>
     })
 }
 
@@ -65,14 +65,14 @@ pub fn below(state: &Controller, panels: &PanelsProps) -> Option<Html> {
 /// picture for what it shows, and leaves faults to the stage.
 fn verbs_of_panel(state: &Controller, tab: Tab, act: &Callback<Action>) -> Html {
     if tab == Tab::Explore
-        || state.session.attempt.is_some()
-        || state.session.walkthrough().is_some()
+        || state.session().attempt.is_some()
+        || state.session().walkthrough().is_some()
     {
         return Html::default();
     }
 
-    let run = state.session.run.handle();
-    html! { <div class="stage-tools">{ verbs::view(&run, state.session.view_state, Drawn::Nothing, act) }</div> }
+    let run = state.session().run.handle();
+    html! { <div class="stage-tools">{ verbs::view(&run, state.session().view_state, Drawn::Nothing, act) }</div> }
 }
 
 /// How many buttons follow the faults in the stage's top band. The promise gets the rest of it.
@@ -93,17 +93,17 @@ pub fn view(
     panels: &PanelsProps,
     act: &Callback<Action>,
 ) -> Html {
-    let mut run = state.session.run.handle();
+    let mut run = state.session().run.handle();
     // The director features messages of this run alone, which would make equal runs look different.
     if other_stage.is_none() {
-        run.featured = state.session.featured();
+        run.featured = state.session().featured();
     }
     run.solution = state.pending_solution();
     run.has_local_view = true;
     run.explains = state.can_ask();
-    if let (Some(attempt), Some(_)) = (&state.session.attempt, state.session.view_state.menu)
-        && attempt.is_guided(&state.session.run.timeline.borrow())
-        && let Some(due) = attempt.due(&state.session.run.timeline.borrow())
+    if let (Some(attempt), Some(_)) = (&state.session().attempt, state.session().view_state.menu)
+        && attempt.is_guided(&state.session().run.timeline.borrow())
+        && let Some(due) = attempt.due(&state.session().run.timeline.borrow())
     {
         if let Intervention::Do(Choice::Command { call, .. }) = due {
             let commands = run.timeline().setup().algorithm.commands();
@@ -114,15 +114,15 @@ pub fn view(
             run.first = [deed.name.to_owned()].into();
         }
     }
-    let subject = state.session.panels.subject().filter(|_| panels.split.is_none());
-    let subject = subject.and_then(|tab| tab.title(&state.session.run.exhibits));
+    let subject = state.session().panels.subject().filter(|_| panels.split.is_none());
+    let subject = subject.and_then(|tab| tab.title(&state.session().run.exhibits));
     let buttons = buttons_in_band(&run);
     let is_crowd = Layout::is_crowd(run.scenario.nodes);
     let is_full = buttons > 1 || is_crowd || subject.is_some();
-    let is_aiming = state.session.view_state.tool != PointerTool::Point;
+    let is_aiming = state.session().view_state.tool != PointerTool::Point;
     let drawing = match shown {
-        None => stage(run, state.session.view_state, act),
-        Some(Tab::Timeline) => diagram(run, state.session.view_state, (Side::Mine, None), act),
+        None => stage(run, state.session().view_state, act),
+        Some(Tab::Timeline) => diagram(run, state.session().view_state, (Side::Mine, None), act),
         Some(tab) => standing(state, tab, panels),
     };
     html! {

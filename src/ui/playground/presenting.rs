@@ -63,7 +63,7 @@ pub fn list(state: &Controller, act: &Callback<Action>) -> Html {
         }
     };
 
-    let experiments = &state.lesson.experiments;
+    let experiments = &state.lesson().experiments;
     html! {
         if state.is_presenting() && !experiments.is_empty() {
             <div class="tools-experiments" role="group" aria-label="Experiments">
@@ -82,7 +82,7 @@ pub fn onward(
     words: &str,
     act: &Callback<Action>,
 ) -> Option<Html> {
-    let experiment = state.lesson.experiments.get(index).filter(|_| state.is_presenting())?;
+    let experiment = state.lesson().experiments.get(index).filter(|_| state.is_presenting())?;
     let onclick = emits(act, Action::SetUp(experiment.id.clone()));
     Some(
         html! { <button class="btn btn-main" id="tour-next" type="button" {onclick}>{ words }</button> },

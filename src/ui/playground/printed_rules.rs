@@ -43,7 +43,7 @@ pub fn show_in_text(state: &Controller, listings: &mut [Listing]) {
 }
 
 fn latest_step(state: &Controller) -> Option<Step> {
-    let timeline = state.session.run.timeline.borrow();
+    let timeline = state.session().run.timeline.borrow();
     let event = timeline.record().trace.events().rev().find(|event| !event.rules.is_empty())?;
     let node = event.actor.map(|node| timeline.clock().world().names().full(node));
     Some(Step { rules: event.rules.to_vec(), node: node.unwrap_or_default() })

@@ -51,8 +51,8 @@ pub fn groups(state: &Controller, open: Option<Tab>, act: &Callback<Action>) -> 
 /// The tabs and the open panel; `None` if no tool is open.
 pub fn view(state: &Controller, panels: &PanelsProps, wires: &Wires) -> Option<Html> {
     let act = &wires.act;
-    let is_lab = state.session.panels.is_lab;
-    let asked = state.session.open_tool()?;
+    let is_lab = state.session().panels.is_lab;
+    let asked = state.session().open_tool()?;
     let mut tabs = match asked.group() {
         Some(group) => state.tools_in(group),
         None => vec![(asked, asked.title(&[])?)],
@@ -75,8 +75,10 @@ pub fn view(state: &Controller, panels: &PanelsProps, wires: &Wires) -> Option<H
         _ if is_stacked => {
             ("panel panel-stack", stack::view(tabs.iter().map(|(tab, _)| *tab), open, panels))
         }
-        Tab::Timeline if let Some(split) = state.session.comparison.split(&state.session.run) => {
-            ("panel panel-halves", split_view::diagrams(&split, state.session.view_state, wires))
+        Tab::Timeline
+            if let Some(split) = state.session().comparison.split(&state.session().run) =>
+        {
+            ("panel panel-halves", split_view::diagrams(&split, state.session().view_state, wires))
         }
         Tab::Timeline => ("panel panel-diagram", picture::own_diagram(state, act)),
         Tab::Card => ("panel", card::settings(state, state.experiment()?.1.index, act)),
@@ -86,7 +88,7 @@ pub fn view(state: &Controller, panels: &PanelsProps, wires: &Wires) -> Option<H
     let panel = html! { <div {class} role="tabpanel" id="panel" tabindex="0" key={open.id()} aria-labelledby={open.id()}>{ content }</div> };
     let can_close = !is_lab || open == Tab::Settings;
     let is_tall =
-        (!matches!(open, Tab::Settings | Tab::Card)).then_some(state.session.panels.is_tool_tall);
+        (!matches!(open, Tab::Settings | Tab::Card)).then_some(state.session().panels.is_tool_tall);
     Some(html! {
         <div class="pg-tabs" key="tabs">
             if is_lab {

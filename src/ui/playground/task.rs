@@ -63,10 +63,10 @@ impl Task {
 /// The strip; `None` outside an experiment.
 pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
     let (experiment, attempt) =
-        state.experiment().filter(|_| state.session.walkthrough().is_none())?;
+        state.experiment().filter(|_| state.session().walkthrough().is_none())?;
     let mut task = current(state, experiment, attempt, act);
     if attempt.is_race()
-        && state.session.view_state.is_paused
+        && state.session().view_state.is_paused
         && matches!(task.state, "step" | "open")
     {
         task.how = format!("{RACE} {}", task.how);
@@ -82,11 +82,11 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
     let mut settings = None;
     if experiment.has_settings()
         && !attempt.is_solution
-        && matches!(task.state, "step" | "open" | "short")
+        && matches!(task.state, "step" | "open" | "short" | "missed")
     {
         // Style sheets show it where the card is out of sight.
         let onclick = emits(act, Action::Tab(Tab::Card));
-        let is_open = state.session.panels.tool() == Some(Tab::Card);
+        let is_open = state.session().panels.tool() == Some(Tab::Card);
         settings =
             card::fits_under_task(experiment).then(|| card::under_task(state, attempt.index, act));
         let is_targeted =
@@ -111,8 +111,8 @@ fn current(
     attempt: &Attempt,
     act: &Callback<Action>,
 ) -> Task {
-    let is_guided = attempt.is_guided(&state.session.run.timeline.borrow());
-    match (&experiment.bet, state.session.decision()) {
+    let is_guided = attempt.is_guided(&state.session().run.timeline.borrow());
+    match (&experiment.bet, state.session().decision()) {
         (Some(bet), _) if state.asks_audience() => ask(experiment, bet, act),
         (_, Some(decision)) => super::decision::task(state, decision, act),
         _ if experiment.search.is_some() => search(state, experiment, attempt, act),
@@ -154,10 +154,10 @@ fn alone(
     attempt: &Attempt,
     act: &Callback<Action>,
 ) -> Task {
-    let timeline = state.session.run.timeline.borrow();
-    let is_untouched = attempt.deeds(&timeline).is_empty();
+    let timeline = state.session().run.timeline.borrow();
+    let is_untouched = attempt.moves(&timeline).is_empty();
     let how = match attempt.state {
-        _ if state.session.view_state.playing => "",
+        _ if state.session().view_state.playing => "",
         _ if attempt.waits_every_us(&timeline).is_some() => {
             "You pick the moment: move now, or press Play to go on a little."
         }
@@ -193,7 +193,7 @@ fn why(experiment: &Experiment, attempt: &Attempt, act: &Callback<Action>) -> Ht
 
 /// The button that takes the reader to a search's result: its run, or what it shows that there is none.
 pub fn to_result(state: &Controller, experiment: &Experiment, act: &Callback<Action>) -> Html {
-    let has_run = state.session.explore.asked.as_ref().and_then(Asked::found).is_some();
+    let has_run = state.session().explore.asked.as_ref().and_then(Asked::found).is_some();
     let act = act.clone();
     let onclick = move |_| {
         act.emit(Action::PhoneSheet(if has_run {
@@ -217,7 +217,7 @@ fn search(
     act: &Callback<Action>,
 ) -> Task {
     if state.has_unseen_result(experiment) {
-        let has_run = state.session.explore.asked.as_ref().and_then(Asked::found).is_some();
+        let has_run = state.session().explore.asked.as_ref().and_then(Asked::found).is_some();
         let words = match (state.beats(), has_run) {
             ([], true) => "The search has found a run.",
             ([], false) => "Within its bounds, the search has found no such run.",
@@ -233,7 +233,7 @@ fn search(
         return Task { buttons, ..Task::new("result", "The result", words) };
     }
     if state.is_met(experiment) {
-        let how = match state.session.explore.asked.as_ref().and_then(|asked| asked.found()) {
+        let how = match state.session().explore.asked.as_ref().and_then(|asked| asked.found()) {
             Some(_) => "Press \u{201c}Play this run\u{201d} to see it step by step.",
             None => "",
         };
@@ -250,12 +250,12 @@ fn search(
     }
     let search = Action::Explore(Exploring::Goal(experiment.id.clone()));
     let buttons = html! {
-        if !state.session.explore.is_running() {
+        if !state.session().explore.is_running() {
             { button("btn btn-main", "Start the search", search, act) }
             { help::button(state, experiment, attempt, act) }
         }
     };
-    match state.session.search_miss(experiment) {
+    match state.session().search_miss(experiment) {
         Some(says) => Task { buttons, ..Task::new("short", "Not yet", says) },
         None => Task { buttons, ..Task::new("step", "Your task", step_label(experiment, attempt)) },
     }
@@ -303,7 +303,7 @@ fn step_label<'a>(experiment: &'a Experiment, attempt: &'a Attempt) -> &'a str {
 }
 
 fn step(state: &Controller, experiment: &Experiment, attempt: &Attempt) -> Task {
-    let timeline = state.session.run.timeline.borrow();
+    let timeline = state.session().run.timeline.borrow();
     let (done, all) = (attempt.reached.done as usize, experiment.steps.len());
     let is_asked_for = attempt.has_asked(&timeline);
     let label = if is_asked_for {
@@ -324,7 +324,7 @@ fn step(state: &Controller, experiment: &Experiment, attempt: &Attempt) -> Task 
                 .get(done)
                 .is_none_or(|step| Condition::of(step).deed() != Some("param"))
     };
-    let due = attempt.due(&timeline).filter(|_| state.session.panels.picture().is_none());
+    let due = attempt.due(&timeline).filter(|_| state.session().panels.picture().is_none());
     let control = due.and_then(|what| knobs::making(what, &timeline));
 
     // The step's own words would only say the same again.
@@ -370,7 +370,7 @@ fn step(state: &Controller, experiment: &Experiment, attempt: &Attempt) -> Task 
         }
         // The step says what to do to the selection.
         _ if matches!(
-            state.session.view_state.click_target,
+            state.session().view_state.click_target,
             Some(ClickTarget::SelectAll | ClickTarget::CrashMany)
         ) =>
         {
@@ -378,7 +378,7 @@ fn step(state: &Controller, experiment: &Experiment, attempt: &Attempt) -> Task 
         }
         // An exhibit has neither nodes nor the stage's buttons, and the step says what to do in it.
         (Some(Intervention::Do(Choice::Command { .. } | Choice::Heal)), ..)
-            if state.session.panels.picture().is_some() =>
+            if state.session().panels.picture().is_some() =>
         {
             String::new()
         }
@@ -386,7 +386,7 @@ fn step(state: &Controller, experiment: &Experiment, attempt: &Attempt) -> Task 
         (None, Some(spec)) if done + 1 == all && !waits => {
             format!("The goal needs another value for \u{201c}{}\u{201d}.", spec.label)
         }
-        _ if state.session.view_state.playing => String::new(),
+        _ if state.session().view_state.playing => String::new(),
         _ if only_plays => "Press Play.".to_owned(),
         _ if waits => "Press Play. The run will wait for you.".to_owned(),
         _ => "Follow the experiment's card, and press Play.".to_owned(),

@@ -17,24 +17,24 @@ use yew::prelude::*;
 
 /// The title bar. Style sheets decide which of the buttons for embedding and presenting are seen.
 pub fn view(state: &Controller, act: &Callback<Action>) -> Html {
-    let (run, is_listing) = (state.session.run.handle(), state.session.panels.is_listing);
+    let (run, is_listing) = (state.session().run.handle(), state.session().panels.is_listing);
     let here = run.clone();
-    let difference = state.session.comparison.difference();
+    let difference = state.session().comparison.difference();
     // Build the link on click, since the position changes every frame.
     let leave = Callback::from(move |event: MouseEvent| link_to_now(&here, difference, &event));
-    let shows_all = state.session.local_view().is_none();
+    let shows_all = state.session().local_view().is_none();
     html! {
         <div class="pg-title">
             { algorithms::list(state, act) }
             { scenario(state) }
             if shows_all && state.puzzle().is_none() { { rules_off(state, act) } }
-            if shows_all && run.timeline().clock().is_manual() && state.session.story().is_none() {
+            if shows_all && run.timeline().clock().is_manual() && state.session().story().is_none() {
                 <button class="btn btn-quiet pg-manual" type="button" aria-disabled={run.locks(&Intervention::Manual(false)).map(|_| "true")}
                     onclick={emits(act, Action::Do(Intervention::Manual(false)))}>
-                    { "Let the clock deliver" }{ target_pointer(state.session.view_state.click_target == Some(ClickTarget::Clock)) }
+                    { "Let the clock deliver" }{ target_pointer(state.session().view_state.click_target == Some(ClickTarget::Clock)) }
                 </button>
             }
-            if !state.lesson.tour.is_empty() && state.session.tour().is_none() {
+            if !state.lesson().tour.is_empty() && state.session().tour().is_none() {
                 <a class="btn btn-quiet pg-tour" href="#tour">{ icon("#i-play") }{ "Tour" }</a>
             }
             <button class="btn btn-quiet" id="reset" type="button" onclick={emits(act, Action::Reset)}>{ icon("#i-reset") }{ "Reset" }</button>
@@ -45,7 +45,7 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Html {
             <button class="btn btn-quiet pg-panels" type="button" data-switch="panels">{ "Panels" }</button>
             <button class="btn btn-quiet present-out" type="button" data-switch="present">{ "Stop presenting" }</button>
             <a class="btn btn-quiet pg-out" href="./" target="_blank" rel="noopener" onclick={leave}>{ "Open in Faultline" }</a>
-            if state.session.panels.is_lab && state.has_text() {
+            if state.session().panels.is_lab && state.has_text() {
                 <button class="btn btn-main" id="leave-lab" type="button" onclick={emits(act, Action::Lab(false))}>{ "Leave the lab" }</button>
             }
             <button class="btn btn-quiet" id="tools" type="button" aria-expanded={is_listing.to_string()} onclick={emits(act, Action::Tools(!is_listing))}>
@@ -58,7 +58,7 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Html {
 
 /// The reader's setup, or else the scenario's title. A node's view shows neither.
 fn scenario(state: &Controller) -> Html {
-    if state.session.local_view().is_some() {
+    if state.session().local_view().is_some() {
         return html! { <span class="pg-scenario"/> };
     }
     if let Some(setup) = state.setup_title() {
@@ -68,13 +68,13 @@ fn scenario(state: &Controller) -> Html {
     }
 
     // A scenario's title may describe a state that the reader has since changed.
-    let run = &state.session.run;
+    let run = &state.session().run;
     let is_changed = run.timeline.borrow().journal().len() > run.scenario.journal.len();
     html! { <span class="pg-scenario" data-changed={is_changed.then_some("")}>{ AttrValue::from(Rc::clone(&run.title)) }</span> }
 }
 
 fn settings(state: &Controller, act: &Callback<Action>) -> Html {
-    let is_open = state.session.open_tool() == Some(Tab::Settings);
+    let is_open = state.session().open_tool() == Some(Tab::Settings);
     let action = if is_open { Action::CloseTab } else { Action::Tab(Tab::Settings) };
     html! {
         <button class="btn btn-quiet" id="settings" type="button" aria-label="Settings" aria-expanded={is_open.to_string()} onclick={emits(act, action)}>
@@ -85,17 +85,17 @@ fn settings(state: &Controller, act: &Callback<Action>) -> Html {
 
 /// How many safety rules the reader has turned off. Those that the scenario turns off are its subject.
 fn rules_off(state: &Controller, act: &Callback<Action>) -> Html {
-    let timeline = state.session.run.timeline.borrow();
+    let timeline = state.session().run.timeline.borrow();
     let now = timeline.clock().world().params();
     // A search may start from other rules than its scenario has.
     let start = if state.has_free_setup() {
-        state.session.run.as_given()
+        state.session().run.as_given()
     } else {
-        Rc::clone(&state.session.run.scenario)
+        Rc::clone(&state.session().run.scenario)
     };
     let given = &start.params;
     let specs = (0u16..).zip(timeline.setup().algorithm.params());
-    let is_own = state.session.run.source.name.is_some() && !state.session.panels.is_lab;
+    let is_own = state.session().run.source.base.is_some() && !state.session().panels.is_lab;
     let off = specs.filter(|(index, spec)| {
         spec.protects().is_some() && now.value(*index) == 0 && !(is_own && given.value(*index) == 0)
     });
@@ -123,7 +123,7 @@ fn tools(state: &Controller, act: &Callback<Action>) -> Html {
                 { super::presenting::list(state, act) }
                 { tabs::groups(state, None, act) }
                 <div class="tools-ways">
-                    if !state.session.panels.is_lab && state.puzzle().is_none() {
+                    if !state.session().panels.is_lab && state.puzzle().is_none() {
                         <button class="tool" type="button" onclick={emits(act, Action::Lab(true))}>
                             { "Open the lab " }<small>{ "stage, timeline, and a tool at once" }</small>
                         </button>

@@ -24,7 +24,7 @@ pub(super) struct Strip {
 
 /// The sentence and its navigation; `None` if the reader has the run.
 pub fn view(state: &Controller, act: &Callback<Action>) -> Option<Html> {
-    let walk = state.session.walkthrough()?;
+    let walk = state.session().walkthrough()?;
     let strip = match walk.subject {
         Subject::Tour { asks: true } => return outage::bet(state, act),
         Subject::Tour { .. } => outage::strip(state, act).or_else(|| tour(state, walk, act)),
@@ -74,7 +74,7 @@ pub(super) fn leave(words: &'static str, act: &Callback<Action>) -> Html {
 }
 
 fn tour(state: &Controller, walk: &Walkthrough, act: &Callback<Action>) -> Option<Strip> {
-    let first = state.lesson.experiments.first().filter(|_| walk.is_at_end());
+    let first = state.lesson().experiments.first().filter(|_| walk.is_at_end());
     let onward = first.map(|first| {
         if let Some(button) = presenting::onward(state, 0, "First experiment", act) {
             return button;
@@ -108,7 +108,7 @@ fn why(state: &Controller, walk: &Walkthrough, act: &Callback<Action>) -> Option
         at: format!("{} of {}", walk.index + 1, walk.stops.len()),
         say: html! {
             // A sentence is true only once the picture has come to its stop.
-            if walk.has_arrived(state.session.run.now_us()) {
+            if walk.has_arrived(state.session().run.now_us()) {
                 if !stop.lead.is_empty() { <b>{ stop.lead }</b>{ " " } }
                 { &stop.say }
                 if !stop.means.is_empty() { { " " }<b>{ &stop.means }</b> }
@@ -141,7 +141,7 @@ fn found(state: &Controller, walk: &Walkthrough, act: &Callback<Action>) -> Opti
     let stop = walk.stop()?;
 
     let mut at = format!("{} of {}", walk.index, walk.stops.len() - 1);
-    if walk.index > 0 && state.session.story().is_some_and(|story| story.is_timed()) {
+    if walk.index > 0 && state.session().story().is_some_and(|story| story.is_timed()) {
         at = format!("{} · {at}", format_time(stop.time_us()));
     }
     Some(Strip {

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 
 /// What the page offers at the opening and none of these moves makes use of.
 pub fn untried(page: &Page, made: &[Intervention]) -> BTreeSet<String> {
-    let run = page.session.run.timeline.borrow();
+    let run = page.session().run.timeline.borrow();
     let world = run.clock().world();
     let scene = world.algorithm().scene(world, &run.record().trace, run.now_us());
     let (experiment, attempt) = page.experiment().unwrap();

@@ -27,7 +27,7 @@ const WAITS_MAX: usize = 16;
 const HOPING_EVENTS_MAX: u32 = 10_000;
 
 fn attempt(page: &Page) -> &Attempt {
-    page.session.attempt.as_ref().unwrap()
+    page.session().attempt.as_ref().unwrap()
 }
 
 fn begin(slug: &str, experiment: &Experiment) -> Page {
@@ -54,16 +54,16 @@ fn action(page: &Page, step: &Step) -> Result<Action, String> {
         Step::Stop => Action::Pause,
         Step::Undo => Action::Undo,
         Step::Guide => Action::Do(page.due().ok_or("the guide has no move now")?),
-        Step::Seek(by_us) => Action::SeekTime(page.session.run.now_us() + by_us),
+        Step::Seek(by_us) => Action::SeekTime(page.session().run.now_us() + by_us),
         Step::Press(label) => {
-            let mut presses = moves::presses(&page.session.run.timeline.borrow()).into_iter();
+            let mut presses = moves::presses(&page.session().run.timeline.borrow()).into_iter();
             let press = presses.find(|press| press.name == format!("[{label}]"));
             Action::DoAll(press.ok_or("the picture has no such button")?.deeds)
         }
         Step::Do(what) => {
             let network = &page.experiment().unwrap().0.network;
             let scope = network.first().map_or(Scope::Everywhere, |(scope, _)| *scope);
-            Action::DoAll(what.deeds(&page.session.run.timeline.borrow(), scope, CLIENT)?)
+            Action::DoAll(what.deeds(&page.session().run.timeline.borrow(), scope, CLIENT)?)
         }
     })
 }
@@ -72,12 +72,12 @@ fn action(page: &Page, step: &Step) -> Result<Action, String> {
 fn take(page: &mut Page, step: &Step) -> Result<f64, String> {
     let action = action(page, step)?;
     page.act(action);
-    if let Some(refusal) = &page.notice {
+    if let Some(refusal) = &page.notice() {
         return Err(refusal.to_string());
     }
 
     let mut watched_ms = page.watch(2.0 * WATCH_MS, |_| false);
-    if let Some(taken) = page.session.decision().map(|decision| decision.taken) {
+    if let Some(taken) = page.session().decision().map(|decision| decision.taken) {
         page.act(Action::Decide(Some(taken)));
         page.act(Action::Decide(None));
         watched_ms += page.watch(2.0 * WATCH_MS, |_| false);
@@ -88,8 +88,8 @@ fn take(page: &mut Page, step: &Step) -> Result<f64, String> {
 /// Whether the run comes to the goal without a further move.
 fn wins_by_waiting(page: &Page) -> bool {
     let (experiment, attempt) = page.experiment().unwrap();
-    let run = page.session.run.timeline.borrow();
-    let opened_us = page.session.run.opened_us();
+    let run = page.session().run.timeline.borrow();
+    let opened_us = page.session().run.opened_us();
     let hoping_us = 10 * (attempt.give_up_us(experiment, &run) - opened_us);
 
     let mut ahead = LookAhead::without_script(&run);
@@ -105,7 +105,7 @@ fn play(page: &mut Page, row: &Row, transcript: &mut String) -> Result<(), Strin
     let mut watched_ms = 0.0;
     for _ in 0..row.steps.len() + WAITS_MAX {
         let is_waiting = result(page) == "waits";
-        if steps.peek().is_none() && (!is_waiting || page.session.view_state.playing) {
+        if steps.peek().is_none() && (!is_waiting || page.session().view_state.playing) {
             break;
         }
 
@@ -120,7 +120,8 @@ fn play(page: &mut Page, row: &Row, transcript: &mut String) -> Result<(), Strin
             return Err("it wins after it was said to be over".to_owned());
         }
 
-        let run_ms = (page.session.run.now_us() - page.session.run.opened_us()) as f64 / 1_000.0;
+        let run_ms =
+            (page.session().run.now_us() - page.session().run.opened_us()) as f64 / 1_000.0;
         *transcript += &format!(" {text} ({run_ms} ms: {});", result(page));
     }
 
@@ -150,7 +151,7 @@ fn gaps(page: &Page, rows: &[&Row], made: &[Intervention]) -> Vec<String> {
     let Attempt { coaching, solution, .. } = attempt(page);
     let is_expected = |result: &str| rows.iter().any(|row| row.expected == result);
     let has_timing =
-        coaching.waits.is_some() || page.session.run.timeline.borrow().clock().is_manual();
+        coaching.waits.is_some() || page.session().run.timeline.borrow().clock().is_manual();
 
     let mut gaps = Vec::new();
     let written =
@@ -184,8 +185,8 @@ fn check(slug: &str, experiment: &Experiment, rows: &[&Row], is_core: bool) -> V
             let says = format!("it comes to “{}”, not “{}”", result(&page), row.expected);
             complaints.push(row.mistake(says).to_string());
         }
-        let run = page.session.run.timeline.borrow();
-        made.extend(attempt(&page).deeds(&run).iter().map(|entry| entry.what.clone()));
+        let run = page.session().run.timeline.borrow();
+        made.extend(attempt(&page).moves(&run).iter().map(|entry| entry.what.clone()));
     }
     println!("{transcript}");
 
@@ -201,10 +202,10 @@ fn each_invited_choice_wins_or_comes_to_its_ending() {
     let checked = Checked::default();
     in_each_lesson(|slug| {
         let page = Page::of(slug);
-        let core = Vec::from_iter(page.views.core.iter().flat_map(|core| &core.experiments));
+        let core = Vec::from_iter(page.views().core.iter().flat_map(|core| &core.experiments));
 
         let mut complaints = Vec::new();
-        for experiment in page.lesson.experiments.iter().filter(|one| !one.goal.is_empty()) {
+        for experiment in page.lesson().experiments.iter().filter(|one| !one.goal.is_empty()) {
             let rows =
                 Vec::from_iter(tries(slug).iter().filter(|row| row.experiment == experiment.id));
             let is_core = core.iter().any(|(id, _)| *id == experiment.id);

@@ -62,14 +62,14 @@ fn an_asynchronous_leader_that_is_cut_off_loses_acknowledged_writes() {
 fn commands_that_are_refused_during_a_lossy_election_are_sent_again() {
     let mut page = Page::of("07-paxos");
     page.act(Action::Algorithm("multi-paxos".to_owned()));
-    let lossy = Conditions { loss_ppm: 300_000, ..page.session.run.scenario.network };
+    let lossy = Conditions { loss_ppm: 300_000, ..page.session().run.scenario.network };
     page.act(Action::Set(Setting::Network(Scope::Everywhere, Some(lossy))));
     page.play(60_000.0);
     page.play(60_000.0);
     assert_eq!(caption(&page), "C is chosen in slot 3.");
 
     // The page rests at that caption, before the leader has heard of it.
-    let mut run = page.session.run.timeline.borrow().fork();
+    let mut run = page.session().run.timeline.borrow().fork();
     run.seek_time(run.now_us() + 1_000_000).unwrap();
     let (scripted, later) = run.clock().world().operations().split_at(3);
     for refused in scripted {

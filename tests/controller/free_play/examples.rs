@@ -20,17 +20,17 @@ pub fn open(slug: &str, setup: &str) -> Result<Reader, String> {
     let mut parts = setup.split("; ");
     let scenario = parts.next().unwrap();
     let mut page = Run { slug, scenario }.open();
-    if page.lesson.scenarios.iter().all(|known| known.id != scenario) {
+    if page.lesson().scenarios.iter().all(|known| known.id != scenario) {
         return Err("there is no such scenario.".to_owned());
     }
     for text in parts {
-        let setting = setting(&page.session.run.timeline.borrow(), text)?;
+        let setting = setting(&page.session().run.timeline.borrow(), text)?;
         page.act(Action::Set(setting));
         let is_set = match setting {
             Setting::Param(index, value) => {
-                page.session.run.timeline.borrow().clock().world().params().value(index) == value
+                page.session().run.timeline.borrow().clock().world().params().value(index) == value
             }
-            _ => setting == Setting::Nodes(page.session.run.scenario.nodes),
+            _ => setting == Setting::Nodes(page.session().run.scenario.nodes),
         };
         if !is_set {
             return Err(format!("the page refuses “{text}”."));
@@ -71,7 +71,7 @@ pub struct Reader {
 
 impl Reader {
     pub fn run(&self) -> Ref<'_, Timeline> {
-        self.page.session.run.timeline.borrow()
+        self.page.session().run.timeline.borrow()
     }
 
     /// Takes steps in the notation of tries.
@@ -80,7 +80,7 @@ impl Reader {
         for (text, step) in steps {
             match step {
                 Step::Play => self.play(),
-                Step::Seek(by_us) => self.seek(self.page.session.run.now_us() + by_us),
+                Step::Seek(by_us) => self.seek(self.page.session().run.now_us() + by_us),
                 Step::Do(made) => {
                     let deeds = made.deeds(&self.run(), Scope::Everywhere, CLIENT)?;
                     self.intervene(&text, deeds).map_err(|why| format!("in “{text}”, {why}"))?;
@@ -93,7 +93,7 @@ impl Reader {
 
     /// Goes to a moment, unless that has passed.
     fn seek(&mut self, time_us: u64) {
-        self.page.act(Action::SeekTime(time_us.max(self.page.session.run.now_us())));
+        self.page.act(Action::SeekTime(time_us.max(self.page.session().run.now_us())));
     }
 
     /// Plays to the awaited answer, or else to the next request or delivery by hand.
@@ -114,7 +114,7 @@ impl Reader {
         let made = self.run().journal().len() + deeds.len();
         self.page.act(Action::DoAll(deeds));
         if self.run().journal().len() < made {
-            return Err(self.page.notice.clone().unwrap_or_default());
+            return Err(self.page.notice().unwrap_or_default().to_owned());
         }
         if !has_fault {
             return Ok(());

@@ -12,9 +12,9 @@ use presenter::action::Action;
 use presenter::controller::Input;
 
 pub fn received(sender: &Page, origin: Option<&Origin>) -> Page {
-    let scenario = sender.session.run.scenario.share(&sender.session.run.timeline.borrow());
+    let scenario = sender.session().run.scenario.share(&sender.session().run.timeline.borrow());
     let text = link::encode_from(&scenario, &Extras::default(), origin).unwrap();
-    let mut page = Page::of(&sender.lesson.slug);
+    let mut page = Page::of(&sender.lesson().slug);
     page.tell(Input::Address(format!("#s={text}")));
     page
 }
@@ -36,14 +36,14 @@ fn the_recipient_sees_the_senders_verdict_marks_and_answer_and_can_watch_them_co
         make(&mut sender, cut);
         make(&mut sender, Choice::Crash(NodeId(0)));
         let stage_mode = |page: &Page| {
-            let words = (caption(page).to_owned(), page.notice.clone());
-            (page.session.run.now_us(), page.verdict(), page.session.own_faults_us(), words)
+            let words = (caption(page).to_owned(), page.notice().map(str::to_owned));
+            (page.session().run.now_us(), page.verdict(), page.session().own_faults_us(), words)
         };
 
-        let mut page = received(&sender, sender.session.run.source.origin.as_ref());
+        let mut page = received(&sender, sender.session().run.source.origin.as_ref());
         let at_first = stage_mode(&page);
         page.act(Action::WatchFromStart);
-        assert!(page.session.run.now_us() <= sender.session.own_faults_us()[0]);
+        assert!(page.session().run.now_us() <= sender.session().own_faults_us()[0]);
         watch(&mut page);
 
         let wrong =
@@ -56,9 +56,10 @@ fn the_recipient_sees_the_senders_verdict_marks_and_answer_and_can_watch_them_co
 fn only_a_link_with_a_known_origin_says_whose_moves_they_were() {
     let sender = with_a_stale_read();
     let words = "A partition separates node 0 from node 1. A client got a wrong answer.";
-    for (origin, lead) in
-        [(sender.session.run.source.origin.as_ref(), "The sender’s moves:"), (None, "In this run:")]
-    {
+    for (origin, lead) in [
+        (sender.session().run.source.origin.as_ref(), "The sender’s moves:"),
+        (None, "In this run:"),
+    ] {
         let page = received(&sender, origin);
         let link_summary = page.link_summary().unwrap();
         assert_eq!(
@@ -68,16 +69,16 @@ fn only_a_link_with_a_known_origin_says_whose_moves_they_were() {
     }
 
     let page = received(&sender, Some(&Origin::of_scenario("no-such-run")));
-    assert_eq!((page.link_summary().unwrap().lead, &page.notice), ("In this run:", &None));
+    assert_eq!((page.link_summary().unwrap().lead, &page.notice()), ("In this run:", &None));
 }
 
 #[test]
 fn a_scripted_fault_is_not_the_senders() {
     let mut sender = Page::of("12");
     sender.play(60_000.0);
-    let page = received(&sender, sender.session.run.source.origin.as_ref());
+    let page = received(&sender, sender.session().run.source.origin.as_ref());
     assert_eq!(
-        (page.link_summary().unwrap().lead, page.session.own_faults_us().len()),
+        (page.link_summary().unwrap().lead, page.session().own_faults_us().len()),
         ("In this run:", 0)
     );
 }
@@ -88,15 +89,15 @@ fn a_link_from_an_experiment_has_that_experiments_promise() {
     sender.act(Action::Solution("price".to_owned()));
     watch(&mut sender);
     assert_eq!(
-        received(&sender, sender.session.run.source.origin.as_ref()).session.panels.promise,
-        sender.session.panels.promise
+        received(&sender, sender.session().run.source.origin.as_ref()).session().panels.promise,
+        sender.session().panels.promise
     );
 }
 
 #[test]
 fn the_recap_goes_once_the_recipient_makes_a_move() {
     let sender = with_a_stale_read();
-    let mut page = received(&sender, sender.session.run.source.origin.as_ref());
+    let mut page = received(&sender, sender.session().run.source.origin.as_ref());
     make(&mut page, Choice::Heal);
     assert_eq!(page.link_summary(), None);
 }
@@ -105,7 +106,7 @@ fn the_recap_goes_once_the_recipient_makes_a_move() {
 fn a_recap_that_counts_moves_can_list_them_all() {
     let mut sender = with_a_stale_read();
     let listed = |sender: &Page| {
-        received(sender, sender.session.run.source.origin.as_ref())
+        received(sender, sender.session().run.source.origin.as_ref())
             .link_summary()?
             .all_moves
             .clone()
@@ -121,9 +122,20 @@ fn a_recap_that_counts_moves_can_list_them_all() {
     assert!(summary(&sender).contains(" Then 3 more moves. Node 0 restarts. "));
 }
 
+#[test]
+fn the_answer_to_a_fault_is_not_told_once_a_later_move_has_outdated_it() {
+    let mut sender = Page::of("08");
+    make(&mut sender, Choice::Crash(NodeId(1)));
+    let answer = sender.session().run.timeline.borrow().consequences()[0].says.clone();
+    assert!(summary(&sender).ends_with(&answer));
+
+    ask(&mut sender, 0, "write", vec![Argument::Number(7)]);
+    assert!(!summary(&sender).contains(&answer));
+}
+
 /// What the recipient of a page's run reads of its moves.
 pub fn summary(sender: &Page) -> String {
-    let page = received(sender, sender.session.run.source.origin.as_ref());
+    let page = received(sender, sender.session().run.source.origin.as_ref());
     page.link_summary().unwrap().words.clone()
 }
 
@@ -146,7 +158,7 @@ fn repeated_moves_are_counted_at_one_instant_and_over_time() {
     for wait_us in [0, 50_000] {
         let mut sender = open("04-replication", "three-leaders").unwrap().page;
         for _ in 0..5 {
-            sender.act(Action::PauseAt(sender.session.run.now_us() + wait_us));
+            sender.act(Action::PauseAt(sender.session().run.now_us() + wait_us));
             let jump = Choice::ClockJump { node: NodeId(1), by_us: 100_000 };
             sender.intervene(Intervention::Do(jump));
         }

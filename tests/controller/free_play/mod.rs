@@ -22,19 +22,19 @@ pub fn has_opening(slug: &str) -> bool {
 }
 
 fn caption(page: &Page) -> &str {
-    page.session.run.said.as_ref().map_or(&page.session.run.note, |said| &said.say)
+    page.session().run.said.as_ref().map_or(&page.session().run.note, |said| &said.say)
 }
 
 fn cut_off(page: &Page, node: NodeId) -> Choice {
     Choice::Partition(
-        (0..page.session.run.scenario.nodes).map(|each| u8::from(each == node.0)).collect(),
+        (0..page.session().run.scenario.nodes).map(|each| u8::from(each == node.0)).collect(),
     )
 }
 
 /// The captions until the run rests.
 fn watch(page: &mut Page) -> Vec<String> {
     let seen = Seen::of(page, PATIENCE_MS);
-    assert!(!page.session.view_state.playing, "it never rests: {:?}", seen.sentences);
+    assert!(!page.session().view_state.playing, "it never rests: {:?}", seen.sentences);
     seen.sentences.into_iter().map(|(text, _)| text).collect()
 }
 

@@ -12,7 +12,7 @@ use presenter::controller::{Effect, Input};
 fn flaw(slug: &str, preset: &Preset) -> Option<&'static str> {
     let mut page = Page::of(slug);
     page.tell(Input::Address(preset.address()));
-    let world = page.session.run.timeline.borrow().clock().world().clone();
+    let world = page.session().run.timeline.borrow().clock().world().clone();
     if preset.scenario.is_none() {
         return Some("has no section");
     }
@@ -38,7 +38,7 @@ fn every_algorithm_of_the_path_has_a_section_and_a_run_that_plays() {
         let page = Page::of(slug);
         let presets = page.presets();
         assert!(page.preset().is_some(), "{slug} opens with no entry of its list");
-        for (index, entry) in (0..).zip(page.topic.algorithms) {
+        for (index, entry) in (0..).zip(page.topic().algorithms) {
             let own = presets.iter().find(|preset| preset.id == entry.id);
             assert_eq!(own.map(|own| own.algorithm), Some(index), "{slug}: #a={}", entry.id);
         }
@@ -51,13 +51,13 @@ fn every_algorithm_of_the_path_has_a_section_and_a_run_that_plays() {
 #[test]
 fn a_choice_brings_up_its_section_and_back_returns_to_the_opening() {
     let mut page = Page::of("08");
-    let opening = page.session.run.source.name.clone();
+    let opening = page.session().run.source.name.clone();
     page.act(Action::Algorithm("bully".to_owned()));
     assert!(page.effects.contains(&Effect::ShowPreset("bully".to_owned())));
 
     make(&mut page, Choice::Crash(NodeId(0)));
     page.tell(Input::Address(String::new()));
-    assert_eq!(page.session.run.source.name, opening);
+    assert_eq!(page.session().run.source.name, opening);
 }
 
 #[test]

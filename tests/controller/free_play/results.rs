@@ -9,7 +9,7 @@ use presenter::action::{Action, Setting};
 
 fn with_latency(mut page: Page, latency_us: u64) -> Page {
     let latency = Latency::Fixed(latency_us);
-    let conditions = Conditions { latency, ..page.session.run.scenario.network };
+    let conditions = Conditions { latency, ..page.session().run.scenario.network };
     page.act(Action::Set(Setting::Network(Scope::Everywhere, Some(conditions))));
     page
 }
@@ -37,7 +37,7 @@ fn gossip_gives_the_round_that_its_chart_has() {
     let mut page = staged("14", "epidemic", Some(16), &[("fanout", 2)]);
     page.act(Action::PauseAt(3_000_000));
 
-    let timeline = page.session.run.timeline.borrow();
+    let timeline = page.session().run.timeline.borrow();
     let world = timeline.clock().world();
     let exhibits = world.algorithm().exhibits(world, &timeline.record().trace);
     let Exhibit::Series(chart) = &exhibits[0] else { panic!("the chart comes first") };
@@ -115,7 +115,7 @@ fn corrected_clocks_give_the_error_that_is_left() {
     let mut page = open("10-clock-synchronization", "one-server").unwrap().page;
     step_until(&mut page, |page| caption(page).contains("finished"));
 
-    let timeline = page.session.run.timeline.borrow();
+    let timeline = page.session().run.timeline.borrow();
     let world = timeline.clock().world();
     let exhibits = world.algorithm().exhibits(world, &timeline.record().trace);
     let Exhibit::Series(chart) = &exhibits[0] else { panic!("the chart comes first") };
@@ -127,7 +127,7 @@ fn clocks_that_stay_corrected_are_called_so_once() {
     let mut page = open("10-clock-synchronization", "first-average").unwrap().page;
     page.act(Action::PauseAt(20_000_000));
 
-    let timeline = page.session.run.timeline.borrow();
+    let timeline = page.session().run.timeline.borrow();
     let facts = timeline.clock().world().algorithm().facts();
     let fired = timeline.record().fired.iter();
     assert_eq!(fired.filter(|one| facts[usize::from(one.fact)].name == "in-sync").count(), 1);

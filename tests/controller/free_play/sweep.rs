@@ -88,7 +88,7 @@ struct Untouched<'a> {
 impl<'a> Untouched<'a> {
     fn of(run: Run<'a>) -> Self {
         let mut page = run.open();
-        if page.session.run.source.is_section() {
+        if page.session().run.source.is_section() {
             let sentences = vec![caption(&page).to_owned()];
             return Untouched { run, sentences, moments: vec![("start", page.steps())] };
         }
@@ -124,7 +124,7 @@ impl<'a> Untouched<'a> {
             }
             if when == "middle" {
                 let first = NodeId(0);
-                let last = NodeId(page.session.run.scenario.nodes - 1);
+                let last = NodeId(page.session().run.scenario.nodes - 1);
                 let cut = cut_off(&page, last);
                 tries.push(at_once(vec![cut, Choice::Crash(first), Choice::Heal]));
             }
@@ -148,10 +148,10 @@ impl<'a> Untouched<'a> {
         let verdict = page.verdict().map_or("", |verdict| verdict.state());
         lines.push(format!("{} → {} [{verdict}]", sentences[0], caption(page)));
 
-        let timeline = page.session.run.timeline.borrow();
+        let timeline = page.session().run.timeline.borrow();
         let answer = timeline.consequences().last().filter(|last| last.fault_step == step);
         let complaint = match answer.map(|answer| &answer.says) {
-            _ if page.session.view_state.playing => "still plays",
+            _ if page.session().view_state.playing => "still plays",
             None => "gets no answer",
             Some(says) if caption(page) != says || sentences.len() < 2 => "rests at other words",
             Some(says) if self.sentences.contains(says) => "says what the untouched run says",
@@ -169,17 +169,17 @@ fn play_to(page: &mut Page, steps: u64) {
         let before = page.steps();
         page.act(Action::Play);
         page.act(Action::SeekStep(steps));
-        assert!(page.steps() > before, "{}: Play finds no work", page.lesson.slug);
+        assert!(page.steps() > before, "{}: Play finds no work", page.lesson().slug);
     }
 }
 
 fn is_manual(page: &Page) -> bool {
-    page.session.run.timeline.borrow().clock().is_manual()
+    page.session().run.timeline.borrow().clock().is_manual()
 }
 
 /// Every node of a small cluster, and else one of each name and role.
 fn kinds_of_nodes(page: &Page) -> Vec<NodeId> {
-    let timeline = page.session.run.timeline.borrow();
+    let timeline = page.session().run.timeline.borrow();
     let world = timeline.clock().world();
     let mut kinds = BTreeMap::new();
     for node in (0..world.nodes()).map(NodeId) {
@@ -192,10 +192,10 @@ fn kinds_of_nodes(page: &Page) -> Vec<NodeId> {
 
 /// The drop of the next message of each kind, with the steps before it.
 fn kinds_of_drops(page: &mut Page) -> Vec<(u64, Choice)> {
-    if page.offer_to_run_again().is_none() && !page.session.run.source.is_section() {
+    if page.offer_to_run_again().is_none() && !page.session().run.source.is_section() {
         page.act(Action::Play);
     }
-    let mut run = page.session.run.timeline.borrow().fork_with_script();
+    let mut run = page.session().run.timeline.borrow().fork_with_script();
     let mut kinds = BTreeMap::new();
     for _ in 0..STEPS_MAX {
         let world = run.clock().world();

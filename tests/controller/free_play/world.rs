@@ -14,7 +14,7 @@ fn cut() -> Choice {
 
 /// How many deeds of a kind the run has done, or is going to.
 fn count(page: &Page, name: &str) -> usize {
-    let timeline = page.session.run.timeline.borrow();
+    let timeline = page.session().run.timeline.borrow();
     timeline.branch().journal.iter().filter(|entry| deed(&entry.what) == name).count()
 }
 
@@ -35,7 +35,7 @@ fn a_cut_meets_the_coming_requests_also_after_a_rewind_or_a_pause() {
     for mut page in [Page::of("01"), rewound, paused] {
         make(&mut page, cut());
         assert_eq!((state(&page), count(&page, "command")), ("broken", 4));
-        assert!(page.session.run.added_by_page.is_empty());
+        assert!(page.session().run.added_by_page.is_empty());
     }
 }
 
@@ -75,16 +75,19 @@ fn what_decides_once_runs_again_with_the_fault_in_place() {
     assert_eq!(page.offer_to_run_again(), Some("Run again with this fault"));
 
     page.act(Action::RunAgain);
-    assert_eq!(page.session.run.now_us(), 0);
+    assert_eq!(page.session().run.now_us(), 0);
     assert!(watch(&mut page).len() > 1);
-    assert_eq!(page.session.run.timeline.borrow().clock().world().status(NodeId(2)), Status::Down);
+    assert_eq!(
+        page.session().run.timeline.borrow().clock().world().status(NodeId(2)),
+        Status::Down
+    );
 }
 
 #[test]
 fn play_delivers_the_oldest_message_where_nothing_happens_by_itself() {
     let oldest = Page::of("03").in_flight()[0];
     let page = played("03");
-    let last = page.session.run.timeline.borrow().journal().last().unwrap().what.clone();
+    let last = page.session().run.timeline.borrow().journal().last().unwrap().what.clone();
     assert_eq!((last, count(&page, "deliver")), (Intervention::Do(Choice::Deliver(oldest)), 1));
     assert!(!page.is_readers_run());
 }
@@ -94,7 +97,7 @@ fn play_sets_a_message_moving_however_often_it_is_pressed() {
     in_each_lesson(|slug| {
         let mut page = Page::of(slug);
         let deliveries =
-            |page: &Page| page.session.run.timeline.borrow().clock().world().deliveries();
+            |page: &Page| page.session().run.timeline.borrow().clock().world().deliveries();
         let is_empty = |_: &u8| {
             page.act(Action::Play);
             let before = deliveries(&page);

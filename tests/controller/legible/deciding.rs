@@ -13,7 +13,7 @@ use presenter::stage::lanes::Field;
 const SMALL: [(f32, f32); 3] = [(390.0, 420.0), (390.0, 340.0), (720.0, 300.0)];
 
 fn board(page: &Page, size: (f32, f32)) -> String {
-    let picture = picture(&page.session.run.handle(), size);
+    let picture = picture(&page.session().run.handle(), size);
     let pen = Pen::still(&picture, &picture.scene);
     prerender::of_html(drawing::on_board(&pen, picture.key.arranged.board.unwrap())).unwrap()
 }
@@ -40,7 +40,7 @@ fn a_crack_leaves_the_past_of_the_lanes_alone() {
     page.play(2_500.0);
     page.intervene(Intervention::Do(Choice::Partition(vec![0, 1, 1])));
 
-    let picture = picture(&page.session.run.handle(), SMALL[2]);
+    let picture = picture(&page.session().run.handle(), SMALL[2]);
     let field = Field::across(&picture.key.arranged, &picture.scene).unwrap();
     let cracks = field.outside_past(picture.key.arranged.cracks());
     let is_cracked = |x: f32| cracks.iter().any(|(a, b)| (a.x.min(b.x)..a.x.max(b.x)).contains(&x));

@@ -50,10 +50,10 @@ impl Faults {
     fn above(taken: f32, page: &mut Page, most_ms: f64) -> Self {
         let mut faults = Faults::default();
         for _ in 0..=(most_ms / GLANCE_MS) as usize {
-            let mut run = page.session.run.handle();
-            run.featured = page.session.featured();
-            faults.look(&run, if page.session.panels.below().is_some() { PANEL } else { taken });
-            if !page.session.view_state.playing {
+            let mut run = page.session().run.handle();
+            run.featured = page.session().featured();
+            faults.look(&run, if page.session().panels.below().is_some() { PANEL } else { taken });
+            if !page.session().view_state.playing {
                 break;
             }
             page.watch(GLANCE_MS, |_| false);
@@ -209,7 +209,7 @@ fn every_brief_can_be_read() {
         }
 
         for mut page in pages {
-            let name = format!("{}, {}", studio.brief.id, page.session.run.title);
+            let name = format!("{}, {}", studio.brief.id, page.session().run.title);
             complaints.extend(Faults::above(MARKERS, &mut page, PATIENCE_MS).named(&name));
         }
     }

@@ -12,7 +12,7 @@ const CHOICES_MIN: usize = 2;
 
 impl Sweep {
     fn spec(&self, index: u16) -> &'static ParamSpec {
-        &self.page.session.run.timeline.borrow().setup().algorithm.params()[usize::from(index)]
+        &self.page.session().run.timeline.borrow().setup().algorithm.params()[usize::from(index)]
     }
 
     /// The flip of the card's setting, if that is its only one and has two positions.
@@ -51,7 +51,7 @@ impl Sweep {
 
     /// An end of a slider with which the solution still earns the goal, in place of its own value.
     fn extreme_win(&self) -> Option<String> {
-        let given = self.page.session.run.scenario.journal.len();
+        let given = self.page.session().run.scenario.journal.len();
         for (place, entry) in self.solution.journal.iter().enumerate().skip(given) {
             let Intervention::Do(Choice::Param { index, .. }) = entry.what else { continue };
             let spec = self.spec(index);
@@ -80,7 +80,7 @@ impl Sweep {
 fn every_core_has_two_choices_that_can_be_wrong_and_no_price_is_won_at_an_extreme() {
     in_each_lesson(|slug| {
         let page = Page::of(slug);
-        let Some(core) = &page.views.core else { return Vec::new() };
+        let Some(core) = &page.views().core else { return Vec::new() };
         let mut complaints = Vec::new();
         let mut choices = 0;
         let mut easy = Vec::new();
@@ -89,7 +89,7 @@ fn every_core_has_two_choices_that_can_be_wrong_and_no_price_is_won_at_an_extrem
             let coaching = page.coaching(id);
             if !coaching.is_open() {
                 // Which operation to drag, and where to, is a choice. A search is one press.
-                choices += usize::from(page.lesson.experiment(id).unwrap().history.is_some());
+                choices += usize::from(page.lesson().experiment(id).unwrap().history.is_some());
                 continue;
             }
 

@@ -59,8 +59,8 @@ impl Sweep {
         let page = begin(slug, id);
         let experiment = page.experiment().unwrap().0.clone();
         let (_, solution) =
-            lesson_scenario(&page.lesson, page.topic, &experiment.solution).unwrap();
-        let since_us = page.session.run.opened_us();
+            lesson_scenario(&page.lesson(), page.topic(), &experiment.solution).unwrap();
+        let since_us = page.session().run.opened_us();
 
         let mut run = solution.timeline().unwrap();
         run.seek_time(since_us).unwrap();
@@ -104,7 +104,7 @@ impl Sweep {
 
     /// The run before the first move. As on the page, the nodes have started.
     fn start(&self) -> Timeline {
-        let mut start = self.page.session.run.timeline.borrow().fork();
+        let mut start = self.page.session().run.timeline.borrow().fork();
         start.seek_time(self.since_us).unwrap();
         start
     }
@@ -211,13 +211,13 @@ impl Sweep {
     /// Puts the run on the page, and checks what the page says while it plays on.
     fn watch(&mut self, run: Timeline, earns: bool, is_graded: bool) -> Result<(), String> {
         let from_step = run.step_count();
-        self.page.session.run.timeline.replace(run);
+        self.page.session().run.timeline.replace(run);
         for _ in 0..=LOOKS {
-            let state = &mut self.page.controller;
-            let attempt = state.session.attempt.as_mut().unwrap();
+            let session = self.page.controller.session_mut();
+            let attempt = session.attempt.as_mut().unwrap();
             // No verdict rests on the guide, so it need not rehearse.
             attempt.next = Next::Unknown;
-            attempt.watch(&self.experiment, &state.session.run, Cause::Frame);
+            attempt.watch(&self.experiment, &session.run, Cause::Frame);
 
             match (attempt.is_reached(), attempt.state.miss().filter(|miss| miss.is_over)) {
                 (true, ..) if !earns => return Err("the page alone gives credit".to_owned()),
@@ -237,7 +237,7 @@ impl Sweep {
                 (_, Some(_)) => return Ok(()),
                 _ => {}
             }
-            self.play_on(&mut self.page.session.run.timeline.borrow_mut(), from_step);
+            self.play_on(&mut self.page.session().run.timeline.borrow_mut(), from_step);
         }
         if earns { Err("the page gives no credit".to_owned()) } else { Ok(()) }
     }

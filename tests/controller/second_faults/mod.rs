@@ -90,7 +90,7 @@ impl Walk<'_> {
 
         let mut ahead = self.reader.run().fork_with_script();
         ahead.play_to(ahead.now_us() + 5_000_000, steps).unwrap();
-        let wait_us = ahead.now_us() - self.reader.page.session.run.now_us();
+        let wait_us = ahead.now_us() - self.reader.page.session().run.now_us();
         self.take(format!("+{}", wait_us / 1_000 + 1))
     }
 

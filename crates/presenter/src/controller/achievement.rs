@@ -1,8 +1,10 @@
 //! What a win has achieved: some figures of the reader's run, beside those of the same run without
 //! the reader's part in it. Both runs are played again up to the win, in slices, so no press waits.
 
+use super::same_moves::without;
+use super::setup::param_of;
 use engine::sim::timeline::Entry;
-use engine::sim::{Choice, Intervention, Timeline};
+use engine::sim::{Intervention, Timeline};
 use scenario::measure::named_cell;
 
 /// Events that each of the two runs plays in one slice.
@@ -85,13 +87,13 @@ impl Replays {
         // A reader who has rewound may have replaced some of the scenario's own deeds.
         let shared = journal.iter().zip(given).take_while(|(own, given)| own == given).count();
         let (common, own) = journal.split_at(shared);
-        let (left_out, without) = if own.iter().any(sets_param) {
-            (LeftOut::Settings, [common, &without_settings(own)].concat())
+        let (left_out, other) = if own.iter().any(|entry| sets_param(&entry.what)) {
+            (LeftOut::Settings, [common, &without(own, sets_param)].concat())
         } else {
             (LeftOut::Moves, given.to_vec())
         };
 
-        let before = Timeline::new(run.setup().clone(), without).ok()?;
+        let before = Timeline::new(run.setup().clone(), other).ok()?;
         let after = Timeline::new(run.setup().clone(), journal.to_vec()).ok()?;
         Some(Replays { rows: rows.to_vec(), left_out, before, after, until_us })
     }
@@ -122,24 +124,6 @@ impl Replays {
 }
 
 /// The network is left as the reader has set it: that is the fault, and a param is the cure.
-fn sets_param(entry: &Entry) -> bool {
-    matches!(entry.what, Intervention::Do(Choice::Param { .. }))
-}
-
-fn without_settings(moves: &[Entry]) -> Vec<Entry> {
-    let mut kept = Vec::new();
-    for instant in moves.chunk_by(|one, next| one.at.time_us == next.at.time_us) {
-        // A position counts the events of its instant, and a setting is one of them.
-        let mut gone = 0;
-        for entry in instant {
-            if sets_param(entry) {
-                gone += 1;
-                continue;
-            }
-            let mut entry = entry.clone();
-            entry.at.after = entry.at.after.saturating_sub(gone);
-            kept.push(entry);
-        }
-    }
-    kept
+fn sets_param(what: &Intervention) -> bool {
+    param_of(what).is_some()
 }

@@ -4,7 +4,7 @@ use super::comparison::in_both;
 use super::experiment::Cause;
 use super::open_run::OpenRun;
 use super::permissions::Kind;
-use super::{Controller, Done, Effect};
+use super::{Controller, Done, Effect, Place};
 use crate::action::{Action, PhoneSheet, PointerTool, SPEED_AUTO};
 use std::rc::Rc;
 
@@ -62,6 +62,7 @@ impl Controller {
     /// The reader is using the playground, which counts as a visit to the lesson.
     fn note_activity(&mut self) {
         self.session.panels.is_listing = false;
+        self.session.note_anchor(&self.env.heading);
         if !self.is_visited {
             self.is_visited = true;
             self.effects.push(Effect::Visit);
@@ -102,7 +103,7 @@ impl Controller {
             Action::History(history) => {
                 self.session.end_why();
                 self.session.run.edit_history(history);
-                self.changed(Cause::Deed);
+                self.changed(Cause::Move);
             }
 
             Action::Reset => self.reset()?,
@@ -111,14 +112,15 @@ impl Controller {
                 self.run_again()?;
             }
             Action::WatchFromStart => self.watch_from_start()?,
-            Action::BackToOwnRun => self.return_to_own_run()?,
+            Action::BackToOwnRun => self.go_back()?,
+            Action::ShowOriginal => self.show_original()?,
             Action::Algorithm(id) => self.choose_preset(&id)?,
             Action::RestorePreset => self.restore_preset()?,
             Action::SwitchFromStart => self.switch_from_start()?,
             Action::Open(scenario, title) => {
-                self.open_variant(OpenRun::new(*scenario, &title, "")?)?;
+                self.open_instead(OpenRun::new(*scenario, &title, "")?)?;
             }
-            Action::OpenNamed(name) => self.open_named(&name)?,
+            Action::OpenNamed(name) => self.open_linked(self.named(&name)?)?,
             Action::OpenText(text, source) => self.open_text(&text, source)?,
             Action::StopReplay => self.stop_replay()?,
 
@@ -151,7 +153,7 @@ impl Controller {
             }
             Action::Lab(is_lab) => {
                 self.session.director.drop_course();
-                self.set_lab(is_lab);
+                self.arrange(is_lab, self.session.view_state.phone_sheet);
                 self.effects.push(Effect::RememberLab(is_lab));
                 self.effects.push(Effect::Focus("tools".to_owned()));
             }
@@ -163,6 +165,7 @@ impl Controller {
                 self.perform(*action)?;
             }
             Action::SetUp(id) => self.start_experiment(&id)?,
+            Action::StartOver => self.start_over()?,
             Action::Solution(id) => self.play_solution(&id)?,
             Action::Undo => self.undo()?,
             Action::SkipBet(id) => self.skip_bet(id),
@@ -192,13 +195,17 @@ impl Controller {
             }
             Action::OnOther(action) => self.act_on_other(*action)?,
 
-            Action::Teach(teaching) => Rc::make_mut(&mut self.teach).hear(teaching, &self.lesson),
+            Action::Teach(teaching) => {
+                Rc::make_mut(&mut self.session.teach).hear(teaching, &self.lesson)
+            }
             Action::CloseNote => {
                 self.session.run.dismiss(|extras| extras.note.clear());
                 self.focus_frame();
             }
             Action::LeaveChallenge => {
                 self.session.run.dismiss(|extras| extras.challenge = None);
+                // Its link leads to the challenge, and no longer to this run.
+                self.session.place = Place::Elsewhere;
                 self.focus_frame();
                 self.notice = Some(LEFT_CHALLENGE.to_owned());
             }

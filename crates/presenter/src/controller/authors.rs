@@ -1,7 +1,8 @@
-//! Who made each move of a run.
+//! Who made each entry of a journal.
 //!
-//! A link holds a journal without authors, and its bytes are released. So this is the only place
-//! that tells them apart: by the scenario's script, and by what the page has recorded as its own.
+//! A link holds a journal without authors, and its bytes are released. So they are told apart by the
+//! scenario's script, and by what the page has recorded as its own. For a received run, the reader is
+//! its sender too; what is new since it opened is a question for `ownership.rs`.
 
 use super::open_run::OpenRun;
 use engine::sim::timeline::Entry;
@@ -23,7 +24,7 @@ pub enum Author {
 
 /// An entry of a run's journal, with its author.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub struct Move<'a> {
+pub struct Authored<'a> {
     /// What was done, and when.
     pub entry: &'a Entry,
     /// By whom.
@@ -37,7 +38,7 @@ pub fn is_extra_request(what: &Intervention) -> bool {
 
 impl OpenRun {
     /// The entries of one of this run's journals, each with its author.
-    pub fn moves<'a>(&'a self, journal: &'a [Entry]) -> impl Iterator<Item = Move<'a>> {
+    pub fn authored<'a>(&'a self, journal: &'a [Entry]) -> impl Iterator<Item = Authored<'a>> {
         let script = self.script();
         let pairs = journal.iter().zip(script);
         let common = pairs.take_while(|(entry, step)| is_same(entry, step)).count();
@@ -52,14 +53,14 @@ impl OpenRun {
             } else {
                 Author::Reader
             };
-            Move { entry, author }
+            Authored { entry, author }
         })
     }
 
     /// The reader's moves on the present branch, also those that lie ahead after a rewind.
     pub fn readers_moves(&self) -> Vec<Entry> {
         let timeline = self.timeline.borrow();
-        let moves = self.moves(&timeline.branch().journal);
+        let moves = self.authored(&timeline.branch().journal);
         let readers = moves.filter(|made| made.author == Author::Reader);
         readers.map(|made| made.entry.clone()).collect()
     }

@@ -36,7 +36,7 @@ pub struct Deciding {
     /// The message whose arrival makes it act.
     pub message: Option<MessageId>,
     /// Whether it acts on something that the reader has just done.
-    pub is_on_deed: bool,
+    pub is_on_move: bool,
     /// Just before it acts.
     pub before: Moment,
     /// Right after.
@@ -77,7 +77,7 @@ impl Deciding {
                 Some(Choice::Deliver(id)) if id.from != id.to => Some(*id),
                 _ => None,
             }),
-            is_on_deed: step.is_some_and(|step| step.by_hand),
+            is_on_move: step.is_some_and(|step| step.by_hand),
             before: Moment { time_us: event.time_us.saturating_sub(1), steps: event.step },
             after: Moment::after(event.step, event.time_us),
             others: Vec::new(),

@@ -1,9 +1,39 @@
 //! What the controller hears, and what it asks the page to do.
 
-use super::{ExternalRun, Figure, Kept, TextPart, UsedPart};
+use super::replay::Stopwatch;
+use super::{Controller, Explainer, ExternalRun, Figure, Kept, Places, TextPart, UsedPart};
 use crate::action::Action;
 use scenario::search::task::TaskUpdate;
 use std::rc::Rc;
+
+/// What only the page knows. It keeps this up to date.
+pub struct Environment {
+    /// Whether the reader wants as little motion as possible.
+    pub reduces_motion: bool,
+    /// The id of the heading that the reader is at; empty without a text.
+    pub heading: String,
+    /// What a replay is sliced by. Until the page sets it, each is done in one piece.
+    pub stopwatch: Stopwatch,
+    /// What answers "Why?". In a browser, the page sets it once it has loaded.
+    pub explainer: Option<&'static Explainer>,
+    /// Gets a last look at a run that leaves the stage, and may have reached its goal just then.
+    pub observer: fn(&Controller),
+}
+
+impl Default for Environment {
+    fn default() -> Self {
+        Environment {
+            reduces_motion: false,
+            heading: String::new(),
+            stopwatch: || 0.0,
+            #[cfg(target_arch = "wasm32")]
+            explainer: None,
+            #[cfg(not(target_arch = "wasm32"))]
+            explainer: Some(&super::EXPLAINER),
+            observer: |_| {},
+        }
+    }
+}
 
 /// What a worker is for. Each kind has at most one.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -22,6 +52,8 @@ pub enum Input {
     Frame(f64),
     /// The page's address has this fragment now, with its `#`.
     Address(String),
+    /// The reader has left these runs on the page before it was loaded.
+    Restore(Places),
     /// The reader has come back to this work, at an address with that fragment.
     Resume(Box<Kept>, String),
     /// The reader has scrolled to this part of the text.
@@ -57,8 +89,8 @@ pub enum Effect {
     Choose(u16, i64),
     /// Put the preset with this id into the address, and bring up its section.
     ShowPreset(String),
-    /// Bring up the section of the preset with this id, unless the reader has a place in the text.
-    ShowSection(String),
+    /// Bring up the first of these ids that the text has, unless the reader has scrolled already.
+    ShowOrigin(Vec<String>),
     /// Take the run out of the address.
     ForgetAddress,
     /// Once drawn, focus the element with this id.

@@ -83,7 +83,7 @@ impl ExtraWork {
     }
 }
 
-/// Whether a deed is one of the faults and repairs that get an answer.
+/// Whether an intervention is one of the faults and repairs that get an answer.
 pub fn is_fault(what: &Intervention) -> bool {
     matches!(what, Intervention::Do(choice) if Fault::of(choice).is_some())
 }

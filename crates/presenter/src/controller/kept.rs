@@ -3,24 +3,30 @@
 //! A reload may bring a new version of the site. So runs are stored as links, a field that is
 //! missing has its default, and a field keeps its stored name.
 
-use super::source::OpenedBy;
+use super::Place;
+use super::experiment::TrySummary;
+use super::search::Explore;
 use serde::{Deserialize, Serialize};
+use std::rc::Rc;
 
-/// The reader's work in one playground.
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+/// What is on the stage at one address.
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Kept {
-    /// The open run, unless the page's address or text would bring it back.
+    /// The open run, if it has work of the reader's.
     pub open: Option<KeptRun>,
-    /// The run that "Back to my run" leads to.
-    #[serde(rename = "aside")]
-    pub(crate) previous: Option<KeptPrevious>,
-    /// The tries that the experiments' cards keep.
-    pub(crate) tries: Vec<KeptRun>,
-    /// The note in the Share panel, as it was typed.
-    pub(crate) note: String,
+    /// Where it belongs; `None` if the address says all that there is to say.
+    pub(super) place: Option<Place>,
     /// Whether the reader has switched the clients' extra requests off.
-    pub(crate) are_clients_silent: bool,
+    pub(super) are_clients_silent: bool,
+
+    /// Only read, like the next two: the run that an earlier release has put aside.
+    #[serde(skip_serializing)]
+    pub(super) aside: Option<Aside>,
+    #[serde(skip_serializing)]
+    pub(super) tries: Vec<KeptRun>,
+    #[serde(skip_serializing)]
+    pub(super) note: String,
 }
 
 impl Kept {
@@ -31,75 +37,72 @@ impl Kept {
     }
 }
 
-/// What has taken the place of the reader's run.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub(crate) enum ReplacedBy {
-    Text,
-    Setting,
-}
-
-/// The run that "Back to my run" leads to.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-pub(crate) struct KeptPrevious {
-    pub replaced_by: ReplacedBy,
-    /// The index of its algorithm in the topic.
-    pub algorithm: u8,
-    /// `None` if it has nothing of the reader's, or is too long.
-    #[serde(rename = "kept")]
-    pub run: Option<KeptRun>,
+#[derive(Clone, PartialEq, Debug, Deserialize)]
+pub(super) struct Aside {
+    /// "Text" or "Setting".
+    pub replaced_by: String,
+    pub kept: Option<KeptRun>,
 }
 
 /// A run. Fields without a comment are those of [`OpenRun`](super::open_run::OpenRun).
-#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
+#[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
 pub struct KeptRun {
     /// The link to the present moment, with the run's origin and its comparison.
-    pub(crate) link: String,
+    pub(super) link: String,
     /// The link of what Reset goes back to, with the extras that the run came with.
-    pub(crate) start: String,
+    pub(super) start: String,
     /// The link of the lesson's scenario that it began as, in the version that kept it.
     #[serde(rename = "written")]
-    pub(crate) base: Option<String>,
+    pub(super) base: Option<String>,
     /// All of its branches, the oldest first.
-    pub(crate) branches: Vec<KeptBranch>,
+    pub(super) branches: Vec<KeptBranch>,
     /// The id of the branch that it is on.
-    pub(crate) branch: u32,
+    pub(super) branch: u32,
+    /// Higher for a run that the reader has worked on later; 0 while they are at it.
+    pub(super) order: u32,
     /// The id of the reader's experiment.
-    pub(crate) experiment: Option<String>,
+    pub(super) experiment: Option<String>,
+    /// What that experiment's card shows.
+    pub(super) summary: TrySummary,
     /// The id of the open tool.
-    pub(crate) tool: Option<String>,
+    pub(super) tool: Option<String>,
     /// The label of the speed that the reader has chosen.
-    pub(crate) speed: Option<String>,
+    pub(super) speed: Option<String>,
     /// What the Explorer is asked, as text.
-    pub(crate) search: String,
+    pub(super) search: String,
+    /// That query with its result. No link holds a result, so it ends with the page.
+    #[serde(skip)]
+    pub(super) searched: Option<Rc<Explore>>,
     /// The reader's copy of its history, in the line format.
-    pub(crate) history: Option<String>,
-    pub(crate) name: Option<String>,
-    pub(crate) title: String,
-    pub(crate) note: String,
-    /// These three store an [`OpenedBy`], and at most one is set.
-    pub(crate) is_sent: bool,
-    pub(crate) is_chosen: bool,
-    pub(crate) is_of_section: bool,
+    pub(super) history: Option<String>,
+    /// The note in the Share panel, as it was typed.
+    pub(super) typed_note: String,
+    pub(super) name: Option<String>,
+    pub(super) title: String,
+    pub(super) note: String,
+    /// These three store an [`OpenedBy`](super::source::OpenedBy), and at most one is set.
+    pub(super) is_sent: bool,
+    pub(super) is_chosen: bool,
+    pub(super) is_of_section: bool,
     /// Whether only its own link leads to it.
     #[serde(rename = "is_changed")]
-    pub(crate) needs_link: bool,
+    pub(super) needs_link: bool,
+    /// Whether the reader has only watched it: a received run, or a try without a move.
+    pub(super) is_unchanged: bool,
     /// Whether the reader has stopped time.
-    pub(crate) is_paused: bool,
+    pub(super) is_paused: bool,
     /// Whether its experiment still waits for a bet.
-    pub(crate) is_bet_open: bool,
+    pub(super) is_bet_open: bool,
 }
 
 impl KeptRun {
-    pub(super) fn opened_by(&self) -> OpenedBy {
-        if self.is_sent {
-            OpenedBy::SharedLink
-        } else if self.is_chosen {
-            OpenedBy::LessonLink
-        } else if self.is_of_section {
-            OpenedBy::Section
-        } else {
-            OpenedBy::Page
+    /// Where it belongs, if the release that has stored it knew no places.
+    pub(super) fn likely_place(&self) -> Place {
+        match (&self.experiment, &self.name) {
+            (Some(id), _) => Place::Card(id.clone()),
+            (None, Some(name)) => Place::Scenario(name.clone()),
+            (None, None) => Place::Elsewhere,
         }
     }
 }
@@ -107,13 +110,13 @@ impl KeptRun {
 /// One way in which a run went.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(default)]
-pub(crate) struct KeptBranch {
+pub(super) struct KeptBranch {
     /// The link of its journal, which opens at the last instant that was played.
     pub link: String,
     /// How many steps were played.
     pub steps: u64,
     /// The branch from which it forked, and the step at which it did.
     pub parent: Option<(u32, u64)>,
-    /// The places in its journal of the work that the page has added.
+    /// The indices in its journal of the work that the page has added.
     pub added: Vec<usize>,
 }

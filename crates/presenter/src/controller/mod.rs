@@ -8,10 +8,12 @@
 //! | Who leads it? | `mode.rs` |
 //! | Who made this move? | `authors.rs` |
 //! | Is it the reader's run? | `ownership.rs` |
+//! | Where is it when another has the stage? | `place.rs`, `flows/places.rs` |
 //! | May this action happen now? | `permissions.rs` |
 //! | What does it do? | `actions.rs`, and from there `flows/` |
 //!
-//! The other modules are the parts of a session. None of them knows the controller.
+//! Those modules, `setup_words.rs`, and `flows/` add methods to the [`Controller`]. The others are the
+//! parts of a session.
 
 pub mod account;
 pub mod achievement;
@@ -38,6 +40,7 @@ pub mod open_run;
 mod ownership;
 pub mod panels;
 mod permissions;
+mod place;
 mod player;
 pub mod promise;
 mod replay;
@@ -52,8 +55,7 @@ pub mod teach;
 pub mod walkthrough;
 pub mod why;
 
-pub use effect::{Effect, Input, Worker};
-pub use flows::bets::Bets;
+pub use effect::{Effect, Environment, Input, Worker};
 pub use flows::external::ExternalRun;
 pub use flows::figures::Figure;
 pub use flows::following::{TextPart, UsedPart};
@@ -65,21 +67,20 @@ pub use flows::why::{EXPLAINER, Explainer, NOT_LOADED};
 pub use kept::{Kept, KeptRun};
 pub use lessons::bet;
 pub use mode::Mode;
+pub use place::{Place, Places, RUNS_MAX};
 pub use session::Session;
 
+use crate::action::PhoneSheet;
 use engine::sim::Error;
 use experiment::Attempt;
+use flows::bets::Bets;
 use flows::cards::Card;
-use flows::previous_run::PreviousRun;
-use lessons::objective::Objective;
 use lessons::progress::Progress;
 use lessons::views::Views;
 use lessons::{Experiment, LessonData};
 use open_run::OpenRun;
 use ownership::Addressed;
-use replay::Stopwatch;
 use std::rc::Rc;
-use teach::Teach;
 use topics::Topic;
 
 /// A failure is a sentence for the reader.
@@ -87,51 +88,31 @@ type Done = Result<(), String>;
 
 /// The state of a playground. All but its `session` lasts from one run to the next.
 pub struct Controller {
-    /// The open run, with everything that belongs to it.
-    pub session: Session,
-    /// The last run of the reader's that the text or a setting has replaced.
-    previous: Option<PreviousRun>,
-    /// What each experiment's card keeps, in their order.
-    cards: Vec<Card>,
+    session: Session,
+    places: Places,
+    addressed: Addressed,
 
-    /// The lesson around it.
-    pub lesson: Rc<LessonData>,
+    lesson: Rc<LessonData>,
     /// How the lesson shows and accompanies its runs.
-    pub views: Rc<Views>,
-    /// What earns each of the lesson's experiments, in their order.
-    objectives: Vec<Rc<Objective>>,
-    /// The algorithms that it runs.
-    pub topic: &'static Topic,
+    views: Rc<Views>,
+    /// One for each of the lesson's experiments, in their order.
+    cards: Vec<Card>,
+    topic: &'static Topic,
     /// What the page has supplied in place of a lesson's runs.
-    pub external: Option<Rc<ExternalRun>>,
+    external: Option<Rc<ExternalRun>>,
 
-    /// The reader's progress in the lesson.
-    pub progress: Progress,
-    /// What has become of the bets during this visit.
-    pub bets: Bets,
+    progress: Progress,
+    bets: Bets,
     /// Whether this visit to the lesson has been recorded.
     is_visited: bool,
     /// The index of the station at which the tour is, or was left.
     last_station: usize,
     /// Whether the reader has taken over at the tour's last station.
     has_finished_tour: bool,
-    /// The figure that the reader is at.
-    figure: Option<Figure>,
-    addressed: Addressed,
-    /// Whether the clients make extra requests in free play.
-    pub has_extra_requests: bool,
-    /// The extras to include when the run is shared.
-    pub teach: Rc<Teach>,
+    has_extra_requests: bool,
 
-    /// Whether the reader wants as little motion as possible.
-    pub reduces_motion: bool,
-    /// What a replay is sliced by. Until the page sets it, each is done in one piece.
-    pub stopwatch: Stopwatch,
-    /// What answers "Why?". In a browser, the page sets it once it has loaded.
-    pub explainer: Option<&'static Explainer>,
-
-    /// Something to tell the reader that is not part of the run.
-    pub notice: Option<String>,
+    env: Environment,
+    notice: Option<String>,
     effects: Vec<Effect>,
 }
 
@@ -147,14 +128,16 @@ impl Controller {
         topic: &'static Topic,
     ) -> Result<Self, String> {
         let run = OpenRun::first(&lesson, topic)?;
-        let scenario = Rc::clone(&run.scenario);
+        let mut session = Session::new(Place::first_of(&lesson), run);
+        session.show_as_in(&views);
+        let card = |objective| Card { objective, switches: Default::default() };
         let mut controller = Controller {
-            session: Session::new(run),
-            previous: None,
-            cards: lesson.experiments.iter().map(|_| Card::default()).collect(),
+            addressed: Addressed::to(&session),
+            session,
+            places: Places::default(),
+            cards: experiment::objectives(&lesson, &views).into_iter().map(card).collect(),
             // A lesson without experiments has nothing to resume, and an outage is not on the path.
             is_visited: lesson.experiments.is_empty() || !views.beats.is_empty(),
-            objectives: experiment::objectives(&lesson, &views),
             lesson,
             views,
             topic,
@@ -163,20 +146,11 @@ impl Controller {
             bets: Bets::default(),
             last_station: 0,
             has_finished_tour: false,
-            figure: None,
-            addressed: Addressed { scenario, comparison: None, is_preset: false },
             has_extra_requests: true,
-            teach: Rc::default(),
-            reduces_motion: false,
-            stopwatch: || 0.0,
-            #[cfg(target_arch = "wasm32")]
-            explainer: None,
-            #[cfg(not(target_arch = "wasm32"))]
-            explainer: Some(&EXPLAINER),
+            env: Environment::default(),
             notice: None,
             effects: Vec::new(),
         };
-        controller.show_run();
         controller.conceal();
         controller.replay()?;
         Ok(controller)
@@ -188,6 +162,10 @@ impl Controller {
             Input::Act(action) => self.perform(action),
             Input::Frame(now_ms) => self.frame(now_ms),
             Input::Address(fragment) => self.follow_address(&fragment),
+            Input::Restore(places) => {
+                self.restore(places);
+                Ok(())
+            }
             Input::Resume(kept, fragment) => self.resume(*kept, &fragment),
             Input::InView(text_part, own) => self.follow_text(text_part, own),
             Input::ShowThis(name) => self.resume_following(&name),
@@ -204,25 +182,88 @@ impl Controller {
             self.notice = Some(sentence);
         }
 
+        self.derive();
+        std::mem::take(&mut self.effects)
+    }
+
+    /// Updates what follows from the state, since almost any input can change it. Each paragraph reads
+    /// what those before it have written.
+    fn derive(&mut self) {
+        // Who leads the run, and whether it plays: a found run has its walkthrough, and Drop may stop it.
         self.session.run.note_motion();
+        self.displace_earlier_run();
         self.session.follow_story();
-        if !self.session.wants_frames() {
-            self.session.director.rest();
-        }
         self.follow_aim();
+
+        // What the reader has earned depends on the stop that the walkthrough is at.
         self.credit_beat();
         self.credit_search();
-        if let Some(attempt) = &mut self.session.attempt {
-            attempt.achievement.go_on();
-        }
 
+        // What the picture hides decides which control it marks, and a mark may change the picture.
         self.conceal();
         self.mark_picture();
+
+        // The director plans for that picture, and the scrubber makes room for its plan.
         self.direct();
         self.grow_scale();
         self.session.view_state.playing = self.session.player.is_playing();
         self.session.view_state.is_paused = self.session.player.is_paused();
-        std::mem::take(&mut self.effects)
+    }
+
+    /// The open run, with everything that belongs to it.
+    pub fn session(&self) -> &Session {
+        &self.session
+    }
+
+    /// For a native sweep that is too large to go through [`handle`](Self::handle).
+    #[cfg(not(target_arch = "wasm32"))]
+    pub fn session_mut(&mut self) -> &mut Session {
+        &mut self.session
+    }
+
+    /// The lesson around the playground.
+    pub fn lesson(&self) -> &Rc<LessonData> {
+        &self.lesson
+    }
+
+    /// How the lesson shows and accompanies its runs.
+    pub fn views(&self) -> &Rc<Views> {
+        &self.views
+    }
+
+    /// The algorithms that it runs.
+    pub fn topic(&self) -> &'static Topic {
+        self.topic
+    }
+
+    /// What the page has supplied in place of a lesson's runs.
+    pub fn external(&self) -> Option<&Rc<ExternalRun>> {
+        self.external.as_ref()
+    }
+
+    /// The reader's progress in the lesson.
+    pub fn progress(&self) -> &Progress {
+        &self.progress
+    }
+
+    /// The same, for the page to add what it has stored.
+    pub fn progress_mut(&mut self) -> &mut Progress {
+        &mut self.progress
+    }
+
+    /// For the page to say what only it knows.
+    pub fn env_mut(&mut self) -> &mut Environment {
+        &mut self.env
+    }
+
+    /// Whether the clients make extra requests in free play.
+    pub fn has_extra_requests(&self) -> bool {
+        self.has_extra_requests
+    }
+
+    /// Something to tell the reader that is not part of the run.
+    pub fn notice(&self) -> Option<&str> {
+        self.notice.as_deref()
     }
 
     /// The experiment under way.
@@ -231,8 +272,9 @@ impl Controller {
         Some((self.lesson.experiments.get(attempt.index)?, attempt))
     }
 
-    /// Shows everything at once, or the lesson's view again.
-    pub fn set_lab(&mut self, is_lab: bool) {
+    /// Shows everything at once, or the lesson's view again, in so much of a phone's screen.
+    pub fn arrange(&mut self, is_lab: bool, phone_sheet: PhoneSheet) {
+        self.session.view_state.phone_sheet = phone_sheet;
         let tool = self.session.panels.tool();
         self.session.panels.is_lab = is_lab;
         let own = self.session.panels.close();

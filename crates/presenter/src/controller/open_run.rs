@@ -1,8 +1,9 @@
 //! The run that the playground has open.
 
 use super::LinkSummary;
+use super::extra_work::{Clients, ExtraWork};
 use super::narrator::Sentence;
-use super::replay::{Opening, Stopwatch, notice};
+use super::replay::{Replay, Stopwatch, notice};
 use super::source::{OpenedBy, RunSource};
 use crate::run::Run;
 use crate::scrubber::Scale;
@@ -58,9 +59,11 @@ pub struct OpenRun {
     /// The rules of the puzzle that it is.
     pub rules: Option<Rc<Rules>>,
     /// The replay up to the moment at which the run opens, while it is under way.
-    pub opening: Option<Opening>,
-    /// Where that replay has ended.
+    pub replay: Option<Replay>,
+    /// That moment, once the replay has got there.
     pub opened_at: Option<Position>,
+    /// How many steps lie before it.
+    pub(super) opened_steps: u64,
     /// Where its moments stand on the scrubber.
     pub(crate) scale: Scale,
     /// The script under its sender's setup, which takes a rehearsal to find.
@@ -106,7 +109,8 @@ impl OpenRun {
             first: Rc::default(),
             hides_network: false,
             rules: None,
-            opening: None,
+            replay: None,
+            opened_steps: 0,
             opened_at: None,
             scale: Scale::default(),
             senders_script: OnceCell::new(),
@@ -115,11 +119,11 @@ impl OpenRun {
 
     /// A run that is about to be replayed up to its scenario's moment.
     pub fn new(scenario: Scenario, title: &str, note: &str) -> Result<Self, String> {
-        let opening = Opening::new(&scenario);
+        let replay = Replay::of(&scenario);
         Ok(OpenRun {
             title: title.into(),
             note: note.into(),
-            opening,
+            replay,
             ..Self::at_beginning(scenario)?
         })
     }
@@ -242,43 +246,57 @@ impl OpenRun {
 
     /// Replays a slice of the way to its opening moment. Returns a warning if the replay has ended
     /// and went wrong.
-    pub fn replay(&mut self, stopwatch: Stopwatch) -> Option<String> {
-        let mut opening = self.opening.take()?;
-        match self.change(|timeline| opening.go_on(timeline, stopwatch)) {
+    pub fn replay_slice(&mut self, stopwatch: Stopwatch) -> Option<String> {
+        let mut replay = self.replay.take()?;
+        match self.change(|timeline| replay.go_on(timeline, stopwatch)) {
             Ok(true) => {
-                self.opened_at = Some(self.timeline.borrow().at());
+                let (at, steps) = replay.opened?;
+                self.opened_at = Some(at);
+                self.opened_steps = steps;
                 notice(&self.scenario, &self.timeline.borrow()).or_else(|| self.moves_left_out())
             }
             Ok(false) => {
-                self.opening = Some(opening);
+                self.replay = Some(replay);
                 None
             }
             Err(error) => Some(error.to_string()),
         }
     }
 
-    /// Applies interventions up to the first that is refused. Returns those that were applied. If the
-    /// run `drops_script`, they replace what its journal had yet to do, and make no branch.
+    /// Makes moves up to the first that is refused, and returns those that were made. If the run
+    /// `drops_script`, they make no branch. After them, `script` is all that the journal has yet to do.
     pub fn intervene(
         &mut self,
-        mut interventions: Vec<Intervention>,
+        mut moves: Vec<Intervention>,
         drops_script: bool,
+        script: Vec<Entry>,
     ) -> (Vec<Intervention>, Result<(), Error>) {
         let is_accepted =
             |what| self.timeline.borrow().clock().clone().intervene(what, None).is_ok();
-        if drops_script && interventions.first().is_some_and(is_accepted) {
+        if drops_script && moves.first().is_some_and(is_accepted) {
             self.change(Timeline::forget_script);
         }
         self.space_out();
 
         let mut done = 0;
-        let result = self.change(|timeline| {
-            interventions
+        let mut result = self.change(|timeline| {
+            moves
                 .iter()
                 .try_for_each(|what| timeline.intervene(what.clone()).inspect(|()| done += 1))
         });
-        interventions.truncate(done);
-        (interventions, result)
+        if done > 0 && !script.is_empty() {
+            result = self.change(|timeline| timeline.schedule(script)).and(result);
+        }
+        moves.truncate(done);
+        (moves, result)
+    }
+
+    /// Adds the work that the latest fault needs for its answer. Returns when the run should rest, in
+    /// virtual microseconds: just after the answer, so that the next move has an instant of its own.
+    pub fn head_for_answer(&mut self, clients: Clients) -> Result<Option<u64>, Error> {
+        let extra_work = ExtraWork::after_fault(&self.timeline.borrow(), clients)?;
+        self.add(extra_work.entries)?;
+        Ok(extra_work.answer_us.map(|time_us| time_us + 1))
     }
 
     /// Advances time in manual mode, where the reader's steps would otherwise share one instant.
@@ -303,13 +321,13 @@ impl OpenRun {
     /// Keeps `has_moved` up to date.
     pub fn note_motion(&mut self) {
         let now = self.timeline.borrow().at();
-        self.has_moved |= self.opening.is_none() && now != self.opened_at.unwrap_or_default();
+        self.has_moved |= self.replay.is_none() && now != self.opened_at.unwrap_or_default();
     }
 
     /// How many of its first deeds don't end a caption, or its note if it has no caption. A
     /// lesson's set-up doesn't, nor does a fault that the reader is to find. A link's deeds do, as they
     /// did for its sender.
-    pub fn given_deeds(&self, has_caption: bool, hides_faults: bool) -> usize {
+    pub fn given_entries(&self, has_caption: bool, hides_faults: bool) -> usize {
         let journal = &self.scenario.journal;
         if hides_faults {
             journal.len()

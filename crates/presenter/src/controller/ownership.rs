@@ -1,74 +1,109 @@
 //! "Is this the reader's run?" Scrolling, "Back to my run", the address, and a reload all ask here.
 
-use super::Controller;
 use super::open_run::OpenRun;
-use scenario::Scenario;
+use super::{Controller, Place, Session};
 use scenario::compare::Difference;
+use scenario::{Scenario, link};
 use std::rc::Rc;
-
-/// The reader's work in the open session. The default is a run as the lesson gives it.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
-pub(super) struct ReadersWork {
-    /// The run starts otherwise than the lesson's: with the reader's setup, or from a shared link.
-    pub has_other_start: bool,
-    /// They have made a move since it opened, on any branch.
-    pub has_moves: bool,
-    /// They have edited a copy of its history.
-    pub has_history: bool,
-    /// They have begun an experiment. Watching its solution is no work.
-    pub has_attempt: bool,
-    /// They have started a search.
-    pub has_search: bool,
-    /// How the run that they have put beside it differs.
-    pub comparison: Option<Difference>,
-}
 
 /// What the page's address opens.
 pub(super) struct Addressed {
-    pub scenario: Rc<Scenario>,
+    /// `None` if the address has only been used to find the reader's work.
+    pub place: Option<Place>,
+    scenario: Rc<Scenario>,
     /// How the run beside it differs.
-    pub comparison: Option<Difference>,
+    comparison: Option<Difference>,
     /// Whether the address names a preset.
     pub is_preset: bool,
 }
 
+impl Addressed {
+    pub fn to(session: &Session) -> Self {
+        Addressed {
+            place: Some(session.place.clone()),
+            scenario: Rc::clone(&session.run.scenario),
+            comparison: session.comparison.difference().or(session.once_open.compares),
+            is_preset: false,
+        }
+    }
+}
+
 impl Controller {
-    /// Whether the open session has work of the reader's, which the text could not bring back.
+    /// Whether the open session is other than the lesson's text would give it.
     pub fn is_readers_run(&self) -> bool {
-        self.readers_work() != ReadersWork::default()
+        self.session.has_other_start()
+            || self.session.has_additions()
+            || self.session.comparison.difference().is_some()
+            || self.begun_attempt().is_some_and(|attempt| !attempt.is_solution)
     }
 
-    pub(super) fn readers_work(&self) -> ReadersWork {
-        // An experiment may change its scenario's setup, and that is not the reader's doing.
-        let has_own_setup = self.session.attempt.is_none() && self.session.run.has_own_setup();
-        ReadersWork {
-            has_other_start: self.session.run.source.name.is_none() || has_own_setup,
-            has_moves: self.session.run.has_new_moves(),
-            has_history: self.session.run.edited.is_some(),
-            has_attempt: self.begun_attempt().is_some_and(|attempt| !attempt.is_solution),
-            has_search: self.session.explore.asked.is_some(),
-            comparison: self.session.comparison.difference(),
+    /// Whether the reader has changed the run that its place has given them.
+    pub fn is_changed(&self) -> bool {
+        let session = &self.session;
+        if let Some(kept) = &session.once_open.resumes {
+            return !kept.is_unchanged;
+        }
+
+        let run = &session.run;
+        let comparison = session.comparison.difference();
+        let starts_otherwise = match &session.place {
+            Place::Link(text) => {
+                !run.source.is_shared()
+                    || comparison.is_some() && comparison != link::difference(text)
+            }
+            _ if comparison.is_some() => true,
+            Place::Algorithm(index) => run.scenario.algorithm != *index || run.has_own_setup(),
+            _ => session.has_other_start(),
+        };
+        starts_otherwise || session.has_additions() || session.has_note()
+    }
+
+    /// Whether its place should keep the open run. Watching a solution is no work, except for a
+    /// presenter, who may come back to its result.
+    pub(super) fn has_work(&self) -> bool {
+        match self.begun_attempt() {
+            Some(attempt) => !attempt.is_solution || self.is_presenting(),
+            None => self.is_changed(),
         }
     }
 
     /// Whether the address has to change: a link can hold the reader's work, and the present address
     /// doesn't. No link holds an attempt, a search, or an edited history.
     pub(super) fn needs_link(&self) -> bool {
-        let work = self.readers_work();
-        let starts_elsewhere = if self.session.run.scenario == self.addressed.scenario {
-            work.comparison != self.addressed.comparison
+        let session = &self.session;
+        let comparison = session.comparison.difference();
+        let starts_elsewhere = if session.run.scenario == self.addressed.scenario {
+            comparison != self.addressed.comparison
         } else {
-            work.has_other_start || work.comparison.is_some()
+            session.has_other_start() || comparison.is_some()
         };
-        let has_note = !self.teach.note.is_empty() && self.session.tour().is_none();
-        starts_elsewhere || work.has_moves || has_note
+        starts_elsewhere || session.run.has_new_moves() || session.has_note()
     }
 
-    /// Notes that the page's address opens the run as it is now.
+    /// Notes that the page's address opens the run as it is now. A run that the reader has come back
+    /// to is more than the address says.
     pub(super) fn note_addressed(&mut self) {
-        self.addressed.scenario = Rc::clone(&self.session.run.scenario);
-        self.addressed.comparison =
-            self.session.comparison.difference().or(self.session.once_open.compares);
+        if self.session.order == 0 {
+            let is_preset = self.addressed.is_preset;
+            self.addressed = Addressed { is_preset, ..Addressed::to(&self.session) };
+        }
+    }
+}
+
+impl Session {
+    /// Whether the run starts otherwise than the lesson's: with the reader's setup, or from a link.
+    fn has_other_start(&self) -> bool {
+        // An experiment may change its scenario's setup, and that is not the reader's doing.
+        self.run.source.name.is_none() || (self.attempt.is_none() && self.run.has_own_setup())
+    }
+
+    /// Whether the reader has made a move on any branch, edited the history, or started a search.
+    fn has_additions(&self) -> bool {
+        self.run.has_new_moves() || self.run.edited.is_some() || self.explore.asked.is_some()
+    }
+
+    fn has_note(&self) -> bool {
+        !self.teach.note.is_empty() && self.tour().is_none()
     }
 }
 

@@ -106,6 +106,8 @@ impl Action {
             | Action::RestorePreset
             | Action::SwitchFromStart
             | Action::RunAgain
+            | Action::ShowOriginal
+            | Action::StartOver
             | Action::Open(..)
             | Action::OpenNamed(_)
             | Action::OpenText(..)

@@ -30,8 +30,8 @@ pub enum Trigger {
     Play,
     /// Next.
     Next,
-    /// A deed, which plays out until this rest, and at most until this virtual microsecond.
-    Deed(Rest, u64),
+    /// A move, which plays out until this rest, and at most until this virtual microsecond.
+    Move(Rest, u64),
 }
 
 #[derive(Clone, Copy, Default)]
@@ -109,17 +109,17 @@ impl Player {
         self.driver = Driver::Reader;
     }
 
-    /// Whether time is stopped on purpose, so that the reader's deeds share one instant.
+    /// Whether time is stopped on purpose, so that the reader's moves share one instant.
     pub fn is_paused(&self) -> bool {
         self.is_paused
     }
 
-    /// Keeps deeds from setting the run going.
+    /// Keeps moves from setting the run going.
     pub fn pause(&mut self) {
         self.is_paused = true;
     }
 
-    /// Lets each deed play out again.
+    /// Lets each move play out again.
     pub fn unpause(&mut self) {
         self.is_paused = false;
     }
@@ -163,12 +163,12 @@ impl Player {
         true
     }
 
-    /// Lets a deed that was interrupted play out, unless the reader has paused.
-    pub fn resume_deed(&mut self) {
-        if let Motion::Interrupted(deed @ Trigger::Deed(..)) = self.motion
+    /// Lets a move that was interrupted play out, unless the reader has paused.
+    pub fn resume_move(&mut self) {
+        if let Motion::Interrupted(trigger @ Trigger::Move(..)) = self.motion
             && !self.is_paused
         {
-            self.start(deed);
+            self.start(trigger);
         }
     }
 

@@ -1,12 +1,12 @@
 //! The reader's moves again, in a run that starts from other numbers or rules.
 
-use super::authors::{Author, Move};
+use super::authors::{Author, Authored};
 use super::deed_words::deed_in_words;
 use super::open_run::OpenRun;
 use super::setup::{NOTE, command_of, is_setting};
 use super::setup_words::{moment, within_sentence};
 use engine::sim::timeline::{Entry, step};
-use engine::sim::{Clock, Timeline};
+use engine::sim::{Clock, Intervention, Timeline};
 use scenario::compare::Difference;
 use scenario::words::count;
 use scenario::{Bookmark, Scenario};
@@ -56,7 +56,7 @@ impl OpenRun {
     fn with_requests_of(&self, script: &[Entry], journal: &[Entry]) -> Vec<Entry> {
         let mut requests = script.iter().filter(|step| command_of(step).is_some());
         let mut entries: Vec<Entry> = Vec::new();
-        for Move { entry, author } in self.moves(journal) {
+        for Authored { entry, author } in self.authored(journal) {
             let is_scripted = author == Author::Script && command_of(entry).is_some();
             let other = is_scripted.then(|| requests.next()).flatten();
             let entry = other.filter(|other| other.at.time_us != entry.at.time_us).unwrap_or(entry);
@@ -90,6 +90,24 @@ impl OpenRun {
         (!left_out.is_empty())
             .then(|| format!("{moves} didn\u{2019}t carry over: {}.", named.join("; ")))
     }
+}
+
+/// These moves without some of them.
+pub(super) fn without(moves: &[Entry], is_left_out: impl Fn(&Intervention) -> bool) -> Vec<Entry> {
+    let mut kept = Vec::new();
+    for instant in moves.chunk_by(|one, next| one.at.time_us == next.at.time_us) {
+        // A position counts the events of its instant, and a move is one of them.
+        let mut gone = 0;
+        for mut entry in instant.iter().cloned() {
+            if is_left_out(&entry.what) {
+                gone += 1;
+            } else {
+                entry.at.after = entry.at.after.saturating_sub(gone);
+                kept.push(entry);
+            }
+        }
+    }
+    kept
 }
 
 /// Whether an entry is a setting that was made before any time had passed.

@@ -13,7 +13,7 @@ use scenario::{Bookmark, Scenario};
 const FIRES_USUAL: u8 = 2;
 
 /// What is asked, and what was answered.
-#[derive(Clone, PartialEq)]
+#[derive(Clone, PartialEq, Debug)]
 pub struct Explore {
     /// The question.
     pub search: Search,
@@ -26,7 +26,7 @@ pub struct Explore {
 }
 
 /// Something that a worker was asked.
-#[derive(Clone, PartialEq)]
+#[derive(Clone, PartialEq, Debug)]
 pub struct Asked {
     /// The task.
     pub task: Task,

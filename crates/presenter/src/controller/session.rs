@@ -5,22 +5,31 @@ use super::decision::{Deciding, Phase};
 use super::director::Director;
 use super::experiment::Attempt;
 use super::flows::local_view::LocalViewer;
-use super::flows::resuming::Resuming;
+use super::kept::KeptRun;
 use super::open_run::OpenRun;
 use super::panels::Panels;
+use super::place::Place;
 use super::player::Player;
 use super::search::Explore;
 use super::story::Story;
+use super::teach::Teach;
 use super::walkthrough::Walkthrough;
-use crate::action::{PhoneSheet, SPEED_AUTO, ViewState};
+use crate::action::{PhoneSheet, SPEED_AUTO, StageMode, Tab, ViewState};
+use engine::sim::NodeId;
+use lessons::views::{View, Views};
 use scenario::compare::Difference;
 use std::rc::Rc;
 
-/// A run, and all that ends when another run is opened. The controller has one session open. One
-/// more may wait behind "Back to my run", and one behind each experiment's card.
+/// A run, and all that ends when another run is opened.
 pub struct Session {
     /// The run itself.
     pub run: OpenRun,
+    /// Where it belongs.
+    pub place: Place,
+    /// Its [`KeptRun::order`], from the reader's return until their next move; otherwise 0.
+    pub(super) order: u32,
+    /// The note and the challenge to include when it is shared.
+    pub teach: Rc<Teach>,
     /// What the reader has selected and opened. It also tells the views whether time passes.
     pub view_state: ViewState,
     /// The picture and the tabs.
@@ -47,14 +56,17 @@ pub(super) struct OnceOpen {
     pub searches: bool,
     pub compares: Option<Difference>,
     pub plays_until_us: Option<u64>,
-    pub shows_section: bool,
-    pub resumes: Option<Box<Resuming>>,
+    pub shows_origin: bool,
+    pub resumes: Option<Box<KeptRun>>,
 }
 
 impl Session {
-    pub(super) fn new(run: OpenRun) -> Self {
+    pub(super) fn new(place: Place, run: OpenRun) -> Self {
         Session {
             run,
+            place,
+            order: 0,
+            teach: Rc::default(),
             view_state: ViewState { speed: SPEED_AUTO, ..ViewState::default() },
             panels: Panels::default(),
             attempt: None,
@@ -71,17 +83,53 @@ impl Session {
 
     /// The session that follows this one. It starts with the same speed, panels, and query, so that
     /// Reset doesn't rearrange the screen.
-    pub(super) fn followed_by(&self, run: OpenRun) -> Self {
-        let mut next = Session::new(run);
-        next.view_state.speed = self.view_state.speed;
-        next.view_state.tab = self.view_state.tab;
+    pub(super) fn followed_by(&self, place: Place, run: OpenRun) -> Self {
+        let mut next = Session::new(place, run);
+        let ViewState { speed, tab, phone_sheet, .. } = self.view_state;
+        next.view_state = ViewState { speed, tab, phone_sheet, ..ViewState::default() };
         next.panels = self.panels.clone();
+        next.teach = Rc::new(Teach { note: String::new(), ..(*self.teach).clone() });
 
-        // A query names the requests and promises of one algorithm.
+        // A query, and the choices of the Compare panel, are those of one algorithm.
         if self.has_algorithm_of(&next.run) {
             next.explore = Rc::new(self.explore.unanswered());
+            next.comparison.chosen = Rc::clone(&self.comparison.chosen);
         }
         next
+    }
+
+    /// Takes on the view that the lesson has for the run.
+    pub(super) fn show_as_in(&mut self, views: &Views) {
+        self.show(views.of_run(self.run.scenario.algorithm, self.run.source.name.as_deref()));
+    }
+
+    pub(super) fn show(&mut self, view: Option<&View>) {
+        let usual = View::default();
+        let view = view.unwrap_or(&usual);
+        self.panels.adopt(view, &self.run.exhibits);
+        self.view_state.stage_mode = StageMode::Idea;
+        self.view_from(view.eyes.map(NodeId));
+        // In the lab, a tool stays open from run to run.
+        if !self.panels.is_lab || matches!(self.view_state.tab, Tab::Exhibit(_) | Tab::Steps) {
+            self.view_state.tab = self.panels.close();
+        }
+        self.run.first = view.actions.as_slice().into();
+    }
+
+    pub(super) fn show_tool(&mut self, tab: Tab) {
+        self.view_state.tab = self.panels.open(tab);
+    }
+
+    /// Notes where the run's link opens the text: at its card or figure, or else at this heading.
+    pub(super) fn note_anchor(&mut self, heading: &str) {
+        let Some(origin) = &mut self.run.source.origin else { return };
+        origin.anchor = match &self.place {
+            Place::Card(id) | Place::OffCard(id) => format!("experiment-{id}"),
+            Place::Figure(figure) => figure.id.clone(),
+            Place::Link(_) => return,
+            _ if heading.is_empty() => return,
+            _ => heading.to_owned(),
+        };
     }
 
     /// What the page is explaining, stop by stop.
@@ -97,7 +145,7 @@ impl Session {
     /// Whether there is something to do in the next animation frame.
     pub fn wants_frames(&self) -> bool {
         self.player.is_playing()
-            || self.run.opening.is_some()
+            || self.run.replay.is_some()
             || self.comparison.is_catching_up()
             || self.attempt.as_ref().is_some_and(|attempt| attempt.achievement.is_pending())
     }

@@ -10,7 +10,7 @@ use std::rc::Rc;
 
 pub(super) const NOTE: &str = "A new run, with your settings.";
 
-/// Whether a deed sets a param or the network's conditions.
+/// Whether an intervention sets a param or the network's conditions.
 pub fn is_setting(what: &Intervention) -> bool {
     matches!(what, Intervention::Do(Choice::Param { .. }) | Intervention::Network { .. })
 }
@@ -34,7 +34,16 @@ pub fn fold_in(setup: &mut Scenario, setting: &Intervention) {
     }
 }
 
-fn scope_of(what: &Intervention) -> Option<Scope> {
+/// Whether two interventions set the same param, or the conditions of the same links.
+pub(super) fn is_same_switch(a: &Intervention, b: &Intervention) -> bool {
+    is_setting(a) && (param_of(a), scope_of(a)) == (param_of(b), scope_of(b))
+}
+
+pub(super) fn param_of(what: &Intervention) -> Option<u16> {
+    if let Intervention::Do(Choice::Param { index, .. }) = what { Some(*index) } else { None }
+}
+
+pub(super) fn scope_of(what: &Intervention) -> Option<Scope> {
     if let Intervention::Network { scope, .. } = what { Some(*scope) } else { None }
 }
 

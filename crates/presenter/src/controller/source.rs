@@ -50,7 +50,7 @@ impl RunSource {
 
     /// Whether a shared run's script can be told from its sender's moves.
     pub(super) fn has_known_script(&self) -> bool {
-        self.base.is_some() || self.origin == Some(Origin::default())
+        self.base.is_some() || self.origin.as_ref().is_some_and(|origin| origin.scenario.is_empty())
     }
 
     /// The source after Reset. A shared run goes back to its link, and so stays the sender's.

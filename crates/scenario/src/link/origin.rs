@@ -11,12 +11,14 @@ pub struct Origin {
     pub scenario: String,
     /// The experiment's id; empty in free play.
     pub experiment: String,
+    /// The id of the card, figure, or heading that the sender was at; empty if that is unknown.
+    pub anchor: String,
 }
 
 impl Origin {
     /// Free play on one of a lesson's scenarios.
     pub fn of_scenario(name: &str) -> Self {
-        Origin { scenario: name.to_owned(), experiment: String::new() }
+        Origin { scenario: name.to_owned(), ..Origin::default() }
     }
 }
 
@@ -32,7 +34,11 @@ impl<'a> RawOrigin<'a> {
         RawOrigin { scenario: &origin.scenario, experiment: &origin.experiment }
     }
 
-    pub fn into_origin(self) -> Origin {
-        Origin { scenario: self.scenario.to_owned(), experiment: self.experiment.to_owned() }
+    pub fn into_origin(self, anchor: &str) -> Origin {
+        Origin {
+            scenario: self.scenario.to_owned(),
+            experiment: self.experiment.to_owned(),
+            anchor: anchor.to_owned(),
+        }
     }
 }

@@ -133,7 +133,7 @@ impl Component for PuzzlePage {
             let attempt = page.desk.as_ref().ok()?.attempt(page.run.as_ref()?);
             let text = attempt.map(|attempt| attempt.to_string()).unwrap_or_default();
             // The address stays that of the puzzle, since a copy of it must give no move away.
-            Some(Work { is_open: !text.is_empty(), text, fragment: None })
+            Some(Work { is_open: !text.is_empty(), text, ..Work::default() })
         });
         PuzzlePage { desk, stored, run: None, _listeners: [listener, keeper] }
     }

@@ -11,15 +11,15 @@ pub type Mark = (f64, &'static str);
 
 /// The marks of the open run.
 pub fn of(state: &Controller, scale: &Scale) -> Vec<Mark> {
-    let moments = state.session.key_moments().iter().map(|moment| {
+    let moments = state.session().key_moments().iter().map(|moment| {
         let kind = if moment.record.is_harm() { "violation" } else { "moment" };
         (moment.time_us(), kind)
     });
-    let forks = branches::forks(&state.session.run.timeline.borrow())
+    let forks = branches::forks(&state.session().run.timeline.borrow())
         .into_iter()
         .map(|time_us| (time_us, "fork"));
-    let parting = state.session.comparison.parted_us().map(|time_us| (time_us, "parting"));
-    let faults = state.session.own_faults_us().into_iter().map(|time_us| (time_us, "fault"));
+    let parting = state.session().comparison.parted_us().map(|time_us| (time_us, "parting"));
+    let faults = state.session().own_faults_us().into_iter().map(|time_us| (time_us, "fault"));
     forks
         .chain(parting)
         .chain(moments)

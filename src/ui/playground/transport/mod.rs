@@ -18,17 +18,20 @@ use yew::prelude::*;
 
 /// The transport.
 pub fn view(state: &Controller, act: &Callback<Action>) -> Html {
-    let has_past = state.session.run.timeline.borrow().step_count() > 0;
-    let (play, play_sign) =
-        if state.session.view_state.playing { ("Pause", "#i-pause") } else { ("Play", "#i-play") };
+    let has_past = state.session().run.timeline.borrow().step_count() > 0;
+    let (play, play_sign) = if state.session().view_state.playing {
+        ("Pause", "#i-pause")
+    } else {
+        ("Play", "#i-play")
+    };
     // A walkthrough has its own Back and Next, which go from stop to stop.
-    let has_moments = state.session.walkthrough().is_none();
-    let marks_harm = state.session.key_moments().iter().any(|moment| moment.record.is_harm());
+    let has_moments = state.session().walkthrough().is_none();
+    let marks_harm = state.session().key_moments().iter().any(|moment| moment.record.is_harm());
     let chosen = ChoicesProps {
-        run: state.session.run.handle().at_step(),
-        speed: state.session.view_state.speed,
+        run: state.session().run.handle().at_step(),
+        speed: state.session().view_state.speed,
         marks_harm,
-        shows_all: state.session.local_view().is_none(),
+        shows_all: state.session().local_view().is_none(),
         act: act.clone(),
     };
     html! {
@@ -41,7 +44,7 @@ pub fn view(state: &Controller, act: &Callback<Action>) -> Html {
                 if has_moments { { key("Next key moment", "Next", "#i-step", Some(Action::NextMoment), act) } }
             </div>
             { scrubber(state, act) }
-            <div class="steps" data-paused={state.session.view_state.is_paused.then_some("")}>
+            <div class="steps" data-paused={state.session().view_state.is_paused.then_some("")}>
                 { key("Step back", "", "#i-prev", has_past.then_some(Action::StepBack), act) }
                 { readout(state) }
                 { key("Step", "", "#i-next", Some(Action::Step), act) }
@@ -70,21 +73,21 @@ fn key(
 
 /// The clock, and under it what time is doing.
 fn readout(state: &Controller) -> Html {
-    if let Some(seen) = state.session.local_view() {
+    if let Some(seen) = state.session().local_view() {
         return html! { <p class="readout" data-pace="own"><b class="num">{ signed_time(seen.clock_us) }</b><i>{ "its clock" }</i></p> };
     }
-    let timeline = state.session.run.timeline.borrow();
+    let timeline = state.session().run.timeline.borrow();
     let steps = match (timeline.step_count(), timeline.end().0) {
         (steps, end) if steps < end => format!("step {} of {}", thousands(steps), thousands(end)),
         (steps, _) => format!("step {}", thousands(steps)),
     };
     let (pace, words) = match () {
-        () if state.session.view_state.is_paused => (Some("paused"), "paused"),
-        () if state.session.is_winding() => (Some("winding"), "fast-forward"),
+        () if state.session().view_state.is_paused => (Some("paused"), "paused"),
+        () if state.session().is_winding() => (Some("winding"), "fast-forward"),
         () => (None, ""),
     };
     let title = state
-        .session
+        .session()
         .view_state
         .is_paused
         .then_some("Your actions share this instant until you press Play.");
@@ -98,17 +101,17 @@ fn readout(state: &Controller) -> Html {
 }
 
 fn scrubber(state: &Controller, act: &Callback<Action>) -> Html {
-    let timeline = state.session.run.timeline.borrow();
+    let timeline = state.session().run.timeline.borrow();
     let now_us = timeline.now_us();
     let (end_steps, end_us) = timeline.end();
-    let words = match state.session.local_view() {
+    let words = match state.session().local_view() {
         Some(seen) => signed_time(seen.clock_us),
         None => format!("{}, step {} of {end_steps}", format_time(now_us), timeline.step_count()),
     };
 
     let scale = state.scale();
     let marks =
-        if state.session.local_view().is_some() { Vec::new() } else { marks::of(state, &scale) };
+        if state.session().local_view().is_some() { Vec::new() } else { marks::of(state, &scale) };
     let position = scale.position(now_us);
     // A puzzle's slider also leads into the time that is yet to be played.
     let end_us = state.puzzle().map_or(end_us, |puzzle| puzzle.rules.until_us);

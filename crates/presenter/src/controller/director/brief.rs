@@ -61,7 +61,7 @@ pub struct Brief {
     /// The message that the next move is done to.
     pub wanted: Option<MessageId>,
     /// How many of the journal's first entries are never told.
-    pub hidden_deeds: usize,
+    pub hidden_entries: usize,
     /// How much of the run the time for routine is for, in virtual microseconds, if that is known.
     pub span_us: Option<u64>,
     /// How closely that span is shown.

@@ -62,7 +62,7 @@ pub fn choose(
     // On the way to a fault's answer, the page may deliver dozens of messages.
     let tells_deliveries = segment.tells_routine || !brief.answers_faults;
     let deeds: Vec<_> = goal::deeds(timeline)
-        .skip(brief.hidden_deeds)
+        .skip(brief.hidden_entries)
         .filter(|(step, entry)| is_within(*step, entry.at.time_us))
         .filter(|(_, entry)| tells_deliveries || goal::deed(&entry.what) != "deliver")
         .collect();

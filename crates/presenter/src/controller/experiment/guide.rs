@@ -24,7 +24,7 @@ impl Attempt {
         !self.coaching.is_open() || self.has_asked(timeline)
     }
 
-    /// Whether the reader has asked for the next move since their last deed.
+    /// Whether the reader has asked for the next move since their last move.
     pub fn has_asked(&self, timeline: &Timeline) -> bool {
         self.asked_at.is_some_and(|at| timeline.journal().len() <= at)
     }
@@ -41,7 +41,7 @@ impl Attempt {
         let lacks_waits = self.solution.moves.len() > 1 && self.coaching.waits.is_none();
         let is_unwritten = lacks_waits && !self.coaching.is_open();
         let is_untouched =
-            self.deeds(timeline).is_empty() && self.coaching.waits_every_us.is_none();
+            self.moves(timeline).is_empty() && self.coaching.waits_every_us.is_none();
         self.is_being_tried() && (self.is_led(timeline) || is_unwritten || is_untouched)
     }
 
@@ -51,11 +51,17 @@ impl Attempt {
         self.next == Next::Lost || is_barred || self.is_over()
     }
 
-    /// Guides the reader until their next deed.
+    /// Guides the reader until their next move.
     pub fn point(&mut self, timeline: &Timeline) {
-        self.asked_at = Some(self.given + self.deeds(timeline).len());
+        self.asked_at = Some(self.given + self.moves(timeline).len());
         self.paused_at = None;
         self.misses = 0;
+    }
+
+    /// Notes that the moves have changed for which the guide has pointed, or waited.
+    pub(crate) fn forget_guidance(&mut self) {
+        self.asked_at = None;
+        self.paused_at = None;
     }
 
     /// What to do in an experiment that is not rehearsed.
@@ -64,10 +70,10 @@ impl Attempt {
         if !self.is_being_tried() || self.is_lost() {
             return None;
         }
-        outline.hint(self.reached.done as usize, self.deeds(timeline), timeline)
+        outline.hint(self.reached.done as usize, self.moves(timeline), timeline)
     }
 
-    /// A step has just come true. If the next one is a deed that works already, that deed is due now,
+    /// A step has just come true. If the next one is a move that works already, that deed is due now,
     /// and not only when the solution does it. Returns whether the run waits for it.
     pub(super) fn hand_over(&mut self, goal: &Goal, timeline: &Timeline) -> bool {
         let step = goal.steps.get(self.reached.done as usize).filter(|_| self.sets_pace(timeline));

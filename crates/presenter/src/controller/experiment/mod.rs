@@ -2,9 +2,11 @@
 
 mod betting;
 mod guide;
+mod summary;
 mod timing;
 mod tries;
 
+pub use summary::TrySummary;
 pub use tries::{Miss, Try};
 
 use super::account;
@@ -32,6 +34,8 @@ pub struct Attempt {
     pub(super) is_chosen: bool,
     /// Whether they have had its hint.
     pub has_hint: bool,
+    /// Whether they have corrected a miss with one of the card's switches.
+    pub(super) is_corrected: bool,
     /// In the solution, the place in the journal of its first move.
     pub first_move: Option<usize>,
     /// The moves of its solution.
@@ -81,7 +85,7 @@ pub enum Cause {
     /// The reader went to another moment.
     Seek,
     /// The reader did something, or paused.
-    Deed,
+    Move,
 }
 
 /// The objectives of a lesson's experiments, in their order.
@@ -105,6 +109,7 @@ impl Attempt {
             is_solution: false,
             is_chosen: true,
             has_hint: false,
+            is_corrected: false,
             ticked: 0,
             first_move: None,
             solution: Rc::default(),
@@ -134,13 +139,13 @@ impl Attempt {
     }
 
     /// What the reader has done, up to the present moment.
-    pub fn deeds<'a>(&self, timeline: &'a Timeline) -> &'a [Entry] {
+    pub fn moves<'a>(&self, timeline: &'a Timeline) -> &'a [Entry] {
         timeline.journal().get(self.given..).unwrap_or_default()
     }
 
     /// The index of the setting that the reader changed last, and when, in virtual microseconds.
     pub fn last_setting(&self, timeline: &Timeline) -> Option<(u16, u64)> {
-        self.deeds(timeline).iter().rev().find_map(|entry| match entry.what {
+        self.moves(timeline).iter().rev().find_map(|entry| match entry.what {
             Intervention::Do(Choice::Param { index, .. }) => Some((index, entry.at.time_us)),
             _ => None,
         })

@@ -26,7 +26,7 @@ impl Attempt {
     /// The time between two waits, in virtual microseconds, while the reader has a moment to choose:
     /// until they have made as many moves as it takes.
     pub fn waits_every_us(&self, run: &Timeline) -> Option<u64> {
-        let made = self.deeds(run).iter().filter(|entry| deed(&entry.what) != "param");
+        let made = self.moves(run).iter().filter(|entry| deed(&entry.what) != "param");
         let needed = self.solution.moves.iter().filter(|what| deed(what) != "param");
         let has_moves_left = made.count() < needed.count().max(1);
         self.coaching
@@ -55,7 +55,7 @@ impl Attempt {
     ) -> bool {
         if run.clock().is_manual() {
             let is_delivered = run.clock().world().in_flight_unordered().next().is_none();
-            return is_delivered && !self.deeds(run).is_empty();
+            return is_delivered && !self.moves(run).is_empty();
         }
 
         let waited_us = run.now_us().saturating_sub(self.moved_us(run));
@@ -78,7 +78,7 @@ impl Attempt {
 
         if let Some(every_us) = self.waits_every_us(run) {
             // A setting uses up none of the time in which the reader is to choose.
-            let setting = self.deeds(run).last().filter(|last| deed(&last.what) == "param");
+            let setting = self.moves(run).last().filter(|last| deed(&last.what) == "param");
             let even_us =
                 self.since_us + from_us.saturating_sub(self.since_us).next_multiple_of(every_us);
             return setting.and_then(|_| after_move(0)).or(Some(even_us));
@@ -92,8 +92,8 @@ impl Attempt {
     /// How long the solution waits after its move of the same kind as the reader's last, whatever that was
     /// done to. `None` if it has no move of that kind, or none after it.
     fn solutions_gap_us(&self, run: &Timeline) -> Option<u64> {
-        let kind = deed(&self.deeds(run).last()?.what);
-        let mut made: Vec<&Entry> = self.deeds(run).iter().collect();
+        let kind = deed(&self.moves(run).last()?.what);
+        let mut made: Vec<&Entry> = self.moves(run).iter().collect();
         made.retain(|entry| deed(&entry.what) == kind);
 
         let moves = self.solution.moves.iter().zip(&self.solution.gaps_us);
@@ -107,7 +107,7 @@ impl Attempt {
 
     /// When the reader last did something, or else the opening, in virtual microseconds.
     fn moved_us(&self, run: &Timeline) -> u64 {
-        self.deeds(run).last().map_or(self.since_us, |entry| entry.at.time_us)
+        self.moves(run).last().map_or(self.since_us, |entry| entry.at.time_us)
     }
 
     /// How long a move may take to show its result, in virtual microseconds.

@@ -140,10 +140,9 @@ impl Attempt {
 
     /// Takes the run back to just before the reader's last gesture, which stays on the old branch.
     pub fn undo(&mut self, run: &mut OpenRun) -> Result<(), Error> {
-        self.asked_at = None;
-        self.paused_at = None;
+        self.forget_guidance();
         run.change(|timeline| {
-            let mut gestures = self.deeds(timeline).chunk_by(|one, next| {
+            let mut gestures = self.moves(timeline).chunk_by(|one, next| {
                 one.at.time_us == next.at.time_us && deed(&one.what) == deed(&next.what)
             });
             let Some(last) = gestures.next_back() else { return Ok(()) };
@@ -156,7 +155,7 @@ impl Attempt {
 
     /// Goes back to the moment of the reader's last move, or without one to where the run opened.
     pub fn rewind_to_last_move(&self, run: &mut OpenRun) -> Result<(), Error> {
-        let last_us = self.deeds(&run.timeline.borrow()).last().map(|entry| entry.at.time_us);
+        let last_us = self.moves(&run.timeline.borrow()).last().map(|entry| entry.at.time_us);
         let opened_at = run.opened_at.unwrap_or_default();
         run.change(|timeline| match last_us {
             Some(time_us) => timeline.seek_time(time_us),

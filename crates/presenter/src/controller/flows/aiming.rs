@@ -31,7 +31,7 @@ impl Controller {
                 self.play()?;
             }
             (PointerTool::Drop, _) if self.session.player.is_playing() => self.interrupt(),
-            (PointerTool::Drop, _) => self.session.player.resume_deed(),
+            (PointerTool::Drop, _) => self.session.player.resume_move(),
             _ => {}
         }
         self.session.view_state.tool = tool;

@@ -1,19 +1,33 @@
 //! Placing the bets of experiments. In presentation mode they are the audience's: asked
 //! each time, whatever the lecturer has bet or reached, and never stored.
 
+use crate::controller::kept::KeptRun;
 use crate::controller::{Controller, Done, Effect};
 use lessons::Experiment;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// What has become of the bets during this visit. The reader's own bets are part of their progress.
 #[derive(Default)]
-pub struct Bets {
+pub(crate) struct Bets {
     /// The experiments that the reader has begun without a bet.
-    pub skipped: Vec<String>,
+    skipped: BTreeSet<String>,
     /// The experiments whose bet a run has decided.
-    decided: Vec<String>,
+    decided: BTreeSet<String>,
     /// The bets of the audience, by experiment; `None` outside presentation mode.
     audience: Option<BTreeMap<String, u8>>,
+}
+
+impl Bets {
+    /// Notes how far a kept try had got with its bet.
+    pub(super) fn recall(&mut self, run: &KeptRun) {
+        let Some(id) = &run.experiment else { return };
+        if !run.is_bet_open {
+            self.skipped.insert(id.clone());
+        }
+        if run.summary.answer.is_some() {
+            self.decided.insert(id.clone());
+        }
+    }
 }
 
 /// The key under which the progress's `answers` have a bet's right option, once a run has shown it.
@@ -71,25 +85,22 @@ impl Controller {
     /// in this visit or an earlier one.
     pub fn bet_answer(&self, index: usize) -> Option<u8> {
         let experiment = self.lesson.experiments.get(index)?;
-        let attempt = self.attempt_of(index);
-        let shown = attempt.and_then(|attempt| attempt.answer(experiment));
+        let tried = self.try_of(index).unwrap_or_default();
+        let shown = tried.answer;
         if shown.is_some() || self.is_presenting() {
             return shown;
         }
 
         // Earlier releases stored only the goal. A run that is at its goal may have yet to decide.
-        let was_reached = self.progress.reached.contains_key(&experiment.id)
-            && attempt.is_none_or(|attempt| !attempt.is_reached());
+        let was_reached =
+            self.progress.reached.contains_key(&experiment.id) && tried.reached_us.is_none();
         let settled = self.progress.answers.get(&settled_key(&experiment.id)).copied();
         settled.or(self.views.coaching.get(index)?.right_option.filter(|_| was_reached))
     }
 
     /// Notes that a run has shown a bet's right option.
     pub(crate) fn close_bet(&mut self, id: &String, right: u8) {
-        if !self.bets.decided.contains(id) {
-            self.bets.decided.push(id.clone());
-        }
-
+        self.bets.decided.insert(id.clone());
         let is_readers = !self.is_presenting() && self.progress.bets.contains_key(id);
         if is_readers && self.progress.answers.insert(settled_key(id), right).is_none() {
             self.effects.push(Effect::Save);
@@ -125,7 +136,7 @@ impl Controller {
         if self.is_readers_turn_in(&id) {
             self.effects.push(Effect::FocusMove);
         }
-        self.bets.skipped.push(id);
+        self.bets.skipped.insert(id);
     }
 
     pub(super) fn is_readers_turn_in(&self, id: &str) -> bool {
@@ -136,14 +147,14 @@ impl Controller {
     /// The first move counts without a bet too. The reader can still bet until the run has decided.
     pub(crate) fn pass_over_bet(&mut self) {
         if let Some((experiment, _)) = self.experiment().filter(|_| self.is_bet_open()) {
-            self.bets.skipped.push(experiment.id.clone());
+            self.bets.skipped.insert(experiment.id.clone());
         }
     }
 
     pub(crate) fn ask_audience_again(&mut self, id: &str) {
         if let Some(bets) = &mut self.bets.audience {
             bets.remove(id);
-            self.bets.skipped.retain(|skipped| skipped != id);
+            self.bets.skipped.remove(id);
         }
     }
 }

@@ -1,25 +1,22 @@
-//! The card that the reader has scrolled to, or pressed, is the experiment. Each card keeps its own
-//! try while the stage shows something else.
+//! The card that the reader has scrolled to, or pressed, is the experiment.
 
-use crate::controller::experiment::Attempt;
+use crate::controller::experiment::{Attempt, TrySummary};
 use crate::controller::kept::KeptRun;
 use crate::controller::open_run::lesson_scenario;
 use crate::controller::setup::is_setting;
-use crate::controller::{Controller, Done, Effect, Session};
+use crate::controller::{Controller, Done, Effect, Place, Session};
 use crate::run::Run;
 use lessons::Experiment;
-use std::cell::{OnceCell, RefCell};
+use lessons::objective::Objective;
+use std::cell::RefCell;
 use std::rc::Rc;
 
-/// What an experiment's card holds while its run is not on the stage.
-#[derive(Default)]
+/// What is computed once for an experiment's card.
 pub(crate) struct Card {
-    /// The try that the reader has left. After a reload there is only `kept`, which is replayed.
-    session: Option<Box<Session>>,
-    /// What a reload keeps of that try.
-    pub kept: Option<KeptRun>,
-    /// A run with the settings that the experiment opens with, for the card's switches.
-    opening_settings: OnceCell<Option<Run>>,
+    /// What earns its goal.
+    pub objective: Rc<Objective>,
+    /// What its switches show while it is off the stage, with the link of the try that this is for.
+    pub switches: RefCell<Option<(Option<String>, Option<Run>)>>,
 }
 
 impl Controller {
@@ -33,8 +30,7 @@ impl Controller {
     /// Brings up a card's try at the reader's request. One that is on the stage goes on where it is.
     pub(crate) fn open_card(&mut self, id: &str) -> Done {
         if !self.is_readers_turn_in(id) {
-            self.set_own_run_aside()?;
-            self.show_card(id)?;
+            self.visit(&Place::Card(id.to_owned()))?;
         }
 
         self.session.choose_attempt();
@@ -42,47 +38,11 @@ impl Controller {
         Ok(())
     }
 
-    /// Opens the try that a card has kept, or else its experiment at the beginning.
-    pub(crate) fn show_card(&mut self, id: &str) -> Done {
-        let Some((index, _)) = self.find_experiment(id) else { return Ok(()) };
-        let card = &mut self.cards[index];
-        let kept = card.kept.take();
-
-        if let Some(session) = card.session.take() {
-            self.switch_to(*session);
-            return Ok(());
-        }
-        if let Some(kept) = kept {
-            return self.resume_run(kept);
-        }
-
-        let phone_sheet = self.session.view_state.phone_sheet;
-        self.set_up(id, None)?;
-        self.session.view_state.phone_sheet = phone_sheet;
-        self.session.attempt.iter_mut().for_each(|attempt| attempt.is_chosen = false);
-        Ok(())
-    }
-
-    /// Opens a session. If the one that ends is a try of the reader's, its card keeps it.
-    pub(crate) fn switch_to(&mut self, next: Session) {
-        let tried = self.begun_attempt().filter(|attempt| !attempt.is_solution);
-        let Some(index) = tried.map(|attempt| attempt.index) else {
-            self.replace_session(next);
-            return;
-        };
-
-        self.session.end_why();
-        self.come_to_rest();
-        // The page has already said so if the run is too long to keep.
-        self.cards[index].kept = self.keep_run().unwrap_or_default();
-        let session = self.replace_session(next);
-        self.cards[index].session = Some(Box::new(session));
-    }
-
-    /// Forgets the try that a card has kept, because its experiment starts over.
-    pub(super) fn clear_card(&mut self, index: usize) {
-        self.cards[index].session = None;
-        self.cards[index].kept = None;
+    /// A session for an experiment that the reader has only scrolled to.
+    pub(super) fn card_session(&self, id: &str) -> Result<Session, String> {
+        let mut next = self.try_session(id, None)?;
+        next.attempt.iter_mut().for_each(|attempt| attempt.is_chosen = false);
+        Ok(next)
     }
 
     /// The experiment on the stage, unless the reader has only scrolled to it.
@@ -95,10 +55,21 @@ impl Controller {
         session.attempt.as_ref().filter(|attempt| attempt.is_chosen || is_touched)
     }
 
-    /// The try of the experiment with this index, on the stage or kept by its card, once it has begun.
-    pub fn attempt_of(&self, index: usize) -> Option<&Attempt> {
-        let on_stage = self.begun_attempt().filter(|attempt| attempt.index == index);
-        on_stage.or_else(|| self.cards.get(index)?.session.as_ref()?.attempt.as_ref())
+    /// How the try of the experiment with this index stands, on the stage or off it, once it has begun.
+    pub fn try_of(&self, index: usize) -> Option<TrySummary> {
+        let experiment = self.lesson.experiments.get(index)?;
+        match self.kept_try(experiment) {
+            Some(kept) => Some(kept.summary.clone()),
+            None if self.is_on_stage(index) => Some(self.begun_attempt()?.summary(experiment)),
+            None => None,
+        }
+    }
+
+    /// A card's try while it is off the stage, or being replayed.
+    fn kept_try(&self, experiment: &Experiment) -> Option<&KeptRun> {
+        let place = Place::Card(experiment.id.clone());
+        let resumed = self.session.once_open.resumes.as_deref();
+        resumed.filter(|_| self.session.place == place).or(self.places.get(&place))
     }
 
     /// Whether the stage has the experiment with this index.
@@ -108,25 +79,30 @@ impl Controller {
 
     /// The run whose settings the switches on a card show.
     pub fn settings_of(&self, index: usize) -> Option<Run> {
-        if self.is_on_stage(index) && self.session.run.opening.is_none() {
+        if self.is_on_stage(index) && self.session.run.replay.is_none() {
             return Some(self.session.run.handle().at_step());
         }
 
-        let card = self.cards.get(index)?;
-        if let Some(session) = &card.session {
-            return Some(session.run.handle().at_step());
-        }
         let experiment = self.lesson.experiments.get(index)?;
-        card.opening_settings.get_or_init(|| self.opening_settings(experiment)).clone()
+        let link = self.kept_try(experiment).map(|kept| &kept.link);
+        let mut switches = self.cards[index].switches.borrow_mut();
+        switches.take_if(|(known, _)| known.as_ref() != link);
+        let (_, run) =
+            switches.get_or_insert_with(|| (link.cloned(), self.bare_settings(experiment, link)));
+        run.clone()
     }
 
-    /// A page has many cards, so this takes the scenario's settings without playing its events.
-    fn opening_settings(&self, experiment: &Experiment) -> Option<Run> {
-        let (_, scenario) = lesson_scenario(&self.lesson, self.topic, &experiment.scenario).ok()?;
-        let mut scenario = match &experiment.search {
-            Some(search) => search.start(&scenario),
-            None => scenario,
-        };
+    /// A page has many cards, so this takes the settings of a try, or else of the experiment's
+    /// scenario, without playing any event.
+    fn bare_settings(&self, experiment: &Experiment, link: Option<&String>) -> Option<Run> {
+        let (_, mut scenario) =
+            lesson_scenario(&self.lesson, self.topic, &experiment.scenario).ok()?;
+        if let Some(tried) = link.and_then(|link| self.decode(link)) {
+            scenario = tried;
+            scenario.journal.retain(|entry| entry.at < scenario.moment.at);
+        } else if let Some(search) = &experiment.search {
+            scenario = search.start(&scenario);
+        }
         let script = std::mem::take(&mut scenario.journal);
 
         let mut timeline = scenario.timeline().ok()?;

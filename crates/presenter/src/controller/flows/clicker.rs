@@ -15,7 +15,7 @@ const ALL_SHOWN: &str = "That was the last experiment of this lesson.";
 impl Controller {
     /// Does the next thing.
     pub(crate) fn click_forward(&mut self) -> Done {
-        if self.session.run.opening.is_some() {
+        if self.session.run.replay.is_some() {
             return Ok(());
         }
 
@@ -27,7 +27,7 @@ impl Controller {
         self.perform(action)
     }
 
-    /// Goes back by a stop, by a move, to the experiment's beginning, or to what came before that.
+    /// Goes back by a stop, by a move, to the experiment's beginning, or to the result before that.
     pub(crate) fn click_back(&mut self) -> Done {
         let is_free = self.session.walkthrough().is_none_or(|walk| walk.is_found());
         let Some((experiment, attempt)) = self.experiment().filter(|_| is_free) else {
@@ -35,7 +35,7 @@ impl Controller {
         };
 
         let run = &self.session.run;
-        let has_moves = !attempt.deeds(&run.timeline.borrow()).is_empty();
+        let has_moves = !attempt.moves(&run.timeline.borrow()).is_empty();
         let has_begun = attempt.is_solution
             || run.now_us() != run.opened_us()
             || self.session.explore.asked.is_some()
@@ -44,6 +44,9 @@ impl Controller {
         let action = match attempt.index.checked_sub(1) {
             _ if has_begun && (attempt.is_solution || !has_moves) => self.opening_of(attempt.index),
             _ if has_moves => Action::Undo,
+            Some(before) if self.try_of(before).is_some() => {
+                Action::OpenCard(self.lesson.experiments[before].id.clone())
+            }
             Some(before) => self.opening_of(before),
             None => Action::Tour,
         };
@@ -101,7 +104,7 @@ impl Controller {
 
     /// The guide's move, or Play until that is due. After a wrong move, the help that takes it back.
     fn next_move(&mut self) -> Action {
-        self.watch_goals(Cause::Deed);
+        self.watch_goals(Cause::Move);
         let timeline = self.session.run.timeline.borrow();
         let attempt = self.session.attempt.as_mut().filter(|attempt| !attempt.is_lost());
         let Some(attempt) = attempt else { return Action::ShowMe };

@@ -25,7 +25,7 @@ impl Controller {
             Comparing::Figure(figure) => {
                 Rc::make_mut(&mut self.session.comparison.chosen).figure = figure
             }
-            Comparing::Begin(_) | Comparing::Measure(..) if self.session.run.opening.is_some() => {}
+            Comparing::Begin(_) | Comparing::Measure(..) if self.session.run.replay.is_some() => {}
             Comparing::Begin(difference) => self.begin_comparison(difference)?,
             Comparing::End => _ = self.session.comparison.end(),
             Comparing::Panels(side) => self.session.comparison.show(side),
@@ -38,7 +38,7 @@ impl Controller {
                 if let Some(other) = self.session.comparison.end() {
                     self.effects.push(Effect::Focus(Tab::Compare.id()));
                     let note = "This is the run that you compared yours with.";
-                    self.open_variant(OpenRun::new(other, "The other run", note)?)?;
+                    self.open_instead(OpenRun::new(other, "The other run", note)?)?;
                 }
             }
             Comparing::Measure(measure, label) => {
@@ -61,7 +61,7 @@ impl Controller {
                         format!("Seed {}", scenario.seed),
                         "One of the thousand runs. Rewind to see what happened.",
                     );
-                    self.open_variant(OpenRun::new(scenario, &title, note)?)?;
+                    self.open_instead(OpenRun::new(scenario, &title, note)?)?;
                 }
             }
         }
@@ -71,7 +71,7 @@ impl Controller {
     pub(super) fn begin_comparison(&mut self, difference: Difference) -> Done {
         self.effects.push(Effect::ScrollToTop);
         self.session.comparison.begin(&self.session.run, difference)?;
-        self.tell(Cause::Deed);
+        self.tell(Cause::Move);
         Ok(())
     }
 

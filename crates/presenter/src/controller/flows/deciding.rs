@@ -92,7 +92,7 @@ impl Controller {
         self.effects.push(Effect::Focus("go-on".to_owned()));
 
         if let Some(end_us) =
-            self.session.tried().map(|tried| tried.end_us).filter(|_| self.reduces_motion)
+            self.session.tried().map(|tried| tried.end_us).filter(|_| self.env.reduces_motion)
         {
             return self.seek(|timeline| timeline.seek_time(end_us));
         }
@@ -145,10 +145,18 @@ impl Session {
         Some(&tried.say)
     }
 
-    /// The moment after the reader's last deed, while a decision holds that deed back.
-    pub(crate) fn held_deed(&self) -> Option<Moment> {
+    /// The moment after the reader's last move, while a decision holds that deed back.
+    pub(crate) fn held_move(&self) -> Option<Moment> {
         let decision = self.decision()?;
-        (decision.phase == Phase::Asked && decision.is_on_deed).then_some(decision.after)
+        (decision.phase == Phase::Asked && decision.is_on_move).then_some(decision.after)
+    }
+
+    /// Asking for a choice that lies behind the reader would take their later moves back.
+    pub(super) fn skip_past_decision(&mut self) {
+        let Some(attempt) = &self.attempt else { return };
+        let Some(decision) = &attempt.coaching.decision else { return };
+        let made = Deciding::find(decision, &self.run.timeline.borrow(), self.run.opened_us());
+        self.deciding = made.map(|made| Deciding { phase: Phase::Over, ..made });
     }
 
     pub(crate) fn end_decision(&mut self) {

@@ -19,8 +19,8 @@ use std::rc::Rc;
 const CHAIN: Detail = Detail { reach: RARE, routine_ms: 5_000.0 };
 /// For a run that states how long it `lasts`, because an amount is its point.
 const AMOUNT: Detail = Detail { reach: 2, routine_ms: 12_000.0 };
-/// For the consequences of one deed.
-const DEED: Detail = Detail { reach: RARE, routine_ms: 3_000.0 };
+/// For the consequences of one move.
+const MOVE: Detail = Detail { reach: RARE, routine_ms: 3_000.0 };
 /// For the way from a fault to its answer.
 const ANSWER: Detail = Detail { reach: 3, routine_ms: 2_500.0 };
 /// For the way to a station of a tour.
@@ -34,7 +34,7 @@ const FIX: Detail = Detail { reach: 1, routine_ms: 10_000.0 };
 const REAL_TIME_SPAN_US: u64 = 12_000_000;
 
 impl Controller {
-    /// How a deed that was just done plays out; `None` if the run waits where it is.
+    /// How a move that was just done plays out; `None` if the run waits where it is.
     pub(crate) fn trigger_of_move(&self) -> Option<Trigger> {
         let timeline = self.session.run.timeline.borrow();
         if self.session.player.is_paused()
@@ -44,15 +44,15 @@ impl Controller {
             return None;
         }
         if self.puzzle().is_some() {
-            return self.ending().is_none().then_some(Trigger::Deed(Rest::OnceSent, TIME_US_MAX));
+            return self.ending().is_none().then_some(Trigger::Move(Rest::OnceSent, TIME_US_MAX));
         }
 
         let rest = match self.own_try() {
             Some(_) => Rest::WhenQuiet,
-            _ if self.session.panels.flows && !self.reduces_motion => Rest::WhenQuiet,
+            _ if self.session.panels.flows && !self.env.reduces_motion => Rest::WhenQuiet,
             _ => Rest::AfterNews,
         };
-        Some(Trigger::Deed(rest, TIME_US_MAX))
+        Some(Trigger::Move(rest, TIME_US_MAX))
     }
 
     /// The experiment whose goal the reader is trying to reach in the open run.
@@ -114,7 +114,7 @@ impl Controller {
             self.puzzle().is_some_and(|puzzle| is_shown || !puzzle.rules.settings.is_empty());
 
         let (rest, own_limit_us) = match self.session.player.trigger() {
-            Trigger::Deed(rest, limit_us) => (rest, limit_us),
+            Trigger::Move(rest, limit_us) => (rest, limit_us),
             _ if is_solution || plays_to_deadline || story_us.is_some() => {
                 (Rest::Never, TIME_US_MAX)
             }
@@ -143,9 +143,9 @@ impl Controller {
         let is_solution = self.session.is_showing_solution();
         match self.session.player.trigger() {
             Trigger::Next => Gait::Skip,
-            Trigger::Deed(..) if self.reduces_motion => Gait::Jump,
+            Trigger::Move(..) if self.env.reduces_motion => Gait::Jump,
             Trigger::Play
-                if self.reduces_motion
+                if self.env.reduces_motion
                     && is_solution
                     && self.session.view_state.speed == SPEED_AUTO =>
             {
@@ -157,6 +157,9 @@ impl Controller {
 
     /// Has the director plan, if the run plays and has no course yet.
     pub(crate) fn direct(&mut self) {
+        if !self.session.wants_frames() {
+            self.session.director.rest();
+        }
         if !self.session.player.is_playing() {
             return;
         }
@@ -179,8 +182,8 @@ impl Controller {
                 .unwrap_or_default(),
             since_us: self.session.run.opened_us(),
             wanted: self.session.open_attempt().and_then(Attempt::wanted_message),
-            hidden_deeds: if self.session.panels.hides_network {
-                self.session.given_deeds()
+            hidden_entries: if self.session.panels.hides_network {
+                self.session.given_entries()
             } else {
                 0
             },
@@ -199,7 +202,7 @@ impl Controller {
         if let Some(tried) = self.session.tried() {
             return (Some(tried.end_us.saturating_sub(self.session.run.now_us()).max(1)), STATION);
         }
-        if let Trigger::Deed(Rest::AtLimit, limit_us) = self.session.player.trigger() {
+        if let Trigger::Move(Rest::AtLimit, limit_us) = self.session.player.trigger() {
             let detail = if self.is_amount() { Detail { reach: 1, ..ANSWER } } else { ANSWER };
             return (Some(limit_us.saturating_sub(self.session.run.now_us()).max(1)), detail);
         }
@@ -225,8 +228,8 @@ impl Controller {
         let stated_us = self.experiment().and_then(|(experiment, _)| experiment.lasts_us);
         let takes_us = self.session.open_attempt().and_then(Attempt::takes_us);
         match (stated_us, takes_us) {
-            _ if matches!(self.session.player.trigger(), Trigger::Deed(Rest::AfterNews, _)) => {
-                (None, DEED)
+            _ if matches!(self.session.player.trigger(), Trigger::Move(Rest::AfterNews, _)) => {
+                (None, MOVE)
             }
             (Some(_), _) => (stated_us, AMOUNT),
             (None, Some(_)) => (takes_us, if self.is_amount() { AMOUNT } else { CHAIN }),
@@ -247,7 +250,7 @@ impl Session {
     }
 
     /// How many entries of the journal are neither the reader's nor a solution's moves.
-    pub(crate) fn given_deeds(&self) -> usize {
+    pub(crate) fn given_entries(&self) -> usize {
         let all = self.run.scenario.journal.len();
         self.attempt.as_ref().and_then(|attempt| attempt.first_move).unwrap_or(all)
     }

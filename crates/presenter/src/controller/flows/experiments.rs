@@ -1,9 +1,11 @@
 //! Setting up experiments, taking moves back, and giving credit for their goals.
 
+use super::opening::OldRun;
 use crate::action::SPEED_AUTO;
-use crate::controller::experiment::{Attempt, Cause};
+use crate::controller::experiment::{Attempt, Cause, TrySummary};
 use crate::controller::open_run::{OpenRun, lesson_scenario};
 use crate::controller::search::Explore;
+use crate::controller::{Controller, Done, Effect, Place, Session, experiment};
 use crate::stage::solution::Solution;
 use engine::sim::Error;
 use lessons::coaching::Coaching;
@@ -12,21 +14,19 @@ use lessons::{Experiment, LessonData, SearchGoal};
 use scenario::search::Search;
 use std::rc::Rc;
 
-use crate::controller::{Controller, Done, Effect, Session, experiment};
-
 impl Controller {
-    pub(super) fn find_experiment(&self, id: &str) -> Option<(usize, Experiment)> {
-        self.lesson
-            .experiments
-            .iter()
-            .cloned()
-            .enumerate()
-            .find(|(_, experiment)| experiment.id == id)
+    pub(super) fn experiment_index(&self, id: &str) -> Option<usize> {
+        self.lesson.experiments.iter().position(|experiment| experiment.id == id)
+    }
+
+    fn find_experiment(&self, id: &str) -> Result<usize, String> {
+        self.experiment_index(id)
+            .ok_or_else(|| format!("This lesson has no experiment called {id}."))
     }
 
     /// How the page accompanies the experiment with this id.
     pub fn coaching(&self, id: &str) -> Coaching {
-        let index = self.lesson.experiments.iter().position(|experiment| experiment.id == id);
+        let index = self.experiment_index(id);
         index.and_then(|index| self.views.coaching.get(index)).cloned().unwrap_or_default()
     }
 
@@ -52,82 +52,100 @@ impl Controller {
         (is_pending && !keeps_all).then(|| Rc::clone(&attempt.solution))
     }
 
-    pub(super) fn begin_experiment(
-        &mut self,
-        index: usize,
-        experiment: &Experiment,
-        run: OpenRun,
-        is_solution: bool,
-    ) {
-        let before = self.attempt_of(index);
-        let misses = before.map_or(0, |attempt| attempt.misses);
-        let has_hint = before.is_some_and(|attempt| attempt.has_hint);
-        self.replace_run(run);
-        self.clear_card(index);
-        self.session
-            .run
-            .source
-            .origin
-            .iter_mut()
-            .for_each(|origin| origin.experiment.clone_from(&experiment.id));
-        let views = Rc::clone(&self.views);
-        self.session.show(views.experiments.get(index));
-        let coaching = self.coaching(&experiment.id);
-        let objective = Rc::clone(&self.objectives[index]);
-        if experiment.lasts_us.is_some() {
-            self.session.view_state.speed = SPEED_AUTO;
-        }
-        let mut attempt = Attempt::new(index, &self.session.run, coaching, objective);
-        attempt.is_solution = is_solution;
-        attempt.misses = misses;
-        attempt.has_hint = has_hint;
-        attempt.solution = Rc::new(self.solution(experiment).unwrap_or_default());
-        if is_solution {
-            self.session.player.show_solution();
-            let start = lesson_scenario(&self.lesson, self.topic, &experiment.scenario).ok();
-            attempt.first_move = start.map(|(_, start)| start.journal.len());
-        }
-        self.session.attempt = Some(attempt);
-        self.session.expand_sheet();
-        self.effects.push(Effect::ScrollToTop);
+    /// Whether a try of the experiment with this index begins as this run does.
+    pub(super) fn opens(&self, index: usize, run: &OpenRun, tried: &TrySummary) -> bool {
+        let name = first_scenario(&self.lesson.experiments[index], tried.is_solution);
+        run.source.name.as_deref() == Some(name)
     }
 
-    /// Opens an experiment's scenario, with its search ready to start if it has one. `changed`
-    /// replaces that search.
-    pub(crate) fn set_up(&mut self, id: &str, changed: Option<&SearchGoal>) -> Done {
-        let Some((index, experiment)) = self.find_experiment(id) else { return Ok(()) };
-        let goal = changed.or(experiment.search.as_ref());
-        let run = self.named(&experiment.scenario, &|scenario| match goal {
-            Some(goal) => goal.start(&scenario),
-            None => scenario,
-        })?;
-        self.begin_experiment(index, &experiment, run, false);
-        self.session.prepare_search(goal);
-        self.replay()
+    /// A session for an experiment, with its search ready to start if it has one. `changed` replaces
+    /// that search.
+    pub(super) fn experiment_session(
+        &self,
+        index: usize,
+        mut run: OpenRun,
+        is_solution: bool,
+        changed: Option<&SearchGoal>,
+    ) -> Session {
+        let experiment = &self.lesson.experiments[index];
+        let id = &experiment.id;
+        run.source.origin.iter_mut().for_each(|origin| origin.experiment.clone_from(id));
+
+        let objective = Rc::clone(&self.cards[index].objective);
+        let mut attempt = Attempt::new(index, &run, self.coaching(id), objective);
+        let before = self.try_of(index).unwrap_or_default();
+        attempt.is_solution = is_solution;
+        attempt.misses = before.misses;
+        attempt.has_hint = before.has_hint;
+        attempt.solution = Rc::new(self.solution(experiment).unwrap_or_default());
+
+        let mut next = self.session.followed_by(Place::Card(id.clone()), run);
+        next.show(self.views.experiments.get(index));
+        if experiment.lasts_us.is_some() {
+            next.view_state.speed = SPEED_AUTO;
+        }
+        if is_solution {
+            next.player.show_solution();
+            let start = lesson_scenario(&self.lesson, self.topic, &experiment.scenario).ok();
+            attempt.first_move = start.map(|(_, start)| start.journal.len());
+        } else {
+            next.prepare_search(changed.or(experiment.search.as_ref()));
+        }
+        next.attempt = Some(attempt);
+        next
+    }
+
+    /// A session for a new try of the reader's.
+    pub(super) fn try_session(
+        &self,
+        id: &str,
+        changed: Option<&SearchGoal>,
+    ) -> Result<Session, String> {
+        let index = self.find_experiment(id)?;
+        let experiment = &self.lesson.experiments[index];
+        let run =
+            OpenRun::named(
+                &self.lesson,
+                self.topic,
+                &experiment.scenario,
+                &|scenario| match changed.or(experiment.search.as_ref()) {
+                    Some(goal) => goal.start(&scenario),
+                    None => scenario,
+                },
+            )?;
+        Ok(self.experiment_session(index, run, false, changed))
+    }
+
+    /// Opens a new try, in place of the one that the card has.
+    pub(super) fn open_try(&mut self, mut next: Session) -> Done {
+        next.expand_sheet();
+        let old = if next.place == self.session.place { OldRun::Dropped } else { OldRun::Kept };
+        self.open(next, old)
+    }
+
+    pub(crate) fn set_up(&mut self, id: &str) -> Done {
+        self.open_try(self.try_session(id, None)?)
     }
 
     /// Opens an experiment at its beginning because the reader asks for it.
     pub(crate) fn start_experiment(&mut self, id: &str) -> Done {
         self.ask_audience_again(id);
         self.effects.push(Effect::FocusMove);
-        self.set_up(id, None)
+        self.set_up(id)
     }
 
     pub(crate) fn play_solution(&mut self, id: &str) -> Done {
-        let Some((index, experiment)) = self.find_experiment(id) else { return Ok(()) };
-        let name = if experiment.solution.is_empty() {
-            &experiment.scenario
-        } else {
-            &experiment.solution
-        };
-        let run = self.named(name, &|scenario| scenario)?;
-        self.begin_experiment(index, &experiment, run, true);
-        self.pass_over_bet();
-        match experiment.history {
-            Some(goal) => self.effects.push(Effect::ReadHistory(goal.solution)),
-            None => self.session.player.start_once_open(),
+        let index = self.find_experiment(id)?;
+        let experiment = &self.lesson.experiments[index];
+        let run = self.named(first_scenario(experiment, true))?;
+        let mut next = self.experiment_session(index, run, true, None);
+        match &experiment.history {
+            Some(goal) => self.effects.push(Effect::ReadHistory(goal.solution.clone())),
+            None => next.player.start_once_open(),
         }
-        self.replay()
+        self.open_try(next)?;
+        self.pass_over_bet();
+        Ok(())
     }
 
     /// Takes the reader's last move back. If it came too late, the run goes back to when it could
@@ -155,7 +173,7 @@ impl Controller {
         }
         let followed = self.session.comparison.follow(&self.session.run);
         self.finish_seek(went)?;
-        self.changed(Cause::Deed);
+        self.changed(Cause::Move);
         followed
     }
 
@@ -198,8 +216,8 @@ impl Controller {
     }
 
     pub(crate) fn objective(&self, experiment: &Experiment) -> Option<&Objective> {
-        let index = self.lesson.experiments.iter().position(|one| one.id == experiment.id)?;
-        self.objectives.get(index).map(Rc::as_ref)
+        let index = self.experiment_index(&experiment.id)?;
+        Some(&self.cards[index].objective)
     }
 
     /// Whether what is on the page meets an experiment's goal: the run, the reader's copy of its
@@ -240,8 +258,14 @@ impl Controller {
     }
 }
 
+/// The name of the scenario that an experiment opens with, for the reader or for its solution.
+fn first_scenario(experiment: &Experiment, is_solution: bool) -> &str {
+    let is_written = is_solution && !experiment.solution.is_empty();
+    if is_written { &experiment.solution } else { &experiment.scenario }
+}
+
 impl Session {
-    pub(super) fn prepare_search(&mut self, goal: Option<&SearchGoal>) {
+    fn prepare_search(&mut self, goal: Option<&SearchGoal>) {
         if let Some(search) = goal.and_then(|goal| Search::from_text(&goal.search)) {
             self.explore = Rc::new(Explore {
                 from_here: self.run.opened_us() > 0,

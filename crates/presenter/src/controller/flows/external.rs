@@ -1,12 +1,13 @@
 //! Running an algorithm that the page around the playground supplies, and may replace at any time.
 
+use super::opening::OldRun;
 use crate::action::Tab;
 use crate::controller::experiment::Cause;
 use crate::controller::open_run::OpenRun;
 use crate::controller::search::Explore;
 use crate::controller::story::Story;
-use crate::controller::{Controller, Done, PuzzleSetup, Session, error_text};
-use engine::sim::{Error, World};
+use crate::controller::{Controller, Done, Place, PuzzleSetup, Session, error_text};
+use engine::sim::{Error, Timeline, World};
 use lessons::views::Promise;
 use scenario::Scenario;
 use scenario::challenge::Extras;
@@ -45,70 +46,76 @@ pub struct ExternalRun {
 impl Controller {
     pub(crate) fn open_external(&mut self, external: Rc<ExternalRun>) -> Done {
         let was_playing = self.session.player.is_playing() && self.session.story.is_none();
-        let tab = self.session.open_tool();
+        let mut tab = self.session.open_tool().filter(|tab| *tab != Tab::Steps);
+        let mut plays = external.plays && !self.env.reduces_motion;
         self.topic = external.scenario.topic;
         self.external = Some(Rc::clone(&external));
-        self.replace_run(OpenRun::new(external.scenario.clone(), external.title, external.note)?);
-        self.session.explore = Rc::new(Explore::given("as in the check", external.search.clone()));
-        self.session.comparison = Default::default();
-        if external.plays {
-            self.session.expand_sheet();
-        }
-        let plays = external.plays && !self.reduces_motion;
+
+        let run = OpenRun::new(external.scenario.clone(), external.title, external.note)?;
+        let mut next = self.session_at(Place::Elsewhere, run);
+        next.explore = Rc::new(Explore::given("as in the check", external.search.clone()));
+        next.comparison = Default::default();
         if let Some(puzzle) = &external.puzzle {
-            let is_setting = !puzzle.rules.settings.is_empty();
-            return self.pose(puzzle, tab, plays || (was_playing && is_setting));
-        }
-        self.show_run();
-        let Some(fails_us) = external.fails_us else {
-            if let Some(tab) = tab.filter(|tab| *tab != Tab::Steps) {
-                self.session.view_state.tab = self.session.panels.open(tab);
+            let challenge = Some(puzzle.rules.challenge());
+            next.run.extras = Rc::new(Extras { challenge, ..Extras::default() });
+            next.run.rules = Some(Rc::clone(&puzzle.rules));
+            next.show(Some(&puzzle.view));
+            tab = tab.filter(|tab| puzzle.offers(*tab));
+            plays |= was_playing && !puzzle.rules.settings.is_empty();
+        } else if let Some(fails_us) = external.fails_us {
+            let story = self.story_of(&next.run.timeline.borrow(), &external, fails_us);
+            next.story = Some(Rc::new(story.map_err(error_text)?));
+            if next.panels.below().is_some() || next.panels.is_lab {
+                next.panels.put_below(Tab::Steps);
+                next.view_state.tab = Tab::Steps;
             }
-            if plays || was_playing {
-                self.session.player.start_once_open();
-            }
-            return self.replay();
-        };
-        self.session.story = Some(Rc::new(self.story_of(&external, fails_us).map_err(error_text)?));
-        if self.session.panels.below().is_some() || self.session.panels.is_lab {
-            self.session.panels.put_below(Tab::Steps);
-            self.session.view_state.tab = Tab::Steps;
+            tab = None;
+            plays = !self.env.reduces_motion;
+        } else {
+            plays |= was_playing;
         }
-        self.session.start_story_nodes()?;
-        self.play_story();
-        self.session.expand_sheet();
-        self.changed(Cause::Seek);
-        Ok(())
-    }
 
-    fn story_of(&self, external: &ExternalRun, fails_us: u64) -> Result<Story, Error> {
-        let timeline = self.session.run.timeline.borrow();
-        match &self.lesson.captions[..] {
-            [] => Story::of_failure(&timeline, fails_us, &external.causes, external.overdue),
-            captions => Story::of_captions(&timeline, fails_us, captions, external.overdue),
+        if let Some(tab) = tab {
+            next.show_tool(tab);
         }
-    }
-
-    /// Makes a puzzle of the run that was just put there. The `tab` of an earlier attempt stays open.
-    fn pose(&mut self, puzzle: &PuzzleSetup, tab: Option<Tab>, plays: bool) -> Done {
-        let challenge = Some(puzzle.rules.challenge());
-        self.session.run.extras = Rc::new(Extras { challenge, ..Extras::default() });
-        self.session.run.rules = Some(Rc::clone(&puzzle.rules));
-        self.session.show(Some(&puzzle.view));
-        if let Some(tab) = tab.filter(|tab| puzzle.offers(*tab)) {
-            self.session.view_state.tab = self.session.panels.open(tab);
+        if external.plays || next.story.is_some() {
+            next.expand_sheet();
         }
         if plays {
-            self.session.player.start_once_open();
+            next.player.start_once_open();
         }
-        self.replay()?;
-        puzzle.attempt.take().map_or(Ok(()), |attempt| self.resume_attempt(&attempt))
+        self.open(next, OldRun::Dropped)?;
+        let attempt = external.puzzle.as_ref().and_then(|puzzle| puzzle.attempt.take());
+        attempt.map_or(Ok(()), |attempt| self.resume_attempt(&attempt))
+    }
+
+    fn story_of(
+        &self,
+        run: &Timeline,
+        external: &ExternalRun,
+        fails_us: u64,
+    ) -> Result<Story, Error> {
+        match &self.lesson.captions[..] {
+            [] => Story::of_failure(run, fails_us, &external.causes, external.overdue),
+            captions => Story::of_captions(run, fails_us, captions, external.overdue),
+        }
+    }
+
+    /// Puts the reader's moves into the puzzle that was just posed. A puzzle's time is short.
+    fn resume_attempt(&mut self, attempt: &Scenario) -> Done {
+        self.finish_replay()?;
+
+        let mut replayed = attempt.timeline().map_err(|why| why.to_string())?;
+        replayed.seek_at(attempt.moment.at).map_err(error_text)?;
+        self.session.run.change(|timeline| *timeline = replayed);
+        self.changed(Cause::Move);
+        Ok(())
     }
 }
 
 impl Session {
-    /// Plays the steps of the first instant that the story doesn't tell. The nodes start in them.
-    fn start_story_nodes(&mut self) -> Done {
+    /// Plays the steps of the first instant that no story tells. The nodes start in them.
+    pub(super) fn start_untold_nodes(&mut self) -> Done {
         let first = self.story.as_ref().and_then(|story| story.lines.first());
         match first.filter(|line| line.time_us() == 0).map(|line| line.record.step()) {
             Some(step) => self.run.change(|timeline| timeline.seek_step(step)).map_err(error_text),

@@ -1,15 +1,16 @@
 //! A figure of the text and the stage are two views of one run.
 
+use super::opening::OldRun;
 use crate::controller::permissions::Kind;
-use crate::controller::source::OpenedBy;
-use crate::controller::{Controller, Done};
-use engine::sim::Position;
+use crate::controller::{Controller, Done, Place};
 use lessons::Experiment;
-use scenario::{Bookmark, Scenario};
+use serde::{Deserialize, Serialize};
 
 /// The part of a run that a figure shows. Times are in virtual microseconds.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 pub struct Figure {
+    /// Its id in the page.
+    pub id: String,
     /// The id of its scenario.
     pub scenario: String,
     /// Where the run waits, so that Play shows what the figure shows.
@@ -31,8 +32,8 @@ impl Controller {
     /// The experiments whose figures need no cover: their try has ended, or they were reached before.
     pub fn answered_experiments(&self) -> impl Iterator<Item = &Experiment> {
         self.lesson.experiments.iter().enumerate().filter_map(|(index, experiment)| {
-            let has_ended = self.attempt_of(index).is_some_and(|attempt| {
-                attempt.is_solution || attempt.is_reached() || attempt.is_over()
+            let has_ended = self.try_of(index).is_some_and(|tried| {
+                tried.is_solution || tried.reached_us.is_some() || tried.is_over
             });
             (has_ended || self.progress.reached.contains_key(&experiment.id)).then_some(experiment)
         })
@@ -46,16 +47,7 @@ impl Controller {
         let is_ready =
             now_us == figure.start_us || (figure.start_us..figure.end_us).contains(&now_us);
         let was_watched = run.has_moved && now_us >= figure.end_us;
-        run.source.name.as_ref() == Some(&figure.scenario)
-            && (is_ready || was_watched || self.is_readers_run())
-    }
-
-    /// Opens a figure's run just before the first thing that the figure shows.
-    pub(super) fn open_figure(&mut self, figure: &Figure) -> Done {
-        let at = Position { time_us: figure.start_us, after: 0 };
-        let moment = Bookmark { at, fingerprint: None };
-        let run = self.named(&figure.scenario, &|scenario| Scenario { moment, ..scenario })?;
-        self.open(run.opened_by(OpenedBy::Section))
+        run.source.name.as_ref() == Some(&figure.scenario) && (is_ready || was_watched)
     }
 
     /// Takes the stage to the moment that the reader has pressed in a figure.
@@ -63,13 +55,14 @@ impl Controller {
         self.admit(Kind::Open)?;
         // Nothing is told of what comes before a run's opening, since that only sets the scene.
         let is_open = self.shows_run_of(&figure) && self.session.run.opened_us() <= time_us;
-        if !is_open {
-            self.set_own_run_aside()?;
-            self.open_figure(&figure)?;
+        let place = Place::Figure(figure);
+        if is_open && !self.is_changed() {
+            self.session.place = place;
+        } else {
+            self.open(self.original(&place)?, OldRun::Kept)?;
             self.finish_replay()?;
         }
 
-        self.figure = Some(figure);
         self.notice = None;
         self.session.expand_sheet();
         self.seek(|timeline| timeline.seek_time(time_us))
@@ -77,8 +70,9 @@ impl Controller {
 
     /// Where Play stops because the figure in view ends there. The next Play goes on.
     pub(super) fn end_of_figure_us(&self) -> Option<u64> {
-        let figure = self.figure.as_ref().filter(|figure| self.shows_run_of(figure))?;
-        (self.session.run.now_us() < figure.end_us).then_some(figure.end_us)
+        let Place::Figure(figure) = &self.session.place else { return None };
+        let is_ahead = self.shows_run_of(figure) && self.session.run.now_us() < figure.end_us;
+        is_ahead.then_some(figure.end_us)
     }
 
     fn shows_run_of(&self, figure: &Figure) -> bool {

@@ -1,9 +1,7 @@
 //! The picture follows the text: it shows the run of the part that the reader has scrolled to.
 
-use crate::controller::kept::ReplacedBy;
 use crate::controller::permissions::Kind;
-use crate::controller::source::OpenedBy;
-use crate::controller::{Controller, Done, Figure, Mode};
+use crate::controller::{Controller, Done, Figure, Mode, Place};
 
 /// A part of a lesson's text that is about one run.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -37,35 +35,45 @@ pub enum UsedPart {
 impl Controller {
     /// Shows the run of a part at rest, unless the reader is busy with the one that it would replace.
     pub(crate) fn follow_text(&mut self, text_part: TextPart, used_part: UsedPart) -> Done {
-        let fits = self.fits(&text_part);
-        self.figure =
-            if let TextPart::Figure(figure) = &text_part { Some(figure.clone()) } else { None };
+        let place = match &text_part {
+            TextPart::Opening => self.first_place(),
+            TextPart::Section(name) | TextPart::Rules { scenario: name, .. } => {
+                Place::Scenario(name.clone())
+            }
+            TextPart::Card(id) => Place::Card(id.clone()),
+            TextPart::Figure(figure) => Place::Figure(figure.clone()),
+        };
         let is_used_here = self.is_in_use() && used_part == UsedPart::InView;
-        if self.holds_picture() || fits || is_used_here {
+        if place == self.session.place || is_used_here || self.holds_picture() {
             return Ok(());
         }
 
-        let Some(name) = self.scenario_of(&text_part) else { return Ok(()) };
-        self.set_own_run_aside()?;
-        match text_part {
-            TextPart::Card(id) => self.show_card(&id),
-            TextPart::Figure(figure) => self.open_figure(&figure),
-            _ => self.open_for_text(&name),
+        if self.places.get(&place).is_some() || !self.fits(&text_part) {
+            return self.visit(&place);
         }
+        // A run that the reader has only watched is as good for this place as the place's own.
+        if !self.is_readers_run() && !self.is_changed() {
+            self.session.place = place;
+        }
+        Ok(())
     }
 
-    /// "Show this": sets aside what the reader was busy with, so that the picture follows again.
+    /// "Show this": leaves what the reader was busy with, so that the picture follows again.
     pub(crate) fn resume_following(&mut self, name: &str) -> Done {
         self.admit(Kind::Open)?;
         self.session.expand_sheet();
-        self.set_own_run_aside()?;
-        self.open_for_text(name)
+        self.visit(&Place::Scenario(name.to_owned()))
     }
 
     /// The scenario that is shown as a section would show it, and has nothing of the reader's.
     pub fn followed_run(&self) -> Option<&str> {
         let is_followed = self.mode() == Mode::Text && self.session.panels.tool().is_none();
         self.session.run.source.name.as_deref().filter(|_| is_followed)
+    }
+
+    /// Whether the stage shows the lesson's own run of a place other than the opening.
+    pub fn shows_later_run(&self) -> bool {
+        self.session.place != self.first_place() && !self.is_readers_run()
     }
 
     /// Whether a section or a figure has brought up the run, and it rests where it opened.
@@ -108,11 +116,10 @@ impl Controller {
         // A link may scroll the text, and its run must not be gone before the reader has seen it.
         let is_unwatched = self.session.run.source.is_shared()
             && (!self.session.run.has_moved || self.session.player.is_playing())
-            && !self.readers_work().has_moves;
-        let is_working =
-            self.session.once_open.resumes.is_some() || self.session.explore.is_running();
+            && !self.session.run.has_new_moves();
         let hides_text = self.is_presenting() || self.session.panels.is_lab;
-        is_led || is_unwatched || is_working || hides_text
+        let would_be_lost = || self.has_work() && self.keep_run().is_err();
+        is_led || is_unwatched || self.session.explore.is_running() || hides_text || would_be_lost()
     }
 
     /// Whether the playground is no longer at rest as the text has brought it up.
@@ -124,44 +131,21 @@ impl Controller {
         !is_the_texts || self.session.player.is_playing() || self.session.panels.tool().is_some()
     }
 
-    /// Keeps the open run if it is the reader's. The caller opens another.
-    pub(super) fn set_own_run_aside(&mut self) -> Done {
-        self.leave_copy()?;
-        // A try stays with its card, so it doesn't push a run of free play out of the one place.
-        if self.is_readers_run() && self.session.attempt.is_none() {
-            return self.put_aside(ReplacedBy::Text);
-        }
-        Ok(())
-    }
-
-    /// Whether the part is about the open run, whatever the reader has done to that.
+    /// Whether the open run can stay beside a part that has no run of the reader's.
     fn fits(&self, text_part: &TextPart) -> bool {
-        let is_named = self.session.run.source.name == self.scenario_of(text_part);
+        let name = self.session.run.source.name.clone();
+        let is_at_figure = matches!(self.session.place, Place::Figure(_));
         match text_part {
-            _ if self.session.tour().is_some() => false,
-            TextPart::Card(id) => self.experiment().is_some_and(|(open, _)| open.id == *id),
-            _ if self.session.attempt.is_some() => false,
-            TextPart::Figure(figure) => self.fits_figure(figure),
+            _ if self.session.tour().is_some() || self.session.attempt.is_some() => false,
+            // The listing lights up the rules that the reader's run follows.
             TextPart::Rules { preset, scenario } => self.illustrates(preset, scenario),
+            _ if self.is_changed() => false,
+            TextPart::Card(_) => false,
+            TextPart::Figure(figure) => self.fits_figure(figure),
             // A figure opens its run at its own moment, which need not be the section's.
-            TextPart::Section(_) if self.figure.is_some() && self.awaits_play() => false,
-            TextPart::Opening | TextPart::Section(_) => is_named,
+            TextPart::Section(_) if is_at_figure && self.awaits_play() => false,
+            TextPart::Section(own) => name.as_ref() == Some(own),
+            TextPart::Opening => name.map(Place::Scenario) == Some(self.first_place()),
         }
-    }
-
-    fn scenario_of(&self, text_part: &TextPart) -> Option<String> {
-        match text_part {
-            TextPart::Opening => Some(self.lesson.scenarios.first()?.id.clone()),
-            TextPart::Section(name) => Some(name.clone()),
-            TextPart::Card(id) => Some(self.lesson.experiment(id)?.scenario.clone()),
-            TextPart::Figure(figure) => Some(figure.scenario.clone()),
-            TextPart::Rules { scenario, .. } => Some(scenario.clone()),
-        }
-    }
-
-    fn open_for_text(&mut self, name: &str) -> Done {
-        let run = self.named(name, &|scenario| scenario)?;
-        let is_opening = self.lesson.scenarios.first().is_some_and(|first| first.id == name);
-        self.open(if is_opening { run } else { run.opened_by(OpenedBy::Section) })
     }
 }

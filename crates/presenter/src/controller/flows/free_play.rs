@@ -1,8 +1,10 @@
 //! Free play: the reader breaks a run without a task. The world goes on, and each fault gets its answer.
 
+use super::opening::OldRun;
 use crate::controller::director::Rest;
-use crate::controller::extra_work::{self, Clients, ExtraWork, is_fault};
+use crate::controller::extra_work::{self, Clients, is_fault};
 use crate::controller::player::Trigger;
+use crate::controller::setup::param_of;
 use crate::controller::source::OpenedBy;
 use crate::controller::{Controller, Done, Session, error_text};
 use engine::sim::free_play::Work;
@@ -47,34 +49,29 @@ impl Controller {
         self.is_free_play() && self.session.run.readers_moves().iter().any(is_answered)
     }
 
-    /// What the scenario has yet to do and still will after these deeds: its requests and settings. A
+    /// What the scenario has yet to do and still will after these moves: its requests and settings. A
     /// reader who makes a request takes over from its clients.
-    pub(crate) fn surviving_script(&self, deeds: &[Intervention]) -> Vec<Entry> {
-        if !self.is_free_play() || deeds.iter().any(is_request) {
+    pub(crate) fn surviving_script(&self, moves: &[Intervention]) -> Vec<Entry> {
+        if !self.is_free_play() || moves.iter().any(is_request) {
             return Vec::new();
         }
 
         let survives = |entry: &&Entry| {
             // The script must not undo what the reader sets.
             let is_setting = param_of(&entry.what)
-                .is_some_and(|index| deeds.iter().all(|deed| param_of(deed) != Some(index)));
+                .is_some_and(|index| moves.iter().all(|what| param_of(what) != Some(index)));
             (is_setting || is_request(&entry.what))
                 && self.session.run.scenario.journal.contains(entry)
         };
         self.session.run.timeline.borrow().script().iter().filter(survives).cloned().collect()
     }
 
-    /// Lets the world go on after these deeds. Returns how the run plays, if they get an answer.
+    /// Lets the world go on after these moves. Returns how the run plays, if they get an answer.
     pub(crate) fn go_on_after(
         &mut self,
-        deeds: &[Intervention],
-        script: Vec<Entry>,
+        moves: &[Intervention],
     ) -> Result<Option<Trigger>, String> {
-        if !self.is_free_play() {
-            return Ok(None);
-        }
-        self.session.run.change(|timeline| timeline.schedule(script)).map_err(error_text)?;
-        if !deeds.iter().any(is_fault) {
+        if !self.is_free_play() || !moves.iter().any(is_fault) {
             return Ok(None);
         }
 
@@ -90,17 +87,13 @@ impl Controller {
         }
 
         self.session.player.unpause();
-        let extra_work =
-            ExtraWork::after_fault(&self.session.run.timeline.borrow(), self.clients())
-                .map_err(error_text)?;
-        self.session.run.add(extra_work.entries).map_err(error_text)?;
-        let wants_requests =
-            matches!(extra_work::next_work(&self.session.run.timeline.borrow()), Work::Requests(_));
-        if extra_work.answer_us.is_none() && wants_requests && self.clients() == Clients::Careful {
+        let clients = self.clients();
+        let rest_us = self.session.run.head_for_answer(clients).map_err(error_text)?;
+        let work = extra_work::next_work(&self.session.run.timeline.borrow());
+        if rest_us.is_none() && matches!(work, Work::Requests(_)) && clients == Clients::Careful {
             self.notice = Some(SPARED.to_owned());
         }
-        // It rests just after the answer, so that the next deed has an instant of its own.
-        Ok(extra_work.answer_us.map(|time_us| Trigger::Deed(Rest::AtLimit, time_us + 1)))
+        Ok(rest_us.map(|rest_us| Trigger::Move(Rest::AtLimit, rest_us)))
     }
 
     /// Sees to it that Play has something to show in an opening that has run out.
@@ -153,10 +146,8 @@ impl Controller {
         let faults = standing_faults(&self.session.run.timeline.borrow());
 
         let view_state = self.session.view_state;
-        self.open_variant(run)?;
-        while self.session.run.opening.is_some() {
-            self.replay()?;
-        }
+        self.open(self.variant(run), OldRun::Dropped)?;
+        self.finish_replay()?;
         self.session.view_state = view_state;
 
         if !faults.is_empty() {
@@ -174,7 +165,7 @@ impl Session {
     /// Whether the run is at its end, and its script has nothing left to do.
     pub(crate) fn has_run_out(&self) -> bool {
         let timeline = self.run.timeline.borrow();
-        self.run.opening.is_none()
+        self.run.replay.is_none()
             && timeline.script().is_empty()
             && timeline.step_count() >= timeline.end().0
     }
@@ -190,10 +181,6 @@ impl Session {
 
 pub(super) fn is_request(what: &Intervention) -> bool {
     matches!(what, Intervention::Do(Choice::Command { .. }))
-}
-
-fn param_of(what: &Intervention) -> Option<u16> {
-    if let Intervention::Do(Choice::Param { index, .. }) = what { Some(*index) } else { None }
 }
 
 /// The cuts and crashes that have not been repaired.

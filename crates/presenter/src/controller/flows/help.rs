@@ -48,13 +48,13 @@ impl Controller {
         self.session.choose_attempt();
         self.session.end_decision();
         self.session.player.stop();
-        self.watch_goals(Cause::Deed);
+        self.watch_goals(Cause::Move);
 
         if self.session.is_dead_end() {
             self.undo()?;
         }
         if let Some((experiment, _)) = self.experiment().filter(|_| self.session.is_dead_end()) {
-            self.set_up(&experiment.id.clone(), None)?;
+            self.set_up(&experiment.id.clone())?;
         }
 
         if let Some(attempt) = &mut self.session.attempt {

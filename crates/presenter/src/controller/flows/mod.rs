@@ -1,10 +1,12 @@
 //! What the controller does when an action concerns several of its parts, by subject.
 
+mod addresses;
 mod aiming;
 pub(crate) mod bets;
 pub(crate) mod cards;
 mod clicker;
 mod comparing;
+mod correcting;
 mod deciding;
 mod directing;
 mod experiments;
@@ -18,12 +20,12 @@ pub(crate) mod local_view;
 pub mod moves;
 mod opening;
 mod outage;
+mod places;
 mod presentation;
 mod presets;
-pub(crate) mod previous_run;
 pub mod puzzle;
 pub mod receiving;
-pub(crate) mod resuming;
+mod resuming;
 mod scrubbing;
 mod search;
 mod setting;

@@ -22,7 +22,7 @@ impl Controller {
     /// The same, once the run has arrived there.
     pub fn beat_reached(&self) -> Option<&Beat> {
         let is_there = self.session.tour()?.has_arrived(self.session.run.now_us());
-        self.beat().filter(|_| is_there && self.session.run.opening.is_none())
+        self.beat().filter(|_| is_there && self.session.run.replay.is_none())
     }
 
     /// The question and the options of the story's bet, where it is asked. A reader who has seen

@@ -1,9 +1,10 @@
 //! The list of algorithms by their usual names: choosing one, and telling which one runs.
 
+use super::opening::OldRun;
 use crate::action::PhoneSheet;
-use crate::controller::open_run::OpenRun;
 use crate::controller::permissions::Kind;
-use crate::controller::{Controller, Done, Effect, Session};
+use crate::controller::source::OpenedBy;
+use crate::controller::{Controller, Done, Effect, Place, Session};
 use lessons::preset::Preset;
 
 impl Controller {
@@ -35,16 +36,22 @@ impl Controller {
     /// Opens the preset with this id, or else the algorithm. Other ids open nothing.
     pub(crate) fn open_preset(&mut self, id: &str) -> Done {
         let preset = self.views.presets.iter().find(|preset| preset.id == id);
-        let run = match (preset.and_then(|preset| preset.scenario.as_ref()), self.topic.by_id(id)) {
-            (Some(scenario), _) => self.named(scenario, &|scenario| scenario)?,
-            (None, Some((algorithm, _))) => OpenRun::of_algorithm(self.topic, algorithm)?,
+        let place = match (preset.and_then(|preset| preset.scenario.clone()), self.topic.by_id(id))
+        {
+            (Some(name), _) => Place::Scenario(name),
+            (None, Some((algorithm, _))) => Place::Algorithm(algorithm),
             (None, None) => return Ok(()),
         };
 
         self.admit(Kind::Open)?;
         self.addressed.is_preset = true;
         self.session.expand_sheet();
-        self.open(run)
+        if self.places.get(&place).is_some() {
+            return self.visit(&place);
+        }
+        let mut next = self.original(&place)?;
+        next.run.source.opened_by = OpenedBy::Page;
+        self.open(next, OldRun::Kept)
     }
 
     /// Back from a preset's address to the page's own, and so to the run that it opened with.
@@ -52,7 +59,7 @@ impl Controller {
         if self.has_text() {
             self.session.view_state.phone_sheet = PhoneSheet::Collapsed;
         }
-        self.open(OpenRun::first(&self.lesson, self.topic)?)
+        self.visit(&self.first_place())
     }
 }
 

@@ -1,6 +1,7 @@
 //! A run that came as a link: its sender's verdict, what was done to it, and what came of that.
 
 use super::free_play::is_request;
+use super::opening::OldRun;
 use crate::action::Tab;
 use crate::controller::director::Rest;
 use crate::controller::move_list::MoveList;
@@ -9,7 +10,7 @@ use crate::controller::player::Trigger;
 use crate::controller::promise::Verdict;
 use crate::controller::same_moves::{is_setup, skipped};
 use crate::controller::setup::{is_setting, start_alike};
-use crate::controller::{Controller, Done, Effect};
+use crate::controller::{Controller, Done, Effect, Place, Session};
 use engine::sim::Position;
 use lessons::goal;
 use lessons::views::Promise;
@@ -31,44 +32,51 @@ pub struct LinkSummary {
 }
 
 impl Controller {
+    /// Opens a link or a file, or what the reader has made of it before.
     pub(crate) fn open_text(&mut self, text: &str, source: Source) -> Done {
+        let text = text.rsplit_once("#s=").map_or(text, |(_, link)| link);
+        let mut next = match self.kept_session(&Place::Link(text.to_owned()))? {
+            Some(kept) => kept,
+            None => self.received_session(text, source)?,
+        };
+        next.expand_sheet();
+        next.once_open.shows_origin = true;
+        self.open(next, OldRun::Kept)
+    }
+
+    pub(super) fn received_session(&self, text: &str, source: Source) -> Result<Session, String> {
         let mut run = OpenRun::shared(self.topic, text, source)?;
-        let named = run
-            .source
-            .origin
-            .as_ref()
-            .and_then(|origin| self.base_scenario(&origin.scenario, &run));
-        run.source.base = named.map(Rc::new);
+        let origin = run.source.origin.as_ref();
+        let base = origin.and_then(|origin| self.base_scenario(&origin.scenario, &run));
+        run.source.base = base.map(Rc::new);
 
-        self.session.expand_sheet();
-        self.replace_run(run);
-        self.show_as_at_origin();
-        self.session.once_open.shows_section = self.session.run.source.origin.is_some();
-
-        if let Some(difference) = link::difference(text) {
-            self.session.once_open.compares = Some(difference);
-            self.session.view_state.tab = self.session.panels.open(Tab::Compare);
+        let mut next = self.session_as_at_origin(Place::Link(text.to_owned()), run);
+        next.once_open.compares = link::difference(text);
+        if next.once_open.compares.is_some() {
+            next.show_tool(Tab::Compare);
         }
-        self.replay()
+        Ok(next)
     }
 
-    /// Shows the run in the view of the scenario that it began as, with the promise that it had there.
-    pub(super) fn show_as_at_origin(&mut self) {
-        let views = Rc::clone(&self.views);
-        self.session.show(
-            views.of_run(self.session.run.scenario.algorithm, self.session.run.source.base_name()),
-        );
-        self.session.view_from(None);
-        self.session.panels.promise =
-            self.senders_promise(&self.session.run).or(self.session.panels.promise.take());
+    /// A session in the view of the scenario that the run began as, with the promise that it had there.
+    pub(super) fn session_as_at_origin(&self, place: Place, run: OpenRun) -> Session {
+        let promise = self.senders_promise(&run);
+        let view = self.views.of_run(run.scenario.algorithm, run.source.base_name());
+        let mut next = self.session.followed_by(place, run);
+        next.show(view);
+        next.view_from(None);
+        next.panels.promise = promise.or(next.panels.promise.take());
+        next
     }
 
-    /// Takes the text to the section on the run's algorithm.
-    pub(super) fn show_section(&mut self) {
+    /// Takes the text to where the link was sent from, or else to the section on its algorithm.
+    pub(super) fn show_origin(&mut self) {
+        let Some(origin) = &self.session.run.source.origin else { return };
         let algorithm = self.session.run.scenario.algorithm;
         let related = || self.presets().into_iter().find(|preset| preset.algorithm == algorithm);
-        let preset = self.preset().or_else(related);
-        self.effects.extend(preset.map(|preset| Effect::ShowSection(preset.id)));
+        let section = self.preset().or_else(related).map(|preset| format!("a={}", preset.id));
+        let anchor = Some(origin.anchor.clone()).filter(|anchor| !anchor.is_empty());
+        self.effects.push(Effect::ShowOrigin(anchor.into_iter().chain(section).collect()));
     }
 
     /// The lesson's scenario of this name, if it has the run's algorithm. A link may name anything.
@@ -105,11 +113,8 @@ impl Controller {
 
     /// The line on a run that was sent, until the reader makes it their own.
     pub fn link_summary(&self) -> Option<&LinkSummary> {
-        self.session
-            .run
-            .link_summary
-            .as_ref()
-            .filter(|_| self.is_free_play() && !self.readers_work().has_moves)
+        let run = &self.session.run;
+        run.link_summary.as_ref().filter(|_| self.is_free_play() && !run.has_new_moves())
     }
 
     /// Sums up a run that has just been replayed to its link's moment.
@@ -137,12 +142,14 @@ impl Controller {
         let mut sentences = moves.in_short();
         let last_fault =
             deeds.iter().rfind(|(_, entry)| !is_request(&entry.what) && !is_setting(&entry.what));
-        sentences.extend(self.outcome(last_fault.map(|(step, _)| *step)));
+        let last_move_us = deeds.last().map_or(0, |(_, entry)| entry.at.time_us);
+        sentences.extend(self.outcome(last_fault.map(|(step, _)| *step), last_move_us));
 
-        // Older links don't tell the page's requests from the sender's.
-        let has_requests = own.iter().any(|entry| is_request(&entry.what));
-        let is_attributed =
-            !moves.is_empty() && !has_requests && self.session.run.source.has_known_script();
+        // Links without an anchor may be too old to tell the page's requests from the sender's.
+        let source = &self.session.run.source;
+        let is_sure = source.origin.as_ref().is_some_and(|origin| !origin.anchor.is_empty())
+            || !own.iter().any(|entry| is_request(&entry.what));
+        let is_attributed = !moves.is_empty() && is_sure && source.has_known_script();
         let lead = if is_attributed { "The sender\u{2019}s moves:" } else { "In this run:" };
         let all_moves = moves.in_full();
         let has_news = setup.is_some() || !sentences.is_empty();
@@ -155,11 +162,13 @@ impl Controller {
         (!parts.is_empty()).then(|| parts.join(", "))
     }
 
-    /// A broken promise, or else the answer to the move of that step, or else how the promise stands.
-    fn outcome(&self, last_step: Option<u64>) -> Option<String> {
+    /// A broken promise, or else the answer to the fault of that step, or else how the promise stands.
+    /// An answer from before the last move may no longer be true.
+    fn outcome(&self, fault_step: Option<u64>, last_move_us: u64) -> Option<String> {
         let timeline = self.session.run.timeline.borrow();
+        let last = timeline.consequences().last();
         let answer =
-            timeline.consequences().last().filter(|last| Some(last.fault_step) == last_step);
+            last.filter(|last| Some(last.fault_step) == fault_step && last.time_us >= last_move_us);
         match (self.verdict(), answer) {
             (Some(Verdict::Broken(words) | Verdict::Harm(words, _)), _) => Some(words + "."),
             (_, Some(answer)) => Some(answer.says.clone()),
@@ -169,26 +178,16 @@ impl Controller {
 
     /// Rewinds to where the sender began, and plays up to the link's moment.
     pub(crate) fn watch_from_start(&mut self) -> Done {
-        let end = self.session.run.scenario.moment.at;
-        let opening = self
-            .session
-            .run
-            .source
-            .base
-            .as_ref()
-            .map(|base| OpenRun::scripted(base, &self.session.run.scenario).moment.at);
-        let opening = opening.filter(|at| at.time_us < end.time_us).unwrap_or_default();
-        let start = self
-            .session
-            .run
-            .readers_moves()
-            .iter()
-            .map(|entry| entry.at)
-            .fold(opening, Position::min);
+        let run = &self.session.run;
+        let end = run.scenario.moment.at;
+        let scripted = run.source.base.as_ref().map(|base| OpenRun::scripted(base, &run.scenario));
+        let opening = scripted.map(|own| own.moment.at).filter(|at| at.time_us < end.time_us);
+        let moves = run.readers_moves().into_iter().map(|entry| entry.at);
+        let start = moves.fold(opening.unwrap_or_default(), Position::min);
 
         self.seek(|timeline| timeline.seek_at(start))?;
         self.session.player.unpause();
-        self.session.player.start(Trigger::Deed(Rest::AtLimit, end.time_us));
+        self.session.player.start(Trigger::Move(Rest::AtLimit, end.time_us));
         Ok(())
     }
 }

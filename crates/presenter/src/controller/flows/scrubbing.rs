@@ -16,7 +16,7 @@ impl Controller {
     }
 
     pub(crate) fn grow_scale(&mut self) {
-        if self.session.run.opening.is_some() || self.puzzle().is_some() {
+        if self.session.run.replay.is_some() || self.puzzle().is_some() {
             return;
         }
         let timeline = self.session.run.timeline.borrow();

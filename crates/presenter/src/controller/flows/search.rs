@@ -50,9 +50,9 @@ impl Controller {
                 self.give(Task::Shrink { invariant, until_us: self.session.run.now_us() }, true);
             }
             Exploring::Goal(id) => {
-                self.set_up(&id, self.current_search(&id).as_ref())?;
-                self.session.once_open.searches = true;
-                self.replay()?;
+                let mut next = self.try_session(&id, self.current_search(&id).as_ref())?;
+                next.once_open.searches = true;
+                self.open_try(next)?;
             }
         }
         Ok(())
@@ -102,7 +102,7 @@ impl Controller {
     fn current_search(&self, id: &str) -> Option<SearchGoal> {
         let (experiment, _) = self
             .experiment()
-            .filter(|(experiment, _)| experiment.id == id && self.session.run.opening.is_none())?;
+            .filter(|(experiment, _)| experiment.id == id && self.session.run.replay.is_none())?;
         let timeline = self.session.run.timeline.borrow();
         let values = (0u16..).zip(timeline.clock().world().params().values().iter().copied());
         let is_set = |(index, value): &(u16, i64)| {
@@ -116,7 +116,7 @@ impl Controller {
 
     /// Starts a worker task on the run, canceling the previous one.
     fn give(&mut self, task: Task, from_here: bool) {
-        if self.session.run.opening.is_some() {
+        if self.session.run.replay.is_some() {
             return;
         }
         let timeline = self.session.run.timeline.borrow();
@@ -138,16 +138,6 @@ impl Controller {
         Ok(())
     }
 
-    /// Plays a story from its beginning. With reduced motion, it waits for the reader.
-    pub(super) fn play_story(&mut self) {
-        self.session.player.unpause();
-        if self.reduces_motion {
-            self.session.player.stop();
-        } else {
-            self.session.player.start(Trigger::Play);
-        }
-    }
-
     /// Plays what the worker found, as another branch of the run and in the lesson's own view.
     pub(super) fn tell_found(&mut self) -> Done {
         let Some((journal, at)) = self.session.explore.asked.as_ref().and_then(Asked::found) else {
@@ -165,7 +155,12 @@ impl Controller {
             (self.session.panels.show_found(), self.session.view_state.phone_sheet);
         self.session.view_state =
             ViewState { speed: SPEED_AUTO, tab, phone_sheet, ..ViewState::default() };
-        self.play_story();
+        self.session.player.unpause();
+        if self.env.reduces_motion {
+            self.session.player.stop();
+        } else {
+            self.session.player.start(Trigger::Play);
+        }
         self.effects.extend([Effect::ScrollToTop, Effect::Focus("tour-next".to_owned())]);
         let followed = self.session.comparison.follow(&self.session.run);
         self.changed(Cause::Seek);

@@ -1,7 +1,7 @@
 //! A setting is either part of the setup, or a move. "Settings" in `docs/playground.md` has the rule.
 
-use crate::action::{Action, Setting, ViewState};
-use crate::controller::kept::ReplacedBy;
+use super::opening::OldRun;
+use crate::action::{Action, Setting};
 use crate::controller::open_run::OpenRun;
 use crate::controller::setup::fold_in;
 use crate::controller::setup_words::LateSwitch;
@@ -51,8 +51,11 @@ impl Controller {
         if self.session.tour().is_some() || self.session.why().is_some() {
             self.take_over()?;
         }
-        if let Some(deed) = setting.as_move().filter(|_| !self.has_free_setup()) {
-            return self.perform(Action::Do(deed));
+        if let Some(what) = setting.as_move().filter(|_| !self.has_free_setup()) {
+            return match self.correction_index(&what) {
+                Some(index) => self.correct(what, index),
+                None => self.perform(Action::Do(what)),
+            };
         }
 
         let followers = self.session.followers_of(setting)?;
@@ -131,7 +134,7 @@ impl Controller {
     pub(super) fn base_run(&self) -> Option<Result<OpenRun, String>> {
         let source = &self.session.run.source;
         let opened_by = if source.is_section() { OpenedBy::Section } else { OpenedBy::Page };
-        let run = self.named(source.base_name()?, &|scenario| scenario);
+        let run = self.named(source.base_name()?);
         Some(run.map(|run| run.opened_by(opened_by)))
     }
 
@@ -146,20 +149,19 @@ impl Controller {
     }
 
     /// Opens a run at rest in the present view, and keeps the old one if it has been played.
-    fn restart_with(&mut self, mut run: OpenRun) -> Done {
-        let ViewState { stage_mode, selected, .. } = self.session.view_state;
+    fn restart_with(&mut self, run: OpenRun) -> Done {
         let is_same_cluster = run.scenario.nodes == self.session.run.scenario.nodes;
-        let compares = self.session.comparison.difference();
-        run.first = self.session.run.first.clone();
+        let mut next = self.variant(run);
+        next.view_state.stage_mode = self.session.view_state.stage_mode;
+        next.view_state.selected = self.session.view_state.selected.filter(|_| is_same_cluster);
 
-        if self.session.run.has_started() && self.external.is_none() {
-            self.put_aside(ReplacedBy::Setting)?;
-        }
-        self.replace_run(run);
-        self.session.view_state.stage_mode = stage_mode;
-        self.session.view_state.selected = selected.filter(|_| is_same_cluster);
-        self.session.once_open.compares = compares;
-        self.replay()
+        let has_started = self.session.run.has_started();
+        self.open(next, if has_started { OldRun::Previous } else { OldRun::Dropped })
+    }
+
+    /// Opens a run that a tool has made, from which one press leads back.
+    pub(crate) fn open_instead(&mut self, run: OpenRun) -> Done {
+        self.open(self.variant(run), OldRun::Previous)
     }
 }
 
@@ -235,7 +237,7 @@ impl Session {
 }
 
 impl Setting {
-    /// The deed that makes it in a running system, if there is one.
+    /// The intervention that makes it in a running system, if there is one.
     pub fn as_move(self) -> Option<Intervention> {
         match self {
             Setting::Nodes(_) | Setting::Seed(_) => None,
@@ -250,7 +252,7 @@ impl Setting {
 /// A setup with one more setting.
 fn with(mut setup: Scenario, setting: &Setting) -> Scenario {
     match (*setting, setting.as_move()) {
-        (_, Some(deed)) => fold_in(&mut setup, &deed),
+        (_, Some(what)) => fold_in(&mut setup, &what),
         (Setting::Seed(seed), _) => setup.seed = seed,
         (Setting::Nodes(nodes), _) => {
             setup.nodes = nodes;

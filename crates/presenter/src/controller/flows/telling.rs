@@ -70,7 +70,7 @@ impl Controller {
             if allows_reading {
                 self.session.director.allow_reading(&new.say);
             }
-            if new.is_highlight && !self.reduces_motion {
+            if new.is_highlight && !self.env.reduces_motion {
                 self.session.director.slow_down();
             }
             // A notice stands in the sentence's place until there is something newer to say.
@@ -194,7 +194,7 @@ impl Session {
 
     /// A later change to a node, the network, or a setting wins over all but a broken promise.
     fn unless_changed(&self, said: Option<Sentence>, timeline: &Timeline) -> Option<Sentence> {
-        let given = self.run.given_deeds(said.is_some(), self.panels.hides_network);
+        let given = self.run.given_entries(said.is_some(), self.panels.hides_network);
         caption::unless_outdated(said, timeline, given)
     }
 

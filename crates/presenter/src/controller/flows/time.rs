@@ -34,21 +34,19 @@ impl Controller {
     /// Stops time, and brings the guidance up to date.
     pub(crate) fn interrupt(&mut self) {
         if self.session.player.interrupt() {
-            self.watch_goals(Cause::Deed);
+            self.watch_goals(Cause::Move);
             self.look_back();
         }
     }
 
-    /// An open menu stops time. A deed that it has interrupted plays out when it closes.
+    /// An open menu stops time. A move that it has interrupted plays out when it closes.
     pub(crate) fn set_menu(&mut self, menu: Option<Menu>) {
-        let was_open = std::mem::replace(&mut self.session.view_state.menu, menu).is_some();
-        if let Some((_, other)) = self.session.comparison.other_side() {
-            other.menu = None;
-        }
+        let was_open = self.session.view_state.menu.is_some();
+        self.session.put_menu(menu);
         if menu.is_some() {
             self.interrupt();
         } else if was_open {
-            self.session.player.resume_deed();
+            self.session.player.resume_move();
         }
     }
 
@@ -93,8 +91,8 @@ impl Controller {
             }
             self.walk(Walking::Leave)?;
         }
-        // Otherwise the run would stop at once, to wait for a deed that the reader has done.
-        if let Some(after) = self.session.held_deed() {
+        // Otherwise the run would stop at once, to wait for a move that the reader has done.
+        if let Some(after) = self.session.held_move() {
             self.notice = None;
             self.seek(|timeline| after.seek(timeline))?;
             if self.session.attempt.as_ref().is_some_and(Attempt::is_reached) {
@@ -113,7 +111,7 @@ impl Controller {
             .attempt
             .iter_mut()
             .for_each(|attempt| attempt.let_pass(&self.session.run.timeline.borrow()));
-        if self.session.run.opening.is_some() {
+        if self.session.run.replay.is_some() {
             self.session.player.start_once_open();
         } else {
             self.session.player.start(trigger);
@@ -123,7 +121,10 @@ impl Controller {
     }
 
     pub(crate) fn frame(&mut self, now_ms: f64) -> Done {
-        if self.session.run.opening.is_some() {
+        if let Some(attempt) = &mut self.session.attempt {
+            attempt.achievement.go_on();
+        }
+        if self.session.run.replay.is_some() {
             return self.replay();
         }
         if self.session.comparison.is_catching_up() {
@@ -163,7 +164,7 @@ impl Controller {
             && self.own_try().is_some()
             && self.session.decision().is_none()
         {
-            self.watch_goals(Cause::Deed);
+            self.watch_goals(Cause::Move);
         }
         played.map_err(error_text)?;
         match self.session.run.now_us() >= TIME_US_MAX {
@@ -243,7 +244,7 @@ impl Controller {
     pub(crate) fn pause_at(&mut self, time_us: u64) -> Done {
         const PATIENCE_MS: f64 = 1_000.0;
 
-        let stopwatch = self.stopwatch;
+        let stopwatch = self.env.stopwatch;
         let from_us = self.session.run.now_us();
         self.seek(|timeline| {
             if time_us <= timeline.now_us() || play_for(PATIENCE_MS, timeline, time_us, stopwatch)?
@@ -272,20 +273,16 @@ impl Controller {
         went.map_err(error_text)
     }
 
+    /// Makes moves now, lets the run beside this one have them too, and plays them out.
     pub(crate) fn intervene(&mut self, interventions: Vec<Intervention>) -> Done {
-        self.session.view_state.menu = None;
-        self.session
-            .comparison
-            .other_side()
-            .into_iter()
-            .for_each(|(_, view_state)| view_state.menu = None);
+        self.session.put_menu(None);
         self.session.director.is_pointing = false;
-        if self.session.held_deed().is_some() {
+        if self.session.held_move().is_some() {
             return Err("Answer the question first, or press Play to skip it.".to_owned());
         }
         self.session.comparison.admits(&interventions)?;
         self.take_over()?;
-        if self.session.run.opening.is_some() {
+        if self.session.run.replay.is_some() {
             return Ok(());
         }
         self.pass_over_bet();
@@ -304,15 +301,16 @@ impl Controller {
             && self.session.story().is_none()
             && self.session.comparison.difference().is_none();
         let script = self.surviving_script(&interventions);
-        let (done, result) = self.session.run.intervene(interventions, drops_script);
+        let (done, result) = self.session.run.intervene(interventions, drops_script, script);
         if done.is_empty() {
             self.interrupt();
             return result.map_err(error_text);
         }
 
+        self.note_move(self.session.attempt.is_some() || !done.iter().all(is_setting));
         self.session.director.diverge(&self.session.run.timeline.borrow(), before);
         let mirrored = self.session.comparison.mirror(&self.session.run, &done);
-        let to_answer = self.go_on_after(&done, script);
+        let to_answer = self.go_on_after(&done);
         self.play_out();
         if let Some(trigger) = to_answer? {
             self.session.player.start(trigger);
@@ -324,10 +322,18 @@ impl Controller {
         result.map_err(error_text).and(mirrored)
     }
 
-    /// Follows a deed, and sets the run going unless the deed itself has won or missed.
-    fn play_out(&mut self) {
+    /// A move makes the run the reader's latest. One that `builds_on_setup` ends the way back from that.
+    pub(super) fn note_move(&mut self, builds_on_setup: bool) {
+        self.session.order = 0;
+        if builds_on_setup {
+            self.places.take(&self.session.place.before());
+        }
+    }
+
+    /// Follows a move, and sets the run going unless the move itself has won or missed.
+    pub(super) fn play_out(&mut self) {
         let before = self.session.attempt.as_ref().map(|attempt| attempt.state.clone());
-        self.changed(Cause::Deed);
+        self.changed(Cause::Move);
         let state = self.session.attempt.as_ref().map(|attempt| &attempt.state);
         let has_new_result = match state.filter(|_| state != before.as_ref()) {
             Some(Try::Missed(miss)) => miss.time_us == self.session.run.now_us(),
@@ -352,6 +358,14 @@ impl Controller {
 }
 
 impl Session {
+    /// Of two runs side by side, only one has a menu.
+    fn put_menu(&mut self, menu: Option<Menu>) {
+        self.view_state.menu = menu;
+        if let Some((_, other)) = self.comparison.other_side() {
+            other.menu = None;
+        }
+    }
+
     /// Nodes start in a run's first events, and a first action must not find them down.
     pub(crate) fn start_nodes(&mut self) -> Done {
         let nodes = self.run.scenario.nodes;
@@ -386,7 +400,7 @@ impl Session {
     }
 }
 
-/// Whether a deed sets the conditions of a run, which it may do before the nodes have started.
+/// Whether a move sets the conditions of a run, which it may do before the nodes have started.
 fn sets_conditions(what: &Intervention) -> bool {
     is_setting(what) || matches!(what, Intervention::Manual(_))
 }

@@ -49,7 +49,7 @@ impl Controller {
         // Two runs side by side leave no place for the lesson's panels.
         if self.session.comparison.difference().is_some() || !self.session.panels.has_place_for(tab)
         {
-            self.session.view_state.tab = self.session.panels.open(tab);
+            self.session.show_tool(tab);
             self.effects.push(Effect::Focus(tab.id()));
         }
     }

@@ -1,14 +1,13 @@
 //! The lesson's guided tour: a few moments of its runs, each with a sentence.
 
+use super::opening::OldRun;
 use crate::action::{SPEED_AUTO, Selected};
 use crate::controller::moment::Moment;
 use crate::controller::narrator::Sentence;
 use crate::controller::walkthrough::{Subject, Walkthrough};
-use crate::controller::{Controller, Done, Effect, Session};
+use crate::controller::{Controller, Done, Effect, Place, Session};
 use engine::sim::{NodeId, Position};
 use lessons::Station;
-use scenario::{Bookmark, Scenario};
-use std::rc::Rc;
 
 impl Controller {
     pub(crate) fn begin_tour_at(&mut self, index: usize) -> Done {
@@ -19,39 +18,38 @@ impl Controller {
     }
 
     pub(crate) fn visit_station(&mut self, index: usize, shows_way: bool) -> Done {
-        let lesson = Rc::clone(&self.lesson);
-        let views = Rc::clone(&self.views);
-        let Some(station) = lesson.tour.get(index) else { return Ok(()) };
-        let plays = shows_way && station.from_us < station.at_us && !self.reduces_motion;
+        let Some(station) = self.lesson.tour.get(index) else { return Ok(()) };
+        let plays = shows_way && station.from_us < station.at_us && !self.env.reduces_motion;
         let time_us = if plays { station.from_us } else { station.at_us };
 
-        let is_in_run = self.session.tour().is_some()
-            && self.session.run.source.name.as_ref() == Some(&station.scenario);
-        let changes_run = self.session.tour().is_some() && !is_in_run;
-        if !is_in_run || self.session.run.now_us() != time_us {
-            let moment = Bookmark { at: Position { time_us, after: u32::MAX }, fingerprint: None };
-            self.replace_run(
-                self.named(&station.scenario, &|scenario| Scenario { moment, ..scenario })?,
-            );
+        let is_in_tour = self.session.tour().is_some();
+        let is_in_run =
+            is_in_tour && self.session.run.source.name.as_ref() == Some(&station.scenario);
+        let mut stops: Vec<Sentence> = self.lesson.tour.iter().map(stop_at).collect();
+        if is_in_tour && !is_in_run {
+            stops[index].lead = "Another run.";
         }
 
-        let mut stops: Vec<Sentence> = lesson.tour.iter().map(stop_at).collect();
-        if let Some(stop) = stops.get_mut(index).filter(|_| changes_run) {
-            stop.lead = "Another run.";
+        let mut next = None;
+        if !is_in_run || self.session.run.now_us() != time_us {
+            let run = self.named_at(&station.scenario, Position { time_us, after: u32::MAX })?;
+            next = Some(self.session.followed_by(Place::Elsewhere, run));
         }
-        self.session.player.end_walk(Walkthrough::is_tour);
-        self.session.player.begin_walk(Walkthrough {
-            subject: Subject::Tour { asks: false },
-            stops,
-            index,
-        });
-        self.last_station = index;
-        self.session.show(views.stations.get(index));
-        self.session.view_state.selected = station.node.map(|node| Selected::Node(NodeId(node)));
+        let session = next.as_mut().unwrap_or(&mut self.session);
+        let subject = Subject::Tour { asks: false };
+        session.player.end_walk(Walkthrough::is_tour);
+        session.player.begin_walk(Walkthrough { subject, stops, index });
+        session.show(self.views.stations.get(index));
+        session.view_state.selected = station.node.map(|node| Selected::Node(NodeId(node)));
         if plays {
-            self.session.player.start_once_open();
+            session.player.start_once_open();
         }
-        self.replay()
+
+        self.last_station = index;
+        match next {
+            Some(next) => self.open(next, OldRun::Kept),
+            None => self.replay(),
+        }
     }
 }
 

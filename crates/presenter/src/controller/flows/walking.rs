@@ -1,8 +1,9 @@
 //! Going from stop to stop of a walkthrough, and handing the run back to the reader.
 
+use super::opening::OldRun;
 use crate::action::Walking;
 use crate::controller::walkthrough::{Subject, Walkthrough};
-use crate::controller::{Controller, Done, Effect, Session};
+use crate::controller::{Controller, Done, Effect, Place, Session};
 
 impl Controller {
     /// Whether the walkthrough has a stop after this one.
@@ -76,17 +77,17 @@ impl Controller {
             return Ok(());
         }
 
-        let view_state = self.session.view_state;
-        let is_paused = self.session.player.is_paused();
-        if let Some(run) = self.session.run.without_future() {
-            self.replace_run(run?);
+        let Some(run) = self.session.run.without_future() else {
+            self.session.show_as_in(&self.views);
+            return self.replay();
+        };
+        let mut next = self.session.followed_by(Place::Elsewhere, run?);
+        next.view_state = self.session.view_state;
+        next.show_as_in(&self.views);
+        if self.session.player.is_paused() {
+            next.player.pause();
         }
-        self.session.view_state = view_state;
-        if is_paused {
-            self.session.player.pause();
-        }
-        self.show_run();
-        self.replay()
+        self.open(next, OldRun::Dropped)
     }
 }
 

@@ -43,7 +43,7 @@ impl Controller {
         !self.is_unsolved()
             && self.session.why().is_none()
             && self.session.decision().is_none()
-            && self.session.run.opening.is_none()
+            && self.session.run.replay.is_none()
             && self.session.comparison.difference().is_none()
     }
 
@@ -72,7 +72,7 @@ impl Controller {
 
     /// Answers a question, or without one explains the run's result.
     pub(crate) fn explain(&mut self, question: Option<Question>) -> Done {
-        let Explainer(answer) = self.explainer.ok_or(NOT_LOADED)?;
+        let Explainer(answer) = self.env.explainer.ok_or(NOT_LOADED)?;
         answer(self, question)
     }
 
@@ -217,7 +217,7 @@ impl Controller {
         let way_events =
             stop.moment().steps.saturating_sub(self.session.run.timeline.borrow().step_count());
         (self.session.view_state.menu, self.session.view_state.selected) = (None, None);
-        if shows_way && way_us > 0 && way_events <= WAY_EVENTS_MAX && !self.reduces_motion {
+        if shows_way && way_us > 0 && way_events <= WAY_EVENTS_MAX && !self.env.reduces_motion {
             self.session.player.start(Trigger::Play);
         } else {
             self.session.player.stop();

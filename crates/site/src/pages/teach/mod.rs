@@ -69,7 +69,7 @@ fn ways() -> Markup {
             }
             section {
                 h2 { "Embed" }
-                p { "Bring a run to the moment that you want, choose Tools and then Share, and paste the code into your course’s page." }
+                p { "Bring a run to the moment that you want, press Share, and paste the code into your course’s page." }
                 p {
                     "An embedded challenge or puzzle tells your page when its goal is reached. It posts a message with the "
                     code { "type" } " " code { "faultline:goal" } " and a " code { "link" } " that replays the run."

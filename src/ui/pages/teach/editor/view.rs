@@ -80,7 +80,7 @@ fn own(state: &Editor, edit: &Callback<Edit>) -> Html {
         <form {onsubmit}>
             <p>
                 { "For a challenge, bring a run in " }<a href={page::root() + "#path"}>{ "any lesson" }</a>
-                { " to where it should start. Then choose Tools, Share, \u{201c}Turn it into a challenge\u{201d}, and \u{201c}Add it to an assignment\u{201d}. Your draft stays here meanwhile. A task is one Python file: the " }
+                { " to where it should start. Then choose Share, \u{201c}Turn it into a challenge\u{201d}, and \u{201c}Add it to an assignment\u{201d}. Your draft stays here meanwhile. A task is one Python file: the " }
                 <a href={page::root() + "workbench/blank/"}>{ "workbench" }</a>{ " opens it, so that you can try it first." }
             </p>
             <label class="label" for="own-link">{ "The link of a challenge, a task, or an assignment to change" }</label>

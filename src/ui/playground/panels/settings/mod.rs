@@ -40,16 +40,16 @@ pub struct Offer {
 impl Offer {
     /// Empty while the panel is closed, since this is called in every frame.
     pub fn of(state: &Controller) -> Self {
-        if state.session.open_tool() != Some(Tab::Settings)
-            && !state.session.panels.has_place_for(Tab::Settings)
+        if state.session().open_tool() != Some(Tab::Settings)
+            && !state.session().panels.has_place_for(Tab::Settings)
         {
             return Offer::default();
         }
         Offer {
             main: state.main_numbers(),
             is_free: state.has_free_setup(),
-            has_own_settings: state.session.run.has_own_settings(),
-            has_extra_requests: state.has_extra_requests,
+            has_own_settings: state.session().run.has_own_settings(),
+            has_extra_requests: state.has_extra_requests(),
         }
     }
 }
