@@ -54,6 +54,6 @@ export const loadPlaces = () => (isEmbedded() ? undefined : loadWork(location.pa
 export function savePlaces(text) {
   if (isEmbedded()) return;
 
-  if (text && text !== "[]") saveWork(location.pathname, { text });
+  if (text) saveWork(location.pathname, { text });
   else deleteWork(location.pathname);
 }

@@ -4,16 +4,22 @@ use crate::coaching::{attempt, begin, play_until};
 use crate::keeping::reloaded;
 use crate::page::Page;
 use faultline::lessons::route::Next;
-use faultline::sim::{Choice, Intervention};
+use faultline::sim::{Choice, Intervention, NodeId};
 use presenter::action::{Action, Setting};
 use presenter::controller::{Input, TextPart, UsedPart};
 
 const CARD: &str = "no-stale-read";
-const QUORUM: i64 = 1;
 
 fn set(page: &mut Page, name: &str, value: i64) {
     page.act(Action::Set(Setting::Param(page.param(name), value)));
     page.watch(60_000.0, |_| false);
+}
+
+fn ask_a_quorum(page: &mut Page) {
+    let Intervention::Do(Choice::Param { value, .. }) = attempt(page).solution.moves[0] else {
+        panic!("the solution begins with its switch");
+    };
+    set(page, "asks", value);
 }
 
 fn value(page: &Page, name: &str) -> i64 {
@@ -37,8 +43,8 @@ fn missed() -> Page {
 fn after_a_miss_the_right_switch_wins_with_the_moves_already_made() {
     for mut page in [missed(), reloaded(&missed())] {
         let made = page.session().run.readers_moves().len();
-        set(&mut page, "asks", QUORUM);
-        assert!(play_until(&mut page, |page| attempt(page).is_reached()));
+        ask_a_quorum(&mut page);
+        assert!(attempt(&page).is_reached(), "{:?}", attempt(&page).state);
         assert!(page.progress().reached.contains_key(CARD));
         assert_eq!(page.session().run.readers_moves().len(), made + 1);
         assert_eq!(page.session().run.timeline.borrow().violations().len(), 0);
@@ -68,7 +74,7 @@ fn before_a_miss_a_switch_is_a_move_at_its_moment() {
     page.intervene(Intervention::Do(Choice::Partition(vec![0, 1])));
     page.watch(60_000.0, |_| false);
     let now_us = page.session().run.now_us();
-    set(&mut page, "asks", QUORUM);
+    ask_a_quorum(&mut page);
     assert_eq!(page.session().run.readers_moves()[1].at.time_us, now_us);
 }
 
@@ -88,7 +94,7 @@ fn a_switch_that_is_due_only_after_the_failure_still_wins_after_a_wrong_value() 
 fn a_winning_move_earns_its_goal_although_the_reader_scrolls_on_at_once() {
     for is_right in [true, false] {
         let mut page = begin("08", "crash");
-        let follower = Intervention::Do(Choice::Crash(faultline::sim::NodeId(1)));
+        let follower = Intervention::Do(Choice::Crash(NodeId(1)));
         page.intervene(if is_right { page.due().unwrap() } else { follower });
         assert!(!attempt(&page).is_reached() && (attempt(&page).next == Next::Play) == is_right);
 

@@ -261,3 +261,54 @@ readerTest.slow('when the program stops, the banner offers a page without the ru
   await hasDown(page, 0);
   assert.ok(page.url().endsWith(LESSON));
 });
+
+/** Scrolls to a card or a figure, and waits until the playground has heard of it. @param {import('playwright-core').Locator} passage */
+async function read(passage) {
+  await passage.evaluate((element) => element.scrollIntoView({ block: 'start', behavior: 'instant' }));
+  await passage.and(passage.page().locator('[data-in-view]')).waitFor();
+}
+
+readerTest.slow('each place shows its run again, also in a later visit, and offers its own', DESK, async (page) => {
+  await openLesson(page);
+  await crash(page, 1);
+  const card = page.locator('#experiment-two-leaders');
+  await read(card);
+  await task(page).waitFor();
+  await crash(page, 0);
+  await crash(page, 2);
+  await page.goto('glossary/');
+
+  await openLesson(page, '#experiment-two-leaders');
+  await hasDown(page, 2);
+  await page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }));
+  await hasDown(page, 1);
+  await page.getByText('This is your run.').waitFor();
+  assert.equal(await progress(card), 'underway');
+
+  await control(page, 'Show the original').click();
+  await hasDown(page, 0);
+});
+
+readerTest.slow('a link opens beside the card that it was sent from, and the wheel leaves covered text still', DESK, async (page, { newPage }) => {
+  await openLesson(page);
+  await read(page.locator('#experiment-two-leaders'));
+  await task(page).waitFor();
+  await crash(page, 1);
+  const link = await linkOf(page);
+
+  const recipient = await newPage();
+  await recipient.goto(link);
+  await hasDown(recipient, 1);
+  const card = recipient.locator('#experiment-two-leaders');
+  await eventually('the card', () => card.evaluate((one) => Math.abs(one.getBoundingClientRect().top) < innerHeight / 2));
+  assert.equal(await card.locator('.experiment-open').evaluate((button) => getComputedStyle(button).opacity), '1');
+
+  await openTool(recipient, 'Settings');
+  const scrolled = await recipient.evaluate(() => scrollY);
+  await recipient.locator('#panel').hover();
+  for (let turn = 0; turn < 6; turn += 1) {
+    await recipient.mouse.wheel(0, 600);
+    await setTimeout(200);
+  }
+  assert.equal(await recipient.evaluate(() => scrollY), scrolled);
+});

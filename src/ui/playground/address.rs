@@ -58,7 +58,9 @@ pub fn listen(playground: &Scope<Playground>) -> impl Iterator<Item = EventListe
                 Work::default()
             }
         };
-        Some(Work { places: memory::to_json(&state.keep_places()), ..work })
+        let places = state.keep_places();
+        let places = if places.iter().next().is_some() { memory::to_json(&places)? } else { String::new() };
+        Some(Work { places: Some(places), ..work })
     });
     follower.into_iter().chain(keeper)
 }

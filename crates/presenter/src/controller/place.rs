@@ -49,12 +49,17 @@ impl Place {
 /// The reader's runs that are not on the stage, at most one for each place. They are held as a tab
 /// stores them, so a reload changes nothing here.
 #[derive(Clone, PartialEq, Debug, Default, Serialize, Deserialize)]
-pub struct Places(Vec<(Place, KeptRun)>);
+#[serde(default)]
+pub struct Places {
+    runs: Vec<(Place, KeptRun)>,
+    /// The highest [`KeptRun::order`] so far. The run that has it may be on the stage.
+    last_order: u32,
+}
 
 impl Places {
     /// Each run with its place.
     pub fn iter(&self) -> impl Iterator<Item = &(Place, KeptRun)> {
-        self.0.iter()
+        self.runs.iter()
     }
 
     pub(super) fn get(&self, place: &Place) -> Option<&KeptRun> {
@@ -63,7 +68,7 @@ impl Places {
 
     pub(super) fn take(&mut self, place: &Place) -> Option<KeptRun> {
         let index = self.iter().position(|(own, _)| own == place)?;
-        Some(self.0.remove(index).1)
+        Some(self.runs.remove(index).1)
     }
 
     /// The run that the reader has worked on last. A try without a move is no work.
@@ -79,14 +84,15 @@ impl Places {
     /// Replaces a place's run. If that makes too many, the oldest goes that is not a card's.
     pub(super) fn put(&mut self, place: Place, mut run: KeptRun) {
         if run.order == 0 {
-            run.order = self.iter().map(|(_, run)| run.order).max().unwrap_or(0).saturating_add(1);
+            self.last_order = self.last_order.saturating_add(1);
+            run.order = self.last_order;
         }
         self.take(&place);
-        self.0.push((place, run));
+        self.runs.push((place, run));
 
         let is_card = |place: &Place| matches!(place, Place::Card(_));
         let oldest = self.iter().min_by_key(|(place, run)| (is_card(place), run.order));
-        if let Some((place, _)) = oldest.filter(|_| self.0.len() > RUNS_MAX) {
+        if let Some((place, _)) = oldest.filter(|_| self.runs.len() > RUNS_MAX) {
             self.take(&place.clone());
         }
     }

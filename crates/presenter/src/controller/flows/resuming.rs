@@ -43,6 +43,9 @@ impl Controller {
             Some(later) if !later.is_unchanged => self.places.put(place.before(), later),
             _ => {}
         }
+        if open.tool.is_none() && link::difference(&open.link).is_some() {
+            open.tool = Some(Tab::Compare.id());
+        }
         let next = self.resumed_session(place, open)?;
         self.open(next, OldRun::Dropped)
     }
