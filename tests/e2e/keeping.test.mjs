@@ -282,7 +282,7 @@ readerTest.slow('each place shows its run again, also in a later visit, and offe
   await hasDown(page, 2);
   await page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }));
   await hasDown(page, 1);
-  await page.getByText('This is your run.').waitFor();
+  await page.locator('#playground').getByText('This is your run.').waitFor();
   assert.equal(await progress(card), 'underway');
 
   await control(page, 'Show the original').click();

@@ -59,7 +59,8 @@ pub fn listen(playground: &Scope<Playground>) -> impl Iterator<Item = EventListe
             }
         };
         let places = state.keep_places();
-        let places = if places.iter().next().is_some() { memory::to_json(&places)? } else { String::new() };
+        let places =
+            if places.iter().next().is_some() { memory::to_json(&places)? } else { String::new() };
         Some(Work { places: Some(places), ..work })
     });
     follower.into_iter().chain(keeper)

@@ -11,9 +11,10 @@ use faultline::lessons::Experiment;
 use faultline::lessons::look_ahead::LookAhead;
 use faultline::lessons::route::Next;
 use faultline::lessons::source::tries::{Row, Step};
-use faultline::sim::{Intervention, Scope};
-use presenter::action::Action;
+use faultline::sim::{Choice, Intervention, Scope};
+use presenter::action::{Action, Setting};
 use presenter::controller::experiment::{Attempt, Try};
+use presenter::controller::{Input, TextPart, UsedPart};
 use presenter::stage::menu::CLIENT;
 
 /// How long a reader watches at Auto for the result of their last move, in real milliseconds.
@@ -215,6 +216,44 @@ fn each_invited_choice_wins_or_comes_to_its_ending() {
             }
         }
         complaints
+    });
+    checked.assert_some();
+}
+
+#[test]
+#[ignore = "slow: plays each missed try of a card with switches twice"]
+fn after_any_miss_the_solutions_switch_wins_as_a_correction_if_it_wins_as_a_move() {
+    let checked = Checked::default();
+    in_each_lesson(|slug| {
+        let lesson = Page::of(slug).lesson().clone();
+        let punishes = |row: &&Row| {
+            let experiment = lesson.experiment(&row.experiment).unwrap();
+            let wins = |is_correction: bool| {
+                let mut page = begin(slug, experiment);
+                let switch =
+                    attempt(&page).solution.moves.iter().rev().find_map(|what| match what {
+                        Intervention::Do(Choice::Param { index, value }) => Some((*index, *value)),
+                        _ => None,
+                    });
+                let (index, value) =
+                    switch.filter(|(index, _)| experiment.controls.contains(index))?;
+                row.steps.iter().try_for_each(|(_, step)| take(&mut page, step).map(drop)).ok()?;
+                attempt(&page).state.miss()?;
+
+                checked.note();
+                let setting = Setting::Param(index, value);
+                page.act(if is_correction {
+                    Action::Set(setting)
+                } else {
+                    Action::Do(setting.as_move()?)
+                });
+                page.tell(Input::InView(TextPart::Opening, UsedPart::Left));
+                Some(page.progress().reached.contains_key(&experiment.id))
+            };
+            wins(true) == Some(false) && wins(false) == Some(true)
+        };
+        let name = |row: &Row| Vec::from_iter(row.steps.iter().map(|(text, _)| &**text)).join("; ");
+        tries(slug).iter().filter(punishes).map(name).collect()
     });
     checked.assert_some();
 }

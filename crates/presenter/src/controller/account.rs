@@ -25,10 +25,10 @@ pub(super) fn of_success(
     let events = &attempt.standing.events;
     let Some(last) = events.last() else { return Vec::new() };
 
-    // A reader who has rewound may have replaced some of the scenario's own deeds.
+    // A reader who has rewound may have replaced some of the scenario's own interventions.
     let kept = timeline.journal().iter().zip(given).take_while(|(own, given)| own == given).count();
-    let deeds = goal::deeds(timeline).skip(kept).filter(|(step, _)| *step <= last.step);
-    let mut all = moves(&deeds.collect::<Vec<_>>(), timeline);
+    let entries = goal::deeds(timeline).skip(kept).filter(|(step, _)| *step <= last.step);
+    let mut all = moves(&entries.collect::<Vec<_>>(), timeline);
 
     for (condition, event) in attempt.goal(experiment).steps.iter().zip(events) {
         if Condition::of(condition).deed().is_none() {
@@ -43,11 +43,12 @@ pub(super) fn of_success(
     all
 }
 
-fn moves(deeds: &[(u64, &Entry)], timeline: &Timeline) -> Vec<Sentence> {
-    let gestures = deeds.chunk_by(|(_, one), (_, next)| {
+fn moves(entries: &[(u64, &Entry)], timeline: &Timeline) -> Vec<Sentence> {
+    let gestures = entries.chunk_by(|(_, one), (_, next)| {
         one.at.time_us == next.at.time_us && goal::deed(&one.what) == goal::deed(&next.what)
     });
-    let mut all: Vec<Sentence> = gestures.filter_map(|deeds| gesture(deeds, timeline)).collect();
+    let mut all: Vec<Sentence> =
+        gestures.filter_map(|entries| gesture(entries, timeline)).collect();
 
     if all.len() > MOVES_MAX {
         let left_out = all.drain(1..=all.len() - MOVES_MAX).count();
@@ -56,10 +57,10 @@ fn moves(deeds: &[(u64, &Entry)], timeline: &Timeline) -> Vec<Sentence> {
     all
 }
 
-/// Deeds of one kind at one instant.
-fn gesture(deeds: &[(u64, &Entry)], timeline: &Timeline) -> Option<Sentence> {
-    let record = Record::of_deeds(deeds)?;
-    match deeds {
+/// Moves of one kind at one instant.
+fn gesture(entries: &[(u64, &Entry)], timeline: &Timeline) -> Option<Sentence> {
+    let record = Record::of_deeds(entries)?;
+    match entries {
         [(_, Entry { what: Intervention::Do(Choice::Partition(groups)), .. })] => {
             Some(Sentence::new(record, partition(groups, timeline.clock().world().names())))
         }

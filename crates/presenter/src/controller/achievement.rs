@@ -84,7 +84,7 @@ impl Replays {
 
         let journal = run.journal();
         let journal = &journal[..journal.partition_point(|entry| entry.at.time_us <= until_us)];
-        // A reader who has rewound may have replaced some of the scenario's own deeds.
+        // A reader who has rewound may have replaced some of the scenario's own interventions.
         let shared = journal.iter().zip(given).take_while(|(own, given)| own == given).count();
         let (common, own) = journal.split_at(shared);
         let (left_out, other) = if own.iter().any(|entry| sets_param(&entry.what)) {

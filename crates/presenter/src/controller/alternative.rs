@@ -40,7 +40,7 @@ impl Rehearsed {
         let journal = journal_with(choice, set_at, &timeline);
         let mut run =
             OpenRun::at_beginning(Scenario { journal, ..(*own.scenario).clone() }).ok()?;
-        // The choice's settings count as the reader's deeds, and not as the scenario's.
+        // The choice's settings count as the reader's moves, and not as the scenario's.
         run.scenario = Rc::clone(&own.scenario);
         run.title = "A copy of your run, with your choice".into();
 

@@ -27,8 +27,8 @@ pub fn news(timeline: &Timeline, captions: &[Caption]) -> Option<Sentence> {
 
     let later = goal::deeds(timeline)
         .filter(|(_, entry)| fact.as_ref().is_none_or(|fact| entry.at.time_us > fact.time_us()));
-    let deeds = later.filter_map(|deed| Record::of_deeds(&[deed]));
-    let last = deeds.filter_map(|deed| deed.deed_captioned(timeline, captions)).last().or(fact);
+    let entries = later.filter_map(|deed| Record::of_deeds(&[deed]));
+    let last = entries.filter_map(|deed| deed.deed_captioned(timeline, captions)).last().or(fact);
 
     // What the settings never promised is news like any other.
     match timeline.violations().last() {
@@ -48,7 +48,7 @@ pub fn without_cause(mut said: Sentence) -> Sentence {
 }
 
 /// What stands in place of a caption, or of the run's note, once its premise has ended: a setting, the
-/// network, or a node was changed after it. The first `given` deeds are part of the premise. A caption
+/// network, or a node was changed after it. The first `given` interventions are part of the premise. A caption
 /// whose state has ended by itself is marked as earlier.
 pub fn unless_outdated(
     said: Option<Sentence>,
@@ -70,7 +70,7 @@ pub fn unless_outdated(
     Record::of_deeds(&[(step, entry)])?.captioned(timeline, &[])
 }
 
-/// Whether a deed changes what a caption may take for granted. Those on one message or timer don't.
+/// Whether an intervention changes what a caption may take for granted. Those on one message or timer don't.
 fn is_change(what: &Intervention) -> bool {
     Deed::of(what).is_some_and(|deed| match deed.form {
         Form::Node(_) | Form::Link(_) | Form::Cluster(_) => true,

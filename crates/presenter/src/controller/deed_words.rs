@@ -1,4 +1,4 @@
-//! A deed as a sentence, for a lesson that has no caption of its own for it.
+//! An intervention as a sentence, for a lesson that has no caption of its own for it.
 
 use super::setup_words::network_change;
 use crate::units::{NumberFormat, Unit, UnitKind, param_in_words};
@@ -13,7 +13,7 @@ use scenario::export::choice_in_words;
 use scenario::words::thousands;
 use std::collections::BTreeMap;
 
-/// The deed of that step of the run; `None` if it is nothing to tell.
+/// The intervention of that step of the run; `None` if it is nothing to tell.
 pub fn deed_in_words(what: &Intervention, step: u64, timeline: &Timeline) -> Option<String> {
     let words = match (what, Target::of(what)) {
         (_, Target::Message(id)) => format!("{} {}", message(id, step, timeline), fate(what)),
@@ -28,7 +28,7 @@ pub fn deed_in_words(what: &Intervention, step: u64, timeline: &Timeline) -> Opt
     Some(format!("{}.", capital(&words)))
 }
 
-/// A deed that is done to this `object`, without an article: "crash of node 2".
+/// An intervention that is done to this `object`, without an article: "crash of node 2".
 pub fn deed_as_noun(what: &Intervention, object: &str, world: &World) -> String {
     match (deed(what), what) {
         (_, Intervention::Do(Choice::Command { call, .. })) => {
@@ -145,9 +145,9 @@ pub fn refusal_in_words(refusal: &Refusal, world: &World) -> String {
     format!("{node} is {status}, so it can\u{2019}t {}.", request(&refusal.call, world))
 }
 
-/// The deeds of one instant, each with its step. More than two are counted.
-pub fn together_in_words(deeds: &[(u64, Intervention)], timeline: &Timeline) -> Option<String> {
-    let sentences = deeds.iter().filter_map(|(step, what)| deed_in_words(what, *step, timeline));
+/// The interventions of one instant, each with its step. More than two are counted.
+pub fn together_in_words(entries: &[(u64, Intervention)], timeline: &Timeline) -> Option<String> {
+    let sentences = entries.iter().filter_map(|(step, what)| deed_in_words(what, *step, timeline));
     let mut sentences = Vec::from_iter(sentences);
     sentences.dedup();
     let last = sentences.last()?;
@@ -156,15 +156,15 @@ pub fn together_in_words(deeds: &[(u64, Intervention)], timeline: &Timeline) -> 
         return Some(sentences.join(" "));
     }
 
-    let kind = deed(&deeds.first()?.1);
-    let are_alike = deeds.iter().all(|(_, what)| deed(what) == kind);
-    let count = thousands(deeds.len() as u64);
+    let kind = deed(&entries.first()?.1);
+    let are_alike = entries.iter().all(|(_, what)| deed(what) == kind);
+    let count = thousands(entries.len() as u64);
     let last_of_many = || format!("{last} That is the last of {count} moves at the same instant.");
-    Some(in_bulk(kind, deeds.len()).filter(|_| are_alike).unwrap_or_else(last_of_many))
+    Some(in_bulk(kind, entries.len()).filter(|_| are_alike).unwrap_or_else(last_of_many))
 }
 
-/// Many deeds of one name in one sentence, if they are of a kind that comes in bulk.
-pub(super) fn in_bulk(name: &str, deeds: usize) -> Option<String> {
+/// Many interventions of one name in one sentence, if they are of a kind that comes in bulk.
+pub(super) fn in_bulk(name: &str, entries: usize) -> Option<String> {
     let what = match name {
         "crash" => "nodes crash",
         "restart" => "nodes restart",
@@ -173,7 +173,7 @@ pub(super) fn in_bulk(name: &str, deeds: usize) -> Option<String> {
         "drop" => "messages are dropped",
         _ => return None,
     };
-    Some(format!("{} {what}.", thousands(deeds as u64)))
+    Some(format!("{} {what}.", thousands(entries as u64)))
 }
 
 /// Names the smaller side, if there are two.

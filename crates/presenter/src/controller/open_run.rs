@@ -324,8 +324,8 @@ impl OpenRun {
         self.has_moved |= self.replay.is_none() && now != self.opened_at.unwrap_or_default();
     }
 
-    /// How many of its first deeds don't end a caption, or its note if it has no caption. A
-    /// lesson's set-up doesn't, nor does a fault that the reader is to find. A link's deeds do, as they
+    /// How many of its first interventions don't end a caption, or its note if it has no caption. A
+    /// lesson's set-up doesn't, nor does a fault that the reader is to find. A link's interventions do, as they
     /// did for its sender.
     pub fn given_entries(&self, has_caption: bool, hides_faults: bool) -> usize {
         let journal = &self.scenario.journal;

@@ -167,7 +167,7 @@ pub(super) fn within_sentence(label: &str) -> String {
     label
 }
 
-/// What the deed of a step has made of the network: "all links now have 30% loss".
+/// What the intervention of a step has made of the network: "all links now have 30% loss".
 pub(super) fn network_change(
     scope: Scope,
     conditions: Option<Conditions>,

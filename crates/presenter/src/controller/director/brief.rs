@@ -19,9 +19,9 @@ pub enum Rest {
     WhenDone,
     /// At its limit, which is what the reader waits for. Little is told on the way.
     AtLimit,
-    /// When the last deed's consequences have shown.
+    /// When the last move's consequences have shown.
     AfterNews,
-    /// When the last deed's own messages are under way.
+    /// When the last move's own messages are under way.
     OnceSent,
 }
 
@@ -70,7 +70,7 @@ pub struct Brief {
     pub draws_messages: bool,
     /// Whether the algorithm's answers to faults are told.
     pub answers_faults: bool,
-    /// Whether the run lingers before each deed of its script, so that the page can point at it.
+    /// Whether the run lingers before each intervention of its script, so that the page can point at it.
     pub shows_moves: bool,
     /// If a walkthrough speaks in place of the key moments: the times of its stops, in order.
     pub stops_us: Option<Vec<u64>>,

@@ -14,7 +14,7 @@ const LEAD_MS: f64 = 1_500.0;
 /// So many messages that are in sight when the run sets out all keep their names.
 const IN_SIGHT_MAX: usize = 6;
 
-/// What is planned from the present moment on. A deed or a seek ends it.
+/// What is planned from the present moment on. A move or a seek ends it.
 pub struct Course {
     /// How far it leads.
     pub extent: Extent,

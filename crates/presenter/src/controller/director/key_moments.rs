@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 const RARE_MAX: usize = 6;
 /// A fact that comes true no more often than this may be told each time.
 const REPEATS_MAX: usize = 3;
-/// Of a longer script, only the first deed of each kind is sure to be told.
+/// Of a longer script, only the first intervention of each kind is sure to be told.
 const DEEDS_MAX: usize = 7;
 
 /// The part of a run to choose from.
@@ -61,15 +61,15 @@ pub fn choose(
         |step: u64, time_us: u64| step >= segment.from.steps && time_us <= segment.until_us;
     // On the way to a fault's answer, the page may deliver dozens of messages.
     let tells_deliveries = segment.tells_routine || !brief.answers_faults;
-    let deeds: Vec<_> = goal::deeds(timeline)
+    let entries: Vec<_> = goal::deeds(timeline)
         .skip(brief.hidden_entries)
         .filter(|(step, entry)| is_within(*step, entry.at.time_us))
         .filter(|(_, entry)| tells_deliveries || goal::deed(&entry.what) != "deliver")
         .collect();
     let harms = timeline.violations().iter().filter(|harm| is_within(harm.step, harm.time_us));
 
-    let mut candidates = rank_deeds(&deeds);
-    candidates.extend(rank_facts(timeline, brief, segment, told, &deeds));
+    let mut candidates = rank_deeds(&entries);
+    candidates.extend(rank_facts(timeline, brief, segment, told, &entries));
     candidates
         .extend(harms.map(|harm| Candidate { rank: Rank::Harm, record: Record::of_harm(harm) }));
     let consequences = Record::of_free_play(timeline, brief.answers_faults).filter(|record| {
@@ -97,17 +97,16 @@ pub fn choose(
     moments
 }
 
-/// A fault that gets an answer is simply named. Any other deed may be told by what it has made true.
+/// A fault that gets an answer is simply named. Any other intervention may be told by what it has made true.
 fn sentence(record: Record, timeline: &Timeline, brief: &Brief) -> Option<Sentence> {
-    let has_fault =
-        matches!(&record.what, What::Deeds(deeds) if deeds.iter().any(|(_, what)| is_fault(what)));
+    let has_fault = matches!(&record.what, What::Deeds(entries) if entries.iter().any(|(_, what)| is_fault(what)));
     let captions = if has_fault && brief.answers_faults { &[] } else { &*brief.captions };
     record.captioned(timeline, captions)
 }
 
-fn rank_deeds(deeds: &[(u64, &Entry)]) -> Vec<Candidate> {
+fn rank_deeds(entries: &[(u64, &Entry)]) -> Vec<Candidate> {
     let instants: Vec<_> =
-        deeds.chunk_by(|(_, one), (_, next)| one.at.time_us == next.at.time_us).collect();
+        entries.chunk_by(|(_, one), (_, next)| one.at.time_us == next.at.time_us).collect();
     let is_short = instants.len() <= DEEDS_MAX;
 
     let mut kinds = BTreeSet::new();
@@ -121,13 +120,13 @@ fn rank_deeds(deeds: &[(u64, &Entry)]) -> Vec<Candidate> {
     candidates
 }
 
-/// A fact is news the first time that it comes true after a deed.
+/// A fact is news the first time that it comes true after an intervention.
 fn rank_facts(
     timeline: &Timeline,
     brief: &Brief,
     segment: &Segment,
     told: &[Sentence],
-    deeds: &[(u64, &Entry)],
+    entries: &[(u64, &Entry)],
 ) -> Vec<Candidate> {
     let facts = timeline.setup().algorithm.facts();
     let caption_of = |name| brief.captions.iter().find(|caption| caption.when == name);
@@ -150,10 +149,10 @@ fn rank_facts(
 
     let mut known: BTreeSet<u16> =
         told.iter().rev().map_while(|moment| moment.record.fact()).collect();
-    let mut deeds = deeds.iter().peekable();
+    let mut entries = entries.iter().peekable();
     let mut candidates = Vec::new();
     for (place, (fired, caption)) in captioned.iter().enumerate() {
-        while deeds.next_if(|(step, _)| *step <= fired.step).is_some() {
+        while entries.next_if(|(step, _)| *step <= fired.step).is_some() {
             known.clear();
         }
         let is_new = known.insert(fired.fact);

@@ -145,7 +145,7 @@ impl Director {
         self.moments.truncate(self.moments(after).len());
     }
 
-    /// Chooses the key moments of what has happened without a plan: by a deed, a seek, or a fixed speed.
+    /// Chooses the key moments of what has happened without a plan: by a move, a seek, or a fixed speed.
     pub fn look_back(&mut self, timeline: &Timeline, brief: &Brief) {
         if self.branch != timeline.branch().id {
             self.diverge(timeline, Moment { time_us: 0, steps: self.first_step });
@@ -337,7 +337,7 @@ fn chosen_rate(gait: Gait) -> Option<f64> {
     }
 }
 
-/// At a speed that the reader has chosen, only the end of a deed's consequences takes a look ahead.
+/// At a speed that the reader has chosen, only the end of a move's consequences takes a look ahead.
 fn is_planned(extent: Extent, gait: Gait) -> bool {
     let is_chosen = matches!(gait, Gait::Travel(_)) && chosen_rate(gait).is_some();
     !is_chosen || matches!(extent.rest, Rest::AfterNews | Rest::OnceSent)

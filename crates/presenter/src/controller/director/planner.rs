@@ -19,7 +19,7 @@ use std::collections::{BTreeMap, BTreeSet};
 const EVENTS_MAX: u64 = TRACE_EVENTS_MAX as u64;
 /// How far ahead a segment reaches unless its brief asks for more, in virtual microseconds.
 const WINDOW_US: u64 = 10_000_000;
-/// The sentences for the whole span of a brief, and for the consequences of one deed.
+/// The sentences for the whole span of a brief, and for the consequences of one move.
 pub const SENTENCES: usize = 7;
 const SENTENCES_AFTER_DEED: usize = 4;
 /// The same up to a fault's answer, which is one of them.
@@ -57,8 +57,8 @@ pub struct Planner {
     extent: Extent,
     /// When the segment begins, in virtual microseconds.
     from_us: u64,
-    /// The deeds that set the run going.
-    deeds: Vec<Event>,
+    /// The moves that set the run going.
+    entries: Vec<Event>,
     /// Whether this is the first segment since then.
     is_first: bool,
     /// Whether nothing is left to happen after what it has seen.
@@ -75,7 +75,7 @@ impl Planner {
             brief,
             extent,
             from_us: timeline.now_us(),
-            deeds: deeds_just_done(timeline).cloned().collect(),
+            entries: deeds_just_done(timeline).cloned().collect(),
             is_first: true,
             is_quiet: false,
             due_us: timeline
@@ -304,7 +304,7 @@ impl Planner {
         steps
     }
 
-    /// When a deed's consequences have shown. Without any, the reader still sees the run go on a little.
+    /// When a move's consequences have shown. Without any, the reader still sees the run go on a little.
     fn news_end_us(&self, moments: &[Sentence], trips: &[Trip]) -> u64 {
         let told_us = moments.iter().map(|moment| moment.time_us());
         let is_touched =
@@ -332,7 +332,7 @@ impl Planner {
         news_us.unwrap_or(little_us)
     }
 
-    /// When the first of the deeds' own messages has come half of its way.
+    /// When the first of the moves' own messages has come half of its way.
     fn halfway_us(&self) -> u64 {
         let mut flights = self.events().filter_map(|event| event.message.as_ref());
         let own = flights.find(|flight| {
@@ -395,7 +395,7 @@ impl Planner {
     }
 }
 
-/// The deeds of the present instant, the last first.
+/// The moves of the present instant, the last first.
 pub fn deeds_just_done(timeline: &Timeline) -> impl Iterator<Item = &Event> {
     let events = timeline.record().trace.events().rev().map(|event| &**event);
     events.take_while(|event| event.time_us == timeline.now_us()).filter(|event| event.by_hand)

@@ -73,7 +73,7 @@ impl Attempt {
         outline.hint(self.reached.done as usize, self.moves(timeline), timeline)
     }
 
-    /// A step has just come true. If the next one is a move that works already, that deed is due now,
+    /// A step has just come true. If the next one is a move that works already, that move is due now,
     /// and not only when the solution does it. Returns whether the run waits for it.
     pub(super) fn hand_over(&mut self, goal: &Goal, timeline: &Timeline) -> bool {
         let step = goal.steps.get(self.reached.done as usize).filter(|_| self.sets_pace(timeline));

@@ -41,7 +41,10 @@ impl Controller {
 
         let mut at = later.first().map_or(run.timeline.borrow().at(), |first| first.at);
         if index == attempt.given {
-            at = at.min(run.opened_at.unwrap_or_default());
+            let opened_at = run.opened_at.unwrap_or_default();
+            if earlier.last().is_none_or(|scripted| scripted.at < opened_at) {
+                at = at.min(opened_at);
+            }
             attempt.is_corrected = true;
         }
         let mut later = without(later, |what| is_same_switch(what, &setting));
@@ -62,6 +65,7 @@ impl Controller {
         self.session.player.unpause();
         self.note_move(true);
         self.play_out();
+        self.close_card();
         self.notice = self.session.run.moves_left_out().or(Some(REPLAYED.to_owned()));
         Ok(())
     }

@@ -145,7 +145,7 @@ impl Session {
         Some(&tried.say)
     }
 
-    /// The moment after the reader's last move, while a decision holds that deed back.
+    /// The moment after the reader's last move, while a decision holds that move back.
     pub(crate) fn held_move(&self) -> Option<Moment> {
         let decision = self.decision()?;
         (decision.phase == Phase::Asked && decision.is_on_move).then_some(decision.after)

@@ -62,7 +62,9 @@ impl Controller {
     pub(crate) fn resume_following(&mut self, name: &str) -> Done {
         self.admit(Kind::Open)?;
         self.session.expand_sheet();
-        self.visit(&Place::Scenario(name.to_owned()))
+        let place = Place::Scenario(name.to_owned());
+        // On a phone, this is how the reader gets to see the run that they have come back to.
+        if place == self.session.place && self.is_changed() { Ok(()) } else { self.visit(&place) }
     }
 
     /// The scenario that is shown as a section would show it, and has nothing of the reader's.

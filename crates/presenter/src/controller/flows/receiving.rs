@@ -136,13 +136,14 @@ impl Controller {
         own.retain(|entry| setup.is_none() || !is_setup(entry));
         let never_made = skipped(&timeline);
         own.retain(|entry| !never_made.contains(entry));
-        let deeds = Vec::from_iter(goal::deeds(&timeline).filter(|(_, entry)| own.contains(entry)));
-        let moves = MoveList::of(&deeds, &timeline);
+        let entries =
+            Vec::from_iter(goal::deeds(&timeline).filter(|(_, entry)| own.contains(entry)));
+        let moves = MoveList::of(&entries, &timeline);
 
         let mut sentences = moves.in_short();
         let last_fault =
-            deeds.iter().rfind(|(_, entry)| !is_request(&entry.what) && !is_setting(&entry.what));
-        let last_move_us = deeds.last().map_or(0, |(_, entry)| entry.at.time_us);
+            entries.iter().rfind(|(_, entry)| !is_request(&entry.what) && !is_setting(&entry.what));
+        let last_move_us = entries.last().map_or(0, |(_, entry)| entry.at.time_us);
         sentences.extend(self.outcome(last_fault.map(|(step, _)| *step), last_move_us));
 
         // Links without an anchor may be too old to tell the page's requests from the sender's.

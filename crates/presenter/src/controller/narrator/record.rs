@@ -13,7 +13,7 @@ pub enum What {
     Fact(u16, Bindings),
     /// An invariant has broken, as its observer says.
     Harm(String),
-    /// The deeds of one instant, each with its step.
+    /// The interventions of one instant, each with its step.
     Deeds(Vec<(u64, Intervention)>),
     /// A fault or a repair has shown what it does, as the algorithm says.
     Consequence(String),
@@ -55,14 +55,14 @@ impl Record {
         }
     }
 
-    /// The deeds of one instant, each with its step; `None` without any.
-    pub fn of_deeds(deeds: &[(u64, &Entry)]) -> Option<Self> {
-        let (last_step, last) = deeds.last()?;
-        let deeds = deeds.iter().map(|(step, entry)| (*step, entry.what.clone()));
+    /// The interventions of one instant, each with its step; `None` without any.
+    pub fn of_deeds(entries: &[(u64, &Entry)]) -> Option<Self> {
+        let (last_step, last) = entries.last()?;
+        let entries = entries.iter().map(|(step, entry)| (*step, entry.what.clone()));
         Some(Record {
             moment: Moment::after(*last_step, last.at.time_us),
             nodes: Vec::new(),
-            what: What::Deeds(deeds.collect()),
+            what: What::Deeds(entries.collect()),
         })
     }
 

@@ -26,7 +26,7 @@ impl Record {
         Some(capital(&words))
     }
 
-    /// Its caption. Harms and deeds always have one, and a fact only if the lesson's `captions` do.
+    /// Its caption. Harms and interventions always have one, and a fact only if the lesson's `captions` do.
     pub fn captioned(self, run: &Timeline, captions: &[Caption]) -> Option<Sentence> {
         let (say, is_highlight) = match &self.what {
             What::Fact(fact, values) => {
@@ -35,16 +35,16 @@ impl Record {
             }
             What::Harm(says) | What::Consequence(says) => (says.clone(), false),
             What::Refused(refusal) => (refusal_in_words(refusal, run.clock().world()), false),
-            What::Deeds(deeds) => (deeds_in_words(deeds, run, captions)?, false),
+            What::Deeds(entries) => (deeds_in_words(entries, run, captions)?, false),
             What::Step | What::State => return None,
         };
         Some(Sentence { is_highlight, ..Sentence::new(self, say) })
     }
 
-    /// The lesson's own caption for the last of its deeds, if it has one.
+    /// The lesson's own caption for the last of its interventions, if it has one.
     pub fn deed_captioned(self, run: &Timeline, captions: &[Caption]) -> Option<Sentence> {
-        let What::Deeds(deeds) = &self.what else { return None };
-        let (say, is_highlight) = authored_deed(&deeds.last()?.1, run, captions)?;
+        let What::Deeds(entries) = &self.what else { return None };
+        let (say, is_highlight) = authored_deed(&entries.last()?.1, run, captions)?;
         Some(Sentence { is_highlight, ..Sentence::new(self, say) })
     }
 }
@@ -70,21 +70,21 @@ fn authored_deed(
 }
 
 fn deeds_in_words(
-    deeds: &[(u64, Intervention)],
+    entries: &[(u64, Intervention)],
     run: &Timeline,
     captions: &[Caption],
 ) -> Option<String> {
     let in_words = |(step, what): &(u64, Intervention)| one_deed(*step, what, run, captions);
-    if deeds.len() > 2 {
-        return together_in_words(deeds, run);
+    if entries.len() > 2 {
+        return together_in_words(entries, run);
     }
 
-    let mut sentences: Vec<String> = deeds.iter().filter_map(in_words).collect();
+    let mut sentences: Vec<String> = entries.iter().filter_map(in_words).collect();
     sentences.dedup();
     (!sentences.is_empty()).then(|| sentences.join(" "))
 }
 
-/// What a deed has made true at once, or else the deed itself.
+/// What an intervention has made true at once, or else the intervention itself.
 fn one_deed(
     step: u64,
     what: &Intervention,
@@ -107,7 +107,7 @@ fn one_deed(
     })
 }
 
-/// Tells why a deed was refused, if it is a request that was refused on the spot.
+/// Tells why an intervention was refused, if it is a request that was refused on the spot.
 fn instant_refusal(what: &Intervention, world: &World) -> Option<String> {
     let Intervention::Do(Choice::Command { id, .. }) = what else { return None };
     let operation = world.operations().iter().rfind(|operation| operation.id == *id)?;

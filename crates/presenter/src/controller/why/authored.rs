@@ -24,7 +24,7 @@ pub struct Authored<'a> {
 impl Authored<'_> {
     /// The story of a run that has reached the goal: the author's last stop, and those others that the
     /// run has passed. Each sentence holds wherever its condition does, but only under the settings that
-    /// the card offers. `own` are the reader's deeds.
+    /// the card offers. `own` are the reader's moves.
     pub fn story(&self, run: &Timeline, own: &[Entry]) -> Option<Vec<Sentence>> {
         let reached_us = self.reached_us;
         let before_goal = own.iter().filter(|entry| entry.at.time_us <= reached_us);
@@ -52,8 +52,8 @@ impl Authored<'_> {
         (stops.len() > 1).then_some(stops)
     }
 
-    /// Whether the goal that was reached, or its solution, names this deed or its setting. "The work is done although an
-    /// answer was lost" is another result than "the work is done", so such a deed is no accident.
+    /// Whether the goal that was reached, or its solution, names this move or its setting. "The work is done although an
+    /// answer was lost" is another result than "the work is done", so such a move is no accident.
     pub fn presupposes(&self, entry: &Entry, run: &Timeline) -> bool {
         let Setup { algorithm, nodes, .. } = *run.setup();
         let is_step = |step: &String| Condition::of(step).is_met_by(&entry.what, algorithm, nodes);
@@ -80,7 +80,7 @@ fn condition(written: &coaching::Stop) -> Condition<'_> {
     Condition::of(&written.caption.when)
 }
 
-/// The index of the param that a deed sets.
+/// The index of the param that a move sets.
 fn setting(entry: &Entry) -> Option<u16> {
     match entry.what {
         Intervention::Do(Choice::Param { index, .. }) => Some(index),

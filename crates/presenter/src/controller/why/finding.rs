@@ -57,7 +57,7 @@ impl Finding {
     }
 
     /// What happened in a run that met a goal's `conditions` between these times. Whatever only scores
-    /// the run is left out: the deeds and settings that the goal asks for, and what it rules out.
+    /// the run is left out: the moves and settings that the goal asks for, and what it rules out.
     pub fn of_goal(conditions: &[String], span_us: (u64, u64), run: &Timeline) -> Option<Self> {
         let mut facts = conditions.to_vec();
         facts.retain(|one| Condition::of(one).deed().is_none());

@@ -11,7 +11,7 @@ use engine::sim::{Choice, Intervention, MessageId, NodeId, Scope, capital};
 use lessons::goal::deed;
 use scenario::deed::Target;
 
-/// Up to this many deeds of one kind and instant count one by one, unless they are on links.
+/// Up to this many moves of one kind and instant count one by one, unless they are on links.
 const SINGLE_MAX: usize = 3;
 
 /// One thing that was done to a run.
@@ -128,7 +128,7 @@ fn join_settings(moves: Vec<Move>, past: &Past) -> Vec<Move> {
     joined
 }
 
-/// Whether a deed only takes a run one step further, where nothing happens by itself. A search
+/// Whether a move only takes a run one step further, where nothing happens by itself. A search
 /// duplicates a message to keep it for later, which is no fault unless it arrives twice.
 fn is_mere_step(what: &Intervention, past: &Past) -> bool {
     let Intervention::Do(Choice::Duplicate(id)) = what else {
@@ -138,7 +138,7 @@ fn is_mere_step(what: &Intervention, past: &Past) -> bool {
     arrivals.filter(|flight| MessageId { copy: id.copy, ..flight.id } == *id).count() < 2
 }
 
-/// The nodes that a deed is done to. Of a partition, those are its smallest side.
+/// The nodes that a move is done to. Of a partition, those are its smallest side.
 pub fn nodes_of(what: &Intervention) -> Vec<NodeId> {
     match (what, Target::of(what)) {
         (Intervention::Do(Choice::Partition(groups)), _) => {

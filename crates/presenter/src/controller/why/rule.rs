@@ -21,8 +21,8 @@ pub struct WithRule {
     pub says: String,
 }
 
-/// The rules that these deeds turn off, the latest first.
-pub fn turned_off(deeds: &[Entry], run: &Timeline) -> Vec<u16> {
+/// The rules that these moves turn off, the latest first.
+pub fn turned_off(entries: &[Entry], run: &Timeline) -> Vec<u16> {
     let specs = run.setup().algorithm.params();
     let rule = |entry: &Entry| match entry.what {
         Intervention::Do(Choice::Param { index, value: 0 }) => {
@@ -30,7 +30,7 @@ pub fn turned_off(deeds: &[Entry], run: &Timeline) -> Vec<u16> {
         }
         _ => None,
     };
-    deeds.iter().rev().filter_map(rule).collect()
+    entries.iter().rev().filter_map(rule).collect()
 }
 
 /// The rules that have been off at any time.

@@ -42,7 +42,7 @@ pub fn with_moves(mut stops: Vec<Sentence>, moves: &[&Move], past: &Past) -> Vec
     stops
 }
 
-/// Leaves out the earliest stops until `room` are left. The last stays, and those at deeds go last.
+/// Leaves out the earliest stops until `room` are left. The last stays, and those at moves go last.
 pub fn shorten(stops: &mut Vec<Sentence>, room: usize, past: &Past) {
     let is_at_deed = |stop: &Sentence| {
         let event = past.before(stop.moment());
