@@ -84,7 +84,7 @@ readerTest.slow('on a phone, nothing covers a menu of the sandbox, and its node 
   await assertInView(page, '.menu-item, #playground .node');
 });
 
-readerTest.slow('on a phone, the recipient of a sandbox’s run sees its setup, and how to watch it', PHONE, async (page) => {
+readerTest.slow('on a phone, the recipient of a sandbox’s run sees its setup, and how to watch it', PHONE, async (page, { newPage }) => {
   await openLesson(page, '', SANDBOX);
   await control(page, 'Settings').tap();
   await type(page, 'Nodes', '5');
@@ -92,11 +92,11 @@ readerTest.slow('on a phone, the recipient of a sandbox’s run sees its setup, 
   await steps(page, 3);
   const link = await linkOf(page);
 
-  await page.goto('about:blank');
-  await page.goto(link);
-  await control(page, 'Watch from the start').waitFor();
-  await realFrames(page, 3);
-  await assertInView(page, '.pg-words button, #playground .node');
+  const recipient = await newPage();
+  await recipient.goto(link);
+  await control(recipient, 'Watch from the start').waitFor();
+  await realFrames(recipient, 3);
+  await assertInView(recipient, '.pg-words button, #playground .node');
 });
 
 readerTest('a rule that is switched in mid-run says from when, and one press has it throughout', LAPTOP, async (page) => {

@@ -1,7 +1,7 @@
 //! The plans ahead of the run, and the run's place in them.
 
 use super::pace::Span;
-use super::planner::{Plan, Planner, deeds_just_done};
+use super::planner::{Plan, Planner, moves_just_made};
 use super::{Brief, Extent};
 use crate::controller::narrator::Sentence;
 use engine::sim::{MessageId, Timeline};
@@ -114,7 +114,7 @@ fn first_featured(timeline: &Timeline, brief: &Brief) -> BTreeSet<MessageId> {
     if in_flight().count() <= IN_SIGHT_MAX {
         featured.extend(in_flight().map(|flight| flight.id));
     }
-    for deed in deeds_just_done(timeline) {
+    for deed in moves_just_made(timeline) {
         featured
             .extend(in_flight().filter(|flight| flight.cause == deed.step).map(|flight| flight.id));
     }

@@ -58,7 +58,7 @@ pub struct Planner {
     /// When the segment begins, in virtual microseconds.
     from_us: u64,
     /// The moves that set the run going.
-    entries: Vec<Event>,
+    moves: Vec<Event>,
     /// Whether this is the first segment since then.
     is_first: bool,
     /// Whether nothing is left to happen after what it has seen.
@@ -75,7 +75,7 @@ impl Planner {
             brief,
             extent,
             from_us: timeline.now_us(),
-            entries: deeds_just_done(timeline).cloned().collect(),
+            moves: moves_just_made(timeline).cloned().collect(),
             is_first: true,
             is_quiet: false,
             due_us: timeline
@@ -267,7 +267,7 @@ impl Planner {
             None => times_us.extend(moments.iter().map(|moment| moment.time_us())),
         }
 
-        let mut steps: Vec<u64> = self.deeds.iter().map(|deed| deed.step).collect();
+        let mut steps: Vec<u64> = self.moves.iter().map(|made| made.step).collect();
         let events: Vec<&Event> =
             self.events().take_while(|event| event.time_us <= until_us).collect();
         let instants = events.chunk_by(|one, next| one.time_us == next.time_us);
@@ -288,15 +288,15 @@ impl Planner {
 
         // A node may pass a request on only when its next timer fires.
         let is_kept =
-            |deed: &&Event| deed.sent == 0 && matches!(deed.choice(), Some(Choice::Command { .. }));
-        if let Some(request) = self.deeds.iter().find(is_kept).filter(|_| self.is_first) {
+            |made: &&Event| made.sent == 0 && matches!(made.choice(), Some(Choice::Command { .. }));
+        if let Some(request) = self.moves.iter().find(is_kept).filter(|_| self.is_first) {
             let sending =
                 self.events().find(|event| event.actor == request.actor && event.sent > 0);
             steps.extend(sending.map(|event| event.step));
         }
 
         // A run that nobody has touched shows its first exchange, even if that is routine.
-        if self.is_first && self.deeds.is_empty() && !self.brief.shows_moves {
+        if self.is_first && self.moves.is_empty() && !self.brief.shows_moves {
             steps.extend(
                 self.events().find(|event| event.message.is_some()).map(|event| event.step),
             );
@@ -308,7 +308,7 @@ impl Planner {
     fn news_end_us(&self, moments: &[Sentence], trips: &[Trip]) -> u64 {
         let told_us = moments.iter().map(|moment| moment.time_us());
         let is_touched =
-            |id| self.deeds.iter().any(|deed| Target::of(&deed.what) == Target::Message(id));
+            |id| self.moves.iter().any(|made| Target::of(&made.what) == Target::Message(id));
         let caused =
             trips.iter().filter(|trip| trip.from_us >= self.from_us || is_touched(trip.id));
         let arrivals_us = caused.filter(|trip| trip.distance <= NEAR_MAX).map(|trip| trip.to_us);
@@ -336,7 +336,7 @@ impl Planner {
     fn halfway_us(&self) -> u64 {
         let mut flights = self.events().filter_map(|event| event.message.as_ref());
         let own = flights.find(|flight| {
-            self.deeds.iter().any(|deed| deed.step == flight.cause) && flight.ends_us > self.from_us
+            self.moves.iter().any(|made| made.step == flight.cause) && flight.ends_us > self.from_us
         });
         own.map_or(self.from_us, |flight| self.from_us.midpoint(flight.ends_us))
     }
@@ -396,7 +396,7 @@ impl Planner {
 }
 
 /// The moves of the present instant, the last first.
-pub fn deeds_just_done(timeline: &Timeline) -> impl Iterator<Item = &Event> {
+pub fn moves_just_made(timeline: &Timeline) -> impl Iterator<Item = &Event> {
     let events = timeline.record().trace.events().rev().map(|event| &**event);
     events.take_while(|event| event.time_us == timeline.now_us()).filter(|event| event.by_hand)
 }
