@@ -278,7 +278,7 @@ fn the_challenge_editor_offers_whole_sentences_and_the_lessons_own_first() {
     }
     let page = Page::of("08");
     let [whole, own, .., others] =
-        goal_menu(&page.lesson(), page.session().run.timeline.borrow().setup().algorithm);
+        goal_menu(page.lesson(), page.session().run.timeline.borrow().setup().algorithm);
     assert!(whole.1[0].1.contains("Crash the leader"));
     let has = |group: &[(String, String)]| group.iter().any(|(name, _)| name == "leader-elected");
     assert!(has(&own.1) && !has(&others.1));

@@ -23,7 +23,7 @@ pub fn list(state: &Controller, act: &Callback<Action>) -> Html {
         presets,
         unlisted,
         running,
-        views: Rc::clone(&state.views()),
+        views: Rc::clone(state.views()),
         page: state.lesson().slug.clone(),
         is_locked: state.session().run.extras.challenge.is_some(),
         act: act.clone(),

@@ -13,7 +13,7 @@ const END: &str = "end-of-the-core";
 
 /// Whether the reader has reached the core's goals. The home page judges a lesson in the same way.
 fn is_finished(state: &Controller) -> bool {
-    state.views().core.as_ref().is_some_and(|core| core.is_done(&state.progress()))
+    state.views().core.as_ref().is_some_and(|core| core.is_done(state.progress()))
 }
 
 /// The way from a goal of a finished core back to the text, which still has its summary and its
@@ -40,12 +40,12 @@ pub fn show_in_text(state: &Controller) {
 
     let experiments = core.experiments.len();
     let questions = core.questions.len();
-    let reached = core.reached(&state.progress()).filter(|is_reached| *is_reached).count();
+    let reached = core.reached(state.progress()).filter(|is_reached| *is_reached).count();
     let answered =
         core.questions.iter().filter(|(id, _)| state.progress().answers.contains_key(id)).count();
     write("score-goals", &format!("{reached} of {experiments}"));
     write("score-bets", &bets_won(state, core));
-    let right = right_first_tries(core, &state.progress());
+    let right = right_first_tries(core, state.progress());
     write("score-answers", &score(right, answered));
 
     // A core that has grown since the reader finished it stays finished.

@@ -244,7 +244,7 @@ fn panels(state: &Controller, split: Option<&SplitView>, wires: &Wires) -> Panel
         compare: Rc::clone(&state.session().comparison.chosen),
         split: split.map(SplitView::at_step),
         settings: settings::Offer::of(state),
-        lesson: Rc::clone(&state.lesson()),
+        lesson: Rc::clone(state.lesson()),
         act: act.clone(),
     }
 }

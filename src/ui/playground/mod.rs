@@ -250,7 +250,7 @@ impl Component for Playground {
                 <>
                     { frame::view(controller, &self.wires, self.hidden_body.as_ref(), ctx.props().host.as_ref()) }
                     { card::portals(controller, &self.wires.act) }
-                    { questions::shows(&controller.lesson(), &controller.progress(), &self.wires.act) }
+                    { questions::shows(controller.lesson(), controller.progress(), &self.wires.act) }
                 </>
             },
             Err(why) => alert(why.clone()),
@@ -307,7 +307,7 @@ impl Playground {
                     controller.progress_mut().bets.insert(id.clone(), *option);
                 }
                 controller.progress_mut().absorb(stored);
-                if !memory::save(slug, &controller.progress()) {
+                if !memory::save(slug, controller.progress()) {
                     self.wires.act.emit(Action::Notice(Some(STORAGE_BLOCKED.to_owned())));
                 }
             }

@@ -59,7 +59,7 @@ impl Sweep {
         let page = begin(slug, id);
         let experiment = page.experiment().unwrap().0.clone();
         let (_, solution) =
-            lesson_scenario(&page.lesson(), page.topic(), &experiment.solution).unwrap();
+            lesson_scenario(page.lesson(), page.topic(), &experiment.solution).unwrap();
         let since_us = page.session().run.opened_us();
 
         let mut run = solution.timeline().unwrap();
