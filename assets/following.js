@@ -131,7 +131,7 @@ import * as reading from "./following/reading.js";
       if (target && fold.contains(target)) fold.setAttribute("open", "");
     }
     target?.removeAttribute("data-covered");
-    (target?.closest(".preset") ?? target)?.scrollIntoView({ behavior: target.matches(".section-run") ? "auto" : "instant" });
+    (target?.closest(".preset") ?? target)?.scrollIntoView({ behavior: target?.matches(".section-run") ? "auto" : "instant" });
     use(passageOf(target));
   };
 
