@@ -32,7 +32,11 @@ const RECORDERS: [(&str, &[&str]); 5] = [
     ),
     (
         "links",
-        &["golden_links_of_format_5_end_where_they_ended", "golden_links_of_format_6_open_whole"],
+        &[
+            "golden_links_of_format_5_end_where_they_ended",
+            "golden_links_of_format_6_open_whole",
+            "golden_links_of_format_8_open_whole_and_say_if_they_were_cut",
+        ],
     ),
     (
         "lessons",
