@@ -1,6 +1,7 @@
 //! An experiment's result in words, read from the run itself: how it met the goal, or what it lacks.
 
 use super::experiment::Attempt;
+use super::move_list::is_one_gesture;
 use super::narrator::{Record, Sentence};
 use engine::sim::sorted::sort_by_key;
 use engine::sim::timeline::Entry;
@@ -44,9 +45,7 @@ pub(super) fn of_success(
 }
 
 fn moves(entries: &[(u64, &Entry)], timeline: &Timeline) -> Vec<Sentence> {
-    let gestures = entries.chunk_by(|(_, one), (_, next)| {
-        one.at.time_us == next.at.time_us && goal::deed(&one.what) == goal::deed(&next.what)
-    });
+    let gestures = entries.chunk_by(|(_, one), (_, next)| is_one_gesture(one, next));
     let mut all: Vec<Sentence> =
         gestures.filter_map(|entries| gesture(entries, timeline)).collect();
 
@@ -59,7 +58,7 @@ fn moves(entries: &[(u64, &Entry)], timeline: &Timeline) -> Vec<Sentence> {
 
 /// Moves of one kind at one instant.
 fn gesture(entries: &[(u64, &Entry)], timeline: &Timeline) -> Option<Sentence> {
-    let record = Record::of_deeds(entries)?;
+    let record = Record::of_entries(entries)?;
     match entries {
         [(_, Entry { what: Intervention::Do(Choice::Partition(groups)), .. })] => {
             Some(Sentence::new(record, partition(groups, timeline.clock().world().names())))

@@ -27,8 +27,8 @@ pub fn news(timeline: &Timeline, captions: &[Caption]) -> Option<Sentence> {
 
     let later = goal::deeds(timeline)
         .filter(|(_, entry)| fact.as_ref().is_none_or(|fact| entry.at.time_us > fact.time_us()));
-    let entries = later.filter_map(|deed| Record::of_deeds(&[deed]));
-    let last = entries.filter_map(|deed| deed.deed_captioned(timeline, captions)).last().or(fact);
+    let entries = later.filter_map(|deed| Record::of_entries(&[deed]));
+    let last = entries.filter_map(|deed| deed.entry_captioned(timeline, captions)).last().or(fact);
 
     // What the settings never promised is news like any other.
     match timeline.violations().last() {
@@ -67,7 +67,7 @@ pub fn unless_outdated(
         let said = said?;
         return Some(if said.record.has_ended(timeline) { said.outdated() } else { said });
     };
-    Record::of_deeds(&[(step, entry)])?.captioned(timeline, &[])
+    Record::of_entries(&[(step, entry)])?.captioned(timeline, &[])
 }
 
 /// Whether an intervention changes what a caption may take for granted. Those on one message or timer don't.

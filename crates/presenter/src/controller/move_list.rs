@@ -1,6 +1,6 @@
 //! A sender's moves in words, for the reader who opens the link.
 
-use super::deed_words::{deed_in_words, in_bulk};
+use super::intervention_words::{as_sentence, in_bulk};
 use super::setup::is_setting;
 use super::setup_words::{moment, within_sentence};
 use engine::sim::timeline::Entry;
@@ -37,9 +37,7 @@ pub(super) struct MoveList(Vec<Line>);
 impl MoveList {
     /// Takes the moves with their steps.
     pub fn of(moves: &[(u64, &Entry)], timeline: &Timeline) -> Self {
-        let gestures = moves.chunk_by(|(_, one), (_, next)| {
-            one.at.time_us == next.at.time_us && goal::deed(&one.what) == goal::deed(&next.what)
-        });
+        let gestures = moves.chunk_by(|(_, one), (_, next)| is_one_gesture(one, next));
 
         let mut lines: Vec<Line> = Vec::new();
         for line in gestures.flat_map(|gesture| lines_of(gesture, timeline)) {
@@ -86,6 +84,11 @@ impl MoveList {
     }
 }
 
+/// Whether two moves are of one kind and instant, like the crashes of all selected nodes.
+pub(super) fn is_one_gesture(one: &Entry, next: &Entry) -> bool {
+    one.at.time_us == next.at.time_us && goal::deed(&one.what) == goal::deed(&next.what)
+}
+
 /// Moves of one kind at one instant.
 fn lines_of(gesture: &[(u64, &Entry)], timeline: &Timeline) -> Vec<Line> {
     let line = |words: &str, switches_rule| Line {
@@ -101,7 +104,7 @@ fn lines_of(gesture: &[(u64, &Entry)], timeline: &Timeline) -> Vec<Line> {
 
     let specs = timeline.setup().algorithm.params();
     let in_words = |(step, entry): &(u64, &Entry)| {
-        let words = deed_in_words(&entry.what, *step, timeline)?;
+        let words = as_sentence(&entry.what, *step, timeline)?;
         if !is_setting(&entry.what) {
             return Some(line(&words, false));
         }

@@ -1,7 +1,7 @@
 //! The reader's moves again, in a run that starts from other numbers or rules.
 
 use super::authors::{Author, Authored};
-use super::deed_words::deed_in_words;
+use super::intervention_words::as_sentence;
 use super::open_run::OpenRun;
 use super::setup::{NOTE, command_of, is_setting};
 use super::setup_words::{moment, within_sentence};
@@ -78,7 +78,7 @@ impl OpenRun {
 
         // Such a move has no step, and so no message to take a label from.
         let in_words = |entry: &Entry| {
-            let words = within_sentence(&deed_in_words(&entry.what, u64::MAX, &timeline)?);
+            let words = within_sentence(&as_sentence(&entry.what, u64::MAX, &timeline)?);
             Some(format!("{} ({})", words.trim_end_matches('.'), moment(entry.at.time_us)))
         };
         let mut named = Vec::from_iter(left_out.iter().filter_map(in_words).take(NAMED_MAX));

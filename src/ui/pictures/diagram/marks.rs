@@ -57,12 +57,12 @@ pub struct Flag {
 pub fn flags(timeline: &Timeline, from_us: u64, scale: Scale) -> Vec<Flag> {
     let (journal, until_us) = (&timeline.branch().journal, scale.end_us());
     let first = journal.partition_point(|entry| entry.at.time_us < from_us);
-    let deeds = journal.iter().skip(first).take_while(|entry| entry.at.time_us <= until_us);
+    let entries = journal.iter().skip(first).take_while(|entry| entry.at.time_us <= until_us);
     // The ordinary steps of a scripted run are its schedule, and need no flags.
-    let deeds = deeds.filter(
+    let entries = entries.filter(
         |entry| !matches!(&entry.what, Intervention::Scripted(choice, _) if !choice.is_fault()),
     );
-    let deeds = deeds.map(|entry| Flag {
+    let entries = entries.map(|entry| Flag {
         x: scale.px_from_time_us(entry.at.time_us),
         kind: deed_name(&entry.what),
     });
@@ -73,7 +73,7 @@ pub fn flags(timeline: &Timeline, from_us: u64, scale: Scale) -> Vec<Flag> {
         .filter(|violation| (from_us..=until_us).contains(&violation.time_us));
     let broken = broken
         .map(|violation| Flag { x: scale.px_from_time_us(violation.time_us), kind: "violation" });
-    deeds.take(FLAGS_MAX).chain(broken).collect()
+    entries.take(FLAGS_MAX).chain(broken).collect()
 }
 
 /// The stretches of time in which the cluster was in parts that could not talk to each other, in

@@ -14,7 +14,7 @@ const RARE_MAX: usize = 6;
 /// A fact that comes true no more often than this may be told each time.
 const REPEATS_MAX: usize = 3;
 /// Of a longer script, only the first intervention of each kind is sure to be told.
-const DEEDS_MAX: usize = 7;
+const INTERVENTIONS_MAX: usize = 7;
 
 /// The part of a run to choose from.
 pub struct Segment {
@@ -37,7 +37,7 @@ enum Rank {
     Harm,
     GoalStep,
     /// This and all above are told however little room there is.
-    Deed,
+    Intervention,
     Last,
     Highlight,
     Answer,
@@ -68,7 +68,7 @@ pub fn choose(
         .collect();
     let harms = timeline.violations().iter().filter(|harm| is_within(harm.step, harm.time_us));
 
-    let mut candidates = rank_deeds(&entries);
+    let mut candidates = rank_interventions(&entries);
     candidates.extend(rank_facts(timeline, brief, segment, told, &entries));
     candidates
         .extend(harms.map(|harm| Candidate { rank: Rank::Harm, record: Record::of_harm(harm) }));
@@ -83,7 +83,7 @@ pub fn choose(
     let mut chosen = BTreeMap::new();
     for Candidate { rank, record } in candidates {
         let time_us = record.moment.time_us;
-        let has_room = rank <= Rank::Deed || chosen.len() < segment.room;
+        let has_room = rank <= Rank::Intervention || chosen.len() < segment.room;
         if has_room
             && !chosen.contains_key(&time_us)
             && let Some(moment) = sentence(record, timeline, brief)
@@ -99,23 +99,23 @@ pub fn choose(
 
 /// A fault that gets an answer is simply named. Any other intervention may be told by what it has made true.
 fn sentence(record: Record, timeline: &Timeline, brief: &Brief) -> Option<Sentence> {
-    let has_fault = matches!(&record.what, What::Deeds(entries) if entries.iter().any(|(_, what)| is_fault(what)));
+    let has_fault = matches!(&record.what, What::Interventions(entries) if entries.iter().any(|(_, what)| is_fault(what)));
     let captions = if has_fault && brief.answers_faults { &[] } else { &*brief.captions };
     record.captioned(timeline, captions)
 }
 
-fn rank_deeds(entries: &[(u64, &Entry)]) -> Vec<Candidate> {
+fn rank_interventions(entries: &[(u64, &Entry)]) -> Vec<Candidate> {
     let instants: Vec<_> =
         entries.chunk_by(|(_, one), (_, next)| one.at.time_us == next.at.time_us).collect();
-    let is_short = instants.len() <= DEEDS_MAX;
+    let is_short = instants.len() <= INTERVENTIONS_MAX;
 
     let mut kinds = BTreeSet::new();
     let mut candidates = Vec::new();
     for together in instants {
         let Some((_, last)) = together.last() else { continue };
         let is_new = kinds.insert(goal::deed(&last.what));
-        let rank = if is_short || is_new { Rank::Deed } else { Rank::Routine };
-        candidates.extend(Record::of_deeds(together).map(|record| Candidate { rank, record }));
+        let rank = if is_short || is_new { Rank::Intervention } else { Rank::Routine };
+        candidates.extend(Record::of_entries(together).map(|record| Candidate { rank, record }));
     }
     candidates
 }
@@ -143,7 +143,7 @@ fn rank_facts(
         counts[usize::from(fired.fact)] += 1;
     }
     let steps = steps_reached(timeline, brief);
-    let requests = timeline.clock().world().operations().iter().rev().take(DEEDS_MAX);
+    let requests = timeline.clock().world().operations().iter().rev().take(INTERVENTIONS_MAX);
     let answers_us: Vec<u64> =
         requests.filter_map(|request| Some(request.done.as_ref()?.0)).collect();
 

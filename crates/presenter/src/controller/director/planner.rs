@@ -21,7 +21,7 @@ const EVENTS_MAX: u64 = TRACE_EVENTS_MAX as u64;
 const WINDOW_US: u64 = 10_000_000;
 /// The sentences for the whole span of a brief, and for the consequences of one move.
 pub const SENTENCES: usize = 7;
-const SENTENCES_AFTER_DEED: usize = 4;
+const SENTENCES_AFTER_MOVE: usize = 4;
 /// The same up to a fault's answer, which is one of them.
 const SENTENCES_TO_ANSWER: usize = 2;
 /// How long the run lingers before a move of a solution, in real milliseconds.
@@ -237,7 +237,7 @@ impl Planner {
             return Segment {
                 from,
                 until_us,
-                room: SENTENCES_AFTER_DEED,
+                room: SENTENCES_AFTER_MOVE,
                 tells_last: self.is_quiet,
                 tells_routine: false,
             };

@@ -13,9 +13,10 @@ use super::account;
 use super::achievement::Achievement;
 use super::narrator::Sentence;
 use super::open_run::OpenRun;
+use super::setup::param_of;
 use crate::stage::solution::Solution;
+use engine::sim::Timeline;
 use engine::sim::timeline::Entry;
-use engine::sim::{Choice, Intervention, Timeline};
 use lessons::coaching::Coaching;
 use lessons::goal::{Goal, Progress as Reached};
 use lessons::objective::{Objective, Standing};
@@ -145,10 +146,8 @@ impl Attempt {
 
     /// The index of the setting that the reader changed last, and when, in virtual microseconds.
     pub fn last_setting(&self, timeline: &Timeline) -> Option<(u16, u64)> {
-        self.moves(timeline).iter().rev().find_map(|entry| match entry.what {
-            Intervention::Do(Choice::Param { index, .. }) => Some((index, entry.at.time_us)),
-            _ => None,
-        })
+        let mut moves = self.moves(timeline).iter().rev();
+        moves.find_map(|entry| Some((param_of(&entry.what)?, entry.at.time_us)))
     }
 
     /// Whether the run has reached the goal.

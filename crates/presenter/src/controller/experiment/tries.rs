@@ -2,11 +2,12 @@
 
 use super::Attempt;
 use crate::controller::account;
+use crate::controller::move_list::is_one_gesture;
 use crate::controller::open_run::OpenRun;
 use engine::sim::{Error, Timeline};
 use lessons::Experiment;
 use lessons::ending::{Ending, Turn};
-use lessons::goal::{deed, occurrences};
+use lessons::goal::occurrences;
 
 /// After this many misses, the help button stands out.
 const MISSES_BEFORE_OFFER: u32 = 2;
@@ -142,9 +143,7 @@ impl Attempt {
     pub fn undo(&mut self, run: &mut OpenRun) -> Result<(), Error> {
         self.forget_guidance();
         run.change(|timeline| {
-            let mut gestures = self.moves(timeline).chunk_by(|one, next| {
-                one.at.time_us == next.at.time_us && deed(&one.what) == deed(&next.what)
-            });
+            let mut gestures = self.moves(timeline).chunk_by(is_one_gesture);
             let Some(last) = gestures.next_back() else { return Ok(()) };
 
             let at = last[0].at;

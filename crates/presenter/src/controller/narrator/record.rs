@@ -14,7 +14,7 @@ pub enum What {
     /// An invariant has broken, as its observer says.
     Harm(String),
     /// The interventions of one instant, each with its step.
-    Deeds(Vec<(u64, Intervention)>),
+    Interventions(Vec<(u64, Intervention)>),
     /// A fault or a repair has shown what it does, as the algorithm says.
     Consequence(String),
     /// A request could not be made.
@@ -56,13 +56,13 @@ impl Record {
     }
 
     /// The interventions of one instant, each with its step; `None` without any.
-    pub fn of_deeds(entries: &[(u64, &Entry)]) -> Option<Self> {
+    pub fn of_entries(entries: &[(u64, &Entry)]) -> Option<Self> {
         let (last_step, last) = entries.last()?;
         let entries = entries.iter().map(|(step, entry)| (*step, entry.what.clone()));
         Some(Record {
             moment: Moment::after(*last_step, last.at.time_us),
             nodes: Vec::new(),
-            what: What::Deeds(entries.collect()),
+            what: What::Interventions(entries.collect()),
         })
     }
 

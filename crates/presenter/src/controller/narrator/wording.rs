@@ -1,7 +1,7 @@
 //! Puts a record into words: the algorithm's own, or a lesson's caption.
 
 use super::{Record, Sentence, What};
-use crate::controller::deed_words::{deed_in_words, refusal_in_words, together_in_words};
+use crate::controller::intervention_words::{as_sentence, refusal_in_words, together_in_words};
 use crate::controller::why::refused_at_once;
 use engine::sim::{Bindings, Choice, Intervention, Timeline, World, capital};
 use lessons::{Caption, goal};
@@ -21,7 +21,7 @@ impl Record {
                 filled(facts.get(usize::from(*fact))?.sentence, values, run)?
             }
             What::Harm(says) | What::Consequence(says) => says.clone(),
-            What::Deeds(_) | What::Refused(_) | What::Step | What::State => return None,
+            What::Interventions(_) | What::Refused(_) | What::Step | What::State => return None,
         };
         Some(capital(&words))
     }
@@ -35,16 +35,16 @@ impl Record {
             }
             What::Harm(says) | What::Consequence(says) => (says.clone(), false),
             What::Refused(refusal) => (refusal_in_words(refusal, run.clock().world()), false),
-            What::Deeds(entries) => (deeds_in_words(entries, run, captions)?, false),
+            What::Interventions(entries) => (entries_in_words(entries, run, captions)?, false),
             What::Step | What::State => return None,
         };
         Some(Sentence { is_highlight, ..Sentence::new(self, say) })
     }
 
     /// The lesson's own caption for the last of its interventions, if it has one.
-    pub fn deed_captioned(self, run: &Timeline, captions: &[Caption]) -> Option<Sentence> {
-        let What::Deeds(entries) = &self.what else { return None };
-        let (say, is_highlight) = authored_deed(&entries.last()?.1, run, captions)?;
+    pub fn entry_captioned(self, run: &Timeline, captions: &[Caption]) -> Option<Sentence> {
+        let What::Interventions(entries) = &self.what else { return None };
+        let (say, is_highlight) = authored_words(&entries.last()?.1, run, captions)?;
         Some(Sentence { is_highlight, ..Sentence::new(self, say) })
     }
 }
@@ -61,7 +61,7 @@ fn authored(
     fitting.find_map(|caption| Some((filled(&caption.say, values, run)?, caption.slow)))
 }
 
-fn authored_deed(
+fn authored_words(
     what: &Intervention,
     run: &Timeline,
     captions: &[Caption],
@@ -69,12 +69,12 @@ fn authored_deed(
     authored(&format!("do:{}", goal::deed(what)), &Bindings::default(), run, captions)
 }
 
-fn deeds_in_words(
+fn entries_in_words(
     entries: &[(u64, Intervention)],
     run: &Timeline,
     captions: &[Caption],
 ) -> Option<String> {
-    let in_words = |(step, what): &(u64, Intervention)| one_deed(*step, what, run, captions);
+    let in_words = |(step, what): &(u64, Intervention)| entry_in_words(*step, what, run, captions);
     if entries.len() > 2 {
         return together_in_words(entries, run);
     }
@@ -85,7 +85,7 @@ fn deeds_in_words(
 }
 
 /// What an intervention has made true at once, or else the intervention itself.
-fn one_deed(
+fn entry_in_words(
     step: u64,
     what: &Intervention,
     run: &Timeline,
@@ -99,8 +99,8 @@ fn one_deed(
         return Some(result.say);
     }
 
-    let authored = authored_deed(what, run, captions).map(|(say, _)| say);
-    let said = authored.or_else(|| deed_in_words(what, step, run))?;
+    let authored = authored_words(what, run, captions).map(|(say, _)| say);
+    let said = authored.or_else(|| as_sentence(what, step, run))?;
     Some(match instant_refusal(what, run.clock().world()) {
         Some(refusal) => format!("{said} {refusal}"),
         None => said,

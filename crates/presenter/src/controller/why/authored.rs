@@ -1,11 +1,12 @@
 //! The stops that an experiment's author has written, with the values of the reader's run.
 
-use crate::controller::deed_words::deed_in_words;
+use crate::controller::intervention_words::as_sentence;
 use crate::controller::moment::Moment;
 use crate::controller::narrator::{Record, Sentence, filled};
+use crate::controller::setup::param_of;
 use engine::sim::sorted::sort_by_key;
 use engine::sim::timeline::Entry;
-use engine::sim::{Choice, Intervention, NodeId, Setup, Timeline};
+use engine::sim::{Intervention, NodeId, Setup, Timeline};
 use judge::Model;
 use lessons::coaching::{self, Coaching};
 use lessons::goal::{Condition, Goal, Occurrence, deed, deeds, occurrences};
@@ -82,10 +83,7 @@ fn condition(written: &coaching::Stop) -> Condition<'_> {
 
 /// The index of the param that a move sets.
 fn setting(entry: &Entry) -> Option<u16> {
-    match entry.what {
-        Intervention::Do(Choice::Param { index, .. }) => Some(index),
-        _ => None,
-    }
+    param_of(&entry.what)
 }
 
 /// The last event of a stop up to this time and step. A setting must not have changed again by then.
@@ -122,7 +120,7 @@ fn told(
     if let Some((_, entry)) =
         deeds(run).find(|(step, entry)| *step == event.step && is_unnamed(entry))
     {
-        say = format!("{} {say}", deed_in_words(&entry.what, event.step, run)?);
+        say = format!("{} {say}", as_sentence(&entry.what, event.step, run)?);
     }
 
     let mut record = Record::of_condition(&written.caption.when, event, run);

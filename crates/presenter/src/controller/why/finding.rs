@@ -2,7 +2,7 @@
 
 use super::past::Past;
 use super::words::{State, answer, duration, whole};
-use crate::controller::deed_words::{quoted, request};
+use crate::controller::intervention_words::{quoted, request};
 use crate::controller::moment::Moment;
 use crate::controller::narrator::Record;
 use crate::controller::promise::Verdict;

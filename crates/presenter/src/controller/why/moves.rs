@@ -3,7 +3,7 @@
 
 use super::past::{Happening, Past};
 use super::words::{duration, label, listed, nodes_in_words};
-use crate::controller::deed_words::{deed_as_noun, deed_in_words};
+use crate::controller::intervention_words::{as_noun, as_sentence};
 use crate::words::{latency, percent, scope};
 use engine::sim::sorted::{SortedMap, sort_by_key};
 use engine::sim::timeline::Entry;
@@ -48,7 +48,7 @@ impl Move {
 /// The moves of a run, in order. Those that are `given` are not the reader's.
 pub fn of(past: &Past, given: &[Entry]) -> Vec<Move> {
     let journal = past.timeline.journal();
-    let mut deeds = Vec::new();
+    let mut interventions = Vec::new();
     let mut is_manual = false;
     for one in &past.all {
         let Some(index) = one.entry else { continue };
@@ -56,12 +56,12 @@ pub fn of(past: &Past, given: &[Entry]) -> Vec<Move> {
         if let Intervention::Manual(is_on) = one.event.what {
             is_manual = is_on;
         } else if !(one.is_start() || (is_manual && is_mere_step(&one.event.what, past))) {
-            deeds.push((one, (name, one.event.time_us, given.contains(&journal[index]))));
+            interventions.push((one, (name, one.event.time_us, given.contains(&journal[index]))));
         }
     }
 
     let mut moves = Vec::new();
-    for alike in deeds.chunk_by(|a, b| a.1 == b.1) {
+    for alike in interventions.chunk_by(|a, b| a.1 == b.1) {
         let (deed, time_us, is_given) = alike[0].1;
         let is_one = matches!(deed, "cut" | "mend" | "network")
             || (alike.len() > SINGLE_MAX && deed != "param");
@@ -171,7 +171,7 @@ fn noun(one: &Move, past: &Past) -> String {
     match one.deed {
         "command" if count > 1 => format!("{count} requests"),
         "drop" if !one.is_readers => format!("loss of {object}"),
-        _ => deed_as_noun(&event.what, &object, world),
+        _ => as_noun(&event.what, &object, world),
     }
 }
 
@@ -196,7 +196,7 @@ fn sentence(one: &Move, past: &Past) -> String {
             format!("several links{}", of_hub.unwrap_or_default())
         }
     };
-    let last = || deed_in_words(what, one.step, &past.timeline).unwrap_or_default();
+    let last = || as_sentence(what, one.step, &past.timeline).unwrap_or_default();
 
     capital(&match (one.deed, what) {
         ("partition", _) if one.nodes.len() < world.nodes().into() => {

@@ -3,7 +3,7 @@
 use super::finding::Finding;
 use super::replays::Replays;
 use super::words::{STOP_CHARS, fitting};
-use crate::controller::deed_words::quoted;
+use crate::controller::intervention_words::quoted;
 use crate::controller::open_run::OpenRun;
 use engine::sim::timeline::Entry;
 use engine::sim::{Choice, Intervention, Protects, Timeline};

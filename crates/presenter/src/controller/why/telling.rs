@@ -5,7 +5,7 @@ use super::finding::Kind;
 use super::moves::{Move, nodes_of};
 use super::past::{Happening, Past};
 use super::words::{self, STOP_CHARS, delay_in_words, event_in_words, loss_in_words, whole};
-use crate::controller::deed_words::{quoted, request};
+use crate::controller::intervention_words::{quoted, request};
 use crate::controller::moment::Moment;
 use crate::controller::narrator::{Record, Sentence};
 use engine::sim::sorted::sort_by_key;
@@ -44,12 +44,12 @@ pub fn with_moves(mut stops: Vec<Sentence>, moves: &[&Move], past: &Past) -> Vec
 
 /// Leaves out the earliest stops until `room` are left. The last stays, and those at moves go last.
 pub fn shorten(stops: &mut Vec<Sentence>, room: usize, past: &Past) {
-    let is_at_deed = |stop: &Sentence| {
+    let is_at_move = |stop: &Sentence| {
         let event = past.before(stop.moment());
         event.is_some_and(|event| event.entry.is_some())
     };
     while stops.len() > room {
-        let spare = stops[..stops.len() - 1].iter().position(|stop| !is_at_deed(stop));
+        let spare = stops[..stops.len() - 1].iter().position(|stop| !is_at_move(stop));
         stops.remove(spare.unwrap_or(0));
     }
 }

@@ -1,7 +1,7 @@
 //! Events in sentences, made from what the trace holds and what the nodes said.
 
 use super::past::{Happening, Past};
-use crate::controller::deed_words::{deed_in_words, quoted};
+use crate::controller::intervention_words::{as_sentence, quoted};
 use crate::controller::narrator::Record;
 use crate::time::format_time;
 use engine::sim::{
@@ -165,15 +165,17 @@ pub fn event_in_words(one: &Happening, past: &Past, beside: &str) -> String {
     let name = capital(&past.world().names().full(node));
     let room = chars_max.saturating_sub(occasion.as_ref().unwrap_or(&name).len());
     let said = own_words(&one.event.said, room);
-    let deeds = reaction(node, one, past, room);
+    let reactions = reaction(node, one, past, room);
     let Some(occasion) = occasion else {
         let said = said.map(|said| format!("{name}: {said}"));
-        return said.or(deeds.map(|deeds| format!("{name} {deeds}."))).unwrap_or_default();
+        return said
+            .or(reactions.map(|reactions| format!("{name} {reactions}.")))
+            .unwrap_or_default();
     };
 
     let mut sentences = vec![occasion];
     sentences.extend(said);
-    sentences.extend(deeds.map(|deeds| format!("It {deeds}.")));
+    sentences.extend(reactions.map(|reactions| format!("It {reactions}.")));
     fitting(sentences, chars_max)
 }
 
@@ -188,9 +190,9 @@ fn reaction(node: NodeId, one: &Happening, past: &Past, chars_max: usize) -> Opt
     let tells_state = past.is_script && event.role.is_some() && !one.is_start();
     let after = past.timeline.after(event.step)?;
     let changed = changes(node, &after).filter(|_| tells_state);
-    let deeds: Vec<String> = changed.into_iter().chain(sends(&after)).collect();
-    let first = deeds.first()?;
-    let all = deeds.join(", and ");
+    let reactions: Vec<String> = changed.into_iter().chain(sends(&after)).collect();
+    let first = reactions.first()?;
+    let all = reactions.join(", and ");
     Some(if all.len() + "It .".len() < chars_max { all } else { first.clone() })
 }
 
@@ -208,7 +210,7 @@ pub fn occasion(one: &Happening, past: &Past) -> Option<String> {
         }
         (Some(Choice::Fire(id)), _) => firing(*id, one, past)?,
         (Some(Choice::Restart(node)), _) if one.is_start() => format!("{} starts", name(*node)),
-        _ => deed_in_words(&event.what, event.step, &past.timeline)?,
+        _ => as_sentence(&event.what, event.step, &past.timeline)?,
     }))
 }
 
@@ -276,11 +278,11 @@ fn changes(node: NodeId, after: &Clock) -> Option<String> {
     let short: Vec<String> =
         short.map(|field| format!("{} = {}", field.name, field.value)).collect();
     let long = changed.iter().find(|field| field.value.len() > VALUE_CHARS_MAX);
-    let mut deeds = Vec::from_iter(long.map(|field| format!("changes {}", quoted(field.name))));
+    let mut reactions = Vec::from_iter(long.map(|field| format!("changes {}", quoted(field.name))));
     if !short.is_empty() {
-        deeds.push(format!("sets {}", short.join(", ")));
+        reactions.push(format!("sets {}", short.join(", ")));
     }
-    (!deeds.is_empty()).then(|| deeds.join(" and "))
+    (!reactions.is_empty()).then(|| reactions.join(" and "))
 }
 
 /// "sends “vote” to node 1".

@@ -14,7 +14,7 @@ use scenario::words::thousands;
 use std::collections::BTreeMap;
 
 /// The intervention of that step of the run; `None` if it is nothing to tell.
-pub fn deed_in_words(what: &Intervention, step: u64, timeline: &Timeline) -> Option<String> {
+pub fn as_sentence(what: &Intervention, step: u64, timeline: &Timeline) -> Option<String> {
     let words = match (what, Target::of(what)) {
         (_, Target::Message(id)) => format!("{} {}", message(id, step, timeline), fate(what)),
         (Intervention::Network { scope, conditions }, _) => {
@@ -29,7 +29,7 @@ pub fn deed_in_words(what: &Intervention, step: u64, timeline: &Timeline) -> Opt
 }
 
 /// An intervention that is done to this `object`, without an article: "crash of node 2".
-pub fn deed_as_noun(what: &Intervention, object: &str, world: &World) -> String {
+pub fn as_noun(what: &Intervention, object: &str, world: &World) -> String {
     match (deed(what), what) {
         (_, Intervention::Do(Choice::Command { call, .. })) => {
             format!("request {} to {object}", quoted(&request(call, world)))
@@ -147,7 +147,7 @@ pub fn refusal_in_words(refusal: &Refusal, world: &World) -> String {
 
 /// The interventions of one instant, each with its step. More than two are counted.
 pub fn together_in_words(entries: &[(u64, Intervention)], timeline: &Timeline) -> Option<String> {
-    let sentences = entries.iter().filter_map(|(step, what)| deed_in_words(what, *step, timeline));
+    let sentences = entries.iter().filter_map(|(step, what)| as_sentence(what, *step, timeline));
     let mut sentences = Vec::from_iter(sentences);
     sentences.dedup();
     let last = sentences.last()?;
