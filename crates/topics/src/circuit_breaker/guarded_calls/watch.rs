@@ -56,9 +56,7 @@ impl Watch {
         self.breach = None;
         if let Some(flight) = seen.step().message.filter(|_| seen.delivered().is_some()) {
             let caller = if flight.id.from == SERVICE { flight.id.to } else { flight.id.from };
-            let latencies_us = self.latencies_us.get_or_insert_with(caller, Default::default);
-            latencies_us.rotate_right(1);
-            latencies_us[0] = seen.time_us().saturating_sub(flight.sent_us);
+            self.note_latency(caller, seen.time_us().saturating_sub(flight.sent_us));
         }
         if let Some(node) = seen.actor() {
             if let Some(Volatile::Caller(caller)) = seen.memory(node) {
@@ -79,6 +77,17 @@ impl Watch {
         });
         let owed = owed.sum();
         self.round = if self.round == 0 { owed } else { self.round & owed };
+    }
+
+    fn note_latency(&mut self, caller: NodeId, latency_us: u64) {
+        // No time passes in the Explorer, where a message that changes nothing must leave no trace here.
+        if latency_us == 0 && self.latencies_us.get(&caller).is_none() {
+            return;
+        }
+
+        let latencies_us = self.latencies_us.get_or_insert_with(caller, Default::default);
+        latencies_us.rotate_right(1);
+        latencies_us[0] = latency_us;
     }
 
     /// How long a call of this caller and its answer may take at present.
