@@ -19,7 +19,7 @@ pub fn playground() -> Controller {
     scenario.nodes = super::NODES;
     let lesson = Rc::new(LessonData::default());
     let mut page = Controller::new(lesson, Rc::default(), topic).expect("it opens");
-    page.explainer = Some(&EXPLAINER);
+    page.env_mut().explainer = Some(&EXPLAINER);
     page.handle(Input::Act(Action::Open(Box::new(scenario), String::new())));
 
     for action in 0..ACTIONS {
@@ -30,14 +30,14 @@ pub fn playground() -> Controller {
         page.handle(Input::Act(Action::Do(Intervention::Do(choice))));
     }
     page.handle(Input::Act(Action::SeekStep(EVENTS)));
-    assert_eq!(page.session.run.timeline.borrow().journal().len(), usize::from(ACTIONS));
+    assert_eq!(page.session().run.timeline.borrow().journal().len(), usize::from(ACTIONS));
     page
 }
 
 /// Asks why a node has its role, which takes replays of the whole run, and closes the answer.
 pub fn ask(page: &mut Controller) {
     page.handle(Input::Act(Action::Ask(Question::Role(NodeId(0)))));
-    let stops = &page.session.why().expect("there is an answer").stops;
+    let stops = &page.session().why().expect("there is an answer").stops;
     assert!(stops.iter().any(|stop| stop.lead == MATTERED), "every action is replayed");
     page.handle(Input::Act(Action::Walk(Walking::Leave)));
 }
