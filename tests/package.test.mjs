@@ -17,7 +17,8 @@ const command = join(home, 'bin', 'faultline-site');
 const elsewhere = { cwd: home, encoding: 'utf8', env: { PATH: process.env.PATH } };
 
 const run = (...args) => spawnSync(command, args, { ...elsewhere, timeout: 60_000 });
-const listing = (folder) => readdirSync(folder, { recursive: true }).sort();
+// npm leaves Finder's files out of a package.
+const listing = (folder) => readdirSync(folder, { recursive: true }).filter((path) => !path.endsWith('.DS_Store')).sort();
 
 function assertRefused(args, sentence) {
   const { status, stderr } = run(...args);
