@@ -49,7 +49,7 @@ impl Observe for Sketches {
         |world| reports(&world.cluster()).is_none() || has_all_reports(world),
     )
     .moves_with(&["all-counted"])
-    .over_when(has_all_reports)
+    .over_when(|world| has_all_reports(world) && is_collector_in_touch(world))
     .behind_when(|world| {
         absent(world, COLLECTOR, (0..world.nodes()).map(NodeId))
             .map(|_| "reports don't reach the collector")
@@ -421,4 +421,11 @@ fn has_all_reports(world: &World) -> bool {
         reports.iter().all(|report| report.events >= params::events(world.params()))
             && are_complete(reports, world.params())
     })
+}
+
+/// The collector goes on answering questions after the streams have ended, so it is still needed.
+fn is_collector_in_touch(world: &World) -> bool {
+    let answers = |asker, node| absent(world, asker, [node]).is_none();
+    let mut stations = (0..world.nodes()).map(NodeId).filter(|node| *node != COLLECTOR);
+    stations.any(|station| answers(COLLECTOR, station) && answers(station, COLLECTOR))
 }
