@@ -16,9 +16,10 @@ const USED_BY_THE_TESTS: [&str; 3] = ["00-", "08-", "12-"];
 /// The exercises use the formulas of lessons that are left out.
 const NO_FAMILIES: &str = "/// None.\npub static FAMILIES: &[&crate::Family] = &[];\n";
 /// Tests of all lessons together, of their exercises, or of one that the copy lacks.
-const OF_THE_WHOLE_PATH: [&str; 9] = [
+const OF_THE_WHOLE_PATH: [&str; 10] = [
     "capstone::",
     "cores::every_core_but_the_exams",
+    "endings::after_any_miss_the_solutions_switch",
     "folder::a_released_folder",
     "guessing::no_rule_of_position",
     "practice::a_family_of_several_lessons",
