@@ -4,6 +4,7 @@
 mod verdict;
 
 use crate::coaching::Coaching;
+use crate::frame::Frame;
 use crate::outage::Beat;
 use crate::preset::{Preset, Shelf};
 use crate::progress::Outline;
@@ -152,9 +153,17 @@ pub struct Views {
     /// In the order of the captions: what the picture marks, where the author has named it.
     #[serde(default)]
     pub looks: Vec<Option<Vec<String>>>,
+    /// Where the stage rests for each passage, and for the questions that name a moment.
+    #[serde(default)]
+    pub frames: Vec<Frame>,
 }
 
 impl Views {
+    /// The frame with this id.
+    pub fn frame(&self, id: &str) -> Option<&Frame> {
+        self.frames.iter().find(|frame| frame.id == id)
+    }
+
     /// The view of a run of an algorithm, which may be one of the lesson's scenarios.
     pub fn of_run(&self, algorithm: u8, scenario: Option<&str>) -> Option<&View> {
         let own = self.scenarios.iter().find(|(name, _)| Some(name.as_str()) == scenario);

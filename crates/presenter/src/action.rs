@@ -70,6 +70,8 @@ pub enum Action {
     Open(Box<Scenario>, String),
     /// Open one of the lesson's scenarios by its name.
     OpenNamed(String),
+    /// Open one of them at the frame with this id.
+    OpenFrame(String),
     /// Open the run encoded in a link or a file.
     OpenText(String, Source),
     /// Give up on the run that is being replayed, and open the page's first run.

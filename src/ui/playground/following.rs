@@ -19,9 +19,9 @@ pub fn listen(tell: Callback<Input>) -> Vec<EventListener> {
 
     let buttons = page::all(".section-run > button");
     let presses = buttons.iter().filter_map(|button| {
-        let name = button.parent_element()?.get_attribute("data-run")?;
+        let id = button.parent_element()?.get_attribute("data-frame")?;
         let tell = tell.clone();
-        Some(EventListener::new(button, "click", move |_| tell.emit(Input::ShowThis(name.clone()))))
+        Some(EventListener::new(button, "click", move |_| tell.emit(Input::ShowThis(id.clone()))))
     });
     let mut listeners: Vec<EventListener> = presses.collect();
     listeners.push(EventListener::new(&window, "figure-pressed", {
@@ -55,7 +55,7 @@ pub fn heading() -> String {
 fn marked_part() -> Option<TextPart> {
     let marked = page::all("[data-in-view]").pop()?;
     let named = |attribute| marked.get_attribute(attribute);
-    let section = named("data-run").map(TextPart::Section);
+    let section = named("data-frame").map(TextPart::Section);
     let card = named("data-experiment").map(TextPart::Card);
     let listing = named("data-preset").zip(named("data-scenario"));
     let listing = listing.map(|(preset, scenario)| TextPart::Rules { preset, scenario });
@@ -89,7 +89,7 @@ fn used_part() -> UsedPart {
 /// What the text has been told of the playground. It is told in every frame, but only of changes.
 #[derive(Default)]
 pub struct Shown {
-    /// The scenario whose sections are marked.
+    /// The id of the frame whose section is marked.
     followed: Option<String>,
     /// The scenario whose figures have a line, and its time in virtual microseconds.
     moment: Option<(String, u64)>,
@@ -100,7 +100,7 @@ pub struct Shown {
 impl Shown {
     /// Brings the text's sections and figures up to date.
     pub fn update(&mut self, state: &Controller) {
-        self.mark_sections(state.followed_run());
+        self.mark_section(state.session().frame.as_ref().map(|frame| frame.id.as_str()));
 
         let moment = state.pictured_moment().map(|(name, time_us)| (name.to_owned(), time_us));
         if moment != self.moment {
@@ -117,14 +117,14 @@ impl Shown {
         }
     }
 
-    fn mark_sections(&mut self, followed: Option<&str>) {
+    fn mark_section(&mut self, followed: Option<&str>) {
         if self.followed.as_deref() == followed {
             return;
         }
 
         self.followed = followed.map(str::to_owned);
         for section in page::all(".section-run") {
-            let is_shown = section.get_attribute("data-run") == self.followed;
+            let is_shown = section.get_attribute("data-frame") == self.followed;
             // The attribute name is a valid one.
             let _ = section.toggle_attribute_with_force("data-shown", is_shown);
         }

@@ -201,14 +201,9 @@ fn caption_props(state: &Controller) -> CaptionStripProps {
     } else {
         last_event(&timeline)
     };
-    let note = if state.awaits_play() {
-        format!("{} Press Play.", run.note).into()
-    } else {
-        Rc::clone(&run.note)
-    };
     CaptionStripProps {
         said: run.said.clone(),
-        note,
+        note: Rc::clone(&run.note),
         step: step.into(),
         speaks: true,
         extra_requests: state.session().extra_requests(),

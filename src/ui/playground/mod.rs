@@ -250,7 +250,7 @@ impl Component for Playground {
                 <>
                     { frame::view(controller, &self.wires, self.hidden_body.as_ref(), ctx.props().host.as_ref()) }
                     { card::portals(controller, &self.wires.act) }
-                    { questions::shows(controller.lesson(), controller.progress(), &self.wires.act) }
+                    { questions::shows(controller, &self.wires.act) }
                 </>
             },
             Err(why) => alert(why.clone()),

@@ -3,13 +3,15 @@
 //!
 //! The form is static HTML. Without this module, the reader can still reveal the answer.
 
+use crate::lessons::frame::Frame;
 use crate::lessons::progress::Progress;
 use crate::lessons::{LessonData, Question};
 use crate::ui::browser::page;
-use crate::ui::widgets::markup::to_playground;
+use crate::ui::widgets::markup::{emits, to_playground};
 use crate::ui::widgets::svg::icon;
 use gloo::events::EventListener;
 use presenter::action::Action;
+use presenter::controller::Controller;
 use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
@@ -100,14 +102,18 @@ fn say(question: &Question, answer: u8) {
 }
 
 /// Under each question that was answered wrongly: the run that shows why.
-pub fn shows(lesson: &LessonData, progress: &Progress, act: &Callback<Action>) -> Html {
-    let wrong = lesson.questions.iter().filter(|question| {
+pub fn shows(state: &Controller, act: &Callback<Action>) -> Html {
+    let progress = state.progress();
+    let wrong = state.lesson().questions.iter().filter(|question| {
         !question.scenario.is_empty()
             && progress.answers.get(&question.id).is_some_and(|answer| *answer != question.right)
     });
     html! { { for wrong.filter_map(|question| {
-        let id = question.scenario.clone();
-        let show = act.reform(move |_: MouseEvent| Action::OpenNamed(id.clone()));
+        let action = match state.views().frame(&Frame::id_of_question(&question.id)) {
+            Some(frame) => Action::OpenFrame(frame.id.clone()),
+            None => Action::OpenNamed(question.scenario.clone()),
+        };
+        let show = emits(act, action);
         Some(create_portal(
             html! {
                 <p class="quiz-shows"><button class="btn" type="button" onclick={show}>

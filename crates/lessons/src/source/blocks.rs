@@ -19,9 +19,10 @@ use super::rules::printed;
 use super::script::{self, Script, exhibit};
 use super::search;
 use super::shape::{Claim, DIVE, Place, SECOND_HALF, Shape};
-use super::{preset, section_run, transcript};
+use super::{frame, preset, section_run, transcript};
 use crate::coaching::Coaching;
 use crate::demo::Demo;
+use crate::frame::Frame;
 use crate::goal::Goal;
 use crate::{Bet, BetOption, Experiment, Question};
 use std::collections::BTreeMap;
@@ -526,6 +527,10 @@ impl<'a> Writer<'a> {
             let mut fields = Fields::parse(self.source, head.text, head.offset, "a question")?;
             if let Some(value) = fields.take("scenario") {
                 scenario = self.script(&value)?;
+            }
+            if let Some(script) = self.scripts.get(&scenario).filter(|_| frame::is_named(&fields)) {
+                let frame = frame::read(&Frame::id_of_question(&id), script, &mut fields)?;
+                self.shape.frames.push(frame);
             }
             fields.finish(&mut self.mistakes);
         }

@@ -18,6 +18,7 @@ pub mod evidence;
 mod fields;
 pub mod figure;
 mod folder;
+mod frame;
 mod front;
 mod history;
 pub mod length;

@@ -54,6 +54,7 @@ pub(super) fn read(
         }
         numbers.push(name);
     }
+    let line = section_run::framed_line(writer, script, &mut fields)?;
     fields.finish(&mut writer.mistakes);
 
     let preset = Preset {
@@ -73,6 +74,5 @@ pub(super) fn read(
     }
     writer.shape.presets.push(preset);
 
-    let line = section_run::line(writer, script);
     Ok(Block::Prose(format!("<div class=\"preset\" id=\"{anchor}\">{line}</div>\n")))
 }

@@ -12,6 +12,7 @@ use super::vouch::Vouch;
 use super::{Block, Lesson};
 use crate::bet;
 use crate::coaching::Coaching;
+use crate::frame::Frame;
 use crate::goal::Goal;
 use crate::objective::Objective;
 use crate::preset::Preset;
@@ -83,6 +84,8 @@ pub struct Shape {
     pub exercises: Vec<(usize, String)>,
     /// The scenarios that its sections name, each with its index among [`Lesson::blocks`].
     pub runs: Vec<(usize, String)>,
+    /// The frames of those sections and of its questions, in their order.
+    pub frames: Vec<Frame>,
     /// The algorithms that its sections name, in their order.
     pub presets: Vec<Preset>,
     /// The pseudocode that it prints, in order.

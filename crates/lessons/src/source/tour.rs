@@ -159,12 +159,12 @@ pub(super) fn play(timeline: &mut Timeline, to_us: u64) -> Result<(), String> {
 }
 
 /// The sentence, with what the last condition binds in the place of names in braces.
-fn said(value: &Value<'_>, goal: &Goal, timeline: &Timeline) -> Result<String, Mistake> {
+pub(super) fn said(value: &Value<'_>, goal: &Goal, timeline: &Timeline) -> Result<String, Mistake> {
     let say = value.parsed("a sentence", |text| Some(text.to_owned()))?;
     let words = say.split_whitespace().count();
     if words > WORDS_MAX {
         return Err(value.mistake(format!(
-            "a station says one sentence of at most {WORDS_MAX} words; this one has {words}."
+            "a station says one sentence of at most {WORDS_MAX} words, and so does a frame; this one has {words}."
         )));
     }
     let facts = timeline.setup().algorithm.facts();

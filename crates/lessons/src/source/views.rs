@@ -34,8 +34,13 @@ pub fn read_views(root: &Path, lesson: &Lesson, shape: &Shape) -> Result<Views, 
     let views = read_with(lesson, file.source(), &shape.folder)?;
     let names = lesson.scripts.iter().map(|(id, script)| (id.clone(), script.names()));
     let names = names.filter(|(_, names)| !names.is_empty()).collect();
-    let views =
-        Views { presets: shape.presets.clone(), names, looks: shape.looks.clone(), ..views };
+    let views = Views {
+        presets: shape.presets.clone(),
+        names,
+        looks: shape.looks.clone(),
+        frames: shape.frames.clone(),
+        ..views
+    };
     let mut coaching = shape.coaching.clone();
     for (coaching, experiment) in coaching.iter_mut().zip(&lesson.data.experiments) {
         coaching.right_option = shape.right_option(lesson, &experiment.id);

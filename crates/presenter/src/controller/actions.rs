@@ -122,6 +122,7 @@ impl Controller {
                 self.open_instead(OpenRun::new(*scenario, &title, "")?)?;
             }
             Action::OpenNamed(name) => self.open_linked(self.named(&name)?)?,
+            Action::OpenFrame(id) => self.open_frame(&id)?,
             Action::OpenText(text, source) => self.open_text(&text, source)?,
             Action::StopReplay => self.stop_replay()?,
 

@@ -58,7 +58,7 @@ pub enum Input {
     Resume(Box<Kept>, String),
     /// The reader has scrolled to this part of the text.
     InView(TextPart, UsedPart),
-    /// The reader asks for the scenario with this id, which a section names.
+    /// The reader asks for the section whose frame has this id.
     ShowThis(String),
     /// The reader presses this moment of a figure, in virtual microseconds.
     PressFigure(Figure, u64),

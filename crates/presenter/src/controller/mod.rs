@@ -164,7 +164,7 @@ impl Controller {
             }
             Input::Resume(kept, fragment) => self.resume(*kept, &fragment),
             Input::InView(text_part, own) => self.follow_text(text_part, own),
-            Input::ShowThis(name) => self.resume_following(&name),
+            Input::ShowThis(id) => self.resume_following(&id),
             Input::PressFigure(figure, time_us) => self.press_figure(figure, time_us),
             Input::Presenting(is_on) => {
                 self.set_presenting(is_on);
@@ -190,6 +190,7 @@ impl Controller {
         self.displace_earlier_run();
         self.session.follow_story();
         self.follow_aim();
+        self.caption_still();
 
         // What the reader has earned depends on the stop that the walkthrough is at.
         self.credit_beat();

@@ -111,6 +111,7 @@ impl Action {
             | Action::StartOver
             | Action::Open(..)
             | Action::OpenNamed(_)
+            | Action::OpenFrame(_)
             | Action::OpenText(..)
             | Action::OpenCard(_)
             | Action::OnCard(..)

@@ -16,6 +16,7 @@ use super::walkthrough::Walkthrough;
 use crate::action::{PhoneSheet, SPEED_AUTO, SPEEDS, StageMode, Tab, ViewState};
 use crate::director::Director;
 use engine::sim::NodeId;
+use lessons::frame::Frame;
 use lessons::views::{View, Views};
 use scenario::compare::Difference;
 use std::rc::Rc;
@@ -29,6 +30,8 @@ pub struct Session {
     pub run: OpenRun,
     /// Where it belongs.
     pub place: Place,
+    /// The frame of the passage, figure, or question that it belongs to.
+    pub frame: Option<Frame>,
     /// Its [`KeptRun::order`], from the reader's return until their next move; otherwise 0.
     pub(super) order: u32,
     /// The note and the challenge to include when it is shared.
@@ -68,6 +71,7 @@ impl Session {
         Session {
             run,
             place,
+            frame: None,
             order: 0,
             teach: Rc::default(),
             view_state: ViewState { speed: SPEED_AUTO, ..ViewState::default() },

@@ -23,6 +23,11 @@ impl Subjects {
     /// caption that is marked as earlier has none, and a walkthrough points by dimming.
     pub fn of(page: &Controller) -> Self {
         let session = page.session();
+        if let Some(frame) = page.still().filter(|frame| !frame.say.is_empty()) {
+            let names = session.run.timeline.borrow().clock().world().names();
+            return Self::named(&frame.look, &Bindings::default(), names);
+        }
+
         let said = session.run.said.as_ref().filter(|_| session.walkthrough().is_none());
         said.and_then(|said| Self::of_fact(said, page)).unwrap_or_default()
     }

@@ -81,7 +81,7 @@ pub(in crate::source) fn read(
     let body = markup::body(&code, script.entry.source);
     let address = claim_address(writer, id);
     let listing = Printed { id: address, title, scenario, tasks, code, body, is_folded };
-    let html = figure(&listing, id, &section_run::line(writer, script));
+    let html = figure(&listing, id, &section_run::opening_line(writer, script));
     writer.shape.listings.push(listing);
     Ok(Block::Prose(html))
 }

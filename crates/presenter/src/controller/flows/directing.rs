@@ -95,6 +95,10 @@ impl Controller {
             return Extent { limit_us: stop.time_us(), rest: Rest::Never, stops_at_harm: false };
         }
 
+        if let Some(limit_us) = self.frame_ahead_us() {
+            return Extent { limit_us, rest: Rest::Never, stops_at_harm: false };
+        }
+
         let timeline = self.session.run.timeline.borrow();
         if let Some((experiment, attempt)) = self.own_try() {
             let (limit_us, rest) = match attempt.next_wait_us(&timeline) {
@@ -127,10 +131,7 @@ impl Controller {
         let is_measuring =
             self.is_free_play() && self.session.run.has_own_setup() && self.lasts_us().is_some();
         Extent {
-            limit_us: [story_us, deadline_us, self.end_of_figure_us()]
-                .into_iter()
-                .flatten()
-                .fold(own_limit_us, u64::min),
+            limit_us: [story_us, deadline_us].into_iter().flatten().fold(own_limit_us, u64::min),
             rest,
             // A puzzle has an ending of its own, and a node does not notice a broken promise.
             stops_at_harm: !is_solution

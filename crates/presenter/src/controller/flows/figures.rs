@@ -2,8 +2,10 @@
 
 use super::opening::OldRun;
 use crate::controller::permissions::Kind;
+use crate::controller::source::OpenedBy;
 use crate::controller::{Controller, Done, Place};
 use lessons::Experiment;
+use lessons::frame::Frame;
 use serde::{Deserialize, Serialize};
 
 /// The part of a run that a figure shows. Times are in virtual microseconds.
@@ -13,10 +15,16 @@ pub struct Figure {
     pub id: String,
     /// The id of its scenario.
     pub scenario: String,
-    /// Where the run waits, so that Play shows what the figure shows.
+    /// Where Play begins, so that it shows what the figure shows.
     pub start_us: u64,
-    /// Where Play stops.
+    /// Where the stage rests.
     pub end_us: u64,
+}
+
+impl Figure {
+    pub(super) fn frame(&self) -> Frame {
+        Frame::new(&self.id, &self.scenario, self.start_us, self.end_us)
+    }
 }
 
 impl Controller {
@@ -39,40 +47,25 @@ impl Controller {
         })
     }
 
-    /// Whether the open run can stay beside a figure. That of a worked example just above does,
-    /// unless it waits at a moment from which Play would show something else.
-    pub(super) fn fits_figure(&self, figure: &Figure) -> bool {
-        let run = &self.session.run;
-        let now_us = run.now_us();
-        let is_ready =
-            now_us == figure.start_us || (figure.start_us..figure.end_us).contains(&now_us);
-        let was_watched = run.has_moved && now_us >= figure.end_us;
-        run.source.name.as_ref() == Some(&figure.scenario) && (is_ready || was_watched)
-    }
-
     /// Takes the stage to the moment that the reader has pressed in a figure.
     pub(crate) fn press_figure(&mut self, figure: Figure, time_us: u64) -> Done {
         self.admit(Kind::Open)?;
         // Nothing is told of what comes before a run's opening, since that only sets the scene.
         let is_open = self.shows_run_of(&figure) && self.session.run.opened_us() <= time_us;
+        let frame = figure.frame();
         let place = Place::Figure(figure);
         if is_open && !self.is_changed() {
             self.session.place = place;
         } else {
-            self.open(self.original(&place)?, OldRun::Kept)?;
+            let run = self.run_before_still(&frame)?.opened_by(OpenedBy::Section);
+            self.open(self.session_at(place, run), OldRun::Kept)?;
             self.finish_replay()?;
         }
+        self.session.frame = Some(frame);
 
         self.notice = None;
         self.session.expand_sheet();
         self.seek(|timeline| timeline.seek_time(time_us))
-    }
-
-    /// Where Play stops because the figure in view ends there. The next Play goes on.
-    pub(super) fn end_of_figure_us(&self) -> Option<u64> {
-        let Place::Figure(figure) = &self.session.place else { return None };
-        let is_ahead = self.shows_run_of(figure) && self.session.run.now_us() < figure.end_us;
-        is_ahead.then_some(figure.end_us)
     }
 
     fn shows_run_of(&self, figure: &Figure) -> bool {

@@ -1,14 +1,17 @@
 //! The picture follows the text: it shows the run of the part that the reader has scrolled to.
 
+use super::opening::OldRun;
 use crate::controller::permissions::Kind;
+use crate::controller::source::OpenedBy;
 use crate::controller::{Controller, Done, Figure, Mode, Place};
+use lessons::frame::Frame;
 
 /// A part of a lesson's text that is about one run.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum TextPart {
     /// All that comes before the first section that names a run.
     Opening,
-    /// A section that names the scenario with this id.
+    /// A section whose frame has this id.
     Section(String),
     /// The card of the experiment with this id.
     Card(String),
@@ -35,42 +38,66 @@ pub enum UsedPart {
 impl Controller {
     /// Shows the run of a part at rest, unless the reader is busy with the one that it would replace.
     pub(crate) fn follow_text(&mut self, text_part: TextPart, used_part: UsedPart) -> Done {
-        let place = match &text_part {
-            TextPart::Opening => self.first_place(),
-            TextPart::Section(name) | TextPart::Rules { scenario: name, .. } => {
-                Place::Scenario(name.clone())
-            }
-            TextPart::Card(id) => Place::Card(id.clone()),
-            TextPart::Figure(figure) => Place::Figure(figure.clone()),
-        };
+        let (place, frame) = self.place_and_frame(&text_part)?;
+        // An algorithm that was chosen from the list starts at its beginning.
+        let is_shown =
+            place == self.session.place && (frame == self.session.frame || self.is_chosen_preset());
         let is_used_here = self.is_in_use() && used_part == UsedPart::InView;
-        if place == self.session.place || is_used_here || self.holds_picture() {
+        if is_shown || is_used_here || self.holds_picture() {
             return Ok(());
         }
 
         if self.places.get(&place).is_some() || !self.fits(&text_part) {
-            return self.visit(&place);
+            return self.show_part(place, frame);
         }
         // A run that the reader has only watched is as good for this place as the place's own.
         if !self.is_readers_run() && !self.is_changed() {
             self.session.place = place;
         }
+        self.session.frame = None;
         Ok(())
     }
 
-    /// "Show this": leaves what the reader was busy with, so that the picture follows again.
-    pub(crate) fn resume_following(&mut self, name: &str) -> Done {
-        self.admit(Kind::Open)?;
-        self.session.expand_sheet();
-        let place = Place::Scenario(name.to_owned());
-        // On a phone, this is how the reader gets to see the run that they have come back to.
-        if place == self.session.place && self.is_changed() { Ok(()) } else { self.visit(&place) }
+    fn place_and_frame(&self, text_part: &TextPart) -> Result<(Place, Option<Frame>), String> {
+        Ok(match text_part {
+            TextPart::Opening => (self.first_place(), None),
+            TextPart::Section(id) => {
+                let frame = self.frame_named(id)?;
+                (Place::Scenario(frame.scenario.clone()), Some(frame))
+            }
+            TextPart::Rules { scenario, .. } => (Place::Scenario(scenario.clone()), None),
+            TextPart::Card(id) => (Place::Card(id.clone()), None),
+            TextPart::Figure(figure) => (Place::Figure(figure.clone()), Some(figure.frame())),
+        })
     }
 
-    /// The scenario that is shown as a section would show it, and has nothing of the reader's.
-    pub fn followed_run(&self) -> Option<&str> {
-        let is_followed = self.mode() == Mode::Text && self.session.panels.tool().is_none();
-        self.session.run.source.name.as_deref().filter(|_| is_followed)
+    fn is_chosen_preset(&self) -> bool {
+        self.addressed.is_preset && self.session.run.source.opened_by == OpenedBy::Page
+    }
+
+    /// Shows the reader's run of a place, or else the place's own at its frame.
+    fn show_part(&mut self, place: Place, frame: Option<Frame>) -> Done {
+        // Passages that name one scenario are one place, so the reader's run stays.
+        if place == self.session.place && self.is_changed() {
+            self.session.frame = frame;
+            return Ok(());
+        }
+
+        let mut next = match (self.kept_session(&place)?, &frame) {
+            (Some(kept), _) => kept,
+            (None, Some(frame)) => self.still_session(place, frame)?,
+            (None, None) => self.original(&place)?,
+        };
+        next.frame = frame;
+        self.open(next, OldRun::Kept)
+    }
+
+    /// "Show this": leaves what the reader was busy with, so that the picture follows again.
+    pub(crate) fn resume_following(&mut self, id: &str) -> Done {
+        self.admit(Kind::Open)?;
+        self.session.expand_sheet();
+        let (place, frame) = self.place_and_frame(&TextPart::Section(id.to_owned()))?;
+        self.show_part(place, frame)
     }
 
     /// Whether the stage shows the lesson's own run of a place other than the opening.
@@ -78,11 +105,12 @@ impl Controller {
         self.session.place != self.first_place() && !self.is_readers_run()
     }
 
-    /// Whether a section or a figure has brought up the run, and it rests where it opened.
+    /// Whether the text has brought up the run, and it rests before what the text is about.
     pub fn awaits_play(&self) -> bool {
         let run = &self.session.run;
         let is_at_rest = run.now_us() == run.opened_us() && !self.session.player.is_playing();
-        self.mode() == Mode::Text && run.source.is_section() && is_at_rest
+        let is_after_way = self.still().is_some_and(Frame::has_way);
+        self.mode() == Mode::Text && run.source.is_section() && is_at_rest && !is_after_way
     }
 
     /// Whether the open run belongs beside a listing of this preset: it is the listing's scenario,
@@ -136,18 +164,16 @@ impl Controller {
     /// Whether the open run can stay beside a part that has no run of the reader's.
     fn fits(&self, text_part: &TextPart) -> bool {
         let name = self.session.run.source.name.clone();
-        let is_at_figure = matches!(self.session.place, Place::Figure(_));
         match text_part {
             _ if self.session.tour().is_some() || self.session.attempt.is_some() => false,
             // The listing lights up the rules that the reader's run follows.
             TextPart::Rules { preset, scenario } => self.illustrates(preset, scenario),
             _ if self.is_changed() => false,
-            TextPart::Card(_) => false,
-            TextPart::Figure(figure) => self.fits_figure(figure),
-            // A figure opens its run at its own moment, which need not be the section's.
-            TextPart::Section(_) if is_at_figure && self.awaits_play() => false,
-            TextPart::Section(own) => name.as_ref() == Some(own),
-            TextPart::Opening => name.map(Place::Scenario) == Some(self.first_place()),
+            TextPart::Card(_) | TextPart::Figure(_) | TextPart::Section(_) => false,
+            TextPart::Opening => {
+                self.session.frame.is_none()
+                    && name.map(Place::Scenario) == Some(self.first_place())
+            }
         }
     }
 }

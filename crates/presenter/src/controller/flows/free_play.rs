@@ -46,7 +46,8 @@ impl Controller {
             && self.session.run.has_own_setup();
         let is_undescribed =
             self.is_free_play() && (self.session.run.title.is_empty() || is_senders_setup);
-        self.session.has_run_out() && (self.is_on_opening() || stands_still || is_undescribed)
+        let is_due = self.session.has_run_out() && self.frame_ahead_us().is_none();
+        is_due && (self.is_on_opening() || stands_still || is_undescribed)
     }
 
     /// Whether captions tell what came of faults. A scenario's own faults have its author's captions,
@@ -136,8 +137,13 @@ impl Controller {
 
     /// The label of the button that runs it again, if that is on offer.
     pub fn offer_to_run_again(&self) -> Option<&'static str> {
+        // A still has Play to show it again, but a fault may have come too late for it.
+        let may_repeat = match self.session.frame {
+            Some(_) => self.is_free_play() && self.is_changed(),
+            None => self.is_on_opening(),
+        };
         let is_offered = !self.session.player.is_playing()
-            && self.is_on_opening()
+            && may_repeat
             && self.session.has_run_out()
             && self.session.is_over();
         is_offered.then(|| match standing_faults(&self.session.run.timeline.borrow()).len() {
@@ -153,7 +159,8 @@ impl Controller {
         let has_ended = self.session.player.has_ended() && self.session.has_run_out()
             || self.offer_to_run_again().is_some()
             || offer.at_us.is_some_and(|at_us| self.session.run.now_us() >= at_us);
-        (has_ended && self.is_free_play() && !self.is_changed()).then_some(offer)
+        let is_untouched = self.is_free_play() && !self.is_changed();
+        (has_ended && is_untouched && self.session.frame.is_none()).then_some(offer)
     }
 
     pub(crate) fn take_offer(&mut self) -> Done {
@@ -180,13 +187,16 @@ impl Controller {
         } else {
             self.base_run().unwrap_or_else(|| self.session.run.reset())?
         };
-        let faults = standing_faults(&self.session.run.timeline.borrow());
+        let mut faults = standing_faults(&self.session.run.timeline.borrow());
 
         let view_state = self.session.view_state;
         self.open(self.variant(run), OldRun::Dropped)?;
         self.finish_replay()?;
         self.session.view_state = view_state;
 
+        // A scenario may open after some of them.
+        let given = standing_faults(&self.session.run.timeline.borrow());
+        faults.retain(|fault| !given.contains(fault));
         if !faults.is_empty() {
             return self.intervene(faults.into_iter().map(Intervention::Do).collect());
         }

@@ -13,6 +13,7 @@ mod experiments;
 pub mod external;
 pub mod figures;
 pub mod following;
+mod frames;
 mod free_play;
 pub mod help;
 mod keeping;

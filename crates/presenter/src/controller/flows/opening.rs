@@ -39,9 +39,10 @@ impl Controller {
         next
     }
 
-    /// A session for a variant of the open run, with the same place, view, note, and comparison.
+    /// A session for a variant of the open run, with the same place, frame, view, note, and comparison.
     pub(super) fn variant(&self, run: OpenRun) -> Session {
         let mut next = self.session.followed_by(self.session.place.clone(), run);
+        next.frame.clone_from(&self.session.frame);
         next.teach.clone_from(&self.session.teach);
         if self.session.has_algorithm_of(&next.run) {
             next.run.first.clone_from(&self.session.run.first);

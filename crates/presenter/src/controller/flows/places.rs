@@ -5,7 +5,6 @@ use super::opening::OldRun;
 use crate::controller::open_run::OpenRun;
 use crate::controller::source::OpenedBy;
 use crate::controller::{Controller, Done, Effect, Mode, Place, Session};
-use engine::sim::Position;
 use scenario::link::Source;
 
 impl Controller {
@@ -24,10 +23,7 @@ impl Controller {
             Place::Card(id) => return self.card_session(id),
             Place::Link(text) => return self.received_session(text, Source::Link),
             Place::Algorithm(index) => OpenRun::of_algorithm(self.topic, *index)?,
-            Place::Figure(figure) => {
-                let at = Position { time_us: figure.start_us, after: 0 };
-                self.named_at(&figure.scenario, at)?.opened_by(OpenedBy::Section)
-            }
+            Place::Figure(figure) => return self.still_session(place.clone(), &figure.frame()),
             Place::Scenario(name) if *place == self.first_place() => self.named(name)?,
             Place::Scenario(name) => self.named(name)?.opened_by(OpenedBy::Section),
             Place::OffCard(_) | Place::Elsewhere | Place::Before(_) => {
@@ -102,7 +98,12 @@ impl Controller {
         // A card tells of the try that is on the stage, so it can't have another.
         let old = if self.session.attempt.is_some() { OldRun::Previous } else { OldRun::Kept };
         self.effects.push(Effect::Focus("play".to_owned()));
-        self.open(self.original(&self.session.place)?, old)
+        let place = self.session.place.clone();
+        let next = match &self.session.frame {
+            Some(frame) => self.still_session(place, frame)?,
+            None => self.original(&place)?,
+        };
+        self.open(next, old)
     }
 
     /// The run that the open one has replaced by a new setup, until the reader's next move.

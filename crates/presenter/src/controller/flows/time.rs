@@ -21,6 +21,9 @@ const CHANGED_PAST: &str = "You changed the past. The original run is in the bra
 
 impl Controller {
     pub(crate) fn play(&mut self) -> Done {
+        if let Some(frame) = self.unwatched_still().cloned() {
+            return self.play_up_to(&frame);
+        }
         self.session.player.unpause();
         self.set_going(Trigger::Play)
     }
