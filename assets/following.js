@@ -3,6 +3,7 @@
 //
 // The program may start later, so the state stands in the page. The passage has `data-in-view`, and with no mark the text is about the
 // opening run. The text has `data-left-own` unless the reader is still where they last used the playground, which has their `data-heading`.
+// It has `data-other-card` while a card is in view that the stage does not belong to.
 
 import * as reading from "./following/reading.js";
 
@@ -41,6 +42,8 @@ import * as reading from "./following/reading.js";
       bottom: passage.getBoundingClientRect().bottom,
       rulesEnd: passage.querySelector(".pseudocode-links")?.getBoundingClientRect().top,
       isCard: passage.matches(".experiment"),
+      taskEnd: passage.querySelector(".experiment-body > p")?.getBoundingClientRect().bottom,
+      goalEnd: passage.querySelector(".experiment-goal")?.getBoundingClientRect().bottom,
     }));
     return { boxes, height: textHeight(), windowHeight: innerHeight, isAtTop: scrollY === 0 };
   };
@@ -83,8 +86,10 @@ import * as reading from "./following/reading.js";
     noteHeading();
     if (all.length === 0 || isTextCovered()) return;
 
-    const { state: next, tells } = reading.settled(state, measure());
+    const layout = measure();
+    const { state: next, tells } = reading.settled(state, layout);
     show(next);
+    text.toggleAttribute("data-other-card", reading.showsOtherCard(next, layout));
     if (tells) tell();
   };
   const settleSoon = () => {

@@ -21,6 +21,8 @@ const LISTING_LINE = 1 / 5;
  * @property {number} bottom Of its first element.
  * @property {number} [rulesEnd] Where a listing's rules end.
  * @property {boolean} [isCard]
+ * @property {number} [taskEnd] Where a card has said what to do.
+ * @property {number} [goalEnd] Where its goal ends.
  */
 
 /**
@@ -66,6 +68,15 @@ export function passageInView({ asked }, layout) {
   // A card outranks the figure or the section under it.
   const above = boxAt(layout, LEAVING_LINE);
   return (above?.isCard && isOnScreen(layout, above) ? above : reached)?.index;
+}
+
+/**
+ * Whether a card's instructions are in the window, while the stage has the run of a passage or a figure.
+ * @type {(state: State, layout: Layout) => boolean}
+ */
+export function showsOtherCard({ marked }, { boxes, height, isAtTop }) {
+  if (isAtTop || boxes.some((box) => box.index === marked && box.isCard)) return false;
+  return boxes.some(({ taskEnd = Infinity, goalEnd = 0 }) => taskEnd < height && goalEnd > height * LISTING_LINE);
 }
 
 /**

@@ -2,7 +2,7 @@
 
 use crate::coaching::{attempt, begin, play_until};
 use crate::keeping::reloaded;
-use crate::page::{Page, slugs};
+use crate::page::{Page, passage, slugs};
 use faultline::sim::{Choice, Intervention, NodeId};
 use presenter::action::{Action, Setting};
 use presenter::controller::{Effect, Help, Input, TextPart, UsedPart};
@@ -17,7 +17,7 @@ fn card(id: &str) -> Input {
 }
 
 fn section() -> Input {
-    Input::InView(TextPart::Section(RUN.to_owned()), UsedPart::Left)
+    Input::InView(TextPart::Section(passage(RUN)), UsedPart::Left)
 }
 
 fn crash(node: u16) -> Intervention {
@@ -55,7 +55,7 @@ fn the_first_move_counts_without_a_bet_or_a_press_on_the_card() {
 #[test]
 fn the_stage_moves_on_from_an_unfinished_try_only_once_its_card_has_left() {
     let mut page = begin("08", OTHER);
-    page.tell(Input::InView(TextPart::Section(RUN.to_owned()), UsedPart::InView));
+    page.tell(Input::InView(TextPart::Section(passage(RUN)), UsedPart::InView));
     assert!(page.experiment().is_some());
 
     page.tell(section());

@@ -1,6 +1,6 @@
 //! A figure and the stage are two views of one run.
 
-use crate::page::{Page, root, slugs};
+use crate::page::{Page, passage, root, slugs};
 use crate::parallel::all;
 use faultline::lessons::source::{Block, read_shaped};
 use faultline::sim::{Choice, Intervention, NodeId};
@@ -64,7 +64,7 @@ fn every_figure_brings_up_its_run_and_leads_to_its_end_without_earning_anything(
             scroll_to(&mut page, TextPart::Figure(figure.clone()));
             let (name, now_us) = page.pictured_moment().expect(&what);
             assert_eq!(name, figure.scenario, "{what}");
-            assert!(now_us >= figure.start_us && !page.session().view_state.playing, "{what}");
+            assert!(now_us == figure.end_us && !page.session().view_state.playing, "{what}");
 
             page.tell(Input::PressFigure(figure.clone(), figure.end_us));
             assert_eq!(page.pictured_moment(), Some((&*figure.scenario, figure.end_us)), "{what}");
@@ -75,39 +75,23 @@ fn every_figure_brings_up_its_run_and_leads_to_its_end_without_earning_anything(
 }
 
 #[test]
-fn play_goes_from_the_start_of_a_figure_to_its_end_and_the_next_play_goes_on() {
+fn a_figure_rests_at_its_end_and_play_goes_there_from_its_start() {
     let mut page = at_election();
-    assert_eq!(page.session().run.now_us(), election().start_us);
+    assert_eq!(page.session().run.now_us(), election().end_us);
     assert_eq!(page.session().view_state.phone_sheet, PhoneSheet::Collapsed);
 
-    page.play(PATIENCE_MS);
+    page.act(Action::Play);
+    assert_eq!(page.session().run.now_us(), election().start_us);
+    page.watch(PATIENCE_MS, |page| !page.session().view_state.playing);
     assert_eq!(page.pictured_moment(), Some((RUN, election().end_us)));
     page.play(10_000.0);
     assert!(page.session().run.now_us() > election().end_us);
 }
 
 #[test]
-fn a_worked_example_stays_beside_its_figure_unless_play_would_show_something_else() {
-    let mut page = Page::of(LESSON);
-    scroll_to(&mut page, TextPart::Section(RUN.to_owned()));
-    let example = Rc::clone(&page.session().run.timeline);
-    let opened_us = page.session().run.now_us();
-
-    let around = Figure { start_us: 0, end_us: opened_us + 1_000, ..election() };
-    scroll_to(&mut page, TextPart::Figure(around.clone()));
-    assert!(Rc::ptr_eq(&example, &page.session().run.timeline));
-    page.act(Action::SeekTime(opened_us + 2_000));
-    scroll_to(&mut page, TextPart::Figure(around));
-    assert!(Rc::ptr_eq(&example, &page.session().run.timeline), "it was watched");
-
-    let start_us = opened_us + 500_000;
-    scroll_to(&mut page, TextPart::Figure(Figure { start_us, end_us: start_us + 1, ..election() }));
-    assert_eq!(page.session().run.now_us(), start_us);
-}
-
-#[test]
 fn a_press_goes_to_its_moment_in_either_direction_and_raises_the_dock() {
     let mut page = at_election();
+    page.tell(Input::PressFigure(election(), 1_210_000));
     let run = Rc::clone(&page.session().run.timeline);
     for time_us in [1_280_000, 1_200_000] {
         page.tell(Input::PressFigure(election(), time_us));
@@ -152,17 +136,18 @@ fn an_experiment_is_answered_by_its_solution_or_by_an_earlier_visit_but_not_by_a
 fn a_section_takes_an_untouched_run_from_its_figure_back_to_its_own_opening() {
     let mut page = Page::of("06");
     let from_the_start =
-        Figure { scenario: "decided".to_owned(), start_us: 0, end_us: 100_000, ..election() };
+        Figure { scenario: "decided".to_owned(), start_us: 0, end_us: 50_000, ..election() };
     scroll_to(&mut page, TextPart::Figure(from_the_start));
-    assert_eq!(page.session().run.now_us(), 0);
+    assert_eq!(page.session().run.now_us(), 50_000);
 
-    scroll_to(&mut page, TextPart::Section("decided".to_owned()));
+    scroll_to(&mut page, TextPart::Section(passage("decided")));
     assert_eq!(page.session().run.now_us(), 100_000);
 }
 
 #[test]
 fn a_run_that_the_text_brings_up_waits_with_its_note_until_something_happens() {
-    let mut page = at_election();
+    let mut page = Page::of(LESSON);
+    scroll_to(&mut page, TextPart::Section(passage(RUN)));
     assert!(page.awaits_play());
     assert_eq!(page.session().run.said.as_ref().map(|said| &said.say), None);
 

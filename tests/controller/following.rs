@@ -1,6 +1,6 @@
 //! The picture follows the text, and never takes away what the reader is busy with.
 
-use crate::page::{Page, slugs};
+use crate::page::{Page, passage, slugs};
 use faultline::scenario::link;
 use faultline::sim::{Choice, Intervention, NodeId};
 use presenter::action::{Action, PhoneSheet, Walking};
@@ -17,7 +17,7 @@ fn scroll_to(text_part: TextPart) -> Input {
 }
 
 fn section(name: &str) -> Input {
-    scroll_to(TextPart::Section(name.to_owned()))
+    scroll_to(TextPart::Section(passage(name)))
 }
 
 fn listing(preset: &str, scenario: &str) -> Input {
@@ -90,7 +90,7 @@ fn a_busy_reader_keeps_their_run_until_show_this_resumes_the_following() {
             assert!(Rc::ptr_eq(&kept, &page.session().run.timeline), "{what}");
         }
 
-        page.tell(Input::ShowThis(RUN.to_owned()));
+        page.tell(Input::ShowThis(passage(RUN)));
         assert_eq!(page.followed_run(), Some(RUN), "{what}");
         page.tell(scroll_to(TextPart::Opening));
         assert_eq!(page.followed_run(), Some(opening.as_str()), "{what}");
@@ -127,7 +127,7 @@ fn a_listing_replaces_the_lessons_other_runs_of_its_algorithm() {
 fn a_playing_run_gives_way_once_its_passage_has_left_the_screen() {
     let mut page = Page::of(LESSON);
     crash_a_node(&mut page);
-    page.tell(Input::InView(TextPart::Section(RUN.to_owned()), UsedPart::InView));
+    page.tell(Input::InView(TextPart::Section(passage(RUN)), UsedPart::InView));
     assert!(page.session().view_state.playing);
 
     page.tell(section(RUN));

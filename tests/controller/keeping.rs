@@ -3,7 +3,7 @@
 use crate::checked::Checked;
 use crate::every_lesson::{in_each_experiment, in_each_lesson};
 use crate::guidance::{follow, set_up};
-use crate::page::Page;
+use crate::page::{Page, passage};
 use faultline::sim::timeline::Entry;
 use faultline::sim::{
     Argument, Choice, CommandCall, CommandId, Intervention, NodeId, Position, Scope,
@@ -122,7 +122,7 @@ fn a_reload_keeps_every_branch_and_the_note() {
 fn a_run_that_the_text_has_set_aside_is_still_on_offer_after_two_reloads() {
     let mut page = with_a_crash("08");
     let own = events(&page);
-    page.tell(Input::InView(TextPart::Section("bully-elects".to_owned()), UsedPart::Left));
+    page.tell(Input::InView(TextPart::Section(passage("bully-elects")), UsedPart::Left));
     assert_eq!(address(&page), None);
 
     let mut page = reloaded(&reloaded(&page));

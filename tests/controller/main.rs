@@ -28,6 +28,7 @@ mod experiments;
 mod figures;
 mod following;
 mod forms;
+mod frames;
 mod free_play;
 mod grading;
 mod guidance;

@@ -1,7 +1,7 @@
 //! Who leads a run, whose it is, and who made its moves.
 
 use crate::keeping::{received, reloaded};
-use crate::page::{Page, views};
+use crate::page::{Page, passage, views};
 use faultline::lessons::views::View;
 use faultline::scenario::compare::Difference;
 use faultline::sim::{Choice, Intervention, NodeId};
@@ -17,7 +17,7 @@ fn scroll_to(part: TextPart) -> Input {
 }
 
 fn section(name: &str) -> Input {
-    scroll_to(TextPart::Section(name.to_owned()))
+    scroll_to(TextPart::Section(passage(name)))
 }
 
 fn crash(node: u16) -> Action {

@@ -2,6 +2,7 @@
 
 use faultline::class::{Offer, offers};
 use faultline::lessons::LessonData;
+use faultline::lessons::frame::Frame;
 use faultline::lessons::objective::Objective;
 use faultline::lessons::path::FALLACIES;
 use faultline::lessons::source::length::plain;
@@ -11,16 +12,18 @@ use faultline::lessons::source::tries::{self, Row};
 use faultline::lessons::source::views::read_views;
 use faultline::lessons::source::{Block, folders, inner_folders, read_shaped};
 use faultline::lessons::views::Views;
+use faultline::scenario::link;
 use faultline::scenario::search::task::Work;
 use faultline::sim::{Intervention, MessageId};
 use faultline::topics::topic;
 use faultline::ui::pages::start::install_drawers;
 use presenter::action::{Action, Exploring};
-use presenter::controller::{Controller, Effect, Input};
+use presenter::controller::{Controller, Effect, Input, Mode};
 use std::collections::BTreeMap;
 use std::ops::Deref;
 use std::path::{Path, PathBuf};
 use std::rc::Rc;
+use std::slice;
 use std::sync::{LazyLock, OnceLock};
 
 /// The time between two frames, in milliseconds.
@@ -125,6 +128,12 @@ fn apart<R: Send>(work: impl FnOnce() -> R + Send) -> R {
     done.unwrap_or_else(|why| std::panic::resume_unwind(why))
 }
 
+/// The id of a passage that rests where this scenario opens. A [`Page`] has one for every scenario, so
+/// that a test does not depend on the frames that authors choose.
+pub fn passage(scenario: &str) -> String {
+    format!("{scenario}.opening")
+}
+
 /// A controller, with the effects that it has asked for.
 pub struct Page {
     pub controller: Controller,
@@ -171,8 +180,13 @@ impl Page {
         page
     }
 
-    pub fn with(lesson: LessonData, views: Views) -> Page {
+    pub fn with(lesson: LessonData, mut views: Views) -> Page {
         let topic = topic(lesson.number).unwrap();
+        for run in &lesson.scenarios {
+            let open_us =
+                link::decode(&run.link, slice::from_ref(topic)).unwrap().moment.at.time_us;
+            views.frames.push(Frame::new(&passage(&run.id), &run.id, open_us, open_us));
+        }
         install_drawers(topic);
         Page::around(Controller::new(Rc::new(lesson), Rc::new(views), topic).unwrap())
     }
@@ -250,6 +264,12 @@ impl Page {
     }
 
     /// The index of the algorithm's param of this name.
+    /// The scenario that is shown as the text has brought it up.
+    pub fn followed_run(&self) -> Option<&str> {
+        let is_followed = self.mode() == Mode::Text && self.session().panels.tool().is_none();
+        self.session().run.source.name.as_deref().filter(|_| is_followed)
+    }
+
     pub fn param(&self, name: &str) -> u16 {
         let specs = self.session().run.timeline.borrow().setup().algorithm.params();
         specs.iter().position(|spec| spec.name == name).unwrap().try_into().unwrap()

@@ -1,7 +1,7 @@
 //! Each place keeps its run, and answers alike before and after a reload.
 
 use crate::keeping::{received, reloaded};
-use crate::page::Page;
+use crate::page::{Page, passage};
 use faultline::sim::timeline::Entry;
 use faultline::sim::{Choice, Intervention, NodeId, Status};
 use presenter::action::{Action, Setting, Walking};
@@ -21,7 +21,7 @@ fn card(id: &str) -> TextPart {
 }
 
 fn section(name: &str) -> TextPart {
-    TextPart::Section(name.to_owned())
+    TextPart::Section(passage(name))
 }
 
 fn scroll(page: &mut Page, part: TextPart) {

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { START, askedFor, passageInView, settled, usedHere } from '../../assets/following/reading.js';
+import { START, askedFor, passageInView, settled, showsOtherCard, usedHere } from '../../assets/following/reading.js';
 
 const [SECTION, CARD, FIGURE, LISTING, LAST] = [0, 1, 2, 3, 4];
 const TEXT = [
@@ -25,6 +25,19 @@ test('a passage counts once it begins in the upper half, and reaches to the next
 
 test('a card outranks the figure under it, and a listing the section under it, until little of it is left', () => {
   assert.deepEqual([2290, 2310, 4500, 4540].map((y) => passageInView(START, at(y))), [CARD, FIGURE, LISTING, LAST]);
+});
+
+/** A section, and under it a card whose instructions end here, in a window of 1,000 px. */
+const aboveCard = (taskEnd) => ({
+  boxes: [{ index: SECTION, top: 100, bottom: 100 }, { index: CARD, top: taskEnd - 120, bottom: taskEnd + 300, isCard: true, taskEnd, goalEnd: taskEnd + 200 }],
+  height: 1000,
+  windowHeight: 1000,
+  isAtTop: false,
+});
+
+test('a card stands beside another run from when its instructions show until it takes the stage', () => {
+  const isOther = (layout) => showsOtherCard(settled(START, layout).state, layout);
+  assert.deepEqual([1100, 900, 600].map((y) => isOther(aboveCard(y))), [false, true, false]);
 });
 
 test('the playground hears of each passage once', () => {

@@ -41,6 +41,46 @@ fn a_section_names_its_run_at_no_cost_in_words() {
 }
 
 #[test]
+fn a_section_names_its_frame_and_each_frame_has_an_id_of_its_own() {
+    let blocks = "::: run start\n:::\n\n::: run start\nat = \"170 ms\"\nlater = \"5 ms\"\n\
+                  say = \"The receipt is on its way.\"\nlook = [\"node 1\"]\n:::\n";
+    let read = with("frame", blocks);
+    let (html, _) = rendered(&read, read.shape.runs[1].0);
+    let [start, later] = &read.shape.frames[..2] else { panic!("{:?}", read.shape.frames) };
+
+    assert!(html.contains("data-frame=\"start.2\""), "{html}");
+    assert!(!start.has_way() && start.say.is_empty());
+    assert_eq!((later.from_us, later.at_us), (start.at_us, 175_000));
+    assert_eq!(later.say, "The receipt is on its way.");
+    assert_eq!(later.look, ["node 1"]);
+}
+
+#[test]
+fn a_frame_that_cannot_be_shown_is_refused_with_its_cause() {
+    for (fields, cause) in [
+        ("at = \"170 ms\"", "`say`"),
+        ("from = \"2 s\"\nat = \"1 s\"", "`at` lies before"),
+        ("at = \"charged-twise\"", "charged-twice"),
+        ("sya = \"Oops.\"", "sya"),
+    ] {
+        let said =
+            with("bad-frame", &format!("::: run start\n{fields}\n:::\n")).mistakes.to_string();
+        assert!(said.contains(cause), "{fields}: {said}");
+    }
+}
+
+#[test]
+fn a_formula_has_no_space_at_which_a_line_could_break() {
+    let read = with(
+        "formula",
+        "\n::: run start\n:::\n\nIt takes *n*/(*n* + 1) of all keys, if R + W > N.\n",
+    );
+    let (html, _) = rendered(&read, read.shape.runs[0].0 + 1);
+    let html = html.replace('\u{a0}', "~");
+    assert!(html.contains("</em>~+~1) of all keys, if R~+~W~&gt;~N."), "{html}");
+}
+
+#[test]
 fn a_picture_that_answers_an_experiment_is_covered() {
     let answering = |id| draft("answers", ("from = ", &format!("answers = \"{id}\"\nfrom = ")));
     let read = answering("b");

@@ -125,8 +125,12 @@ impl Shown {
         self.followed = followed.map(str::to_owned);
         for section in page::all(".section-run") {
             let is_shown = section.get_attribute("data-frame") == self.followed;
-            // The attribute name is a valid one.
-            let _ = section.toggle_attribute_with_force("data-shown", is_shown);
+            // Style sheets find the passage as what follows its block, and a preset wraps its line.
+            let preset = section.closest(".preset").ok().flatten();
+            for block in preset.into_iter().chain([section]) {
+                // The attribute name is a valid one.
+                let _ = block.toggle_attribute_with_force("data-shown", is_shown);
+            }
         }
     }
 }

@@ -5,7 +5,7 @@
 use super::{caption, cut_off};
 use crate::every_lesson::in_each_folder;
 use crate::in_motion::Seen;
-use crate::page::{Page, is_recording, root, slugs_with_fallacies, views};
+use crate::page::{Page, is_recording, passage, root, slugs_with_fallacies, views};
 use faultline::lessons::path;
 use faultline::lessons::source::read_shaped;
 use faultline::sim::{Choice, Intervention, NodeId};
@@ -46,7 +46,7 @@ impl Run<'_> {
         let presets = &views(self.slug).presets;
         match presets.iter().find(|preset| preset.scenario.as_deref() == Some(self.scenario)) {
             Some(preset) => page.act(Action::Algorithm(preset.id.clone())),
-            None => page.tell(Input::ShowThis(self.scenario.to_owned())),
+            None => page.tell(Input::ShowThis(passage(self.scenario))),
         }
         page
     }

@@ -38,7 +38,7 @@ pub(super) fn read(id: &str, script: &Script, fields: &mut Fields<'_>) -> Result
     }
 
     if frame.at_us < frame.from_us {
-        return Err(fields.mistake("`at` lies before the run opens: give an earlier `from`."));
+        return Err(fields.mistake("`at` lies before the start of Play: give an earlier `from`."));
     }
     tour::play(&mut timeline, frame.at_us).map_err(|says| fields.mistake(says))?;
 

@@ -31,6 +31,8 @@ const SIGNS: &[&str] = &["leader", "candidate", "follower", "down", "paused", "n
 /// Pages other than lessons that a link may name.
 const PAGES: &[&str] =
     &["fallacies", "glossary", "judge", "outages", "review", "sandbox", "workbench"];
+/// The signs that join the terms of a formula.
+const OPERATORS: &str = "=≈≠<>≤≥+−×/";
 
 /// Renders the parts of one lesson, and remembers what it saw.
 pub struct Renderer<'a> {
@@ -187,7 +189,7 @@ impl<'a> Renderer<'a> {
                 Event::End(TagEnd::Link) => out.push(html(link_ends.pop().unwrap_or_default())),
                 Event::Text(text) if !in_code => {
                     let text = self.figures(&text, offset, mistakes);
-                    out.push(Event::Text(text.into()));
+                    out.push(Event::Text(with_whole_formulas(text).into()));
                 }
                 other => out.push(other),
             }
@@ -330,6 +332,13 @@ impl<'a> Renderer<'a> {
             }
         }
     }
+}
+
+/// Puts no-break spaces around operators, so that a formula stays on one line.
+fn with_whole_formulas(text: String) -> String {
+    OPERATORS.chars().fold(text, |text, operator| {
+        text.replace(&format!(" {operator} "), &format!("\u{a0}{operator}\u{a0}"))
+    })
 }
 
 /// Gives each cell of a table its column's name, so that a narrow page can show a row as a list.

@@ -2,7 +2,7 @@
 
 use crate::pages::home::Written;
 use crate::pages::icons::rock;
-use crate::pages::{capstone, conclusion, numbered_lessons, portraits, routes};
+use crate::pages::{capstone, conclusion, numbered_lessons, portraits};
 use faultline::class::duration;
 use faultline::lessons::path::{self, EPILOGUE, PATH, Part, Stop};
 use faultline::lessons::source::Lesson;
@@ -17,10 +17,7 @@ pub fn section(written: &Written<'_>) -> Markup {
     html! {
         section class="path lessons" id="path" {
             h2 { (numbered_lessons().count()) " lessons in seven parts" }
-            p {
-                "In order, they take " (duration(minutes)) ". Or take six in an evening: "
-                (routes::links())
-            }
+            p { "In order, they take " (duration(minutes)) "." }
             ol class="parts" {
                 @for (number, part) in (1..).zip(PATH) {
                     li class="part" id={ "part-" (number) } data-strat=(number) {

@@ -189,12 +189,13 @@ pub fn turns(slug: &str) -> Markup {
     html! { @for (route, place) in through(slug) { (route.turn(place)) } }
 }
 
-/// A link that starts each route, for the end of a sentence.
+/// A button that starts each route.
 pub fn links() -> Markup {
     html! {
-        @for (index, route) in ROUTES.iter().enumerate() {
-            @if index > 0 { " · " }
-            a href={ "./" (route.page_at(0).0) } data-choose-route=(route.id) { (route.title) }
+        @for route in &ROUTES {
+            a class="btn" href={ "./" (route.page_at(0).0) } data-choose-route=(route.id) {
+                (route.title)
+            }
         }
     }
 }
