@@ -169,10 +169,10 @@ impl Session {
     pub fn is_hurried(&self) -> bool {
         match SPEEDS.get(usize::from(self.view_state.speed)) {
             Some((times, per, _)) => times >= per && self.player.is_playing(),
-            None => {
-                self.is_winding()
-                    && self.director.span().is_some_and(|span| span.real_ms < GLIDE_MS)
-            }
+            None => self.director.span().is_some_and(|span| {
+                let is_crowded = span.is_crowded && self.player.is_playing();
+                is_crowded || self.is_winding() && span.real_ms < GLIDE_MS
+            }),
         }
     }
 

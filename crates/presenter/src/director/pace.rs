@@ -27,6 +27,12 @@ const SLOWDOWN_MAX: f64 = 35.0;
 /// A long chance passes this many times slower than real time, for up to this many real milliseconds.
 const CHANCE_SLOWDOWN: f64 = 3.0;
 const CHANCE_MS_MAX: f64 = 4_000.0;
+/// The least time between two changes that a person can follow, in real milliseconds.
+const CHANGE_MS: f64 = 450.0;
+/// Changes that are closer than this are seen as one.
+const TOGETHER_MS: f64 = 100.0;
+/// The most time that a whole run gains so that its changes stand apart.
+const APART_MS_MAX: f64 = 4_000.0;
 
 /// The time between two events, which passes at one rate.
 #[derive(Clone, Copy, Default)]
@@ -41,6 +47,8 @@ pub struct Span {
     pub is_featured: bool,
     /// Whether it is hurried through.
     pub is_wound: bool,
+    /// Whether its changes come faster than a person can follow.
+    pub is_crowded: bool,
 }
 
 impl Span {
@@ -157,6 +165,43 @@ impl Pace {
         }
     }
 
+    /// Keeps the changes at these moments to about two a second. If there are too many for that, the
+    /// stretch that has them is crowded. `share` is the segment's part of the run.
+    pub fn keep_apart(&mut self, changes_us: &[u64], share: f64) {
+        let gaps = self.short_gaps(changes_us);
+        let lacking_ms: f64 = gaps.iter().map(|(_, real_ms)| CHANGE_MS - real_ms).sum();
+        if lacking_ms <= APART_MS_MAX * share {
+            for (within, real_ms) in gaps {
+                self.spans[within].iter_mut().for_each(|span| span.real_ms *= CHANGE_MS / real_ms);
+            }
+        } else if let Some(((first, _), (last, _))) = gaps.first().zip(gaps.last()) {
+            let stretch = &mut self.spans[first.start..last.end];
+            // A few close pairs in a calm stretch are no reason to give up gliding.
+            let stretch_ms: f64 = stretch.iter().map(|span| span.real_ms).sum();
+            let is_crowded = stretch_ms < CHANGE_MS * gaps.len() as f64;
+            stretch.iter_mut().for_each(|span| span.is_crowded = is_crowded);
+        }
+    }
+
+    /// The spans between each two changes that follow too soon, with the time that they take.
+    fn short_gaps(&self, changes_us: &[u64]) -> Vec<(Range<usize>, f64)> {
+        let mut gaps = Vec::new();
+        let mut start = 0;
+        let mut real_ms = f64::INFINITY;
+        for (index, span) in self.spans.iter().enumerate() {
+            real_ms += span.real_ms;
+            if real_ms < TOGETHER_MS || changes_us.binary_search(&span.to_us).is_err() {
+                continue;
+            }
+            if real_ms < CHANGE_MS {
+                gaps.push((start..index + 1, real_ms));
+            }
+            start = index + 1;
+            real_ms = 0.0;
+        }
+        gaps
+    }
+
     /// Gets to the first message within one idle wait, however many timers fire before it.
     pub fn skip_to(&mut self, first_us: u64) {
         let before = self.within(0, first_us);
@@ -185,6 +230,40 @@ impl Pace {
             span.real_ms = (share * budget_ms).max(least_ms);
             span.is_wound |= is_flow && least_ms < EASE_MS / FLOW_FACTOR;
             least_ms *= EASE_DECAY;
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// So many changes, a millisecond apart in the run and `real_ms` apart on the screen, once they are kept apart.
+    fn kept_apart(changes: u64, real_ms: f64) -> Vec<Span> {
+        let times_us = Vec::from_iter((0..=changes).map(|change| change * 1_000));
+        let mut pace = Pace::between(times_us.clone());
+        pace.spans.iter_mut().for_each(|span| span.real_ms = real_ms);
+        pace.keep_apart(&times_us, 1.0);
+        pace.spans.split_off(1)
+    }
+
+    #[test]
+    fn a_few_quick_changes_are_slowed_to_two_a_second() {
+        let spans = kept_apart(6, 150.0);
+        assert!(spans.iter().all(|span| span.real_ms == CHANGE_MS && !span.is_crowded));
+    }
+
+    #[test]
+    fn many_quick_changes_keep_their_time_and_are_crowded() {
+        let spans = kept_apart(60, 150.0);
+        assert!(spans.iter().all(|span| span.real_ms == 150.0 && span.is_crowded));
+    }
+
+    #[test]
+    fn changes_that_are_far_apart_or_seen_as_one_keep_their_time() {
+        for (changes, real_ms) in [(60, 600.0), (3, 20.0)] {
+            let spans = kept_apart(changes, real_ms);
+            assert!(spans.iter().all(|span| span.real_ms == real_ms && !span.is_crowded));
         }
     }
 }

@@ -368,6 +368,7 @@ impl Planner {
         } else {
             pace.skip_to(first_sent_us);
             self.wait_for_timers(&mut pace, &plan.moments);
+            pace.keep_apart(&self.changes_us(), share);
         }
 
         // A reader who has only pressed Play must see something move at once.
@@ -376,6 +377,13 @@ impl Planner {
             pace.skip_to(first_sent_us);
         }
         plan.spans = pace.spans;
+    }
+
+    /// When the algorithm's facts come true in this segment, in order.
+    fn changes_us(&self) -> Vec<u64> {
+        let fired = self.ahead.fired();
+        let first = fired.partition_point(|fired| fired.time_us < self.from_us);
+        fired[first..].iter().map(|fired| fired.time_us).collect()
     }
 
     /// How many times slower than real time a steady run passes, if that is a pace that can be followed.
