@@ -46,6 +46,7 @@
       if (button.dataset.ask === "keep all") navigator.storage?.persist?.();
       registration.active.postMessage(button.dataset.ask);
     });
+    if (document.querySelector(".still")?.checkVisibility()) active.postMessage("keep stills");
     active.postMessage("visit");
     // A page that has renewed itself is there before its worker.
     workers.addEventListener("controllerchange", () => workers.controller?.postMessage("keep page"));

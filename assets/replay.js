@@ -36,7 +36,7 @@
     successors.set(part, () => live.querySelector(`.stage [data-id="${part.getAttribute("data-for")}"]`));
   }
   // "Show this" stays in the page.
-  for (const button of document.querySelectorAll(".section-run > button")) successors.set(button, () => button);
+  for (const button of document.querySelectorAll("[data-frame] > button")) successors.set(button, () => button);
 
   /** As the page was written: a browser may translate them later. */
   const playLabels = new Map([...live.querySelectorAll(PLAY)].map((button) => [button, button.getAttribute("aria-label")]));

@@ -1,5 +1,6 @@
 // Makes the site work offline. The page writer puts before this text what the build consists of: VERSION, FILES (bytes and digest by
-// path) and PROGRAMS (what only the page of that address loads). Pages and looks are kept at once, a program when its page is visited.
+// path) and PROGRAMS (what only the page of that address loads). Pages and looks are kept at once, a program when its page is visited,
+// and a lesson's stills when a page shows them.
 //
 // It hands out one build, and no byte of another: a file is served only if it has the build's digest, whether it comes from a cache or
 // from the host. A new build is another worker. It fills a cache of its own, whole, before it takes over; and it takes over when no page
@@ -12,7 +13,7 @@ const CACHES = `faultline ${SCOPE} `;
 /** The caches of builds whose pages ask for the new build when they miss a part (assets/renewal.js). */
 const RENEWING = `${CACHES}renewing `;
 const MINE = RENEWING + VERSION;
-/** Across builds: the pages whose programs the reader has, or wants all to have. */
+/** Across builds: the pages whose programs the reader has, or wants all to have, and the stills that they have. */
 const WANTED = `${CACHES}wanted`;
 const EVERY_PAGE = `${SCOPE}?every-page`;
 /** In the cache of a build that the host no longer has. */
@@ -22,7 +23,10 @@ const IS_WORKSHOP = ["localhost", "127.0.0.1", "[::1]"].includes(location.hostna
 const LANES = 4;
 
 const ALL = Object.keys(FILES);
-const LATER = new Set(Object.values(PROGRAMS).flat());
+/** A lesson's pictures for a phone, in its folder. */
+const STILLS = "stills.json";
+const ALL_STILLS = ALL.filter((path) => path.endsWith(`/${STILLS}`));
+const LATER = new Set([...Object.values(PROGRAMS).flat(), ...ALL_STILLS]);
 
 const isMine = (path) => Object.hasOwn(FILES, path);
 /** An address with a stray % cannot be decoded. It names no file of the build, so the host answers it. */
@@ -95,9 +99,10 @@ async function keep(paths, { tell = () => undefined, isOver = () => false } = {}
 async function install() {
   await keep(ALL.filter((path) => !LATER.has(path)));
   const wanted = (await (await caches.open(WANTED)).keys()).map(({ url }) => url);
-  const pages = Object.keys(PROGRAMS).filter((page) => wanted.includes(EVERY_PAGE) || wanted.includes(SCOPE + page));
+  const isWanted = (/** @type {string} */ path) => wanted.includes(EVERY_PAGE) || wanted.includes(SCOPE + path);
+  const programs = Object.keys(PROGRAMS).filter(isWanted).flatMap((page) => PROGRAMS[page]);
   try {
-    await keep(pages.flatMap((page) => PROGRAMS[page]));
+    await keep([...programs, ...ALL_STILLS.filter(isWanted)]);
   } catch (error) {
     // Where there is no room for them beside the old ones, a new build still comes.
     if (error.name !== "QuotaExceededError") throw error;
@@ -211,6 +216,13 @@ const ASKED = {
       await keep(PROGRAMS[page]).catch(() => undefined);
     }
     await tell();
+  },
+  /** A page has stills in its text. It may have fetched them before this worker was there. */
+  async "keep stills"({ source }) {
+    const path = pathOf(new URL(STILLS, source.url));
+    if (!isMine(path)) return;
+    await (await caches.open(WANTED)).put(SCOPE + path, new Response());
+    await keep([path]).catch(() => undefined);
   },
   async "keep all"() {
     if (isBusy) return;

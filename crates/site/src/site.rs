@@ -6,7 +6,7 @@ use crate::pages::report::Repository;
 use crate::pages::template::Template;
 use crate::pages::{
     crawlers, designs, exercises, judge_page, loading, lost, portraits, pseudocode, rules, search,
-    teach, workbench,
+    stills, teach, workbench,
 };
 use crate::{bundle, splitter, variable, write};
 use faultline::class::Catalog;
@@ -152,6 +152,9 @@ impl Site {
     }
 
     fn write_page(&self, page: &Page) -> Result<(), String> {
+        if let Some(pictures) = &page.stills {
+            write(&self.folder.join(page.address()).join(stills::FILE), pictures)?;
+        }
         write(&self.folder.join(&page.file), &self.template.fill(page, &self.folder)?)
     }
 }

@@ -13,6 +13,11 @@ pub const STAGE_AT_FIRST: (f32, f32) = (723.0, 544.0);
 /// The same for the diagram.
 pub const DIAGRAM_AT_FIRST: (f32, f32) = (700.0, 160.0);
 
+/// The size that [`use_size`] assumes within a prerendered part whose room is known.
+#[cfg(not(target_arch = "wasm32"))]
+#[derive(Clone, Copy, PartialEq)]
+pub struct Room(pub (f32, f32));
+
 /// Watches the size of an element for as long as it lives.
 pub struct SizeWatch {
     observer: ResizeObserver,
@@ -48,6 +53,8 @@ impl Drop for SizeWatch {
 /// Inner width and height of an element, as they are now; `at_first` until it is measured.
 #[hook]
 pub fn use_size(node: &NodeRef, at_first: (f32, f32)) -> (f32, f32) {
+    #[cfg(not(target_arch = "wasm32"))]
+    let at_first = use_context::<Room>().map_or(at_first, |Room(size)| size);
     let size = use_state_eq(|| at_first);
     {
         let (node, size) = (node.clone(), size.clone());

@@ -13,9 +13,9 @@ use crate::ui::pages::start::install_drawers;
 use crate::ui::pages::{designs, puzzle};
 use crate::ui::pictures::history::{self, HistoryPanel};
 use crate::ui::pictures::stage::portrait;
-use crate::ui::playground::{Playground, PlaygroundProps, card};
-use presenter::controller::Controller;
+use crate::ui::playground::{Playground, PlaygroundProps, card, still};
 use presenter::controller::open_run::OpenRun;
+use presenter::controller::{Controller, Input};
 use std::collections::BTreeMap;
 use std::future::Future;
 use std::pin::pin;
@@ -46,6 +46,34 @@ pub fn of(lesson: LessonData, views: Views, topic: &'static Topic) -> Option<Sti
     let controls = parts.map(|(id, html)| Some((id, of_html(html)?))).collect::<Option<_>>()?;
     let playground = draw::<Playground>(PlaygroundProps { lesson, views, topic, host: None })?;
     Some(Still { playground, controls })
+}
+
+/// The picture of a frame, for a phone's text.
+pub struct FramePicture {
+    /// Its markup, which needs the site's style sheet and sprite.
+    pub html: String,
+    /// Its width and height in CSS pixels.
+    pub size: (f32, f32),
+}
+
+/// The pictures of the frames with these ids, as the stage shows them to a reader who has placed no
+/// bet. A frame that can't be drawn is left out.
+pub fn of_frames(
+    lesson: LessonData,
+    views: Views,
+    topic: &'static Topic,
+    ids: &[&str],
+) -> Result<BTreeMap<String, FramePicture>, String> {
+    install_drawers(topic);
+    let mut state = Controller::new(Rc::new(lesson), Rc::new(views), topic)?;
+    let draw = |id: &&str| {
+        state.handle(Input::ShowThis((*id).to_owned()));
+        state.session().frame.as_ref().filter(|frame| frame.id == *id)?;
+        let (html, height) = still::view(&state)?;
+        let picture = FramePicture { html: of_html(html)?, size: (still::WIDTH, height) };
+        Some(((*id).to_owned(), picture))
+    };
+    Ok(ids.iter().filter_map(draw).collect())
 }
 
 /// The card and the first picture of a puzzle's first variant; `None` if they cannot be drawn.

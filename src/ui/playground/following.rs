@@ -17,7 +17,7 @@ pub fn listen(tell: Callback<Input>) -> Vec<EventListener> {
     // The reader may have pressed a figure while the program was loading.
     tell_of_figure_press(&tell);
 
-    let buttons = page::all(".section-run > button");
+    let buttons = page::all("[data-frame] > button");
     let presses = buttons.iter().filter_map(|button| {
         let id = button.parent_element()?.get_attribute("data-frame")?;
         let tell = tell.clone();

@@ -81,6 +81,8 @@ fn phone_sheet(state: &Controller, act: &Callback<Action>) -> Html {
     let words = match &state.session().run.said {
         _ if is_open => "Text".into(),
         _ if let Some(seen) = state.session().local_view() => seen.thought.clone().into(),
+        // The frame's sentence is in the text already, under its still.
+        _ if state.still().is_some() => Rc::clone(&state.session().run.title).into(),
         Some(said) if said.is_outdated() => format!("{} {}", said.lead, said.say).into(),
         Some(said) => AttrValue::from(said.say.clone()),
         None if state.session().run.source.is_section() || state.session().attempt.is_some() => {
@@ -211,7 +213,7 @@ fn caption_props(state: &Controller) -> CaptionStripProps {
 }
 
 /// What panels are given. It changes only with an event, and not when a menu opens.
-fn panels(state: &Controller, split: Option<&SplitView>, wires: &Wires) -> PanelsProps {
+pub(super) fn panels(state: &Controller, split: Option<&SplitView>, wires: &Wires) -> PanelsProps {
     let (run, view_state, act) = match split.filter(|split| split.shown == Side::Other) {
         Some(split) => {
             (split.there.clone(), split.look_of_other(state.session().view_state), &wires.on_other)

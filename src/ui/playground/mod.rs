@@ -1,7 +1,6 @@
 //! The playground in the page: hands input to its [`Controller`], draws the controller's state, and
 //! performs its effects.
 
-mod achievement;
 mod address;
 mod algorithms;
 pub mod banner;
@@ -28,6 +27,8 @@ mod promise;
 pub mod questions;
 pub mod split_view;
 pub mod start;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod still;
 mod tabs;
 pub mod task;
 mod title;

@@ -86,6 +86,17 @@ fn buttons_in_band(run: &Run) -> u8 {
     verbs::repair_count(run, world) + u8::from(has_own)
 }
 
+/// The run, with what the caption and the director point out in it.
+pub fn told_run(state: &Controller, is_alone: bool) -> Run {
+    let mut run = state.session().run.handle();
+    // The director features messages of this run alone, which would make equal runs look different.
+    if is_alone {
+        run.featured = state.session().featured();
+    }
+    run.subjects = Subjects::of(state).into();
+    run
+}
+
 /// The picture `shown`, which is the stage if `None`. In a comparison, `other_stage` stands beside it.
 pub fn view(
     state: &Controller,
@@ -94,14 +105,9 @@ pub fn view(
     panels: &PanelsProps,
     act: &Callback<Action>,
 ) -> Html {
-    let mut run = state.session().run.handle();
-    // The director features messages of this run alone, which would make equal runs look different.
-    if other_stage.is_none() {
-        run.featured = state.session().featured();
-    }
+    let mut run = told_run(state, other_stage.is_none());
     run.solution = state.pending_solution();
     run.has_local_view = true;
-    run.subjects = Subjects::of(state).into();
     run.explains = state.can_ask();
     if let (Some(attempt), Some(_)) = (&state.session().attempt, state.session().view_state.menu)
         && attempt.is_guided(&state.session().run.timeline.borrow())

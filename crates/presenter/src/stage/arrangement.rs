@@ -16,7 +16,7 @@ use engine::sim::{Layout, Names, NodeId, Shape, World};
 /// Above this many links, only those in an unusual state are drawn.
 const LINKS_DRAWN_MAX: usize = 91;
 /// The band at the top that belongs to the buttons and the promise.
-pub(super) const BAND: f32 = 38.0;
+pub const BAND: f32 = 38.0;
 /// How far the signs at a card's corners stick out.
 const RIM: f32 = 8.0;
 /// The size of a typical message.

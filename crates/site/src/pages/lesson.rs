@@ -7,7 +7,7 @@ use crate::pages::icons::icon;
 use crate::pages::page::{self, Page, Runs};
 use crate::pages::portraits::{self, Portrait};
 use crate::pages::widgets::{Opening, playground, turn_to, turn_to_path};
-use crate::pages::{capstone, contents, evidence, folds, pseudocode, routes};
+use crate::pages::{capstone, contents, evidence, folds, pseudocode, routes, stills};
 use faultline::lessons::LessonData;
 use faultline::lessons::path::{self, Stop};
 use faultline::lessons::source::Lesson;
@@ -29,6 +29,7 @@ pub fn page(
     lessons: &BTreeMap<String, Lesson>,
 ) -> Result<Page, String> {
     let slug = &lesson.data.slug;
+    let views = &stills::with_opening(lesson, views);
     let data = page::data(&(&lesson.data, views))
         .ok_or_else(|| format!("{slug}: the playground's data cannot be written."))?;
     let still = first_picture(&lesson.data, views)?;
@@ -46,6 +47,7 @@ pub fn page(
         None => html::replace_starts(&text.unfolded()?, &[LINKS_TO_LESSONS]),
     };
     let text = pseudocode::with_links(text, slug, shape)?;
+    let stills::Illustrated { text, pictures } = stills::illustrate(&text, lesson, views)?;
     let body = html! {
         main class="lesson" id="main" {
             article class="prose" {
@@ -62,6 +64,7 @@ pub fn page(
     Ok(Page {
         data: Some(data),
         portrait: Some(Portrait::of_lesson(root, lesson)?),
+        stills: Some(pictures),
         runs: Some(Runs::Lesson(lesson.data.number)),
         ..Page::new(&address(lesson), &lesson.data.title, &lesson.description, body)
     })

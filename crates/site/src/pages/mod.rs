@@ -35,6 +35,7 @@ mod routes;
 pub mod rules;
 pub mod sandbox;
 pub mod search;
+pub mod stills;
 pub mod teach;
 pub mod template;
 mod widgets;

@@ -27,6 +27,8 @@ pub struct Page {
     pub runs: Option<Runs>,
     /// Its own picture. Without one, links to it show the site's.
     pub portrait: Option<Portrait>,
+    /// The pictures that its text has on a phone, as JSON.
+    pub stills: Option<String>,
 }
 
 /// What a page's program runs, which decides the parts of it that the page names.
@@ -91,6 +93,7 @@ impl Page {
             data: None,
             runs: None,
             portrait: None,
+            stills: None,
         }
     }
 

@@ -26,6 +26,8 @@ mod pointing;
 pub mod popover;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod portrait;
+#[cfg(not(target_arch = "wasm32"))]
+pub mod still;
 pub mod symbol;
 mod tag;
 pub(super) mod thing;

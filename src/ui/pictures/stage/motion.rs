@@ -61,7 +61,7 @@ impl Stage {
 }
 
 /// One path with a dot for each message of a tone that has no element of its own.
-fn swarm(picture: &Picture, spots: &[Spot], tone: &str) -> String {
+pub(super) fn swarm(picture: &Picture, spots: &[Spot], tone: &str) -> String {
     let mut path = String::with_capacity(spots.len() * 11);
     for (message, spot) in picture.messages.iter().zip(spots) {
         if !message.has_element && message.mark.tone == tone {

@@ -73,15 +73,26 @@ pub fn parts(node: &NodePicture) -> Vec<Html> {
         parts.push(figure::target_marker(body, radius));
     }
     if node.has_ring {
-        let corner = translate(Point::new(body.right - 1.0, body.top));
-        parts.push(moved(corner, [circle("node-track", "7".into()), timer()]));
+        let corner = translate(timer_place(body));
+        parts.push(moved(corner, [circle("node-track", "7".into()), timer(None)]));
     }
     parts
 }
 
+fn timer_place(body: Area) -> Point {
+    Point::new(body.right - 1.0, body.top)
+}
+
 /// The arc of a timer.
-fn timer() -> Html {
-    html! { <circle class="node-timer" r="7" pathLength="100" transform="rotate(-90)"/> }
+fn timer(dashes: Option<String>) -> Html {
+    html! { <circle class="node-timer" r="7" pathLength="100" transform="rotate(-90)" stroke-dasharray={dashes}/> }
+}
+
+/// The arc of a node's timer in its place on the stage, with this percentage left.
+#[cfg(not(target_arch = "wasm32"))]
+pub fn stopped_timer(node: &NodePicture, percent: f32) -> Html {
+    let place = timer_place(Area::around(node.at, node.card.width, node.card.height));
+    html! { <g data-role={node.role} transform={translate(place)}>{ timer(Some(format!("{percent} 100"))) }</g> }
 }
 
 /// The picture, the name, and the lines of state, centered on the card.

@@ -1,0 +1,61 @@
+// Puts the pictures into a lesson's stills (crates/site/src/pages/stills.rs) as they come near. Beside the playground the stills are
+// hidden, so nothing is fetched.
+//
+// A picture has the stage's own markup. It stands in a closed shadow root, where no code takes it for the stage, and where its ids and
+// the text's styles don't meet.
+(() => {
+  const sheets = document.querySelectorAll(".still-sheet");
+  if (sheets.length === 0) return;
+
+  /** @param {string} address */
+  const fetchText = async (address) => {
+    const response = await fetch(address);
+    if (!response.ok) throw new Error(`${address} cannot be loaded.`);
+    return response.text();
+  };
+
+  /** @returns {Promise<{ pictures: Record<string, string>, styles: CSSStyleSheet }>} */
+  const load = async () => {
+    const links = /** @type {NodeListOf<HTMLLinkElement>} */ (document.querySelectorAll("link[rel=stylesheet]"));
+    const [json, ...css] = await Promise.all(["stills.json", ...[...links].map((link) => link.href)].map(fetchText));
+    return { pictures: JSON.parse(json), styles: await new CSSStyleSheet().replace(css.join("\n")) };
+  };
+  /** @type {ReturnType<typeof load> | undefined} */
+  let loading;
+
+  /** Scales a picture to its sheet, now and whenever either changes. @param {HTMLElement} picture @param {Element} sheet */
+  const keepFitted = (picture, sheet) => {
+    const observer = new ResizeObserver(() => {
+      if (picture.offsetHeight === 0) return;
+      picture.style.scale = String(Math.min(sheet.clientWidth / picture.offsetWidth, sheet.clientHeight / picture.offsetHeight));
+    });
+    observer.observe(sheet);
+    observer.observe(picture);
+  };
+
+  /** @param {Element} sheet */
+  const fill = async (sheet) => {
+    const { pictures, styles } = await (loading ??= load());
+    const markup = pictures[sheet.parentElement?.dataset.frame ?? ""];
+    if (!markup || sheet.childElementCount > 1) return;
+
+    const root = sheet.appendChild(document.createElement("div")).attachShadow({ mode: "closed" });
+    root.adoptedStyleSheets = [styles];
+    // Signs and fills are found by id, and only within the same root.
+    root.innerHTML = markup + document.querySelector(".sprite")?.outerHTML;
+    keepFitted(/** @type {HTMLElement} */ (root.firstElementChild), sheet);
+    sheet.removeAttribute("data-missing");
+    near.unobserve(sheet);
+  };
+
+  const near = new IntersectionObserver((entries) => {
+    for (const { target } of entries.filter((entry) => entry.isIntersecting)) {
+      fill(target).catch(() => {
+        // The next still that comes near tries again.
+        loading = undefined;
+        target.setAttribute("data-missing", "");
+      });
+    }
+  }, { rootMargin: "100% 0px" });
+  for (const sheet of sheets) near.observe(sheet);
+})();

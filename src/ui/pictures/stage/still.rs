@@ -1,0 +1,101 @@
+//! The stage as it stands in a phone's text: without its buttons, and no higher than it has to be.
+
+use super::drawing::{Pen, legend};
+use super::layers::{self, Moving};
+use super::{StageProps, crowd, look_at, motion, node};
+use crate::sim::World;
+use crate::sim::scene::Board;
+use crate::ui::widgets::svg::layer;
+use presenter::stage::arrangement::{Arrangement, BAND};
+use presenter::stage::picture::{Picture, Spot};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Heights are CSS pixels, without the band of the buttons.
+const HEIGHT_MAX: f32 = 400.0;
+const HEIGHT_STEP: f32 = 20.0;
+/// How much of their worth the cards may lose for a lower picture.
+const WORTH_SPARED: f32 = 50.0;
+/// What is kept of the band, since signs and bubbles reach into it.
+const BAND_KEPT: f32 = 8.0;
+/// A crowd with its counts.
+const CROWD_HEIGHT: f32 = 320.0;
+/// A line of the legend, and how many letters fit in it.
+const LEGEND_LINE: (f32, usize) = (18.0, 52);
+
+/// The present moment of a run on a stage of this width, and the height that it takes.
+pub fn view(props: StageProps, width: f32) -> (Html, f32) {
+    if let Some(crowd) = crowd::Renderer::for_nodes(props.run.scenario.nodes) {
+        return (crowd(props), CROWD_HEIGHT);
+    }
+
+    let arranged = Rc::new(lowest(props.run.timeline().clock().world(), width));
+    let (picture, now_us) = look_at(&props, &arranged, None, None);
+    let spots = if arranged.has_whole_board() { Vec::new() } else { picture.spots(now_us) };
+    let pen = Pen::still(&picture, &picture.scene);
+
+    let top = BAND - BAND_KEPT;
+    let height = arranged.stage.bottom - top;
+    let html = html! {
+        <>
+            <svg class="stage" viewBox={format!("0 {top} {width} {height}")} height={height.to_string()}>
+                { layers::view(&pen, &spots, &Moving::default()) }
+                if !arranged.has_whole_board() { { in_motion(&picture, &spots, now_us) } }
+            </svg>
+            { legend::view(&picture.scene.legend) }
+        </>
+    };
+    (html, height + legend_height(&picture))
+}
+
+/// The lowest arrangement that keeps the board, and has nearly the cards of the highest.
+fn lowest(world: &World, width: f32) -> Arrangement {
+    let layout = world.algorithm().layout(world.nodes(), world.params());
+    let mut staging = world.algorithm().staging(world.nodes(), world.params());
+    staging.has_knobs = false;
+    let arrange =
+        |height| Arrangement::new((width, BAND + height), &layout, staging.clone(), world);
+
+    let highest = arrange(HEIGHT_MAX);
+    let is_as_good = |lower: &Arrangement| {
+        lower.board.is_some() == highest.board.is_some()
+            && lower.card.worth >= highest.card.worth - WORTH_SPARED
+    };
+    let least = least_height(staging.board, world.nodes());
+    let heights = std::iter::successors(Some(least), |height| Some(height + HEIGHT_STEP));
+    let lower = heights.take_while(|height| *height < HEIGHT_MAX).map(arrange).find(is_as_good);
+    lower.unwrap_or(highest)
+}
+
+/// Cards fit into less, but messages, callers, and drawings don't.
+fn least_height(board: Board, nodes: u16) -> f32 {
+    let network = if nodes <= 2 { 200.0 } else { 280.0 };
+    match board {
+        Board::Whole => 290.0,
+        Board::Below(height) => network + f32::from(height.min(100)),
+        // On a stage that is higher than wide, the board goes below the nodes.
+        Board::Right(_) => 380.0,
+        Board::Under(kept) => f32::from(kept) + 160.0,
+        _ => network,
+    }
+}
+
+/// What [`motion`] would write into the elements: the dots of a swarm, and the arcs of timers.
+fn in_motion(picture: &Picture, spots: &[Spot], now_us: u64) -> Html {
+    let swarms = picture.swarm.iter().map(|tone| {
+        html! { <path data-tone={*tone} d={motion::swarm(picture, spots, tone)}/> }
+    });
+    let timers = picture.nodes.iter().zip(&picture.rings).filter_map(|(node, ring)| {
+        Some(node::stopped_timer(node, (*ring)?.left(now_us) as f32 / 10.0))
+    });
+    html! { <>{ layer("layer-swarm", swarms) }{ layer("layer-timers", timers) }</> }
+}
+
+fn legend_height(picture: &Picture) -> f32 {
+    /// A sample and its gaps are as wide as this many letters.
+    const SAMPLE: usize = 5;
+    let (line_height, line_letters) = LEGEND_LINE;
+    let entries = picture.scene.legend.iter();
+    let letters: usize = entries.map(|piece| piece.text.chars().count() + SAMPLE).sum();
+    letters.div_ceil(line_letters) as f32 * line_height
+}
