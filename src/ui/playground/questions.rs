@@ -103,24 +103,25 @@ fn say(question: &Question, answer: u8) {
 
 /// Under each question that was answered wrongly: the run that shows why.
 pub fn shows(state: &Controller, act: &Callback<Action>) -> Html {
-    let progress = state.progress();
-    let wrong = state.lesson().questions.iter().filter(|question| {
-        !question.scenario.is_empty()
-            && progress.answers.get(&question.id).is_some_and(|answer| *answer != question.right)
-    });
-    html! { { for wrong.filter_map(|question| {
-        let action = match state.views().frame(&Frame::id_of_question(&question.id)) {
-            Some(frame) => Action::OpenFrame(frame.id.clone()),
-            None => Action::OpenNamed(question.scenario.clone()),
-        };
-        let show = emits(act, action);
-        Some(create_portal(
-            html! {
-                <p class="quiz-shows"><button class="btn" type="button" onclick={show}>
-                    { icon("#i-play") }{ "Open the run that shows why" }
-                </button>{ to_playground() }</p>
-            },
-            form(question)?,
-        ))
-    }) } }
+    // Every question keeps its place in the list: a portal that moves to another form loses its listeners.
+    let offers = state.lesson().questions.iter().map(|question| offer(state, question, act));
+    html! { { for offers.map(Option::unwrap_or_default) } }
+}
+
+fn offer(state: &Controller, question: &Question, act: &Callback<Action>) -> Option<Html> {
+    let answer = *state.progress().answers.get(&question.id)?;
+    if answer == question.right || question.scenario.is_empty() {
+        return None;
+    }
+
+    let action = match state.views().frame(&Frame::id_of_question(&question.id)) {
+        Some(frame) => Action::OpenFrame(frame.id.clone()),
+        None => Action::OpenNamed(question.scenario.clone()),
+    };
+    let offer = html! {
+        <p class="quiz-shows"><button class="btn" type="button" onclick={emits(act, action)}>
+            { icon("#i-play") }{ "Open the run that shows why" }
+        </button>{ to_playground() }</p>
+    };
+    Some(create_portal(offer, form(question)?))
 }
