@@ -47,7 +47,7 @@ pub struct Coaching {
     /// How the card's explanation begins, in plain words. "Why?" ends with it if no stops fit the run.
     #[serde(default)]
     pub moral: String,
-    /// The rows of the algorithm's first table that a win shows, with and without the reader's part.
+    /// The rows of the algorithm's first table that a win may quote, with and without the reader's part.
     #[serde(default)]
     pub compares: Vec<String>,
     /// If the reader is to choose the moment: the time between two waits of the run, in virtual microseconds.
@@ -65,6 +65,12 @@ pub struct Coaching {
     /// The card's hint, in plain words.
     #[serde(default)]
     pub hint: String,
+    /// What a win says: the first of these sentences whose braces its run can fill.
+    #[serde(default)]
+    pub won: Vec<String>,
+    /// How long the run plays on after the goal, in virtual microseconds. The grader does not read it.
+    #[serde(default)]
+    pub lingers_us: u64,
 }
 
 impl Coaching {

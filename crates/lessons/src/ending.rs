@@ -171,18 +171,28 @@ impl Ending {
     pub fn in_turn(&self, turn: &Turn<'_>) -> Option<(u64, String)> {
         let events = self.trigger.events(turn)?;
         let time_us = events.first()?.time_us + self.trigger.after_us;
-
-        let mut all = Bindings::default();
-        for event in events {
-            all.nodes.extend(event.bindings.nodes);
-            all.values.extend(event.bindings.values);
-        }
-        let specs = turn.run.setup().algorithm.params();
-        for (spec, value) in specs.iter().zip(turn.params().values()) {
-            all.values.push((spec.name, value_in_words(Some(spec), *value)));
-        }
-
-        let says = Caption { say: self.say.clone(), ..Caption::default() }.filled(&all)?;
-        Some((time_us, capital(&turn.run.clock().world().names().within(&says))))
+        Some((time_us, filled(&self.say, events, &turn.params(), turn.run)?))
     }
+}
+
+/// A sentence with the values of these events and params in its braces, and with the run's names. Of
+/// two values of one name, the first counts. `None` if a value is missing.
+#[doc(hidden)]
+pub fn filled(
+    say: &str,
+    events: Vec<Occurrence>,
+    params: &Params,
+    run: &Timeline,
+) -> Option<String> {
+    let mut all = Bindings::default();
+    for event in events {
+        all.nodes.extend(event.bindings.nodes);
+        all.values.extend(event.bindings.values);
+    }
+    for (spec, value) in run.setup().algorithm.params().iter().zip(params.values()) {
+        all.values.push((spec.name, value_in_words(Some(spec), *value)));
+    }
+
+    let says = Caption { say: say.to_owned(), ..Caption::default() }.filled(&all)?;
+    Some(capital(&run.clock().world().names().within(&says)))
 }

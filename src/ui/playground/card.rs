@@ -51,7 +51,7 @@ pub fn listen(act: &Callback<Action>) -> Vec<EventListener> {
 }
 
 /// The live parts of each card, with the ids of their places in the text: the bet, which stands
-/// before the goal, the controls, which stand after it, and the result, which stands before the moral.
+/// before the goal, and the controls, which stand after it.
 pub fn parts(state: &Controller, act: &Callback<Action>) -> Vec<(String, Html)> {
     let mut parts = Vec::new();
     for (index, experiment) in state.lesson().experiments.iter().enumerate() {
@@ -67,25 +67,8 @@ pub fn parts(state: &Controller, act: &Callback<Action>) -> Vec<(String, Html)> 
             format!("experiment-{id}-controls"),
             view_controls(state, index, experiment, tried.as_ref(), act),
         ));
-        parts.push((format!("experiment-{id}-result"), view_result(tried.as_ref())));
     }
     parts
-}
-
-/// How the run on the page has met the goal.
-fn view_result(tried: Option<&TrySummary>) -> Html {
-    let Some(tried) = tried.filter(|tried| !tried.result.is_empty()) else {
-        return Html::default();
-    };
-    let lines = tried.result.iter().map(|(time_us, say)| {
-        html! { <li><span class="result-time">{ format_time(*time_us) }</span>{ " " }<span>{ say }</span></li> }
-    });
-    html! {
-        <div class="experiment-result">
-            <p class="label">{ if tried.is_solution { "In the solution's run" } else { "In your run" } }</p>
-            <ol>{ for lines }</ol>
-        </div>
-    }
 }
 
 /// The live parts of all cards, each in its place.
@@ -255,7 +238,7 @@ fn controls(props: &ControlsProps) -> Html {
     }
 }
 
-/// The steps are the solution's, so at the goal they give way to the account of the reader's own run.
+/// The steps are the solution's, so at the goal they give way to the sentence about the reader's own run.
 fn checklist(experiment: &Experiment, tried: &TrySummary) -> Html {
     let done = tried.ticked;
     let count = tried.listed;
@@ -279,7 +262,7 @@ fn status(state: &Controller, experiment: &Experiment, tried: Option<&TrySummary
 
     match (tried.reached_us.map(format_time), tried.is_solution) {
         (Some(time), true) => format!("The solution reached the goal at {time}. Your turn."),
-        (Some(time), false) => format!("Reached at {time}."),
+        (Some(time), false) => tried.won.clone().unwrap_or_else(|| format!("Reached at {time}.")),
         (None, true) => "The solution is playing.".to_owned(),
         (None, false) => tried.miss.clone().unwrap_or_default(),
     }

@@ -1,12 +1,10 @@
-//! How far the reader is in the core: what is left, the way on from its last goal, and the score at its end.
+//! How far the reader is in the core: what is left, and the score at its end.
 
 use crate::lessons::Experiment;
 use crate::lessons::progress::{Outline, Progress};
 use crate::scenario::words::count;
 use crate::ui::browser::page;
-use presenter::action::{Action, PhoneSheet};
 use presenter::controller::Controller;
-use yew::prelude::*;
 
 /// The id of the box, which the page writer has made.
 const END: &str = "end-of-the-core";
@@ -16,19 +14,11 @@ fn is_finished(state: &Controller) -> bool {
     state.views().core.as_ref().is_some_and(|core| core.is_done(state.progress()))
 }
 
-/// The way from a goal of a finished core back to the text, which still has its summary and its
-/// questions. On a phone, the playground collapses to reveal that.
-pub fn link(state: &Controller, experiment: &Experiment, act: &Callback<Action>) -> Option<Html> {
-    let core = state.views().core.as_ref()?;
-    let is_in_core = core.experiments.iter().any(|(id, _)| *id == experiment.id);
+/// Whether an experiment belongs to a core whose goals the reader has all reached.
+pub fn is_core_done(state: &Controller, experiment: &Experiment) -> bool {
+    let mut in_core = state.views().core.iter().flat_map(|core| &core.experiments);
     // An audience doesn't share the presenter's progress.
-    if !is_in_core || !is_finished(state) || state.is_presenting() {
-        return None;
-    }
-
-    let onclick = act.reform(|_: MouseEvent| Action::PhoneSheet(PhoneSheet::Collapsed));
-    let href = format!("#experiment-{}-happened", experiment.id);
-    Some(html! { <a class="btn task-onward" {href} {onclick}>{ "Read on" }</a> })
+    in_core.any(|(id, _)| *id == experiment.id) && is_finished(state) && !state.is_presenting()
 }
 
 /// Fills in the line above the text, and the box at the end of the core.

@@ -88,6 +88,7 @@ impl Reader<'_> {
         coaching.is_guided = fields.switch("guided")? == Some(true);
         coaching.waits_every_us = waits_every_us(fields, &coaching)?;
         coaching.compares = compares::read(fields, self.start)?;
+        self.win(fields, goal, &mut coaching)?;
         if !coaching.outcome.is_empty() {
             coaching.aim = aim;
         }
@@ -226,10 +227,13 @@ pub(super) fn opening_sentences(html: &str) -> String {
 }
 
 pub(super) fn sentence(fields: &mut Fields<'_>, key: &'static str) -> Result<String, Mistake> {
+    short_text(&fields.need(key, "\"Node {node} refuses.\"")?)
+}
+
+/// A text that fits beside the picture.
+pub(super) fn short_text(value: &Value<'_>) -> Result<String, Mistake> {
     let fits = |text: &str| (text.split_whitespace().count() <= WORDS_MAX).then(|| text.to_owned());
-    fields
-        .need(key, "\"Node {node} refuses.\"")?
-        .parsed(&format!("at most {WORDS_MAX} words"), fits)
+    value.parsed(&format!("at most {WORDS_MAX} words"), fits)
 }
 
 fn waits_every_us(fields: &mut Fields<'_>, coaching: &Coaching) -> Result<Option<u64>, Mistake> {

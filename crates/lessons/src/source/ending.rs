@@ -48,7 +48,7 @@ impl Reader<'_> {
         let say = sentence(&mut fields, "say")?;
         let is_over = fields.switch("over")? == Some(true);
 
-        let known = self.values_of(&trigger);
+        let known = self.values_of(trigger.when.iter().flatten());
         if let Some(name) = in_braces(&say).find(|name| !known.contains(name)) {
             return Err(fields.mistake(unknown("value", name, &known)));
         }
@@ -56,11 +56,10 @@ impl Reader<'_> {
         Ok(Ending { id, trigger, say, is_over })
     }
 
-    /// The names that the sentence of an ending with this trigger may have in braces.
-    fn values_of(&self, trigger: &Trigger) -> Vec<&'static str> {
+    /// The names that a sentence about the events of these conditions may have in braces.
+    pub fn values_of<'a>(&self, conditions: impl Iterator<Item = &'a String>) -> Vec<&'static str> {
         let algorithm = self.start.entry.algorithm;
-        let named =
-            Vec::from_iter(trigger.when.iter().flatten().map(|one| Condition::of(one).name()));
+        let named = Vec::from_iter(conditions.map(|condition| Condition::of(condition).name()));
         let facts = algorithm.facts().into_iter().filter(|fact| named.contains(&fact.name));
 
         let mut names = vec!["node", "other"];
@@ -95,7 +94,7 @@ impl Reader<'_> {
     }
 }
 
-fn one_or_more<'a>(
+pub(super) fn one_or_more<'a>(
     fields: &mut Fields<'a>,
     key: &'static str,
     what: &str,
@@ -107,6 +106,6 @@ fn one_or_more<'a>(
     }
 }
 
-fn in_braces(sentence: &str) -> impl Iterator<Item = &str> {
+pub(super) fn in_braces(sentence: &str) -> impl Iterator<Item = &str> {
     sentence.split('{').skip(1).filter_map(|part| Some(part.split_once('}')?.0))
 }

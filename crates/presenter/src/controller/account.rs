@@ -1,70 +1,14 @@
-//! An experiment's result in words, read from the run itself: how it met the goal, or what it lacks.
+//! What an experiment's goal still lacks, in words, read from the run itself.
 
 use super::experiment::Attempt;
-use super::move_list::is_one_gesture;
-use crate::narrator::{Record, Sentence};
-use engine::sim::sorted::sort_by_key;
-use engine::sim::timeline::Entry;
-use engine::sim::{Names, NodeId, Timeline, capital};
+use crate::narrator::Record;
+use engine::sim::Timeline;
 use lessons::Experiment;
 use lessons::goal::{self, Condition, Goal};
 use scenario::export::value_in_words;
-use scenario::words::count;
 
-/// Of more moves than this, only the first and the latest are listed.
-const MOVES_MAX: usize = 6;
 /// What has happened this often before the opening goes on all the time, and never comes too early.
 const STEADY_TIMES_MIN: usize = 10;
-
-/// The moves of a run that has just met its goal, and the events that met it, in order.
-pub(super) fn of_success(
-    attempt: &Attempt,
-    experiment: &Experiment,
-    timeline: &Timeline,
-    given: &[Entry],
-) -> Vec<Sentence> {
-    let events = &attempt.standing.events;
-    let Some(last) = events.last() else { return Vec::new() };
-
-    // A reader who has rewound may have replaced some of the scenario's own interventions.
-    let kept = timeline.journal().iter().zip(given).take_while(|(own, given)| own == given).count();
-    let entries = goal::deeds(timeline).skip(kept).filter(|(step, _)| *step <= last.step);
-    let mut all = moves(&entries.collect::<Vec<_>>(), timeline);
-
-    for (condition, event) in attempt.goal(experiment).steps.iter().zip(events) {
-        if Condition::of(condition).deed().is_none() {
-            let record = Record::of_condition(condition, event, timeline);
-            let name = Condition::of(condition).name();
-            let in_general = || capital(&goal::sentence(name, timeline.setup().algorithm));
-            let say = record.own_words(timeline).unwrap_or_else(in_general);
-            all.push(Sentence::new(record, say));
-        }
-    }
-    sort_by_key(&mut all, |one| (one.time_us(), one.moment().steps));
-    all
-}
-
-fn moves(entries: &[(u64, &Entry)], timeline: &Timeline) -> Vec<Sentence> {
-    let gestures = entries.chunk_by(|(_, one), (_, next)| is_one_gesture(one, next));
-    let records = gestures.filter_map(Record::of_entries);
-    let mut all = Vec::from_iter(records.filter_map(|record| record.captioned(timeline, &[])));
-
-    if all.len() > MOVES_MAX {
-        let left_out = all.drain(1..=all.len() - MOVES_MAX).count();
-        all[0].say += &format!(" ({} not listed.)", count(left_out as u64, "further move"));
-    }
-    all
-}
-
-/// The smaller side of a partition into two, if it has one node or two: "node 0 and node 3".
-pub fn smaller_side(groups: &[u8], names: Names) -> Option<String> {
-    let (first, rest): (Vec<_>, Vec<_>) =
-        (0u16..).zip(groups).partition(|(_, group)| Some(*group) == groups.first());
-    let is_in_two = rest.windows(2).all(|pair| pair[0].1 == pair[1].1);
-    let side = if rest.len() < first.len() { rest } else { first };
-    let named: Vec<String> = side.iter().map(|(node, _)| names.full(NodeId(*node))).collect();
-    (is_in_two && matches!(named.len(), 1 | 2)).then(|| named.join(" and "))
-}
 
 /// What the goal still needs. `None` if it is a search or a history.
 pub fn lack(attempt: &Attempt, experiment: &Experiment, timeline: &Timeline) -> Option<String> {

@@ -1,58 +1,74 @@
-//! What a win has achieved: some figures of the reader's run, beside those of the same run without
-//! the reader's part in it. Both runs are played again up to the win, in slices, so no press waits.
+//! What a win has achieved, in its author's sentence. That may quote figures of the reader's run, beside
+//! those of the same run without the reader's part in it. Both runs are played again, in slices, so no
+//! press waits.
 
 use super::same_moves::without;
 use super::setup::param_of;
 use engine::sim::timeline::Entry;
-use engine::sim::{Intervention, Timeline};
+use engine::sim::{Choice, Intervention, Params, Timeline};
+use lessons::coaching::Coaching;
+use lessons::ending;
+use lessons::goal::Occurrence;
+use lessons::objective::Standing;
 use scenario::measure::named_cell;
+use std::rc::Rc;
 
 /// Events that each of the two runs plays in one slice.
 const EVENTS_PER_SLICE: u32 = 2_000;
 /// A run without its cure may flood. Beyond this many events, nothing is compared.
 const EVENTS_MAX: u64 = 1_000_000;
 
-/// What the run before lacks.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum LeftOut {
-    /// The settings that the reader has changed. It has their other moves, so that a cure is compared
-    /// under the fault that it is for.
-    Settings,
-    /// All that the reader has done, which includes no setting.
-    Moves,
-}
-
-/// One figure in both runs, as the algorithm's table writes it.
-#[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Change {
-    /// The name of its row.
-    pub label: String,
-    /// Without the reader's part.
-    pub before: String,
-    /// In the reader's run.
-    pub after: String,
-}
-
-/// The comparison at a win. The default compares nothing.
+/// What is told of a win. The default tells nothing.
 #[derive(Default)]
 pub struct Achievement {
+    coaching: Rc<Coaching>,
+    /// The events that have met the goal, the last first.
+    events: Vec<Occurrence>,
+    /// The settings at the goal.
+    params: Option<Params>,
     replays: Option<Replays>,
-    result: Option<(LeftOut, Vec<Change>)>,
+    sentence: Option<String>,
 }
 
 struct Replays {
-    rows: Vec<String>,
-    left_out: LeftOut,
     before: Timeline,
     after: Timeline,
-    /// The moment of the win, in virtual microseconds.
+    /// Where the win rests, in virtual microseconds.
     until_us: u64,
 }
 
 impl Achievement {
-    /// Begins to compare `rows` for a run that has won at `until_us`. `given` is its scenario's journal.
-    pub fn new(rows: &[String], run: &Timeline, given: &[Entry], until_us: u64) -> Self {
-        Achievement { replays: Replays::new(rows, run, given, until_us), result: None }
+    /// Begins to tell of a run that has this standing. `given` is its scenario's journal.
+    pub fn new(
+        coaching: &Rc<Coaching>,
+        standing: &Standing,
+        run: &Timeline,
+        given: &[Entry],
+    ) -> Self {
+        let Some(won_us) = standing.reached_us else { return Achievement::default() };
+        let journal = run.journal();
+        let journal = &journal[..journal.partition_point(|entry| entry.at.time_us <= won_us)];
+
+        let mut params = run.setup().params.clone();
+        for entry in journal {
+            if let Intervention::Do(Choice::Param { index, value }) = entry.what {
+                params.set(index, value);
+            }
+        }
+        let mut events = standing.events.clone();
+        events.reverse();
+
+        let mut told = Achievement {
+            coaching: Rc::clone(coaching),
+            events,
+            params: Some(params),
+            ..Self::default()
+        };
+        told.sentence = told.first_filled(&coaching.won, run);
+        if !coaching.compares.is_empty() {
+            told.replays = Replays::new(run, journal, given, won_us + coaching.lingers_us);
+        }
+        told
     }
 
     /// Whether there are slices left to play.
@@ -60,42 +76,47 @@ impl Achievement {
         self.replays.is_some()
     }
 
-    /// The figures, once both runs have got to the win.
-    pub fn result(&self) -> Option<(LeftOut, &[Change])> {
-        self.result.as_ref().map(|(left_out, changes)| (*left_out, changes.as_slice()))
+    /// The sentence, once its figures are known. `None` if the author has none that fits the run.
+    pub fn sentence(&self) -> Option<&str> {
+        self.sentence.as_deref().filter(|_| !self.is_pending())
     }
 
     /// Plays a slice.
     pub fn go_on(&mut self) {
         let Some(mut replays) = self.replays.take() else { return };
         match replays.play_slice() {
-            Some(true) => self.result = replays.changes().map(|all| (replays.left_out, all)),
+            Some(true) => {
+                if let Some(sentences) = replays.with_figures(&self.coaching) {
+                    self.sentence = self.first_filled(&sentences, &replays.after);
+                }
+            }
             Some(false) => self.replays = Some(replays),
             None => {}
         }
     }
+
+    fn first_filled(&self, sentences: &[String], run: &Timeline) -> Option<String> {
+        let params = self.params.as_ref()?;
+        sentences.iter().find_map(|say| ending::filled(say, self.events.clone(), params, run))
+    }
 }
 
 impl Replays {
-    fn new(rows: &[String], run: &Timeline, given: &[Entry], until_us: u64) -> Option<Self> {
-        if rows.is_empty() {
-            return None;
-        }
-
-        let journal = run.journal();
-        let journal = &journal[..journal.partition_point(|entry| entry.at.time_us <= until_us)];
+    /// The run before lacks the settings in `journal`, so that a cure is compared under the fault that it
+    /// is for. If the reader has changed none, it lacks all their moves.
+    fn new(run: &Timeline, journal: &[Entry], given: &[Entry], until_us: u64) -> Option<Self> {
         // A reader who has rewound may have replaced some of the scenario's own interventions.
         let shared = journal.iter().zip(given).take_while(|(own, given)| own == given).count();
         let (common, own) = journal.split_at(shared);
-        let (left_out, other) = if own.iter().any(|entry| sets_param(&entry.what)) {
-            (LeftOut::Settings, [common, &without(own, sets_param)].concat())
+        let other = if own.iter().any(|entry| sets_param(&entry.what)) {
+            [common, &without(own, sets_param)].concat()
         } else {
-            (LeftOut::Moves, given.to_vec())
+            given.to_vec()
         };
 
         let before = run.with_journal(other).ok()?;
         let after = run.with_journal(journal.to_vec()).ok()?;
-        Some(Replays { rows: rows.to_vec(), left_out, before, after, until_us })
+        Some(Replays { before, after, until_us })
     }
 
     /// Says whether both runs have got to the win; `None` if one can't.
@@ -107,19 +128,24 @@ impl Replays {
         (self.before.step_count() <= EVENTS_MAX).then_some(is_over)
     }
 
-    /// `None` if the run before is no fair match, because one of the reader's moves was impossible in it.
-    fn changes(&self) -> Option<Vec<Change>> {
+    /// The author's sentences with the cells of both runs. `None` if the run before is no fair match,
+    /// because one of the reader's moves was impossible in it.
+    fn with_figures(&self, coaching: &Coaching) -> Option<Vec<String>> {
         if self.before.skipped() > self.after.skipped() {
             return None;
         }
 
-        let names = self.after.clock().world().names();
-        let change = |row: &String| {
-            let before = named_cell(&self.before, row)?;
-            let after = named_cell(&self.after, row)?;
-            Some(Change { label: names.within(row), before, after })
-        };
-        self.rows.iter().map(change).collect()
+        let mut sentences = coaching.won.clone();
+        for row in &coaching.compares {
+            for (suffix, run) in [("", &self.after), (" before", &self.before)] {
+                let braces = format!("{{{row}{suffix}}}");
+                let cell = named_cell(run, row)?;
+                for say in &mut sentences {
+                    *say = say.replace(&braces, &cell);
+                }
+            }
+        }
+        Some(sentences)
     }
 }
 

@@ -136,7 +136,6 @@ impl Text<'_> {
                 details class="hint" { summary { "Hint" } p { (hint) } }
                 details class="happened" id={ (id) "-happened" } {
                     summary class="happened-title" { (icon("check")) "Why it happens" }
-                    div class="result-place" id={ (id) "-result" } {}
                     (happened)
                 }
             }

@@ -2,18 +2,18 @@
 
 mod betting;
 mod guide;
+mod instruction;
 mod summary;
 mod timing;
 mod tries;
 
+pub use instruction::Instruction;
 pub use summary::TrySummary;
 pub use tries::{Miss, Try};
 
-use super::account;
 use super::achievement::Achievement;
 use super::open_run::OpenRun;
 use super::setup::param_of;
-use crate::narrator::Sentence;
 use crate::stage::solution::Solution;
 use engine::sim::Timeline;
 use engine::sim::timeline::Entry;
@@ -49,9 +49,7 @@ pub struct Attempt {
     pub reached: Reached,
     /// How many of those steps the card ticks off: none that came true with the goal out of reach.
     pub ticked: u32,
-    /// How the run met it. Empty until it has.
-    pub result: Vec<Sentence>,
-    /// What that has achieved, in figures.
+    /// What is told of the win.
     pub achievement: Achievement,
     /// Where the try stands.
     pub state: Try,
@@ -123,7 +121,6 @@ impl Attempt {
             is_bet_void: false,
             objective,
             standing: Standing::default(),
-            result: Vec::new(),
             achievement: Achievement::default(),
             state: Try::Running,
             since_us: run.opened_us(),
@@ -153,6 +150,21 @@ impl Attempt {
     /// Whether the run has reached the goal.
     pub fn is_reached(&self) -> bool {
         self.reached.reached_us.is_some()
+    }
+
+    /// Where a run that has reached the goal comes to rest, in virtual microseconds.
+    pub fn rest_us(&self) -> Option<u64> {
+        Some(self.reached.reached_us? + self.coaching.lingers_us)
+    }
+
+    /// Whether the win's sentence stands in the caption's place. It does until the run goes on.
+    pub fn is_telling_win(&self, timeline: &Timeline) -> bool {
+        let has_words = self.achievement.is_pending() || self.achievement.sentence().is_some();
+        let is_untouched =
+            |won_us| timeline.journal().last().is_none_or(|last| last.at.time_us <= won_us);
+        has_words
+            && self.rest_us() >= Some(timeline.now_us())
+            && self.reached.reached_us.is_some_and(is_untouched)
     }
 
     /// Follows a change of the run. Returns whether there is news to pause for.
@@ -196,14 +208,10 @@ impl Attempt {
         let done = experiment.goal.progress(&timeline, self.since_us).done;
         self.reached = Reached { done, reached_us: self.standing.reached_us };
 
-        if !self.is_reached() {
-            self.result.clear();
-            self.achievement = Achievement::default();
-        } else if let Some(won_us) = self.standing.reached_us.filter(|_| self.standing != before) {
+        if self.standing != before {
             let given = run.scenario.journal.get(..self.first_move.unwrap_or(self.given));
             let given = given.unwrap_or_default();
-            self.result = account::of_success(self, experiment, &timeline, given);
-            self.achievement = Achievement::new(&self.coaching.compares, &timeline, given, won_us);
+            self.achievement = Achievement::new(&self.coaching, &self.standing, &timeline, given);
         }
     }
 }

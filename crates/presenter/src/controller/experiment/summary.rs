@@ -20,8 +20,8 @@ pub struct TrySummary {
     pub listed: u32,
     /// When it reached the goal, in virtual microseconds.
     pub reached_us: Option<u64>,
-    /// How it did: sentences, each with its time.
-    pub result: Vec<(u64, String)>,
+    /// What is told of that.
+    pub won: Option<String>,
     /// Why it has missed the goal.
     pub miss: Option<String>,
     /// Whether no further move can mend that.
@@ -50,7 +50,7 @@ impl Attempt {
             ticked: self.ticked,
             listed,
             reached_us: self.reached.reached_us,
-            result: self.result.iter().map(|line| (line.time_us(), line.say.clone())).collect(),
+            won: self.achievement.sentence().map(str::to_owned),
             miss: self.state.miss().map(|miss| miss.says.clone()),
             is_over: self.is_over(),
             answer,

@@ -109,9 +109,10 @@ impl Controller {
         _ = play_for(PATIENCE_MS, &mut ahead, until_us, self.env.stopwatch);
         let standing = attempt.objective.standing(&ahead, self.session.run.opened_us());
         let Some(won_us) = standing.reached_us else { return Ok(()) };
+        let rest_us = won_us + attempt.coaching.lingers_us;
 
         self.session.end_decision();
-        self.session.run.change(|timeline| timeline.seek_time(won_us)).map_err(error_text)?;
+        self.session.run.change(|timeline| timeline.seek_time(rest_us)).map_err(error_text)?;
         self.session.skip_past_decision();
         self.changed(Cause::Seek);
         Ok(())

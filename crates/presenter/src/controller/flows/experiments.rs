@@ -4,8 +4,10 @@ use super::opening::OldRun;
 use crate::action::SPEED_AUTO;
 use crate::controller::experiment::{Attempt, Cause, TrySummary};
 use crate::controller::open_run::{OpenRun, lesson_scenario};
+use crate::controller::player::Trigger;
 use crate::controller::search::Explore;
 use crate::controller::{Controller, Done, Effect, Place, Session, experiment};
+use crate::director::Rest;
 use crate::stage::solution::Solution;
 use engine::sim::Error;
 use lessons::coaching::Coaching;
@@ -196,7 +198,8 @@ impl Controller {
         };
         let Some(experiment) = lesson.experiments.get(attempt.index) else { return };
         let was_reached = attempt.is_reached();
-        if attempt.watch(experiment, &self.session.run, cause) {
+        let has_news = attempt.watch(experiment, &self.session.run, cause);
+        if has_news {
             self.session.player.stop();
         }
         let reached_us = attempt.reached.reached_us;
@@ -209,6 +212,9 @@ impl Controller {
         if cause == Cause::Frame && !was_reached && reached_us < self.session.run.now_us() {
             let _ = self.session.run.change(|timeline| timeline.seek_time(reached_us));
             let _ = self.session.comparison.follow(&self.session.run);
+        }
+        if has_news && cause == Cause::Frame {
+            self.session.linger_after_win();
         }
         if is_credited {
             self.credit(experiment);
@@ -265,6 +271,15 @@ fn first_scenario(experiment: &Experiment, is_solution: bool) -> &str {
 }
 
 impl Session {
+    /// Lets a run that has just won play on to the frame that shows it.
+    pub(super) fn linger_after_win(&mut self) {
+        let rest_us = self.attempt.as_ref().and_then(Attempt::rest_us);
+        if let Some(rest_us) = rest_us.filter(|rest_us| *rest_us > self.run.now_us()) {
+            self.director.drop_course();
+            self.player.start(Trigger::Move(Rest::AfterAnswer, rest_us));
+        }
+    }
+
     fn prepare_search(&mut self, goal: Option<&SearchGoal>) {
         if let Some(search) = goal.and_then(|goal| Search::from_text(&goal.search)) {
             self.explore = Rc::new(Explore {

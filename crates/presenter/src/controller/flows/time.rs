@@ -352,7 +352,11 @@ impl Controller {
 
         match self.trigger_of_move() {
             Some(trigger) if !has_new_result => self.session.player.start(trigger),
-            _ => self.session.player.stop(),
+            Some(_) => {
+                self.session.player.stop();
+                self.session.linger_after_win();
+            }
+            None => self.session.player.stop(),
         }
     }
 
