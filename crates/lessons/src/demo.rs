@@ -3,6 +3,7 @@
 
 use super::Caption;
 use super::progress::Outline;
+use engine::sim::DisplayNames;
 pub use scenario::measure::figures;
 use serde::{Deserialize, Serialize};
 
@@ -19,6 +20,23 @@ pub struct DemoPage {
     pub captions: Vec<Caption>,
     /// The lessons of which the page shows how far they were reached; only the home page does.
     pub outlines: Vec<Outline>,
+}
+
+/// A demonstration whose reader chooses first. It has a topic of its own.
+#[derive(Clone, PartialEq, Debug, Serialize, Deserialize)]
+#[non_exhaustive]
+pub struct TradeoffData {
+    /// It is the only demonstration here.
+    pub page: DemoPage,
+    /// What each setting's run calls its nodes and values. A link doesn't hold that.
+    pub names: Vec<DisplayNames>,
+}
+
+impl TradeoffData {
+    /// `names` are in the order of the settings.
+    pub fn new(page: DemoPage, names: Vec<DisplayNames>) -> Self {
+        TradeoffData { page, names }
+    }
 }
 
 /// One demonstration.

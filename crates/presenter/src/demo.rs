@@ -9,7 +9,7 @@ use crate::moment::Moment;
 use crate::narrator::Sentence;
 use crate::narrator::caption;
 use crate::run::Run;
-use engine::sim::{Error, Intervention, NodeId, RoleKind, Status, Timeline};
+use engine::sim::{DisplayNames, Error, Intervention, NodeId, RoleKind, Status, Timeline};
 use lessons::Caption;
 use lessons::demo::{Demo, Setting};
 use lessons::goal::Goal;
@@ -70,6 +70,17 @@ impl DemoRun {
             to_answer: None,
             waits_at_answers: demo.settings.len() > 1,
         })
+    }
+
+    /// Calls its nodes and values by these names.
+    pub fn show_names(&mut self, names: DisplayNames) {
+        self.run.timeline.borrow_mut().show_names(names);
+        self.said = caption::latest(&self.run.timeline.borrow(), &self.captions);
+    }
+
+    /// Whether the reader has done something to it.
+    pub fn is_changed(&self) -> bool {
+        self.run.edits > 0
     }
 
     /// The run.

@@ -44,6 +44,7 @@ pub mod replication;
 mod revisions;
 mod run_history;
 pub mod s3_2008;
+mod seat;
 pub mod the_order_that_got_lost;
 pub mod transaction_isolation;
 pub mod vector_clocks;

@@ -7,6 +7,7 @@ use super::fields::{Fields, Value};
 use super::length::plain;
 use super::markdown::escape;
 use super::mistake::{Mistake, Mistakes};
+use super::{choices, failures};
 
 /// The drawing's width, in its own units. At this width, it fits a phone unscaled.
 const WIDTH: u32 = 360;
@@ -26,6 +27,8 @@ type Point = (u32, u32);
 
 /// A rectangle with lines of text in its middle.
 struct Labeled {
+    /// What choices and failures call it.
+    name: Option<String>,
     x: u32,
     y: u32,
     width: u32,
@@ -46,16 +49,30 @@ pub(super) fn read(
         return Err(writer.source.mistake(offset, says));
     };
 
-    let fields = Fields::parse(writer.source, head.text, head.offset, "an architecture")?;
+    let mut fields = Fields::parse(writer.source, head.text, head.offset, "an architecture")?;
+    let has_choices = fields.switch("choices")?.unwrap_or(false);
+    let failures = fields.tables("failures", "a failure")?;
     let layer = Layer::read(fields, &mut writer.mistakes)?;
     writer.architecture.push(layer);
 
     let caption = writer.inline(caption.text, caption.offset);
     let drawing = draw(&writer.architecture, &plain(&caption));
-    Ok(Block::Prose(format!(
+    let mut html = format!(
         "<figure class=\"architecture\" id=\"architecture-{id}\">{drawing}\
          <figcaption>{caption}</figcaption></figure>\n"
-    )))
+    );
+
+    let parts = Vec::from_iter(writer.architecture.iter().flat_map(Layer::names));
+    if has_choices {
+        let list =
+            choices::list(writer, &parts).map_err(|says| writer.source.mistake(offset, says))?;
+        html = format!("<div class=\"finished\">{html}{list}</div>\n");
+    }
+    if !failures.is_empty() {
+        let table = failures::table(writer, failures, &parts)?;
+        html = format!("<div class=\"failures\">{html}{table}</div>\n");
+    }
+    Ok(Block::Prose(html))
 }
 
 impl Layer {
@@ -77,6 +94,10 @@ impl Layer {
         Ok(layer)
     }
 
+    fn names(&self) -> impl Iterator<Item = String> {
+        self.frames.iter().chain(&self.boxes).filter_map(|part| part.name.clone())
+    }
+
     fn bottom(&self) -> u32 {
         let rectangles = self.frames.iter().chain(&self.boxes).map(|one| one.y + one.height);
         let points = self.arrows.iter().flatten().map(|(_, y)| *y);
@@ -86,13 +107,21 @@ impl Layer {
 
 impl Labeled {
     fn read(mut fields: Fields<'_>, mistakes: &mut Mistakes) -> Result<Labeled, Mistake> {
+        let name = fields.text("name")?;
         let text = fields.need_text("say", "\"App servers\"")?;
         let at = fields.need("at", "[14, 2, 180, 30]")?;
         let wrong = at.mistake("expected four numbers: x, y, width, and height.");
         let [x, y, width, height] = coordinates(at)?[..] else { return Err(wrong) };
 
         fields.finish(mistakes);
-        Ok(Labeled { x, y, width, height, text })
+        Ok(Labeled { name, x, y, width, height, text })
+    }
+
+    /// The attribute by which a script finds it.
+    fn attribute(&self) -> String {
+        self.name
+            .as_ref()
+            .map_or_else(String::new, |name| format!(" data-part=\"{}\"", escape(name)))
     }
 
     /// A frame is drawn higher than it is written, and its text stays where it was.
@@ -136,13 +165,15 @@ fn draw(layers: &[Layer], description: &str) -> String {
     for (number, layer) in (1..).zip(layers) {
         let mark = if number == layers.len() { " data-new" } else { "" };
         for frame in &layer.frames {
-            frames += &format!("<g class=\"zone\"{mark}>{}</g>", frame.draw(bottom - frame.y));
+            let name = frame.attribute();
+            frames +=
+                &format!("<g class=\"zone\"{name}{mark}>{}</g>", frame.draw(bottom - frame.y));
         }
         for arrow in &layer.arrows {
             arrows += &format!("<path{mark} d=\"{}\"/>", arrow_path(arrow));
         }
         for one in &layer.boxes {
-            boxes += &format!("<g{mark}>{}</g>", one.draw(one.height));
+            boxes += &format!("<g{}{mark}>{}</g>", one.attribute(), one.draw(one.height));
         }
     }
 

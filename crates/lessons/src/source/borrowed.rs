@@ -1,9 +1,9 @@
 //! The scenarios of a page that has no algorithms of its own. Each is in a folder of `scenarios/`
-//! that is named for the lesson whose algorithms it runs.
+//! that is named for the lesson or the deep dive whose algorithms it runs.
 
 use super::mistake::{self, Mistake, Mistakes, unknown};
 use super::script::{self, Script};
-use crate::path;
+use crate::path::{self, Stop};
 use std::collections::BTreeMap;
 use std::path::Path;
 
@@ -23,9 +23,9 @@ pub(super) fn scripts(
     for folder in folders {
         let fail = |says| Mistake { file: mistake::file_name(repo, &folder), line: 0, says };
         let name = folder.file_name().unwrap_or_default().to_string_lossy();
-        let lesson = path::lessons().find(|stop| stop.slug == name);
+        let lesson = lenders().find(|stop| folder_name(stop) == name);
         let Some(topic) = lesson.and_then(|stop| topics::topic(stop.number)) else {
-            let known: Vec<&str> = path::lessons().map(|stop| stop.slug).collect();
+            let known: Vec<&str> = lenders().map(folder_name).collect();
             mistakes.add(fail(unknown("lesson on the path", &name, &known)));
             continue;
         };
@@ -39,4 +39,19 @@ pub(super) fn scripts(
         }
     }
     all
+}
+
+/// The address of the sandbox that runs a topic, relative to the site's root.
+pub(super) fn sandbox(topic: u8) -> String {
+    let lender = lenders().find(|stop| stop.number == topic);
+    format!("{}/", path::sandbox(lender.map_or("", |stop| stop.slug)))
+}
+
+fn lenders() -> impl Iterator<Item = &'static Stop> {
+    path::lessons().chain(path::DIVES)
+}
+
+/// A deep dive's folder is inside its lesson's, and goes by its own name.
+fn folder_name(stop: &'static Stop) -> &'static str {
+    stop.slug.rsplit('/').next().unwrap_or(stop.slug)
 }

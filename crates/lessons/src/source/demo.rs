@@ -3,7 +3,7 @@
 
 use super::blocks::Writer;
 use super::document::Part;
-use super::fields::Fields;
+use super::fields::{Fields, Value};
 use super::mistake::{Mistake, Source, unknown};
 use super::tradeoff::{self, Tradeoff};
 use crate::demo::{Demo, Setting};
@@ -24,17 +24,13 @@ pub fn read(writer: &mut Writer<'_>, id: String, mut fields: Fields<'_>) -> Resu
         let mut fields = item.table("a setting")?;
         let name = fields.need_text("name", "\"One try\"")?;
         let scenario = fields.need("scenario", "\"one-try\"")?;
-        let id = writer.script(&scenario)?;
-        let links = &writer.renderer.names.scenarios;
-        let found = writer.scripts.get(&id).zip(links.iter().find(|(known, _)| *known == id));
-        let (script, (_, link)) =
-            found.ok_or_else(|| scenario.mistake("this scenario can't be played."))?;
-        if *topic.get_or_insert(script.topic()) != script.topic() {
+        let run = run(writer, &scenario)?;
+        if *topic.get_or_insert(run.topic) != run.topic {
             return Err(scenario.mistake("a demonstration's scenarios must be of one lesson."));
         }
 
-        settings.push(Setting { name, note: script.note.clone(), link: link.clone() });
-        verdicts.extend(tradeoff::verdict(writer, &mut fields)?);
+        settings.push(Setting { name, note: run.note, link: run.link });
+        verdicts.extend(tradeoff::verdict(writer, &mut fields, run.id)?);
         fields.finish(&mut writer.mistakes);
     }
 
@@ -42,10 +38,29 @@ pub fn read(writer: &mut Writer<'_>, id: String, mut fields: Fields<'_>) -> Resu
         if verdicts.len() < settings.len() {
             return Err(fields.mistake("give every setting its `meets` or `fails`, or none."));
         }
-        writer.shape.tradeoffs.insert(id.clone(), Tradeoff { topic, verdicts });
+        let tradeoff = Tradeoff::read(writer, &mut fields, topic, verdicts)?;
+        writer.shape.tradeoffs.insert(id.clone(), tradeoff);
     }
     fields.finish(&mut writer.mistakes);
     Ok(Demo { id, title, slowdown, until_us, settings })
+}
+
+/// A scenario that has been played.
+pub(super) struct Run {
+    id: String,
+    note: String,
+    pub topic: u8,
+    pub link: String,
+}
+
+/// Looks up the scenario that a field names.
+pub(super) fn run(writer: &mut Writer<'_>, scenario: &Value<'_>) -> Result<Run, Mistake> {
+    let id = writer.script(scenario)?;
+    let links = &writer.renderer.names.scenarios;
+    let found = writer.scripts.get(&id).zip(links.iter().find(|(known, _)| *known == id));
+    let (script, (_, link)) =
+        found.ok_or_else(|| scenario.mistake("this scenario can't be played."))?;
+    Ok(Run { id, note: script.note.clone(), topic: script.topic(), link: link.clone() })
 }
 
 /// Reads the lines of a `::: onward`: a lesson's folder each, whether it is written or not.

@@ -139,7 +139,7 @@ fn assumes(fields: &mut Fields<'_>, source: Source<'_>) -> Result<Vec<&'static s
 }
 
 /// A caption, and what the picture marks with it if the author says so.
-fn caption(
+pub(super) fn caption(
     mut fields: Fields<'_>,
     topic: &Topic,
     mistakes: &mut Mistakes,

@@ -3,10 +3,11 @@
 
 use crate::html::{self, rendered};
 use crate::pages::blocks::{LINKS_TO_LESSONS, Text};
+use crate::pages::icons::wait;
 use crate::pages::page::{self, Page, Runs};
 use crate::pages::widgets::{print_button, turn_to};
 use crate::pages::{conclusion, evidence, numbered_lessons, routes};
-use faultline::lessons::demo::{Demo, DemoPage};
+use faultline::lessons::demo::{Demo, DemoPage, TradeoffData};
 use faultline::lessons::path::{self, CAPSTONE};
 use faultline::lessons::source::shape::Shape;
 use faultline::lessons::source::tradeoff::Tradeoff;
@@ -46,23 +47,25 @@ pub fn page(
     let prose =
         Text { lesson: text, lessons, controls, exercises: &[], core_experiments: 0, evidence };
 
-    let mut blocks = Vec::new();
+    let places = Vec::from_iter(text.blocks.iter().enumerate().filter_map(|(at, block)| {
+        let Block::Demo(index) = block else { return None };
+        Some((at, &text.demos[*index]))
+    }));
+    let start_of = |place: usize| places.get(place).map_or(text.blocks.len(), |(at, _)| *at);
+
+    let mut blocks = vec![prose.blocks(0..start_of(0), true)?];
     let mut demos = Vec::new();
-    for (at, block) in text.blocks.iter().enumerate() {
-        let Block::Demo(index) = block else {
-            blocks.push(prose.blocks(at..at + 1, true)?);
-            continue;
-        };
-        let demo = &text.demos[*index];
+    for (place, (at, demo)) in places.iter().enumerate() {
         let tradeoff = shape.tradeoffs.get(&demo.id).ok_or_else(|| {
             format!("Each setting of the demonstration {} needs its `meets` or `fails`.", demo.id)
         })?;
         blocks.push(choice(demo, tradeoff));
-        demos.push(data(demo, tradeoff.topic, lessons));
+        blocks.push(with_discussion(&prose.blocks(at + 1..start_of(place + 1), true)?));
+        demos.push(data(demo, tradeoff, text));
     }
 
     let body = html! {
-        main class="capstone" id="main" {
+        main class="capstone" id="main" data-progress=(CAPSTONE.slug) {
             article class="prose" {
                 (routes::capstone_bars())
                 (head(text))
@@ -95,12 +98,12 @@ fn head(text: &Lesson) -> Markup {
     }
 }
 
-/// The question with its options, and the place of the run. Choosing and reading the verdict need no
-/// script.
+/// The question with its options, and the place of the run. With scripts, the verdict waits for the
+/// run, which is `inert` until the reader has chosen.
 fn choice(demo: &Demo, tradeoff: &Tradeoff) -> Markup {
     let options = demo.settings.iter().zip(&tradeoff.verdicts).enumerate();
     html! {
-        div class="tradeoff" data-topics=(tradeoff.topic) {
+        div class="tradeoff" data-topics=(tradeoff.topic) data-step[tradeoff.is_step()] {
             fieldset id={ "options-" (demo.id) } aria-live="polite" {
                 legend { (demo.title) }
                 @for (index, (setting, verdict)) in options {
@@ -112,29 +115,43 @@ fn choice(demo: &Demo, tradeoff: &Tradeoff) -> Markup {
                         " " (rendered(&verdict.says))
                     }
                 }
+                p class="tradeoff-changed" {
+                    "You have changed this run. Play it from the beginning to get its verdict."
+                }
             }
-            section class="demo" id={ "demo-" (demo.id) } data-demo
+            section class="demo" id={ "demo-" (demo.id) } data-demo inert
                 aria-label={ "Demonstration: " (demo.title) }
             {
-                div class="demo-wait" {
-                    p role="status" { "Choose one, and it runs here." }
-                    noscript { p { "The run needs scripts and WebAssembly. The verdicts don’t." } }
-                }
+                div class="demo-wait" { (wait()) p role="status" { "Loading…" } }
             }
         }
     }
 }
 
-/// What the program needs for one demonstration. It speaks with its lesson's captions.
-fn data(demo: &Demo, topic: u8, lessons: &BTreeMap<String, Lesson>) -> DemoPage {
-    let slug = path::lessons().find(|stop| stop.number == topic).map_or("", |stop| stop.slug);
-    DemoPage {
-        number: topic,
-        opens: (format!("../{}/", path::sandbox(slug)), "Open it in the sandbox".to_owned()),
-        demos: vec![demo.clone()],
-        captions: lessons.get(slug).map(|lesson| lesson.data.captions.clone()).unwrap_or_default(),
-        outlines: Vec::new(),
+/// The text after a demonstration. Up to the next heading, it gives the answer away, so
+/// `assets/capstone.js` folds that part until the run has given it.
+fn with_discussion(text: &Markup) -> Markup {
+    let (discussion, rest) = text.0.split_at(text.0.find("<h2").unwrap_or(text.0.len()));
+    html! {
+        details class="discussion" open {
+            summary { "Our answer, and why" }
+            (rendered(discussion))
+        }
+        (rendered(rest))
     }
+}
+
+/// What the program needs for one demonstration.
+fn data(demo: &Demo, tradeoff: &Tradeoff, text: &Lesson) -> TradeoffData {
+    let page = DemoPage {
+        number: tradeoff.topic,
+        opens: (format!("../{}", tradeoff.sandbox), "Open it in the sandbox".to_owned()),
+        demos: vec![demo.clone()],
+        captions: tradeoff.captions.clone(),
+        outlines: Vec::new(),
+    };
+    let names = tradeoff.verdicts.iter().map(|verdict| text.scripts[&verdict.scenario].names());
+    TradeoffData::new(page, names.collect())
 }
 
 fn turn() -> Markup {

@@ -231,7 +231,7 @@ fn live(lesson: &Lesson, topic: &'static Topic) -> Option<(DemoPage, Markup)> {
         demo: Rc::new(demo.clone()),
         captions: captions.clone().into(),
         topic,
-        chosen: None,
+        choice: None,
     })?;
     let page = DemoPage {
         number: lesson.data.number,

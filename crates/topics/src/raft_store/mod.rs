@@ -46,20 +46,23 @@ const NODES: u16 = SERVERS + CLIENTS as u16;
 
 static STORE: Erased<Store> = Erased::new();
 
-/// The algorithm of lesson 8's deep dive, and of etcd's stale read.
+/// The algorithm of lesson 8's deep dive and of etcd's stale read, and the closing design's seat.
 pub const TOPIC: Topic = Topic {
     number: 105,
     revision: 3,
-    algorithms: &[Entry {
-        id: "raft-store",
-        name: "Key-value store on Raft",
-        source: "Ongaro, Consensus: Bridging Theory and Practice, 2014, sections 6.2 to 6.4",
-        summary: "Three servers apply the same log. Clients retry under an id, and the leader has four ways to answer a read.",
-        algorithm: &STORE,
-        workload: Some(Workload::Clients(&history::EXPORT)),
-        nodes: (NODES, NODES, NODES),
-        network: Conditions::faultless(Latency::Uniform(20_000, 40_000)),
-    }],
+    algorithms: &[
+        Entry {
+            id: "raft-store",
+            name: "Key-value store on Raft",
+            source: "Ongaro, Consensus: Bridging Theory and Practice, 2014, sections 6.2 to 6.4",
+            summary: "Three servers apply the same log. Clients retry under an id, and the leader has four ways to answer a read.",
+            algorithm: &STORE,
+            workload: Some(Workload::Clients(&history::EXPORT)),
+            nodes: (NODES, NODES, NODES),
+            network: Conditions::faultless(Latency::Uniform(20_000, 40_000)),
+        },
+        crate::seat::ENTRY,
+    ],
     exhibits: &[ExhibitKind::Intervals],
 };
 

@@ -12,7 +12,7 @@ mod view;
 
 use crate::lessons::Caption;
 use crate::lessons::demo::{self, Demo as Data};
-use crate::sim::{Error, Intervention, Ledger};
+use crate::sim::{DisplayNames, Error, Intervention, Ledger};
 use crate::topics::Topic;
 use crate::ui::browser::page;
 use crate::ui::pages::start::Parts;
@@ -22,6 +22,7 @@ use presenter::demo::DemoRun;
 use sight::SightWatch;
 use std::pin::Pin;
 use std::rc::Rc;
+use tradeoff::RunProgress;
 use web_sys::Element;
 use yew::prelude::*;
 
@@ -50,9 +51,27 @@ pub struct DemoProps {
     pub captions: Rc<[Caption]>,
     /// The algorithms that it can run.
     pub topic: &'static Topic,
-    /// The setting that the reader has chosen beside it. It then has its lesson's drawings, and no
-    /// table of settings.
-    pub chosen: Option<usize>,
+    /// If the reader chooses beside it. It then has its lesson's drawings, and no table of settings.
+    pub choice: Option<ReadersChoice>,
+}
+
+/// What the reader has chosen beside a demonstration.
+#[derive(Clone, Copy, PartialEq)]
+pub struct ReadersChoice {
+    /// Until there is one, the first setting's run stands still, and shows who takes part.
+    setting: Option<usize>,
+    /// Those of the run that is shown.
+    names: DisplayNames,
+}
+
+impl DemoProps {
+    fn chosen(&self) -> Option<usize> {
+        self.choice?.setting
+    }
+
+    fn awaits_choice(&self) -> bool {
+        self.choice.is_some() && self.chosen().is_none()
+    }
 }
 
 /// A message to a demonstration.
@@ -117,7 +136,7 @@ impl Component for Demo {
             chosen: 0,
             figures: vec![None; demo.settings.len()],
             view_state: ViewState::default(),
-            wanted: !page::reduced_motion(),
+            wanted: !page::reduced_motion() && !ctx.props().awaits_choice(),
             is_resting: false,
             was_playing: false,
             in_sight: false,
@@ -126,13 +145,13 @@ impl Component for Demo {
             notice: None,
             frame: None,
         };
-        this.open(ctx, ctx.props().chosen.unwrap_or(0));
-        this.used = ctx.props().chosen.is_some();
+        this.open(ctx, ctx.props().chosen().unwrap_or(0));
+        this.used = ctx.props().chosen().is_some();
         this
     }
 
     fn changed(&mut self, ctx: &Context<Self>, _: &DemoProps) -> bool {
-        let Some(setting) = ctx.props().chosen else { return false };
+        let Some(setting) = ctx.props().chosen() else { return false };
         Component::update(self, ctx, Msg::Choose(setting))
     }
 
@@ -172,6 +191,10 @@ impl Component for Demo {
             }
             self.watch = SightWatch::new(&stage, ctx.link().callback(Msg::Visible));
         }
+        if let Some(stage) = self.stage.cast::<Element>().filter(|_| ctx.props().chosen().is_some())
+        {
+            tradeoff::report(&stage, self.progress());
+        }
     }
 }
 
@@ -179,6 +202,14 @@ impl Demo {
     /// Whether the run has come to its end.
     fn is_over(&self) -> bool {
         self.run.as_ref().is_some_and(DemoRun::is_over)
+    }
+
+    fn progress(&self) -> RunProgress {
+        match &self.run {
+            Some(run) if run.is_changed() => RunProgress::Changed,
+            Some(run) if !run.is_over() => RunProgress::Playing,
+            _ => RunProgress::Over,
+        }
     }
 
     /// Puts the run of a setting in place, at its beginning.
@@ -190,11 +221,14 @@ impl Demo {
         self.chosen = setting;
         let playing = self.view_state.playing;
         let stage_mode =
-            if ctx.props().chosen.is_some() { StageMode::Idea } else { StageMode::Bare };
+            if ctx.props().choice.is_some() { StageMode::Idea } else { StageMode::Bare };
         self.view_state = ViewState { playing, stage_mode, ..ViewState::default() };
         self.notice = None;
         match opened {
-            Ok(run) => {
+            Ok(mut run) => {
+                if let Some(choice) = ctx.props().choice {
+                    run.show_names(choice.names);
+                }
                 self.run = Some(run);
                 self.link = chosen.link.clone().into();
                 self.read_figures(ctx);
@@ -323,5 +357,5 @@ impl Demo {
 
 /// Whether there are settings to compare.
 fn has_figures(ctx: &Context<Demo>) -> bool {
-    ctx.props().demo.settings.len() > 1 && ctx.props().chosen.is_none()
+    ctx.props().demo.settings.len() > 1 && ctx.props().choice.is_none()
 }

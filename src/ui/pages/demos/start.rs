@@ -35,7 +35,7 @@ pub async fn mount(topic: &'static Topic) -> Result<(), String> {
             demo: Rc::new(demo),
             captions: Rc::clone(&captions),
             topic,
-            chosen: None,
+            choice: None,
         };
         yew::Renderer::<Demo>::with_root_and_props(root, props).render();
     }

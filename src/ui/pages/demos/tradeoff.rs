@@ -1,10 +1,11 @@
-//! Demonstrations whose reader chooses first. Each loads its topic once it comes into view, and plays
-//! the option that is checked beside it.
+//! Demonstrations whose reader chooses first. Each loads its topic once it comes into view, shows its
+//! cast, and plays the option that is checked beside it. `assets/capstone.js` keeps the choices.
 
 use super::sight::SightWatch;
-use super::{Demo, DemoProps};
+use super::{Demo, DemoProps, ReadersChoice};
 use crate::lessons::Caption;
-use crate::lessons::demo::{Demo as Data, DemoPage};
+use crate::lessons::demo::{Demo as Data, TradeoffData};
+use crate::sim::DisplayNames;
 use crate::topics::Topic;
 use crate::ui::browser::page;
 use crate::ui::pages::start::Parts;
@@ -17,6 +18,28 @@ use yew::{AppHandle, Callback, Renderer};
 
 const NOT_LOADED: &str = "The run could not be loaded. Check the connection, and choose again.";
 
+/// How far the chosen run is. The verdict is shown once it is over.
+#[derive(Clone, Copy)]
+pub enum RunProgress {
+    Playing,
+    /// Or it can't be played, so that the verdict has nothing to wait for.
+    Over,
+    /// The reader has done something to it, so the verdict may not be true of it.
+    Changed,
+}
+
+/// Tells the style sheet and the script. `inside` is any element of the tradeoff.
+pub fn report(inside: &Element, progress: RunProgress) {
+    let word = match progress {
+        RunProgress::Playing => "playing",
+        RunProgress::Over => "over",
+        RunProgress::Changed => "changed",
+    };
+    if let Ok(Some(tradeoff)) = inside.closest(".tradeoff") {
+        page::mark(&tradeoff, "data-run", word);
+    }
+}
+
 struct Tradeoff {
     parts: &'static Parts,
     options: Element,
@@ -26,27 +49,29 @@ struct Tradeoff {
     opens: Rc<(String, String)>,
     demo: Rc<Data>,
     captions: Rc<[Caption]>,
-    /// The demonstration, once an option has been played.
+    /// One for each option.
+    names: Vec<DisplayNames>,
+    /// The demonstration, once its topic is loaded.
     mounted: RefCell<Option<AppHandle<Demo>>>,
 }
 
 /// Makes the page's tradeoffs work. The error is a sentence.
 pub fn listen(parts: &'static Parts) -> Result<(), String> {
-    let pages: Vec<DemoPage> = page::data()?.ok_or(page::OTHER_VERSION)?;
+    let pages: Vec<TradeoffData> = page::data()?.ok_or(page::OTHER_VERSION)?;
     for data in pages {
         let tradeoff = Rc::new(Tradeoff::find(parts, data).ok_or(page::OTHER_VERSION)?);
 
         let seen = Rc::clone(&tradeoff);
         let on_sight = Callback::from(move |is_visible: bool| {
             if is_visible {
-                spawn_local(Rc::clone(&seen).prepare());
+                spawn_local(Rc::clone(&seen).show());
             }
         });
         // Both listen for as long as the page lives.
         std::mem::forget(SightWatch::new(&tradeoff.root, on_sight));
 
         let changed = Rc::clone(&tradeoff);
-        let on_change = move |_: &web_sys::Event| spawn_local(Rc::clone(&changed).follow_choice());
+        let on_change = move |_: &web_sys::Event| spawn_local(Rc::clone(&changed).show());
         EventListener::new(&tradeoff.options, "change", on_change).forget();
         page::mark(&tradeoff.options, "data-live", "");
     }
@@ -54,7 +79,8 @@ pub fn listen(parts: &'static Parts) -> Result<(), String> {
 }
 
 impl Tradeoff {
-    fn find(parts: &'static Parts, mut data: DemoPage) -> Option<Tradeoff> {
+    fn find(parts: &'static Parts, data: TradeoffData) -> Option<Tradeoff> {
+        let TradeoffData { page: mut data, names, .. } = data;
         let demo = data.demos.pop()?;
         let document = page::document()?;
         Some(Tradeoff {
@@ -65,43 +91,31 @@ impl Tradeoff {
             opens: Rc::new(data.opens),
             demo: Rc::new(demo),
             captions: data.captions.into(),
+            names,
             mounted: RefCell::default(),
         })
     }
 
-    /// Loads the topic, and plays what was chosen before the program started.
-    async fn prepare(self: Rc<Self>) {
-        let Some(part) = (self.parts.topic)(self.topic).await else { return };
-        if self.mounted.borrow().is_none() {
-            self.play(&part.topic);
+    /// Loads the topic, and shows the checked option. One that is shown already goes on.
+    async fn show(self: Rc<Self>) {
+        match (self.parts.topic)(self.topic).await {
+            Some(part) => self.mount(&part.topic),
+            None => {
+                self.say(NOT_LOADED);
+                report(&self.root, RunProgress::Over);
+            }
         }
     }
 
-    async fn follow_choice(self: Rc<Self>) {
-        self.say("Loading…");
-        let Some(part) = (self.parts.topic)(self.topic).await else {
-            return self.say(NOT_LOADED);
-        };
-        self.play(&part.topic);
-
-        // On a phone, the run is below the options. It is drawn in the next task.
-        page::next_task().await;
-        let window_height = page::window().and_then(|window| window.inner_height().ok()?.as_f64());
-        let bottom = self.root.get_bounding_client_rect().bottom();
-        if window_height.is_some_and(|height| bottom > height) {
-            self.root.scroll_into_view_with_bool(false);
-        }
-    }
-
-    /// Plays the checked option from its beginning, if there is one.
-    fn play(&self, topic: &'static Topic) {
-        let Some(chosen) = self.checked() else { return };
+    fn mount(&self, topic: &'static Topic) {
+        let setting = self.checked();
+        let Some(&names) = self.names.get(setting.unwrap_or(0)) else { return };
         let props = DemoProps {
             opens: Rc::clone(&self.opens),
             demo: Rc::clone(&self.demo),
             captions: Rc::clone(&self.captions),
             topic,
-            chosen: Some(chosen),
+            choice: Some(ReadersChoice { setting, names }),
         };
 
         match &mut *self.mounted.borrow_mut() {
