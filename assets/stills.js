@@ -4,6 +4,8 @@
 // A picture has the stage's own markup. It stands in a closed shadow root, where no code takes it for the stage, and where its ids and
 // the text's styles don't meet.
 (() => {
+  const TABLE_ZOOM_MIN = 0.8;
+
   const sheets = document.querySelectorAll(".still-sheet");
   if (sheets.length === 0) return;
 
@@ -33,6 +35,12 @@
     observer.observe(picture);
   };
 
+  /** A wide table can't scroll here, so it shrinks, as long as it stays legible. @param {HTMLElement} table */
+  const narrow = (table) => {
+    const share = (table.parentElement?.clientWidth ?? 0) / table.offsetWidth;
+    if (share < 1) table.style.zoom = String(Math.max(share, TABLE_ZOOM_MIN));
+  };
+
   /** @param {Element} sheet */
   const fill = async (sheet) => {
     const { pictures, styles } = await (loading ??= load());
@@ -43,6 +51,7 @@
     root.adoptedStyleSheets = [styles];
     // Signs and fills are found by id, and only within the same root.
     root.innerHTML = markup + document.querySelector(".sprite")?.outerHTML;
+    for (const table of root.querySelectorAll("table")) narrow(table);
     keepFitted(/** @type {HTMLElement} */ (root.firstElementChild), sheet);
     sheet.removeAttribute("data-missing");
     near.unobserve(sheet);

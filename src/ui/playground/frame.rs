@@ -11,7 +11,7 @@ use crate::ui::widgets::flag::flag;
 use crate::ui::widgets::markup::emits;
 use crate::ui::widgets::part::keyed;
 use crate::ui::widgets::svg::icon;
-use presenter::action::{Action, PhoneSheet, Side, Tab, ViewState};
+use presenter::action::{Action, PhoneSheet, Side, StageMode, Tab, ViewState};
 use presenter::controller::Controller;
 use presenter::controller::comparison::SplitView;
 use presenter::narrator::caption::last_event;
@@ -56,9 +56,14 @@ fn body(state: &Controller, wires: &Wires, host: Option<&Host>) -> Html {
         Some(_) if state.session().panels.is_tool_tall => Some("tall"),
         _ => None,
     };
+    // An outage's wrong options belong to its task, and the network is where faults are made.
+    let is_faultless =
+        state.session().attempt.as_ref().is_some_and(|attempt| attempt.solution.is_faultless())
+            && state.beats().is_empty()
+            && state.session().view_state.stage_mode != StageMode::Network;
     html! {
         <div class="pg-body" id="pg-body" data-evidence={evidence} data-words={if has_task { "task" } else { "caption" }}
-            data-pair={pair} data-copy={state.session().shows_copy().then_some("")} data-eyes={state.session().local_view().map(|_| "")}
+            data-faultless={is_faultless.then_some("")} data-pair={pair} data-copy={state.session().shows_copy().then_some("")} data-eyes={state.session().local_view().map(|_| "")}
             data-tool={state.session().panels.tool().filter(|_| shows_all).map(|_| "")} data-tool-room={tool_room}
             data-opening={state.is_at_opening().then_some("")} data-tour={state.session().leader().map(|walk| if walk.is_why() { "why" } else { "" })}>
             { title::view(state, act) }

@@ -17,7 +17,9 @@ use yew::prelude::*;
 pub const WIDTH: f32 = 372.0;
 /// The margin beside a panel's content.
 const MARGIN: f32 = 8.0;
-const PROMISE_HEIGHT: f32 = 42.0;
+/// The most that the stage gets: alone, and above a panel, which should fit the screen too.
+const STAGE_HEIGHT_MAX: (f32, f32) = (400.0, 260.0);
+const PROMISE_HEIGHT: f32 = 32.0;
 const TITLE_HEIGHT: f32 = 26.0;
 /// A chart's plot.
 const PLOT_HEIGHT: f32 = 190.0;
@@ -30,6 +32,9 @@ pub fn view(state: &Controller) -> Option<(Html, f32)> {
         return None;
     }
 
+    let asked = session.frame.as_ref().and_then(|frame| frame.shows).map(Tab::Exhibit);
+    let evidence = asked.filter(|_| session.panels.below() == asked && !session.panels.is_waiting);
+
     let mut parts = Vec::new();
     if matches!(state.verdict(), Some(Verdict::Broken(_) | Verdict::Stuck(_) | Verdict::Harm(..))) {
         parts.push((promise::with_question(state, &Callback::noop()), PROMISE_HEIGHT));
@@ -39,12 +44,11 @@ pub fn view(state: &Controller) -> Option<(Html, f32)> {
         None => {
             let run = picture::told_run(state, true);
             let props = StageProps { run, view_state: session.view_state, act: Callback::noop() };
-            stage::still::view(props, WIDTH)
+            let (alone, above_panel) = STAGE_HEIGHT_MAX;
+            stage::still::view(props, (WIDTH, if evidence.is_some() { above_panel } else { alone }))
         }
     });
-    let asked = session.frame.as_ref().and_then(|frame| frame.shows).map(Tab::Exhibit);
-    let evidence = session.panels.below().filter(|_| !session.panels.is_waiting);
-    parts.extend(evidence.filter(|tab| Some(*tab) == asked).map(|tab| panel(state, tab)));
+    parts.extend(evidence.map(|tab| panel(state, tab)));
 
     let height = parts.iter().map(|(_, height)| height).sum();
     let html = html! {
@@ -94,7 +98,9 @@ fn height(exhibit: Option<&Exhibit>) -> f32 {
     match exhibit {
         Some(Exhibit::Ledger(ledger)) => 30.0 + rows(ledger.rows.len(), 24.0),
         Some(Exhibit::Intervals(intervals)) => 50.0 + rows(intervals.lanes.len(), 20.0),
-        Some(Exhibit::Series(series)) => PLOT_HEIGHT + 46.0 + rows(series.curves.len(), 20.0),
+        Some(Exhibit::Series(series)) => {
+            PLOT_HEIGHT + 26.0 + rows(series.curves.len().div_ceil(2), 22.0)
+        }
         Some(Exhibit::Machine(_)) => 160.0,
         _ => 220.0,
     }

@@ -15,6 +15,12 @@ pub struct Solution {
 }
 
 impl Solution {
+    /// Whether it has moves, and none of them is a fault that the verbs make, or its repair.
+    pub fn is_faultless(&self) -> bool {
+        let is_fault = |what| matches!(kind(what), "drop" | "partition" | "crash");
+        !self.moves.is_empty() && !self.moves.iter().any(is_fault)
+    }
+
     /// Whether it has a move of this kind.
     pub fn has_move_like(&self, what: &Intervention) -> bool {
         self.moves.iter().any(|own| match (own, what) {

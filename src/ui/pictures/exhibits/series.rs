@@ -5,6 +5,7 @@ use super::handle::Handle;
 use super::scale::{Axis, value_at};
 use crate::sim::series::{Curve, Drawn, GuideKind, Point, Series, number};
 use crate::ui::browser::measure::{place_in, use_size};
+use crate::ui::widgets::flag::flag;
 use crate::ui::widgets::svg::{Path, px, translate, view_box};
 use presenter::tone::tone_name;
 use presenter::units::{Unit, UnitKind};
@@ -170,6 +171,7 @@ pub fn SeriesChart(props: &SeriesChartProps) -> Html {
                 <summary>{ "Show as a table" }</summary>
                 if *is_open { { table(series, &places) } }
             </details>
+            { flag("#pg-body", "data-chart") }
         </>
     }
 }

@@ -4,7 +4,7 @@ use super::drawing::{Pen, legend};
 use super::layers::{self, Moving};
 use super::{StageProps, crowd, look_at, motion, node};
 use crate::sim::World;
-use crate::sim::scene::Board;
+use crate::sim::scene::{Board, Seats, Staging};
 use crate::ui::widgets::svg::layer;
 use presenter::stage::arrangement::{Arrangement, BAND};
 use presenter::stage::picture::{Picture, Spot};
@@ -12,24 +12,24 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// Heights are CSS pixels, without the band of the buttons.
-const HEIGHT_MAX: f32 = 400.0;
 const HEIGHT_STEP: f32 = 20.0;
 /// How much of their worth the cards may lose for a lower picture.
 const WORTH_SPARED: f32 = 50.0;
 /// What is kept of the band, since signs and bubbles reach into it.
 const BAND_KEPT: f32 = 8.0;
 /// A crowd with its counts.
-const CROWD_HEIGHT: f32 = 320.0;
+const CROWD_HEIGHT: f32 = 300.0;
 /// A line of the legend, and how many letters fit in it.
-const LEGEND_LINE: (f32, usize) = (18.0, 52);
+const LEGEND_LINE: (f32, usize) = (18.0, 70);
 
-/// The present moment of a run on a stage of this width, and the height that it takes.
-pub fn view(props: StageProps, width: f32) -> (Html, f32) {
+/// The present moment of a run on a stage of this width and at most this height, and the height that
+/// it takes with its legend.
+pub fn view(props: StageProps, (width, height_max): (f32, f32)) -> (Html, f32) {
     if let Some(crowd) = crowd::Renderer::for_nodes(props.run.scenario.nodes) {
         return (crowd(props), CROWD_HEIGHT);
     }
 
-    let arranged = Rc::new(lowest(props.run.timeline().clock().world(), width));
+    let arranged = Rc::new(lowest(props.run.timeline().clock().world(), width, height_max));
     let (picture, now_us) = look_at(&props, &arranged, None, None);
     let spots = if arranged.has_whole_board() { Vec::new() } else { picture.spots(now_us) };
     let pen = Pen::still(&picture, &picture.scene);
@@ -38,9 +38,10 @@ pub fn view(props: StageProps, width: f32) -> (Html, f32) {
     let height = arranged.stage.bottom - top;
     let html = html! {
         <>
-            <svg class="stage" viewBox={format!("0 {top} {width} {height}")} height={height.to_string()}>
+            <svg class="stage" viewBox={format!("0 {top} {width} {height}")} data-documents={picture.scene.documents.is_some().then_some("")}>
                 { layers::view(&pen, &spots, &Moving::default()) }
                 if !arranged.has_whole_board() { { in_motion(&picture, &spots, now_us) } }
+                { documents(&picture) }
             </svg>
             { legend::view(&picture.scene.legend) }
         </>
@@ -49,28 +50,32 @@ pub fn view(props: StageProps, width: f32) -> (Html, f32) {
 }
 
 /// The lowest arrangement that keeps the board, and has nearly the cards of the highest.
-fn lowest(world: &World, width: f32) -> Arrangement {
+fn lowest(world: &World, width: f32, height_max: f32) -> Arrangement {
     let layout = world.algorithm().layout(world.nodes(), world.params());
     let mut staging = world.algorithm().staging(world.nodes(), world.params());
     staging.has_knobs = false;
     let arrange =
         |height| Arrangement::new((width, BAND + height), &layout, staging.clone(), world);
 
-    let highest = arrange(HEIGHT_MAX);
+    let highest = arrange(height_max);
     let is_as_good = |lower: &Arrangement| {
         lower.board.is_some() == highest.board.is_some()
             && lower.card.worth >= highest.card.worth - WORTH_SPARED
     };
-    let least = least_height(staging.board, world.nodes());
+    let least = least_height(&staging, world.nodes());
     let heights = std::iter::successors(Some(least), |height| Some(height + HEIGHT_STEP));
-    let lower = heights.take_while(|height| *height < HEIGHT_MAX).map(arrange).find(is_as_good);
+    let lower = heights.take_while(|height| *height < height_max).map(arrange).find(is_as_good);
     lower.unwrap_or(highest)
 }
 
 /// Cards fit into less, but messages, callers, and drawings don't.
-fn least_height(board: Board, nodes: u16) -> f32 {
-    let network = if nodes <= 2 { 200.0 } else { 280.0 };
-    match board {
+fn least_height(staging: &Staging, nodes: u16) -> f32 {
+    let network = match (nodes, staging.seats) {
+        (..=2, _) => 200.0,
+        (5.., _) | (_, Seats::Inside(..)) => 340.0,
+        _ => 280.0,
+    };
+    match staging.board {
         Board::Whole => 290.0,
         Board::Below(height) => network + f32::from(height.min(100)),
         // On a stage that is higher than wide, the board goes below the nodes.
@@ -89,6 +94,18 @@ fn in_motion(picture: &Picture, spots: &[Spot], now_us: u64) -> Html {
         Some(node::stopped_timer(node, (*ring)?.left(now_us) as f32 / 10.0))
     });
     html! { <>{ layer("layer-swarm", swarms) }{ layer("layer-timers", timers) }</> }
+}
+
+/// Each replica's whole text, where the stage would have its field.
+fn documents(picture: &Picture) -> Html {
+    let arranged = &picture.key.arranged;
+    let all = picture.scene.documents.iter().flat_map(|all| &all.documents);
+    let texts = all.filter_map(|document| {
+        let seat = arranged.seat(document.node)?.shifted(arranged.place(document.node));
+        let [x, y, width, height] = seat.sides().map(|side| side.to_string());
+        Some(html! { <foreignObject {x} {y} {width} {height}><p class="still-document">{ &document.text }</p></foreignObject> })
+    });
+    texts.collect()
 }
 
 fn legend_height(picture: &Picture) -> f32 {

@@ -129,7 +129,11 @@ impl Controller {
             self.effects.push(Effect::Save);
         }
 
-        self.take_up_card(&id)
+        // The card goes on below its bet, and an open dock would cover that.
+        let phone_sheet = self.session.view_state.phone_sheet;
+        self.take_up_card(&id)?;
+        self.session.view_state.phone_sheet = phone_sheet;
+        Ok(())
     }
 
     pub(crate) fn skip_bet(&mut self, id: String) {
