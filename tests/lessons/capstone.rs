@@ -29,6 +29,11 @@ fn stated(words: &str) -> f64 {
     number.replace(',', "").parse().unwrap()
 }
 
+/// The same for a percentage, as a share.
+fn percent(words: &str) -> f64 {
+    stated(&format!("%{words}")) / 100.0
+}
+
 #[test]
 fn the_estimates_follow_from_the_requirements() {
     let keys = stated(" million users, with") * 1e6 * stated(" values of");
@@ -38,8 +43,12 @@ fn the_estimates_follow_from_the_requirements() {
     let capacity = stated(" workers, each taking") * 1000.0 / stated(" ms. Assume a round trip");
 
     let for_storage = (terabytes / (stated(" TB SSD") / 2.0)).ceil();
-    let machines = (load / capacity / 0.65).ceil();
-    let busy_percent = 100.0 * load / capacity / machines;
+    let zone_load = load + load / 2.0 * stated(" operations. With one zone down");
+    let busiest = 1.0 + percent(" more than its share");
+    let usable = capacity * (1.0 - percent(" free for compaction"));
+    let machines = (zone_load * busiest / usable).ceil();
+    let usual_load = load + load / 3.0 * stated(" operations. With one zone down");
+    let overload = percent(" of what the machines can serve") * capacity * machines;
     let held = terabytes / machines;
     let copy_hours = held * 1e6 / stated(" MB a second") / 3600.0;
     let filter_gigabytes = keys / machines * stated(" bits a key") / 8e9;
@@ -50,8 +59,9 @@ fn the_estimates_follow_from_the_requirements() {
         format!("at most {} operations a second", thousands(capacity as u64)),
         format!("then need {for_storage} machines"),
         format!("each zone serves {} operations", thousands(load as u64)),
-        format!("stay under 65%. A zone then needs {machines} machines"),
-        format!("{} machines, each {busy_percent:.0}% busy and holding {held} TB", 3.0 * machines),
+        format!("which makes {}.", thousands(zone_load as u64)),
+        format!("A zone then needs {machines} machines"),
+        format!("{} machines, each holding {held} TB", 3.0 * machines),
         format!("that is {:.1} TB", terabytes * machines / (machines + 1.0)),
         format!("that is about {:.1} TB", terabytes / (machines + 1.0)),
         format!("copies {held} TB, which takes {copy_hours:.1} hours"),
@@ -60,11 +70,11 @@ fn the_estimates_follow_from_the_requirements() {
             keys / machines / 1e9
         ),
         format!("so a queue of 100 costs {} ms", 100.0 * 1000.0 / capacity),
-        format!("twice the peak: {:.0}% of", 2.0 * busy_percent),
     ] {
         assert!(text.contains(&sentence), "the text does not say: {sentence}");
     }
     assert_eq!(load - writes, 3.0 * writes, "three reads for each write");
+    assert!((1.8..2.0).contains(&(overload / usual_load)), "nearly twice the peak");
 }
 
 #[test]
@@ -105,18 +115,21 @@ fn broken(scenario: &str) -> bool {
 #[test]
 fn each_verdict_tells_what_its_run_does() {
     // A letter is answered as its place in the alphabet.
-    let [nothing, a, b] = [0, 1, 2].map(Some);
+    let [nothing, x, y] = [0, 24, 25].map(Some);
 
-    assert_eq!(answers("one-and-one"), [a, nothing, b]);
-    assert_eq!(answers("two-and-two"), [a, a, b]);
+    assert_eq!(answers("one-and-one"), [x, nothing, y]);
+    assert_eq!(answers("two-and-two"), [x, x, y]);
     assert_eq!(answers("three-and-one"), [None, nothing, None]);
     assert!(broken("last-write") && !broken("siblings"));
-    for scenario in ["seat-by-quorum", "seat-by-all"] {
-        assert_eq!(answers(scenario), [nothing, nothing, a, b], "{scenario}");
-    }
 
-    let committed = |scenario| answers(scenario).iter().flatten().count();
-    assert_eq!(["two-members", "three-members", "five-members"].map(committed), [1, 2, 2]);
+    let [refused, granted] = [0, 1].map(Some);
+    for scenario in ["seat-by-quorum", "seat-by-all"] {
+        assert_eq!(answers(scenario), [granted, granted], "{scenario}");
+        assert!(broken(scenario), "{scenario}");
+    }
+    assert_eq!(answers("two-members"), [granted, None]);
+    assert_eq!(answers("three-members"), [granted, refused]);
+    assert_eq!(answers("five-members"), [granted, refused]);
 }
 
 #[test]
@@ -130,7 +143,7 @@ fn the_architecture_grows_and_marks_what_is_new() {
     assert!(pictures.len() > 1);
     for pair in pictures.windows(2) {
         let [before, after] = [pair[0], pair[1]].map(|html| html.matches("<rect").count());
-        assert_eq!(after - before, pair[1].matches("<g data-new>").count(), "{}", pair[1]);
+        assert_eq!(after - before, pair[1].matches("data-new><rect").count(), "{}", pair[1]);
     }
 }
 
@@ -153,8 +166,17 @@ fn a_mistake_in_a_choice_or_a_drawing_is_named() {
             "# \"Asking",
             "give every setting its `meets` or `fails`",
         ),
-        ("short-box", "[14, 2, 180, 30]", "[14, 2, 180]", "expected four numbers"),
-        ("short-arrow", "[104, 32, 104, 94]", "[104, 32, 104]", "two or more points"),
+        (
+            "two-ours",
+            "draws = { placement = \"Keys by r",
+            "ours = true\ndraws = { placement = \"Keys by r",
+            "`ours` belongs to one",
+        ),
+        ("no-reason", "misses = \"Misses growth", "# \"Misses growth", "give `misses`"),
+        ("no-box", "draws = { quorum", "draws = { quorom", "quorom"),
+        ("no-part", "failed = [\"provider\"]", "failed = [\"bank\"]", "bank"),
+        ("short-box", "[14, 2, 100, 30]", "[14, 2, 100]", "expected four numbers"),
+        ("short-arrow", "[69, 32, 69, 86]", "[69, 32, 69]", "two or more points"),
     ] {
         let said = mistakes_with(name, old, new);
         assert!(said.contains(says), "{name}: {said}");

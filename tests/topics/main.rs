@@ -45,6 +45,7 @@ mod rate_limiting;
 mod replication;
 mod resolver;
 mod s3_2008;
+mod seat;
 mod settings;
 mod shiviz;
 mod shown;

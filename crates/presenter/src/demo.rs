@@ -36,6 +36,8 @@ pub struct DemoRun {
     to_answer: Option<Leg>,
     /// With only one setting, it is a page's moving picture, which no answer stops.
     waits_at_answers: bool,
+    /// Whether a verdict waits for its end.
+    has_verdict: bool,
 }
 
 /// How far a run plays without a stop, and how fast.
@@ -69,13 +71,15 @@ impl DemoRun {
             whole: Leg { until_us: demo.until_us, slowdown: demo.slowdown },
             to_answer: None,
             waits_at_answers: demo.settings.len() > 1,
+            has_verdict: false,
         })
     }
 
-    /// Calls its nodes and values by these names.
-    pub fn show_names(&mut self, names: DisplayNames) {
+    /// Makes it the run of a reader's choice, which calls its nodes and values by these names.
+    pub fn lead_to_verdict(&mut self, names: DisplayNames) {
+        self.has_verdict = true;
         self.run.timeline.borrow_mut().show_names(names);
-        self.said = caption::latest(&self.run.timeline.borrow(), &self.captions);
+        self.said = None;
     }
 
     /// Whether the reader has done something to it.
@@ -204,20 +208,31 @@ impl DemoRun {
     fn tell(&mut self) {
         let timeline = self.run.timeline.borrow();
         let standing = self.said.as_ref().map(|said| &said.record);
-        let key = self.director.moments(Moment::now(&timeline)).last().filter(|key| {
+        // Each sentence takes time to read. So that the verdict comes soon, a run on its way there
+        // says only its own captions, and its harm.
+        let key = if self.heads_for_verdict() {
+            caption::latest(&timeline, &self.captions)
+        } else {
+            self.director.moments(Moment::now(&timeline)).last().cloned()
+        };
+        let key = key.filter(|key| {
             standing.is_none_or(|standing| {
                 let stays = self.run.edits == 0 && standing.is_harm() && !key.record.is_harm();
                 key.moment() > standing.moment && !stays
             })
         });
 
-        if let Some(key) = key.cloned() {
+        if let Some(key) = key {
             self.director.allow_reading(&key.say);
             self.said = Some(key);
         } else if standing.is_some_and(|it| it.has_ended(&timeline)) && !self.director.is_reading()
         {
             self.said = self.said.take().map(Sentence::outdated);
         }
+    }
+
+    fn heads_for_verdict(&self) -> bool {
+        self.has_verdict && !self.is_changed()
     }
 
     fn brief(&self) -> Brief {

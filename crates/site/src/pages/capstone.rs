@@ -68,7 +68,7 @@ pub fn page(
         main class="capstone" id="main" data-progress=(CAPSTONE.slug) {
             article class="prose" {
                 (routes::capstone_bars())
-                (head(text))
+                (head(text, shape))
                 @for block in blocks { (html::replace_starts(&block, &[LINKS_TO_LESSONS])) }
                 (prose.evidence_section())
             }
@@ -83,7 +83,8 @@ pub fn page(
     })
 }
 
-fn head(text: &Lesson) -> Markup {
+fn head(text: &Lesson, shape: &Shape) -> Markup {
+    let steps = shape.tradeoffs.values().filter(|tradeoff| tradeoff.is_step()).count();
     html! {
         header class="capstone-head" {
             p class="lesson-where" { a href="./#path" { "The last step of the path" } }
@@ -91,7 +92,7 @@ fn head(text: &Lesson) -> Markup {
             p class="hook" { (text.hook) }
             p class="lesson-facts" {
                 span { (text.minutes) " minutes" }
-                span { (text.demos.len()) " choices to try" }
+                span { (steps) " choices to make" }
                 span class="lesson-print" { (print_button("with", "Print")) }
             }
         }

@@ -227,7 +227,7 @@ impl Demo {
         match opened {
             Ok(mut run) => {
                 if let Some(choice) = ctx.props().choice {
-                    run.show_names(choice.names);
+                    run.lead_to_verdict(choice.names);
                 }
                 self.run = Some(run);
                 self.link = chosen.link.clone().into();

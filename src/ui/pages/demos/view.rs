@@ -24,8 +24,7 @@ pub fn demo(demo: &Demo, ctx: &Context<Demo>) -> Html {
         .notice
         .clone()
         .or_else(|| settings.get(demo.chosen).map(|setting| setting.note.clone().into()));
-    let is_told = demo.notice.is_none() && !ctx.props().awaits_choice();
-    let said = demo.run.as_ref().and_then(|run| run.said.clone()).filter(|_| is_told);
+    let said = demo.run.as_ref().and_then(|run| run.said.clone()).filter(|_| demo.notice.is_none());
     let note = Rc::from(note.as_deref().unwrap_or_default());
     let caption = CaptionStripProps {
         said,

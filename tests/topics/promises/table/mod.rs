@@ -47,6 +47,7 @@ mod raft_store;
 mod rate_limiting;
 mod replication;
 mod s3_2008;
+mod seat;
 mod the_order_that_got_lost;
 mod transaction_isolation;
 mod vector_clocks;
@@ -78,6 +79,7 @@ pub fn all() -> Vec<Promise> {
         raft_store::all,
         rate_limiting::all,
         replication::all,
+        seat::all,
         the_order_that_got_lost::all,
         transaction_isolation::all,
         vector_clocks::all,

@@ -110,12 +110,20 @@ fn operated(key: &Key, run: &Timeline, number: usize, operation: &Operation) -> 
             if events.take_while(|event| event.time_us > *done_us).any(|event| is_change(event)) {
                 return None;
             }
-            ("done", format!("→ {value}"), "")
+            ("done", format!("→ {}", value_read(operation, *value, world)), "")
         }
         Some(_) => ("done", "→ ok".to_owned(), ""),
     };
     let question = question(spec, &operation.call.arguments);
     Some(Asked { node: operation.node, number, question, told })
+}
+
+/// What a read has returned: the display name of "x = 2" if there is one, or else "2".
+fn value_read(read: &Operation, value: i64, world: &World) -> String {
+    let number = value.to_string();
+    let key = read.call.arguments.first();
+    let named = key.map(|key| world.names().within(&format!("{key} = {number}")));
+    named.filter(|named| !named.ends_with(&number)).unwrap_or(number)
 }
 
 /// Whether the leader of a term or a view has taken a request, and has become a follower since.
@@ -172,6 +180,9 @@ fn unanswered(world: &World, history: &History, node: NodeId) -> Option<Asked> {
 fn paint_call(key: &Key, asked: Asked, room: &mut Room) -> Option<CallPicture> {
     let Asked { node, number, question, told: (state, answer, why) } = asked;
     let names = key.arranged.names;
+    let question = names.within(&question);
+    let answer = names.within(&answer);
+    let [question, answer] = [question, answer].map(|line| names.within(&line));
     let words = format!("Asked of {}: {question} {answer} {}", names.full(node), names.within(why));
 
     let is_wide = key.arranged.stage.right >= 560.0;
