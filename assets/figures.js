@@ -76,7 +76,8 @@
       const things = [...drawing.querySelectorAll("[data-at]")].map((thing) => Number(thing.getAttribute("data-at")));
       const stops = [start, ...things, end].sort((one, other) => step * (one - other));
       const next = stops.find((stop) => now === undefined || step * (stop - now) > 0);
-      if (next !== undefined) press(figure, next);
+      // The stage rests at a figure's end, so going on from there begins again.
+      press(figure, next ?? start);
     });
 
     const line = document.createElementNS("http://www.w3.org/2000/svg", "path");
