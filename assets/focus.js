@@ -144,17 +144,24 @@
     }
   });
 
-  // A bet leaves the dock closed. The card's goal comes into the window instead, with the button that opens it.
+  // A bet leaves the dock closed. The card's goal comes into the window instead, with the button that opens the dock.
+  /** @param {Element} card */
+  const showGoal = (card) => {
+    // The card gets its steps once its run has opened.
+    if (playground.querySelector(".pg-wait")) return void requestAnimationFrame(() => showGoal(card));
+
+    const hidden = card.querySelector(".experiment-way").getBoundingClientRect().bottom + 16 - playground.getBoundingClientRect().top;
+    const spare = card.querySelector(".experiment-goal").getBoundingClientRect().top - innerHeight / 5;
+    const behavior = matchMedia("(prefers-reduced-motion)").matches ? "instant" : "smooth";
+    scrollBy({ top: Math.max(0, Math.min(hidden, spare)), behavior });
+  };
   document.addEventListener("click", ({ target }) => {
     const card = target.closest?.(".bet .choice")?.closest(".experiment");
     if (!card || playground.dataset.dock !== "bar" || !isSeen(dockOpener())) return;
-    requestAnimationFrame(() => {
-      const hidden = card.querySelector(".experiment-way").getBoundingClientRect().bottom + 16 - playground.getBoundingClientRect().top;
-      const spare = card.querySelector(".experiment-goal").getBoundingClientRect().top - innerHeight / 5;
-      const behavior = matchMedia("(prefers-reduced-motion)").matches ? "instant" : "smooth";
-      scrollBy({ top: Math.max(0, Math.min(hidden, spare)), behavior });
-    });
-  });
+    // The card's settings would scroll too, and end this halfway.
+    isReading = true;
+    requestAnimationFrame(() => showGoal(card));
+  }, true);
 
   // The browser centers a menu that opens below the window's edge, which would scroll its node away.
   document.addEventListener("focusin", ({ target }) => {

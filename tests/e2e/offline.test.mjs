@@ -1,7 +1,7 @@
 // The site without a connection, and from one version to the next: what is kept works, and no page is ever served a mixture.
 // Two builds are made of dist/ (builds.mjs). A stopped server is no connection.
 import { MARK, build, openHost, withEarlyCache } from './builds.mjs';
-import { TEST_MS_MAX, eventually, eventuallyIs, openProfile, shoot } from './harness.mjs';
+import { TEST_MS_MAX, TOUCH, eventually, eventuallyIs, openProfile, shoot } from './harness.mjs';
 import { choose, key, leaders, live, node, now, openTool, task } from './lesson.mjs';
 import { paragraph, search, setUp } from './text.mjs';
 import { check, openTask } from './workbench.mjs';
@@ -103,6 +103,23 @@ offlineTest.slow('an exercise that was never opened works offline, with the topi
   await page.reload();
   await page.locator('#exercise-raft-votes button').click();
   await page.locator('.ex-option').first().waitFor();
+});
+
+const keepsStills = (page) => page.evaluate(async () => Boolean(await caches.match('stills.json')));
+
+offlineTest.slow('a phone has a lesson’s stills offline after its first visit', async (page, { host, context }) => {
+  await visit(page);
+  await eventually('the stills are kept', () => keepsStills(page));
+  await (await context.newCDPSession(page)).send('Network.clearBrowserCache');
+  await host.stop();
+  await page.reload();
+  await page.locator('#at-work ~ .still').first().scrollIntoViewIfNeeded();
+  await page.locator('#at-work ~ .still .still-sheet > div').first().waitFor({ state: 'attached' });
+}, TOUCH);
+
+offlineTest.slow('a laptop keeps no stills', async (page) => {
+  await visit(page);
+  assert.equal(await keepsStills(page), false);
 });
 
 offlineTest.slow('after a short visit to the home page, it works offline, and so does the sandbox', async (page, { host, context }) => {

@@ -4,7 +4,7 @@ import { LAPTOP, PHONE, TOUCH, eventually, readerTest } from './harness.mjs';
 import { control, dock, isThere, key, leaders, menu, message, node, now, openLesson, scrubber, stage, stepUntil } from './lesson.mjs';
 import { linkText } from './links.mjs';
 import { phoneTest } from './tests.mjs';
-import { openRun, paragraph, setUp } from './text.mjs';
+import { bets, experiment, openRun, paragraph, setUp, tryButton } from './text.mjs';
 
 import assert from 'node:assert/strict';
 
@@ -67,6 +67,26 @@ phoneTest.slow('the text of a phone is large enough to read and dark enough to s
   });
   assert.ok(size >= 16 && line >= size * 1.35, `${size}px on ${line}px`);
   assert.ok(width >= PHONE.width * 0.85, `a column of ${width}px`);
+});
+
+readerTest.slow('a bet leads to the goal, and the experiment has a whole chart and no faults that it doesn’t need', { ...TOUCH, viewport: { width: 390, height: 664 } }, async (page) => {
+  await openLesson(page, '', 'lessons/21-queueing-theory/');
+  const card = await experiment(page, 'hockey-stick');
+  await card.locator('.bet').evaluate((bet) => bet.scrollIntoView({ block: 'end', behavior: 'instant' }));
+  await bets(card).first().tap();
+  const bar = await page.locator('.dock').boundingBox();
+  await eventually('Try it is above the bar', async () => (await share(page, tryButton(card))).bottom < bar.y);
+  assert.equal(await dock(page), 'bar');
+  assert.ok((await card.locator('.experiment-goal').boundingBox()).y > 90);
+
+  await tryButton(card).tap();
+  const chart = await share(page, page.locator('.pg-below .series'));
+  const panel = await share(page, page.locator('.pg-below'));
+  assert.ok(chart.height >= 150 && chart.bottom <= panel.bottom, `a chart of ${chart.height} px in ${panel.height} px`);
+
+  assert.ok(!(await page.locator('.verbs').isVisible()));
+  await control(page, 'Network').tap();
+  await page.locator('.verbs').waitFor();
 });
 
 phoneTest('a finger crashes a node, and opens the menu of another within the screen', async (page) => {

@@ -9,7 +9,7 @@ import { scenario, setUp } from './text.mjs';
 const real = (file) => readFile(new URL(`../../${LESSON}real/${file}`, import.meta.url), 'utf8');
 const title = (page) => page.locator('.pg-scenario').textContent();
 const showThis = (section) => section.getByRole('button', { name: /^Show this/ });
-const isShown = (section) => section.and(section.page().locator('[data-shown]')).waitFor();
+const isShown = (section) => section.and(section.page().locator('[data-shown]')).waitFor({ state: 'attached' });
 /** The line that names the run of "At work". */
 const atWork = (page) => page.locator('#at-work + .section-run');
 
@@ -64,7 +64,7 @@ readerTest.slow('on a phone, only Show this raises the dock, and code and option
   const overflows = await page.locator('.prose > pre, .transcript > pre, .which-one').evaluateAll((all) => all.map((one) => one.scrollWidth - one.clientWidth));
   assert.deepEqual([...new Set(overflows)], [0]);
 
-  await showThis(atWork(page)).tap();
+  await showThis(page.locator('#at-work ~ .still').first()).tap();
   await eventuallyIs('the dock', () => dock(page), 'full');
 });
 

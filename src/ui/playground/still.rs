@@ -5,7 +5,7 @@
 
 use super::wires::Wires;
 use super::{frame, panels, picture, promise};
-use crate::sim::Exhibit;
+use crate::sim::{Exhibit, Ledger};
 use crate::ui::browser::measure::Room;
 use crate::ui::pictures::stage::{self, StageProps};
 use presenter::action::Tab;
@@ -23,6 +23,7 @@ const PROMISE_HEIGHT: f32 = 32.0;
 const TITLE_HEIGHT: f32 = 26.0;
 /// A chart's plot.
 const PLOT_HEIGHT: f32 = 190.0;
+const COLUMNS_MANY: usize = 9;
 
 /// The picture that the controller shows, and its height. `None` while the reader looks through
 /// a node's eyes.
@@ -52,7 +53,7 @@ pub fn view(state: &Controller) -> Option<(Html, f32)> {
 
     let height = parts.iter().map(|(_, height)| height).sum();
     let html = html! {
-        <div class="pg still-picture" data-models={session.panels.has_models.then_some("")}>
+        <div class="pg still-picture">
             { for parts.into_iter().map(|(html, _)| html) }
         </div>
     };
@@ -96,12 +97,24 @@ fn exhibit(state: &Controller, tab: Tab) -> Option<Exhibit> {
 fn height(exhibit: Option<&Exhibit>) -> f32 {
     let rows = |count: usize, each: f32| count as f32 * each;
     match exhibit {
-        Some(Exhibit::Ledger(ledger)) => 30.0 + rows(ledger.rows.len(), 24.0),
-        Some(Exhibit::Intervals(intervals)) => 50.0 + rows(intervals.lanes.len(), 20.0),
+        Some(Exhibit::Ledger(ledger)) => 24.0 + rows(ledger.rows.len(), row_height(ledger)),
+        Some(Exhibit::Intervals(intervals)) => 24.0 + rows(intervals.lanes.len(), 20.0),
         Some(Exhibit::Series(series)) => {
-            PLOT_HEIGHT + 26.0 + rows(series.curves.len().div_ceil(2), 22.0)
+            // The legend has two short entries to a line.
+            let curves = series.curves.len();
+            let lines = if curves <= 4 { curves.div_ceil(2) } else { curves };
+            PLOT_HEIGHT + 26.0 + rows(lines, 21.0)
         }
+        Some(Exhibit::History(_)) => 150.0,
         Some(Exhibit::Machine(_)) => 160.0,
         _ => 220.0,
     }
+}
+
+/// In a table of many columns, a cell's corner has a line of its own.
+fn row_height(ledger: &Ledger) -> f32 {
+    let mut cells = ledger.rows.iter().flat_map(|row| &row.cells);
+    let is_stacked =
+        ledger.columns.len() >= COLUMNS_MANY && cells.any(|cell| !cell.corner.is_empty());
+    if is_stacked { 34.0 } else { 24.0 }
 }

@@ -15,6 +15,8 @@ use yew::prelude::*;
 const HEIGHT_STEP: f32 = 20.0;
 /// How much of their worth the cards may lose for a lower picture.
 const WORTH_SPARED: f32 = 50.0;
+/// A link of this length has room for a message.
+const LINK_ENOUGH: f32 = 50.0;
 /// What is kept of the band, since signs and bubbles reach into it.
 const BAND_KEPT: f32 = 8.0;
 /// A crowd with its counts.
@@ -49,7 +51,7 @@ pub fn view(props: StageProps, (width, height_max): (f32, f32)) -> (Html, f32) {
     (html, height + legend_height(&picture))
 }
 
-/// The lowest arrangement that keeps the board, and has nearly the cards of the highest.
+/// The lowest arrangement that keeps the board, and has nearly the cards and links of the highest.
 fn lowest(world: &World, width: f32, height_max: f32) -> Arrangement {
     let layout = world.algorithm().layout(world.nodes(), world.params());
     let mut staging = world.algorithm().staging(world.nodes(), world.params());
@@ -61,6 +63,7 @@ fn lowest(world: &World, width: f32, height_max: f32) -> Arrangement {
     let is_as_good = |lower: &Arrangement| {
         lower.board.is_some() == highest.board.is_some()
             && lower.card.worth >= highest.card.worth - WORTH_SPARED
+            && shortest_link(lower) >= shortest_link(&highest).min(LINK_ENOUGH)
     };
     let least = least_height(&staging, world.nodes());
     let heights = std::iter::successors(Some(least), |height| Some(height + HEIGHT_STEP));
@@ -68,10 +71,15 @@ fn lowest(world: &World, width: f32, height_max: f32) -> Arrangement {
     lower.unwrap_or(highest)
 }
 
+fn shortest_link(arranged: &Arrangement) -> f32 {
+    let lines = arranged.links.iter().map(|(a, b)| arranged.line(*a, *b));
+    lines.map(|(start, end)| start.distance(end)).fold(f32::MAX, f32::min)
+}
+
 /// Cards fit into less, but messages, callers, and drawings don't.
 fn least_height(staging: &Staging, nodes: u16) -> f32 {
     let network = match (nodes, staging.seats) {
-        (..=2, _) => 200.0,
+        (..=2, _) => 220.0,
         (5.., _) | (_, Seats::Inside(..)) => 340.0,
         _ => 280.0,
     };

@@ -1,0 +1,88 @@
+// On a phone, each passage's still stands in the text.
+
+import assert from 'node:assert/strict';
+import { LAPTOP, TOUCH, assertAccessible, eventually, eventuallyIs, readerTest } from './harness.mjs';
+import { LESSON, caption, dock, live, openLesson } from './lesson.mjs';
+import { scenario } from './text.mjs';
+
+const PHONE = { ...TOUCH, viewport: { width: 390, height: 664 } };
+const FILE = '**/stills.json';
+
+const atWork = (page) => page.locator('#at-work ~ .still').first();
+const picture = (still) => still.locator('.still-picture');
+const bringUp = (still) => still.evaluate((one) => one.scrollIntoView({ block: 'center', behavior: 'instant' }));
+
+/** Lets the test see into the pictures' shadow roots. */
+const openRoots = (page) => page.addInitScript(() => {
+  const { attachShadow } = Element.prototype;
+  Element.prototype.attachShadow = function open() { return attachShadow.call(this, { mode: 'open' }); };
+});
+
+readerTest('a still is drawn when it comes near, moves nothing, and opens the stage at its frame', PHONE, async (page) => {
+  await openRoots(page);
+  let arrive;
+  const arrival = new Promise((resolve) => (arrive = resolve));
+  await page.route(FILE, (route) => arrival.then(() => route.continue()));
+  await openLesson(page);
+  const boxes = () => page.locator('.prose > .still').evaluateAll((all) => all.map((one) => [one.offsetTop, one.offsetHeight]));
+  const before = await boxes();
+
+  arrive();
+  await picture(page.locator('.still').first()).waitFor();
+  const still = atWork(page);
+  assert.equal(await picture(still).count(), 0);
+  await bringUp(still);
+  await picture(still).locator('.node[data-state=down]').nth(1).waitFor();
+  assert.deepEqual(await boxes(), before);
+  const width = (await picture(still).boundingBox()).width;
+  assert.ok(width >= 365 && width <= 390, `drawn for 372 px, and ${width} px wide`);
+  await assertAccessible(page, '#at-work ~ .still');
+
+  const say = await still.locator('figcaption').textContent();
+  await page.locator('#at-work + [data-shown]').waitFor({ state: 'attached' });
+  assert.notEqual(await page.locator('.dock-words').textContent(), say);
+  await still.tap();
+  await eventuallyIs('the dock', () => dock(page), 'full');
+  assert.equal(await caption(page).textContent(), say);
+});
+
+readerTest.slow('the opening’s still leads back to the opening, also from the keyboard', PHONE, async (page) => {
+  await openLesson(page);
+  const opening = page.locator('.still').first();
+  const title = () => page.locator('.pg-scenario').textContent();
+  await atWork(page).tap();
+  await eventuallyIs('the passage’s run', title, scenario(page, 'two-of-three-crash').title);
+  await page.locator('#dock-open').tap();
+
+  await opening.getByRole('button').press('Enter');
+  await eventuallyIs('the dock', () => dock(page), 'full');
+  assert.equal(`Show this: ${await title()}`, await opening.locator('button').getAttribute('aria-label'));
+  assert.equal(await page.locator('.stage').count(), 1, 'no still counts as a stage');
+});
+
+readerTest.slow('a still that cannot be loaded says so, and tries again', { ...PHONE, expected: [/ERR_FAILED/] }, async (page) => {
+  await openRoots(page);
+  await page.route(FILE, (route) => route.abort());
+  await openLesson(page);
+  const opening = page.locator('.still').first();
+  await opening.locator('[data-missing]').waitFor();
+
+  await page.unroute(FILE);
+  await bringUp(atWork(page));
+  await picture(atWork(page)).waitFor();
+  await bringUp(opening);
+  await eventually('the note goes', async () => (await opening.locator('[data-missing]').count()) === 0);
+});
+
+readerTest('a laptop neither shows nor fetches the stills', { viewport: LAPTOP }, async (page) => {
+  const fetched = [];
+  page.on('request', (request) => fetched.push(request.url()));
+  await page.goto(LESSON);
+  await live(page);
+  await page.locator('#at-work').evaluate((heading) => heading.scrollIntoView({ behavior: 'instant' }));
+  await page.locator('#at-work + [data-shown]').waitFor({ state: 'attached' });
+
+  assert.ok((await page.locator('.still').count()) > 0);
+  assert.equal(await page.locator('.still:visible').count(), 0);
+  assert.deepEqual(fetched.filter((address) => address.endsWith('stills.json')), []);
+});
