@@ -108,6 +108,33 @@ fn a_stale_read_is_past_once_the_copy_has_caught_up() {
     assert_eq!(broke_us(&page), None, "a fault is in place again");
 }
 
+fn at_ms(lesson: &str, scenario: &str, ms: u64) -> Page {
+    let page = opened(lesson, scenario);
+    page.session().run.timeline.borrow_mut().seek_time(ms * 1_000).unwrap();
+    page
+}
+
+#[test]
+fn an_outage_is_past_once_requests_succeed_again() {
+    assert_eq!(broke_us(&at_ms("19", "saved-by-breaker", 40_000)), None);
+    let broke_us = broke_us(&at_ms("19", "saved-by-breaker", 47_000));
+    assert_eq!(broke_us.map(|us| us / 1_000_000), Some(19));
+}
+
+#[test]
+fn a_message_that_waited_out_a_pause_is_no_slow_network() {
+    let verdict = at_ms("12", "zombie-refused", 635).verdict();
+    assert!(!format!("{verdict:?}").contains("sessions time out"), "{verdict:?}");
+}
+
+#[test]
+fn a_bubble_calls_a_value_by_its_display_name() {
+    let lines =
+        |ms| picture(&at_ms("02", "draft-wins", ms), None).calls.last().unwrap().lines.clone();
+    assert_eq!(lines(60), ["write outline", "→ ok"]);
+    assert_eq!(lines(2_550), ["read x", "→ draft"]);
+}
+
 #[test]
 fn a_double_charge_stays_marked_after_a_repair() {
     let mut page = Page::of("12");

@@ -401,6 +401,47 @@ fn written_at(scene: &Scene, node: u16) -> Vec<String> {
     scene.at(Seat::Node(NodeId(node))).flat_map(words).filter(|words| !words.is_empty()).collect()
 }
 
+fn region_labels(scene: &Scene) -> Vec<&str> {
+    scene.regions.iter().map(|region| region.label.as_str()).collect()
+}
+
+#[test]
+fn a_majority_goes_with_its_keys() {
+    assert_eq!(region_labels(&scene_at("09", "redlock-paused", 2_271)), ["5 of 5 said yes to B"]);
+}
+
+#[test]
+fn a_client_without_its_time_server_is_on_its_own() {
+    let mut page = Page::of("10");
+    page.play(60_000.0);
+    assert!(scene(&page).regions.is_empty());
+
+    page.intervene(Intervention::Do(Choice::Crash(NodeId(0))));
+    assert_eq!(region_labels(&scene(&page)), ["synced earlier, now on its own"]);
+}
+
+#[test]
+fn only_a_merge_overdraws_a_budget() {
+    assert_eq!(scene_at("16", "overspent", 1_500).harms, []);
+    let overdrawn = [0, 1].map(|node| (NodeId(node), "overdrawn".to_owned()));
+    assert_eq!(scene_at("16", "overspent", 3_000).harms, overdrawn);
+}
+
+#[test]
+fn records_behind_a_barrier_wait_on_their_link() {
+    let scene = scene_at("15", "late-barrier", 1_350);
+    let mut written = scene.at(Seat::Link(NodeId(0), NodeId(2))).flat_map(words);
+    assert!(written.any(|words| words == "3 held back"), "{scene:?}");
+}
+
+#[test]
+fn a_short_branch_is_drawn_from_where_it_forks() {
+    let scene = scene_at("17", "split-miners", 12_400);
+    let Some(Drawing::Lanes(lanes)) = scene.at(Seat::Board).next() else { panic!("{scene:?}") };
+    let fork = lanes.pins.iter().filter(|pin| pin.lane == 1).map(|pin| pin.piece.text.as_str());
+    assert_eq!(Vec::from_iter(fork), ["5", "6", "7", "8", "9"]);
+}
+
 #[test]
 fn a_followers_timeout_fills_once_the_heartbeats_stop() {
     let at = |ms| scene_at("08", "leader-of-three-crashes", ms);

@@ -43,6 +43,8 @@ pub struct Promise {
     pub again_after: Vec<u16>,
     /// The invariant whose assumptions it shares. Only for a fact.
     pub invariant: Option<String>,
+    /// The fact, by index, after which a breach is told as past.
+    pub over_at: Option<usize>,
 }
 
 /// The one move worth making next, which a run offers once it has played to its end.

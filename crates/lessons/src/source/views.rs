@@ -395,8 +395,16 @@ fn promise(
         Some(name) => Some(invariant(&name, run)?),
         None => None,
     };
+    let over_at = fields.take("over_at").map(|name| fact_index(&name, run)).transpose()?;
     fields.finish(mistakes);
-    Ok(Promise { broken_by, holds, broken, again_after, invariant })
+    Ok(Promise { broken_by, holds, broken, again_after, invariant, over_at })
+}
+
+/// The place of a fact among the algorithm's.
+fn fact_index(name: &Value<'_>, run: &Scenario) -> Result<usize, Mistake> {
+    name.parsed("one of the algorithm's facts", |text| {
+        run.entry().ok()?.algorithm.facts().iter().position(|fact| fact.name == text)
+    })
 }
 
 /// The name of one of the algorithm's invariants.

@@ -18,10 +18,12 @@ pub(super) fn is_repaired_since(step: u64, timeline: &Timeline) -> bool {
 }
 
 /// When the promise on the picture broke, in virtual microseconds, if the cluster has been repaired
-/// since. Shortfalls and overdue jobs have no such time: they end by themselves.
+/// or has recovered since. Shortfalls and overdue jobs have no such time: they end by themselves.
 pub fn broke_before_repair_us(main: Option<&Promise>, timeline: &Timeline) -> Option<u64> {
+    let last_of = |fact| timeline.fired().iter().rfind(|fired| usize::from(fired.fact) == fact);
+    let recovery = main.and_then(|main| last_of(main.over_at?));
     // This runs in every frame, and most runs have no repair.
-    if !is_repaired_since(0, timeline) {
+    if recovery.is_none() && !is_repaired_since(0, timeline) {
         return None;
     }
 
@@ -30,7 +32,7 @@ pub fn broke_before_repair_us(main: Option<&Promise>, timeline: &Timeline) -> Op
         Failure::Fact => {
             let name = &main?.broken_by;
             let fact = algorithm.facts().iter().position(|fact| fact.name == name)?;
-            let last = timeline.fired().iter().rfind(|fired| usize::from(fired.fact) == fact)?;
+            let last = last_of(fact)?;
             (last.step, last.time_us)
         }
         Failure::Invariant(name) => {
@@ -41,5 +43,6 @@ pub fn broke_before_repair_us(main: Option<&Promise>, timeline: &Timeline) -> Op
         }
         _ => return None,
     };
-    is_repaired_since(step, timeline).then_some(time_us)
+    let has_recovered = recovery.is_some_and(|recovery| recovery.step > step);
+    (has_recovered || is_repaired_since(step, timeline)).then_some(time_us)
 }

@@ -10,6 +10,8 @@ pub struct Pace {
     pub has_moved: bool,
     /// The longest that a message has taken since then, in microseconds.
     pub slowest_us: u64,
+    /// When a paused node last woke up, in microseconds.
+    pub resumed_us: u64,
 }
 
 impl Pace {

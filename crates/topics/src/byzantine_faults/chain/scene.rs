@@ -2,11 +2,12 @@
 
 use super::attack::{State, mined_on};
 use super::params::{Strategy, strategy};
-use super::rules::{KEPT, branch};
+use super::rules::{KEPT, branch, common_height};
 use super::{Block, BlockId, Chain, Message, Stable};
 use crate::common::scene::{hue, meaning, sent};
 use engine::sim::scene::{Fill, Lanes, Piece, Pin, Scene, Seat};
 use engine::sim::{Cluster, NodeId, Tone, Trace};
+use std::ops::RangeInclusive;
 
 /// How many heights are drawn. So many fit a phone.
 const COLUMNS: u32 = 6;
@@ -18,12 +19,11 @@ pub fn scene(cluster: &Cluster<'_, Chain>, trace: &Trace) -> Scene {
     let disks = Vec::from_iter(cluster.ids().filter_map(|node| cluster.disk(node)));
     let Some((last, others)) = disks.split_last() else { return scene };
 
-    // The payment keeps the first column, however long the race takes, and so does a slow branch.
+    // The payment keeps its column, however long the race takes, and so does a slow branch.
     let top = disks.iter().map(|disk| mined_on(disk).height).max().unwrap_or(0);
-    let first = top.saturating_sub(COLUMNS) + 1;
-    let lowest =
-        payment.or_else(|| slow_branch(&disks)).map_or(first, |height| height.clamp(1, first));
-    let heights = Vec::from_iter([lowest].into_iter().chain(first + 1..=top));
+    let kept = payment.map(|height| height..=height).or_else(|| slow_branch(&disks));
+    let heights = columns(kept, top.max(1));
+    let lowest = heights.first().copied().unwrap_or(1);
 
     let mut lanes = Lanes::default().names(["chain".to_owned(), "fork".to_owned()]);
     let branches = branches(&disks, lowest, &heights);
@@ -50,12 +50,30 @@ pub fn scene(cluster: &Cluster<'_, Chain>, trace: &Trace) -> Scene {
     scene
 }
 
-/// The height of the lowest tip that the miner with the longest chain has not heard of.
-fn slow_branch(disks: &[&Stable]) -> Option<u32> {
+/// The heights that are drawn, in order: the top, the end of what is `kept`, and then the newest.
+fn columns(kept: Option<RangeInclusive<u32>>, top: u32) -> Vec<u32> {
+    let kept = kept.into_iter().flatten().rev().filter(|height| (1..top).contains(height));
+    let mut heights = Vec::new();
+    for height in [top].into_iter().chain(kept).chain((1..top).rev()) {
+        if heights.len() == COLUMNS as usize {
+            break;
+        }
+        if let Err(place) = heights.binary_search(&height) {
+            heights.insert(place, height);
+        }
+    }
+    heights
+}
+
+/// The heights of the lowest branch whose tip the miner with the longest chain has not heard of.
+fn slow_branch(disks: &[&Stable]) -> Option<RangeInclusive<u32>> {
     let ahead = disks.iter().max_by_key(|disk| disk.tip.height)?;
     let oldest = ahead.tip.height.saturating_sub(KEPT);
     let unheard = disks.iter().filter(|disk| !ahead.blocks.contains_key(&disk.tip.id));
-    unheard.map(|disk| disk.tip.height).filter(|height| *height >= oldest).min()
+    let slow =
+        unheard.filter(|disk| disk.tip.height >= oldest).min_by_key(|disk| disk.tip.height)?;
+    let shared = common_height((slow, slow.tip), (ahead, ahead.tip));
+    Some(shared.map_or(slow.tip.height, |height| height + 1)..=slow.tip.height)
 }
 
 /// From the height `lowest` on: the chain of most miners, and the blocks of the highest other branch.

@@ -6,9 +6,10 @@ use super::show::is_server;
 use super::truth::Truth;
 use super::{Message, Synchronization};
 use crate::clock_synchronization::readings::signed;
-use crate::common::scene::{arrived, hue, row, single};
+use crate::common::reach::can_ask;
+use crate::common::scene::{arrived, hue, recent, row, single};
 use crate::common::text::ms;
-use engine::sim::scene::{Board, Drawing, Knob, Level, Piece, Scene, Seat, Seats, Staging};
+use engine::sim::scene::{Board, Drawing, Knob, Level, Piece, Region, Scene, Seat, Seats, Staging};
 use engine::sim::{Choice, Cluster, Event, Flight, NodeId, Tone, Trace};
 
 /// A shorter round trip can't mislead a client by much, and gets no bars.
@@ -33,18 +34,25 @@ pub fn scene(
     let mut scene = Scene::default();
     scene.flows = true;
     scene.replaces_badges = true;
+    // Read as the true second strikes, a clock ticks once a second, and its last digits are its error.
+    // It is read at each event too, so that no message tells a later time than its sender shows.
+    let event_us = recent(trace).next().map_or(0, |event| event.time_us);
+    let read_us = event_us.max(now_us / 1_000_000 * 1_000_000);
     for node in cluster.ids() {
         let Some(setting) = truth.past.setting(node) else { continue };
         let clock = setting.reading(cluster.params(), now_us);
         let is_true = is_server(cluster, node) && clock.ahead_us == 0;
-        // Read as the true second strikes, a clock ticks once a second, and its last digits are its error.
-        let shown_us = signed(now_us / 1_000_000 * 1_000_000) + clock.ahead_us;
+        let shown_us = signed(read_us) + clock.ahead_us;
         let face = Piece::new(node.0, time_of_day(shown_us), hue(node.0));
         let face = match is_true {
             true => face.under("true time").tone(Tone::Pending),
             false => face.under(rough(clock.ahead_us)),
         };
         scene.put(Seat::Node(node), single(face).is_stretched(true));
+        if has_lost_its_sources(cluster, node) {
+            let region = Region::default().nodes([node]).tone(Tone::Pending);
+            scene.regions.push(region.label("synced earlier, now on its own"));
+        }
         if !clock.is_honest() {
             scene.harms.push((node, "further off than it claims".to_owned()));
         }
@@ -59,6 +67,16 @@ pub fn scene(
     let label = format!("Set {} ahead by 100 ms", cluster.names().full(node));
     scene.knobs.push(Knob::Deed(label, Choice::ClockJump { node, by_us: 100_000 }));
     scene
+}
+
+/// Whether a node counts as synced, although it can reach none of the nodes that gave it the time.
+fn has_lost_its_sources(cluster: &Cluster<'_, Synchronization>, node: NodeId) -> bool {
+    let Some(memory) = cluster.memory(node) else { return false };
+    let can_reach = |source: &NodeId| {
+        can_ask(cluster.world(), node.0..node.0 + 1, &(source.0..source.0 + 1), 1)
+    };
+    let is_synced = memory.claim.is_some() && !memory.exchanges.is_empty();
+    is_synced && !memory.exchanges.keys().any(can_reach)
 }
 
 /// A clock's reading, as its face shows it: "12:00:07.004".

@@ -6,7 +6,7 @@ use super::data::{Effect, Update};
 use super::invariants::wrong_element;
 use super::message::Message;
 use super::params::Way;
-use super::past::Past;
+use super::past::{Past, Story};
 use super::replica::Replica;
 use super::show::{documents, shown};
 use crate::common::scene::{
@@ -78,10 +78,13 @@ pub fn scene(cluster: &Cluster<'_, Replicas>, past: &Past, trace: &Trace) -> Sce
                 let slots = Slots::default().pieces(Vec::from_iter(cluster.ids().map(slot)));
                 let sum = Piece::new(0_u8, format!("counter {value}"), Tone::Neutral);
                 scene.put(seat, slots);
-                scene.put(seat, single(sum.filled_if(value == due, Fill::Harm)));
-                scene.harms.extend(
-                    (value != due).then(|| (node, format!("shows {value}, should be {due}"))),
-                );
+                let harm = if value == due {
+                    (value < 0 && is_each_decrement_covered(story)).then(|| "overdrawn".to_owned())
+                } else {
+                    Some(format!("shows {value}, should be {due}"))
+                };
+                scene.put(seat, single(sum.filled_if(harm.is_none(), Fill::Harm)));
+                scene.harms.extend(harm.map(|words| (node, words)));
             }
         }
     }
@@ -101,6 +104,14 @@ pub fn scene(cluster: &Cluster<'_, Replicas>, past: &Past, trace: &Trace) -> Sce
         Drawn::Text | Drawn::Counter => vec![button(names, NodeId(0), "increment", "increment")],
     };
     scene
+}
+
+/// Whether no replica has knowingly counted below zero. Then only a merge can have taken it there.
+fn is_each_decrement_covered(story: &Story) -> bool {
+    story.made.iter().all(|made| match made.update {
+        Update::Decrement(amount) => story.counts(&made.before).1 >= i64::from(amount),
+        _ => true,
+    })
 }
 
 /// "Ana: remove milk".
@@ -150,7 +161,7 @@ fn tags(replica: &Replica, names: Names) -> Slots {
             element,
             hue(tag.replica),
         )
-        .under(if is_removed { String::new() } else { format!("added by {author}") })
+        .under(format!("added by {author}"))
         .filled_if(!is_removed, Fill::Struck)
     });
     contents("OR-Set", tags, set.value())

@@ -7,7 +7,7 @@ use crate::distributed_locking::protocol::{Locked, Memory};
 use crate::distributed_locking::scene;
 use crate::distributed_locking::show::held;
 use engine::sim::scene::{Level, Region, Scene, Seat};
-use engine::sim::{Cluster, Trace};
+use engine::sim::{Cluster, NodeId, Trace};
 
 /// A clock that is this far ahead has jumped.
 const JUMP_US: i64 = 500_000;
@@ -40,14 +40,7 @@ pub fn scene(cluster: &Cluster<'_, Locked<Redlock>>, trace: &Trace, now_us: u64)
                         .push((node, format!("{} holds it too", cluster.names().short(rival))));
                 }
 
-                let label = format!(
-                    "{} of {all} said yes to {}",
-                    asking.yes.len(),
-                    cluster.names().short(node)
-                );
-                scene.regions.push(
-                    Region::default().nodes(asking.yes.clone()).tone(held(node).tone).label(label),
-                );
+                scene.regions.extend(majority(cluster, node, &asking.yes));
             }
             Memory::Client(_, asking) if asking.counting => {
                 let yes = asking.yes.len();
@@ -61,4 +54,29 @@ pub fn scene(cluster: &Cluster<'_, Locked<Redlock>>, trace: &Trace, now_us: u64)
         }
     }
     scene
+}
+
+/// Those of the masters that said yes to a client which still have its key.
+fn majority(
+    cluster: &Cluster<'_, Locked<Redlock>>,
+    client: NodeId,
+    said_yes: &[NodeId],
+) -> Option<Region> {
+    let has_key = |node: &NodeId| match cluster.memory(*node) {
+        Some(Memory::Keeper(master)) => master.key.is_some_and(|key| key.client == client),
+        _ => false,
+    };
+    let holding = Vec::from_iter(said_yes.iter().copied().filter(has_key));
+    if holding.is_empty() {
+        return None;
+    }
+
+    let count = format!("{} of {}", holding.len(), masters(cluster.nodes()));
+    let name = cluster.names().short(client);
+    let label = if holding.len() == said_yes.len() {
+        format!("{count} said yes to {name}")
+    } else {
+        format!("{count} still held by {name}")
+    };
+    Some(Region::default().nodes(holding).tone(held(client).tone).label(label))
 }

@@ -1,10 +1,10 @@
 //! Money as coins, markers as flags, and the snapshot as a sheet that fills in and adds up.
 
 use super::cut::{Crossing, Cut, sum};
-use super::show::all_money;
+use super::show::{all_money, is_behind};
 use super::{Bank, Message};
 use crate::common::scene::asking;
-use engine::sim::scene::{Cargo, Fill, Knob, Piece, Pile, Press, Scene, Seat, Sheet, Slots};
+use engine::sim::scene::{Cargo, Fill, Knob, Look, Piece, Pile, Press, Scene, Seat, Sheet, Slots};
 use engine::sim::{Cluster, NodeId, Tone, list};
 
 /// What a coin is worth, and how many a pile has room for.
@@ -23,6 +23,9 @@ pub fn scene(cluster: &Cluster<'_, Bank>, cut: &Cut) -> Scene {
     for (node, disk) in cluster.ids().filter_map(|node| Some((node, cluster.disk(node)?))) {
         let pile = Pile::default().count(coins(disk.balance)).most(COINS).tone(Tone::Leader);
         scene.put(Seat::Node(node), pile.label(format!("has {} now", disk.balance)));
+        if is_behind(cluster, disk) {
+            scene.node_looks.push((node, Look::default().tone(Tone::Follower)));
+        }
     }
     scene.cargo.extend(cluster.messages().filter_map(|(id, message)| match message {
         Message::Transfer(transfer) => Some((id, Cargo::Coins(coins(transfer.amount)))),

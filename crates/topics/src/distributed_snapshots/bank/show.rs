@@ -91,7 +91,13 @@ impl Observe for Bank {
     }
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         let Some(disk) = cluster.disk(node) else { return NodeView::default() };
-        let view = NodeView::new(format!("has {} now", disk.balance))
+        // The badge follows the role, as in "recorded, last time".
+        let badge = if is_behind(cluster, disk) {
+            "last time".to_owned()
+        } else {
+            format!("has {} now", disk.balance)
+        };
+        let view = NodeView::new(badge)
             .disk("balance", disk.balance, "The money in this account now.")
             .disk("snapshot", disk.latest, "The last snapshot that it recorded its state for.");
         let view = match disk.recording(disk.latest) {
@@ -408,6 +414,12 @@ fn snapshot(cluster: &Cluster<'_, Bank>, number: u32) -> Ledger {
     )
     .rows(cluster.ids().map(row))
     .rows([sums])
+}
+
+/// Whether a node has done its part of a snapshot, and has yet to hear of a newer one.
+pub(super) fn is_behind(cluster: &Cluster<'_, Bank>, disk: &Account) -> bool {
+    let is_done = disk.recording(disk.latest).is_some_and(|recording| !recording.is_open());
+    is_done && disks(cluster).any(|other| other.latest > disk.latest)
 }
 
 /// A row for each transfer that crosses the cut: those that have arrived, and those that will.

@@ -6,6 +6,9 @@ use crate::common::scene::{crashing, hue, places};
 use engine::sim::scene::{Cargo, Fill, Piece, Scene, Seat, Sheet, Slots};
 use engine::sim::{Cluster, NodeId, Tone};
 
+/// How many records a link has room for.
+const HELD_SHOWN: usize = 4;
+
 pub fn scene(cluster: &Cluster<'_, Stream>, taken: &Taken) -> Scene {
     let (mut scene, wrong) = (Scene::default(), taken.wrong());
     for (node, _, memory) in cluster.up() {
@@ -28,6 +31,9 @@ pub fn scene(cluster: &Cluster<'_, Stream>, taken: &Taken) -> Scene {
                         .filled_if(is_right, Fill::Harm)
                 });
                 scene.put(Seat::Node(node), places(counts, 2));
+                for (source, count) in (0_u16..).zip(counter.held).filter(|(_, count)| *count > 0) {
+                    scene.put(Seat::Link(NodeId(source), node), held_back(source, count));
+                }
             }
             Memory::Coordinator(_) => {}
         }
@@ -43,6 +49,13 @@ pub fn scene(cluster: &Cluster<'_, Stream>, taken: &Taken) -> Scene {
         .extend(wrong.map(|(_, has, due)| (COUNTER, format!("counted {has}, should be {due}"))));
     scene.knobs.push(crashing(cluster, COUNTER));
     scene
+}
+
+/// The records of a source that wait behind its barrier.
+fn held_back(source: u16, count: u32) -> Slots {
+    let record = |id| Piece::new(id, "", hue(source)).fill(Fill::Outline);
+    let records = Vec::from_iter((0..count).take(HELD_SHOWN).map(record));
+    Slots::default().pieces(records).is_round(true).label(format!("{count} held back"))
 }
 
 fn sheet(Checkpoint { number, offsets, state }: &Checkpoint) -> Sheet {

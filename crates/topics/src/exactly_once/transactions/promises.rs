@@ -5,7 +5,7 @@ use super::{BROKER, Item, Transactions};
 use crate::common::reach::can_ask;
 use crate::common::sources::FIXED_SETTING;
 use crate::exactly_once::pace::Pace;
-use engine::sim::{Assumption, Liveness, Status, Transition, World};
+use engine::sim::{Assumption, Choice, Liveness, Status, Transition, World};
 
 const PROGRESS: &str = "transfers-seen";
 /// Allows for the longest session timeout of two workers, and as much work after them.
@@ -88,7 +88,13 @@ pub fn is_blocked(world: &World) -> bool {
 /// Takes a step in.
 pub fn observe(pace: &mut Pace, seen: &Transition<'_, Transactions>) {
     pace.note(seen.disk(BROKER).map_or(0, |broker| broker.offset as usize));
-    let took_us = seen.step().message.map_or(0, |flight| seen.time_us() - flight.sent_us);
+    if matches!(seen.step().choice, Choice::Resume(_)) {
+        pace.resumed_us = seen.time_us();
+    }
+
+    // An older message may have waited at the paused node, which is no delay of the network.
+    let flight = seen.step().message.filter(|flight| flight.sent_us >= pace.resumed_us);
+    let took_us = flight.map_or(0, |flight| seen.time_us() - flight.sent_us);
     // A slower one is a fault, and says nothing of the usual delay.
     if took_us <= WITHIN_US / 10 {
         pace.slowest_us = pace.slowest_us.max(took_us);

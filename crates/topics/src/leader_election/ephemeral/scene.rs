@@ -8,7 +8,7 @@ use engine::sim::Cluster;
 use engine::sim::scene::{Fill, Piece, Scene, Seat, Slots};
 
 /// How many znodes the service shows, from the lowest.
-const ZNODES_SHOWN: usize = 3;
+const ZNODES_SHOWN: usize = 4;
 
 pub fn scene(cluster: &Cluster<'_, Ephemeral>, writes: &Writes) -> Scene {
     let mut scene = Scene::default();

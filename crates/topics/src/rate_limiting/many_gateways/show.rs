@@ -180,6 +180,15 @@ pub(super) fn reported(cluster: &Cluster<'_, Shared>) -> u32 {
     store(cluster).map_or(0, |store| store.total(window))
 }
 
+/// The number that the store goes by, if it keeps one.
+fn store_badge(cluster: &Cluster<'_, Shared>, store: &Store) -> String {
+    match params::counting(cluster.params()) {
+        Counting::Reports => format!("{} reported", reported(cluster)),
+        Counting::Shares | Counting::Gcra => String::new(),
+        _ => format!("count {}", store.count),
+    }
+}
+
 /// Requests about which gateways wait for the store.
 pub(super) fn undecided(cluster: &Cluster<'_, Shared>) -> usize {
     let open = |volatile: &Volatile| match volatile {
@@ -312,7 +321,7 @@ impl Observe for Shared {
     fn view(cluster: &Cluster<'_, Self>, node: NodeId) -> NodeView {
         match cluster.memory(node) {
             None => NodeView::default(),
-            Some(Volatile::Store(store)) => NodeView::new(format!("count {}", store.count))
+            Some(Volatile::Store(store)) => NodeView::new(store_badge(cluster, store))
                 .memory("count", store.count, "Requests that it has counted in this window.")
                 .memory("expires", yes_no(store.expires), "Whether the count will be deleted.")
                 .memory("total", reported(cluster), "What gateways reported for this window.")

@@ -9,6 +9,8 @@ use engine::sim::{Cluster, NodeId};
 
 /// How many versions a server shows.
 const VERSIONS_SHOWN: usize = 8;
+/// So many versions have room for "x = 2", which a scenario can give a display name.
+const SPELLED_OUT_MAX: usize = 2;
 
 pub fn scene(cluster: &Cluster<'_, Store>, writes: &Writes) -> Scene {
     let mut scene = Scene::default();
@@ -17,9 +19,10 @@ pub fn scene(cluster: &Cluster<'_, Store>, writes: &Writes) -> Scene {
         let versions = &disk.siblings.versions;
         let outdated =
             Vec::from_iter(writes.known_at(server, true).filter(|one| versions.contains(one)));
+        let key = if versions.len() <= SPELLED_OUT_MAX { "x = " } else { "" };
         let pieces = versions.iter().map(|version| {
             let id = (u64::from(version.dot.k) << 16) + u64::from(version.dot.server.0);
-            Piece::new(id, version.value, hue(version.dot.server.0))
+            Piece::new(id, format!("{key}{}", version.value), hue(version.dot.server.0))
                 .filled_if(!outdated.contains(version), Fill::Harm)
         });
         let label = several(versions.len(), "version");
