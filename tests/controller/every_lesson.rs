@@ -89,8 +89,9 @@ pub fn pauses_at_goal(page: &Page, experiment: &Experiment) -> Result<(), String
         None => {
             Err("the solution does not reach the goal within a minute: give it `lasts`".to_owned())
         }
-        Some(at_us)
-            if at_us != page.session().run.now_us() || page.session().view_state.playing =>
+        Some(_)
+            if attempt.rest_us() < Some(page.session().run.now_us())
+                || page.session().view_state.playing =>
         {
             Err("it plays past the goal".to_owned())
         }

@@ -3,7 +3,6 @@
 #![cfg(test)]
 #![cfg(not(target_arch = "wasm32"))]
 
-mod achievements;
 #[allow(dead_code)]
 #[path = "../kit/acts.rs"]
 mod acts;
@@ -76,5 +75,6 @@ mod views;
 mod waits;
 mod what_if;
 mod why;
+mod wins;
 mod workbench;
 mod wrong_moves;

@@ -7,7 +7,7 @@ use crate::every_lesson::{PATIENCE_MS, in_each_experiment, pauses_at_goal};
 use crate::guidance::{follow, same_answer_as_the_solution, set_up};
 use crate::in_motion::{self, Seen};
 use crate::wrong_moves::{none_of, steps_name_their_nodes, wrong_move};
-use crate::{achievements, assignments, meters, why};
+use crate::{assignments, meters, why, wins};
 use presenter::action::Action;
 use std::sync::Mutex;
 
@@ -23,7 +23,6 @@ fn all_of(checks: &[(&str, Result<(), String>)]) -> Result<(), String> {
 fn every_solution_plays_to_its_goal_and_shows_what_it_has_achieved() {
     let with_meters = Checked::default();
     let with_nodes = Checked::default();
-    let with_figures = Checked::default();
     let lasting_shares = Mutex::new(Vec::new());
 
     in_each_experiment(|page, experiment| {
@@ -38,13 +37,12 @@ fn every_solution_plays_to_its_goal_and_shows_what_it_has_achieved() {
             ("meters", meters::are_within_thresholds(page, &with_meters)),
             ("steps", steps_name_their_nodes(page, experiment, &with_nodes)),
             ("assignment", assignments::records_nothing(page, experiment)),
-            ("figures", achievements::shows_its_figures(page, experiment, &with_figures)),
+            ("sentence", wins::is_told(page).map(drop)),
         ])
     });
 
     with_meters.assert_some();
     with_nodes.assert_some();
-    with_figures.assert_some();
     let shares = lasting_shares.into_inner().unwrap();
     assert!(shares.iter().sum::<f64>() >= 0.95 * shares.len() as f64, "motion: {shares:?}");
 }

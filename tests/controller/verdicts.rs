@@ -3,6 +3,7 @@
 use crate::acts::{Act, ask, crash, heal, partition, pause, restart, set};
 use crate::coaching::{attempt, begin, cut_off, go, play_until, shortfall};
 use crate::page::Page;
+use crate::wins;
 use faultline::lessons::goal::Goal;
 use faultline::lessons::objective::Objective;
 use faultline::sim::{Choice, Intervention, NodeId};
@@ -13,11 +14,10 @@ fn verdict(page: &mut Page) -> Result<String, String> {
     // What is still open may yet come by itself.
     play_until(page, |page| attempt(page).is_reached() || attempt(page).state.miss().is_some());
     page.act(Action::Interrupt);
-    let attempt = attempt(page);
-    if !attempt.is_reached() {
+    if !attempt(page).is_reached() {
         return Err(shortfall(page).unwrap().to_owned());
     }
-    Ok(attempt.result.iter().map(|one| one.say.as_str()).collect::<Vec<_>>().join(" "))
+    Ok(wins::is_told(page).unwrap())
 }
 
 #[track_caller]
@@ -55,7 +55,7 @@ fn a_snapshot_that_misses_a_dropped_payment_meets_the_printed_goal() {
     page.intervene(Intervention::Do(Choice::Drop(page.in_flight()[0])));
     let algorithm = page.session().run.timeline.borrow().setup().algorithm;
     page.intervene(ask(0, "snapshot").on(algorithm, &mut 1));
-    assert_says(&verdict(&mut page).unwrap(), &["is dropped", "270"]);
+    assert_says(&verdict(&mut page).unwrap(), &["no channel", "30 short"]);
 }
 
 #[test]
@@ -94,7 +94,7 @@ fn a_dropped_receipt_is_refused_as_lost_and_can_be_had_back() {
 #[test]
 fn an_overloaded_server_is_not_called_too_little_load() {
     let mut page = go("21", "hockey-stick", &vec![(0, set("arrivals_per_min", 780))]);
-    assert_says(&verdict(&mut page).unwrap(), &["780"]);
+    assert_says(&verdict(&mut page).unwrap(), &["p99 of the wait has gone from"]);
 }
 
 #[test]
@@ -106,7 +106,7 @@ fn a_stale_read_proves_the_theorem_only_during_a_partition() {
     }
 
     let late = vec![(0, ask(0, "write 7")), (0, partition(&[0, 1])), (0, ask(1, "read"))];
-    assert_says(&verdict(&mut go("01", "proof", &late)).unwrap(), &["partition"]);
+    assert_says(&verdict(&mut go("01", "proof", &late)).unwrap(), &["answered 1, although 7"]);
 }
 
 #[test]
@@ -123,12 +123,9 @@ fn a_crash_before_or_after_the_goal_gives_a_bet_no_other_answer() {
 }
 
 #[test]
-fn the_result_names_the_banks_of_the_readers_own_partition() {
+fn the_result_fits_a_partition_other_than_the_solutions() {
     let mut page = go("06", "disagree", &vec![(35, partition(&[0, 1, 1, 0]))]);
-    assert_says(
-        &verdict(&mut page).unwrap(),
-        &["cuts the coordinator and bank C off", "bank A has aborted"],
-    );
+    assert_says(&verdict(&mut page).unwrap(), &["one side of the cut has committed"]);
 }
 
 #[test]
@@ -136,14 +133,13 @@ fn the_result_names_no_dead_node_as_a_voter() {
     let moves = [set("persist", 0), restart(0), crash(1), ask(2, "propose C")];
     let mut page = go("07", "amnesia", &moves.map(|one| (0, one)).to_vec());
     let said = verdict(&mut page).unwrap();
-    assert_says(&said, &["Node 1 crashes", "C in ballot"]);
-    assert_eq!(said.to_lowercase().matches("node 1").count(), 1, "{said}");
+    assert!(said.contains("second value") && !said.contains("ode 1"), "{said}");
 }
 
 #[test]
 fn the_result_of_a_pause_has_no_sides() {
     let said = verdict(&mut go("08", "two-leaders", &vec![(0, pause(0))])).unwrap();
-    assert_says(&said, &["Node 0 freezes", "lead"]);
+    assert_says(&said, &["node 0 still thinks that it leads"]);
     assert!(!said.contains("side") && !said.contains("partition"), "{said}");
 }
 

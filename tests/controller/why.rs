@@ -138,7 +138,8 @@ fn a_way_of_the_readers_own_is_replayed_with_its_own_nodes() {
 fn the_last_stop_is_the_same_moment_with_the_rule_on_and_any_deed_returns_to_the_readers_run() {
     let mut page = begin("07", "amnesia");
     follow(&mut page, Page::intervene).unwrap();
-    let (reached_us, persist) = (page.session().run.now_us(), page.param("persist"));
+    let reached_us = page.session().attempt.as_ref().unwrap().reached.reached_us.unwrap();
+    let persist = page.param("persist");
     let look = |page: &Page| {
         let run = page.session().run.timeline.borrow();
         (run.now_us(), run.clock().world().params().value(persist), run.violations().is_empty())

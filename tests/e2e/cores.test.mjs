@@ -68,7 +68,7 @@ readerTest('the last goal of a core shows what it achieved, and leads on along t
   assert.equal(await page.locator('.done-title').innerText(), 'End of the lesson');
 
   await followShowMe(page, 'price');
-  assert.match(await page.locator('.task-achieved').textContent(), /stale reads [1-9]\d* instead of 0/);
+  assert.match(await task(page).textContent(), /stale reads have gone from 0 to [1-9]/);
   await assertAccessible(page, '#experiment-price');
 
   const readOn = task(page).getByRole('link', { name: 'Read on' });

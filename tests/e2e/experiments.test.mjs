@@ -23,7 +23,7 @@ readerTest('an experiment asks for a bet, sees its goal reached, says who won, a
   await eventually('the goal', async () => (await progress(card)) === 'reached');
   assert.match(await status(card).textContent(), /^Reached at 1\.\d{3} s\.$/);
   assert.ok(await card.locator('.happened > p').first().isVisible(), 'the moral is told');
-  assert.match(await card.locator('.experiment-result').innerText(), /^In your run.*Node \d crashes\..*leads term 2/is);
+  assert.match(await card.locator('.experiment-now').innerText(), /^The leader went silent, and node \d won term 2/);
   assert.equal(await card.locator('.bet-verdict').textContent(), 'You lost this bet.');
 
   // A reload would bring the run back too.

@@ -44,9 +44,9 @@ function look(id) {
   return { ...seen, cue: { kind, tip: { x, y }, isOnIt } };
 }
 
-/** What the task asks a setting to become: "Set “Timeout” to 200 ms." */
+/** What the task asks a setting to become: "Set “Timeout” to 200 ms.", or "Under “Limiter”, choose “sliding log”." */
 function wantedValue(words) {
-  const value = /(?:Set “.+”|under the picture) to (.+?)\.(?: |$)/.exec(words)?.[1];
+  const value = /Under “.+”, choose “(.+)”/.exec(words)?.[1] ?? /(?:Set “.+”|under the picture) to (.+?)\.(?: |$)/.exec(words)?.[1];
   assert.ok(value, `the task names no value: ${words}`);
   return value;
 }
@@ -74,7 +74,9 @@ function uses(page, hand) {
       await hand.tap(tip);
       if (/Press “.+” beside/.test(words)) return assert.equal(await menu(page).count(), 0, 'a press that delivers opens a menu');
 
-      const labels = /Select .+, and choose “(.+?)”(?:, then “(.+?)”)?/.exec(words)?.slice(1).filter(Boolean) ?? [];
+      // Where the stage has no room for text boxes, a node's menu takes the text.
+      const unnamed = words.includes('Type ') ? ['Insert text'] : [];
+      const labels = /Select .+, and choose “(.+?)”(?:, then “(.+?)”)?/.exec(words)?.slice(1).filter(Boolean) ?? unnamed;
       assert.ok(labels.length > 0, `the task names nothing to choose: ${words}`);
       assert.ok(await isThere(menu(page)), 'the press opens no menu');
 

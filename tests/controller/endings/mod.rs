@@ -20,7 +20,7 @@ use presenter::stage::menu::CLIENT;
 /// How long a reader watches at Auto for the result of their last move, in real milliseconds.
 const WATCH_MS: f64 = 20_000.0;
 /// A run takes as long to watch with fewer frames, and the sweep is quicker.
-const LONG_FRAME_MS: f64 = 100.0;
+pub const LONG_FRAME_MS: f64 = 100.0;
 /// The most waits that they play through on the way.
 const WAITS_MAX: usize = 16;
 /// A reader who hopes for luck goes on for ten times as long as the page would let their try play, in
@@ -31,7 +31,7 @@ fn attempt(page: &Page) -> &Attempt {
     page.session().attempt.as_ref().unwrap()
 }
 
-fn begin(slug: &str, experiment: &Experiment) -> Page {
+pub fn begin(slug: &str, experiment: &Experiment) -> Page {
     let mut page = Page::of(slug);
     page.frame_ms = LONG_FRAME_MS;
     page.act(Action::SetUp(experiment.id.clone()));
@@ -69,7 +69,8 @@ fn action(page: &Page, step: &Step) -> Result<Action, String> {
     })
 }
 
-/// Takes a step, and watches through any decision until the run stops. Returns the real milliseconds.
+/// Takes a step, and watches through any decision until the run stops. Returns the real milliseconds
+/// until the result shows. A win shows before it has lingered.
 fn take(page: &mut Page, step: &Step) -> Result<f64, String> {
     let action = action(page, step)?;
     page.act(action);
@@ -77,11 +78,16 @@ fn take(page: &mut Page, step: &Step) -> Result<f64, String> {
         return Err(refusal.to_string());
     }
 
-    let mut watched_ms = page.watch(2.0 * WATCH_MS, |_| false);
+    let was_won = attempt(page).is_reached();
+    let has_won = |page: &Page| !was_won && attempt(page).is_reached();
+    let mut watched_ms = page.watch(2.0 * WATCH_MS, has_won);
     if let Some(taken) = page.session().decision().map(|decision| decision.taken) {
         page.act(Action::Decide(Some(taken)));
         page.act(Action::Decide(None));
-        watched_ms += page.watch(2.0 * WATCH_MS, |_| false);
+        watched_ms += page.watch(2.0 * WATCH_MS, has_won);
+    }
+    if has_won(page) {
+        page.watch(WATCH_MS, |_| false);
     }
     Ok(watched_ms)
 }
@@ -101,7 +107,7 @@ fn wins_by_waiting(page: &Page) -> bool {
 }
 
 /// Plays a row to its result, and writes down where each step has led.
-fn play(page: &mut Page, row: &Row, transcript: &mut String) -> Result<(), String> {
+pub fn play(page: &mut Page, row: &Row, transcript: &mut String) -> Result<(), String> {
     let mut steps = row.steps.iter().map(|(text, step)| (text.as_str(), step)).peekable();
     let mut watched_ms = 0.0;
     for _ in 0..row.steps.len() + WAITS_MAX {

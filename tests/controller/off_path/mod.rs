@@ -221,7 +221,10 @@ impl Sweep {
 
             match (attempt.is_reached(), attempt.state.miss().filter(|miss| miss.is_over)) {
                 (true, ..) if !earns => return Err("the page alone gives credit".to_owned()),
-                (true, ..) if attempt.result.is_empty() => {
+                (true, ..)
+                    if !attempt.achievement.is_pending()
+                        && attempt.achievement.sentence().is_none() =>
+                {
                     return Err("no result is told".to_owned());
                 }
                 (true, ..) if is_graded => {

@@ -4,12 +4,15 @@ use super::Attempt;
 use crate::action::ClickTarget;
 use crate::controller::Controller;
 use crate::stage::{knobs, menu};
-use engine::sim::{Choice, Intervention, Latency, Names, NodeId, Timeline, capital};
+use engine::sim::{Choice, Intervention, Latency, Names, NodeId, ParamKind, Timeline, capital};
 use lessons::Experiment;
 use lessons::goal::Condition;
 use lessons::route::{Hint, Next};
 use scenario::deed::{Deed, Target};
 use scenario::export::{groups_in_words, value_in_words};
+
+/// How an instruction refers to what the pointer is on.
+const MARKED: &str = "the marked";
 
 /// What the guide tells the reader.
 pub struct Instruction {
@@ -62,10 +65,7 @@ impl Instruction {
             && control.is_none()
             && let Some(&Intervention::Do(Choice::Param { index, value })) = attempt.due(&timeline)
         {
-            let setting = param_label(index, &timeline);
-            let value =
-                value_in_words(timeline.setup().algorithm.params().get(usize::from(index)), value);
-            return Instruction::new(label, format!("Set \u{201c}{setting}\u{201d} to {value}."));
+            return Instruction::new(label, setting(index, value, &timeline));
         }
 
         if is_asked_for
@@ -125,9 +125,19 @@ impl Instruction {
         let is_passed_over = !attempt.coaching.outcome.is_empty() && only_plays && step.is_some();
         let words =
             if is_passed_over { &attempt.coaching.aim } else { attempt.step_label(experiment) };
-        // A step may name its control itself.
-        let how = if words.starts_with(how.trim_end_matches('.')) { String::new() } else { how };
-        Instruction { label, words: sentence(words), how }
+
+        // A step may take several moves, and a reader who asks wants just the next. Only the step can say
+        // which message or link is the marked one.
+        let is_whole = !how.is_empty() && !how.contains(MARKED) && attempt.due(&timeline).is_some();
+        if (is_asked_for && is_whole) || how == format!("Press \u{201c}{words}\u{201d}.") {
+            return Instruction::new(label, how);
+        }
+        let is_said = words.starts_with(how.trim_end_matches('.'));
+        Instruction {
+            label,
+            words: sentence(words),
+            how: if is_said { String::new() } else { how },
+        }
     }
 
     fn new(label: String, words: String) -> Self {
@@ -141,6 +151,22 @@ fn sentence(words: &str) -> String {
 
 fn param_label(index: u16, timeline: &Timeline) -> &'static str {
     timeline.setup().algorithm.params().get(usize::from(index)).map_or("", |spec| spec.label)
+}
+
+/// How to give a param this value.
+fn setting(index: u16, value: i64, timeline: &Timeline) -> String {
+    let spec = timeline.setup().algorithm.params().get(usize::from(index));
+    let name = param_label(index, timeline);
+    let value = value_in_words(spec, value);
+    match spec.map(|spec| spec.kind) {
+        Some(ParamKind::Toggle | ParamKind::Rule(_)) => {
+            format!("Turn {value} \u{201c}{name}\u{201d}.")
+        }
+        Some(ParamKind::Choice(_)) => {
+            format!("Under \u{201c}{name}\u{201d}, choose \u{201c}{value}\u{201d}.")
+        }
+        _ => format!("Set \u{201c}{name}\u{201d} to {value}."),
+    }
 }
 
 /// The smaller side of a partition into two, if it has one node or two: "node 0 and node 3".
@@ -170,7 +196,7 @@ fn how_to_make(what: &Intervention, timeline: &Timeline) -> String {
     let world = timeline.clock().world();
     let algorithm = world.algorithm();
     let entry = match what {
-        Intervention::Do(Choice::Param { .. }) => return "Use the marked setting.".to_owned(),
+        Intervention::Do(Choice::Param { .. }) => return format!("Use {MARKED} setting."),
         Intervention::Network { .. } => {
             return "Change the network in the experiment's settings.".to_owned();
         }
@@ -208,8 +234,8 @@ fn how_to_make(what: &Intervention, timeline: &Timeline) -> String {
     };
     let target = match Target::of(what) {
         Target::Node(node) => world.names().full(node),
-        Target::Link(..) => "the marked link".to_owned(),
-        Target::Message(_) | Target::Cluster => "the marked message".to_owned(),
+        Target::Link(..) => format!("{MARKED} link"),
+        Target::Message(_) | Target::Cluster => format!("{MARKED} message"),
     };
     format!("Select {target}, and choose {entry}.")
 }

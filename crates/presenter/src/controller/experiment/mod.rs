@@ -141,9 +141,10 @@ impl Attempt {
         timeline.journal().get(self.given..).unwrap_or_default()
     }
 
-    /// The index of the setting that the reader changed last, and when, in virtual microseconds.
+    /// The index of the setting that the reader or the solution changed last, and when, in virtual
+    /// microseconds.
     pub fn last_setting(&self, timeline: &Timeline) -> Option<(u16, u64)> {
-        let mut moves = self.moves(timeline).iter().rev();
+        let mut moves = timeline.journal().iter().skip(self.first_move.unwrap_or(self.given)).rev();
         moves.find_map(|entry| Some((param_of(&entry.what)?, entry.at.time_us)))
     }
 

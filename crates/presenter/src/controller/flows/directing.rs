@@ -25,6 +25,8 @@ const MOVE: Detail = Detail { reach: RARE, routine_ms: 3_000.0 };
 const ANSWER: Detail = Detail { reach: 3, routine_ms: 2_500.0 };
 /// For what follows that answer.
 const SEQUEL: Detail = Detail { reach: 0, routine_ms: 4_000.0 };
+/// For the way from a goal to the frame that shows it.
+const WIN: Detail = Detail { reach: 0, routine_ms: 1_500.0 };
 /// For the way to a station of a tour.
 const STATION: Detail = Detail { reach: 4, routine_ms: 4_000.0 };
 /// For the way to a stop of "Why?", which the reader has seen before.
@@ -220,6 +222,7 @@ impl Controller {
             self.session.player.trigger()
         {
             let detail = match rest {
+                Rest::AfterAnswer if self.session.attempt.is_some() => WIN,
                 Rest::AfterAnswer => SEQUEL,
                 _ if self.is_amount() => Detail { reach: 1, ..ANSWER },
                 _ => ANSWER,
