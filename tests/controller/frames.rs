@@ -101,9 +101,9 @@ fn two_passages_of_one_scenario_have_a_frame_each_and_the_opening_keeps_its_star
 
 #[test]
 fn a_fault_that_comes_after_the_decision_offers_the_rerun() {
-    let lesson = (**Page::of("06").lesson()).clone();
+    let lesson = (**Page::of("07").lesson()).clone();
     let first = lesson.scenarios[0].id.clone();
-    let mut views = views("06").clone();
+    let mut views = views("07").clone();
     views.frames = vec![Frame::new("over", &first, 0, 5_000_000)];
     let mut page = Page::with(lesson, views);
     scroll_to(&mut page, "over");

@@ -205,7 +205,7 @@ fn moves_on_a_received_run_outlast_a_scroll_and_a_reload_at_the_senders_address(
     after.tell(Input::Restore(page.keep_places()));
     let address = sender.keep().unwrap().fragment().unwrap();
     after.tell(Input::Resume(Box::new(page.keep().unwrap()), address));
-    assert_eq!(after.pictured_moment(), Some((RUN, 900_000)));
+    assert_eq!(after.pictured_moment(), Some((RUN, 1_000_000)));
     after.act(Action::BackToOwnRun);
     assert_eq!(work(&after), own);
 }

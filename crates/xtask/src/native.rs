@@ -10,8 +10,9 @@ use std::process::Command;
 pub const ALL_SEEDS: &str = "FAULTLINE_ALL_SEEDS";
 
 /// The slow tests that CI has time for: a test program, and a module or the start of a name in it.
-const CLAIMS: [(&str, &str); 11] = [
+const CLAIMS: [(&str, &str); 12] = [
     ("controller", "endings::"),
+    ("controller", "frames::"),
     ("controller", "free_play::"),
     ("controller", "solutions::"),
     ("determinism", "every_change_of_events_is_declared"),
