@@ -56,7 +56,7 @@ fn clocks_tick_between_two_events() {
             other => panic!("no clock: {other:?}"),
         })
     };
-    assert_eq!(times(12_500), ["12:00:12.000", "12:00:12.000"]);
+    assert_eq!(times(12_500), ["12:00:12.010", "12:00:12.010"], "as at the last event");
     assert_eq!(times(15_900), ["12:00:15.000", "12:00:15.002"]);
 }
 
