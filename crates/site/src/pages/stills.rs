@@ -171,7 +171,7 @@ mod tests {
     #[test]
     fn a_still_follows_the_first_paragraph_unless_that_leads_up_to_a_list() {
         check(&format!("{RUN}\n<p>One.</p>|<p>Two.</p>"));
-        check(&format!("<div class=\"preset\" id=\"a\">{RUN}\n</div>\n<p>One.</p>|"));
+        check(&[r#"<div class="preset" id="a">"#, RUN, "\n</div>\n<p>One.</p>|"].concat());
         check(&format!("{RUN}|<p>There are two ways:</p><ul></ul>"));
         check(&format!("{RUN}|<ul><li><p>One.</p></li></ul>"));
     }
