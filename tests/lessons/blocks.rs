@@ -42,7 +42,7 @@ fn a_section_names_its_run_at_no_cost_in_words() {
 
 #[test]
 fn a_section_names_its_frame_and_each_frame_has_an_id_of_its_own() {
-    let blocks = "::: run start\n:::\n\n::: run start\nat = \"170 ms\"\nlater = \"5 ms\"\n\
+    let blocks = "::: run start\n:::\n\n::: run start\nat = \"1170 ms\"\nlater = \"5 ms\"\n\
                   say = \"The receipt is on its way.\"\nlook = [\"node 1\"]\n:::\n";
     let read = with("frame", blocks);
     let (html, _) = rendered(&read, read.shape.runs[1].0);
@@ -50,7 +50,7 @@ fn a_section_names_its_frame_and_each_frame_has_an_id_of_its_own() {
 
     assert!(html.contains("data-frame=\"start.2\""), "{html}");
     assert!(!start.has_way() && start.say.is_empty());
-    assert_eq!((later.from_us, later.at_us), (start.at_us, 175_000));
+    assert_eq!((later.from_us, later.at_us), (start.at_us, 1_175_000));
     assert_eq!(later.say, "The receipt is on its way.");
     assert_eq!(later.look, ["node 1"]);
 }
@@ -58,7 +58,7 @@ fn a_section_names_its_frame_and_each_frame_has_an_id_of_its_own() {
 #[test]
 fn a_frame_that_cannot_be_shown_is_refused_with_its_cause() {
     for (fields, cause) in [
-        ("at = \"170 ms\"", "`say`"),
+        ("at = \"1170 ms\"", "`say`"),
         ("from = \"2 s\"\nat = \"1 s\"", "`at` lies before"),
         ("at = \"charged-twise\"", "charged-twice"),
         ("sya = \"Oops.\"", "sya"),
@@ -128,7 +128,8 @@ fn every_mistake_in_a_run_or_a_transcript_is_named_with_its_line() {
     for (block, says) in [
         ("::: run\n:::\n", ":10: name the section's scenario"),
         ("::: run strat\n:::\n", ":10: there is no scenario “strat”. Did you mean “start”?"),
-        ("::: run start\nWords.\n:::\n", ":10: a run block is empty"),
+        ("::: run start\nWords.\n:::\n", ":11: this is not TOML"),
+        ("::: run start\n---\nWords.\n:::\n", ":10: a run block has fields only"),
         ("::: transcript twice\n:::\n", "a transcript needs `scenario`"),
         (&changed("end", "ende"), ":11: there is no scenario “ende”"),
         (&changed("twice", "../twice"), ":10: a transcript needs a name in lowercase"),
