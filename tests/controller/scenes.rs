@@ -280,7 +280,7 @@ fn a_minority_gathers_too_few_answers() {
     let scene = scene(&solved("01", "minority"));
     let slots = |node| drawn!(scene, Seat::Node(NodeId(node)), Slots).remove(0);
     assert_eq!(slots(0).label, "2 of 5 replied (needs 3)");
-    assert_eq!(slots(2).pieces[0].text, "x = 122", "a finished tally gives way to the copy");
+    assert_eq!(slots(3).pieces[0].text, "x = 124", "a finished tally gives way to the copy");
 }
 
 #[test]

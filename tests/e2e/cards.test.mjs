@@ -23,7 +23,7 @@ lessonTest.slow('a card has the switch that it needs, its checklist follows the 
   assert.equal(await promise(page), 'holds');
 
   await playUntil(page, 'the goal', async () => (await progress(card)) === 'reached');
-  assert.match(await status(card).textContent(), /^Reached at/);
+  assert.match(await status(card).textContent(), /one term has two leaders/);
   assert.deepEqual([await promise(page), await caption(page).getAttribute('data-tone')], ['broken', 'fault']);
   assert.ok(!(await page.locator('.promise').textContent()).includes(holds.replace('So far: ', '')), 'it does not read like a true statement');
   await openTool(page, 'Invariants');

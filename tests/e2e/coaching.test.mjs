@@ -23,10 +23,10 @@ readerTest.slow('the reader hears what the rule prevented, is shown one move, an
   assert.equal(await cue.count(), 0);
   await askFor(page, 'Show the move');
   assert.equal(await node(page, 4).locator('.cue').count(), 1);
-  const [, entry, value] = /choose “(.+)” \(\w+: (\d+)\)/.exec(await task(page).textContent());
+  const [, entry] = /choose “(.+)”/.exec(await task(page).textContent());
   await point(page, node(page, 4));
   await pick(page, entry);
-  assert.equal(await menu(page).locator('.field').inputValue(), value, 'the form opens with the argument that the task names');
+  assert.equal(await menu(page).locator('.field').inputValue(), '9', 'the form opens with the argument of the solution');
   await page.keyboard.press('Enter');
   await playUntil(page, 'the goal', async () => (await progress(card)) === 'reached');
 

@@ -21,9 +21,8 @@ readerTest('an experiment asks for a bet, sees its goal reached, says who won, a
   await setSpeed(page, 'real time');
   await page.locator('.knobs button:has(.cue)').click();
   await eventually('the goal', async () => (await progress(card)) === 'reached');
-  assert.match(await status(card).textContent(), /^Reached at 1\.\d{3} s\.$/);
   assert.ok(await card.locator('.happened > p').first().isVisible(), 'the moral is told');
-  assert.match(await card.locator('.experiment-now').innerText(), /^The leader went silent, and node \d won term 2/);
+  assert.match(await status(card).textContent(), /^The leader went silent, and node \d won term 2/);
   assert.equal(await card.locator('.bet-verdict').textContent(), 'You lost this bet.');
 
   // A reload would bring the run back too.

@@ -77,7 +77,9 @@ readerTest.slow('only the card asks for the bet, the move is marked, a missed on
   assert.match(await menu(page).locator('[data-wanted]').textContent(), /^Hold/);
   await holdToGoal(page);
   assert.deepEqual([await state(page), await progress(card), await promise(page)], ['reached', 'reached', 'broken']);
-  assert.equal(await status(card).textContent(), `Reached at ${await page.locator('.readout b').textContent()}.`);
+  assert.equal(await status(card).textContent(), await task(page).locator('b').textContent());
+  assert.match(await status(card).textContent(), /the customer has paid twice/);
+  assert.equal(await page.locator('.caption').isVisible(), false, 'a win is told once');
   assert.match(await task(page).textContent(), /You called it/);
   assert.equal(await card.locator('.bet-verdict').textContent(), 'You called it.');
   await readWhy(page, 'click');
