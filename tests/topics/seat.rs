@@ -29,7 +29,7 @@ fn board(played: &Played) -> Vec<(String, Fill)> {
 #[test]
 fn of_two_claims_at_once_the_first_in_the_log_wins() {
     for nodes in 2..=5 {
-        let mut played = settled(run("seat").nodes(nodes));
+        let mut played = settled(run("raft-seat").nodes(nodes));
         let claims = ["claim Bob", "claim Ann", "claim Bob"].map(|claim| played.ask(0, claim));
         played.run_ms(200).breaks(&[]);
 
@@ -41,7 +41,7 @@ fn of_two_claims_at_once_the_first_in_the_log_wins() {
 
 #[test]
 fn the_owner_outlasts_a_restart_of_every_member() {
-    let mut played = settled(run("seat"));
+    let mut played = settled(run("raft-seat"));
     played.ask(0, "claim Ann");
     played.run_ms(50).crash(0).crash(1).crash(2).restart(0).restart(1).restart(2).run_ms(3_000);
 
@@ -54,7 +54,7 @@ fn the_owner_outlasts_a_restart_of_every_member() {
 fn quorums_sell_the_seat_twice_only_if_the_claims_overlap() {
     for kept_by in ["majorities", "all replicas"] {
         let sale = |bob_ms| {
-            let run = steady(run("seat")).set("kept_by", kept_by).at(100, ask(0, "claim Ann"));
+            let run = steady(run("raft-seat")).set("kept_by", kept_by).at(100, ask(0, "claim Ann"));
             run.at(bob_ms, ask(2, "claim Bob")).play_ms(600)
         };
         sale(300).happens("seat-refused").breaks(&[]);

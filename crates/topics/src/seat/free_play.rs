@@ -54,7 +54,7 @@ fn too_few(after: &After<'_>) -> Option<String> {
     let nodes = after.nodes();
     let needed = params::needed(after.params(), nodes);
     Some(format!(
-        "No {needed} of the {nodes} nodes can reach each other, so no new claim can succeed."
+        "A new claim needs {needed} of the {nodes} nodes, and no node can reach that many."
     ))
 }
 

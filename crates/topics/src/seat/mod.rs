@@ -35,7 +35,7 @@ static SEAT_SALE: Erased<SeatSale> = Erased::new();
 
 /// It belongs to `raft_store`'s topic, so that lesson 8's page does not load it.
 pub const ENTRY: Entry = Entry {
-    id: "seat",
+    id: "raft-seat",
     name: "Selling a seat once",
     source: "Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, 2014, sections 2 and 5.3",
     summary: "Each claim is an entry of Raft's log. The first gets the seat, and the other buyer is refused.",

@@ -48,7 +48,9 @@ pub fn scene(cluster: &Cluster<'_, SeatSale>, owners: &Owners) -> Scene {
 /// The end of a log. A claim is dashed until the member applies it, and struck out if it lost.
 fn claims(disk: &Disk, memory: Option<&Memory>) -> Slots {
     let applied = memory.and_then(|memory| Some(memory.raft.as_ref()?.last_applied));
-    let owner = memory.and_then(|memory| memory.owner);
+    // A crashed member has forgotten the owner, but its log still says who came first.
+    let first = || disk.raft.log.entries().find_map(|(_, entry)| Buyer::of_op(entry.op));
+    let owner = memory.map_or_else(first, |memory| memory.owner);
     let pieces = disk.raft.log.entries().filter_map(|(index, entry)| {
         let buyer = Buyer::of_op(entry.op)?;
         let fill = match applied {

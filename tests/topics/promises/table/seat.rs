@@ -6,7 +6,7 @@ use crate::seat::settled;
 use faultline::check::schedule::Shape;
 
 promises! {
-    a_seat_in_a_log_has_one_owner: promise("seat")
+    a_seat_in_a_log_has_one_owner: promise("raft-seat")
         .searched(&["decide_in_order"], |run| {
             let search = settled(run.nodes(2)).search().client(&[ask(0, "claim Ann")]);
             search.client(&[ask(0, "claim Bob")]).duplicates(1)
