@@ -2,6 +2,7 @@
 //! that shows it. With `--nocapture`, the sweep prints each sentence.
 
 use crate::acts::{Act, ask, partition, set};
+use crate::checked::Checked;
 use crate::coaching::{attempt, begin, go, play_until};
 use crate::endings;
 use crate::every_lesson::{PATIENCE_MS, in_each_experiment};
@@ -52,6 +53,39 @@ fn every_way_to_win_has_its_sentence() {
         println!("{told}");
         Ok(())
     });
+}
+
+#[test]
+#[ignore = "slow: plays each solution with and without its moves"]
+fn a_solution_changes_one_of_the_rows_that_its_win_compares() {
+    let checked = Checked::default();
+    in_each_experiment(|page, experiment| {
+        let rows = page.coaching(&experiment.id).compares;
+        if rows.is_empty() {
+            return Ok(());
+        }
+        checked.note();
+
+        let cells =
+            |suffix| String::from_iter(rows.iter().map(|row| format!("{{{row}{suffix}}}, ")));
+        let mut views = (**page.views()).clone();
+        for coaching in &mut views.coaching {
+            coaching.won = vec![format!("{}|{}", cells(""), cells(" before"))];
+        }
+        let mut page = Page::with((**page.lesson()).clone(), views);
+        page.frame_ms = endings::LONG_FRAME_MS;
+        page.act(Action::Solution(experiment.id.clone()));
+        page.watch(2.0 * PATIENCE_MS, |_| false);
+
+        let told = is_told(&mut page)?;
+        let (after, before) = told.split_once('|').unwrap();
+        if after.eq_ignore_ascii_case(before) {
+            Err(format!("nothing changes: {after}"))
+        } else {
+            Ok(())
+        }
+    });
+    checked.assert_some();
 }
 
 /// A win of lesson 1 whose card has these sentences.
