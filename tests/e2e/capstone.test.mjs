@@ -106,6 +106,12 @@ readerTest('the finished design has the last choices, also after a reload and fr
   await eventually('the step is in view', () => isInView(page.locator('#options-shard legend')));
 });
 
+readerTest('on a phone, the finished design leads back to a step', SMALL_PHONE, async (page) => {
+  await page.goto(PAGE);
+  await step(page, 'replicate').getByRole('link').click();
+  await eventually('the step is in view', () => isInView(page.locator('#options-replicate legend')));
+});
+
 readerTest('a failure marks our design, beside its row on a phone, and leads to its run', SMALL_PHONE, async (page) => {
   await page.goto(PAGE);
   await page.getByRole('button', { name: 'The region is lost' }).click();

@@ -52,6 +52,7 @@ fn the_estimates_follow_from_the_requirements() {
     let held = terabytes / machines;
     let copy_hours = held * 1e6 / stated(" MB a second") / 3600.0;
     let filter_gigabytes = keys / machines * stated(" bits a key") / 8e9;
+    let queue = 3.0 * stated(" workers, each taking");
 
     let text = text();
     for sentence in [
@@ -69,7 +70,7 @@ fn the_estimates_follow_from_the_requirements() {
             "has {} billion keys, so its filters take {filter_gigabytes} GB",
             keys / machines / 1e9
         ),
-        format!("so a queue of 100 costs {} ms", 100.0 * 1000.0 / capacity),
+        format!("a queue of {queue}, which costs {} ms", queue * 1000.0 / capacity),
     ] {
         assert!(text.contains(&sentence), "the text does not say: {sentence}");
     }

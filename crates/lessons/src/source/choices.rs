@@ -15,7 +15,7 @@ pub(super) fn list(writer: &Writer<'_>, parts: &[String]) -> Result<String, Stri
 
         let id = &demo.id;
         items += &format!(
-            "<li data-step=\"{id}\"><a href=\"#options-{id}\">{}</a>",
+            "<li data-step=\"{id}\"><a href=\"#choice-{id}\">{}</a>",
             escape(&demo.title)
         );
         for (setting, verdict) in demo.settings.iter().zip(&tradeoff.verdicts) {

@@ -61,5 +61,5 @@ fn names(list: Value<'_>, parts: &[String]) -> Result<String, Mistake> {
 fn link(writer: &mut Writer<'_>, scenario: &Value<'_>) -> Result<String, Mistake> {
     let run = demo::run(writer, scenario)?;
     let sandbox = borrowed::sandbox(run.topic);
-    Ok(format!(" <a href=\"./{sandbox}#s={}\">Watch it</a>", run.link))
+    Ok(format!(" <a href=\"./{sandbox}#s={}\">Open the run</a>", run.link))
 }

@@ -104,7 +104,10 @@ fn head(text: &Lesson, shape: &Shape) -> Markup {
 fn choice(demo: &Demo, tradeoff: &Tradeoff) -> Markup {
     let options = demo.settings.iter().zip(&tradeoff.verdicts).enumerate();
     html! {
-        div class="tradeoff" data-topics=(tradeoff.topic) data-step[tradeoff.is_step()] {
+        // Links lead here, since on a phone the fieldset has no box to scroll to.
+        div class="tradeoff" id={ "choice-" (demo.id) } data-topics=(tradeoff.topic)
+            data-step[tradeoff.is_step()]
+        {
             fieldset id={ "options-" (demo.id) } aria-live="polite" {
                 legend { (demo.title) }
                 @for (index, (setting, verdict)) in options {
@@ -117,7 +120,7 @@ fn choice(demo: &Demo, tradeoff: &Tradeoff) -> Markup {
                     }
                 }
                 p class="tradeoff-changed" {
-                    "You have changed this run. Play it from the beginning to get its verdict."
+                    "You have changed this run. Restarting undoes your changes, and gives the original’s verdict."
                 }
             }
             section class="demo" id={ "demo-" (demo.id) } data-demo inert

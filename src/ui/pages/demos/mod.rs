@@ -283,14 +283,15 @@ impl Demo {
         let Some(run) = &mut self.run else { return };
         let done = run.intervene(what);
         self.wanted |= run.awaits_answer() && !page::reduced_motion();
-        self.report(done);
+        self.report(ctx, done);
         self.update_link();
         self.read_figures(ctx);
     }
 
-    fn report(&mut self, done: Result<(), Error>) {
+    fn report(&mut self, ctx: &Context<Self>, done: Result<(), Error>) {
         if let Err(error) = done {
-            self.notice = Some(error.to_string().into());
+            let names = ctx.props().choice.map(|choice| choice.names).unwrap_or_default();
+            self.notice = Some(names.within(&error.to_string()).into());
         }
     }
 
@@ -329,7 +330,7 @@ impl Demo {
         }
         let has_changed = run.timeline().step_count() > steps;
 
-        self.report(played);
+        self.report(ctx, played);
         if has_changed {
             self.read_figures(ctx);
         }
