@@ -35,7 +35,7 @@ const scrollToRead = (element) =>
 
 /** @type {(page: Page, shoot: Shoot) => Promise<void>} */
 async function showPassages(page, shoot) {
-  await page.locator('details:has(.section-run):not(.pseudocode, .pseudocode *)').evaluateAll((/** @type {Element[]} */ folds) => {
+  await page.locator('details:has(.section-run:not(.pseudocode *))').evaluateAll((/** @type {Element[]} */ folds) => {
     for (const fold of folds) fold.setAttribute('open', '');
   });
 

@@ -4,7 +4,7 @@ use crate::coaching::{attempt, begin};
 use crate::page::{Page, slugs};
 use crate::parallel::all;
 use faultline::sim::scene::{Cargo, Drawing, Fill, Grip, Knob, Piece, Pin, Press, Scene, Seat};
-use faultline::sim::{Choice, Intervention, NodeId, Tone};
+use faultline::sim::{Choice, Exhibit, Intervention, NodeId, Tone};
 use presenter::action::{Action, StageMode};
 use presenter::stage::knobs::{choice, command};
 
@@ -281,6 +281,25 @@ fn a_minority_gathers_too_few_answers() {
     let slots = |node| drawn!(scene, Seat::Node(NodeId(node)), Slots).remove(0);
     assert_eq!(slots(0).label, "2 of 5 replied (needs 3)");
     assert_eq!(slots(3).pieces[0].text, "x = 124", "a finished tally gives way to the copy");
+
+    assert_eq!(region_labels(&scene), ["their clients got answers"]);
+    assert_eq!(scene.regions[0].nodes[..], [2, 3, 4].map(NodeId));
+}
+
+#[test]
+fn the_chart_of_timeouts_counts_only_the_gaps_that_are_longer() {
+    let mut page = Page::of("13");
+    page.act(Action::OpenNamed("margin-130".to_owned()));
+    page.act(Action::SeekTime(300_000_000));
+    let run = page.session().run.timeline.borrow();
+    let world = run.clock().world();
+    let exhibits = world.algorithm().exhibits(world, &run.record().trace);
+    let chart = exhibits.iter().find(|exhibit| exhibit.title() == "Other timeouts");
+    let Some(Exhibit::Series(chart)) = chart else { panic!("there is no chart") };
+
+    // The text works out one mistake in 11 seconds.
+    let step = chart.curves[0].points.iter().rfind(|point| point.x <= 230.0).unwrap();
+    assert!((4.0..7.0).contains(&step.y), "{} a minute", step.y);
 }
 
 #[test]

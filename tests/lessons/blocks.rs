@@ -73,11 +73,11 @@ fn a_frame_that_cannot_be_shown_is_refused_with_its_cause() {
 fn a_formula_has_no_space_at_which_a_line_could_break() {
     let read = with(
         "formula",
-        "\n::: run start\n:::\n\nIt takes *n*/(*n* + 1) of all keys, if R + W > N.\n",
+        "\n::: run start\n:::\n\nIt takes *n*/(*n* + 1) of all keys, if R + W > N at [3, 5].\n",
     );
     let (html, _) = rendered(&read, read.shape.runs[0].0 + 1);
     let html = html.replace('\u{a0}', "~");
-    assert!(html.contains("</em>~+~1) of all keys, if R~+~W~&gt;~N."), "{html}");
+    assert!(html.contains("</em>~+~1) of all keys, if R~+~W~&gt;~N at [3,~5]."), "{html}");
 }
 
 #[test]

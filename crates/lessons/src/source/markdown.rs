@@ -189,7 +189,7 @@ impl<'a> Renderer<'a> {
                 Event::End(TagEnd::Link) => out.push(html(link_ends.pop().unwrap_or_default())),
                 Event::Text(text) if !in_code => {
                     let text = self.figures(&text, offset, mistakes);
-                    out.push(Event::Text(with_whole_formulas(text).into()));
+                    out.push(Event::Text(with_whole_formulas(&text).into()));
                 }
                 other => out.push(other),
             }
@@ -334,11 +334,23 @@ impl<'a> Renderer<'a> {
     }
 }
 
-/// Puts no-break spaces around operators, so that a formula stays on one line.
-fn with_whole_formulas(text: String) -> String {
+/// Puts no-break spaces around operators and into vectors, so that a formula stays on one line.
+fn with_whole_formulas(text: &str) -> String {
+    let text = String::from_iter(text.split_inclusive(']').map(with_whole_vector));
     OPERATORS.chars().fold(text, |text, operator| {
         text.replace(&format!(" {operator} "), &format!("\u{a0}{operator}\u{a0}"))
     })
+}
+
+/// The same for a text that may end in a vector, such as `[3, 5, 0]`.
+fn with_whole_vector(text: &str) -> String {
+    let is_of_vector = |sign: char| sign.is_ascii_digit() || ", ]".contains(sign);
+    match text.rsplit_once('[') {
+        Some((before, entries)) if entries.chars().all(is_of_vector) => {
+            format!("{before}[{}", entries.replace(' ', "\u{a0}"))
+        }
+        _ => text.to_owned(),
+    }
 }
 
 /// Gives each cell of a table its column's name, so that a narrow page can show a row as a list.

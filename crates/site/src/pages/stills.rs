@@ -134,8 +134,9 @@ fn figure(slot: &Slot<'_>, title: &str, picture: &FramePicture) -> Markup {
     html! {
         figure class="still" data-frame=(slot.frame.id) {
             div class="still-sheet" inert { svg viewBox={ "0 0 " (width) " " (height) } {} }
-            button type="button" aria-label={ "Show this: " (title) } { (icon("play")) }
-            figcaption { (slot.caption) }
+            button type="button" aria-label={ "Show this: " (title) } { (icon("up")) }
+            // The opening has its scenario's note, which tells what is yet to come.
+            figcaption { @if slot.line.is_none() { "The start of this run: " } (slot.caption) }
         }
     }
 }

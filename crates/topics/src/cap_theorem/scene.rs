@@ -4,6 +4,7 @@ use super::ReplicatedRegister;
 use super::observed::Observed;
 use super::params::{Asks, TIMEOUT_IS_UNKNOWN, quorums};
 use super::requests::Requests;
+use super::show;
 use super::state::{Message, Timer};
 use crate::common::history_lanes::history_lanes;
 use crate::common::quorum_register::Message::{State, Store, Stored};
@@ -11,7 +12,9 @@ use crate::common::quorum_register::Register;
 use crate::common::scene::{
     arrived, asking, color_messages, dress_nodes, hue, of_node, recent, sent, tally,
 };
-use engine::sim::scene::{Fill, Knob, Lanes, Look, Piece, Scene, Seat, Seats, Slots, Staging};
+use engine::sim::scene::{
+    Fill, Knob, Lanes, Look, Piece, Region, Scene, Seat, Seats, Slots, Staging,
+};
 use engine::sim::{
     Argument, Choice, Cluster, History, NodeId, Operation, Outcome, Timers, Tone, Trace,
 };
@@ -42,6 +45,7 @@ pub fn scene(cluster: &Nodes<'_>, observed: &Observed, trace: &Trace) -> Scene {
             lost.or_else(|| wronged(cluster, &observed.requests, node)).map(|words| (node, words)),
         );
     }
+    scene.regions.extend(served(cluster));
     dress_nodes(&mut scene, cluster, |_, _, _| Look::default().tone(Tone::Neutral));
     color_messages(&mut scene, cluster, |message| Some(hue(carried(message)?.unsigned_abs())));
 
@@ -57,6 +61,13 @@ pub fn scene(cluster: &Nodes<'_>, observed: &Observed, trace: &Trace) -> Scene {
     let read = asking(format!("Read at node {last}"), last, "read");
     scene.knobs.extend(writers.map(write).chain([read]).map(Knob::Press));
     scene
+}
+
+/// The replicas that still serve their clients, once others don't.
+fn served(cluster: &Nodes<'_>) -> Option<Region> {
+    let (answering, silent) = show::clients(cluster)?;
+    let is_divided = !answering.is_empty() && !silent.is_empty();
+    is_divided.then(|| Region::default().nodes(answering).label("their clients got answers"))
 }
 
 /// The value that a message carries, or the last of them.

@@ -395,7 +395,9 @@ fn difference(cluster: &Cluster<'_, ReplicatedRegister>) -> Option<(NodeId, Node
 
 /// The replicas whose own clients were answered when they last asked, and those whose were not; nothing
 /// before each has asked once.
-fn clients(cluster: &Cluster<'_, ReplicatedRegister>) -> Option<(Vec<NodeId>, Vec<NodeId>)> {
+pub(super) fn clients(
+    cluster: &Cluster<'_, ReplicatedRegister>,
+) -> Option<(Vec<NodeId>, Vec<NodeId>)> {
     let first = first_with_clients(cluster.params(), cluster.nodes());
     let (mut answering, mut silent) = (Vec::new(), Vec::new());
     for (id, _, memory) in cluster.up().filter(|(id, ..)| id.0 >= first) {

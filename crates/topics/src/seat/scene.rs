@@ -27,7 +27,7 @@ pub fn scene(cluster: &Cluster<'_, SeatSale>, owners: &Owners) -> Scene {
     let label = match Buyer::ALL.into_iter().find(|buyer| owners.has(*buyer)) {
         _ if owners.are_two() => "The seat has two owners".to_owned(),
         Some(owner) => format!("The seat is {}'s", owner.name()),
-        None => "The seat is free".to_owned(),
+        None => "Neither has been granted the seat".to_owned(),
     };
     let buyers = Buyer::ALL.map(|buyer| standing(cluster, owners, buyer));
     scene.put(Seat::Board, Slots::default().pieces(buyers).label(label).is_stretched(true));

@@ -444,6 +444,10 @@ fn other_timeouts(observer: Option<&Observer<'_>>) -> Series {
     let total = gaps.total() as f64;
     let per_minute =
         |(ms, share): (u64, f64)| Point::new(ms as f64, share * total / minutes.max(1e-9));
+    // A gap fools the timeouts below it, so its step begins at the next shorter gap.
+    let exceedances = gaps.exceedances();
+    let starts_ms = [0].into_iter().chain(exceedances.iter().map(|(ms, _)| *ms));
+    let shares = exceedances.iter().chain(exceedances.last()).map(|(_, share)| *share);
     let patience_us = observer.and_then(|one| one.watches().next()).map(|(_, one)| one.allowed_us);
     Series {
         title: "Other timeouts",
@@ -460,7 +464,7 @@ fn other_timeouts(observer: Option<&Observer<'_>>) -> Series {
             label: "would have been wrong".to_owned(),
             drawn: Drawn::Steps,
             tone: Tone::Series(0),
-            points: gaps.exceedances().into_iter().map(per_minute).collect(),
+            points: starts_ms.zip(shares).map(per_minute).collect(),
         }],
         guides: patience_us
             .map(|us| Guide {
