@@ -105,7 +105,7 @@ fn a_dot_that_is_used_twice_loses_a_write() {
     assert_eq!(standing(&played, "no-lost-write"), "not promised: a disk was wiped");
     assert_eq!(
         standing(played.run_ms(200), "no-lost-write"),
-        "not promised: a disk was wiped. Server 1 has lost 77: nobody who had seen it wrote another value."
+        "not promised: a disk was wiped. Server 1 has lost 77, although no later write had seen it."
     );
 }
 

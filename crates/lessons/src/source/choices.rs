@@ -14,10 +14,8 @@ pub(super) fn list(writer: &Writer<'_>, parts: &[String]) -> Result<String, Stri
         let Some(tradeoff) = tradeoff.filter(|tradeoff| tradeoff.is_step()) else { continue };
 
         let id = &demo.id;
-        items += &format!(
-            "<li data-step=\"{id}\"><a href=\"#choice-{id}\">{}</a>",
-            escape(&demo.title)
-        );
+        items +=
+            &format!("<li data-step=\"{id}\"><a href=\"#choice-{id}\">{}</a>", escape(&demo.title));
         for (setting, verdict) in demo.settings.iter().zip(&tradeoff.verdicts) {
             if let Some((name, _)) = verdict.draws.iter().find(|(name, _)| !parts.contains(name)) {
                 return Err(unknown("part of the architecture", name, parts));

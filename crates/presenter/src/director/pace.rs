@@ -166,7 +166,7 @@ impl Pace {
     }
 
     /// Keeps the changes at these moments to about two a second. If there are too many for that, the
-    /// stretch that has them is crowded. `share` is the segment's part of the run.
+    /// stretch that has them is crowded. `share` is how much of the spare time it may use.
     pub fn keep_apart(&mut self, changes_us: &[u64], share: f64) {
         let gaps = self.short_gaps(changes_us);
         let lacking_ms: f64 = gaps.iter().map(|(_, real_ms)| CHANGE_MS - real_ms).sum();

@@ -368,7 +368,9 @@ impl Planner {
         } else {
             pace.skip_to(first_sent_us);
             self.wait_for_timers(&mut pace, &plan.moments);
-            pace.keep_apart(&self.changes_us(), share);
+            // A walkthrough's sentence is true only at its stop, so the way there gets no longer.
+            let spare = if self.brief.stops_us.is_some() { 0.0 } else { share };
+            pace.keep_apart(&self.changes_us(), spare);
         }
 
         // A reader who has only pressed Play must see something move at once.

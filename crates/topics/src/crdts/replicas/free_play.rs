@@ -28,7 +28,7 @@ pub fn consequence(after: &After<'_>) -> Option<String> {
     let own = match after.fault() {
         Fault::Drop(_) => lost_anyway(after).or_else(|| dropped(after)),
         Fault::Crash(node) => stranded(after, node).or_else(|| left_behind(after, node)),
-        Fault::Cut => apart(after).or_else(|| around_the_cut(after)),
+        Fault::Cut => apart(after).or_else(|| around_the_cut(after)).or_else(|| held_back(after)),
         Fault::Heal => healed(after).or_else(|| apart(after)),
         Fault::Restart(node) => restarted(after, node),
         _ => None,
@@ -200,6 +200,19 @@ fn is_spreading(after: &After<'_>, stamp: Stamp) -> bool {
     holders.filter(|node| is_relayed || node.0 == stamp.replica).any(|teller| {
         replicas(after).any(|peer| after.can_talk(teller, peer) && !has(after, peer, stamp))
     })
+}
+
+/// The cut has lost an operation that another one, which has arrived, must wait for.
+fn held_back(after: &After<'_>) -> Option<String> {
+    let (MessageId { from, to, .. }, _) = after.lost()?;
+    let replica = shown(after, to).filter(|_| after.world().is_cut(from, to))?;
+    let count = replica.seen.count(from.0);
+    let mut waiting = replica.waiting.iter();
+    waiting
+        .find(|operation| operation.after.get(from.index()).is_some_and(|seen| *seen > count))?;
+    Some(format!(
+        "Node {to} holds back an update: it must follow one from node {from}, which is across the cut."
+    ))
 }
 
 fn around_the_cut(after: &After<'_>) -> Option<String> {

@@ -8,6 +8,10 @@ use crate::common::text::vector;
 use engine::sim::{Messages, list};
 use std::rc::Rc;
 
+/// How much of a text fits a message's label, and how much a caption quotes.
+const LABEL_LETTERS_MAX: usize = 17;
+const QUOTED_LETTERS_MAX: usize = 20;
+
 /// An operation on its way.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Operation {
@@ -96,7 +100,7 @@ pub enum Message {
 /// A state goes by its text, if it has one.
 fn state_label(data: &Data) -> String {
     let text = data.text.shown().replace('\n', " ");
-    if text.trim().is_empty() { "Whole state".to_owned() } else { ending(&text) }
+    if text.trim().is_empty() { "Whole state".to_owned() } else { ending(&text, LABEL_LETTERS_MAX) }
 }
 
 /// What a single operation does to a set. A long element is cut off.
@@ -161,13 +165,12 @@ fn effect(effect: &Effect) -> String {
 
 /// A text in quotation marks, for a caption.
 pub fn quoted(text: &str) -> String {
-    format!("“{}”", ending(text))
+    format!("“{}”", ending(text, QUOTED_LETTERS_MAX))
 }
 
 /// A text, without its beginning if it is long.
-fn ending(text: &str) -> String {
-    const LETTERS_MAX: usize = 20;
-    let skipped = text.chars().count().saturating_sub(LETTERS_MAX);
+fn ending(text: &str, letters_max: usize) -> String {
+    let skipped = text.chars().count().saturating_sub(letters_max);
     let end: String = text.chars().skip(skipped).collect();
     // A caption's "node 1" becomes that node's name, which must not happen to a reader's words.
     let end = end.replace("node ", "node\u{a0}").replace("Node ", "Node\u{a0}");

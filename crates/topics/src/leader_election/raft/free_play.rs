@@ -143,7 +143,8 @@ fn stands_in_vain<P: RunsRaft>(after: &Aftermath<'_, P>) -> Option<String> {
 
     let leader = leader(after).filter(|leader| has_majority(after, *leader))?;
     let is_its_fault = [Fault::Cut, Fault::Restart(node)].contains(&after.fault());
-    let is_cut_off = !has_majority(after, node) && after.world().is_cut(node, leader);
+    let has_cut = after.world().is_cut(node, leader) || after.world().is_cut(leader, node);
+    let is_cut_off = has_cut && !has_majority(after, node);
     (is_its_fault && is_cut_off).then(|| {
         format!(
             "Node {node}, cut off, calls an election that it can't win: the majority is on leader \

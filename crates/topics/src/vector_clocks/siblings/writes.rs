@@ -103,8 +103,7 @@ impl Writes {
     /// A version goes only if somebody who had seen it wrote another.
     pub fn none_lost(&self, cluster: &Cluster<'_, Store>) -> Result<(), Broken> {
         let Some((server, value, _)) = self.find(cluster, false) else { return Ok(()) };
-        let says =
-            format!("Node {server} has lost {value}: nobody who had seen it wrote another value.");
+        let says = format!("Node {server} has lost {value}, although no later write had seen it.");
         Err(Broken { nodes: vec![server], says })
     }
     /// A version goes as soon as somebody who had seen it wrote another.
