@@ -162,7 +162,7 @@ fn left_behind(after: &After<'_>, crashed: NodeId) -> Option<String> {
         after.lost().filter(|(id, _)| id.to == crashed && !after.is_down(id.from))?;
     stamps(after).find(|stamp| message.brings(*stamp) && !has(after, crashed, *stamp))?;
     Some(format!(
-        "Edits need no quorum: node {} goes on with {}, while crashed node {crashed} falls behind.",
+        "Edits need no quorum: node {} goes on with {}, while node {crashed} is down and falls behind.",
         id.from,
         content(after, id.from)?
     ))
@@ -211,7 +211,7 @@ fn held_back(after: &After<'_>) -> Option<String> {
     waiting
         .find(|operation| operation.after.get(from.index()).is_some_and(|seen| *seen > count))?;
     Some(format!(
-        "Node {to} holds back an update: it must follow one from node {from}, which is across the cut."
+        "Node {to} holds back an update: the cut keeps out an earlier one from node {from}."
     ))
 }
 

@@ -16,7 +16,7 @@ pub fn consequence(after: &After<'_>) -> Option<String> {
     let lost = after.lost().map(|(id, _)| id);
     match after.fault() {
         Fault::Crash(node) if !is_server(node) => Some(format!(
-            "Node {node} stops writing, and no server waits for it: the vectors have an entry for \
+            "Node {node} stops writing, and no server waits for that client: the vectors have an entry for \
              each server, and none for clients."
         )),
         Fault::Drop(_) => lost_anyway(after).or_else(|| missed(after)),
@@ -61,7 +61,7 @@ fn missed(after: &After<'_>) -> Option<String> {
             format!("{misses} node {sender}'s read, so that client's vector stays as it was.")
         }
         Message::Versions { .. } => format!(
-            "{misses} the reply, so its vector doesn't count the versions that were new in it."
+            "{misses} the reply, so that client's vector doesn't count the versions that were new in it."
         ),
         Message::Sync(_) => format!(
             "{misses} node {sender}'s versions. The write still counts: each server accepts \
