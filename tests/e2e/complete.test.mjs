@@ -164,7 +164,7 @@ readerTest.slow('a lesson is done by names and roles alone, and what happens is 
   await openLesson(page);
   await experiments(page, hand, async (id) => {
     await heard.hear(/Goal reached/);
-    if (!id.startsWith('search')) await heard.hear((await caption(page).locator('[data-says]').textContent()).trim());
+    if (!id.startsWith('search')) await heard.hear((await page.locator('.task-words b').textContent()).trim());
     await heard.forget();
   });
   await answer(page, hand, (right) => heard.hear(right ? /^That is right/ : /^Not quite/));

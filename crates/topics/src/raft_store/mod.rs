@@ -61,7 +61,7 @@ pub const TOPIC: Topic = Topic {
             nodes: (NODES, NODES, NODES),
             network: Conditions::faultless(Latency::Uniform(20_000, 40_000)),
         },
-        crate::seat::ENTRY,
+        crate::raft_seat::ENTRY,
     ],
     exhibits: &[ExhibitKind::Intervals],
 };

@@ -43,11 +43,11 @@ mod leader_election;
 mod paxos;
 mod queueing_theory;
 mod raft_log;
+mod raft_seat;
 mod raft_store;
 mod rate_limiting;
 mod replication;
 mod s3_2008;
-mod seat;
 mod the_order_that_got_lost;
 mod transaction_isolation;
 mod vector_clocks;
@@ -79,7 +79,7 @@ pub fn all() -> Vec<Promise> {
         raft_store::all,
         rate_limiting::all,
         replication::all,
-        seat::all,
+        raft_seat::all,
         the_order_that_got_lost::all,
         transaction_isolation::all,
         vector_clocks::all,

@@ -2,7 +2,7 @@
 
 use crate::kit::ask;
 use crate::promises::{Promise, promise};
-use crate::seat::settled;
+use crate::raft_seat::settled;
 use faultline::check::schedule::Shape;
 
 promises! {
