@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { playFramesUntil, withFramesHeld } from './frames.mjs';
 import { ears, keyboard, names } from './hands.mjs';
 import { eventuallyIs, readerTest } from './harness.mjs';
-import { caption, isThere, key, live, menu, openLesson, opened, playUntil } from './lesson.mjs';
+import { isThere, key, live, menu, openLesson, opened, playUntil } from './lesson.mjs';
 import { experiment, option, progress, question, scenario, setUp, tryButton } from './text.mjs';
 
 /** Keys that an experiment may take, from its card to its goal. */

@@ -50,7 +50,7 @@ readerTest('a chosen route leads through its lessons to their review, until it i
 
 readerTest.slow('the main button of the home page follows the route', async (page) => {
   await page.goto('');
-  await page.locator('#path').getByRole('link', { name: 'I run services' }).click();
+  await page.locator('.hero').getByRole('link', { name: 'I run services' }).click();
   await page.waitForURL(/lessons\/12-/);
   await page.goto('');
   await eventuallyIs('the way on', () => page.locator('.hero-acts a:visible').getAttribute('href'), /lessons\/12-/);

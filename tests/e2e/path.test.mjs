@@ -86,7 +86,7 @@ readerTest('lesson 21 leads through the closing design to all answers and formul
   await page.waitForURL(/review\/#end-of-the-path$/);
   assert.deepEqual((await texts(page, '.conclusion-answer p')).slice(20), [answer]);
   const formulas = await texts(page, '.conclusion :is(dt, dd)');
-  assert.ok(formulas.includes('L = λT'));
+  assert.ok(formulas.some((formula) => /^L\s=\sλT$/.test(formula)));
   assert.deepEqual(formulas, await texts(page, '.review-lesson table:has(th:text-is("Formula")) tbody :is(th, td)'));
   await assertAccessible(page, '.conclusion');
 

@@ -34,15 +34,15 @@ for (const [screen, settings] of [['laptop', { viewport: LAPTOP }], ['phone', TO
   readerTest.slow(`on a ${screen}, Reload and Back keep a place in a deep dive, and its picture`, settings, async (page) => {
     await openLesson(page, '#a=raft');
     if (screen === 'phone') await page.locator('#dock-open').tap();
-    const heading = await unfolded(page.locator('#trying-every-run'));
+    const heading = await unfolded(page.locator('#repairing-the-logs'));
     await scrollTo(heading);
-    await shows(page, 'three-nodes');
+    await shows(page, 'figure-7-repaired');
     const y = await top(heading);
 
     for (const comeBack of [() => page.reload(), () => page.goto('glossary/').then(() => page.goBack())]) {
       await comeBack();
       await live(page);
-      await shows(page, 'three-nodes');
+      await shows(page, 'figure-7-repaired');
       await standsAt(heading, y);
       assert.equal(await dock(page), 'bar');
     }
