@@ -37,7 +37,10 @@ for (const lesson of lessons.filter((name) => wanted.length === 0 || wanted.map(
     const scriptMs = async () => 1000 * ((await devtools.send('Performance.getMetrics')).metrics.find((/** @type {{ name: string }} */ { name }) => name === 'ScriptDuration')?.value ?? 0);
     for (const card of await page.locator('section.experiment:not(details *)').all()) {
       await press(card);
-      if ((await page.getByRole('button', { name: 'Start the search' }).count()) > 0) continue;
+      // A search and an edited history have no run to play.
+      const isSearch = (await page.getByRole('button', { name: 'Start the search' }).count()) > 0;
+      const isHistory = (await page.locator('.task', { hasText: 'Drag an operation' }).count()) > 0;
+      if (isSearch || isHistory) continue;
 
       await askFor(page, 'Play the solution');
       await page.locator('.task[data-state=reached]').waitFor({ state: 'detached' });
