@@ -1,7 +1,7 @@
 //! The engine in a browser: the same runs as `engine.rs`, timed by the page's clock.
 //! `docs/performance.md` has the budgets.
 //!
-//! `cargo test --release --no-default-features --target wasm32-unknown-unknown --bench web --
+//! `cargo test --release --target wasm32-unknown-unknown --bench web --
 //! --nocapture` is the site's own profile; `CARGO_PROFILE_RELEASE_OPT_LEVEL=3` in front of it
 //! builds for speed instead of size.
 

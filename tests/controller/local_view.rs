@@ -1,14 +1,15 @@
 //! Through one node's eyes: runs that it cannot tell apart look the same, and a new message shows.
 
-use crate::every_lesson::PATIENCE_MS;
+use crate::every_lesson::{PATIENCE_MS, in_each_lesson};
 use crate::page::Page;
-use faultline::scenario::Scenario;
+use faultline::scenario::{Scenario, link};
 use faultline::sim::scene::{Drawing, Seat};
 use faultline::sim::{Choice, Intervention, NodeId, Timeline};
 use faultline::topics::{Entry, TOPICS};
 use presenter::action::{Action, Tab, Walking};
 use presenter::local_view::{LocalView, NodeHistory};
 use presenter::stage::knobs;
+use std::collections::BTreeSet;
 
 const SERVICE: NodeId = NodeId(0);
 const SHOP: NodeId = NodeId(1);
@@ -192,21 +193,31 @@ fn a_node_sees_its_log_in_the_pieces_of_the_picture() {
 }
 
 #[test]
-fn no_field_on_record_is_shown_under_a_symbol_or_with_a_value_in_code() {
-    let entries = || TOPICS.iter().flat_map(|topic| topic.algorithms);
-    let mut raw = Vec::new();
-    for line in include_str!("../golden/nodes.txt").lines() {
-        let Some((id, field)) = line.split_once(" field ") else { continue };
-        let (name, form) = field.split_once(" =").unwrap();
-        let entry = entries().find(|entry| entry.id == id).unwrap();
-        let Some(shown) = entry.plain_name(name) else { continue };
+fn no_field_is_shown_under_a_symbol_or_with_a_value_in_code() {
+    let has_hump = |pair: &[u8]| pair[0].is_ascii_lowercase() && pair[1].is_ascii_uppercase();
+    let is_symbol = |name: &str| name.len() == 1 || name.as_bytes().windows(2).any(has_hump);
+    let has_pair = |three: &[u8]| three[0].is_ascii_digit() && three[1] == b':' && three[2] != b' ';
+    let is_code = |value: &str| value.contains('←') || value.as_bytes().windows(3).any(has_pair);
 
-        let has_hump = |pair: &[u8]| pair[0].is_ascii_lowercase() && pair[1].is_ascii_uppercase();
-        let is_symbol = shown.len() == 1 || shown.as_bytes().windows(2).any(has_hump);
-        let is_code = form.split("#:").skip(1).any(|rest| !rest.starts_with(' '));
-        if is_symbol || is_code || form.contains('←') {
-            raw.push(line);
+    in_each_lesson(|slug| {
+        let mut raw = BTreeSet::new();
+        for data in &Page::of(slug).controller.lesson().scenarios {
+            let scenario = link::decode(&data.link, TOPICS).unwrap();
+            let entry = scenario.entry().unwrap();
+            let mut run = scenario.timeline().unwrap();
+            let end_us = scenario.journal.last().map_or(0, |step| step.at.time_us) + 2_000_000;
+            for quarter in 1..=4 {
+                run.play_to(end_us * quarter / 4, 10_000).unwrap();
+                let world = run.clock().world();
+                let nodes = (0..world.nodes()).map(NodeId);
+                for field in nodes.flat_map(|node| entry.algorithm.view(world, node).fields) {
+                    let Some(name) = entry.plain_name(field.name) else { continue };
+                    if is_symbol(name) || is_code(&field.value) {
+                        raw.insert(format!("{}: “{name}” = {}", entry.id, field.value));
+                    }
+                }
+            }
         }
-    }
-    assert!(raw.is_empty(), "these need a line in plain_names.rs:\n{}", raw.join("\n"));
+        raw.into_iter().collect()
+    });
 }

@@ -1,8 +1,5 @@
-//! A lesson is read from the files of its folder, in today's form and in a released one.
+//! A lesson is read from the files of its folder.
 
-use super::copy;
-use faultline::lessons::path;
-use faultline::lessons::source::evidence::Evidence;
 use faultline::lessons::source::mistake::Mistakes;
 use faultline::lessons::source::tries::{self, Row, Step};
 use faultline::lessons::source::views::read_views;
@@ -178,26 +175,4 @@ fn a_mistake_names_the_file_and_the_line_where_it_was_made() {
         let said = read(&root, SLUG).err().unwrap_or_default().to_string();
         assert!(said.contains(&format!("lessons/{SLUG}/{file}:{says}")), "{new}: {said}");
     }
-}
-
-/// `tests/released/lesson` is never edited.
-#[test]
-fn a_released_folder_is_still_read_whole() {
-    let slug = "23-transaction-isolation";
-    let root = empty_root("released-folder");
-    // Its links lead to other lessons.
-    for stop in path::lessons() {
-        fs::create_dir_all(root.join(stop.slug)).unwrap();
-    }
-    let released = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released/lesson");
-    copy::folder(&released, &root.join(slug));
-
-    let (lesson, views, rows) = read(&root, slug).unwrap();
-    let count = |file, text| fs::read_to_string(released.join(file)).unwrap().matches(text).count();
-    assert_eq!(lesson.data.captions.len(), count("lesson.md", "[[caption]]"));
-    assert_eq!(lesson.tour.len(), count("lesson.md", "[[tour]]"));
-    assert_eq!(views.experiments.len(), count("lesson.md", "::: experiment"));
-    assert!(views.experiments.iter().any(|view| view.tabs.is_empty()));
-    assert_eq!(rows.len(), count("tries.toml", "\" = \""));
-    assert!(Evidence::recorded(&root, &lesson).unwrap().is_some());
 }

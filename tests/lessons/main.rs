@@ -15,7 +15,6 @@ mod folder;
 mod guessing;
 mod listings;
 mod mistakes;
-mod nodes;
 mod numbers;
 #[path = "../kit/parallel.rs"]
 mod parallel;
@@ -118,20 +117,11 @@ struct Replayed {
     /// Steps that it has, and those that were done.
     steps: (usize, usize),
     fired: Vec<(&'static str, Bindings)>,
-    scenario: &'static Scenario,
-    shown: nodes::Shown,
 }
 
 /// Ten seconds after a scenario's last step.
 fn end_us(scenario: &Scenario) -> u64 {
     scenario.journal.last().map_or(0, |entry| entry.at.time_us) + 10_000_000
-}
-
-/// Plays a scenario to its end, and says what its nodes showed.
-fn play_through(scenario: &Scenario) -> (Timeline, nodes::Shown) {
-    let mut timeline = scenario.timeline().unwrap();
-    let shown = nodes::watch(&mut timeline, end_us(scenario), EVENTS_MAX);
-    (timeline, shown)
 }
 
 /// Every scenario, played once.
@@ -140,7 +130,8 @@ fn replayed() -> &'static [Replayed] {
     REPLAYED.get_or_init(|| {
         let of = |lesson: &'static Lesson| lesson.scenarios.iter().map(move |one| (lesson, one));
         all(&lessons().iter().flat_map(of).collect::<Vec<_>>(), |(lesson, (id, scenario))| {
-            let (timeline, shown) = play_through(scenario);
+            let mut timeline = scenario.timeline().unwrap();
+            timeline.play_to(end_us(scenario), EVENTS_MAX).unwrap();
             assert!(timeline.now_us() >= end_us(scenario), "{id} has too many events");
             let done = timeline.journal().len() - timeline.skipped() as usize;
             let facts = timeline.setup().algorithm.facts();
@@ -151,8 +142,6 @@ fn replayed() -> &'static [Replayed] {
                 captions: &lesson.data.captions,
                 steps: (scenario.journal.len(), done),
                 fired: fired.collect(),
-                scenario,
-                shown,
             }
         })
     })

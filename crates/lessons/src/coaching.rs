@@ -41,7 +41,6 @@ pub struct Coaching {
     #[serde(default)]
     pub right_option: Option<u8>,
     /// The moves that lead to its goal. Only [`Views`](crate::views::Views) have it.
-    #[doc(hidden)]
     #[serde(default)]
     pub guide: Option<Guide>,
     /// How the card's explanation begins, in plain words. "Why?" ends with it if no stops fit the run.

@@ -177,7 +177,6 @@ impl Ending {
 
 /// A sentence with the values of these events and params in its braces, and with the run's names. Of
 /// two values of one name, the first counts. `None` if a value is missing.
-#[doc(hidden)]
 pub fn filled(
     say: &str,
     events: Vec<Occurrence>,

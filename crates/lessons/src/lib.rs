@@ -16,12 +16,9 @@ pub mod draft;
 pub mod ending;
 pub mod frame;
 pub mod history;
-#[doc(hidden)]
 pub mod look_ahead;
 pub mod map;
-#[doc(hidden)]
 pub mod objective;
-#[doc(hidden)]
 pub mod order;
 pub mod outage;
 pub mod packed;

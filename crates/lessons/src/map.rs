@@ -26,17 +26,6 @@ impl Tie {
             Tie::WeakenedBy => "runs into a limit from",
         }
     }
-
-    /// "needs", between the two topics.
-    #[deprecated(note = "the legend uses `meaning`")]
-    pub fn words(self, is_plural: bool) -> &'static str {
-        let (singular, plural) = match self {
-            Tie::Needs => ("needs", "need"),
-            Tie::WorksAround => ("works around", "work around"),
-            Tie::WeakenedBy => ("is weakened by", "are weakened by"),
-        };
-        if is_plural { plural } else { singular }
-    }
 }
 
 /// One line of the map.
@@ -50,18 +39,6 @@ pub struct Edge {
     pub to: u8,
     /// Why, in a sentence.
     pub why: &'static str,
-}
-
-/// Topics whose title is a plural.
-const PLURAL: [u8; 11] = [2, 6, 11, 12, 13, 14, 15, 16, 17, 19, 20];
-
-impl Edge {
-    /// The words between the titles of its two topics.
-    #[deprecated(note = "titles make no true sentence with it: print `why`")]
-    #[expect(deprecated, reason = "both go together")]
-    pub fn verb(&self) -> &'static str {
-        self.tie.words(PLURAL.contains(&self.from))
-    }
 }
 
 const fn edge(from: u8, tie: Tie, to: u8, why: &'static str) -> Edge {

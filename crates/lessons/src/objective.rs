@@ -1,6 +1,4 @@
 //! The one judge of an experiment's goal, which the page, the checklist, and the grader all call.
-//!
-//! Internal to the workspace: the released types, [`Experiment`] and [`Coaching`], are converted to it.
 
 use crate::coaching::{Coaching, Exclusion};
 use crate::goal::{Condition, Goal, Occurrence, occurrences};
@@ -69,17 +67,6 @@ impl Objective {
     /// The objective that this goal meets, and nothing else.
     pub fn only(goal: Goal) -> Self {
         Objective::Run { outcomes: vec![goal], unless: Vec::new() }
-    }
-
-    /// The same objective, with one more outcome that meets it.
-    pub fn or(mut self, outcome: Goal) -> Self {
-        if let Objective::Run { outcomes, .. } = &mut self
-            && !outcome.is_empty()
-            && !outcomes.contains(&outcome)
-        {
-            outcomes.push(outcome);
-        }
-        self
     }
 
     /// The outcomes that meet it. A search or a history has none.

@@ -3,7 +3,7 @@
 
 use crate::process::Run;
 use crate::project::Project;
-use crate::{Result, api, files, native};
+use crate::{Result, files, native};
 use clap::Args;
 use std::path::Path;
 
@@ -15,9 +15,6 @@ pub struct Request {
     /// Instead, adds golden links for the workbench's tasks.
     #[arg(long, group = "what")]
     workbench: bool,
-    /// Instead, adds new public Rust items to tests/released/api.
-    #[arg(long, group = "what")]
-    api: bool,
 }
 
 /// The test programs that write a lesson's records, each with those tests. The first stops at an
@@ -43,7 +40,6 @@ const RECORDERS: [(&str, &[&str]); 5] = [
         &[
             "every_trial_and_search_comes_out_as_recorded",
             "links_to_solutions_still_solve_their_variants",
-            "no_algorithm_loses_a_label_a_field_or_the_form_of_a_value",
         ],
     ),
     (
@@ -59,9 +55,7 @@ const RECORDERS: [(&str, &[&str]); 5] = [
 ];
 
 pub fn run(project: &Project, request: &Request) -> Result {
-    if request.api {
-        api::record(project)?;
-    } else if request.workbench {
+    if request.workbench {
         record(project, "", "workbench", &["links::golden_links"])?;
     } else {
         lesson(project, request.lesson.as_deref())?;
@@ -81,7 +75,7 @@ fn lesson(project: &Project, name: Option<&str>) -> Result {
 
     // The links to a puzzle's solutions are made from its pars.
     let has_file = |slug| project.root.join(format!("lessons/{slug}/puzzle.md")).exists();
-    if slug.is_some_and(has_file) || has("::: puzzle") {
+    if slug.is_none_or(has_file) {
         let mut pages = project.line("cargo run --locked --bin pages puzzles --search");
         pages.arg(slug.unwrap_or("all")).run()?;
     }

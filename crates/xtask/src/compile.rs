@@ -26,7 +26,7 @@ pub fn all(project: &Project, is_draft: bool) -> Result {
 }
 
 /// Trunk would compile the small program too, but only after the page writer.
-pub fn programs(project: &Project, is_draft: bool) -> Result {
+fn programs(project: &Project, is_draft: bool) -> Result {
     let mut cargo = project
         .line("cargo build --locked --target wasm32-unknown-unknown --bin program --bin marks");
     run(cargo.args(["--profile", if is_draft { "draft" } else { "release" }]))

@@ -16,11 +16,10 @@ const USED_BY_THE_TESTS: [&str; 3] = ["00-", "08-", "12-"];
 /// The exercises use the formulas of lessons that are left out.
 const NO_FAMILIES: &str = "/// None.\npub static FAMILIES: &[&crate::Family] = &[];\n";
 /// Tests of all lessons together, of their exercises, or of one that the copy lacks.
-const OF_THE_WHOLE_PATH: [&str; 10] = [
+const OF_THE_WHOLE_PATH: [&str; 9] = [
     "capstone::",
     "cores::every_core_but_the_exams",
     "endings::after_any_miss_the_solutions_switch",
-    "folder::a_released_folder",
     "guessing::no_rule_of_position",
     "practice::a_family_of_several_lessons",
     "practice::a_wrong_answer",
@@ -119,12 +118,11 @@ fn leave_out_the_rest(copy: &Path) -> Result {
         }
     }
     let names_unused = |line: &str| {
-        let declares = line.starts_with("pub mod ") || line.starts_with("pub use ");
-        (declares || topic_number(line).is_some())
+        (line.starts_with("pub mod ") || topic_number(line).is_some())
             && line.split([' ', ';']).any(|word| unused.iter().any(|module| module == word))
     };
     edit(&copy.join(TOPICS), |lines| {
-        lines.retain(|line| *line != "#[doc(hidden)]" && !names_unused(line));
+        lines.retain(|line| !names_unused(line));
         lines.insert(0, "#![allow(unused)]");
     })?;
     files::write(&copy.join("crates/exercises/src/families/mod.rs"), NO_FAMILIES)?;

@@ -5,7 +5,6 @@
 #![cfg_attr(target_arch = "wasm32", no_main)]
 #![cfg(not(target_arch = "wasm32"))]
 
-mod api;
 mod bless;
 mod browsers;
 mod compile;
@@ -91,9 +90,6 @@ enum Task {
     /// For the server of `serve`: builds one site after the other, and says where each is.
     #[command(hide = true)]
     Sites(BuildOptions),
-    /// Compiles the site's programs, for the page writer to split.
-    #[command(hide = true)]
-    Program,
     /// Cargo's runner for tests and benches in WebAssembly.
     #[command(hide = true)]
     WasmRunner { arguments: Vec<OsString> },
@@ -140,6 +136,5 @@ fn perform(project: &Project, task: Task) -> Result {
         Task::Pages { only: Some(Hook::Compile) } => site::prepare(project),
         Task::Pages { only: None } => site::write_pages(project),
         Task::WasmRunner { arguments } => wasm_runner::run(project, &arguments),
-        Task::Program => compile::programs(project, site::is_draft()),
     }
 }

@@ -103,10 +103,10 @@ mod tests {
     fn each_tier_has_its_steps() {
         assert_eq!(steps("--fast"), "js native");
         assert_eq!(steps(""), "js draft web native e2e");
-        assert_eq!(steps("--release"), "format scripts lint deny api topics site size e2e");
+        assert_eq!(steps("--release"), "format scripts lint deny topics site size e2e");
         assert_eq!(
             steps("--all"),
-            "format scripts lint deny api js site size package lesson peers real web cargo-wasm \
+            "format scripts lint deny js site size package lesson peers real web cargo-wasm \
              wasm-pack firefox webkit native e2e lighthouse"
         );
     }

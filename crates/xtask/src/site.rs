@@ -164,7 +164,7 @@ pub fn write_pages(project: &Project) -> Result {
     with_progress(WRITING, || project.command(compile::page_writer(project)).run())
 }
 
-pub fn is_draft() -> bool {
+fn is_draft() -> bool {
     variable(DRAFT).is_some()
 }
 

@@ -7,7 +7,7 @@ use crate::project::{Project, variable};
 use crate::site::Site;
 use crate::system::Package;
 use crate::tally::Tally;
-use crate::{Result, api, compile, files, jobs, lesson_trial, native, real, tools, wasm_runner};
+use crate::{Result, compile, files, jobs, lesson_trial, native, real, tools, wasm_runner};
 use std::path::PathBuf;
 use std::process::Command;
 
@@ -41,7 +41,7 @@ impl From<String> for Problem {
 
 type Outcome = std::result::Result<(), Problem>;
 
-pub const STEPS: [Step; 24] = {
+pub const STEPS: [Step; 23] = {
     use Tier::{All, Fast, Release, Usual};
     const LINTS: &[Tier] = &[Release, All];
     [
@@ -49,7 +49,6 @@ pub const STEPS: [Step; 24] = {
         step("scripts", LINTS, "Lints and types of JavaScript, Python, and shell", scripts),
         step("lint", LINTS, "Clippy, native and wasm32", lint),
         step("deny", LINTS, "Licenses and sources of dependencies", deny),
-        step("api", &[Release, All], "The public items of the released packages", api),
         step("topics", &[Release], "The unit tests of the algorithms", topics),
         step("js", &[Fast, Usual, All], "The unit tests of the JavaScript", js),
         step("draft", &[Usual], "The draft of the site", draft),
@@ -146,12 +145,6 @@ fn deny(project: &Project, _: &Plan, _: &mut Tally) -> Outcome {
         return Err(Problem::LacksOptionalTool(advice.to_owned()));
     }
     Ok(project.line("cargo deny check licenses bans sources").run()?)
-}
-
-fn api(project: &Project, _: &Plan, _: &mut Tally) -> Outcome {
-    // What rustdoc writes changes with most versions of Rust.
-    tools::need_pinned_rust(project).map_err(Problem::LacksOptionalTool)?;
-    Ok(api::check(project)?)
 }
 
 /// Not in `--all`, where `native` has these tests.

@@ -30,14 +30,6 @@ pub fn need_node(project: &Project) -> Result {
     Ok(())
 }
 
-pub fn need_pinned_rust(project: &Project) -> Result {
-    let version = project.pinned("rust-toolchain.toml", &["toolchain", "channel"])?;
-    if is_installed(project, "rustc", &version) {
-        return Ok(());
-    }
-    Err(format!("This needs Rust {version}, which rust-toolchain.toml pins and rustup installs."))
-}
-
 pub fn need_wasm_target(project: &Project) -> Result {
     need_of_rust(project, "target", "wasm32-unknown-unknown", || {
         let libraries =

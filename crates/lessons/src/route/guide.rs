@@ -79,20 +79,4 @@ impl Guide {
             Guide::Outline(outline) => outline.sets(param),
         }
     }
-
-    /// Whether the solution goes on from its settings to another move, which is not yet past.
-    #[deprecated(note = "the playground no longer uses it")]
-    pub fn has_action_after(&self, now_us: u64) -> bool {
-        self.route().and_then(Route::first_action_us).is_some_and(|action_us| now_us <= action_us)
-    }
-
-    /// Whether the solution changes one setting, and does nothing else.
-    #[deprecated(note = "the playground no longer uses it")]
-    #[expect(deprecated, reason = "both go together")]
-    pub fn is_one_setting(&self) -> bool {
-        match self {
-            Guide::Route { route, .. } => route.is_one_setting(),
-            Guide::Outline(outline) => outline.is_one_setting(),
-        }
-    }
 }

@@ -5,9 +5,7 @@ mod guide;
 mod moves;
 mod outline;
 
-#[doc(hidden)]
 pub use guide::Guide;
-#[doc(hidden)]
 pub use outline::{Hint, Outline};
 
 use crate::goal::Goal;
@@ -152,15 +150,7 @@ impl Route {
         Some(Route { goal: goal.clone(), objective, opening, moves, takes })
     }
 
-    /// The same route, on which any way to `outcome` is good enough.
-    #[deprecated(note = "the playground no longer uses it")]
-    pub fn or_to(self, outcome: Goal) -> Route {
-        let objective = Objective::only(self.goal.clone()).or(outcome);
-        self.judged_by(objective)
-    }
-
     /// The same route, on which exactly those ways are good enough that meet `objective`.
-    #[doc(hidden)]
     pub fn judged_by(self, objective: Objective) -> Route {
         Route { objective, ..self }
     }
@@ -173,17 +163,6 @@ impl Route {
     /// How many events the solution takes, which is about what a rehearsal costs.
     pub fn takes_events(&self) -> u32 {
         self.takes.1
-    }
-
-    /// Whether the solution changes one setting, and does nothing else.
-    #[deprecated(note = "the playground no longer uses it")]
-    pub fn is_one_setting(&self) -> bool {
-        matches!(self.moves[..], [Move { what: Intervention::Do(Choice::Param { .. }), .. }])
-    }
-
-    /// When the solution first does something other than change a setting, in virtual microseconds.
-    pub(super) fn first_action_us(&self) -> Option<u64> {
-        self.moves.iter().find(|one| one.setting().is_none()).map(|one| one.at_us)
     }
 
     /// Rehearses the moves that the reader has not made, on a copy of the run. If those fail, the reader
@@ -255,18 +234,6 @@ impl Route {
         self.rehearse(&Goal::default(), timeline, &[], Timing::AtOnce, 0).unwrap_or(Next::Unknown)
     }
 
-    /// When the solution would make the next move, after the reader's last, in virtual microseconds.
-    /// `None` if the goal can't be reached from there.
-    #[deprecated(note = "the playground no longer uses it")]
-    pub fn unhurried_us(&self, timeline: &Timeline) -> Option<u64> {
-        let done = timeline.journal().get(self.opening.1..)?;
-        let left = self.left_after(done, Likeness::AnyValue);
-        match self.rehearse(&self.goal, timeline, &left, Timing::Spaced, done.last()?.at.time_us)? {
-            Next::Move(_, due_us) => Some(due_us),
-            _ => None,
-        }
-    }
-
     /// Whether the goal needs several moves at one instant, from the opening moment `start`.
     pub fn is_race(&self, start: &Timeline) -> bool {
         let moves: Vec<&Move> = self.moves.iter().collect();
@@ -285,15 +252,6 @@ impl Route {
             }
         }
         left
-    }
-
-    /// Whether a deed of the present instant stands for a move of the solution.
-    #[deprecated(note = "the playground no longer uses it")]
-    pub fn has_just_moved(&self, timeline: &Timeline) -> bool {
-        let done = timeline.journal().get(self.opening.1..).unwrap_or_default();
-        let before = done.partition_point(|entry| entry.at.time_us < timeline.now_us());
-        let count = |done| self.left_after(done, Likeness::AnyValue).len();
-        count(done) < count(&done[..before])
     }
 
     fn next_to(&self, goal: &Goal, timeline: &Timeline) -> Next {
@@ -396,24 +354,5 @@ impl Route {
             }
         }
         Some(Next::Lost)
-    }
-
-    /// The last step of the run after which the route still led to the goal. Moves the run.
-    #[deprecated(note = "the playground no longer uses it")]
-    pub fn last_chance(&self, timeline: &mut Timeline) -> Result<u64, Error> {
-        let mut lost = timeline.step_count();
-        timeline.seek_time(self.opening.0)?;
-        // The reader's deeds at the opening moment itself are not part of the opening.
-        let made = timeline.journal().len().saturating_sub(self.opening.1);
-        let mut open = timeline.step_count().saturating_sub(made as u64);
-        while open + 1 < lost {
-            let middle = open.midpoint(lost);
-            timeline.seek_step(middle)?;
-            match self.next(timeline) {
-                Next::Lost => lost = middle,
-                _ => open = middle,
-            }
-        }
-        Ok(open)
     }
 }

@@ -83,11 +83,6 @@ impl Outline {
         Some(Outline { goal: goal.clone(), gestures, opened_us })
     }
 
-    /// Whether the solution changes one setting, and does nothing else.
-    pub(super) fn is_one_setting(&self) -> bool {
-        matches!(&self.gestures[..], [only] if deed(&only.first.what) == "param")
-    }
-
     /// Whether the solution sets the param of this index.
     pub(super) fn sets(&self, param: u16) -> bool {
         self.gestures.iter().any(|one| one.first.setting() == Some(param))

@@ -130,7 +130,6 @@ impl Folder {
 }
 
 /// Where a lesson has a file that `cargo xtask bless` writes. An older lesson has it beside its text.
-#[doc(hidden)]
 pub fn recorded(root: &Path, slug: &str, name: &str) -> PathBuf {
     let usual = root.join(slug).join("recorded").join(name);
     let older = root.join(slug).join(name);

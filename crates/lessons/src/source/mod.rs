@@ -42,7 +42,6 @@ pub mod tour;
 pub mod tradeoff;
 mod transcript;
 pub mod trial;
-#[doc(hidden)]
 pub mod tries;
 mod units;
 pub mod views;
@@ -63,7 +62,6 @@ use self::trial::Trial;
 use super::demo::Demo;
 use super::{LessonData, ScenarioData, path};
 use crate::outage::{FOLDER, OUTAGES};
-#[doc(hidden)]
 pub use folder::recorded;
 use rayon::prelude::*;
 use scenario::{Scenario, link};

@@ -121,7 +121,6 @@ impl Shape {
     ///
     /// Revision 0 is for work that names none. It is the first goal as it was graded before goals had
     /// revisions, when the guide's steps counted too.
-    #[doc(hidden)]
     pub fn revisions(&self, lesson: &Lesson, index: usize) -> Vec<Objective> {
         let Some(experiment) = lesson.data.experiments.get(index) else { return Vec::new() };
         let coaching = self.coaching.get(index).cloned().unwrap_or_default();
