@@ -13,7 +13,7 @@ fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("lessons")
 }
 
-static PAGE: LazyLock<Lesson> = LazyLock::new(|| {
+pub static PAGE: LazyLock<Lesson> = LazyLock::new(|| {
     source::read_lesson(&root(), CAPSTONE.slug).unwrap_or_else(|mistakes| panic!("{mistakes}"))
 });
 

@@ -1,27 +1,43 @@
 //! Every trial and search reaches its goal, and comes out as the lesson's `evidence.toml` says.
 
-use super::{all, is_recording, lessons, shaped};
+use super::{all, capstone, is_recording, lessons, shaped};
+use faultline::lessons::path::CAPSTONE;
 use faultline::lessons::source::Lesson;
 use faultline::lessons::source::evidence::{Evidence, RECORD};
 use std::fs;
 use std::path::{Path, PathBuf};
 
+/// The lessons, and the closing design unless only some lessons are asked for.
+fn pages(root: &Path) -> Vec<&'static Lesson> {
+    let only = std::env::var("FAULTLINE_LESSONS").unwrap_or_default();
+    let has_capstone = only.is_empty() && root.join(CAPSTONE.slug).is_dir();
+    lessons().iter().chain(has_capstone.then(|| &*capstone::PAGE)).collect()
+}
+
+/// Without one, every release build repeats the page's trials and searches.
+#[test]
+fn every_page_has_a_record_of_its_own_trials_and_searches() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("lessons");
+    let mut lacking = pages(&root);
+    lacking.retain(|page| Evidence::recorded(&root, page).unwrap().is_none());
+    let slugs = Vec::from_iter(lacking.iter().map(|page| &page.data.slug));
+    assert!(slugs.is_empty(), "{slugs:?} need a record: run {RECORD}");
+}
+
 #[test]
 #[ignore = "slow: repeats every trial and search"]
 fn every_trial_and_search_comes_out_as_recorded() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("lessons");
-    all(lessons(), |lesson| {
+    all(&pages(&root), |lesson| {
         let found = Evidence::find(lesson).unwrap_or_else(|why| panic!("{why}"));
         let path = Evidence::path(&root, lesson);
         if is_recording() {
             fs::create_dir_all(path.parent().unwrap()).unwrap();
             fs::write(&path, found.to_string()).unwrap();
         }
-        if path.exists() {
-            let recorded = Evidence::recorded(&root, lesson).unwrap();
-            let slug = &lesson.data.slug;
-            assert_eq!(recorded, Some(found), "if that is meant, run {RECORD} {slug}");
-        }
+        let recorded = Evidence::recorded(&root, lesson).unwrap();
+        let slug = &lesson.data.slug;
+        assert_eq!(recorded, Some(found), "if that is meant, run {RECORD} {slug}");
     });
 }
 

@@ -87,7 +87,8 @@ fn try_in(project: &Project, copy: &Path) -> Result {
 
     leave_out_the_rest(copy)?;
     // As `bless` does. A fault without an answer fails here too.
-    test(project, copy).arg("free_play::sweep").env("FAULTLINE_GOLDEN", "write").run()?;
+    let recorders = ["free_play::sweep", "every_trial_and_search_comes_out_as_recorded"];
+    test(project, copy).args(recorders).env("FAULTLINE_GOLDEN", "write").run()?;
     let skipped = OF_THE_WHOLE_PATH.iter().flat_map(|name| ["--skip", name]);
     test(project, copy).args(skipped).args(["--skip", "free_play::"]).run()?;
     test(project, copy).args(OF_FREE_PLAY).run()

@@ -67,7 +67,7 @@ pub fn create(root: &Path, slug: Option<&str>) -> Result<String> {
     Ok(format!(
         "lessons/{slug} is there.
 To see it: scripts/dev {slug}
-To test it: FAULTLINE_LESSONS={slug} cargo test --test lessons -- --include-ignored
+To test it, after cargo xtask bless {slug}: FAULTLINE_LESSONS={slug} cargo test --test lessons -- --include-ignored
 What is left to do:
   - {first}
   - lessons/{slug}: replace the template's text, runs, experiments, and numbers with the lesson's own (docs/first-experiment.md).
