@@ -1,7 +1,6 @@
 //! What is on screen: as a lesson's `views.toml` says, and as the reader changes it.
 
 use crate::page::{Page, root};
-use faultline::lessons::source::mistake::Source;
 use faultline::lessons::source::{Lesson, read_lesson, views};
 use presenter::action::{Action, PhoneSheet, Tab};
 use presenter::controller::Effect;
@@ -11,8 +10,14 @@ static LESSON: LazyLock<Lesson> =
     LazyLock::new(|| read_lesson(&root(), "12-exactly-once").unwrap());
 
 fn page(text: &str) -> Result<Page, String> {
-    let views = views::read(&LESSON, Source { file: "views.toml", text })
-        .map_err(|wrong| wrong.to_string())?;
+    page_with(text, "")
+}
+
+/// `view` is the `[view]` of the experiment `late-receipt`.
+fn page_with(text: &str, view: &str) -> Result<Page, String> {
+    let experiment = format!("[view]\n{view}");
+    let texts = [("views.toml", text), ("experiments/late-receipt.toml", &experiment)];
+    let views = views::read(&LESSON, &texts).map_err(|wrong| wrong.to_string())?;
     Ok(Page::with(LESSON.data.clone(), views))
 }
 
@@ -49,15 +54,15 @@ fn an_experiment_shows_the_stage_that_it_needs_and_marks_its_deeds() {
 
 #[test]
 fn a_view_without_tabs_has_nothing_under_its_picture() {
-    let mut page = page(&format!("{TABLE_FIRST}[experiment.late-receipt]\ntabs = []")).unwrap();
+    let mut page = page_with(TABLE_FIRST, "tabs = []").unwrap();
     page.act(Action::SetUp("late-receipt".to_owned()));
     assert_eq!(on_screen(&page), [None; 3]);
 }
 
 #[test]
 fn a_view_that_answers_the_bet_waits_for_it() {
-    let view = "[experiment.late-receipt]\npicture = \"Orders and charges\"\nanswers_bet = true";
-    let mut page = page(view).unwrap();
+    let view = "picture = \"Orders and charges\"\nanswers_bet = true";
+    let mut page = page_with("", view).unwrap();
     page.act(Action::SetUp("late-receipt".to_owned()));
     assert_eq!(page.session().panels.picture(), None);
     page.act(Action::Bet("late-receipt".to_owned(), 0));
@@ -117,10 +122,7 @@ fn a_mistake_in_the_views_is_named_with_its_line() {
             "[station.1]\ntabs = [\"Cost\", \"Rules\", \"Events\", \"Timeline\"]",
             "views.toml:2: a view has at most 3 tabs",
         ),
-        (
-            "[experiment.late-receipt]\nactions = [\"sell\"]",
-            "views.toml:2: there is no action “sell”",
-        ),
+        ("[scenario.with-key]\nactions = [\"sell\"]", "views.toml:2: there is no action “sell”"),
         (
             "[algorithm.outbox.promise]\nbroken_by = \"broken:all\"",
             "views.toml:2: there is no condition “broken:all”",

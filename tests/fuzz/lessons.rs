@@ -17,35 +17,16 @@ const FORBIDDEN: [&str; 6] = ["<script", "<style", "<iframe", "<img", "style=", 
 /// A lesson of the repository, as its author wrote it.
 pub struct Real {
     pub slug: String,
-    pub text: String,
     /// Names and texts.
     pub scenarios: Vec<(String, String)>,
 }
 
-/// A lesson's text with the keys of the files beside it, so that changes reach their readers too.
-fn in_one_text(folder: &Path) -> String {
-    let file = |name: &str| std::fs::read_to_string(folder.join(name)).unwrap_or_default();
-    let front = ["captions.toml", "tour.toml", "figures.toml", "moved.toml"].map(file).concat();
-    let text = file("lesson.md").replacen("\n+++\n", &format!("\n{front}+++\n"), 1);
-
-    let mut whole = String::new();
-    let mut experiment = None;
-    for line in text.split_inclusive('\n') {
-        if let Some(id) = line.strip_prefix("::: experiment ") {
-            experiment = Some(file(&format!("experiments/{}.toml", id.trim())));
-        } else if let Some(keys) = experiment.take_if(|_| line == "---\n") {
-            let fits_a_card = |line: &&str| !line.starts_with("[view") && *line != "[tries]\n";
-            whole.extend(keys.split_inclusive('\n').take_while(fits_a_card));
-        }
-        whole += line;
-    }
-    whole + &file("puzzle.md")
-}
+/// Begins a line with the path of the file that follows. With it, one input holds several files.
+const NEXT_FILE: &str = "\n=== ";
 
 pub fn real() -> Vec<Real> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("lessons");
     let of = |slug: String| {
-        let text = in_one_text(&root.join(&slug));
         let mut scenarios: Vec<(String, String)> =
             std::fs::read_dir(root.join(&slug).join("scenarios"))
                 .unwrap()
@@ -59,7 +40,7 @@ pub fn real() -> Vec<Real> {
                 })
                 .collect();
         scenarios.sort();
-        Real { slug, text, scenarios }
+        Real { slug, scenarios }
     };
     folders(&root).unwrap().into_iter().map(of).collect()
 }
@@ -101,16 +82,19 @@ fn html(lesson: &Lesson) -> String {
     html
 }
 
-/// Reads that text as the lesson of that folder, with the beginnings of some of its scenarios.
+/// Reads the files in that text as the lesson of that folder, with the beginnings of some of its
+/// scenarios.
 fn check(of: &Real, text: &str) -> bool {
     let slugs = [of.slug.clone()];
-    let files: Vec<(String, String, String)> = of
-        .scenarios
-        .iter()
-        .take(SCENARIOS)
-        .map(|(id, text)| (id.clone(), format!("scenarios/{id}.toml"), beginning(text)))
-        .collect();
-    match read(&of.slug, &slugs, Source { file: "lesson.md", text }, &files) {
+    let scenarios = of.scenarios.iter().take(SCENARIOS);
+    let scenarios = scenarios.map(|(id, text)| (format!("scenarios/{id}.toml"), beginning(text)));
+    let scenarios = Vec::from_iter(scenarios);
+
+    let mut parts = text.split(NEXT_FILE);
+    let mut files = vec![("lesson.md", parts.next().unwrap())];
+    files.extend(parts.filter_map(|part| part.split_once('\n')));
+    files.extend(scenarios.iter().map(|(path, text)| (path.as_str(), text.as_str())));
+    match read(&of.slug, &slugs, &files) {
         Ok(lesson) => {
             let html = html(&lesson).to_lowercase();
             for tag in
@@ -139,23 +123,30 @@ fn check(of: &Real, text: &str) -> bool {
         }
         Err(mistakes) => {
             assert!(!mistakes.0.is_empty());
-            let longest = files
-                .iter()
-                .map(|(_, _, text)| text)
-                .chain([&text.to_owned()])
-                .max_by_key(|text| text.matches('\n').count())
-                .cloned();
-            are_sentences(&mistakes, &longest.unwrap());
+            let texts = files.iter().map(|(_, text)| text);
+            are_sentences(&mistakes, texts.max_by_key(|text| text.matches('\n').count()).unwrap());
             false
         }
     }
 }
 
-/// The sections of a lesson, each behind its front matter: a whole lesson would be slow to read a
-/// million times.
+/// The sections of a lesson, each behind its front matter and before the files that it needs: a
+/// whole lesson would be slow to read a million times.
 fn sections(lesson: &Real) -> Vec<String> {
-    let (front, text) = lesson.text.split_once("\n+++\n").unwrap();
-    text.split("\n## ").map(|section| format!("{front}\n+++\n\n## {section}")).collect()
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("lessons").join(&lesson.slug);
+    let file = |name: &str| std::fs::read_to_string(folder.join(name)).unwrap_or_default();
+    let beside = |name: &str| format!("{NEXT_FILE}{name}\n{}", file(name));
+    let of_all = ["captions.toml", "tour.toml", "figures.toml", "moved.toml"].map(beside).concat();
+
+    let text = file("lesson.md") + &file("puzzle.md");
+    let (front, text) = text.split_once("\n+++\n").unwrap();
+    let with_files = |section: &str| {
+        let ids = section.lines().filter_map(|line| line.strip_prefix("::: experiment "));
+        let experiments =
+            String::from_iter(ids.map(|id| beside(&format!("experiments/{id}.toml"))));
+        format!("{front}\n+++\n\n## {section}{experiments}{of_all}")
+    };
+    text.split("\n## ").map(with_files).collect()
 }
 
 /// A lesson without mistakes, in which little is written: most of its changes come through to the
@@ -227,7 +218,7 @@ fn any_text_is_a_lesson_with_no_markup_but_the_page_writers_or_sentences_with_th
     )];
     let mut lessons = real();
     let mut corpora: Vec<Vec<String>> = lessons.iter().map(sections).collect();
-    lessons.push(Real { slug: "08-leader-election".to_owned(), text: String::new(), scenarios });
+    lessons.push(Real { slug: "08-leader-election".to_owned(), scenarios });
     corpora.push(vec![SMALL.to_owned()]);
     let small = corpora.len() - 1;
     // Before the text stands as which lesson it is read; every other time as the small one.

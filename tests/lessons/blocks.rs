@@ -1,6 +1,6 @@
 //! Sections' runs, transcripts, and the table of options: what they become, and what a mistake says.
 
-use super::cores::{SLUG, draft};
+use super::cores::{SLUG, draft, draft_with};
 use faultline::lessons::source::length::Length;
 use faultline::lessons::source::{Block, Draft};
 use std::fs;
@@ -88,7 +88,7 @@ fn a_picture_that_answers_an_experiment_is_covered() {
     assert!(html.contains("data-answers=\"b\" data-covered"), "{html}");
 
     let said = answering("e").mistakes.to_string();
-    assert!(said.contains(":13: there is no experiment “e”."), "{said}");
+    assert!(said.contains(":11: there is no experiment “e”."), "{said}");
 }
 
 #[test]
@@ -126,14 +126,14 @@ fn a_transcript_is_text_with_its_product_its_script_and_its_run() {
 fn every_mistake_in_a_run_or_a_transcript_is_named_with_its_line() {
     let changed = |old, new| TRANSCRIPT.replace(old, new);
     for (block, says) in [
-        ("::: run\n:::\n", ":10: name the section's scenario"),
-        ("::: run strat\n:::\n", ":10: there is no scenario “strat”. Did you mean “start”?"),
-        ("::: run start\nWords.\n:::\n", ":11: this is not TOML"),
-        ("::: run start\n---\nWords.\n:::\n", ":10: a run block has fields only"),
+        ("::: run\n:::\n", ":8: name the section's scenario"),
+        ("::: run strat\n:::\n", ":8: there is no scenario “strat”. Did you mean “start”?"),
+        ("::: run start\nWords.\n:::\n", ":9: this is not TOML"),
+        ("::: run start\n---\nWords.\n:::\n", ":8: a run block has fields only"),
         ("::: transcript twice\n:::\n", "a transcript needs `scenario`"),
-        (&changed("end", "ende"), ":11: there is no scenario “ende”"),
-        (&changed("twice", "../twice"), ":10: a transcript needs a name in lowercase"),
-        (&changed("twice", "absent"), ":10: the lesson's folder has no real/absent.mjs"),
+        (&changed("end", "ende"), ":9: there is no scenario “ende”"),
+        (&changed("twice", "../twice"), ":8: a transcript needs a name in lowercase"),
+        (&changed("twice", "absent"), ":8: the lesson's folder has no real/absent.mjs"),
         (&changed("twice", "unrecorded"), "no real/unrecorded.txt: record it with `cargo xtask"),
         (&changed("twice", "typed"), "typed.txt:1: a transcript has the product and its version"),
     ] {
@@ -146,8 +146,9 @@ fn every_mistake_in_a_run_or_a_transcript_is_named_with_its_line() {
 fn a_section_may_not_show_the_solution_of_a_bet_below_it() {
     let bet = r#"bet = { question = "Twice?", settles = "2 s", options = [{ text = "Yes", when = ["charged-twice"] }, { text = "No" }] }"#;
     let said = |run: &str| {
-        let text = format!("::: run {run}\n:::\n::: experiment a\n{bet}");
-        draft("spoiled", ("::: experiment a", &text)).mistakes.to_string()
+        let text = format!("::: run {run}\n:::\n::: experiment a");
+        let changes = [("::: experiment a", &*text), ("goal =", &format!("{bet}\ngoal ="))];
+        draft_with("spoiled", &changes).mistakes.to_string()
     };
     assert_eq!(said("start"), "");
     assert!(said("end").contains("gives its bet away"));

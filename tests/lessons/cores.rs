@@ -90,13 +90,13 @@ note = "Its end."
 from = "start"
 do = [{ at = "185 ms", drop = "0>1 Receipt" }]
 "#;
+const MOVED: &str = "[moved]\nexperiment-old = \"more\"\n";
+const EXPERIMENT: &str = "scenario = \"start\"\nsolution = \"end\"\ngoal = [\"do:drop\"]\n";
 const LESSON: &str = r#"+++
 description = "A lesson."
 hook = "Why?"
 core_minutes = 7
 scenarios = ["start"]
-[moved]
-experiment-old = "more"
 +++
 ## First
 
@@ -131,12 +131,17 @@ One. Two. Three.
 Some.
 "#;
 
-/// The lesson above with one replacement. Each test has a `folder` of its own.
-pub fn draft(folder: &str, (old, new): (&str, &str)) -> Draft {
+/// The lesson above with one replacement, in the first file that has its text. Each test has a `folder` of its own.
+pub fn draft(folder: &str, change: (&str, &str)) -> Draft {
+    draft_with(folder, &[change])
+}
+
+/// The same with several replacements.
+pub fn draft_with(folder: &str, changes: &[(&str, &str)]) -> Draft {
     let experiment = |id: &str, core: &str| {
         format!(
-            "\n::: experiment {id}\n{core}title = \"Drop\"\nscenario = \"start\"\nsolution = \"end\"\n\
-             goal = [\"do:drop\"]\naim = \"Lost.\"\nhint = \"Drop it.\"\n---\nDo it.\n---\nIt happened.\n:::\n"
+            "\n::: experiment {id}\n{core}title = \"Drop\"\n\
+             aim = \"Lost.\"\nhint = \"Drop it.\"\n---\nDo it.\n---\nIt happened.\n:::\n"
         )
     };
     let mut text = LESSON.replace("@deep-d", &experiment("d", ""));
@@ -146,14 +151,25 @@ pub fn draft(folder: &str, (old, new): (&str, &str)) -> Draft {
         text = text.replace(&format!("@core-{id}"), &experiment(id, "core = true\n"));
         text = text.replace(&format!("@question-{id}"), &question);
     }
-    assert!(text.contains(old), "{old}");
+    let mut files = vec![
+        ("lesson.md".to_owned(), text),
+        ("moved.toml".to_owned(), MOVED.to_owned()),
+        ("scenarios/start.toml".to_owned(), START.to_owned()),
+        ("scenarios/end.toml".to_owned(), END.to_owned()),
+    ];
+    for id in ["d", "c", "b", "a"] {
+        files.insert(1, (format!("experiments/{id}.toml"), EXPERIMENT.to_owned()));
+    }
+    for (old, new) in changes {
+        let (_, changed) = files.iter_mut().find(|(_, text)| text.contains(old)).expect(old);
+        *changed = changed.replacen(old, new, 1);
+    }
+
     let root = Path::new(env!("CARGO_TARGET_TMPDIR")).join(folder).join("lessons");
-    fs::create_dir_all(root.join(SLUG).join("scenarios")).unwrap();
-    let text = text.replacen(old, new, 1);
-    for (file, text) in
-        [("lesson.md", &*text), ("scenarios/start.toml", START), ("scenarios/end.toml", END)]
-    {
-        fs::write(root.join(SLUG).join(file), text).unwrap();
+    for (file, text) in files {
+        let path = root.join(SLUG).join(file);
+        fs::create_dir_all(path.parent().unwrap()).unwrap();
+        fs::write(path, text).unwrap();
     }
     read_draft(&root, SLUG).unwrap_or_else(|mistakes| panic!("{mistakes}"))
 }
@@ -251,41 +267,49 @@ fn every_mistake_in_a_core_or_a_picture_is_named_with_its_line() {
         ("A caption.", &long, "Cut 244 words"),
         ("core_minutes", "minutes", "a deep dive follows a core"),
         ("hook", "minutes = 3\nhook", ":3: with `core_minutes`"),
-        ("core = true\n", "", ":23: this experiment stands in the core"),
+        ("core = true\n", "", ":21: this experiment stands in the core"),
         ("experiment d\n", "experiment d\ncore = true\n", "stands after the core"),
         ("Deep dive: More", "More", "begin its heading with"),
         ("## Papers", "## Second half: Papers", "a second half begins once, in the core"),
         ("## Which one, when", "## Which", "a core ends with the sections"),
         ("One. Two. Three.", "One, e.g. this.", "3 to 5 sentences; found 1."),
         ("| --- | --- |\n", "", "needs a table"),
-        ("= \"more\"", "= \"mor\"", ":7: there is no address “mor”. Did you mean “more”?"),
-        ("experiment-old", "first", ":7: the lesson still has the address #first"),
-        ("to = \"charged-twice\"", "to = \"50 ms\"", ":14: `to` comes before `from`"),
-        ("at = \"charged-twice\"", "at = \"9 s\"", ":17: this label is at 9 s"),
+        (
+            "= \"more\"",
+            "= \"mor\"",
+            "moved.toml:2: there is no address “mor”. Did you mean “more”?",
+        ),
+        ("experiment-old", "first", "moved.toml:2: the lesson still has the address #first"),
+        ("to = \"charged-twice\"", "to = \"50 ms\"", ":12: `to` comes before `from`"),
+        ("at = \"charged-twice\"", "at = \"9 s\"", ":15: this label is at 9 s"),
         ("[[label]]", "messages = [\"Recipt\"]\n[[label]]", "Did you mean “Receipt”?"),
         ("[[label]]", "lanes = [1]\n[[label]]", "node 0 has no lane"),
         ("Twice <b>", &"w".repeat(90), "too crowded"),
         (
-            "hint =",
-            "outcome = \"charged-twce\"\nhint =",
-            ":30: there is no condition “charged-twce”",
+            "goal =",
+            "outcome = \"charged-twce\"\ngoal =",
+            "a.toml:3: there is no condition “charged-twce”",
         ),
-        ("hint =", "why = [{ say = \"So.\" }]\nhint =", ":30: `why` needs 2 to 4 stops"),
-        ("hint =", "why = [{ say = \"So.\", look = [2] }]\nhint =", "a node below 2, found 2."),
+        ("goal =", "why = [{ say = \"So.\" }]\ngoal =", "a.toml:3: `why` needs 2 to 4 stops"),
+        ("goal =", "why = [{ say = \"So.\", look = [2] }]\ngoal =", "a node below 2, found 2."),
         (
-            "hint =",
-            &format!("why = [{{ say = \"{}\" }}]\nhint =", "so ".repeat(29)),
+            "goal =",
+            &format!("why = [{{ say = \"{}\" }}]\ngoal =", "so ".repeat(29)),
             "at most 28 words",
         ),
-        ("hint =", "compares = [\"nothing\"]\nhint =", ":30: there is no row “nothing”"),
-        ("hint =", "compares = [\"a\", \"b\", \"c\", \"d\"]\nhint =", "names 1 to 3 rows"),
-        ("hint =", "rule = { name = \"every_ms\" }\nhint =", ":30: there is no rule “every_ms”"),
+        ("goal =", "compares = [\"nothing\"]\ngoal =", "a.toml:3: there is no row “nothing”"),
+        ("goal =", "compares = [\"a\", \"b\", \"c\", \"d\"]\ngoal =", "names 1 to 3 rows"),
         (
-            "hint =",
-            "decision = { question = \"?\", because = \".\", options = [] }\nhint =",
+            "goal =",
+            "rule = { name = \"every_ms\" }\ngoal =",
+            "a.toml:3: there is no rule “every_ms”",
+        ),
+        (
+            "goal =",
+            "decision = { question = \"?\", because = \".\", options = [] }\ngoal =",
             "two options or more",
         ),
-        ("hint =", "why = [{ say = \"So.\", look = 1 }]\nhint =", "a list of nodes, or a role"),
+        ("goal =", "why = [{ say = \"So.\", look = 1 }]\ngoal =", "a list of nodes, or a role"),
         (diagram, table, "expected a number from 1 to 1."),
     ] {
         let said = draft("mistaken", (old, new)).mistakes.to_string();

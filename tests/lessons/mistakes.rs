@@ -3,8 +3,9 @@
 use super::opened;
 use faultline::lessons::source;
 use faultline::lessons::source::Lesson;
-use faultline::lessons::source::mistake::{Mistakes, Source};
+use faultline::lessons::source::mistake::Mistakes;
 use faultline::scenario::search::{Aim, Search};
+use std::collections::BTreeMap;
 
 const SLUG: &str = "08-leader-election";
 
@@ -31,18 +32,6 @@ description = "A lesson."
 hook = "Why?"
 minutes = 5
 scenarios = ["start"]
-
-[[caption]]
-when = "leader-elected"
-say = "Node {node} leads term {term}."
-
-[[figure]]
-name = "failover"
-value = "1 s"
-says = "Time to the next leader"
-scenario = "end"
-from = "leader-crashed"
-to = "leader-elected"
 +++
 
 ## A heading
@@ -51,15 +40,8 @@ Text with [a sign](sign:leader), [a run](scenario:start), [a heading](#a-heading
 
 ::: experiment crash
 title = "Crash"
-scenario = "start"
-solution = "end"
-goal = ["leader-crashed"]
 aim = "A crash."
 hint = "Crash it."
-[bet]
-question = "Will it hold?"
-settles = "2 s"
-options = [{ text = "Yes", when = ["leader-elected"] }, { text = "No" }]
 ---
 Do it.
 ---
@@ -76,39 +58,60 @@ Because.
 :::
 "#;
 
-fn read(lesson: &str, start: &str, end: &str) -> Result<Lesson, Mistakes> {
-    let file =
-        |id: &str, text: &str| (id.to_owned(), format!("scenarios/{id}.toml"), text.to_owned());
-    source::read(
-        SLUG,
-        &[SLUG.to_owned()],
-        Source { file: "lesson.md", text: lesson },
-        &[file("end", end), file("start", start)],
-    )
+const CAPTIONS: &str = r#"[[caption]]
+when = "leader-elected"
+say = "Node {node} leads term {term}."
+"#;
+
+const FIGURES: &str = r#"[[figure]]
+name = "failover"
+value = "1 s"
+says = "Time to the next leader"
+scenario = "end"
+from = "leader-crashed"
+to = "leader-elected"
+"#;
+
+const CRASH: &str = r#"scenario = "start"
+solution = "end"
+goal = ["leader-crashed"]
+[bet]
+question = "Will it hold?"
+settles = "2 s"
+options = [{ text = "Yes", when = ["leader-elected"] }, { text = "No" }]
+"#;
+
+/// Reads the small lesson above, in which the `changed` files replace others or are added.
+fn read(changed: &[(&str, &str)]) -> Result<Lesson, Mistakes> {
+    let mut files = BTreeMap::from(FILES);
+    files.extend(changed.iter().copied());
+    source::read(SLUG, &[SLUG.to_owned()], &Vec::from_iter(files))
 }
 
-/// Reads the small lesson above with one replacement in one of its files, and looks for the
-/// expected complaint: place and words.
-fn check(file: &str, replace: (&str, &str), expect: &str) {
-    let mut texts =
-        [("lesson.md", LESSON.to_owned()), ("start", START.to_owned()), ("end", END.to_owned())];
-    for (name, text) in &mut texts {
-        if *name == file {
-            assert!(text.contains(replace.0), "{file} has no {:?}", replace.0);
-            *text = text.replacen(replace.0, replace.1, 1);
-        }
-    }
-    let [(_, lesson), (_, start), (_, end)] = &texts;
-    let said = match read(lesson, start, end) {
+const FILES: [(&str, &str); 6] = [
+    ("lesson.md", LESSON),
+    ("captions.toml", CAPTIONS),
+    ("figures.toml", FIGURES),
+    ("experiments/crash.toml", CRASH),
+    ("scenarios/start.toml", START),
+    ("scenarios/end.toml", END),
+];
+
+/// Reads the small lesson with one replacement, in the first file whose path has `part` and whose
+/// text has the old words. Looks for the expected complaint: place and words.
+fn check(part: &str, (old, new): (&str, &str), expect: &str) {
+    let found = FILES.into_iter().find(|(path, text)| path.contains(part) && text.contains(old));
+    let (path, text) = found.expect(old);
+    let said = match read(&[(path, &text.replacen(old, new, 1))]) {
         Ok(_) => "nothing".to_owned(),
         Err(mistakes) => mistakes.to_string(),
     };
-    assert!(said.contains(expect), "{replace:?}\nexpected: {expect}\nsaid: {said}");
+    assert!(said.contains(expect), "{new:?}\nexpected: {expect}\nsaid: {said}");
 }
 
 #[test]
 fn a_lesson_without_mistakes_is_read() {
-    let lesson = read(LESSON, START, END).unwrap_or_else(|mistakes| panic!("{mistakes}"));
+    let lesson = read(&[]).unwrap_or_else(|mistakes| panic!("{mistakes}"));
     assert_eq!(lesson.data.experiments.len(), 1);
     assert_eq!(lesson.data.questions[0].right, 1);
     assert_eq!(lesson.contents, [("a-heading".to_owned(), "A heading".to_owned())]);
@@ -261,24 +264,24 @@ fn a_mistake_in_a_lesson_is_named_with_its_line() {
         ),
         (
             ("when = \"leader-elected\"", "when = \"leader-electd\""),
-            "lesson.md:8: there is no condition “leader-electd”. Did you mean “leader-elected”?",
+            "captions.toml:2: there is no condition “leader-electd”. Did you mean “leader-elected”?",
         ),
         (
             ("when = \"leader-elected\"", "when = \"broken:log-matching\""),
             "a broken invariant speaks for itself",
         ),
         (
-            ("aim =", "steps = [\"One\", \"Two\"]\naim ="),
+            ("goal =", "steps = [\"One\", \"Two\"]\ngoal ="),
             "one label for each condition of `goal`: 1.",
         ),
         (
-            ("aim =", "controls = [\"prevote\"]\naim ="),
+            ("goal =", "controls = [\"prevote\"]\ngoal ="),
             "there is no param “prevote”. Did you mean “pre_vote”?",
         ),
-        (("{term}", "{trem}"), "lesson.md:9: there is no binding “trem”. Did you mean “term”?"),
+        (("{term}", "{trem}"), "captions.toml:3: there is no binding “trem”. Did you mean “term”?"),
         (
             ("value = \"1 s\"", "value = \"one second\""),
-            "lesson.md:13: expected a number with its unit",
+            "figures.toml:3: expected a number with its unit",
         ),
         (
             ("to = \"leader-elected\"", "seeds = \"1..9\""),
@@ -289,9 +292,9 @@ fn a_mistake_in_a_lesson_is_named_with_its_line() {
             "this figure needs `to`, the condition at which the measurement ends.",
         ),
         (("and {{failover}}", ""), "the text never says {{failover}}"),
-        (("{{failover}}", "{{failure}}"), "lesson.md:22: there is no figure “failure”."),
-        (("## A heading", "# A heading"), "lesson.md:20: headings of a lesson go from ## to ####"),
-        (("Text with", "<b>Text</b> with"), "lesson.md:22: HTML is not for lessons"),
+        (("{{failover}}", "{{failure}}"), "lesson.md:10: there is no figure “failure”."),
+        (("## A heading", "# A heading"), "lesson.md:8: headings of a lesson go from ## to ####"),
+        (("Text with", "<b>Text</b> with"), "lesson.md:10: HTML is not for lessons"),
         (("sign:leader", "sign:boss"), "there is no sign “boss”."),
         (("scenario:start", "scenario:stop"), "there is no scenario “stop”."),
         (
@@ -301,26 +304,29 @@ fn a_mistake_in_a_lesson_is_named_with_its_line() {
         (("(#a-heading)", "(http://x.org)"), "a link begins with https://"),
         (
             ("::: experiment", "::: experimant"),
-            "lesson.md:24: there is no block “experimant”. Did you mean “experiment”?",
+            "lesson.md:12: there is no block “experimant”. Did you mean “experiment”?",
         ),
         (
-            ("aim = ", "shows = \"Logz\"\naim = "),
+            ("goal = ", "shows = \"Logz\"\ngoal = "),
             "there is no exhibit “Logz”. Did you mean “Logs”?",
         ),
         (
             ("goal = [\"leader-crashed\"]", "goal = [\"leader-crashd\"]"),
-            "lesson.md:28: there is no condition “leader-crashd”.",
+            "experiments/crash.toml:3: there is no condition “leader-crashd”.",
         ),
-        (("aim = ", "missing = []\naim = "), "`missing` needs one sentence for each condition"),
+        (("goal = ", "missing = []\ngoal = "), "`missing` needs one sentence for each condition"),
         (
-            ("aim = ", "endings = [{ id = 'x', say = '{term}' }]\naim = "),
+            ("goal = ", "endings = [{ id = 'x', say = '{term}' }]\ngoal = "),
             "there is no value “term”",
         ),
-        (("aim = ", "waits = [{ with = 'pre_vote=7' }]\naim = "), "`pre_vote` expects on or off"),
-        (("aim = ", "waits = [{ when = 'split-vote(later=5ms)' }]\naim = "), "write `after"),
-        (("aim = ", "or = [[]]\naim = "), "expected at least one condition"),
-        (("aim = ", "unless = [{ when = \"do:drop\" }]\naim = "), "an exclusion needs `say`"),
-        (("aim = ", "formerly = [{ goal = [\"gone\"] }]\naim = "), "there is no condition “gone”"),
+        (("goal = ", "waits = [{ with = 'pre_vote=7' }]\ngoal = "), "`pre_vote` expects on or off"),
+        (("goal = ", "waits = [{ when = 'split-vote(later=5ms)' }]\ngoal = "), "write `after"),
+        (("goal = ", "or = [[]]\ngoal = "), "expected at least one condition"),
+        (("goal = ", "unless = [{ when = \"do:drop\" }]\ngoal = "), "an exclusion needs `say`"),
+        (
+            ("goal = ", "formerly = [{ goal = [\"gone\"] }]\ngoal = "),
+            "there is no condition “gone”",
+        ),
         (("hint = \"Crash it.\"\n", ""), "an experiment needs `hint`"),
         (("---\nIt happened.\n", ""), "an experiment has three parts divided by --- lines"),
         (
@@ -329,18 +335,25 @@ fn a_mistake_in_a_lesson_is_named_with_its_line() {
         ),
         ((", { text = \"No\" }", ""), "a bet has two options or more"),
         (("It happened.\n:::", "It happened."), "a block begins inside another"),
-        (("- [x] So", "- [ ] So"), "lesson.md:41: a question is followed by two answers or more"),
+        (("- [x] So", "- [ ] So"), "lesson.md:22: a question is followed by two answers or more"),
     ] {
-        check("lesson.md", replace, expect);
+        check("", replace, expect);
     }
 }
 
-const SEARCH: &str = r#"
+const SEARCH_CARD: &str = r#"
 ::: experiment double
 title = "Two leaders of a term"
-scenario = "fresh"
 aim = "The search finds two leaders of one term."
 hint = "Press Search."
+---
+Search.
+---
+Found.
+:::
+"#;
+
+const SEARCH: &str = r#"scenario = "fresh"
 [search]
 property = "election-safety"
 verdict = "found"
@@ -353,11 +366,6 @@ groups = ["0 | rest", "0 1 | 2"]
 states = 500_000
 steps = 20
 with = { vote_once_a_term = false }
----
-Search.
----
-Found.
-:::
 "#;
 
 const FRESH: &str = r#"
@@ -370,11 +378,11 @@ nodes = 3
 /// The small lesson with an experiment whose goal is a search, with one replacement in it.
 fn read_search(replace: (&str, &str)) -> Result<Lesson, Mistakes> {
     assert!(SEARCH.contains(replace.0), "{:?} is not there", replace.0);
-    let text = format!("{LESSON}{}", SEARCH.replacen(replace.0, replace.1, 1));
-    let file =
-        |id: &str, text: &str| (id.to_owned(), format!("scenarios/{id}.toml"), text.to_owned());
-    let files = [file("end", END), file("fresh", FRESH), file("start", START)];
-    source::read(SLUG, &[SLUG.to_owned()], Source { file: "lesson.md", text: &text }, &files)
+    read(&[
+        ("lesson.md", &format!("{LESSON}{SEARCH_CARD}")),
+        ("experiments/double.toml", &SEARCH.replacen(replace.0, replace.1, 1)),
+        ("scenarios/fresh.toml", FRESH),
+    ])
 }
 
 #[test]
@@ -408,7 +416,7 @@ fn a_mistake_in_a_search_is_named_with_its_line() {
     for (replace, expect) in [
         (
             ("\"election-safety\"", "\"election-safty\""),
-            "lesson.md:56: there is no invariant “election-safty”. Did you mean",
+            "double.toml:3: there is no invariant “election-safty”. Did you mean",
         ),
         (("property = \"election-safety\"\n", ""), "a search has exactly one aim"),
         (("property =", "reach = \"two-leaders\"\nproperty ="), "a search has exactly one aim"),
@@ -424,10 +432,10 @@ fn a_mistake_in_a_search_is_named_with_its_line() {
             ("verdict = \"found\"\n", ""),
             "a search needs `verdict`, for example `verdict = \"found\"`.",
         ),
-        (("\"found\"", "\"proved\""), "lesson.md:57: there is no verdict “proved”."),
+        (("\"found\"", "\"proved\""), "double.toml:4: there is no verdict “proved”."),
         (
             ("crashes = 1", "crashes = 1000"),
-            "lesson.md:59: expected a number of faults, at most 255, found 1000.",
+            "double.toml:6: expected a number of faults, at most 255, found 1000.",
         ),
         (
             ("crashes = 1", "crashs = 1"),
@@ -448,7 +456,7 @@ fn a_mistake_in_a_search_is_named_with_its_line() {
             "there is no param “vote_once”. Did you mean “vote_once_a_term”?",
         ),
         (
-            ("aim = ", "goal = [\"two-leaders\"]\naim = "),
+            ("[search]", "goal = [\"two-leaders\"]\n[search]"),
             "in an experiment, there is no field “goal”.",
         ),
     ] {
@@ -489,16 +497,16 @@ settings = [{ name = "Start", scenario = "start" }, { name = "End", scenario = "
 "#;
     let read_demo = |replace: (&str, &str)| {
         assert!(DEMO.contains(replace.0), "{:?} is not there", replace.0);
-        read(&format!("{LESSON}{}", DEMO.replacen(replace.0, replace.1, 1)), START, END)
+        read(&[("lesson.md", &format!("{LESSON}{}", DEMO.replacen(replace.0, replace.1, 1)))])
     };
     let lesson = read_demo(("", "")).unwrap_or_else(|mistakes| panic!("{mistakes}"));
     assert_eq!((lesson.demos[0].until_us, lesson.demos[0].settings.len()), (2_000_000, 2));
     for (replace, expect) in [
         (("slowdown = 5\n", ""), "a demonstration needs `slowdown`, for example `slowdown = 5`."),
-        (("\"2 s\"", "\"2 sec\""), "lesson.md:53: expected a duration like"),
+        (("\"2 s\"", "\"2 sec\""), "lesson.md:34: expected a duration like"),
         (
             ("scenario = \"end\"", "scenario = \"and\""),
-            "lesson.md:54: there is no scenario “and”. Did you mean “end”?",
+            "lesson.md:35: there is no scenario “and”. Did you mean “end”?",
         ),
         (("name = \"End\", ", ""), "a setting needs `name`"),
         (
@@ -507,7 +515,7 @@ settings = [{ name = "Start", scenario = "start" }, { name = "End", scenario = "
         ),
         (
             ("09-distributed-locking", "09-locking"),
-            "lesson.md:57: there is no lesson on the path “09-locking”.",
+            "lesson.md:38: there is no lesson on the path “09-locking”.",
         ),
     ] {
         let said = read_demo(replace)
@@ -519,82 +527,61 @@ settings = [{ name = "Start", scenario = "start" }, { name = "End", scenario = "
 
 #[test]
 fn a_wrong_number_is_named_with_what_should_stand_there() {
-    let lesson = read(LESSON, START, END).unwrap_or_else(|mistakes| panic!("{mistakes}"));
+    let lesson = read(&[]).unwrap_or_else(|mistakes| panic!("{mistakes}"));
     let said = lesson.figures[0].check(&lesson.scripts).unwrap_err().to_string();
     assert!(
-        said.starts_with("lesson.md:11: figure “failover” states 1 s, but the runs say 0 s."),
+        said.starts_with("figures.toml:1: figure “failover” states 1 s, but the runs say 0 s."),
         "{said}"
     );
 }
 
 #[test]
 fn all_mistakes_are_named_at_once() {
-    let mistakes = read(
-        &LESSON.replace("sign:leader", "sign:boss"),
-        &START.replace("seed", "sead"),
-        &END.replace("1.2 s", "1.2"),
-    )
+    let mistakes = read(&[
+        ("lesson.md", &LESSON.replace("sign:leader", "sign:boss")),
+        ("scenarios/start.toml", &START.replace("seed", "sead")),
+        ("scenarios/end.toml", &END.replace("1.2 s", "1.2")),
+    ])
     .err()
     .unwrap();
     assert!(mistakes.0.len() >= 3, "{mistakes}");
 }
 
+/// Runs a trial of this scenario on the seeds from 1 to `seeds`. `rest` has its other keys.
+fn run_trial(scenario: &str, seeds: u32, rest: &str) -> Result<u64, String> {
+    let figures = format!(
+        "{FIGURES}[[trial]]\nsays = \"It holds.\"\nscenario = \"tried\"\nseeds = \"1..{seeds}\"\n{rest}\n"
+    );
+    let lesson = read(&[("figures.toml", &figures), ("scenarios/tried.toml", scenario)]);
+    let lesson = lesson.map_err(|mistakes| mistakes.to_string())?;
+    lesson.trials[0].run(&lesson.scripts).map_err(|mistake| mistake.to_string())
+}
+
 #[test]
 fn a_trial_that_does_not_come_out_is_named_with_its_line() {
-    let trial = |rest: &str| {
-        let text = format!(
-            "\n[[trial]]\nsays = \"It holds.\"\nscenario = \"fresh\"\nseeds = \"1..40\"\n{rest}\n+++\n\n## A heading"
-        );
-        let text = format!("{LESSON}{SEARCH}").replacen("\n+++\n\n## A heading", &text, 1);
-        let file =
-            |id: &str, text: &str| (id.to_owned(), format!("scenarios/{id}.toml"), text.to_owned());
-        let files = [file("end", END), file("fresh", FRESH), file("start", START)];
-        let read = source::read(
-            SLUG,
-            &[SLUG.to_owned()],
-            Source { file: "lesson.md", text: &text },
-            &files,
-        );
-        read.map_err(|mistakes| mistakes.to_string()).and_then(|lesson| {
-            let run = lesson.trials[0].run(&lesson.scripts);
-            run.map_err(|mistake| mistake.to_string())
-        })
-    };
+    let trial = |rest: &str| run_trial(FRESH, 40, rest);
     assert_eq!(trial(""), Ok(0));
     let off = "with = { votes_persisted = false, vote_once_a_term = false }";
     assert!(
-        trial(off).unwrap_err().starts_with("lesson.md:18: the run of seed "),
+        trial(off).unwrap_err().starts_with("figures.toml:8: the run of seed "),
         "{:?}",
         trial(off)
     );
     assert!(trial(&format!("{off}\nbreaks = \"election-safety\"")).unwrap() > 0);
     assert_eq!(
         trial("breaks = \"election-safety\"").unwrap_err(),
-        "lesson.md:18: none of these runs breaks it."
+        "figures.toml:8: none of these runs breaks it."
     );
     assert!(
         trial("breaks = \"election-safty\"")
             .unwrap_err()
-            .contains("lesson.md:22: there is no invariant “election-safty”.")
+            .contains("figures.toml:12: there is no invariant “election-safty”.")
     );
 }
 
 #[test]
 fn a_trial_judges_a_promise_only_while_it_is_in_force() {
-    let trial = |rest: &str| {
-        let text = format!(
-            "\n[[trial]]\nsays = \"It holds.\"\nscenario = \"bully\"\nseeds = \"1..20\"\n{rest}\n+++\n\n## A heading"
-        );
-        let text = format!("{LESSON}{SEARCH}").replacen("\n+++\n\n## A heading", &text, 1);
-        let file =
-            |id: &str, text: &str| (id.to_owned(), format!("scenarios/{id}.toml"), text.to_owned());
-        let bully = FRESH.replace("raft", "bully");
-        let files =
-            [file("bully", &bully), file("end", END), file("fresh", FRESH), file("start", START)];
-        let source = Source { file: "lesson.md", text: &text };
-        let lesson = source::read(SLUG, &[SLUG.to_owned()], source, &files).unwrap();
-        lesson.trials[0].run(&lesson.scripts).map_err(|mistake| mistake.to_string())
-    };
+    let trial = |rest: &str| run_trial(&FRESH.replace("raft", "bully"), 20, rest);
     // Every one of these schedules ends an assumption of Bully, and many then do harm.
     assert!(trial("breaks = \"one-coordinator\"").unwrap() > 0);
     assert!(trial("").unwrap_err().contains("no promise lasts through any of these runs"));

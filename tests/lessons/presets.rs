@@ -38,7 +38,7 @@ says = "order again"
 "#;
 const CODE: &str = "fn shop() {\n    cx.rule(\"charge\");\n    cx.rule(\"order\");\n}\n";
 
-/// The small lesson with the blocks on line 10, after a change to them or to the rules.
+/// The small lesson with the blocks on line 8, after a change to them or to the rules.
 fn changed(folder: &str, old: &str, new: &str) -> Draft {
     let root = Path::new(env!("CARGO_TARGET_TMPDIR")).join(folder);
     for (file, text) in [
@@ -151,12 +151,13 @@ fn a_preset_knows_its_section_and_its_settings() {
 #[test]
 fn every_mistake_in_a_preset_or_its_rules_is_named_with_its_line() {
     for (old, new, says) in [
-        ("algorithm keys", "algorithm Keys", ":10: give the algorithm an id"),
-        ("Keys <b>", "Keys that make a retry quite safe", ":11: expected a name of at most 26"),
-        ("[\"every_ms\"]", "[\"evry_ms\"]", ":13: there is no param “evry_ms”"),
-        ("::: rules keys\n:::\n", BLOCKS, ":15: two algorithms have the id “keys”"),
-        ("rules keys", "rules kets", ":15: there is no `::: algorithm` above"),
+        ("algorithm keys", "algorithm Keys", ":8: give the algorithm an id"),
+        ("Keys <b>", "Keys that make a retry quite safe", ":9: expected a name of at most 26"),
+        ("[\"every_ms\"]", "[\"evry_ms\"]", ":11: there is no param “evry_ms”"),
+        ("::: rules keys\n:::\n", BLOCKS, ":13: two algorithms have the id “keys”"),
+        ("rules keys", "rules kets", ":13: there is no `::: algorithm` above"),
         ("disk = \"All of it.\"", "", "needs `disk` under [head]"),
+        ("shop.rs", "store.rs", ".toml:1: crates/topics/src has no “store.rs”. If it has moved"),
         ("[head]", "main = \"Timers\"\n[head]", ".toml:2: there is no part “Timers”"),
         ("rules keys\n", "rules keys\nfile = \"job\"\n", "has no rules/job.toml"),
         ("{keys=off}", "{keys=no}", ".toml:10: there is no option “no”"),

@@ -69,6 +69,17 @@ impl Objective {
         Objective::Run { outcomes: vec![goal], unless: Vec::new() }
     }
 
+    /// The same objective, with one more outcome that meets it.
+    pub fn or(mut self, outcome: Goal) -> Self {
+        if let Objective::Run { outcomes, .. } = &mut self
+            && !outcome.is_empty()
+            && !outcomes.contains(&outcome)
+        {
+            outcomes.push(outcome);
+        }
+        self
+    }
+
     /// The outcomes that meet it. A search or a history has none.
     pub fn outcomes(&self) -> &[Goal] {
         match self {

@@ -88,8 +88,9 @@ impl<'a> Writer<'a> {
     /// Adds the blocks of an item. In a lesson with a core, each `##` heading is one.
     pub fn item(&mut self, item: &Item<'_>) {
         let read = match item {
-            // It has a page of its own, and a reader of its own.
-            Item::Puzzle { .. } => return,
+            Item::Puzzle { offset, .. } => {
+                Err(self.source.mistake(*offset, "move this block to puzzle.md."))
+            }
             Item::Piece(piece) => return self.add_piece(piece),
             Item::Story { offset, parts } => outage::story::read(self, *offset, parts),
             Item::Fix { name, offset, parts } => outage::fix::read(self, name, *offset, parts),

@@ -94,6 +94,15 @@ impl<'a> Fields<'a> {
         Ok(())
     }
 
+    /// Fails at the first key that is left and `is_misplaced`, and says which file it belongs in.
+    pub fn refuse(&self, is_misplaced: impl Fn(&str) -> bool, file: &str) -> Result<(), Mistake> {
+        let misplaced = self.rest.iter().filter(|field| is_misplaced(&field.key));
+        match misplaced.min_by_key(|field| field.offset) {
+            Some(field) => Err(field.mistake(format!("move `{}` to {file}.", field.key))),
+            None => Ok(()),
+        }
+    }
+
     /// Takes these keys out, as a table of their own.
     pub fn split_off(&mut self, keys: &[&'static str]) -> Fields<'a> {
         self.asked.extend(keys);

@@ -13,6 +13,12 @@ const OF_FRONT_MATTER: [(&str, &[&str]); 4] = [
     ("moved.toml", &["moved"]),
 ];
 
+/// Files that `cargo xtask bless` writes into `recorded/`.
+const RECORDS: [&str; 3] = ["evidence.toml", "pars.toml", "ways.toml"];
+
+/// Files that are on no disk: the path of each within the lesson's folder, and its text.
+pub type Texts<'a> = [(&'a str, &'a str)];
+
 /// A file that has been read.
 #[derive(Clone, Debug, Default)]
 pub(super) struct File {
@@ -31,6 +37,12 @@ impl File {
         Ok(Some(File { path, text }))
     }
 
+    /// The file `name` among `texts`.
+    pub fn among(texts: &Texts<'_>, name: &str) -> Option<File> {
+        let (path, text) = texts.iter().find(|(path, _)| *path == name)?;
+        Some(File { path: (*path).to_owned(), text: (*text).to_owned() })
+    }
+
     pub fn source(&self) -> Source<'_> {
         Source { file: &self.path, text: &self.text }
     }
@@ -40,20 +52,18 @@ impl File {
     }
 }
 
-/// What a folder adds to its `lesson.md`. Older lessons have all of it in that file.
+/// What a folder adds to its `lesson.md`.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Folder {
     front_matter: Vec<(File, &'static [&'static str])>,
     /// By the experiments' names.
     experiments: BTreeMap<String, File>,
-    /// `tries.toml`, in which an older lesson has the tries of all its experiments.
-    pub tries: File,
 }
 
 impl Folder {
     pub fn read(root: &Path, slug: &str) -> Result<Folder, Mistake> {
-        let tries = File::read(root, slug, "tries.toml")?.unwrap_or_default();
-        let mut folder = Folder { tries, ..Folder::default() };
+        refuse_misplaced_files(root, slug)?;
+        let mut folder = Folder::default();
         for (name, keys) in OF_FRONT_MATTER {
             folder.front_matter.extend(File::read(root, slug, name)?.map(|file| (file, keys)));
         }
@@ -67,12 +77,23 @@ impl Folder {
         Ok(folder)
     }
 
+    pub fn of_texts(texts: &Texts<'_>) -> Folder {
+        let with_keys = |(name, keys)| Some((File::among(texts, name)?, keys));
+        let front_matter = OF_FRONT_MATTER.into_iter().filter_map(with_keys).collect();
+        let experiments = texts_in(texts, "experiments/").into_iter();
+        let experiments = experiments.map(|(id, path, text)| (id, File { path, text })).collect();
+        Folder { front_matter, experiments }
+    }
+
     /// Adds the captions, the tour, the figures, and the moved addresses to the front matter.
     pub fn complete_front<'a>(
         &'a self,
         front: &mut Fields<'a>,
         mistakes: &mut Mistakes,
     ) -> Result<(), Mistake> {
+        for (name, keys) in OF_FRONT_MATTER {
+            front.refuse(|key| keys.contains(&key), name)?;
+        }
         for (file, keys) in &self.front_matter {
             let mut fields = file.fields("this file")?;
             front.append(fields.split_off(keys))?;
@@ -82,15 +103,10 @@ impl Folder {
     }
 
     /// The fields of an experiment's file and of its card's `head`, without the view and the tries.
-    pub fn experiment<'a>(&'a self, id: &str, mut head: Fields<'a>) -> Result<Fields<'a>, Mistake> {
+    pub fn experiment<'a>(&'a self, id: &str, head: Fields<'a>) -> Result<Fields<'a>, Mistake> {
         let path = format!("experiments/{id}.toml");
-        if let Some(table) = head.take("view").or_else(|| head.take("tries")) {
-            return Err(table.mistake(format!("this table belongs in {path}.")));
-        }
+        head.refuse(|key| key != "core", &path)?;
         let Some(file) = self.experiments.get(id) else {
-            if head.has("scenario") || head.has("goal") {
-                return Ok(head);
-            }
             return Err(head
                 .mistake(format!("this experiment needs its `scenario` and its goal in {path}.")));
         };
@@ -102,21 +118,10 @@ impl Folder {
         Ok(fields)
     }
 
-    /// The table `[key]` of an experiment's file. An older lesson has it `elsewhere`.
-    pub fn table_of<'a>(
-        &'a self,
-        id: &str,
-        key: &'static str,
-        elsewhere: Option<Fields<'a>>,
-    ) -> Result<Option<Fields<'a>>, Mistake> {
-        let Some(file) = self.experiments.get(id) else { return Ok(elsewhere) };
-        match (file.fields("an experiment")?.table(key, "this table")?, elsewhere) {
-            (Some(_), Some(second)) => {
-                Err(second
-                    .mistake(format!("{} has [{key}] too. Move this table there.", file.path)))
-            }
-            (own, elsewhere) => Ok(own.or(elsewhere)),
-        }
+    /// The table `[key]` of an experiment's file.
+    pub fn table_of(&self, id: &str, key: &'static str) -> Result<Option<Fields<'_>>, Mistake> {
+        let Some(file) = self.experiments.get(id) else { return Ok(None) };
+        file.fields("an experiment")?.table(key, "this table")
     }
 
     /// Complains about each experiment's file that belongs to none of the `cards`.
@@ -129,9 +134,30 @@ impl Folder {
     }
 }
 
-/// Where a lesson has a file that `cargo xtask bless` writes. An older lesson has it beside its text.
+/// The TOML files below `folder`, which ends in a slash: name without ending, path, text.
+pub(super) fn texts_in(texts: &Texts<'_>, folder: &str) -> Vec<(String, String, String)> {
+    let named = texts.iter().filter_map(|&(path, text)| {
+        let id = path.strip_prefix(folder)?.strip_suffix(".toml")?;
+        Some((id.to_owned(), path.to_owned(), text.to_owned()))
+    });
+    named.collect()
+}
+
+/// Nothing reads these files beside `lesson.md`, so their checks would silently be lost.
+fn refuse_misplaced_files(root: &Path, slug: &str) -> Result<(), Mistake> {
+    if let Some(file) = File::read(root, slug, "tries.toml")? {
+        let says = "move each table `[NAME]` to experiments/NAME.toml, as `[tries]`, and remove this file.";
+        return Err(file.source().mistake(0, says));
+    }
+    for name in RECORDS {
+        if let Some(file) = File::read(root, slug, name)? {
+            return Err(file.source().mistake(0, format!("move this file to recorded/{name}.")));
+        }
+    }
+    Ok(())
+}
+
+/// Where a lesson has a file that `cargo xtask bless` writes.
 pub fn recorded(root: &Path, slug: &str, name: &str) -> PathBuf {
-    let usual = root.join(slug).join("recorded").join(name);
-    let older = root.join(slug).join(name);
-    if older.exists() && !usual.exists() { older } else { usual }
+    root.join(slug).join("recorded").join(name)
 }

@@ -52,7 +52,7 @@ use self::blocks::Writer;
 use self::document::{Item, Kind, Piece};
 use self::fields::Fields;
 use self::figure::Figure;
-use self::folder::Folder;
+use self::folder::{File, Folder};
 use self::markdown::Names;
 use self::mistake::{Mistake, Mistakes, Source, unknown};
 use self::script::Script;
@@ -62,7 +62,7 @@ use self::trial::Trial;
 use super::demo::Demo;
 use super::{LessonData, ScenarioData, path};
 use crate::outage::{FOLDER, OUTAGES};
-pub use folder::recorded;
+pub use folder::{Texts, recorded};
 use rayon::prelude::*;
 use scenario::{Scenario, link};
 pub use search::search_for;
@@ -220,7 +220,9 @@ pub fn read_draft(root: &Path, slug: &str) -> Result<Draft, Mistakes> {
     let text = mistakes.keep(mistake::read(repo, &folder.join("lesson.md")));
     let lessons = folders(root)?;
     let Some((file, text)) = text else { return Err(mistakes) };
-    draft(Some(root), slug, &lessons, Source { file: &file, text: &text }, &files, mistakes)
+    let Some(beside) = mistakes.keep(Folder::read(root, slug)) else { return Err(mistakes) };
+    let source = Source { file: &file, text: &text };
+    draft(Some(root), slug, &lessons, source, &files, beside, mistakes)
 }
 
 /// Reads the scenarios of a lesson and no more, and the mistakes in them.
@@ -267,15 +269,12 @@ fn files(repo: &Path, folder: &Path) -> Result<Vec<(String, String, String)>, Mi
     Ok(files)
 }
 
-/// Reads a lesson from texts. `lessons` are the lessons that exist, `files` the scenarios: name
-/// without ending, path, text.
-pub fn read(
-    slug: &str,
-    lessons: &[String],
-    source: Source<'_>,
-    files: &[(String, String, String)],
-) -> Result<Lesson, Mistakes> {
-    draft(None, slug, lessons, source, files, Mistakes::default())?
+/// Reads a lesson that is on no disk. `lessons` are the lessons that exist.
+pub fn read(slug: &str, lessons: &[String], texts: &Texts<'_>) -> Result<Lesson, Mistakes> {
+    let text = File::among(texts, "lesson.md").unwrap_or_default();
+    let scenarios = folder::texts_in(texts, "scenarios/");
+    let beside = Folder::of_texts(texts);
+    draft(None, slug, lessons, text.source(), &scenarios, beside, Mistakes::default())?
         .finished()
         .map(|(lesson, _)| lesson)
 }
@@ -287,6 +286,7 @@ fn draft(
     lessons: &[String],
     source: Source<'_>,
     files: &[(String, String, String)],
+    folder: Folder,
     mut mistakes: Mistakes,
 ) -> Result<Draft, Mistakes> {
     let whole = |says: String| Mistakes(vec![source.mistake(0, says)]);
@@ -313,8 +313,6 @@ fn draft(
         .into_iter()
         .filter_map(|(id, played)| Some((id.clone(), mistakes.keep(played)?)))
         .collect();
-    let folder = root.map_or(Ok(Folder::default()), |root| Folder::read(root, slug));
-    let Some(folder) = mistakes.keep(folder) else { return Err(mistakes) };
     let (front, items) =
         document::items(source, &mut mistakes).map_err(|mistake| Mistakes(vec![mistake]))?;
     let mut front = Fields::parse(source, front.text, front.offset, "the front matter")

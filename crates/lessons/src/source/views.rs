@@ -3,7 +3,7 @@
 
 use super::Lesson;
 use super::fields::{Fields, Value};
-use super::folder::{File, Folder};
+use super::folder::{File, Folder, Texts};
 use super::mistake::{Mistake, Mistakes, Source, unknown};
 use super::shape::Shape;
 use crate::coaching::Coaching;
@@ -88,9 +88,10 @@ fn file_of(root: &Path, slug: &str) -> Result<File, Mistake> {
     Ok(File::read(root, slug, "views.toml")?.unwrap_or_default())
 }
 
-/// Reads the views of a lesson from the text of its file.
-pub fn read(lesson: &Lesson, source: Source<'_>) -> Result<Views, Mistakes> {
-    read_with(lesson, source, &Folder::default())
+/// Reads the views of a lesson from `views.toml` and the experiments' files among `texts`.
+pub fn read(lesson: &Lesson, texts: &Texts<'_>) -> Result<Views, Mistakes> {
+    let file = File::among(texts, "views.toml").unwrap_or_default();
+    read_with(lesson, file.source(), &Folder::of_texts(texts))
 }
 
 fn read_with(lesson: &Lesson, source: Source<'_>, folder: &Folder) -> Result<Views, Mistakes> {
@@ -137,16 +138,13 @@ fn all(
         views.scenarios.push((name, view));
     }
 
-    let names = lesson.data.experiments.iter().map(|experiment| experiment.id.clone());
-    let mut tables = section(&mut file, "experiment", names.collect())?;
+    file.refuse(|key| key == "experiment", "experiments/NAME.toml, as `[view]`")?;
     for experiment in &lesson.data.experiments {
         let Some((mut view, run)) = inherited(&views, lesson, &experiment.scenario) else {
             continue;
         };
         suit_experiment(&mut view, experiment, lesson);
-        if let Some(table) =
-            folder.table_of(&experiment.id, "view", tables.remove(&experiment.id))?
-        {
+        if let Some(table) = folder.table_of(&experiment.id, "view")? {
             change(&mut view, table, run, mistakes)?;
         }
         views.experiments.push(view);

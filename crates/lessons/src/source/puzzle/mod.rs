@@ -66,18 +66,7 @@ pub struct Posed {
 /// that of its algorithm among `views`.
 pub fn read(root: &Path, slug: &str, views: &[View]) -> Result<Option<Written>, Mistakes> {
     let alone = |mistake| Mistakes(vec![mistake]);
-    let path = root.join(slug).join("lesson.md");
-    let (file, text) = mistake::read(root.parent().unwrap_or(root), &path).map_err(alone)?;
-    let lesson = Source { file: &file, text: &text };
-    // An older lesson has the block in its text.
-    let Some(own) = File::read(root, slug, "puzzle.md").map_err(alone)? else {
-        return of_text(slug, lesson, views);
-    };
-
-    if let Some(second) = block(lesson).map_err(alone)? {
-        let says = "a lesson has one puzzle, and puzzle.md has another.";
-        return Err(alone(lesson.mistake(second.offset, says)));
-    }
+    let Some(own) = File::read(root, slug, "puzzle.md").map_err(alone)? else { return Ok(None) };
     match of_text(slug, own.source(), views)? {
         None => Err(alone(own.source().mistake(0, "expected a `::: puzzle` block."))),
         written => Ok(written),

@@ -20,26 +20,6 @@ use topics::Entry;
 
 /// Where the algorithms are.
 const TOPICS: &str = "crates/topics/src";
-/// Other names by which a lesson may call a folder or file of the algorithms.
-const ALIASES: &[(&str, &str)] = &[
-    ("byzantine", "byzantine_faults"),
-    ("cap", "cap_theorem"),
-    ("clocks", "clock_synchronization"),
-    ("consistency", "consistency_models"),
-    ("fallacies", "eight_fallacies"),
-    ("flp", "flp_impossibility"),
-    ("letter.rs", "common/letter.rs"),
-    ("locking", "distributed_locking"),
-    ("queueing", "queueing_theory"),
-    ("quorum.rs", "common/quorum.rs"),
-    ("quorum_register.rs", "common/quorum_register.rs"),
-    ("roles.rs", "common/roles.rs"),
-    ("samples.rs", "common/samples.rs"),
-    ("snapshots", "distributed_snapshots"),
-    ("transactions", "distributed_transactions"),
-    ("versions.rs", "common/versions.rs"),
-    ("web_shop", "the_order_that_got_lost"),
-];
 /// What stands before and after the name of a rule in the code.
 const CALL: [&str; 2] = [".rule(\"", "\")"];
 /// The titles of the two premises that a listing leaves open.
@@ -128,15 +108,6 @@ pub fn named_in_code(root: &Path) -> Result<BTreeSet<String>, String> {
     Ok(code.iter().flat_map(|code| names(&code.text)).map(str::to_owned).collect())
 }
 
-/// The path, from the root of the repository, that an entry of `code` stands for.
-fn code_path(name: &str) -> PathBuf {
-    let aliased = ALIASES.iter().find_map(|(alias, path)| {
-        let rest = Path::new(name).strip_prefix(alias).ok()?;
-        Some(Path::new(path).iter().chain(rest).collect())
-    });
-    Path::new(TOPICS).join(aliased.unwrap_or_else(|| PathBuf::from(name)))
-}
-
 impl<'a> Reader<'a> {
     /// Reads the file at `path`. Its rules may be applied in `code`, or in the code that it names.
     fn of(root: &'a Path, entry: &Entry, path: &Path, code: Vec<Code>) -> Self {
@@ -175,7 +146,15 @@ impl<'a> Reader<'a> {
             .need("code", "\"leader_election/raft\"")?
             .texts("folders or files of crates/topics/src")?
         {
-            match source_files(self.root, &code_path(&name)) {
+            let path = Path::new(TOPICS).join(&name);
+            if !self.root.join(&path).exists() {
+                let says = format!(
+                    "{TOPICS} has no “{name}”. If it has moved, write its new path: a topic's folder is named as its \
+                     lesson's, shared code is in `common`, and an algorithm's rules are in its `rules.rs`."
+                );
+                return Err(source.mistake(offset, says));
+            }
+            match source_files(self.root, &path) {
                 Ok(found) => self.code.extend(found),
                 Err(why) => self.mistakes.add(source.mistake(offset, why)),
             }

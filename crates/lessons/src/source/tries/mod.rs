@@ -39,16 +39,10 @@ pub fn read(lesson: &Lesson, shape: &Shape, mistakes: &mut Mistakes) -> Vec<Row>
 
 fn rows(lesson: &Lesson, shape: &Shape, mistakes: &mut Mistakes) -> Result<Vec<Row>, Mistake> {
     let experiments = &lesson.data.experiments;
-    let ids = Vec::from_iter(experiments.iter().map(|experiment| experiment.id.clone()));
-    let mut older =
-        shape.folder.tries.fields("the tries")?.by_name("experiment", &ids, "the tries")?;
-
     let mut rows = Vec::new();
     for (index, experiment) in experiments.iter().enumerate() {
         let id = &experiment.id;
-        let Some(mut table) = shape.folder.table_of(id, "tries", older.remove(id))? else {
-            continue;
-        };
+        let Some(mut table) = shape.folder.table_of(id, "tries")? else { continue };
         let Some(coaching) = shape.coaching.get(index).filter(|_| !experiment.goal.is_empty())
         else {
             return Err(table.mistake("only an experiment with a `goal` has tries."));
