@@ -4,6 +4,9 @@
 #![cfg(test)]
 #![cfg(not(target_arch = "wasm32"))]
 
+#[path = "kit/walk.rs"]
+mod walk;
+
 use faultline::topics::TOPICS;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -58,20 +61,9 @@ fn read(path: &Path) -> Source {
 
 /// All files below a folder whose names end so.
 fn files(folder: &str, ending: &str) -> Vec<Source> {
-    let mut found = Vec::new();
-    let mut folders = vec![repo().join(folder)];
-    while let Some(folder) = folders.pop() {
-        for entry in fs::read_dir(folder).expect("it is a folder") {
-            let entry = entry.expect("it can be read").path();
-            if entry.is_dir() && !entry.ends_with("target") && !entry.ends_with("node_modules") {
-                folders.push(entry);
-            } else if entry.to_string_lossy().ends_with(ending) {
-                found.push(read(&entry));
-            }
-        }
-    }
+    let found =
+        Vec::from_iter(walk::files(&repo().join(folder), &[ending]).iter().map(|path| read(path)));
     assert!(!found.is_empty(), "no {ending} file in {folder}");
-    found.sort_by(|a, b| a.path.cmp(&b.path));
     found
 }
 

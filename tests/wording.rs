@@ -6,6 +6,8 @@
 
 #[path = "kit/parallel.rs"]
 mod parallel;
+#[path = "kit/walk.rs"]
+mod walk;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -259,21 +261,6 @@ fn complaints(path: &str, text: &str) -> Vec<String> {
     found
 }
 
-/// The files of a folder whose names end so, and of the folders in it.
-fn files(folder: &Path, endings: &[&str]) -> Vec<PathBuf> {
-    let entries = fs::read_dir(folder).expect("it is a folder");
-    let mut found = Vec::new();
-    for path in entries.map(|entry| entry.expect("it can be read").path()) {
-        if path.is_dir() {
-            found.extend(files(&path, endings));
-        } else if endings.iter().any(|ending| path.to_string_lossy().ends_with(ending)) {
-            found.push(path);
-        }
-    }
-    found.sort();
-    found
-}
-
 #[test]
 fn the_repository_speaks_as_an_engineer_would() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
@@ -281,11 +268,11 @@ fn the_repository_speaks_as_an_engineer_would() {
     let documents = documents.map(|entry| entry.expect("it can be read").path());
     let mut read: Vec<PathBuf> =
         documents.filter(|path| path.extension().is_some_and(|ending| ending == "md")).collect();
-    read.extend(files(&root.join("docs"), &[".md"]));
-    read.extend(files(&root.join("lessons"), &[".md", ".toml"]));
-    read.extend(files(&root.join("scripts/lesson"), &[".md", ".toml"]));
-    read.extend(files(&root.join("src"), &[".rs"]));
-    read.extend(files(&root.join("crates"), &[".rs"]));
+    read.extend(walk::files(&root.join("docs"), &[".md"]));
+    read.extend(walk::files(&root.join("lessons"), &[".md", ".toml"]));
+    read.extend(walk::files(&root.join("scripts/lesson"), &[".md", ".toml"]));
+    read.extend(walk::files(&root.join("src"), &[".rs"]));
+    read.extend(walk::files(&root.join("crates"), &[".rs"]));
     assert!(read.len() > 300, "only {} files", read.len());
     let found = parallel::all(&read, |path| {
         let text = fs::read_to_string(path).expect("it is text");

@@ -2,15 +2,15 @@
 
 use std::fs;
 use std::path::Path;
+use walkdir::WalkDir;
 
 /// Replaces the folder `to` with a copy of `from`.
 pub fn folder(from: &Path, to: &Path) {
     _ = fs::remove_dir_all(to);
-    fs::create_dir_all(to).unwrap();
-    for entry in fs::read_dir(from).unwrap().map(Result::unwrap) {
-        let copy = to.join(entry.file_name());
-        if entry.path().is_dir() {
-            folder(&entry.path(), &copy);
+    for entry in WalkDir::new(from).into_iter().map(Result::unwrap) {
+        let copy = to.join(entry.path().strip_prefix(from).unwrap());
+        if entry.file_type().is_dir() {
+            fs::create_dir_all(copy).unwrap();
         } else {
             fs::copy(entry.path(), copy).unwrap();
         }

@@ -2,9 +2,10 @@
 
 use crate::output::Output;
 use judge::format::{self, Options, Reading, file};
-use std::fs::{self, File};
+use std::fs::File;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
+use walkdir::WalkDir;
 
 /// The size of the largest history, before and after gzip.
 pub const BYTES_MAX: usize = 1 << 30;
@@ -54,15 +55,14 @@ pub fn name(path: &Path) -> String {
 
 /// Every file below a folder, in order.
 pub fn files_in(path: &Path) -> io::Result<Vec<PathBuf>> {
-    let (mut files, mut folders) = (Vec::new(), vec![path.to_owned()]);
-    while let Some(folder) = folders.pop() {
-        for entry in fs::read_dir(folder)? {
-            // A link such as `store/latest` is not followed: it names a run that is there anyway.
-            let entry = entry?;
-            if entry.file_type()?.is_dir() { &mut folders } else { &mut files }.push(entry.path());
+    let mut files = Vec::new();
+    // A link such as `store/latest` is not followed: it names a run that is there anyway.
+    for entry in WalkDir::new(path).min_depth(1).sort_by_file_name() {
+        let entry = entry?;
+        if !entry.file_type().is_dir() {
+            files.push(entry.into_path());
         }
     }
-    files.sort();
     Ok(files)
 }
 

@@ -7,10 +7,10 @@
 //! It is no general parser. It relies on what the build's renderers have in common: `<` and `>`
 //! always delimit tags, and an attribute's value stands in double quotes.
 
+use faultline::lessons::source::html::interrupts;
+pub use faultline::lessons::source::html::{name, pieces};
 use maud::{Markup, PreEscaped, Render, html};
 
-/// Elements that don't interrupt a sentence.
-const INLINE: [&str; 10] = ["a", "cite", "code", "dfn", "em", "span", "sub", "sup", "svg", "use"];
 /// Stands for every attribute in [`replace_starts`].
 pub const ANY: &str = "*";
 
@@ -18,16 +18,6 @@ pub const ANY: &str = "*";
 /// Never give it text.
 pub fn rendered(html: &str) -> Markup {
     PreEscaped(html.to_owned())
-}
-
-/// Each run of text, still escaped, with the tag that follows it. Either may be empty.
-pub fn pieces(html: &str) -> impl Iterator<Item = (&str, &str)> {
-    html.split_inclusive('>').map(|piece| piece.split_at(piece.find('<').unwrap_or(piece.len())))
-}
-
-/// The element's name in an opening or closing tag.
-pub fn name(tag: &str) -> &str {
-    tag.trim_start_matches(['<', '/']).split([' ', '>']).next().unwrap_or_default()
 }
 
 /// The value of a tag's attribute, still escaped.
@@ -71,7 +61,7 @@ pub fn text(html: &str) -> String {
         all.push_str(&text.replace('\n', " "));
         if tag == "<sup>" {
             all.push('^');
-        } else if !INLINE.contains(&name(tag)) {
+        } else if interrupts(tag) {
             all.push('\n');
         }
     }

@@ -1,9 +1,10 @@
 //! The text of an HTML page or an XML shortcut, such as a course system saves for an answer that was typed in.
 
 use html_escape::decode_html_entities;
+use html5gum::{DefaultEmitter, Token, Tokenizer};
 
-/// Elements that end a line.
-const BREAKS: [&str; 6] = ["br", "/p", "/div", "/pre", "/li", "/tr"];
+/// Elements whose end ends a line, even an empty one.
+const LINES: [&str; 5] = ["p", "div", "pre", "li", "tr"];
 /// Elements that stand on lines of their own.
 const BLOCKS: [&str; 8] = ["p", "div", "pre", "h2", "h3", "h4", "h5", "h6"];
 
@@ -21,31 +22,71 @@ pub fn unescaped(markup: &str) -> String {
 
 /// What a reader sees, line by line. An editor indents with no-break spaces.
 pub fn text(markup: &str) -> String {
-    let mut text = String::new();
-    let mut hidden: usize = 0;
-    let mut is_preformatted = false;
-    for piece in markup.split_inclusive('>') {
-        let (before, tag) = piece.split_once('<').unwrap_or((piece, ""));
-        let name = tag.split([' ', '>', '\n']).next().unwrap_or_default().to_ascii_lowercase();
-        let is_layout = !is_preformatted
-            && before.contains('\n')
-            && before.trim_ascii().is_empty()
-            && text.ends_with('\n');
-        is_preformatted = name == "pre" || (is_preformatted && name != "/pre");
-        if hidden == 0 && !is_layout {
-            text.push_str(before);
-        }
-        match name.trim_end_matches('/') {
-            name if LEFT_OUT.contains(&name) => hidden += 1,
-            name if LEFT_OUT.contains(&name.trim_start_matches('/')) => {
-                hidden = hidden.saturating_sub(1)
-            }
-            name if BREAKS.contains(&name) => text.push('\n'),
-            name if BLOCKS.contains(&name.trim_start_matches('/')) && !text.ends_with('\n') => {
-                text.push('\n')
-            }
+    let mut emitter = DefaultEmitter::default();
+    // A `<` in a script or a style sheet opens no tag.
+    emitter.naively_switch_states(true);
+
+    let mut page = Page::default();
+    for Ok(token) in Tokenizer::new_with_emitter(markup, emitter) {
+        match token {
+            Token::StartTag(tag) => page.open(&String::from_utf8_lossy(&tag.name)),
+            Token::EndTag(tag) => page.close(&String::from_utf8_lossy(&tag.name)),
+            Token::String(words) => page.write(&String::from_utf8_lossy(&words)),
             _ => {}
         }
     }
-    unescaped(text.trim_ascii_start()).replace('\u{a0}', " ")
+    page.text.trim_ascii_start().replace('\u{a0}', " ")
+}
+
+#[derive(Default)]
+struct Page {
+    text: String,
+    /// How many of the open elements are left out.
+    hidden: usize,
+    is_preformatted: bool,
+}
+
+impl Page {
+    fn open(&mut self, element: &str) {
+        self.is_preformatted |= element == "pre";
+        if LEFT_OUT.contains(&element) {
+            self.hidden += 1;
+        } else if element == "br" || self.needs_new_line(element) {
+            self.text.push('\n');
+        }
+    }
+
+    fn close(&mut self, element: &str) {
+        self.is_preformatted &= element != "pre";
+        if LEFT_OUT.contains(&element) {
+            self.hidden = self.hidden.saturating_sub(1);
+        } else if LINES.contains(&element) || self.needs_new_line(element) {
+            self.text.push('\n');
+        }
+    }
+
+    fn needs_new_line(&self, element: &str) -> bool {
+        BLOCKS.contains(&element) && !self.text.ends_with('\n')
+    }
+
+    fn write(&mut self, words: &str) {
+        let is_layout = !self.is_preformatted
+            && words.contains('\n')
+            && words.trim_ascii().is_empty()
+            && self.text.ends_with('\n');
+        if self.hidden == 0 && !is_layout {
+            self.text.push_str(words);
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::text;
+
+    #[test]
+    fn a_less_than_sign_that_opens_no_tag_is_text() {
+        let page = "<pre title='a > b'>if a < b:\n    c = d > 1</pre><!-- e > f -->";
+        assert_eq!(text(page), "if a < b:\n    c = d > 1\n");
+    }
 }

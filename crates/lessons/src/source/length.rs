@@ -1,5 +1,6 @@
 //! How long a part of a lesson takes: its words, and the time that a reader spends doing things.
 
+use super::html::{interrupts, name, pieces};
 use super::shape::{Place, Shape};
 use super::{Block, Lesson};
 use scenario::words::count;
@@ -15,8 +16,6 @@ const PICTURE_S: usize = 30;
 const EXERCISE_MINUTES: u32 = 4;
 /// What a block of printed pseudocode contains.
 const PSEUDOCODE: &str = "<figure class=\"pseudocode\"";
-/// Elements that end no word.
-const INLINE: [&str; 10] = ["a", "cite", "code", "dfn", "em", "span", "sub", "sup", "svg", "use"];
 
 /// What some blocks hold.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
@@ -165,11 +164,9 @@ pub fn report(lesson: &Lesson, shape: &Shape) -> String {
 /// HTML that the build wrote, without its tags.
 pub(super) fn text(html: &str) -> String {
     let mut text = String::new();
-    for piece in html.split_inclusive('>') {
-        let (before, tag) = piece.split_once('<').unwrap_or((piece, "a"));
-        let name = tag.trim_start_matches('/').split([' ', '>']).next().unwrap_or_default();
+    for (before, tag) in pieces(html) {
         text.push_str(before);
-        if !INLINE.contains(&name) {
+        if interrupts(tag) {
             text.push(' ');
         }
     }
@@ -190,14 +187,14 @@ fn unfolded_words(html: &str) -> usize {
     let mut unfolded = String::new();
     // For each `<details>` around the current piece, whether it is open.
     let mut folds = Vec::new();
-    for piece in html.split_inclusive('>') {
+    for (before, tag) in pieces(html) {
         if !folds.contains(&false) {
-            unfolded.push_str(piece);
+            unfolded.extend([before, tag]);
         }
-        if let Some((_, attributes)) = piece.split_once("<details") {
-            folds.push(attributes.split([' ', '>']).any(|attribute| attribute == "open"));
-        } else if piece.ends_with("</details>") {
+        if tag == "</details>" {
             folds.pop();
+        } else if name(tag) == "details" {
+            folds.push(tag.split([' ', '>']).any(|attribute| attribute == "open"));
         }
     }
     words(&unfolded)

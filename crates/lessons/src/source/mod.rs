@@ -23,6 +23,7 @@ mod folder;
 mod frame;
 mod front;
 mod history;
+pub mod html;
 pub mod length;
 pub mod markdown;
 pub mod mistake;

@@ -13,6 +13,7 @@ use sha2::{Digest, Sha256};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
+use walkdir::{DirEntry, WalkDir};
 
 /// What the worker does.
 const WORKER: &str = include_str!("../../../../assets/service-worker.js");
@@ -25,34 +26,33 @@ const INDEX: &str = "index.html";
 
 /// Writes the worker of the site in that folder, which must be whole but for it.
 pub fn write(site: &Path) -> Result<(), String> {
-    let mut files = BTreeMap::new();
-    read(site, "", &mut files)?;
-    let text = worker(&files);
+    let text = worker(&read(site)?);
     let place = site.join(FILE);
     fs::write(&place, text)
         .map_err(|error| format!("{} cannot be written: {error}", place.display()))
 }
 
 /// All files that pages load, by their path in the site.
-fn read(site: &Path, folder: &str, files: &mut BTreeMap<String, Vec<u8>>) -> Result<(), String> {
-    let fail = |what: &str, error: std::io::Error| {
-        format!("{}/{what} cannot be read: {error}", site.display())
-    };
-    for entry in fs::read_dir(site.join(folder)).map_err(|error| fail(folder, error))? {
-        let entry = entry.map_err(|error| fail(folder, error))?;
-        let path = format!("{folder}{}", entry.file_name().to_string_lossy());
-        // Many hosts don't serve a hidden file, such as Finder's, and the worker would then never install.
-        if entry.file_name().to_string_lossy().starts_with('.') {
+fn read(site: &Path) -> Result<BTreeMap<String, Vec<u8>>, String> {
+    // Many hosts don't serve a hidden file, such as Finder's, and the worker would then never install.
+    let is_served = |entry: &DirEntry| !entry.file_name().to_string_lossy().starts_with('.');
+    let mut files = BTreeMap::new();
+    for entry in
+        WalkDir::new(site).min_depth(1).follow_links(true).into_iter().filter_entry(is_served)
+    {
+        let entry = entry.map_err(|error| format!("The site cannot be read: {error}"))?;
+        if entry.file_type().is_dir() || NOT_OF_PAGES.iter().any(|name| entry.file_name() == *name)
+        {
             continue;
         }
-        if entry.path().is_dir() {
-            read(site, &format!("{path}/"), files)?;
-        } else if NOT_OF_PAGES.iter().all(|name| entry.file_name() != *name) {
-            let bytes = fs::read(entry.path()).map_err(|error| fail(&path, error))?;
-            files.insert(path, bytes);
-        }
+        let path = entry.path();
+        let bytes = fs::read(path)
+            .map_err(|error| format!("{} cannot be read: {error}", path.display()))?;
+        let parts =
+            path.strip_prefix(site).unwrap_or(path).iter().map(|part| part.to_string_lossy());
+        files.insert(Vec::from_iter(parts).join("/"), bytes);
     }
-    Ok(())
+    Ok(files)
 }
 
 /// A file's digest, as `integrity` takes it.
@@ -106,8 +106,7 @@ mod tests {
             fs::write(site.join(file), "").unwrap();
         }
 
-        let mut files = BTreeMap::new();
-        read(&site, "", &mut files).unwrap();
+        let files = read(&site).unwrap();
         fs::remove_dir_all(&site).unwrap();
         assert_eq!(Vec::from_iter(files.keys()), ["fonts/text.woff2"]);
     }

@@ -15,8 +15,9 @@ use super::mistake::{Mistake, Mistakes, Source, file_name, read, unknown};
 use crate::rules::{Condition, Function, Line, Part, Premise, Pseudocode, Rule, Rules, SOURCE};
 use engine::sim::ParamSpec;
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use topics::Entry;
+use walkdir::WalkDir;
 
 /// Where the algorithms are.
 const TOPICS: &str = "crates/topics/src";
@@ -310,22 +311,14 @@ impl<'a> Reader<'a> {
 
 /// A Rust file, or all below a folder, in order.
 fn source_files(root: &Path, path: &Path) -> Result<Vec<Code>, String> {
-    let whole = root.join(path);
-    if whole.is_file() {
-        let (file, text) = read(root, &whole).map_err(|mistake| mistake.to_string())?;
-        let text = text.split("\n#[cfg(test)]").next().unwrap_or_default().to_owned();
-        return Ok(vec![Code { file, text }]);
-    }
-    let listing = std::fs::read_dir(&whole)
-        .map_err(|error| format!("{} cannot be read: {error}", path.display()))?;
-    let mut names: Vec<PathBuf> =
-        listing.filter_map(|entry| Some(path.join(entry.ok()?.file_name()))).collect();
-    names
-        .retain(|name| root.join(name).is_dir() || name.extension().is_some_and(|end| end == "rs"));
-    names.sort();
     let mut files = Vec::new();
-    for name in names {
-        files.extend(source_files(root, &name)?);
+    for entry in WalkDir::new(root.join(path)).sort_by_file_name() {
+        let entry = entry.map_err(|error| format!("{} cannot be read: {error}", path.display()))?;
+        if entry.path().extension().is_some_and(|ending| ending == "rs") {
+            let (file, text) = read(root, entry.path()).map_err(|mistake| mistake.to_string())?;
+            let text = text.split("\n#[cfg(test)]").next().unwrap_or_default().to_owned();
+            files.push(Code { file, text });
+        }
     }
     Ok(files)
 }
