@@ -34,7 +34,7 @@ fn a_history_is_judged_as_the_manual_says() {
     let bytes = b"A: write x 1 @ 0..10\nB: read x 1 @ 20..30\n";
     let text = format::file::unpack(bytes).unwrap().text;
     let reading = format::read_with(&text, &Options::default(), &mut |_| {});
-    assert!(!reading.is_order_open());
+    assert!(!reading.is_order_open);
 
     let Reading { parsed, mut terms, .. } = reading;
     assert!(parsed.error.is_none() && parsed.notes.is_empty());

@@ -12,7 +12,7 @@ use crate::goal::Goal;
 use crate::look_ahead::LookAhead;
 use crate::objective::Objective;
 use engine::sim::timeline::Entry;
-use engine::sim::{Choice, Error, Intervention, Timeline};
+use engine::sim::{Choice, Intervention, Timeline};
 use moves::{Likeness, Move};
 use scenario::Scenario;
 use scenario::deed::Target;

@@ -15,7 +15,7 @@ use super::document::{self, Item, Part};
 use super::fields::{Fields, Value};
 use super::folder::File;
 use super::markdown::slug as address_of;
-use super::mistake::{self, Mistake, Mistakes, Source, unknown};
+use super::mistake::{Mistake, Mistakes, Source, unknown};
 use super::script::Script;
 use crate::path;
 use crate::puzzle::{Rules, Texts};
