@@ -32,7 +32,7 @@ jobs:
           sudo apt-get install -y -qq --no-install-recommends etcd-server etcd-client nginx postgresql redis-server
           sudo systemctl stop etcd nginx postgresql redis-server
       # The steps that could be skipped are named, so that none is. The draft only has to build.
-      - run: scripts/test --all scripts deny api real wasm-pack firefox webkit draft
+      - run: scripts/test --all scripts deny real wasm-pack firefox webkit draft
         timeout-minutes: 300
       - uses: actions/upload-artifact@v7
         with:

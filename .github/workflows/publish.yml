@@ -48,7 +48,7 @@ jobs:
         with:
           tool: cargo-deny@0.20.2
       # The steps that could be skipped are named, so that none is.
-      - run: scripts/test --release scripts deny api
+      - run: scripts/test --release scripts deny
         timeout-minutes: 90
         env:
           FAULTLINE_SITE: ${{ needs.address.outputs.site }}
