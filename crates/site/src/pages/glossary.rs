@@ -1,5 +1,5 @@
 //! The glossary: every bold term of the lessons with its definition, and links to it from other
-//! lessons. `docs/lesson-format.md` describes `terms.toml`, in which an author adjusts both.
+//! lessons. `docs/lesson-text.md` describes `terms.toml`, in which an author adjusts both.
 
 use crate::html::{self, rendered};
 use crate::pages::lesson::address;
