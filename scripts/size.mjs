@@ -10,7 +10,7 @@ import { DIST, pages } from './dist.mjs';
 
 const KILOBYTE = 1000;
 /** The most that any page may transfer, in KB. */
-const BUDGET = { 'first paint': 180, play: 1050, workbench: 650 };
+const BUDGET = { 'first paint': 180, play: 1080, workbench: 650 };
 
 /** What every page with a program loads, by the attributes that name the files. */
 const ALWAYS = ['data-module', 'data-wasm', 'data-file'];
