@@ -13,14 +13,12 @@
 //!
 //! The messages, the times, and the fixes are this model's own.
 
-mod facts;
 mod params;
-mod promises;
 mod rules;
-mod scene;
 mod show;
+mod spec;
 
-use super::{Entry, Topic};
+use crate::{Entry, Topic};
 use engine::sim::sorted::SortedSet;
 use engine::sim::{
     CommandId, Conditions, Context, Env, Erased, ExhibitKind, Latency, Messages, Node, NodeId,

@@ -1,7 +1,7 @@
 //! What the reader may set, and what an operator may do.
 
 use super::Plan;
-use super::promises::HAS_ADDRESS;
+use super::spec::HAS_ADDRESS;
 use engine::sim::{ArgumentKind, Commands, Request, Tuning, params};
 
 params! {

@@ -1,6 +1,6 @@
 //! Below the nodes: the written plans in their order, with the live one lit.
 
-use super::{DnsPlans, ENACTORS, FIRST_PLAN, Message, PLANNER, Plan, ROUTE_53, Record};
+use crate::aws_2025::{DnsPlans, ENACTORS, FIRST_PLAN, Message, PLANNER, Plan, ROUTE_53, Record};
 use crate::common::scene::{asking, hue, sent};
 use engine::sim::scene::{Board, Fill, Knob, Piece, Scene, Seat, Slots, Staging};
 use engine::sim::sorted::SortedSet;

@@ -1,7 +1,7 @@
 //! The moments of a run that stations, captions, and goals refer to.
 
-use super::params::Command;
-use super::{DnsPlans, Message, ROUTE_53, Record, Step, Volatile};
+use crate::aws_2025::params::Command;
+use crate::aws_2025::{DnsPlans, Message, ROUTE_53, Record, Step, Volatile};
 use engine::sim::{Bindings, Choice, Commands, Fact, Observation};
 
 type Seen<'a> = Observation<'a, DnsPlans>;

@@ -1,9 +1,9 @@
 //! How the nodes appear: their places, names, roles, and views, and the table of the record.
 
-use super::{
-    CLIENT, DnsPlans, PLANNER, Plan, ROUTE_53, Stable, Step, Timer, Volatile, facts, promises,
-    scene,
-};
+mod scene;
+
+use super::spec::{self, facts};
+use super::{CLIENT, DnsPlans, PLANNER, Plan, ROUTE_53, Stable, Step, Timer, Volatile};
 use engine::sim::scene::{Scene, Staging};
 use engine::sim::{
     Actor, Assumption, Cast, Cell, Cluster, Exhibit, Fact, Figure, Invariant, Layout, Ledger,
@@ -13,9 +13,9 @@ use std::ops::Range;
 
 impl Observe for DnsPlans {
     const TUNING: Tuning = super::params::TUNING;
-    const INVARIANTS: &'static [Invariant<Self>] = promises::INVARIANTS;
-    const ASSUMPTIONS: &'static [Assumption] = promises::ASSUMPTIONS;
-    const LIVENESS: &'static [Liveness] = promises::LIVENESS;
+    const INVARIANTS: &'static [Invariant<Self>] = spec::INVARIANTS;
+    const ASSUMPTIONS: &'static [Assumption] = spec::ASSUMPTIONS;
+    const LIVENESS: &'static [Liveness] = spec::LIVENESS;
     const FACTS: &'static [Fact<Self>] = facts::FACTS;
 
     fn layout(_: u16, _: &Params) -> Layout {

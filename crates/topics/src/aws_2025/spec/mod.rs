@@ -1,5 +1,7 @@
 //! What the automation promises, and what it takes for granted.
 
+pub mod facts;
+
 use super::rules::REST_US;
 use super::{DnsPlans, PLANNER, ROUTE_53};
 use crate::common::sources::PLAYGROUND_LIMIT;
